@@ -60,8 +60,8 @@ pub fn run(
     errors: &mut dyn Write,
 ) -> u8 {
     let mut messages = String::new();
-    let result = answer(arguments, input, &mut messages).and_then(|(answer, status)| {
-        match output.write_all(answer.as_bytes()) {
+    let result = execute(arguments, input, &mut messages).and_then(|(text, status)| {
+        match output.write_all(text.as_bytes()) {
             // A reader such as `head` may close the pipe early.
             Err(error) if error.kind() != io::ErrorKind::BrokenPipe => {
                 Err(format!("Cannot write the output: {error}."))
@@ -78,7 +78,7 @@ pub fn run(
 }
 
 /// Returns the output and the exit status, and adds problems to `messages`.
-fn answer(
+fn execute(
     arguments: &[impl AsRef<str>],
     input: &mut dyn Read,
     messages: &mut String,

@@ -2,7 +2,7 @@
 
 use crate::analysis::Analysis;
 use crate::base::problem::Problem;
-use crate::format::import::{self, Each, Opened};
+use crate::format::import::{self, ImportedClusters, Opened};
 use crate::format::{report, text};
 use crate::model::Plan;
 use crate::settings::Effort;
@@ -11,7 +11,7 @@ use crate::settings::Effort;
 ///
 /// The format is detected from the content. [`Opened::problems`] lists what an import assumed or
 /// left out; show these to the user, because they can change the verdict. For Excel workbooks, use
-/// the `headroom-workbook` crate with [`import::each_in`].
+/// the `headroom-workbook` crate with [`import::open_each_in_files`].
 ///
 /// ```
 /// let inventory = "\
@@ -25,7 +25,7 @@ use crate::settings::Effort;
 /// let plan = headroom::read_plan(inventory)?.plan;
 /// assert_eq!((plan.host_count(), plan.vm_count()), (2, 1));
 ///
-/// let link = headroom::format::link::encode(&plan);
+/// let link = headroom::format::convert_link::encode(&plan);
 /// assert_eq!(headroom::read_plan(format!("#{link}"))?.plan, plan);
 /// # Ok::<(), headroom::Problem>(())
 /// ```
@@ -57,7 +57,7 @@ pub fn read_plan(content: impl AsRef<[u8]>) -> Result<Opened, Problem> {
 /// # Errors
 ///
 /// Fails if the content cannot be read. A single cluster that cannot be read has its own error.
-pub fn read_clusters(content: impl AsRef<[u8]>) -> Result<Each, Problem> {
+pub fn read_clusters(content: impl AsRef<[u8]>) -> Result<ImportedClusters, Problem> {
     import::detect_and_open_each(content.as_ref())
 }
 

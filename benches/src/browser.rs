@@ -6,71 +6,78 @@ use headroom::model::PlatformId;
 use headroom::settings::Effort;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::clusters::named;
-use crate::questions::{Prepared, answer_word, bands, migrations, verdict_word};
+use crate::clusters::plan_by_name;
+use crate::operations::{
+    AssessedPlan, answer_label, sweep_migration_ranges, sweep_migrations, verdict_label,
+};
 
-/// A cluster, ready to be asked.
+/// An assessed benchmark plan and its encoded link.
 #[wasm_bindgen]
-pub struct Bench(Prepared, String);
+pub struct Bench(AssessedPlan, String);
 
 #[wasm_bindgen]
 impl Bench {
-    /// The cluster of this name, `HOSTSxVMS-HARDWARE` or a published one's; nothing if there is none.
+    /// Builds and assesses the named cluster. Returns `None` if the name is unknown.
     pub fn prepare(name: &str) -> Option<Bench> {
-        let prepared = Prepared::of(named(name)?)?;
-        let link = link::encode(&prepared.plan);
-        Some(Bench(prepared, link))
+        let assessed = AssessedPlan::new(plan_by_name(name)?)?;
+        let link = link::encode(&assessed.plan);
+        Some(Bench(assessed, link))
     }
 
-    /// How many VMs it has.
+    /// The number of VMs.
     pub fn vms(&self) -> u32 {
         self.0.plan.vm_count() as u32
     }
 
-    /// The plan as a document.
+    /// Encodes the plan as a JSON document.
     pub fn document(&self) -> String {
         document::encode(&self.0.plan)
     }
 
-    /// From the plan to the verdict of one failure.
+    /// Validates the plan and returns the verdict for single failures.
     pub fn verdict(&self) -> String {
-        self.0.verdict().map_or("errors", verdict_word).to_owned()
+        self.0.verdict().map_or("errors", verdict_label).to_owned()
     }
 
-    /// Every single failure of the given placement.
+    /// Checks the current placement against every single failure.
     #[wasm_bindgen(js_name = givenFailures)]
     pub fn given_failures(&self) -> String {
-        verdict_word(self.0.given_failures().verdict).to_owned()
+        verdict_label(self.0.check_single_failures().verdict).to_owned()
     }
 
-    /// Every pair of failures of the given placement.
+    /// Checks the current placement against every pair of failures.
     #[wasm_bindgen(js_name = givenPairs)]
     pub fn given_pairs(&self) -> String {
-        verdict_word(self.0.given_pairs().verdict).to_owned()
+        verdict_label(self.0.check_failure_pairs().verdict).to_owned()
     }
 
-    /// A placement that survives any single failure.
+    /// Searches for a placement that survives any single failure.
     pub fn planned(&self) -> String {
-        answer_word(&self.0.planned(Effort::INTERACTIVE)).to_owned()
+        answer_label(&self.0.plan_placement(Effort::INTERACTIVE)).to_owned()
     }
 
-    /// Every vendor's rule beside the proved answer: how many err.
+    /// Compares each vendor rule with the proved result, and counts the wrong ones.
     pub fn rules(&self) -> String {
-        let wrong = self.0.rules().iter().filter(|rule| rule.is_wrong()).count();
+        let wrong = self
+            .0
+            .compare_rules()
+            .iter()
+            .filter(|rule| rule.is_wrong())
+            .count();
         format!("{wrong} wrong")
     }
 
-    /// Every check of the stack: how many findings there are.
+    /// Runs the readiness checks and counts the findings.
     pub fn checks(&self) -> usize {
-        self.0.checks()
+        self.0.check_readiness()
     }
 
-    /// What to do next, with the verdict of each action: how many actions there are.
+    /// Calculates the recommended actions with their verdicts, and counts them.
     pub fn next(&self) -> Option<usize> {
-        self.0.next().map(|next| next.actions.len())
+        self.0.advice().map(|advice| advice.actions.len())
     }
 
-    /// How many more VMs fit: at least and at most, as the page answers or as its worker does.
+    /// The lower and upper bound on how many more probe VMs fit.
     pub fn headroom(&self, thorough: bool) -> Vec<u32> {
         let effort = if thorough {
             Effort::THOROUGH
@@ -81,28 +88,30 @@ impl Bench {
         vec![headroom.at_least, headroom.at_most]
     }
 
-    /// The whole plan packed into a link: how many characters it has.
+    /// Encodes the plan as a link and returns its length.
     pub fn link(&self) -> u32 {
         link::encode(&self.0.plan).len() as u32
     }
 
-    /// That link opened again: whether it holds the same plan.
+    /// Decodes the link and returns whether it contains the same plan.
     #[wasm_bindgen(js_name = openLink)]
     pub fn open_link(&self) -> bool {
         link::decode(&self.1).is_ok_and(|plan| plan == self.0.plan)
     }
 
-    /// 10,000 live migrations on the platform of this key: how many converge.
+    /// Predicts 10,000 live migrations on the platform with this key, and counts those that
+    /// converge.
     pub fn migrations(&self, platform: &str) -> u32 {
-        PlatformId::from_key(platform).map_or(0, migrations)
+        PlatformId::from_key(platform).map_or(0, sweep_migrations)
     }
 
-    /// The same migrations with the band of each time: how many have one.
-    pub fn bands(&self, platform: &str) -> u32 {
-        PlatformId::from_key(platform).map_or(0, bands)
+    /// Calculates time ranges for the same migrations, and counts those that have one.
+    #[wasm_bindgen(js_name = bands)]
+    pub fn migration_ranges(&self, platform: &str) -> u32 {
+        PlatformId::from_key(platform).map_or(0, sweep_migration_ranges)
     }
 
-    /// One edit, and the whole assessment after it.
+    /// Edits one VM and reassesses the plan.
     pub fn edit(&mut self) -> bool {
         self.0.edit();
         assess(&self.0.plan, Effort::INTERACTIVE).answers.is_some()

@@ -19,13 +19,13 @@ use headroom::survival::{self, Level, PlacementState};
 use headroom::units::Memory;
 use headroom::{placement, validate};
 use headroom_bench::clusters::{Hardware, cluster};
-use headroom_bench::questions::Prepared;
+use headroom_bench::operations::AssessedPlan;
 
 use crate::measure::{milliseconds, timed};
 use crate::table::Table;
 use tools::{Request, Tool, hcheck, hspace, is_installed};
 
-/// Of a simulated node.
+/// The memory of a simulated node.
 const NODE_MIB: u64 = 512 * 1024;
 
 /// Prints a table for each tool, if it is installed.
@@ -56,39 +56,39 @@ fn compare_headroom(full: bool) {
             ("ratio", 9),
         ],
     );
-    let empty: &[usize] = if full { &[8, 16, 32, 64] } else { &[8, 16] };
-    for nodes in empty {
+    let node_counts: &[usize] = if full { &[8, 16, 32, 64] } else { &[8, 16] };
+    for nodes in node_counts {
         let text = text::empty(*nodes, NODE_MIB);
         let simulated = Request::simulated(*nodes, NODE_MIB);
         let name = format!("{nodes} × 512 GiB, empty");
         headroom_row(&table, &name, &text, &simulated, 8);
-        headroom_row(&table, &name, &text, &Request::described(&text), 48);
+        headroom_row(&table, &name, &text, &Request::from_text(&text), 48);
     }
-    let described: &[(u32, u32)] = if full {
+    let sizes: &[(u32, u32)] = if full {
         &[(8, 100), (16, 400), (32, 2_000)]
     } else {
         &[(8, 100), (16, 400)]
     };
-    for (hosts, vms) in described {
+    for (hosts, vms) in sizes {
         for hardware in Hardware::ALL {
-            let Some(text) = describe(*hosts, *vms, hardware, 100) else {
+            let Some(text) = generate_text(*hosts, *vms, hardware, 100) else {
                 continue;
             };
             let name = format!("{hosts} × {vms}, {}", hardware.name());
             for gib in [8, 48] {
-                headroom_row(&table, &name, &text, &Request::described(&text), gib);
+                headroom_row(&table, &name, &text, &Request::from_text(&text), gib);
             }
         }
     }
 }
 
 fn headroom_row(table: &Table, name: &str, text: &str, request: &Request, gib: u64) {
-    let Some((count, theirs)) = hspace(request, gib * 1024) else {
+    let Some((count, their_time)) = hspace(request, gib * 1024) else {
         println!("{name}: hspace gave no answer.");
         return;
     };
-    let (enclosed, ours) = timed(|| headroom_of(text, gib));
-    let Some((at_least, at_most)) = enclosed else {
+    let (bounds, our_time) = timed(|| headroom_bounds(text, gib));
+    let Some((at_least, at_most)) = bounds else {
         println!("{name}: Headroom cannot assess this plan.");
         return;
     };
@@ -98,14 +98,15 @@ fn headroom_row(table: &Table, name: &str, text: &str, request: &Request, gib: u
         count.to_string(),
         at_least.to_string(),
         at_most.to_string(),
-        milliseconds(theirs),
-        milliseconds(ours),
-        ratio(theirs, ours),
+        milliseconds(their_time),
+        milliseconds(our_time),
+        ratio(their_time, our_time),
     ]);
 }
 
-/// How many more VMs of a size fit, from the cluster's text on: at least and at most.
-fn headroom_of(text: &str, gib: u64) -> Option<(u32, u32)> {
+/// Imports a cluster in Ganeti's format, and returns the lower and upper bound on how many more VMs
+/// of `gib` fit.
+fn headroom_bounds(text: &str, gib: u64) -> Option<(u32, u32)> {
     let mut plan = ganeti::open(text).ok()?.plan;
     plan.probe = Some(ProbeVm {
         memory: Memory::from_gib(gib),
@@ -135,13 +136,16 @@ fn compare_verdicts(full: bool) {
         sizes.push((64, 8_000));
     }
     for (hosts, vms) in sizes {
-        for hardware in [Hardware::Alike, Hardware::Generations] {
-            // With so much of the memory that the balanced placement leaves free.
-            for percent in [100, 20, 10] {
-                let Some(text) = describe(hosts, vms, hardware, percent) else {
+        for hardware in [Hardware::Identical, Hardware::Generations] {
+            // Shrink the nodes until only this percentage of their free memory remains.
+            for free_percent in [100, 20, 10] {
+                let Some(text) = generate_text(hosts, vms, hardware, free_percent) else {
                     continue;
                 };
-                let name = format!("{hosts} × {vms}, {}, {percent} % free", hardware.name());
+                let name = format!(
+                    "{hosts} × {vms}, {}, {free_percent} % free",
+                    hardware.name()
+                );
                 verdict_row(&table, &name, &text);
             }
         }
@@ -149,11 +153,11 @@ fn compare_verdicts(full: bool) {
 }
 
 fn verdict_row(table: &Table, name: &str, text: &str) {
-    let Some((failing, theirs)) = hcheck(text) else {
+    let Some((failing, their_time)) = hcheck(text) else {
         println!("{name}: hcheck gave no answer.");
         return;
     };
-    let (level, ours) = timed(|| single_failures(text));
+    let (level, our_time) = timed(|| single_failures(text));
     let Some(level) = level else {
         println!("{name}: Headroom cannot assess this plan.");
         return;
@@ -163,27 +167,30 @@ fn verdict_row(table: &Table, name: &str, text: &str) {
         failing.to_string(),
         level.failed.to_string(),
         (level.tested - level.failed - level.survived).to_string(),
-        milliseconds(theirs),
-        milliseconds(ours),
-        ratio(theirs, ours),
+        milliseconds(their_time),
+        milliseconds(our_time),
+        ratio(their_time, our_time),
     ]);
 }
 
-/// What every single failure does, from the cluster's text on.
+/// Imports a cluster in Ganeti's format, and checks every single failure.
 fn single_failures(text: &str) -> Option<Level> {
     let plan = ganeti::open(text).ok()?.plan;
     let cluster = validate::check(&plan).cluster?;
     let placement = Placement::given(&cluster);
-    let situation = PlacementState::new(&cluster, &placement);
-    Some(survival::level(&situation, 1, Effort::INTERACTIVE))
+    let state = PlacementState::new(&cluster, &placement);
+    Some(survival::level(&state, 1, Effort::INTERACTIVE))
 }
 
-/// A generated cluster in Ganeti's words, with so many percent of the memory that its placement leaves free.
-fn describe(hosts: u32, vms: u32, hardware: Hardware, percent: u64) -> Option<String> {
-    let prepared = Prepared::of(cluster(hosts, vms, hardware))?;
-    text::of(&prepared.answers, percent)
+/// Generates a cluster in Ganeti's text format. Each node keeps `free_percent` of its free memory.
+fn generate_text(hosts: u32, vms: u32, hardware: Hardware, free_percent: u64) -> Option<String> {
+    let assessed = AssessedPlan::new(cluster(hosts, vms, hardware))?;
+    text::from_answers(&assessed.answers, free_percent)
 }
 
-fn ratio(theirs: Duration, ours: Duration) -> String {
-    format!("{:.0}", theirs.as_secs_f64() / ours.as_secs_f64().max(1e-9))
+fn ratio(their_time: Duration, our_time: Duration) -> String {
+    format!(
+        "{:.0}",
+        their_time.as_secs_f64() / our_time.as_secs_f64().max(1e-9)
+    )
 }

@@ -5,5 +5,5 @@
 #[cfg(target_family = "wasm")]
 mod browser;
 pub mod clusters;
-pub mod questions;
+pub mod operations;
 pub mod random;

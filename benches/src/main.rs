@@ -1,10 +1,11 @@
 //! Measures Headroom on this machine: `headroom-bench [scaling] [headroom] [demanding] [packing] [ganeti] [migration] [--full]`.
 //!
-//! `headroom-bench --document 64x8000-alike` prints the plan of a measured cluster;
-//! `headroom-bench hypervisor` is what `cargo xtask validate-migration` starts.
+//! `headroom-bench --document 64x8000-alike` prints the plan of a benchmark cluster. `cargo xtask
+//! validate-migration` runs `headroom-bench hypervisor`.
 
-mod enclosure;
+mod assessment;
 mod ganeti;
+mod headroom_bounds;
 #[cfg(unix)]
 mod hypervisor;
 mod measure;
@@ -13,14 +14,13 @@ mod packing;
 mod scaling;
 mod table;
 mod verdict;
-mod whole;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{Parser, ValueEnum};
 use headroom::format::document;
-use headroom_bench::clusters::named;
+use headroom_bench::clusters::plan_by_name;
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -30,7 +30,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 #[command(args_conflicts_with_subcommands = true)]
 struct Arguments {
     /// What is measured; left out: everything
-    parts: Vec<Part>,
+    parts: Vec<Suite>,
     /// Measure everything there is, which takes hours, not the few minutes' selection
     #[arg(long)]
     full: bool,
@@ -38,11 +38,11 @@ struct Arguments {
     #[arg(long, value_name = "CLUSTER", exclusive = true)]
     document: Option<String>,
     #[command(subcommand)]
-    order: Option<Order>,
+    order: Option<Command>,
 }
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
-enum Part {
+enum Suite {
     Scaling,
     Headroom,
     Demanding,
@@ -53,7 +53,7 @@ enum Part {
 
 /// What other programs of this repository ask for.
 #[derive(clap::Subcommand)]
-enum Order {
+enum Command {
     /// Answer once about the plan on standard input
     AnswerOnce,
     /// Say whether the plan on standard input has a placement, and how many seconds that took
@@ -76,8 +76,8 @@ enum Order {
 fn main() -> ExitCode {
     match run(&Arguments::parse()) {
         Ok(()) => ExitCode::SUCCESS,
-        Err(problem) => {
-            eprintln!("error: {problem}");
+        Err(error) => {
+            eprintln!("error: {error}");
             ExitCode::FAILURE
         }
     }
@@ -85,38 +85,38 @@ fn main() -> ExitCode {
 
 fn run(arguments: &Arguments) -> Result<(), String> {
     if let Some(name) = &arguments.document {
-        let plan = named(name).ok_or_else(|| format!("there is no cluster `{name}`"))?;
+        let plan = plan_by_name(name).ok_or_else(|| format!("there is no cluster `{name}`"))?;
         print!("{}", document::encode(&plan));
         return Ok(());
     }
     match &arguments.order {
-        Some(Order::AnswerOnce) => scaling::answer_once(),
-        Some(Order::Verdict) => verdict::run()?,
+        Some(Command::AnswerOnce) => scaling::assess_once(),
+        Some(Command::Verdict) => verdict::run()?,
         #[cfg(unix)]
-        Some(Order::Hypervisor {
+        Some(Command::Hypervisor {
             links,
             disks,
             write,
         }) => hypervisor::run(*links, *disks, write.as_deref())?,
         None => {
-            let is_wanted =
-                |part: &&Part| arguments.parts.is_empty() || arguments.parts.contains(part);
-            for part in Part::value_variants().iter().filter(is_wanted) {
-                measure(*part, arguments.full);
+            let is_selected =
+                |suite: &&Suite| arguments.parts.is_empty() || arguments.parts.contains(suite);
+            for suite in Suite::value_variants().iter().filter(is_selected) {
+                measure(*suite, arguments.full);
             }
         }
     }
     Ok(())
 }
 
-/// Measures and prints, everything there is or a selection.
-fn measure(part: Part, full: bool) {
-    match part {
-        Part::Scaling => scaling::run(),
-        Part::Headroom => enclosure::run(),
-        Part::Demanding => whole::run(),
-        Part::Packing => packing::run(full),
-        Part::Ganeti => ganeti::run(full),
-        Part::Migration => migration::run(),
+/// Runs one suite and prints its tables. `full` adds the slow cases.
+fn measure(suite: Suite, full: bool) {
+    match suite {
+        Suite::Scaling => scaling::run(),
+        Suite::Headroom => headroom_bounds::run(),
+        Suite::Demanding => assessment::run(),
+        Suite::Packing => packing::run(full),
+        Suite::Ganeti => ganeti::run(full),
+        Suite::Migration => migration::run(),
     }
 }

@@ -2,32 +2,32 @@
 
 use std::time::{Duration, Instant};
 
-/// Runs at most so often.
+/// The maximum number of runs per measurement.
 const MAX_RUNS: usize = 15;
-/// No further run begins after so long.
-const LONG_ENOUGH: Duration = Duration::from_secs(1);
+/// No new run starts after this time.
+const TIME_BUDGET: Duration = Duration::from_secs(1);
 
-/// What something returns, and the median of what it takes.
+/// Calls `run` repeatedly. Returns its last result and its median duration.
 pub fn timed<T>(mut run: impl FnMut() -> T) -> (T, Duration) {
-    let begin = Instant::now();
+    let first_start = Instant::now();
     let mut times = Vec::new();
     loop {
         let start = Instant::now();
         let result = run();
         times.push(start.elapsed());
-        if times.len() >= MAX_RUNS || begin.elapsed() >= LONG_ENOUGH {
+        if times.len() >= MAX_RUNS || first_start.elapsed() >= TIME_BUDGET {
             return (result, median(times));
         }
     }
 }
 
-/// The one in the middle; of two the longer.
+/// The median. For an even count, this is the longer of the two middle values.
 pub fn median(mut times: Vec<Duration>) -> Duration {
     times.sort();
     times.get(times.len() / 2).copied().unwrap_or_default()
 }
 
-/// Milliseconds, with as many digits as can be relied on.
+/// Formats a duration in milliseconds, with fewer decimals for longer times.
 pub fn milliseconds(time: Duration) -> String {
     let ms = time.as_secs_f64() * 1_000.0;
     match ms {

@@ -1,7 +1,7 @@
 //! Times 10,000 live migration predictions with each of the two models.
 
 use headroom::model::PlatformId;
-use headroom_bench::questions::{bands, migrations};
+use headroom_bench::operations::{sweep_migration_ranges, sweep_migrations};
 
 use crate::measure::{milliseconds, timed};
 use crate::table::Table;
@@ -26,12 +26,12 @@ pub fn run() {
         ],
     );
     for platform in PLATFORMS {
-        let (converge, time) = timed(|| migrations(platform));
+        let (converge, time) = timed(|| sweep_migrations(platform));
         table.row(&[
             platform.facts().key.to_owned(),
             converge.to_string(),
             milliseconds(time),
-            milliseconds(timed(|| bands(platform)).1),
+            milliseconds(timed(|| sweep_migration_ranges(platform)).1),
         ]);
     }
 }

@@ -17,33 +17,35 @@ use headroom_bench::random::Random;
 use crate::measure::milliseconds;
 use crate::table::Table;
 use classes::Class;
-use search::{Packed, pack};
+use search::{BinBounds, pack};
 
-/// Which instances are packed.
+/// The instances to generate.
 struct Selection {
     dimensions: &'static [usize],
+    /// The item counts for all classes except triplets.
     sizes: &'static [usize],
+    /// The item counts for the triplet classes.
     triplets: &'static [usize],
-    /// So many of each class, size and number of dimensions.
-    each: u64,
+    /// The number of instances per class, item count and dimension count.
+    seeds: u64,
 }
 
-/// What takes a few minutes.
+/// A selection that takes a few minutes.
 const QUICK: Selection = Selection {
     dimensions: &[2, 3],
     sizes: &[20, 40, 60, 120],
     triplets: &[60, 120],
-    each: 5,
+    seeds: 5,
 };
-/// What was published, for two dimensions as well.
+/// The published instance sizes, also in two dimensions.
 const FULL: Selection = Selection {
     dimensions: &[2, 3],
     sizes: &[20, 40, 60, 120, 250, 500],
     triplets: &[60, 120, 249, 501],
-    each: 10,
+    seeds: 10,
 };
 
-/// Packs the instances and prints a row for each class, number of dimensions and number of items; then those beside
+/// Prints a row for each class, dimension count and item count, followed by the comparison with
 /// VPSolver.
 pub fn run(full: bool) {
     let selection = if full { FULL } else { QUICK };
@@ -69,7 +71,7 @@ pub fn run(full: bool) {
         };
         for dimensions in selection.dimensions {
             for items in sizes {
-                let row = Total::of(class, *dimensions, *items, selection.each);
+                let row = Total::measure(class, *dimensions, *items, selection.seeds);
                 table.row(&row.cells(class, *dimensions, *items));
                 total.add(&row);
             }
@@ -79,35 +81,37 @@ pub fn run(full: bool) {
     vpsolver::run();
 }
 
-/// What several instances came to.
+/// The results of several instances, summed.
 #[derive(Default)]
 struct Total {
     instances: u64,
     bins: usize,
     bound: usize,
+    /// The number of instances solved to proven optimality.
     closed: u64,
     time: Duration,
 }
 
 impl Total {
-    fn of(class: Class, dimensions: usize, items: usize, count: u64) -> Total {
+    /// Generates and packs `count` instances of a class.
+    fn measure(class: Class, dimensions: usize, items: usize, count: u64) -> Total {
         let mut total = Total::default();
         for seed in 0..count {
             let instance = class.generate(dimensions, items, &mut Random::new(seed));
             let start = Instant::now();
-            let Some(packed) = pack(&instance, Effort::THOROUGH) else {
+            let Some(bounds) = pack(&instance, Effort::THOROUGH) else {
                 continue;
             };
-            total.note(packed, start.elapsed());
+            total.record(bounds, start.elapsed());
         }
         total
     }
 
-    fn note(&mut self, packed: Packed, time: Duration) {
+    fn record(&mut self, bounds: BinBounds, time: Duration) {
         self.instances += 1;
-        self.bins += packed.bins;
-        self.bound += packed.bound;
-        self.closed += u64::from(packed.bins == packed.bound);
+        self.bins += bounds.bins;
+        self.bound += bounds.bound;
+        self.closed += u64::from(bounds.bins == bounds.bound);
         self.time += time;
     }
 

@@ -1,13 +1,14 @@
 //! A small, seeded, portable random number generator for benchmark instances.
 
-/// A generator by Marsaglia's xorshift of 64 bits.
+/// Marsaglia's 64-bit xorshift generator.
 #[derive(Debug, Clone)]
 pub struct Random(u64);
 
 impl Random {
-    /// A generator for a seed. Seeds that differ little give numbers that differ much.
+    /// Creates a generator. Similar seeds give unrelated sequences.
     pub fn new(seed: u64) -> Random {
-        // A step of splitmix64, which maps only one seed to zero, where xorshift would stay.
+        // Mix the seed with one step of SplitMix64. One seed maps to zero, a fixed point of
+        // xorshift, so `max` excludes it.
         let mut mixed = seed.wrapping_add(0x9E37_79B9_7F4A_7C15);
         mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
         mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
@@ -27,7 +28,7 @@ impl Random {
         low + self.below((high - low + 1).max(1) as u64) as i64
     }
 
-    /// A number from a normal distribution, by Box and Muller.
+    /// Samples a normal distribution with the Box-Muller transform.
     pub fn normal(&mut self, mean: f64, deviation: f64) -> f64 {
         const STEPS: u64 = 1 << 53;
         // Never zero, whose logarithm is infinite.
@@ -36,15 +37,16 @@ impl Random {
         mean + deviation * libm::sqrt(-2.0 * libm::log(radius)) * libm::cos(angle)
     }
 
-    /// Which of several things with these weights; the last if there is none.
+    /// Picks an index with a probability proportional to its weight, or the last index if all
+    /// weights are zero.
     pub fn weighted(&mut self, weights: impl Iterator<Item = u64> + Clone) -> usize {
-        let mut at = self.below(weights.clone().sum());
+        let mut remaining = self.below(weights.clone().sum());
         let mut last = 0;
         for (position, weight) in weights.enumerate() {
-            if at < weight {
+            if remaining < weight {
                 return position;
             }
-            at -= weight;
+            remaining -= weight;
             last = position;
         }
         last
@@ -56,7 +58,7 @@ mod tests {
     use super::Random;
 
     #[test]
-    fn a_seed_gives_the_same_numbers_and_they_keep_to_their_range() {
+    fn sequence_is_deterministic_and_in_range() {
         let numbers = |seed| {
             let mut random = Random::new(seed);
             (0..1_000)
@@ -65,20 +67,20 @@ mod tests {
         };
         assert_eq!(numbers(1), numbers(1));
         assert_ne!(numbers(1), numbers(2));
-        let drawn = numbers(1);
+        let samples = numbers(1);
         assert_eq!(
-            (drawn.iter().min(), drawn.iter().max()),
+            (samples.iter().min(), samples.iter().max()),
             (Some(&-3), Some(&12))
         );
     }
 
     #[test]
-    fn normal_deviates_have_their_mean_and_deviation() {
+    fn normal_samples_have_the_requested_mean_and_deviation() {
         let mut random = Random::new(7);
-        let drawn: Vec<f64> = (0..20_000).map(|_| random.normal(30.0, 15.0)).collect();
-        let mean = drawn.iter().sum::<f64>() / 20_000.0;
-        let square = drawn.iter().map(|x| (x - mean) * (x - mean)).sum::<f64>() / 20_000.0;
+        let samples: Vec<f64> = (0..20_000).map(|_| random.normal(30.0, 15.0)).collect();
+        let mean = samples.iter().sum::<f64>() / 20_000.0;
+        let variance = samples.iter().map(|x| (x - mean) * (x - mean)).sum::<f64>() / 20_000.0;
         assert!((mean - 30.0).abs() < 0.5, "{mean}");
-        assert!((square.sqrt() - 15.0).abs() < 0.5, "{square}");
+        assert!((variance.sqrt() - 15.0).abs() < 0.5, "{variance}");
     }
 }

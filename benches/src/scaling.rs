@@ -2,22 +2,22 @@
 
 mod cold;
 
-pub use cold::answer_once;
+pub use cold::assess_once;
 
 use std::time::Duration;
 
-use headroom::migration::band::Bands;
+use headroom::migration::band::RangeSampler;
 use headroom::outage::service::services;
 use headroom::settings::Effort;
 use headroom::{assess, migration, validate};
 use headroom_bench::clusters::{Hardware, cluster, in_two_sites};
-use headroom_bench::questions::{Prepared, answer_word, verdict_word};
+use headroom_bench::operations::{AssessedPlan, answer_label, verdict_label};
 
 use crate::measure::{milliseconds, timed};
 use crate::table::Table;
 
-/// Hosts and VMs, growing together.
-const BOTH: [(u32, u32); 6] = [
+/// `(hosts, VMs)` pairs in which both counts grow.
+const GROWING_BOTH: [(u32, u32); 6] = [
     (4, 20),
     (8, 100),
     (16, 400),
@@ -25,8 +25,8 @@ const BOTH: [(u32, u32); 6] = [
     (64, 8_000),
     (96, 10_000),
 ];
-/// The same VMs on more and more hosts, which are smaller and smaller.
-const HOSTS: [(u32, u32); 6] = [
+/// The same VMs on a growing number of smaller hosts.
+const GROWING_HOSTS: [(u32, u32); 6] = [
     (4, 2_000),
     (8, 2_000),
     (16, 2_000),
@@ -34,8 +34,8 @@ const HOSTS: [(u32, u32); 6] = [
     (64, 2_000),
     (96, 2_000),
 ];
-/// More and more VMs on as many hosts, which are larger and larger.
-const VMS: [(u32, u32); 6] = [
+/// A growing number of VMs on 64 hosts, which are sized to match.
+const GROWING_VMS: [(u32, u32); 6] = [
     (64, 500),
     (64, 1_000),
     (64, 2_000),
@@ -44,146 +44,153 @@ const VMS: [(u32, u32); 6] = [
     (64, 16_000),
 ];
 
-/// Prints a table for each way to grow and each kind of hardware, and the parts of an answer.
+/// Prints a table for each growth series and kind of hardware, followed by a breakdown by step.
 pub fn run() {
-    for (what, sizes) in [("hosts and VMs", BOTH), ("hosts", HOSTS), ("VMs", VMS)] {
+    for (axis, sizes) in [
+        ("hosts and VMs", GROWING_BOTH),
+        ("hosts", GROWING_HOSTS),
+        ("VMs", GROWING_VMS),
+    ] {
         for hardware in Hardware::ALL {
-            grow(what, &sizes, hardware);
+            print_scaling(axis, &sizes, hardware);
         }
     }
-    parts();
+    print_breakdown();
 }
 
-/// What is timed of each cluster, with its heading.
-const TIMED: [&str; 5] = ["given", "planned", "headroom", "cold", "edit"];
+/// The column headers for [`Row::times`].
+const TIME_COLUMNS: [&str; 5] = ["given", "planned", "headroom", "cold", "edit"];
 
-fn grow(what: &str, sizes: &[(u32, u32)], hardware: Hardware) {
+fn print_scaling(axis: &str, sizes: &[(u32, u32)], hardware: Hardware) {
     let mut columns = vec![("hosts × VMs", 14), ("answers", 10), ("open", 6)];
-    for name in TIMED {
+    for name in TIME_COLUMNS {
         columns.extend([(name, 10), ("ratio", 8)]);
     }
     let title = format!(
-        "Growing {what}, hosts {}: median ms, and the ratio to the previous row (k = 1)",
+        "Growing {axis}, hosts {}: median ms, and the ratio to the previous row (k = 1)",
         hardware.name()
     );
     let table = Table::new(&title, &columns);
-    let mut before = None;
+    let mut previous = None;
     for (hosts, vms) in sizes {
         let Some(row) = Row::measure(*hosts, *vms, hardware) else {
             continue;
         };
-        let mut cells = vec![format!("{hosts} × {vms}"), row.answers, row.open];
-        for (at, time) in row.times.iter().enumerate() {
-            let times = before.map(|before: [Duration; 5]| times(*time, before[at]));
-            cells.extend([milliseconds(*time), times.unwrap_or_default()]);
+        let mut cells = vec![format!("{hosts} × {vms}"), row.verdicts, row.headroom_gap];
+        for (index, time) in row.times.iter().enumerate() {
+            let ratio =
+                previous.map(|previous: [Duration; 5]| format_ratio(*time, previous[index]));
+            cells.extend([milliseconds(*time), ratio.unwrap_or_default()]);
         }
         table.row(&cells);
-        before = Some(row.times);
+        previous = Some(row.times);
     }
 }
 
-fn times(time: Duration, before: Duration) -> String {
-    let ratio = time.as_secs_f64() / before.as_secs_f64().max(1e-9);
-    // More than that says only that there was nothing to do before.
+fn format_ratio(time: Duration, previous: Duration) -> String {
+    let ratio = time.as_secs_f64() / previous.as_secs_f64().max(1e-9);
+    // A larger ratio only means that the previous case was trivial.
     match ratio {
         ratio if ratio < 1_000.0 => format!("×{ratio:.1}"),
         _ => "-".to_owned(),
     }
 }
 
-/// What one cluster answers, and how long each answer takes.
+/// The results and run times for one cluster.
 struct Row {
-    answers: String,
-    open: String,
+    /// The verdicts for the current and the planned placement.
+    verdicts: String,
+    /// The difference between the upper and lower bound on headroom.
+    headroom_gap: String,
     times: [Duration; 5],
 }
 
 impl Row {
     fn measure(hosts: u32, vms: u32, hardware: Hardware) -> Option<Row> {
-        let mut prepared = Prepared::of(cluster(hosts, vms, hardware))?;
-        let (given, given_time) = timed(|| prepared.verdict());
-        let (planned, planned_time) = timed(|| prepared.planned(Effort::INTERACTIVE));
-        let (headroom, headroom_time) = timed(|| prepared.headroom(Effort::INTERACTIVE));
-        let cold = cold::first_answer(&prepared.plan)?;
+        let mut assessed = AssessedPlan::new(cluster(hosts, vms, hardware))?;
+        let (given, given_time) = timed(|| assessed.verdict());
+        let (planned, planned_time) = timed(|| assessed.plan_placement(Effort::INTERACTIVE));
+        let (headroom, headroom_time) = timed(|| assessed.headroom(Effort::INTERACTIVE));
+        let cold = cold::cold_start_time(&assessed.plan)?;
         let (_, edit) = timed(|| {
-            prepared.edit();
-            assess::assess(&prepared.plan, Effort::INTERACTIVE)
+            assessed.edit();
+            assess::assess(&assessed.plan, Effort::INTERACTIVE)
         });
         Some(Row {
-            answers: format!(
+            verdicts: format!(
                 "{}/{}",
-                given.map_or("-", verdict_word),
-                answer_word(&planned)
+                given.map_or("-", verdict_label),
+                answer_label(&planned)
             ),
-            open: (headroom.at_most - headroom.at_least).to_string(),
+            headroom_gap: (headroom.at_most - headroom.at_least).to_string(),
             times: [given_time, planned_time, headroom_time, cold, edit],
         })
     }
 }
 
-/// What an assessment of the largest cluster consists of.
-fn parts() {
+/// Times each step of an assessment of 64 hosts and 8,000 VMs.
+fn print_breakdown() {
     let mut columns = vec![("part of an answer", 34)];
     columns.extend(Hardware::ALL.map(|hardware| (hardware.name(), 14)));
     let table = Table::new("Parts, 64 hosts × 8000 VMs: median ms", &columns);
-    let prepared: Vec<Prepared> = Hardware::ALL
+    let assessed: Vec<AssessedPlan> = Hardware::ALL
         .into_iter()
-        .filter_map(|hardware| Prepared::of(cluster(64, 8_000, hardware)))
+        .filter_map(|hardware| AssessedPlan::new(cluster(64, 8_000, hardware)))
         .collect();
-    let stretched: Vec<Prepared> = Hardware::ALL
+    let stretched: Vec<AssessedPlan> = Hardware::ALL
         .into_iter()
-        .filter_map(|hardware| Prepared::of(in_two_sites(cluster(64, 8_000, hardware))))
+        .filter_map(|hardware| AssessedPlan::new(in_two_sites(cluster(64, 8_000, hardware))))
         .collect();
-    let part_of = |all: &[Prepared], name: &str, run: &dyn Fn(&Prepared)| {
+    let time_step_on = |clusters: &[AssessedPlan], name: &str, run: &dyn Fn(&AssessedPlan)| {
         let mut cells = vec![name.to_owned()];
-        let times = all.iter().map(|cluster| timed(|| run(cluster)).1);
+        let times = clusters.iter().map(|cluster| timed(|| run(cluster)).1);
         cells.extend(times.map(milliseconds));
         table.row(&cells);
     };
-    let part = |name: &str, run: &dyn Fn(&Prepared)| part_of(&prepared, name, run);
-    part("check the plan", &|cluster| {
+    let time_step = |name: &str, run: &dyn Fn(&AssessedPlan)| time_step_on(&assessed, name, run);
+    time_step("check the plan", &|cluster| {
         validate::check(&cluster.plan);
     });
-    part("prepare the given placement", &|cluster| {
-        cluster.answers.situation();
+    time_step("prepare the given placement", &|cluster| {
+        cluster.answers.placement_state();
     });
-    part("its 64 failures", &|cluster| {
-        cluster.given_failures();
+    time_step("its 64 failures", &|cluster| {
+        cluster.check_single_failures();
     });
-    part("its 2,016 pairs of failures", &|cluster| {
-        cluster.given_pairs();
+    time_step("its 2,016 pairs of failures", &|cluster| {
+        cluster.check_failure_pairs();
     });
-    part("plan a placement", &|cluster| {
-        cluster.planned(Effort::INTERACTIVE);
+    time_step("plan a placement", &|cluster| {
+        cluster.plan_placement(Effort::INTERACTIVE);
     });
-    part("headroom", &|cluster| {
+    time_step("headroom", &|cluster| {
         cluster.headroom(Effort::INTERACTIVE);
     });
-    part("every vendor's rule", &|cluster| {
-        cluster.rules();
+    time_step("every vendor's rule", &|cluster| {
+        cluster.compare_rules();
     });
-    part("migration times", &|cluster| {
+    time_step("migration times", &|cluster| {
         migration::migration_times(&cluster.plan);
     });
-    part("migration time ranges", &|cluster| {
-        let mut bands = Bands::of(&cluster.plan);
+    time_step("migration time ranges", &|cluster| {
+        let mut sampler = RangeSampler::from_plan(&cluster.plan);
         for vm in &cluster.plan.vms {
-            bands.away(vm);
+            sampler.downtime(vm);
         }
     });
-    part("all checks of the stack", &|cluster| {
-        cluster.checks();
+    time_step("all checks of the stack", &|cluster| {
+        cluster.check_readiness();
     });
-    part_of(&stretched, "the same in two sites", &|cluster| {
-        cluster.checks();
+    time_step_on(&stretched, "the same in two sites", &|cluster| {
+        cluster.check_readiness();
     });
-    part_of(&stretched, "downtime of ten services", &|cluster| {
+    time_step_on(&stretched, "downtime of ten services", &|cluster| {
         services(&cluster.plan, &cluster.answers, Effort::QUICK);
     });
-    part("advice, with every verdict", &|cluster| {
-        cluster.next();
+    time_step("advice, with every verdict", &|cluster| {
+        cluster.advice();
     });
-    part("the whole assessment", &|cluster| {
+    time_step("the whole assessment", &|cluster| {
         assess::assess(&cluster.plan, Effort::INTERACTIVE);
     });
 }

@@ -1,12 +1,13 @@
 //! Prints tables row by row, as measurements finish.
 
-/// Columns with their widths.
+/// A text table with fixed column widths.
 pub struct Table {
     widths: Vec<usize>,
 }
 
 impl Table {
-    /// Prints the title and the headings. The first column stands on the left, all others on the right.
+    /// Prints the title and the headers. `columns` contains `(header, width)` pairs. The first
+    /// column is left-aligned, and the others are right-aligned.
     pub fn new(title: &str, columns: &[(&str, usize)]) -> Table {
         let table = Table {
             widths: columns.iter().map(|(_, width)| *width).collect(),
@@ -23,9 +24,9 @@ impl Table {
 
     fn line<T: AsRef<str>>(&self, cells: &[T]) -> String {
         let mut line = String::new();
-        for (at, (cell, width)) in cells.iter().zip(&self.widths).enumerate() {
+        for (index, (cell, width)) in cells.iter().zip(&self.widths).enumerate() {
             let cell = cell.as_ref();
-            line += &match at {
+            line += &match index {
                 0 => format!("{cell:<width$}"),
                 _ => format!("{cell:>width$}"),
             };
@@ -39,7 +40,7 @@ mod tests {
     use super::Table;
 
     #[test]
-    fn names_stand_on_the_left_and_figures_on_the_right() {
+    fn aligns_first_column_left_and_others_right() {
         let table = Table { widths: vec![8, 6] };
         assert_eq!(table.line(&["alike", "1.25"]), "alike     1.25");
         assert_eq!(table.line(&["alike", ""]), "alike");

@@ -3,14 +3,14 @@
 use headroom::format::document;
 use headroom::settings::Effort;
 use headroom::{placement, validate};
-use headroom_bench::questions::answer_word;
+use headroom_bench::operations::answer_label;
 
 use crate::measure::timed;
 
-/// Reads a plan from standard input, and prints whether some placement survives its failures and how many seconds
-/// that took: from the plan to the checked proof, as the median of several runs.
+/// Reads a plan from standard input, and prints whether any placement tolerates the required
+/// failures. Also prints the median time in seconds, from validation to the checked proof.
 pub fn run() -> Result<(), String> {
-    let text = std::io::read_to_string(std::io::stdin()).map_err(|problem| problem.to_string())?;
+    let text = std::io::read_to_string(std::io::stdin()).map_err(|error| error.to_string())?;
     let plan = document::decode(&text).map_err(|problem| problem.cause)?;
     let (answer, time) = timed(|| {
         let cluster = validate::check(&plan).cluster?;
@@ -18,6 +18,6 @@ pub fn run() -> Result<(), String> {
         Some(placement::plan(&cluster, cluster.failures, effort))
     });
     let answer = answer.ok_or("the plan has errors")?;
-    println!("{} {}", answer_word(&answer), time.as_secs_f64());
+    println!("{} {}", answer_label(&answer), time.as_secs_f64());
     Ok(())
 }

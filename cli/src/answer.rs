@@ -8,7 +8,7 @@ use headroom::format::text::Outline;
 /// The exit status if there is no result.
 pub const ERROR_STATUS: u8 = 2;
 
-/// What a subcommand prints, and the exit status of the program.
+/// The output and the exit status of a subcommand.
 pub struct Answer {
     /// The content of standard output.
     pub output: Output,
@@ -41,7 +41,7 @@ impl Answer {
         }
     }
 
-    /// No result, only the reasons.
+    /// A failure, with error messages and no output.
     pub fn refused(messages: Refusal) -> Answer {
         Answer {
             output: Output::File(String::new()),
@@ -115,7 +115,7 @@ pub fn messages(problems: &[Problem]) -> Vec<Message> {
     problems.iter().map(Message::problem).collect()
 }
 
-/// The refusal that a problem causes.
+/// Converts a problem to the error type of a subcommand.
 pub fn refusal(problem: Problem) -> Refusal {
     Message::problem(&problem).into()
 }

@@ -8,7 +8,7 @@ use headroom::settings::Effort;
 use headroom::validate::check;
 
 use crate::answer::{Answer, ERROR_STATUS, Output, Refusal};
-use crate::assess::clusters::{self, Found};
+use crate::assess::clusters::{self, Selection};
 use crate::overrides::Overrides;
 use crate::terminal::progress;
 use crate::{fleet, input};
@@ -45,30 +45,30 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             &arguments.overrides,
         )
     };
-    let mut page = Outline::new(arguments.details);
+    let mut outline = Outline::new(arguments.details);
     let status = match (find(&arguments.before)?, find(&arguments.now)?) {
-        (Found::One(before), Found::One(now)) => {
+        (Selection::One(before), Selection::One(after)) => {
             progress::stage("Assessing both plans");
             let titles = input::names([&arguments.before, &arguments.now]);
-            let both = [
+            let plans = [
                 (titles[0].as_str(), &before.plan),
-                (titles[1].as_str(), &now.plan),
+                (titles[1].as_str(), &after.plan),
             ];
-            page.text(0, &compare(both, Effort::THOROUGH));
-            page.mention_details();
-            let has_errors = both.iter().any(|(_, plan)| check(plan).cluster.is_none());
+            outline.text(0, &compare(plans, Effort::THOROUGH));
+            outline.mention_details();
+            let has_errors = plans.iter().any(|(_, plan)| check(plan).cluster.is_none());
             if has_errors { ERROR_STATUS } else { 0 }
         }
-        (before, now) => {
-            let (before, now) = (fleet::assess(before), fleet::assess(now));
-            let changes = now.changes(&before);
-            page.paragraphs(0, changes.is_empty().then_some("Nothing has changed."));
-            page.paragraphs(0, changes);
-            fleet::status(&before).max(fleet::status(&now))
+        (before, after) => {
+            let (before, after) = (fleet::assess(before), fleet::assess(after));
+            let changes = after.changes(&before);
+            outline.paragraphs(0, changes.is_empty().then_some("Nothing has changed."));
+            outline.paragraphs(0, changes);
+            fleet::status(&before).max(fleet::status(&after))
         }
     };
     Ok(Answer {
         status,
-        ..Answer::new(Output::Text(page))
+        ..Answer::new(Output::Text(outline))
     })
 }

@@ -32,7 +32,7 @@ pub struct Arguments {
     platform: Option<(&'static str, PlatformId)>,
     /// One of idle, general (or typical), file-server, database-read, database-write (or busy) and
     /// cache. Without it, idle, typical and busy are compared
-    #[arg(long, value_name = "NAME", value_parser = workload)]
+    #[arg(long, value_name = "NAME", value_parser = parse_workload)]
     workload: Option<WorkloadProfile>,
     /// The number of migration links per host (default: 1)
     #[arg(long, value_name = "N", value_parser = quantity::count, allow_hyphen_values = true)]
@@ -84,12 +84,14 @@ pub struct Arguments {
     json: bool,
 }
 
-fn workload(name: &str) -> Result<WorkloadProfile, String> {
+fn parse_workload(name: &str) -> Result<WorkloadProfile, String> {
     match name {
         "typical" => Ok(WorkloadProfile::General),
         "busy" => Ok(WorkloadProfile::DatabaseWrite),
         key => WorkloadProfile::of_key(key).ok_or_else(|| {
-            let keys = WorkloadProfile::ALL.iter().map(|one| one.word().key);
+            let keys = WorkloadProfile::ALL
+                .iter()
+                .map(|profile| profile.word().key);
             let keys = keys.collect::<Vec<_>>().join(", ");
             format!("Use one of: {keys}, typical, busy.")
         }),

@@ -26,13 +26,13 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             arguments.code
         ))
     })?;
-    let mut page = Outline::new(true);
-    page.heading(&format!("{} ({})", entry.code, entry.severity()));
-    page.blank();
-    page.labeled("Cause:".into(), entry.cause);
-    page.labeled("Fix:".into(), entry.fix);
+    let mut outline = Outline::new(true);
+    outline.heading(&format!("{} ({})", entry.code, entry.severity()));
+    outline.blank();
+    outline.labeled("Cause:".into(), entry.cause);
+    outline.labeled("Fix:".into(), entry.fix);
     if let Some(reference) = entry.see {
-        page.labeled("See:".into(), &format!("docs/{reference}"));
+        outline.labeled("See:".into(), &format!("docs/{reference}"));
     }
-    Ok(Answer::new(Output::Text(page)))
+    Ok(Answer::new(Output::Text(outline)))
 }

@@ -46,7 +46,7 @@ pub struct Arguments {
 
 /// Writes the file.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let opened = clusters::one(
+    let opened = clusters::find_one(
         &arguments.files,
         arguments.cluster.as_deref(),
         &arguments.overrides,
@@ -69,6 +69,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     })
 }
 
+/// Exports a file for one of the fixes of `assess --advice`, which are numbered from 1.
 fn export_fix(analysis: &Analysis, number: u32, kind: &str) -> Result<Exported, String> {
     let fixes = analysis.next_actions(&mut |_| {});
     let fix = fixes.and_then(|fixes| fixes.actions.get(number as usize - 1));

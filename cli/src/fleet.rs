@@ -3,13 +3,13 @@
 use std::path::PathBuf;
 
 use headroom::format::export::{fleet_csv, fleet_markdown};
-use headroom::format::report::fleet::{row, row_of};
+use headroom::format::report::fleet::{row, row_for_cluster};
 use headroom::report::fleet::{Fleet, FleetCluster};
 
 use crate::answer::{Answer, ERROR_STATUS, Output, Refusal, messages};
-use crate::assess::clusters::{self, Found};
+use crate::assess::clusters::{self, Selection};
+use crate::multi_cluster::{fleet_table, in_parallel};
 use crate::overrides::Overrides;
-use crate::several::{in_parallel, table};
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -43,15 +43,15 @@ enum Format {
 
 /// Lists the clusters.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let found = clusters::find(&arguments.files, None, &arguments.overrides)?;
+    let selection = clusters::find(&arguments.files, None, &arguments.overrides)?;
     let find =
         |file: &PathBuf| clusters::find(std::slice::from_ref(file), None, &arguments.overrides);
     let before = arguments.before.as_ref().map(find).transpose()?;
-    let messages = messages(match &found {
-        Found::One(opened) => &opened.problems,
-        Found::Several(each) => &each.problems,
+    let messages = messages(match &selection {
+        Selection::One(opened) => &opened.problems,
+        Selection::Several(imported) => &imported.problems,
     });
-    let (fleet, before) = (assess(found), before.map(assess));
+    let (fleet, before) = (assess(selection), before.map(assess));
     Ok(Answer {
         output: output(&fleet, before.as_ref(), arguments.format),
         messages,
@@ -61,20 +61,20 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
 
 /// The exit status, which is an error unless every cluster has a result.
 pub fn status(fleet: &Fleet) -> u8 {
-    let is_answered = fleet.clusters.iter().all(FleetCluster::is_answered);
-    if is_answered { 0 } else { ERROR_STATUS }
+    let all_assessed = fleet.clusters.iter().all(FleetCluster::is_answered);
+    if all_assessed { 0 } else { ERROR_STATUS }
 }
 
 fn output(fleet: &Fleet, before: Option<&Fleet>, format: Format) -> Output {
     let changes = before.map_or_else(Vec::new, |before| fleet.changes(before));
     match format {
         Format::Text => {
-            let mut page = table(fleet);
+            let mut outline = fleet_table(fleet);
             if !changes.is_empty() {
-                page.heading("Changes");
-                page.paragraphs(1, changes);
+                outline.heading("Changes");
+                outline.paragraphs(1, changes);
             }
-            Output::Text(page)
+            Output::Text(outline)
         }
         Format::Csv => Output::File(fleet_csv(fleet, before)),
         Format::Markdown => Output::File(fleet_markdown(fleet, &changes)),
@@ -82,9 +82,9 @@ fn output(fleet: &Fleet, before: Option<&Fleet>, format: Format) -> Output {
 }
 
 /// Assesses every cluster.
-pub fn assess(found: Found) -> Fleet {
-    let clusters = match found {
-        Found::One(opened) => {
+pub fn assess(selection: Selection) -> Fleet {
+    let clusters = match selection {
+        Selection::One(opened) => {
             let plan = &opened.plan;
             let name = match plan.name.as_str() {
                 "" => "The plan",
@@ -92,7 +92,7 @@ pub fn assess(found: Found) -> Fleet {
             };
             return Fleet::new(vec![row(name, plan)]);
         }
-        Found::Several(each) => each.clusters,
+        Selection::Several(imported) => imported.clusters,
     };
-    Fleet::new(in_parallel(clusters, |cluster| row_of(&cluster)))
+    Fleet::new(in_parallel(clusters, |cluster| row_for_cluster(&cluster)))
 }

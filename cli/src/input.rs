@@ -20,7 +20,7 @@ pub fn read(files: &[PathBuf]) -> Result<Vec<File>, Refusal> {
     let read = |(name, file): (String, &PathBuf)| {
         Ok(File {
             name,
-            content: content(bytes(file)?)?,
+            content: unpack(read_bytes(file)?)?,
         })
     };
     names.into_iter().zip(files).map(read).collect()
@@ -29,7 +29,7 @@ pub fn read(files: &[PathBuf]) -> Result<Vec<File>, Refusal> {
 /// The display name of each file. Links have no name, so they are numbered.
 pub fn names<'f>(files: impl IntoIterator<Item = &'f PathBuf>) -> Vec<String> {
     let mut links = 0;
-    let name = |file: &PathBuf| match link(file) {
+    let name = |file: &PathBuf| match as_link(file) {
         Some(_) => {
             links += 1;
             format!("link {links}")
@@ -43,36 +43,36 @@ pub fn names<'f>(files: impl IntoIterator<Item = &'f PathBuf>) -> Vec<String> {
 }
 
 /// The content of one file or link, or of standard input.
-pub fn bytes(file: &Path) -> Result<Vec<u8>, Refusal> {
-    if let Some(link) = link(file) {
+pub fn read_bytes(file: &Path) -> Result<Vec<u8>, Refusal> {
+    if let Some(link) = as_link(file) {
         return Ok(link.as_bytes().to_vec());
     }
     let bytes = if file == Path::new("-") {
-        progress::hidden_during(|| all_of(io::stdin().lock()))
+        progress::hidden_during(|| read_limited(io::stdin().lock()))
     } else {
-        std::fs::File::open(file).and_then(all_of)
+        std::fs::File::open(file).and_then(read_limited)
     };
-    bytes.map_err(|problem| {
+    bytes.map_err(|error| {
         refusal(Problem::error(
             code::UNREADABLE_FILE,
             Place::Text,
-            format!("“{}” cannot be read: {problem}.", file.display()),
+            format!("“{}” cannot be read: {error}.", file.display()),
             "Check the path and its permissions, or use “-” for standard input.",
         ))
     })
 }
 
 /// The argument as a link, if it looks like one and no such file exists.
-fn link(file: &Path) -> Option<&str> {
+fn as_link(file: &Path) -> Option<&str> {
     let is_link = |text: &&str| {
-        let mut starts = ["http://", "https://", "#"].iter();
-        starts.any(|start| text.starts_with(start)) && !file.exists()
+        let mut prefixes = ["http://", "https://", "#"].iter();
+        prefixes.any(|prefix| text.starts_with(prefix)) && !file.exists()
     };
     file.to_str().filter(is_link)
 }
 
 /// Unpacks a workbook or an archive of tables into sheets, and leaves other content unchanged.
-fn content(bytes: Vec<u8>) -> Result<Content, Refusal> {
+fn unpack(bytes: Vec<u8>) -> Result<Content, Refusal> {
     match headroom_workbook::content(bytes, &mut Progress::new(&mut |_| {})) {
         Content::Refused(problem) => Err(refusal(problem)),
         content => Ok(content),
@@ -80,7 +80,7 @@ fn content(bytes: Vec<u8>) -> Result<Content, Refusal> {
 }
 
 /// Reads at most one byte over the size limit, so that the importer can report the excess.
-fn all_of(source: impl Read) -> io::Result<Vec<u8>> {
+fn read_limited(source: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     source
         .take(limits::IMPORT_BYTES as u64 + 1)

@@ -8,7 +8,7 @@ use headroom::format::{document, logs};
 use headroom::report::migration::learned::learned;
 
 use crate::answer::{Answer, Message, Output, Refusal};
-use crate::assess::clusters::{self, Found};
+use crate::assess::clusters::{self, Selection};
 use crate::input;
 use crate::overrides::Overrides;
 
@@ -39,7 +39,7 @@ pub struct Arguments {
 
 /// Reads the logs, and calibrates the plan.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let Found::One(opened) = clusters::find(
+    let Selection::One(opened) = clusters::find(
         std::slice::from_ref(&arguments.plan),
         None,
         &arguments.overrides,
@@ -65,10 +65,10 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
         (text, None) => return Err(Message::error(text.headline).into()),
         (_, Some(calibrated)) if arguments.write => Output::Json(document::encode(&calibrated)),
         (text, Some(_)) => {
-            let mut page = Outline::new(arguments.details);
-            page.text(0, &text);
-            page.mention_details();
-            Output::Text(page)
+            let mut outline = Outline::new(arguments.details);
+            outline.text(0, &text);
+            outline.mention_details();
+            Output::Text(outline)
         }
     };
     Ok(Answer::new(output))

@@ -39,7 +39,7 @@ pub struct Arguments {
 
 /// Prints the link.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
-    let opened = clusters::one(
+    let opened = clusters::find_one(
         &arguments.files,
         arguments.cluster.as_deref(),
         &arguments.overrides,
@@ -54,33 +54,33 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     } else {
         opened.plan
     };
-    let page = arguments.page.trim_end_matches('#');
+    let base_url = arguments.page.trim_end_matches('#');
     Ok(Answer {
-        output: Output::File(format!("{page}#{}\n", link::encode(&plan))),
+        output: Output::File(format!("{base_url}#{}\n", link::encode(&plan))),
         messages,
         status: 0,
     })
 }
 
-/// The warning for a short link that gives another status, or another result of a check.
+/// Returns a warning if shortening the plan changes its status or the result of a check.
 fn changed_verdict(plan: &Plan, short: &Plan) -> Option<Message> {
-    let (own, shared) = (quick_summary(plan)?, quick_summary(short)?);
-    let mut checks = own.checks.iter().zip(&shared.checks);
-    let (subject, from, to) = if own.status == shared.status {
-        let (own, shared) = checks.find(|(own, shared)| {
-            own.state != shared.state
-                && !(own.state.is_acceptable() && shared.state.is_acceptable())
+    let (original, shortened) = (quick_summary(plan)?, quick_summary(short)?);
+    let mut checks = original.checks.iter().zip(&shortened.checks);
+    let (subject, from, to) = if original.status == shortened.status {
+        let (original, shortened) = checks.find(|(original, shortened)| {
+            original.state != shortened.state
+                && !(original.state.is_acceptable() && shortened.state.is_acceptable())
         })?;
         (
-            format!("{} check", own.key()),
-            own.state.label(),
-            shared.state.label(),
+            format!("{} check", original.key()),
+            original.state.label(),
+            shortened.state.label(),
         )
     } else {
         (
             "status".to_owned(),
-            own.label.as_str(),
-            shared.label.as_str(),
+            original.label.as_str(),
+            shortened.label.as_str(),
         )
     };
     let warning = format!(

@@ -14,13 +14,13 @@ mod fleet;
 mod input;
 mod learn;
 mod link;
+mod multi_cluster;
 mod overrides;
 mod quantity;
 #[cfg(test)]
 mod reference;
 mod save;
 mod serve;
-mod several;
 mod size;
 mod terminal;
 mod what_if;

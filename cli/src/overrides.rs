@@ -41,7 +41,7 @@ pub fn platform_or_version(key: &str) -> Result<(&'static str, PlatformId), Stri
 }
 
 impl Overrides {
-    /// Changes the plans, and drops the import's requests for the values that they now have.
+    /// Applies the overrides to the plans, and removes the import problems that they resolve.
     pub fn apply(&self, mut plans: Vec<&mut Opened>) -> Result<(), Message> {
         if let Some((key, _)) = self.platform {
             for opened in &mut plans {
@@ -57,9 +57,9 @@ impl Overrides {
                 let is_ha_on = assignment.path == "policy.haEnabled"
                     && opened.plan.policy.ha_enabled == Some(true);
                 opened.problems.retain(|problem| {
-                    let is_answered =
+                    let is_resolved =
                         matches!(problem.place, Place::Field(path) if path == assignment.path);
-                    !(is_answered || is_ha_on && problem.code.0 == code::HA_IS_OFF)
+                    !(is_resolved || is_ha_on && problem.code.0 == code::HA_IS_OFF)
                 });
             }
             assignment.require_match(matches).map_err(error)?;

@@ -48,7 +48,7 @@ pub fn duration(text: &str) -> Result<Duration, String> {
         let (number, tail) = rest.split_at(rest.find(char::is_alphabetic).ok_or_else(invalid)?);
         let end = tail.find(|c: char| !c.is_alphabetic());
         let (unit, tail) = tail.split_at(end.unwrap_or(tail.len()));
-        let unit = match unit.to_lowercase().as_str() {
+        let unit_seconds = match unit.to_lowercase().as_str() {
             "ms" | "msec" | "millisecond" | "milliseconds" => 0.001,
             "s" | "sec" | "secs" | "second" | "seconds" => 1.0,
             "m" | "min" | "mins" | "minute" | "minutes" => 60.0,
@@ -56,13 +56,13 @@ pub fn duration(text: &str) -> Result<Duration, String> {
             _ => return Err(invalid()),
         };
         let number = number.trim().parse::<f64>().ok();
-        total += unit * number.filter(|number| *number >= 0.0).ok_or_else(invalid)?;
+        total += unit_seconds * number.filter(|number| *number >= 0.0).ok_or_else(invalid)?;
         rest = tail;
     }
     positive(seconds(total))
 }
 
-/// Parses a whole number from 1.
+/// Parses a positive integer.
 pub fn count(text: &str) -> Result<u32, String> {
     let number = text.trim().parse().ok().filter(|number| *number > 0);
     number.ok_or_else(|| "Enter a whole number greater than zero.".to_owned())
@@ -78,7 +78,7 @@ fn positive<T: Default + PartialEq>(value: T) -> Result<T, String> {
 }
 
 /// Rejects a negative value, and a bare number, which could be in either of the two units.
-fn check_sign_and_unit(text: &str, [one, other]: [&str; 2]) -> Result<(), String> {
+fn check_sign_and_unit(text: &str, [unit, other_unit]: [&str; 2]) -> Result<(), String> {
     let text = text.trim();
     let is_bare = !text.is_empty() && text.chars().all(|c| c.is_ascii_digit() || ".,".contains(c));
     if text.starts_with(['-', '−']) || (is_bare && text.chars().all(|c| "0.,".contains(c))) {
@@ -86,7 +86,7 @@ fn check_sign_and_unit(text: &str, [one, other]: [&str; 2]) -> Result<(), String
     }
     if is_bare {
         return Err(format!(
-            "The unit is missing. Enter {text}{one} or {text}{other}."
+            "The unit is missing. Enter {text}{unit} or {text}{other_unit}."
         ));
     }
     Ok(())

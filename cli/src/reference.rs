@@ -40,7 +40,7 @@ With several clusters, the highest code applies. A pipe that closes early does n
 `serve` exits with 2 unless the CLI was built with `cargo xtask cli`, which embeds the web app.
 ";
 
-fn page() -> String {
+fn render_reference() -> String {
     let mut text = INTRODUCTION.to_owned();
     let mut program = crate::Command::command().disable_help_subcommand(true);
     program.build();
@@ -54,7 +54,9 @@ fn page() -> String {
             usage.trim_start_matches("Usage: "),
         );
         let arguments = command.get_arguments();
-        for argument in arguments.filter(|one| one.get_id() != "help" && !one.is_hide_set()) {
+        for argument in
+            arguments.filter(|argument| argument.get_id() != "help" && !argument.is_hide_set())
+        {
             let _ = writeln!(text, "| `{argument}` | {} |", description(argument));
         }
         let _ = write!(text, "\n```sh\n{}```\n", examples(command));
@@ -94,9 +96,9 @@ fn description(argument: &Arg) -> String {
 }
 
 #[test]
-fn the_page_matches_the_arguments() {
+fn cli_reference_is_up_to_date() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/cli.md");
-    let expected = page();
+    let expected = render_reference();
     if std::env::var_os("HEADROOM_BLESS").is_some() {
         fs::write(&path, &expected).unwrap();
     }

@@ -1,4 +1,4 @@
-//! Writes files atomically, so that a failed write leaves the old content whole.
+//! Writes files atomically, so that a failed write leaves the old content intact.
 
 use std::fs::{self, File, Metadata};
 use std::io::{self, ErrorKind, Write};
@@ -27,7 +27,7 @@ pub fn write(path: &Path, text: &str) -> Result<(), Message> {
 }
 
 fn try_write(path: &Path, bytes: &[u8]) -> io::Result<()> {
-    // Opening the file also refuses a read-only one, which a rename would replace.
+    // Opening fails for a read-only file, which a rename would silently replace.
     let mut file = match File::options().append(true).open(path) {
         Ok(file) => file,
         Err(error) if error.kind() == ErrorKind::NotFound => {

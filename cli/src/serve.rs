@@ -39,7 +39,8 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let fragment = match arguments.files.as_slice() {
         [] => String::new(),
         files => {
-            let opened = clusters::one(files, arguments.cluster.as_deref(), &arguments.overrides)?;
+            let opened =
+                clusters::find_one(files, arguments.cluster.as_deref(), &arguments.overrides)?;
             format!("#{}", link::encode(&opened.plan))
         }
     };

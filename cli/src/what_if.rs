@@ -83,7 +83,7 @@ pub struct Arguments {
 }
 
 /// Splits `SUBJECT,MEMORY,CPUS`, and returns the memory in MiB. The subject may contain commas.
-fn sized<'a>(text: &'a str, example: &str) -> Result<(&'a str, u32, u32), String> {
+fn parse_size_triple<'a>(text: &'a str, example: &str) -> Result<(&'a str, u32, u32), String> {
     let [cpus, memory, subject] = text.rsplitn(3, ',').collect::<Vec<_>>()[..] else {
         return Err(format!("Enter three values, such as {example}."));
     };
@@ -96,7 +96,7 @@ fn sized<'a>(text: &'a str, example: &str) -> Result<(&'a str, u32, u32), String
 }
 
 fn add_vms(text: &str) -> Result<Change, String> {
-    let (count, memory_mib, vcpus) = sized(text, "5,16GiB,4")?;
+    let (count, memory_mib, vcpus) = parse_size_triple(text, "5,16GiB,4")?;
     Ok(Change::AddVms {
         count: quantity::count(count)?,
         memory_mib,
@@ -105,7 +105,7 @@ fn add_vms(text: &str) -> Result<Change, String> {
 }
 
 fn resize_vm(text: &str) -> Result<Change, String> {
-    let (vm, memory_mib, vcpus) = sized(text, "db1,64GiB,8")?;
+    let (vm, memory_mib, vcpus) = parse_size_triple(text, "db1,64GiB,8")?;
     Ok(Change::ResizeVm {
         vm: vm.to_owned(),
         memory_mib,
@@ -114,7 +114,7 @@ fn resize_vm(text: &str) -> Result<Change, String> {
 }
 
 fn add_hosts(text: &str) -> Result<Change, String> {
-    let (count, memory_mib, cores) = sized(text, "1,512GiB,32")?;
+    let (count, memory_mib, cores) = parse_size_triple(text, "1,512GiB,32")?;
     Ok(Change::AddHosts {
         count: quantity::count(count)?,
         memory_mib,
@@ -123,7 +123,7 @@ fn add_hosts(text: &str) -> Result<Change, String> {
 }
 
 fn resize_host(text: &str) -> Result<Change, String> {
-    let (host, memory_mib, cores) = sized(text, "node1,1TiB,32")?;
+    let (host, memory_mib, cores) = parse_size_triple(text, "node1,1TiB,32")?;
     Ok(Change::ResizeHost {
         host: host.to_owned(),
         memory_mib,
@@ -132,13 +132,14 @@ fn resize_host(text: &str) -> Result<Change, String> {
 }
 
 impl Arguments {
+    /// Collects the changes from `--changes` files and from flags. Fails if neither is given.
     fn all_changes(&self) -> Result<Vec<Change>, Refusal> {
-        let mut all = Vec::new();
+        let mut changes = Vec::new();
         for file in &self.changes {
-            let text = String::from_utf8_lossy(&input::bytes(file)?).into_owned();
-            all.extend(format::what_if::changes(&text).map_err(refusal)?);
+            let text = String::from_utf8_lossy(&input::read_bytes(file)?).into_owned();
+            changes.extend(format::what_if::changes(&text).map_err(refusal)?);
         }
-        all.extend(
+        changes.extend(
             [
                 &self.add_hosts,
                 &self.resize_host,
@@ -149,39 +150,39 @@ impl Arguments {
             .flatten()
             .cloned(),
         );
-        all.extend(
+        changes.extend(
             self.remove_vm
                 .iter()
                 .cloned()
                 .map(|vm| Change::RemoveVm { vm }),
         );
-        all.extend(
+        changes.extend(
             self.drain
                 .iter()
                 .cloned()
                 .map(|host| Change::Drain { host }),
         );
-        all.extend(
+        changes.extend(
             self.retire
                 .iter()
                 .cloned()
                 .map(|host| Change::Retire { host }),
         );
-        all.extend(self.fail.iter().cloned().map(|host| Change::Fail { host }));
-        if all.is_empty() && self.changes.is_empty() {
+        changes.extend(self.fail.iter().cloned().map(|host| Change::Fail { host }));
+        if changes.is_empty() && self.changes.is_empty() {
             return Err(Message::error(
                 "No change is specified. Add one, such as --drain HOST or --add-vms 5,16GiB,4.",
             )
             .into());
         }
-        Ok(all)
+        Ok(changes)
     }
 }
 
 /// Checks the changes.
 pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let changes = arguments.all_changes()?;
-    let opened = clusters::one(
+    let opened = clusters::find_one(
         &arguments.files,
         arguments.cluster.as_deref(),
         &arguments.overrides,
@@ -223,7 +224,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let output = if arguments.json {
         Output::Json(format::what_if::to_json(&result))
     } else {
-        Output::Text(outline(&result, arguments))
+        Output::Text(build_outline(&result, arguments))
     };
     Ok(Answer {
         output,
@@ -232,16 +233,16 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     })
 }
 
-fn outline(result: &WhatIf, arguments: &Arguments) -> Outline {
-    let mut page = Outline::new(true);
-    page.text(0, &report::what_if::what_if(result));
+fn build_outline(result: &WhatIf, arguments: &Arguments) -> Outline {
+    let mut outline = Outline::new(true);
+    outline.text(0, &report::what_if::what_if(result));
     if result.steps.is_some() && result.is_placement_known() && arguments.script.is_none() {
-        page.blank();
-        page.paragraphs(0, ["Add --script FILE to save the steps as a script."]);
+        outline.blank();
+        outline.paragraphs(0, ["Add --script FILE to save the steps as a script."]);
     }
     if arguments.link {
-        page.blank();
-        page.verbatim(&format!("#{}", link::encode(&result.plan)));
+        outline.blank();
+        outline.verbatim(&format!("#{}", link::encode(&result.plan)));
     }
-    page
+    outline
 }

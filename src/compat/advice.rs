@@ -10,13 +10,13 @@ pub mod change {
     use crate::model::{HostGroup, Plan};
     use crate::units::Memory;
 
-    /// Adds one host that is like a group's hosts but has this much memory.
+    /// Adds one copy of the `template` host with this much memory.
     #[doc(hidden)]
     #[deprecated = "use `headroom::advice::change::with_hosts`"]
-    pub fn with_host_of(plan: &Plan, like: &HostGroup, memory: Memory) -> Plan {
+    pub fn with_host_of(plan: &Plan, template: &HostGroup, memory: Memory) -> Plan {
         let host = HostGroup {
             memory,
-            ..like.clone()
+            ..template.clone()
         };
         with_hosts(plan, &host, 1)
     }
@@ -41,9 +41,9 @@ pub mod smallest {
     pub fn smallest_host(
         plan: &Plan,
         failures: u32,
-        like: &HostGroup,
+        template: &HostGroup,
         effort: Effort,
     ) -> Option<SmallestHost> {
-        smallest_host_like(plan, failures, like, effort)
+        smallest_host_like(plan, failures, template, effort)
     }
 }

@@ -13,11 +13,11 @@ aliases! {
 }
 
 forward! {
-    fn failing_set(situation: &Situation, hosts: Vec<HostIndex>, effort: Effort)
+    fn failing_set(state: &Situation, hosts: Vec<HostIndex>, effort: Effort)
         -> Option<FailingSet> = survival::failing_set;
-    fn level(situation: &Situation, failures: u32, effort: Effort) -> Level = survival::level;
-    fn levels(situation: &Situation, effort: Effort) -> Vec<Level> = survival::levels;
-    fn test(situation: &Situation, failed: &[HostIndex], effort: Effort) -> Restart = survival::test;
+    fn level(state: &Situation, failures: u32, effort: Effort) -> Level = survival::level;
+    fn levels(state: &Situation, effort: Effort) -> Vec<Level> = survival::levels;
+    fn test(state: &Situation, failed: &[HostIndex], effort: Effort) -> Restart = survival::test;
 }
 
 /// Now `survival::deeper`.
@@ -25,8 +25,8 @@ pub mod deeper {
     use super::{Level, Situation};
 
     forward! {
-        fn count_small(situation: &Situation, levels: &mut Vec<Level>) = survival::deeper::count_small;
-        fn next(situation: &Situation, levels: &[Level], from: u32) -> Option<u32> = survival::deeper::next;
+        fn count_small(state: &Situation, levels: &mut Vec<Level>) = survival::deeper::count_small;
+        fn next(state: &Situation, levels: &[Level], from: u32) -> Option<u32> = survival::deeper::next;
         fn put(levels: &mut Vec<Level>, level: Level) = survival::deeper::put;
     }
 }
@@ -45,9 +45,9 @@ pub mod restart {
     }
 
     forward! {
-        fn restarting_lots(situation: &Situation, failed: &[HostIndex])
-            -> Vec<Lot> = survival::restart::restarting_lots;
-        fn test(situation: &Situation, failed: &[HostIndex], most_steps: u64)
+        fn restarting_lots(state: &Situation, failed: &[HostIndex])
+            -> Vec<Lot> = survival::restart::restarting_batches;
+        fn test(state: &Situation, failed: &[HostIndex], max_steps: u64)
             -> Restart = survival::restart::test;
     }
 }
@@ -61,8 +61,8 @@ pub mod rules {
     use crate::model::Plan;
 
     aliases! {
-        Compared = rules::Compared;
-        FigureTable = rules::FigureTable;
+        Compared = rules::RuleComparison;
+        FigureTable = rules::ValueTable;
         Rule = rules::Rule;
         RuleAnswer = rules::RuleAnswer;
         RuleOptions = rules::RuleOptions;
@@ -73,11 +73,11 @@ pub mod rules {
         fn compare(plan: &Plan, answers: &Answers) -> Vec<Compared> = rules::compare;
         fn compare_with(plan: &Plan, answers: &Answers, options: RuleOptions)
             -> Vec<Compared> = rules::compare_with;
-        fn hosts_to_lose(cluster: &Cluster) -> u32 = rules::hosts_to_lose;
+        fn hosts_to_lose(cluster: &Cluster) -> u32 = rules::target_host_failures;
     }
 }
 
-/// Now `survival::situation`.
+/// Now `survival::placement_state`.
 pub mod situation {
     pub use crate::cluster::Placement;
 
@@ -85,9 +85,9 @@ pub mod situation {
     use crate::packing::Lot;
 
     aliases! {
-        Places<'a> = survival::situation::Places;
+        Places<'a> = survival::placement_state::CapacityViews;
         Situation<'a> = survival::PlacementState;
     }
 
-    forward! { fn into_lots(kinds: Vec<KindIndex>) -> Vec<Lot> = packing::into_lots; }
+    forward! { fn into_lots(kinds: Vec<KindIndex>) -> Vec<Lot> = packing::into_batches; }
 }

@@ -65,7 +65,7 @@ pub mod hosts {
 pub mod levels {
     use headroom_text::chart::levels::*;
 
-    use crate::chart::FULL;
+    use crate::chart::AXIS_LENGTH;
     use crate::survival::{Level, Verdict};
 
     /// The heights of the survived, undecided and failed parts of one level's bar.
@@ -75,8 +75,11 @@ pub mod levels {
     pub struct LevelBar {
         pub failures: u32,
         pub survived: Survived,
+        /// Height of the part for survived failure sets.
         pub yes: f64,
+        /// Height of the part for undecided failure sets.
         pub open: f64,
+        /// Height of the part for failure sets that are not survived.
         pub no: f64,
     }
 
@@ -91,11 +94,11 @@ pub mod levels {
         // A part that is not empty stays visible.
         let height = |sets: u64| match sets {
             0 => 0.0,
-            sets => (sets as f64 / level.sets.max(1) as f64 * FULL).clamp(12.0, FULL),
+            sets => (sets as f64 / level.sets.max(1) as f64 * AXIS_LENGTH).clamp(12.0, AXIS_LENGTH),
         };
-        let no = height(level.failed);
+        let failed = height(level.failed);
         let decided = level.failed.saturating_add(level.survived);
-        let open = height(level.sets.saturating_sub(decided)).min(FULL - no);
+        let undecided = height(level.sets.saturating_sub(decided)).min(AXIS_LENGTH - failed);
         LevelBar {
             failures: level.failures,
             survived: match level.verdict {
@@ -106,10 +109,10 @@ pub mod levels {
             },
             yes: match level.survived {
                 0 => 0.0,
-                _ => FULL - no - open,
+                _ => AXIS_LENGTH - failed - undecided,
             },
-            open,
-            no,
+            open: undecided,
+            no: failed,
         }
     }
 }

@@ -7,20 +7,20 @@ use crate::settings::Setting;
 use crate::units::Memory;
 
 aliases! {
-    HostRoom = cluster::sizing::HostRoom;
-    PolicyInForce = settings::PolicyInForce;
+    HostRoom = cluster::sizing::MemoryBreakdown;
+    PolicyInForce = settings::EffectivePolicy;
 }
 
 forward! {
     fn counted_memory(policy: &PolicyInForce, vm: &VmGroup) -> Memory = cluster::sizing::restart_memory;
-    fn counts(policy: &PolicyInForce, vm: &VmGroup) -> bool = cluster::sizing::counts;
+    fn counts(policy: &PolicyInForce, vm: &VmGroup) -> bool = cluster::sizing::is_counted;
     fn explain_host_room(plan: &Plan, policy: &PolicyInForce, host: &HostGroup)
-        -> Explanation = cluster::sizing::explain_host_room;
+        -> Explanation = cluster::sizing::explain_host_memory;
     fn host_capacity(plan: &Plan, policy: &PolicyInForce, host: &HostGroup)
         -> Size = cluster::sizing::host_capacity;
     fn host_reserve(plan: &Plan, host: &HostGroup) -> Setting<Memory> = settings::host::host_reserve;
     fn host_room(plan: &Plan, policy: &PolicyInForce, host: &HostGroup)
-        -> HostRoom = cluster::sizing::host_room;
+        -> HostRoom = cluster::sizing::memory_breakdown;
     fn vm_demand(plan: &Plan, policy: &PolicyInForce, vm: &VmGroup) -> Size = cluster::sizing::vm_demand;
     fn vm_overhead(plan: &Plan, policy: &PolicyInForce, vm: &VmGroup)
         -> Memory = cluster::sizing::vm_overhead;

@@ -6,7 +6,7 @@ use crate::units::{QuantityError, parse_count};
 
 forward! {
     fn names(text: &str) -> Vec<String> = base::form_text::names;
-    fn places(text: &str) -> Vec<String> = base::form_text::places;
+    fn places(text: &str) -> Vec<String> = base::form_text::positional_names;
 }
 
 /// The key and the label of an option.
@@ -57,7 +57,7 @@ pub fn optional_text(text: &str) -> Option<String> {
 pub fn chosen<T: Copy>(key: &str, options: &[(T, Choice)]) -> Result<T, String> {
     options
         .iter()
-        .find(|(_, (known, _))| *known == key)
+        .find(|(_, (candidate, _))| *candidate == key)
         .map(|(value, _)| *value)
         .ok_or_else(|| "Choose one of the options.".to_owned())
 }
@@ -79,7 +79,7 @@ pub fn words<T>(options: &[(T, Choice)]) -> Vec<Choice> {
 pub fn key_of<T: PartialEq>(value: T, options: &[(T, Choice)]) -> &'static str {
     options
         .iter()
-        .find(|(known, _)| *known == value)
+        .find(|(candidate, _)| *candidate == value)
         .map_or("", |(_, (key, _))| key)
 }
 

@@ -1,4 +1,4 @@
-//! Migration times, with their former names.
+//! Re-exports the migration model, and adds its names from earlier releases.
 
 use headroom_assess::migration::*;
 
@@ -22,7 +22,7 @@ pub type HostDrain = Drains;
 #[doc(hidden)]
 #[deprecated = "use `headroom::migration::schedule::drain_host`"]
 pub fn drain_times(plan: &Plan, on_host: &[(usize, u64)]) -> HostDrain {
-    estimate(plan, &Environment::of(plan), on_host)
+    estimate(plan, &Environment::from_plan(plan), on_host)
 }
 
 /// Closed-form estimates of the time to empty a host.
@@ -34,33 +34,36 @@ pub mod drain {
     use crate::migration::precopy::Migration;
     use crate::units::ByteRate;
 
+    /// The estimate for one migration method.
     pub type Drain = drain::Drain;
 
+    /// Estimates a drain by live migration, from `(migration, VM count)` pairs.
     pub fn live(
         vms: &[(Migration, u64)],
-        together: impl Fn(u64) -> ByteRate,
+        total_goodput: impl Fn(u64) -> ByteRate,
         concurrent: u32,
     ) -> Drain {
-        drain::live(vms, together, concurrent)
+        drain::estimate_live(vms, total_goodput, concurrent)
     }
 
+    /// Estimates a drain by saving and restoring, from `(migration, VM count)` pairs.
     pub fn quick(vms: &[(Option<Quick>, u64)], concurrent: u32) -> Drain {
-        drain::quick(vms, concurrent)
+        drain::estimate_quick(vms, concurrent)
     }
 }
 
 /// Ranges of migration times.
 pub mod band {
-    use headroom_assess::migration::band::*;
+    use headroom_assess::migration::ranges::*;
 
     use crate::migration::{Environment, range};
     use crate::model::{Plan, VmGroup};
 
     /// The ranges for live migration, quick migration and a host failure.
     #[doc(hidden)]
-    #[deprecated = "use `headroom::migration::band::Bands`"]
-    pub fn of(plan: &Plan, group: &VmGroup) -> (Option<Band>, Option<Range>, Range) {
-        let environment = Environment::of(plan);
+    #[deprecated = "use `headroom::migration::ranges::RangeSampler`"]
+    pub fn of(plan: &Plan, group: &VmGroup) -> (Option<MigrationRanges>, Option<Range>, Range) {
+        let environment = Environment::from_plan(plan);
         (
             live(&environment, group),
             quick(&environment, group),
@@ -85,7 +88,8 @@ pub mod goodput {
         alone(&network)
     }
 
-    /// The slowest link, in whole Mbit/s, that reaches a goodput; `None` if no speed does.
+    /// Finds the slowest link, in whole Mbit/s, that reaches `goodput`, by bisection. Returns
+    /// `None` if no speed does.
     #[doc(hidden)]
     #[deprecated = "use `headroom::migration::Environment::link_speed_for`"]
     pub fn link_speed_for(network: &NetworkInForce, goodput: ByteRate) -> Option<BitRate> {
@@ -106,14 +110,14 @@ pub mod goodput {
 /// Changes that make a live migration converge.
 pub mod help {
     #[doc(hidden)]
-    pub use headroom_assess::migration::help::Change as Way;
+    pub use headroom_assess::migration::convergence::Change as Way;
 
     use crate::migration::{Environment, VmInputs};
 
     forward! { fn ways(environment: &Environment, vm: &VmInputs) -> Vec<Way> = migration::help::changes; }
 }
 
-/// Now `settings`.
+/// The former location of these types, which are now in `settings`.
 #[doc(hidden)]
 pub mod network {
     pub use crate::settings::{NetworkInForce, StorageInForce};
@@ -167,9 +171,10 @@ pub mod workload {
 
     /// In the order of the variants of [`WorkloadProfile`].
     static PROFILES: LazyLock<Vec<Profile>> = LazyLock::new(|| {
-        let mut all: Vec<Profile> = WorkloadProfile::ALL.iter().copied().map(profile).collect();
-        all.sort_by_key(|profile| profile.id as usize);
-        all
+        let mut profiles: Vec<Profile> =
+            WorkloadProfile::ALL.iter().copied().map(profile).collect();
+        profiles.sort_by_key(|profile| profile.id as usize);
+        profiles
     });
 
     fn profile(id: WorkloadProfile) -> Profile {
@@ -177,7 +182,8 @@ pub mod workload {
             profile: id,
             ..Workload::default()
         };
-        // Each KiB of this amount is a hundredth of a percent.
+        // With 10,000 KiB in use, the working set in KiB equals its share in hundredths of a
+        // percent.
         let defaults = WorkloadInForce::of(&workload, Memory::from_kib(10_000));
         Profile {
             id,
@@ -224,7 +230,7 @@ pub mod workload {
                 ..VmGroup::new("", in_use, 1)
             };
             // The platform only supplies a default for the memory in use.
-            let current = workload::WorkloadInForce::of(&group, PlatformId::Proxmox);
+            let current = workload::EffectiveWorkload::from_group(&group, PlatformId::Proxmox);
             WorkloadInForce {
                 pattern: current.pattern.value,
                 dirty_rate: current.dirty_rate,

@@ -39,6 +39,7 @@ pub mod chart;
 pub mod demand;
 pub mod entry;
 pub mod format;
+mod methods;
 pub mod migration;
 pub mod outage;
 pub mod placement;
@@ -50,7 +51,7 @@ pub mod report;
 pub mod blame {
     pub use crate::assess::blocking_rules::VmRule as Rule;
 
-    aliases! { Blame = assess::blocking_rules::Blame; }
+    aliases! { Blame = assess::blocking_rules::BlockingRules; }
 }
 
 /// Now `base::explain`.

@@ -12,7 +12,7 @@ use crate::settings::Setting;
 
 /// The operations settings that do not depend on the platform, with their defaults filled in.
 #[doc(hidden)]
-#[deprecated = "use `headroom::settings::OperationsInForce`"]
+#[deprecated = "use `headroom::settings::EffectiveOperations`"]
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Habits {
     pub patches_per_year: Setting<u32>,
@@ -29,15 +29,15 @@ impl Habits {
     pub fn of(operations: &Operations) -> Habits {
         let mut plan = Plan::empty("", PlatformId::Proxmox);
         plan.operations.clone_from(operations);
-        let all = OperationsInForce::of(&plan);
+        let effective = OperationsInForce::from_plan(&plan);
         Habits {
-            patches_per_year: all.patches_per_year,
-            patch_minutes: all.patch_minutes,
-            hosts_at_once: all.hosts_at_once,
-            host_mtbf_hours: all.host_mtbf_hours,
-            repair_hours: all.repair_hours,
-            cross_subnet: all.cross_subnet,
-            application_seconds: all.application_seconds,
+            patches_per_year: effective.patches_per_year,
+            patch_minutes: effective.patch_minutes,
+            hosts_at_once: effective.hosts_at_once,
+            host_mtbf_hours: effective.host_mtbf_hours,
+            repair_hours: effective.repair_hours,
+            cross_subnet: effective.cross_subnet,
+            application_seconds: effective.application_seconds,
         }
     }
 }
@@ -50,7 +50,7 @@ pub mod timeline {
     use crate::compat::ranges::{End, scaled};
     use crate::model::VmGroup;
 
-    /// The best, likely or worst time that a VM takes to boot alone.
+    /// The best, likely or worst boot time of a VM while no other VM is booting.
     #[doc(hidden)]
     #[deprecated = "use `headroom::migration::boot`"]
     pub fn boot(group: &VmGroup, end: End) -> Duration {

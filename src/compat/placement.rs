@@ -5,12 +5,12 @@ pub use crate::cluster::Planned;
 #[doc(hidden)]
 pub use crate::packing::{assign, bounds, exact, fitting, portfolio, prices};
 
-/// Now the root module `packing`.
+/// The former location of the top-level module `packing`.
 #[doc(hidden)]
 pub mod packing {
     pub use crate::packing::{Need, Order};
 
-    use crate::cluster::Rooms;
+    use crate::cluster::FreeCapacity;
     use crate::packing::Fit;
 
     aliases! {
@@ -34,9 +34,9 @@ pub mod packing {
     /// Packs VMs greedily.
     #[deprecated = "use `headroom::packing::pack`"]
     pub fn pack(
-        rooms: &mut Rooms,
+        free: &mut FreeCapacity,
         weights: &Weights,
-        lots: &[Lot],
+        batches: &[Lot],
         need: Need,
         rule: Rule,
     ) -> Packing {
@@ -46,6 +46,6 @@ pub mod packing {
             Rule::WorstFit => Fit::Worst,
             Rule::DotProduct => Fit::DotProduct,
         };
-        crate::packing::pack(rooms, weights, lots, need, fit)
+        crate::packing::pack(free, weights, batches, need, fit)
     }
 }

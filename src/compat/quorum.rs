@@ -1,4 +1,5 @@
-//! Quorum arithmetic. Now `survival::quorum`, which also models the loss of the witness.
+//! The quorum API of earlier releases. It wraps `survival::quorum`, which also models a failure of
+//! the witness.
 
 #![deprecated = "use `headroom::survival::quorum`"]
 
@@ -6,8 +7,8 @@ pub use crate::survival::quorum::Chance;
 
 use crate::cluster::Cluster;
 use crate::model::{QuorumRule, Witness};
-use crate::settings::PolicyInForce;
-use crate::survival::quorum::{self, Loss};
+use crate::settings::EffectivePolicy;
+use crate::survival::quorum::{self, LostVotes};
 
 forward! { fn survivors_needed(votes: u32) -> u32 = survival::quorum::survivors_needed; }
 
@@ -22,27 +23,31 @@ pub struct Voting {
 impl Voting {
     /// The number of votes; `None` if the rule counts none.
     pub fn votes(self) -> Option<u32> {
-        self.current().votes(Loss::of_hosts(0))
+        self.to_inner().votes(LostVotes::from_hosts(0))
     }
 
-    /// Whether quorum survives `now` simultaneous host failures after `before` sequential ones.
-    pub fn survives(self, before: u32, now: u32) -> bool {
-        self.current()
-            .survives(Loss::of_hosts(before), Loss::of_hosts(now))
+    /// Whether quorum survives `failures` simultaneous host failures that follow `earlier_failures`
+    /// sequential ones.
+    pub fn survives(self, earlier_failures: u32, failures: u32) -> bool {
+        self.to_inner().survives(
+            LostVotes::from_hosts(earlier_failures),
+            LostVotes::from_hosts(failures),
+        )
     }
 
-    /// Like [`Voting::survives`], but also reports an even chance.
-    pub fn chance(self, before: u32, now: u32) -> Chance {
-        self.current().chance(Loss::of_hosts(before), now)
+    /// Like [`Voting::survives`], but distinguishes the case in which quorum has an even chance.
+    pub fn chance(self, earlier_failures: u32, failures: u32) -> Chance {
+        self.to_inner()
+            .chance(LostVotes::from_hosts(earlier_failures), failures)
     }
 
-    /// Whether quorum survives if the witness fails together with `now` hosts.
-    pub fn survives_without_witness(self, now: u32) -> bool {
-        self.current()
-            .survives_without_witness(Loss::of_hosts(0), now)
+    /// Whether quorum survives if the witness fails together with `failures` hosts.
+    pub fn survives_without_witness(self, failures: u32) -> bool {
+        self.to_inner()
+            .survives_without_witness(LostVotes::from_hosts(0), failures)
     }
 
-    fn current(self) -> quorum::Voting {
+    fn to_inner(self) -> quorum::Voting {
         quorum::Voting {
             hosts: self.hosts,
             rule: self.rule,
@@ -56,57 +61,57 @@ impl Voting {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Quorum {
     pub voting: Voting,
-    current: quorum::Quorum,
+    inner: quorum::Quorum,
 }
 
 impl Quorum {
     /// The quorum of a cluster under a policy's rule and witness.
-    pub fn of(cluster: &Cluster, policy: &PolicyInForce) -> Quorum {
+    pub fn of(cluster: &Cluster, policy: &EffectivePolicy) -> Quorum {
         let mut cluster = cluster.clone();
         cluster.voters.rule = policy.quorum.value;
         cluster.voters.witness = policy.witness.value;
-        Quorum::wrap(quorum::Quorum::of(&cluster))
+        Quorum::wrap(quorum::Quorum::from_cluster(&cluster))
     }
 
     /// How many failure units can fail simultaneously.
     pub fn at_once(&self) -> u32 {
-        self.current.at_once().unwrap_or(0)
+        self.inner.tolerated_simultaneous().unwrap_or(0)
     }
 
     /// How many failure units can fail in sequence.
     pub fn one_after_another(&self) -> u32 {
-        self.current.one_after_another().unwrap_or(0)
+        self.inner.tolerated_sequential().unwrap_or(0)
     }
 
     /// How many failure units can fail in the order that the plan specifies.
     pub fn survived(&self) -> u32 {
-        self.current.survived().unwrap_or(0)
+        self.inner.tolerated_failures().unwrap_or(0)
     }
 
     /// The same quorum with another witness.
     pub fn with_witness(&self, witness: Witness) -> Quorum {
-        Quorum::wrap(self.current.with_witness(witness))
+        Quorum::wrap(self.inner.with_witness(witness))
     }
 
     /// Whether the rule counts votes.
     pub fn counts_votes(&self) -> bool {
-        self.current.counts_votes()
+        self.inner.counts_votes()
     }
 
-    fn wrap(current: quorum::Quorum) -> Quorum {
+    fn wrap(inner: quorum::Quorum) -> Quorum {
         let quorum::Voting {
             hosts,
             rule,
             witness,
             ..
-        } = current.voting;
+        } = inner.voting;
         Quorum {
             voting: Voting {
                 hosts,
                 rule,
                 witness,
             },
-            current,
+            inner,
         }
     }
 }

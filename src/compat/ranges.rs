@@ -9,7 +9,7 @@ use std::time::Duration;
 pub use crate::settings::ranges::Unsure;
 
 use crate::settings::Setting;
-use crate::settings::priors::INPUTS;
+use crate::settings::priors::INPUT_COUNT;
 use crate::units::{ByteRate, Percent, seconds};
 
 aliases! { Range = settings::ranges::Range; }
@@ -24,29 +24,30 @@ pub enum End {
 
 /// One [`End`] for each input.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Case([End; INPUTS]);
+pub struct Case([End; INPUT_COUNT]);
 
 impl Case {
-    /// Sets all inputs to one end.
+    /// Uses the same end of the range for every input.
     pub fn all(end: End) -> Case {
-        Case([end; INPUTS])
+        Case([end; INPUT_COUNT])
     }
 
-    /// Sets one input to an end and leaves the others likely.
+    /// Uses `end` for one input, and the likely value for all others.
     pub fn only(input: Unsure, end: End) -> Case {
         let mut case = Case::all(End::Likely);
         case.0[input as usize] = end;
         case
     }
 
-    /// The end of an input.
+    /// The end of the range that this case uses for `input`.
     pub fn end(self, input: Unsure) -> End {
         self.0[input as usize]
     }
 }
 
 impl End {
-    /// The percentage of its likely value for an amount of which more is worse.
+    /// The scale factor, in percent of the likely value, for an amount where higher is worse. A
+    /// value that the user entered has a narrower range than a default.
     pub fn amount(self, is_entered: bool) -> u64 {
         match (self, is_entered) {
             (End::Likely, _) => 100,
@@ -57,7 +58,7 @@ impl End {
         }
     }
 
-    /// The percentage of its likely value for memory in use.
+    /// The scale factor for memory in use, in percent of the likely value.
     pub fn memory(self, is_entered: bool) -> u64 {
         match (self, is_entered) {
             (End::Likely, _) | (End::Worst, false) => 100,
@@ -67,7 +68,7 @@ impl End {
         }
     }
 
-    /// The percentage of its likely value for a share of links or storage.
+    /// The scale factor for the available share of link or storage throughput.
     pub fn share(self, is_entered: bool) -> Percent {
         Percent::new(match (self, is_entered) {
             (End::Best | End::Likely, _) => 100,
@@ -76,7 +77,7 @@ impl End {
         })
     }
 
-    /// The other end, for an input of which more is better.
+    /// Swaps best and worst, for an input where higher is better.
     pub fn opposite(self) -> End {
         match self {
             End::Best => End::Worst,
@@ -85,7 +86,7 @@ impl End {
         }
     }
 
-    /// Scales a number of which more is worse, rounding up.
+    /// Scales a number where higher is worse, rounding up.
     pub fn number(self, setting: Setting<u32>) -> u32 {
         let percent = self.amount(!setting.is_default());
         let scaled = (u64::from(setting.value) * percent).div_ceil(100);
@@ -103,10 +104,10 @@ impl End {
     }
 }
 
-/// The range of a time of which more is worse.
+/// The range around a likely duration, where longer is worse.
 pub fn amount(time: Duration, is_entered: bool) -> Range {
-    let at = |end: End| scaled(time, end.amount(is_entered));
-    Range::around(time, at(End::Best), Some(at(End::Worst)))
+    let time_at = |end: End| scaled(time, end.amount(is_entered));
+    Range::around(time, time_at(End::Best), Some(time_at(End::Worst)))
 }
 
 pub(super) fn scaled(time: Duration, percent: u64) -> Duration {

@@ -1,4 +1,4 @@
-//! The text of the answers, with its former names.
+//! Re-exports the report text, and adds its names from earlier releases.
 
 #[doc(hidden)]
 pub use crate::base::Status;
@@ -40,7 +40,7 @@ pub mod levels {
 
     use crate::survival::{Level, Verdict};
 
-    /// The most hosts that can fail. Considers capacity only, not quorum or storage.
+    /// The maximum number of hosts that can fail. Considers capacity only, not quorum or storage.
     #[doc(hidden)]
     #[deprecated = "use `headroom::assess::Answers::tolerated`"]
     pub fn tolerated(levels: &[Level]) -> Option<u32> {
@@ -59,7 +59,7 @@ pub mod migration {
     use crate::format::report::drain::estimate_each;
     use crate::model::{Plan, WorkloadProfile};
     use crate::settings::choices::Choice;
-    use crate::settings::ranges::Unsure;
+    use crate::settings::ranges::UncertainInput;
     use crate::units::duration;
 
     /// The name of each host in service, with the estimated times to empty it.
@@ -71,7 +71,7 @@ pub mod migration {
 
     /// A sentence about the host that takes longest to empty.
     #[doc(hidden)]
-    #[deprecated = "use `headroom::report::operations::night`"]
+    #[deprecated = "use `headroom::report::operations::maintenance_window`"]
     pub fn drains_takeaway(drains: &[(String, HostDrain)]) -> String {
         let live = drains
             .iter()
@@ -98,7 +98,7 @@ pub mod migration {
         profile.word().phrase
     }
 
-    forward! { fn unsure(input: Unsure) -> &'static str = settings::ranges::Unsure::phrase; }
+    forward! { fn unsure(input: UncertainInput) -> &'static str = settings::ranges::UncertainInput::phrase; }
 }
 
 /// Text about the moves that make a cluster safe.

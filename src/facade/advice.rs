@@ -1,16 +1,24 @@
 //! Capacity planning: purchases, moves, growth and costs.
 
 pub use headroom_analysis::advice::{
-    At, Enclosed, Frontier, Growth, Mix, Next, Purchases, SmallestHost, Tried, Worth,
-    frontier::frontier, growth::growth, growth_otherwise, hosts_to_buy, is_new, next::next,
-    purchases, worth::worth,
+    Bracket, BracketEnd, CostComparison, Frontier, Growth, Mix, Purchases, RecommendedActions,
+    SmallestHost, Trial, compare_costs, frontier::frontier, growth::growth, growth_alternatives,
+    hosts_to_buy, is_new, purchases, recommend_actions,
 };
 
 #[doc(hidden)]
+pub use self::{bracket as enclose, fixes as next, power_off as off, spare_value as worth};
+#[doc(hidden)]
 pub use crate::compat::advice::*;
+#[doc(hidden)]
+pub use headroom_analysis::advice::{
+    Bracket as Enclosed, BracketEnd as At, CostComparison as Worth, RecommendedActions as Next,
+    Trial as Tried, compare_costs as worth, growth_alternatives as growth_otherwise,
+    recommend_actions as next,
+};
 
-/// Greedy load balancing: moves VMs from the fullest host to the emptiest permitted one, using as
-/// few moves as bring it below a threshold.
+/// Greedy load balancing, which moves VMs from hosts above a load threshold to the emptiest
+/// permitted host, with as few moves as it can.
 pub mod balance {
     pub use headroom_analysis::advice::balance::{Balance, LEVELS, Level, balance};
 }
@@ -18,17 +26,24 @@ pub mod balance {
 /// Builds modified plans with more hosts, more VMs or another placement.
 pub mod change {
     pub use headroom_analysis::advice::change::{
-        is_new, placed, places, sites_of_new, tolerating, vms_alone, with_hosts, with_hosts_in,
-        with_vms,
+        host_names_by_group, is_new, placed, sites_of_new, tolerating, with_hosts, with_hosts_in,
+        with_vms, without_hosts,
     };
 
     #[doc(hidden)]
     pub use crate::compat::advice::change::*;
+    #[doc(hidden)]
+    pub use headroom_analysis::advice::change::{
+        host_names_by_group as places, without_hosts as vms_alone,
+    };
 }
 
-/// Bounds the threshold of a monotone test by doubling and bisection.
-pub mod enclose {
-    pub use headroom_analysis::advice::enclose::{At, Enclosed};
+/// Brackets the threshold of a monotone test by doubling and bisection.
+pub mod bracket {
+    pub use headroom_analysis::advice::bracket::{Bracket, BracketEnd};
+
+    #[doc(hidden)]
+    pub use headroom_analysis::advice::bracket::{Bracket as Enclosed, BracketEnd as At};
 }
 
 /// Computes the Pareto frontier of additional VMs of two sizes.
@@ -39,11 +54,14 @@ pub mod frontier {
 /// Finds the month in which a growing cluster is full, by bisection.
 pub mod growth {
     pub use headroom_analysis::advice::growth::{
-        Growth, MAX_MONTHS, Otherwise, further_vms, grown, growth, growth_otherwise,
+        Growth, GrowthAlternatives, MAX_MONTHS, added_vms, grown, growth, growth_alternatives,
     };
 
     #[doc(hidden)]
-    pub use headroom_analysis::advice::growth::MAX_MONTHS as MOST_MONTHS;
+    pub use headroom_analysis::advice::growth::{
+        GrowthAlternatives as Otherwise, MAX_MONTHS as MOST_MONTHS, added_vms as further_vms,
+        growth_alternatives as growth_otherwise,
+    };
 }
 
 /// The number of VMs that can be added with no other change, while every check still passes.
@@ -72,37 +90,64 @@ pub mod moves {
     #[doc(hidden)]
     pub use crate::compat::advice::moves::*;
     #[doc(hidden)]
-    pub use headroom_analysis::advice::moves::between;
+    pub use headroom_analysis::advice::moves::{time_between_hosts, time_between_hosts as between};
 }
 
 /// Recommended actions, each verified by assessing the plan that it leads to.
-pub mod next {
-    pub use headroom_analysis::advice::next::{
-        Action, Bought, Fix, Lack, Mend, Moved, Next, Outlook, Step, next, next_while_found,
+pub mod fixes {
+    pub use headroom_analysis::advice::fixes::{
+        Action, Deficiency, Fix, HostPurchase, PlacementChange, PlanEvaluation, RecommendedActions,
+        SettingChange, Step, recommend_actions, recommend_with_progress,
+    };
+
+    #[doc(hidden)]
+    pub use self::{evaluation as outlook, setting_change as mend};
+    #[doc(hidden)]
+    pub use headroom_analysis::advice::fixes::{
+        Deficiency as Lack, HostPurchase as Bought, PlacementChange as Moved,
+        PlanEvaluation as Outlook, RecommendedActions as Next, SettingChange as Mend,
+        recommend_actions as next, recommend_with_progress as next_while_found,
     };
 
     /// Setting changes that fix problems found in the plan itself.
-    pub mod mend {
-        pub use headroom_analysis::advice::next::mend::Mend;
+    pub mod setting_change {
+        pub use headroom_analysis::advice::fixes::setting_change::SettingChange;
+
+        #[doc(hidden)]
+        pub use headroom_analysis::advice::fixes::setting_change::SettingChange as Mend;
     }
 
     /// The assessment of a candidate plan, and the comparison of two.
-    pub mod outlook {
-        pub use headroom_analysis::advice::next::outlook::{Lack, Outlook};
+    pub mod evaluation {
+        pub use headroom_analysis::advice::fixes::evaluation::{Deficiency, PlanEvaluation};
+
+        #[doc(hidden)]
+        pub use headroom_analysis::advice::fixes::evaluation::{
+            Deficiency as Lack, PlanEvaluation as Outlook,
+        };
     }
 
     /// The steps that an action can contain, and their relative cost.
     pub mod step {
-        pub use headroom_analysis::advice::next::step::{Bought, Cost, Moved, Step};
+        pub use headroom_analysis::advice::fixes::step::{
+            Cost, HostPurchase, PlacementChange, Step,
+        };
+
+        #[doc(hidden)]
+        pub use headroom_analysis::advice::fixes::step::{
+            HostPurchase as Bought, PlacementChange as Moved,
+        };
     }
 }
 
-/// Finds how many hosts can be powered off overnight.
-pub mod off {
-    pub use headroom_analysis::advice::off::{Off, off};
+/// Finds how many hosts can be powered off overnight, by bisection over a fixed shutdown order.
+pub mod power_off {
+    pub use headroom_analysis::advice::power_off::{PowerOffAdvice, hosts_to_power_off};
 
     #[doc(hidden)]
-    pub use headroom_analysis::advice::off::Obstacle;
+    pub use headroom_analysis::advice::power_off::{
+        Obstacle, PowerOffAdvice as Off, hosts_to_power_off as off,
+    };
 }
 
 /// Finds the least memory that a single additional host needs, by bisection in fixed steps.
@@ -117,16 +162,24 @@ pub mod smallest {
 
 /// Rates each host as the location of a new VM, by assessing the plan with the VM on it.
 pub mod start {
-    pub use headroom_analysis::advice::start::{MAX_STARS, Start, Starts, starts};
+    pub use headroom_analysis::advice::start::{HostRating, HostRatings, MAX_STARS, rate_hosts};
 
     #[doc(hidden)]
-    pub use headroom_analysis::advice::start::MAX_STARS as MOST_STARS;
+    pub use headroom_analysis::advice::start::{
+        HostRating as Start, HostRatings as Starts, MAX_STARS as MOST_STARS, rate_hosts as starts,
+    };
 }
 
 /// Compares the yearly cost of tolerating no, one and two host failures.
-pub mod worth {
-    pub use headroom_analysis::advice::worth::{
-        Amount, Amounts, Edition, Level, Windows, Worth, hypervisor_cores, of_all_hosts, plays_all,
-        protection, windows, windows_cores, worth,
+pub mod spare_value {
+    pub use headroom_analysis::advice::spare_value::{
+        Amount, Amounts, CostComparison, Edition, Level, Windows, cluster_cost, compare_costs,
+        hypervisor_cores, protection, simulates_all_failures, windows, windows_cores,
+    };
+
+    #[doc(hidden)]
+    pub use headroom_analysis::advice::spare_value::{
+        CostComparison as Worth, cluster_cost as of_all_hosts, compare_costs as worth,
+        simulates_all_failures as plays_all,
     };
 }

@@ -1,6 +1,9 @@
-//! `Analysis`: the one place that runs analyses of a plan.
+//! `Analysis`, the entry point for all analyses of a plan.
 
 pub use headroom_analysis::analysis::{
     Analysis, FullestDrain, Maintenance, PlacementChoice, PlacementChoices, Scope, WindowFit,
-    other_may_fail,
+    other_failure_tolerance,
 };
+
+#[doc(hidden)]
+pub use headroom_analysis::analysis::other_failure_tolerance as other_may_fail;

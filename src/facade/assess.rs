@@ -2,16 +2,22 @@
 
 pub use headroom_assess::assess::{
     Answers, Assessment, Basis, FailureOutcome, FailureRank, FailureResult, Failures,
-    RankedFailure, Refined, RestartBlocker, RestartHeadroom, RestartLimit, Tested, assess,
-    assess_loss,
+    RankedFailure, Refined, RestartBlocker, RestartHeadroom, RestartLimit, TestedPlacement, assess,
+    assess_failures,
 };
 
 #[doc(hidden)]
-pub use headroom_assess::assess::{tested_placement, times_away};
+pub use headroom_assess::assess::{
+    TestedPlacement as Tested, assess_failures as assess_loss, downtimes_ignoring_capacity,
+    downtimes_ignoring_capacity as times_away, tested_placement,
+};
 
 /// Finds the placement rules that make a plan unsafe.
 pub mod blocking_rules {
-    pub use headroom_assess::assess::blocking_rules::{Blame, VmRule};
+    pub use headroom_assess::assess::blocking_rules::{BlockingRules, VmRule};
+
+    #[doc(hidden)]
+    pub use headroom_assess::assess::blocking_rules::BlockingRules as Blame;
 }
 
 /// The verdict as a list of checks, evaluated for the plan's target and the tested placement.
@@ -22,7 +28,10 @@ pub mod checks {
     };
 
     #[doc(hidden)]
-    pub use headroom_assess::assess::checks::{what_goes_wrong, what_is_short};
+    pub use headroom_assess::assess::checks::{
+        describe_effect, describe_effect as what_goes_wrong, describe_shortfall,
+        describe_shortfall as what_is_short,
+    };
 
     /// The `cpu` check: the ratio of vCPUs to physical cores, and the measured load, after the
     /// target failures.
@@ -34,13 +43,21 @@ pub mod checks {
     #[doc(hidden)]
     pub mod words {
         pub use headroom_assess::assess::checks::words::{
-            MAX_NAMES, any_of, failed_clause, failure_noun, failures_clause, host_names, memory_up,
-            order, shortfall, vm_name, vm_names, vms_of,
+            MAX_NAMES, any_of, failed_clause, failure_noun, failures_clause, host_names,
+            memory_rounded_up, order_suffix, shortfall, vm_name, vm_names, vms_of,
+        };
+
+        #[doc(hidden)]
+        pub use headroom_assess::assess::checks::words::{
+            memory_rounded_up as memory_up, order_suffix as order,
         };
     }
 }
 
 /// Repeats the failure analysis with two other ways to count memory.
 pub mod variants {
-    pub use headroom_assess::assess::variants::{Count, Variant};
+    pub use headroom_assess::assess::variants::{MemoryAccounting, Variant};
+
+    #[doc(hidden)]
+    pub use headroom_assess::assess::variants::MemoryAccounting as Count;
 }

@@ -18,7 +18,13 @@ pub mod explain {
 /// Parses form input for name lists and disks, and warns about ambiguous memory amounts.
 pub mod form_text {
     pub use headroom_model::base::form_text::{
-        Holder, disk_text, disks, doubt_about_memory, names, places,
+        MemoryOwner, ambiguous_memory_warning, disk_text, disks, names, positional_names,
+    };
+
+    #[doc(hidden)]
+    pub use headroom_model::base::form_text::{
+        MemoryOwner as Holder, ambiguous_memory_warning as doubt_about_memory,
+        positional_names as places,
     };
 }
 
@@ -35,6 +41,9 @@ pub mod sorting {
 /// Helpers for English text: counts, lists and verb agreement.
 pub mod words {
     pub use headroom_model::base::words::{
-        alternatives, are, capitalised, counted, list, verb, vms,
+        alternatives, are, capitalized, counted, list, verb, vms,
     };
+
+    #[doc(hidden)]
+    pub use headroom_model::base::words::capitalized as capitalised;
 }

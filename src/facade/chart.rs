@@ -1,8 +1,13 @@
 //! Chart geometry.
 
 pub use headroom_text::chart::{
-    Drawing, FULL, Logarithmic, Tick, at, count_ticks, memory_ticks, time_ticks,
+    AXIS_LENGTH, Drawing, Logarithmic, Tick, count_ticks, format_position, memory_ticks, time_ticks,
 };
+
+#[doc(hidden)]
+pub use self::navigation as reading;
+#[doc(hidden)]
+pub use headroom_text::chart::{AXIS_LENGTH as FULL, format_position as at};
 
 /// Timeline chart: bars in lanes over a time axis that starts at zero.
 pub mod bars {
@@ -14,10 +19,14 @@ pub mod bars {
 
 /// Grid chart: rows of labeled cells, one column for each number.
 pub mod cells {
-    pub use headroom_text::chart::cells::{Cell, cells, heads};
+    pub use headroom_text::chart::cells::{Cell, cells, headers};
+
+    #[doc(hidden)]
+    pub use headroom_text::chart::cells::headers as heads;
 }
 
-/// Live migration over memory size and link speed: total time and downtime.
+/// Plots the total time and downtime of a live migration over memory size, with one line per link
+/// speed.
 pub mod curves {
     pub use headroom_text::chart::curves::{Curves, SPEEDS, curves};
 }
@@ -51,19 +60,31 @@ pub mod ranges {
     pub use headroom_text::chart::ranges::{Bar, ranges};
 }
 
-/// Growth chart with one bar for each month.
+/// Growth chart with one bar per month.
 pub mod runway {
-    pub use headroom_text::chart::runway::{Room, runway};
+    pub use headroom_text::chart::runway::{MonthCapacity, runway};
+
+    #[doc(hidden)]
+    pub use headroom_text::chart::runway::MonthCapacity as Room;
 }
 
 /// A renderer-independent chart, made of rows of marks between a name and a value.
 pub mod drawing {
     pub use headroom_text::chart::drawing::{
-        BAR, Drawing, GAP, LEAST, Mark, Row, Shape, Tone, legend, part, path,
+        BAR_HEIGHT, Drawing, MIN_WIDTH, Mark, ROW_GAP, Row, Shape, Tone, legend, path,
+        scale_to_axis,
+    };
+
+    #[doc(hidden)]
+    pub use headroom_text::chart::drawing::{
+        BAR_HEIGHT as BAR, MIN_WIDTH as LEAST, ROW_GAP as GAP, scale_to_axis as part,
     };
 }
 
 /// Keyboard and pointer navigation between the marks of a chart.
-pub mod reading {
-    pub use headroom_text::chart::reading::{Direction, Place};
+pub mod navigation {
+    pub use headroom_text::chart::navigation::{Direction, MarkPosition};
+
+    #[doc(hidden)]
+    pub use headroom_text::chart::navigation::MarkPosition as Place;
 }

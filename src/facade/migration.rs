@@ -6,16 +6,24 @@ pub use headroom_assess::migration::{
 };
 
 #[doc(hidden)]
+pub use self::{calibration as learned, convergence as help, ranges as band};
+#[doc(hidden)]
 pub use crate::compat::migration::*;
 
 /// Ranges of migration times, by sampling, with a one-at-a-time sensitivity analysis.
-pub mod band {
-    pub use headroom_assess::migration::band::{
-        Away, Band, Bands, Case, Live, Range, Unsure, drained, live, matters_most, quick,
+pub mod ranges {
+    pub use headroom_assess::migration::ranges::{
+        Case, Downtime, LiveSampler, MigrationRanges, Range, RangeSampler, UncertainInput, drained,
+        live, most_influential_input, quick,
     };
 
     #[doc(hidden)]
     pub use crate::compat::migration::band::*;
+    #[doc(hidden)]
+    pub use headroom_assess::migration::ranges::{
+        Downtime as Away, LiveSampler as Live, MigrationRanges as Band, RangeSampler as Bands,
+        UncertainInput as Unsure, most_influential_input as matters_most,
+    };
 }
 
 /// The evidence on which a live migration estimate rests.
@@ -56,17 +64,23 @@ pub mod goodput {
 }
 
 /// Finds the changes that would make a live migration converge, and their thresholds.
-pub mod help {
-    pub use headroom_assess::migration::help::{Change, changes};
+pub mod convergence {
+    pub use headroom_assess::migration::convergence::{Change, changes};
 
     #[doc(hidden)]
     pub use crate::compat::migration::help::*;
 }
 
 /// Calibrates the migration model from logs of past migrations.
-pub mod learned {
-    pub use headroom_assess::migration::learned::{
-        Learned, Logged, group_with, learn, named, total,
+pub mod calibration {
+    pub use headroom_assess::migration::calibration::{
+        Calibration, LoggedMigration, find_vm_group, learn, total, with_vm_names,
+    };
+
+    #[doc(hidden)]
+    pub use headroom_assess::migration::calibration::{
+        Calibration as Learned, LoggedMigration as Logged, find_vm_group as group_with,
+        with_vm_names as named,
     };
 }
 
@@ -78,12 +92,14 @@ pub mod narrowing {
 /// Inputs and results of the pre-copy models of live migration.
 pub mod precopy {
     pub use headroom_assess::migration::precopy::{
-        Limit, MAX_ROUNDS, Migration, Outcome, Remedy, Rest, Round, SLOWED_RATE, Stall,
-        StallReason, Times, outcome, remedy, rounds,
+        FinalCopyEstimate, Limit, MAX_ROUNDS, Migration, Outcome, Remedy, Round, SLOWED_RATE,
+        Stall, StallReason, Times, outcome, remedy, rounds,
     };
 
     #[doc(hidden)]
-    pub use headroom_assess::migration::precopy::MAX_ROUNDS as MOST_ROUNDS;
+    pub use headroom_assess::migration::precopy::{
+        FinalCopyEstimate as Rest, MAX_ROUNDS as MOST_ROUNDS,
+    };
 }
 
 /// Models quick migration, which saves, moves and restores the state of a VM.
@@ -97,28 +113,44 @@ pub mod quick {
 /// Schedules host drains and rolling updates.
 pub mod schedule {
     pub use headroom_assess::migration::schedule::{
-        Doubt, HostSchedule, Lane, Limits, MAX_AT_ONCE, PatchNight, Schedule, ServiceOutage, Short,
-        Step, Stuck, Trial, Wave, WaveConcern, Way, WhyDown, WhyQuick, drain_each, drain_host,
-        explain, no_room_elsewhere, patch_night, service_outages, stuck_without_return,
-        survives_one_more, weakest_moment,
+        HostSchedule, Lane, Limits, MAX_CONCURRENCY, MoveKind, QuickReason, QuorumOrStorageRisk,
+        RollingUpdate, Schedule, ServiceOutage, ShutdownReason, Step, StuckDrain, Trial, Wave,
+        WaveConcern, WaveObstacle, drain_each, drain_host, explain, plan_rolling_update,
+        service_outages, stuck_without_return, survives_one_more, vms_without_destination,
+        weakest_moment,
     };
 
+    #[doc(hidden)]
+    pub use self::time_ranges as bands;
     #[doc(hidden)]
     pub use crate::compat::migration::schedule::*;
     #[doc(hidden)]
     pub use headroom_assess::migration::schedule::{
-        MAX_AT_ONCE as MOST_AT_ONCE, drain_each_with, spare_nodes,
+        MAX_CONCURRENCY as MAX_AT_ONCE, MAX_CONCURRENCY as MOST_AT_ONCE, MoveKind as Way,
+        QuickReason as WhyQuick, QuorumOrStorageRisk as Short, RollingUpdate as PatchNight,
+        ShutdownReason as WhyDown, StuckDrain as Stuck, WaveObstacle as Doubt, drain_each_with,
+        plan_rolling_update as patch_night, spare_nodes,
+        vms_without_destination as no_room_elsewhere,
     };
 
     /// Ranges of a schedule's times, with a one-at-a-time sensitivity analysis.
-    pub mod bands {
-        pub use headroom_assess::migration::schedule::bands::{
-            Bands, drains, emptying, matters_most, night,
+    pub mod time_ranges {
+        pub use headroom_assess::migration::schedule::time_ranges::{
+            ScheduleRanges, drain_times, drains, most_influential_input, update,
+        };
+
+        #[doc(hidden)]
+        pub use headroom_assess::migration::schedule::time_ranges::{
+            ScheduleRanges as Bands, drain_times as emptying,
+            most_influential_input as matters_most, update as night,
         };
     }
 }
 
 /// The pre-copy stop rules of hypervisors and their managers, for comparing platforms.
 pub mod stop_rules {
-    pub use headroom_assess::migration::stop_rules::{KNOWN_RULES, KnownRule, Under};
+    pub use headroom_assess::migration::stop_rules::{KNOWN_RULES, KnownRule, RuleOutcome};
+
+    #[doc(hidden)]
+    pub use headroom_assess::migration::stop_rules::RuleOutcome as Under;
 }

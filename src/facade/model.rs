@@ -7,9 +7,12 @@ pub use headroom_model::model::{
     Platform, PlatformId, PlatformVersion, Pool, PortRole, Ports, Power, Priority, ProbeVm,
     Protection, QuorumRule, Readiness, Resiliency, RuleKind, Scheduler, SearchBudget, Service,
     SharedDisk, SharedStorage, Shed, StorageKind, Takeover, Team, Transport, VmGroup, VmMemory,
-    VmOverhead, Witness, WitnessPlace, Workload, WorkloadProfile, WritePattern, accepted,
-    fresh_name, member_called, member_name, schedulers_of,
+    VmOverhead, Witness, WitnessPlace, Workload, WorkloadProfile, WritePattern, fresh_name,
+    member_index, member_name, parse_accepted_risk, schedulers_of,
 };
+
+#[doc(hidden)]
+pub use headroom_model::model::{member_index as member_called, parse_accepted_risk as accepted};
 
 /// Size limits of a plan.
 pub mod bounds {
@@ -35,8 +38,15 @@ pub mod pacemaker {
 /// The table of platform facts, each with its source.
 pub mod platform {
     pub use headroom_model::model::platform::{
-        Arrival, Details, Each, Fact, Failover, Heartbeats, HostReserve, Isolation, LicensedCores,
-        LiveFixed, MigrationLoop, MoveTool, OtherKinds, OverheadFormula, Platform, PlatformId,
-        Rising, RunningVcpus, SavedState, Sizes, Steps, StopRule, Streams, Tunnel,
+        DeploymentHostLimits, Details, Fact, Failover, Heartbeats, HostReserve, Isolation,
+        LicensedCores, LimitSteps, LiveOverhead, MigrationLoop, MoveTool, OverheadFormula,
+        Platform, PlatformId, RaiseCondition, RisingLimit, RunningVcpus, SavedState, Sizes,
+        StopRule, Streams, TransferCommand, Tunnel,
+    };
+
+    #[doc(hidden)]
+    pub use headroom_model::model::platform::{
+        DeploymentHostLimits as OtherKinds, LimitSteps as Steps, LiveOverhead as LiveFixed,
+        RaiseCondition as Each, RisingLimit as Rising, TransferCommand as Arrival,
     };
 }

@@ -1,5 +1,11 @@
 //! Readiness checks for high availability beyond capacity.
 
 pub use headroom_analysis::readiness::{
-    Check, Finding, Level, Look, Seen, Severity, State, readiness, speed_for_disks, unknown_codes,
+    Check, Evaluation, Evaluator, Finding, Level, Severity, State, readiness,
+    required_storage_speed, unknown_codes,
+};
+
+#[doc(hidden)]
+pub use headroom_analysis::readiness::{
+    Evaluation as Seen, Evaluator as Look, required_storage_speed as speed_for_disks,
 };

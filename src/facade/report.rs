@@ -1,25 +1,33 @@
 //! User-facing text for the results of an assessment.
 
 pub use headroom_text::report::{
-    FEW_ROWS, HeadroomText, Loss, PointTable, VerdictText, WITH_PLANNED, beside, checks_table,
-    headroom, point_table, probe, reason, refutation, refutation_proof, restart_proof, title,
-    verdict,
+    FailureModel, HeadroomText, MAX_PROOF_ROWS, PointTable, VerdictText, WITH_PLANNED,
+    checks_table, describe_variant, headroom, point_table, probe, reason, refutation,
+    refutation_proof, restart_proof, title, verdict,
 };
 
 #[doc(hidden)]
 pub use crate::compat::report::*;
+#[doc(hidden)]
+pub use headroom_text::report::{
+    FailureModel as Loss, MAX_PROOF_ROWS as FEW_ROWS, describe_variant as beside,
+};
 
 /// Renders each topic of advice as a `TextSection`: a headline that states the result, and `blocks`
 /// with the evidence.
 pub mod advice {
     pub use headroom_text::report::advice::{
-        ASKED_APART, advice, all, describe, describe_all, describe_needed, describe_next,
-        describe_runway, effect, frontier, growth, hosts, judged_moves, needed, next,
-        next_with_parts, runway, topics,
+        STANDALONE_TOPICS, advice, all, describe, describe_all, describe_needed, describe_next,
+        describe_runway, effect, frontier, growth, hosts, moves_with_status, needed,
+        next_with_progress, recommendations, runway, topics,
     };
 
     #[doc(hidden)]
-    pub use headroom_text::report::advice::{action_sentences, fix_sentence, nominal_memory};
+    pub use headroom_text::report::advice::{
+        STANDALONE_TOPICS as ASKED_APART, action_sentences, fix_sentence,
+        moves_with_status as judged_moves, next_with_progress as next_with_parts, nominal_memory,
+        recommendations as next,
+    };
 }
 
 /// Compares two plans: their results side by side, and the inputs that differ.
@@ -30,29 +38,40 @@ pub mod compare {
 /// Derivations of the headline numbers.
 pub mod explain {
     pub use headroom_text::report::explain::{
-        about, failover_capacity, more_vms, restart_shortage,
+        failover_capacity, for_key, more_vms, restart_shortage,
     };
+
+    #[doc(hidden)]
+    pub use headroom_text::report::explain::for_key as about;
 }
 
 /// Text for one failure scenario: what happens to the VMs of the failed hosts.
 pub mod failure {
-    pub use headroom_text::report::failure::{FailureText, failure, left_over_memory};
+    pub use headroom_text::report::failure::{FailureText, failure, unplaced_memory};
+
+    #[doc(hidden)]
+    pub use headroom_text::report::failure::unplaced_memory as left_over_memory;
 }
 
 /// Ranks several clusters by risk, and compares them with an earlier export.
 pub mod fleet {
-    pub use headroom_text::report::fleet::{COLUMN_HEADERS, Fleet, FleetCluster, HEADS};
+    pub use headroom_text::report::fleet::{COLUMN_HEADERS, CSV_HEADERS, Fleet, FleetCluster};
+
+    #[doc(hidden)]
+    pub use headroom_text::report::fleet::CSV_HEADERS as HEADS;
 }
 
 /// Text for host load, host reserves and the vCPU-to-core ratio.
 pub mod hosts {
-    pub use headroom_text::report::hosts::{bar, kept, load, vcpus_per_core};
+    pub use headroom_text::report::hosts::{bar, load, reserve_sentences, vcpus_per_core};
 
     #[doc(hidden)]
     pub use crate::compat::report::hosts::*;
+    #[doc(hidden)]
+    pub use headroom_text::report::hosts::reserve_sentences as kept;
 }
 
-/// Text for each number of failures: a sentence, a chip and a chart row.
+/// Text for each number of failures, as a sentence, a chip (a compact badge) and a chart row.
 pub mod levels {
     pub use headroom_text::report::levels::{
         Chip, before_any_failure, chip, down, drawing, sentence, share, takeaway, worst_set,
@@ -65,12 +84,18 @@ pub mod levels {
 /// Summarizes migration times and formats their ranges.
 pub mod migration {
     pub use headroom_text::report::migration::{
-        between, curves_takeaway, drawing, emptying, likely, outcome, picture, rounded_time,
-        slowest, takeaway, time_cell, typical_workload, with_range,
+        between, curves_takeaway, downtime_chart, drawing, fullest_drain, likely, outcome,
+        rounded_time, slowest, takeaway, time_cell, typical_workload, with_range,
     };
 
     #[doc(hidden)]
+    pub use self::measure as find_out;
+    #[doc(hidden)]
     pub use crate::compat::report::migration::*;
+    #[doc(hidden)]
+    pub use headroom_text::report::migration::{
+        downtime_chart as picture, fullest_drain as emptying,
+    };
 
     /// Describes a migration estimate: the answer, the times, other link speeds and the
     /// assumptions.
@@ -79,8 +104,8 @@ pub mod migration {
     }
 
     /// Commands that measure an uncertain migration input on each platform.
-    pub mod find_out {
-        pub use headroom_text::report::migration::find_out::command;
+    pub mod measure {
+        pub use headroom_text::report::migration::measure::command;
     }
 
     /// Compares values learned from migration logs with the previous values, in a table and a
@@ -102,23 +127,30 @@ pub mod moves {
     #[doc(hidden)]
     pub use crate::compat::report::moves::*;
     #[doc(hidden)]
-    pub use headroom_text::report::moves::by_way_of;
+    pub use headroom_text::report::moves::{detour_note, detour_note as by_way_of};
 }
 
 /// Renders the maintenance window, the outage after a host failure, and the yearly downtime.
 pub mod operations {
     pub use headroom_text::report::operations::{
-        COLUMNS, RollingUpdateText, TOPICS, describe_night, describe_outage, describe_year, night,
-        operations, other_may_fail, outage, rolling_update, rows, stops, year,
+        COLUMNS, RollingUpdateText, TOPICS, cluster_stop_rows, describe_maintenance_window,
+        describe_outage, describe_year, maintenance_window, operations, other_failure_tolerance,
+        outage, rolling_update, rows, year,
+    };
+
+    #[doc(hidden)]
+    pub use headroom_text::report::operations::{
+        cluster_stop_rows as stops, describe_maintenance_window as describe_night,
+        maintenance_window as night, other_failure_tolerance as other_may_fail,
     };
 }
 
-/// The failure matrix: the outcome for each host and each pair of hosts.
+/// The failure matrix, which shows the outcome for each host and each pair of hosts.
 pub mod pairs {
-    pub use headroom_text::report::pairs::{MAX_HOSTS, Matrix, PairLoss};
+    pub use headroom_text::report::pairs::{MAX_HOSTS, Matrix, PairOutcome};
 
     #[doc(hidden)]
-    pub use headroom_text::report::pairs::MAX_HOSTS as MOST_HOSTS;
+    pub use headroom_text::report::pairs::{MAX_HOSTS as MOST_HOSTS, PairOutcome as PairLoss};
 }
 
 /// Text for the proposed placement and the moves that lead to it.
@@ -133,7 +165,7 @@ pub mod platform {
     pub use headroom_text::report::platform::{FactText, differences, differing, facts};
 }
 
-/// Sentences and tables for what the platform's scheduler is predicted to do.
+/// Sentences and tables for the predicted behavior of the platform's scheduler.
 pub mod predicted {
     pub use headroom_text::report::predicted::{
         BY_RESERVATION, PredictedText, headroom, lines, predicted, table,
@@ -152,14 +184,22 @@ pub mod readiness {
 
 /// The rows of the restart table: where each VM restarts after each failure.
 pub mod restarts {
-    pub use headroom_text::report::restarts::{RestartRow, in_words, table};
+    pub use headroom_text::report::restarts::{RestartRow, describe_outcome, table};
+
+    #[doc(hidden)]
+    pub use headroom_text::report::restarts::describe_outcome as in_words;
 }
 
-/// Text for the comparison of the vendor rules with the proved answer.
+/// Text that compares the vendors' admission rules with the proved answer.
 pub mod rules {
     pub use headroom_text::report::rules::{
-        COLUMNS, METHOD, by_failures, comparison, domains, figures, headline, judgement, rules,
-        says, why, word,
+        COLUMNS, METHOD, answer_text, by_failures, calculation_tables, comparison, domains,
+        format_value, headline, judgement, rules, why,
+    };
+
+    #[doc(hidden)]
+    pub use headroom_text::report::rules::{
+        answer_text as says, calculation_tables as figures, format_value as word,
     };
 }
 
@@ -180,22 +220,28 @@ pub mod sizing {
 
 /// Text for storage: the failures that each pool tolerates, its space, and the fixes.
 pub mod storage {
-    pub use headroom_text::report::storage::{of_pool, sentence, storage};
+    pub use headroom_text::report::storage::{describe_pool, sentence, storage};
+
+    #[doc(hidden)]
+    pub use headroom_text::report::storage::describe_pool as of_pool;
 }
 
 /// Arranges the text of the other `crate::report` modules into the sections of the full report.
 pub mod summary {
     pub use headroom_text::report::summary::{
-        Section, proof_of_limit, proof_of_none, sections, summary,
+        Section, proof_of_limit, proof_of_no_placement, sections, summary,
     };
+
+    #[doc(hidden)]
+    pub use headroom_text::report::summary::proof_of_no_placement as proof_of_none;
 }
 
-/// Memory utilization with the target failures held in reserve.
+/// Memory utilization of the hosts that remain after the target number of failures.
 pub mod utilization {
     pub use headroom_text::report::utilization::Utilization;
 }
 
-/// The answer to a what-if, in sentences and tables.
+/// Describes the result of a what-if scenario in sentences and tables.
 pub mod what_if {
     pub use headroom_text::report::what_if::what_if;
 }
@@ -212,7 +258,7 @@ pub mod words {
     pub use headroom_text::report::words::{unit_name, unit_of_kind};
 }
 
-/// The structure of a text answer: a headline and blocks of notes, tables, charts and collapsed
+/// The structure of a report section: a headline and blocks of notes, tables, charts and collapsed
 /// details.
 pub mod blocks {
     pub use headroom_text::report::blocks::{Block, Cell, Details, Row, Table, TextSection};

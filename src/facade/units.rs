@@ -7,4 +7,4 @@ pub use headroom_model::units::{
 };
 
 #[doc(hidden)]
-pub use headroom_model::units::{Decimal, fixed, read_decimal, shown};
+pub use headroom_model::units::{Decimal, excerpt, excerpt as shown, fixed, read_decimal};

@@ -6,5 +6,7 @@ pub use headroom_solver::validate::{Checked, NO_HOST, check};
 pub use crate::compat::validate::*;
 #[doc(hidden)]
 pub use headroom_solver::validate::{
-    host_limit_name, most_hosts, most_with_storage, pool_called, supported_hosts,
+    host_limit_name, max_hosts, max_hosts as most_hosts, pool_display_name,
+    pool_display_name as pool_called, storage_host_limit, storage_host_limit as most_with_storage,
+    supported_hosts,
 };

@@ -9,15 +9,22 @@ mod compat;
 #[doc(hidden)]
 pub use self::compat::*;
 pub use headroom_import::{
-    Choice, Cluster, ClusterKind, ClusterOpened, Content, Controls, DecodedText, Draft, Each, File,
-    Gathered, HostsFrom, Input, Kind, Opened, Options, Preview, Progress, ReportedSlots, Row,
-    Sheet, Sources, Wanted, decode_text, detect_and_open, detect_and_open_each,
-    detect_and_open_text, each_in, each_of, formats_described, gather, gather_telling,
-    leaves_rows_out, may_be_titles, open, open_each, own_part, places_read, plans_in,
+    Choice, Cluster, ClusterKind, ClusterOpened, ClusterSelection, Content, Controls, DecodedInput,
+    DecodedText, Draft, File, HostsFrom, ImportedClusters, Input, Kind, Opened, Options, Preview,
+    Progress, ReportedSlots, Row, Sheet, Sources, columns_read, decode_files,
+    decode_files_with_progress, decode_text, detect_and_open, detect_and_open_each,
+    detect_and_open_text, formats_described, leaves_rows_out, may_be_header_row, open, open_each,
+    open_each_in_files, open_each_plan, plans_in, without_example_data,
 };
 
 #[doc(hidden)]
-pub use headroom_import::{open_with_progress, preview_with_progress};
+pub use headroom_import::{
+    ClusterSelection as Wanted, DecodedInput as Gathered, ImportedClusters as Each,
+    columns_read as places_read, decode_files as gather,
+    decode_files_with_progress as gather_telling, may_be_header_row as may_be_titles,
+    open_each_in_files as each_in, open_each_plan as each_of, open_with_progress,
+    preview_with_progress, without_example_data as own_part,
+};
 
 /// Parses delimited text into rows of cells, following RFC 4180.
 pub mod csv {
@@ -26,40 +33,43 @@ pub mod csv {
 
 /// Imports a cluster in Ganeti's text format.
 pub mod ganeti {
-    pub use headroom_import::ganeti::{looks_like, open};
+    pub use headroom_import::ganeti::{detect, open};
+
+    #[doc(hidden)]
+    pub use headroom_import::ganeti::detect as looks_like;
 }
 
 use crate::assess::assess;
 use crate::base::problem::Problem;
 use crate::model::Plan;
 use crate::report::blocks::{Block, Table, TextSection};
-use crate::report::rules::figures;
+use crate::report::rules::calculation_tables;
 use crate::rules::compare;
 use crate::settings::Effort;
 
-/// Shows what an import with these options would give, before anything changes.
+/// Previews an import with these options, without changing the current plan.
 pub fn preview(sources: &Sources, options: &Options, current: Option<&Plan>) -> Preview {
-    complete(headroom_import::preview(sources, options, current))
+    finish_preview(headroom_import::preview(sources, options, current))
 }
 
-/// The tables of some files. Their rows are read once, however often the options change.
+/// Decoded input files with their parsed rows cached, for repeated previews and imports.
 #[derive(Default)]
-pub struct Lists(headroom_import::Lists);
+pub struct InventoryCache(headroom_import::InventoryCache);
 
-impl Lists {
-    /// Keeps the tables without reading their rows yet.
-    pub fn of(sources: Sources) -> Lists {
-        Lists(headroom_import::Lists::of(sources))
+impl InventoryCache {
+    /// Creates an empty cache. Rows are parsed on first use.
+    pub fn new(sources: Sources) -> InventoryCache {
+        InventoryCache(headroom_import::InventoryCache::new(sources))
     }
 
-    /// Shows what an import with these options would give.
+    /// Previews an import with these options.
     pub fn preview(
         &mut self,
         options: &Options,
         current: Option<&Plan>,
         progress: &mut Progress<'_>,
     ) -> Preview {
-        complete(self.0.preview(options, current, progress))
+        finish_preview(self.0.preview(options, current, progress))
     }
 
     /// Imports the tables as one plan.
@@ -73,12 +83,13 @@ impl Lists {
     }
 
     /// Imports each cluster as a plan of its own.
-    pub fn open_each(&mut self, options: &Options) -> Result<Each, Problem> {
+    pub fn open_each(&mut self, options: &Options) -> Result<ImportedClusters, Problem> {
         self.0.open_each(options)
     }
 }
 
-fn complete(draft: Draft) -> Preview {
+/// Adds the slot comparison and the leading note to the importer's draft.
+fn finish_preview(draft: Draft) -> Preview {
     let mut preview = draft.preview;
     if let Some(slots) = draft.slots {
         add_slot_comparison(&mut preview.outcome, &slots);
@@ -99,11 +110,14 @@ pub fn add_slot_comparison(outcome: &mut TextSection, reported: &ReportedSlots) 
     let Some(answers) = assess(&reported.plan, Effort::INTERACTIVE).answers else {
         return;
     };
-    let compared = compare(&reported.plan, &answers);
-    let Some(slots) = compared.iter().find(|one| one.rule.key == "vsphere-slots") else {
+    let comparisons = compare(&reported.plan, &answers);
+    let Some(slots) = comparisons
+        .iter()
+        .find(|comparison| comparison.rule.key == "vsphere-slots")
+    else {
         return;
     };
-    let ours = match slots.answer.largest {
+    let computed_level = match slots.answer.largest {
         Some(level) => format!("failover level {level}"),
         None => "no failover level".to_owned(),
     };
@@ -113,10 +127,10 @@ pub fn add_slot_comparison(outcome: &mut TextSection, reported: &ReportedSlots) 
         [vec![
             reported.cluster.clone(),
             reported.figures.clone(),
-            ours,
+            computed_level,
         ]],
     );
-    let tables = figures(&answers.cluster, slots);
+    let tables = calculation_tables(&answers.cluster, slots);
     let details = tables.into_iter().map(Block::Table).collect();
     let blocks = [
         Block::Table(table),
@@ -125,3 +139,7 @@ pub fn add_slot_comparison(outcome: &mut TextSection, reported: &ReportedSlots) 
     let position = reported.position.min(outcome.blocks.len());
     outcome.blocks.splice(position..position, blocks);
 }
+
+// The names in earlier releases.
+#[doc(hidden)]
+pub use self::InventoryCache as Lists;

@@ -17,7 +17,7 @@
 //! | [`text`] | the assessment as plain text |
 //! | [`settings`] | the form of the web app's settings dialog |
 //!
-//! Every decoder is total: any input gives a plan or a [`crate::base::problem::Problem`].
+//! Invariant: decoders never panic. Any input yields a plan or a [`crate::base::problem::Problem`].
 
 pub mod estimate;
 pub mod export;

@@ -16,7 +16,7 @@ use super::report::{
     self, FailoverCapacity, Migration, Opened, OpenedClusters, Options, Part, Placement,
 };
 use super::sizing::{Sizing, SizingOptions};
-use headroom_document::document::bound;
+use headroom_document::document::add_integer_bounds;
 
 /// A plan file of any version.
 struct PlanDocument;
@@ -73,50 +73,50 @@ struct HeadroomError {
     code: String,
 }
 
-/// The schema as it is published.
+/// Generates the published schema.
 pub fn schema() -> Value {
-    let of_reports = report::schema()["$defs"].take();
-    let settings = settings(&of_reports);
-    let mut taken = settings.clone().into_generator();
-    taken.subschema_for::<Options>();
-    taken.subschema_for::<ExportKind>();
-    taken.subschema_for::<SizingOptions>();
-    taken.subschema_for::<EstimateInput>();
-    taken.subschema_for::<super::what_if::ClusterChange>();
-    let mut given = settings.for_serialize().into_generator();
-    given.subschema_for::<Part<FailoverCapacity>>();
-    given.subschema_for::<Part<Migration>>();
-    given.subschema_for::<Part<Placement>>();
-    given.subschema_for::<Opened<PlanDocument>>();
-    given.subschema_for::<OpenedClusters<PlanDocument>>();
-    given.subschema_for::<Exported>();
-    given.subschema_for::<EstimateReport>();
-    given.subschema_for::<Sizing<PlanDocument>>();
-    given.subschema_for::<super::what_if::WhatIfResult<PlanDocument>>();
-    given.subschema_for::<HeadroomError>();
-    let mut definitions = taken.take_definitions(true);
-    definitions.append(&mut given.take_definitions(true));
-    definitions.retain(|name, _| of_reports.get(name).is_none());
+    let report_definitions = report::schema()["$defs"].take();
+    let settings = generator_settings(&report_definitions);
+    let mut inputs = settings.clone().into_generator();
+    inputs.subschema_for::<Options>();
+    inputs.subschema_for::<ExportKind>();
+    inputs.subschema_for::<SizingOptions>();
+    inputs.subschema_for::<EstimateInput>();
+    inputs.subschema_for::<super::what_if::ClusterChange>();
+    let mut outputs = settings.for_serialize().into_generator();
+    outputs.subschema_for::<Part<FailoverCapacity>>();
+    outputs.subschema_for::<Part<Migration>>();
+    outputs.subschema_for::<Part<Placement>>();
+    outputs.subschema_for::<Opened<PlanDocument>>();
+    outputs.subschema_for::<OpenedClusters<PlanDocument>>();
+    outputs.subschema_for::<Exported>();
+    outputs.subschema_for::<EstimateReport>();
+    outputs.subschema_for::<Sizing<PlanDocument>>();
+    outputs.subschema_for::<super::what_if::WhatIfResult<PlanDocument>>();
+    outputs.subschema_for::<HeadroomError>();
+    let mut definitions = inputs.take_definitions(true);
+    definitions.append(&mut outputs.take_definitions(true));
+    definitions.retain(|name, _| report_definitions.get(name).is_none());
     let mut schema = json!({
         "$schema": "https://json-schema.org/draft/2020-12/schema",
         "$id": "urn:headroom:schema:module:1",
         "title": "JavaScript module of Headroom, version 1",
         "$defs": definitions,
     });
-    bound(&mut schema);
+    add_integer_bounds(&mut schema);
     schema
 }
 
 /// Generator settings that refer to the report schema for the types that it defines.
-fn settings(of_reports: &Value) -> SchemaSettings {
-    let of_reports = of_reports.clone();
-    let refer = move |schema: &mut Schema| {
+fn generator_settings(report_definitions: &Value) -> SchemaSettings {
+    let report_definitions = report_definitions.clone();
+    let redirect_reference = move |schema: &mut Schema| {
         if let Some(Value::String(reference)) = schema.get_mut("$ref")
             && let Some(name) = reference.strip_prefix("#/$defs/")
-            && of_reports.get(name).is_some()
+            && report_definitions.get(name).is_some()
         {
             reference.insert_str(0, "urn:headroom:schema:report:1");
         }
     };
-    SchemaSettings::draft2020_12().with_transform(RecursiveTransform(refer))
+    SchemaSettings::draft2020_12().with_transform(RecursiveTransform(redirect_reference))
 }

@@ -22,8 +22,13 @@ pub const FORMAT: &str = "headroom-what-if";
 ///
 /// Fails on unknown types or fields, and on missing or negative values.
 pub fn changes(json: &str) -> Result<Vec<Change>, Problem> {
-    let read = serde_json::from_str::<Vec<ClusterChange>>(json.trim_start_matches('\u{feff}'));
-    let changes = read.map(|all| all.into_iter().map(ClusterChange::into_change).collect());
+    let parsed = serde_json::from_str::<Vec<ClusterChange>>(json.trim_start_matches('\u{feff}'));
+    let changes = parsed.map(|changes| {
+        changes
+            .into_iter()
+            .map(ClusterChange::into_change)
+            .collect()
+    });
     changes.map_err(|error| {
         Problem::error(
             code::INVALID_CHANGE,
@@ -105,7 +110,7 @@ fn steps(steps: &Steps) -> impl Iterator<Item = WhatIfStep> {
     })
 }
 
-/// The result for any serializer.
+/// Converts the result of a what-if to its serializable form.
 pub fn serializable(result: &WhatIf) -> WhatIfResult<impl Serialize> {
     let placed = |vms: &[(String, String)]| {
         vms.iter()

@@ -4,10 +4,10 @@
 //! (`docs/report.md`). Invalid input throws an `Error` with the cause and fix in `message` and the problem code in
 //! `code`.
 //!
-//! | function | gives |
+//! | function | returns |
 //! |---|---|
-//! | [`assess`] | every answer |
-//! | [`failover_capacity`], [`migration_times`], [`placement`] | one of the three |
+//! | [`assess`] | the full report |
+//! | [`failover_capacity`], [`migration_times`], [`placement`] | one section of the report |
 //! | [`estimate`] | the migration times of one VM, without a plan |
 //! | [`what_if`] | the result of some changes |
 //! | [`size`] | the hosts that the VMs of some plans need |
@@ -155,8 +155,8 @@ pub fn open_text(
 pub fn open_clusters(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array")] text: &JsValue,
 ) -> Result<JsValue, JsValue> {
-    let each = import::detect_and_open_each(&values::bytes(text)?).map_err(values::error)?;
-    values::object(&report::opened_clusters(&each))
+    let imported = import::detect_and_open_each(&values::bytes(text)?).map_err(values::error)?;
+    values::object(&report::opened_clusters(&imported))
 }
 
 /// A plan as the fragment of a link, what follows the `#`.
@@ -195,7 +195,7 @@ pub fn export_file(
     #[wasm_bindgen(unchecked_param_type = "ExportKind")] kind: &JsValue,
 ) -> Result<JsValue, JsValue> {
     let (plan, kind) = (values::plan(plan)?, values::text(kind)?);
-    if !export::kinds().iter().any(|(known, _)| *known == kind) {
+    if !export::kinds().iter().any(|(key, _)| *key == kind) {
         return Err(values::unknown_kind(&kind));
     }
     match export::exported(&plan, &kind, Effort::thorough(&plan)) {

@@ -15,56 +15,56 @@ use crate::format::report::Options;
 use crate::format::{code, document};
 use crate::migration::estimate::EstimateRequest;
 use crate::model::Plan;
-use crate::units::shown;
+use crate::units::excerpt;
 
-/// A plan given as an object.
+/// Decodes a plan from an object.
 pub fn plan(value: &JsValue) -> Result<Plan, JsValue> {
-    let json = json(value, "Pass a plain object with the fields of a plan file.")?;
+    let json = stringify(value, "Pass a plain object with the fields of a plan file.")?;
     document::decode(&json).map_err(error)
 }
 
-/// Options given as an object, or not at all.
+/// Decodes report options from an object. `undefined` and `null` select the defaults.
 pub fn options(value: &JsValue) -> Result<Options, JsValue> {
-    let json = json(value, "Pass a plain object with the report options.")?;
+    let json = stringify(value, "Pass a plain object with the report options.")?;
     Options::from_json(&json).map_err(error)
 }
 
 /// The input of an estimate, given as an object.
 pub fn estimate_request(value: &JsValue) -> Result<EstimateRequest, JsValue> {
-    let json = json(value, "Pass a plain object of the type EstimateInput.")?;
+    let json = stringify(value, "Pass a plain object of the type EstimateInput.")?;
     request_from_json(&json).map_err(error)
 }
 
 /// One plan, or an array of plans.
 pub fn plans(value: &JsValue) -> Result<Vec<Plan>, JsValue> {
     match value.dyn_ref::<js_sys::Array>() {
-        Some(array) => array.iter().map(|one| plan(&one)).collect(),
+        Some(array) => array.iter().map(|element| plan(&element)).collect(),
         None => Ok(vec![plan(value)?]),
     }
 }
 
 /// The options of a sizing, given as an object.
 pub fn sizing_request(value: &JsValue) -> Result<crate::sizing::Request, JsValue> {
-    let json = json(value, "Pass a plain object of the type SizingOptions.")?;
+    let json = stringify(value, "Pass a plain object of the type SizingOptions.")?;
     crate::format::sizing::request(&json).map_err(error)
 }
 
 /// The changes of a what-if, given as an array.
 pub fn changes(value: &JsValue) -> Result<Vec<crate::what_if::Change>, JsValue> {
-    let json = json(value, "Pass an array of the type ClusterChange[].")?;
+    let json = stringify(value, "Pass an array of the type ClusterChange[].")?;
     crate::format::what_if::changes(&json).map_err(error)
 }
 
-/// A text.
+/// Extracts a string argument.
 pub fn text(value: &JsValue) -> Result<String, JsValue> {
-    let refused = || unreadable("The argument is not a string.", "Pass a string.");
-    value.as_string().ok_or_else(refused)
+    let type_error = || conversion_error("The argument is not a string.", "Pass a string.");
+    value.as_string().ok_or_else(type_error)
 }
 
-/// The bytes of a file, or of a text.
+/// Extracts the bytes of a `Uint8Array`, or of a string as UTF-8.
 pub fn bytes(value: &JsValue) -> Result<Vec<u8>, JsValue> {
-    let refused = || {
-        unreadable(
+    let type_error = || {
+        conversion_error(
             "The argument is neither a string nor the bytes of a file.",
             "Pass a string or a Uint8Array.",
         )
@@ -72,31 +72,31 @@ pub fn bytes(value: &JsValue) -> Result<Vec<u8>, JsValue> {
     match (value.as_string(), value.dyn_ref::<Uint8Array>()) {
         (Some(text), _) => Ok(text.into_bytes()),
         (None, Some(bytes)) => Ok(bytes.to_vec()),
-        (None, None) => Err(refused()),
+        (None, None) => Err(type_error()),
     }
 }
 
 /// The error for an unknown export kind.
 pub fn unknown_kind(kind: &str) -> JsValue {
-    let known: Vec<&str> = kinds().iter().map(|(kind, _)| *kind).collect();
-    unreadable(
-        &format!("The export kind “{}” is unknown.", shown(kind)),
-        &format!("Use one of: {}.", known.join(", ")),
+    let keys: Vec<&str> = kinds().iter().map(|(kind, _)| *kind).collect();
+    conversion_error(
+        &format!("The export kind “{}” is unknown.", excerpt(kind)),
+        &format!("Use one of: {}.", keys.join(", ")),
     )
 }
 
-/// A plain object with these fields.
+/// Serializes a value as a plain JavaScript object.
 pub fn object(value: &impl Serialize) -> Result<JsValue, JsValue> {
     let converted = value.serialize(&Serializer::json_compatible());
     converted.map_err(|problem| {
-        unreadable(
+        conversion_error(
             &format!("The result cannot be converted to JavaScript: {problem}."),
             "Use amounts below 2^53.",
         )
     })
 }
 
-/// What is thrown for a problem.
+/// Converts a problem to a JavaScript `Error` with a `code` property.
 pub fn error(problem: Problem) -> JsValue {
     let error = Error::new(&format!("{} {}", problem.cause, problem.action));
     // Setting a property of a fresh object does not fail.
@@ -104,23 +104,26 @@ pub fn error(problem: Problem) -> JsValue {
     error.into()
 }
 
-/// The value as JSON; nothing for `undefined`.
-fn json(value: &JsValue, action: &str) -> Result<String, JsValue> {
+/// Converts a value to JSON, or to an empty string for `undefined`. `action` is the fix that an
+/// error suggests.
+fn stringify(value: &JsValue, action: &str) -> Result<String, JsValue> {
     type Replacer = dyn FnMut(JsValue, JsValue) -> Result<JsValue, JsValue>;
-    let replacer = Closure::<Replacer>::new(keep);
+    let replacer = Closure::<Replacer>::new(reject_non_json);
     let text = JSON::stringify_with_replacer(value, replacer.as_ref().unchecked_ref());
     let text = text.map_err(|thrown| {
-        let why = thrown.dyn_ref::<Error>().map(Error::message);
-        let why = why.map_or_else(String::new, |why| format!(": {}", String::from(why)));
-        unreadable(&format!("The object cannot be read{why}."), action)
+        let reason = thrown.dyn_ref::<Error>().map(Error::message);
+        let reason =
+            reason.map_or_else(String::new, |reason| format!(": {}", String::from(reason)));
+        conversion_error(&format!("The object cannot be read{reason}."), action)
     })?;
     Ok(JsValue::from(text).as_string().unwrap_or_default())
 }
 
-/// Refuses what `JSON.stringify` would leave out or turn into `null`.
-fn keep(key: JsValue, value: JsValue) -> Result<JsValue, JsValue> {
+/// A replacer for `JSON.stringify` that rejects values that JSON cannot represent, instead of
+/// dropping them or writing `null`.
+fn reject_non_json(key: JsValue, value: JsValue) -> Result<JsValue, JsValue> {
     let number = value.as_f64().filter(|number| !number.is_finite());
-    let what = match number {
+    let description = match number {
         Some(number) => number.to_string(),
         None if value.is_function() => "a function".to_owned(),
         None if value.is_symbol() => "a symbol".to_owned(),
@@ -128,10 +131,10 @@ fn keep(key: JsValue, value: JsValue) -> Result<JsValue, JsValue> {
         None => return Ok(value),
     };
     let key = key.as_string().unwrap_or_default();
-    Err(Error::new(&format!("“{}” is {what}", shown(&key))).into())
+    Err(Error::new(&format!("“{}” is {description}", excerpt(&key))).into())
 }
 
-fn unreadable(cause: &str, action: &str) -> JsValue {
+fn conversion_error(cause: &str, action: &str) -> JsValue {
     error(Problem::error(
         code::UNREADABLE_DOCUMENT,
         Place::Text,

@@ -1,7 +1,10 @@
 //! Checks the layering inside each crate: modules use only lower ones, and no files form a cycle.
 //! Cargo enforces the order of the crates.
+//!
+//! The dependency graph comes from a text scan of `use` declarations and qualified paths. Cycles
+//! are its strongly connected components, found by mutual reachability.
 
-#![cfg(not(target_family = "wasm"))] // It reads the sources; once is enough.
+#![cfg(not(target_family = "wasm"))] // Reads the repository.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +14,14 @@ use crate::tidy::{CORE, PROGRAMS, expect_none, files};
 const LAYERS: [(&str, &[&str]); 7] = [
     (
         "crates/model/src",
-        &["units", "model", "base", "settings", "presentation"],
+        &[
+            "units",
+            "model",
+            "base",
+            "settings",
+            "presentation",
+            "compat",
+        ],
     ),
     (
         "crates/solver/src",
@@ -22,9 +32,13 @@ const LAYERS: [(&str, &[&str]); 7] = [
             "survival",
             "placement",
             "validate",
+            "compat",
         ],
     ),
-    ("crates/assess/src", &["migration", "scheduler", "assess"]),
+    (
+        "crates/assess/src",
+        &["migration", "scheduler", "assess", "compat"],
+    ),
     (
         "crates/analysis/src",
         &[
@@ -36,9 +50,10 @@ const LAYERS: [(&str, &[&str]); 7] = [
             "sizing",
             "what_if",
             "analysis",
+            "compat",
         ],
     ),
-    ("crates/text/src", &["chart", "report"]),
+    ("crates/text/src", &["chart", "report", "compat"]),
     (
         "crates/import/src",
         &[
@@ -60,12 +75,13 @@ const LAYERS: [(&str, &[&str]); 7] = [
             "assemble",
             "pipeline",
             "preview",
+            "compat",
         ],
     ),
     (
         "www/src",
         &[
-            "kit", "report", "state", "ask", "versions", "tabs", "library", "browser", "page",
+            "kit", "report", "state", "requests", "versions", "tabs", "library", "browser", "page",
             "dialogs", "plan", "views", "app",
         ],
     ),
@@ -98,7 +114,7 @@ const KNOWN_CYCLES: [(&str, &str, &str); 6] = [
         "vendors::nutanix_collector",
         "decode::source",
     ),
-    ("www/src", "report", "ask::desk"),
+    ("www/src", "report", "requests::cache"),
 ];
 
 /// The path of a module below the crate: `["format", "link"]`.
@@ -107,17 +123,17 @@ type Module = Vec<String>;
 /// The modules that each module uses.
 type Graph = BTreeMap<Module, BTreeSet<Module>>;
 
-/// What one file says of others.
+/// The paths that a source file refers to.
 #[derive(Default)]
-struct File {
+struct FileImports {
     /// Paths that it uses, from the crate's root.
     used: Vec<Module>,
-    /// Names that it hands on, each with the path that it stands for.
-    handed_on: BTreeMap<String, Module>,
+    /// Maps each re-exported name to its original path.
+    reexports: BTreeMap<String, Module>,
 }
 
 /// The code of a file, without comments and tests.
-fn code_of(text: &str) -> String {
+fn production_code(text: &str) -> String {
     let code = text.split("#[cfg(test)]\nmod tests {").next().unwrap_or("");
     let lines = code
         .lines()
@@ -125,9 +141,9 @@ fn code_of(text: &str) -> String {
     lines.collect::<Vec<_>>().join(" ")
 }
 
-/// Every path of a tree such as `super::{a::b, c}`.
-fn paths_of(tree: &str) -> Vec<String> {
-    let Some((stem, inner)) = tree.split_once('{') else {
+/// Expands a `use` tree, such as `super::{a::b, c}`, into its paths.
+fn expand_use_tree(tree: &str) -> Vec<String> {
+    let Some((prefix, inner)) = tree.split_once('{') else {
         return vec![tree.trim().to_owned()];
     };
     let inner = &inner[..inner.rfind('}').unwrap_or(inner.len())];
@@ -137,18 +153,18 @@ fn paths_of(tree: &str) -> Vec<String> {
         c == ',' && depth == 0
     });
     let parts = parts.filter(|part| !part.trim().is_empty());
-    let within = parts.flat_map(|part| paths_of(part.trim()));
-    within
-        .map(|path| format!("{}{path}", stem.trim()))
+    let suffixes = parts.flat_map(|part| expand_use_tree(part.trim()));
+    suffixes
+        .map(|path| format!("{}{path}", prefix.trim()))
         .collect()
 }
 
 /// Resolves a path that is written in `module`. A path into another crate resolves to an unknown
 /// item of `module`, and so adds no dependency.
-fn from_root(module: &[String], path: &str) -> Module {
+fn absolute_path(module: &[String], path: &str) -> Module {
     let mut base = module.to_vec();
-    for word in path.split("::").map(str::trim) {
-        match word {
+    for segment in path.split("::").map(str::trim) {
+        match segment {
             "crate" => base.clear(),
             "self" => {}
             "super" => drop(base.pop()),
@@ -158,54 +174,59 @@ fn from_root(module: &[String], path: &str) -> Module {
     base
 }
 
-fn read(module: &[String], text: &str) -> File {
-    let code = code_of(text);
-    let mut file = File::default();
+/// Finds the `use` declarations and qualified paths in the source text of `module`.
+fn scan_imports(module: &[String], text: &str) -> FileImports {
+    let code = production_code(text);
+    let mut file = FileImports::default();
     let mut rest = code.as_str();
     let mut body = String::new();
     while let Some(start) = rest.find("use ") {
-        let is_handed_on = rest[..start].trim_end().ends_with(['b', ')']);
+        // A re-export follows `pub` or `pub(...)`.
+        let is_reexport = rest[..start].trim_end().ends_with(['b', ')']);
         let Some(length) = rest[start..].find(';') else {
             break;
         };
-        for path in paths_of(&rest[start + 4..start + length]) {
+        for path in expand_use_tree(&rest[start + 4..start + length]) {
             let (path, name) = match path.split_once(" as ") {
                 Some((path, name)) => (path, Some(name.trim().to_owned())),
                 None => (path.as_str(), None),
             };
-            let found = from_root(module, path);
-            if is_handed_on {
-                let name = name.or_else(|| found.last().cloned()).unwrap_or_default();
-                file.handed_on.insert(name, found);
+            let resolved = absolute_path(module, path);
+            if is_reexport {
+                let name = name
+                    .or_else(|| resolved.last().cloned())
+                    .unwrap_or_default();
+                file.reexports.insert(name, resolved);
             } else {
-                file.used.push(found);
+                file.used.push(resolved);
             }
         }
         // A re-export is not a use.
-        body += &rest[..if is_handed_on { start } else { start + length }];
+        body += &rest[..if is_reexport { start } else { start + length }];
         rest = &rest[start + length..];
     }
     body += rest;
     let body = body.replace("::<", "<");
     let words = body.split(|c: char| !(c.is_alphanumeric() || c == '_' || c == ':'));
-    // The stem of `a::{b, c}` is not a use of `a`.
+    // The prefix of `a::{b, c}` is not a use of `a`.
     let paths = words.filter(|word| word.contains("::") && !word.ends_with(':'));
-    file.used.extend(paths.map(|path| from_root(module, path)));
+    file.used
+        .extend(paths.map(|path| absolute_path(module, path)));
     file
 }
 
-/// The files of a crate by their modules, without those for tests alone.
-fn house(sources: &str) -> BTreeMap<Module, File> {
+/// Scans each module in the directory `sources`, except crate roots and test-only modules.
+fn scan_crate(sources: &str) -> BTreeMap<Module, FileImports> {
     let mut texts = files(&[sources], &[".rs"]);
-    let mut for_tests = BTreeSet::new();
+    let mut test_files = BTreeSet::new();
     for (path, text) in &texts {
         for part in text.split("#[cfg(test)]\nmod ").skip(1) {
             let name = part.split([';', ' ']).next().unwrap_or("");
             let folder = path.trim_end_matches("/mod.rs").trim_end_matches(".rs");
-            for_tests.insert(format!("{folder}/{name}.rs"));
+            test_files.insert(format!("{folder}/{name}.rs"));
         }
     }
-    texts.retain(|(path, _)| !for_tests.contains(path));
+    texts.retain(|(path, _)| !test_files.contains(path));
     let modules = texts.iter().filter_map(|(path, text)| {
         let path = path.strip_prefix(sources)?.trim_start_matches('/');
         let path = path.trim_end_matches(".rs");
@@ -214,25 +235,25 @@ fn house(sources: &str) -> BTreeMap<Module, File> {
         }
         let path = path.trim_end_matches("/mod");
         let module: Module = path.split('/').map(str::to_owned).collect();
-        let file = read(&module, text);
+        let file = scan_imports(&module, text);
         Some((module, file))
     });
     modules.collect()
 }
 
-/// The file in which a path ends, through whatever hands it on.
-fn home_of(house: &BTreeMap<Module, File>, mut path: Module) -> Option<Module> {
-    // A name is handed on a few times at most.
+/// The module that defines the item at `path`, following re-exports. `None` if it is not found.
+fn defining_module(modules: &BTreeMap<Module, FileImports>, mut path: Module) -> Option<Module> {
+    // Chains of re-exports are short, and the limit prevents an endless loop.
     for _ in 0..8 {
         let length = (1..=path.len())
             .rev()
-            .find(|length| house.contains_key(&path[..*length]))?;
+            .find(|length| modules.contains_key(&path[..*length]))?;
         let (module, rest) = path.split_at(length);
         match rest
             .first()
-            .and_then(|name| house[module].handed_on.get(name))
+            .and_then(|name| modules[module].reexports.get(name))
         {
-            Some(further) => path = [further, &rest[1..]].concat(),
+            Some(target) => path = [target, &rest[1..]].concat(),
             None => return Some(module.to_vec()),
         }
     }
@@ -240,15 +261,15 @@ fn home_of(house: &BTreeMap<Module, File>, mut path: Module) -> Option<Module> {
 }
 
 /// Which files each file uses, including its parent and its children.
-fn graph(house: &BTreeMap<Module, File>) -> Graph {
-    let uses = house.iter().map(|(module, file)| {
-        let homes = file
+fn dependency_graph(modules: &BTreeMap<Module, FileImports>) -> Graph {
+    let uses = modules.iter().map(|(module, file)| {
+        let dependencies = file
             .used
             .iter()
-            .filter_map(|path| home_of(house, path.clone()));
+            .filter_map(|path| defining_module(modules, path.clone()));
         (
             module.clone(),
-            homes.filter(|other| other != module).collect(),
+            dependencies.filter(|other| other != module).collect(),
         )
     });
     uses.collect()
@@ -259,14 +280,14 @@ fn module(path: &str) -> Module {
 }
 
 fn reachable<'g>(graph: &'g Graph, start: &Module) -> BTreeSet<&'g Module> {
-    let mut found = BTreeSet::new();
+    let mut visited = BTreeSet::new();
     let mut pending = Vec::from_iter(&graph[start]);
     while let Some(next) = pending.pop() {
-        if found.insert(next) {
+        if visited.insert(next) {
             pending.extend(&graph[next]);
         }
     }
-    found
+    visited
 }
 
 /// The strongly connected components that contain a cycle, each sorted.
@@ -291,11 +312,11 @@ fn cycles(mut graph: Graph) -> Vec<String> {
     loop {
         let components = components(&graph);
         let is_nested =
-            |members: &&Vec<Module>| members.iter().all(|one| one.starts_with(&members[0]));
+            |members: &&Vec<Module>| members.iter().all(|member| member.starts_with(&members[0]));
         let nested: Vec<_> = components.iter().filter(is_nested).collect();
         if nested.is_empty() {
             let names = |members: &Vec<Module>| {
-                Vec::from_iter(members.iter().map(|one| one.join("::"))).join(", ")
+                Vec::from_iter(members.iter().map(|member| member.join("::"))).join(", ")
             };
             return components.iter().map(names).collect();
         }
@@ -311,67 +332,73 @@ fn each_module_uses_only_lower_layers() {
         .lines()
         .filter(|line| !line.starts_with('#'))
         .collect();
-    let mut offences = Vec::new();
+    let mut violations = Vec::new();
     for (sources, layers) in LAYERS {
-        let house = house(sources);
-        assert!(house.len() > 20, "only {} files in {sources}", house.len());
-        let place = |module: &Module| layers.iter().position(|layer| *layer == module[0]);
-        for (module, used) in graph(&house) {
-            let (own, name) = (place(&module), module.join("::"));
-            assert!(own.is_some(), "{name} is in no layer");
-            for other in used.iter().filter(|other| place(other) > own) {
-                offences.push(format!("{sources}: {name} uses {}", other.join("::")));
+        let modules = scan_crate(sources);
+        assert!(
+            modules.len() > 20,
+            "only {} files in {sources}",
+            modules.len()
+        );
+        let layer_index = |module: &Module| layers.iter().position(|layer| *layer == module[0]);
+        for (module, used) in dependency_graph(&modules) {
+            let (own_layer, name) = (layer_index(&module), module.join("::"));
+            assert!(own_layer.is_some(), "{name} is in no layer");
+            for other in used.iter().filter(|other| layer_index(other) > own_layer) {
+                violations.push(format!("{sources}: {name} uses {}", other.join("::")));
             }
         }
     }
-    offences.retain(|offence| !known.remove(offence.as_str()));
-    expect_none("A module uses only the layers before it", &offences);
+    violations.retain(|violation| !known.remove(violation.as_str()));
+    expect_none("A module uses only the layers before it", &violations);
     assert!(known.is_empty(), "Remove from upward_uses.txt: {known:#?}");
 }
 
 #[test]
 fn files_form_no_cycles() {
-    let mut offences = Vec::new();
+    let mut violations = Vec::new();
     for sources in CORE.into_iter().chain(PROGRAMS) {
-        let whole = graph(&house(sources));
-        assert!(!whole.is_empty(), "no file in {sources}");
-        let mut rest = whole.clone();
+        let full_graph = dependency_graph(&scan_crate(sources));
+        assert!(!full_graph.is_empty(), "no file in {sources}");
+        let mut without_known = full_graph.clone();
         for known @ (_, from, to) in KNOWN_CYCLES.iter().filter(|known| known.0 == sources) {
             let (from, to) = (module(from), module(to));
-            let exists = rest.get_mut(&from).is_some_and(|used| used.remove(&to));
+            let exists = without_known
+                .get_mut(&from)
+                .is_some_and(|used| used.remove(&to));
             assert!(
-                exists && reachable(&whole, &to).contains(&from),
+                exists && reachable(&full_graph, &to).contains(&from),
                 "Remove from KNOWN_CYCLES: {known:?}"
             );
         }
-        offences.extend(
-            cycles(rest)
+        violations.extend(
+            cycles(without_known)
                 .iter()
                 .map(|cycle| format!("{sources}: {cycle}")),
         );
     }
-    expect_none("These modules use each other", &offences);
+    expect_none("These modules use each other", &violations);
 }
 
 #[test]
 fn cycles_through_parents_and_children_are_found() {
-    let found = |texts: [&str; 4]| {
+    let find_cycles = |texts: [&str; 4]| {
         let files = ["a", "a::x", "a::y", "b"]
             .map(module)
             .into_iter()
             .zip(texts);
-        cycles(graph(
+        cycles(dependency_graph(
             &files
-                .map(|(name, text)| (name.clone(), read(&name, text)))
+                .map(|(name, text)| (name.clone(), scan_imports(&name, text)))
                 .collect(),
         ))
     };
     assert_eq!(
-        found(["x::f()", "use crate::b::B;", "", "use crate::a::A;"]),
+        find_cycles(["x::f()", "use crate::b::B;", "", "use crate::a::A;"]),
         ["a, a::x, b"]
     );
     assert_eq!(
-        found([
+        find_cycles([
             "crate::b::f::<u8>()",
             "use super::A;",
             "",
@@ -380,8 +407,8 @@ fn cycles_through_parents_and_children_are_found() {
         ["a, a::x, b"]
     );
     assert_eq!(
-        found(["use x::X;", "use super::{A, y::Y};", "super::x::f()", ""]),
+        find_cycles(["use x::X;", "use super::{A, y::Y};", "super::x::f()", ""]),
         ["a::x, a::y"]
     );
-    assert!(found(["use x::X;", "use super::A;", "", "use crate::a::A;"]).is_empty());
+    assert!(find_cycles(["use x::X;", "use super::A;", "", "use crate::a::A;"]).is_empty());
 }

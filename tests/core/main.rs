@@ -2,9 +2,9 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
 
+mod consistency;
 mod format;
 mod layers;
-mod one_truth;
 #[cfg(unix)]
 mod pacemaker;
 mod problems;

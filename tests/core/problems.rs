@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use headroom::base::catalog::{CATALOG, find};
 use headroom::base::problem::{Code, Problem, Severity};
-use headroom::format::import::{Content, File, Gathered, Options, gather, open};
+use headroom::format::import::{Content, DecodedInput, File, Options, decode_files, open};
 
 use crate::tidy::{expect_none, files};
 
@@ -24,22 +24,23 @@ most eight errors per code, and an import about 200 problems in total. Some impo
 [fail `--require`](import.md#incomplete-inventories).
 ";
 
+/// The severities of each problem code.
 type Severities = BTreeMap<u16, BTreeSet<Severity>>;
 
-fn page() -> String {
+fn render_page() -> String {
     let mut page = INTRODUCTION.to_owned();
-    for entries in CATALOG.chunk_by(|one, next| one.topic == next.topic) {
+    for entries in CATALOG.chunk_by(|entry, next| entry.topic == next.topic) {
         page += &format!("\n## {}\n\n", entries[0].topic);
         page += "| Code | Severity | Cause | Fix |\n|---|---|---|---|\n";
         for entry in entries {
-            let see = entry.see.map(|page| format!(" [Details]({page})"));
+            let details_link = entry.see.map(|page| format!(" [Details]({page})"));
             page += &format!(
                 "| {} | {} | {} | {}{} |\n",
                 entry.code,
                 entry.severity(),
                 entry.cause,
                 entry.fix,
-                see.unwrap_or_default()
+                details_link.unwrap_or_default()
             );
         }
     }
@@ -57,7 +58,7 @@ fn sources() -> Vec<(String, String)> {
 }
 
 /// The severity of the problem that a function with this name creates.
-fn created_by(function: &str) -> Option<Severity> {
+fn constructor_severity(function: &str) -> Option<Severity> {
     match function {
         "error" | "refusal" => Some(Severity::Error),
         "warning" | "warn" => Some(Severity::Warning),
@@ -67,11 +68,11 @@ fn created_by(function: &str) -> Option<Severity> {
 }
 
 /// The identifiers and numbers of a function, without comments.
-fn words(function: &str) -> Vec<&str> {
+fn tokens(function: &str) -> Vec<&str> {
     let lines = function.lines();
     let code = lines.filter(|line| !line.trim_start().starts_with("//"));
     code.flat_map(|line| line.split(|c: char| !c.is_alphanumeric() && c != '_'))
-        .filter(|word| !word.is_empty())
+        .filter(|token| !token.is_empty())
         .collect()
 }
 
@@ -79,7 +80,7 @@ fn words(function: &str) -> Vec<&str> {
 ///
 /// A code that is never passed directly to a constructor, because it goes through a closure or a
 /// variable, gets the severities of the constructors in the function that names it.
-fn in_source() -> Severities {
+fn severities_in_source() -> Severities {
     let names = CATALOG.iter().map(|entry| (entry.name, entry.code.0));
     let constants: BTreeMap<&str, u16> = names.collect();
     let (mut direct, mut indirect) = (Severities::new(), Severities::new());
@@ -88,9 +89,13 @@ fn in_source() -> Severities {
     sources.retain(|(path, _)| !path.starts_with("crates/model/src/settings/"));
     for (_, text) in &sources {
         for function in text.split("fn ") {
-            let words = words(function);
-            let nearby: Vec<Severity> = words.iter().copied().filter_map(created_by).collect();
-            for window in words.windows(3) {
+            let tokens = tokens(function);
+            let nearby: Vec<Severity> = tokens
+                .iter()
+                .copied()
+                .filter_map(constructor_severity)
+                .collect();
+            for window in tokens.windows(3) {
                 let [caller, "code", name] = *window else {
                     continue;
                 };
@@ -98,8 +103,8 @@ fn in_source() -> Severities {
                     continue;
                 };
                 // `code: code::NAME` defines one of the importer's `Issue`s, which are warnings.
-                let of_issue = (caller == "code").then_some(Severity::Warning);
-                match created_by(caller).or(of_issue) {
+                let issue_severity = (caller == "code").then_some(Severity::Warning);
+                match constructor_severity(caller).or(issue_severity) {
                     Some(severity) => direct.entry(code).or_default().extend([severity]),
                     None => indirect.entry(code).or_default().extend(&nearby),
                 }
@@ -111,7 +116,7 @@ fn in_source() -> Severities {
 }
 
 /// Problems whose severity the importer changes after creating them, which the source scan misses.
-fn reclassified() -> Vec<Problem> {
+fn reclassified_problems() -> Vec<Problem> {
     const HOSTS: &str = "Host,Memory (GiB),Cores\nh1,64,8\nh2,64,8\n";
     const VMS: &str = "VM,Memory (GiB),vCPUs\na,4,1\n";
     const WITHOUT_FLAVORS: &str =
@@ -132,7 +137,7 @@ fn import_problems(texts: &[&str]) -> Vec<Problem> {
         name: String::new(),
         content: Content::Bytes(text.as_bytes().to_vec()),
     });
-    let Gathered::Sources(sources) = gather(files.collect()).unwrap() else {
+    let DecodedInput::Sources(sources) = decode_files(files.collect()).unwrap() else {
         panic!("expected an inventory");
     };
     match open(&sources, &Options::default(), None) {
@@ -148,8 +153,8 @@ fn the_catalog_has_exactly_the_codes_and_severities_of_the_source() {
         .map(|entry| (entry.code.0, entry.severities.iter().copied().collect()))
         .collect();
     assert_eq!(catalog.len(), CATALOG.len(), "a number is used twice");
-    let mut source = in_source();
-    for problem in reclassified() {
+    let mut source = severities_in_source();
+    for problem in reclassified_problems() {
         let severities = source.entry(problem.code.0).or_default();
         severities.insert(problem.severity);
     }
@@ -166,23 +171,23 @@ fn the_catalog_has_exactly_the_codes_and_severities_of_the_source() {
 /// A bare number would let the source create a code that the catalog lacks.
 #[test]
 fn problems_are_created_with_named_codes() {
-    let is_code = |word: &str| word.len() == 4 && word.parse::<u16>().is_ok();
-    let mut offenses = Vec::new();
+    let is_code = |token: &str| token.len() == 4 && token.parse::<u16>().is_ok();
+    let mut violations = Vec::new();
     for (path, text) in sources() {
-        for pair in words(&text).windows(2) {
-            if created_by(pair[0]).is_some() && is_code(pair[1]) {
-                offenses.push(format!("{path}: {}", pair[1]));
+        for pair in tokens(&text).windows(2) {
+            if constructor_severity(pair[0]).is_some() && is_code(pair[1]) {
+                violations.push(format!("{path}: {}", pair[1]));
             }
         }
         // The last argument of a setting's bound is a code.
         for line in text.lines().map(str::trim) {
-            let is_bound = line.starts_with(".least(") || line.starts_with(".most(");
-            if is_bound && words(line).last().is_some_and(|word| is_code(word)) {
-                offenses.push(format!("{path}: {line}"));
+            let is_bound = line.starts_with(".min(") || line.starts_with(".max(");
+            if is_bound && tokens(line).last().is_some_and(|token| is_code(token)) {
+                violations.push(format!("{path}: {line}"));
             }
         }
     }
-    expect_none("Use a constant of `base::code`", &offenses);
+    expect_none("Use a constant of `base::code`", &violations);
 }
 
 #[test]
@@ -207,11 +212,11 @@ fn a_code_is_found_with_or_without_its_prefix() {
 fn the_page_matches_the_catalog() {
     if std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
         let root = env!("CARGO_MANIFEST_DIR");
-        std::fs::write(format!("{root}/docs/problems.md"), page()).unwrap();
+        std::fs::write(format!("{root}/docs/problems.md"), render_page()).unwrap();
         return;
     }
     assert!(
-        page() == PAGE,
+        render_page() == PAGE,
         "docs/problems.md differs from the catalog; HEADROOM_BLESS=1 regenerates it"
     );
 }

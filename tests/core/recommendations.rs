@@ -1,4 +1,4 @@
-//! Applies every recommendation of a JSON report, saves the plan and assesses it afresh.
+//! Applies every recommendation of a JSON report, then saves, reopens and reassesses the plan.
 //! `HEADROOM_RECOMMENDATION_SEEDS`, such as `0..2000`, selects the clusters.
 
 use std::collections::BTreeMap;
@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use test_support::oracle::Random;
 use test_support::valid_plans::valid_plan;
 
-const FAMILIES: [&str; 6] = [
+const PLATFORMS: [&str; 6] = [
     "hyper-v-2022",
     "vsphere-8",
     "proxmox-ve",
@@ -24,9 +24,9 @@ const FAMILIES: [&str; 6] = [
 ];
 
 /// Equal hosts that are filled to between 40% and 105% of their N+1 memory, largest VM first onto the emptiest host.
-fn ordinary(seed: u64) -> Plan {
+fn typical_plan(seed: u64) -> Plan {
     let mut random = Random::new(seed + 1);
-    let platform: PlatformId = document::platform(FAMILIES[random.below(6) as usize]).unwrap();
+    let platform: PlatformId = document::platform(PLATFORMS[random.below(6) as usize]).unwrap();
     let mut plan = Plan::empty("", platform);
     let (hosts, gib) = (3 + random.below(4), 128 + 64 * random.below(2));
     for host in 0..hosts {
@@ -43,14 +43,14 @@ fn ordinary(seed: u64) -> Plan {
     while sizes.iter().sum::<u64>() < total {
         sizes.push([4, 8, 8, 8, 16, 16, 32, 48][random.below(8) as usize]);
     }
-    sizes.sort_by(|one, other| other.cmp(one));
+    sizes.sort_by(|left, right| right.cmp(left));
     let mut used = vec![0; hosts as usize];
-    for (number, size) in sizes.into_iter().enumerate() {
+    for (index, size) in sizes.into_iter().enumerate() {
         let host = (0..used.len()).min_by_key(|host| used[*host]).unwrap();
         used[host] += size;
         plan.vms.push(VmGroup {
             current_hosts: vec![format!("h{host}")],
-            ..VmGroup::new(&format!("vm{number}"), Memory::from_gib(size), 2)
+            ..VmGroup::new(&format!("vm{index}"), Memory::from_gib(size), 2)
         });
     }
     let mut modes = plan
@@ -69,7 +69,8 @@ fn without_placement(mut plan: Plan) -> Plan {
     plan
 }
 
-fn afresh(plan: &Plan) -> Summary {
+/// Saves and reopens a plan, and assesses it from scratch.
+fn reassess(plan: &Plan) -> Summary {
     let saved = document::decode(&document::encode(plan)).unwrap();
     assess(&saved, Effort::thorough(&saved))
         .answers
@@ -78,10 +79,10 @@ fn afresh(plan: &Plan) -> Summary {
 }
 
 /// The verdict after some changes, which must not need further moves.
-fn after(plan: &Plan, list: &Value) -> Result<Summary, String> {
+fn summary_after(plan: &Plan, change_list: &Value) -> Result<Summary, String> {
     let result = what_if(
         plan,
-        &changes(&list.to_string()).unwrap(),
+        &changes(&change_list.to_string()).unwrap(),
         Effort::thorough(plan),
     )
     .map_err(|problem| problem.cause)?;
@@ -92,19 +93,20 @@ fn after(plan: &Plan, list: &Value) -> Result<Summary, String> {
     {
         return Err("other VMs had to move".to_owned());
     }
-    Ok(afresh(&result.plan))
+    Ok(reassess(&result.plan))
 }
 
-/// The plan during a wave, built from the schedule's steps without Headroom's changes.
-fn during(plan: &Plan, update: &Value, number: usize) -> Plan {
-    let (mut plan, wave) = (plan.clone(), &update["waves"][number]);
-    let first = items(&update["hosts"])
+/// The plan while the hosts of wave `index` of a rolling update are offline. It is built directly
+/// from the schedule's steps, independently of Headroom's code for applying changes.
+fn plan_during_wave(plan: &Plan, update: &Value, index: usize) -> Plan {
+    let (mut plan, wave) = (plan.clone(), &update["waves"][index]);
+    let first_host = items(&update["hosts"])
         .iter()
         .find(|host| host["host"] == wave["hosts"][0])
         .unwrap();
     for step in items(&update["steps"])
         .iter()
-        .filter(|step| step["wave"] == first["wave"] && step["back"] == false)
+        .filter(|step| step["wave"] == first_host["wave"] && step["back"] == false)
     {
         for vm in &mut plan.vms {
             let host = |member| {
@@ -142,8 +144,8 @@ fn during(plan: &Plan, update: &Value, number: usize) -> Plan {
     plan
 }
 
-fn items(list: &Value) -> &[Value] {
-    list.as_array().unwrap()
+fn items(array: &Value) -> &[Value] {
+    array.as_array().unwrap()
 }
 
 fn answers(plan: &Plan, advice: bool) -> Value {
@@ -159,38 +161,40 @@ fn answers(plan: &Plan, advice: bool) -> Value {
 fn every_recommendation_gives_the_promised_status() {
     let seeds = std::env::var("HEADROOM_RECOMMENDATION_SEEDS").unwrap_or("0..80".to_owned());
     let (first, end) = seeds.split_once("..").unwrap();
-    let (mut seen, mut broken) = (BTreeMap::<&str, u32>::new(), Vec::new());
+    let (mut counts, mut failures) = (BTreeMap::<&str, u32>::new(), Vec::new());
     for seed in first.parse::<u64>().unwrap()..end.parse().unwrap() {
         let plan = match seed % 4 {
             0 => valid_plan(seed),
-            1 => without_placement(ordinary(seed)),
-            _ => ordinary(seed),
+            1 => without_placement(typical_plan(seed)),
+            _ => typical_plan(seed),
         };
-        let found = answers(&plan, true);
-        let mut expect = |topic, result: Result<Summary, String>, promised: Option<&str>| {
-            *seen.entry(topic).or_default() += 1;
-            let is_kept = |summary: &Summary| {
+        let report = answers(&plan, true);
+        // Checks that a result has the promised status, or any status that recovers if none is
+        // promised. Saves the plan for debugging if it does not.
+        let mut check = |topic, result: Result<Summary, String>, promised: Option<&str>| {
+            *counts.entry(topic).or_default() += 1;
+            let matches_promise = |summary: &Summary| {
                 promised.map_or(summary.status.recovers(), |status| {
                     summary.status.key() == status
                 })
             };
-            if !result.as_ref().is_ok_and(is_kept) {
+            if !result.as_ref().is_ok_and(matches_promise) {
                 std::fs::write(
                     format!("{}/recommendation-{seed}.json", env!("CARGO_TARGET_TMPDIR")),
                     document::encode(&plan),
                 )
                 .unwrap();
-                broken.push(format!(
+                failures.push(format!(
                     "seed {seed}, {topic}, promised {promised:?}: {:?}",
                     result.map(|summary| (summary.label, summary.headline))
                 ));
             }
         };
-        let (summary, advice) = (&found["summary"], &found["advice"]);
+        let (summary, advice) = (&report["summary"], &report["advice"]);
         for action in items(&advice["actions"]) {
-            expect(
+            check(
                 "action",
-                after(&plan, &action["changes"]),
+                summary_after(&plan, &action["changes"]),
                 action["status"].as_str(),
             );
         }
@@ -198,34 +202,36 @@ fn every_recommendation_gives_the_promised_status() {
             let best = items(&advice["actions"])
                 .first()
                 .ok_or(format!("no fix for {}", summary["headline"]));
-            expect(
+            check(
                 "settled",
-                best.and_then(|action| after(&plan, &action["changes"])),
+                best.and_then(|action| summary_after(&plan, &action["changes"])),
                 None,
             );
         }
         if summary["headroom"]["vms"] != 0 {
-            expect(
+            check(
                 "headroom",
-                after(&plan, &summary["headroom"]["changes"]),
+                summary_after(&plan, &summary["headroom"]["changes"]),
                 None,
             );
         }
-        if let off @ Value::Object(_) = &advice["powerOff"] {
-            expect(
+        if let power_off @ Value::Object(_) = &advice["powerOff"] {
+            check(
                 "power-off",
-                after(&plan, &off["changes"]),
-                off["status"].as_str(),
+                summary_after(&plan, &power_off["changes"]),
+                power_off["status"].as_str(),
             );
         }
         if let Some(months) = advice["growth"]["verifiedUntil"]["month"].as_u64() {
-            expect(
+            check(
                 "growth",
-                after(&plan, &json!([{"type": "grow", "months": months}])),
+                summary_after(&plan, &json!([{"type": "grow", "months": months}])),
                 advice["growth"]["status"].as_str(),
             );
         }
-        let mut updates = vec![found["patchNight"].clone()];
+        // Check each wave of the rolling update, and of the parallel alternative if one is
+        // suggested.
+        let mut updates = vec![report["patchNight"].clone()];
         if let Some(hosts) = updates[0]["parallel"]["hostsAtOnce"].as_u64() {
             let mut parallel = plan.clone();
             parallel.operations.hosts_at_once = Some(hosts as u32);
@@ -236,38 +242,45 @@ fn every_recommendation_gives_the_promised_status() {
             );
             assert_eq!(updates[1]["proved"], true, "seed {seed}");
         }
-        let tested = assess(&plan, Effort::thorough(&plan)).answers.unwrap();
-        let start = headroom::advice::change::placed(&plan, &tested.cluster, &tested.placement);
+        let assessed = assess(&plan, Effort::thorough(&plan)).answers.unwrap();
+        let placed_plan =
+            headroom::advice::change::placed(&plan, &assessed.cluster, &assessed.placement);
         for update in updates
             .iter()
             .filter(|_| summary["status"] != "not-applicable")
         {
-            for (number, wave) in items(&update["waves"]).iter().enumerate() {
+            for (index, wave) in items(&update["waves"]).iter().enumerate() {
                 if wave["toleratedMeanwhile"].as_u64() > Some(0) {
-                    expect("wave", Ok(afresh(&during(&start, update, number))), None);
+                    check(
+                        "wave",
+                        Ok(reassess(&plan_during_wave(&placed_plan, update, index))),
+                        None,
+                    );
                 }
             }
         }
     }
-    println!("{seen:?}");
-    assert!(broken.is_empty(), "{}", broken.join("\n"));
-    assert_eq!(seen.len(), 6, "{seen:?}");
+    println!("{counts:?}");
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+    assert_eq!(counts.len(), 6, "{counts:?}");
 }
 
 #[test]
 fn a_plan_without_a_placement_recovers_exactly_if_an_even_spread_does() {
-    let mut only_special = 0;
+    // Counts the plans that fail with an even spread, but not with an unknown placement.
+    let mut placement_dependent = 0;
     for seed in 0..120 {
-        let spread = ordinary(seed);
-        let (even, typed) = (afresh(&spread), afresh(&without_placement(spread)));
+        let spread = typical_plan(seed);
+        let (even, unplaced) = (reassess(&spread), reassess(&without_placement(spread)));
         assert_eq!(
-            typed.status.recovers(),
+            unplaced.status.recovers(),
             even.status.recovers(),
             "seed {seed}: {} {}",
-            typed.headline,
+            unplaced.headline,
             even.headline
         );
-        only_special += u32::from(even.unmet(false).count() > 0 && typed.unmet(false).count() == 0);
+        placement_dependent +=
+            u32::from(even.unmet(false).count() > 0 && unplaced.unmet(false).count() == 0);
     }
-    assert!(only_special > 0);
+    assert!(placement_dependent > 0);
 }

@@ -11,10 +11,10 @@ use headroom::assess::assess;
 use headroom::format::document;
 use headroom::settings::Effort;
 
-use test_support::scenarios::{difference, report};
+use test_support::scenarios::{line_diff, report};
 
 #[test]
-fn every_scenario_is_answered_as_expected() {
+fn every_scenario_has_the_expected_results() {
     let bless = std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1");
     let mut failures = String::new();
     let folders = folders();
@@ -26,33 +26,33 @@ fn every_scenario_is_answered_as_expected() {
     for folder in &folders {
         let name = folder.file_name().unwrap().to_string_lossy();
         let text = fs::read_to_string(folder.join("plan.json")).unwrap();
-        let found = match document::decode(&text) {
+        let actual = match document::decode(&text) {
             Ok(plan) => report(&plan, &assess(&plan, Effort::THOROUGH)),
             Err(problem) => format!("refused: {}\n", problem.code),
         };
         let path = folder.join("expected.txt");
         if bless {
-            fs::write(&path, &found).unwrap();
+            fs::write(&path, &actual).unwrap();
         }
         let expected = fs::read_to_string(&path).unwrap_or_default();
-        if expected != found {
-            failures += &format!("\n{name}:\n{}", difference(&expected, &found));
+        if expected != actual {
+            failures += &format!("\n{name}:\n{}", line_diff(&expected, &actual));
         }
     }
     assert!(
         failures.is_empty(),
-        "“-” was expected, “+” was found; HEADROOM_BLESS=1 writes the reports anew.\n{failures}"
+        "“-” was expected, “+” was found; HEADROOM_BLESS=1 regenerates the reports.\n{failures}"
     );
 }
 
 #[test]
-fn every_scenario_says_what_it_is_about() {
+fn every_scenario_has_a_complete_readme() {
     for folder in folders() {
         let readme = fs::read_to_string(folder.join("README.md")).unwrap_or_default();
-        for part in ["# ", "Source: ", "Expected: "] {
+        for prefix in ["# ", "Source: ", "Expected: "] {
             assert!(
-                readme.lines().any(|line| line.starts_with(part)),
-                "{}: the README has no line that begins with “{part}”",
+                readme.lines().any(|line| line.starts_with(prefix)),
+                "{}: the README has no line that begins with “{prefix}”",
                 folder.display()
             );
         }

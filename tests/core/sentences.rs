@@ -20,33 +20,33 @@ use headroom::settings::Effort;
 use headroom::survival::{FailingSet, Verdict};
 
 use test_support::oracle::sample;
-use test_support::sentences::{plan, wrong_in};
+use test_support::sentences::{edge_case_plan, find_defect};
 
 const EFFORT: Effort = Effort::INTERACTIVE;
 
-fn number() -> u64 {
-    let given = std::env::var("HEADROOM_SENTENCES").ok();
-    given.and_then(|text| text.parse().ok()).unwrap_or(1_500)
+fn plan_count() -> u64 {
+    let setting = std::env::var("HEADROOM_SENTENCES").ok();
+    setting.and_then(|text| text.parse().ok()).unwrap_or(1_500)
 }
 
-/// What is wrong with a text of a plan, one line each.
-fn note(wrong: &mut Vec<String>, seed: u64, text: &str) {
-    let found = text.lines().filter_map(|line| {
-        let what = wrong_in(line)?;
-        Some(format!("plan {seed}: {what}: {line:?}"))
+/// Appends a message to `errors` for each malformed line of `text`.
+fn check_text(errors: &mut Vec<String>, seed: u64, text: &str) {
+    let messages = text.lines().filter_map(|line| {
+        let defect = find_defect(line)?;
+        Some(format!("plan {seed}: {defect}: {line:?}"))
     });
-    wrong.extend(found);
+    errors.extend(messages);
 }
 
 #[test]
-fn every_sentence_is_one() {
-    let mut wrong = Vec::new();
-    for seed in sample(number()) {
-        let plan = plan(seed);
+fn all_sentences_are_well_formed() {
+    let mut errors = Vec::new();
+    for seed in sample(plan_count()) {
+        let plan = edge_case_plan(seed);
         let assessment = assess(&plan, EFFORT);
         for problem in &assessment.problems {
-            note(&mut wrong, seed, &problem.cause);
-            note(&mut wrong, seed, &problem.action);
+            check_text(&mut errors, seed, &problem.cause);
+            check_text(&mut errors, seed, &problem.action);
         }
         let Some(answers) = &assessment.answers else {
             continue;
@@ -54,7 +54,8 @@ fn every_sentence_is_one() {
         let options = Options {
             restart_plans: true,
             rules: true,
-            // These take longest, and few of their sentences depend on what is unusual here.
+            // These sections are slow and depend little on the edge cases, so only some plans
+            // include them.
             moves: seed % 8 == 0,
             schedule: seed % 8 == 1,
             outage: seed % 8 == 2,
@@ -63,33 +64,43 @@ fn every_sentence_is_one() {
             ..Options::default()
         };
         let analysis = Analysis::from_assessment(&plan, &assessment, options.effort.steps(&plan));
-        let said = text::outline(&analysis, &options, None, true)
+        let cli_text = text::outline(&analysis, &options, None, true)
             .texts()
             .join("\n");
-        note(&mut wrong, seed, &said);
-        note(&mut wrong, seed, &of_losses(answers));
+        check_text(&mut errors, seed, &cli_text);
+        check_text(&mut errors, seed, &describe_failures(answers));
         if seed % 16 == 5 {
             let report = exported(&plan, "report", EFFORT).unwrap();
-            note(&mut wrong, seed, &report.text);
+            check_text(&mut errors, seed, &report.text);
         }
     }
-    let some: Vec<&String> = wrong.iter().take(60).collect();
-    assert!(wrong.is_empty(), "{} lines, such as {some:#?}", wrong.len());
+    let examples: Vec<&String> = errors.iter().take(60).collect();
+    assert!(
+        errors.is_empty(),
+        "{} lines, such as {examples:#?}",
+        errors.len()
+    );
 }
 
-/// What is said about each loss of one host and of two.
-fn of_losses(answers: &Answers) -> String {
+/// The text for every failure of one or two hosts.
+fn describe_failures(answers: &Answers) -> String {
     let cluster = &answers.cluster;
     let hosts: Vec<HostIndex> = cluster.hosts_in_service().collect();
     let mut text = String::new();
-    for (at, first) in hosts.iter().enumerate() {
-        for second in &hosts[at..] {
+    for (index, first) in hosts.iter().enumerate() {
+        for second in &hosts[index..] {
             let mut failed = vec![*first, *second];
             failed.dedup();
             let outcome = answers.fail(&failed, EFFORT);
-            let said = failure::failure(cluster, &answers.placement, &outcome);
-            let more = [said.why, said.room_made, said.not_restarted];
-            for sentence in std::iter::once(said.sentence).chain(more.into_iter().flatten()) {
+            let description = failure::failure(cluster, &answers.placement, &outcome);
+            let details = [
+                description.why,
+                description.room_made,
+                description.not_restarted,
+            ];
+            for sentence in
+                std::iter::once(description.sentence).chain(details.into_iter().flatten())
+            {
                 text += &format!("{sentence}\n");
             }
         }
@@ -97,32 +108,33 @@ fn of_losses(answers: &Answers) -> String {
     text
 }
 
-/// The VM that a reason names is one that stays down, and lacks in all sentences as much.
+/// The VM that a reason names must stay down, and have the same shortfall in every sentence.
 #[test]
-fn one_vm_lacks_one_amount() {
-    let mut named = 0;
-    for seed in 0..number() {
-        let plan = plan(seed);
+fn all_sentences_agree_on_the_unplaced_vm_and_its_shortfall() {
+    let mut reasons_with_vm = 0;
+    for seed in 0..plan_count() {
+        let plan = edge_case_plan(seed);
         let Some(answers) = assess(&plan, EFFORT).answers else {
             continue;
         };
         for level in &answers.levels {
             let Some(worst) = &level.worst else { continue };
-            named += u32::from(agree(seed, &plan, &answers, worst));
+            reasons_with_vm += u32::from(check_reason(seed, &plan, &answers, worst));
         }
     }
-    assert!(named > 20, "{named} reasons name a VM");
+    assert!(reasons_with_vm > 20, "{reasons_with_vm} reasons name a VM");
 }
 
-/// Where no placement survives what is asked for, the verdict is no, wherever it is told.
+/// If no placement can tolerate the target number of failures, every output must report a failure.
 #[test]
-fn what_no_placement_survives_is_a_no() {
-    let mut open = 0;
-    for seed in 0..2 * number() {
-        let mut plan = plan(seed);
-        // Where the votes decide, they are what is told.
+fn infeasible_target_fails_in_every_output() {
+    let mut undecided_levels = 0;
+    for seed in 0..2 * plan_count() {
+        let mut plan = edge_case_plan(seed);
+        // Disable quorum, because a quorum failure would be reported instead.
         plan.policy.quorum = Some(QuorumRule::NotNeeded);
-        // Where no loss is tested, levels stay open that no placement survives.
+        // With no budget for failure sets, a level stays undecided although no placement survives
+        // it.
         let effort = match seed % 2 {
             0 => EFFORT,
             _ => Effort { sets: 0, ..EFFORT },
@@ -130,13 +142,14 @@ fn what_no_placement_survives_is_a_no() {
         let Some(answers) = assess(&plan, effort).answers else {
             continue;
         };
-        let wanted = answers.cluster.failures;
+        let target = answers.cluster.failures;
         let is_refuted = matches!(answers.planned, Answer::Impossible(_));
-        if !is_refuted || answers.tolerated() >= Some(wanted) {
+        if !is_refuted || answers.tolerated() >= Some(target) {
             continue;
         }
-        // VMs that run where they could not start may survive for that very reason.
-        if answers.cluster.runs_as_none_could_start() {
+        // The current placement may survive precisely because it has VMs on hosts where they could
+        // not start.
+        if answers.cluster.violates_start_conditions() {
             continue;
         }
         let text = verdict(&answers, &answers.levels);
@@ -148,31 +161,33 @@ fn what_no_placement_survives_is_a_no() {
         }
         assert_eq!(text.status, Status::Broken, "{context}");
         assert!(!text.headline.starts_with("Undecided"), "{context}");
-        let Some(level) = answers.levels.iter().find(|one| one.failures == wanted) else {
+        let Some(level) = answers.levels.iter().find(|level| level.failures == target) else {
             continue;
         };
-        open += u32::from(level.verdict == Verdict::Undecided);
+        undecided_levels += u32::from(level.verdict == Verdict::Undecided);
         assert_eq!(answers.verdict(level), Verdict::Fails, "{context}");
-        let report = FailoverCapacity::of(&answers, &Options::default(), EFFORT);
-        let told = report.levels.iter().find(|one| one.failures == wanted);
-        assert_eq!(told.unwrap().verdict, "fails", "{context}");
+        let report = FailoverCapacity::from_answers(&answers, &Options::default(), EFFORT);
+        let reported = report.levels.iter().find(|level| level.failures == target);
+        assert_eq!(reported.unwrap().verdict, "fails", "{context}");
         let chip = text
             .chips
             .iter()
-            .find(|chip| chip.failures == wanted)
+            .find(|chip| chip.failures == target)
             .unwrap();
         assert_ne!(chip.survived, Survived::Unknown, "{context}");
     }
-    assert!(open > 0, "no level was open by itself");
+    assert!(undecided_levels > 0, "no level was undecided");
 }
 
-/// Whether the reason names a VM.
-fn agree(seed: u64, plan: &Plan, answers: &Answers, worst: &FailingSet) -> bool {
+/// Asserts that the reason for a failing set matches its first unplaced VM and shortfall. Returns
+/// whether the reason names a VM, since there is otherwise nothing to check.
+fn check_reason(seed: u64, plan: &Plan, answers: &Answers, worst: &FailingSet) -> bool {
     let cluster = &answers.cluster;
     let Some(Reason::FitsNowhere { kind, shortage }) = &worst.reason else {
         return false;
     };
-    // VMs that must share a host and do not are one only where all are placed anew.
+    // An affinity group that is split across hosts forms a unit only when all VMs are placed from
+    // scratch.
     if cluster
         .unit_indices()
         .all(|unit| cluster.unit(unit).kind != *kind)
@@ -180,19 +195,22 @@ fn agree(seed: u64, plan: &Plan, answers: &Answers, worst: &FailingSet) -> bool 
         return false;
     }
     let down = levels::down(answers, worst);
-    let why = reason(cluster, worst.reason.as_ref().unwrap(), &worst.hosts, &down);
-    let context = format!("plan {seed}: {why} {}", levels::worst_set(answers, worst));
-    let first = worst.left_over.first();
-    assert!(first.is_some(), "{context} of {plan:?}");
-    let first = first.unwrap();
-    assert_eq!(cluster.unit(*first).kind, *kind, "{context}");
+    let reason_text = reason(cluster, worst.reason.as_ref().unwrap(), &worst.hosts, &down);
+    let context = format!(
+        "plan {seed}: {reason_text} {}",
+        levels::worst_set(answers, worst)
+    );
+    let first_unplaced = worst.left_over.first();
+    assert!(first_unplaced.is_some(), "{context} of {plan:?}");
+    let first_unplaced = first_unplaced.unwrap();
+    assert_eq!(cluster.unit(*first_unplaced).kind, *kind, "{context}");
     assert!(Shortage::agree(worst.shortage, *shortage), "{context}");
-    // Where the name can be told from others, it is read.
-    let name = cluster.unit_name(*first);
+    // Combined and blank names cannot be matched reliably in the text.
+    let name = cluster.unit_name(*first_unplaced);
     if name.contains('+') || name.trim().is_empty() {
         return true;
     }
-    assert!(why.contains(&name), "{context}");
+    assert!(reason_text.contains(&name), "{context}");
     let shortfall = |text: &str| -> Option<String> {
         let (_, amount) = text
             .trim_end_matches('.')
@@ -201,7 +219,7 @@ fn agree(seed: u64, plan: &Plan, answers: &Answers, worst: &FailingSet) -> bool 
         Some(amount.to_owned())
     };
     let worst_set = levels::worst_set(answers, worst);
-    if let (Some(in_reason), Some(in_set)) = (shortfall(&why), shortfall(&worst_set)) {
+    if let (Some(in_reason), Some(in_set)) = (shortfall(&reason_text), shortfall(&worst_set)) {
         assert_eq!(in_reason, in_set, "{context}");
     }
     true

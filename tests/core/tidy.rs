@@ -1,6 +1,6 @@
-//! Rules about the code, as tests: they hold for every file, today and tomorrow.
+//! Lints that enforce the repository's conventions by scanning its files.
 
-#![cfg(not(target_family = "wasm"))] // They read the sources; once is enough.
+#![cfg(not(target_family = "wasm"))] // Reads the repository.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -29,53 +29,57 @@ fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// Every file under these folders (or these files) with one of the endings, with its text.
-/// Paths are relative to the repository.
-pub fn files(places: &[&str], endings: &[&str]) -> Vec<(String, String)> {
-    let mut waiting: Vec<PathBuf> = places.iter().map(|place| root().join(place)).collect();
-    let mut found = Vec::new();
-    while let Some(path) = waiting.pop() {
+/// Reads every file at or below `paths` whose name has one of the suffixes. Returns sorted pairs of
+/// repository-relative path and content.
+pub fn files(paths: &[&str], suffixes: &[&str]) -> Vec<(String, String)> {
+    let mut pending: Vec<PathBuf> = paths.iter().map(|path| root().join(path)).collect();
+    let mut contents = Vec::new();
+    while let Some(path) = pending.pop() {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         if path.is_dir() {
             if !["target", "dist", "node_modules", ".git"].contains(&&*name) {
                 let entries = fs::read_dir(&path).unwrap();
-                waiting.extend(entries.map(|entry| entry.unwrap().path()));
+                pending.extend(entries.map(|entry| entry.unwrap().path()));
             }
-        } else if endings.iter().any(|ending| name.ends_with(ending))
+        } else if suffixes.iter().any(|suffix| name.ends_with(suffix))
             && let Ok(text) = fs::read_to_string(&path)
         {
             let relative = path.strip_prefix(root()).unwrap();
-            found.push((relative.to_string_lossy().into_owned(), text));
+            contents.push((relative.to_string_lossy().into_owned(), text));
         }
     }
-    found.sort();
-    found
+    contents.sort();
+    contents
 }
 
-/// Everything that people write, but for golden files that must stay as they are.
-fn written() -> Vec<(String, String)> {
-    const ENDINGS: [&str; 12] = [
+/// All source, configuration and documentation files, except golden files that must not change.
+fn text_files() -> Vec<(String, String)> {
+    const SUFFIXES: [&str; 12] = [
         ".rs", ".md", ".toml", ".json", ".css", ".html", ".mjs", ".js", ".ts", ".sh", ".txt", "run",
     ];
-    let mut files = files(&["."], &ENDINGS);
+    let mut files = files(&["."], &SUFFIXES);
     files.retain(|(path, _)| !path.starts_with("tests/links/"));
     files
 }
 
-/// Fails with every offence, one a line.
-pub fn expect_none(rule: &str, offences: &[String]) {
-    assert!(offences.is_empty(), "{rule}:\n  {}", offences.join("\n  "));
+/// Fails if there are violations of `rule`, and lists one per line.
+pub fn expect_none(rule: &str, violations: &[String]) {
+    assert!(
+        violations.is_empty(),
+        "{rule}:\n  {}",
+        violations.join("\n  ")
+    );
 }
 
-/// The lines of each file for which `is_wrong`, as `path:line: text`.
-fn lines_where(files: &[(String, String)], is_wrong: impl Fn(&str) -> bool) -> Vec<String> {
-    let mut offences = Vec::new();
+/// The lines that match `predicate`, formatted as `path:line: text`.
+fn lines_where(files: &[(String, String)], predicate: impl Fn(&str) -> bool) -> Vec<String> {
+    let mut violations = Vec::new();
     for (path, text) in files {
-        for (at, line) in text.lines().enumerate().filter(|(_, line)| is_wrong(line)) {
-            offences.push(format!("{path}:{}: {}", at + 1, line.trim()));
+        for (index, line) in text.lines().enumerate().filter(|(_, line)| predicate(line)) {
+            violations.push(format!("{path}:{}: {}", index + 1, line.trim()));
         }
     }
-    offences
+    violations
 }
 
 #[test]
@@ -87,20 +91,20 @@ fn every_crate_is_checked() {
 }
 
 #[test]
-fn every_file_opens_with_its_role() {
-    let offences: Vec<String> = files(&[&CORE[..], &PROGRAMS].concat(), &[".rs"])
+fn every_file_starts_with_a_module_doc() {
+    let violations: Vec<String> = files(&[&CORE[..], &PROGRAMS].concat(), &[".rs"])
         .into_iter()
         .filter(|(_, text)| !text.starts_with("//! "))
         .map(|(path, _)| path)
         .collect();
-    expect_none("A file begins with `//!` and what it is for", &offences);
+    expect_none("A file begins with `//!` and what it is for", &violations);
 }
 
 #[test]
-fn the_core_knows_nothing_of_the_browser() {
+fn core_uses_no_browser_apis() {
     let mut core = files(&CORE, &[".rs"]);
     core.retain(|(path, _)| !path.starts_with("src/js"));
-    let foreign = [
+    let web_crates = [
         "web_sys",
         "js_sys",
         "gloo",
@@ -108,33 +112,35 @@ fn the_core_knows_nothing_of_the_browser() {
         "use yew",
         "wasm_bindgen",
     ];
-    let offences = lines_where(&core, |line| {
-        foreign.iter().any(|name| line.contains(name)) && !line.trim_start().starts_with("//")
+    let violations = lines_where(&core, |line| {
+        web_crates.iter().any(|name| line.contains(name)) && !line.trim_start().starts_with("//")
     });
-    expect_none("Web types belong to www and src/js*", &offences);
+    expect_none("Web types belong to www and src/js*", &violations);
 }
 
 #[test]
-fn one_function_writes_to_the_storage_of_the_browser() {
-    let mut page = files(&["www"], &[".rs", ".js"]);
-    let before = page.len();
-    page.retain(|(path, _)| path != "www/src/browser/storage.rs");
-    assert_eq!(page.len() + 1, before, "the function has moved");
-    let ways = [
+fn only_one_function_writes_to_browser_storage() {
+    let mut web_files = files(&["www"], &[".rs", ".js"]);
+    let before = web_files.len();
+    web_files.retain(|(path, _)| path != "www/src/browser/storage.rs");
+    assert_eq!(web_files.len() + 1, before, "the function has moved");
+    let calls = [
         "set_item(",
         "remove_item(",
         "setItem(",
         "removeItem(",
         "localStorage[",
     ];
-    let offences = lines_where(&page, |line| ways.iter().any(|way| line.contains(way)));
-    expect_none("Texts are stored by `storage::write` alone", &offences);
+    let violations = lines_where(&web_files, |line| {
+        calls.iter().any(|call| line.contains(call))
+    });
+    expect_none("Only `storage::write` may write to storage", &violations);
 }
 
 #[test]
-fn the_core_does_no_input_and_reads_no_clock() {
+fn core_is_deterministic_and_does_no_io() {
     let core = files(&CORE, &[".rs"]);
-    let outside = [
+    let forbidden = [
         "std::fs",
         "std::env",
         "std::net",
@@ -147,16 +153,16 @@ fn the_core_does_no_input_and_reads_no_clock() {
         "HashMap",
         "HashSet",
     ];
-    let offences = lines_where(&core, |line| {
-        outside.iter().any(|name| line.contains(name)) && !line.trim_start().starts_with("//")
+    let violations = lines_where(&core, |line| {
+        forbidden.iter().any(|name| line.contains(name)) && !line.trim_start().starts_with("//")
     });
-    expect_none("The core is a pure function of the plan", &offences);
+    expect_none("The core is a pure function of the plan", &violations);
 }
 
-/// Other types may derive `serde` for messages between the page and its workers, which are never
-/// stored. Attributes would shape a text that people keep.
+/// Other types may derive `serde` for messages between the web app and its workers, which are never
+/// stored. A serde attribute indicates a persistent format.
 #[test]
-fn what_people_keep_has_its_shape_in_format() {
+fn only_format_modules_define_persistent_formats() {
     let mut core = files(&CORE, &[".rs"]);
     let formats = [
         "src/format",
@@ -165,13 +171,13 @@ fn what_people_keep_has_its_shape_in_format() {
         "crates/import/",
     ];
     core.retain(|(path, _)| !formats.iter().any(|folder| path.starts_with(folder)));
-    let offences = lines_where(&core, |line| {
+    let violations = lines_where(&core, |line| {
         (line.contains("serde_json") || line.contains("#[serde("))
             && !line.trim_start().starts_with("//")
     });
     expect_none(
         "Only the format modules and the document and import crates shape documents",
-        &offences,
+        &violations,
     );
 }
 
@@ -192,27 +198,27 @@ fn renderers_run_no_searches() {
     }
     let searches = [
         "fewest_moves(",
-        "patch_night(plan",
+        "plan_rolling_update(plan",
         "drain_each(",
         "drain_host(",
         "timelines(plan",
         "availability::year(",
-        "next_while_found(",
+        "recommend_with_progress(",
         "hosts_to_buy(plan",
         "placement::plan(",
     ];
-    let mut offences = lines_where(&renderers, |line| {
+    let mut violations = lines_where(&renderers, |line| {
         searches.iter().any(|call| line.contains(call))
     });
-    // The released `Moves::of` takes no plan, so it cannot build an `Analysis`.
-    offences.retain(|line| !line.starts_with("src/format/report/moves.rs"));
-    expect_none("Get this result from `Analysis`", &offences);
+    // The released `Moves::from_answers` takes no plan, so it cannot build an `Analysis`.
+    violations.retain(|line| !line.starts_with("src/format/report/moves.rs"));
+    expect_none("Get this result from `Analysis`", &violations);
 }
 
 #[test]
 fn nothing_is_left_unfinished() {
-    // Written in two parts, so that this file does not find itself.
-    let unfinished = [
+    // The markers are split so that this file does not match them.
+    let markers = [
         concat!("todo", "!("),
         concat!("unimplemented", "!("),
         concat!("dbg", "!("),
@@ -220,7 +226,7 @@ fn nothing_is_left_unfinished() {
         concat!("FIX", "ME"),
         concat!("XX", "X:"),
     ];
-    let all = files(
+    let sources = files(
         &[
             "src",
             "crates",
@@ -233,50 +239,50 @@ fn nothing_is_left_unfinished() {
         ],
         &[".rs"],
     );
-    let offences = lines_where(&all, |line| {
-        unfinished.iter().any(|word| line.contains(word))
+    let violations = lines_where(&sources, |line| {
+        markers.iter().any(|marker| line.contains(marker))
     });
-    expect_none("Unfinished", &offences);
+    expect_none("Unfinished", &violations);
 }
 
 #[test]
-fn lines_end_where_their_text_ends() {
-    let all = written();
-    let mut offences = lines_where(&all, |line| line.ends_with([' ', '\t', '\r']));
-    for (path, text) in &all {
+fn no_trailing_whitespace() {
+    let sources = text_files();
+    let mut violations = lines_where(&sources, |line| line.ends_with([' ', '\t', '\r']));
+    for (path, text) in &sources {
         if !text.is_empty() && !text.ends_with('\n') {
-            offences.push(format!("{path}: no line end at the end"));
+            violations.push(format!("{path}: no line end at the end"));
         }
         if text.ends_with("\n\n") {
-            offences.push(format!("{path}: empty lines at the end"));
+            violations.push(format!("{path}: empty lines at the end"));
         }
     }
-    expect_none("White space at the end", &offences);
+    expect_none("Trailing whitespace", &violations);
 }
 
 #[test]
-fn no_file_names_a_folder_of_somebodys_machine() {
-    let private = [
+fn no_machine_specific_paths() {
+    let local_paths = [
         concat!("/ho", "me/"),
         concat!("/ro", "ot/"),
         concat!("/tm", "p/"),
         concat!("/Us", "ers/"),
         concat!("C:\\", "Users"),
     ];
-    let offences = lines_where(&written(), |line| {
-        private.iter().any(|folder| line.contains(folder))
+    let violations = lines_where(&text_files(), |line| {
+        local_paths.iter().any(|folder| line.contains(folder))
     });
-    expect_none("A path of one machine", &offences);
+    expect_none("Machine-specific paths", &violations);
 }
 
 #[test]
-fn every_dependency_says_what_it_is_for() {
-    let mut offences = Vec::new();
+fn every_dependency_has_a_comment() {
+    let mut violations = Vec::new();
     for (path, text) in files(&["."], &["Cargo.toml"]) {
         let mut in_dependencies = false;
         let mut explained = false;
         let mut inside_value = false;
-        for (at, line) in text.lines().enumerate() {
+        for (index, line) in text.lines().enumerate() {
             if line.starts_with('[') {
                 // A comment above the table explains its first lines.
                 in_dependencies = line.contains("dependencies");
@@ -289,16 +295,16 @@ fn every_dependency_says_what_it_is_for() {
             } else if in_dependencies {
                 // One comment may explain a block of lines that follow each other.
                 // Inherited dependencies are explained in the root manifest.
-                let own = line.contains("path = \"..") || line.contains("workspace = true");
-                if !explained && !own && !line.contains(" #") {
-                    offences.push(format!("{path}:{}: {line}", at + 1));
+                let is_exempt = line.contains("path = \"..") || line.contains("workspace = true");
+                if !explained && !is_exempt && !line.contains(" #") {
+                    violations.push(format!("{path}:{}: {line}", index + 1));
                 }
                 inside_value = line.ends_with('[');
             }
         }
     }
     expect_none(
-        "A dependency has a comment: what for, at what cost",
-        &offences,
+        "Each dependency needs a comment on its purpose and cost",
+        &violations,
     );
 }

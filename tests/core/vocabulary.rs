@@ -1,6 +1,6 @@
 //! Keeps nonstandard phrases out of the string literals of the product and out of the manual.
 
-#![cfg(not(target_family = "wasm"))] // It reads the sources; once is enough.
+#![cfg(not(target_family = "wasm"))] // Reads the repository.
 
 use crate::tidy::{CORE, expect_none, files};
 
@@ -57,18 +57,19 @@ fn hint(text: &str) -> Option<String> {
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
     let text = format!(" {} ", words.join(" "));
     let mut phrases = PHRASES.iter();
-    let (phrase, better) = phrases.find(|(phrase, _)| text.contains(&format!(" {phrase} ")))?;
-    Some(format!("“{phrase}” (use “{better}”)"))
+    let (phrase, replacement) =
+        phrases.find(|(phrase, _)| text.contains(&format!(" {phrase} ")))?;
+    Some(format!("“{phrase}” (use “{replacement}”)"))
 }
 
 /// The string literals of Rust code, each with its line. Comments are skipped.
 fn literals(code: &str) -> Vec<(usize, &str)> {
-    let (mut found, mut line, mut rest) = (Vec::new(), 1, code);
+    let (mut strings, mut line, mut rest) = (Vec::new(), 1, code);
     while let Some(first) = rest.chars().next() {
         let length = if rest.starts_with("//") {
             rest.find('\n').unwrap_or(rest.len())
         } else if let Some((content, length)) = literal(rest) {
-            found.push((line, content));
+            strings.push((line, content));
             length
         } else {
             let mut quotes = ["'\"'", "'\\\"'"].into_iter();
@@ -78,7 +79,7 @@ fn literals(code: &str) -> Vec<(usize, &str)> {
         line += rest[..length].bytes().filter(|byte| *byte == b'\n').count();
         rest = &rest[length..];
     }
-    found
+    strings
 }
 
 /// The content and the length of the string literal at the start of the code.
@@ -101,9 +102,9 @@ fn literal(code: &str) -> Option<(&str, usize)> {
 
 #[test]
 fn the_product_uses_standard_terms() {
-    let places = [&CORE[..], &["cli/src", "www/src", "workbook/src"]].concat();
-    let mut offences = Vec::new();
-    for (path, text) in files(&places, &[".rs"]) {
+    let directories = [&CORE[..], &["cli/src", "www/src", "workbook/src"]].concat();
+    let mut violations = Vec::new();
+    for (path, text) in files(&directories, &[".rs"]) {
         if path.contains("/tests/") || path.ends_with("/tests.rs") {
             continue;
         }
@@ -113,19 +114,19 @@ fn the_product_uses_standard_terms() {
             let is_key = literal.chars().all(|c| c.is_ascii_lowercase());
             if !is_key && !CSV_VALUES.contains(&literal) {
                 let hint = hint(&literal.replace("\\n", " "));
-                offences.extend(hint.map(|hint| format!("{path}:{line}: {hint}")));
+                violations.extend(hint.map(|hint| format!("{path}:{line}: {hint}")));
             }
         }
     }
     expect_none(
         "Text for users has the terms of docs/concepts.md",
-        &offences,
+        &violations,
     );
 }
 
 #[test]
 fn the_manual_uses_standard_terms() {
-    let mut offences = Vec::new();
+    let mut violations = Vec::new();
     for (path, text) in files(
         &["docs", "README.md", "CONTRIBUTING.md", "src/js"],
         &[".md"],
@@ -141,10 +142,10 @@ fn the_manual_uses_standard_terms() {
             // Code spans have machine-readable names and values.
             let prose: Vec<&str> = line.split('`').step_by(2).collect();
             let hint = hint(&prose.join(" code "));
-            offences.extend(hint.map(|hint| format!("{path}:{}: {hint}", index + 1)));
+            violations.extend(hint.map(|hint| format!("{path}:{}: {hint}", index + 1)));
         }
     }
-    expect_none("The manual has the terms of docs/concepts.md", &offences);
+    expect_none("The manual has the terms of docs/concepts.md", &violations);
 }
 
 #[test]

@@ -11,7 +11,8 @@ use headroom::{Effort, Plan, Verdict};
 use test_support::oracle::Random;
 use test_support::valid_plans::valid_plan;
 
-fn hosts_of_vms(plan: &Plan) -> BTreeMap<String, String> {
+/// Maps each VM's name to its current host, or to an empty string if that is unknown.
+fn host_by_vm(plan: &Plan) -> BTreeMap<String, String> {
     let members = plan
         .vms
         .iter()
@@ -28,7 +29,7 @@ fn hosts_of_vms(plan: &Plan) -> BTreeMap<String, String> {
 
 fn random_change(plan: &Plan, random: &mut Random) -> Option<Change> {
     let host = plan.host_name(random.below(plan.host_count().max(1)) as u32)?;
-    let vm = hosts_of_vms(plan)
+    let vm = host_by_vm(plan)
         .into_keys()
         .nth(random.below(plan.vm_count().max(1)) as usize)?;
     let (count, memory_mib) = (1 + random.below(3) as u32, 1024 << random.below(7));
@@ -79,9 +80,9 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
             }
         };
         let saved = document::decode(&document::encode(&result.plan)).unwrap();
-        let fresh = assess(&saved, Effort::THOROUGH).answers.unwrap();
+        let reassessed = assess(&saved, Effort::THOROUGH).answers.unwrap();
         assert_eq!(
-            fresh.summary().status,
+            reassessed.summary().status,
             result.after.summary().status,
             "{context}"
         );
@@ -91,8 +92,9 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
             continue;
         }
         possible += 1;
-        assert_eq!(fresh.verdict_on(0), Verdict::Survives, "{context}");
-        let mut hosts = hosts_of_vms(&plan);
+        assert_eq!(reassessed.verdict_on(0), Verdict::Survives, "{context}");
+        // Replay the steps on the original placement, and compare the result with the saved plan.
+        let mut hosts = host_by_vm(&plan);
         // Without a known placement there are no steps, so a requested move is the whole instruction.
         for change in changes.iter().filter(|_| !result.is_placement_known()) {
             if let Change::MoveVm { vm, host } = change {
@@ -104,19 +106,19 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
             hosts.extend(step.vms.into_iter().map(|vm| (vm, step.to.clone())));
         }
         // A plan without a placement is saved without one, and its new VMs are where the assessment assumes them.
-        let assumed = hosts_of_vms(&headroom::advice::change::placed(
+        let assumed = host_by_vm(&headroom::advice::change::placed(
             &saved,
-            &fresh.cluster,
-            fresh.assumed_placement(),
+            &reassessed.cluster,
+            reassessed.assumed_placement(),
         ));
-        for (vm, host) in hosts_of_vms(&saved) {
+        for (vm, host) in host_by_vm(&saved) {
             let host = if host.is_empty() {
                 assumed[&vm].clone()
             } else {
                 host
             };
             let is_known =
-                plan.host_called(&hosts[&vm]).is_some() && !result.left_behind.contains(&vm);
+                plan.host_index(&hosts[&vm]).is_some() && !result.left_behind.contains(&vm);
             assert!(
                 !is_known || hosts[&vm] == host,
                 "{context}: {vm} is on {host}, not {}",
@@ -124,7 +126,7 @@ fn the_steps_lead_to_a_plan_with_the_promised_status() {
             );
         }
         if let [Change::MoveVm { vm, host }] = &changes[..] {
-            assert_eq!(&hosts_of_vms(&saved)[vm], host, "{context}");
+            assert_eq!(&host_by_vm(&saved)[vm], host, "{context}");
         }
     }
     println!("{possible} possible, {impossible} not, of which {undecided} undecided");

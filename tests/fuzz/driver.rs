@@ -1,6 +1,6 @@
 //! Mutates valid inputs, passes them to a reader, and measures its memory use.
 
-#![allow(clippy::unwrap_used)] // A test may fail loudly.
+#![allow(clippy::unwrap_used)] // In tests an `unwrap` is an assertion.
 
 use peak_alloc::PeakAlloc;
 use test_support::oracle::sample;
@@ -8,10 +8,10 @@ use test_support::oracle::sample;
 #[global_allocator]
 static MEMORY: PeakAlloc = PeakAlloc;
 
-/// Bytes that a reader may need.
+/// The peak memory that a reader may use for one input.
 const MAX_BYTES: usize = 64 << 20;
 
-/// Numbers that look random: xorshift64*.
+/// A xorshift64* pseudorandom number generator.
 pub struct Random(u64);
 
 impl Random {
@@ -24,51 +24,57 @@ impl Random {
         number as usize % end.max(1)
     }
 
-    /// Changes some bytes: another value, one less, one more, a piece twice, an end cut off.
-    pub fn change(&mut self, bytes: &mut Vec<u8>) {
+    /// Applies one to four mutations. Each replaces, deletes or inserts a byte, flips a bit,
+    /// duplicates a slice or truncates the input.
+    pub fn mutate(&mut self, bytes: &mut Vec<u8>) {
         for _ in 0..=self.below(4) {
-            let at = self.below(bytes.len());
+            let index = self.below(bytes.len());
             match self.below(6) {
                 _ if bytes.is_empty() => bytes.push(self.below(256) as u8),
-                0 => bytes[at] = self.below(256) as u8,
-                1 => bytes[at] ^= 1 << self.below(8),
-                2 => drop(bytes.remove(at)),
-                3 => bytes.insert(at, b"0{}[],:\"-\n9"[self.below(11)]),
+                0 => bytes[index] = self.below(256) as u8,
+                1 => bytes[index] ^= 1 << self.below(8),
+                2 => drop(bytes.remove(index)),
+                3 => bytes.insert(index, b"0{}[],:\"-\n9"[self.below(11)]),
                 4 => {
-                    let end = at + self.below((bytes.len() - at).min(64));
-                    let piece = bytes[at..end].to_vec();
-                    bytes.splice(at..at, piece);
+                    let end = index + self.below((bytes.len() - index).min(64));
+                    let piece = bytes[index..end].to_vec();
+                    bytes.splice(index..index, piece);
                 }
-                _ => bytes.truncate(at.max(1)),
+                _ => bytes.truncate(index.max(1)),
             }
         }
     }
 }
 
-/// Reads changed texts, and says the most memory that one of them needed.
+/// Calls `read` on mutations of `valid_inputs`, and asserts that its peak memory stays below
+/// [`MAX_BYTES`].
 ///
-/// `HEADROOM_FUZZ_CASES` says how many, `HEADROOM_FUZZ_ONLY` of which name alone. Each number in
-/// `HEADROOM_FUZZ_SEED` has other cases, so that runs add up.
-pub fn check(name: &str, right: &[Vec<u8>], read: impl Fn(&mut Random, Vec<u8>)) {
-    let only = std::env::var("HEADROOM_FUZZ_ONLY").ok();
-    if only.is_some_and(|only| only != name) {
+/// `HEADROOM_FUZZ_CASES` sets the number of cases, and `HEADROOM_FUZZ_ONLY` selects one target by
+/// name. Each value of `HEADROOM_FUZZ_SEED` gives different cases, so repeated runs add coverage.
+pub fn check(name: &str, valid_inputs: &[Vec<u8>], read: impl Fn(&mut Random, Vec<u8>)) {
+    let selected = std::env::var("HEADROOM_FUZZ_ONLY").ok();
+    if selected.is_some_and(|selected| selected != name) {
         return;
     }
-    let number = |name| std::env::var(name).ok().map(|text| text.parse().unwrap());
-    let cases =
-        number("HEADROOM_FUZZ_CASES").map_or_else(|| sample(2_000), |all: u64| (0..all).collect());
-    let seed = number("HEADROOM_FUZZ_SEED").unwrap_or(0);
-    let mut most = 0;
+    let env_number = |name| std::env::var(name).ok().map(|text| text.parse().unwrap());
+    let cases = env_number("HEADROOM_FUZZ_CASES")
+        .map_or_else(|| sample(2_000), |count: u64| (0..count).collect());
+    let seed = env_number("HEADROOM_FUZZ_SEED").unwrap_or(0);
+    let mut peak_bytes = 0;
     for &case in &cases {
         let mut random =
             Random(0x9e37_79b9_7f4a_7c15_u64.wrapping_mul((seed << 40) ^ (2 * case + 1)));
-        let mut bytes = right[case as usize % right.len()].clone();
-        random.change(&mut bytes);
+        let mut bytes = valid_inputs[case as usize % valid_inputs.len()].clone();
+        random.mutate(&mut bytes);
         let before = MEMORY.current_usage();
         MEMORY.reset_peak_usage();
         read(&mut random, bytes);
-        most = most.max(MEMORY.peak_usage().saturating_sub(before));
+        peak_bytes = peak_bytes.max(MEMORY.peak_usage().saturating_sub(before));
     }
-    println!("{name}: {} cases, {} KiB at most", cases.len(), most >> 10);
-    assert!(most < MAX_BYTES, "{name}: {most} bytes");
+    println!(
+        "{name}: {} cases, {} KiB at most",
+        cases.len(),
+        peak_bytes >> 10
+    );
+    assert!(peak_bytes < MAX_BYTES, "{name}: {peak_bytes} bytes");
 }

@@ -45,7 +45,7 @@ macro_rules! examples {
 
 examples! {
     servers_on_12_hosts: "120-servers-on-12-hosts",
-    guests_beside_a_physical_server: "guests-beside-a-physical-server",
+    guests_with_a_physical_server: "guests-beside-a-physical-server",
     guests_in_two_clusters: "guests-in-two-clusters",
     nearly_full_pool: "nearly-full-pool",
     sixteen_nodes_2008: "sixteen-nodes-2008",

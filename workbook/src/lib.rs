@@ -3,27 +3,31 @@
 //! Only sheets with known headers are read, and only the columns that the importer uses. Formulas are not evaluated.
 //! Their cached values are used.
 //!
-//! A workbook is an untrusted zip archive of XML. `measure` unpacks every part once, without keeping it, before
-//! `calamine` relies on the declared sizes.
+//! A workbook is an untrusted zip archive of XML. The `measure` module decompresses every XML part
+//! once and discards it, to enforce size limits before `calamine` relies on the declared sizes.
 
 mod archive;
 mod measure;
 mod parallel;
-mod place;
 mod read;
+mod tracking_reader;
 
 use headroom_import::{Content, Progress};
-pub use read::{read, read_telling};
+pub use read::{read, read_with_progress};
 
 /// The sheets of a workbook or CSV archive, or the bytes of any other file.
 pub fn content(bytes: Vec<u8>, progress: &mut Progress<'_>) -> Content {
-    if !is_packed(&bytes) {
+    if !is_zip(&bytes) {
         return Content::Bytes(bytes);
     }
-    read_telling(&bytes, progress).map_or_else(Content::Refused, Content::Sheets)
+    read_with_progress(&bytes, progress).map_or_else(Content::Refused, Content::Sheets)
 }
 
 /// Whether a file is a zip archive, as workbooks are.
-pub fn is_packed(bytes: &[u8]) -> bool {
+pub fn is_zip(bytes: &[u8]) -> bool {
     bytes.starts_with(b"PK\x03\x04")
 }
+
+// The names in earlier releases.
+#[doc(hidden)]
+pub use self::{is_zip as is_packed, read_with_progress as read_telling};

@@ -1,14 +1,16 @@
-//! Measures the unpacked size of a workbook before anything is kept in memory.
+//! Guards against zip bombs by measuring a workbook's unpacked size before it is loaded.
 //!
-//! Deflate packs up to 1:1032, and an archive may lie about the sizes of its parts. So each part
-//! that will be read is unpacked once and counted:
+//! Deflate compresses by up to 1032:1, and the sizes that an archive declares may be false. So each
+//! XML part (archive entry) is streamed once through a fixed buffer and counted.
+//!
+//! Invariant: the `.xml` and `.rels` parts of an accepted workbook meet these limits.
 //!
 //! 1. All parts together have at most [`limits::WORKBOOK_BYTES`], and each part other than a sheet,
 //!    including the shared strings, at most [`limits::SHARED_TEXT_BYTES`].
-//! 2. No tag and no text is longer than `LONGEST_RUN`: Excel's own limit is 32,767 characters
-//!    a cell.
-//! 3. The declared number of shared strings is plausible, because memory for that many is
-//!    allocated up front.
+//! 2. No tag or text is longer than `MAX_TOKEN_BYTES`. Excel's own limit is 32,767 characters per
+//!    cell.
+//! 3. The declared number of shared strings is plausible, because memory for that many is allocated
+//!    up front.
 
 use std::io::Read;
 
@@ -18,37 +20,37 @@ use headroom_model::base::problem::{Place, Problem};
 use memchr::{memchr, memmem, memrchr};
 use zip::ZipArchive;
 
-use crate::place::Placed;
+use crate::tracking_reader::TrackingReader;
 
-/// Longest tag or text, in bytes.
-const LONGEST_RUN: u64 = 1 << 20;
+/// Maximum length of a tag and the text after it, measured from one `<` to the next.
+const MAX_TOKEN_BYTES: u64 = 1 << 20;
 
-/// Most parts of a workbook.
-const PARTS: usize = 10_000;
+/// Maximum number of archive entries.
+const MAX_PARTS: usize = 10_000;
 
 /// The size of the smallest shared string, `<si><t/></si>`.
-const LEAST_SHARED: u64 = 13;
+const MIN_SHARED_STRING_BYTES: u64 = 13;
 
 /// The attribute that declares the number of shared strings.
-const CLAIM: &[u8] = b"uniqueCount";
+const UNIQUE_COUNT: &[u8] = b"uniqueCount";
 
-/// The unpacked bytes of a workbook.
+/// The uncompressed sizes of a workbook's XML parts, in bytes.
 #[derive(Clone, Copy, Default)]
-pub(crate) struct Sizes {
+pub(crate) struct UnpackedSizes {
     pub(crate) sheets: u64,
     /// Shared strings, styles and all other parts.
     pub(crate) shared: u64,
 }
 
-/// Rejects a workbook that would use too much memory.
-pub(crate) fn measure(bytes: &[u8], progress: &mut Progress<'_>) -> Result<Sizes, Problem> {
-    let mut sizes = Sizes::default();
-    let (bytes, place) = Placed::new(bytes);
-    let mut archive = ZipArchive::new(bytes).map_err(|_| unreadable())?;
-    if archive.len() > PARTS {
+/// Returns the uncompressed sizes, or rejects a workbook that would use too much memory.
+pub(crate) fn measure(bytes: &[u8], progress: &mut Progress<'_>) -> Result<UnpackedSizes, Problem> {
+    let mut sizes = UnpackedSizes::default();
+    let (reader, position) = TrackingReader::new(bytes);
+    let mut archive = ZipArchive::new(reader).map_err(|_| unreadable())?;
+    if archive.len() > MAX_PARTS {
         return Err(oversized("it has too many parts"));
     }
-    let mut left = limits::WORKBOOK_BYTES;
+    let mut remaining_bytes = limits::WORKBOOK_BYTES;
     for index in 0..archive.len() {
         let part = archive.by_index(index).map_err(|_| unreadable())?;
         let name = part.name().map_err(|_| unreadable())?.to_ascii_lowercase();
@@ -56,13 +58,13 @@ pub(crate) fn measure(bytes: &[u8], progress: &mut Progress<'_>) -> Result<Sizes
             continue;
         }
         let is_sheet = name.contains("worksheets/");
-        let most = if is_sheet {
-            left
+        let max_bytes = if is_sheet {
+            remaining_bytes
         } else {
-            left.min(limits::SHARED_TEXT_BYTES)
+            remaining_bytes.min(limits::SHARED_TEXT_BYTES)
         };
-        let length = count(part, most, || place.report(progress))?;
-        left -= length;
+        let length = measure_part(part, max_bytes, || position.report(progress))?;
+        remaining_bytes -= length;
         if is_sheet {
             sizes.sheets += length;
         } else {
@@ -72,77 +74,77 @@ pub(crate) fn measure(bytes: &[u8], progress: &mut Progress<'_>) -> Result<Sizes
     Ok(sizes)
 }
 
-/// The length of a part, at most `most`.
-fn count(
+/// Returns the uncompressed length of a part. Fails if it exceeds `max_bytes`, has an oversized
+/// token, or declares more strings than it can contain.
+fn measure_part(
     mut part: impl Read,
-    most: u64,
+    max_bytes: u64,
     mut report_progress: impl FnMut(),
 ) -> Result<u64, Problem> {
     let mut buffer = vec![0; 1 << 16];
-    let (mut length, mut run, mut claimed) = (0_u64, 0_u64, 0_u64);
-    let mut claim = Claim::default();
+    let (mut length, mut token_bytes, mut declared_strings) = (0_u64, 0_u64, 0_u64);
+    let mut scanner = UniqueCountScanner::default();
     loop {
-        let read = part.read(&mut buffer).map_err(|_| unreadable())?;
-        if read == 0 {
+        let bytes_read = part.read(&mut buffer).map_err(|_| unreadable())?;
+        if bytes_read == 0 {
             break;
         }
         report_progress();
-        let chunk = buffer.get(..read).unwrap_or_default();
-        length += read as u64;
-        if length > most {
+        let chunk = buffer.get(..bytes_read).unwrap_or_default();
+        length += bytes_read as u64;
+        if length > max_bytes {
             return Err(oversized(
                 "it unpacks to more than 512 MiB, or has more than 32 MiB of text",
             ));
         }
-        // A run that fits inside one chunk is below the limit.
-        run += memchr(b'<', chunk).unwrap_or(read) as u64;
-        if run > LONGEST_RUN {
+        // A chunk is smaller than the limit, so only tokens that span chunks need checking.
+        token_bytes += memchr(b'<', chunk).unwrap_or(bytes_read) as u64;
+        if token_bytes > MAX_TOKEN_BYTES {
             return Err(oversized("a cell is larger than 1 MiB"));
         }
-        if let Some(last) = memrchr(b'<', chunk) {
-            run = (read - last - 1) as u64;
+        if let Some(last_tag) = memrchr(b'<', chunk) {
+            token_bytes = (bytes_read - last_tag - 1) as u64;
         }
-        claimed = claimed.max(claim.look(chunk));
+        declared_strings = declared_strings.max(scanner.scan(chunk));
     }
-    if claimed > length / LEAST_SHARED + 1 {
+    if declared_strings > length / MIN_SHARED_STRING_BYTES + 1 {
         Err(oversized("it declares more strings than it contains"))
     } else {
         Ok(length)
     }
 }
 
-/// Looks for `uniqueCount="…"` in a stream.
+/// A state machine that finds `uniqueCount="…"` in a stream, even across chunk boundaries.
 #[derive(Default)]
-struct Claim {
+struct UniqueCountScanner {
     /// How many bytes of the attribute's name have been seen.
     matched: usize,
     /// The digits so far, once the name is complete.
     value: u64,
-    digits: bool,
+    has_digits: bool,
 }
 
-impl Claim {
-    /// The largest number that is claimed in the next bytes.
-    fn look(&mut self, mut bytes: &[u8]) -> u64 {
-        let mut most = 0;
-        while let Some((&byte, others)) = bytes.split_first() {
-            most = most.max(self.take(byte));
+impl UniqueCountScanner {
+    /// Scans the next chunk and returns the largest count that it declares, or 0.
+    fn scan(&mut self, mut bytes: &[u8]) -> u64 {
+        let mut max_count = 0;
+        while let Some((&byte, rest)) = bytes.split_first() {
+            max_count = max_count.max(self.scan_byte(byte));
             // Skip to the next match, or to the tail of the chunk, where a match may begin.
             let next = match self.matched {
-                0 => {
-                    memmem::find(others, CLAIM).unwrap_or(others.len().saturating_sub(CLAIM.len()))
-                }
+                0 => memmem::find(rest, UNIQUE_COUNT)
+                    .unwrap_or(rest.len().saturating_sub(UNIQUE_COUNT.len())),
                 _ => 0,
             };
-            bytes = others.get(next..).unwrap_or_default();
+            bytes = rest.get(next..).unwrap_or_default();
         }
-        most
+        max_count
     }
 
-    /// The number that is claimed so far; 0: none.
-    fn take(&mut self, byte: u8) -> u64 {
-        if self.matched < CLAIM.len() {
-            let expected = CLAIM.get(self.matched);
+    /// Advances by one byte. Returns the value parsed so far, or 0 outside the attribute's value.
+    fn scan_byte(&mut self, byte: u8) -> u64 {
+        if self.matched < UNIQUE_COUNT.len() {
+            let expected = UNIQUE_COUNT.get(self.matched);
             self.matched = if Some(&byte) == expected {
                 self.matched + 1
             } else {
@@ -154,10 +156,10 @@ impl Claim {
             b'0'..=b'9' => {
                 let digit = u64::from(byte - b'0');
                 self.value = self.value.saturating_mul(10).saturating_add(digit);
-                self.digits = true;
+                self.has_digits = true;
             }
-            b' ' | b'\t' | b'\r' | b'\n' | b'=' | b'"' | b'\'' | b'+' if !self.digits => {}
-            _ => *self = Claim::default(),
+            b' ' | b'\t' | b'\r' | b'\n' | b'=' | b'"' | b'\'' | b'+' if !self.has_digits => {}
+            _ => *self = UniqueCountScanner::default(),
         }
         self.value
     }
@@ -174,26 +176,31 @@ pub(crate) fn unreadable() -> Problem {
     )
 }
 
-pub(crate) fn oversized(why: &str) -> Problem {
+/// The problem for a workbook that exceeds a limit. `reason` completes a "because" clause.
+pub(crate) fn oversized(reason: &str) -> Problem {
     Problem::error(
         code::OVERSIZED_WORKBOOK,
         Place::Text,
-        format!("The workbook cannot be read, because {why}."),
+        format!("The workbook cannot be read, because {reason}."),
         "Export one cluster at a time, or save its sheets as CSV.",
     )
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Claim;
+    use super::UniqueCountScanner;
 
     #[test]
-    fn a_claim_is_found_wherever_the_stream_is_cut() {
+    fn finds_unique_count_across_chunk_boundaries() {
         let text = br#"<sst count="5" unique="6" uuniqueCount="4711"><si><t>uniqueCoun 9999</t>"#;
-        for cut in 0..text.len() {
-            let (before, after) = text.split_at(cut);
-            let mut claim = Claim::default();
-            assert_eq!(claim.look(before).max(claim.look(after)), 4711, "{cut}");
+        for split in 0..text.len() {
+            let (before, after) = text.split_at(split);
+            let mut scanner = UniqueCountScanner::default();
+            assert_eq!(
+                scanner.scan(before).max(scanner.scan(after)),
+                4711,
+                "{split}"
+            );
         }
     }
 }

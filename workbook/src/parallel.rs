@@ -1,31 +1,34 @@
-//! Divides the sheets of a large workbook between two threads. Parsing their XML takes most of an import.
+//! Divides the sheets of a large workbook between two threads, because parsing their XML dominates
+//! the import time.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::{panic, thread};
 
-use crate::measure::Sizes;
+use crate::measure::UnpackedSizes;
 
+/// Below this total sheet size, a second thread is not worth starting.
 const MIN_SHEET_BYTES: u64 = 1 << 20;
-/// Each thread needs its own copy of the shared strings.
+/// Above this size only one thread runs, because each needs its own copy of the shared strings.
 const MAX_SHARED_BYTES: u64 = 8 << 20;
 
 /// Hands out each sheet's index once, in order.
 #[derive(Default)]
-pub(crate) struct Queue(AtomicUsize);
+pub(crate) struct SheetQueue(AtomicUsize);
 
-impl Queue {
-    pub(crate) fn take(&self) -> usize {
+impl SheetQueue {
+    pub(crate) fn next_index(&self) -> usize {
         self.0.fetch_add(1, Ordering::Relaxed)
     }
 }
 
-/// Runs `main`, and `helper` on a second thread if that pays off. Returns their results by index.
-pub(crate) fn share<T: Send>(
-    sizes: Sizes,
-    main: impl FnOnce(&Queue) -> Vec<(usize, T)>,
-    helper: impl FnOnce(&Queue) -> Vec<(usize, T)> + Send,
+/// Runs `main`, and `helper` on a second thread if that pays off. Both take work from one queue.
+/// Returns their `(sheet index, result)` pairs, sorted by index.
+pub(crate) fn run<T: Send>(
+    sizes: UnpackedSizes,
+    main: impl FnOnce(&SheetQueue) -> Vec<(usize, T)>,
+    helper: impl FnOnce(&SheetQueue) -> Vec<(usize, T)> + Send,
 ) -> Vec<(usize, T)> {
-    let queue = Queue::default();
+    let queue = SheetQueue::default();
     if cfg!(target_family = "wasm")
         || sizes.sheets < MIN_SHEET_BYTES
         || sizes.shared > MAX_SHARED_BYTES

@@ -6,60 +6,76 @@
 
 use calamine::{Cell, DataRef, Reader, Xlsx, XlsxCellReader};
 use headroom_document::limits;
-use headroom_import::{Progress, Row, Sheet, may_be_titles, places_read};
+use headroom_import::{Progress, Row, Sheet, columns_read, may_be_header_row};
 use headroom_model::base::problem::Problem;
 
 use crate::archive;
 use crate::measure::{measure, oversized, unreadable};
-use crate::parallel::{self, Queue};
-use crate::place::Placed;
+use crate::parallel::{self, SheetQueue};
+use crate::tracking_reader::TrackingReader;
 
-/// The most rows that may precede a sheet's headers.
-const CAPTIONS: usize = 20;
+/// The number of nonblank rows at the top of a sheet that are searched for a known header.
+const MAX_HEADER_SEARCH_ROWS: usize = 20;
 
-/// The sheets of a workbook that can be read, and of others the first row; all of them whole if
-/// none has a header that is known.
+/// Reads the sheets of a workbook or of a zip archive of CSV files.
+///
+/// A worksheet without a recognized header is reduced to one row and marked as unread. If no sheet
+/// is recognized, all sheets are read in full.
 pub fn read(bytes: &[u8]) -> Result<Vec<Sheet>, Problem> {
-    read_telling(bytes, &mut Progress::new(&mut |_| {}))
+    read_with_progress(bytes, &mut Progress::new(&mut |_| {}))
 }
 
 /// The approximate share of the time that measuring takes.
-const MEASURING: f64 = 0.25;
+const MEASURE_TIME_SHARE: f64 = 0.25;
 
 /// Like [`read`], but reports progress.
-pub fn read_telling(bytes: &[u8], progress: &mut Progress<'_>) -> Result<Vec<Sheet>, Problem> {
+pub fn read_with_progress(
+    bytes: &[u8],
+    progress: &mut Progress<'_>,
+) -> Result<Vec<Sheet>, Problem> {
     if bytes.len() > limits::IMPORT_BYTES {
         return Err(oversized("it is larger than 32 MiB"));
     }
-    if let Some(tables) = archive::tables(bytes)? {
+    if let Some(tables) = archive::read_csv_files(bytes)? {
         return Ok(tables);
     }
-    progress.step_until(MEASURING);
+    progress.step_until(MEASURE_TIME_SHARE);
     let sizes = measure(bytes, progress)?;
     progress.step_until(1.0);
-    let (placed, place) = Placed::new(bytes);
-    let mut workbook: Xlsx<_> = Xlsx::new(placed).map_err(|_| unreadable())?;
+    let (reader, position) = TrackingReader::new(bytes);
+    let mut workbook: Xlsx<_> = Xlsx::new(reader).map_err(|_| unreadable())?;
     if workbook.sheet_names().len() > limits::SHEETS {
         return Err(oversized("it has more than 200 sheets"));
     }
-    let mut left = limits::SHEETS_BYTES;
-    for only_known in [true, false] {
+    let mut remaining_bytes = limits::SHEETS_BYTES;
+    // The second pass runs only if the first recognizes no sheet.
+    for skip_unrecognized in [true, false] {
         let mut sheets = Vec::new();
-        let results = parallel::share(
+        let results = parallel::run(
             sizes,
             |queue| {
-                read_queued(&mut workbook, queue, only_known, left, &mut || {
-                    place.report(progress)
-                })
+                read_queued(
+                    &mut workbook,
+                    queue,
+                    skip_unrecognized,
+                    remaining_bytes,
+                    &mut || position.report(progress),
+                )
             },
-            |queue| match Xlsx::new(Placed::new(bytes).0) {
-                Ok(mut copy) => read_queued(&mut copy, queue, only_known, left, &mut || {}),
+            |queue| match Xlsx::new(TrackingReader::new(bytes).0) {
+                Ok(mut copy) => read_queued(
+                    &mut copy,
+                    queue,
+                    skip_unrecognized,
+                    remaining_bytes,
+                    &mut || {},
+                ),
                 Err(_) => Vec::new(),
             },
         );
         for (_, sheet) in results {
             let sheet = sheet?;
-            left = left
+            remaining_bytes = remaining_bytes
                 .checked_sub(sheet.as_ref().map_or(0, Sheet::size))
                 .ok_or_else(|| oversized("its cells contain more than 64 MiB"))?;
             sheets.extend(sheet.filter(|sheet| sheet.row_count() > 0));
@@ -71,24 +87,25 @@ pub fn read_telling(bytes: &[u8], progress: &mut Progress<'_>) -> Result<Vec<She
     Err(unreadable())
 }
 
-/// Reads sheets until none is left, one fails, or they exceed `left` bytes.
+/// Reads sheets until the queue is empty, one fails, or they exceed `remaining_bytes`. Returns each
+/// result with its sheet index.
 fn read_queued(
-    workbook: &mut Xlsx<Placed<'_>>,
-    queue: &Queue,
-    only_known: bool,
-    mut left: usize,
+    workbook: &mut Xlsx<TrackingReader<'_>>,
+    queue: &SheetQueue,
+    skip_unrecognized: bool,
+    mut remaining_bytes: usize,
     report_progress: &mut dyn FnMut(),
 ) -> Vec<(usize, Result<Option<Sheet>, Problem>)> {
     let names = workbook.sheet_names();
     let mut results = Vec::new();
     loop {
-        let index = queue.take();
+        let index = queue.next_index();
         let Some(name) = names.get(index) else {
             return results;
         };
         let sheet = read_sheet(
             workbook,
-            Filler::new(name, only_known, left),
+            SheetBuilder::new(name, skip_unrecognized, remaining_bytes),
             &mut *report_progress,
         );
         let size = sheet
@@ -96,237 +113,250 @@ fn read_queued(
             .ok()
             .map(|sheet| sheet.as_ref().map_or(0, Sheet::size));
         results.push((index, sheet));
-        match size.and_then(|size| left.checked_sub(size)) {
-            Some(rest) => left = rest,
+        match size.and_then(|size| remaining_bytes.checked_sub(size)) {
+            Some(rest) => remaining_bytes = rest,
             None => return results,
         }
     }
 }
 
-/// A row that is being collected.
+/// The cells of the row that is being read.
 #[derive(Default)]
-struct Line {
-    number: u32,
+struct RowBuffer {
+    row_index: u32,
     cells: Vec<String>,
+    /// The total length of the cell texts.
     bytes: usize,
-    /// Why its sheet cannot be read, if it is one that is wanted.
-    fault: Option<&'static str>,
+    /// The first limit that this row exceeds. It is an error only if the sheet is not skipped.
+    limit_error: Option<&'static str>,
 }
 
-impl Line {
-    /// Begins the next row.
-    fn begin(&mut self, number: u32) {
-        self.number = number;
+impl RowBuffer {
+    /// Clears the buffer for the row with this zero-based index.
+    fn reset(&mut self, row_index: u32) {
+        self.row_index = row_index;
         self.cells.clear();
         self.bytes = 0;
-        self.fault = None;
+        self.limit_error = None;
     }
 
     /// Keeps a cell if its column is read.
-    fn take(&mut self, cell: &Cell<DataRef<'_>>, filler: &Filler) {
+    fn add_cell(&mut self, cell: &Cell<DataRef<'_>>, builder: &SheetBuilder) {
         let column = cell.get_position().1 as usize;
-        if filler.reads(column, self.number) {
-            let text = text(cell.get_value());
+        if builder.reads_cell(column, self.row_index) {
+            let text = cell_text(cell.get_value());
             if !text.is_empty() {
-                self.put(column, text);
+                self.store(column, text);
             }
         }
     }
 
-    /// Stores a cell, or records a fault if it exceeds a limit. Nothing is truncated.
-    fn put(&mut self, column: usize, text: String) {
+    /// Stores a cell, or sets `limit_error` if it exceeds a limit. Nothing is truncated.
+    fn store(&mut self, column: usize, text: String) {
         self.bytes += text.len();
-        self.fault = self.fault.or(match () {
+        self.limit_error = self.limit_error.or(match () {
             () if column >= limits::COLUMNS => Some("a sheet has more than 4,096 columns"),
             () if text.len() > limits::CELL_BYTES => Some("a cell has more than 32,767 characters"),
             () if self.bytes > limits::SHEETS_BYTES => Some("its cells contain more than 64 MiB"),
             () => None,
         });
-        if self.fault.is_some() {
+        if self.limit_error.is_some() {
             return;
         }
         if self.cells.len() <= column {
             self.cells.resize(column + 1, String::new());
         }
-        if let Some(place) = self.cells.get_mut(column) {
-            *place = text;
+        if let Some(slot) = self.cells.get_mut(column) {
+            *slot = text;
         }
     }
 }
 
-/// One sheet; its first row alone if none of the first is a header that is known and only such
-/// are wanted. Nothing if it has no cells.
+/// Reads one sheet, or only its likely header if the builder skips it. Returns `None` if the sheet
+/// cannot be opened as a worksheet.
 fn read_sheet(
-    workbook: &mut Xlsx<Placed<'_>>,
-    mut filler: Filler,
+    workbook: &mut Xlsx<TrackingReader<'_>>,
+    mut builder: SheetBuilder,
     mut report_progress: impl FnMut(),
 ) -> Result<Option<Sheet>, Problem> {
     // A chart sheet has no cells.
-    let Ok(mut cells) = workbook.worksheet_cells_reader(&filler.sheet.name) else {
+    let Ok(mut cells) = workbook.worksheet_cells_reader(&builder.sheet.name) else {
         return Ok(None);
     };
-    let mut line = Line::default();
-    while let Some(first) = read_line(&mut cells, &filler, &mut line)? {
-        if !filler.take(&line)? {
-            return Ok(Some(filler.titles_alone()));
+    let mut buffer = RowBuffer::default();
+    while let Some(next_cell) = read_row(&mut cells, &builder, &mut buffer)? {
+        if !builder.add_row(&buffer)? {
+            return Ok(Some(builder.header_only()));
         }
         report_progress();
-        line.begin(first.get_position().0);
-        line.take(&first, &filler);
+        buffer.reset(next_cell.get_position().0);
+        buffer.add_cell(&next_cell, &builder);
     }
-    let is_wanted = filler.take(&line)? && (filler.is_known || !filler.only_known);
+    let is_wanted =
+        builder.add_row(&buffer)? && (builder.is_recognized || !builder.skip_unrecognized);
     Ok(Some(if is_wanted {
-        filler.sheet
+        builder.sheet
     } else {
-        filler.titles_alone()
+        builder.header_only()
     }))
 }
 
-/// Reads the rest of a row, and the first cell of the next one if there is one.
+/// Reads the rest of a row into `buffer`. Returns the first cell of the next row, or `None` at the
+/// end of the sheet.
 // Browsers switch to optimized WebAssembly only between calls, so each call reads just one row.
 #[inline(never)]
-fn read_line<'a>(
-    cells: &mut XlsxCellReader<'a, Placed<'_>>,
-    filler: &Filler,
-    line: &mut Line,
+fn read_row<'a>(
+    cells: &mut XlsxCellReader<'a, TrackingReader<'_>>,
+    builder: &SheetBuilder,
+    buffer: &mut RowBuffer,
 ) -> Result<Option<Cell<DataRef<'a>>>, Problem> {
     while let Some(cell) = cells.next_cell().map_err(|_| unreadable())? {
-        if cell.get_position().0 != line.number {
+        if cell.get_position().0 != buffer.row_index {
             return Ok(Some(cell));
         }
-        line.take(&cell, filler);
+        buffer.add_cell(&cell, builder);
     }
     Ok(None)
 }
 
-/// Puts rows into a sheet.
-struct Filler {
+/// Builds a sheet row by row, detecting headers and blanking the columns that the importer does not
+/// use.
+struct SheetBuilder {
     sheet: Sheet,
-    only_known: bool,
-    most: usize,
-    /// Whether a header that is known has come.
-    is_known: bool,
-    /// Whether each column is read; `None`: all are.
-    is_read: Option<Vec<bool>>,
-    /// The number of the row that was kept last, from 0.
-    last: Option<u32>,
-    /// Why it cannot be read, if it is one that is wanted.
-    fault: Option<&'static str>,
+    /// Whether to skip the sheet if its first rows have no known header.
+    skip_unrecognized: bool,
+    max_bytes: usize,
+    /// Whether a known header has been found.
+    is_recognized: bool,
+    /// Whether each column of the current table is read. `None` reads all columns.
+    column_mask: Option<Vec<bool>>,
+    /// The zero-based index of the last row that was added.
+    last_row: Option<u32>,
+    /// The first limit that a row exceeded. It is an error only if the sheet is not skipped.
+    limit_error: Option<&'static str>,
 }
 
-impl Filler {
-    fn new(name: &str, only_known: bool, most: usize) -> Filler {
-        Filler {
+impl SheetBuilder {
+    fn new(name: &str, skip_unrecognized: bool, max_bytes: usize) -> SheetBuilder {
+        SheetBuilder {
             sheet: Sheet::new(name),
-            only_known,
-            most,
-            is_known: false,
-            is_read: None,
-            last: None,
-            fault: None,
+            skip_unrecognized,
+            max_bytes,
+            is_recognized: false,
+            column_mask: None,
+            last_row: None,
+            limit_error: None,
         }
     }
 
-    fn reads(&self, column: usize, row: u32) -> bool {
-        self.reads_column(column) || self.is_apart(row)
+    fn reads_cell(&self, column: usize, row: u32) -> bool {
+        self.reads_column(column) || self.follows_blank_row(row)
     }
 
     fn reads_column(&self, column: usize) -> bool {
-        match &self.is_read {
-            Some(is_read) => matches!(is_read.get(column), Some(true)),
+        match &self.column_mask {
+            Some(mask) => matches!(mask.get(column), Some(true)),
             None => true,
         }
     }
 
     /// Whether a row follows a blank one, and so may start another table.
-    fn is_apart(&self, row: u32) -> bool {
-        self.last.is_some_and(|last| row > last.saturating_add(1))
+    fn follows_blank_row(&self, row: u32) -> bool {
+        self.last_row
+            .is_some_and(|last_row| row > last_row.saturating_add(1))
     }
 
-    /// Adds a row, unless it is blank; false: the sheet is not one that is wanted.
-    fn take(&mut self, line: &Line) -> Result<bool, Problem> {
-        if line.fault.is_none() && line.cells.iter().all(String::is_empty) {
+    /// Adds a row, unless it is blank. Returns `false` if the sheet is unrecognized and should be
+    /// skipped.
+    fn add_row(&mut self, buffer: &RowBuffer) -> Result<bool, Problem> {
+        if buffer.limit_error.is_none() && buffer.cells.iter().all(String::is_empty) {
             return Ok(true);
         }
-        let may_begin = !self.is_known && self.sheet.row_count() < CAPTIONS;
-        let is_kept_whole = (may_begin || self.is_apart(line.number)) && self.begins_with(line);
-        for (column, cell) in line.cells.iter().enumerate() {
+        let is_seeking_header =
+            !self.is_recognized && self.sheet.row_count() < MAX_HEADER_SEARCH_ROWS;
+        let is_header = (is_seeking_header || self.follows_blank_row(buffer.row_index))
+            && self.detect_header(buffer);
+        for (column, cell) in buffer.cells.iter().enumerate() {
             let is_read = self.reads_column(column);
             self.sheet
-                .push(if is_read || is_kept_whole { cell } else { "" });
+                .push(if is_read || is_header { cell } else { "" });
         }
-        self.sheet.end_row(line.number as usize + 1);
-        self.last = Some(line.number);
-        self.fault = self.fault.or(line.fault);
-        if self.only_known && !self.is_known {
-            return Ok(self.sheet.row_count() < CAPTIONS);
+        self.sheet.end_row(buffer.row_index as usize + 1);
+        self.last_row = Some(buffer.row_index);
+        self.limit_error = self.limit_error.or(buffer.limit_error);
+        if self.skip_unrecognized && !self.is_recognized {
+            return Ok(self.sheet.row_count() < MAX_HEADER_SEARCH_ROWS);
         }
-        if let Some(fault) = self.fault {
-            return Err(oversized(fault));
+        if let Some(limit_error) = self.limit_error {
+            return Err(oversized(limit_error));
         }
         if self.sheet.row_count() > limits::ROWS {
             return Err(oversized("a sheet has more than 250,000 rows"));
         }
-        if self.sheet.size() > self.most {
+        if self.sheet.size() > self.max_bytes {
             Err(oversized("its cells contain more than 64 MiB"))
         } else {
             Ok(true)
         }
     }
 
-    /// Whether a row starts a table, known or not. Its headers are kept whole, so that ignored columns can be
-    /// reported.
-    fn begins_with(&mut self, line: &Line) -> bool {
+    /// Returns whether a row starts a table, known or not, and if so updates `column_mask`. The
+    /// caller keeps all cells of a header row, so that ignored columns can be reported.
+    fn detect_header(&mut self, buffer: &RowBuffer) -> bool {
         let mut row = Sheet::default();
-        line.cells.iter().for_each(|cell| row.push(cell));
-        row.end_row(line.number as usize + 1);
+        buffer.cells.iter().for_each(|cell| row.push(cell));
+        row.end_row(buffer.row_index as usize + 1);
         let Some(row) = row.rows().next() else {
             return false;
         };
-        let known = places_read(&row);
-        let begins = known.is_some() || may_be_titles(&row);
-        self.is_known |= known.is_some();
-        if begins {
-            self.is_read = known.and_then(|places| {
-                let last = *places.iter().max()?;
-                Some((0..=last).map(|column| places.contains(&column)).collect())
+        let used_columns = columns_read(&row);
+        let is_header = used_columns.is_some() || may_be_header_row(&row);
+        self.is_recognized |= used_columns.is_some();
+        if is_header {
+            self.column_mask = used_columns.and_then(|columns| {
+                let last_column = *columns.iter().max()?;
+                Some(
+                    (0..=last_column)
+                        .map(|column| columns.contains(&column))
+                        .collect(),
+                )
             });
         }
-        begins
+        is_header
     }
 
     /// Reduces a skipped sheet to the widest of its first rows, which is most likely its headers.
-    fn titles_alone(&self) -> Sheet {
-        let mut alone = unread(&self.sheet.name);
-        let mut rows = self.sheet.rows().take(CAPTIONS);
+    fn header_only(&self) -> Sheet {
+        let mut sheet = unread_sheet(&self.sheet.name);
+        let mut rows = self.sheet.rows().take(MAX_HEADER_SEARCH_ROWS);
         let first = rows.next();
         let width = |row: &Row<'_>| row.cells().filter(|cell| !cell.is_empty()).count();
-        let wider = |one, other| {
-            if width(&other) > width(&one) {
-                other
+        let wider = |best, candidate| {
+            if width(&candidate) > width(&best) {
+                candidate
             } else {
-                one
+                best
             }
         };
         if let Some(widest) = first.map(|first| rows.fold(first, wider)) {
-            widest.cells().for_each(|cell| alone.push(cell));
-            alone.end_row(widest.line());
+            widest.cells().for_each(|cell| sheet.push(cell));
+            sheet.end_row(widest.line());
         }
-        alone
+        sheet
     }
 }
 
-fn unread(name: &str) -> Sheet {
+fn unread_sheet(name: &str) -> Sheet {
     let mut sheet = Sheet::new(name);
     sheet.is_unread = true;
     sheet
 }
 
 /// The displayed text of a cell.
-fn text(value: &DataRef<'_>) -> String {
+fn cell_text(value: &DataRef<'_>) -> String {
     match value {
         DataRef::Int(number) => number.to_string(),
-        // Nearly all are whole, and those are written much faster.
+        // Nearly all values are integers, which are much faster to format.
         DataRef::Float(number) if f64::from(*number as u32) == *number => {
             (*number as u32).to_string()
         }

@@ -1,7 +1,7 @@
 //! Checks that reading any workbook terminates, without a panic and in little memory.
 //!
-//! The parts are changed before they are packed, so that the archive is whole and the damage is
-//! in what it holds; or the archive itself is changed. See `driver` for how many.
+//! Mutates both the archive itself and each XML part inside a valid archive. See `driver` for the
+//! number of iterations.
 
 #![allow(clippy::unwrap_used)] // A test may fail loudly.
 
@@ -11,7 +11,7 @@ mod support;
 
 use driver::check;
 use headroom_workbook::read;
-use support::{pack, parts, shared};
+use support::{shared_strings, workbook_parts, zip_parts};
 
 const V_INFO: &[&[&str]] = &[
     &["VM", "Powerstate", "Template", "CPUs", "Memory", "Host"],
@@ -30,19 +30,21 @@ const V_HOST: &[&[&str]] = &[
     &["esx1", "C", "2600", "2", "32", "524288"],
 ];
 
-/// One test, because memory is counted for the whole program.
+/// All cases share one test, because memory use is measured for the whole process.
 #[test]
-fn whatever_is_read_ends_in_sheets_or_a_problem() {
-    let mut parts = parts(&[("vInfo", V_INFO), ("vHost", V_HOST)]);
-    parts.push(shared("1", "<si><t>db</t></si>"));
-    let whole = pack(&parts);
-    assert_eq!(read(&whole).unwrap().len(), 2);
-    check("workbooks", &[whole], |_, bytes| drop(read(&bytes)));
-    for (at, (name, text)) in parts.iter().enumerate() {
-        check(name, std::slice::from_ref(text), |_, changed| {
+fn mutated_workbooks_never_panic() {
+    let mut parts = workbook_parts(&[("vInfo", V_INFO), ("vHost", V_HOST)]);
+    parts.push(shared_strings("1", "<si><t>db</t></si>"));
+    let valid_workbook = zip_parts(&parts);
+    assert_eq!(read(&valid_workbook).unwrap().len(), 2);
+    check("workbooks", &[valid_workbook], |_, bytes| {
+        drop(read(&bytes))
+    });
+    for (index, (name, text)) in parts.iter().enumerate() {
+        check(name, std::slice::from_ref(text), |_, mutated| {
             let mut parts = parts.clone();
-            parts[at].1 = changed;
-            let _ = read(&pack(&parts));
+            parts[index].1 = mutated;
+            let _ = read(&zip_parts(&parts));
         });
     }
 }

@@ -1,21 +1,24 @@
-//! What is taken over from workbooks, and what is said of the rest.
+//! Tests of importing workbooks, and of the warnings about skipped content.
 
 #![allow(clippy::unwrap_used)] // A test may fail loudly.
 
 mod support;
 
-use headroom::format::import::{Content, File, Gathered, Opened, Options, gather, open, open_each};
+use headroom::format::import::{
+    Content, DecodedInput, File, Opened, Options, decode_files, open, open_each,
+};
 use headroom_workbook::read;
-use support::{V_DISK, V_HOST, V_INFO, opened, texts, workbook};
+use support::{V_DISK, V_HOST, V_INFO, import_workbook, row_texts, workbook};
 use test_support::wording;
 
+/// Asserts that a problem with this code mentions all `values`.
 #[track_caller]
-fn says(opened: &Opened, code: u16, values: &[&str]) {
+fn assert_problem(opened: &Opened, code: u16, values: &[&str]) {
     wording::check_problem(&opened.problems, code, values);
 }
 
 #[test]
-fn sheets_that_are_not_read_are_named_with_why() {
+fn reports_skipped_sheets_with_reason() {
     let _wording = wording::snapshot!();
     let v_memory: &[&[&str]] = &[
         &["VM", "Size MiB", "Overhead", "Max"],
@@ -28,32 +31,32 @@ fn sheets_that_are_not_read_are_named_with_why() {
         ("vMemory", v_memory),
         ("notes", &[&["to do"], &["call Kim"]]),
     ]);
-    let opened = opened(&bytes);
-    says(&opened, 3422, &["consumed"]);
-    says(&opened, 3422, &["2", "vDisk", "notes"]);
+    let opened = import_workbook(&bytes);
+    assert_problem(&opened, 3422, &["consumed"]);
+    assert_problem(&opened, 3422, &["2", "vDisk", "notes"]);
 }
 
-/// They are missing, as in a list of any other kind.
+/// The VMs are reported as missing, as in any other file format.
 #[test]
-fn sheets_of_vms_without_memory_keep_a_requirement_from_being_met() {
+fn vm_sheet_without_memory_makes_inventory_incomplete() {
     let _wording = wording::snapshot!();
-    let more: &[&[&str]] = &[&["VM", "vCPU", "Host"], &["more", "4", "esx1"]];
-    let opened = opened(&workbook(&[
+    let extra_vms: &[&[&str]] = &[&["VM", "vCPU", "Host"], &["more", "4", "esx1"]];
+    let opened = import_workbook(&workbook(&[
         ("vInfo", V_INFO),
         ("vHost", V_HOST),
-        ("More", more),
+        ("More", extra_vms),
     ]));
-    says(&opened, 3427, &[]);
+    assert_problem(&opened, 3427, &[]);
 }
 
 #[test]
-fn a_sheet_of_hosts_without_memory_gives_their_names() {
+fn host_sheet_without_memory_supplies_names_and_cores() {
     let _wording = wording::snapshot!();
     let v_host: &[&[&str]] = &[
         &["Host", "Datacenter", "Speed", "# Cores"],
         &["esx1", "D", "2600", "32"],
     ];
-    let opened = opened(&workbook(&[("vInfo", V_INFO), ("vHost", v_host)]));
+    let opened = import_workbook(&workbook(&[("vInfo", V_INFO), ("vHost", v_host)]));
     let [host] = opened.plan.hosts.as_slice() else {
         unreachable!("one host: {:#?}", opened.plan.hosts)
     };
@@ -61,12 +64,12 @@ fn a_sheet_of_hosts_without_memory_gives_their_names() {
         (host.name.as_str(), host.cores, host.memory.kib()),
         ("esx1", 32, 0)
     );
-    says(&opened, 3403, &[]);
-    says(&opened, 3423, &["esx1"]);
+    assert_problem(&opened, 3403, &[]);
+    assert_problem(&opened, 3423, &["esx1"]);
 }
 
 #[test]
-fn lists_on_one_sheet_and_captions_above_them_are_told_apart() {
+fn splits_tables_and_captions_on_one_sheet() {
     let _wording = wording::snapshot!();
     let rows: &[&[&str]] = &[
         &["Cluster North"],
@@ -99,7 +102,7 @@ fn lists_on_one_sheet_and_captions_above_them_are_told_apart() {
         ],
         &["me", "web", "2", "8", "on", "", "e1"],
     ];
-    let opened = opened(&workbook(&[("all", rows)]));
+    let opened = import_workbook(&workbook(&[("all", rows)]));
     let hosts: Vec<&str> = opened
         .plan
         .hosts
@@ -118,13 +121,13 @@ fn lists_on_one_sheet_and_captions_above_them_are_told_apart() {
         ),
         ("web", 2, "e1")
     );
-    says(&opened, 3409, &["1", "North"]);
-    says(&opened, 3409, &["7"]);
-    says(&opened, 3422, &["9", "Tier"]);
+    assert_problem(&opened, 3409, &["1", "North"]);
+    assert_problem(&opened, 3409, &["7"]);
+    assert_problem(&opened, 3422, &["9", "Tier"]);
 }
 
 #[test]
-fn columns_with_a_meaning_are_kept_and_others_are_not() {
+fn keeps_only_relevant_columns() {
     let _wording = wording::snapshot!();
     let rows: &[&[&str]] = &[
         &[
@@ -150,21 +153,22 @@ fn columns_with_a_meaning_are_kept_and_others_are_not() {
     ];
     let bytes = workbook(&[("vInfo", rows)]);
     assert_eq!(
-        texts(&read(&bytes).unwrap()[0])[1],
+        row_texts(&read(&bytes).unwrap()[0])[1],
         "web|poweredOn|False|2|4096||apart-web|e1"
     );
-    says(&opened(&bytes), 3418, &[]);
+    assert_problem(&import_workbook(&bytes), 3418, &[]);
 }
 
-/// The columns that tell clusters apart are among those that are read.
+/// The reader must keep the datacenter and vCenter columns, which distinguish clusters with the
+/// same name.
 #[test]
-fn clusters_of_a_workbook_are_plans_of_their_own() {
+fn each_cluster_becomes_a_separate_plan() {
     let host = |name, datacenter, server| {
         [
             name, datacenter, "Prod", "2600", "2", "16", "32", "524288", server,
         ]
     };
-    let titles = [
+    let host_headers = [
         "Host",
         "Datacenter",
         "Cluster",
@@ -194,7 +198,7 @@ fn clusters_of_a_workbook_are_plans_of_their_own() {
             server,
         ]
     };
-    let of_vms = [
+    let vm_headers = [
         "VM",
         "Powerstate",
         "Template",
@@ -212,24 +216,24 @@ fn clusters_of_a_workbook_are_plans_of_their_own() {
         vm("y", "Kiel", "vc2"),
     );
     let bytes = workbook(&[
-        ("vInfo", &[&of_vms, &x, &y, &z]),
-        ("vHost", &[&titles, &a, &b, &c]),
+        ("vInfo", &[&vm_headers, &x, &y, &z]),
+        ("vHost", &[&host_headers, &a, &b, &c]),
     ]);
     let file = File {
         name: "all.xlsx".to_owned(),
         content: Content::Sheets(read(&bytes).unwrap()),
     };
-    let Ok(Gathered::Sources(sources)) = gather(vec![file]) else {
+    let Ok(DecodedInput::Sources(sources)) = decode_files(vec![file]) else {
         unreachable!("sheets are tables")
     };
-    let undecided = open(&sources, &Options::default(), None).unwrap_err();
-    assert_eq!(undecided.code.to_string(), "E3410");
-    let each = open_each(&sources, &Options::default()).unwrap().clusters;
-    let found: Vec<(String, usize, usize)> = each
+    let error = open(&sources, &Options::default(), None).unwrap_err();
+    assert_eq!(error.code.to_string(), "E3410");
+    let all_clusters = open_each(&sources, &Options::default()).unwrap().clusters;
+    let actual: Vec<(String, usize, usize)> = all_clusters
         .into_iter()
-        .map(|one| (one.cluster.label, one.opened.unwrap().plan))
+        .map(|entry| (entry.cluster.label, entry.opened.unwrap().plan))
         .map(|(label, plan)| (label, plan.hosts.len(), plan.vms.len()))
         .collect();
     let expected = ["Bonn/Prod", "vc1/Kiel/Prod", "vc2/Kiel/Prod"];
-    assert_eq!(found, expected.map(|label| (label.to_owned(), 1, 1)));
+    assert_eq!(actual, expected.map(|label| (label.to_owned(), 1, 1)));
 }

@@ -1,32 +1,36 @@
-//! Workbooks, honest and hostile ones.
+//! Tests of the reader with valid, corrupt and malicious workbooks.
 
 #![allow(clippy::unwrap_used)] // A test may fail loudly.
 
 mod support;
 
-use headroom::format::import::{Content, File, Gathered, Options, Progress, gather, open_each};
-use headroom_workbook::{read, read_telling};
+use headroom::format::import::{
+    Content, DecodedInput, File, Options, Progress, decode_files, open_each,
+};
+use headroom_workbook::{read, read_with_progress};
 use support::{
-    V_DISK, V_HOST, V_INFO, opened, pack, part, parts, shared, texts, workbook, worksheet,
+    V_DISK, V_HOST, V_INFO, import_workbook, part, row_texts, shared_strings, workbook,
+    workbook_parts, worksheet, zip_parts,
 };
 use test_support::wording;
 
+/// Asserts that reading fails with this code, and that the message contains `values`.
 #[track_caller]
-fn refused(bytes: &[u8], code: &str, values: &[&str]) {
+fn assert_rejected(bytes: &[u8], code: &str, values: &[&str]) {
     let problem = read(bytes).unwrap_err();
     assert_eq!(problem.code.to_string(), code, "{problem}");
     wording::check(&problem.cause, values);
 }
 
 #[test]
-fn only_what_a_plan_needs_is_read() {
+fn reads_only_used_sheets_and_columns() {
     let bytes = workbook(&[
         ("vInfo", V_INFO),
         ("vDisk", V_DISK),
         ("hosts of mine", V_HOST),
     ]);
     let sheets = read(&bytes).unwrap();
-    // Of a sheet that is not read the titles stay, so that it can be named.
+    // A skipped sheet keeps its header row, so that it can be reported.
     let names: Vec<(&str, bool)> = sheets
         .iter()
         .map(|sheet| (sheet.name.as_str(), sheet.is_unread))
@@ -35,15 +39,15 @@ fn only_what_a_plan_needs_is_read() {
         names,
         [("vInfo", false), ("vDisk", true), ("hosts of mine", false)]
     );
-    assert_eq!(texts(&sheets[1]), ["VM|Disk|Capacity MiB"]);
+    assert_eq!(row_texts(&sheets[1]), ["VM|Disk|Capacity MiB"]);
     assert_eq!(
-        texts(&sheets[0])[1..],
+        row_texts(&sheets[0])[1..],
         [
             "web|poweredOn|False|False|2|4096||C|esx1",
             "db|poweredOff|False|False|4|8192||C|esx1"
         ]
     );
-    let plan = opened(&bytes).plan;
+    let plan = import_workbook(&bytes).plan;
     assert_eq!(
         (plan.hosts.len(), plan.vms.len(), plan.name.as_str()),
         (1, 2, "C")
@@ -52,14 +56,14 @@ fn only_what_a_plan_needs_is_read() {
 
 #[test]
 fn a_workbook_without_any_known_sheet_is_read_whole() {
-    let own: &[&[&str]] = &[&["Maschine", "Speicher"], &["a", "1"]];
-    let sheets = read(&workbook(&[("eins", own), ("leer", &[])])).unwrap();
+    let rows: &[&[&str]] = &[&["Maschine", "Speicher"], &["a", "1"]];
+    let sheets = read(&workbook(&[("eins", rows), ("leer", &[])])).unwrap();
     assert_eq!(sheets.len(), 1);
-    assert_eq!(texts(&sheets[0]), ["Maschine|Speicher", "a|1"]);
+    assert_eq!(row_texts(&sheets[0]), ["Maschine|Speicher", "a|1"]);
 }
 
 #[test]
-fn formulas_are_not_run_and_far_cells_are_refused() {
+fn uses_cached_formula_values_and_rejects_out_of_range_cells() {
     let _wording = wording::snapshot!();
     let rows: &[&[&str]] = &[
         &["VM", "vCPUs", "Memory (GiB)"],
@@ -68,31 +72,32 @@ fn formulas_are_not_run_and_far_cells_are_refused() {
     ];
     let sheets = read(&workbook(&[("s", rows)])).unwrap();
     assert_eq!(
-        texts(&sheets[0]),
+        row_texts(&sheets[0]),
         ["VM|vCPUs|Memory (GiB)", "a|2|16", "b|1|#REF!"]
     );
-    // Where every column may be read, a far cell is not dropped, and takes no room.
-    for titles in [&["VM", "Speicher"][..], &["VM", "vCPUs", "Memory (GiB)"]] {
-        let rows: &[&[&str]] = &[titles, &["<c r=\"XFD1048576\"><v>1</v></c>"]];
-        refused(&workbook(&[("s", rows)]), "E3502", &["4,096"]);
+    // If all columns may be read, a cell beyond the column limit is an error. It is neither dropped
+    // nor allocated.
+    for headers in [&["VM", "Speicher"][..], &["VM", "vCPUs", "Memory (GiB)"]] {
+        let rows: &[&[&str]] = &[headers, &["<c r=\"XFD1048576\"><v>1</v></c>"]];
+        assert_rejected(&workbook(&[("s", rows)]), "E3502", &["4,096"]);
     }
 }
 
-/// Nothing is cut off, and nothing is left out without a word.
+/// Oversized content is rejected, never silently truncated or skipped.
 #[test]
-fn what_is_more_than_is_read_is_refused() {
+fn rejects_workbook_beyond_limits() {
     let _wording = wording::snapshot!();
     let header: &[&str] = &["VM", "vCPUs", "Memory (GiB)", "Possible owners"];
-    let owners = |letters: usize| ["a", "1", "1", &"n".repeat(letters)].map(str::to_owned);
-    let with_owners = |letters: usize| {
-        let row = owners(letters);
+    let owners = |length: usize| ["a", "1", "1", &"n".repeat(length)].map(str::to_owned);
+    let with_owners = |length: usize| {
+        let row = owners(length);
         let row: Vec<&str> = row.iter().map(String::as_str).collect();
         workbook(&[("s", &[header, &row])])
     };
     let sheets = read(&with_owners(32_767)).unwrap();
     let longest = sheets[0].rows().last().unwrap().cell(3);
     assert_eq!(longest.len(), 32_767);
-    refused(&with_owners(4 * 32_767 + 1), "E3502", &["32,767"]);
+    assert_rejected(&with_owners(4 * 32_767 + 1), "E3502", &["32,767"]);
     let empty: &[&[&str]] = &[];
     let names: Vec<String> = (0..200).map(|number| format!("s{number}")).collect();
     let mut sheets: Vec<(&str, &[&[&str]])> =
@@ -100,8 +105,8 @@ fn what_is_more_than_is_read_is_refused() {
     sheets[199] = ("vInfo", V_INFO);
     assert_eq!(read(&workbook(&sheets)).unwrap().len(), 1);
     sheets.push(("more", empty));
-    refused(&workbook(&sheets), "E3502", &["200"]);
-    // What is not read may be as long as it likes.
+    assert_rejected(&workbook(&sheets), "E3502", &["200"]);
+    // The cell length limit does not apply to ignored columns.
     let notes = format!(
         "<c t=\"inlineStr\"><is><t>{}</t></is></c>",
         "n".repeat(200_000)
@@ -114,7 +119,7 @@ fn what_is_more_than_is_read_is_refused() {
 }
 
 #[test]
-fn huge_names_are_shortened_by_the_core() {
+fn long_names_are_shortened_by_the_importer() {
     let name = "n".repeat(5_000);
     let rows: &[&[&str]] = &[
         &["VM", "vCPUs", "Memory (GiB)"],
@@ -122,91 +127,99 @@ fn huge_names_are_shortened_by_the_core() {
         &["b", "1", "1"],
     ];
     let bytes = workbook(&[("s", rows)]);
-    assert!(texts(&read(&bytes).unwrap()[0])[1].starts_with(&name));
-    let opened = opened(&bytes);
+    assert!(row_texts(&read(&bytes).unwrap()[0])[1].starts_with(&name));
+    let opened = import_workbook(&bytes);
     assert_eq!(opened.plan.vms.len(), 2);
     assert_eq!(opened.plan.vms[0].name.len(), 200);
 }
 
 #[test]
-fn bombs_are_refused_before_they_unpack() {
+fn rejects_zip_bombs() {
     let _wording = wording::snapshot!();
-    let honest = || parts(&[("vInfo", V_INFO)]);
-    let with = |more: support::Part| {
-        let mut parts = honest();
-        parts.push(more);
-        pack(&parts)
+    let valid_parts = || workbook_parts(&[("vInfo", V_INFO)]);
+    let with_part = |extra_part: support::Part| {
+        let mut parts = valid_parts();
+        parts.push(extra_part);
+        zip_parts(&parts)
     };
-    let texts = "<si><t>a</t></si>".repeat(2_500_000);
-    refused(&with(shared("2500000", &texts)), "E3502", &["32 MiB"]);
-    let long = format!("<si><t>{}</t></si>", "a".repeat(2 << 20));
-    refused(&with(shared("1", &long)), "E3502", &["1 MiB"]);
-    refused(
-        &with(shared("999999999999", "<si><t>a</t></si>")),
+    let strings = "<si><t>a</t></si>".repeat(2_500_000);
+    assert_rejected(
+        &with_part(shared_strings("2500000", &strings)),
+        "E3502",
+        &["32 MiB"],
+    );
+    let long_string = format!("<si><t>{}</t></si>", "a".repeat(2 << 20));
+    assert_rejected(
+        &with_part(shared_strings("1", &long_string)),
+        "E3502",
+        &["1 MiB"],
+    );
+    assert_rejected(
+        &with_part(shared_strings("999999999999", "<si><t>a</t></si>")),
         "E3502",
         &[],
     );
-    let late = format!("<!-- {} -->", "x".repeat(100_000));
-    let late = part(
+    let padding = format!("<!-- {} -->", "x".repeat(100_000));
+    let late_count = part(
         "xl/sharedStrings.xml",
-        &format!("{late}<sst uniqueCount=\"4000000000\"></sst>"),
+        &format!("{padding}<sst uniqueCount=\"4000000000\"></sst>"),
     );
-    refused(&with(late), "E3502", &[]);
+    assert_rejected(&with_part(late_count), "E3502", &[]);
     let rows = "<row><c><v>1</v></c></row>".repeat(250_100);
     let sheet = part("xl/worksheets/sheet1.xml", &worksheet(&rows));
-    let mut parts = honest();
+    let mut parts = valid_parts();
     parts.retain(|(name, _)| name != "xl/worksheets/sheet1.xml");
     parts.push(sheet);
-    refused(&pack(&parts), "E3502", &["250,000"]);
+    assert_rejected(&zip_parts(&parts), "E3502", &["250,000"]);
 }
 
 #[test]
-fn an_archive_that_lies_about_its_sizes_is_measured_all_the_same() {
-    let long = format!("<si><t>{}</t></si>", "a".repeat(2 << 20));
-    let mut all = parts(&[("vInfo", V_INFO)]);
-    all.push(shared("1", &long));
-    let mut bytes = pack(&all);
-    let size = u32::try_from(all.last().unwrap().1.len())
+fn false_declared_sizes_do_not_bypass_limits() {
+    let long_string = format!("<si><t>{}</t></si>", "a".repeat(2 << 20));
+    let mut entries = workbook_parts(&[("vInfo", V_INFO)]);
+    entries.push(shared_strings("1", &long_string));
+    let mut bytes = zip_parts(&entries);
+    let size = u32::try_from(entries.last().unwrap().1.len())
         .unwrap()
         .to_le_bytes();
-    let lie = 10_u32.to_le_bytes();
-    let places: Vec<usize> = (0..bytes.len() - 4)
-        .filter(|&at| bytes[at..at + 4] == size)
+    let false_size = 10_u32.to_le_bytes();
+    let offsets: Vec<usize> = (0..bytes.len() - 4)
+        .filter(|&offset| bytes[offset..offset + 4] == size)
         .collect();
-    assert!(!places.is_empty());
-    for at in places {
-        bytes[at..at + 4].copy_from_slice(&lie);
+    assert!(!offsets.is_empty());
+    for offset in offsets {
+        bytes[offset..offset + 4].copy_from_slice(&false_size);
     }
     assert!(read(&bytes).is_err());
 }
 
 #[test]
-fn what_is_no_workbook_is_refused() {
+fn rejects_files_that_are_not_workbooks() {
     let _wording = wording::snapshot!();
-    refused(b"", "E3501", &[]);
-    refused(b"PK\x03\x04", "E3501", &[]);
-    refused(&pack(&[part("readme.md", "hello")]), "E3501", &[]);
-    refused(&vec![0; (32 << 20) + 1], "E3502", &["32 MiB"]);
+    assert_rejected(b"", "E3501", &[]);
+    assert_rejected(b"PK\x03\x04", "E3501", &[]);
+    assert_rejected(&zip_parts(&[part("readme.md", "hello")]), "E3501", &[]);
+    assert_rejected(&vec![0; (32 << 20) + 1], "E3502", &["32 MiB"]);
 }
 
 #[test]
-fn damaged_workbooks_end_in_sheets_or_a_problem() {
+fn corrupt_archives_never_panic() {
     let bytes = workbook(&[("vInfo", V_INFO), ("vHost", V_HOST)]);
     for end in 0..bytes.len() {
         let _ = read(&bytes[..end]);
     }
-    for at in 0..bytes.len() {
+    for offset in 0..bytes.len() {
         for flip in [1, 0x80] {
             let mut damaged = bytes.clone();
-            damaged[at] ^= flip;
+            damaged[offset] ^= flip;
             let _ = read(&damaged);
         }
     }
 }
 
 #[test]
-fn sheets_of_any_text_end_in_sheets_or_a_problem() {
-    let pieces = [
+fn malformed_sheet_xml_never_panics() {
+    let fragments = [
         "<row r=\"0\">",
         "<row r=\"99999999999\">",
         "</row>",
@@ -222,24 +235,23 @@ fn sheets_of_any_text_end_in_sheets_or_a_problem() {
         "<c t=\"b\"><v>2</v></c>",
         "<c r=\"B2\"><v>-</v></c>",
     ];
-    let mut state = 1_u64;
+    let mut rng_state = 1_u64;
     for _ in 0..2_000 {
         let mut text = String::new();
         for _ in 0..8 {
-            state = state
+            rng_state = rng_state
                 .wrapping_mul(6_364_136_223_846_793_005)
                 .wrapping_add(1);
-            text += pieces[(state >> 33) as usize % pieces.len()];
+            text += fragments[(rng_state >> 33) as usize % fragments.len()];
         }
-        let mut all = parts(&[("vInfo", V_INFO)]);
-        all.retain(|(name, _)| name != "xl/worksheets/sheet1.xml");
-        all.push(part("xl/worksheets/sheet1.xml", &worksheet(&text)));
-        let _ = read(&pack(&all));
+        let mut entries = workbook_parts(&[("vInfo", V_INFO)]);
+        entries.retain(|(name, _)| name != "xl/worksheets/sheet1.xml");
+        entries.push(part("xl/worksheets/sheet1.xml", &worksheet(&text)));
+        let _ = read(&zip_parts(&entries));
     }
 }
 
-/// As in an export of a real cluster, VMs run on hosts that vHost does not have, and a row has hardly
-/// a cell.
+/// As in real exports, VMs run on hosts that are missing from vHost, and one row is almost empty.
 #[test]
 fn an_export_with_gaps_is_read() {
     let v_info = [V_INFO, &[&["ghost"]]].concat();
@@ -261,7 +273,7 @@ fn an_export_with_gaps_is_read() {
         ]),
         &["vInfo", "vCPU", "vMemory", "vHost"],
     );
-    // One is in the corpus, which the project does not carry.
+    // The optional corpus, which is not in the repository, has a real export like this.
     if let Ok(corpus) = std::env::var("HEADROOM_CORPUS") {
         check_export(
             &std::fs::read(corpus + "/rvtools/kubev2v-example1.xlsx").unwrap(),
@@ -270,31 +282,32 @@ fn an_export_with_gaps_is_read() {
     }
 }
 
+/// Checks that the `expected` sheets are read, and import as one cluster with warnings.
 fn check_export(bytes: &[u8], expected: &[&str]) {
     let sheets = read(bytes).unwrap();
-    let read = sheets.iter().filter(|sheet| !sheet.is_unread);
-    let names: Vec<&str> = read.map(|sheet| sheet.name.as_str()).collect();
+    let read_sheets = sheets.iter().filter(|sheet| !sheet.is_unread);
+    let names: Vec<&str> = read_sheets.map(|sheet| sheet.name.as_str()).collect();
     assert_eq!(names, expected);
     let file = File {
         name: "a.xlsx".to_owned(),
         content: Content::Sheets(sheets),
     };
-    let Ok(Gathered::Sources(sources)) = gather(vec![file]) else {
+    let Ok(DecodedInput::Sources(sources)) = decode_files(vec![file]) else {
         unreachable!("sheets are tables")
     };
-    let each = open_each(&sources, &Options::default()).unwrap();
-    // All of it is one cluster; hosts that its VMs name and no row has are none.
-    let [only] = each.clusters.as_slice() else {
+    let imported = open_each(&sources, &Options::default()).unwrap();
+    // VMs on unlisted hosts must not create additional clusters.
+    let [entry] = imported.clusters.as_slice() else {
         unreachable!("one cluster")
     };
-    assert!(only.cluster.hosts > 0 && only.cluster.vms > 0);
-    assert!(!only.opened.as_ref().unwrap().problems.is_empty());
+    assert!(entry.cluster.hosts > 0 && entry.cluster.vms > 0);
+    assert!(!entry.opened.as_ref().unwrap().problems.is_empty());
 }
 
-/// A sheet may have 1,048,576 rows, and a spreadsheet that was formatted as a whole has them all.
+/// Formatting an entire sheet can make the file contain all 1,048,576 possible rows.
 #[test]
-fn rows_without_cells_cost_nothing_and_are_not_counted() {
-    let mut parts = parts(&[("vInfo", V_INFO)]);
+fn empty_rows_do_not_count_toward_limits() {
+    let mut parts = workbook_parts(&[("vInfo", V_INFO)]);
     let sheet = parts
         .iter_mut()
         .find(|(name, _)| name.contains("sheet1"))
@@ -309,13 +322,14 @@ fn rows_without_cells_cost_nothing_and_are_not_counted() {
     sheet.1 = text
         .replace("</sheetData>", &format!("{rows}</sheetData>"))
         .into_bytes();
-    let sheets = read(&pack(&parts)).unwrap();
-    assert_eq!(texts(&sheets[0]).len(), 3);
+    let sheets = read(&zip_parts(&parts)).unwrap();
+    assert_eq!(row_texts(&sheets[0]).len(), 3);
 }
 
-/// A spreadsheet makes a date of `1.5` in some languages, and says that it cannot calculate.
+/// In some locales, spreadsheets convert `1.5` to a date. Failed formulas leave errors such as
+/// `#N/A`.
 #[test]
-fn dates_and_errors_in_cells_are_seen() {
+fn reports_date_and_error_cells() {
     let error = "<c t=\"e\"><v>#N/A</v></c>";
     let iso = "<c t=\"d\"><v>2024-05-01T00:00:00</v></c>";
     let rows: &[&[&str]] = &[
@@ -324,26 +338,26 @@ fn dates_and_errors_in_cells_are_seen() {
         &["b", "poweredOn", "False", "2", iso],
         &["c", "poweredOn", "False", "2", "1024"],
     ];
-    let opened = opened(&workbook(&[("vInfo", rows)]));
+    let opened = import_workbook(&workbook(&[("vInfo", rows)]));
     let names: Vec<&str> = opened.plan.vms.iter().map(|vm| vm.name.as_str()).collect();
     assert_eq!(names, ["c"]);
-    let said: String = opened
+    let causes: String = opened
         .problems
         .iter()
-        .map(|one| one.cause.clone())
+        .map(|problem| problem.cause.clone())
         .collect();
     assert!(
-        said.contains("vInfo, row 2 (a): ") && said.contains("#N/A"),
-        "{said}"
+        causes.contains("vInfo, row 2 (a): ") && causes.contains("#N/A"),
+        "{causes}"
     );
     assert!(
-        said.contains("vInfo, row 3 (b): ") && said.contains("2024-05-01"),
-        "{said}"
+        causes.contains("vInfo, row 3 (b): ") && causes.contains("2024-05-01"),
+        "{causes}"
     );
 }
 
 #[test]
-fn an_archive_that_is_cut_off_anywhere_is_refused() {
+fn rejects_truncated_archive() {
     let bytes = workbook(&[("vInfo", V_INFO), ("vHost", V_HOST)]);
     for end in (0..bytes.len()).step_by(7) {
         assert!(read(&bytes[..end]).is_err(), "{end} of {}", bytes.len());
@@ -351,7 +365,7 @@ fn an_archive_that_is_cut_off_anywhere_is_refused() {
 }
 
 #[test]
-fn how_far_a_workbook_is_read_is_told_in_order() {
+fn reports_monotonic_progress() {
     let rows: Vec<Vec<String>> = (0..20_000)
         .map(|row| {
             vec![
@@ -363,24 +377,27 @@ fn how_far_a_workbook_is_read_is_told_in_order() {
             ]
         })
         .collect();
-    let head = ["VM", "Powerstate", "Template", "CPUs", "Memory"]
+    let header = ["VM", "Powerstate", "Template", "CPUs", "Memory"]
         .map(str::to_owned)
         .to_vec();
-    let all: Vec<Vec<&str>> = std::iter::once(&head)
+    let table: Vec<Vec<&str>> = std::iter::once(&header)
         .chain(&rows)
         .map(|row| row.iter().map(String::as_str).collect())
         .collect();
-    let all: Vec<&[&str]> = all.iter().map(Vec::as_slice).collect();
-    let mut told = Vec::new();
-    let read = read_telling(
-        &workbook(&[("vInfo", &all)]),
-        &mut Progress::new(&mut |part| told.push(part)),
+    let table: Vec<&[&str]> = table.iter().map(Vec::as_slice).collect();
+    let mut fractions = Vec::new();
+    let result = read_with_progress(
+        &workbook(&[("vInfo", &table)]),
+        &mut Progress::new(&mut |fraction| fractions.push(fraction)),
     );
-    assert_eq!(read.unwrap()[0].row_count(), 20_001);
-    assert!(told.len() > 5 && told.len() <= 100, "{told:?}");
+    assert_eq!(result.unwrap()[0].row_count(), 20_001);
     assert!(
-        told.is_sorted() && told.iter().all(|part| *part <= 1.0),
-        "{told:?}"
+        fractions.len() > 5 && fractions.len() <= 100,
+        "{fractions:?}"
+    );
+    assert!(
+        fractions.is_sorted() && fractions.iter().all(|fraction| *fraction <= 1.0),
+        "{fractions:?}"
     );
 }
 
@@ -395,9 +412,9 @@ fn the_sheets_of_a_large_workbook_keep_their_order() {
         &expected.map(|(name, count)| (name, &rows[..count])),
     ))
     .unwrap();
-    let found: Vec<_> = sheets
+    let actual: Vec<_> = sheets
         .iter()
         .map(|sheet| (&*sheet.name, sheet.row_count()))
         .collect();
-    assert_eq!(found, expected);
+    assert_eq!(actual, expected);
 }

@@ -1,4 +1,4 @@
-//! Prints the first view of the page, which the build puts into the document.
+//! Prints the web app's prerendered first view, which the build inserts into `index.html`.
 
 fn main() {
     print!("{}", headroom_www::first_view());

@@ -1,14 +1,13 @@
 //! The Headroom web app. `bin/` has its two WebAssembly modules: one for the UI and its workers,
 //! and one that reads inventories.
 //!
-//! [`state`] changes only through actions. Workers assess plans ([`ask`]) and return text, tables
+//! [`state`] changes only through actions. Workers assess plans ([`requests`]) and return text, tables
 //! and charts ([`report`]). The UI consists of the root ([`app`]), the [`views`], the [`plan`] form
 //! and the [`dialogs`], which share a [`page`] context and the elements in [`kit`]. [`browser`]
 //! wraps the browser APIs, [`library`] stores plans and fleets, [`versions`] retains their earlier
 //! states, and [`tabs`] merges edits from several tabs.
 
 mod app;
-mod ask;
 mod browser;
 mod dialogs;
 mod kit;
@@ -16,6 +15,7 @@ mod library;
 mod page;
 mod plan;
 mod report;
+mod requests;
 pub mod state;
 mod tabs;
 mod versions;
@@ -28,34 +28,36 @@ use wasm_bindgen::JsValue;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use app::first_view;
-pub use ask::{Inventories, Part, Questions, Usual, Verdicts, Views};
-pub use browser::worker::Modules;
+pub use browser::worker::WorkerConfig;
+pub use requests::{
+    InventoryRequests, ModulePart, RequestSet, StartupRequests, UsualRequests, ViewRequests,
+};
 
-/// Starts the page.
-pub fn start(modules: Modules) {
-    browser::worker::use_modules(modules);
+/// Starts the UI.
+pub fn start(modules: WorkerConfig) {
+    browser::worker::configure(modules);
     app::start();
 }
 
 thread_local! {
-    static DESK: RefCell<ask::WorkerCache> = RefCell::default();
+    static CACHE: RefCell<requests::WorkerCache> = RefCell::default();
 }
 
-/// In a worker: answers a question about a plan, both in bytes. `tell` is called with what is known
-/// before the end.
-pub fn answer<Q: Questions>(
-    question: &[u8],
-    about: Option<&[u8]>,
-    tell: &Function,
+/// Handles an encoded request for an encoded plan, in a worker. `emit` receives partial responses.
+/// Returns the final response, or `None` if the request cannot be decoded.
+pub fn answer<Q: RequestSet>(
+    request: &[u8],
+    plan: Option<&[u8]>,
+    emit: &Function,
 ) -> Option<Vec<u8>> {
-    let mut tell = |part: Vec<u8>| {
-        // The page has gone: nobody is there to be told.
-        let _ = tell.call1(&JsValue::NULL, &Uint8Array::from(part.as_slice()));
+    let mut emit = |partial: Vec<u8>| {
+        // The call fails only if the UI has closed, so there is nowhere to report the error.
+        let _ = emit.call1(&JsValue::NULL, &Uint8Array::from(partial.as_slice()));
     };
-    DESK.with_borrow_mut(|desk| ask::answer::<Q>(desk, question, about, &mut tell))
+    CACHE.with_borrow_mut(|cache| requests::handle_encoded::<Q>(cache, request, plan, &mut emit))
 }
 
-/// In a worker: adds a file to those that the next question is about.
+/// Adds a file to the worker's input for the next request.
 pub fn add_file(name: String, bytes: Vec<u8>) {
-    DESK.with_borrow_mut(|desk| desk.tables.add(name, bytes));
+    CACHE.with_borrow_mut(|cache| cache.tables.add(name, bytes));
 }

@@ -1,4 +1,4 @@
-//! Browser storage 2: the saved plans and fleets, each under its own ID.
+//! The saved plans and fleets in browser storage (layout version 2), each under its own ID.
 //!
 //! | Key | Content |
 //! |---|---|
@@ -8,86 +8,91 @@
 //! | `headroom.saved.v2.ID` | The time of the last save |
 //! | `headroom.last.v2` | The IDs of the plan and the fleet that were open last |
 //!
-//! [`crate::versions`] defines the other keys. A text that storage refuses stays in memory, so that
-//! it can still be opened, downloaded and saved later.
+//! [`crate::versions`] defines the other keys. Writes are staged in memory and then flushed. A
+//! value that cannot be written stays staged, so that it can still be opened, downloaded and saved
+//! later.
 
 mod listing;
 mod migration;
 
 use headroom::model::Plan;
 
-use crate::ask::fleet_file::{FleetFile, ResumeFleet};
+use crate::requests::fleet_file::{FleetFile, ResumeFleet};
 use crate::state::place::{Id, Place, cluster_id, split_cluster_id};
-use crate::tabs::{self, Heard, Shared, Stored};
-use crate::versions::{self, Keep, PLAN, Shelf, Unkept, WRITER, key};
-pub use listing::{Item, Listed};
+use crate::tabs::{self, MergeResult, MergeState, RemoteWrite};
+use crate::versions::{
+    self, KeyValueStore, PLAN_PREFIX, SaveError, VersionedPlanStore, WRITER_PREFIX, key,
+};
+pub use listing::{LibraryEntry, SavedItem};
 
-/// The key of a fleet, before its ID.
-pub const FLEET: &str = "headroom.fleet.v2.";
-/// The key of a fleet's report inputs, before its ID.
-pub const REPORT: &str = "headroom.report.v2.";
-const SAVED: &str = "headroom.saved.v2.";
-const LAST: &str = "headroom.last.v2";
+/// The storage key of a fleet is this prefix and its ID.
+pub const FLEET_PREFIX: &str = "headroom.fleet.v2.";
+/// The storage key of a fleet's report inputs is this prefix and its ID.
+pub const REPORT_PREFIX: &str = "headroom.report.v2.";
+const SAVED_AT_PREFIX: &str = "headroom.saved.v2.";
+const LAST_OPENED_KEY: &str = "headroom.last.v2";
 
 /// The saved plans and fleets, as one tab sees them.
 pub struct Library<S> {
-    shelf: S,
-    /// A name that no other tab has.
-    tab: String,
-    editors: Vec<Editor<S>>,
-    unsaved: Vec<Unsaved>,
-    /// The ID of the plan of browser storage 1, while there is no space to move it.
+    storage: S,
+    /// The unique ID of this browser tab.
+    tab_id: String,
+    sessions: Vec<EditSession<S>>,
+    unsaved: Vec<StagedWrite>,
+    /// The ID of the plan that is still in the version 1 layout, because there was no space to move
+    /// it.
     unmigrated: Option<Id>,
 }
 
-/// What this tab knows about one stored plan.
-struct Editor<S> {
+/// This tab's state for saving one plan and merging other tabs' edits to it.
+struct EditSession<S> {
     id: Id,
-    keep: Keep<S>,
-    shared: Shared,
-    /// The timestamps that belong to the latest document.
+    store: VersionedPlanStore<S>,
+    merge_state: MergeState,
+    /// The encoded edit timestamps of the most recently staged document.
     changes: String,
 }
 
-/// A text that is not in storage yet.
-struct Unsaved {
+/// A value that has not been written to storage yet.
+struct StagedWrite {
     prefix: &'static str,
     id: Id,
     text: String,
 }
 
-impl<S: Shelf + Clone> Library<S> {
-    /// The library for a tab with this name.
-    pub fn new(shelf: S, tab: String) -> Library<S> {
+impl<S: KeyValueStore + Clone> Library<S> {
+    /// Creates the library for one browser tab.
+    pub fn new(storage: S, tab_id: String) -> Library<S> {
         Library {
-            shelf,
-            tab,
-            editors: Vec::new(),
+            storage,
+            tab_id,
+            sessions: Vec::new(),
             unsaved: Vec::new(),
             unmigrated: None,
         }
     }
 
+    /// Reads a value, preferring a staged one to the stored one.
     fn read(&self, prefix: &str, id: &str) -> Option<String> {
         let mut unsaved = self.unsaved.iter();
-        if let Some(one) = unsaved.find(|one| one.prefix == prefix && &*one.id == id) {
-            return Some(one.text.clone());
+        if let Some(staged) = unsaved.find(|staged| staged.prefix == prefix && &*staged.id == id) {
+            return Some(staged.text.clone());
         }
-        let stored = self.shelf.read(&key(prefix, id));
-        if stored.is_none() && prefix == PLAN && self.unmigrated.as_deref() == Some(id) {
-            return self.shelf.read(migration::PLAN_1);
+        let stored = self.storage.read(&key(prefix, id));
+        if stored.is_none() && prefix == PLAN_PREFIX && self.unmigrated.as_deref() == Some(id) {
+            return self.storage.read(migration::V1_PLAN_KEY);
         }
         stored
     }
 
     /// The IDs of all plans or of all fleets.
     fn ids(&self, prefix: &str) -> Vec<Id> {
-        let keys = self.shelf.keys();
+        let keys = self.storage.keys();
         let stored = keys.iter().filter_map(|key| key.strip_prefix(prefix));
         let mut ids: Vec<Id> = stored.map(Id::from).collect();
-        let unsaved = self.unsaved.iter().filter(|one| one.prefix == prefix);
-        let unmigrated = self.unmigrated.iter().filter(|_| prefix == PLAN);
-        for id in unsaved.map(|one| &one.id).chain(unmigrated) {
+        let unsaved = self.unsaved.iter().filter(|staged| staged.prefix == prefix);
+        let unmigrated = self.unmigrated.iter().filter(|_| prefix == PLAN_PREFIX);
+        for id in unsaved.map(|staged| &staged.id).chain(unmigrated) {
             if !ids.contains(id) {
                 ids.push(id.clone());
             }
@@ -95,77 +100,84 @@ impl<S: Shelf + Clone> Library<S> {
         ids
     }
 
-    /// `base` is the plan before this tab's edits, for a plan that was not read from its own key.
-    fn editor(&mut self, id: &Id, base: Option<&Plan>) -> &mut Editor<S> {
-        let at = self.editors.iter().position(|one| one.id == *id);
-        let at = at.unwrap_or_else(|| {
-            self.editors.push(Editor {
+    /// Returns the edit session of a plan, creating it if needed. `base` is the plan before this
+    /// tab's edits, for a plan that was not read from its own key.
+    fn session(&mut self, id: &Id, base: Option<&Plan>) -> &mut EditSession<S> {
+        let index = self.sessions.iter().position(|session| session.id == *id);
+        let index = index.unwrap_or_else(|| {
+            self.sessions.push(EditSession {
                 id: id.clone(),
-                keep: Keep::new(self.shelf.clone(), self.tab.clone(), id),
-                shared: Shared::from_plan(&self.tab, base),
+                store: VersionedPlanStore::new(self.storage.clone(), self.tab_id.clone(), id),
+                merge_state: MergeState::from_plan(&self.tab_id, base),
                 changes: String::new(),
             });
-            self.editors.len() - 1
+            self.sessions.len() - 1
         });
-        &mut self.editors[at]
+        &mut self.sessions[index]
     }
 
     /// Whether the plan or its fleet is saved.
     pub fn has_plan(&self, id: &Id) -> bool {
-        self.ids(PLAN).contains(id) || self.fleet_of(id).is_some()
+        self.ids(PLAN_PREFIX).contains(id) || self.fleet_of(id).is_some()
     }
 
     /// The saved fleet that a plan belongs to.
     fn fleet_of(&self, plan: &str) -> Option<Id> {
         let (fleet, _) = split_cluster_id(plan)?;
-        self.ids(FLEET).into_iter().find(|id| &**id == fleet)
+        self.ids(FLEET_PREFIX).into_iter().find(|id| &**id == fleet)
     }
 
-    /// Reads the document of a plan, readable or not, in order to edit it.
+    /// Reads the document of a plan, even a damaged one, and starts an edit session for it.
     pub fn open_plan(&mut self, id: &Id) -> Option<String> {
-        let text = self.read(PLAN, id)?;
-        if !self.unsaved.iter().any(|one| one.id == *id) {
-            let writer = self.read(WRITER, id).unwrap_or_default();
-            let shared = Shared::new(&self.tab, &text, versions::changes_in(&text, &writer));
-            let editor = self.editor(id, None);
-            editor.shared = shared;
-            editor.keep.has_read(text.clone());
+        let text = self.read(PLAN_PREFIX, id)?;
+        if !self.unsaved.iter().any(|staged| staged.id == *id) {
+            let writer = self.read(WRITER_PREFIX, id).unwrap_or_default();
+            let merge_state = MergeState::new(
+                &self.tab_id,
+                &text,
+                versions::timestamps_for(&text, &writer),
+            );
+            let session = self.session(id, None);
+            session.merge_state = merge_state;
+            session.store.mark_opened(text.clone());
         }
         Some(text)
     }
 
     /// Reads a fleet and its edited clusters.
     pub fn open_fleet(&mut self, id: &str) -> Option<ResumeFleet> {
-        let text = self.read(FLEET, id)?;
+        let text = self.read(FLEET_PREFIX, id)?;
         let edited = self.edited_clusters(id).into_iter();
-        let edits = edited.filter_map(|at| Some((at, self.open_plan(&cluster_id(id, at))?)));
+        let edits =
+            edited.filter_map(|index| Some((index, self.open_plan(&cluster_id(id, index))?)));
         Some(ResumeFleet {
             text,
             edits: edits.collect(),
         })
     }
 
+    /// The indices of the fleet's clusters that have an edited plan.
     fn edited_clusters(&self, fleet: &str) -> Vec<usize> {
-        let ids = self.ids(PLAN);
+        let ids = self.ids(PLAN_PREFIX);
         let clusters = ids.iter().filter_map(|id| split_cluster_id(id));
         let clusters = clusters.filter(|(owner, _)| *owner == fleet);
         clusters.map(|(_, index)| index).collect()
     }
 
     /// The report inputs of a fleet, if they have changed since its import.
-    pub fn report(&self, fleet: &str) -> Option<Vec<(String, String)>> {
-        serde_json::from_str(&self.read(REPORT, fleet)?).ok()
+    pub fn report_inputs(&self, fleet: &str) -> Option<Vec<(String, String)>> {
+        serde_json::from_str(&self.read(REPORT_PREFIX, fleet)?).ok()
     }
 
     fn stage(&mut self, prefix: &'static str, id: &Id, text: String) {
         self.unsaved
-            .retain(|one| one.prefix != prefix || one.id != *id);
+            .retain(|staged| staged.prefix != prefix || staged.id != *id);
         let id = id.clone();
-        self.unsaved.push(Unsaved { prefix, id, text });
+        self.unsaved.push(StagedWrite { prefix, id, text });
     }
 
     /// Stages a plan, which was `base` when it was opened, for [`Library::flush`].
-    pub fn put_plan(
+    pub fn stage_plan(
         &mut self,
         id: &Id,
         base: Option<&Plan>,
@@ -173,104 +185,116 @@ impl<S: Shelf + Clone> Library<S> {
         document: String,
         now: u64,
     ) {
-        let editor = self.editor(id, base);
-        editor.changes = editor.shared.note(plan, now);
-        self.stage(PLAN, id, document);
+        let session = self.session(id, base);
+        session.changes = session.merge_state.record_edits(plan, now);
+        self.stage(PLAN_PREFIX, id, document);
     }
 
     /// Stages a new fleet, or appends the clusters of a fleet file to a saved one.
-    pub fn put_clusters(&mut self, id: &Id, mut text: String) {
-        if let Some(mut fleet) = self.read(FLEET, id).as_deref().and_then(FleetFile::parse)
+    pub fn stage_clusters(&mut self, id: &Id, mut text: String) {
+        if let Some(mut fleet) = self
+            .read(FLEET_PREFIX, id)
+            .as_deref()
+            .and_then(FleetFile::parse)
             && let Some(added) = FleetFile::parse(&text)
         {
             fleet.source = added.source;
             fleet.clusters.extend(added.clusters);
             fleet.plans.extend(added.plans);
-            text = fleet.text();
+            text = fleet.to_json();
         }
-        self.stage(FLEET, id, text);
+        self.stage(FLEET_PREFIX, id, text);
     }
 
     /// Stages the report inputs of a fleet.
-    pub fn put_report(&mut self, fleet: &Id, report: &[(String, String)]) {
+    pub fn stage_report(&mut self, fleet: &Id, report: &[(String, String)]) {
         self.stage(
-            REPORT,
+            REPORT_PREFIX,
             fleet,
             serde_json::to_string(report).unwrap_or_default(),
         );
     }
 
-    /// Writes everything that is staged. What storage refuses stays staged.
-    pub fn flush(&mut self, now: u64) -> Result<(), Unkept> {
+    /// Writes all staged values. Those that fail stay staged.
+    pub fn flush(&mut self, now: u64) -> Result<(), SaveError> {
         let mut result = Ok(());
-        for one in std::mem::take(&mut self.unsaved) {
-            let written = if one.prefix == PLAN {
-                let editor = self.editor(&one.id, None);
-                editor.keep.replace(&one.text, &editor.changes, now)
+        for staged in std::mem::take(&mut self.unsaved) {
+            let written = if staged.prefix == PLAN_PREFIX {
+                let session = self.session(&staged.id, None);
+                session.store.replace(&staged.text, &session.changes, now)
             } else {
-                let is_written = self.shelf.write(&key(one.prefix, &one.id), Some(&one.text));
-                is_written.then_some(()).ok_or(Unkept::Refused)
+                let is_written = self
+                    .storage
+                    .write(&key(staged.prefix, &staged.id), Some(&staged.text));
+                is_written.then_some(()).ok_or(SaveError::WriteFailed)
             };
             if written.is_ok() {
-                self.set_saved(&self.fleet_of(&one.id).unwrap_or(one.id), now);
+                self.set_saved_at(&self.fleet_of(&staged.id).unwrap_or(staged.id), now);
             } else {
                 result = written;
-                self.unsaved.push(one);
+                self.unsaved.push(staged);
             }
         }
         result
     }
 
-    fn set_saved(&self, id: &str, time: u64) {
-        // Without a time, the entry is only listed last.
-        self.shelf.write(&key(SAVED, id), Some(&time.to_string()));
+    fn set_saved_at(&self, id: &str, time: u64) {
+        // A failure is harmless, because an entry without a time is merely listed last.
+        self.storage
+            .write(&key(SAVED_AT_PREFIX, id), Some(&time.to_string()));
     }
 
-    /// The number of texts that are only in memory.
+    /// The number of staged values, which exist only in memory.
     pub fn unsaved_count(&self) -> usize {
         self.unsaved.len()
     }
 
     /// Saves a version of a plan, which stays until the user deletes it.
-    pub fn save_version(&self, id: &str, document: &str, now: u64) -> Result<(), Unkept> {
-        Keep::new(self.shelf.clone(), self.tab.clone(), id).shelve(document, now)
+    pub fn save_version(&self, id: &str, document: &str, now: u64) -> Result<(), SaveError> {
+        VersionedPlanStore::new(self.storage.clone(), self.tab_id.clone(), id)
+            .save_user_version(document, now)
     }
 
-    /// Merges what another tab has stored into `mine`, which was `base` when it was opened.
+    /// Merges another tab's stored plan into `mine`, which was `base` when it was opened.
     pub fn merge(
         &mut self,
         id: &Id,
         base: &Plan,
         mine: &Plan,
-        theirs: &Stored,
+        theirs: &RemoteWrite,
         now: u64,
-    ) -> Result<Heard, Unkept> {
-        let Editor { keep, shared, .. } = self.editor(id, Some(base));
-        let heard = tabs::hear(keep, shared, Some(mine), theirs, now)?;
-        if matches!(heard, Heard::Joined(_)) {
-            // The merged plan supersedes a text that storage has refused.
-            self.unsaved.retain(|one| one.id != *id);
+    ) -> Result<MergeResult, SaveError> {
+        let EditSession {
+            store, merge_state, ..
+        } = self.session(id, Some(base));
+        let result = tabs::merge_remote_write(store, merge_state, Some(mine), theirs, now)?;
+        if matches!(result, MergeResult::Merged(_)) {
+            // The merged plan supersedes a staged write that has failed.
+            self.unsaved.retain(|staged| staged.id != *id);
         }
-        Ok(heard)
+        Ok(result)
     }
 
-    /// The plan and the fleet that were open last, as far as they still exist.
-    pub fn last(&self) -> Place {
-        let text = self.shelf.read(LAST).unwrap_or_default();
+    /// The IDs of the most recently opened plan and fleet, if they still exist.
+    pub fn last_opened(&self) -> Place {
+        let text = self.storage.read(LAST_OPENED_KEY).unwrap_or_default();
         let (plan, fleet) = text.split_once(' ').unwrap_or_default();
         let plan = Some(plan.into()).filter(|id| self.has_plan(id));
-        let fleet = Some(fleet.into()).filter(|id| self.ids(FLEET).contains(id));
-        let unsaved = self.unsaved.iter().find(|one| one.prefix == FLEET);
+        let fleet = Some(fleet.into()).filter(|id| self.ids(FLEET_PREFIX).contains(id));
+        let unsaved = self
+            .unsaved
+            .iter()
+            .find(|staged| staged.prefix == FLEET_PREFIX);
         Place {
             plan: plan.or_else(|| self.unmigrated.clone()),
-            fleet: unsaved.map(|one| one.id.clone()).or(fleet),
+            fleet: unsaved.map(|staged| staged.id.clone()).or(fleet),
         }
     }
 
-    /// Records what a new tab opens, and returns whether that worked.
-    pub fn set_last(&self, place: &Place) -> bool {
+    /// Records the plan and fleet for a new tab to open, and returns whether that succeeded.
+    pub fn set_last_opened(&self, place: &Place) -> bool {
         let ids = [&place.plan, &place.fleet].map(|id| id.as_deref().unwrap_or_default());
-        self.shelf.write(LAST, Some(&ids.join(" ")))
+        self.storage.write(LAST_OPENED_KEY, Some(&ids.join(" ")))
     }
 }
 

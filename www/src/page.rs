@@ -4,55 +4,58 @@ use web_sys::MouseEvent;
 use yew::prelude::*;
 
 use crate::browser::address::Address;
-use crate::browser::page::focus_soon;
+use crate::browser::dom::focus_soon;
 use crate::kit::{Icon, empty_state, sends};
 use crate::plan::Target;
-use crate::state::{Action, Field, Look, Model};
+use crate::state::{Action, Field, Model, ViewState};
 
-/// What views show, and what they can do.
+/// The model and the callbacks that every view receives.
 #[derive(Clone, Copy)]
 pub struct Page<'a> {
     /// The state.
     pub model: &'a Model,
-    /// What a user does.
+    /// Dispatches an action to the model.
     pub dispatch: &'a Callback<Action>,
     /// Opens a dialog.
     pub open: &'a Callback<Opened>,
 }
 
-/// A dialog that opens above the page.
+/// Identifies the open modal dialog.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Opened {
     /// A link to the plan.
     Share,
     /// A link to all clusters.
     ShareFleet,
-    /// Everything that leaves as a file.
+    /// The file exports.
     Exports,
-    /// What else this browser has stored.
+    /// The plans, fleets and versions saved in this browser.
     Versions,
-    /// The settings that the view of the plan leaves out.
+    /// The advanced migration and restart settings.
     Settings,
-    /// Other clusters to look at.
+    /// The example plans.
     Examples,
-    /// Which keys do what.
+    /// The keyboard shortcuts.
     Keys,
 }
 
 impl Page<'_> {
-    /// Opens a view.
-    pub fn go<E: 'static>(self, view: &'static str) -> Callback<E> {
-        sends(self.dispatch, Action::Look(self.model.look.with_view(view)))
+    /// Returns a callback that opens a view.
+    pub fn go_to<E: 'static>(self, view: &'static str) -> Callback<E> {
+        sends(
+            self.dispatch,
+            Action::Navigate(self.model.view_state.with_view(view)),
+        )
     }
 
-    /// What a view shows when the plan has no results.
-    pub fn without_answers(self) -> Html {
-        if self.model.is_unanswered() {
+    /// The placeholder of a view while the plan has no results.
+    pub fn no_results(self) -> Html {
+        if self.model.needs_assessment() {
             return html! { <p class="state soft" role="status">{ "Calculating…" }</p> };
         }
-        let open = html! { <a class="button" href={self.href("plan")} onclick={self.on_link("plan")}>{ "Open the inventory" }</a> };
+        let inventory_link = html! { <a class="button" href={self.href("plan")} onclick={self.on_link("plan")}>{ "Open the inventory" }</a> };
         let text = "Enter hosts and VMs, and fix any errors.";
-        empty_state(Icon::Servers, "No results yet", text, open)
+        empty_state(Icon::Servers, "No results yet", text, inventory_link)
     }
 
     /// A link to a field or a view.
@@ -60,49 +63,50 @@ impl Page<'_> {
         match target {
             Target::View(view) => self.link(view, html! { text }),
             Target::Field(field) => {
-                html! { <button type="button" class="plain" onclick={self.to_input(field)}>{ text }</button> }
+                html! { <button type="button" class="plain" onclick={self.focus_field(field)}>{ text }</button> }
             }
         }
     }
 
-    /// Leads to an input of the plan.
-    pub fn to_input(self, field: Field) -> Callback<MouseEvent> {
-        to_input(self.dispatch.clone(), field)
+    /// Returns a click handler that reveals and focuses a field of the plan.
+    pub fn focus_field(self, field: Field) -> Callback<MouseEvent> {
+        focus_field(self.dispatch.clone(), field)
     }
 
-    /// The address of a view, which opens the same plan in a new tab.
+    /// The URL fragment of a view. It identifies the plan, so it also works in a new tab.
     pub fn href(self, view: &str) -> String {
         let place = (!self.model.is_unknown_address()).then(|| self.model.place());
         let address = Address {
-            plan: self.model.document().link.as_deref().map(str::to_owned),
+            payload: self.model.document().link.as_deref().map(str::to_owned),
             place: place.unwrap_or_default(),
             proposal: None,
-            look: Look::default().with_view(view),
+            view_state: ViewState::default().with_view(view),
         };
         format!("#{}", address.fragment())
     }
 
     /// A link to a view.
-    pub fn link(self, view: &'static str, words: Html) -> Html {
-        html! { <a href={self.href(view)} onclick={self.on_link(view)}>{ words }</a> }
+    pub fn link(self, view: &'static str, label: Html) -> Html {
+        html! { <a href={self.href(view)} onclick={self.on_link(view)}>{ label }</a> }
     }
 
-    /// Opens a view, unless the browser is to open it in a tab or window of its own.
+    /// Returns a click handler that opens a view. Clicks that open a new tab or window are left to
+    /// the browser.
     pub fn on_link(self, view: &'static str) -> Callback<MouseEvent> {
-        let go = self.go(view);
+        let open_view = self.go_to(view);
         Callback::from(move |event: MouseEvent| {
             if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
                 event.prevent_default();
-                go.emit(());
+                open_view.emit(());
             }
         })
     }
 }
 
-/// Leads to an input of the plan.
-pub fn to_input(dispatch: Callback<Action>, field: Field) -> Callback<MouseEvent> {
+/// Returns a click handler that reveals and focuses a field of the plan.
+pub fn focus_field(dispatch: Callback<Action>, field: Field) -> Callback<MouseEvent> {
     Callback::from(move |_| {
-        dispatch.emit(Action::Aim(field));
+        dispatch.emit(Action::FocusField(field));
         focus_soon(field.id());
     })
 }

@@ -1,7 +1,9 @@
-//! Merges edits from several tabs, field by field. The last write wins.
+//! Merges edits from several browser tabs, with a last-writer-wins register for each field.
 //!
-//! Each tab stores a timestamp per field with its plan, so all tabs converge in any order of
-//! delivery. Hosts and VMs are matched by name.
+//! Each tab stores a timestamp per field with its plan. Hosts and VMs are matched by name. *Local*
+//! refers to this tab, and *remote* to another one.
+//!
+//! Invariant: all tabs converge on the same plan, in any order of delivery.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;
@@ -13,98 +15,108 @@ use headroom::model::Plan;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::state::parts::{Parts, read_merged};
-use crate::versions::{self, Keep, Reason, Shelf, Unkept};
+use crate::state::json_merge::{NamedChildren, decode_merged};
+use crate::versions::{self, KeyValueStore, SaveError, VersionReason, VersionedPlanStore};
 
-/// When and where something was changed: later ones hold.
+/// Identifies a write to one field. Timestamps are ordered by time and then by tab, and the greater
+/// one wins.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-struct Change {
-    /// In ms since 1970.
+struct Timestamp {
+    /// Milliseconds since the Unix epoch.
     time: u64,
     tab: String,
-    /// When that was changed that it took the place of.
+    /// The `time` of the write that this one overwrote, used to detect concurrent edits.
     over: u64,
 }
 
-/// The newest change below each path: names of fields and rows, each with a line feed before it. What has
-/// none of its own was changed with what it is part of.
+/// The timestamp of the latest write to each path.
+///
+/// A path is a sequence of field and row names, each preceded by a line feed, such as
+/// `"\nvms\nweb\nvcpus"`. The empty path is the whole plan, and a trailing line feed denotes the
+/// row order of a list. A path inherits the timestamps of its ancestors.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Changes(BTreeMap<String, Change>);
+pub struct Timestamps(BTreeMap<String, Timestamp>);
 
-/// The number of changes that are told apart; older ones count as changes of the whole plan.
-const MAX_CHANGES: usize = 1_000;
+/// The maximum number of paths that are tracked individually. Older writes count as writes to the
+/// whole plan.
+const MAX_TIMESTAMPS: usize = 1_000;
 
-impl Changes {
-    /// The newest change of this, of a part of it, or of what it is part of.
-    fn newest(&self, path: &str) -> Change {
-        let ends = path.match_indices('\n').map(|(end, _)| end);
-        let above = ends.filter_map(|end| self.0.get(&path[..end]));
-        let from_here = self
+impl Timestamps {
+    /// The newest timestamp of `path`, its ancestors and its descendants.
+    fn newest(&self, path: &str) -> Timestamp {
+        let ancestor_ends = path.match_indices('\n').map(|(end, _)| end);
+        let ancestors = ancestor_ends.filter_map(|end| self.0.get(&path[..end]));
+        let from_path = self
             .0
             .range::<str, _>((Bound::Included(path), Bound::Unbounded));
-        let below = from_here.take_while(|(key, _)| key.starts_with(path));
-        let below =
-            below.filter(|(key, _)| matches!(key.as_bytes().get(path.len()), None | Some(b'\n')));
-        let newest = above.chain(below.map(|(_, change)| change)).max();
+        let subtree = from_path.take_while(|(key, _)| key.starts_with(path));
+        let subtree =
+            subtree.filter(|(key, _)| matches!(key.as_bytes().get(path.len()), None | Some(b'\n')));
+        let newest = ancestors
+            .chain(subtree.map(|(_, timestamp)| timestamp))
+            .max();
         newest.cloned().unwrap_or_default()
     }
 
-    /// Notes what this tab has changed in a plan.
-    fn note(&mut self, before: &Value, after: &Value, tab: &str, now: u64) {
+    /// Stamps every path that differs between `before` and `after`. Timestamps increase even if the
+    /// clock does not.
+    fn record_edits(&mut self, before: &Value, after: &Value, tab: &str, now: u64) {
         let mut changed = Vec::new();
-        differences("", before, after, &mut changed);
+        collect_changed_paths("", before, after, &mut changed);
         for path in changed {
-            let over = self.newest(&path).time;
-            let change = Change {
-                time: now.max(over + 1),
+            let overwritten_time = self.newest(&path).time;
+            let timestamp = Timestamp {
+                time: now.max(overwritten_time + 1),
                 tab: tab.to_owned(),
-                over,
+                over: overwritten_time,
             };
-            self.0.insert(path, change);
+            self.0.insert(path, timestamp);
         }
-        self.forget_oldest();
+        self.compact();
     }
 
-    fn forget_oldest(&mut self) {
+    /// Enforces [`MAX_TIMESTAMPS`] by folding the oldest entries into one for the whole plan.
+    fn compact(&mut self) {
         let Some(surplus) = self
             .0
             .len()
-            .checked_sub(MAX_CHANGES)
+            .checked_sub(MAX_TIMESTAMPS)
             .filter(|surplus| *surplus > 0)
         else {
             return;
         };
-        let mut changes: Vec<&Change> = self.0.values().collect();
-        sort_by(&mut changes, Ord::cmp);
-        let whole = changes[surplus].clone();
-        self.0.retain(|_, change| *change > whole);
-        self.add(String::new(), whole);
+        let mut timestamps: Vec<&Timestamp> = self.0.values().collect();
+        sort_by(&mut timestamps, Ord::cmp);
+        let cutoff = timestamps[surplus].clone();
+        self.0.retain(|_, timestamp| *timestamp > cutoff);
+        self.add(String::new(), cutoff);
     }
 
-    fn join(&mut self, others: Changes) {
-        for (path, change) in others.0 {
-            self.add(path, change);
+    fn merge(&mut self, remote: Timestamps) {
+        for (path, timestamp) in remote.0 {
+            self.add(path, timestamp);
         }
-        self.forget_oldest();
+        self.compact();
     }
 
-    fn add(&mut self, path: String, change: Change) {
+    /// Sets the timestamp of `path`, unless it already has a newer one.
+    fn add(&mut self, path: String, timestamp: Timestamp) {
         let newest = self.0.entry(path).or_default();
-        if change > *newest {
-            *newest = change;
+        if timestamp > *newest {
+            *newest = timestamp;
         }
     }
 }
 
-/// Paths of the smallest parts that differ.
-fn differences(path: &str, before: &Value, after: &Value, changed: &mut Vec<String>) {
+/// Appends the deepest paths at which `before` and `after` differ to `changed`.
+fn collect_changed_paths(path: &str, before: &Value, after: &Value, changed: &mut Vec<String>) {
     if before == after {
         return;
     }
-    match [before, after].map(Parts::of) {
+    match [before, after].map(NamedChildren::from_value) {
         [Some(before), Some(after)] => {
-            for name in before.names(&after) {
-                differences(
+            for name in before.union_names(&after) {
+                collect_changed_paths(
                     &format!("{path}\n{name}"),
                     before.get(name),
                     after.get(name),
@@ -119,90 +131,96 @@ fn differences(path: &str, before: &Value, after: &Value, changed: &mut Vec<Stri
     }
 }
 
-/// What another tab has stored.
+/// A plan that another tab has written to browser storage.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Stored {
-    /// The plan as a document.
+pub struct RemoteWrite {
+    /// The plan as JSON.
     pub text: String,
-    /// What the tab has said about it: see [`crate::versions::WRITER`].
+    /// The writer record that accompanies the plan. See [`crate::versions::WRITER_PREFIX`].
     pub writer: String,
 }
 
-/// What becomes of it?
+/// The result of receiving a [`RemoteWrite`].
 #[derive(Debug, Clone, PartialEq)]
-pub enum Heard {
-    /// It is known already.
-    Nothing,
-    /// It cannot be merged, so this tab keeps its own text.
-    Another,
-    /// This tab goes on with the changes of both.
-    Joined(Joined),
+pub enum MergeResult {
+    /// This tab already has the same document.
+    AlreadyKnown,
+    /// The document cannot be merged, so this tab keeps its own.
+    Unmergeable,
+    /// This tab continues with the edits of both tabs.
+    Merged(MergedPlan),
 }
 
-/// Puts the plan of this tab together with what another one has stored; nothing is put together where it
-/// does not show the user's own plan. Of two changes of the same field the earlier one becomes a version.
-pub fn hear<S: Shelf>(
-    keep: &mut Keep<S>,
-    shared: &mut Shared,
-    mine: Option<&Plan>,
-    theirs: &Stored,
+/// Merges another tab's write into the `local` plan. `local` is `None` if this tab does not show
+/// the user's own plan, in which case nothing is merged.
+///
+/// If this tab wins a conflict, the remote document is saved as a version. On error, `state` is
+/// unchanged.
+pub fn merge_remote_write<S: KeyValueStore>(
+    store: &mut VersionedPlanStore<S>,
+    state: &mut MergeState,
+    local: Option<&Plan>,
+    remote: &RemoteWrite,
     now: u64,
-) -> Result<Heard, Unkept> {
-    let text = &theirs.text;
-    let changes = versions::changes_in(text, &theirs.writer);
-    let mut both = shared.clone();
-    let joined = mine.zip(changes);
-    let joined = joined.and_then(|(mine, changes)| both.join(mine, text, changes, now));
-    let Some(joined) = joined else {
-        keep.heard(text, now)?;
-        let is_known = keep.is_known(text);
+) -> Result<MergeResult, SaveError> {
+    let text = &remote.text;
+    let timestamps = versions::timestamps_for(text, &remote.writer);
+    let mut merged_state = state.clone();
+    let merged = local.zip(timestamps);
+    let merged =
+        merged.and_then(|(local, timestamps)| merged_state.merge(local, text, timestamps, now));
+    let Some(merged) = merged else {
+        store.preserve_if_overwritten(text, now)?;
+        let is_known = store.is_known(text);
         return Ok(if is_known {
-            Heard::Nothing
+            MergeResult::AlreadyKnown
         } else {
-            Heard::Another
+            MergeResult::Unmergeable
         });
     };
-    if joined.conflict == Some(Decided::Here) {
-        keep.keep(text, Reason::Foreign, now)?;
+    if merged.conflict == Some(ConflictWinner::Local) {
+        store.save_version(text, VersionReason::OtherTab, now)?;
     }
-    keep.join(text);
-    *shared = both;
-    Ok(Heard::Joined(joined))
+    store.mark_merged(text);
+    *state = merged_state;
+    Ok(MergeResult::Merged(merged))
 }
 
-/// A version of a plan with its changes.
+/// The last opened, saved or merged state of a plan, against which new edits are detected.
 #[derive(Debug, Clone, Default)]
-struct Version {
-    content: Content,
-    changes: Changes,
+struct Baseline {
+    snapshot: Snapshot,
+    timestamps: Timestamps,
 }
 
-/// A plan as it was opened, or as this tab has stored it: documents of large plans take long to make, and most
-/// changes need only a row of them.
+/// A plan as it was opened (JSON) or as this tab last stored it.
+///
+/// A stored plan is not converted to JSON in full, because that is slow for large plans and most
+/// edits affect only one row.
 #[derive(Debug, Clone)]
-enum Content {
+enum Snapshot {
     Opened(Value),
     Stored(Box<Plan>),
 }
 
-impl Default for Content {
-    fn default() -> Content {
-        Content::Opened(Value::Null)
+impl Default for Snapshot {
+    fn default() -> Snapshot {
+        Snapshot::Opened(Value::Null)
     }
 }
 
-impl Content {
-    /// Both as documents, as far as they differ.
-    fn beside(self, mut after: Plan) -> [Value; 2] {
+impl Snapshot {
+    /// Returns `[self, after]` as JSON for comparison. Unchanged host and VM rows may be omitted.
+    fn diff_inputs(self, mut after: Plan) -> [Value; 2] {
         let mut documents = match self {
-            Content::Opened(before) => [before, document::to_value(&after)],
-            Content::Stored(mut before) => {
-                leave_out_common(&mut before.hosts, &mut after.hosts);
-                leave_out_common(&mut before.vms, &mut after.vms);
+            Snapshot::Opened(before) => [before, document::to_value(&after)],
+            Snapshot::Stored(mut before) => {
+                trim_common_rows(&mut before.hosts, &mut after.hosts);
+                trim_common_rows(&mut before.vms, &mut after.vms);
                 [*before, after].map(|plan| document::to_value(&plan))
             }
         };
-        // It follows from what the rows say.
+        // Ignore the format version, which is derived from the content.
         for document in &mut documents {
             document
                 .as_object_mut()
@@ -212,160 +230,178 @@ impl Content {
     }
 }
 
-/// Leaves out the rows with which both lists begin and end, but for one of each: a list without rows is none.
-fn leave_out_common<T: PartialEq>(before: &mut Vec<T>, after: &mut Vec<T>) {
-    let is_same = |(one, other): &(&T, &T)| one == other;
-    let last = before.iter().rev().zip(after.iter().rev());
-    let last = last.take_while(is_same).count();
+/// Removes the common prefix and suffix of two lists, except for one row of each. An empty list
+/// would be omitted from the JSON.
+fn trim_common_rows<T: PartialEq>(before: &mut Vec<T>, after: &mut Vec<T>) {
+    let is_same = |(left, right): &(&T, &T)| left == right;
+    let pairs_from_end = before.iter().rev().zip(after.iter().rev());
+    let suffix_len = pairs_from_end.take_while(is_same).count();
     for rows in [&mut *before, &mut *after] {
-        rows.truncate(rows.len() - last.saturating_sub(1));
+        rows.truncate(rows.len() - suffix_len.saturating_sub(1));
     }
-    let first = before.iter().zip(after.iter()).take_while(is_same).count();
+    let prefix_len = before.iter().zip(after.iter()).take_while(is_same).count();
     for rows in [before, after] {
-        rows.drain(..first.saturating_sub(1));
+        rows.drain(..prefix_len.saturating_sub(1));
     }
 }
 
-/// What this tab knows of the plan that it shares with others.
+/// This tab's state for merging one plan with other tabs.
 #[derive(Debug, Clone, Default)]
-pub struct Shared {
+pub struct MergeState {
     tab: String,
-    known: Version,
+    baseline: Baseline,
 }
 
-/// Who has decided where two tabs had changed the same field, neither knowing of the other?
+/// The tab whose value won after two tabs changed the same field concurrently.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Decided {
-    /// This tab was the later one.
-    Here,
-    /// The other one was.
-    There,
+pub enum ConflictWinner {
+    /// This tab wrote later.
+    Local,
+    /// The other tab wrote later.
+    Remote,
 }
 
-/// The plan of two tabs.
+/// The result of merging the plans of two tabs.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Joined {
-    /// With the changes of both.
+pub struct MergedPlan {
+    /// The plan with the edits of both tabs.
     pub plan: Rc<Plan>,
-    /// Whether that is what the other tab has stored, so that there is nothing to store.
-    pub is_theirs: bool,
-    /// Who has decided where both had changed the same field.
-    pub conflict: Option<Decided>,
+    /// Whether the plan equals the other tab's document, so that it does not need saving.
+    pub equals_remote: bool,
+    /// The winner of the last conflicting field, if there was a conflict.
+    pub conflict: Option<ConflictWinner>,
 }
 
-impl Shared {
-    /// What a tab knows that has opened this document.
-    pub fn new(tab: &str, document: &str, changes: Option<&str>) -> Shared {
-        Shared {
+impl MergeState {
+    /// The state of a tab that has opened `document`, with its serialized timestamps if any.
+    pub fn new(tab: &str, document: &str, timestamps: Option<&str>) -> MergeState {
+        MergeState {
             tab: tab.to_owned(),
-            known: Version {
-                content: Content::Opened(serde_json::from_str(document).unwrap_or_default()),
-                changes: read_changes(changes),
+            baseline: Baseline {
+                snapshot: Snapshot::Opened(serde_json::from_str(document).unwrap_or_default()),
+                timestamps: parse_timestamps(timestamps),
             },
         }
     }
 
     /// The state for a plan without a stored document. A cluster starts from its imported plan.
-    pub fn from_plan(tab: &str, plan: Option<&Plan>) -> Shared {
-        let content = plan.map(|plan| Content::Stored(Box::new(plan.clone())));
-        Shared {
+    pub fn from_plan(tab: &str, plan: Option<&Plan>) -> MergeState {
+        let snapshot = plan.map(|plan| Snapshot::Stored(Box::new(plan.clone())));
+        MergeState {
             tab: tab.to_owned(),
-            known: Version {
-                content: content.unwrap_or_default(),
-                changes: Changes::default(),
+            baseline: Baseline {
+                snapshot: snapshot.unwrap_or_default(),
+                timestamps: Timestamps::default(),
             },
         }
     }
 
-    /// What has to be said of the changes when this plan is stored.
-    pub fn note(&mut self, plan: &Plan, now: u64) -> String {
-        let Version { content, changes } = &mut self.known;
-        let known = std::mem::replace(content, Content::Stored(Box::new(plan.clone())));
-        let [before, after] = known.beside(plan.clone());
-        changes.note(&before, &after, &self.tab, now);
-        serde_json::to_string(changes).unwrap_or_default()
+    /// Stamps the edits since the baseline, and makes `plan` the new baseline. Returns the
+    /// serialized timestamps to store with the plan.
+    pub fn record_edits(&mut self, plan: &Plan, now: u64) -> String {
+        let Baseline {
+            snapshot,
+            timestamps,
+        } = &mut self.baseline;
+        let previous = std::mem::replace(snapshot, Snapshot::Stored(Box::new(plan.clone())));
+        let [before, after] = previous.diff_inputs(plan.clone());
+        timestamps.record_edits(&before, &after, &self.tab, now);
+        serde_json::to_string(timestamps).unwrap_or_default()
     }
 
-    /// Puts this tab's plan and what another one has stored together. Nothing where that is no plan, or
-    /// nobody knows when it was changed.
-    pub fn join(&mut self, plan: &Plan, theirs: &str, changes: &str, now: u64) -> Option<Joined> {
-        let their_changes = read_changes(Some(changes));
-        let theirs: Value = serde_json::from_str(theirs).ok()?;
-        if their_changes.0.is_empty() {
+    /// Merges this tab's `plan` with a remote document and its serialized timestamps. Returns
+    /// `None` if there are no remote timestamps, or if the document or the result cannot be
+    /// decoded.
+    pub fn merge(
+        &mut self,
+        plan: &Plan,
+        remote: &str,
+        timestamps: &str,
+        now: u64,
+    ) -> Option<MergedPlan> {
+        let remote_timestamps = parse_timestamps(Some(timestamps));
+        let remote: Value = serde_json::from_str(remote).ok()?;
+        if remote_timestamps.0.is_empty() {
             return None;
         }
-        self.note(plan, now);
-        let mut joining = Joining {
-            mine: &self.known.changes,
-            theirs: &their_changes,
+        self.record_edits(plan, now);
+        let mut merger = Merger {
+            local: &self.baseline.timestamps,
+            remote: &remote_timestamps,
             conflict: None,
         };
-        let document = joining.join("", &document::to_value(plan), &theirs);
-        let joined = Joined {
-            is_theirs: document == theirs,
-            conflict: joining.conflict,
-            plan: Rc::new(read_merged(document)?),
+        let document = merger.merge("", &document::to_value(plan), &remote);
+        let merged = MergedPlan {
+            equals_remote: document == remote,
+            conflict: merger.conflict,
+            plan: Rc::new(decode_merged(document)?),
         };
-        self.known.content = Content::Stored(Box::new(Plan::clone(&joined.plan)));
-        self.known.changes.join(their_changes);
-        Some(joined)
+        self.baseline.snapshot = Snapshot::Stored(Box::new(Plan::clone(&merged.plan)));
+        self.baseline.timestamps.merge(remote_timestamps);
+        Some(merged)
     }
 }
 
-fn read_changes(text: Option<&str>) -> Changes {
-    let changes = text.and_then(|text| serde_json::from_str(text).ok());
-    changes.unwrap_or_default()
+fn parse_timestamps(text: Option<&str>) -> Timestamps {
+    let timestamps = text.and_then(|text| serde_json::from_str(text).ok());
+    timestamps.unwrap_or_default()
 }
 
-struct Joining<'a> {
-    mine: &'a Changes,
-    theirs: &'a Changes,
-    conflict: Option<Decided>,
+/// Merges two JSON documents recursively, using their timestamps.
+struct Merger<'a> {
+    local: &'a Timestamps,
+    remote: &'a Timestamps,
+    conflict: Option<ConflictWinner>,
 }
 
-impl Joining<'_> {
-    fn join(&mut self, path: &str, mine: &Value, theirs: &Value) -> Value {
-        if mine == theirs {
-            return mine.clone();
+impl Merger<'_> {
+    fn merge(&mut self, path: &str, local: &Value, remote: &Value) -> Value {
+        if local == remote {
+            return local.clone();
         }
-        let [Some(my_parts), Some(their_parts)] = [mine, theirs].map(Parts::of) else {
-            let is_mine = self.is_mine(path, mine, theirs);
-            return if is_mine { mine } else { theirs }.clone();
+        let [Some(local_children), Some(remote_children)] =
+            [local, remote].map(NamedChildren::from_value)
+        else {
+            let local_wins = self.local_wins(path, local, remote);
+            return if local_wins { local } else { remote }.clone();
         };
-        let names = my_parts.names(&their_parts).into_iter();
-        let parts: Vec<(&str, Value)> = names
+        let names = local_children.union_names(&remote_children).into_iter();
+        let children: Vec<(&str, Value)> = names
             .map(|name| {
                 let path = format!("{path}\n{name}");
                 (
                     name,
-                    self.join(&path, my_parts.get(name), their_parts.get(name)),
+                    self.merge(&path, local_children.get(name), remote_children.get(name)),
                 )
             })
             .collect();
-        let path = format!("{path}\n");
-        let times = [self.mine, self.theirs].map(|changes| changes.newest(&path));
-        let mut orders = [my_parts.order, their_parts.order];
+        // The row order has its own timestamp. Put the newer order first.
+        let order_path = format!("{path}\n");
+        let times = [self.local, self.remote].map(|timestamps| timestamps.newest(&order_path));
+        let mut orders = [local_children.order, remote_children.order];
         if (&times[0], &orders[0]) < (&times[1], &orders[1]) {
             orders.reverse();
         }
-        Parts::put_together(parts.into_iter(), orders)
+        NamedChildren::assemble(children.into_iter(), orders)
     }
 
-    /// Whether this tab's value holds.
-    fn is_mine(&mut self, path: &str, mine: &Value, theirs: &Value) -> bool {
-        let [my_change, their_change] =
-            [self.mine, self.theirs].map(|changes| changes.newest(path));
-        // Of two that nobody can tell apart, both tabs have to choose the same.
-        let is_mine = (&my_change, mine.to_string()) > (&their_change, theirs.to_string());
-        let (later, earlier, decided) = if is_mine {
-            (my_change, their_change, Decided::Here)
+    /// Returns whether the local value wins, and records a conflict if the writes were concurrent.
+    fn local_wins(&mut self, path: &str, local: &Value, remote: &Value) -> bool {
+        let [local_timestamp, remote_timestamp] =
+            [self.local, self.remote].map(|timestamps| timestamps.newest(path));
+        // Break ties by value, so that both tabs choose the same winner.
+        let local_wins =
+            (&local_timestamp, local.to_string()) > (&remote_timestamp, remote.to_string());
+        let (later, earlier, winner) = if local_wins {
+            (local_timestamp, remote_timestamp, ConflictWinner::Local)
         } else {
-            (their_change, my_change, Decided::There)
+            (remote_timestamp, local_timestamp, ConflictWinner::Remote)
         };
+        // The writes are concurrent if the later writer had not seen the earlier write.
         if earlier.time > later.over {
-            self.conflict = Some(decided);
+            self.conflict = Some(winner);
         }
-        is_mine
+        local_wins
     }
 }
 

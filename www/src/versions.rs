@@ -1,231 +1,243 @@
-//! Overwrites a stored plan without losing another writer's text.
+//! Saves a plan to browser storage without losing another tab's document.
 //!
-//! [`Keep::replace`] first copies the stored text to a version, unless this tab wrote it. If the
-//! copy fails, nothing is stored. The exception is the first edit of an opened plan, which undo can
-//! revert. Versions stay until the user deletes them, with two exceptions:
+//! A *version* is a backup copy of a plan's JSON document. [`VersionedPlanStore::replace`] first
+//! copies the stored document to a version, unless this tab wrote it. If the copy fails, nothing is
+//! stored. The exception is the first edit of an opened plan, which undo can revert.
 //!
-//! 1. Of the states that plans had before an edit, the newest [`MAX_CHANGED`] are kept, plus the
-//!    newest of each name, so that renaming a plan leaves a version with the old name.
-//! 2. For each tab and plan, only the newest text is kept.
+//! Versions stay until the user deletes them, with two exceptions:
 //!
-//! At [`MAX_GUARDED`] texts from other tabs, saving that plan stops until the user deletes some.
-//! Identical texts of one plan count as one version. Versions of browser storage 1 belong to no
-//! plan, and are never dropped.
+//! 1. Of the versions made before an edit, the newest [`MAX_CHANGED`] are kept. So is the newest
+//!    for each plan name, so that renaming a plan leaves a version with the old name.
+//! 2. Of the documents that another tab wrote for a plan, only the newest is kept.
+//!
+//! Once a plan has [`MAX_PROTECTED`] versions from other tabs, saving it stops until the user
+//! deletes some. Identical documents of one plan count as one version. Versions in storage format 1
+//! belong to no plan, and are never dropped.
 
 use std::collections::BTreeSet;
 
-/// The key of a plan's document, before its ID.
-pub const PLAN: &str = "headroom.plan.v2.";
-/// The key of a plan's writer, before its ID. It is written first, and contains the tab's name, a
-/// hash of the document and the timestamps of [`crate::tabs`].
-pub const WRITER: &str = "headroom.writer.v2.";
-/// The key of a version, before the plan's ID, the time, the reason and the writer.
-const VERSION: &str = "headroom.version.v2.";
-/// The same in browser storage 1, which has no IDs.
-const VERSION_1: &str = "headroom.version.v1.";
-/// The only version of the first release.
-const EARLIER: &str = "headroom.plan.earlier.v1";
+/// The key prefix of a plan's document. The plan ID follows it.
+pub const PLAN_PREFIX: &str = "headroom.plan.v2.";
+/// The key prefix of a plan's writer record. The record is written before the document, and
+/// contains the tab's name, a hash of the document and the timestamps of [`crate::tabs`].
+pub const WRITER_PREFIX: &str = "headroom.writer.v2.";
+/// The key prefix of a version, followed by `<plan ID>.<time>.<reason>.<writer>`.
+const VERSION_PREFIX: &str = "headroom.version.v2.";
+/// The key prefix of a version in storage format 1, which has no plan IDs.
+const VERSION_PREFIX_V1: &str = "headroom.version.v1.";
+/// The key of the single version that the first release kept.
+const LEGACY_VERSION_KEY: &str = "headroom.plan.earlier.v1";
 
-/// The number of versions from before an edit that are kept.
+/// The number of pre-edit versions that are always kept, across all plans.
 pub const MAX_CHANGED: usize = 20;
-/// The most plans that are kept for their names alone, together with those.
+/// The limit on pre-edit versions, including those kept only as the newest with their plan name.
 const MAX_NAMED: usize = 100;
-/// The number of texts that are kept which could not be read or which other tabs have written.
-pub const MAX_GUARDED: usize = 20;
+/// The limit per plan on protected versions, which are unreadable or were written by other tabs.
+pub const MAX_PROTECTED: usize = 20;
 
-/// A place for texts that may refuse them.
-pub trait Shelf {
-    /// The text of a key.
+/// String storage whose writes can fail, such as `localStorage`.
+pub trait KeyValueStore {
+    /// Returns the value of `key`.
     fn read(&self, key: &str) -> Option<String>;
-    /// Puts a text there, or takes it away; whether that worked.
+    /// Sets `key` to `text`, or removes it for `None`. Returns whether the write succeeded.
     fn write(&self, key: &str, text: Option<&str>) -> bool;
     /// All keys.
     fn keys(&self) -> Vec<String>;
 }
 
-/// Why a text became a version. If several reasons apply, the last one in this list counts.
+/// Why a document was saved as a version. If several reasons apply, the last variant takes
+/// precedence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Reason {
+pub enum VersionReason {
     /// It was opened here and then changed.
     Changed,
     /// Another tab had written it.
-    Foreign,
+    OtherTab,
     /// Another plan was opened in its place.
     Replaced,
     /// The user saved it.
-    Kept,
+    UserSaved,
     /// It could not be read.
-    Unread,
+    Unreadable,
 }
 
-impl Reason {
-    const ALL: [(Reason, &'static str); 5] = [
-        (Reason::Changed, "changed"),
-        (Reason::Replaced, "replaced"),
-        (Reason::Unread, "unread"),
-        (Reason::Foreign, "foreign"),
-        (Reason::Kept, "kept"),
+impl VersionReason {
+    const ALL: [(VersionReason, &'static str); 5] = [
+        (VersionReason::Changed, "changed"),
+        (VersionReason::Replaced, "replaced"),
+        (VersionReason::Unreadable, "unread"),
+        (VersionReason::OtherTab, "foreign"),
+        (VersionReason::UserSaved, "kept"),
     ];
 
-    fn is_guarded(self) -> bool {
-        matches!(self, Reason::Unread | Reason::Foreign)
+    fn is_protected(self) -> bool {
+        matches!(self, VersionReason::Unreadable | VersionReason::OtherTab)
     }
 
-    /// In words.
-    pub fn words(self) -> &'static str {
+    /// The description shown to the user.
+    pub fn label(self) -> &'static str {
         match self {
-            Reason::Changed => "before it was changed",
-            Reason::Replaced => "replaced by another plan",
-            Reason::Unread => "could not be read",
-            Reason::Foreign => "saved by another tab",
-            Reason::Kept => "saved by you",
+            VersionReason::Changed => "before it was changed",
+            VersionReason::Replaced => "replaced by another plan",
+            VersionReason::Unreadable => "could not be read",
+            VersionReason::OtherTab => "saved by another tab",
+            VersionReason::UserSaved => "saved by you",
         }
     }
 
-    /// Its name in a key.
+    /// The reason's name in a storage key.
     pub fn key(self) -> &'static str {
-        let found = Reason::ALL.iter().find(|(reason, _)| *reason == self);
-        found.map_or("", |(_, key)| key)
+        let entry = VersionReason::ALL
+            .iter()
+            .find(|(reason, _)| *reason == self);
+        entry.map_or("", |(_, key)| key)
     }
 }
 
-/// A version.
+/// The metadata of a version, parsed from its storage key.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Version {
-    /// Where its text is.
+    /// The storage key of the document.
     pub key: String,
-    /// Why it is there.
-    pub reason: Reason,
-    /// When it became a version, in ms since 1970; 0: nobody knows.
+    /// Why the version was saved.
+    pub reason: VersionReason,
+    /// When the version was saved, in milliseconds since the Unix epoch, or 0 if unknown.
     pub time: u64,
-    /// The ID of its plan, which is empty in browser storage 1.
-    pub plan: String,
-    /// The tab that wrote it, if that is known.
+    /// The ID of the plan. Empty in storage format 1.
+    pub plan_id: String,
+    /// The tab that wrote the document. Empty if unknown.
     writer: String,
 }
 
 impl Version {
-    fn of(key: String) -> Option<Version> {
-        if key == EARLIER {
+    fn from_key(key: String) -> Option<Version> {
+        if key == LEGACY_VERSION_KEY {
             return Some(Version {
                 key,
-                reason: Reason::Replaced,
+                reason: VersionReason::Replaced,
                 time: 0,
-                plan: String::new(),
+                plan_id: String::new(),
                 writer: String::new(),
             });
         }
-        let (plan, rest) = match key.strip_prefix(VERSION) {
+        let (plan_id, rest) = match key.strip_prefix(VERSION_PREFIX) {
             Some(rest) => rest.split_once('.')?,
-            None => ("", key.strip_prefix(VERSION_1)?),
+            None => ("", key.strip_prefix(VERSION_PREFIX_V1)?),
         };
-        let (plan, mut parts) = (plan.to_owned(), rest.splitn(3, '.'));
+        let (plan_id, mut parts) = (plan_id.to_owned(), rest.splitn(3, '.'));
         let time = parts.next()?.parse().ok()?;
         let reason = parts.next()?;
-        let reason = Reason::ALL.iter().find(|(_, key)| *key == reason)?.0;
+        let reason = VersionReason::ALL.iter().find(|(_, key)| *key == reason)?.0;
         let writer = parts.next()?.to_owned();
         Some(Version {
             key,
             reason,
             time,
-            plan,
+            plan_id,
             writer,
         })
     }
 }
 
-/// Why a plan was not stored. What was stored before is still there.
+/// Why a plan was not saved. The previously stored document is intact.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Unkept {
-    /// The storage took no more, or nothing at all.
-    Refused,
+pub enum SaveError {
+    /// The storage is full or unavailable.
+    WriteFailed,
     /// There are too many versions that must not be dropped.
-    TooMany,
+    TooManyVersions,
 }
 
 /// The stored plan and its versions, as one tab sees them.
-pub struct Keep<S> {
-    shelf: S,
+pub struct VersionedPlanStore<S> {
+    storage: S,
     /// The name of this tab.
     tab: String,
     /// The ID of the plan.
     id: String,
-    /// The stored text that this tab has written, or has opened.
-    known: Option<String>,
-    /// Whether this tab has written it.
+    /// The stored document that this tab last opened, wrote or merged.
+    known_document: Option<String>,
+    /// Whether this tab wrote or merged `known_document`, as opposed to only opening it.
     is_written: bool,
 }
 
-impl<S: Shelf> Keep<S> {
-    /// What a tab of this name knows in the beginning: nothing.
-    pub fn new(shelf: S, tab: String, id: &str) -> Keep<S> {
-        Keep {
-            shelf,
+impl<S: KeyValueStore> VersionedPlanStore<S> {
+    /// Creates the store for plan `id` in the named tab, without reading anything.
+    pub fn new(storage: S, tab: String, id: &str) -> VersionedPlanStore<S> {
+        VersionedPlanStore {
+            storage,
             tab,
             id: id.to_owned(),
-            known: None,
+            known_document: None,
             is_written: false,
         }
     }
 
     /// The stored plan, readable or not.
     pub fn stored(&self) -> Option<String> {
-        self.shelf.read(&key(PLAN, &self.id))
+        self.storage.read(&key(PLAN_PREFIX, &self.id))
     }
 
-    /// Whether the stored plan is the one that this tab works on.
+    /// Whether `text` is the document that this tab last opened, wrote or merged.
     pub fn is_known(&self, text: &str) -> bool {
-        self.known.as_deref() == Some(text)
+        self.known_document.as_deref() == Some(text)
     }
 
     /// Records that this tab has opened the stored text.
-    pub fn has_read(&mut self, text: String) {
+    pub fn mark_opened(&mut self, text: String) {
         self.is_written = false;
-        self.known = Some(text);
+        self.known_document = Some(text);
     }
 
     /// Stores a document with the timestamps of its fields.
-    pub fn replace(&mut self, document: &str, changes: &str, now: u64) -> Result<(), Unkept> {
+    pub fn replace(&mut self, document: &str, timestamps: &str, now: u64) -> Result<(), SaveError> {
         if let Some(stored) = self.stored().filter(|stored| stored != document) {
             if !self.is_known(&stored) {
-                self.keep(&stored, Reason::Foreign, now)?;
+                self.save_version(&stored, VersionReason::OtherTab, now)?;
             } else if !self.is_written {
-                // It is in this tab's history as well: no reason to refuse the change.
-                let _ = self.keep(&stored, Reason::Changed, now);
+                // The undo history has this document too, so a failed backup need not block the
+                // save.
+                let _ = self.save_version(&stored, VersionReason::Changed, now);
             }
         }
-        let writer = format!("{} {:016x} {changes}", self.tab, sum(document));
-        self.shelf.write(&key(WRITER, &self.id), Some(&writer));
-        if !self.shelf.write(&key(PLAN, &self.id), Some(document)) {
-            return Err(Unkept::Refused);
+        let record = format!("{} {:016x} {timestamps}", self.tab, hash(document));
+        self.storage
+            .write(&key(WRITER_PREFIX, &self.id), Some(&record));
+        if !self
+            .storage
+            .write(&key(PLAN_PREFIX, &self.id), Some(document))
+        {
+            return Err(SaveError::WriteFailed);
         }
-        self.known = Some(document.to_owned());
+        self.known_document = Some(document.to_owned());
         self.is_written = true;
         Ok(())
     }
 
-    /// Makes a document a version that stays until somebody deletes it.
-    pub fn shelve(&self, document: &str, now: u64) -> Result<(), Unkept> {
-        self.keep(document, Reason::Kept, now)
+    /// Saves a version that stays until the user deletes it.
+    pub fn save_user_version(&self, document: &str, now: u64) -> Result<(), SaveError> {
+        self.save_version(document, VersionReason::UserSaved, now)
     }
 
-    /// Whether this tab has written over that text without having seen it: both wrote at once.
-    fn is_over(&self, text: &str) -> bool {
-        self.is_written && self.stored() == self.known && !self.is_known(text)
+    /// Whether this tab overwrote another tab's `text` without seeing it, because both wrote
+    /// concurrently.
+    fn has_overwritten(&self, text: &str) -> bool {
+        self.is_written && self.stored() == self.known_document && !self.is_known(text)
     }
 
-    /// Another tab has stored a text, whose changes are part of this tab's plan now.
-    pub fn join(&mut self, text: &str) {
-        if !self.is_over(text) {
-            self.known = Some(text.to_owned());
+    /// Records that another tab's document was merged into this tab's plan, so it can be replaced
+    /// without a backup.
+    pub fn mark_merged(&mut self, text: &str) {
+        if !self.has_overwritten(text) {
+            self.known_document = Some(text.to_owned());
             self.is_written = true;
         }
     }
 
-    /// Another tab has stored a text. Where this tab has written over it, it becomes a version.
-    pub fn heard(&mut self, text: &str, now: u64) -> Result<(), Unkept> {
-        if self.is_over(text) {
-            self.keep(text, Reason::Foreign, now)
+    /// Saves another tab's unmerged document as a version if this tab has overwritten it.
+    pub fn preserve_if_overwritten(&mut self, text: &str, now: u64) -> Result<(), SaveError> {
+        if self.has_overwritten(text) {
+            self.save_version(text, VersionReason::OtherTab, now)
         } else {
             Ok(())
         }
@@ -233,14 +245,14 @@ impl<S: Shelf> Keep<S> {
 
     /// The versions of the plan, newest first.
     pub fn versions(&self) -> Vec<Version> {
-        let mut versions = all_versions(&self.shelf);
-        versions.retain(|version| version.plan == self.id);
+        let mut versions = all_versions(&self.storage);
+        versions.retain(|version| version.plan_id == self.id);
         versions
     }
 
-    /// Every text: the stored plan, then the versions, newest first.
+    /// The stored document, followed by those of the versions, newest first.
     #[cfg(test)]
-    pub fn all(&self) -> Vec<String> {
+    pub fn all_documents(&self) -> Vec<String> {
         let versions = self.versions();
         let versions = versions
             .iter()
@@ -250,51 +262,64 @@ impl<S: Shelf> Keep<S> {
 
     /// The text of a version.
     pub fn text(&self, key: &str) -> Option<String> {
-        self.shelf.read(key)
+        self.storage.read(key)
     }
 
-    /// Deletes a version; whether that worked.
+    /// Deletes a version, and returns whether that succeeded.
     pub fn discard(&self, key: &str) -> bool {
-        self.shelf.write(key, None)
+        self.storage.write(key, None)
     }
 
-    /// Makes a text a version. Equal texts are one, and of one tab's texts only the newest.
-    pub fn keep(&self, text: &str, reason: Reason, now: u64) -> Result<(), Unkept> {
+    /// Saves `text` as a version. It supersedes identical versions and, if another tab wrote it,
+    /// earlier versions from that tab.
+    pub fn save_version(
+        &self,
+        text: &str,
+        reason: VersionReason,
+        now: u64,
+    ) -> Result<(), SaveError> {
         let versions = self.versions();
         let is_same = |version: &&Version| self.text(&version.key).as_deref() == Some(text);
-        let mut outdated: Vec<&Version> = versions.iter().filter(is_same).collect();
-        let is_there = !outdated.is_empty();
-        let reasons = outdated.iter().map(|version| version.reason);
-        let reason = reasons.fold(reason, Reason::max);
+        let mut superseded: Vec<&Version> = versions.iter().filter(is_same).collect();
+        let already_saved = !superseded.is_empty();
+        let reasons = superseded.iter().map(|version| version.reason);
+        let reason = reasons.fold(reason, VersionReason::max);
         let writer = self.writer_of(text);
-        if reason == Reason::Foreign && !writer.is_empty() {
-            let is_earlier =
+        if reason == VersionReason::OtherTab && !writer.is_empty() {
+            let is_from_same_tab =
                 |version: &&Version| version.reason == reason && version.writer == writer;
-            outdated.extend(versions.iter().filter(is_earlier));
+            superseded.extend(versions.iter().filter(is_from_same_tab));
         }
-        let stays = |version: &&Version| !outdated.contains(version);
-        let is_guarded = |version: &&Version| version.reason.is_guarded() && stays(version);
-        if reason.is_guarded() && versions.iter().filter(is_guarded).count() >= MAX_GUARDED {
-            return Err(Unkept::TooMany);
+        let is_retained = |version: &&Version| !superseded.contains(version);
+        let is_protected =
+            |version: &&Version| version.reason.is_protected() && is_retained(version);
+        if reason.is_protected() && versions.iter().filter(is_protected).count() >= MAX_PROTECTED {
+            return Err(SaveError::TooManyVersions);
         }
-        let key = self.free_key(now, reason, &writer);
-        if !self.shelf.write(&key, Some(text)) {
-            // An equal text is a version already: that is all that is needed.
-            return if is_there {
+        let key = self.unused_key(now, reason, &writer);
+        if !self.storage.write(&key, Some(text)) {
+            // The failed write is harmless if an identical version already exists.
+            return if already_saved {
                 Ok(())
             } else {
-                Err(Unkept::Refused)
+                Err(SaveError::WriteFailed)
             };
         }
-        for version in outdated {
+        for version in superseded {
             self.discard(&version.key);
         }
-        self.drop_oldest();
+        self.prune_versions();
         Ok(())
     }
 
-    fn free_key(&self, now: u64, reason: Reason, writer: &str) -> String {
-        let key = |time: u64| format!("{VERSION}{}.{time:013}.{}.{writer}", self.id, reason.key());
+    fn unused_key(&self, now: u64, reason: VersionReason, writer: &str) -> String {
+        let key = |time: u64| {
+            format!(
+                "{VERSION_PREFIX}{}.{time:013}.{}.{writer}",
+                self.id,
+                reason.key()
+            )
+        };
         let mut time = now;
         while self.text(&key(time)).is_some() {
             time += 1;
@@ -302,57 +327,67 @@ impl<S: Shelf> Keep<S> {
         key(time)
     }
 
-    fn drop_oldest(&self) {
-        let versions = all_versions(&self.shelf);
-        let changed = versions
-            .iter()
-            .filter(|version| version.reason == Reason::Changed && !version.plan.is_empty());
+    /// Deletes the pre-edit versions that exceed [`MAX_CHANGED`] and [`MAX_NAMED`].
+    fn prune_versions(&self) {
+        let versions = all_versions(&self.storage);
+        let changed = versions.iter().filter(|version| {
+            version.reason == VersionReason::Changed && !version.plan_id.is_empty()
+        });
         let mut names = BTreeSet::new();
-        for (at, version) in changed.enumerate() {
+        for (index, version) in changed.enumerate() {
             let text = self.text(&version.key).unwrap_or_default();
-            let is_newest = name_in(&text).is_some_and(|name| names.insert(name));
-            if at >= MAX_CHANGED && !(is_newest && at < MAX_NAMED) {
+            let is_newest_with_name =
+                extract_plan_name(&text).is_some_and(|name| names.insert(name));
+            if index >= MAX_CHANGED && !(is_newest_with_name && index < MAX_NAMED) {
                 self.discard(&version.key);
             }
         }
     }
 
-    /// Which tab has written the stored text, working on which plan.
+    /// The name of the tab that wrote `text`, or an empty string if the writer record does not
+    /// match it.
     fn writer_of(&self, text: &str) -> String {
-        let written = self.shelf.read(&key(WRITER, &self.id)).unwrap_or_default();
-        signed(text, &written).map_or_else(String::new, |[writer, _]| writer.replace('.', ""))
+        let record = self
+            .storage
+            .read(&key(WRITER_PREFIX, &self.id))
+            .unwrap_or_default();
+        parse_writer_record(text, &record)
+            .map_or_else(String::new, |[writer, _]| writer.replace('.', ""))
     }
 }
 
-/// What is said of the changes in this text, by who has written it.
-pub fn changes_in<'a>(text: &str, writer: &'a str) -> Option<&'a str> {
-    signed(text, writer).map(|[_, changes]| changes)
+/// The serialized field timestamps in a writer record, if the record belongs to `text`.
+pub fn timestamps_for<'a>(text: &str, record: &'a str) -> Option<&'a str> {
+    parse_writer_record(text, record).map(|[_, timestamps]| timestamps)
 }
 
-/// Which tab has written this text, and what it says of the changes.
-fn signed<'a>(text: &str, written: &'a str) -> Option<[&'a str; 2]> {
-    let mut parts = written.splitn(3, ' ');
-    let (writer, of) = (parts.next()?, parts.next()?);
-    (of == format!("{:016x}", sum(text))).then(|| [writer, parts.next().unwrap_or_default()])
+/// Parses a writer record into `[tab name, timestamps]`. Returns `None` if its hash does not match
+/// `text`.
+fn parse_writer_record<'a>(text: &str, record: &'a str) -> Option<[&'a str; 2]> {
+    let mut parts = record.splitn(3, ' ');
+    let (writer, stored_hash) = (parts.next()?, parts.next()?);
+    (stored_hash == format!("{:016x}", hash(text)))
+        .then(|| [writer, parts.next().unwrap_or_default()])
 }
 
-/// The key of one kind for a plan or a fleet.
+/// Builds the storage key for a plan or fleet ID.
 pub fn key(prefix: &str, id: &str) -> String {
     [prefix, id].concat()
 }
 
 /// The versions of all plans, newest first.
-pub fn all_versions(shelf: &impl Shelf) -> Vec<Version> {
+pub fn all_versions(storage: &impl KeyValueStore) -> Vec<Version> {
     let mut versions: Vec<Version> = Vec::new();
-    for version in shelf.keys().into_iter().filter_map(Version::of) {
-        let is_newer = |known: &Version| (known.time, &known.key) > (version.time, &version.key);
+    for version in storage.keys().into_iter().filter_map(Version::from_key) {
+        let is_newer =
+            |existing: &Version| (existing.time, &existing.key) > (version.time, &version.key);
         versions.insert(versions.partition_point(is_newer), version);
     }
     versions
 }
 
-/// The name of the plan in a document: it stands near the beginning.
-pub fn name_in(document: &str) -> Option<String> {
+/// Extracts the plan name without parsing the whole document. It is the first `name` field.
+pub fn extract_plan_name(document: &str) -> Option<String> {
     let (_, name) = document.split_once("\"name\":")?;
     let name = serde_json::Deserializer::from_str(name)
         .into_iter::<String>()
@@ -360,10 +395,10 @@ pub fn name_in(document: &str) -> Option<String> {
     name?.ok().filter(|name| !name.trim().is_empty())
 }
 
-/// A sum over a text that another text is very unlikely to have (FNV-1a).
-pub fn sum(text: &str) -> u64 {
-    text.bytes().fold(0xcbf2_9ce4_8422_2325, |sum, byte| {
-        (sum ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
+/// The 64-bit FNV-1a hash of `text`.
+pub fn hash(text: &str) -> u64 {
+    text.bytes().fold(0xcbf2_9ce4_8422_2325, |state, byte| {
+        (state ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)
     })
 }
 

@@ -4,7 +4,7 @@
 //! print measurements but assert nothing, because times depend on the machine.
 
 use crate::bindings::{self, Bindings};
-use crate::failure::{Failure, Outcome};
+use crate::failure::{Failure, TaskResult};
 use crate::process::{self, cargo, program};
 use crate::{dist, js, tools};
 
@@ -13,7 +13,7 @@ const MODULE: &str = "headroom_bench";
 
 /// Something that is measured.
 #[derive(Debug, Clone, Copy, PartialEq, clap::ValueEnum)]
-pub enum Part {
+pub enum Suite {
     Scaling,
     Headroom,
     Demanding,
@@ -28,59 +28,61 @@ pub enum Part {
     Page,
 }
 
-/// What the program measures, each part by its name, in this order.
-const NATIVE: [(Part, &str); 6] = [
-    (Part::Scaling, "scaling"),
-    (Part::Headroom, "headroom"),
-    (Part::Demanding, "demanding"),
-    (Part::Packing, "packing"),
-    (Part::Ganeti, "ganeti"),
-    (Part::Migration, "migration"),
+/// The suites of the `headroom-bench` binary, with their argument names.
+const NATIVE_SUITES: [(Suite, &str); 6] = [
+    (Suite::Scaling, "scaling"),
+    (Suite::Headroom, "headroom"),
+    (Suite::Demanding, "demanding"),
+    (Suite::Packing, "packing"),
+    (Suite::Ganeti, "ganeti"),
+    (Suite::Migration, "migration"),
 ];
 
 /// Options of `cargo xtask bench`.
 #[derive(Debug, Default, PartialEq, clap::Args)]
 pub struct Options {
     /// What is measured; left out: everything
-    pub parts: Vec<Part>,
+    pub parts: Vec<Suite>,
     /// Measure everything there is, which takes hours, not the few minutes' selection
     #[arg(long)]
     pub full: bool,
 }
 
 impl Options {
-    fn wants(&self, part: Part) -> bool {
-        self.parts.is_empty() || self.parts.contains(&part)
+    fn includes(&self, suite: Suite) -> bool {
+        self.parts.is_empty() || self.parts.contains(&suite)
     }
 }
 
 /// Runs the benchmarks.
-pub fn run(options: &Options) -> Outcome {
-    let wanted = NATIVE.iter().filter(|(part, _)| options.wants(*part));
-    let native: Vec<&str> = wanted.map(|(_, name)| *name).collect();
+pub fn run(options: &Options) -> TaskResult {
+    let selected = NATIVE_SUITES
+        .iter()
+        .filter(|(suite, _)| options.includes(*suite));
+    let native: Vec<&str> = selected.map(|(_, name)| *name).collect();
     if !native.is_empty() {
         println!("== Native ==");
         measure_natively(&native, options.full)?;
     }
-    if options.wants(Part::Answers) {
+    if options.includes(Suite::Answers) {
         println!("\n== Answers ==");
         process::run(cargo().args(["build", "--release", "--package", "headroom-cli"]))?;
         js::run()?;
-        in_browser("answers-bench.mjs")?;
+        run_browser_script("answers-bench.mjs")?;
     }
-    if options.wants(Part::Page) {
+    if options.includes(Suite::Page) {
         println!("\n== Web app ==");
         dist::run()?;
-        in_browser("page-bench.mjs")?;
+        run_browser_script("page-bench.mjs")?;
     }
-    if options.wants(Part::Browser) {
+    if options.includes(Suite::Browser) {
         println!("\n== In the browser ==");
         measure_in_the_browser()?;
     }
     Ok(())
 }
 
-fn measure_natively(parts: &[&str], full: bool) -> Outcome {
+fn measure_natively(suites: &[&str], full: bool) -> TaskResult {
     let mut cargo = cargo();
     cargo.args([
         "run",
@@ -91,27 +93,27 @@ fn measure_natively(parts: &[&str], full: bool) -> Outcome {
         PACKAGE,
         "--",
     ]);
-    cargo.args(parts);
+    cargo.args(suites);
     if full {
         cargo.arg("--full");
     }
     process::run(&mut cargo)
 }
 
-fn measure_in_the_browser() -> Outcome {
+fn measure_in_the_browser() -> TaskResult {
     let module = bindings::Module {
         package: PACKAGE,
-        part: bindings::Part::Library(&[]),
+        target: bindings::CargoTarget::Library(&[]),
         name: MODULE,
-        aim: bindings::Aim::Size,
+        goal: bindings::BuildGoal::Size,
     };
     write(&module.build()?)?;
     dist::run()?;
-    in_browser("bench.mjs")
+    run_browser_script("bench.mjs")
 }
 
 /// Runs a script of `tests/web` that needs a browser.
-pub fn in_browser(script: &str) -> Outcome {
+pub fn run_browser_script(script: &str) -> TaskResult {
     tools::require_node(true)?;
     tools::require_npm_packages()?;
     process::run(
@@ -121,29 +123,29 @@ pub fn in_browser(script: &str) -> Outcome {
     )
 }
 
-/// Writes the module to where the browser's part looks for it.
-fn write(module: &Bindings) -> Outcome {
+/// Writes the module to `target/bench`, from which `bench.mjs` loads it.
+fn write(module: &Bindings) -> TaskResult {
     let folder = bindings::target_folder().join("bench");
-    std::fs::create_dir_all(&folder).map_err(Failure::at(&folder))?;
+    std::fs::create_dir_all(&folder).map_err(Failure::for_path(&folder))?;
     for (name, content) in [
         (format!("{MODULE}.js"), &module.javascript),
         (format!("{MODULE}_bg.wasm"), &module.wasm),
     ] {
         let path = folder.join(name);
-        std::fs::write(&path, content).map_err(Failure::at(&path))?;
+        std::fs::write(&path, content).map_err(Failure::for_path(&path))?;
     }
     Ok(())
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Options, Part};
+    use super::{Options, Suite};
 
     #[test]
-    fn everything_is_measured_unless_parts_are_named() {
+    fn runs_all_suites_unless_some_are_named() {
         let mut options = Options::default();
-        assert!(options.wants(Part::Packing) && options.wants(Part::Browser));
-        options.parts.push(Part::Packing);
-        assert!(options.wants(Part::Packing) && !options.wants(Part::Browser));
+        assert!(options.includes(Suite::Packing) && options.includes(Suite::Browser));
+        options.parts.push(Suite::Packing);
+        assert!(options.includes(Suite::Packing) && !options.includes(Suite::Browser));
     }
 }

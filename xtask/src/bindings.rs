@@ -11,10 +11,10 @@ use std::process::Command;
 
 use wasm_bindgen_cli_support::Bindgen;
 
-use crate::failure::{Failure, Outcome};
-use crate::parts;
+use crate::failure::{Failure, TaskResult};
 use crate::process;
 use crate::site::Files;
+use crate::split;
 use crate::tools;
 
 /// The target of everything that runs in a browser.
@@ -25,14 +25,14 @@ pub struct Bindings {
     pub wasm: Vec<u8>,
     pub javascript: Vec<u8>,
     pub typescript: Vec<u8>,
-    /// The parts of the module that are loaded later, if it has any.
-    pub later: Files,
+    /// The parts that load on demand. Empty unless the module is split.
+    pub lazy_parts: Files,
 }
 
 impl Bindings {
     /// Writes the module and its types to a folder, under this name.
-    pub fn write(&self, folder: &Path, name: &str) -> Outcome {
-        std::fs::create_dir_all(folder).map_err(Failure::at(folder))?;
+    pub fn write(&self, folder: &Path, name: &str) -> TaskResult {
+        std::fs::create_dir_all(folder).map_err(Failure::for_path(folder))?;
         let files = [
             (format!("{name}.js"), &self.javascript),
             (format!("{name}.d.ts"), &self.typescript),
@@ -40,26 +40,26 @@ impl Bindings {
         ];
         for (file, content) in files {
             let path = folder.join(file);
-            std::fs::write(&path, content).map_err(Failure::at(&path))?;
+            std::fs::write(&path, content).map_err(Failure::for_path(&path))?;
         }
         Ok(())
     }
 }
 
-/// What of a package becomes a module.
+/// The Cargo target to compile to WebAssembly.
 #[derive(Debug, Clone, Copy)]
-pub enum Part {
-    /// Its library, with these features.
+pub enum CargoTarget {
+    /// The package's library, with these features.
     Library(&'static [&'static str]),
-    /// A program of it, which is a module by its exports.
-    Program(&'static str),
-    /// A program that says where it is cut into [`parts`].
-    ProgramInParts(&'static str),
+    /// The binary with this name, which is used through its exports.
+    Binary(&'static str),
+    /// The binary with this name, which [`split`] divides at its marked functions.
+    SplitBinary(&'static str),
 }
 
-/// What a module is optimized for.
+/// The property that a build optimizes for.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub enum Aim {
+pub enum BuildGoal {
     /// Build time and run-time checks, for tests.
     Debug,
     /// Download size, for a library that may run in any JavaScript engine.
@@ -70,13 +70,13 @@ pub enum Aim {
     Speed,
 }
 
-impl Aim {
+impl BuildGoal {
     /// The profile in `Cargo.toml`.
     fn profile(self) -> &'static str {
         match self {
-            Aim::Debug => "dev",
-            Aim::Library => "module",
-            Aim::Size | Aim::Speed => "web",
+            BuildGoal::Debug => "dev",
+            BuildGoal::Library => "module",
+            BuildGoal::Size | BuildGoal::Speed => "web",
         }
     }
 
@@ -89,85 +89,85 @@ impl Aim {
     }
 }
 
-/// A part of a package, for the browser.
+/// The build configuration of a WebAssembly module.
 #[derive(Debug, Clone, Copy)]
 pub struct Module {
     pub package: &'static str,
-    pub part: Part,
-    /// It becomes `<name>.js` and `<name>_bg.wasm`.
+    pub target: CargoTarget,
+    /// The stem of the output files, `<name>.js` and `<name>_bg.wasm`.
     pub name: &'static str,
-    pub aim: Aim,
+    pub goal: BuildGoal,
 }
 
 impl Module {
-    /// Compiles and binds it.
-    pub fn build(&self) -> Outcome<Bindings> {
-        process::run(&mut self.compilation()?)?;
-        let file = match self.part {
-            Part::Library(_) => self.package.replace('-', "_"),
-            Part::Program(program) | Part::ProgramInParts(program) => program.to_owned(),
+    /// Compiles the module and generates its bindings.
+    pub fn build(&self) -> TaskResult<Bindings> {
+        process::run(&mut self.compile_command()?)?;
+        let file = match self.target {
+            CargoTarget::Library(_) => self.package.replace('-', "_"),
+            CargoTarget::Binary(binary) | CargoTarget::SplitBinary(binary) => binary.to_owned(),
         };
-        let built = target_folder().join(WASM).join(self.aim.directory());
-        let built = built.join(file + ".wasm");
+        let artifact = target_folder().join(WASM).join(self.goal.directory());
+        let artifact = artifact.join(file + ".wasm");
         let folder = target_folder().join("bindings").join(self.name);
-        let (first, later) = match self.part {
-            Part::ProgramInParts(_) => parts::cut(&built, &folder, self.name)?,
-            Part::Library(_) | Part::Program(_) => (built, Files::new()),
+        let (main_part, lazy_parts) = match self.target {
+            CargoTarget::SplitBinary(_) => split::split_module(&artifact, &folder, self.name)?,
+            CargoTarget::Library(_) | CargoTarget::Binary(_) => (artifact, Files::new()),
         };
-        bind(&first, later, &folder, self.name)
+        bind(&main_part, lazy_parts, &folder, self.name)
     }
 
-    /// The command that compiles it.
-    pub fn compilation(&self) -> Outcome<Command> {
+    /// The Cargo command that compiles the module.
+    pub fn compile_command(&self) -> TaskResult<Command> {
         require_toolchain()?;
         let mut cargo = process::cargo();
-        cargo.args(["rustc", "--profile", self.aim.profile()]);
+        cargo.args(["rustc", "--profile", self.goal.profile()]);
         cargo.args(["--package", self.package, "--target", WASM]);
-        match self.part {
-            Part::Library(features) => {
-                // Said here and not in Cargo.toml: as a `cdylib` the core would have one file name for all sets of features,
-                // and each module would throw away what was compiled for the one before.
+        match self.target {
+            CargoTarget::Library(features) => {
+                // If Cargo.toml declared the `cdylib`, all feature sets of the core would share one
+                // file name, and each module would invalidate the previous module's build.
                 cargo.args(["--lib", "--crate-type", "cdylib"]);
                 if !features.is_empty() {
                     cargo.args(["--features", &features.join(",")]);
                 }
             }
-            Part::Program(program) => {
-                cargo.args(["--bin", program, "--"]);
+            CargoTarget::Binary(binary) => {
+                cargo.args(["--bin", binary, "--"]);
             }
-            Part::ProgramInParts(program) => {
-                cargo.args(["--bin", program, "--", "-Clink-arg=--emit-relocs"]);
+            CargoTarget::SplitBinary(binary) => {
+                cargo.args(["--bin", binary, "--", "-Clink-arg=--emit-relocs"]);
             }
         }
-        if self.aim == Aim::Speed {
-            // The level of the program is the level of the link-time optimization.
+        if self.goal == BuildGoal::Speed {
+            // The binary's optimization level also applies to link-time optimization.
             cargo.arg("-Copt-level=s");
         }
-        if self.aim != Aim::Debug {
-            cargo.env("CARGO_ENCODED_RUSTFLAGS", rustflags(self.aim));
+        if self.goal != BuildGoal::Debug {
+            cargo.env("CARGO_ENCODED_RUSTFLAGS", rustflags(self.goal));
         }
         Ok(cargo)
     }
 }
 
-/// Installs the WebAssembly target, and checks that both halves of wasm-bindgen have one version.
-pub fn require_toolchain() -> Outcome {
+/// Installs the WebAssembly target, and checks that the wasm-bindgen crates have matching versions.
+pub fn require_toolchain() -> TaskResult {
     let lock = std::fs::read_to_string(crate::root().join("Cargo.lock"));
-    same_version(&lock.unwrap_or_default())?;
+    check_bindgen_versions(&lock.unwrap_or_default())?;
     tools::require_target(WASM)
 }
 
-/// Where Cargo puts what it builds.
+/// Cargo's target directory.
 pub fn target_folder() -> PathBuf {
-    let chosen = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
-    crate::root().join(chosen)
+    let folder = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into());
+    crate::root().join(folder)
 }
 
-/// Writes the module and its JavaScript to `folder`, as the command-line tool would, and reads them.
-pub fn bind(module: &Path, later: Files, folder: &Path, name: &str) -> Outcome<Bindings> {
-    let not_bound = |problem| {
+/// Runs wasm-bindgen with `folder` as its output directory, and returns the generated files.
+pub fn bind(module: &Path, lazy_parts: Files, folder: &Path, name: &str) -> TaskResult<Bindings> {
+    let to_failure = |error| {
         Failure::new(format!(
-            "wasm-bindgen failed on {}: {problem:#}.",
+            "wasm-bindgen failed on {}: {error:#}.",
             module.display()
         ))
     };
@@ -176,21 +176,21 @@ pub fn bind(module: &Path, later: Files, folder: &Path, name: &str) -> Outcome<B
     bindgen
         .remove_name_section(true)
         .remove_producers_section(true);
-    // Later parts use what the first one exports.
-    bindgen.keep_lld_exports(!later.is_empty());
-    // So that `init()` finds the WebAssembly file beside the JavaScript, as the command-line tool has it.
+    // The lazy parts import the main part's exports.
+    bindgen.keep_lld_exports(!lazy_parts.is_empty());
+    // Let `init()` find the WebAssembly file next to the JavaScript, as the wasm-bindgen CLI does.
     bindgen.omit_default_module_path(false);
-    let bindgen = bindgen.web(true).map_err(not_bound)?;
-    bindgen.generate(folder).map_err(not_bound)?;
+    let bindgen = bindgen.web(true).map_err(to_failure)?;
+    bindgen.generate(folder).map_err(to_failure)?;
     let read = |file: String| {
         let path = folder.join(file);
-        std::fs::read(&path).map_err(Failure::at(&path))
+        std::fs::read(&path).map_err(Failure::for_path(&path))
     };
     let bindings = Bindings {
         wasm: read(format!("{name}_bg.wasm"))?,
         javascript: read(format!("{name}.js"))?,
         typescript: read(format!("{name}.d.ts"))?,
-        later,
+        lazy_parts,
     };
     if String::from_utf8_lossy(&bindings.javascript).contains("./snippets/") {
         return Err(Failure::new(
@@ -200,9 +200,9 @@ pub fn bind(module: &Path, later: Files, folder: &Path, name: &str) -> Outcome<B
     Ok(bindings)
 }
 
-/// Compiler flags: panic messages name crates, not the folders of the machine that built them,
-/// so that the same sources give the same bytes everywhere.
-fn rustflags(aim: Aim) -> OsString {
+/// The value of `CARGO_ENCODED_RUSTFLAGS`. It strips local path prefixes from panic messages, so
+/// that builds are reproducible across machines.
+fn rustflags(goal: BuildGoal) -> OsString {
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
     let home = home
         .or_else(|| Some(std::env::home_dir()?.join(".cargo")))
@@ -214,10 +214,11 @@ fn rustflags(aim: Aim) -> OsString {
     let mut folders: Vec<PathBuf> = registries.map(|entry| entry.path()).collect();
     folders.sort();
     folders.push(crate::root());
-    let mut flags = OsString::from(match aim {
-        Aim::Debug | Aim::Library => "",
-        // Every browser that has the page's colours, `light-dark()`, has these instructions.
-        Aim::Size | Aim::Speed => "-Ctarget-feature=+simd128",
+    let mut flags = OsString::from(match goal {
+        BuildGoal::Debug | BuildGoal::Library => "",
+        // The web app already requires CSS `light-dark()`, and every browser with that supports
+        // SIMD.
+        BuildGoal::Size | BuildGoal::Speed => "-Ctarget-feature=+simd128",
     });
     for folder in folders {
         if !flags.is_empty() {
@@ -230,19 +231,20 @@ fn rustflags(aim: Aim) -> OsString {
     flags
 }
 
-/// Refuses to build when the lock file holds two different versions of the two halves of wasm-bindgen.
-fn same_version(lock: &str) -> Outcome {
+/// Fails unless the lock file has the same version of `wasm-bindgen` and
+/// `wasm-bindgen-cli-support`.
+fn check_bindgen_versions(lock: &str) -> TaskResult {
     let linked = locked_version(lock, "wasm-bindgen");
     let tool = locked_version(lock, "wasm-bindgen-cli-support");
     if linked.is_some() && linked == tool {
         return Ok(());
     }
-    let word = |version: Option<&str>| version.unwrap_or("missing").to_owned();
+    let label = |version: Option<&str>| version.unwrap_or("missing").to_owned();
     Err(Failure::new(format!(
         "Cargo.lock has wasm-bindgen {} but wasm-bindgen-cli-support {}. Set both to the same version in Cargo.toml, \
          www/Cargo.toml, benches/Cargo.toml and xtask/Cargo.toml, and run `cargo update wasm-bindgen wasm-bindgen-cli-support`.",
-        word(linked),
-        word(tool)
+        label(linked),
+        label(tool)
     )))
 }
 
@@ -265,20 +267,20 @@ mod tests {
     }
 
     #[test]
-    fn the_lock_file_of_this_repository_agrees() {
-        same_version(include_str!("../../Cargo.lock")).unwrap();
+    fn repository_lock_file_has_matching_versions() {
+        check_bindgen_versions(include_str!("../../Cargo.lock")).unwrap();
     }
 
     #[test]
-    fn versions_that_differ_are_refused_with_the_remedy() {
-        same_version(&lock("0.2.130", "0.2.130")).unwrap();
-        let failure = same_version(&lock("0.2.131", "0.2.130"))
+    fn rejects_mismatched_versions() {
+        check_bindgen_versions(&lock("0.2.130", "0.2.130")).unwrap();
+        let failure = check_bindgen_versions(&lock("0.2.131", "0.2.130"))
             .unwrap_err()
             .to_string();
         assert!(
             failure.contains("wasm-bindgen 0.2.131 but wasm-bindgen-cli-support 0.2.130"),
             "{failure}"
         );
-        assert!(same_version("").is_err());
+        assert!(check_bindgen_versions("").is_err());
     }
 }

@@ -1,11 +1,11 @@
 //! Builds the CLI as a single executable that embeds the web app.
 
 use crate::dist;
-use crate::failure::Outcome;
+use crate::failure::TaskResult;
 use crate::process;
 
-/// Builds the page, and then the command that holds it.
-pub fn run() -> Outcome {
+/// Builds the web app, and then the CLI that embeds it.
+pub fn run() -> TaskResult {
     dist::run()?;
     let mut build = process::cargo();
     build.args(["build", "--profile", "native", "--package", "headroom-cli"]);

@@ -2,7 +2,7 @@
 
 use std::io::Write;
 
-/// Brotli, quality 11 and a window of 4 MiB: what static hosts serve as `Content-Encoding: br`.
+/// Compresses for `Content-Encoding: br`, with quality 11 and a 4 MiB window.
 pub fn brotli(bytes: &[u8]) -> Vec<u8> {
     let settings = brotli::enc::BrotliEncoderParams {
         quality: 11,
@@ -30,7 +30,7 @@ mod tests {
     use std::io::Read;
 
     #[test]
-    fn both_formats_give_the_bytes_back() {
+    fn brotli_and_gzip_round_trip() {
         let text = "Headroom ".repeat(1000).into_bytes();
         let mut unpacked = Vec::new();
         brotli::Decompressor::new(&brotli(&text)[..], 4096)

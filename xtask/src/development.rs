@@ -6,10 +6,10 @@
 use std::path::Path;
 use std::time::SystemTime;
 
-use crate::bindings::{self, Part, WASM};
-use crate::failure::{Failure, Outcome};
+use crate::bindings::{self, CargoTarget, WASM};
+use crate::failure::{Failure, TaskResult};
 use crate::site::Files;
-use crate::{page, process};
+use crate::{process, web_app};
 
 /// Scripts that replace those of the release build.
 const SCRIPTS: [(&str, &str); 2] = [
@@ -22,40 +22,40 @@ const SCRIPTS: [(&str, &str); 2] = [
 ];
 
 /// Builds the site.
-pub fn build() -> Outcome<Files> {
+pub fn build() -> TaskResult<Files> {
     bindings::require_toolchain()?;
     let mut cargo = process::cargo();
     cargo.args(["build", "--package", "headroom-www", "--bins"]);
     process::run(cargo.args(["--features", "unsplit", "--target", WASM]))?;
 
-    let mut sources = page::sources()?;
+    let mut sources = web_app::sources()?;
     sources.extend(SCRIPTS.map(|(name, text)| (name.to_owned(), text.into())));
     if let Some(document) = sources.get_mut("index.html") {
         // The document must not wait for the prerendered view.
         let text = String::from_utf8_lossy(document);
         let lines = text.split_inclusive('\n');
-        let kept: String = lines
+        let filtered: String = lines
             .filter(|line| !line.contains("rel=\"expect\""))
             .collect();
-        *document = kept.into_bytes();
+        *document = filtered.into_bytes();
     }
     let modules = std::thread::scope(|scope| {
-        let threads = page::MODULES.map(|module| scope.spawn(move || bound(module)));
+        let threads = web_app::MODULES.map(|module| scope.spawn(move || generate_bindings(module)));
         threads.map(|thread| thread.join())
     });
     for files in modules {
         sources.extend(files.map_err(|_| Failure::new("wasm-bindgen crashed."))??);
     }
-    page::assemble(sources)
+    web_app::assemble(sources)
 }
 
-/// A compiled module and its JavaScript. They are generated again only if the module has changed.
-fn bound(module: bindings::Module) -> Outcome<Files> {
-    let (Part::Program(program) | Part::ProgramInParts(program)) = module.part else {
+/// Returns a compiled module and its JavaScript. Runs wasm-bindgen only if the module has changed.
+fn generate_bindings(module: bindings::Module) -> TaskResult<Files> {
+    let (CargoTarget::Binary(binary) | CargoTarget::SplitBinary(binary)) = module.target else {
         return Err(Failure::new(format!("{} is not a program.", module.name)));
     };
     let target = bindings::target_folder();
-    let compiled = target.join(WASM).join(format!("debug/{program}.wasm"));
+    let compiled = target.join(WASM).join(format!("debug/{binary}.wasm"));
     let name = module.name;
     let folder = target.join("bindings/development").join(name);
     let outputs = [format!("{name}.js"), format!("{name}_bg.wasm")];
@@ -65,7 +65,10 @@ fn bound(module: bindings::Module) -> Outcome<Files> {
     }
     let read = |output: String| {
         let path = folder.join(&output);
-        Ok((output, std::fs::read(&path).map_err(Failure::at(&path))?))
+        Ok((
+            output,
+            std::fs::read(&path).map_err(Failure::for_path(&path))?,
+        ))
     };
     outputs.into_iter().map(read).collect()
 }

@@ -5,24 +5,24 @@
 use std::path::{Path, PathBuf};
 
 use crate::compress;
-use crate::failure::{Failure, Outcome};
-use crate::page;
+use crate::failure::{Failure, TaskResult};
 use crate::site::Files;
+use crate::web_app;
 
 /// The folder that `dist` writes, ignored by git.
 pub fn folder() -> PathBuf {
     crate::root().join("dist")
 }
 
-/// Builds the page and writes it.
-pub fn run() -> Outcome {
-    let site = page::build()?;
+/// Builds the web app and writes it to `dist/`.
+pub fn run() -> TaskResult {
+    let site = web_app::build()?;
     let sizes = write(&site, &folder())?;
     print!("{}", table(&sizes));
     Ok(())
 }
 
-/// The bytes of one file: as it is, and as it is transferred.
+/// The size of one file in bytes, uncompressed and in each encoding.
 struct Size {
     name: String,
     raw: usize,
@@ -30,20 +30,21 @@ struct Size {
     brotli: usize,
 }
 
-fn write(site: &Files, folder: &Path) -> Outcome<Vec<Size>> {
+/// Replaces `folder` with the site's files and their compressed versions.
+fn write(site: &Files, folder: &Path) -> TaskResult<Vec<Size>> {
     if folder.exists() {
-        std::fs::remove_dir_all(folder).map_err(Failure::at(folder))?;
+        std::fs::remove_dir_all(folder).map_err(Failure::for_path(folder))?;
     }
-    std::fs::create_dir_all(folder).map_err(Failure::at(folder))?;
-    let put = |name: &str, content: &[u8]| {
+    std::fs::create_dir_all(folder).map_err(Failure::for_path(folder))?;
+    let write_bytes = |name: &str, content: &[u8]| {
         let path = folder.join(name);
-        std::fs::write(&path, content).map_err(Failure::at(&path))
+        std::fs::write(&path, content).map_err(Failure::for_path(&path))
     };
     let write_file = |name: &str, content: &[u8]| {
         let (gzip, brotli) = (compress::gzip(content), compress::brotli(content));
-        put(name, content)?;
-        put(&format!("{name}.gz"), &gzip)?;
-        put(&format!("{name}.br"), &brotli)?;
+        write_bytes(name, content)?;
+        write_bytes(&format!("{name}.gz"), &gzip)?;
+        write_bytes(&format!("{name}.br"), &brotli)?;
         Ok(Size {
             name: name.to_owned(),
             raw: content.len(),
@@ -64,16 +65,16 @@ fn write(site: &Files, folder: &Path) -> Outcome<Vec<Size>> {
     })
 }
 
-/// What reads inventories is loaded when one arrives, and what other views show when one is opened.
-fn is_loaded_later(name: &str) -> bool {
+/// Whether a file loads on demand, when the user imports an inventory or opens another view.
+fn is_lazy(name: &str) -> bool {
     name.contains("inventory") || name.contains("views")
 }
 
 fn table(sizes: &[Size]) -> String {
     let sum = |size: fn(&Size) -> usize| sizes.iter().map(size).sum::<usize>();
-    let first = |size: fn(&Size) -> usize| {
-        let first = sizes.iter().filter(|size| !is_loaded_later(&size.name));
-        first.map(size).sum::<usize>()
+    let first_visit = |size: fn(&Size) -> usize| {
+        let eager = sizes.iter().filter(|size| !is_lazy(&size.name));
+        eager.map(size).sum::<usize>()
     };
     let row = |name: &str, raw: usize, gzip: usize, brotli: usize| {
         format!("{name:<40}{raw:>10}{gzip:>10}{brotli:>10}\n")
@@ -94,9 +95,9 @@ fn table(sizes: &[Size]) -> String {
         )
         + &row(
             "first visit",
-            first(|s| s.raw),
-            first(|s| s.gzip),
-            first(|s| s.brotli),
+            first_visit(|s| s.raw),
+            first_visit(|s| s.gzip),
+            first_visit(|s| s.brotli),
         )
 }
 
@@ -105,7 +106,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_table_ends_with_what_a_first_visit_transfers() {
+    fn first_visit_total_excludes_lazy_files() {
         let size = |name: &str, raw| Size {
             name: name.into(),
             raw,

@@ -4,26 +4,26 @@ use std::fmt;
 use std::io;
 use std::path::Path;
 
-/// The result of everything here that can fail.
-pub type Outcome<T = ()> = Result<T, Failure>;
+/// The result type of all tasks.
+pub type TaskResult<T = ()> = Result<T, Failure>;
 
-/// A sentence for the person at the terminal: what went wrong, and what to do.
+/// An error message that states the fault and the fix.
 #[derive(Debug)]
 pub struct Failure(String);
 
 impl Failure {
-    pub fn new(sentence: impl Into<String>) -> Self {
-        Self(sentence.into())
+    pub fn new(message: impl Into<String>) -> Self {
+        Self(message.into())
     }
 
-    /// For `map_err`: a file or folder that could not be used.
-    pub fn at(path: &Path) -> impl FnOnce(io::Error) -> Self {
-        move |problem| Self(format!("{} cannot be used: {problem}.", path.display()))
+    /// Returns a closure for `map_err` that adds `path` to an I/O error.
+    pub fn for_path(path: &Path) -> impl FnOnce(io::Error) -> Self {
+        move |error| Self(format!("{} cannot be used: {error}.", path.display()))
     }
 }
 
 impl fmt::Display for Failure {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str(&self.0)
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
     }
 }

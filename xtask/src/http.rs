@@ -7,43 +7,43 @@ use std::net::TcpListener;
 use tiny_http::{Header, Method, Request, Response, Server};
 
 use crate::compress;
-use crate::failure::{Failure, Outcome};
+use crate::failure::{Failure, TaskResult};
 use crate::site::{self, Files};
 
-/// A site in memory.
-pub struct Served(BTreeMap<String, File>);
+/// The files of a site, kept in memory by name.
+pub struct StaticSite(BTreeMap<String, File>);
 
 struct File {
     media_type: &'static str,
-    cache: &'static str,
+    cache_control: &'static str,
     hash: String,
     raw: Vec<u8>,
     /// The content in each encoding, the preferred one first.
     compressed: Vec<(&'static str, Vec<u8>)>,
 }
 
-/// What is sent back.
+/// An HTTP response that borrows its body from the site.
 #[derive(Debug, PartialEq)]
-struct Answer<'site> {
+struct Reply<'site> {
     status: u16,
     headers: Vec<(&'static str, String)>,
     body: &'site [u8],
 }
 
-impl Served {
-    /// The site with each file compressed in advance, as a static host has it.
+impl StaticSite {
+    /// Precompresses each file, as on a static host.
     pub fn new(site: Files) -> Self {
-        let mut served = Self::uncompressed(site);
-        for file in served.0.values_mut() {
+        let mut static_site = Self::uncompressed(site);
+        for file in static_site.0.values_mut() {
             file.compressed = vec![
                 ("br", compress::brotli(&file.raw)),
                 ("gzip", compress::gzip(&file.raw)),
             ];
         }
-        served
+        static_site
     }
 
-    /// The site without compression, which would take longer than a development build.
+    /// Skips compression, which would take longer than a development build.
     pub fn uncompressed(site: Files) -> Self {
         Self(
             site.into_iter()
@@ -52,15 +52,15 @@ impl Served {
         )
     }
 
-    /// The answer to one request; `sent` gives a header of it by its name.
-    fn answer(
+    /// Handles one request. `request_header` looks up a header by name.
+    fn reply(
         &self,
         method: &Method,
         target: &str,
-        sent: impl Fn(&'static str) -> Option<String>,
-    ) -> Answer<'_> {
+        request_header: impl Fn(&'static str) -> Option<String>,
+    ) -> Reply<'_> {
         if *method != Method::Get && *method != Method::Head {
-            return Answer::refusal(405, b"Only GET and HEAD.\n");
+            return Reply::error(405, b"Only GET and HEAD.\n");
         }
         let path = target
             .split(['?', '#'])
@@ -69,29 +69,29 @@ impl Served {
             .trim_start_matches('/');
         let name = if path.is_empty() { "index.html" } else { path };
         let Some(file) = self.0.get(name) else {
-            return Answer::refusal(404, b"There is no such file.\n");
+            return Reply::error(404, b"There is no such file.\n");
         };
-        let accepted = sent("Accept-Encoding").unwrap_or_default();
+        let accepted = request_header("Accept-Encoding").unwrap_or_default();
         let (encoding, body) = file.encoded(&accepted);
-        let tag = format!("\"{}{}\"", file.hash, encoding.unwrap_or_default());
-        let mut answer = vec![
+        let etag = format!("\"{}{}\"", file.hash, encoding.unwrap_or_default());
+        let mut headers = vec![
             ("Content-Type", file.media_type.to_owned()),
-            ("Cache-Control", file.cache.to_owned()),
-            ("ETag", tag.clone()),
+            ("Cache-Control", file.cache_control.to_owned()),
+            ("ETag", etag.clone()),
             ("Vary", "Accept-Encoding".to_owned()),
             ("X-Content-Type-Options", "nosniff".to_owned()),
         ];
-        if sent("If-None-Match").is_some_and(|known| known.contains(&tag)) {
-            return Answer {
+        if request_header("If-None-Match").is_some_and(|cached_tags| cached_tags.contains(&etag)) {
+            return Reply {
                 status: 304,
-                headers: answer,
+                headers,
                 body: b"",
             };
         }
-        answer.extend(encoding.map(|encoding| ("Content-Encoding", encoding.to_owned())));
-        Answer {
+        headers.extend(encoding.map(|encoding| ("Content-Encoding", encoding.to_owned())));
+        Reply {
             status: 200,
-            headers: answer,
+            headers,
             body,
         }
     }
@@ -99,10 +99,10 @@ impl Served {
 
 impl File {
     fn new(name: &str, raw: Vec<u8>) -> Self {
-        let for_ever = site::is_immutable(name, &raw);
+        let is_immutable = site::is_immutable(name, &raw);
         Self {
             media_type: site::media_type(name).unwrap_or("application/octet-stream"),
-            cache: if for_ever {
+            cache_control: if is_immutable {
                 "public, max-age=31536000, immutable"
             } else {
                 "no-cache"
@@ -113,6 +113,7 @@ impl File {
         }
     }
 
+    /// The best accepted encoding (`None` for uncompressed), and the content in that encoding.
     fn encoded(&self, accepted: &str) -> (Option<&'static str>, &[u8]) {
         let mut offered = self.compressed.iter();
         match offered.find(|(coding, _)| accepts(accepted, coding)) {
@@ -126,38 +127,38 @@ impl File {
 fn accepts(header: &str, coding: &str) -> bool {
     header.split(',').any(|item| {
         let mut parts = item.split(';').map(str::trim);
-        let named = parts
+        let is_listed = parts
             .next()
             .is_some_and(|name| name.eq_ignore_ascii_case(coding));
         let weight = parts
             .find_map(|part| part.strip_prefix("q="))
             .map_or(Ok(1.0), str::parse::<f32>);
-        named && weight.is_ok_and(|weight| weight > 0.0)
+        is_listed && weight.is_ok_and(|weight| weight > 0.0)
     })
 }
 
-impl Answer<'_> {
-    fn refusal(status: u16, sentence: &'static [u8]) -> Answer<'static> {
+impl Reply<'_> {
+    fn error(status: u16, message: &'static [u8]) -> Reply<'static> {
         let headers = vec![
             ("Content-Type", "text/plain; charset=utf-8".to_owned()),
             ("Allow", "GET, HEAD".to_owned()),
         ];
-        Answer {
+        Reply {
             status,
             headers,
-            body: sentence,
+            body: message,
         }
     }
 }
 
-/// Answers the requests that reach the listener until the process is ended; `site` gives the site as it is at
-/// each request.
-pub fn serve<S>(listener: TcpListener, site: impl Fn() -> S) -> Outcome
+/// Serves requests until the process exits. Calls `site` for each request, so that the files can be
+/// replaced.
+pub fn serve<S>(listener: TcpListener, site: impl Fn() -> S) -> TaskResult
 where
-    S: AsRef<Served> + Send + 'static,
+    S: AsRef<StaticSite> + Send + 'static,
 {
     let server = Server::from_listener(listener, None)
-        .map_err(|problem| Failure::new(format!("the web app cannot be served: {problem}.")))?;
+        .map_err(|error| Failure::new(format!("the web app cannot be served: {error}.")))?;
     for request in server.incoming_requests() {
         let site = site();
         std::thread::spawn(move || respond(request, site.as_ref()));
@@ -165,29 +166,29 @@ where
     Ok(())
 }
 
-fn respond(request: Request, site: &Served) {
-    let sent = |name: &'static str| {
-        let found = request
+fn respond(request: Request, site: &StaticSite) {
+    let request_header = |name: &'static str| {
+        let entry = request
             .headers()
             .iter()
             .find(|header| header.field.equiv(name));
-        found.map(|header| header.value.to_string())
+        entry.map(|header| header.value.to_string())
     };
-    let answer = site.answer(request.method(), request.url(), sent);
-    let headers = answer.headers.iter();
+    let reply = site.reply(request.method(), request.url(), request_header);
+    let headers = reply.headers.iter();
     let headers =
         headers.filter_map(|(name, value)| Header::from_bytes(*name, value.as_str()).ok());
-    let length = Some(answer.body.len());
+    let length = Some(reply.body.len());
     let response = Response::new(
-        answer.status.into(),
+        reply.status.into(),
         headers.collect(),
-        answer.body,
+        reply.body,
         length,
         None,
     )
-    // Browsers show progress where they know the length.
+    // Always send `Content-Length`, so that browsers can show progress.
     .with_chunked_threshold(usize::MAX);
-    // A connection that breaks off concerns only itself: browsers do that all the time.
+    // Browsers often drop connections, which does not affect other requests.
     request.respond(response).ok();
 }
 
@@ -205,13 +206,13 @@ mod tests {
         format!("main-{}.js", site::hash(SCRIPT.as_bytes()))
     }
 
-    fn site() -> Served {
+    fn site() -> StaticSite {
         let files = [
             ("index.html".to_owned(), "<!doctype html>"),
             (script_name(), SCRIPT),
             ("x.wasm".to_owned(), "\0asm"),
         ];
-        Served::new(
+        StaticSite::new(
             files
                 .into_iter()
                 .map(|(name, text)| (name, text.as_bytes().to_vec()))
@@ -219,30 +220,35 @@ mod tests {
         )
     }
 
-    fn get<'site>(site: &'site Served, target: &str, sent: &[(&str, &str)]) -> Answer<'site> {
-        site.answer(&Method::Get, target, |name| {
-            let value = sent.iter().find(|(sent, _)| *sent == name);
+    fn get<'site>(
+        site: &'site StaticSite,
+        target: &str,
+        request_headers: &[(&str, &str)],
+    ) -> Reply<'site> {
+        site.reply(&Method::Get, target, |name| {
+            let value = request_headers.iter().find(|(key, _)| *key == name);
             value.map(|(_, value)| (*value).to_owned())
         })
     }
 
-    fn header<'a>(answer: &'a Answer, name: &str) -> &'a str {
-        let found = answer.headers.iter().find(|(known, _)| *known == name);
-        found.map_or("", |(_, value)| value)
+    fn header<'a>(reply: &'a Reply, name: &str) -> &'a str {
+        let entry = reply.headers.iter().find(|(key, _)| *key == name);
+        entry.map_or("", |(_, value)| value)
     }
 
-    /// Asks for `target` and expects the header `name` to be `expect` (empty: not sent).
-    fn check_header(target: &str, sent: &[(&str, &str)], name: &str, expect: &str) {
+    /// Requests `target` and asserts the value of a response header. An empty value means that it
+    /// is absent.
+    fn check_header(target: &str, request_headers: &[(&str, &str)], name: &str, expected: &str) {
         let site = site();
         assert_eq!(
-            header(&get(&site, target, sent), name),
-            expect,
+            header(&get(&site, target, request_headers), name),
+            expected,
             "{target} {name}"
         );
     }
 
     #[test]
-    fn types_and_caching() {
+    fn sets_content_type_and_cache_control() {
         check_header("/", &[], "Content-Type", "text/html; charset=utf-8");
         check_header("/index.html?x", &[], "Cache-Control", "no-cache");
         check_header("/x.wasm", &[], "Content-Type", "application/wasm");
@@ -264,7 +270,7 @@ mod tests {
 
     #[test]
     fn the_best_accepted_encoding_is_chosen() {
-        for (accepted, expect) in [
+        for (accepted, expected) in [
             ("gzip, deflate, br", "br"),
             ("gzip", "gzip"),
             ("br;q=0, gzip;q=0.5", "gzip"),
@@ -275,31 +281,31 @@ mod tests {
                 "/",
                 &[("Accept-Encoding", accepted)],
                 "Content-Encoding",
-                expect,
+                expected,
             );
         }
     }
 
     #[test]
-    fn a_known_file_is_not_sent_again() {
+    fn matching_etag_returns_not_modified() {
         let site = site();
         let first = get(&site, "/", &[]);
-        let tag = header(&first, "ETag");
-        let second = get(&site, "/", &[("If-None-Match", tag)]);
+        let etag = header(&first, "ETag");
+        let second = get(&site, "/", &[("If-None-Match", etag)]);
         assert_eq!((second.status, second.body), (304, &b""[..]));
     }
 
     #[test]
-    fn anything_but_a_file_of_the_site_is_refused() {
+    fn rejects_unknown_paths_and_methods() {
         for target in ["/../Cargo.toml", "//etc/passwd", "/src/lib.rs", "/%2e%2e/x"] {
             assert_eq!(get(&site(), target, &[]).status, 404, "{target}");
         }
-        let posted = site().answer(&Method::Post, "/", |_| None).status;
-        assert_eq!(posted, 405);
+        let post_status = site().reply(&Method::Post, "/", |_| None).status;
+        assert_eq!(post_status, 405);
     }
 
     #[test]
-    fn one_connection_carries_several_requests() {
+    fn serves_several_requests_on_one_connection() {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let mut client = TcpStream::connect(listener.local_addr().unwrap()).unwrap();
         let site = Arc::new(site());
@@ -307,13 +313,16 @@ mod tests {
         let requests =
             "HEAD / HTTP/1.1\r\nHost: x\r\n\r\nGET /nothing HTTP/1.1\r\nConnection: close\r\n\r\n";
         client.write_all(requests.as_bytes()).unwrap();
-        let mut answers = String::new();
-        client.read_to_string(&mut answers).unwrap();
-        assert!(answers.starts_with("HTTP/1.1 200 OK\r\n"), "{answers}");
+        let mut responses = String::new();
+        client.read_to_string(&mut responses).unwrap();
+        assert!(responses.starts_with("HTTP/1.1 200 OK\r\n"), "{responses}");
         assert!(
-            answers.contains("\r\n\r\nHTTP/1.1 404 Not Found\r\n"),
-            "{answers}"
+            responses.contains("\r\n\r\nHTTP/1.1 404 Not Found\r\n"),
+            "{responses}"
         );
-        assert!(answers.ends_with("There is no such file.\n"), "{answers}");
+        assert!(
+            responses.ends_with("There is no such file.\n"),
+            "{responses}"
+        );
     }
 }

@@ -7,10 +7,11 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use sha2::{Digest, Sha256};
 
-use crate::failure::{Failure, Outcome};
+use crate::failure::{Failure, TaskResult};
 
-/// A file, what asks for it in the document, the element that holds it instead, and what stands in the policy for its hash.
-const HELD: [(&str, &str, &str, &str); 2] = [
+/// For each file: its name, the tag that references it, the inline element that replaces the tag,
+/// and the placeholder for its hash in the content security policy.
+const INLINED: [(&str, &str, &str, &str); 2] = [
     (
         "before.js",
         r#"<script src="./before.js"></script>"#,
@@ -25,37 +26,38 @@ const HELD: [(&str, &str, &str, &str); 2] = [
     ),
 ];
 
-/// Puts the files into the document and takes them from the site.
-pub fn hold(files: &mut BTreeMap<String, Vec<u8>>, document: &str) -> Outcome {
-    let missing = |what: &str| Failure::new(format!("{document} has no {what}."));
-    let page = files.get(document).ok_or_else(|| missing("content"))?;
-    let mut page = String::from_utf8_lossy(page).into_owned();
-    for (name, request, element, _) in HELD {
+/// Moves the render-blocking files from `files` into the HTML file named `document`.
+pub fn inline_files(files: &mut BTreeMap<String, Vec<u8>>, document: &str) -> TaskResult {
+    let missing = |item: &str| Failure::new(format!("{document} has no {item}."));
+    let html = files.get(document).ok_or_else(|| missing("content"))?;
+    let mut html = String::from_utf8_lossy(html).into_owned();
+    for (name, tag, element, _) in INLINED {
         let content = files.remove(name).unwrap_or_default();
         let content = String::from_utf8_lossy(&content);
-        if !page.contains(request) || content.contains(&format!("</{element}")) {
-            return Err(missing(request));
+        if !html.contains(tag) || content.contains(&format!("</{element}")) {
+            return Err(missing(tag));
         }
-        page = page.replace(request, &format!("<{element}>{content}</{element}>"));
+        html = html.replace(tag, &format!("<{element}>{content}</{element}>"));
     }
-    files.insert(document.to_owned(), page.into_bytes());
+    files.insert(document.to_owned(), html.into_bytes());
     Ok(())
 }
 
-/// Writes the hashes into the policy of the finished document.
-pub fn allow(page: &str) -> String {
-    let mut allowed = page.to_owned();
-    for (_, _, element, place) in HELD {
+/// Replaces the placeholders in the content security policy with the hashes of the inlined content,
+/// which must be final.
+pub fn insert_csp_hashes(html: &str) -> String {
+    let mut output = html.to_owned();
+    for (_, _, element, placeholder) in INLINED {
         let (open, close) = (format!("<{element}>"), format!("</{element}>"));
-        let content = page
+        let content = html
             .split_once(&open)
             .and_then(|(_, rest)| rest.split_once(&close));
         if let Some((content, _)) = content {
             let hash = STANDARD.encode(Sha256::digest(content));
-            allowed = allowed.replace(place, &format!("'sha256-{hash}'"));
+            output = output.replace(placeholder, &format!("'sha256-{hash}'"));
         }
     }
-    allowed
+    output
 }
 
 #[cfg(test)]
@@ -74,20 +76,23 @@ mod tests {
     }
 
     #[test]
-    fn the_document_holds_them_and_allows_no_others() {
+    fn inlines_files_and_inserts_their_hashes() {
         let mut site = files(
             "'sha256-script' 'sha256-style'<script src=\"./before.js\"></script><link rel=\"stylesheet\" href=\"./styles.css\">",
         );
-        hold(&mut site, "index.html").unwrap();
+        inline_files(&mut site, "index.html").unwrap();
         assert_eq!(site.len(), 1);
         // openssl dgst -sha256 -binary | base64
-        let expect = "'sha256-5KYv+PUboo5h+0+YAtGRPbwv5d/QxzHslP4YGnUaxRw=' 'sha256-X1RutGBrXCt9KkSaXMK7tHftWiRscFHOhxsS8tv8hBk='<script>go()</script><style>a{}</style>";
-        assert_eq!(allow(&String::from_utf8_lossy(&site["index.html"])), expect);
+        let expected = "'sha256-5KYv+PUboo5h+0+YAtGRPbwv5d/QxzHslP4YGnUaxRw=' 'sha256-X1RutGBrXCt9KkSaXMK7tHftWiRscFHOhxsS8tv8hBk='<script>go()</script><style>a{}</style>";
+        assert_eq!(
+            insert_csp_hashes(&String::from_utf8_lossy(&site["index.html"])),
+            expected
+        );
     }
 
     #[test]
-    fn a_document_that_does_not_ask_for_them_is_refused() {
-        let refused = hold(&mut files("<p>"), "index.html").unwrap_err();
-        assert!(refused.to_string().contains("before.js"), "{refused}");
+    fn rejects_a_document_without_the_expected_tags() {
+        let error = inline_files(&mut files("<p>"), "index.html").unwrap_err();
+        assert!(error.to_string().contains("before.js"), "{error}");
     }
 }

@@ -1,10 +1,10 @@
 //! `cargo xtask <command>` builds, serves, benchmarks and tests Headroom.
 //!
 //! The web app is built only with `cargo` and crates pinned in the lock file. Read [`bindings`]
-//! (WebAssembly and its JavaScript), [`site`] (hashed names) and [`page`] (both together) first.
+//! (WebAssembly and its JavaScript), [`site`] (hashed names) and [`web_app`] (both together) first.
 //! Each command then has one module.
 
-mod ahead;
+mod background;
 mod bench;
 mod bindings;
 mod cli;
@@ -16,25 +16,25 @@ mod failure;
 mod http;
 mod inline;
 mod js;
+mod minify;
 mod npm;
 mod package;
-mod page;
-mod parts;
 mod process;
 mod serve;
 mod site;
-mod slim;
+mod split;
 mod test;
 mod tools;
 mod types;
 mod validate_migration;
 mod watch;
+mod web_app;
 
 use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Parser;
-use failure::Outcome;
+use failure::TaskResult;
 
 /// Builds, serves, measures and tests Headroom.
 #[derive(Debug, PartialEq, Parser)]
@@ -72,7 +72,7 @@ fn main() -> ExitCode {
     }
 }
 
-fn run(command: Command) -> Outcome {
+fn run(command: Command) -> TaskResult {
     match command {
         Command::Serve(options) => serve::run(&options),
         Command::Dist => dist::run(),
@@ -81,13 +81,13 @@ fn run(command: Command) -> Outcome {
         Command::Npm => npm::run(),
         Command::Test(options) => test::run(&options),
         Command::Bench(options) => bench::run(&options),
-        Command::Screenshots => bench::in_browser("screenshots.mjs"),
+        Command::Screenshots => bench::run_browser_script("screenshots.mjs"),
         Command::Drill(options) => drill::run(&options),
         Command::ValidateMigration(options) => validate_migration::run(&options),
     }
 }
 
-/// The repository: the folder above this package.
+/// The repository root, which is the parent of this package's folder.
 fn root() -> PathBuf {
     let package = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
     package
@@ -103,22 +103,22 @@ mod tests {
         Command::try_parse_from(["cargo xtask"].iter().chain(arguments))
     }
 
-    fn check(arguments: &[&str], expect: Command) {
-        assert_eq!(parse(arguments).ok(), Some(expect), "{arguments:?}");
+    fn check(arguments: &[&str], expected: Command) {
+        assert_eq!(parse(arguments).ok(), Some(expected), "{arguments:?}");
     }
 
-    fn check_refused(arguments: &[&str], expect: &str) {
-        let refused = parse(arguments).map_err(|error| error.to_string());
+    fn check_rejected(arguments: &[&str], expected: &str) {
+        let result = parse(arguments).map_err(|error| error.to_string());
         assert!(
-            refused.as_ref().is_err_and(|text| text.contains(expect)),
-            "{arguments:?}: {refused:?}"
+            result.as_ref().is_err_and(|text| text.contains(expected)),
+            "{arguments:?}: {result:?}"
         );
     }
 
     #[test]
-    fn commands_and_their_options() {
-        check_refused(&[], "Usage: cargo xtask");
-        check_refused(&["--help"], "validate-migration");
+    fn parses_commands_and_options() {
+        check_rejected(&[], "Usage: cargo xtask");
+        check_rejected(&["--help"], "validate-migration");
         check(&["dist"], Command::Dist);
         check(
             &["serve"],
@@ -144,14 +144,14 @@ mod tests {
         check(
             &["bench", "packing", "--full"],
             Command::Bench(bench::Options {
-                parts: vec![bench::Part::Packing],
+                parts: vec![bench::Suite::Packing],
                 full: true,
             }),
         );
     }
 
     #[test]
-    fn measured_rows_are_written_where_a_folder_is() {
+    fn output_file_must_be_in_an_existing_folder() {
         check(
             &["validate-migration", "--write", "rows.csv"],
             Command::ValidateMigration(validate_migration::Options {
@@ -159,17 +159,17 @@ mod tests {
                 ..Default::default()
             }),
         );
-        check_refused(
+        check_rejected(
             &["validate-migration", "--write", "/no/such/folder/rows.csv"],
             "/no/such/folder is no folder",
         );
     }
 
     #[test]
-    fn what_is_not_understood_is_named() {
-        check_refused(&["build"], "unrecognized subcommand 'build'");
-        check_refused(&["dist", "--fast"], "--fast");
-        check_refused(&["serve", "--port", "many"], "many");
-        check_refused(&["bench", "speed"], "invalid value 'speed'");
+    fn errors_name_the_invalid_argument() {
+        check_rejected(&["build"], "unrecognized subcommand 'build'");
+        check_rejected(&["dist", "--fast"], "--fast");
+        check_rejected(&["serve", "--port", "many"], "many");
+        check_rejected(&["bench", "speed"], "invalid value 'speed'");
     }
 }

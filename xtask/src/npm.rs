@@ -5,15 +5,15 @@
 
 use std::path::Path;
 
-use crate::bindings::{self, Aim, Bindings};
-use crate::failure::{Failure, Outcome};
+use crate::bindings::{self, Bindings, BuildGoal};
+use crate::failure::{Failure, TaskResult};
 use crate::{js, types};
 
-/// The version of the workspace, in its Cargo.toml.
+/// The workspace version.
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// For Node.js, which reads files where a browser asks a server.
-const NODE: &str = "\
+/// The entry point for Node.js, which reads the WebAssembly file from disk instead of fetching it.
+const NODE_ENTRY_POINT: &str = "\
 // The module in Node.js: ready when it is imported. `init` is there so that the same program runs in browsers, too.
 import { readFileSync } from 'node:fs';
 import { initSync } from './headroom.js';
@@ -24,7 +24,7 @@ export * from './headroom.js';
 export default async function init() {}
 ";
 
-/// Files that are taken as they are: from the repository, into the package.
+/// Files to copy unchanged, as `(repository path, package path)`.
 const COPIES: [(&str, &str); 6] = [
     ("src/js/README.md", "README.md"),
     ("docs/schema/report-v1.schema.json", "report-v1.schema.json"),
@@ -38,28 +38,28 @@ const COPIES: [(&str, &str); 6] = [
 ];
 
 /// Builds the package and writes it.
-pub fn run() -> Outcome {
-    write(&js::build(js::MODULE)?, js::MODULE.aim)
+pub fn run() -> TaskResult {
+    write(&js::build(js::MODULE)?, js::MODULE.goal)
 }
 
 /// Writes the package of a built module.
-pub fn write(module: &Bindings, aim: Aim) -> Outcome {
+pub fn write(module: &Bindings, goal: BuildGoal) -> TaskResult {
     let folder = bindings::target_folder().join("npm/headroom");
     if folder.exists() {
-        std::fs::remove_dir_all(&folder).map_err(Failure::at(&folder))?;
+        std::fs::remove_dir_all(&folder).map_err(Failure::for_path(&folder))?;
     }
     module.write(&folder, "headroom")?;
-    let put = |name: &str, content: &[u8]| {
+    let write_file = |name: &str, content: &[u8]| {
         let path = folder.join(name);
-        std::fs::write(&path, content).map_err(Failure::at(&path))
+        std::fs::write(&path, content).map_err(Failure::for_path(&path))
     };
-    put("node.js", NODE.as_bytes())?;
-    put("package.json", manifest(VERSION, aim).as_bytes())?;
+    write_file("node.js", NODE_ENTRY_POINT.as_bytes())?;
+    write_file("package.json", manifest(VERSION, goal).as_bytes())?;
     for (from, to) in COPIES {
-        put(to, &read(&crate::root().join(from))?)?;
+        write_file(to, &read(&crate::root().join(from))?)?;
     }
     for name in plan_schemas() {
-        put(
+        write_file(
             &name,
             &read(&crate::root().join("docs/schema").join(&name))?,
         )?;
@@ -75,13 +75,13 @@ fn plan_schemas() -> impl Iterator<Item = String> {
     types::plan_versions().map(|version| format!("plan-v{version}.schema.json"))
 }
 
-fn read(path: &Path) -> Outcome<Vec<u8>> {
-    std::fs::read(path).map_err(Failure::at(path))
+fn read(path: &Path) -> TaskResult<Vec<u8>> {
+    std::fs::read(path).map_err(Failure::for_path(path))
 }
 
 /// The `package.json` of a version. A debug build is private, so that npm refuses to publish it.
-fn manifest(version: &str, aim: Aim) -> String {
-    let is_private = aim == Aim::Debug;
+fn manifest(version: &str, goal: BuildGoal) -> String {
+    let is_private = goal == BuildGoal::Debug;
     let plans = plan_schemas().map(|name| format!(r#""./{name}": "./{name}","#));
     let plans = Vec::from_iter(plans).join("\n    ");
     format!(
@@ -123,8 +123,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_file_that_the_package_names_is_in_it() {
-        let manifest = manifest("1.2.3", Aim::Library);
+    fn manifest_references_only_packaged_files() {
+        let manifest = manifest("1.2.3", BuildGoal::Library);
         let parsed: serde_json::Value = serde_json::from_str(&manifest).unwrap();
         assert_eq!(parsed["version"], "1.2.3");
         assert_eq!(parsed["private"], false);
@@ -137,15 +137,15 @@ mod tests {
             "package.json",
         ];
         let copied = COPIES.map(|(_, to)| to);
-        for named in manifest
+        for file in manifest
             .split('"')
             .filter_map(|word| word.strip_prefix("./"))
         {
             assert!(
-                written.contains(&named)
-                    || copied.contains(&named)
-                    || plan_schemas().any(|name| name == named),
-                "{named}"
+                written.contains(&file)
+                    || copied.contains(&file)
+                    || plan_schemas().any(|name| name == file),
+                "{file}"
             );
         }
         for (from, _) in COPIES {

@@ -3,12 +3,12 @@
 use std::path::Path;
 
 use crate::bindings;
-use crate::failure::{Failure, Outcome};
+use crate::failure::{Failure, TaskResult};
 use crate::process::{self, cargo, program};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// The CLI and all of Headroom that it depends on.
+/// The CLI and the workspace crates that it depends on.
 const PACKAGES: [&str; 10] = [
     "headroom-model",
     "headroom-document",
@@ -23,22 +23,22 @@ const PACKAGES: [&str; 10] = [
 ];
 
 /// Packages the crates.
-pub fn create() -> Outcome {
+pub fn create() -> TaskResult {
     let mut package = cargo();
     package.args(["package", "--quiet", "--no-verify", "--allow-dirty"]);
     process::run(package.args(PACKAGES.iter().flat_map(|name| ["--package", name])))
 }
 
 /// Installs the CLI from the archives of [`create`], and has it assess an example.
-pub fn install() -> Outcome {
+pub fn install() -> TaskResult {
     let folder = std::env::temp_dir().join(format!("headroom-packages-{}", std::process::id()));
-    std::fs::create_dir_all(&folder).map_err(Failure::at(&folder))?;
+    std::fs::create_dir_all(&folder).map_err(Failure::for_path(&folder))?;
     let outcome = install_and_run(&folder);
-    std::fs::remove_dir_all(&folder).map_err(Failure::at(&folder))?;
+    std::fs::remove_dir_all(&folder).map_err(Failure::for_path(&folder))?;
     outcome
 }
 
-fn install_and_run(folder: &Path) -> Outcome {
+fn install_and_run(folder: &Path) -> TaskResult {
     let mut install = cargo();
     install.current_dir(folder);
     install.args(["install", "--quiet", "--debug", "--root", "."]);

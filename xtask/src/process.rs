@@ -5,36 +5,37 @@ use std::ffi::OsStr;
 use std::io;
 use std::process::{Command, Stdio};
 
-use crate::failure::{Failure, Outcome};
+use crate::failure::{Failure, TaskResult};
 
-/// A command to be started in the repository's folder.
+/// A command that runs in the repository root.
 pub fn program(name: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(name);
     command.current_dir(crate::root());
     command
 }
 
-/// Cargo: the one that started this tool, so that the toolchain stays the same.
+/// A command for the Cargo that started xtask, so that the toolchain stays the same.
 pub fn cargo() -> Command {
     program(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
 }
 
-/// Runs a command, showing what it prints; a failure names the command, to be tried by hand.
-pub fn run(command: &mut Command) -> Outcome {
+/// Runs a command with its output visible. The error contains the command line, so that you can
+/// rerun it.
+pub fn run(command: &mut Command) -> TaskResult {
     join_streams(command);
     let status = command
         .status()
-        .map_err(|problem| missing(command, &problem))?;
+        .map_err(|error| spawn_failure(command, &error))?;
     if status.success() {
         return Ok(());
     }
     Err(Failure::new(format!(
         "`{}` failed ({status}).",
-        shown(command)
+        command_line(command)
     )))
 }
 
-/// Runs a command silently and returns what it printed, if it succeeded.
+/// Runs a command and returns its trimmed output, or `None` if it fails.
 pub fn output(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;
     output
@@ -43,8 +44,8 @@ pub fn output(command: &mut Command) -> Option<String> {
         .then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
 
-/// The command as one would type it, the variables it needs in front.
-pub fn shown(command: &Command) -> String {
+/// Formats a command for a shell, preceded by its environment variables.
+pub fn command_line(command: &Command) -> String {
     let variables = command
         .get_envs()
         .filter_map(|(name, value)| Some((name, value?)));
@@ -67,15 +68,15 @@ fn quoted(word: &OsStr) -> String {
     }
 }
 
-fn missing(command: &Command, problem: &io::Error) -> Failure {
+fn spawn_failure(command: &Command, error: &io::Error) -> Failure {
     let name = command.get_program().to_string_lossy();
     Failure::new(format!(
-        "`{name}` could not be started: {problem}. Install it, or put it on the PATH."
+        "`{name}` could not be started: {error}. Install it, or put it on the PATH."
     ))
 }
 
-/// Sends what a command reports on its error stream to our standard output, so that headings, compiler messages
-/// and test results stay in order wherever the output goes.
+/// Redirects a command's standard error to this process's standard output, so that headings,
+/// compiler messages and test results stay in order.
 #[cfg(unix)]
 fn join_streams(command: &mut Command) {
     use std::os::fd::AsFd;
@@ -92,19 +93,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_command_is_shown_as_it_would_be_typed() {
+    fn formats_command_with_environment_and_quotes() {
         let mut command = program("/usr/bin/node");
         command
             .args(["--test", "a b.mjs"])
             .env("CHROMIUM", "/usr/bin/chromium");
         assert_eq!(
-            shown(&command),
+            command_line(&command),
             "CHROMIUM=/usr/bin/chromium node --test 'a b.mjs'"
         );
     }
 
     #[test]
-    fn a_missing_program_is_named() {
+    fn error_names_the_missing_program() {
         let failure = run(&mut program("no-such-program")).map_err(|f| f.to_string());
         assert!(failure.is_err_and(|f| f.starts_with("`no-such-program` could not be started")));
     }

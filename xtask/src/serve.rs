@@ -1,14 +1,14 @@
-//! Serves the development build on the loopback address, and rebuilds it when a source changes.
-//! While a build fails, the last good one stays.
+//! Serves the development build on the loopback address, and rebuilds it when a source changes. If
+//! a build fails, the last successful one is still served.
 
 use std::net::{Ipv4Addr, TcpListener};
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Instant;
 
-use crate::failure::{Failure, Outcome};
-use crate::http::{self, Served};
-use crate::page;
-use crate::watch::Sources;
+use crate::failure::{Failure, TaskResult};
+use crate::http::{self, StaticSite};
+use crate::watch::SourceSnapshot;
+use crate::web_app;
 use crate::{development, dist};
 
 /// Options of `cargo xtask serve`.
@@ -22,50 +22,50 @@ pub struct Options {
     pub no_build: bool,
 }
 
-/// Serves the page until the process is ended.
-pub fn run(options: &Options) -> Outcome {
-    let sources = Sources::now();
-    let site = Site::new(if options.no_build {
-        Served::new(read_dist()?)
+/// Serves the web app until the process exits.
+pub fn run(options: &Options) -> TaskResult {
+    let sources = SourceSnapshot::now();
+    let site = SharedSite::new(if options.no_build {
+        StaticSite::new(read_dist()?)
     } else {
-        Served::uncompressed(development::build()?)
+        StaticSite::uncompressed(development::build()?)
     });
     let listener = listen(options.port)?;
-    let address = listener.local_addr().map_err(|problem| {
-        Failure::new(format!("the server address cannot be read: {problem}."))
-    })?;
+    let address = listener
+        .local_addr()
+        .map_err(|error| Failure::new(format!("the server address cannot be read: {error}.")))?;
     println!("Headroom is at http://{address}/ (stop with Ctrl-C)");
     if !options.no_build {
         println!("Changed sources are rebuilt when you save them. Then reload the page.");
         let site = site.clone();
-        std::thread::spawn(move || rebuild(&site, sources));
+        std::thread::spawn(move || rebuild_on_change(&site, sources));
     }
     http::serve(listener, || site.current())
 }
 
-/// The site that is served now: replaced as a whole.
+/// The site being served, which a rebuild replaces atomically.
 #[derive(Clone)]
-struct Site(Arc<RwLock<Arc<Served>>>);
+struct SharedSite(Arc<RwLock<Arc<StaticSite>>>);
 
-impl Site {
-    fn new(served: Served) -> Self {
-        Self(Arc::new(RwLock::new(Arc::new(served))))
+impl SharedSite {
+    fn new(site: StaticSite) -> Self {
+        Self(Arc::new(RwLock::new(Arc::new(site))))
     }
 
-    fn current(&self) -> Arc<Served> {
+    fn current(&self) -> Arc<StaticSite> {
         Arc::clone(&self.0.read().unwrap_or_else(PoisonError::into_inner))
     }
 
     fn replace(&self, files: crate::site::Files) {
-        let served = Arc::new(Served::uncompressed(files));
-        *self.0.write().unwrap_or_else(PoisonError::into_inner) = served;
+        let site = Arc::new(StaticSite::uncompressed(files));
+        *self.0.write().unwrap_or_else(PoisonError::into_inner) = site;
     }
 }
 
-fn rebuild(site: &Site, mut sources: Sources) {
+fn rebuild_on_change(site: &SharedSite, mut sources: SourceSnapshot) {
     loop {
         sources.wait_for_change();
-        sources = Sources::now();
+        sources = SourceSnapshot::now();
         let start = Instant::now();
         match development::build() {
             Ok(files) => {
@@ -82,25 +82,25 @@ fn rebuild(site: &Site, mut sources: Sources) {
     }
 }
 
-fn read_dist() -> Outcome<crate::site::Files> {
+fn read_dist() -> TaskResult<crate::site::Files> {
     let folder = dist::folder();
     if folder.join("index.html").is_file() {
-        return page::static_files(&folder);
+        return web_app::static_files(&folder);
     }
     Err(Failure::new(
         "dist/ is empty. Run `cargo xtask dist` first, or omit --no-build.",
     ))
 }
 
-/// Listens on the loopback address, on any free port if the one asked for is taken.
-fn listen(port: u16) -> Outcome<TcpListener> {
+/// Listens on the loopback address. Falls back to any free port if `port` is in use.
+fn listen(port: u16) -> TaskResult<TcpListener> {
     let bind = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
     bind(port)
-        .or_else(|problem| {
-            println!("Port {port} cannot be used ({problem}). Using another port.");
+        .or_else(|error| {
+            println!("Port {port} cannot be used ({error}). Using another port.");
             bind(0)
         })
-        .map_err(|problem| Failure::new(format!("no port on 127.0.0.1 can be used: {problem}.")))
+        .map_err(|error| Failure::new(format!("no port on 127.0.0.1 can be used: {error}.")))
 }
 
 #[cfg(test)]
@@ -108,11 +108,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_taken_port_is_replaced_by_a_free_one_of_this_machine_only() {
+    fn falls_back_to_a_free_loopback_port() {
         let first = listen(0).unwrap().local_addr().unwrap();
-        let holder = TcpListener::bind(first).unwrap();
+        let blocker = TcpListener::bind(first).unwrap();
         let second = listen(first.port()).unwrap().local_addr().unwrap();
         assert!(second.ip().is_loopback() && second.port() != first.port());
-        drop(holder);
+        drop(blocker);
     }
 }

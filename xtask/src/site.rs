@@ -1,29 +1,34 @@
 //! Gives site files content-hashed names, so that browsers can cache them indefinitely. A few files
 //! must keep fixed names.
 //!
-//! The scheme:
-//! 1. The files lie in one flat folder. `styles.css` is served as `styles-<hash>.css`; [`FIXED`] keep their name.
-//! 2. In text files, the name of another file between quotes or brackets is a reference, with or without `./`:
-//!    `href="./styles.css"`, `import './headroom.js'`, `new URL('headroom_bg.wasm', import.meta.url)`, `url(x.svg)`.
-//!    It is replaced by the served name; so the hash of a file covers everything it refers to.
-//! 3. In `service-worker.js`, `['@files@']` becomes the list of all other files, and `@version@` a hash over them.
-//! 4. References are relative, so the site works below any path. A reference `./x.js` to a file that does not exist
-//!    and a circle of references are errors.
+//! Files are processed depth-first, each after the files that it references.
+//!
+//! 1. All files are in one flat folder. `styles.css` is served as `styles-<hash>.css`, but
+//!    [`FIXED_NAMES`] are not renamed.
+//! 2. In a text file, another file's name in quotes or parentheses is a reference, with or without
+//!    `./`. Examples are `href="./styles.css"`, `import './headroom.js'` and `url(x.svg)`. Each
+//!    reference is replaced by the hashed name.
+//! 3. In `service-worker.js`, `['@files@']` becomes the list of all other files, and `@version@`
+//!    their combined hash.
+//! 4. References are relative, so the site works under any path. Reference cycles are errors, as is
+//!    a reference such as `./x.js` to a missing file.
+//!
+//! Invariant: a file's hash covers every hashed file that it references, directly or indirectly.
 
 use std::collections::BTreeMap;
 
 use sha2::{Digest, Sha256};
 
-use crate::failure::{Failure, Outcome};
+use crate::failure::{Failure, TaskResult};
 use crate::inline;
 
-/// Files that are found by their name: they are not hashed and a browser asks for them each time.
-const FIXED: [&str; 2] = ["index.html", SERVICE_WORKER];
+/// Files that need a stable URL. They are not hashed, so browsers revalidate them on each use.
+const FIXED_NAMES: [&str; 2] = ["index.html", SERVICE_WORKER];
 
 const SERVICE_WORKER: &str = "service-worker.js";
 
-/// What a site may consist of: extension, media type, and whether references are looked for in it.
-const TYPES: [(&str, &str, bool); 11] = [
+/// The supported file types, as `(extension, media type, may contain references)`.
+const FILE_TYPES: [(&str, &str, bool); 11] = [
     ("html", "text/html; charset=utf-8", true),
     ("js", "text/javascript; charset=utf-8", true),
     ("css", "text/css; charset=utf-8", true),
@@ -40,12 +45,12 @@ const TYPES: [(&str, &str, bool); 11] = [
 /// Files by name, with their content.
 pub type Files = BTreeMap<String, Vec<u8>>;
 
-/// The media type of a file, or nothing if such files are not part of a site.
+/// The media type of a file, or `None` if its type is not supported.
 pub fn media_type(name: &str) -> Option<&'static str> {
-    kind(name).map(|(_, media_type, _)| media_type)
+    file_type(name).map(|(_, media_type, _)| media_type)
 }
 
-/// Whether a browser may keep the file for ever: its name holds the hash of its content.
+/// Whether the name contains the content's hash, so that browsers may cache the file indefinitely.
 pub fn is_immutable(name: &str, content: &[u8]) -> bool {
     name.contains(&format!("-{}.", hash(content)))
 }
@@ -59,77 +64,78 @@ pub fn hash(content: &[u8]) -> String {
         .collect()
 }
 
-/// The site as it is served: names hashed, references replaced.
-pub fn assemble(sources: Files) -> Outcome<Files> {
+/// Hashes the file names and rewrites the references to them.
+pub fn assemble(sources: Files) -> TaskResult<Files> {
     let mut assembly = Assembly {
         sources,
         ..Assembly::default()
     };
     let names: Vec<String> = assembly.sources.keys().cloned().collect();
     for name in names.iter().filter(|name| *name != SERVICE_WORKER) {
-        assembly.place(name)?;
+        assembly.add_file(name)?;
     }
-    assembly.place_service_worker();
+    assembly.add_service_worker();
     Ok(assembly.site)
 }
 
 #[derive(Default)]
 struct Assembly {
     sources: Files,
-    /// Names of the files being placed, outermost first: a circle shows here.
-    path: Vec<String>,
+    /// The files being processed, outermost first. Used to detect cycles.
+    stack: Vec<String>,
     /// Source name to served name.
     names: BTreeMap<String, String>,
     site: Files,
 }
 
 impl Assembly {
-    /// Places a file after everything it refers to and returns the name it is served under.
-    fn place(&mut self, name: &str) -> Outcome<String> {
+    /// Adds a file to the site after all files that it references. Returns its served name.
+    fn add_file(&mut self, name: &str) -> TaskResult<String> {
         if let Some(served) = self.names.get(name) {
             return Ok(served.clone());
         }
-        if self.path.iter().any(|outer| outer == name) {
-            let circle = self.path.join(", ");
+        if self.stack.iter().any(|outer| outer == name) {
+            let cycle = self.stack.join(", ");
             return Err(Failure::new(format!(
-                "the files {circle} refer to each other in a circle: break it."
+                "the files {cycle} refer to each other in a circle: break it."
             )));
         }
-        self.path.push(name.to_owned());
+        self.stack.push(name.to_owned());
         let mut content = self.sources.get(name).cloned().unwrap_or_default();
-        if kind(name).is_some_and(|(_, _, holds_references)| holds_references)
+        if file_type(name).is_some_and(|(_, _, has_references)| has_references)
             && let Ok(text) = std::str::from_utf8(&content)
         {
-            content = inline::allow(&self.replace_references(name, text)?).into_bytes();
+            content = inline::insert_csp_hashes(&self.replace_references(name, text)?).into_bytes();
         }
-        self.path.pop();
+        self.stack.pop();
         let served = served_name(name, &content);
         self.names.insert(name.to_owned(), served.clone());
         self.site.insert(served.clone(), content);
         Ok(served)
     }
 
-    fn replace_references(&mut self, name: &str, text: &str) -> Outcome<String> {
+    /// Rewrites the references in the `text` of file `name`, and adds their targets to the site.
+    fn replace_references(&mut self, name: &str, text: &str) -> TaskResult<String> {
         let mut replaced = String::with_capacity(text.len() + 256);
         let mut rest = text;
         while let Some(start) = rest.find(['"', '\'', '`', '(']) {
             let (before, after) = rest.split_at(start + 1);
             replaced.push_str(before);
             let end = after.find(['"', '\'', '`', ')', '\n']).unwrap_or(0);
-            let word = &after[..end];
-            let target = word.strip_prefix("./").unwrap_or(word);
+            let candidate = &after[..end];
+            let target = candidate.strip_prefix("./").unwrap_or(candidate);
             rest = after;
-            if FIXED.contains(&target) || target == name || is_property(&after[end..]) {
+            if FIXED_NAMES.contains(&target) || target == name || is_object_key(&after[end..]) {
                 continue;
             }
             if self.sources.contains_key(target) {
-                let served = self.place(target)?;
+                let served = self.add_file(target)?;
                 replaced.push_str("./");
                 replaced.push_str(&served);
                 rest = &after[end..];
-            } else if word.starts_with("./") && kind(target).is_some() {
+            } else if candidate.starts_with("./") && file_type(target).is_some() {
                 return Err(Failure::new(format!(
-                    "{name} refers to `{word}`, which is not a file of www/."
+                    "{name} refers to `{candidate}`, which is not a file of www/."
                 )));
             }
         }
@@ -137,17 +143,17 @@ impl Assembly {
         Ok(replaced)
     }
 
-    /// Last of all: the service worker lists every other file.
-    fn place_service_worker(&mut self) {
+    /// Adds the service worker. This must come last, because it lists every other file.
+    fn add_service_worker(&mut self) {
         let Some(source) = self.sources.get(SERVICE_WORKER) else {
             return;
         };
-        let mut everything = Sha256::new();
+        let mut hasher = Sha256::new();
         for (name, content) in &self.site {
-            everything.update(name);
-            everything.update(content);
+            hasher.update(name);
+            hasher.update(content);
         }
-        let version: String = everything
+        let version: String = hasher
             .finalize()
             .iter()
             .take(6)
@@ -162,24 +168,27 @@ impl Assembly {
     }
 }
 
-/// Whether what follows a word makes it the name of a property: `"./headroom_bg.js": imports` is how wasm-bindgen
-/// hands over what the WebAssembly module imports, not a file.
-fn is_property(following: &str) -> bool {
+/// Whether a quoted string is an object key, given the text from its closing quote onward.
+/// wasm-bindgen writes `"./headroom_bg.js": imports`, which names an import namespace and not a
+/// file.
+fn is_object_key(following: &str) -> bool {
     following.chars().nth(1) == Some(':')
 }
 
 fn served_name(name: &str, content: &[u8]) -> String {
     match name.rsplit_once('.') {
-        Some((stem, extension)) if !FIXED.contains(&name) => {
+        Some((stem, extension)) if !FIXED_NAMES.contains(&name) => {
             format!("{stem}-{}.{extension}", hash(content))
         }
         _ => name.to_owned(),
     }
 }
 
-fn kind(name: &str) -> Option<(&'static str, &'static str, bool)> {
+fn file_type(name: &str) -> Option<(&'static str, &'static str, bool)> {
     let (_, extension) = name.rsplit_once('.')?;
-    TYPES.into_iter().find(|(known, _, _)| *known == extension)
+    FILE_TYPES
+        .into_iter()
+        .find(|(supported, _, _)| *supported == extension)
 }
 
 #[cfg(test)]
@@ -197,13 +206,13 @@ mod tests {
         String::from_utf8(site[name].clone()).unwrap()
     }
 
-    fn check_refused(sources: &[(&str, &str)], expect: &str) {
+    fn check_rejected(sources: &[(&str, &str)], expected: &str) {
         let failure = assemble(files(sources)).unwrap_err().to_string();
-        assert!(failure.contains(expect), "{failure}");
+        assert!(failure.contains(expected), "{failure}");
     }
 
     #[test]
-    fn references_follow_the_hashed_names() {
+    fn rewrites_references_to_hashed_names() {
         let site = assemble(files(&[
             (
                 "index.html",
@@ -238,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn a_change_deep_down_changes_every_name_above() {
+    fn changed_dependency_renames_all_dependents() {
         let sources = |wasm| {
             files(&[
                 ("main.js", "import './headroom.js'"),
@@ -246,24 +255,25 @@ mod tests {
                 ("x.wasm", wasm),
             ])
         };
-        let (one, two) = (
+        let (first, second) = (
             assemble(sources("1")).unwrap(),
             assemble(sources("2")).unwrap(),
         );
         assert!(
-            one.keys().all(|name| !two.contains_key(name)),
+            first.keys().all(|name| !second.contains_key(name)),
             "{:?} {:?}",
-            one.keys(),
-            two.keys()
+            first.keys(),
+            second.keys()
         );
         assert!(
-            one.iter()
+            first
+                .iter()
                 .all(|(name, content)| is_immutable(name, content))
         );
     }
 
     #[test]
-    fn words_that_are_no_references_stay() {
+    fn leaves_other_text_unchanged() {
         let prose = "it's main.js (see 'main.js ') and './index.html' `./other` \"./main.txt.\"";
         let site = assemble(files(&[("index.html", prose), ("main.js", "'./main.js'")])).unwrap();
         assert_eq!(text(&site, "index.html"), prose);
@@ -271,7 +281,7 @@ mod tests {
     }
 
     #[test]
-    fn the_service_worker_lists_what_there_is() {
+    fn service_worker_lists_all_other_files() {
         let worker = "const files = ['@files@'], version = '@version@'; './index.html'";
         let site = assemble(files(&[
             ("service-worker.js", worker),
@@ -279,20 +289,20 @@ mod tests {
             ("index.html", ""),
         ]))
         .unwrap();
-        let expect = format!(
+        let expected = format!(
             "const files = ['./a-{}.css', './index.html'], version = '",
             hash(b"a{}")
         );
-        assert!(text(&site, "service-worker.js").starts_with(&expect));
+        assert!(text(&site, "service-worker.js").starts_with(&expected));
     }
 
     #[test]
-    fn broken_references_are_refused() {
-        check_refused(
+    fn rejects_missing_files_and_cycles() {
+        check_rejected(
             &[("main.js", "import './gone.js'")],
             "main.js refers to `./gone.js`",
         );
-        check_refused(
+        check_rejected(
             &[("a.js", "'./b.js'"), ("b.js", "'./a.js'")],
             "the files a.js, b.js refer to each other",
         );

@@ -9,14 +9,15 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::time::Instant;
 
-use crate::ahead::Ahead;
+use crate::background::BackgroundBuilds;
 use crate::bindings::{Module, WASM};
-use crate::failure::{Failure, Outcome};
+use crate::failure::{Failure, TaskResult};
 use crate::process::{self, cargo, program};
-use crate::{development, dist, js, npm, package, page, tools};
+use crate::{development, dist, js, npm, package, tools, web_app};
 use changes::Changes;
 
-/// The target on which the core's tests run as WebAssembly: it has files and a standard output.
+/// The target for running the core's tests as WebAssembly, with access to files and standard
+/// output.
 const WASI: &str = "wasm32-wasip1";
 
 /// Options of `cargo xtask test`.
@@ -30,8 +31,8 @@ pub struct Options {
     pub skip_native: bool,
 }
 
-/// The title of a step, and what it runs.
-type Step = (&'static str, fn() -> Outcome);
+/// A step's title and function.
+type Step = (&'static str, fn() -> TaskResult);
 
 const LINTS: [Step; 4] = [
     ("Format", format),
@@ -43,10 +44,12 @@ const NATIVE: Step = ("Native tests", native_tests);
 const WASI_TESTS: Step = ("Tests of the core as WebAssembly", wasm_tests);
 const PACKAGES: Step = ("Packages of the CLI", package::create);
 const INSTALL: Step = ("Installation from the packages", package::install);
-const BROWSER_TOOLS: Step = ("Tools of the browser tests", browser_packages);
+const BROWSER_TOOLS: Step = ("Tools of the browser tests", require_browser_tools);
 const DEVELOPMENT: Step = ("Development build and server", development_server);
-const DEBUG_MODULE: Step = ("npm package, debug build", || javascript(js::DEBUG_MODULE));
-const RELEASE_MODULE: Step = ("npm package", || javascript(js::MODULE));
+const DEBUG_MODULE: Step = ("npm package, debug build", || {
+    build_npm_package(js::DEBUG_MODULE)
+});
+const RELEASE_MODULE: Step = ("npm package", || build_npm_package(js::MODULE));
 const SITE: Step = ("Optimized site", dist::run);
 const BROWSER_TESTS: Step = ("Tests in browsers and in Node.js", browser_tests);
 
@@ -54,7 +57,7 @@ const BROWSER_TESTS: Step = ("Tests in browsers and in Node.js", browser_tests);
 const SERVE_TEST: &str = "tests/web/serve.test.mjs";
 
 /// Runs the steps that the options select.
-pub fn run(options: &Options) -> Outcome {
+pub fn run(options: &Options) -> TaskResult {
     let is_full = std::env::var("HEADROOM_FULL").is_ok_and(|value| value == "1");
     let mut steps = LINTS.to_vec();
     steps.extend((!options.skip_native).then_some(NATIVE));
@@ -62,10 +65,10 @@ pub fn run(options: &Options) -> Outcome {
     let mut modules = Vec::new();
     if !options.fast {
         steps.extend(artifact_steps(is_full));
-        modules.extend(page::MODULES);
+        modules.extend(web_app::MODULES);
         modules.extend(is_full.then_some(js::MODULE));
     }
-    let _ahead = Ahead::start(modules)?;
+    let _background_builds = BackgroundBuilds::start(modules)?;
     let count = steps.len();
     for (number, (title, run)) in (1..).zip(steps) {
         println!("\n== {number}/{count} {title} ==");
@@ -102,21 +105,22 @@ fn artifact_steps(is_full: bool) -> Vec<Step> {
     steps
 }
 
-fn other_lints() -> Outcome {
+fn other_lints() -> TaskResult {
     process::run(program("bash").arg(".ci/lint"))
 }
 
-fn format() -> Outcome {
+fn format() -> TaskResult {
     tools::require_component("rustfmt", "fmt")?;
     process::run(cargo().args(["fmt", "--all", "--check"]))
 }
 
-fn clippy_native() -> Outcome {
+fn clippy_native() -> TaskResult {
     clippy(&["--workspace", "--all-targets"])
 }
 
-/// The web app, the benchmarks and the JavaScript bindings in one run, so that the core is checked once.
-fn clippy_wasm() -> Outcome {
+/// Lints the web app, the benchmarks and the JavaScript bindings together, so that the core is
+/// checked once.
+fn clippy_wasm() -> TaskResult {
     tools::require_target(WASM)?;
     let packages = ["headroom", "headroom-www", "headroom-bench"];
     let mut selection: Vec<&str> = packages
@@ -131,7 +135,7 @@ fn clippy_wasm() -> Outcome {
     clippy(&selection)
 }
 
-fn clippy(selection: &[&str]) -> Outcome {
+fn clippy(selection: &[&str]) -> TaskResult {
     tools::require_component("clippy", "clippy")?;
     process::run(
         cargo()
@@ -141,13 +145,13 @@ fn clippy(selection: &[&str]) -> Outcome {
     )
 }
 
-fn native_tests() -> Outcome {
+fn native_tests() -> TaskResult {
     process::run(cargo().args(["test", "--workspace"]))
 }
 
-/// The same tests of the core as on this machine, unchanged, compiled to WebAssembly and run by Node.js
-/// (`.cargo/config.toml` names the runner).
-fn wasm_tests() -> Outcome {
+/// Compiles the core's tests to WebAssembly and runs them in Node.js. `.cargo/config.toml` sets the
+/// runner.
+fn wasm_tests() -> TaskResult {
     tools::require_target(WASI)?;
     tools::require_node(false)?;
     let native_only = [
@@ -162,30 +166,30 @@ fn wasm_tests() -> Outcome {
     process::run(test.args(native_only.iter().flat_map(|name| ["--exclude", name])))
 }
 
-fn javascript(module: Module) -> Outcome {
+fn build_npm_package(module: Module) -> TaskResult {
     let bindings = js::build(module)?;
     js::write(&bindings)?;
-    npm::write(&bindings, module.aim)
+    npm::write(&bindings, module.goal)
 }
 
-fn development_server() -> Outcome {
+fn development_server() -> TaskResult {
     development::build()?;
     process::run(&mut node_tests(&[SERVE_TEST.into()])?)
 }
 
-fn browser_packages() -> Outcome {
+fn require_browser_tools() -> TaskResult {
     tools::require_node(true)?;
     tools::require_npm_packages()?;
     tools::require_chromium()?;
     tools::require_firefox().map(drop)
 }
 
-fn browser_tests() -> Outcome {
+fn browser_tests() -> TaskResult {
     process::run(&mut node_tests(&browser_test_files()?)?)
 }
 
-/// Node's test runner over the given files; a test that hangs fails, where Node.js knows how to tell.
-fn node_tests(files: &[PathBuf]) -> Outcome<Command> {
+/// The command that runs these files in Node's test runner, with a timeout on Node.js 20 and later.
+fn node_tests(files: &[PathBuf]) -> TaskResult<Command> {
     let mut node = program("node");
     node.args(["--test", "--test-reporter=spec"]);
     if tools::node_version().is_some_and(|major| major >= 20) {
@@ -202,9 +206,9 @@ fn node_tests(files: &[PathBuf]) -> Outcome<Command> {
 }
 
 /// `tests/web/*.test.mjs` except [`SERVE_TEST`], in the order of their names.
-fn browser_test_files() -> Outcome<Vec<PathBuf>> {
+fn browser_test_files() -> TaskResult<Vec<PathBuf>> {
     let folder = crate::root().join("tests/web");
-    let entries = std::fs::read_dir(&folder).map_err(Failure::at(&folder))?;
+    let entries = std::fs::read_dir(&folder).map_err(Failure::for_path(&folder))?;
     let names = entries
         .flatten()
         .map(|entry| entry.file_name().to_string_lossy().into_owned());

@@ -4,14 +4,14 @@
 
 use std::path::{Path, PathBuf};
 
-use crate::failure::{Failure, Outcome};
+use crate::failure::{Failure, TaskResult};
 use crate::process::{self, program};
 
-/// The oldest Node.js that the tests run on: Debian 12 has it, and Playwright up to 1.61 accepts it.
-const NODE_MAJOR: u32 = 18;
+/// The oldest supported Node.js. Debian 12 ships it, and Playwright supports it up to 1.61.
+const MIN_NODE_MAJOR: u32 = 18;
 
 /// Adds a target of the Rust compiler if it is missing.
-pub fn require_target(target: &str) -> Outcome {
+pub fn require_target(target: &str) -> TaskResult {
     let sysroot =
         process::output(program("rustc").args(["--print", "sysroot"])).unwrap_or_default();
     if Path::new(&sysroot)
@@ -31,7 +31,7 @@ pub fn require_target(target: &str) -> Outcome {
 }
 
 /// Adds a component of the Rust toolchain if its cargo command is missing.
-pub fn require_component(component: &str, command: &str) -> Outcome {
+pub fn require_component(component: &str, command: &str) -> TaskResult {
     if process::output(process::cargo().args([command, "--version"])).is_some() {
         return Ok(());
     }
@@ -43,7 +43,7 @@ pub fn require_component(component: &str, command: &str) -> Outcome {
 }
 
 /// Makes sure that a recent Node.js is on the PATH, and npm where it is needed.
-pub fn require_node(with_npm: bool) -> Outcome {
+pub fn require_node(with_npm: bool) -> TaskResult {
     let mut missing = Vec::new();
     if node_version().is_none() {
         missing.push("nodejs");
@@ -53,22 +53,23 @@ pub fn require_node(with_npm: bool) -> Outcome {
     }
     install(&missing)?;
     match node_version() {
-        Some(major) if major >= NODE_MAJOR => Ok(()),
-        found => Err(Failure::new(format!(
-            "Node.js {NODE_MAJOR} or newer is needed, found {}: install it from https://nodejs.org/ or with your \
+        Some(major) if major >= MIN_NODE_MAJOR => Ok(()),
+        version => Err(Failure::new(format!(
+            "Node.js {MIN_NODE_MAJOR} or newer is needed, found {}: install it from https://nodejs.org/ or with your \
              system's packages, and put `node` on the PATH.",
-            found.map_or("none".to_owned(), |major| format!("version {major}"))
+            version.map_or("none".to_owned(), |major| format!("version {major}"))
         ))),
     }
 }
 
-/// The browser for the tests: `CHROMIUM` if set, or an installed Chromium or Chrome, or a freshly installed one.
-pub fn require_chromium() -> Outcome<PathBuf> {
-    if let Some(chosen) = std::env::var_os("CHROMIUM") {
-        return Ok(chosen.into());
+/// The path in `CHROMIUM`, or else that of Chromium or Chrome. Installs Chromium if neither is
+/// found.
+pub fn require_chromium() -> TaskResult<PathBuf> {
+    if let Some(path) = std::env::var_os("CHROMIUM") {
+        return Ok(path.into());
     }
-    if let Some(found) = find_chromium() {
-        return Ok(found);
+    if let Some(path) = find_chromium() {
+        return Ok(path);
     }
     install(&["chromium"])?;
     find_chromium().ok_or_else(|| {
@@ -78,28 +79,31 @@ pub fn require_chromium() -> Outcome<PathBuf> {
     })
 }
 
-/// The other browser for the tests: `FIREFOX` if set, or an installed Firefox, or a freshly installed one.
-pub fn require_firefox() -> Outcome<PathBuf> {
-    if let Some(chosen) = std::env::var_os("FIREFOX") {
-        return Ok(chosen.into());
+/// The path in `FIREFOX`, or else that of Firefox. Installs it if necessary.
+pub fn require_firefox() -> TaskResult<PathBuf> {
+    if let Some(path) = std::env::var_os("FIREFOX") {
+        return Ok(path.into());
     }
-    if let Some(found) = find_firefox() {
-        return Ok(found);
+    if let Some(path) = find_firefox() {
+        return Ok(path);
     }
-    // Debian has the long-term version only, and Ubuntu the other.
+    // Debian packages only the ESR version, and Ubuntu only the regular one.
     install(&["firefox-esr"]).or_else(|_| install(&["firefox"]))?;
     find_firefox().ok_or_else(|| {
         Failure::new("no Firefox was found. Install it, or set `FIREFOX` to its path.")
     })
 }
 
-/// Installs the packages of `tests/web` exactly as its lock file says, unless that has been done.
-pub fn require_npm_packages() -> Outcome {
+/// Runs `npm ci` in `tests/web`, unless the installed packages are at least as new as the lock
+/// file.
+pub fn require_npm_packages() -> TaskResult {
     let folder = crate::root().join("tests/web");
-    let changed =
+    let modified =
         |file: &str| std::fs::metadata(folder.join(file)).and_then(|file| file.modified());
-    let installed = changed("node_modules/.package-lock.json");
-    if installed.is_ok_and(|done| changed("package-lock.json").is_ok_and(|wanted| wanted <= done)) {
+    let installed = modified("node_modules/.package-lock.json");
+    if installed.is_ok_and(|installed_at| {
+        modified("package-lock.json").is_ok_and(|locked_at| locked_at <= installed_at)
+    }) {
         return Ok(());
     }
     process::run(
@@ -137,8 +141,8 @@ fn find_firefox() -> Option<PathBuf> {
     find_program(&["firefox-esr", "firefox"], &[mac])
 }
 
-/// The first of these names on the PATH, or else the first of these places.
-fn find_program(names: &[&str], places: &[String]) -> Option<PathBuf> {
+/// The first of `names` on the PATH, or else the first of the `fallbacks` that exists.
+fn find_program(names: &[&str], fallbacks: &[String]) -> Option<PathBuf> {
     let path = std::env::var_os("PATH").unwrap_or_default();
     let mut folders: Vec<PathBuf> = std::env::split_paths(&path).collect();
     folders.push("/usr/bin".into());
@@ -146,26 +150,26 @@ fn find_program(names: &[&str], places: &[String]) -> Option<PathBuf> {
         .iter()
         .flat_map(|name| folders.iter().map(move |folder| folder.join(name)));
     on_path
-        .chain(places.iter().map(PathBuf::from))
-        .find(|place| place.is_file())
+        .chain(fallbacks.iter().map(PathBuf::from))
+        .find(|candidate| candidate.is_file())
 }
 
-/// Makes sure that QEMU, an assembler and the tools for limited links are on the PATH.
-pub fn require_qemu() -> Outcome {
+/// Ensures that QEMU, `nasm` and `tc` are on the PATH.
+pub fn require_qemu() -> TaskResult {
     let missing: Vec<&str> = [
         ("qemu-system-x86_64", "--version", "qemu-system-x86"),
         ("nasm", "-v", "nasm"),
         ("tc", "-V", "iproute2"),
     ]
     .into_iter()
-    .filter(|(name, version, _)| process::output(program(name).arg(version)).is_none())
+    .filter(|(name, version_flag, _)| process::output(program(name).arg(version_flag)).is_none())
     .map(|(_, _, package)| package)
     .collect();
     install(&missing)
 }
 
-/// Installs packages of Debian or Ubuntu, where this may be done without asking: as root.
-fn install(packages: &[&str]) -> Outcome {
+/// Installs packages with apt. Fails unless it runs as root on Debian or Ubuntu.
+fn install(packages: &[&str]) -> TaskResult {
     if packages.is_empty() {
         return Ok(());
     }
@@ -181,7 +185,7 @@ fn install(packages: &[&str]) -> Outcome {
         apt.env("DEBIAN_FRONTEND", "noninteractive");
         apt
     };
-    // Without a network the lists at hand may still do.
+    // If the update fails, the cached package lists may still work.
     process::run(apt().args(["update", "--quiet"])).ok();
     process::run(
         apt()

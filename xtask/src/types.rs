@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 use serde_json::{Value, json};
 
-use crate::failure::{Failure, Outcome};
+use crate::failure::{Failure, TaskResult};
 
 const REPORT: &str = include_str!("../../docs/schema/report-v1.schema.json");
 const MODULE: &str = include_str!("../../docs/schema/module-v1.schema.json");
@@ -48,8 +48,8 @@ export type Part<Answer> = Omit<MigrationAnswer, "answer"> & { answer: Answer | 
 export type LiveFigures = Omit<Extract<Live, { outcome: "converged" }>, "outcome">;
 "#;
 
-/// The names of types, by the addresses at which schemas refer to them.
-type Names = BTreeMap<String, String>;
+/// Maps each `$ref` URI to its TypeScript type name.
+type TypeNames = BTreeMap<String, String>;
 
 fn plan_schema(version: u32) -> PathBuf {
     crate::root().join(format!("docs/schema/plan-v{version}.schema.json"))
@@ -61,19 +61,23 @@ pub fn plan_versions() -> impl Iterator<Item = u32> {
 }
 
 /// Declarations of everything that the published schemas define, and of the types of earlier releases.
-pub fn declarations() -> Outcome<String> {
+pub fn declarations() -> TaskResult<String> {
     let newest = plan_schema(plan_versions().last().unwrap_or(1));
-    let plan = std::fs::read_to_string(&newest).map_err(Failure::at(&newest))?;
-    let (mut plan, report, module) = (read(&plan)?, read(REPORT)?, read(MODULE)?);
+    let plan = std::fs::read_to_string(&newest).map_err(Failure::for_path(&newest))?;
+    let (mut plan, report, module) = (
+        parse_schema(&plan)?,
+        parse_schema(REPORT)?,
+        parse_schema(MODULE)?,
+    );
     // Each version only adds fields, so one type describes all of them.
     plan["properties"]["version"] = json!({ "enum": Vec::from_iter(plan_versions()) });
     let schemas = [("Plan", &plan), ("Report", &report), ("Module", &module)];
-    let names = names(&schemas);
+    let names = type_names(&schemas);
     let mut text = declaration("PlanDocument", &plan, &names);
     text += &declaration("Report", &report, &names);
     for (_, schema) in schemas {
         for (name, definition) in members(&schema["$defs"]) {
-            text += &declaration(&names[&address(schema, name)], definition, &names);
+            text += &declaration(&names[&definition_uri(schema, name)], definition, &names);
         }
     }
     for (old, new) in RENAMED {
@@ -82,100 +86,120 @@ pub fn declarations() -> Outcome<String> {
     Ok(text + DERIVED)
 }
 
-/// A schema whose references are complete addresses.
-fn read(text: &str) -> Outcome<Value> {
+/// Parses a schema, and makes its local references absolute.
+fn parse_schema(text: &str) -> TaskResult<Value> {
     let failure = |error| Failure::new(format!("a published schema cannot be read: {error}."));
     let schema: Value = serde_json::from_str(text).map_err(failure)?;
-    let address = format!("{}#/", string(&schema["$id"]));
-    serde_json::from_str(&text.replace("\"#/", &format!("\"{address}"))).map_err(failure)
+    let uri = format!("{}#/", string(&schema["$id"]));
+    serde_json::from_str(&text.replace("\"#/", &format!("\"{uri}"))).map_err(failure)
 }
 
-/// What types are called. A name that several schemas define has its subject before it: `PlanPolicy`, `ReportPolicy`.
-fn names(schemas: &[(&str, &Value)]) -> Names {
+/// Names the type of each definition. A name that several schemas define is prefixed with the
+/// schema's name, as in `PlanPolicy` and `ReportPolicy`.
+fn type_names(schemas: &[(&str, &Value)]) -> TypeNames {
     let versions = plan_versions().map(|version| format!("urn:headroom:schema:plan:{version}"));
-    let mut names = Names::from_iter(versions.map(|address| (address, "PlanDocument".to_owned())));
-    for (subject, schema) in schemas {
+    let mut names = TypeNames::from_iter(versions.map(|uri| (uri, "PlanDocument".to_owned())));
+    for (schema_name, schema) in schemas {
         for (name, _) in members(&schema["$defs"]) {
             let defines = |(_, other): &&(&str, &Value)| other["$defs"].get(name).is_some();
             let is_shared = schemas.iter().filter(defines).count() > 1;
             // `InForce_uint32` is `InForceUint32`.
-            let words: String = name.split('_').map(capitalised).collect();
-            let prefix = if is_shared { subject } else { "" };
-            names.insert(address(schema, name), format!("{prefix}{words}"));
+            let pascal_case: String = name.split('_').map(capitalize).collect();
+            let prefix = if is_shared { schema_name } else { "" };
+            names.insert(
+                definition_uri(schema, name),
+                format!("{prefix}{pascal_case}"),
+            );
         }
     }
     names
 }
 
-/// Where other schemas find a definition.
-fn address(schema: &Value, name: &str) -> String {
+/// The absolute `$ref` URI of a definition.
+fn definition_uri(schema: &Value, name: &str) -> String {
     format!("{}#/$defs/{name}", string(&schema["$id"]))
 }
 
-fn declaration(name: &str, schema: &Value, names: &Names) -> String {
-    let shape = shape(schema, names);
+fn declaration(name: &str, schema: &Value, names: &TypeNames) -> String {
+    let expression = type_expression(schema, names);
     let comment = comment(schema);
-    if shape.starts_with('{') {
-        format!("\n{comment}export interface {name} {shape}\n")
+    if expression.starts_with('{') {
+        format!("\n{comment}export interface {name} {expression}\n")
     } else {
-        format!("\n{comment}export type {name} = {shape};\n").replace("= \n", "=\n")
+        format!("\n{comment}export type {name} = {expression};\n").replace("= \n", "=\n")
     }
 }
 
-/// What a schema allows. Limits of numbers, and fields that exclude one another, have no types.
-fn shape(schema: &Value, names: &Names) -> String {
-    if let Some(address) = schema["$ref"].as_str() {
-        return names[address].clone();
+/// The TypeScript type for a schema. Numeric limits and mutually exclusive fields are not
+/// expressed.
+fn type_expression(schema: &Value, names: &TypeNames) -> String {
+    if let Some(uri) = schema["$ref"].as_str() {
+        return names[uri].clone();
     }
-    if let Some(words) = schema["enum"].as_array() {
-        return union(words.iter().map(Value::to_string));
+    if let Some(values) = schema["enum"].as_array() {
+        return union(values.iter().map(Value::to_string));
     }
-    if let Some(word) = schema.get("const") {
-        return word.to_string();
+    if let Some(value) = schema.get("const") {
+        return value.to_string();
     }
-    let choice = schema["oneOf"].as_array().or(schema["anyOf"].as_array());
-    match (&schema["type"], choice) {
-        (Value::Null, Some(choice)) => union(choice.iter().map(|one| shape(one, names))),
-        (Value::Array(kinds), _) => union(kinds.iter().map(|kind| of_kind(kind, schema, names))),
-        (kind, _) => of_kind(kind, schema, names),
+    let alternatives = schema["oneOf"].as_array().or(schema["anyOf"].as_array());
+    match (&schema["type"], alternatives) {
+        (Value::Null, Some(alternatives)) => union(
+            alternatives
+                .iter()
+                .map(|alternative| type_expression(alternative, names)),
+        ),
+        (Value::Array(kinds), _) => {
+            union(kinds.iter().map(|kind| single_type(kind, schema, names)))
+        }
+        (kind, _) => single_type(kind, schema, names),
     }
 }
 
-fn of_kind(kind: &Value, schema: &Value, names: &Names) -> String {
+/// The TypeScript type for one value of the schema's `type` keyword.
+fn single_type(kind: &Value, schema: &Value, names: &TypeNames) -> String {
     match string(kind) {
         "integer" => "number".to_owned(),
-        "array" => format!("Array<{}>", shape(&schema["items"], names)),
-        "object" => object(schema, names),
-        same => same.to_owned(),
+        "array" => format!("Array<{}>", type_expression(&schema["items"], names)),
+        "object" => object_type(schema, names),
+        primitive => primitive.to_owned(),
     }
 }
 
-/// Each type once, those of several lines below one another.
+/// A union without duplicates. If any member spans several lines, each starts on a new line.
 fn union(types: impl Iterator<Item = String>) -> String {
-    let mut different: Vec<String> = Vec::new();
-    for one in types {
-        if !different.contains(&one) {
-            different.push(one);
+    let mut unique: Vec<String> = Vec::new();
+    for member in types {
+        if !unique.contains(&member) {
+            unique.push(member);
         }
     }
-    if different.iter().any(|one| one.contains('\n')) {
-        let indented = different.iter().map(|one| one.replace('\n', "\n    "));
-        indented.map(|one| format!("\n  | {one}")).collect()
+    if unique.iter().any(|member| member.contains('\n')) {
+        let indented = unique.iter().map(|member| member.replace('\n', "\n    "));
+        indented.map(|member| format!("\n  | {member}")).collect()
     } else {
-        different.join(" | ")
+        unique.join(" | ")
     }
 }
 
-/// The fields in the order of the schema's `required`, then those that may be left out.
-fn object(schema: &Value, names: &Names) -> String {
+/// An object type with the fields in the order of `required`, followed by the optional ones.
+fn object_type(schema: &Value, names: &TypeNames) -> String {
     let required = schema["required"].as_array().map_or(&[][..], Vec::as_slice);
-    let place = |name: &str| required.iter().position(|one| one == name);
+    let required_index = |name: &str| required.iter().position(|field| field == name);
     let mut fields: Vec<_> = members(&schema["properties"]).collect();
-    fields.sort_by_key(|(name, _)| place(name).unwrap_or(usize::MAX));
+    fields.sort_by_key(|(name, _)| required_index(name).unwrap_or(usize::MAX));
     let mut text = "{\n".to_owned();
     for (name, field) in fields {
-        let mark = if place(name).is_some() { "" } else { "?" };
-        let line = format!("{}{name}{mark}: {};", comment(field), shape(field, names));
+        let optional_mark = if required_index(name).is_some() {
+            ""
+        } else {
+            "?"
+        };
+        let line = format!(
+            "{}{name}{optional_mark}: {};",
+            comment(field),
+            type_expression(field, names)
+        );
         text += &format!("  {}\n", line.replace('\n', "\n  "));
     }
     text + "}"
@@ -183,7 +207,7 @@ fn object(schema: &Value, names: &Names) -> String {
 
 fn comment(schema: &Value) -> String {
     match schema["description"].as_str() {
-        // Descriptions of reports speak of Rust's `None`.
+        // The descriptions come from Rust doc comments, which use `None`.
         Some(text) => format!("/** {} */\n", text.replace("`None`", "`null`")),
         None => String::new(),
     }
@@ -198,7 +222,7 @@ fn string(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
-fn capitalised(word: &str) -> String {
+fn capitalize(word: &str) -> String {
     let (first, rest) = word.split_at(word.len().min(1));
     first.to_uppercase() + rest
 }
@@ -208,7 +232,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_definition_has_a_type_of_its_own_name() {
+    fn type_names_are_unique() {
         let text = declarations().unwrap();
         let names = text.lines().filter_map(|line| {
             let declared = line.strip_prefix("export ")?;

@@ -1,13 +1,14 @@
-//! Does a real hypervisor agree with the model of live migration? Real migrations of QEMU, here and now.
+//! Validates the live migration model against real QEMU migrations on this machine.
 //!
-//! The program of `headroom-bench` does it (`benches/src/hypervisor`); this installs what it needs and gives it a
-//! network of its own, in which a link can be limited. Without the right to do so only QEMU's own limit is measured.
+//! `headroom-bench` takes the measurements (`benches/src/hypervisor`). This module installs its
+//! tools and runs it in a network namespace, where the link can be rate-limited. Without the
+//! privileges for that, only the cases that use QEMU's bandwidth cap are measured.
 
 use std::path::PathBuf;
 use std::process::Command;
 
 use crate::bindings;
-use crate::failure::Outcome;
+use crate::failure::TaskResult;
 use crate::process::{self, cargo, program};
 use crate::tools;
 
@@ -15,18 +16,18 @@ use crate::tools;
 #[derive(Debug, Default, PartialEq, clap::Args)]
 pub struct Options {
     /// Where the measured rows are written to
-    #[arg(long, value_name = "FILE", value_parser = in_a_folder)]
+    #[arg(long, value_name = "FILE", value_parser = parse_output_path)]
     pub write: Option<PathBuf>,
     /// The file for the rows of the migrations with disk mirroring
-    #[arg(long, value_name = "FILE", value_parser = in_a_folder)]
+    #[arg(long, value_name = "FILE", value_parser = parse_output_path)]
     pub write_disks: Option<PathBuf>,
     /// Measure only the migrations with disk mirroring
     #[arg(long, conflicts_with = "write")]
     pub only_disks: bool,
 }
 
-/// A path in a folder that there is: measuring takes long, and must not be in vain.
-fn in_a_folder(path: &str) -> Result<PathBuf, String> {
+/// Rejects a path whose folder does not exist, so that a long measurement is not wasted.
+fn parse_output_path(path: &str) -> Result<PathBuf, String> {
     let path = PathBuf::from(path);
     match path.parent() {
         Some(folder) if !folder.as_os_str().is_empty() && !folder.is_dir() => {
@@ -36,8 +37,8 @@ fn in_a_folder(path: &str) -> Result<PathBuf, String> {
     }
 }
 
-/// Installs, builds, measures and prints.
-pub fn run(options: &Options) -> Outcome {
+/// Installs the tools, builds the benchmark and runs the measurements.
+pub fn run(options: &Options) -> TaskResult {
     tools::require_qemu()?;
     process::run(cargo().args([
         "build",
@@ -47,23 +48,23 @@ pub fn run(options: &Options) -> Outcome {
         "headroom-bench",
     ]))?;
     let bench = bindings::target_folder().join("release/headroom-bench");
-    let alone = network_of_its_own();
-    if !alone {
+    let use_namespace = can_limit_link();
+    if !use_namespace {
         println!(
             "Limiting a link needs a network namespace (`unshare -n`, as root). Only migrations with \
              QEMU's bandwidth cap are measured, and none with disk mirroring."
         );
     }
-    let measure = |options: &[&str], file: Option<&PathBuf>| {
-        let mut command = if alone {
+    let measure = |flags: &[&str], file: Option<&PathBuf>| {
+        let mut command = if use_namespace {
             let mut command = program("unshare");
             command.arg("-n").arg(&bench);
             command
         } else {
             program(&bench)
         };
-        command.arg("hypervisor").args(options);
-        if alone {
+        command.arg("hypervisor").args(flags);
+        if use_namespace {
             command.arg("--links");
         }
         if let Some(path) = file {
@@ -74,15 +75,16 @@ pub fn run(options: &Options) -> Outcome {
     if !options.only_disks {
         measure(&[], options.write.as_ref())?;
     }
-    if alone {
+    if use_namespace {
         measure(&["--disks"], options.write_disks.as_ref())?;
     }
     Ok(())
 }
 
-fn network_of_its_own() -> bool {
-    let limited =
+/// Whether this process can create a network namespace and rate-limit its loopback interface.
+fn can_limit_link() -> bool {
+    let script =
         "ip link set lo up && tc qdisc add dev lo root tbf rate 80mbit burst 256k latency 100ms";
     let mut command: Command = program("unshare");
-    process::output(command.args(["-n", "sh", "-c", limited])).is_some()
+    process::output(command.args(["-n", "sh", "-c", script])).is_some()
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
-/// What the page is built from.
+/// The paths that the web app is built from.
 const WATCHED: [&str; 6] = [
     "crates",
     "src",
@@ -17,45 +17,45 @@ const WATCHED: [&str; 6] = [
 
 const INTERVAL: Duration = Duration::from_millis(300);
 
-/// Time stamps and lengths of all sources at one moment.
+/// The modification time and length of each source file at one moment.
 #[derive(PartialEq)]
-pub struct Sources(BTreeMap<PathBuf, (Option<SystemTime>, u64)>);
+pub struct SourceSnapshot(BTreeMap<PathBuf, (Option<SystemTime>, u64)>);
 
-impl Sources {
-    /// The sources of the page as they are now.
+impl SourceSnapshot {
+    /// Takes a snapshot of the watched paths.
     pub fn now() -> Self {
-        Self::of(WATCHED.iter().map(|name| crate::root().join(name)))
+        Self::scan(WATCHED.iter().map(|name| crate::root().join(name)))
     }
 
-    /// Returns once the sources differ from these and have been left alone for one interval.
+    /// Blocks until the sources differ from this snapshot and have been stable for one interval.
     pub fn wait_for_change(&self) {
-        let mut latest = Self::now();
+        let mut previous = Self::now();
         loop {
             std::thread::sleep(INTERVAL);
             let current = Self::now();
-            if current == latest && current != *self {
+            if current == previous && current != *self {
                 return;
             }
-            latest = current;
+            previous = current;
         }
     }
 
-    fn of(places: impl Iterator<Item = PathBuf>) -> Self {
+    fn scan(paths: impl Iterator<Item = PathBuf>) -> Self {
         let mut sources = Self(BTreeMap::new());
-        for place in places {
-            sources.add(&place);
+        for path in paths {
+            sources.add(&path);
         }
         sources
     }
 
-    fn add(&mut self, place: &Path) {
-        let Ok(about) = std::fs::metadata(place) else {
+    fn add(&mut self, path: &Path) {
+        let Ok(metadata) = std::fs::metadata(path) else {
             return;
         };
-        if about.is_file() {
+        if metadata.is_file() {
             self.0
-                .insert(place.to_owned(), (about.modified().ok(), about.len()));
-        } else if let Ok(entries) = std::fs::read_dir(place) {
+                .insert(path.to_owned(), (metadata.modified().ok(), metadata.len()));
+        } else if let Ok(entries) = std::fs::read_dir(path) {
             entries.flatten().for_each(|entry| self.add(&entry.path()));
         }
     }
@@ -66,17 +66,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_new_file_and_a_changed_file_are_noticed() {
+    fn detects_created_modified_and_deleted_files() {
         let folder = std::env::temp_dir().join(format!("headroom-watch-{}", std::process::id()));
         let inner = folder.join("inner");
         std::fs::create_dir_all(&inner).unwrap();
-        let look = || Sources::of([folder.clone()].into_iter());
-        let empty = look();
+        let snapshot = || SourceSnapshot::scan([folder.clone()].into_iter());
+        let empty = snapshot();
         std::fs::write(inner.join("a.rs"), "1").unwrap();
-        let one = look();
+        let created = snapshot();
         std::fs::write(inner.join("a.rs"), "12").unwrap();
-        let two = look();
+        let modified = snapshot();
         std::fs::remove_dir_all(&folder).unwrap();
-        assert!(empty != one && one != two && two != look());
+        assert!(empty != created && created != modified && modified != snapshot());
     }
 }

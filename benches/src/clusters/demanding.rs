@@ -3,27 +3,28 @@
 use headroom::model::{AfterFailure, Plan, PlatformId, VmMemory, VmOverhead};
 use headroom::units::Memory;
 
-use super::generated::{Hardware, unsettled};
-use super::settle;
+use super::generated::{Hardware, unplaced_cluster};
+use super::place_vms;
 use crate::random::Random;
 
-/// What makes a plan demanding.
+/// A plan that is expensive to assess.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Demanding {
-    /// 64 hosts and 3,000 VMs, each of another size.
+    /// 64 hosts and 3,000 VMs, each with a different size.
     Sizes,
     /// 32 hosts and 2,000 VMs with 200 anti-affinity groups of eight.
     Groups,
-    /// 32 hosts and 1,500 VMs, each with possible owners of its own.
+    /// 32 hosts and 1,500 VMs, each with a different set of possible owners.
     Owners,
-    /// 64 hosts and 8,000 VMs that fill 97 % of what two failures leave, and may be rearranged.
+    /// 64 hosts and 8,000 VMs that use 97% of the N+2 capacity, and may be rearranged after a
+    /// failure.
     Rearranged,
     /// 800 hosts and 100,000 VMs.
     Largest,
 }
 
 impl Demanding {
-    /// All of them.
+    /// All variants.
     pub const ALL: [Demanding; 5] = [
         Demanding::Sizes,
         Demanding::Groups,
@@ -32,7 +33,7 @@ impl Demanding {
         Demanding::Largest,
     ];
 
-    /// What it is called on the command line and in tables.
+    /// The name on the command line and in tables.
     pub fn name(self) -> &'static str {
         match self {
             Demanding::Sizes => "all-sizes",
@@ -43,46 +44,47 @@ impl Demanding {
         }
     }
 
-    /// The plan of this name.
-    pub fn named(name: &str) -> Option<Demanding> {
-        Demanding::ALL.into_iter().find(|one| one.name() == name)
+    /// The inverse of [`Self::name`].
+    pub fn from_name(name: &str) -> Option<Demanding> {
+        Demanding::ALL.into_iter().find(|case| case.name() == name)
     }
 
-    /// The plan, each VM on a host.
+    /// Builds the plan, with every VM placed on a host.
     pub fn plan(self) -> Plan {
         let mut plan = match self {
-            Demanding::Sizes => sizes(),
-            Demanding::Groups => groups(),
-            Demanding::Owners => owners(),
+            Demanding::Sizes => distinct_sizes(),
+            Demanding::Groups => many_groups(),
+            Demanding::Owners => distinct_owners(),
             Demanding::Rearranged => rearranged(),
             Demanding::Largest => largest(),
         };
-        settle(&mut plan);
+        place_vms(&mut plan);
         plan
     }
 }
 
-fn sizes() -> Plan {
-    let mut plan = unsettled(64, 3_000, Hardware::Alike);
-    for (at, vm) in (0..).zip(&mut plan.vms) {
-        // Less than half a GiB, and sizes are 2 GiB apart at least: no two become alike.
-        let memory = vm.memory.assigned().minus(Memory::from_kib(at * 128));
+fn distinct_sizes() -> Plan {
+    let mut plan = unplaced_cluster(64, 3_000, Hardware::Identical);
+    for (index, vm) in (0..).zip(&mut plan.vms) {
+        // The offset is below 0.5 GiB and flavors differ by at least 2 GiB, so all sizes are
+        // distinct.
+        let memory = vm.memory.assigned().minus(Memory::from_kib(index * 128));
         vm.memory = VmMemory::Static(memory);
     }
     plan
 }
 
-fn groups() -> Plan {
-    let mut plan = unsettled(32, 2_000, Hardware::Alike);
+fn many_groups() -> Plan {
+    let mut plan = unplaced_cluster(32, 2_000, Hardware::Identical);
     plan.policy.anti_affinity_is_hard = Some(true);
-    for (at, vm) in plan.vms.iter_mut().take(200 * 8).enumerate() {
-        vm.anti_affinity = Some(format!("group{}", at / 8));
+    for (index, vm) in plan.vms.iter_mut().take(200 * 8).enumerate() {
+        vm.anti_affinity = Some(format!("group{}", index / 8));
     }
     plan
 }
 
-fn owners() -> Plan {
-    let mut plan = unsettled(32, 1_500, Hardware::Alike);
+fn distinct_owners() -> Plan {
+    let mut plan = unplaced_cluster(32, 1_500, Hardware::Identical);
     let mut random = Random::new(1);
     for vm in &mut plan.vms {
         let owners = plan.hosts.iter().filter(|_| random.below(2) == 0);
@@ -92,7 +94,7 @@ fn owners() -> Plan {
 }
 
 fn rearranged() -> Plan {
-    let mut plan = unsettled(64, 8_000, Hardware::Alike);
+    let mut plan = unplaced_cluster(64, 8_000, Hardware::Identical);
     plan.policy.tolerate = Some(2);
     plan.policy.after_failure = Some(AfterFailure::Rearrange);
     plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
@@ -107,7 +109,7 @@ fn rearranged() -> Plan {
 fn largest() -> Plan {
     Plan {
         platform: PlatformId::KvmPacemaker,
-        ..unsettled(800, 100_000, Hardware::Alike)
+        ..unplaced_cluster(800, 100_000, Hardware::Identical)
     }
 }
 
@@ -121,18 +123,19 @@ mod tests {
     use super::Demanding;
 
     #[test]
-    fn no_two_vms_are_alike() {
-        let vms = super::sizes().vms;
+    fn sizes_and_owner_sets_are_distinct() {
+        let vms = super::distinct_sizes().vms;
         let sizes: BTreeSet<_> = vms.iter().map(|vm| vm.memory.assigned()).collect();
         assert_eq!(sizes.len(), 3_000);
-        let vms = super::owners().vms;
+        let vms = super::distinct_owners().vms;
         let owners: BTreeSet<_> = vms.iter().map(|vm| &vm.possible_owners).collect();
         assert_eq!(owners.len(), 1_500);
     }
 
-    /// Where members of groups restart first, large VMs find no room after hundreds of the losses of four hosts.
+    /// If group members restarted first, large VMs would not fit in hundreds of the four-host
+    /// failures.
     #[test]
-    fn small_groups_leave_room_for_large_vms() {
+    fn anti_affinity_groups_leave_capacity_for_large_vms() {
         let answers = assess(&Demanding::Groups.plan(), Effort::THOROUGH).answers;
         assert_eq!(answers.and_then(|answers| answers.tolerated()), Some(4));
     }

@@ -3,76 +3,83 @@
 use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 use headroom::units::{CpuRatio, Memory};
 
-use super::{STANDARD, settle};
+use super::{STANDARD, place_vms};
 use crate::random::Random;
 
 /// How the hosts of a cluster differ.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Hardware {
-    /// All alike.
-    Alike,
+    /// All hosts are the same.
+    Identical,
     /// Three generations, each larger than the one before.
     Generations,
-    /// Some with much memory, some with much CPU.
-    Unlike,
+    /// Memory-heavy hosts alternate with CPU-heavy ones.
+    Heterogeneous,
 }
 
 impl Hardware {
-    /// All of them.
-    pub const ALL: [Hardware; 3] = [Hardware::Alike, Hardware::Generations, Hardware::Unlike];
+    /// All variants.
+    pub const ALL: [Hardware; 3] = [
+        Hardware::Identical,
+        Hardware::Generations,
+        Hardware::Heterogeneous,
+    ];
 
-    /// What it is called on the command line and in tables.
+    /// The name on the command line and in tables.
     pub fn name(self) -> &'static str {
         match self {
-            Hardware::Alike => "alike",
+            Hardware::Identical => "alike",
             Hardware::Generations => "generations",
-            Hardware::Unlike => "unlike",
+            Hardware::Heterogeneous => "unlike",
         }
     }
 
-    /// The hardware of this name.
-    pub fn named(name: &str) -> Option<Hardware> {
-        Hardware::ALL.into_iter().find(|known| known.name() == name)
+    /// The inverse of [`Self::name`].
+    pub fn from_name(name: &str) -> Option<Hardware> {
+        Hardware::ALL
+            .into_iter()
+            .find(|hardware| hardware.name() == name)
     }
 }
 
-/// A cluster of so many hosts and VMs, each VM on a host, at about nine tenths of what
-/// remains after one failure.
+/// A cluster with every VM placed, whose hosts are sized so that about 90% of the N+1 capacity is
+/// used.
 pub fn cluster(hosts: u32, vms: u32, hardware: Hardware) -> Plan {
-    let mut plan = unsettled(hosts, vms, hardware);
-    settle(&mut plan);
+    let mut plan = unplaced_cluster(hosts, vms, hardware);
+    place_vms(&mut plan);
     plan
 }
 
-/// The same before its VMs have hosts.
-pub(super) fn unsettled(hosts: u32, vms: u32, hardware: Hardware) -> Plan {
+/// Like [`cluster`], but the VMs have no current hosts.
+pub(super) fn unplaced_cluster(hosts: u32, vms: u32, hardware: Hardware) -> Plan {
     let mut plan = Plan::empty("Benchmark", PlatformId::HyperV2022);
     plan.policy.vcpus_per_core = Some(CpuRatio::new(4));
     let mut random = Random::new(u64::from(vms));
-    let chosen: Vec<(u64, u32)> = (0..vms)
+    let vm_sizes: Vec<(u64, u32)> = (0..vms)
         .map(|_| {
-            let at = random.weighted(STANDARD.iter().map(|flavour| flavour.frequency));
-            (STANDARD[at].gib, STANDARD[at].vcpus)
+            let index = random.weighted(STANDARD.iter().map(|flavor| flavor.frequency));
+            (STANDARD[index].gib, STANDARD[index].vcpus)
         })
         .collect();
-    let memory: u64 = chosen.iter().map(|vm| vm.0).sum();
-    let vcpus: u64 = chosen.iter().map(|vm| u64::from(vm.1)).sum();
+    let total_gib: u64 = vm_sizes.iter().map(|vm| vm.0).sum();
+    let total_vcpus: u64 = vm_sizes.iter().map(|vm| u64::from(vm.1)).sum();
     let remaining = remaining_shares(hosts.max(2), hardware);
-    // Each VM has overhead and each host a reserve of a sixteenth: a fifth on top.
-    let gib = |share: u64| memory * 6 / 5 * share / remaining + share * 2 / 3;
-    let cores = |share: u64| vcpus * 11 / 40 * share / remaining + share / 6;
+    // Add a fifth to cover the VM overhead and the host reserve of one sixteenth.
+    let host_gib = |share: u64| total_gib * 6 / 5 * share / remaining + share * 2 / 3;
+    // 11/40 is four vCPUs per core, with a margin of 10%.
+    let host_cores = |share: u64| total_vcpus * 11 / 40 * share / remaining + share / 6;
     for host in 0..hosts {
-        let (memory, cpu) = shares(hardware, host);
+        let (memory_share, cpu_share) = shares(hardware, host);
         let name = format!("host{:03}", host + 1);
         plan.hosts.push(HostGroup::new(
             &name,
-            Memory::from_gib(gib(memory)),
-            cores(cpu) as u32,
+            Memory::from_gib(host_gib(memory_share)),
+            host_cores(cpu_share) as u32,
         ));
     }
-    for (at, (gib, vcpus)) in chosen.into_iter().enumerate() {
+    for (index, (gib, vcpus)) in vm_sizes.into_iter().enumerate() {
         plan.vms.push(VmGroup::new(
-            &format!("vm{:05}", at + 1),
+            &format!("vm{:05}", index + 1),
             Memory::from_gib(gib),
             vcpus,
         ));
@@ -80,27 +87,27 @@ pub(super) fn unsettled(hosts: u32, vms: u32, hardware: Hardware) -> Plan {
     plan
 }
 
-/// How large a host is in memory and CPU, in twelfths of a usual one.
+/// A host's `(memory, CPU)` size, in twelfths of a standard host.
 fn shares(hardware: Hardware, host: u32) -> (u64, u64) {
     match hardware {
-        Hardware::Alike => (12, 12),
+        Hardware::Identical => (12, 12),
         Hardware::Generations => {
             let share = [9, 12, 15][host as usize % 3];
             (share, share)
         }
-        // What a host has too much of is lost, so together they have more of both.
-        Hardware::Unlike if host.is_multiple_of(2) => (18, 10),
-        Hardware::Unlike => (10, 18),
+        // A host cannot use all of its surplus resource, so both sizes average more than 12.
+        Hardware::Heterogeneous if host.is_multiple_of(2) => (18, 10),
+        Hardware::Heterogeneous => (10, 18),
     }
 }
 
-/// The shares of what remains after one failure and is not lost.
+/// The usable shares that remain after the largest host fails.
 fn remaining_shares(hosts: u32, hardware: Hardware) -> u64 {
     match hardware {
-        Hardware::Unlike => u64::from(hosts - 1) * 12,
+        Hardware::Heterogeneous => u64::from(hosts - 1) * 12,
         _ => {
-            let of_memory = || (0..hosts).map(|host| shares(hardware, host).0);
-            of_memory().sum::<u64>() - of_memory().max().unwrap_or(0)
+            let memory_shares = || (0..hosts).map(|host| shares(hardware, host).0);
+            memory_shares().sum::<u64>() - memory_shares().max().unwrap_or(0)
         }
     }
 }

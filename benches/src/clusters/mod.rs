@@ -13,9 +13,9 @@ use headroom::model::{Plan, Service, Takeover};
 use headroom::placement::{self, Answer};
 use headroom::settings::Effort;
 
-/// A size of VM, and how frequent it is among others.
+/// A VM size and its relative frequency.
 #[derive(Debug, Clone, Copy)]
-pub struct Flavour {
+pub struct Flavor {
     /// Memory.
     pub gib: u64,
     /// Virtual CPUs.
@@ -24,47 +24,47 @@ pub struct Flavour {
     pub frequency: u64,
 }
 
-const fn flavour(gib: u64, vcpus: u32, frequency: u64) -> Flavour {
-    Flavour {
+const fn flavor(gib: u64, vcpus: u32, frequency: u64) -> Flavor {
+    Flavor {
         gib,
         vcpus,
         frequency,
     }
 }
 
-/// What usual clusters run.
-const STANDARD: [Flavour; 15] = [
-    flavour(2, 1, 16),
-    flavour(4, 2, 36),
-    flavour(8, 2, 40),
-    flavour(8, 4, 20),
-    flavour(16, 4, 32),
-    flavour(16, 8, 10),
-    flavour(32, 8, 18),
-    flavour(24, 4, 8),
-    flavour(12, 2, 6),
-    flavour(6, 2, 8),
-    flavour(64, 8, 8),
-    flavour(64, 16, 6),
-    flavour(96, 16, 2),
-    flavour(128, 16, 3),
-    flavour(48, 12, 2),
+/// The VM sizes of a typical cluster.
+const STANDARD: [Flavor; 15] = [
+    flavor(2, 1, 16),
+    flavor(4, 2, 36),
+    flavor(8, 2, 40),
+    flavor(8, 4, 20),
+    flavor(16, 4, 32),
+    flavor(16, 8, 10),
+    flavor(32, 8, 18),
+    flavor(24, 4, 8),
+    flavor(12, 2, 6),
+    flavor(6, 2, 8),
+    flavor(64, 8, 8),
+    flavor(64, 16, 6),
+    flavor(96, 16, 2),
+    flavor(128, 16, 3),
+    flavor(48, 12, 2),
 ];
 
-/// VMs of which few fit on a host.
-const LARGE: [Flavour; 7] = [
-    flavour(256, 32, 1),
-    flavour(192, 24, 1),
-    flavour(160, 20, 1),
-    flavour(128, 16, 1),
-    flavour(96, 12, 1),
-    flavour(64, 8, 1),
-    flavour(32, 4, 1),
+/// VM sizes so large that few fit on a host.
+const LARGE: [Flavor; 7] = [
+    flavor(256, 32, 1),
+    flavor(192, 24, 1),
+    flavor(160, 20, 1),
+    flavor(128, 16, 1),
+    flavor(96, 12, 1),
+    flavor(64, 8, 1),
+    flavor(32, 4, 1),
 ];
 
 /// Gives each VM the host that the solver chooses. An assessment may instead keep a host empty for
 /// the restart check, which would make the benchmarks easier.
-fn settle(plan: &mut Plan) {
+fn place_vms(plan: &mut Plan) {
     let Some(answers) = assess(plan, Effort::INTERACTIVE).answers else {
         return;
     };
@@ -73,8 +73,8 @@ fn settle(plan: &mut Plan) {
         Answer::Placed(planned) => planned.placement,
         _ => answers.placement.clone(),
     };
-    for (at, vm) in plan.vms.iter_mut().enumerate() {
-        let unit = answers.cluster.vms[at].unit;
+    for (index, vm) in plan.vms.iter_mut().enumerate() {
+        let unit = answers.cluster.vms[index].unit;
         let host = unit.and_then(|unit| placement.host_of(unit));
         vm.current_hosts = host
             .map(|host| answers.cluster.host_name(host))
@@ -83,31 +83,32 @@ fn settle(plan: &mut Plan) {
     }
 }
 
-/// What stands behind the name of a cluster that is divided between two sites.
-const DIVIDED: &str = "-in-two-sites";
+/// The name suffix that splits a cluster across two sites.
+const TWO_SITES_SUFFIX: &str = "-in-two-sites";
 
-/// The cluster of this name: a published or a demanding one's, or `HOSTSxVMS-HARDWARE` as in `64x8000-alike`; divided between two
-/// sites if `-in-two-sites` follows.
-pub fn named(name: &str) -> Option<Plan> {
-    if let Some(name) = name.strip_suffix(DIVIDED) {
-        return named(name).map(in_two_sites);
+/// Builds a cluster from its name, which is that of a [`Published`] or [`Demanding`] cluster, or
+/// `HOSTSxVMS-HARDWARE` as in `64x8000-alike`. The suffix `-in-two-sites` splits it across two
+/// sites.
+pub fn plan_by_name(name: &str) -> Option<Plan> {
+    if let Some(name) = name.strip_suffix(TWO_SITES_SUFFIX) {
+        return plan_by_name(name).map(in_two_sites);
     }
-    if let Some(published) = Published::named(name) {
+    if let Some(published) = Published::from_name(name) {
         return Some(published.plan(1));
     }
-    if let Some(demanding) = Demanding::named(name) {
+    if let Some(demanding) = Demanding::from_name(name) {
         return Some(demanding.plan());
     }
     let (size, hardware) = name.split_once('-')?;
     let (hosts, vms) = size.split_once('x')?;
-    let hardware = Hardware::named(hardware)?;
+    let hardware = Hardware::from_name(hardware)?;
     Some(cluster(hosts.parse().ok()?, vms.parse().ok()?, hardware))
 }
 
-/// The plan with every other group of hosts in a second site, and ten services.
+/// Alternates the host groups between two sites, and adds ten services of two VMs each.
 pub fn in_two_sites(mut plan: Plan) -> Plan {
-    for (at, host) in plan.hosts.iter_mut().enumerate() {
-        host.site = Some(["north", "south"][at % 2].to_owned());
+    for (index, host) in plan.hosts.iter_mut().enumerate() {
+        host.site = Some(["north", "south"][index % 2].to_owned());
     }
     let vms = plan.vms.iter().take(20).map(|vm| vm.name.clone());
     let vms: Vec<String> = vms.collect();
@@ -125,35 +126,37 @@ pub fn in_two_sites(mut plan: Plan) -> Plan {
 
 #[cfg(test)]
 mod tests {
-    use super::{Hardware, named};
-    use crate::questions::Prepared;
+    use super::{Hardware, plan_by_name};
+    use crate::operations::AssessedPlan;
     use headroom::placement::Answer;
     use headroom::survival::Verdict;
 
-    /// Otherwise there would be nothing to measure.
+    /// A cluster without failover capacity would make the benchmarks trivial.
     #[test]
-    fn any_host_of_a_measured_cluster_can_fail() {
+    fn benchmark_clusters_survive_any_host_failure() {
         for size in ["4x20", "8x100", "16x400", "64x1000"] {
             for hardware in Hardware::ALL {
                 let name = format!("{size}-{}", hardware.name());
-                let prepared = named(&name).and_then(Prepared::of).expect("a cluster");
-                assert_eq!(prepared.verdict(), Some(Verdict::Survives), "{name}");
+                let assessed = plan_by_name(&name)
+                    .and_then(AssessedPlan::new)
+                    .expect("a cluster");
+                assert_eq!(assessed.verdict(), Some(Verdict::Survives), "{name}");
                 assert!(
-                    matches!(prepared.answers.planned, Answer::Placed(_)),
+                    matches!(assessed.answers.planned, Answer::Placed(_)),
                     "{name}"
                 );
             }
         }
-        let prepared = named("few-large")
-            .and_then(Prepared::of)
+        let assessed = plan_by_name("few-large")
+            .and_then(AssessedPlan::new)
             .expect("a cluster");
-        assert_eq!(prepared.verdict(), Some(Verdict::Survives));
+        assert_eq!(assessed.verdict(), Some(Verdict::Survives));
     }
 
     #[test]
-    fn what_is_no_cluster_is_not_named() {
+    fn rejects_invalid_cluster_names() {
         for name in ["", "64x8000", "64x8000-odd", "axb-alike", "large"] {
-            assert!(named(name).is_none(), "{name}");
+            assert!(plan_by_name(name).is_none(), "{name}");
         }
     }
 }

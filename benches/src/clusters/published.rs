@@ -6,43 +6,43 @@
 use headroom::model::{HostGroup, Plan, PlatformId, ProbeVm, VmGroup, VmOverhead};
 use headroom::units::{CpuRatio, Memory};
 
-use super::{Flavour, LARGE, STANDARD, settle};
+use super::{Flavor, LARGE, STANDARD, place_vms};
 use crate::random::Random;
 
-/// A cluster of this kind.
+/// A combination of VM sizes and host hardware.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Published {
-    /// VMs of a sixteenth to half of a host, hosts of 512 GiB.
+    /// Hosts of 512 GiB, with VMs from 1/16 to 1/2 of a host.
     FewLarge,
-    /// VMs of a seventieth to a ninth of a host, hosts of 2.3 TiB.
+    /// Hosts of 2.3 TiB, with VMs from 1/70 to 1/9 of a host.
     MidLarge,
-    /// Usual VMs, hosts of 512 GiB.
+    /// Hosts of 512 GiB, with typical VMs.
     StandardSmall,
-    /// Usual VMs, hosts of 2.3 TiB.
+    /// Hosts of 2.3 TiB, with typical VMs.
     Standard,
-    /// Usual VMs, three generations of hosts.
+    /// Three generations of hosts, with typical VMs.
     Generations,
-    /// Usual VMs, some hosts with much memory and some with much CPU.
-    Unlike,
+    /// Memory-heavy and CPU-heavy hosts, with typical VMs.
+    Heterogeneous,
 }
 
-/// Memory in GiB and threads of a host, as it is bought.
-type Bought = (u64, u32);
+/// A host's installed memory in GiB, and its thread count.
+type HostSpec = (u64, u32);
 
 const HOSTS: u32 = 64;
 
 impl Published {
-    /// All of them.
+    /// All variants.
     pub const ALL: [Published; 6] = [
         Published::FewLarge,
         Published::MidLarge,
         Published::StandardSmall,
         Published::Standard,
         Published::Generations,
-        Published::Unlike,
+        Published::Heterogeneous,
     ];
 
-    /// What it is called on the command line and in tables.
+    /// The name on the command line and in tables.
     pub fn name(self) -> &'static str {
         match self {
             Published::FewLarge => "few-large",
@@ -50,43 +50,43 @@ impl Published {
             Published::StandardSmall => "standard-small",
             Published::Standard => "standard",
             Published::Generations => "standard-generations",
-            Published::Unlike => "standard-unlike",
+            Published::Heterogeneous => "standard-unlike",
         }
     }
 
-    /// The cluster of this name.
-    pub fn named(name: &str) -> Option<Published> {
+    /// The inverse of [`Self::name`].
+    pub fn from_name(name: &str) -> Option<Published> {
         Published::ALL
             .into_iter()
-            .find(|known| known.name() == name)
+            .find(|cluster| cluster.name() == name)
     }
 
-    fn hosts(self) -> &'static [Bought] {
+    fn host_specs(self) -> &'static [HostSpec] {
         match self {
             Published::FewLarge | Published::StandardSmall => &[(512, 192)],
             Published::MidLarge | Published::Standard => &[(2304, 640)],
             Published::Generations => &[(1152, 384), (2304, 640), (3072, 768)],
-            Published::Unlike => &[(3072, 448), (1536, 832)],
+            Published::Heterogeneous => &[(3072, 448), (1536, 832)],
         }
     }
 
-    fn flavours(self) -> &'static [Flavour] {
+    fn flavors(self) -> &'static [Flavor] {
         match self {
             Published::FewLarge | Published::MidLarge => &LARGE,
             _ => &STANDARD,
         }
     }
 
-    /// How much of what remains after one failure is used, in percent.
-    fn percent(self) -> u64 {
+    /// The percentage of the N+1 capacity to fill.
+    fn load_percent(self) -> u64 {
         match self {
-            // On unlike hosts much more would fit by the sums than really fits.
-            Published::Unlike => 70,
+            // On heterogeneous hosts, the total capacity greatly overstates how much fits.
+            Published::Heterogeneous => 70,
             _ => 90,
         }
     }
 
-    /// The cluster, each VM on a host.
+    /// Builds the plan, with every VM placed on a host.
     pub fn plan(self, seed: u64) -> Plan {
         let mut plan = Plan::empty("Benchmark", PlatformId::KvmPacemaker);
         plan.policy.vcpus_per_core = Some(CpuRatio::new(1));
@@ -95,62 +95,62 @@ impl Published {
             memory: vm_memory(32, 8),
             vcpus: 8,
         });
-        let bought = self.hosts();
+        let specs = self.host_specs();
         for host in 0..HOSTS {
-            let (gib, threads) = bought[host as usize % bought.len()];
-            let (mib, vcpus) = usable(gib, threads);
+            let (gib, threads) = specs[host as usize % specs.len()];
+            let (mib, vcpus) = usable_capacity(gib, threads);
             let name = format!("host{:03}", host + 1);
             let mut group = HostGroup::new(&name, Memory::from_mib(mib), vcpus);
             group.reserve = Some(Memory::ZERO);
             plan.hosts.push(group);
         }
-        for (at, flavour) in self.fill(&plan, seed).into_iter().enumerate() {
+        for (index, flavor) in self.random_vms(&plan, seed).into_iter().enumerate() {
             plan.vms.push(VmGroup::new(
-                &format!("vm{:05}", at + 1),
-                vm_memory(flavour.gib, flavour.vcpus),
-                flavour.vcpus,
+                &format!("vm{:05}", index + 1),
+                vm_memory(flavor.gib, flavor.vcpus),
+                flavor.vcpus,
             ));
         }
-        settle(&mut plan);
+        place_vms(&mut plan);
         plan
     }
 
-    /// Random VMs until one more would exceed the share in some dimension.
-    fn fill(self, plan: &Plan, seed: u64) -> Vec<Flavour> {
-        let remaining = |amount: fn(&HostGroup) -> u64| {
-            let all: u64 = plan.hosts.iter().map(amount).sum();
+    /// Draws VMs until 60 of them have been rejected for exceeding the target memory or CPU load.
+    fn random_vms(self, plan: &Plan, seed: u64) -> Vec<Flavor> {
+        let limit = |amount: fn(&HostGroup) -> u64| {
+            let total: u64 = plan.hosts.iter().map(amount).sum();
             let largest = plan.hosts.iter().map(amount).max().unwrap_or(0);
-            (all - largest) * self.percent() / 100
+            (total - largest) * self.load_percent() / 100
         };
-        let most_memory = remaining(|host| host.memory.kib());
-        let most_vcpus = remaining(|host| u64::from(host.cores));
+        let max_memory = limit(|host| host.memory.kib());
+        let max_vcpus = limit(|host| u64::from(host.cores));
         let (mut memory, mut vcpus) = (0, 0);
         let mut random = Random::new(seed);
-        let mut chosen = Vec::new();
+        let mut vms = Vec::new();
         let mut misses = 0;
         while misses < 60 {
-            let at = random.weighted(self.flavours().iter().map(|flavour| flavour.frequency));
-            let drawn = self.flavours()[at];
-            let more_memory = memory + vm_memory(drawn.gib, drawn.vcpus).kib();
-            let more_vcpus = vcpus + u64::from(drawn.vcpus);
-            if more_memory > most_memory || more_vcpus > most_vcpus {
+            let index = random.weighted(self.flavors().iter().map(|flavor| flavor.frequency));
+            let flavor = self.flavors()[index];
+            let new_memory = memory + vm_memory(flavor.gib, flavor.vcpus).kib();
+            let new_vcpus = vcpus + u64::from(flavor.vcpus);
+            if new_memory > max_memory || new_vcpus > max_vcpus {
                 misses += 1;
                 continue;
             }
-            (memory, vcpus) = (more_memory, more_vcpus);
-            chosen.push(drawn);
+            (memory, vcpus) = (new_memory, new_vcpus);
+            vms.push(flavor);
         }
-        chosen
+        vms
     }
 }
 
-/// What such a host leaves to VMs: MiB and vCPUs.
-fn usable(gib: u64, threads: u32) -> (u64, u32) {
+/// The MiB and vCPUs that remain for VMs after the host's reserve.
+fn usable_capacity(gib: u64, threads: u32) -> (u64, u32) {
     let mib = gib * 1024;
     (mib - mib / 50 - 4096, threads - 4)
 }
 
-/// What such a VM needs, hypervisor included.
+/// A VM's memory, including hypervisor overhead.
 fn vm_memory(gib: u64, vcpus: u32) -> Memory {
     Memory::from_mib(gib * 1024 + 96 + 8 * u64::from(vcpus) + 2 * gib)
 }

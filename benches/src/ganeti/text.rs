@@ -1,21 +1,22 @@
 //! Writes a cluster in Ganeti's text format.
 //!
-//! Source: Ganeti `man/htools.rst`, the text backend. Five sections with an empty line between them: groups, nodes,
-//! instances, tags of the cluster, policies.
+//! The format has five sections, separated by empty lines: groups, nodes, instances, cluster tags
+//! and policies. See the text backend in Ganeti's `man/htools.rst`.
 
 use headroom::assess::Answers;
 use headroom::cluster::{Dimension, HostIndex};
 
-/// More disk in MiB, more cores and more spindles than anything needs.
+/// Disk space (in MiB), cores and spindles are set so high that they never limit a placement.
 const PLENTY_OF_DISK: u64 = 1 << 28;
 const PLENTY_OF_CORES: u64 = 4_096;
 const PLENTY_OF_SPINDLES: u64 = 1 << 20;
 
-/// Standard, least and most of an instance: memory, CPUs, disk, disks, networks, spindles. Then what disks may be,
-/// and the ratios of vCPUs to cores and of instances to spindles.
+/// The instance policy. It starts with the standard, minimum and maximum instance size, each as
+/// memory, CPUs, disk size, disk count, NICs and spindles. The disk templates, the vCPU ratio and
+/// the spindle ratio follow.
 const POLICY: &str = "|128,1,1024,1,1,1|128,1,1,0,0,1;1048576,512,1048576,16,8,12|ext|4.0|32.0\n";
 
-/// So many equal nodes without instances.
+/// A cluster of identical nodes without instances.
 pub fn empty(nodes: usize, mib: u64) -> String {
     let node = |number| Node {
         name: format!("node{number:03}"),
@@ -25,9 +26,9 @@ pub fn empty(nodes: usize, mib: u64) -> String {
     write(&(0..nodes).map(node).collect::<Vec<_>>(), &[])
 }
 
-/// A cluster with its placement, and with so many percent of the memory that this leaves free on each node.
-/// `None`: some VM has no host.
-pub fn of(answers: &Answers, percent: u64) -> Option<String> {
+/// Writes a cluster with its placement. Each node is shrunk to keep `free_percent` of its free
+/// memory. Returns `None` if a VM is unplaced.
+pub fn from_answers(answers: &Answers, free_percent: u64) -> Option<String> {
     let cluster = &answers.cluster;
     let mut used = vec![0; cluster.hosts.len()];
     let mut instances = Vec::new();
@@ -40,7 +41,7 @@ pub fn of(answers: &Answers, percent: u64) -> Option<String> {
     }
     let nodes = cluster.host_indices().zip(&used).map(|(host, used)| {
         let mib = cluster.host(host).capacity[Dimension::Memory] as u64 / 1024;
-        let free = mib.saturating_sub(*used) * percent / 100;
+        let free = mib.saturating_sub(*used) * free_percent / 100;
         Node {
             name: node_name(host),
             memory: used + free,
@@ -52,8 +53,9 @@ pub fn of(answers: &Answers, percent: u64) -> Option<String> {
 
 struct Node {
     name: String,
-    /// MiB.
+    /// The total memory in MiB.
     memory: u64,
+    /// The free memory in MiB.
     free: u64,
 }
 
@@ -88,25 +90,25 @@ mod tests {
     use headroom::format::import::ganeti;
     use headroom::settings::Effort;
     use headroom::survival::{self, Verdict};
-    use headroom_bench::clusters::named;
-    use headroom_bench::questions::Prepared;
+    use headroom_bench::clusters::plan_by_name;
+    use headroom_bench::operations::AssessedPlan;
 
     #[test]
-    fn a_described_cluster_is_the_same_cluster() {
-        let prepared = named("8x100-generations")
-            .and_then(Prepared::of)
+    fn cluster_round_trips_through_the_importer() {
+        let assessed = plan_by_name("8x100-generations")
+            .and_then(AssessedPlan::new)
             .expect("a cluster");
-        let text = super::of(&prepared.answers, 100).expect("all VMs have hosts");
+        let text = super::from_answers(&assessed.answers, 100).expect("all VMs have hosts");
         let opened = ganeti::open(&text).expect("Ganeti's format");
-        let described = Prepared::of(opened.plan).expect("no errors");
-        assert_eq!(described.answers.cluster.hosts.len(), 8);
-        assert_eq!(described.answers.placement, prepared.answers.placement);
-        let level = survival::level(&described.answers.situation(), 1, Effort::INTERACTIVE);
+        let imported = AssessedPlan::new(opened.plan).expect("no errors");
+        assert_eq!(imported.answers.cluster.hosts.len(), 8);
+        assert_eq!(imported.answers.placement, assessed.answers.placement);
+        let level = survival::level(&imported.answers.placement_state(), 1, Effort::INTERACTIVE);
         assert_eq!(level.verdict, Verdict::Survives);
     }
 
     #[test]
-    fn empty_nodes_open_without_problems() {
+    fn empty_cluster_imports_without_problems() {
         let opened = ganeti::open(&super::empty(3, 4096)).expect("Ganeti's format");
         assert_eq!(opened.problems, []);
         assert_eq!(opened.plan.host_count(), 3);

@@ -4,7 +4,7 @@ use std::io::Write;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// Of an instance that hspace adds.
+/// The vCPU count of each instance that `hspace` adds.
 pub const VCPUS: u32 = 4;
 
 /// A program of Ganeti's htools.
@@ -12,7 +12,7 @@ pub const VCPUS: u32 = 4;
 pub enum Tool {
     /// Counts instances that can be added.
     Hspace,
-    /// Counts nodes that cannot fail.
+    /// Counts nodes whose failure leaves an instance down.
     Hcheck,
 }
 
@@ -32,14 +32,14 @@ pub fn is_installed(tool: Tool) -> bool {
     command.status().is_ok_and(|status| status.success())
 }
 
-/// The cluster that hspace is asked about.
+/// The arguments and standard input that describe a cluster to `hspace`.
 pub struct Request {
     arguments: [String; 2],
     text: String,
 }
 
 impl Request {
-    /// Equal nodes without instances; disks and spindles are no limit.
+    /// Identical nodes without instances, and with ample disk space and spindles.
     pub fn simulated(nodes: usize, mib: u64) -> Request {
         Request {
             arguments: [
@@ -50,8 +50,8 @@ impl Request {
         }
     }
 
-    /// What the text describes.
-    pub fn described(text: &str) -> Request {
+    /// A cluster in Ganeti's text format.
+    pub fn from_text(text: &str) -> Request {
         Request {
             arguments: ["--text-data".to_owned(), "/dev/stdin".to_owned()],
             text: text.to_owned(),
@@ -59,28 +59,30 @@ impl Request {
     }
 }
 
-/// How many instances of so many MiB can be added, and how long hspace took.
+/// Returns how many instances of `mib` can be added, and the run time of `hspace`.
 pub fn hspace(request: &Request, mib: u64) -> Option<(u64, Duration)> {
     let mut command = Command::new(Tool::Hspace.program());
     command.args(&request.arguments);
     command.args(["--disk-template", "ext", "--machine-readable=yes"]);
     command.arg(format!("--standard-alloc=1024,{mib},{VCPUS}"));
-    // Its other count cannot be switched off; instances below the least size end it at once.
+    // Tiered allocation cannot be disabled, but a size below the policy minimum ends it
+    // immediately.
     command.arg("--tiered-alloc=1,1,1");
     let (output, time) = run(&mut command, &request.text)?;
-    Some((value(&output, "HTS_ALLOC_INSTANCES")?, time))
+    Some((parse_value(&output, "HTS_ALLOC_INSTANCES")?, time))
 }
 
 /// How many nodes cannot fail without leaving an instance down, and how long hcheck took.
 pub fn hcheck(text: &str) -> Option<(u64, Duration)> {
     let mut command = Command::new(Tool::Hcheck.program());
     command.args(["--text-data", "/dev/stdin"]);
-    // Only the check, without looking for moves that would cure it.
+    // Run only the check, without simulating a rebalance.
     command.args(["--no-simulation", "--machine-readable=yes"]);
     let (output, time) = run(&mut command, text)?;
-    Some((value(&output, "HCHECK_INIT_CLUSTER_GN1_FAIL")?, time))
+    Some((parse_value(&output, "HCHECK_INIT_CLUSTER_GN1_FAIL")?, time))
 }
 
+/// Runs a command with `text` as its input. Returns its output and run time.
 fn run(command: &mut Command, text: &str) -> Option<(String, Duration)> {
     let start = Instant::now();
     let mut child = command
@@ -96,7 +98,7 @@ fn run(command: &mut Command, text: &str) -> Option<(String, Duration)> {
 }
 
 /// The number after `key=` on a line of its own.
-fn value(output: &str, key: &str) -> Option<u64> {
+fn parse_value(output: &str, key: &str) -> Option<u64> {
     let mut lines = output.lines();
     lines.find_map(|line| {
         line.strip_prefix(key)?
@@ -109,12 +111,12 @@ fn value(output: &str, key: &str) -> Option<u64> {
 
 #[cfg(test)]
 mod tests {
-    use super::value;
+    use super::parse_value;
 
     #[test]
-    fn a_value_is_found_by_its_whole_key() {
+    fn matches_the_whole_key() {
         let output = "HTS_ALLOC_INSTANCES_MORE=7\nHTS_ALLOC_INSTANCES=441\nHTS_OK=1\n";
-        assert_eq!(value(output, "HTS_ALLOC_INSTANCES"), Some(441));
-        assert_eq!(value(output, "HTS_NONE"), None);
+        assert_eq!(parse_value(output, "HTS_ALLOC_INSTANCES"), Some(441));
+        assert_eq!(parse_value(output, "HTS_NONE"), None);
     }
 }

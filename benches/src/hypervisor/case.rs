@@ -8,59 +8,65 @@ use headroom::model::platform::StopRule;
 use headroom::model::{MigrationMethod, PlatformId};
 use headroom::units::{ByteRate, Memory, Percent};
 
-/// What the loopback carries without a limit.
+/// The throughput of the loopback interface without a rate limit.
 const LOOPBACK: ByteRate = ByteRate::from_megabytes(2200);
-/// Ticks of the guest in a second.
-pub const TICKS: f64 = 200.0;
+/// The frequency of the guest's timer.
+pub const TICKS_PER_SECOND: f64 = 200.0;
 
-/// What limits a migration.
+/// The mechanism that limits a migration's bandwidth.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Limited {
-    /// A link: a token bucket on the loopback of a network of its own.
+pub enum Bottleneck {
+    /// A simulated link, using a token bucket on the loopback interface of a network namespace.
     Link,
-    /// QEMU's max-bandwidth.
+    /// QEMU's `max-bandwidth` parameter.
     Cap,
 }
 
-/// One migration.
+/// The parameters of one migration.
 #[derive(Debug, Clone, Copy)]
 pub struct Case {
-    pub limited: Limited,
+    pub bottleneck: Bottleneck,
     pub pattern: Pattern,
+    /// The memory that the guest fills with random data at boot.
     pub fill_mib: u64,
+    /// The part of that memory that the guest keeps dirtying.
     pub window_mib: u64,
     pub pages_per_tick: u64,
-    pub megabytes: u64,
+    /// The bandwidth in MB/s.
+    pub bandwidth: u64,
+    /// QEMU's downtime limit.
     pub downtime_ms: u64,
     pub auto_converge: bool,
 }
 
-/// What was measured; times in ms.
+/// The measurements of one migration.
 #[derive(Debug, Clone, Copy)]
-pub struct Measured {
-    /// Changed while the VM migrated, in MB/s.
-    pub dirty: f64,
-    /// Total time, downtime and blackout; `None`: not within the time given.
-    pub ended: Option<[f64; 3]>,
-    /// How busy the machine was.
+pub struct Measurement {
+    /// The rate at which the guest dirtied memory during the migration, in MB/s.
+    pub dirty_rate: f64,
+    /// The total time, the downtime that QEMU reports, and the blackout from `STOP` on the source
+    /// to `RESUME` on the target. `None` if the migration timed out.
+    pub times_ms: Option<[f64; 3]>,
+    /// The machine's load average.
     pub load: f64,
 }
 
 #[rustfmt::skip]
 const fn case(
-    limited: Limited, pattern: Pattern, [fill_mib, window_mib, pages_per_tick]: [u64; 3],
-    megabytes: u64, downtime_ms: u64,
+    bottleneck: Bottleneck, pattern: Pattern, [fill_mib, window_mib, pages_per_tick]: [u64; 3],
+    bandwidth: u64, downtime_ms: u64,
 ) -> Case {
     Case {
-        limited, pattern, fill_mib, window_mib, pages_per_tick, megabytes, downtime_ms,
+        bottleneck, pattern, fill_mib, window_mib, pages_per_tick, bandwidth, downtime_ms,
         auto_converge: false,
     }
 }
 
-use self::Limited::{Cap, Link};
+use self::Bottleneck::{Cap, Link};
 use Pattern::{Random, Sequential};
 
-/// The grid: sizes, windows, rates, links and limits that lie apart.
+/// Cases that cover a wide range of sizes, working sets, dirty rates, bandwidths and downtime
+/// limits.
 #[rustfmt::skip]
 pub const GRID: [Case; 20] = [
     case(Link, Sequential, [32, 8, 5], 20, 300),
@@ -86,37 +92,37 @@ pub const GRID: [Case; 20] = [
 ];
 
 impl Case {
-    /// Memory of the VM: 32 MiB are never touched.
+    /// The VM's memory, including 32 MiB that the guest never touches.
     pub fn memory_mib(&self) -> u64 {
         self.fill_mib + 32
     }
 
-    /// The rate that the guest is told, in MB/s.
-    pub fn nominal(&self) -> f64 {
-        self.pages_per_tick as f64 * TICKS * 4096.0 / 1e6
+    /// The dirty rate that the guest is configured for, in MB/s.
+    pub fn nominal_dirty_rate(&self) -> f64 {
+        self.pages_per_tick as f64 * TICKS_PER_SECOND * 4096.0 / 1e6
     }
 
-    /// What the model says, if the guest changes memory at this rate, in MB/s.
-    pub fn predicted(&self, dirty: f64) -> Outcome {
-        outcome(&self.migration(dirty))
+    /// The model's prediction for a dirty rate in MB/s.
+    pub fn predicted(&self, dirty_rate: f64) -> Outcome {
+        outcome(&self.migration(dirty_rate))
     }
 
-    /// The model's input for that rate.
-    pub fn migration(&self, dirty: f64) -> Migration {
+    /// The model's input for a dirty rate in MB/s.
+    pub fn migration(&self, dirty_rate: f64) -> Migration {
         let facts = PlatformId::KvmPacemaker.facts();
-        let goodput = ByteRate::from_megabytes(self.megabytes);
+        let goodput = ByteRate::from_megabytes(self.bandwidth);
         Migration {
             in_use: Memory::from_mib(self.fill_mib),
             assigned: Memory::from_mib(self.memory_mib()),
             writer: Writer {
                 pattern: self.pattern,
-                rate: ByteRate::from_bytes_per_second((dirty * 1e6) as u64),
+                rate: ByteRate::from_bytes_per_second((dirty_rate * 1e6) as u64),
                 working_set: Memory::from_mib(self.window_mib),
             },
             goodput,
-            final_goodput: match self.limited {
-                Limited::Link => goodput,
-                Limited::Cap => LOOPBACK,
+            final_goodput: match self.bottleneck {
+                Bottleneck::Link => goodput,
+                Bottleneck::Cap => LOOPBACK,
             },
             rule: StopRule {
                 remaining_fits: Some(Duration::from_millis(self.downtime_ms)),
@@ -129,7 +135,7 @@ impl Case {
             compression: Percent::HUNDRED,
             delta_ratio: Percent::HUNDRED,
             zero_page: Duration::from_nanos(200),
-            tick: Some(Duration::from_secs_f64(1.0 / TICKS)),
+            tick: Some(Duration::from_secs_f64(1.0 / TICKS_PER_SECOND)),
             rises: None,
             rest: None,
         }

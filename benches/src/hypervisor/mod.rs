@@ -14,32 +14,36 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use case::{Case, GRID, Limited, Measured};
+use case::{Bottleneck, Case, GRID, Measurement};
 use headroom::migration::Outcome;
 use headroom::migration::dirtying::Pattern;
 
 use crate::table::Table;
 
-/// The first line of the file of measured migrations.
+/// The header of the CSV output.
 const COLUMNS: &str = "limited,pattern,memory_mib,fill_mib,window_mib,dirty_mb_s,goodput_mb_s,\
                        downtime_limit_ms,auto_converge,load,total_ms,downtime_ms,blackout_ms";
 
-/// Measures a grid, prints the errors and writes the rows to a file, if one is named.
+/// Measures a grid of migrations, prints the model's errors, and writes the rows to `file` if
+/// given.
+///
+/// `links` includes the cases that rate-limit the loopback interface. `disks` selects the grid with
+/// disk mirroring.
 pub fn run(links: bool, disks: bool, file: Option<&Path>) -> Result<(), String> {
     let folder = std::env::temp_dir().join(format!("headroom-qemu-{}", std::process::id()));
-    fs::create_dir_all(&folder).map_err(|problem| problem.to_string())?;
+    fs::create_dir_all(&folder).map_err(|error| error.to_string())?;
     if links {
         qemu::run(Command::new("ip").args(["link", "set", "lo", "up"]))?;
     }
-    let text = if disks {
+    let csv = if disks {
         mirror::run(&folder)
     } else {
         Ok(measure_memory(links, &folder))
     };
     let _ = fs::remove_dir_all(&folder);
-    let text = text?;
+    let csv = csv?;
     match file {
-        Some(path) => fs::write(path, text).map_err(|problem| problem.to_string()),
+        Some(path) => fs::write(path, csv).map_err(|error| error.to_string()),
         None => Ok(()),
     }
 }
@@ -62,82 +66,86 @@ fn measure_memory(links: bool, folder: &Path) -> String {
             ("error ms", 10),
         ],
     );
-    let mut text = format!("{COLUMNS}\n");
-    let mut errors = Errors::default();
+    let mut csv = format!("{COLUMNS}\n");
+    let mut errors = ModelErrors::default();
     for case in GRID
         .iter()
-        .filter(|case| links || case.limited == Limited::Cap)
+        .filter(|case| links || case.bottleneck == Bottleneck::Cap)
     {
         let measured = match qemu::measure(case, folder) {
             Ok(measured) => measured,
-            Err(problem) => {
-                eprintln!("not measured: {problem}");
+            Err(error) => {
+                eprintln!("not measured: {error}");
                 continue;
             }
         };
-        table.row(&errors.row(case, &measured));
-        write_row(&mut text, case, &measured);
+        table.row(&errors.record(case, &measured));
+        write_row(&mut csv, case, &measured);
     }
     errors.print();
-    text
+    csv
 }
 
-/// The errors so far: total in percent and blackout in ms, by what limits.
+/// Accumulates the differences between predictions and measurements.
 #[derive(Default)]
-struct Errors {
+struct ModelErrors {
+    /// The absolute errors of link-limited cases, as `[total time in percent, blackout in ms]`.
     link: [Vec<f64>; 2],
+    /// The same errors for cases limited by QEMU's bandwidth cap.
     cap: [Vec<f64>; 2],
-    verdicts: u32,
-    right: u32,
+    cases: u32,
+    /// The number of cases whose convergence was predicted correctly.
+    correct: u32,
 }
 
-impl Errors {
-    fn row(&mut self, case: &Case, measured: &Measured) -> Vec<String> {
-        // Auto-converge slows the guest, so its own rate counts.
-        let dirty = if case.auto_converge {
-            case.nominal()
+impl ModelErrors {
+    /// Records the errors of one case, and returns its table cells.
+    fn record(&mut self, case: &Case, measured: &Measurement) -> Vec<String> {
+        // Auto-converge throttles the guest, and the model needs the unthrottled rate.
+        let dirty_rate = if case.auto_converge {
+            case.nominal_dirty_rate()
         } else {
-            measured.dirty
+            measured.dirty_rate
         };
-        let outcome = case.predicted(dirty);
-        let ends = !matches!(outcome, Outcome::DoesNotConverge(_));
-        self.verdicts += 1;
-        self.right += u32::from(ends == measured.ended.is_some());
+        let outcome = case.predicted(dirty_rate);
+        let converges = !matches!(outcome, Outcome::DoesNotConverge(_));
+        self.cases += 1;
+        self.correct += u32::from(converges == measured.times_ms.is_some());
         let mut cells = vec![
-            match (case.limited, case.auto_converge) {
-                (Limited::Link, false) => "link",
-                (Limited::Link, true) => "link, slowed",
-                (Limited::Cap, _) => "bandwidth",
+            match (case.bottleneck, case.auto_converge) {
+                (Bottleneck::Link, false) => "link",
+                (Bottleneck::Link, true) => "link, slowed",
+                (Bottleneck::Cap, _) => "bandwidth",
             }
             .to_owned(),
             pattern(case.pattern).to_owned(),
             case.fill_mib.to_string(),
             case.window_mib.to_string(),
-            format!("{dirty:.1}"),
-            case.megabytes.to_string(),
+            format!("{dirty_rate:.1}"),
+            case.bandwidth.to_string(),
             case.downtime_ms.to_string(),
         ];
-        let (Some([total, _, blackout]), Some(times)) = (measured.ended, outcome.times()) else {
-            let word = |ends| if ends { "ends" } else { "does not end" };
-            let (found, said) = (word(measured.ended.is_some()), word(ends));
-            cells.push(format!("{found}, predicted: {said}"));
+        let (Some([total, _, blackout]), Some(times)) = (measured.times_ms, outcome.times()) else {
+            let label = |converges| if converges { "ends" } else { "does not end" };
+            let (actual, predicted) = (label(measured.times_ms.is_some()), label(converges));
+            cells.push(format!("{actual}, predicted: {predicted}"));
             return cells;
         };
-        let percent = (times.source_total.as_secs_f64() * 1e3 / total - 1.0) * 100.0;
-        let ms = times.downtime.as_secs_f64() * 1e3 - blackout;
+        let total_error_percent = (times.source_total.as_secs_f64() * 1e3 / total - 1.0) * 100.0;
+        let blackout_error_ms = times.downtime.as_secs_f64() * 1e3 - blackout;
         if !case.auto_converge {
-            let [totals, blackouts] = match case.limited {
-                Limited::Link => &mut self.link,
-                Limited::Cap => &mut self.cap,
+            let [totals, blackouts] = match case.bottleneck {
+                Bottleneck::Link => &mut self.link,
+                Bottleneck::Cap => &mut self.cap,
             };
-            totals.push(percent.abs());
-            blackouts.push(ms.abs());
+            totals.push(total_error_percent.abs());
+            blackouts.push(blackout_error_ms.abs());
         }
         cells.extend([
             format!("{total:.0}"),
-            format!("{percent:+.1}"),
+            format!("{total_error_percent:+.1}"),
             format!("{blackout:.0}"),
-            format!("{ms:+.0}"),
+            format!("{blackout_error_ms:+.0}"),
         ]);
         cells
     }
@@ -145,21 +153,21 @@ impl Errors {
     fn print(&mut self) {
         println!();
         for (name, errors) in [("link", &mut self.link), ("bandwidth", &mut self.cap)] {
-            let [total, blackout] = errors.each_mut().map(|values| median_and_most(values));
+            let [total, blackout] = errors.each_mut().map(|values| median_and_max(values));
             println!(
                 "limited by {name}: total error {:.1}% (median), {:.1}% (worst); \
                  blackout error {:.0} ms, {:.0} ms",
                 total.0, total.1, blackout.0, blackout.1
             );
         }
-        println!("verdicts: {} of {} right", self.right, self.verdicts);
+        println!("verdicts: {} of {} right", self.correct, self.cases);
     }
 }
 
-fn median_and_most(values: &mut [f64]) -> (f64, f64) {
+fn median_and_max(values: &mut [f64]) -> (f64, f64) {
     values.sort_by(f64::total_cmp);
-    let middle = values.get(values.len() / 2).copied().unwrap_or_default();
-    (middle, values.last().copied().unwrap_or_default())
+    let median = values.get(values.len() / 2).copied().unwrap_or_default();
+    (median, values.last().copied().unwrap_or_default())
 }
 
 fn pattern(pattern: Pattern) -> &'static str {
@@ -170,29 +178,29 @@ fn pattern(pattern: Pattern) -> &'static str {
     }
 }
 
-fn write_row(text: &mut String, case: &Case, measured: &Measured) {
-    let limited = match case.limited {
-        Limited::Link => "link",
-        Limited::Cap => "bandwidth",
+fn write_row(csv: &mut String, case: &Case, measured: &Measurement) {
+    let bottleneck = match case.bottleneck {
+        Bottleneck::Link => "link",
+        Bottleneck::Cap => "bandwidth",
     };
-    let times = match measured.ended {
+    let times = match measured.times_ms {
         Some([total, downtime, blackout]) => format!("{total:.0},{downtime:.0},{blackout:.1}"),
         None => ",,".to_owned(),
     };
-    // Writing to a text does not fail.
+    // Writing to a string does not fail.
     let _ = writeln!(
-        text,
-        "{limited},{},{},{},{},{:.2},{},{},{},{:.2},{times}",
+        csv,
+        "{bottleneck},{},{},{},{},{:.2},{},{},{},{:.2},{times}",
         pattern(case.pattern),
         case.memory_mib(),
         case.fill_mib,
         case.window_mib,
         if case.auto_converge {
-            case.nominal()
+            case.nominal_dirty_rate()
         } else {
-            measured.dirty
+            measured.dirty_rate
         },
-        case.megabytes,
+        case.bandwidth,
         case.downtime_ms,
         case.auto_converge,
         measured.load,

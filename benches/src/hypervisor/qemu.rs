@@ -9,15 +9,15 @@ use std::time::{Duration, Instant};
 use headroom::migration::dirtying::Pattern;
 use serde_json::{Value, json};
 
-use super::case::{Case, Limited, Measured};
-use super::qmp::{Outcome, Qmp};
+use super::case::{Bottleneck, Case, Measurement};
+use super::qmp::{QemuResult, Qmp};
 
-/// The source of the guest; nasm makes a boot sector of it.
+/// The guest's source code, which `nasm` assembles into a boot sector.
 const GUEST: &str = include_str!("guest.asm");
-/// Where the guest counts the pages that it has changed.
-const COUNTER: &str = "xp /1gx 0x6000";
+/// The monitor command that reads the guest's count of dirtied pages.
+const PAGE_COUNTER: &str = "xp /1gx 0x6000";
 
-/// A QEMU that ends when this goes out of scope.
+/// A QEMU process that is killed on drop.
 pub struct Machine {
     process: Child,
     pub qmp: Qmp,
@@ -25,23 +25,27 @@ pub struct Machine {
 
 impl Drop for Machine {
     fn drop(&mut self) {
-        // It may have ended by itself.
+        // The process may have exited already.
         let _ = self.process.kill();
         let _ = self.process.wait();
     }
 }
 
-/// Measures one case in this folder.
-pub fn measure(case: &Case, folder: &Path) -> Outcome<Measured> {
+/// Measures one case, with temporary files in `folder`.
+pub fn measure(case: &Case, folder: &Path) -> QemuResult<Measurement> {
     let guest = assemble(case, folder, &[])?;
     limit_link(case)?;
     let load = load();
-    let (serial, silent) = (folder.join("serial"), folder.join("silent"));
+    let (serial, target_serial) = (folder.join("serial"), folder.join("silent"));
     let mut source = start(case, folder, "source", [&guest, &serial], None, false)?;
     wait_until_filled(&serial)?;
-    let mut target = start(case, folder, "target", [&guest, &silent], None, true)?;
-    let (dirty, ended) = migrate(case, &mut source.qmp, &mut target.qmp)?;
-    Ok(Measured { dirty, ended, load })
+    let mut target = start(case, folder, "target", [&guest, &target_serial], None, true)?;
+    let (dirty_rate, times_ms) = migrate(case, &mut source.qmp, &mut target.qmp)?;
+    Ok(Measurement {
+        dirty_rate,
+        times_ms,
+        load,
+    })
 }
 
 /// The machine's load average.
@@ -51,87 +55,90 @@ pub fn load() -> f64 {
     load.unwrap_or_default()
 }
 
-fn migrate(case: &Case, source: &mut Qmp, target: &mut Qmp) -> Outcome<(f64, Option<[f64; 3]>)> {
+/// Runs the migration. Returns the dirty rate and the times, as defined in [`Measurement`].
+fn migrate(case: &Case, source: &mut Qmp, target: &mut Qmp) -> QemuResult<(f64, Option<[f64; 3]>)> {
     let mut capabilities = vec![json!({"capability": "events", "state": true})];
     if case.auto_converge {
         capabilities.push(json!({"capability": "auto-converge", "state": true}));
     }
-    let bandwidth = match case.limited {
-        Limited::Link => 100_000_000_000,
-        Limited::Cap => case.megabytes * 1_000_000,
+    let bandwidth = match case.bottleneck {
+        Bottleneck::Link => 100_000_000_000,
+        Bottleneck::Cap => case.bandwidth * 1_000_000,
     };
-    source.ask(
+    source.execute(
         "migrate-set-capabilities",
         json!({"capabilities": capabilities}),
     )?;
-    source.ask(
+    source.execute(
         "migrate-set-parameters",
         json!({"downtime-limit": case.downtime_ms, "max-bandwidth": bandwidth}),
     )?;
     let address = "tcp:127.0.0.1:17171";
-    target.ask("migrate-incoming", json!({"uri": address}))?;
+    target.execute("migrate-incoming", json!({"uri": address}))?;
     sleep(Duration::from_secs(1));
-    let (before, begin) = (changed(source)?, Instant::now());
-    source.ask("migrate", json!({"uri": address}))?;
-    let patience = Duration::from_secs(if case.auto_converge { 60 } else { 20 });
+    let (initial_pages, begin) = (dirtied_pages(source)?, Instant::now());
+    source.execute("migrate", json!({"uri": address}))?;
+    let timeout = Duration::from_secs(if case.auto_converge { 60 } else { 20 });
     loop {
-        let state = source.ask("query-migrate", json!({}))?;
+        let state = source.execute("query-migrate", json!({}))?;
         let total = state["total-time"].as_f64().unwrap_or_default();
         match state["status"].as_str() {
-            Some("completed") if total > 0.0 => return completed(source, target, &state, before),
+            Some("completed") if total > 0.0 => {
+                return read_results(source, target, &state, initial_pages);
+            }
             Some("failed" | "cancelled") => return Err(state.to_string()),
-            _ if begin.elapsed() > patience => {
-                let pages = changed(source)? - before;
-                let dirty = pages * 4096.0 / 1e6 / begin.elapsed().as_secs_f64();
-                return Ok((dirty, None));
+            _ if begin.elapsed() > timeout => {
+                let pages = dirtied_pages(source)? - initial_pages;
+                let dirty_rate = pages * 4096.0 / 1e6 / begin.elapsed().as_secs_f64();
+                return Ok((dirty_rate, None));
             }
             _ => sleep(Duration::from_millis(20)),
         }
     }
 }
 
-fn completed(
+fn read_results(
     source: &mut Qmp,
     target: &mut Qmp,
     state: &Value,
-    before: f64,
-) -> Outcome<(f64, Option<[f64; 3]>)> {
-    let patience = Duration::from_secs(10);
-    let stop = source.time_of("STOP", patience)?;
-    let resume = target.time_of("RESUME", patience)?;
+    initial_pages: f64,
+) -> QemuResult<(f64, Option<[f64; 3]>)> {
+    let timeout = Duration::from_secs(10);
+    let stop = source.event_time("STOP", timeout)?;
+    let resume = target.event_time("RESUME", timeout)?;
     let (Some(stop), Some(resume)) = (stop, resume) else {
         return Err("no STOP or RESUME was reported".to_owned());
     };
     let total = state["total-time"].as_f64().unwrap_or_default();
     let downtime = state["downtime"].as_f64().unwrap_or_default();
-    // The source stands still since STOP, so its counter says what happened until then.
-    let pages = changed(source)? - before;
-    let ran = ((total - downtime) / 1e3).max(1e-3);
+    // The source has been paused since `STOP`, so its counter covers only the time before that.
+    let pages = dirtied_pages(source)? - initial_pages;
+    let running_seconds = ((total - downtime) / 1e3).max(1e-3);
     let blackout = (resume - stop) * 1e3;
     Ok((
-        pages * 4096.0 / 1e6 / ran,
+        pages * 4096.0 / 1e6 / running_seconds,
         Some([total, downtime, blackout]),
     ))
 }
 
-fn changed(qmp: &mut Qmp) -> Outcome<f64> {
-    counter(qmp, COUNTER)
+fn dirtied_pages(qmp: &mut Qmp) -> QemuResult<f64> {
+    read_counter(qmp, PAGE_COUNTER)
 }
 
 /// Reads one of the guest's counters with this monitor command.
-pub fn counter(qmp: &mut Qmp, command: &str) -> Outcome<f64> {
-    let answer = qmp.ask("human-monitor-command", json!({"command-line": command}))?;
-    let text = answer.as_str().unwrap_or_default();
+pub fn read_counter(qmp: &mut Qmp, command: &str) -> QemuResult<f64> {
+    let response = qmp.execute("human-monitor-command", json!({"command-line": command}))?;
+    let text = response.as_str().unwrap_or_default();
     let digits = text.split("0x").last().unwrap_or_default().trim();
     u64::from_str_radix(digits, 16)
         .map(|pages| pages as f64)
         .map_err(|_| format!("The guest's counter cannot be read: {text}"))
 }
 
-/// Assembles the guest, with further macro definitions.
-pub fn assemble(case: &Case, folder: &Path, more: &[(&str, u64)]) -> Outcome<PathBuf> {
+/// Assembles the guest, and returns the path of its boot image.
+pub fn assemble(case: &Case, folder: &Path, extra_defines: &[(&str, u64)]) -> QemuResult<PathBuf> {
     let (source, image) = (folder.join("guest.asm"), folder.join("guest.img"));
-    fs::write(&source, GUEST).map_err(|problem| problem.to_string())?;
+    fs::write(&source, GUEST).map_err(|error| error.to_string())?;
     let define = |name: &str, value: u64| format!("-D{name}={value}");
     run(Command::new("nasm")
         .args(["-f", "bin", "-o"])
@@ -140,19 +147,24 @@ pub fn assemble(case: &Case, folder: &Path, more: &[(&str, u64)]) -> Outcome<Pat
         .arg(define("WINDOW_MIB", case.window_mib))
         .arg(define("PAGES_PER_TICK", case.pages_per_tick))
         .arg(define("RANDOM", u64::from(case.pattern == Pattern::Random)))
-        .args(more.iter().map(|(name, value)| define(name, *value)))
+        .args(
+            extra_defines
+                .iter()
+                .map(|(name, value)| define(name, *value)),
+        )
         .arg(&source))?;
     Ok(image)
 }
 
-pub fn limit_link(case: &Case) -> Outcome<()> {
-    let rate = format!("{}bit", case.megabytes * 8_000_000);
+/// Sets or removes the rate limit of the loopback interface, as the case requires.
+pub fn limit_link(case: &Case) -> QemuResult<()> {
+    let rate = format!("{}bit", case.bandwidth * 8_000_000);
     let limit = ["rate", &rate, "burst", "256k", "latency", "100ms"];
-    match case.limited {
-        Limited::Link => run(Command::new("tc")
+    match case.bottleneck {
+        Bottleneck::Link => run(Command::new("tc")
             .args(["qdisc", "replace", "dev", "lo", "root", "tbf"])
             .args(limit)),
-        Limited::Cap => {
+        Bottleneck::Cap => {
             // There may be none to remove.
             let _ = Command::new("tc")
                 .args(["qdisc", "del", "dev", "lo", "root"])
@@ -170,8 +182,8 @@ pub fn start(
     name: &str,
     [guest, serial]: [&Path; 2],
     disk: Option<&Path>,
-    waits: bool,
-) -> Outcome<Machine> {
+    is_incoming: bool,
+) -> QemuResult<Machine> {
     let socket = folder.join(format!("{name}.sock"));
     let _ = fs::remove_file(&socket);
     let mut command = Command::new("qemu-system-x86_64");
@@ -201,24 +213,25 @@ pub fn start(
         command.arg("-drive");
         command.arg(format!("file={},{options}", disk.display()));
     }
-    if waits {
+    if is_incoming {
         command.args(["-incoming", "defer"]);
     }
     let process = command
         .spawn()
-        .map_err(|problem| format!("qemu-system-x86_64: {problem}"))?;
+        .map_err(|error| format!("qemu-system-x86_64: {error}"))?;
     match Qmp::connect(&socket) {
         Ok(qmp) => Ok(Machine { process, qmp }),
-        Err(problem) => {
+        Err(error) => {
             let mut process = process;
             let _ = process.kill();
             let _ = process.wait();
-            Err(problem)
+            Err(error)
         }
     }
 }
 
-pub fn wait_until_filled(serial: &Path) -> Outcome<()> {
+/// Waits until the guest reports on its serial port that it has filled its memory.
+pub fn wait_until_filled(serial: &Path) -> QemuResult<()> {
     let begin = Instant::now();
     while begin.elapsed() < Duration::from_secs(60) {
         if fs::read(serial).is_ok_and(|text| text.contains(&b'!')) {
@@ -230,11 +243,11 @@ pub fn wait_until_filled(serial: &Path) -> Outcome<()> {
 }
 
 /// Runs a command that must succeed.
-pub fn run(command: &mut Command) -> Outcome<()> {
+pub fn run(command: &mut Command) -> QemuResult<()> {
     let name = command.get_program().to_string_lossy().into_owned();
     match command.status() {
         Ok(status) if status.success() => Ok(()),
         Ok(status) => Err(format!("`{name}` failed ({status}).")),
-        Err(problem) => Err(format!("`{name}` could not be started: {problem}.")),
+        Err(error) => Err(format!("`{name}` could not be started: {error}.")),
     }
 }

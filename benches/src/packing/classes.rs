@@ -1,4 +1,4 @@
-//! The classes of instances that the literature packs, regenerated from their published ranges.
+//! Generates the instance classes of the vector packing literature from their published parameters.
 //!
 //! - Classes 1 to 9: Panigrahy et al. 2011, "Heuristics for Vector Bin Packing", after Caprara and Toth 2001, "Lower
 //!   bounds and algorithms for the 2-dimensional vector packing problem", and Spieksma 1994.
@@ -19,20 +19,21 @@ pub enum Class {
     Uniform {
         number: u8,
         capacity: i64,
-        least: i64,
-        most: i64,
+        min: i64,
+        max: i64,
     },
-    /// Class 7: what is large in one dimension is large in the other.
+    /// Class 7: sizes are positively correlated between dimensions.
     Correlated,
-    /// Class 8: what is large in one dimension is small in the other.
-    Opposed,
-    /// Class 9: twice as many balls as dimensions, thrown into the dimensions.
+    /// Class 8: sizes are negatively correlated between dimensions.
+    AntiCorrelated,
+    /// Class 9: sizes are proportional to a balls-into-bins distribution of `2 * d` balls over `d`
+    /// dimensions.
     Balls,
     /// Three items for each bin.
     Triplets(Triplets),
     /// New class 1: each item is large in one dimension.
     LargeInOne,
-    /// New classes 2 and 3: normal deviates.
+    /// New classes 2 and 3: normally distributed sizes.
     Normal {
         number: u8,
         mean: f64,
@@ -50,18 +51,18 @@ pub enum Class {
 /// How the three items of a bin are drawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Triplets {
-    /// Two of a quarter to half a bin, and the rest.
+    /// Two items take 25% to 50% of a bin each, and the third fills it.
     CapraraToth,
-    /// One of nearly half a bin, one of a quarter or more, and the rest.
+    /// One item takes nearly half a bin, one at least a quarter, and the third fills it.
     Falkenauer,
 }
 
-const fn uniform(number: u8, capacity: i64, least: i64, most: i64) -> Class {
+const fn uniform(number: u8, capacity: i64, min: i64, max: i64) -> Class {
     Class::Uniform {
         number,
         capacity,
-        least,
-        most,
+        min,
+        max,
     }
 }
 
@@ -90,7 +91,7 @@ const CLASSES: [Class; 17] = [
     uniform(5, 1000, 25, 100),
     uniform(6, 150, 20, 100),
     Class::Correlated,
-    Class::Opposed,
+    Class::AntiCorrelated,
     Class::Balls,
     Class::Triplets(Triplets::CapraraToth),
     Class::Triplets(Triplets::Falkenauer),
@@ -108,12 +109,12 @@ impl Class {
         CLASSES.into_iter()
     }
 
-    /// What it is called in tables.
+    /// The name in tables.
     pub fn name(self) -> String {
         match self {
             Class::Uniform { number, .. } => format!("{number}"),
             Class::Correlated => "7".to_owned(),
-            Class::Opposed => "8".to_owned(),
+            Class::AntiCorrelated => "8".to_owned(),
             Class::Balls => "9".to_owned(),
             Class::Triplets(Triplets::CapraraToth) => "triplets, Caprara-Toth".to_owned(),
             Class::Triplets(Triplets::Falkenauer) => "triplets, Falkenauer".to_owned(),
@@ -127,28 +128,30 @@ impl Class {
         matches!(self, Class::Triplets(_)).then_some(items / 3)
     }
 
-    /// An instance with so many dimensions and items.
+    /// Generates a random instance of this class.
     pub fn generate(self, dimensions: usize, items: usize, random: &mut Random) -> Instance {
         let dimensions = dimensions.min(MAX_DIMENSIONS);
         let (capacity, sizes) = match self {
             Class::Uniform {
-                capacity,
-                least,
-                most,
-                ..
+                capacity, min, max, ..
             } => {
-                let item = |random: &mut Random| each(dimensions, |_| random.between(least, most));
+                let item =
+                    |random: &mut Random| sizes_from_fn(dimensions, |_| random.between(min, max));
                 (capacity, repeat(items, || item(random)))
             }
             Class::Correlated => (
                 150,
-                repeat(items, || pairs(dimensions, random, |x| (x - 10, x + 10))),
+                repeat(items, || {
+                    correlated_sizes(dimensions, random, |x| (x - 10, x + 10))
+                }),
             ),
-            Class::Opposed => (
+            Class::AntiCorrelated => (
                 150,
-                repeat(items, || pairs(dimensions, random, |x| (110 - x, 130 - x))),
+                repeat(items, || {
+                    correlated_sizes(dimensions, random, |x| (110 - x, 130 - x))
+                }),
             ),
-            // One more, as the published generator has it.
+            // The published generator also creates one extra item.
             Class::Balls => (100, repeat(items + 1, || balls(dimensions, random))),
             Class::Triplets(kind) => (100, triplets(kind, dimensions, items / 3, random)),
             Class::LargeInOne => (100, large_in_one(dimensions, items, random)),
@@ -156,7 +159,10 @@ impl Class {
                 mean, deviation, ..
             } => {
                 let size = |random: &mut Random| bounded_normal(mean, deviation, random);
-                (100, repeat(items, || each(dimensions, |_| size(random))))
+                (
+                    100,
+                    repeat(items, || sizes_from_fn(dimensions, |_| size(random))),
+                )
             }
             Class::Bimodal {
                 large,
@@ -176,32 +182,38 @@ fn repeat(count: usize, mut item: impl FnMut() -> Sizes) -> Vec<Sizes> {
     (0..count).map(|_| item()).collect()
 }
 
-fn each(dimensions: usize, mut size: impl FnMut(usize) -> i64) -> Sizes {
+/// An item with `size(d)` in each used dimension, and 0 in the others.
+fn sizes_from_fn(dimensions: usize, mut size: impl FnMut(usize) -> i64) -> Sizes {
     std::array::from_fn(|d| if d < dimensions { size(d) } else { 0 })
 }
 
-/// Dimensions two by two, the second of a size that depends on the first; an odd last one by itself.
-fn pairs(dimensions: usize, random: &mut Random, range: impl Fn(i64) -> (i64, i64)) -> Sizes {
+/// An item whose dimensions are correlated in pairs. `range` maps the first size of a pair to the
+/// bounds of the second. An unpaired last dimension is independent.
+fn correlated_sizes(
+    dimensions: usize,
+    random: &mut Random,
+    range: impl Fn(i64) -> (i64, i64),
+) -> Sizes {
     let mut first = 0;
-    each(dimensions, |d| {
+    sizes_from_fn(dimensions, |d| {
         if d % 2 == 0 {
             first = random.between(20, 99);
             first
         } else {
-            let (least, most) = range(first);
-            random.between(least, most)
+            let (min, max) = range(first);
+            random.between(min, max)
         }
     })
 }
 
 fn balls(dimensions: usize, random: &mut Random) -> Sizes {
     loop {
-        let mut thrown = [0; MAX_DIMENSIONS];
+        let mut ball_counts = [0; MAX_DIMENSIONS];
         for _ in 0..2 * dimensions {
-            thrown[random.below(dimensions as u64) as usize] += 1;
+            ball_counts[random.below(dimensions as u64) as usize] += 1;
         }
         let size = random.between(10, 40);
-        let sizes = each(dimensions, |d| size * thrown[d] + random.between(0, 1));
+        let sizes = sizes_from_fn(dimensions, |d| size * ball_counts[d] + random.between(0, 1));
         if sizes.iter().all(|size| *size <= 100) {
             return sizes;
         }
@@ -211,15 +223,15 @@ fn balls(dimensions: usize, random: &mut Random) -> Sizes {
 fn triplets(kind: Triplets, dimensions: usize, bins: usize, random: &mut Random) -> Vec<Sizes> {
     let mut items = Vec::new();
     for _ in 0..bins {
-        let first = each(dimensions, |_| match kind {
+        let first = sizes_from_fn(dimensions, |_| match kind {
             Triplets::CapraraToth => random.between(25, 50),
             Triplets::Falkenauer => random.between(38, 49),
         });
-        let second = each(dimensions, |d| match kind {
+        let second = sizes_from_fn(dimensions, |d| match kind {
             Triplets::CapraraToth => random.between(25, 50),
             Triplets::Falkenauer => random.between(25, (100 - first[d]) / 2),
         });
-        let third = each(dimensions, |d| 100 - first[d] - second[d]);
+        let third = sizes_from_fn(dimensions, |d| 100 - first[d] - second[d]);
         items.extend([first, second, third]);
     }
     items
@@ -228,14 +240,14 @@ fn triplets(kind: Triplets, dimensions: usize, bins: usize, random: &mut Random)
 fn large_in_one(dimensions: usize, items: usize, random: &mut Random) -> Vec<Sizes> {
     let mut sizes = Vec::new();
     for large in 0..dimensions {
-        // The last dimension has what does not divide evenly.
+        // The last dimension gets the remainder.
         let count = if large + 1 == dimensions {
             items - sizes.len()
         } else {
             items / dimensions
         };
         sizes.extend(repeat(count, || {
-            each(dimensions, |d| {
+            sizes_from_fn(dimensions, |d| {
                 if d == large {
                     random.between(50, 100)
                 } else {
@@ -247,7 +259,7 @@ fn large_in_one(dimensions: usize, items: usize, random: &mut Random) -> Vec<Siz
     sizes
 }
 
-/// A rounded normal deviate, drawn anew until it is from 0 to 100.
+/// A rounded sample from a normal distribution, redrawn until it is in `0..=100`.
 fn bounded_normal(mean: f64, deviation: f64, random: &mut Random) -> i64 {
     loop {
         let size = random.normal(mean, deviation).round();
@@ -257,6 +269,7 @@ fn bounded_normal(mean: f64, deviation: f64, random: &mut Random) -> i64 {
     }
 }
 
+/// `means` contains the mean of the large sizes, then that of the small ones.
 fn bimodal_items(
     means: (f64, f64),
     deviation: f64,
@@ -264,10 +277,10 @@ fn bimodal_items(
     items: usize,
     random: &mut Random,
 ) -> Vec<Sizes> {
-    // Which items are large is drawn for each dimension by itself.
+    // The large items are chosen independently for each dimension.
     let large: [Vec<bool>; MAX_DIMENSIONS] = std::array::from_fn(|_| about_a_tenth(items, random));
     let item = |number: usize| {
-        each(dimensions, |d| {
+        sizes_from_fn(dimensions, |d| {
             let mean = if large[d][number] { means.0 } else { means.1 };
             bounded_normal(mean, deviation, random)
         })
@@ -280,8 +293,9 @@ fn about_a_tenth(items: usize, random: &mut Random) -> Vec<bool> {
     let spread = (items as f64 / 4.0).sqrt();
     let count = random.normal((items / 10) as f64, spread).round();
     let mut marks: Vec<bool> = (0..items).map(|item| (item as f64) < count).collect();
-    for at in (1..items).rev() {
-        marks.swap(at, random.below(at as u64 + 1) as usize);
+    // Fisher-Yates shuffle.
+    for index in (1..items).rev() {
+        marks.swap(index, random.below(index as u64 + 1) as usize);
     }
     marks
 }
@@ -311,20 +325,21 @@ mod tests {
     fn three_items_fill_a_bin() {
         for kind in [Triplets::CapraraToth, Triplets::Falkenauer] {
             let instance = Class::Triplets(kind).generate(3, 30, &mut Random::new(5));
-            for three in instance.sizes.chunks(3) {
-                let sum: [i64; 3] = std::array::from_fn(|d| three.iter().map(|item| item[d]).sum());
+            for triplet in instance.sizes.chunks(3) {
+                let sum: [i64; 3] =
+                    std::array::from_fn(|d| triplet.iter().map(|item| item[d]).sum());
                 assert_eq!(sum, [100; 3]);
             }
         }
     }
 
     #[test]
-    fn sizes_keep_to_the_published_ranges() {
+    fn sizes_span_the_published_range() {
         let [class, ..] = super::CLASSES;
         let instance = class.generate(2, 200, &mut Random::new(5));
-        let of_memory = || instance.sizes.iter().map(|sizes| sizes[0]);
-        let (least, most) = (of_memory().min(), of_memory().max());
-        assert!(least >= Some(100) && least < Some(120), "{least:?}");
-        assert!(most <= Some(400) && most > Some(380), "{most:?}");
+        let first_dimension = || instance.sizes.iter().map(|sizes| sizes[0]);
+        let (min, max) = (first_dimension().min(), first_dimension().max());
+        assert!(min >= Some(100) && min < Some(120), "{min:?}");
+        assert!(max <= Some(400) && max > Some(380), "{max:?}");
     }
 }

@@ -8,25 +8,25 @@ use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
 use headroom::units::{CpuRatio, Megahertz, Memory};
 use headroom::validate;
 
-/// So many dimensions of a cluster can be limited by an instance.
+/// The number of cluster dimensions that an instance can use.
 pub const MAX_DIMENSIONS: usize = 3;
 
-/// Sizes beyond the instance's dimensions are 0.
+/// An item's size in each dimension. Unused dimensions are 0.
 pub type Sizes = [i64; MAX_DIMENSIONS];
 
 /// Items to be packed into equal bins.
 pub struct Instance {
-    /// Of a bin, the same in each dimension.
+    /// The capacity of a bin, which is the same in every dimension.
     pub capacity: i64,
-    /// Of the items.
+    /// The size of each item.
     pub sizes: Vec<Sizes>,
 }
 
-/// A size in the first dimension is so many KiB.
+/// The KiB of memory per unit of size in the first dimension.
 const SCALE: i64 = 1 << 20;
 
 impl Instance {
-    /// A cluster with so many hosts as bins; `None`: it is not exactly the instance.
+    /// A cluster with `hosts` bins, or `None` if it would not represent the instance exactly.
     pub fn cluster(&self, hosts: usize) -> Option<Cluster> {
         let cluster = validate::check(&self.plan(hosts)).cluster?;
         let exact = |amounts: [i64; Dimension::COUNT], sizes: [i64; MAX_DIMENSIONS]| {
@@ -52,26 +52,26 @@ impl Instance {
         let mut bins = HostGroup::new("bin", memory, self.capacity as u32);
         bins.count = hosts as u32;
         bins.reserve = Some(Memory::ZERO);
-        // The clock times the cores is what can be guaranteed.
+        // The reservable MHz are the clock times the cores, so 1 MHz makes them equal the capacity.
         bins.clock = Megahertz::new(1);
         plan.hosts.push(bins);
-        for (at, sizes) in self.sizes.iter().enumerate() {
+        for (index, sizes) in self.sizes.iter().enumerate() {
             let memory = Memory::from_kib(memory_of_item(sizes) as u64);
-            let mut item = VmGroup::new(&format!("item{at}"), memory, sizes[1] as u32);
+            let mut item = VmGroup::new(&format!("item{index}"), memory, sizes[1] as u32);
             item.cpu_reservation = Megahertz::new(sizes[2] as u64);
             plan.vms.push(item);
         }
         plan
     }
 
-    /// Enough for the KiB that each item of no size has instead.
+    /// A bin's memory in KiB, including 1 KiB for each item of size zero (see [`memory_of_item`]).
     fn memory_of_bin(&self) -> i64 {
-        let without_size = self.sizes.iter().filter(|sizes| sizes[0] == 0).count();
-        self.capacity * SCALE + without_size as i64
+        let zero_sized = self.sizes.iter().filter(|sizes| sizes[0] == 0).count();
+        self.capacity * SCALE + zero_sized as i64
     }
 
-    /// So many bins are needed by the sum in some dimension.
-    pub fn least_bins(&self) -> usize {
+    /// A lower bound on the bin count, from the total size in each dimension.
+    pub fn min_bins(&self) -> usize {
         let needed = (0..MAX_DIMENSIONS).map(|d| {
             let sum: i64 = self.sizes.iter().map(|sizes| sizes[d]).sum();
             (sum + self.capacity - 1) / self.capacity
@@ -80,7 +80,8 @@ impl Instance {
     }
 }
 
-/// No VM is without memory: one KiB stands for none, and all of them together are less than a size of 1.
+/// An item's memory in KiB. A VM must have memory, so size zero becomes 1 KiB. All such items
+/// together use less than one unit of size.
 fn memory_of_item(sizes: &Sizes) -> i64 {
     match sizes[0] {
         0 => 1,

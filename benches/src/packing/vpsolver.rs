@@ -15,7 +15,7 @@ use crate::table::Table;
 
 const SCRIPT: &str = include_str!("../../compare/vpsolver.py");
 
-/// The classes in which few items share a bin: there sums prove little.
+/// The classes with few items per bin, for which the total size is a weak lower bound.
 const CLASSES: [&str; 3] = ["2", "3", "6"];
 
 /// Prints a row for each of 36 instances, if VPSolver is installed.
@@ -24,7 +24,7 @@ pub fn run() {
         capacity: 1,
         sizes: vec![[1, 0, 0]],
     };
-    if fewest_bins(&one_item, 1).is_none() {
+    if run_vpsolver(&one_item, 1).is_none() {
         println!("\nVPSolver is not installed: see benches/compare/vpsolver.py.");
         return;
     }
@@ -53,26 +53,26 @@ pub fn run() {
 }
 
 fn compare(table: &Table, name: String, instance: &Instance, dimensions: usize) {
-    let Some((fewest, theirs)) = fewest_bins(instance, dimensions) else {
+    let Some((optimum, their_time)) = run_vpsolver(instance, dimensions) else {
         println!("{name}: VPSolver gave no answer.");
         return;
     };
     let start = Instant::now();
-    let Some(packed) = pack(instance, long_search()) else {
+    let Some(bounds) = pack(instance, long_search()) else {
         println!("{name}: Headroom cannot assess this plan.");
         return;
     };
-    let ours = start.elapsed();
+    let our_time = start.elapsed();
     table.row(&[
         name,
-        fewest.to_string(),
-        packed.bins.to_string(),
-        packed.bound.to_string(),
-        milliseconds(theirs),
-        milliseconds(ours),
-        format!("{:.2}", ours.as_secs_f64() / theirs.as_secs_f64()),
+        optimum.to_string(),
+        bounds.bins.to_string(),
+        bounds.bound.to_string(),
+        milliseconds(their_time),
+        milliseconds(our_time),
+        format!("{:.2}", our_time.as_secs_f64() / their_time.as_secs_f64()),
     ]);
-    if !(packed.bound..=packed.bins).contains(&fewest) {
+    if !(bounds.bound..=bounds.bins).contains(&optimum) {
         println!("One of the two is wrong.");
     }
 }
@@ -83,11 +83,12 @@ fn long_search() -> Effort {
     Effort::thorough(&plan)
 }
 
-/// What VPSolver proves, and the CPU time that it takes; `None`: it is not installed, or took too long.
-fn fewest_bins(instance: &Instance, dimensions: usize) -> Option<(usize, Duration)> {
+/// Runs VPSolver, and returns the optimal bin count and its CPU time. Returns `None` if it is not
+/// installed or times out.
+fn run_vpsolver(instance: &Instance, dimensions: usize) -> Option<(usize, Duration)> {
     let row = |sizes: &[i64]| -> String { sizes.iter().map(|size| format!("{size} ")).collect() };
-    let room = row(&vec![instance.capacity; dimensions]);
-    let mut text = format!("{dimensions}\n{room}\n{}\n", instance.sizes.len());
+    let capacity = row(&vec![instance.capacity; dimensions]);
+    let mut text = format!("{dimensions}\n{capacity}\n{}\n", instance.sizes.len());
     for sizes in &instance.sizes {
         text += &format!("{}1\n", row(&sizes[..dimensions]));
     }

@@ -13,16 +13,16 @@ use crate::measure::median;
 
 const PROCESSES: usize = 5;
 
-/// The median of several first answers; `None`: no process could be started.
-pub fn first_answer(plan: &Plan) -> Option<Duration> {
+/// The median assessment time over several new processes, or `None` if none could be started.
+pub fn cold_start_time(plan: &Plan) -> Option<Duration> {
     let document = document::encode_compact(plan);
     let times: Vec<Duration> = (0..PROCESSES)
-        .map_while(|_| ask_a_new_process(&document))
+        .map_while(|_| time_in_new_process(&document))
         .collect();
     (!times.is_empty()).then(|| median(times))
 }
 
-fn ask_a_new_process(document: &str) -> Option<Duration> {
+fn time_in_new_process(document: &str) -> Option<Duration> {
     let mut child = Command::new(std::env::current_exe().ok()?)
         .arg("answer-once")
         .stdin(Stdio::piped())
@@ -35,8 +35,9 @@ fn ask_a_new_process(document: &str) -> Option<Duration> {
     Some(Duration::from_nanos(nanoseconds.trim().parse().ok()?))
 }
 
-/// What the new process does: reads a plan and prints how many nanoseconds its assessment took.
-pub fn answer_once() {
+/// The entry point of the child process. Reads a plan, and prints its assessment time in
+/// nanoseconds.
+pub fn assess_once() {
     let mut document = String::new();
     if std::io::stdin().read_to_string(&mut document).is_err() {
         return;

@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use headroom::format::import::{
-    Cluster, Each, File, Gathered, Opened, Options, each_of, gather, open_each, plans_in,
+    Cluster, DecodedInput, File, ImportedClusters, Opened, Options, decode_files, open_each,
+    open_each_plan, plans_in,
 };
 
 use crate::answer::{Message, Refusal, messages, refusal};
@@ -12,23 +13,23 @@ use crate::input;
 use crate::overrides::Overrides;
 
 /// The selected clusters of the input.
-pub enum Found {
+pub enum Selection {
     /// A plan, or a single cluster.
     One(Box<Opened>),
     /// Several clusters.
-    Several(Each),
+    Several(ImportedClusters),
 }
 
 /// The only cluster in these files, or the one with this name.
-pub fn one(
+pub fn find_one(
     files: &[PathBuf],
-    wanted: Option<&str>,
+    name: Option<&str>,
     overrides: &Overrides,
 ) -> Result<Opened, Refusal> {
-    match find(files, wanted, overrides)? {
-        Found::One(opened) => Ok(*opened),
-        Found::Several(each) => {
-            let names = labels(each.clusters.iter().map(|one| &one.cluster));
+    match find(files, name, overrides)? {
+        Selection::One(opened) => Ok(*opened),
+        Selection::Several(imported) => {
+            let names = labels(imported.clusters.iter().map(|entry| &entry.cluster));
             let text =
                 format!("The input has several clusters. Choose one with --cluster: {names}.");
             Err(Message::error(text).into())
@@ -39,93 +40,106 @@ pub fn one(
 /// Reads files, and returns all their clusters or the one with this name.
 pub fn find(
     files: &[PathBuf],
-    wanted: Option<&str>,
+    name: Option<&str>,
     overrides: &Overrides,
-) -> Result<Found, Refusal> {
-    let wanted: Vec<String> = wanted.into_iter().map(str::to_owned).collect();
-    find_in(input::read(files)?, &wanted, overrides)
+) -> Result<Selection, Refusal> {
+    let names: Vec<String> = name.into_iter().map(str::to_owned).collect();
+    find_in(input::read(files)?, &names, overrides)
 }
 
-/// The clusters with these names in files that were read; all of them if there is no name.
+/// Imports the clusters with these names from loaded files, and applies the overrides. An empty
+/// `names` selects all clusters.
 pub fn find_in(
     files: Vec<File>,
-    wanted: &[String],
+    names: &[String],
     overrides: &Overrides,
-) -> Result<Found, Refusal> {
+) -> Result<Selection, Refusal> {
     let mut options = Options::default();
     options.platform = overrides.platform.map(|(_, base)| base);
-    let mut found = open(files, wanted, &options)?;
-    overrides.apply(match &mut found {
-        Found::One(opened) => vec![opened],
-        Found::Several(each) => each
+    let mut selection = open(files, names, &options)?;
+    overrides.apply(match &mut selection {
+        Selection::One(opened) => vec![opened],
+        Selection::Several(imported) => imported
             .clusters
             .iter_mut()
-            .flat_map(|one| &mut one.opened)
+            .flat_map(|entry| &mut entry.opened)
             .collect(),
     })?;
-    Ok(found)
+    Ok(selection)
 }
 
-fn open(files: Vec<File>, wanted: &[String], options: &Options) -> Result<Found, Refusal> {
+fn open(files: Vec<File>, names: &[String], options: &Options) -> Result<Selection, Refusal> {
     if let Some((_, texts)) = plans_in(&files) {
-        return choose(each_of(&texts), wanted);
+        return select(open_each_plan(&texts), names);
     }
-    let sources = match gather(files).map_err(refusal)? {
-        Gathered::Sources(sources) => sources,
-        Gathered::Plan(_) if !wanted.is_empty() => {
+    let sources = match decode_files(files).map_err(refusal)? {
+        DecodedInput::Sources(sources) => sources,
+        DecodedInput::Plan(_) if !names.is_empty() => {
             let text = "The file is a plan, which has only one cluster. Remove --cluster.";
             return Err(Message::error(text).into());
         }
-        Gathered::Plan(opened) => return Ok(Found::One(opened)),
+        DecodedInput::Plan(opened) => return Ok(Selection::One(opened)),
     };
-    let each = open_each(&sources, options).map_err(refusal)?;
-    choose(each, wanted)
+    let imported = open_each(&sources, options).map_err(refusal)?;
+    select(imported, names)
 }
 
-/// The clusters with these names, or all.
-fn choose(mut each: Each, wanted: &[String]) -> Result<Found, Refusal> {
-    if !wanted.is_empty() {
-        let chosen = wanted.iter().map(|wanted| chosen(&each, wanted));
-        let chosen: BTreeSet<usize> = chosen.collect::<Result<_, _>>()?;
+/// Keeps the clusters with these names, or all if `names` is empty.
+fn select(mut imported: ImportedClusters, names: &[String]) -> Result<Selection, Refusal> {
+    if !names.is_empty() {
+        let selected = names.iter().map(|name| index_by_name(&imported, name));
+        let selected: BTreeSet<usize> = selected.collect::<Result<_, _>>()?;
         let mut indices = 0..;
-        each.clusters
-            .retain(|_| indices.next().is_some_and(|index| chosen.contains(&index)));
+        imported.clusters.retain(|_| {
+            indices
+                .next()
+                .is_some_and(|index| selected.contains(&index))
+        });
     }
-    match each.clusters.len() {
-        0 => return Err(messages(&each.problems)),
+    match imported.clusters.len() {
+        0 => return Err(messages(&imported.problems)),
         1 => {}
-        _ => return Ok(Found::Several(each)),
+        _ => return Ok(Selection::Several(imported)),
     }
-    let mut opened = each.clusters.swap_remove(0).opened.map_err(refusal)?;
-    opened.problems.splice(0..0, each.problems);
-    Ok(Found::One(Box::new(opened)))
+    let mut opened = imported.clusters.swap_remove(0).opened.map_err(refusal)?;
+    opened.problems.splice(0..0, imported.problems);
+    Ok(Selection::One(Box::new(opened)))
 }
 
 /// The index of the cluster that a name matches. An exact match wins.
-fn chosen(each: &Each, wanted: &str) -> Result<usize, Message> {
-    let clusters = || each.clusters.iter().map(|one| &one.cluster).enumerate();
-    let mut meant: Vec<(usize, &Cluster)> = clusters()
-        .filter(|(_, cluster)| cluster.is_called(wanted))
+fn index_by_name(imported: &ImportedClusters, name: &str) -> Result<usize, Message> {
+    let clusters = || {
+        imported
+            .clusters
+            .iter()
+            .map(|entry| &entry.cluster)
+            .enumerate()
+    };
+    let mut matches: Vec<(usize, &Cluster)> = clusters()
+        .filter(|(_, cluster)| cluster.matches_name(name))
         .collect();
-    if meant.len() > 1 {
-        let exactly = |cluster: &Cluster| cluster.label == wanted;
-        if let Some(&only) = meant.iter().find(|(_, cluster)| exactly(cluster)) {
-            meant = vec![only];
+    if matches.len() > 1 {
+        let is_exact = |cluster: &Cluster| cluster.label == name;
+        if let Some(&exact) = matches.iter().find(|(_, cluster)| is_exact(cluster)) {
+            matches = vec![exact];
         }
     }
-    match meant.as_slice() {
-        [(place, _)] => Ok(*place),
+    match matches.as_slice() {
+        [(index, _)] => Ok(*index),
         [] => Err(Message::error(format!(
-            "The input has no cluster named “{wanted}”. Choose one of these: {}.",
-            labels(clusters().map(|(_, one)| one))
+            "The input has no cluster named “{name}”. Choose one of these: {}.",
+            labels(clusters().map(|(_, cluster)| cluster))
         ))),
-        several => Err(Message::error(format!(
-            "“{wanted}” matches several clusters. Choose one with its datacenter: {}.",
-            labels(several.iter().map(|(_, one)| *one))
+        ambiguous => Err(Message::error(format!(
+            "“{name}” matches several clusters. Choose one with its datacenter: {}.",
+            labels(ambiguous.iter().map(|(_, cluster)| *cluster))
         ))),
     }
 }
 
 fn labels<'a>(clusters: impl Iterator<Item = &'a Cluster>) -> String {
-    clusters.map(Cluster::words).collect::<Vec<_>>().join(", ")
+    clusters
+        .map(Cluster::display_label)
+        .collect::<Vec<_>>()
+        .join(", ")
 }

@@ -12,8 +12,8 @@ use super::requirement::Requirement;
 use crate::answer::Message;
 
 /// A cluster's result, with the outcome of `--require`.
-pub struct Judged {
-    /// The result.
+pub struct ClusterResult {
+    /// The cluster's name, verdict and key figures.
     pub row: FleetCluster,
     /// The exit status for this cluster alone.
     pub status: u8,
@@ -24,7 +24,7 @@ pub struct Judged {
 }
 
 /// The clusters as JUnit XML or as Prometheus metrics.
-pub fn written(format: Format, clusters: &[Judged]) -> String {
+pub fn render(format: Format, clusters: &[ClusterResult]) -> String {
     match format {
         Format::Junit => junit(clusters),
         _ => prometheus(clusters),
@@ -32,25 +32,30 @@ pub fn written(format: Format, clusters: &[Judged]) -> String {
 }
 
 /// A test case for each cluster. It fails if a requirement is not met, and is an error without a result.
-fn junit(clusters: &[Judged]) -> String {
-    let of = |status: u8| clusters.iter().filter(|one| one.status == status).count();
+fn junit(clusters: &[ClusterResult]) -> String {
+    let count_with_status = |status: u8| {
+        clusters
+            .iter()
+            .filter(|cluster| cluster.status == status)
+            .count()
+    };
     let mut text = format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n<testsuite name=\"headroom\" \
          tests=\"{}\" failures=\"{}\" errors=\"{}\">\n",
         clusters.len(),
-        of(1),
-        of(2)
+        count_with_status(1),
+        count_with_status(2)
     );
-    for one in clusters {
-        let name = escaped(&one.row.name);
-        let verdict = escaped(&format!("{}: {}", one.row.label(), one.row.verdict));
+    for cluster in clusters {
+        let name = escape_xml(&cluster.row.name);
+        let verdict = escape_xml(&format!("{}: {}", cluster.row.label(), cluster.row.verdict));
         text += &format!("<testcase classname=\"headroom\" name=\"{name}\">");
-        text += &match (one.status, &one.unmet) {
+        text += &match (cluster.status, &cluster.unmet) {
             (0, _) => format!("<system-out>{verdict}</system-out>"),
             (1, Some(unmet)) => {
                 format!(
                     "<failure message=\"{}\">{verdict}</failure>",
-                    escaped(&unmet.to_string())
+                    escape_xml(&unmet.to_string())
                 )
             }
             (1, None) => format!("<failure message=\"{verdict}\"/>"),
@@ -63,18 +68,19 @@ fn junit(clusters: &[Judged]) -> String {
     text + "</testsuites>\n"
 }
 
-/// A suite with a test case for each check. A case fails if its check makes `--require` fail. It is
-/// skipped if the check does not apply, or is not acceptable without making a requirement fail.
-fn check_suite(one: &Judged) -> Option<String> {
-    let requirement = one.requirement.as_ref();
+/// Renders a suite with a test case for each check. A case fails if its check makes `--require`
+/// fail. Otherwise it is skipped, unless the check passes or is assumed to pass.
+fn check_suite(cluster: &ClusterResult) -> Option<String> {
+    let requirement = cluster.requirement.as_ref();
     let summary = requirement
-        .map(|one| &one.summary)
-        .or(one.row.summary.as_ref())?;
-    let fails = |check: &Check| requirement.is_some_and(|one| one.is_failed_by(check));
+        .map(|requirement| &requirement.summary)
+        .or(cluster.row.summary.as_ref())?;
+    let fails =
+        |check: &Check| requirement.is_some_and(|requirement| requirement.is_failed_by(check));
     let is_skipped = |check: &Check| {
         !fails(check) && !matches!(check.state, CheckState::Pass | CheckState::Assumed)
     };
-    let suite = format!("headroom.{}", escaped(&one.row.name));
+    let suite = format!("headroom.{}", escape_xml(&cluster.row.name));
     let mut text = format!(
         "<testsuite name=\"{suite}\" tests=\"{}\" failures=\"{}\" errors=\"0\" skipped=\"{}\">\n",
         summary.checks.len(),
@@ -86,7 +92,7 @@ fn check_suite(one: &Judged) -> Option<String> {
             .count(),
     );
     for check in &summary.checks {
-        let reason = escaped(&format!("{}: {}", check.state.key(), check.reason()));
+        let reason = escape_xml(&format!("{}: {}", check.state.key(), check.reason()));
         let result = if fails(check) {
             format!("<failure message=\"{reason}\"/>")
         } else if is_skipped(check) {
@@ -100,53 +106,58 @@ fn check_suite(one: &Judged) -> Option<String> {
     Some(text + "</testsuite>\n")
 }
 
-fn escaped(text: &str) -> String {
+fn escape_xml(text: &str) -> String {
     let text = printable(text).replace('&', "&amp;").replace('<', "&lt;");
     text.replace('>', "&gt;").replace('"', "&quot;")
 }
 
 /// Metrics in the text format of Prometheus.
-fn prometheus(clusters: &[Judged]) -> String {
-    type Metric = fn(&Judged) -> Option<i64>;
+fn prometheus(clusters: &[ClusterResult]) -> String {
+    type Metric = fn(&ClusterResult) -> Option<i64>;
+    // Each gauge as `(name, help text, value)`. A value of `None` omits the sample.
     const METRICS: [(&str, &str, Metric); 5] = [
         (
             "headroom_answered",
             "1 if the cluster could be assessed, and 0 otherwise.",
-            |one| Some(i64::from(one.status != 2)),
+            |cluster| Some(i64::from(cluster.status != 2)),
         ),
         (
             "headroom_failures_survived",
             "How many hosts, fault domains or sites can fail. -1 if the cluster is over capacity or down \
              before any fails.",
-            |one| {
-                let capacity = one
+            |cluster| {
+                let capacity = cluster
                     .row
                     .summary
                     .as_ref()
                     .map(|summary| summary.state(CheckKind::Capacity));
-                let is_over =
-                    one.row.status == Status::Broken || capacity == Some(CheckState::Fail);
-                one.row.survives.map(i64::from).or(is_over.then_some(-1))
+                let is_over_capacity =
+                    cluster.row.status == Status::Broken || capacity == Some(CheckState::Fail);
+                cluster
+                    .row
+                    .survives
+                    .map(i64::from)
+                    .or(is_over_capacity.then_some(-1))
             },
         ),
         (
             "headroom_failures_votes_survive",
             "How many hosts, fault domains or sites can fail without loss of quorum.",
-            |one| one.row.votes.map(i64::from),
+            |cluster| cluster.row.votes.map(i64::from),
         ),
-        ("headroom_hosts", "Number of hosts.", |one| {
-            i64::try_from(one.row.host_count).ok()
+        ("headroom_hosts", "Number of hosts.", |cluster| {
+            i64::try_from(cluster.row.host_count).ok()
         }),
-        ("headroom_vms", "Number of VMs.", |one| {
-            i64::try_from(one.row.vm_count).ok()
+        ("headroom_vms", "Number of VMs.", |cluster| {
+            i64::try_from(cluster.row.vm_count).ok()
         }),
     ];
     let mut text = String::new();
     for (name, help, metric) in METRICS {
         text += &format!("# HELP {name} {help}\n# TYPE {name} gauge\n");
-        for one in clusters {
-            if let Some(value) = metric(one) {
-                text += &format!("{name}{{cluster=\"{}\"}} {value}\n", label(one));
+        for cluster in clusters {
+            if let Some(value) = metric(cluster) {
+                text += &format!("{name}{{cluster=\"{}\"}} {value}\n", cluster_label(cluster));
             }
         }
     }
@@ -154,10 +165,10 @@ fn prometheus(clusters: &[Judged]) -> String {
 }
 
 /// The status and the checks as state sets: 1 for the present state, and 0 for each other one.
-fn summary_metrics(clusters: &[Judged]) -> String {
+fn summary_metrics(clusters: &[ClusterResult]) -> String {
     let summaries = clusters
         .iter()
-        .filter_map(|one| Some((label(one), one.row.summary.as_ref()?)));
+        .filter_map(|cluster| Some((cluster_label(cluster), cluster.row.summary.as_ref()?)));
     let summaries: Vec<(String, &Summary)> = summaries.collect();
     let mut text =
         "# HELP headroom_status 1 for the status of the cluster, and 0 for each other status.\n\
@@ -184,8 +195,8 @@ fn summary_metrics(clusters: &[Judged]) -> String {
 }
 
 /// The name of a cluster as the value of a label.
-fn label(one: &Judged) -> String {
-    printable(&one.row.name)
+fn cluster_label(cluster: &ClusterResult) -> String {
+    printable(&cluster.row.name)
         .replace('\\', "\\\\")
         .replace('"', "\\\"")
 }

@@ -2,8 +2,8 @@
 
 pub mod clusters;
 mod formats;
+mod multi_cluster;
 pub mod requirement;
-mod several;
 
 use std::cmp::Reverse;
 use std::path::PathBuf;
@@ -25,8 +25,8 @@ use headroom::survival::Verdict;
 use crate::answer::{Answer, ERROR_STATUS, Message, Output, Refusal, messages};
 use crate::overrides::Overrides;
 use crate::terminal::progress;
-use clusters::Found;
-use formats::Judged;
+use clusters::Selection;
+use formats::ClusterResult;
 use requirement::Requirement;
 
 /// Shown below the options.
@@ -64,10 +64,10 @@ pub struct Arguments {
     #[arg(long, value_name = "NAME")]
     cluster: Option<String>,
     /// Check only whether any K hosts can fail
-    #[arg(long, value_name = "K", value_parser = hosts)]
+    #[arg(long, value_name = "K", value_parser = parse_host_count)]
     failures: Option<u32>,
     /// Exit with status 1 unless any K hosts can fail
-    #[arg(long, value_name = "K", value_parser = hosts)]
+    #[arg(long, value_name = "K", value_parser = parse_host_count)]
     require: Option<u32>,
     /// With --require, also exit with status 1 if any check is unconfirmed
     #[arg(long, requires = "require")]
@@ -94,7 +94,7 @@ pub struct Arguments {
     #[arg(long)]
     schedule: bool,
     /// Check whether patching fits in this time, such as 4h; implies --schedule
-    #[arg(long, value_name = "TIME", value_parser = minutes)]
+    #[arg(long, value_name = "TIME", value_parser = parse_minutes)]
     window: Option<u32>,
     /// Estimate how long VMs are down after a host failure
     #[arg(long)]
@@ -107,7 +107,7 @@ pub struct Arguments {
 }
 
 /// Reads a duration in whole minutes.
-fn minutes(text: &str) -> Result<u32, String> {
+fn parse_minutes(text: &str) -> Result<u32, String> {
     let minutes = crate::quantity::duration(text)
         .ok()
         .and_then(|time| u32::try_from(time.as_secs() / 60).ok());
@@ -117,7 +117,7 @@ fn minutes(text: &str) -> Result<u32, String> {
 }
 
 /// Reads a number of hosts.
-fn hosts(text: &str) -> Result<u32, &'static str> {
+fn parse_host_count(text: &str) -> Result<u32, &'static str> {
     text.parse()
         .map_err(|_| "Enter a number of hosts, such as 1.")
 }
@@ -153,9 +153,9 @@ impl Arguments {
     }
 
     /// Whether an option needs more than a table row for each cluster.
-    fn asks_more(&self) -> bool {
-        let plain = Options::default();
-        self.details || self.platforms || self.options() != plain
+    fn needs_sections(&self) -> bool {
+        let defaults = Options::default();
+        self.details || self.platforms || self.options() != defaults
     }
 
     /// The sections and the number of failures that the options select.
@@ -182,16 +182,16 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             arguments.cluster.as_deref(),
             &arguments.overrides,
         )? {
-            Found::One(opened) => one(*opened, arguments),
-            Found::Several(each) => several::answer(each, arguments),
+            Selection::One(opened) => assess_single(*opened, arguments),
+            Selection::Several(imported) => multi_cluster::assess_all(imported, arguments),
         },
     )
 }
 
-/// The result for one plan.
-fn one(opened: Opened, arguments: &Arguments) -> Answer {
+/// Assesses a single cluster, and renders the result in the selected format.
+fn assess_single(opened: Opened, arguments: &Arguments) -> Answer {
     progress::stage("Assessing the cluster");
-    let mut assessed = Assessed::new(opened, arguments);
+    let mut assessed = AssessedPlan::new(opened, arguments);
     // One of several clusters may be empty, but an input without any VM is the wrong input.
     if arguments.require.is_some() && assessed.status == 0 && assessed.plan.vms.is_empty() {
         assessed.fail_requirement(requirement::no_vms());
@@ -205,7 +205,7 @@ fn one(opened: Opened, arguments: &Arguments) -> Answer {
             Format::Json => Output::Json(report::to_json(&assessed.report())),
             Format::Text => Output::Text(assessed.outline(arguments.details)),
             Format::Markdown => Output::File(assessed.markdown()),
-            format => Output::File(formats::written(format, &[assessed.judged_alone()])),
+            format => Output::File(formats::render(format, &[assessed.single_cluster_result()])),
         },
         messages: assessed.messages,
         status: assessed.status,
@@ -213,12 +213,12 @@ fn one(opened: Opened, arguments: &Arguments) -> Answer {
 }
 
 /// A plan with its assessment and the outcome of `--require`.
-struct Assessed {
+struct AssessedPlan {
     plan: Plan,
     assessment: Assessment,
     options: Options,
     /// Whether other platforms are compared.
-    platforms: bool,
+    compares_platforms: bool,
     /// The messages for standard error.
     messages: Vec<Message>,
     /// The checks for `--require`.
@@ -229,33 +229,37 @@ struct Assessed {
     status: u8,
 }
 
-impl Assessed {
+impl AssessedPlan {
     /// Assesses a plan with the full search.
-    fn new(opened: Opened, arguments: &Arguments) -> Assessed {
-        Assessed::with(opened, arguments, arguments.options())
+    fn new(opened: Opened, arguments: &Arguments) -> AssessedPlan {
+        AssessedPlan::with_options(opened, arguments, arguments.options())
     }
 
     /// Assesses one of many plans with a quick search, and repeats it in full if that is undecided.
-    fn quick_first(opened: Opened, arguments: &Arguments) -> Assessed {
+    fn quick_first(opened: Opened, arguments: &Arguments) -> AssessedPlan {
         let options = Options {
             effort: report::Effort::Interactive,
             ..arguments.options()
         };
-        let quick = Assessed::with(opened.clone(), arguments, options);
+        let quick = AssessedPlan::with_options(opened.clone(), arguments, options);
         let is_undecided = quick.assessment.answers.as_ref().is_some_and(|answers| {
-            let asked = arguments.require.unwrap_or(answers.cluster.failures);
-            let mut levels = answers.levels.iter().filter(|one| one.failures <= asked);
+            let target = arguments.require.unwrap_or(answers.cluster.failures);
+            let mut levels = answers
+                .levels
+                .iter()
+                .filter(|level| level.failures <= target);
             needs_longer_search(answers)
                 || levels.any(|level| answers.verdict(level) == Verdict::Undecided)
         });
         if is_undecided {
-            Assessed::new(opened, arguments)
+            AssessedPlan::new(opened, arguments)
         } else {
             quick
         }
     }
 
-    fn with(mut opened: Opened, arguments: &Arguments, options: Options) -> Assessed {
+    /// Applies `--window` and `--memory`, assesses the plan, and evaluates `--require`.
+    fn with_options(mut opened: Opened, arguments: &Arguments, options: Options) -> AssessedPlan {
         let window = &mut opened.plan.operations.window_minutes;
         *window = arguments.window.or(*window);
         if let Some(memory) = arguments.memory {
@@ -268,7 +272,7 @@ impl Assessed {
         if let (report::Effort::Interactive, Some(answers)) =
             (options.effort, &mut assessment.answers)
         {
-            answers.look_further(Effort::BRIEF);
+            answers.refine_levels(Effort::BRIEF);
         }
         // The import's problems come before those of the plan.
         assessment.problems.splice(0..0, opened.problems);
@@ -281,7 +285,7 @@ impl Assessed {
         });
         let unmet = requirement.as_ref().and_then(Requirement::unmet);
         let caveat = requirement.as_ref().and_then(Requirement::caveat);
-        let mut assessed = Assessed {
+        let mut assessed = AssessedPlan {
             messages: messages(&assessment.problems)
                 .into_iter()
                 .chain(caveat)
@@ -296,7 +300,7 @@ impl Assessed {
             plan,
             assessment,
             options,
-            platforms: arguments.platforms,
+            compares_platforms: arguments.platforms,
         };
         if let Some(message) = unmet {
             assessed.fail_requirement(message);
@@ -324,7 +328,7 @@ impl Assessed {
         Analysis::from_assessment(&self.plan, &self.assessment, effort)
     }
 
-    /// The report for other programs.
+    /// Builds the JSON report.
     fn report(&self) -> Report {
         report::from_analysis(&self.analysis(), &self.options)
     }
@@ -332,30 +336,32 @@ impl Assessed {
     /// The content of the text output.
     fn outline(&self, details: bool) -> Outline {
         let platforms = self
-            .platforms
+            .compares_platforms
             .then(|| Analysis::new(&self.plan, Effort::THOROUGH));
         text::outline(&self.analysis(), &self.options, platforms.as_ref(), details)
     }
 
-    /// The text for a ticket.
+    /// Renders the Markdown report.
     fn markdown(&self) -> String {
         let sections = summary::summary(&self.plan, &self.assessment, Effort::THOROUGH);
         markdown(&title(&self.plan), &sections)
     }
 
-    /// The plan as the only cluster.
-    fn judged_alone(&self) -> Judged {
-        // The bare name is also used among several clusters, so it stays stable as they change.
+    /// Like [`Self::cluster_result`], for an input with one cluster. The result is named after the
+    /// plan.
+    fn single_cluster_result(&self) -> ClusterResult {
+        // Use the bare name, as for several clusters, so that it stays the same when clusters are
+        // added.
         match self.plan.name.trim() {
-            "" => self.judged(&title(&self.plan)),
-            name => self.judged(name),
+            "" => self.cluster_result(&title(&self.plan)),
+            name => self.cluster_result(name),
         }
     }
 
     /// The result for JUnit, Prometheus and tables of clusters.
-    fn judged(&self, name: &str) -> Judged {
-        Judged {
-            row: FleetCluster::of(name, &self.plan, &self.assessment),
+    fn cluster_result(&self, name: &str) -> ClusterResult {
+        ClusterResult {
+            row: FleetCluster::from_assessment(name, &self.plan, &self.assessment),
             status: self.status,
             unmet: self.unmet.clone(),
             requirement: self.requirement.clone(),

@@ -17,8 +17,8 @@ pub struct Requirement {
 }
 
 impl Requirement {
-    /// Evaluates the checks. A plan without a current placement gets one for this number of failures,
-    /// unless the answers already cover it.
+    /// Evaluates the checks for `failures`. If `answers` does not cover that number, the plan is
+    /// assessed again, so that a plan without a current placement gets one for that target.
     pub fn new(plan: &Plan, answers: &Answers, failures: u32, is_strict: bool) -> Requirement {
         let is_covered = answers
             .levels
@@ -28,9 +28,9 @@ impl Requirement {
             failures: Some(failures),
             ..Options::default()
         };
-        let separate = (!is_covered).then(|| report::assessment(plan, &options).1.answers);
-        let summary = match separate.flatten() {
-            Some(separate) => separate.summary(),
+        let reassessed = (!is_covered).then(|| report::assessment(plan, &options).1.answers);
+        let summary = match reassessed.flatten() {
+            Some(reassessed) => reassessed.summary(),
             None => answers.summary_for(plan, failures, Effort::thorough(plan)),
         };
         Requirement {
@@ -47,7 +47,7 @@ impl Requirement {
             .any(|unmet| unmet == check)
     }
 
-    /// The message that explains why the requirement is not met, if it is not.
+    /// Explains why the requirement is not met, or returns `None` if it is met.
     pub fn unmet(&self) -> Option<Message> {
         let reasons = reasons(self.summary.unmet(self.is_strict))?;
         let text = format!("not met for k = {}. {reasons}", self.failures);

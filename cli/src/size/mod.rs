@@ -1,10 +1,10 @@
-//! The `size` subcommand, which counts the hosts of a new cluster.
+//! The `size` subcommand, which calculates how many hosts a new cluster needs.
 
 mod options;
 
 use std::path::{Path, PathBuf};
 
-use headroom::format::import::{Gathered, Kind, gather};
+use headroom::format::import::{DecodedInput, Kind, decode_files};
 use headroom::format::text::Outline;
 use headroom::format::{code, document, link, plans};
 use headroom::sizing::{Parameter, Sizing, size_with_progress};
@@ -14,7 +14,7 @@ use headroom_text::report::sizing::{
 };
 
 use crate::answer::{Answer, Message, Output, Refusal, messages, refusal};
-use crate::assess::clusters::{self, Found};
+use crate::assess::clusters::{self, Selection};
 use crate::overrides::{Assignment, Overrides};
 use crate::terminal::progress;
 use crate::{input, save};
@@ -68,7 +68,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
             return Err(Message::error(text).into());
         }
     }
-    for mut opened in open(arguments)? {
+    for mut opened in open_inputs(arguments)? {
         if arguments.options.platform().is_some() {
             opened
                 .problems
@@ -83,13 +83,13 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     }
     let effort = sources.first().map_or(Effort::THOROUGH, Effort::thorough);
     progress::stage("Sizing the cluster");
-    let mut report = |done, all| progress::advance("Sizing each option", done, all);
-    let sizing = size_with_progress(&sources, &request, effort, &mut report);
+    let mut on_progress = |done, total| progress::advance("Sizing each option", done, total);
+    let sizing = size_with_progress(&sources, &request, effort, &mut on_progress);
     let mut sizing = sizing.map_err(|problem| [warnings.clone(), refusal(problem)].concat())?;
     for assignment in arguments
         .set
         .iter()
-        .filter(|one| one.path.starts_with("hosts[]"))
+        .filter(|assignment| assignment.path.starts_with("hosts[]"))
     {
         let path = &assignment.path;
         sizing.warnings.push(format!("--set {path} describes the present hosts. The new ones have options of their own, such as --host-reserve."));
@@ -100,7 +100,7 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     let output = if arguments.json {
         Output::Json(headroom::format::sizing::to_json(&sizing))
     } else {
-        Output::Text(outline(&sizing, arguments.link))
+        Output::Text(build_outline(&sizing, arguments.link))
     };
     Ok(Answer {
         output,
@@ -109,8 +109,9 @@ pub fn run(arguments: &Arguments) -> Result<Answer, Refusal> {
     })
 }
 
-/// The selected clusters. Several plan files are opened one by one, and anything else as one inventory.
-fn open(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
+/// Opens the selected clusters. Several plan files are opened separately, and any other set of
+/// files as one inventory. Without files, returns an empty plan to which `--set` applies.
+fn open_inputs(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     // Here, --platform names the new cluster's platform.
     let overrides = Overrides {
         platform: None,
@@ -131,21 +132,25 @@ fn open(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     }
     let files = input::read(&arguments.files)?;
     if files.len() > 1 && arguments.cluster.is_empty() {
-        let plans = files.iter().map(|file| match gather(vec![file.clone()]) {
-            Ok(Gathered::Plan(opened)) => Some(*opened),
-            _ => None,
-        });
+        let plans = files
+            .iter()
+            .map(|file| match decode_files(vec![file.clone()]) {
+                Ok(DecodedInput::Plan(opened)) => Some(*opened),
+                _ => None,
+            });
         if let Some(mut plans) = plans.collect::<Option<Vec<_>>>() {
             overrides.apply(plans.iter_mut().collect())?;
             return Ok(plans);
         }
     }
     match clusters::find_in(files, &arguments.cluster, &overrides)? {
-        Found::One(opened) => Ok(vec![*opened]),
-        Found::Several(each) => {
-            let clusters = each.clusters.into_iter().map(|one| {
-                let mut opened = one.opened.map_err(refusal)?;
-                opened.problems.splice(0..0, each.problems.iter().cloned());
+        Selection::One(opened) => Ok(vec![*opened]),
+        Selection::Several(imported) => {
+            let clusters = imported.clusters.into_iter().map(|cluster| {
+                let mut opened = cluster.opened.map_err(refusal)?;
+                opened
+                    .problems
+                    .splice(0..0, imported.problems.iter().cloned());
                 Ok(opened)
             });
             clusters.collect()
@@ -153,6 +158,7 @@ fn open(arguments: &Arguments) -> Result<Vec<Opened>, Refusal> {
     }
 }
 
+/// Saves a single cluster as a plan file, or several as a fleet file.
 fn save(sizing: &Sizing, path: &Path) -> Result<(), Message> {
     let designs = sizing
         .options
@@ -160,10 +166,10 @@ fn save(sizing: &Sizing, path: &Path) -> Result<(), Message> {
         .filter_map(|option| option.design.as_ref().ok());
     let clusters: Vec<&Plan> = designs.flat_map(|design| &design.clusters).collect();
     let text = match clusters.as_slice() {
-        [only] => document::encode(only),
-        several => plans::encode(
+        [plan] => document::encode(plan),
+        fleet => plans::encode(
             plans::Kind::Fleet,
-            several
+            fleet
                 .iter()
                 .map(|plan| document::encode_compact(plan))
                 .collect(),
@@ -172,34 +178,40 @@ fn save(sizing: &Sizing, path: &Path) -> Result<(), Message> {
     save::write(path, &text)
 }
 
-fn outline(sizing: &Sizing, with_links: bool) -> Outline {
-    let mut page = Outline::new(true);
+/// Builds the text output. Parameters that all designs share are listed once, under "Assumptions".
+fn build_outline(sizing: &Sizing, with_links: bool) -> Outline {
+    let mut outline = Outline::new(true);
     for warning in &sizing.warnings {
-        page.labeled("Warning:".to_owned().into(), warning);
-        page.blank();
+        outline.labeled("Warning:".to_owned().into(), warning);
+        outline.blank();
     }
-    page.paragraphs(0, [headline(sizing)]);
-    page.table(0, &table(sizing));
+    outline.paragraphs(0, [headline(sizing)]);
+    outline.table(0, &table(sizing));
     let designs = || sizing.options.iter().flat_map(|option| &option.design);
     let is_common =
         |parameter: &&Parameter| designs().all(|design| design.parameters.contains(parameter));
     for option in &sizing.options {
-        page.heading(&title(option));
-        page.paragraphs(1, explanation(option));
+        outline.heading(&title(option));
+        outline.paragraphs(1, explanation(option));
         let Ok(design) = &option.design else { continue };
-        page.table(1, &needs_table(design));
-        page.table(1, &breakdown_table(design));
-        page.table(
+        outline.table(1, &needs_table(design));
+        outline.table(1, &breakdown_table(design));
+        outline.table(
             1,
-            &parameters_table(design.parameters.iter().filter(|one| !is_common(one))),
+            &parameters_table(
+                design
+                    .parameters
+                    .iter()
+                    .filter(|parameter| !is_common(parameter)),
+            ),
         );
         for plan in design.clusters.iter().filter(|_| with_links) {
-            page.verbatim(&format!("  #{}", link::encode(plan)));
+            outline.verbatim(&format!("  #{}", link::encode(plan)));
         }
     }
-    page.heading("Assumptions");
-    page.paragraphs(1, &sizing.assumptions);
-    page.table(
+    outline.heading("Assumptions");
+    outline.paragraphs(1, &sizing.assumptions);
+    outline.table(
         1,
         &parameters_table(
             designs()
@@ -208,6 +220,6 @@ fn outline(sizing: &Sizing, with_links: bool) -> Outline {
                 .filter(is_common),
         ),
     );
-    page.paragraphs(1, ["To change a setting, see “headroom size --help”."]);
-    page
+    outline.paragraphs(1, ["To change a setting, see “headroom size --help”."]);
+    outline
 }

@@ -109,21 +109,22 @@ impl Options {
         self.platform.first().map(|(_, platform)| *platform)
     }
 
-    /// The number of results.
+    /// The number of combinations of host model and platform. Each produces one result.
     pub fn combinations(&self) -> usize {
         self.host.len() * self.platform.len().max(1)
     }
 
+    /// Builds the sizing request. Fails if a repeated option is ambiguous.
     pub fn request(&self) -> Result<Request, Message> {
         let mut request = Request::default();
         request.hosts.clone_from(&self.host);
-        for at in 0..self.host.len() {
+        for index in 0..self.host.len() {
             let mut details = HostDetails::default();
-            let drives = self.for_host(at, "--drives", &self.drives)?;
+            let drives = self.for_host(index, "--drives", &self.drives)?;
             details.drives = drives.map(|(count, _)| count);
             details.drive_size = drives.and_then(|(_, size)| size);
-            details.clock = self.for_host(at, "--clock", &self.clock)?;
-            details.price = self.for_host(at, "--host-price", &self.host_price)?;
+            details.clock = self.for_host(index, "--clock", &self.clock)?;
+            details.price = self.for_host(index, "--host-price", &self.host_price)?;
             request.host_details.push(details);
         }
         for (key, _) in &self.platform {
@@ -164,18 +165,25 @@ impl Options {
         Ok(request)
     }
 
-    /// The value of an option that is given once, or for each host model.
-    fn for_host<T: Copy>(&self, at: usize, name: &str, values: &[T]) -> Result<Option<T>, Message> {
+    /// The value of an option for the host model at `index`. The option may be given once for all
+    /// models, or once for each. Returns `None` if it is absent.
+    fn for_host<T: Copy>(
+        &self,
+        index: usize,
+        name: &str,
+        values: &[T],
+    ) -> Result<Option<T>, Message> {
         if values.len() > 1 && values.len() != self.host.len() {
             return Err(Message::error(format!(
                 "{name} is given {} times. Give it once, or once for each --host.",
                 values.len()
             )));
         }
-        Ok(values.get(at).or(values.first()).copied())
+        Ok(values.get(index).or(values.first()).copied())
     }
 }
 
+/// Parses `MEMORY,CORES`.
 fn host(text: &str) -> Result<HostModel, String> {
     let parts = text.rsplit_once(',');
     let (memory, cores) = parts.ok_or("Enter the memory and the cores, such as 512GiB,32.")?;
@@ -186,13 +194,14 @@ fn host(text: &str) -> Result<HostModel, String> {
     })
 }
 
+/// Parses `VMS,MEMORY,VCPUS[,DISK]`.
 fn totals(text: &str) -> Result<Totals, String> {
-    const FORM: &str = "Enter the VMs, their memory, their vCPUs and optionally their disk space, such as 120,960GiB,480,12TB.";
+    const USAGE: &str = "Enter the VMs, their memory, their vCPUs and optionally their disk space, such as 120,960GiB,480,12TB.";
     let parts: Vec<&str> = text.split(',').collect();
     let ([vms, memory, vcpus] | [vms, memory, vcpus, _]) = parts[..] else {
-        return Err(FORM.to_owned());
+        return Err(USAGE.to_owned());
     };
-    let count = |text| quantity::count(text).map_err(|_| FORM);
+    let count = |text| quantity::count(text).map_err(|_| USAGE);
     let mut totals = Totals::new(count(vms)?, count(vcpus)?, quantity::memory(memory)?);
     totals.storage = parts
         .get(3)
@@ -201,6 +210,7 @@ fn totals(text: &str) -> Result<Totals, String> {
     Ok(totals)
 }
 
+/// Parses `COUNT[,SIZE]`.
 fn drives(text: &str) -> Result<(u32, Option<DiskSpace>), String> {
     let (count, size) = text
         .split_once([',', 'x', '×'])
@@ -210,6 +220,7 @@ fn drives(text: &str) -> Result<(u32, Option<DiskSpace>), String> {
     Ok((count, size.map(quantity::disk_space).transpose()?))
 }
 
+/// Parses `[PLATFORM=]PRICE`.
 fn core_price(text: &str) -> Result<(Option<PlatformId>, u32), String> {
     Ok(match text.split_once('=') {
         Some((key, price)) => (Some(platform_or_version(key)?.1), whole(price)?),
@@ -217,6 +228,7 @@ fn core_price(text: &str) -> Result<(Option<PlatformId>, u32), String> {
     })
 }
 
+/// Parses a whole number, which may be zero.
 fn whole(text: &str) -> Result<u32, &'static str> {
     let number = parse_count(text)
         .ok()
@@ -224,11 +236,13 @@ fn whole(text: &str) -> Result<u32, &'static str> {
     number.ok_or("Enter a whole number from 0 to 4,294,967,295.")
 }
 
+/// Parses a data reduction ratio, such as `1.5` or `2:1`.
 fn reduction(text: &str) -> Result<Percent, &'static str> {
     let ratio = parse_cpu_ratio(text).map_err(|_| "Enter a ratio such as 1.5 or 2:1.")?;
-    Ok(Percent::of(ratio.thousandths(), 1000))
+    Ok(Percent::from_ratio(ratio.thousandths(), 1000))
 }
 
+/// Parses a percentage greater than zero.
 fn percent(text: &str) -> Result<Percent, &'static str> {
     let share = parse_percent(text)
         .ok()

@@ -31,7 +31,7 @@ pub fn print(mut answer: Answer) -> ExitCode {
             }
         },
     };
-    finish(
+    write_streams(
         &output,
         text::messages(&answer.messages, Screen::stderr()),
         answer.status,
@@ -47,7 +47,9 @@ pub fn write_output(output: &str) -> Result<(), Message> {
     })
 }
 
-fn finish(output: &str, mut errors: String, mut status: u8) -> ExitCode {
+/// Writes to standard output and standard error. Returns `status`, or the error status if a write
+/// fails.
+fn write_streams(output: &str, mut errors: String, mut status: u8) -> ExitCode {
     if let Err(message) = write_output(output) {
         errors += &text::messages(&[message], Screen::stderr());
         status = ERROR_STATUS;

@@ -11,7 +11,7 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 /// How long work runs before its progress appears.
 const DELAY: Duration = Duration::from_secs(1);
 /// The time between two frames.
-const FRAME: Duration = Duration::from_millis(100);
+const FRAME_INTERVAL: Duration = Duration::from_millis(100);
 
 static BAR: LazyLock<ProgressBar> = LazyLock::new(ProgressBar::hidden);
 
@@ -21,20 +21,22 @@ pub fn during<T>(work: impl FnOnce() -> T) -> T {
         return work();
     }
     stage("Working");
-    let (running, ended) = mpsc::channel::<()>();
+    // Nothing is sent. Dropping the sender signals that the work has finished.
+    let (sender, receiver) = mpsc::channel::<()>();
     thread::scope(|scope| {
         scope.spawn(move || {
-            let continues = |time| ended.recv_timeout(time) == Err(RecvTimeoutError::Timeout);
-            if continues(DELAY) {
+            let is_running_after =
+                |timeout| receiver.recv_timeout(timeout) == Err(RecvTimeoutError::Timeout);
+            if is_running_after(DELAY) {
                 BAR.set_draw_target(ProgressDrawTarget::stderr());
-                while continues(FRAME) {
+                while is_running_after(FRAME_INTERVAL) {
                     BAR.tick();
                 }
                 BAR.finish_and_clear();
             }
         });
         let result = work();
-        drop(running);
+        drop(sender);
         result
     })
 }
@@ -46,10 +48,10 @@ pub fn stage(name: &'static str) {
 }
 
 /// Reports how many parts of the current work are done.
-pub fn advance(name: &'static str, done: usize, all: usize) {
+pub fn advance(name: &'static str, done: usize, total: usize) {
     set_template("{spinner} {msg} {bar:24} {pos}/{len} ({elapsed})");
     BAR.set_message(name);
-    BAR.set_length(all as u64);
+    BAR.set_length(total as u64);
     BAR.set_position(done as u64);
 }
 

@@ -6,15 +6,15 @@ use console::{Style, Term};
 use headroom::base::Status;
 use textwrap::{Options, WordSplitter};
 
-/// The width of piped output, and the most that is used of a terminal.
+/// The width of piped output, and the maximum width on a terminal.
 pub const MAX_WIDTH: usize = 120;
-/// A narrower terminal breaks the lines itself.
+/// The minimum layout width. A narrower terminal wraps the lines itself.
 const MIN_WIDTH: usize = 40;
 
 /// How text is laid out on a stream.
 #[derive(Debug, Clone, Copy)]
 pub struct Screen {
-    /// The columns of a line.
+    /// The line width in columns.
     pub width: usize,
     /// Whether ANSI styles are written.
     pub has_colors: bool,
@@ -36,7 +36,8 @@ impl Screen {
         let width = size.map_or(MAX_WIDTH, |(_, columns)| columns.into());
         Screen {
             width: width.clamp(MIN_WIDTH, MAX_WIDTH),
-            has_colors: supports_colors && env::var_os("NO_COLOR").is_none_or(|set| set.is_empty()),
+            has_colors: supports_colors
+                && env::var_os("NO_COLOR").is_none_or(|value| value.is_empty()),
         }
     }
 

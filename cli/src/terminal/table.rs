@@ -9,91 +9,95 @@ use super::screen::Screen;
 
 /// The spaces between two columns.
 const GAP: usize = 2;
-/// A cell up to this width is never wrapped.
-const SHORT_CELL: usize = 14;
-/// A longer word may be broken.
-const MAX_WORD: usize = 32;
+/// The maximum width of a cell that is never wrapped.
+const MAX_UNWRAPPED_WIDTH: usize = 14;
+/// The maximum width of a word that is never broken.
+const MAX_WORD_WIDTH: usize = 32;
 
-/// The lines of a table at this level of indentation. `heads` may be empty.
-pub fn render(depth: usize, heads: &[String], rows: &[Vec<Cell>], screen: Screen) -> String {
-    let count = rows.iter().map(Vec::len).fold(heads.len(), usize::max);
+/// Renders a table, indented by `depth` levels. `headers` may be empty. A table that is too wide
+/// becomes a grid with wrapped cells or a list of records, whichever has fewer lines. Without
+/// headers, the grid is preferred.
+pub fn render(depth: usize, headers: &[String], rows: &[Vec<Cell>], screen: Screen) -> String {
+    let column_count = rows.iter().map(Vec::len).fold(headers.len(), usize::max);
     let available = screen
         .width
-        .saturating_sub(2 * depth + GAP * count.saturating_sub(1));
+        .saturating_sub(2 * depth + GAP * column_count.saturating_sub(1));
     let measure = |index| {
-        Column::measure(
-            heads.get(index),
+        ColumnWidths::measure(
+            headers.get(index),
             rows.iter().filter_map(|row| row.get(index)),
         )
     };
-    let columns: Vec<Column> = (0..count).map(measure).collect();
+    let columns: Vec<ColumnWidths> = (0..column_count).map(measure).collect();
     let natural: Vec<usize> = columns.iter().map(|column| column.natural).collect();
     if natural.iter().sum::<usize>() <= available {
-        return grid(depth, heads, rows, &natural, screen);
+        return render_grid(depth, headers, rows, &natural, screen);
     }
-    let records = records(depth, heads, rows, screen);
-    let grid =
-        narrowed(&columns, available).map(|widths| grid(depth, heads, rows, &widths, screen));
-    grid.filter(|grid| heads.is_empty() || grid.lines().count() <= records.lines().count())
+    let records = render_records(depth, headers, rows, screen);
+    let grid = shrink_to_fit(&columns, available)
+        .map(|widths| render_grid(depth, headers, rows, &widths, screen));
+    grid.filter(|grid| headers.is_empty() || grid.lines().count() <= records.lines().count())
         .unwrap_or(records)
 }
 
 /// The widths that a column can have.
-struct Column {
-    /// Nothing is wrapped.
+struct ColumnWidths {
+    /// The width with no wrapping.
     natural: usize,
-    /// Only the header is wrapped.
+    /// The width if only the header is wrapped.
     body: usize,
-    /// Everything is wrapped, but no word, short cell or range is broken.
-    least: usize,
+    /// The smallest width that breaks no word, short cell or range.
+    minimum: usize,
 }
 
-impl Column {
-    fn measure<'a>(head: Option<&String>, cells: impl Iterator<Item = &'a Cell>) -> Column {
-        let head = head.map_or("", String::as_str);
-        let (mut body, mut least) = (longest_word(head).max(1), longest_word(head).max(1));
+impl ColumnWidths {
+    fn measure<'a>(header: Option<&String>, cells: impl Iterator<Item = &'a Cell>) -> ColumnWidths {
+        let header = header.map_or("", String::as_str);
+        let (mut body, mut minimum) = (longest_word(header).max(1), longest_word(header).max(1));
         for cell in cells {
             let width = display_width(&cell.text);
-            let value = if width <= SHORT_CELL {
+            let value_width = if width <= MAX_UNWRAPPED_WIDTH {
                 width
             } else {
-                longest_word(&cell.text).max(SHORT_CELL)
+                longest_word(&cell.text).max(MAX_UNWRAPPED_WIDTH)
             };
-            let range = match cell.between.as_str() {
+            let range_width = match cell.between.as_str() {
                 "" => 0,
-                range => (display_width(range) + "()".len()).min(MAX_WORD),
+                range => (display_width(range) + "()".len()).min(MAX_WORD_WIDTH),
             };
-            body = body.max(display_width(&cell.whole()));
-            least = least.max(value).max(range);
+            body = body.max(display_width(&cell.full_text()));
+            minimum = minimum.max(value_width).max(range_width);
         }
-        Column {
-            natural: body.max(display_width(head)),
+        ColumnWidths {
+            natural: body.max(display_width(header)),
             body,
-            least,
+            minimum,
         }
     }
 }
 
 fn longest_word(text: &str) -> usize {
     let longest = text.split(' ').map(display_width).max();
-    longest.unwrap_or_default().min(MAX_WORD)
+    longest.unwrap_or_default().min(MAX_WORD_WIDTH)
 }
 
-/// Takes from the widest column until all fit. `None` if they cannot.
-fn narrowed(columns: &[Column], available: usize) -> Option<Vec<usize>> {
-    let start = |column: &Column| column.body.min(available).max(column.least);
-    let mut widths: Vec<usize> = columns.iter().map(start).collect();
+/// Repeatedly narrows the widest column until the total fits in `available`. Returns `None` if even
+/// the minimum widths do not fit.
+fn shrink_to_fit(columns: &[ColumnWidths], available: usize) -> Option<Vec<usize>> {
+    let initial_width = |column: &ColumnWidths| column.body.min(available).max(column.minimum);
+    let mut widths: Vec<usize> = columns.iter().map(initial_width).collect();
     while widths.iter().sum::<usize>() > available {
         let flexible = widths.iter_mut().zip(columns);
-        let flexible = flexible.filter(|(width, column)| **width > column.least);
+        let flexible = flexible.filter(|(width, column)| **width > column.minimum);
         *flexible.max_by_key(|(width, _)| **width)?.0 -= 1;
     }
     Some(widths)
 }
 
-fn grid(
+/// Renders a borderless grid with fixed column widths.
+fn render_grid(
     depth: usize,
-    heads: &[String],
+    headers: &[String],
     rows: &[Vec<Cell>],
     widths: &[usize],
     screen: Screen,
@@ -104,15 +108,15 @@ fn grid(
     if screen.has_colors {
         table.enforce_styling();
     }
-    if !heads.is_empty() {
-        let bold = |head| comfy_table::Cell::new(head).add_attribute(Attribute::Bold);
-        table.set_header(heads.iter().map(bold).collect::<Vec<_>>());
+    if !headers.is_empty() {
+        let bold = |header| comfy_table::Cell::new(header).add_attribute(Attribute::Bold);
+        table.set_header(headers.iter().map(bold).collect::<Vec<_>>());
     }
     for row in rows {
         let cells = row
             .iter()
             .zip(widths)
-            .map(|(cell, width)| styled(cell, *width));
+            .map(|(cell, width)| style_cell(cell, *width));
         table.add_row(cells.collect::<Vec<_>>());
     }
     for (column, width) in table.column_iter_mut().zip(widths) {
@@ -128,10 +132,10 @@ fn grid(
 }
 
 /// A cell in the color of its tone. A range that does not fit after its value goes below it.
-fn styled(cell: &Cell, width: usize) -> comfy_table::Cell {
-    let whole = cell.whole();
-    let styled = if cell.between.is_empty() || display_width(&whole) <= width {
-        comfy_table::Cell::new(whole)
+fn style_cell(cell: &Cell, width: usize) -> comfy_table::Cell {
+    let full_text = cell.full_text();
+    let styled = if cell.between.is_empty() || display_width(&full_text) <= width {
+        comfy_table::Cell::new(full_text)
     } else {
         comfy_table::Cell::new(format!("{}\n({})", cell.text, cell.between))
     };
@@ -143,18 +147,19 @@ fn styled(cell: &Cell, width: usize) -> comfy_table::Cell {
     }
 }
 
-/// Each row as its first cell, with an indented line for each other cell that is not empty.
-fn records(depth: usize, heads: &[String], rows: &[Vec<Cell>], screen: Screen) -> String {
+/// Renders each row as its first cell, followed by an indented `header: value` line for each other
+/// nonempty cell.
+fn render_records(depth: usize, headers: &[String], rows: &[Vec<Cell>], screen: Screen) -> String {
     let mut text = String::new();
     for row in rows {
         let cells = row.iter().enumerate();
         for (index, cell) in cells.filter(|(_, cell)| !cell.text.is_empty()) {
-            let mut line = cell.whole();
+            let mut line = cell.full_text();
             if index == 0 || cell.tone.is_some() {
                 line = screen.emphasized(&line, cell.tone);
             }
-            if let Some(head) = heads.get(index).filter(|head| !head.is_empty()) {
-                line = format!("{head}: {line}");
+            if let Some(header) = headers.get(index).filter(|header| !header.is_empty()) {
+                line = format!("{header}: {line}");
             }
             let depth = depth + usize::from(index > 0);
             text += &screen.wrapped(&line, depth, depth + 1);
@@ -167,23 +172,23 @@ fn records(depth: usize, heads: &[String], rows: &[Vec<Cell>], screen: Screen) -
 mod tests {
     use super::*;
 
-    fn rendered(width: usize, has_colors: bool) -> String {
-        let heads = ["Host", "Result", "Reason"].map(str::to_owned);
+    fn render_sample(width: usize, has_colors: bool) -> String {
+        let headers = ["Host", "Result", "Reason"].map(str::to_owned);
         let rows = [
             vec![
                 "Fail".into(),
-                Cell::toned("Pass", Status::Ok),
+                Cell::with_status("Pass", Status::Ok),
                 "word ".repeat(20).trim().into(),
             ],
             vec!["東京".into(), "N/A".into(), "x".repeat(200).into()],
         ];
-        render(1, &heads, &rows, Screen { width, has_colors })
+        render(1, &headers, &rows, Screen { width, has_colors })
     }
 
     #[test]
     fn tables_fit_every_width_and_lose_nothing() {
         for width in 40..=120 {
-            let text = rendered(width, false);
+            let text = render_sample(width, false);
             assert!(
                 text.lines().all(|line| display_width(line) <= width),
                 "{text}"
@@ -197,7 +202,7 @@ mod tests {
 
     #[test]
     fn columns_are_aligned_by_display_width() {
-        let text = rendered(120, false);
+        let text = render_sample(120, false);
         assert!(
             text.contains("\n  Fail  Pass ") && text.contains("\n  東京  N/A "),
             "{text}"
@@ -206,8 +211,8 @@ mod tests {
 
     #[test]
     fn only_cells_with_a_tone_are_colored() {
-        let text = rendered(120, true);
+        let text = render_sample(120, true);
         assert!(text.contains("\n  Fail  \x1b["), "{text:?}");
-        assert!(!rendered(120, false).contains('\x1b'));
+        assert!(!render_sample(120, false).contains('\x1b'));
     }
 }

@@ -7,7 +7,7 @@ use super::screen::Screen;
 use super::table;
 use crate::answer::Message;
 
-/// The lines of an outline.
+/// Renders an outline as wrapped text.
 pub fn outline(outline: &Outline, screen: Screen) -> String {
     let items = outline.items();
     let items = items.strip_suffix(&[Item::Blank]).unwrap_or(items);
@@ -22,12 +22,16 @@ pub fn outline(outline: &Outline, screen: Screen) -> String {
                 screen.wrapped(&format!("{label} {text}"), *depth, depth + 1)
             }
         },
-        Item::Table { depth, heads, rows } => table::render(*depth, heads, rows, screen),
+        Item::Table {
+            depth,
+            heads: headers,
+            rows,
+        } => table::render(*depth, headers, rows, screen),
     });
     lines.collect()
 }
 
-/// The lines of messages. Only the first line of each starts at the margin.
+/// Renders each message as a paragraph with a hanging indent.
 pub fn messages(messages: &[Message], screen: Screen) -> String {
     let paragraphs = messages.iter().map(|message| {
         let tone = if message.is_error {

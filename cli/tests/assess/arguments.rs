@@ -1,37 +1,37 @@
 //! Invalid arguments, the help, `explain` and shell completions.
 
-use crate::support::{ask, run};
+use crate::support::{run, run_assess};
 use test_support::wording;
 
 #[test]
-fn what_cannot_be_read_is_refused_with_a_reason() {
+fn rejects_invalid_input_with_a_reason() {
     let _wording = wording::snapshot!();
-    let refused = |arguments: &[&str], input: &str, values: &[&str]| {
-        let answer = ask(arguments, input);
+    let assert_rejected = |arguments: &[&str], input: &str, values: &[&str]| {
+        let output = run_assess(arguments, input);
         assert_eq!(
-            (answer.status, answer.output.as_str()),
+            (output.status, output.stdout.as_str()),
             (2, ""),
             "{arguments:?}"
         );
-        wording::check(&answer.errors, values);
+        wording::check(&output.stderr, values);
     };
-    refused(&[], "", &[]);
-    refused(&["-"], "", &["E3007"]);
-    refused(&["-"], "{\"format\": \"headroom-plan\"}", &["E3002"]);
-    refused(&["-", "other"], "", &["other"]);
-    refused(&["no/such/file.json"], "", &["no/such/file.json"]);
-    refused(&["--wrong", "-"], "", &["--wrong"]);
-    refused(
+    assert_rejected(&[], "", &[]);
+    assert_rejected(&["-"], "", &["E3007"]);
+    assert_rejected(&["-"], "{\"format\": \"headroom-plan\"}", &["E3002"]);
+    assert_rejected(&["-", "other"], "", &["other"]);
+    assert_rejected(&["no/such/file.json"], "", &["no/such/file.json"]);
+    assert_rejected(&["--wrong", "-"], "", &["--wrong"]);
+    assert_rejected(
         &["--failures", "many", "-"],
         "",
         &["--failures <K>", "many"],
     );
-    refused(&["--failures"], "", &["--failures <K>"]);
+    assert_rejected(&["--failures"], "", &["--failures <K>"]);
 }
 
 #[test]
 fn help_names_every_option_and_the_exit_statuses() {
-    let help = ask(&["--help"], "");
+    let help = run_assess(&["--help"], "");
     assert_eq!(help.status, 0);
     for option in [
         "--json",
@@ -42,17 +42,17 @@ fn help_names_every_option_and_the_exit_statuses() {
         "--help",
         "Exit status",
     ] {
-        assert!(help.output.contains(option), "{option}");
+        assert!(help.stdout.contains(option), "{option}");
     }
 }
 
 #[test]
 fn completions_include_subcommands_and_options() {
     for shell in ["bash", "zsh", "fish", "powershell"] {
-        let answer = run("completions", &[shell], "");
-        assert_eq!((answer.status, answer.errors.as_str()), (0, ""));
+        let output = run("completions", &[shell], "");
+        assert_eq!((output.status, output.stderr.as_str()), (0, ""));
         assert!(
-            answer.output.contains("assess") && answer.output.contains("hide-names"),
+            output.stdout.contains("assess") && output.stdout.contains("hide-names"),
             "{shell}"
         );
     }
@@ -62,13 +62,13 @@ fn completions_include_subcommands_and_options() {
 #[test]
 fn a_problem_code_is_explained() {
     let entry = headroom::base::catalog::find("E1001").unwrap();
-    let answer = run("explain", &["e1001"], "");
-    let text = answer.output.replace("\n  ", " ");
+    let output = run("explain", &["e1001"], "");
+    let text = output.stdout.replace("\n  ", " ");
     assert!(
         text.starts_with("E1001 ") && text.contains(entry.cause) && text.contains(entry.fix),
         "{text}"
     );
     let unknown = run("explain", &["E9999"], "");
-    assert_eq!((unknown.status, unknown.output.as_str()), (2, ""));
-    assert!(unknown.errors.contains("E9999"), "{}", unknown.errors);
+    assert_eq!((unknown.status, unknown.stdout.as_str()), (2, ""));
+    assert!(unknown.stderr.contains("E9999"), "{}", unknown.stderr);
 }

@@ -3,83 +3,85 @@
 use headroom::format::{document, link, report};
 use headroom::model::{CheckKind, ImportNote, NoteResult, Plan};
 use headroom::units::Memory;
-use test_support::json_schema::problems_by;
-use test_support::plain::plain;
+use test_support::json_schema::schema_violations;
+use test_support::simple::simple_plan;
 use test_support::valid_plans::valid_plan;
 
-use crate::support::{Answer, ask, json, run};
+use crate::support::{CliOutput, json, run, run_assess};
 
-fn healthy() -> Plan {
-    plain(&[64, 64, 64], &[(8, 0), (8, 1), (8, 2)])
+fn healthy_plan() -> Plan {
+    simple_plan(&[64, 64, 64], &[(8, 0), (8, 1), (8, 2)])
 }
 
-fn noted(check: CheckKind, result: NoteResult) -> Plan {
-    let mut plan = healthy();
+/// A healthy plan with an import note that gives `check` this result.
+fn plan_with_note(check: CheckKind, result: NoteResult) -> Plan {
+    let mut plan = healthy_plan();
     plan.import_notes
         .push(ImportNote::new(check, result, "The finding."));
     plan
 }
 
-fn assess(plan: &Plan, arguments: &[&str]) -> Answer {
-    ask(&[arguments, &["-"]].concat(), &document::encode(plan))
+fn assess(plan: &Plan, arguments: &[&str]) -> CliOutput {
+    run_assess(&[arguments, &["-"]].concat(), &document::encode(plan))
 }
 
 #[test]
 fn exit_codes_follow_the_states_of_the_checks() {
-    let (mut ha_off, mut busy) = (healthy(), healthy());
+    let (mut ha_off, mut busy) = (healthy_plan(), healthy_plan());
     ha_off.policy.ha_enabled = Some(false);
     busy.vms[0].count = 12;
     (busy.vms[0].vcpus, busy.vms[0].memory) =
         (30, headroom::model::VmMemory::Static(Memory::from_gib(1)));
+    // Each case has a plan, its status, and the exit codes without and with `--strict`.
     let cases = [
-        (healthy(), "safe", [0, 0]),
+        (healthy_plan(), "safe", [0, 0]),
         (ha_off, "not-safe", [1, 1]),
         (busy, "unconfirmed", [0, 1]),
         (
-            noted(CheckKind::Rules, NoteResult::NotExported),
+            plan_with_note(CheckKind::Rules, NoteResult::NotExported),
             "unconfirmed",
             [0, 1],
         ),
         (
-            noted(CheckKind::Inventory, NoteResult::Unread),
+            plan_with_note(CheckKind::Inventory, NoteResult::Unread),
             "unconfirmed",
             [1, 1],
         ),
         (
-            noted(CheckKind::Storage, NoteResult::Failed),
+            plan_with_note(CheckKind::Storage, NoteResult::Failed),
             "not-safe",
             [1, 1],
         ),
     ];
-    for (plan, status, [lenient, strict]) in cases {
-        let answer = assess(&plan, &["--json", "--require", "1"]);
-        assert_eq!(json(&answer)["answers"]["summary"]["status"], status);
-        assert_eq!(answer.status, lenient, "{}", answer.errors);
-        assert_eq!(answer.errors.contains("required: "), status != "safe");
+    for (plan, status, [lenient_code, strict_code]) in cases {
+        let output = assess(&plan, &["--json", "--require", "1"]);
+        assert_eq!(json(&output)["answers"]["summary"]["status"], status);
+        assert_eq!(output.status, lenient_code, "{}", output.stderr);
+        assert_eq!(output.stderr.contains("required: "), status != "safe");
         assert_eq!(
             assess(&plan, &["--require", "1", "--strict"]).status,
-            strict
+            strict_code
         );
         assert_eq!(assess(&plan, &[]).status, 0);
     }
-    assert_eq!(assess(&healthy(), &["--strict"]).status, 2);
+    assert_eq!(assess(&healthy_plan(), &["--strict"]).status, 2);
 }
 
 #[test]
 fn a_junit_case_fails_if_its_check_fails_the_requirement() {
-    let plan = noted(CheckKind::Rules, NoteResult::NotExported);
-    let case = |arguments: &[&str], check: &str| {
-        let xml = assess(&plan, &[&["--format", "junit"], arguments].concat()).output;
+    let plan = plan_with_note(CheckKind::Rules, NoteResult::NotExported);
+    let junit_case = |arguments: &[&str], check: &str| {
+        let xml = assess(&plan, &[&["--format", "junit"], arguments].concat()).stdout;
         let name = format!("name=\"{check}\"");
         xml.lines()
             .find(|line| line.contains(&name))
             .unwrap()
             .to_owned()
     };
-    assert!(case(&["--require", "1"], "rules").contains("<skipped"));
-    assert!(case(&["--require", "1", "--strict"], "rules").contains("<failure"));
-    assert!(case(&["--require", "1"], "capacity").contains("<system-out>pass"));
-    assert!(case(&["--require", "3"], "capacity").contains("<failure"));
+    assert!(junit_case(&["--require", "1"], "rules").contains("<skipped"));
+    assert!(junit_case(&["--require", "1", "--strict"], "rules").contains("<failure"));
+    assert!(junit_case(&["--require", "1"], "capacity").contains("<system-out>pass"));
+    assert!(junit_case(&["--require", "3"], "capacity").contains("<failure"));
 }
 
 #[test]
@@ -96,26 +98,26 @@ fn all_outputs_state_the_same_status() {
             other => panic!("seed {seed}: {other}"),
         };
         for format in ["text", "markdown", "junit"] {
-            let output = assess(&plan, &["--format", format]).output;
-            let line = output.lines().find(|line| line.contains(label));
-            assert!(line.is_some(), "seed {seed}: {output}");
+            let text = assess(&plan, &["--format", format]).stdout;
+            let line = text.lines().find(|line| line.contains(label));
+            assert!(line.is_some(), "seed {seed}: {text}");
         }
-        let metrics = assess(&plan, &["--format", "prometheus"]).output;
-        let set: Vec<&str> = metrics
+        let metrics = assess(&plan, &["--format", "prometheus"]).stdout;
+        let active_samples: Vec<&str> = metrics
             .lines()
             .filter(|line| line.ends_with("} 1"))
             .collect();
-        let has = |labels: String| set.iter().any(|line| line.contains(&labels));
-        assert!(has(format!("status=\"{status}\"")), "seed {seed}");
+        let has_labels = |labels: String| active_samples.iter().any(|line| line.contains(&labels));
+        assert!(has_labels(format!("status=\"{status}\"")), "seed {seed}");
         let mut cells = vec![status];
         for check in summary["checks"].as_array().unwrap() {
             assert!(
-                has(format!("check={},state={}", check["check"], check["state"])),
+                has_labels(format!("check={},state={}", check["check"], check["state"])),
                 "seed {seed}"
             );
             cells.push(check["state"].as_str().unwrap());
         }
-        let fleet = run("fleet", &["--format", "csv", "-"], &document::encode(&plan)).output;
+        let fleet = run("fleet", &["--format", "csv", "-"], &document::encode(&plan)).stdout;
         assert!(
             fleet
                 .rsplit_once(',')
@@ -129,7 +131,7 @@ fn all_outputs_state_the_same_status() {
 
 #[test]
 fn one_option_switches_to_consumed_memory() {
-    let mut plan = plain(&[64, 64], &[(40, 0), (40, 0), (40, 1)]);
+    let mut plan = simple_plan(&[64, 64], &[(40, 0), (40, 0), (40, 1)]);
     plan.platform = headroom::PlatformId::Vsphere8;
     for vm in &mut plan.vms {
         vm.memory_in_use = Some(Memory::from_gib(10));
@@ -148,24 +150,24 @@ fn one_option_switches_to_consumed_memory() {
             serde_json::json!({"basis": basis, "configured": "fail", "consumed": "pass"});
         assert_eq!(summary["memory"], expected);
     }
-    assert!(assess(&plan, &[]).output.contains("--memory consumed"));
+    assert!(assess(&plan, &[]).stdout.contains("--memory consumed"));
     // Hyper-V allocates all configured memory.
     plan.platform = headroom::PlatformId::HyperV2022;
-    let answer = assess(&plan, &["--memory", "consumed", "--require", "1"]);
+    let output = assess(&plan, &["--memory", "consumed", "--require", "1"]);
     assert!(
-        answer.status == 1 && answer.errors.contains("E2015"),
+        output.status == 1 && output.stderr.contains("E2015"),
         "{}",
-        answer.errors
+        output.stderr
     );
 }
 
 #[test]
 fn a_short_link_warns_if_it_changes_the_verdict() {
-    let crowded = plain(&[64, 64, 64], &[(40, 0), (30, 0), (8, 1)]);
+    let crowded = simple_plan(&[64, 64, 64], &[(40, 0), (30, 0), (8, 1)]);
     let share = |plan: &Plan, option| run("link", &[option, "-"], &document::encode(plan));
-    assert!(share(&crowded, "--short").errors.contains("--hide-names"));
-    assert_eq!(share(&healthy(), "--short").errors, "");
-    let shared = link::decode(&share(&crowded, "--hide-names").output).unwrap();
+    assert!(share(&crowded, "--short").stderr.contains("--hide-names"));
+    assert_eq!(share(&healthy_plan(), "--short").stderr, "");
+    let shared = link::decode(&share(&crowded, "--hide-names").stdout).unwrap();
     assert_eq!(
         json(&assess(&shared, &["--json"]))["answers"]["summary"]["status"],
         "not-safe"
@@ -186,18 +188,18 @@ fn the_reports_of_several_clusters_follow_their_schema() {
     );
     let inventory = "Cluster,Host,Memory (GiB),Cores\nA,a1,64,8\nA,a2,64,8\nB,b1,64,8\n\n\
                      Cluster,VM,Memory (GiB),vCPUs,Host\nA,web,8,2,a1\n";
-    let mut reports = json(&ask(&["--json", "-"], inventory));
-    assert_eq!(problems_by(&schema, &reports), Vec::<String>::new());
+    let mut reports = json(&run_assess(&["--json", "-"], inventory));
+    assert_eq!(schema_violations(&schema, &reports), Vec::<String>::new());
     reports["clusters"][0]["kind"] = "other".into();
-    assert_ne!(problems_by(&schema, &reports), Vec::<String>::new());
+    assert_ne!(schema_violations(&schema, &reports), Vec::<String>::new());
 }
 
 #[test]
 fn metrics_and_exit_codes_agree_whichever_check_fails() {
     for case in test_support::failing_checks::failing_checks() {
-        let answer = assess(&case.plan, &["--format", "prometheus", "--require", "1"]);
-        assert_eq!(answer.status, 1, "{:?}", case.kind);
-        let lines = || answer.output.lines();
+        let output = assess(&case.plan, &["--format", "prometheus", "--require", "1"]);
+        assert_eq!(output.status, 1, "{:?}", case.kind);
+        let lines = || output.stdout.lines();
         assert!(
             lines()
                 .any(|line| line.starts_with("headroom_failures_survived") && line.ends_with(" 0"))

@@ -1,27 +1,29 @@
 //! `assess` on an inventory with several clusters.
 
-use crate::support::{ask, json};
+use crate::support::{json, run_assess};
 use test_support::wording;
 
-/// Full needs both of its hosts; Free has capacity for the VMs of both.
-const TWO: &str = "Host,Memory (GiB),Cores,Cluster\n\
+/// The cluster "Full" needs both of its hosts. The cluster "Free" could run the VMs of both
+/// clusters.
+const TWO_CLUSTERS: &str = "Host,Memory (GiB),Cores,Cluster\n\
      f1,64,16,Full\nf2,64,16,Full\ne1,512,16,Free\ne2,512,16,Free\n\n\
      VM,Memory (GiB),vCPUs,Host,Cluster\n\
      a,25,2,f1,Full\nb,25,2,f1,Full\nc,25,2,f2,Full\nd,8,2,e1,Free\n";
 
-/// Clusters of one name in two datacenters: only Kiel's survives.
+/// Two clusters with the same name in different datacenters. Only the one in Kiel tolerates a host
+/// failure.
 const DATACENTERS: &str = "Host,Memory (GiB),Cores,Cluster,Datacenter\n\
      b1,64,16,Prod,Bonn\nb2,64,16,Prod,Bonn\nk1,64,16,Prod,Kiel\nk2,64,16,Prod,Kiel\n\n\
      VM,Memory (GiB),vCPUs,Host,Cluster,Datacenter\n\
      a,40,2,b1,Prod,Bonn\nb,40,2,b2,Prod,Bonn\nc,8,2,k1,Prod,Kiel\n";
 
 #[test]
-fn each_cluster_is_answered_by_itself() {
+fn assesses_each_cluster_separately() {
     let _wording = wording::snapshot!();
-    let answer = ask(&["--details", "-"], TWO);
-    assert_eq!(answer.status, 0, "{}", answer.errors);
-    let (free, full) = answer
-        .output
+    let output = run_assess(&["--details", "-"], TWO_CLUSTERS);
+    assert_eq!(output.status, 0, "{}", output.stderr);
+    let (free, full) = output
+        .stdout
         .split_once("\n# Cluster Full: 2 hosts, 3 VMs\n")
         .unwrap();
     assert!(
@@ -35,55 +37,59 @@ fn each_cluster_is_answered_by_itself() {
         "VMs stay in their cluster"
     );
 
-    let all = json(&ask(&["--json", "-"], TWO));
+    let reports = json(&run_assess(&["--json", "-"], TWO_CLUSTERS));
     assert_eq!(
-        (&all["format"], &all["version"]),
+        (&reports["format"], &reports["version"]),
         (&"headroom-clusters".into(), &1.into())
     );
-    let names = all["clusters"]
+    let names = reports["clusters"]
         .as_array()
         .unwrap()
         .iter()
-        .map(|one| &one["cluster"]);
+        .map(|entry| &entry["cluster"]);
     assert_eq!(names.collect::<Vec<_>>(), ["Free", "Full"]);
-    assert_eq!(all["clusters"][1]["kind"], "cluster");
-    assert_eq!(all["clusters"][1]["hosts"], 2);
-    let capacity = |at: usize| &all["clusters"][at]["report"]["answers"]["failoverCapacity"];
+    assert_eq!(reports["clusters"][1]["kind"], "cluster");
+    assert_eq!(reports["clusters"][1]["hosts"], 2);
+    let capacity =
+        |index: usize| &reports["clusters"][index]["report"]["answers"]["failoverCapacity"];
     assert_eq!(capacity(0)["tolerated"], 1);
     assert_eq!(capacity(1)["tolerated"], 0);
 }
 
 /// Each cluster is a table row, unless an option needs a section.
 #[test]
-fn clusters_are_a_line_each_unless_more_is_asked() {
+fn prints_one_row_per_cluster_by_default() {
     let _wording = wording::snapshot!();
-    let short = ask(&["-"], TWO).output;
-    wording::check(&short, &["2"]);
-    let rows = short
+    let overview = run_assess(&["-"], TWO_CLUSTERS).stdout;
+    wording::check(&overview, &["2"]);
+    let rows = overview
         .lines()
         .filter(|line| line.starts_with("Full ") || line.starts_with("Free "));
-    assert!(rows.count() == 2 && !short.contains("# Cluster"), "{short}");
-    let moves = ask(&["--moves", "-"], TWO).output;
+    assert!(
+        rows.count() == 2 && !overview.contains("# Cluster"),
+        "{overview}"
+    );
+    let moves = run_assess(&["--moves", "-"], TWO_CLUSTERS).stdout;
     assert_eq!(moves.matches("\nMoves\n").count(), 2, "{moves}");
 }
 
 #[test]
-fn what_is_required_holds_for_every_cluster() {
+fn requirement_applies_to_every_cluster() {
     let _wording = wording::snapshot!();
-    let answer = ask(&["--require", "1", "-"], TWO);
-    assert_eq!(answer.status, 1);
-    let errors = &answer.errors;
+    let output = run_assess(&["--require", "1", "-"], TWO_CLUSTERS);
+    assert_eq!(output.status, 1);
+    let errors = &output.stderr;
     wording::check(errors, &["Full", "1", "2"]);
-    assert_eq!(ask(&["--require", "0", "-"], TWO).status, 0);
+    assert_eq!(run_assess(&["--require", "0", "-"], TWO_CLUSTERS).status, 0);
     assert_eq!(
-        ask(&["--require", "1", "--cluster", "Free", "-"], TWO).status,
+        run_assess(&["--require", "1", "--cluster", "Free", "-"], TWO_CLUSTERS).status,
         0
     );
     assert_eq!(
-        ask(&["--require", "1", "--cluster", "full", "-"], TWO).status,
+        run_assess(&["--require", "1", "--cluster", "full", "-"], TWO_CLUSTERS).status,
         1
     );
-    let as_json = ask(&["--json", "--require", "1", "-"], TWO);
+    let as_json = run_assess(&["--json", "--require", "1", "-"], TWO_CLUSTERS);
     assert_eq!(
         (
             as_json.status,
@@ -94,124 +100,125 @@ fn what_is_required_holds_for_every_cluster() {
 }
 
 #[test]
-fn one_cluster_is_asked_about_by_its_name() {
+fn selects_cluster_by_name() {
     let _wording = wording::snapshot!();
-    let of = |name: &str, text: &str| ask(&["--json", "--cluster", name, "-"], text);
-    let kiel = of("Kiel/Prod", DATACENTERS);
-    assert_eq!(kiel.status, 0, "{}", kiel.errors);
+    let assess_cluster =
+        |name: &str, text: &str| run_assess(&["--json", "--cluster", name, "-"], text);
+    let kiel = assess_cluster("Kiel/Prod", DATACENTERS);
+    assert_eq!(kiel.status, 0, "{}", kiel.stderr);
     let report = json(&kiel);
     assert_eq!(
         (&report["format"], &report["name"]),
         (&"headroom-report".into(), &"Kiel/Prod".into())
     );
     assert_eq!(report["answers"]["failoverCapacity"]["tolerated"], 1);
-    let bonn = json(&of("bonn/prod", DATACENTERS));
+    let bonn = json(&assess_cluster("bonn/prod", DATACENTERS));
     assert_eq!(bonn["answers"]["failoverCapacity"]["tolerated"], 0);
-    let refused = |name: &str, text: &str, values: &[&str]| {
-        let answer = of(name, text);
-        assert_eq!((answer.status, answer.output.as_str()), (2, ""), "{name}");
-        wording::check(&answer.errors, values);
+    let assert_rejected = |name: &str, text: &str, values: &[&str]| {
+        let output = assess_cluster(name, text);
+        assert_eq!((output.status, output.stdout.as_str()), (2, ""), "{name}");
+        wording::check(&output.stderr, values);
     };
-    refused("Prod", DATACENTERS, &["Prod", "Bonn/Prod", "Kiel/Prod"]);
-    refused("Test", DATACENTERS, &["Test", "Bonn/Prod", "Kiel/Prod"]);
-    refused("Test", TWO, &["Free", "Full"]);
-    refused(
+    assert_rejected("Prod", DATACENTERS, &["Prod", "Bonn/Prod", "Kiel/Prod"]);
+    assert_rejected("Test", DATACENTERS, &["Test", "Bonn/Prod", "Kiel/Prod"]);
+    assert_rejected("Test", TWO_CLUSTERS, &["Free", "Full"]);
+    assert_rejected(
         "Prod",
         "{\"format\":\"headroom-plan\",\"version\":1,\"platform\":\"ganeti\"}",
         &[],
     );
-    let none = ask(&["-", "--cluster"], TWO);
+    let missing_name = run_assess(&["-", "--cluster"], TWO_CLUSTERS);
     assert!(
-        none.errors.contains("'--cluster <NAME>'"),
+        missing_name.stderr.contains("'--cluster <NAME>'"),
         "{}",
-        none.errors
+        missing_name.stderr
     );
-    assert_eq!(none.status, 2);
+    assert_eq!(missing_name.status, 2);
 }
 
 #[test]
-fn a_cluster_that_cannot_be_answered_is_said_beside_the_others() {
+fn reports_invalid_cluster_and_assesses_the_others() {
     let _wording = wording::snapshot!();
-    let more = format!("{TWO}x,4,2,,Elsewhere\n");
-    let answer = ask(&["--require", "0", "-"], &more);
-    assert_eq!(answer.status, 2, "{}", answer.errors);
+    let inventory = format!("{TWO_CLUSTERS}x,4,2,,Elsewhere\n");
+    let output = run_assess(&["--require", "0", "-"], &inventory);
+    assert_eq!(output.status, 2, "{}", output.stderr);
     assert!(
-        answer.errors.contains("Elsewhere: error E1001: "),
+        output.stderr.contains("Elsewhere: error E1001: "),
         "{}",
-        answer.errors
+        output.stderr
     );
-    wording::check_line(&answer.errors, &["3", "Elsewhere"]);
+    wording::check_line(&output.stderr, &["3", "Elsewhere"]);
     assert!(
-        answer.output.contains("\nFree       Safe "),
+        output.stdout.contains("\nFree       Safe "),
         "{}",
-        answer.output
+        output.stdout
     );
-    let all = json(&ask(&["--json", "-"], &more));
-    assert!(all["clusters"][0]["report"]["answers"].is_null());
+    let reports = json(&run_assess(&["--json", "-"], &inventory));
+    assert!(reports["clusters"][0]["report"]["answers"].is_null());
 }
 
-/// No VM of a host that is in no cluster restarts anywhere.
+/// The VMs of a host outside any cluster cannot restart elsewhere.
 #[test]
-fn hosts_that_stand_alone_survive_nothing() {
+fn standalone_host_tolerates_no_failure() {
     let _wording = wording::snapshot!();
     let text = "Host,Cluster,Cores per CPU,# Cores,# Memory\n\
          c1,C,8,16,65536\nc2,C,8,16,65536\nlab,,8,16,65536\nspare,,8,16,65536\n\n\
          VM,Powerstate,Template,CPUs,Memory,Cluster,Host\n\
          a,poweredOn,False,2,4096,C,c1\nb,poweredOn,False,2,4096,,lab\n";
-    let answer = ask(&["--details", "--require", "1", "-"], text);
-    assert_eq!(answer.status, 1, "{}", answer.errors);
+    let output = run_assess(&["--details", "--require", "1", "-"], text);
+    assert_eq!(output.status, 1, "{}", output.stderr);
     assert!(
-        answer
-            .output
+        output
+            .stdout
             .contains("# Standalone host lab: 1 host, 1 VM\n"),
         "{}",
-        answer.output
+        output.stdout
     );
-    wording::check_line(&answer.errors, &["3", "lab"]);
-    let all = json(&ask(&["--json", "-"], text));
-    assert_eq!(all["clusters"][1]["kind"], "standAloneHost");
+    wording::check_line(&output.stderr, &["3", "lab"]);
+    let reports = json(&run_assess(&["--json", "-"], text));
+    assert_eq!(reports["clusters"][1]["kind"], "standAloneHost");
     assert_eq!(
-        ask(&["--require", "1", "--cluster", "lab", "-"], text).status,
+        run_assess(&["--require", "1", "--cluster", "lab", "-"], text).status,
         1
     );
 }
 
-/// A longer file is not assessed from its first part alone.
+/// Truncating a large file could turn a failure into a pass.
 #[test]
-fn a_file_is_read_whole_or_not_at_all() {
-    let lines = |bytes: usize| "x".repeat(999) + "\n" + &" ".repeat(bytes);
-    let long = |bytes: usize| {
-        let notes = lines(bytes).replace(['\n'], " ");
+fn large_input_is_read_completely_or_rejected() {
+    let padding = |bytes: usize| "x".repeat(999) + "\n" + &" ".repeat(bytes);
+    let padded_inventory = |bytes: usize| {
+        let notes = padding(bytes).replace(['\n'], " ");
         format!(
             "Host,Memory (GiB),Cores,Notes\nh1,64,16,{notes}\nh2,64,16,\n\n\
              VM,Memory (GiB),vCPUs,Host\na,8,2,h1\nb,60,2,h2\n"
         )
     };
-    // What would be cut off at 16 MiB is the VM that finds no other host.
-    let answer = ask(&["--require", "1", "-"], &long(17 << 20));
-    assert_eq!(answer.status, 1, "{}", answer.errors);
-    let refused = ask(&["--require", "1", "-"], &long(33 << 20));
-    assert_eq!((refused.status, refused.output.as_str()), (2, ""));
-    assert!(refused.errors.contains("E3006"), "{}", refused.errors);
+    // Truncation at 16 MiB would drop the VM that cannot restart.
+    let output = run_assess(&["--require", "1", "-"], &padded_inventory(17 << 20));
+    assert_eq!(output.status, 1, "{}", output.stderr);
+    let rejected = run_assess(&["--require", "1", "-"], &padded_inventory(33 << 20));
+    assert_eq!((rejected.status, rejected.stdout.as_str()), (2, ""));
+    assert!(rejected.stderr.contains("E3006"), "{}", rejected.stderr);
     let plan = format!(
         "{{\"format\":\"headroom-plan\",\"version\":1,{}\"platform\":\"ganeti\"}}",
         " ".repeat(17 << 20)
     );
-    let refused = ask(&["-"], &plan);
-    assert_eq!(refused.status, 2);
-    assert!(refused.errors.contains("E3006"), "{}", refused.errors);
+    let rejected = run_assess(&["-"], &plan);
+    assert_eq!(rejected.status, 2);
+    assert!(rejected.stderr.contains("E3006"), "{}", rejected.stderr);
 }
 
 #[test]
-fn what_is_said_of_many_clusters_is_said_once() {
+fn warning_shared_by_clusters_is_printed_once() {
     let _wording = wording::snapshot!();
     let rows = |row: fn(u32) -> String| (1..=6).map(row).collect::<String>();
-    let hosts = rows(|at| format!("a{at},64,16,C{at}\nb{at},64,16,C{at}\n"));
-    let vms = rows(|at| format!("vm{at},8,2,a{at},C{at}\n"));
+    let hosts = rows(|index| format!("a{index},64,16,C{index}\nb{index},64,16,C{index}\n"));
+    let vms = rows(|index| format!("vm{index},8,2,a{index},C{index}\n"));
     let text = format!(
         "Host,Memory (GiB),Cores,Cluster\n{hosts}\nVM,Memory (GiB),vCPUs,Host,Cluster\n{vms}"
     );
-    let errors = ask(&["-"], &text).errors;
+    let errors = run_assess(&["-"], &text).stderr;
     assert_eq!(errors.matches("E3412").count(), 1, "{errors}");
     wording::check_line(&errors, &["C1", "C2", "4", "E3412"]);
 }

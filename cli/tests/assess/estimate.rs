@@ -2,26 +2,33 @@
 
 use test_support::wording;
 
-use crate::support::{Answer, json, run};
+use crate::support::{CliOutput, json, run};
 
-fn estimate(arguments: &[&str]) -> Answer {
+fn estimate(arguments: &[&str]) -> CliOutput {
     run("estimate", arguments, "")
 }
 
 #[test]
-fn units_are_accepted_as_people_type_them() {
-    let with = |memory, link, max| {
-        let values = ["--memory", memory, "--link", link, "--max-duration", max];
+fn accepts_common_unit_spellings() {
+    let estimate_with = |memory, link, max_duration| {
+        let values = [
+            "--memory",
+            memory,
+            "--link",
+            link,
+            "--max-duration",
+            max_duration,
+        ];
         json(&estimate(
             &[&values[..], &["--workload", "busy", "--json"]].concat(),
         ))
     };
-    let expected = with("64GiB", "25G", "90s");
+    let expected = estimate_with("64GiB", "25G", "90s");
     assert_eq!(expected["memoryMib"], 65_536);
     assert_eq!(expected["linkGigabitsPerSecond"], 25);
-    assert_eq!(with("64G", "25GbE", "1.5 min"), expected);
-    assert_eq!(with("64 GB", "25 Gbit/s", "1m30s"), expected);
-    assert_eq!(with("65536mb", "25gbps", "90000ms"), expected);
+    assert_eq!(estimate_with("64G", "25GbE", "1.5 min"), expected);
+    assert_eq!(estimate_with("64 GB", "25 Gbit/s", "1m30s"), expected);
+    assert_eq!(estimate_with("65536mb", "25gbps", "90000ms"), expected);
     for (part, time) in [
         ("live", "downtime"),
         ("live", "total"),
@@ -29,9 +36,10 @@ fn units_are_accepted_as_people_type_them() {
         ("quick", "total"),
         ("hostFailure", "downtime"),
     ] {
-        let ends = ["lowSeconds", "likelySeconds", "highSeconds"];
+        let range_fields = ["lowSeconds", "likelySeconds", "highSeconds"];
         assert!(
-            ends.map(|end| expected[part][time][end].as_f64().unwrap())
+            range_fields
+                .map(|field| expected[part][time][field].as_f64().unwrap())
                 .is_sorted()
         );
     }
@@ -62,55 +70,63 @@ fn zero_negative_and_ambiguous_values_are_rejected() {
             "--memory" => &[],
             _ => &["--memory", "8G"],
         };
-        let answer = estimate(&[memory, &[option, value]].concat());
-        assert_eq!((answer.status, &*answer.output), (2, ""), "{value}");
-        assert!(answer.errors.contains(reason), "{}", answer.errors);
+        let output = estimate(&[memory, &[option, value]].concat());
+        assert_eq!((output.status, &*output.stdout), (2, ""), "{value}");
+        assert!(output.stderr.contains(reason), "{}", output.stderr);
     }
 }
 
 #[test]
 fn the_text_starts_with_the_answer() {
     let _wording = wording::snapshot!();
-    let compared = estimate(&["--memory", "64GiB", "--link", "10G"]);
-    let first = compared.output.lines().next().unwrap();
+    let comparison = estimate(&["--memory", "64GiB", "--link", "10G"]);
+    let first = comparison.stdout.lines().next().unwrap();
     assert!(first.contains("64 GiB") && first.contains("downtime"));
-    wording::check(&compared.output, &["Idle", "Typical", "Busy"]);
+    wording::check(&comparison.stdout, &["Idle", "Typical", "Busy"]);
     let arguments = "--memory 32G --link 1G --workload busy --disk 500GB --max-duration 30min";
-    let required = estimate(&arguments.split(' ').collect::<Vec<_>>());
+    let with_limit = estimate(&arguments.split(' ').collect::<Vec<_>>());
     assert!(
-        required
-            .output
+        with_limit
+            .stdout
             .lines()
             .next()
             .unwrap()
             .contains("10 Gbit/s")
     );
-    wording::check(&required.output, &["500 GB"]);
+    wording::check(&with_limit.stdout, &["500 GB"]);
 }
 
 #[test]
-fn entering_the_named_input_gives_the_promised_range() {
-    let with = |more: &str| {
-        let line = format!("--memory 64G --link 25G --workload database-read --json {more}");
+fn entering_the_suggested_measurement_gives_the_predicted_range() {
+    let estimate_with = |extra_flags: &str| {
+        let line = format!("--memory 64G --link 25G --workload database-read --json {extra_flags}");
         json(&estimate(&line.split_whitespace().collect::<Vec<_>>()))
     };
-    let (before, after) = (with(""), with("--throughput 11Gbit/s"));
-    let next = &before["live"]["measureNext"];
-    assert_eq!(next["input"], "throughputMegabytesPerSecond");
-    assert!(next["how"].as_str().unwrap().contains("virsh domjobinfo"));
-    assert_eq!(next["total"], after["live"]["total"]);
-    assert_ne!(after["live"]["measureNext"]["input"], next["input"]);
+    let (before, after) = (estimate_with(""), estimate_with("--throughput 11Gbit/s"));
+    let suggestion = &before["live"]["measureNext"];
+    assert_eq!(suggestion["input"], "throughputMegabytesPerSecond");
+    assert!(
+        suggestion["how"]
+            .as_str()
+            .unwrap()
+            .contains("virsh domjobinfo")
+    );
+    assert_eq!(suggestion["total"], after["live"]["total"]);
+    assert_ne!(after["live"]["measureNext"]["input"], suggestion["input"]);
     assert_eq!(
         [&before["basis"], &after["basis"]],
         ["measurements", "ownValues"]
     );
-    let next = &with("--platform vsphere-8 --disk 1TB")["live"]["measureNext"];
-    let measured = with("--platform vsphere-8 --disk 1TB --storage-throughput 1000MB/s");
-    assert_eq!(next["input"], "storageMegabytesPerSecond");
-    assert_eq!(next["total"], measured["live"]["total"]);
-    assert_eq!(with("--platform vsphere-8")["basis"], "documentation");
+    let suggestion = &estimate_with("--platform vsphere-8 --disk 1TB")["live"]["measureNext"];
+    let measured = estimate_with("--platform vsphere-8 --disk 1TB --storage-throughput 1000MB/s");
+    assert_eq!(suggestion["input"], "storageMegabytesPerSecond");
+    assert_eq!(suggestion["total"], measured["live"]["total"]);
     assert_eq!(
-        with("--platform xenserver-9")["platformVersion"],
+        estimate_with("--platform vsphere-8")["basis"],
+        "documentation"
+    );
+    assert_eq!(
+        estimate_with("--platform xenserver-9")["platformVersion"],
         "xenserver-9"
     );
 }

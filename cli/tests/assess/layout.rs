@@ -5,9 +5,9 @@
 use std::{env, fs};
 
 use headroom::format::document;
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 
-use crate::support::{ask, file, finish, plan, program};
+use crate::support::{cli_command, plan, run_assess, run_command, write_file};
 
 const MAX_WIDTH: usize = 120;
 const MAX_LINES: usize = 30;
@@ -30,11 +30,12 @@ fn examples() -> Vec<String> {
     paths
 }
 
-/// Both streams of a command, which must fit the width except for lines with a URL.
-fn fitting(arguments: &[&str], status: i32) -> String {
-    let answer = finish(program(arguments), "");
-    assert_eq!(answer.status, status, "{arguments:?}: {}", answer.errors);
-    let text = answer.output + &answer.errors;
+/// Runs the CLI and returns both streams. Asserts the exit status, and that every line without a
+/// URL fits in `MAX_WIDTH`.
+fn run_within_width(arguments: &[&str], status: i32) -> String {
+    let output = run_command(cli_command(arguments), "");
+    assert_eq!(output.status, status, "{arguments:?}: {}", output.stderr);
+    let text = output.stdout + &output.stderr;
     for line in text.lines().filter(|line| !line.contains("://")) {
         assert!(line.chars().count() <= MAX_WIDTH, "{arguments:?}: {line}");
     }
@@ -44,7 +45,7 @@ fn fitting(arguments: &[&str], status: i32) -> String {
 #[test]
 fn the_overview_of_each_example_fits_one_screen() {
     for example in examples() {
-        let text = fitting(&["assess", &example], 0);
+        let text = run_within_width(&["assess", &example], 0);
         assert!(text.lines().count() <= MAX_LINES, "{text}");
         assert!(text.contains("\nNext step: "), "{text}");
     }
@@ -55,7 +56,10 @@ fn every_option_fits_the_width() {
     let mut long_names = plan();
     long_names.name = "cluster ".repeat(12);
     long_names.vms[0].name = "a".repeat(130);
-    let mut plans = vec![file("long-names.json", &document::encode(&long_names))];
+    let mut plans = vec![write_file(
+        "long-names.json",
+        &document::encode(&long_names),
+    )];
     plans.extend(
         env::var_os("HEADROOM_ALL_OPTIONS")
             .map(|_| examples())
@@ -63,8 +67,8 @@ fn every_option_fits_the_width() {
     );
     for path in &plans {
         let arguments = [&["assess", path.as_str()][..], &SECTIONS].concat();
-        let concise = fitting(&arguments, 0);
-        let full = fitting(&[&arguments[..], &["--details"]].concat(), 0);
+        let concise = run_within_width(&arguments, 0);
+        let full = run_within_width(&[&arguments[..], &["--details"]].concat(), 0);
         assert!(
             2 * concise.lines().count() < full.lines().count(),
             "{concise}"
@@ -82,53 +86,54 @@ fn every_subcommand_fits_the_width() {
         )
     };
     let (old, new) = (
-        file("wide-old.csv", &inventory(8)),
-        file("wide-new.csv", &inventory(50)),
+        write_file("wide-old.csv", &inventory(8)),
+        write_file("wide-new.csv", &inventory(50)),
     );
-    let small = file("wide-small.json", &document::encode(&plan()));
-    let large = file(
+    let small = write_file("wide-small.json", &document::encode(&plan()));
+    let large = write_file(
         "wide-large.json",
-        &document::encode(&plain(&[64, 64], &[(40, 0), (40, 1)])),
+        &document::encode(&simple_plan(&[64, 64], &[(40, 0), (40, 1)])),
     );
-    let log = file(
+    let log = write_file(
         "wide-migration.log",
         "Job type: Completed\nOperation: Outgoing migration\nTime elapsed: 9000 ms\n\
          Memory processed: 3.5 GiB\nMemory total: 4.0 GiB\nMemory bandwidth: 410.0 MiB/s\n\
          Total downtime: 120 ms\nSetup time: 30 ms\n",
     );
-    fitting(&["assess", "--require", "1", &new], 1);
-    fitting(&["assess", "--cluster", "other", &new], 2);
-    fitting(&["fleet", "--before", &old, &new], 0);
-    fitting(&["compare", &old, &new], 0);
-    fitting(&["compare", "--details", &small, &large], 0);
-    fitting(
+    run_within_width(&["assess", "--require", "1", &new], 1);
+    run_within_width(&["assess", "--cluster", "other", &new], 2);
+    run_within_width(&["fleet", "--before", &old, &new], 0);
+    run_within_width(&["compare", &old, &new], 0);
+    run_within_width(&["compare", "--details", &small, &large], 0);
+    run_within_width(
         &["size", "--host", "128GiB,32", "--host", "1TiB,64", &large],
         0,
     );
-    fitting(&["learn", "--details", &small, &log], 0);
-    fitting(&["export", "unknown", &small], 2);
-    fitting(
+    run_within_width(&["learn", "--details", &small, &log], 0);
+    run_within_width(&["export", "unknown", &small], 2);
+    run_within_width(
         &["estimate", "--memory", "8GiB", "--platform", "unknown"],
         2,
     );
-    fitting(&["explain", "E3412"], 0);
+    run_within_width(&["explain", "E3412"], 0);
     for (index, platform) in headroom::PlatformId::all().enumerate() {
         let (key, memory) = (platform.facts().key, 1 << (index % 15));
         let link = ["100Mbit/s", "1G", "25G"][index % 3];
-        let more = [
+        let extra_flags = [
             "",
             " --disk 2TB --max-duration 1h",
             " --dirty-rate 110MB/s",
             " --disk 2TB",
         ][index % 4];
-        let command =
-            format!("estimate --details --platform {key} --memory {memory}GiB --link {link}{more}");
-        fitting(&command.split(' ').collect::<Vec<_>>(), 0);
+        let command = format!(
+            "estimate --details --platform {key} --memory {memory}GiB --link {link}{extra_flags}"
+        );
+        run_within_width(&command.split(' ').collect::<Vec<_>>(), 0);
     }
     let names = "assess estimate size compare fleet export learn link serve explain completions";
     for command in names.split(' ') {
         assert!(
-            fitting(&[command, "--help"], 0).contains("\nExamples:\n"),
+            run_within_width(&[command, "--help"], 0).contains("\nExamples:\n"),
             "{command}"
         );
     }
@@ -137,8 +142,8 @@ fn every_subcommand_fits_the_width() {
 #[test]
 fn the_chart_shows_the_load_after_the_worst_failure() {
     // Only the VMs of the first host do not fit elsewhere.
-    let plan = plain(&[64, 64, 64], &[(8, 0), (48, 0), (32, 1), (24, 2)]);
-    let text = ask(&["-"], &document::encode(&plan)).output;
+    let plan = simple_plan(&[64, 64, 64], &[(8, 0), (48, 0), (32, 1), (24, 2)]);
+    let text = run_assess(&["-"], &document::encode(&plan)).stdout;
     let bars = text.lines().filter(|line| line.contains('█'));
     let mut hosts: Vec<&str> = bars
         .filter_map(|line| line.split_whitespace().next())
@@ -151,7 +156,7 @@ fn the_chart_shows_the_load_after_the_worst_failure() {
 
 #[test]
 fn a_plan_without_vms_has_no_list_of_checks() {
-    let text = ask(&["-"], &document::encode(&plain(&[64, 64], &[]))).output;
+    let text = run_assess(&["-"], &document::encode(&simple_plan(&[64, 64], &[]))).stdout;
     assert!(
         text.contains("\nNo VMs: ") && text.lines().count() <= 5,
         "{text}"

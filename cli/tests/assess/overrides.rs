@@ -1,23 +1,23 @@
-//! `--platform` and `--set`.
+//! Tests of `--platform` and `--set`, which override fields of the input plan.
 
-use crate::support::{ask, json, run};
+use crate::support::{json, run, run_assess};
 
 const TABLES: &str = "Host,Memory (GiB),Cores\nh1,64,16\nh2,64,16\nh3,64,16\n\nVM,Memory (GiB),vCPUs,Host\ndb,8,2,h1\n";
 
 #[test]
-fn a_platform_settles_the_guess() {
-    let guessed = ask(&["-"], TABLES);
-    assert!(guessed.output.contains("if the platform is") && guessed.errors.contains("--platform"));
-    let saved = run("export", &["plan", "-"], TABLES).output;
+fn platform_flag_replaces_the_assumed_platform() {
+    let guessed = run_assess(&["-"], TABLES);
+    assert!(guessed.stdout.contains("if the platform is") && guessed.stderr.contains("--platform"));
+    let saved = run("export", &["plan", "-"], TABLES).stdout;
     for command in ["assess", "fleet"] {
         for input in [TABLES, &saved] {
             assert!(
-                run(command, &["-"], input).output.contains("platform"),
+                run(command, &["-"], input).stdout.contains("platform"),
                 "{command}"
             );
             let chosen = run(command, &["--platform", "vsphere-7", "-"], input);
-            assert_eq!((chosen.status, &*chosen.errors), (0, ""));
-            assert!(!chosen.output.contains("platform"), "{}", chosen.output);
+            assert_eq!((chosen.status, &*chosen.stderr), (0, ""));
+            assert!(!chosen.stdout.contains("platform"), "{}", chosen.stdout);
         }
     }
 }
@@ -36,7 +36,7 @@ fn values_have_the_units_of_the_plan_file() {
 }
 
 #[test]
-fn an_import_note_can_be_settled() {
+fn set_can_resolve_an_import_note() {
     let input = format!("{TABLES}web,4,2,retired\n");
     let arguments = [
         "-",
@@ -45,12 +45,12 @@ fn an_import_note_can_be_settled() {
         "--set",
         "importNotes[inventory].result=read",
     ];
-    assert_eq!(ask(&arguments[..3], &input).status, 1);
-    assert_eq!(ask(&arguments, &input).status, 0);
+    assert_eq!(run_assess(&arguments[..3], &input).status, 1);
+    assert_eq!(run_assess(&arguments, &input).status, 0);
 }
 
 #[test]
-fn mistakes_are_errors_that_name_the_fix() {
+fn invalid_assignment_is_rejected_with_a_hint() {
     for (assignment, hint) in [
         ("witness", "a key and a value"),
         ("witness=disk", "policy.witness"),
@@ -58,11 +58,11 @@ fn mistakes_are_errors_that_name_the_fix() {
         ("hosts[h9].cores=4", "h9"),
         ("policy.tolerate=many", "policy.tolerate"),
     ] {
-        let answer = ask(&["-", "--set", assignment], TABLES);
+        let output = run_assess(&["-", "--set", assignment], TABLES);
         assert!(
-            answer.status == 2 && answer.errors.contains(hint),
+            output.status == 2 && output.stderr.contains(hint),
             "{}",
-            answer.errors
+            output.stderr
         );
     }
 }

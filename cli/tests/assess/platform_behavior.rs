@@ -2,13 +2,14 @@
 
 use serde_json::{Value, json};
 
-use super::support::{self, ask};
+use super::support::{self, run_assess};
 
 fn vm(name: &str, gib: u32, host: &str) -> Value {
     json!({"name": name, "memoryMib": gib * 1024, "vcpus": 2, "currentHosts": [host]})
 }
 
-/// Hosts of 100 GiB. `db` has this size on h1, and each other host has a VM of 45 GiB.
+/// A plan with hosts of 100 GiB. h1 runs `db`, which has `gib` GiB, and each other host runs a VM
+/// of 45 GiB.
 fn plan(platform: &str, hosts: u32, gib: u32) -> Value {
     let others = (2..=hosts).map(|host| vm(&format!("app{host}"), 45, &format!("h{host}")));
     json!({
@@ -19,7 +20,7 @@ fn plan(platform: &str, hosts: u32, gib: u32) -> Value {
 }
 
 fn summary(plan: &Value) -> Value {
-    support::json(&ask(&["--json", "-"], &plan.to_string()))["answers"]["summary"].take()
+    support::json(&run_assess(&["--json", "-"], &plan.to_string()))["answers"]["summary"].take()
 }
 
 #[test]
@@ -87,20 +88,20 @@ fn vsphere_overcommits_unless_memory_is_reserved() {
 }
 
 #[test]
-fn an_unsafe_cluster_is_not_told_to_power_off_hosts() {
+fn power_off_is_not_advised_for_unsafe_cluster() {
     for (gib, is_advised) in [(8, true), (70, false)] {
-        let answer = ask(&["--advice", "-"], &plan("xcp-ng", 7, gib).to_string());
+        let output = run_assess(&["--advice", "-"], &plan("xcp-ng", 7, gib).to_string());
         assert_eq!(
-            answer.output.contains("can be powered off at night"),
+            output.stdout.contains("can be powered off at night"),
             is_advised,
             "{}",
-            answer.output
+            output.stdout
         );
     }
 }
 
 #[test]
-fn no_move_names_a_vm_whose_datastore_only_its_host_mounts() {
+fn vm_on_single_host_datastore_is_never_moved() {
     let vms = "VM,Powerstate,Template,CPUs,Memory,Path,Cluster,Host
 lonely,poweredOn,False,2,24576,[lun] a.vmx,A,e1
 web,poweredOn,False,2,12288,[san] b.vmx,A,e1
@@ -112,12 +113,12 @@ mail,poweredOn,False,2,12288,[san] c.vmx,A,e1";
         ("lun-hosts.csv", hosts),
         ("lun-stores.csv", datastores),
     ]
-    .map(|(name, text)| crate::support::file(name, text));
-    let advice = crate::support::ask(
+    .map(|(name, text)| crate::support::write_file(name, text));
+    let advice = crate::support::run_assess(
         &["--advice", "--details", &files[0], &files[1], &files[2]],
         "",
     )
-    .output;
+    .stdout;
     assert!(
         advice.contains("networks and devices of lonely"),
         "{advice}"

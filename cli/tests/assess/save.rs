@@ -39,7 +39,7 @@ fn a_failed_write_keeps_the_old_file_and_leaves_no_other() {
 }
 
 #[test]
-fn links_and_permissions_are_preserved() {
+fn symlinks_and_permissions_are_preserved() {
     let (directory, output) = shell(
         "umask 027; chmod 664 old.json; mkdir links
         for name in old.json new.json; do ln -s ../$name links/$name; save links/$name; done",

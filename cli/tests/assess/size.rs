@@ -2,31 +2,36 @@
 
 use headroom::format::link;
 
-use crate::support::{ask, json, run};
+use crate::support::{json, run, run_assess};
 
 const INVENTORY: &str = "Cluster,VM,Memory (GiB),vCPUs,Count\nA,web,16,4,40\nB,db,64,8,10\n";
 
-fn size(arguments: &str) -> crate::support::Answer {
+/// Runs `headroom size` on `INVENTORY`. The arguments are separated by `|`, because some contain
+/// spaces.
+fn size(arguments: &str) -> crate::support::CliOutput {
     let arguments: Vec<&str> = arguments.split('|').chain(["-"]).collect();
     run("size", &arguments, INVENTORY)
 }
 
 #[test]
 fn clusters_are_merged_unless_some_are_chosen() {
-    let all = json(&size(
+    let report = json(&size(
         "--json|--host|512 GB,32|--host|1T,64|--platform|vsphere-8|--platform|azure-local",
     ));
     assert_eq!(
-        (&all["vms"], &all["memoryMib"]),
+        (&report["vms"], &report["memoryMib"]),
         (&50.into(), &(1280 * 1024).into())
     );
-    assert_eq!(all["results"].as_array().unwrap().len(), 4);
-    // Three hosts of 512 GiB are left for 1,280 GiB.
+    assert_eq!(report["results"].as_array().unwrap().len(), 4);
+    // After one failure, three hosts of 512 GiB remain for 1,280 GiB of VMs.
     assert_eq!(
-        (&all["results"][0]["hosts"], &all["results"][0]["limitedBy"]),
+        (
+            &report["results"][0]["hosts"],
+            &report["results"][0]["limitedBy"]
+        ),
         (&4.into(), &"memory".into())
     );
-    assert_eq!(all["results"][0]["licensedCores"], 128);
+    assert_eq!(report["results"][0]["licensedCores"], 128);
     assert_eq!(json(&size("--json|--host|512G,32|--cluster|B"))["vms"], 10);
     assert_eq!(
         json(&size("--json|--host|512G,32|--cluster|B|--cluster|A"))["vms"],
@@ -37,36 +42,40 @@ fn clusters_are_merged_unless_some_are_chosen() {
 #[test]
 fn the_result_opens_as_a_link_or_a_file_and_passes_every_check() {
     let path = format!("{}/sized.json", env!("CARGO_TARGET_TMPDIR"));
-    let answer = size(&format!(
+    let output = size(&format!(
         "--host|512GiB,32|--platform|proxmox-ve|--link|--save|{path}"
     ));
-    let shared = answer
-        .output
+    let share_link = output
+        .stdout
         .lines()
         .find(|line| line.trim().starts_with('#'))
         .unwrap();
     let saved = std::fs::read_to_string(&path).unwrap();
     assert_eq!(
-        link::decode(shared),
+        link::decode(share_link),
         headroom::format::document::decode(&saved)
     );
-    let checked = ask(&["--require", "1", "--strict", &path], "");
-    assert_eq!(checked.status, 0, "{}", checked.errors);
+    let assessment = run_assess(&["--require", "1", "--strict", &path], "");
+    assert_eq!(assessment.status, 0, "{}", assessment.stderr);
 }
 
 #[test]
 fn totals_need_no_file_and_options_are_ranked_by_cost() {
     let arguments = "--json --totals 60,480GiB,120,54TB --platform proxmox-ve-9.2 --core-price 10 --license-years 3 \
         --host 512GiB,32 --drives 6,3.84TB --host-price 20000 --host 512GiB,32 --drives 6,7.68TB --host-price 26000";
-    let all = json(&run("size", &arguments.split(' ').collect::<Vec<_>>(), ""));
-    let result =
-        |at: usize| ["hosts", "cost"].map(|field| all["results"][at][field].as_u64().unwrap());
-    assert_eq!([result(0), result(1)], [[6, 6 * 26_960], [10, 10 * 20_960]]);
+    let report = json(&run("size", &arguments.split(' ').collect::<Vec<_>>(), ""));
+    let hosts_and_cost = |index: usize| {
+        ["hosts", "cost"].map(|field| report["results"][index][field].as_u64().unwrap())
+    };
     assert_eq!(
-        all["results"][0]["plans"][0]["platformVersion"],
+        [hosts_and_cost(0), hosts_and_cost(1)],
+        [[6, 6 * 26_960], [10, 10 * 20_960]]
+    );
+    assert_eq!(
+        report["results"][0]["plans"][0]["platformVersion"],
         "proxmox-ve-9.2"
     );
-    assert_eq!(all["results"][0]["summary"]["status"], "safe");
+    assert_eq!(report["results"][0]["summary"]["status"], "safe");
 }
 
 #[test]
@@ -96,22 +105,22 @@ fn the_javascript_options_mean_the_same_as_the_flags() {
 
 #[test]
 fn an_incomplete_inventory_is_stated_above_the_result() {
-    let answer = run(
+    let output = run(
         "size",
         &["--host", "512GiB,32", "-"],
         &format!("{INVENTORY}B,lost,lots,2,1\n"),
     );
     assert!(
-        answer
-            .output
+        output
+            .stdout
             .starts_with("Warning: The inventory is incomplete"),
         "{}",
-        answer.output
+        output.stdout
     );
 }
 
 #[test]
-fn invalid_values_are_refused_with_the_option_or_the_vm() {
+fn errors_name_the_invalid_option_or_vm() {
     let cases = [
         ("--host|512,32", "--host"),
         ("--host|512GiB", "--host"),
@@ -140,16 +149,16 @@ fn invalid_values_are_refused_with_the_option_or_the_vm() {
         ("--host|512GiB,32|--host|1TiB,32|--save|x.json", "--save"),
     ];
     for (arguments, expected) in cases {
-        let answer = size(arguments);
+        let output = size(arguments);
         assert_eq!(
-            (answer.status, answer.output.as_str()),
+            (output.status, output.stdout.as_str()),
             (2, ""),
             "{arguments}"
         );
         assert!(
-            answer.errors.contains(expected),
+            output.stderr.contains(expected),
             "{arguments}: {}",
-            answer.errors
+            output.stderr
         );
     }
 }

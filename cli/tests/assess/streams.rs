@@ -3,33 +3,33 @@
 use headroom::format::document;
 use headroom::format::text::is_unprintable;
 
-use crate::support::{file, finish, json, plan, program, run};
+use crate::support::{cli_command, json, plan, run, run_command, write_file};
 
 /// A name that would clear the screen, reverse the text and start a line of its own.
-const NAME: &str = "a\u{1b}[2J\u{9b}\u{202e}\u{200f}\u{7f}\nforged";
+const HOSTILE_NAME: &str = "a\u{1b}[2J\u{9b}\u{202e}\u{200f}\u{7f}\nforged";
 
 #[cfg(target_os = "linux")]
 #[test]
 fn a_failed_write_is_an_error() {
-    let path = file("full-device.json", &document::encode(&plan()));
+    let path = write_file("full-device.json", &document::encode(&plan()));
     for arguments in [
         &["export", "plan", &path][..],
         &["assess", &path],
         &["--help"],
     ] {
-        let mut program = program(arguments);
-        program.stdout(
+        let mut command = cli_command(arguments);
+        command.stdout(
             std::fs::File::options()
                 .write(true)
                 .open("/dev/full")
                 .unwrap(),
         );
-        let answer = finish(program, "");
-        assert_eq!(answer.status, 2, "{arguments:?}");
+        let output = run_command(command, "");
+        assert_eq!(output.status, 2, "{arguments:?}");
         assert!(
-            answer.errors.contains("could not be written"),
+            output.stderr.contains("could not be written"),
             "{}",
-            answer.errors
+            output.stderr
         );
     }
 }
@@ -38,19 +38,19 @@ fn a_failed_write_is_an_error() {
 fn a_closed_pipe_is_quiet() {
     let (reader, writer) = std::io::pipe().unwrap();
     drop(reader);
-    let mut program = program(&["estimate", "--memory", "8GiB"]);
-    program.stdout(writer);
-    let answer = finish(program, "");
-    assert_eq!((answer.status, answer.errors.as_str()), (0, ""));
+    let mut command = cli_command(&["estimate", "--memory", "8GiB"]);
+    command.stdout(writer);
+    let output = run_command(command, "");
+    assert_eq!((output.status, output.stderr.as_str()), (0, ""));
 }
 
 #[test]
 fn colors_follow_the_environment() {
     let is_colored = |variables: &[&str]| {
-        let mut program = program(&["assess", "-"]);
-        program.envs(variables.iter().map(|name| (name, "1")));
-        finish(program, &document::encode(&plan()))
-            .output
+        let mut command = cli_command(&["assess", "-"]);
+        command.envs(variables.iter().map(|name| (name, "1")));
+        run_command(command, &document::encode(&plan()))
+            .stdout
             .contains('\u{1b}')
     };
     assert!(!is_colored(&[]));
@@ -59,14 +59,14 @@ fn colors_follow_the_environment() {
 }
 
 #[test]
-fn names_and_arguments_reach_no_stream_raw() {
+fn control_characters_in_names_and_arguments_are_sanitized() {
     let inventory = format!(
-        "Cluster,Host,Memory (GiB),Cores\n\"{NAME}\",h1,64,8\n\"{NAME}\",h2,64,8\nB,h3,64,8\n\n\
-         Cluster,VM,Memory (GiB),vCPUs,Host\n\"{NAME}\",\"{NAME}\",8,2,h1\n"
+        "Cluster,Host,Memory (GiB),Cores\n\"{HOSTILE_NAME}\",h1,64,8\n\"{HOSTILE_NAME}\",h2,64,8\nB,h3,64,8\n\n\
+         Cluster,VM,Memory (GiB),vCPUs,Host\n\"{HOSTILE_NAME}\",\"{HOSTILE_NAME}\",8,2,h1\n"
     );
     let check = |arguments: &[&str], keeps_line_ends: bool| {
-        let answer = finish(program(arguments), &inventory);
-        let text = (answer.output + &answer.errors).replace("\r\n", "\n");
+        let output = run_command(cli_command(arguments), &inventory);
+        let text = (output.stdout + &output.stderr).replace("\r\n", "\n");
         let is_raw = |character| character != '\n' && is_unprintable(character);
         assert!(
             !text.is_empty() && !text.contains(is_raw),
@@ -84,22 +84,25 @@ fn names_and_arguments_reach_no_stream_raw() {
         );
     }
     check(&["assess", "--restarts", "-"], false);
-    check(&["assess", "--cluster", NAME, "-"], false);
-    check(&["assess", "--format", NAME, "-"], false);
-    check(&["assess", &format!("--{NAME}")], false);
-    check(&["assess", NAME], false);
-    check(&[NAME], false);
+    check(&["assess", "--cluster", HOSTILE_NAME, "-"], false);
+    check(&["assess", "--format", HOSTILE_NAME, "-"], false);
+    check(&["assess", &format!("--{HOSTILE_NAME}")], false);
+    check(&["assess", HOSTILE_NAME], false);
+    check(&[HOSTILE_NAME], false);
     check(&["link", "-"], false);
     check(&["fleet", "-"], false);
     check(&["fleet", "--format", "csv", "-"], true);
-    check(&["estimate", "--memory", "8GiB", "--platform", NAME], false);
+    check(
+        &["estimate", "--memory", "8GiB", "--platform", HOSTILE_NAME],
+        false,
+    );
 }
 
 #[test]
 fn json_keeps_names_unchanged() {
     let mut plan = plan();
-    plan.name = NAME.to_owned();
-    let answer = run("export", &["plan", "-"], &document::encode(&plan));
-    assert!(!answer.output.contains(['\u{9b}', '\u{202e}', '\u{7f}']));
-    assert_eq!(json(&answer)["name"], NAME);
+    plan.name = HOSTILE_NAME.to_owned();
+    let output = run("export", &["plan", "-"], &document::encode(&plan));
+    assert!(!output.stdout.contains(['\u{9b}', '\u{202e}', '\u{7f}']));
+    assert_eq!(json(&output)["name"], HOSTILE_NAME);
 }

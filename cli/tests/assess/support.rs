@@ -7,62 +7,62 @@ use headroom::format::document;
 use headroom::model::Plan;
 use serde_json::Value;
 
-/// What the CLI printed, and its exit status.
+/// The captured output and exit status of the CLI.
 #[derive(Debug, PartialEq)]
-pub struct Answer {
-    pub output: String,
-    pub errors: String,
+pub struct CliOutput {
+    pub stdout: String,
+    pub stderr: String,
     pub status: i32,
 }
 
 /// Runs `headroom assess` with these arguments and this standard input.
-pub fn ask(arguments: &[&str], input: &str) -> Answer {
+pub fn run_assess(arguments: &[&str], input: &str) -> CliOutput {
     run("assess", arguments, input)
 }
 
 /// Runs a subcommand. Each message on standard error is unwrapped to one line.
-pub fn run(subcommand: &str, arguments: &[&str], input: &str) -> Answer {
-    let mut answer = finish(program(&[&[subcommand], arguments].concat()), input);
-    answer.errors = answer.errors.replace("\n  ", " ");
-    answer
+pub fn run(subcommand: &str, arguments: &[&str], input: &str) -> CliOutput {
+    let mut output = run_command(cli_command(&[&[subcommand], arguments].concat()), input);
+    output.stderr = output.stderr.replace("\n  ", " ");
+    output
 }
 
 /// The CLI with these arguments, with its output piped and without color settings.
-pub fn program(arguments: &[&str]) -> Command {
-    let mut program = Command::new(env!("CARGO_BIN_EXE_headroom"));
-    program
+pub fn cli_command(arguments: &[&str]) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_headroom"));
+    command
         .args(arguments)
         .env_remove("CLICOLOR_FORCE")
         .env_remove("NO_COLOR")
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped());
-    program
+    command
 }
 
 /// Runs the CLI with this standard input, and returns exactly what it printed.
-pub fn finish(mut program: Command, input: &str) -> Answer {
-    let mut program = program.spawn().unwrap();
+pub fn run_command(mut command: Command, input: &str) -> CliOutput {
+    let mut child = command.spawn().unwrap();
     // The CLI may refuse its arguments, or too long an input, without reading to the end.
-    let _ = program.stdin.take().unwrap().write_all(input.as_bytes());
-    let ended = program.wait_with_output().unwrap();
-    Answer {
-        output: String::from_utf8(ended.stdout).unwrap(),
-        errors: String::from_utf8(ended.stderr).unwrap(),
-        status: ended.status.code().unwrap(),
+    let _ = child.stdin.take().unwrap().write_all(input.as_bytes());
+    let process = child.wait_with_output().unwrap();
+    CliOutput {
+        stdout: String::from_utf8(process.stdout).unwrap(),
+        stderr: String::from_utf8(process.stderr).unwrap(),
+        status: process.status.code().unwrap(),
     }
 }
 
 /// Writes a file for the CLI to read, and returns its path.
-pub fn file(name: &str, text: &str) -> String {
+pub fn write_file(name: &str, text: &str) -> String {
     let path = format!("{}/{name}", env!("CARGO_TARGET_TMPDIR"));
     std::fs::write(&path, text).unwrap();
     path
 }
 
-/// Standard output as JSON.
-pub fn json(answer: &Answer) -> Value {
-    serde_json::from_str(&answer.output).unwrap()
+/// Parses standard output as JSON.
+pub fn json(output: &CliOutput) -> Value {
+    serde_json::from_str(&output.stdout).unwrap()
 }
 
 /// Three hosts of 9 GiB. `h1` runs `a`, `b` and `c` (4, 3 and 2 GiB), `h2` runs `d` (4 GiB)

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::support::{self, file, run};
+use super::support::{self, run, write_file};
 
 /// Four hosts of 64 GiB, each with three VMs of 12 GiB. Three hosts hold fifteen such VMs.
 fn plan() -> Value {
@@ -14,7 +14,7 @@ fn plan() -> Value {
     })
 }
 
-fn ask(plan: &Value, options: &str) -> support::Answer {
+fn run_what_if(plan: &Value, options: &str) -> support::CliOutput {
     run(
         "what-if",
         &Vec::from_iter(options.split(' ').chain(["--json", "-"])),
@@ -24,7 +24,9 @@ fn ask(plan: &Value, options: &str) -> support::Answer {
 
 #[test]
 fn each_change_has_an_answer_steps_and_a_status() {
-    for (options, answer, steps, status, words) in [
+    // Each case has the flags, then the expected answer, step count, new status and part of the
+    // headline.
+    for (options, answer, steps, status, expected_text) in [
         ("--add-vms 3,12GiB,2", "yes", 0, "tight", "Tight"),
         ("--add-vms 4,12GiB,2", "yes", 0, "not-safe", "Not safe"),
         (
@@ -75,20 +77,20 @@ fn each_change_has_an_answer_steps_and_a_status() {
         ),
         ("--resize-vm vm2,1GiB,1", "yes", 0, "safe", "stays Safe"),
     ] {
-        let result = support::json(&ask(&plan(), options));
-        let found = json!([
+        let result = support::json(&run_what_if(&plan(), options));
+        let actual = json!([
             result["answer"],
             result["possible"],
             result["steps"].as_array().unwrap().len(),
             result["after"]["status"]
         ]);
         assert_eq!(
-            found,
+            actual,
             json!([answer, answer != "no", steps, status]),
             "{options}"
         );
         assert!(
-            result["headline"].as_str().unwrap().contains(words),
+            result["headline"].as_str().unwrap().contains(expected_text),
             "{options}: {}",
             result["headline"]
         );
@@ -102,26 +104,26 @@ fn a_bound_vm_is_shut_down_by_a_drain_and_prevents_retirement() {
     let bound = json!({"name": "tape", "memoryMib": 1024, "vcpus": 1, "currentHosts": ["h4"], "hostBound": true, "highlyAvailable": false});
     plan["vms"].as_array_mut().unwrap().push(bound);
     assert_eq!(
-        support::json(&ask(&plan, "--drain h4"))["shutDown"],
+        support::json(&run_what_if(&plan, "--drain h4"))["shutDown"],
         json!(["tape"])
     );
     assert_eq!(
-        support::json(&ask(&plan, "--retire h4"))["headline"],
+        support::json(&run_what_if(&plan, "--retire h4"))["headline"],
         "No. No remaining host can run tape."
     );
 }
 
 #[test]
 fn requirements_and_errors_set_the_exit_status() {
-    let changes = file(
+    let changes = write_file(
         "what-if.json",
         r#"[{"type": "move-vm", "vm": "vm1", "host": "h2"}]"#,
     );
-    let damaged = file(
+    let misspelled = write_file(
         "what-if-damaged.json",
         r#"[{"type": "drain", "hots": "h2"}]"#,
     );
-    for (options, status, words) in [
+    for (options, status, expected_text) in [
         ("--add-vms 3,12GiB,2 --require 1 --strict", 0, ""),
         (
             "--add-vms 4,12GiB,2 --require 1",
@@ -131,46 +133,46 @@ fn requirements_and_errors_set_the_exit_status() {
         ("--add-vms 4,12GiB,2 --require 0", 0, ""),
         ("--add-vms 9,12GiB,2 --require 0", 1, "not met"),
         (&format!("--changes {changes} --require 1"), 0, ""),
-        (&format!("--changes {damaged}"), 2, "hots"),
+        (&format!("--changes {misspelled}"), 2, "hots"),
         ("--drain H33", 2, "Did you mean “h3”?"),
         ("--drain h1 --fail h1", 2, "two different ways"),
         ("--add-vms 1,12,2", 2, "unit is missing"),
         ("--strict", 2, "No change"),
     ] {
-        let answer = ask(&plan(), options);
-        assert_eq!(answer.status, status, "{options}: {}", answer.errors);
+        let output = run_what_if(&plan(), options);
+        assert_eq!(output.status, status, "{options}: {}", output.stderr);
         assert!(
-            answer.errors.contains(words),
+            output.stderr.contains(expected_text),
             "{options}: {}",
-            answer.errors
+            output.stderr
         );
     }
 }
 
 #[test]
 fn draining_every_host_is_not_possible() {
-    let answer = ask(&plan(), "--drain h1 --drain h2 --drain h3 --drain h4");
-    let result: Value = serde_json::from_str(&answer.output).unwrap();
+    let output = run_what_if(&plan(), "--drain h1 --drain h2 --drain h3 --drain h4");
+    let result: Value = serde_json::from_str(&output.stdout).unwrap();
     assert_eq!(result["possible"], false);
 }
 
 #[test]
-fn patching_is_compared_with_a_window() {
+fn rolling_update_is_checked_against_maintenance_window() {
     // Each of the four hosts takes a little more than 30 minutes.
     for (window, fits, needed) in [
         ("4h", true, json!(1)),
         ("90min", false, json!(2)),
         ("10min", false, Value::Null),
     ] {
-        let answer = run(
+        let output = run(
             "assess",
             &["--window", window, "--json", "-"],
             &plan().to_string(),
         );
-        let report: Value = serde_json::from_str(&answer.output).unwrap();
-        let found = &report["answers"]["patchNight"]["window"];
+        let report: Value = serde_json::from_str(&output.stdout).unwrap();
+        let actual = &report["answers"]["patchNight"]["window"];
         assert_eq!(
-            (&found["fits"], &found["windowsNeeded"]),
+            (&actual["fits"], &actual["windowsNeeded"]),
             (&json!(fits), &needed),
             "{window}"
         );
@@ -178,7 +180,7 @@ fn patching_is_compared_with_a_window() {
 }
 
 #[test]
-fn the_script_of_a_fix_has_its_moves() {
+fn script_for_a_fix_contains_its_moves() {
     let vm = |name: &str, gib: u32, host: &str| json!({"name": name, "memoryMib": gib * 1024, "vcpus": 2, "currentHosts": [host]});
     let mut plan = plan();
     plan["platform"] = json!("nutanix-ahv");
@@ -190,11 +192,11 @@ fn the_script_of_a_fix_has_its_moves() {
     ]);
     let script = run("export", &["--fix", "1", "moves", "-"], &plan.to_string());
     assert!(
-        script.output.contains("# 1 of 1: live migration"),
+        script.stdout.contains("# 1 of 1: live migration"),
         "{}",
-        script.errors
+        script.stderr
     );
     let unknown = run("export", &["--fix", "9", "moves", "-"], &plan.to_string());
     assert_eq!(unknown.status, 2);
-    assert!(unknown.errors.contains("no fix 9"), "{}", unknown.errors);
+    assert!(unknown.stderr.contains("no fix 9"), "{}", unknown.stderr);
 }

@@ -10,20 +10,20 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
-use crate::markdown::{self, Kind};
+use crate::markdown::{self, LineKind};
 use crate::{read, repository};
 
 #[test]
 fn the_readme_shows_real_output() {
-    check("README.md");
+    check_page("README.md");
 }
 
 #[test]
 fn the_getting_started_guide_shows_real_output() {
-    check("docs/getting-started.md");
+    check_page("docs/getting-started.md");
 }
 
-fn check(path: &str) {
+fn check_page(path: &str) {
     let shown = read(path);
     let actual = with_actual_output(&shown, &scratch_directory(path));
     if shown == actual {
@@ -34,12 +34,12 @@ fn check(path: &str) {
         return;
     }
     let pairs = shown.lines().zip(actual.lines());
-    let equal = pairs.take_while(|(shown, actual)| shown == actual).count();
+    let matching_lines = pairs.take_while(|(shown, actual)| shown == actual).count();
     panic!(
         "{path}:{}: the output differs; HEADROOM_BLESS=1 rewrites it\n shown: {}\nactual: {}",
-        equal + 1,
-        shown.lines().nth(equal).unwrap_or_default(),
-        actual.lines().nth(equal).unwrap_or_default(),
+        matching_lines + 1,
+        shown.lines().nth(matching_lines).unwrap_or_default(),
+        actual.lines().nth(matching_lines).unwrap_or_default(),
     );
 }
 
@@ -50,14 +50,14 @@ fn with_actual_output(page: &str, directory: &Path) -> String {
         let command = line.strip_prefix("$ ");
         let calls_cli = command.unwrap_or(line).trim().starts_with("headroom ");
         match (kind, command) {
-            (Kind::Code("console"), Some(command)) => {
+            (LineKind::Code("console"), Some(command)) => {
                 has_command |= calls_cli;
                 rewritten += &format!("{line}\n{}", run(command, directory));
             }
-            (Kind::Code(_), _) if calls_cli => {
+            (LineKind::Code(_), _) if calls_cli => {
                 panic!("`{line}` is not tested: put it in a console block, after `$ `")
             }
-            (Kind::Code("console"), None) => {}
+            (LineKind::Code("console"), None) => {}
             _ => rewritten += &format!("{line}\n"),
         }
     }
@@ -68,16 +68,16 @@ fn with_actual_output(page: &str, directory: &Path) -> String {
 /// The output of a shell command, without trailing spaces. The command must succeed, so a page
 /// that demonstrates a failure ends it with `; echo $?`.
 fn run(command: &str, directory: &Path) -> String {
-    let programs = Path::new(env!("CARGO_BIN_EXE_headroom")).parent().unwrap();
-    let path = format!("{}:{}", programs.display(), env::var("PATH").unwrap());
-    let ended = Command::new("sh")
+    let bin_directory = Path::new(env!("CARGO_BIN_EXE_headroom")).parent().unwrap();
+    let path = format!("{}:{}", bin_directory.display(), env::var("PATH").unwrap());
+    let process = Command::new("sh")
         .args(["-c", &format!("exec 2>&1\n{command}")])
         .env("PATH", path)
         .current_dir(directory)
         .output()
         .unwrap();
-    let output = String::from_utf8(ended.stdout).unwrap();
-    assert!(ended.status.success(), "`{command}` failed:\n{output}");
+    let output = String::from_utf8(process.stdout).unwrap();
+    assert!(process.status.success(), "`{command}` failed:\n{output}");
     let lines = output.lines().map(|line| line.trim_end().to_owned() + "\n");
     lines.collect()
 }

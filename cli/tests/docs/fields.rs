@@ -3,12 +3,12 @@
 use headroom::format::document::VERSION;
 use serde_json::Value;
 
-use crate::markdown::{self, Kind};
+use crate::markdown::{self, LineKind};
 use crate::read;
 use crate::references::{assert_none, entries, pages};
 
-/// Endings of file names that look like a field, such as `hosts.csv`.
-const FILE_ENDINGS: [&str; 10] = [
+/// Extensions that distinguish a file name, such as `hosts.csv`, from a field path.
+const FILE_EXTENSIONS: [&str; 10] = [
     ".cfg", ".csv", ".json", ".log", ".md", ".rs", ".sh", ".svg", ".txt", ".xml",
 ];
 
@@ -18,7 +18,7 @@ fn field_paths_exist() {
     let (mut unknown, mut checked) = (Vec::new(), 0);
     for page in pages(&entries) {
         for (index, (kind, line)) in markdown::lines(&read(page)).into_iter().enumerate() {
-            for span in markdown::code_spans(line).filter(|_| kind == Kind::Prose) {
+            for span in markdown::code_spans(line).filter(|_| kind == LineKind::Prose) {
                 match exists(&schema, span) {
                     Some(true) => checked += 1,
                     Some(false) => unknown.push(format!("{page}:{}: {span}", index + 1)),
@@ -54,26 +54,29 @@ fn schema() -> Value {
 /// Whether the path at the start of a code span exists. `None` if it is not a path into a plan.
 fn exists(schema: &Value, span: &str) -> Option<bool> {
     let path = span.split([' ', ':', '=']).next()?;
-    let is_file = FILE_ENDINGS.iter().any(|ending| path.ends_with(ending));
+    let is_file = FILE_EXTENSIONS
+        .iter()
+        .any(|extension| path.ends_with(extension));
     let expanded = path.replace("[]", ".[]");
-    let steps: Vec<&str> = expanded.split('.').collect();
-    let is_field = path.contains('.') && !is_file && resolves(schema, schema, &steps[..1]);
-    is_field.then(|| resolves(schema, schema, &steps))
+    let segments: Vec<&str> = expanded.split('.').collect();
+    let is_field = path.contains('.') && !is_file && resolves(schema, schema, &segments[..1]);
+    is_field.then(|| resolves(schema, schema, &segments))
 }
 
-fn resolves(schema: &Value, node: &Value, steps: &[&str]) -> bool {
-    let Some((&step, rest)) = steps.split_first() else {
+/// Whether the path `segments` exists below `node`, following `$ref` and the schema combinators.
+fn resolves(schema: &Value, node: &Value, segments: &[&str]) -> bool {
+    let Some((&segment, rest)) = segments.split_first() else {
         return true;
     };
-    let child = match step {
+    let child = match segment {
         "[]" => node.get("items"),
         name => node["properties"].get(name),
     };
     let referenced = node["$ref"]
         .as_str()
-        .and_then(|to| schema.pointer(&to[1..]));
+        .and_then(|reference| schema.pointer(&reference[1..]));
     let lists = ["anyOf", "oneOf", "allOf"].map(|key| node[key].as_array());
     let mut alternatives = lists.into_iter().flatten().flatten().chain(referenced);
     child.is_some_and(|child| resolves(schema, child, rest))
-        || alternatives.any(|other| resolves(schema, other, steps))
+        || alternatives.any(|alternative| resolves(schema, alternative, segments))
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 /// The role of a line in its page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Kind<'a> {
+pub enum LineKind<'a> {
     /// Text outside code blocks.
     Prose,
     /// A line that opens or closes a code block.
@@ -14,16 +14,16 @@ pub enum Kind<'a> {
 }
 
 /// The lines of a page, each with its role.
-pub fn lines(page: &str) -> Vec<(Kind<'_>, &str)> {
+pub fn lines(page: &str) -> Vec<(LineKind<'_>, &str)> {
     let mut language = None;
     let mut lines = Vec::new();
     for line in page.lines() {
         let kind = match line.trim().strip_prefix("```") {
             Some(info) => {
                 language = language.is_none().then_some(info);
-                Kind::Fence
+                LineKind::Fence
             }
-            None => language.map_or(Kind::Prose, Kind::Code),
+            None => language.map_or(LineKind::Prose, LineKind::Code),
         };
         lines.push((kind, line));
     }
@@ -51,14 +51,14 @@ pub fn link_targets(line: &str) -> Vec<String> {
 pub fn anchors(page: &str) -> BTreeSet<String> {
     let mut anchors = BTreeSet::new();
     for (kind, line) in lines(page) {
-        if kind != Kind::Prose || !line.starts_with('#') {
+        if kind != LineKind::Prose || !line.starts_with('#') {
             continue;
         }
         let title = line.trim_start_matches('#').trim().to_lowercase();
-        let kept = title
+        let slug_chars = title
             .chars()
             .filter(|&c| c.is_alphanumeric() || " -_".contains(c));
-        let slug = kept.collect::<String>().replace(' ', "-");
+        let slug = slug_chars.collect::<String>().replace(' ', "-");
         let (mut anchor, mut repeats) = (slug.clone(), 0);
         while !anchors.insert(anchor) {
             repeats += 1;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::markdown::{self, Kind};
+use crate::markdown::{self, LineKind};
 use crate::{read, repository};
 
 /// The pages of the manual outside `docs/`.
@@ -14,8 +14,8 @@ const OTHER_PAGES: [&str; 4] = [
 ];
 /// Directories that a fresh checkout lacks, or whose content is not the project's.
 const UNTRACKED: [&str; 5] = [".git", "target", "dist", "node_modules", "__pycache__"];
-/// Endings that mark a word with a slash as a source file, whatever directory it starts with.
-const SOURCE_ENDINGS: [&str; 4] = [".rs", ".mjs", ".py", ".md"];
+/// Extensions that mark a word with a slash as a source file, whichever directory it starts with.
+const SOURCE_EXTENSIONS: [&str; 4] = [".rs", ".mjs", ".py", ".md"];
 
 #[test]
 fn links_and_anchors_exist() {
@@ -45,9 +45,9 @@ fn file_paths_exist() {
     for page in pages(&entries) {
         for (index, (kind, line)) in markdown::lines(&read(page)).into_iter().enumerate() {
             let code = match kind {
-                Kind::Prose => markdown::code_spans(line).collect(),
-                Kind::Code(_) => vec![line],
-                Kind::Fence => continue,
+                LineKind::Prose => markdown::code_spans(line).collect(),
+                LineKind::Code(_) => vec![line],
+                LineKind::Fence => continue,
             };
             for path in code.into_iter().flat_map(paths) {
                 match exists(path, &entries) {
@@ -77,9 +77,9 @@ fn only_repository_paths_are_checked() {
 }
 
 #[track_caller]
-pub fn assert_none(what: &str, faults: impl Iterator<Item = String>) {
-    let faults: Vec<String> = faults.collect();
-    assert!(faults.is_empty(), "{what}:\n{}", faults.join("\n"));
+pub fn assert_none(description: &str, errors: impl Iterator<Item = String>) {
+    let errors: Vec<String> = errors.collect();
+    assert!(errors.is_empty(), "{description}:\n{}", errors.join("\n"));
 }
 
 /// A link to a file or directory of the repository.
@@ -95,7 +95,7 @@ fn relative_links() -> Vec<Link> {
     let mut links = Vec::new();
     for page in pages(&entries()) {
         for (index, (kind, line)) in markdown::lines(&read(page)).into_iter().enumerate() {
-            if kind != Kind::Prose {
+            if kind != LineKind::Prose {
                 continue;
             }
             let targets = markdown::link_targets(line);
@@ -147,12 +147,15 @@ fn exists(path: &str, entries: &BTreeSet<String>) -> Option<bool> {
     if entries.contains(first) {
         return Some(entries.contains(path));
     }
-    let is_source = SOURCE_ENDINGS.iter().any(|end| path.ends_with(end));
+    let is_source = SOURCE_EXTENSIONS
+        .iter()
+        .any(|extension| path.ends_with(extension));
     let is_outside = ["", ".", ".."].contains(&first) || UNTRACKED.contains(&first);
     let suffix = format!("/{path}");
     (is_source && !is_outside).then(|| entries.iter().any(|entry| entry.ends_with(&suffix)))
 }
 
+/// The paths of all pages of the manual.
 pub fn pages(entries: &BTreeSet<String>) -> impl Iterator<Item = &str> {
     let paths = entries.iter().map(String::as_str);
     paths

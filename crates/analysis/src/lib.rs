@@ -4,6 +4,7 @@
 
 pub mod advice;
 pub mod analysis;
+mod compat;
 pub mod outage;
 pub mod proof;
 pub mod readiness;

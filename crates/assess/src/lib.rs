@@ -3,6 +3,7 @@
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 
 pub mod assess;
+mod compat;
 pub mod migration;
 pub mod scheduler;
 

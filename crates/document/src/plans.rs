@@ -24,24 +24,25 @@ struct Plans {
     plans: Vec<String>,
 }
 
-/// The file with these texts.
+/// Writes a file that contains the given plan texts.
 pub fn encode(kind: Kind, texts: Vec<String>) -> String {
     let plans = Plans {
         format: kind,
         version: 1,
         plans: texts,
     };
-    // Texts and a number can always be written.
+    // Serializing strings and a number cannot fail.
     serde_json::to_string_pretty(&plans).unwrap_or_default()
 }
 
 /// The kind of file and its plans, or `None` for any other format.
 pub fn decode(text: &str) -> Option<(Kind, Vec<String>)> {
     // This runs on every file, so reject most without parsing.
-    let is_named = |name: &str| text.contains(name);
-    let is_likely = is_named("headroom-plans") || is_named("headroom-fleet");
+    let mentions = |name: &str| text.contains(name);
+    let mentions_format = mentions("headroom-plans") || mentions("headroom-fleet");
     let is_object = text.trim_start().starts_with('{');
-    let plans: Plans = (is_object && is_likely).then(|| serde_json::from_str(text).ok())??;
+    let plans: Plans =
+        (is_object && mentions_format).then(|| serde_json::from_str(text).ok())??;
     (plans.version == 1).then_some((plans.format, plans.plans))
 }
 
@@ -50,7 +51,7 @@ mod tests {
     use super::{Kind, decode, encode};
 
     #[test]
-    fn texts_come_back_letter_by_letter_and_other_files_are_none() {
+    fn round_trips_exactly_and_rejects_other_formats() {
         let texts = vec![
             "{\"name\":\"Größe\"}".to_owned(),
             "damaged \u{1}".to_owned(),

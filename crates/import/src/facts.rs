@@ -1,6 +1,6 @@
-//! What an import learns about a cluster besides its hosts and VMs, and which cluster that is.
+//! Cluster settings and warnings found during an import, and the clusters that they apply to.
 //!
-//! Rows are read before the clusters are known. Each fact therefore carries the [`Origin`] of its
+//! Rows are read before the clusters are known. Each fact therefore stores the [`Origin`] of its
 //! row, which is resolved to a [`Scope`] at the end of the pipeline.
 
 use std::fmt;
@@ -10,14 +10,14 @@ use crate::clusters::cluster::ClusterName;
 use crate::model::{CheckKind, NoteResult, Plan};
 use headroom_document::code;
 
-/// What a row says about the cluster that it belongs to. The default is every cluster.
+/// The values that identify a row's cluster. The default matches every cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Origin {
     /// The cluster's name or id.
     pub(crate) cluster: ClusterName,
     /// The name or id of one of its hosts.
     pub(crate) host: String,
-    /// The cluster that the row's file stands for, if each file is a cluster.
+    /// The cluster named after the row's file, if each file is a cluster.
     pub(crate) file: String,
 }
 
@@ -26,9 +26,9 @@ pub(crate) struct Origin {
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Issue {
     pub(crate) code: u16,
-    /// The note that the plan gets. `None` means the usual one for the code, if there is one.
+    /// The import note for the plan. `None` selects the default note for the code, if there is one.
     pub(crate) note: Option<(CheckKind, NoteResult)>,
-    /// The sentence after the number, for one and for several.
+    /// The message after the count, as (singular, plural).
     pub(crate) text: (&'static str, &'static str),
     pub(crate) action: &'static str,
 }
@@ -49,6 +49,7 @@ pub(crate) const LOCAL_DISKS: Issue = Issue {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Finding {
     pub(crate) issue: &'static Issue,
+    /// A detail to show after the host or VM name; may be empty.
     pub(crate) value: String,
 }
 
@@ -65,7 +66,7 @@ impl Scope {
     pub(crate) fn includes_any(&self, clusters: &[u32]) -> bool {
         match self {
             Scope::All => true,
-            Scope::Clusters(own) => own.iter().any(|one| clusters.contains(one)),
+            Scope::Clusters(indexes) => indexes.iter().any(|index| clusters.contains(index)),
         }
     }
 }

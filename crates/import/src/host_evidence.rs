@@ -1,14 +1,14 @@
-//! What a host's row shows about its cluster: totals, the platform and the CPU load.
+//! Data in a host's row that describes its cluster: VM totals, the platform and the CPU load.
 
 use crate::model::{PlatformId, PlatformVersion};
 use crate::units::Memory;
 
-/// What a host's row reports about its VMs. Zero means none or unknown.
+/// The totals that a host's row reports about its VMs. Zero means none or unknown.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
 pub(crate) struct HostTotals {
     pub(crate) vms: u32,
     /// Whether `vms` is known to exclude stopped VMs.
-    pub(crate) are_running: bool,
+    pub(crate) running_only: bool,
     pub(crate) vm_memory: Memory,
     pub(crate) used_memory: Memory,
 }
@@ -16,21 +16,21 @@ pub(crate) struct HostTotals {
 impl HostTotals {
     /// Combines two reports about one host.
     pub(crate) fn merge(&mut self, other: HostTotals) {
-        (self.are_running, self.vms) =
-            (self.are_running, self.vms).max((other.are_running, other.vms));
+        (self.running_only, self.vms) =
+            (self.running_only, self.vms).max((other.running_only, other.vms));
         self.vm_memory = self.vm_memory.max(other.vm_memory);
         self.used_memory = self.used_memory.max(other.used_memory);
     }
 }
 
-/// What a host's row shows about its platform.
+/// The evidence about the platform in a host's row.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
 pub(crate) struct HostPlatform {
     /// The platform whose tools write the row's format.
-    pub(crate) of_format: Option<PlatformId>,
+    pub(crate) from_format: Option<PlatformId>,
     /// The platform that a cell names with its version.
     pub(crate) named: Option<PlatformId>,
-    /// The usual version of a product that a cell names.
+    /// The default version of a product that a cell names.
     pub(crate) likely: Option<PlatformId>,
     /// The version that refines `named`.
     pub(crate) version: Option<PlatformVersion>,

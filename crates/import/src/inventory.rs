@@ -6,40 +6,40 @@ use std::collections::BTreeSet;
 
 use crate::base::problem::Problem;
 use crate::base::{Interner, Lookup};
-use crate::cells::states::Held;
+use crate::cells::states::SpecialState;
 use crate::clusters::cluster::{ClusterName, Clusters};
 use crate::facts::{Fact, Finding};
 use crate::headers::columns::Column;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::host_evidence::{CpuLoad, HostPlatform, HostTotals};
 use crate::model::{HostGroup, HostState, PlacementRule, PlatformId, VmGroup, Witness};
 use crate::problems::Problems;
 
 /// The index of each VM in an inventory, by each of its names and ids.
-pub(crate) type Places = Lookup<String, u32>;
+pub(crate) type VmLookup = Lookup<String, u32>;
 
-/// A host as one row has it.
+/// A host as read from one row.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct HostRecord {
     pub(crate) host: HostGroup,
     pub(crate) cluster: ClusterName,
-    /// Whether the host's list has a column for clusters.
+    /// Whether the host's table has a cluster column.
     pub(crate) has_cluster_column: bool,
-    /// Whether a tool has written its list.
-    pub(crate) is_of_tool: bool,
-    /// What VMs of other tables may call the host; empty: nothing else.
+    /// Whether the table is a tool's export rather than a generic table.
+    pub(crate) is_from_tool: bool,
+    /// The id by which VM tables may refer to the host; empty if there is none.
     pub(crate) id: String,
     pub(crate) line: usize,
-    /// The number of the list that has the row.
-    pub(crate) list: usize,
-    /// The row has threads only, which were counted as cores.
+    /// The number of the row's table, starting at 1; 0 if the record is not from a table.
+    pub(crate) table_number: usize,
+    /// Whether the row has only a thread count, which is used as the core count.
     pub(crate) cores_assumed: bool,
-    /// Whether no list describes the host: VMs or a cluster name it.
-    pub(crate) is_only_named: bool,
+    /// Whether VMs or a cluster refer to the host, but no table describes it.
+    pub(crate) is_name_only: bool,
     /// The notes on the host.
-    pub(crate) noted: Noted,
-    /// Whether VMs see a common generation of processors instead of the host's own; `None`: no list says it.
-    pub(crate) hides_processor: Option<bool>,
+    pub(crate) notes: HostNotes,
+    /// Whether VMs see a common CPU generation instead of the host's own; `None` if not specified.
+    pub(crate) evc_enabled: Option<bool>,
     pub(crate) platform: HostPlatform,
     pub(crate) totals: HostTotals,
     pub(crate) cpu_load: Option<CpuLoad>,
@@ -48,128 +48,130 @@ pub(crate) struct HostRecord {
 
 /// The meaning of the notes on a host.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub(crate) struct Noted {
-    /// The state that the words mean, if they mean one.
+pub(crate) struct HostNotes {
+    /// The out-of-service state that the notes indicate, if any.
     pub(crate) state: Option<HostState>,
-    /// Whether they say nothing else.
-    pub(crate) is_whole: bool,
-    /// The remark itself; empty: there is none.
+    /// Whether a note is or starts with the state, rather than only mentioning it.
+    pub(crate) is_explicit: bool,
+    /// The text of the note; empty if there is none.
     pub(crate) text: String,
 }
 
-/// A column that says one thing of some hosts and another of the others, and may mean which are in service.
+/// An ignored column that splits the hosts into two groups, and may show which are in service.
 #[derive(Debug)]
-pub(crate) struct Unclear {
+pub(crate) struct AmbiguousColumn {
+    /// The warning, which is dropped if both groups run VMs.
     pub(crate) problem: Problem,
-    /// The hosts with each answer.
+    /// The host names in each group.
     pub(crate) hosts: [Vec<String>; 2],
 }
 
-/// A VM as one row has it.
+/// A VM as read from one row.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct VmRecord {
     pub(crate) vm: VmGroup,
-    /// The VM's cluster; empty: that of its host.
+    /// The VM's cluster. If it is empty, the cluster of its host applies.
     pub(crate) cluster: ClusterName,
     pub(crate) id: String,
     pub(crate) line: usize,
-    /// The number of the list that has the row.
-    pub(crate) list: usize,
-    pub(crate) standing: Standing,
-    /// Whether a tool has written its list, or the list says how many each row stands for.
-    pub(crate) is_of_tool: bool,
-    /// Why the VM counts as running although it is not, or its state is unknown.
-    pub(crate) held: Option<Held>,
+    /// The number of the row's table, starting at 1; 0 if the record is not from a table.
+    pub(crate) table_number: usize,
+    pub(crate) role: VmRole,
+    /// Whether the table is a tool's export, or has a count column.
+    pub(crate) is_from_tool: bool,
+    /// Set if the VM is paused, in an unknown state, or a platform agent.
+    pub(crate) special_state: Option<SpecialState>,
     pub(crate) has_vcpus: bool,
-    /// What its cloud calls its size; empty: the row says how large it is.
-    pub(crate) size_names: Vec<String>,
-    /// Whether the cluster looks after it, where a table says so.
+    /// The id or name of the VM's flavor; empty if the row specifies the size directly.
+    pub(crate) flavor_names: Vec<String>,
+    /// Whether HA manages the VM; `None` if not specified.
     pub(crate) ha_state: Option<bool>,
-    /// Whether vSphere HA protects the VM at this moment; unknown of VMs that are off.
+    /// Whether vSphere HA currently protects the VM; `None` if not specified or the VM is off.
     pub(crate) is_protected: Option<bool>,
-    /// The storage that its files are on; empty: unknown.
+    /// The datastore with the VM's files; empty if unknown.
     pub(crate) datastore: String,
     /// The affinity and anti-affinity rules that the VM is in.
     pub(crate) rules: Vec<PlacementRule>,
     pub(crate) findings: Vec<Finding>,
 }
 
-/// Whether a row is a VM that may run.
+/// Distinguishes ordinary VMs from the other rows of a VM table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Standing {
+pub(crate) enum VmRole {
     Vm,
     /// A template, or the placeholder of another site's VM.
     Template,
-    /// The second copy of a fault-tolerant VM.
-    SecondCopy,
+    /// The secondary of a fault-tolerant VM.
+    FtSecondary,
 }
 
-/// A cluster, in the words of its own management.
+/// A cluster as its management software, such as vCenter, reports it.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct ClusterRecord {
     pub(crate) cluster: ClusterName,
-    /// What hosts and VMs of other tables may call the cluster; empty: nothing else.
+    /// The id by which host and VM tables may refer to the cluster; empty if there is none.
     pub(crate) id: String,
-    /// What the management says of the cluster; empty: nothing.
-    pub(crate) says: String,
-    /// Whether the management says how many slots there are.
+    /// The reported admission control values, as text for a message; may be empty.
+    pub(crate) summary: String,
+    /// Whether a slot count is reported.
     pub(crate) has_slots: bool,
-    /// The number of hosts that the management reports.
+    /// The reported number of hosts.
     pub(crate) host_count: Option<u32>,
-    /// What votes beside the nodes, if it says that.
+    /// The quorum witness; `None` if not specified.
     pub(crate) witness: Option<Witness>,
 }
 
-/// A table that was found.
+/// A description of one input table, for the preview.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct TableRecord {
     /// File and sheet.
-    pub(crate) place: String,
-    /// What the table is: the name of its format, or what its rows are; empty: unknown.
-    pub(crate) what: String,
+    pub(crate) location: String,
+    /// The name of the table's format or row kind; empty if unknown.
+    pub(crate) description: String,
     /// Why the table was not read; empty if it was read or is unrecognized.
-    pub(crate) why_not: &'static str,
+    pub(crate) skip_reason: &'static str,
     pub(crate) rows: usize,
-    /// Titles of columns that are not read.
+    /// The headers of the ignored columns.
     pub(crate) ignored: Vec<String>,
     /// The header and the assumed mapping, if the user can map the columns.
-    pub(crate) asked: Option<Asked>,
+    pub(crate) mapping: Option<GenericMapping>,
 }
 
-/// What a table of no known format is taken for.
+/// The interpretation of a generic table, which the user can change in the preview.
 #[derive(Debug, Clone)]
-pub(crate) struct Asked {
+pub(crate) struct GenericMapping {
+    /// The hash of the header row, which identifies the table in the import options.
     pub(crate) fingerprint: String,
-    /// Whether the titles alone say what the rows are.
-    pub(crate) is_clear: bool,
+    /// Whether the headers alone determine the row kind.
+    pub(crate) is_recognized: bool,
     pub(crate) kind: Option<RowKind>,
-    /// Each column's title, what is read from it, and the first text in it.
+    /// Each column as (header, meaning, first non-empty cell).
     pub(crate) columns: Vec<(String, Option<Column>, String)>,
 }
 
-/// Everything that the tables say.
+/// All records and findings from the input files.
 #[derive(Debug, Default)]
 pub(crate) struct Inventory {
     pub(crate) hosts: Vec<HostRecord>,
-    /// Hosts whose rows were left out, for the sake of their clusters.
+    /// Hosts whose rows were skipped. They are kept to identify their clusters.
     pub(crate) unread_hosts: Vec<HostRecord>,
-    /// Names of further hosts, which VMs or a cluster name and no list describes.
+    /// The names of other hosts that VMs or a cluster refer to, but that no table describes.
     pub(crate) unlisted_hosts: Vec<String>,
     pub(crate) vms: Vec<VmRecord>,
-    /// What the management of clusters says about them.
+    /// The rows of cluster tables.
     pub(crate) cluster_records: Vec<ClusterRecord>,
-    /// Which clusters there are, and what is in each.
+    /// The clusters and their members.
     pub(crate) clusters: Clusters,
     pub(crate) tables: Vec<TableRecord>,
-    /// What the formats of its tables are written by.
+    /// The platform that the export formats imply.
     pub(crate) platform: Option<PlatformId>,
-    /// What a column or a line names.
+    /// The platform that a column or caption names exactly.
     pub(crate) named_platform: Option<PlatformId>,
-    /// The usual version of what a column or a line names without one.
+    /// The default version of a product that a column or caption names without a version.
     pub(crate) likely_platform: Option<PlatformId>,
-    /// How many rows have a name that may stand for several machines.
+    /// The number of rows whose name may be a range of several machines.
     pub(crate) possible_ranges: usize,
-    /// Whether VMs have as many vCPUs as physical servers used cores at most.
+    /// Whether vCPU counts were derived from the peak core usage of physical servers.
     pub(crate) has_peaks: bool,
     /// The text of the Ganeti cluster that the records come from, if they come from one.
     pub(crate) ganeti: Option<String>,
@@ -177,38 +179,43 @@ pub(crate) struct Inventory {
     /// Settings and notes for the plans of single clusters.
     pub(crate) facts: Vec<Fact>,
     /// The error for an unrecognized table, which applies if no VMs are found.
-    pub(crate) undescribed: Option<Problem>,
-    /// VMs that a list without memory names.
-    pub(crate) without_memory: Vec<String>,
+    pub(crate) no_vms_error: Option<Problem>,
+    /// The names of the VMs in tables without a memory column.
+    pub(crate) vms_without_memory: Vec<String>,
     /// Those of them with a vCPU count, which can complete a collected VM.
     pub(crate) vcpu_rows: Vec<VmRecord>,
-    /// Columns that may say which hosts are in service.
-    pub(crate) unclear: Vec<Unclear>,
-    /// Why the inventory cannot be opened; `None`: it can.
+    /// Ignored columns that may show which hosts are in service.
+    pub(crate) ambiguous_columns: Vec<AmbiguousColumn>,
+    /// The error to return if no hosts and no VMs are found.
     pub(crate) refusal: Option<Problem>,
 }
 
 impl Inventory {
-    /// The file and sheet of the list with this number, for messages.
-    pub(crate) fn source_of(&self, list: usize) -> String {
-        let table = list.checked_sub(1).and_then(|index| self.tables.get(index));
-        let table = table.filter(|table| !table.place.is_empty());
+    /// The file and sheet of the table with this number, for messages.
+    pub(crate) fn table_location(&self, table_number: usize) -> String {
+        let table = table_number
+            .checked_sub(1)
+            .and_then(|index| self.tables.get(index));
+        let table = table.filter(|table| !table.location.is_empty());
         table.map_or_else(
-            || format!("table {}", list.max(1)),
-            |table| table.place.clone(),
+            || format!("table {}", table_number.max(1)),
+            |table| table.location.clone(),
         )
     }
 
-    /// The short names of the hosts that some VMs name: by their names, or by what their tool calls them.
-    pub(crate) fn hosts_of<'v>(&self, vms: impl Iterator<Item = &'v VmRecord>) -> BTreeSet<String> {
-        let called = vms.flat_map(|vm| &vm.vm.current_hosts);
-        let called = called.collect::<Interner<_>>().into_iter();
-        let mut called: BTreeSet<String> = called.map(|host| short_name(host)).collect();
+    /// The short names of the hosts that these VMs refer to, by name or by id.
+    pub(crate) fn current_hosts_of<'v>(
+        &self,
+        vms: impl Iterator<Item = &'v VmRecord>,
+    ) -> BTreeSet<String> {
+        let referenced = vms.flat_map(|vm| &vm.vm.current_hosts);
+        let referenced = referenced.collect::<Interner<_>>().into_iter();
+        let mut referenced: BTreeSet<String> = referenced.map(|host| short_name(host)).collect();
         let by_id = self.hosts.iter().filter(|host| !host.id.is_empty());
-        let by_id = by_id.filter(|host| called.contains(&short_name(&host.id)));
+        let by_id = by_id.filter(|host| referenced.contains(&short_name(&host.id)));
         let names: Vec<String> = by_id.map(|host| short_name(&host.host.name)).collect();
-        called.extend(names);
-        called
+        referenced.extend(names);
+        referenced
     }
 }
 
@@ -218,14 +225,14 @@ impl From<HostGroup> for HostRecord {
             host,
             cluster: ClusterName::default(),
             has_cluster_column: false,
-            is_of_tool: true,
+            is_from_tool: true,
             id: String::new(),
             line: 0,
-            list: 0,
+            table_number: 0,
             cores_assumed: false,
-            is_only_named: false,
-            noted: Noted::default(),
-            hides_processor: None,
+            is_name_only: false,
+            notes: HostNotes::default(),
+            evc_enabled: None,
             platform: HostPlatform::default(),
             totals: HostTotals::default(),
             cpu_load: None,
@@ -241,12 +248,12 @@ impl From<VmGroup> for VmRecord {
             cluster: ClusterName::default(),
             id: String::new(),
             line: 0,
-            list: 0,
-            is_of_tool: true,
-            standing: Standing::Vm,
-            held: None,
+            table_number: 0,
+            is_from_tool: true,
+            role: VmRole::Vm,
+            special_state: None,
             has_vcpus: true,
-            size_names: Vec::new(),
+            flavor_names: Vec::new(),
             ha_state: None,
             is_protected: None,
             datastore: String::new(),

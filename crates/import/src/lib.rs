@@ -12,10 +12,13 @@
 //! | `cells` | Rows become host, VM and cluster records. |
 //! | `vendors` | The export formats of each tool, and what is specific to it. |
 //! | `transforms`, `clusters` | Tables are joined, and records are assigned to clusters. |
-//! | `checks` | What is missing or ambiguous is reported. |
+//! | `checks` | Missing and ambiguous data is reported. |
 //! | `assemble` | Records and options become a plan. |
 //!
 //! `pipeline` runs the stages up to the checks, and `preview` describes the result.
+//!
+//! A *generic table* matches no tool's export format, and is usually written by hand. The hosts and
+//! the VMs are the two *halves* of a plan, which can be imported separately.
 //!
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 
@@ -23,6 +26,7 @@ mod assemble;
 mod cells;
 mod checks;
 mod clusters;
+mod compat;
 mod decode;
 mod facts;
 mod headers;
@@ -43,40 +47,43 @@ use headroom_model::{base, model, settings, units};
 
 use crate::base::problem::Problem;
 use crate::model::Plan;
-pub use assemble::current_plan::own_part;
-pub use assemble::each::{
-    ClusterOpened, Each, detect_and_open_each, each_in, each_of, open_each, plans_in,
+pub use assemble::current_plan::without_example_data;
+pub use assemble::per_cluster::{
+    ClusterOpened, ImportedClusters, detect_and_open_each, open_each, open_each_in_files,
+    open_each_plan, plans_in,
 };
 pub use clusters::cluster::{Cluster, ClusterKind};
 pub use decode::csv;
 pub use decode::sheet::{Row, Sheet};
-pub use decode::source::{Content, File, Gathered, Sources, gather, gather_telling};
+pub use decode::source::{
+    Content, DecodedInput, File, Sources, decode_files, decode_files_with_progress,
+};
 pub use decode::text::{DecodedText, decode_text};
-use headers::header::RowKind;
+use headers::header_row::RowKind;
 use inventory::Inventory;
-pub use options::{HostsFrom, Options, Wanted};
+pub use options::{ClusterSelection, HostsFrom, Options};
+pub use preview::cache::InventoryCache;
 #[doc(hidden)]
 pub use preview::draft::preview_with_progress;
 pub use preview::draft::{Draft, Preview, preview};
 pub use preview::form::{Choice, Controls, Input};
-pub use preview::lists::Lists;
 pub use preview::slots::ReportedSlots;
 pub use progress::Progress;
 use report::refusal;
 pub use report::{Kind, Opened};
-pub use vendors::described as formats_described;
+pub use vendors::formats_markdown as formats_described;
 pub use vendors::ganeti;
 
-/// Opens the content of a file with the usual choices. Of several clusters nothing is opened:
-/// [`open_each`] opens each of them.
+/// Opens the content of a file with the default options. Fails if it has several clusters; use
+/// [`open_each`] for those.
 ///
-/// A list of only hosts or only VMs replaces that half of `current`.
+/// A table of only hosts or only VMs replaces that half of `current`.
 pub fn detect_and_open(bytes: &[u8], current: Option<&Plan>) -> Result<Opened, Problem> {
     let file = File {
         name: String::new(),
         content: Content::Bytes(bytes.to_vec()),
     };
-    opened(gather(vec![file])?, current)
+    open_decoded(decode_files(vec![file])?, current)
 }
 
 /// Opens a text, such as a pasted one.
@@ -90,13 +97,13 @@ pub fn detect_and_open(bytes: &[u8], current: Option<&Plan>) -> Result<Opened, P
 /// # Ok::<(), String>(())
 /// ```
 pub fn detect_and_open_text(text: &str, current: Option<&Plan>) -> Result<Opened, Problem> {
-    opened(decode::source::gather_text("", text, &mut |_| {})?, current)
+    open_decoded(decode::source::decode_str("", text, &mut |_| {})?, current)
 }
 
-fn opened(gathered: Gathered, current: Option<&Plan>) -> Result<Opened, Problem> {
-    match gathered {
-        Gathered::Plan(opened) => Ok(*opened),
-        Gathered::Sources(sources) => open(&sources, &Options::default(), current),
+fn open_decoded(decoded: DecodedInput, current: Option<&Plan>) -> Result<Opened, Problem> {
+    match decoded {
+        DecodedInput::Plan(opened) => Ok(*opened),
+        DecodedInput::Sources(sources) => open(&sources, &Options::default(), current),
     }
 }
 
@@ -117,52 +124,58 @@ pub fn open_with_progress(
     current: Option<&Plan>,
     progress: &mut Progress<'_>,
 ) -> Result<Opened, Problem> {
-    let inventory = Inventory::of(sources, options, progress);
+    let inventory = Inventory::from_sources(sources, options, progress);
     assemble::plan::assemble(&inventory, options, current)
 }
 
-/// Which columns are read below a header; empty: all. `None`: it is no header that is known, so
-/// its sheet need not be unpacked.
-pub fn places_read(row: &Row<'_>) -> Option<Vec<usize>> {
-    let header = headers::header::Header::new(row);
-    let formats = vendors::recognised(&header);
+/// The indexes of the columns that the importer reads under this header row. An empty vector means
+/// all columns.
+///
+/// Returns `None` if the header is not recognized, so that its sheet need not be unpacked.
+pub fn columns_read(row: &Row<'_>) -> Option<Vec<usize>> {
+    let header_row = headers::header_row::HeaderRow::new(row);
+    let formats = vendors::matching_formats(&header_row);
     if formats.is_empty() {
-        // Without sizes a list is of no use, whatever its rows are.
-        let is_list = vendors::is_known(&header) && header.has_size();
-        return is_list.then(Vec::new);
+        // A generic table is useless without a size column.
+        let is_usable_table = vendors::is_known(&header_row) && header_row.has_size();
+        return is_usable_table.then(Vec::new);
     }
     let are_hosts = formats.iter().any(|format| format.rows == RowKind::Hosts);
-    let mut places = header.places_where(|title| {
-        cells::totals::is_total(title)
-            || cells::cpu_load::is_column(title)
-            || headers::unread_columns::has(title)
-            || headers::platform::names_one(title, are_hosts)
+    let mut indexes = header_row.indexes_where(|header| {
+        cells::totals::is_total_column(header)
+            || cells::cpu_load::is_load_column(header)
+            || headers::unread_columns::is_flagged_column(header)
+            || headers::platform::is_platform_column(header, are_hosts)
     });
     for format in formats {
-        let (found, _) = header.keyed(format.rows, format.reads);
-        places.extend(found.into_iter().map(|(_, place)| place));
-        places.extend(format.only().and_then(|(key, _)| header.place(key)));
+        let (mapping, _) = header_row.map_by_keys(format.rows, format.reads);
+        indexes.extend(mapping.into_iter().map(|(_, index)| index));
+        indexes.extend(
+            format
+                .row_filter()
+                .and_then(|(key, _)| header_row.find_key(key)),
+        );
     }
-    Some(places)
+    Some(indexes)
 }
 
-/// Whether a row of a sheet may be titles or a remark, since it holds no number.
-pub fn may_be_titles(row: &Row<'_>) -> bool {
+/// Whether a row contains no number, and so may be a header row or a note.
+pub fn may_be_header_row(row: &Row<'_>) -> bool {
     cells::values::has_no_amount(row)
 }
 
-fn unknown_table(place: &str) -> Problem {
-    match place {
-        "" => unknown_kind("a table without host or VM columns that include memory"),
-        place => unknown_kind(&format!(
-            "a table without host or VM columns that include memory ({place})"
+fn unknown_table_error(location: &str) -> Problem {
+    match location {
+        "" => unknown_format_error("a table without host or VM columns that include memory"),
+        location => unknown_format_error(&format!(
+            "a table without host or VM columns that include memory ({location})"
         )),
     }
 }
 
-/// Files that are not text, by their first bytes.
-fn known_binary(bytes: &[u8]) -> Option<&'static str> {
-    const KINDS: [(&[u8], &str); 7] = [
+/// Describes a binary file by its magic number. Returns `None` if there is no known one.
+fn describe_binary(bytes: &[u8]) -> Option<&'static str> {
+    const MAGIC_NUMBERS: [(&[u8], &str); 7] = [
         (b"PK\x03\x04", "an Excel workbook or another zip archive"),
         (b"\xd0\xcf\x11\xe0", "an old Excel workbook"),
         (b"%PDF", "a PDF document"),
@@ -171,34 +184,36 @@ fn known_binary(bytes: &[u8]) -> Option<&'static str> {
         (b"\x1f\x8b", "a gzip archive"),
         (b"\0asm", "a WebAssembly module"),
     ];
-    let known = KINDS.iter().find(|(start, _)| bytes.starts_with(start));
-    known.map(|&(_, what)| what)
+    let matched = MAGIC_NUMBERS
+        .iter()
+        .find(|(magic, _)| bytes.starts_with(magic));
+    matched.map(|&(_, description)| description)
 }
 
-/// What a text looks like that cannot be opened.
-fn kind_of_text(text: &str) -> &'static str {
-    let first = text.lines().next().unwrap_or_default();
+/// Describes what an unsupported text looks like, for the error message.
+fn describe_text(text: &str) -> &'static str {
+    let first_line = text.lines().next().unwrap_or_default();
     match text.as_bytes().first() {
         Some(b'[') => "a JSON list",
         Some(b'<') => "HTML or XML",
-        _ if first.contains([',', ';', '\t']) => {
+        _ if first_line.contains([',', ';', '\t']) => {
             "a table without host or VM columns that include memory"
         }
         _ => "a plain text",
     }
 }
 
-fn unknown_kind(what: &str) -> Problem {
+fn unknown_format_error(description: &str) -> Problem {
     refusal(
         code::UNKNOWN_KIND,
-        format!("This looks like {what}."),
+        format!("This looks like {description}."),
         "Open a Headroom plan file or link, a Ganeti text file, or a CSV file with a header \
          such as “VM, vCPUs, Memory (GiB), Host”. From a spreadsheet, copy the cells or save \
          them as CSV.",
     )
 }
 
-fn too_large(limit: usize) -> Problem {
+fn too_large_error(limit: usize) -> Problem {
     refusal(
         code::TOO_LARGE,
         format!(
@@ -209,7 +224,7 @@ fn too_large(limit: usize) -> Problem {
     )
 }
 
-/// Whether a problem says that hosts, VMs or rules are missing or ambiguous, or that HA is off.
+/// Whether a problem reports that hosts, VMs or rules are missing or ambiguous, or that HA is off.
 ///
 /// The plan of the affected cluster records the same in its import notes and its policy.
 pub fn leaves_rows_out(problem: &Problem) -> bool {

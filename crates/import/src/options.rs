@@ -6,14 +6,14 @@
 
 use crate::clusters::cluster::Cluster;
 use crate::headers::columns::{CHOICES, Column};
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::model::PlatformId;
 
-/// What is taken over, and how.
+/// Options that control which records are imported, and how.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Options {
-    /// Which of several clusters is wanted.
-    pub cluster: Wanted,
+    /// The cluster to import if there are several.
+    pub cluster: ClusterSelection,
     /// Whether stopped VMs are imported.
     pub stopped: bool,
     /// Whether templates and placeholders are imported, as stopped VMs.
@@ -24,68 +24,69 @@ pub struct Options {
     pub grouped: bool,
     /// Whether names are replaced by numbers.
     pub new_names: bool,
-    /// Where the hosts are from, if there is a choice; `None`: what is usual.
+    /// The source of the plan's hosts. `None` selects it from the input.
     pub hosts: Option<HostsFrom>,
-    /// The memory of every host whose memory is not known, as it was entered; empty: unknown.
+    /// The memory for hosts that lack a value, as the user typed it. Empty if not specified.
     pub host_memory: String,
-    /// Cores of each host that lacks them.
+    /// The core count for hosts that lack a value, as the user typed it.
     pub host_cores: String,
-    /// Whether the hosts and VMs of the present plan stay beside the new ones.
+    /// Whether the current plan's hosts and VMs are kept in addition to the imported ones.
     pub keeps_present: bool,
-    /// The platform of the plan; `None`: what the inventory says, or the present plan.
+    /// The plan's platform. `None` takes it from the inventory or the current plan.
     pub platform: Option<PlatformId>,
-    /// The name of the plan; empty: what the inventory says, or the present plan.
+    /// The plan's name. If empty, it comes from the inventory or the current plan.
     pub name: String,
     /// Whether a name such as `db[1-4]` stands for several hosts or VMs.
     pub expand_ranges: bool,
-    tables: Vec<TableChoice>,
+    tables: Vec<TableMapping>,
 }
 
-/// Which of several clusters is wanted. VMs restart within their own only, so nothing is assumed.
+/// The cluster to import. None is chosen by default, because VMs restart only within their own
+/// cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub enum Wanted {
-    /// Nobody has chosen a cluster.
+pub enum ClusterSelection {
+    /// No cluster has been selected.
     #[default]
     Undecided,
-    /// The one with this key.
+    /// The cluster with this key.
     One(String),
     /// All clusters, as if they were one.
     Together,
 }
 
-/// Where the hosts of a plan are from.
+/// The source of an imported plan's hosts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HostsFrom {
-    /// The hosts that a list describes, and no others.
+    /// Only the hosts in host tables.
     Lists,
-    /// Also the hosts that only VMs or a cluster name.
+    /// Also the hosts that are only referenced by VMs or cluster records.
     Named,
-    /// The hosts of the present plan.
+    /// The hosts of the current plan.
     Present,
 }
 
 /// The user's column mapping for a table of no known format.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct TableChoice {
+pub(crate) struct TableMapping {
     fingerprint: String,
-    /// `None`: it is not read.
+    /// The row kind, or `None` to skip the table.
     pub(crate) kind: Option<RowKind>,
-    /// What is read from which column; nothing: what the titles say.
+    /// The meaning and index of each mapped column. If empty, the headers determine the mapping.
     pub(crate) columns: Vec<(Column, usize)>,
 }
 
-/// What of the choices changes how rows are read.
+/// The subset of [`Options`] that affects how rows are parsed.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Reading {
+pub(crate) struct ParseOptions {
     hosts: Option<HostsFrom>,
     expand_ranges: bool,
-    tables: Vec<TableChoice>,
+    tables: Vec<TableMapping>,
 }
 
 impl Options {
-    /// What of them changes how rows are read.
-    pub(crate) fn reading(&self) -> Reading {
-        Reading {
+    /// The options that affect how rows are parsed.
+    pub(crate) fn parse_options(&self) -> ParseOptions {
+        ParseOptions {
             hosts: self.hosts,
             expand_ranges: self.expand_ranges,
             tables: self.tables.clone(),
@@ -96,7 +97,7 @@ impl Options {
 impl Default for Options {
     fn default() -> Options {
         Options {
-            cluster: Wanted::Undecided,
+            cluster: ClusterSelection::Undecided,
             stopped: true,
             templates: false,
             used_memory: false,
@@ -114,51 +115,53 @@ impl Default for Options {
     }
 }
 
-/// Longest text about tables that is kept.
-const REMEMBERED_BYTES: usize = 20_000;
+/// The size limit for saved column mappings.
+const MAX_SAVED_BYTES: usize = 20_000;
 
 impl Options {
-    /// From the fields of a form. A form that is not there has chosen nothing.
+    /// Parses URL-encoded form fields. An empty string gives the defaults.
     pub fn from_form(form: &str) -> Options {
-        let fields = fields(form);
+        let fields = parse_form(form);
         let mut options = Options::default();
+        // A submitted form has a `form` field, and omits unchecked boxes.
         if fields.iter().any(|(name, _)| name == "form") {
             options.stopped = false;
         }
         for (name, value) in &fields {
             match (name.as_str(), value.as_str()) {
-                ("cluster", "all") => options.cluster = Wanted::Together,
-                ("cluster", key) => options.cluster = Wanted::One(key.to_owned()),
+                ("cluster", "all") => options.cluster = ClusterSelection::Together,
+                ("cluster", key) => options.cluster = ClusterSelection::One(key.to_owned()),
                 ("stopped", _) => options.stopped = true,
                 ("ranges", _) => options.expand_ranges = true,
                 ("templates", _) => options.templates = true,
                 ("memory", value) => options.used_memory = value == "used",
                 ("vms", value) => options.grouped = value == "grouped",
                 ("names", value) => options.new_names = value == "new",
-                ("hosts", value) => options.hosts = hosts_from(value),
+                ("hosts", value) => options.hosts = parse_hosts_from(value),
                 ("host-memory", value) => options.host_memory = value.trim().to_owned(),
                 ("host-cores", value) => options.host_cores = value.trim().to_owned(),
                 ("present", value) => options.keeps_present = value == "kept",
                 ("platform", value) => options.platform = PlatformId::from_key(value),
                 ("plan-name", value) => options.name = value.trim().to_owned(),
-                (name, value) => options.choose(name, value),
+                (name, value) => options.apply_mapping_field(name, value),
             }
         }
         options
     }
 
-    /// Combines the current options with earlier column mappings. The current ones take precedence.
-    pub fn remembered(form: &str, before: &str) -> String {
-        let mut kept: Vec<(String, String)> = Vec::new();
-        for (name, value) in fields(form).into_iter().chain(fields(before)) {
-            let is_about_table = name.starts_with("table-") || name.starts_with("column-");
-            if is_about_table && !kept.iter().any(|(known, _)| *known == name) {
-                kept.push((name, value));
+    /// Returns the column mappings in `form` and `saved` as form fields. Those in `form` take
+    /// precedence.
+    pub fn merge_mappings(form: &str, saved: &str) -> String {
+        let mut mappings: Vec<(String, String)> = Vec::new();
+        for (name, value) in parse_form(form).into_iter().chain(parse_form(saved)) {
+            let is_mapping = name.starts_with("table-") || name.starts_with("column-");
+            if is_mapping && !mappings.iter().any(|(existing, _)| *existing == name) {
+                mappings.push((name, value));
             }
         }
         let mut text = String::new();
-        for (name, value) in kept {
-            if text.len() + name.len() + value.len() < REMEMBERED_BYTES {
+        for (name, value) in mappings {
+            if text.len() + name.len() + value.len() < MAX_SAVED_BYTES {
                 text += &format!("{name}={value}&");
             }
         }
@@ -166,46 +169,46 @@ impl Options {
     }
 
     /// These options for one cluster of an inventory.
-    pub fn of_cluster(&self, cluster: &Cluster) -> Options {
+    pub fn for_cluster(&self, cluster: &Cluster) -> Options {
         Options {
-            cluster: Wanted::One(cluster.key.clone()),
+            cluster: ClusterSelection::One(cluster.key.clone()),
             ..self.clone()
         }
     }
 
-    pub(crate) fn table(&self, fingerprint: &str) -> Option<&TableChoice> {
+    pub(crate) fn table_mapping(&self, fingerprint: &str) -> Option<&TableMapping> {
         let mut tables = self.tables.iter();
         tables.find(|table| table.fingerprint == fingerprint)
     }
 
-    /// `table-<fingerprint>` sets the row type, and `column-<fingerprint>-<place>` a column's meaning.
-    /// The first value wins.
-    fn choose(&mut self, name: &str, value: &str) {
+    /// `table-<fingerprint>` sets the row kind, and `column-<fingerprint>-<index>` a column's
+    /// meaning. The first value wins.
+    fn apply_mapping_field(&mut self, name: &str, value: &str) {
         if let Some(fingerprint) = name.strip_prefix("table-") {
-            if self.table(fingerprint).is_none() {
-                self.tables.push(TableChoice {
+            if self.table_mapping(fingerprint).is_none() {
+                self.tables.push(TableMapping {
                     fingerprint: fingerprint.to_owned(),
-                    kind: kind_of(value),
+                    kind: parse_row_kind(value),
                     columns: Vec::new(),
                 });
             }
-        } else if let Some((fingerprint, place)) = name
+        } else if let Some((fingerprint, index)) = name
             .strip_prefix("column-")
             .and_then(|rest| rest.split_once('-'))
         {
             let column = CHOICES.iter().find(|(_, key, _)| *key == value);
             let mut tables = self.tables.iter_mut();
             let table = tables.find(|table| table.fingerprint == fingerprint);
-            if let (Some(table), Some(&(column, ..)), Ok(place)) = (table, column, place.parse())
-                && !table.columns.iter().any(|(_, known)| *known == place)
+            if let (Some(table), Some(&(column, ..)), Ok(index)) = (table, column, index.parse())
+                && !table.columns.iter().any(|(_, existing)| *existing == index)
             {
-                table.columns.push((column, place));
+                table.columns.push((column, index));
             }
         }
     }
 }
 
-fn hosts_from(value: &str) -> Option<HostsFrom> {
+fn parse_hosts_from(value: &str) -> Option<HostsFrom> {
     match value {
         "listed" => Some(HostsFrom::Lists),
         "named" => Some(HostsFrom::Named),
@@ -214,7 +217,7 @@ fn hosts_from(value: &str) -> Option<HostsFrom> {
     }
 }
 
-fn kind_of(value: &str) -> Option<RowKind> {
+fn parse_row_kind(value: &str) -> Option<RowKind> {
     match value {
         "hosts" => Some(RowKind::Hosts),
         "vms" => Some(RowKind::Vms),
@@ -223,20 +226,22 @@ fn kind_of(value: &str) -> Option<RowKind> {
 }
 
 /// The fields of a form: `name=value`, separated by `&`, percent-encoded.
-fn fields(form: &str) -> Vec<(String, String)> {
+fn parse_form(form: &str) -> Vec<(String, String)> {
     let pairs = form.split('&').filter_map(|field| field.split_once('='));
     pairs
-        .map(|(name, value)| (decoded(name), decoded(value)))
+        .map(|(name, value)| (percent_decode(name), percent_decode(value)))
         .collect()
 }
 
-/// A space is `+`, any byte may be `%` and two hexadecimal digits.
-fn decoded(text: &str) -> String {
+/// Decodes `+` and `%XX`. Invalid escapes are kept unchanged.
+fn percent_decode(text: &str) -> String {
     let mut bytes = Vec::new();
     let mut rest = text.as_bytes();
     while let Some((&first, after)) = rest.split_first() {
-        let code = after.get(..2).and_then(|two| std::str::from_utf8(two).ok());
-        let byte = code.and_then(|code| u8::from_str_radix(code, 16).ok());
+        let hex = after
+            .get(..2)
+            .and_then(|digits| std::str::from_utf8(digits).ok());
+        let byte = hex.and_then(|hex| u8::from_str_radix(hex, 16).ok());
         rest = after;
         bytes.push(match (first, byte) {
             (b'%', Some(byte)) => {
@@ -252,33 +257,36 @@ fn decoded(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Options, RowKind, Wanted};
+    use super::{ClusterSelection, Options, RowKind};
     use crate::headers::columns::Column;
 
     #[test]
-    fn a_form_without_marks_has_chosen_nothing_of_what_it_offers() {
+    fn omitted_checkboxes_are_off_in_submitted_form() {
         let options = Options::from_form("form=1&memory=used&vms=single");
-        assert_eq!(options.cluster, Wanted::Undecided);
+        assert_eq!(options.cluster, ClusterSelection::Undecided);
         assert!(!options.stopped && options.used_memory && !options.grouped);
         assert_eq!(Options::from_form(""), Options::default());
     }
 
     #[test]
-    fn what_was_typed_is_decoded() {
+    fn decodes_percent_encoded_values() {
         let options = Options::from_form("form=1&host-memory=1%2C5+TiB&host-cores=3%zz%");
         assert_eq!(options.host_memory, "1,5 TiB");
         assert_eq!(options.host_cores, "3%zz%");
     }
 
     #[test]
-    fn what_was_said_about_a_table_is_kept_and_can_be_changed() {
-        let said = "form=1&table-ab=vms&column-ab-0=name&column-ab-2=memory&column-ab-3=";
-        let kept = Options::remembered(said, "table-ab=hosts&table-cd=none&");
-        let options = Options::from_form(&kept);
-        let table = options.table("ab").expect("kept");
+    fn new_mappings_override_saved_mappings() {
+        let form = "form=1&table-ab=vms&column-ab-0=name&column-ab-2=memory&column-ab-3=";
+        let saved = Options::merge_mappings(form, "table-ab=hosts&table-cd=none&");
+        let options = Options::from_form(&saved);
+        let table = options.table_mapping("ab").expect("kept");
         assert_eq!(table.kind, Some(RowKind::Vms));
         assert_eq!(table.columns, [(Column::Name, 0), (Column::Memory, 2)]);
-        assert_eq!(options.table("cd").map(|table| table.kind), Some(None));
-        assert_eq!(Options::remembered(&kept, ""), kept);
+        assert_eq!(
+            options.table_mapping("cd").map(|table| table.kind),
+            Some(None)
+        );
+        assert_eq!(Options::merge_mappings(&saved, ""), saved);
     }
 }

@@ -2,120 +2,137 @@
 
 use std::cell::RefCell;
 
-use crate::cells::list::List;
+use crate::cells::mapped_table::MappedTable;
 use crate::decode::paging;
 use crate::decode::source::Sources;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::headers::{platform, unread_columns};
 use crate::inventory::Inventory;
 use crate::layout::mixed;
 use crate::layout::split::{self, Table};
 use crate::options::Options;
 use crate::problems::Problems;
-use crate::progress::{Progress, Steps};
+use crate::progress::{Progress, RowProgress};
 use crate::transforms::rules;
 use crate::vendors::{self, kubernetes, kubevirt, nutanix, nutanix_collector};
 
-/// What transforms and checks can read besides the inventory.
-struct Input<'a, 'p> {
+/// The context that transforms and checks receive with the inventory.
+struct PipelineInput<'a, 'p> {
     sources: &'a Sources,
     options: &'a Options,
     tables: &'a [Table<'a>],
-    lists: &'a [List<'a>],
-    steps: RefCell<Steps<'a, 'p>>,
+    mapped_tables: &'a [MappedTable<'a>],
+    steps: RefCell<RowProgress<'a, 'p>>,
 }
 
-impl<'a> Input<'a, '_> {
-    fn of(&self, kind: RowKind) -> impl Iterator<Item = &'a List<'a>> {
-        self.lists.iter().filter(move |list| list.kind == kind)
+impl<'a> PipelineInput<'a, '_> {
+    fn of_kind(&self, kind: RowKind) -> impl Iterator<Item = &'a MappedTable<'a>> {
+        self.mapped_tables
+            .iter()
+            .filter(move |table| table.kind == kind)
     }
 }
 
-type Transform = fn(&mut Inventory, &Input<'_, '_>);
+type Transform = fn(&mut Inventory, &PipelineInput<'_, '_>);
 
 /// The steps that change the inventory, in order.
 const TRANSFORMS: &[Transform] = &[
-    |it, input| {
-        (it.named_platform, it.likely_platform) = platform::named(input.tables, it.platform);
+    |inventory, input| {
+        (inventory.named_platform, inventory.likely_platform) =
+            platform::detect(input.tables, inventory.platform);
     },
-    |it, input| it.record_unread_sheets(input.sources),
-    |it, input| it.take_physical_servers(input.tables),
-    |it, input| it.handle_ranges(input.lists, input.options.expand_ranges),
+    |inventory, input| inventory.record_unread_sheets(input.sources),
+    |inventory, input| inventory.virtualize_physical_servers(input.tables),
+    |inventory, input| inventory.handle_ranges(input.mapped_tables, input.options.expand_ranges),
     // Before duplicates, which are found by the name of their cluster.
-    |it, _| it.call_clusters_by_name(),
-    |it, input| it.forget_repeated(input.lists),
+    |inventory, _| inventory.resolve_cluster_ids(),
+    |inventory, input| inventory.merge_duplicates(input.mapped_tables),
     // Records that come from no table have no duplicates.
-    |it, input| {
+    |inventory, input| {
         if let Some((file, text)) = &input.sources.ganeti {
-            it.take_ganeti(file, text);
+            inventory.add_ganeti(file, text);
         }
     },
     // Before the join, which reports rows about unknown VMs.
-    |it, input| kubevirt::add_bare_instances(it, input.lists),
-    |it, input| it.join_vms(input.of(RowKind::VmFacts), &mut input.steps.borrow_mut()),
-    |it, input| it.flag_local_storage(input.of(RowKind::Storage)),
+    |inventory, input| kubevirt::add_bare_instances(inventory, input.mapped_tables),
+    |inventory, input| {
+        inventory.join_vms(
+            input.of_kind(RowKind::VmFacts),
+            &mut input.steps.borrow_mut(),
+        )
+    },
+    |inventory, input| inventory.flag_local_storage(input.of_kind(RowKind::Storage)),
     // After the join, since a running instance has a size. Removes the VMs that still lack one.
-    |it, input| it.enter_sizes(input.of(RowKind::Sizes)),
-    // After the join, which can say on which host a VM runs.
-    |it, input| it.name_hosts(input.of(RowKind::HostFacts), input.options),
-    |it, input| it.join_hosts(input.of(RowKind::HostFacts), &mut input.steps.borrow_mut()),
-    |it, input| it.flag_nonmembers(input.of(RowKind::HostFacts)),
-    |it, _| it.weigh_remarks(),
+    |inventory, input| inventory.resolve_flavors(input.of_kind(RowKind::Sizes)),
+    // After the join, which can set a VM's current host.
+    |inventory, input| {
+        inventory.add_referenced_hosts(input.of_kind(RowKind::HostFacts), input.options)
+    },
+    |inventory, input| {
+        inventory.join_hosts(
+            input.of_kind(RowKind::HostFacts),
+            &mut input.steps.borrow_mut(),
+        )
+    },
+    |inventory, input| inventory.flag_nonmembers(input.of_kind(RowKind::HostFacts)),
+    |inventory, _| inventory.apply_host_notes(),
     // No record from a table is added or removed by the next five steps.
-    |it, input| rules::add(it, input.of(RowKind::Rules).collect()),
-    |it, input| kubernetes::add(it, input.tables),
-    |it, input| unread_columns::flag(it, input.tables, input.lists),
-    |it, _| nutanix::record_controllers(it),
-    |it, input| vendors::finish(it, input.lists),
-    |it, input| it.read_empty_ha_states(input.of(RowKind::Vms)),
+    |inventory, input| rules::apply_tables(inventory, input.of_kind(RowKind::Rules).collect()),
+    |inventory, input| kubernetes::apply_selectors(inventory, input.tables),
+    |inventory, input| unread_columns::flag(inventory, input.tables, input.mapped_tables),
+    |inventory, _| nutanix::record_controllers(inventory),
+    |inventory, input| vendors::finish(inventory, input.mapped_tables),
+    |inventory, input| inventory.read_empty_ha_states(input.of_kind(RowKind::Vms)),
     // No step above applies to collected clusters. They absorb the rows that describe them.
-    |it, input| it.add_collected(&input.sources.collected, input.options),
+    |inventory, input| inventory.add_collected(&input.sources.collected, input.options),
     // Last, because every step above can name a cluster.
-    |it, _| it.forget_clusters_of_guests(),
-    |it, _| it.name_clusters_by_place(),
-    |it, _| it.settle_clusters(),
+    |inventory, _| inventory.discard_guest_clusters(),
+    |inventory, _| inventory.name_clusters_by_location(),
+    |inventory, _| inventory.resolve_clusters(),
 ];
 
-type Check = fn(&Inventory, &Input<'_, '_>, &mut Problems);
+type Check = fn(&Inventory, &PipelineInput<'_, '_>, &mut Problems);
 
 /// The steps that only report problems. Their order is that of the warnings.
 const CHECKS: &[Check] = &[
-    |it, _, out| it.check_vms_without_memory(out),
-    |it, input, out| it.check_columns_with_names(input.tables, out),
-    |it, input, out| it.check_unread_rule_lists(input.tables, input.sources, out),
-    |it, input, out| it.check_remarks_about_placement(input.tables, out),
-    |it, input, out| it.check_local_disks(input.tables, out),
-    |it, input, out| it.check_zones(input.tables, out),
-    |it, input, out| it.check_free_text(input.tables, input.sources, out),
-    |it, _, out| it.check_totals(out),
-    |it, input, out| it.check_nodes_without_guests(input.tables, out),
-    |it, _, out| it.check_stretched_clusters(out),
-    |it, _, out| it.check_vms_without_cluster(out),
+    |inventory, _, problems| inventory.check_vms_without_memory(problems),
+    |inventory, input, problems| inventory.check_columns_with_names(input.tables, problems),
+    |inventory, input, problems| {
+        inventory.check_unread_rule_tables(input.tables, input.sources, problems)
+    },
+    |inventory, input, problems| inventory.check_placement_notes(input.tables, problems),
+    |inventory, input, problems| inventory.check_local_disks(input.tables, problems),
+    |inventory, input, problems| inventory.check_zones(input.tables, problems),
+    |inventory, input, problems| inventory.check_free_text(input.tables, input.sources, problems),
+    |inventory, _, problems| inventory.check_totals(problems),
+    |inventory, input, problems| inventory.check_nodes_without_guests(input.tables, problems),
+    |inventory, _, problems| inventory.check_stretched_clusters(problems),
+    |inventory, _, problems| inventory.check_vms_without_cluster(problems),
 ];
 
 impl Inventory {
     /// Reads every table and reports the share of rows that is done.
-    pub(crate) fn of(
+    pub(crate) fn from_sources(
         sources: &Sources,
         options: &Options,
         progress: &mut Progress<'_>,
     ) -> Inventory {
         let mut inventory = Inventory::default();
-        let tables = tables(sources, &mut inventory.problems);
-        let mut steps = Steps {
+        let tables = collect_tables(sources, &mut inventory.problems);
+        let mut steps = RowProgress {
             progress,
             done: 0,
-            all: tables.iter().map(|table| table.rows.len() as u64).sum(),
+            total: tables.iter().map(|table| table.rows.len() as u64).sum(),
         };
-        let lists = inventory.read_all(&tables, options, &mut steps);
+        let mapped_tables = inventory.read_all(&tables, options, &mut steps);
         if tables.is_empty() {
-            inventory.refusal = Some(crate::unknown_table(""));
+            inventory.refusal = Some(crate::unknown_table_error(""));
         }
-        let input = Input {
+        let input = PipelineInput {
             sources,
             options,
             tables: &tables,
-            lists: &lists,
+            mapped_tables: &mapped_tables,
             steps: RefCell::new(steps),
         };
         for transform in TRANSFORMS {
@@ -132,7 +149,7 @@ impl Inventory {
 }
 
 /// The tables in all sheets that are read.
-fn tables<'a>(sources: &'a Sources, problems: &mut Problems) -> Vec<Table<'a>> {
+fn collect_tables<'a>(sources: &'a Sources, problems: &mut Problems) -> Vec<Table<'a>> {
     for problem in &sources.problems {
         problems.push(problem.clone());
     }
@@ -146,7 +163,7 @@ fn tables<'a>(sources: &'a Sources, problems: &mut Problems) -> Vec<Table<'a>> {
         .iter()
         .filter(|source| !source.is_unread() && !nutanix_collector::is_summary(source, sources));
     let tables = sheets
-        .flat_map(|source| split::tables(source, problems))
+        .flat_map(|source| split::find_tables(source, problems))
         .collect();
-    mixed::settled(tables, problems)
+    mixed::classify_tables(tables, problems)
 }

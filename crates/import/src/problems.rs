@@ -1,29 +1,31 @@
-//! Collects the problems of an import, each with the cluster and the list that it concerns.
+//! Collects the problems of an import, each with the cluster and the part of the plan that it
+//! concerns.
 
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
 use crate::facts::{Origin, Scope};
 use crate::model::{CheckKind, NoteResult};
-use crate::report::listed;
+use crate::report::list_names;
 use headroom_document::{code, limits};
 
-/// The most problems that are kept for all clusters together. Further ones are only counted.
-const MAX_KEPT: usize = 25 * limits::PROBLEMS;
+/// The maximum number of problems stored across all clusters. Beyond it, problems of a repeated
+/// kind are only counted.
+const MAX_STORED: usize = 25 * limits::PROBLEMS;
 
-/// One of the two lists of a plan, which can be imported separately.
+/// The hosts or the VMs of a plan, which can be imported separately.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub(crate) enum Half {
+pub(crate) enum PlanPart {
     Hosts,
     Vms,
 }
 
 /// A problem and what it concerns.
 #[derive(Debug, Clone)]
-pub(crate) struct Reported {
+pub(crate) struct ReportedProblem {
     pub(crate) problem: Problem,
     /// The note that the plan gets for it.
     pub(crate) note: Option<(CheckKind, NoteResult)>,
-    pub(crate) half: Option<Half>,
+    pub(crate) part: Option<PlanPart>,
     /// The host or VM of its row; empty if it is not about one row.
     subject: String,
     origin: Origin,
@@ -33,9 +35,9 @@ pub(crate) struct Reported {
 /// The problems of an import.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Problems {
-    kept: Vec<Reported>,
+    entries: Vec<ReportedProblem>,
     dropped: usize,
-    /// The problem for which there is no plan, whatever else could be read.
+    /// A fatal error, which prevents the import even if other data is readable.
     refusal: Option<Problem>,
 }
 
@@ -64,57 +66,60 @@ impl Problems {
         self.warn(code, Place::Text, cause, action);
     }
 
-    /// A warning that lists names, unless there are none: "2 hosts are offline: a, b." `are` is its
-    /// beginning for one and for several.
+    /// Adds a warning such as "2 hosts are offline: a, b.", unless `names` is empty.
+    /// `subject_forms` has the singular and plural ("host is", "hosts are"), and `predicate` is
+    /// "offline".
     pub(crate) fn warn_names(
         &mut self,
         code: u16,
         names: &[&str],
-        are: (&str, &str),
-        what: &str,
+        subject_forms: (&str, &str),
+        predicate: &str,
         action: &str,
     ) {
         if !names.is_empty() {
-            let number = counted(names.len() as u64, are.0, are.1);
-            let cause = format!("{number} {what}: {}.", listed(names));
+            let count = counted(names.len() as u64, subject_forms.0, subject_forms.1);
+            let cause = format!("{count} {predicate}: {}.", list_names(names));
             self.warn_input(code, cause, action);
         }
     }
 
-    /// A problem of every cluster, with the usual note for its code.
+    /// Adds a problem that concerns every cluster, with the default note for its code.
     pub(crate) fn push(&mut self, problem: Problem) {
         self.push_for(Origin::default(), problem, None);
     }
 
-    /// A problem of powered-off VMs, which affects the check only if the plan counts them.
+    /// Adds a problem with powered-off VMs, which affects the check only if the plan counts them.
     pub(crate) fn push_about_stopped(&mut self, problem: Problem, check: CheckKind) {
         let cause = problem.cause + " This concerns only powered-off VMs.";
         let problem = Problem::warning(code::STOPPED_VMS, problem.place, cause, &problem.action);
         self.push_for(Origin::default(), problem, Some((check, NoteResult::Read)));
     }
 
-    /// A problem of one cluster. `note` replaces the usual note for its code.
+    /// Adds a problem that concerns one cluster. `note` overrides the default note for its code.
     pub(crate) fn push_for(
         &mut self,
         mut origin: Origin,
         problem: Problem,
         note: Option<(CheckKind, NoteResult)>,
     ) {
-        let usual = unconfirmed_check(problem.code.0).map(|check| (check, NoteResult::Unread));
-        let note = note.or(usual);
-        if let Some(beyond) = self.kept.get(MAX_KEPT..) {
+        let default_note =
+            unconfirmed_check(problem.code.0).map(|check| (check, NoteResult::Unread));
+        let note = note.or(default_note);
+        if let Some(overflow) = self.entries.get(MAX_STORED..) {
             // The first problem of each kind past the limit stands for the rest, in every cluster.
-            let is_same = |one: &Reported| one.problem.code == problem.code && one.note == note;
-            if beyond.iter().any(is_same) {
+            let is_same =
+                |entry: &ReportedProblem| entry.problem.code == problem.code && entry.note == note;
+            if overflow.iter().any(is_same) {
                 self.dropped += 1;
                 return;
             }
             origin = Origin::default();
         }
-        self.kept.push(Reported {
+        self.entries.push(ReportedProblem {
             problem,
             note,
-            half: None,
+            part: None,
             subject: String::new(),
             origin,
             scope: Scope::All,
@@ -123,11 +128,11 @@ impl Problems {
 
     /// A position for the `attribute` methods, which apply to all problems reported after it.
     pub(crate) fn mark(&self) -> usize {
-        self.kept.len()
+        self.entries.len()
     }
 
-    fn since(&mut self, mark: usize) -> impl Iterator<Item = &mut Reported> {
-        self.kept.iter_mut().take(MAX_KEPT).skip(mark)
+    fn since(&mut self, mark: usize) -> impl Iterator<Item = &mut ReportedProblem> {
+        self.entries.iter_mut().take(MAX_STORED).skip(mark)
     }
 
     /// Attributes problems to one row, by its name and origin.
@@ -137,10 +142,10 @@ impl Problems {
         }
     }
 
-    /// Attributes problems to the list of hosts or of VMs.
-    pub(crate) fn attribute_to_half(&mut self, mark: usize, half: Half) {
+    /// Attributes problems to the hosts or to the VMs.
+    pub(crate) fn attribute_to_part(&mut self, mark: usize, part: PlanPart) {
         for reported in self.since(mark) {
-            reported.half = Some(half);
+            reported.part = Some(part);
         }
     }
 
@@ -153,51 +158,54 @@ impl Problems {
 
     /// Sets the scope of each problem. One whose cluster is unknown concerns all of them.
     pub(crate) fn resolve(&mut self, mut clusters: impl FnMut(&Origin) -> Vec<u32>) {
-        for reported in &mut self.kept {
-            let found = clusters(&reported.origin);
-            if !found.is_empty() {
-                reported.scope = Scope::Clusters(found);
+        for reported in &mut self.entries {
+            let indices = clusters(&reported.origin);
+            if !indices.is_empty() {
+                reported.scope = Scope::Clusters(indices);
             }
         }
     }
 
-    /// The problems of some clusters, and those of all.
-    pub(crate) fn of_clusters(&self, clusters: &[u32]) -> Problems {
-        let kept = self.kept.iter();
-        let kept = kept.filter(|one| one.scope.includes_any(clusters));
+    /// The problems that concern any of these clusters, including those common to all clusters.
+    pub(crate) fn for_clusters(&self, clusters: &[u32]) -> Problems {
+        let entries = self.entries.iter();
+        let entries = entries.filter(|entry| entry.scope.includes_any(clusters));
         Problems {
-            kept: kept.cloned().collect(),
+            entries: entries.cloned().collect(),
             dropped: self.dropped,
             refusal: None,
         }
     }
 
-    /// Removes the problems of all clusters that were reported before a mark.
+    /// Removes the problems that are common to all clusters and were reported before `mark`.
     pub(crate) fn remove_common(&mut self, mark: usize) {
         let mut index = 0;
-        self.kept.retain(|one| {
+        self.entries.retain(|entry| {
             index += 1;
-            index > mark || one.scope != Scope::All
+            index > mark || entry.scope != Scope::All
         });
         self.dropped = 0;
     }
 
     pub(crate) fn has(&self, code: u16) -> bool {
-        self.kept.iter().any(|one| one.problem.code.0 == code)
+        self.entries
+            .iter()
+            .any(|entry| entry.problem.code.0 == code)
     }
 
-    /// Withdraws problems that were reported before it was known what a list is about.
-    pub(crate) fn take_back(&mut self, codes: &[u16]) {
-        self.kept.retain(|one| !codes.contains(&one.problem.code.0));
+    /// Withdraws the problems with these codes, for example after a table is reinterpreted.
+    pub(crate) fn withdraw(&mut self, codes: &[u16]) {
+        self.entries
+            .retain(|entry| !codes.contains(&entry.problem.code.0));
     }
 
-    /// Withdraws the problems with a code that concern one half.
-    pub(crate) fn take_back_from(&mut self, half: Half, code: u16) {
-        self.kept
-            .retain(|one| one.problem.code.0 != code || one.half != Some(half));
+    /// Withdraws the problems with this code that concern `part`.
+    pub(crate) fn withdraw_for_part(&mut self, part: PlanPart, code: u16) {
+        self.entries
+            .retain(|entry| entry.problem.code.0 != code || entry.part != Some(part));
     }
 
-    /// Records a problem for which there is no plan at all. Only the first one is kept.
+    /// Records a fatal error. Only the first one is kept.
     pub(crate) fn refuse(&mut self, problem: Problem) {
         self.refusal.get_or_insert(problem);
     }
@@ -207,41 +215,45 @@ impl Problems {
     }
 
     /// The problems without repeats. Rows with the same problem are reported together, by name.
-    pub(crate) fn grouped(&self) -> Vec<Reported> {
+    pub(crate) fn grouped(&self) -> Vec<ReportedProblem> {
         let mut keys = crate::base::Interner::default();
-        let mut groups: Vec<Vec<&Reported>> = Vec::new();
-        for one in &self.kept {
-            let (place, finding) = one.split().unwrap_or(("", &one.problem.cause));
-            let list = place.trim_end_matches(|c: char| c.is_ascii_digit());
-            let (index, is_new) = keys.insert_full((one.problem.code, one.half, list, finding));
+        let mut groups: Vec<Vec<&ReportedProblem>> = Vec::new();
+        for entry in &self.entries {
+            let (location, finding) = entry.split_cause().unwrap_or(("", &entry.problem.cause));
+            let table = location.trim_end_matches(|c: char| c.is_ascii_digit());
+            let (index, is_new) =
+                keys.insert_full((entry.problem.code, entry.part, table, finding));
             if is_new {
                 groups.push(Vec::new());
             }
             if let Some(group) = groups.get_mut(index) {
-                group.push(one);
+                group.push(entry);
             }
         }
-        groups.iter().filter_map(|group| merged(group)).collect()
+        groups
+            .iter()
+            .filter_map(|group| merge_group(group))
+            .collect()
     }
 
     /// The problems to show. Those past the limit are counted in one line.
     pub(crate) fn into_list(self) -> Vec<Problem> {
-        let (mut shown, mut more) = (Vec::new(), self.dropped);
-        for Reported { problem, .. } in self.grouped() {
+        let (mut shown, mut omitted) = (Vec::new(), self.dropped);
+        for ReportedProblem { problem, .. } in self.grouped() {
             let affects_check = crate::leaves_rows_out;
             if shown.len() < limits::PROBLEMS
                 || affects_check(&problem) && !shown.iter().any(affects_check)
             {
                 shown.push(problem);
             } else {
-                more += 1;
+                omitted += 1;
             }
         }
-        if more > 0 {
+        if omitted > 0 {
             shown.push(Problem::warning(
                 code::MORE_PROBLEMS,
                 Place::Text,
-                format!("There are {more} more problems of this kind."),
+                format!("There are {omitted} more problems of this kind."),
                 "Fix those listed, then import again to see the others.",
             ));
         }
@@ -249,34 +261,37 @@ impl Problems {
     }
 }
 
-impl Reported {
-    /// The place and the finding of a problem with one row: "vInfo, row 5" and the rest.
-    fn split(&self) -> Option<(&str, &str)> {
+impl ReportedProblem {
+    /// Splits the message of a single-row problem into its location ("vInfo, row 5") and the
+    /// finding.
+    fn split_cause(&self) -> Option<(&str, &str)> {
         let Place::Row(line) = self.problem.place else {
             return None;
         };
-        let end = format!("ow {line}: ");
-        let at = self.problem.cause.find(&end)? + end.len();
-        let (place, finding) = self.problem.cause.split_at(at);
-        (!self.subject.is_empty()).then(|| (place.trim_end_matches(": "), finding))
+        // Matches both "Row" and "row".
+        let marker = format!("ow {line}: ");
+        let index = self.problem.cause.find(&marker)? + marker.len();
+        let (location, finding) = self.problem.cause.split_at(index);
+        (!self.subject.is_empty()).then(|| (location.trim_end_matches(": "), finding))
     }
 }
 
-/// One problem for several that are alike: "vInfo, row 5 (web1) and 2 more rows (web2, db): …".
-fn merged(group: &[&Reported]) -> Option<Reported> {
+/// Merges problems with the same finding into one, such as "vInfo, row 5 (web1) and 2 more rows
+/// (web2, db): …".
+fn merge_group(group: &[&ReportedProblem]) -> Option<ReportedProblem> {
     let (&first, others) = group.split_first()?;
     let mut merged = first.clone();
-    if let Some((place, finding)) = first.split() {
-        let names: Vec<&str> = others.iter().map(|one| one.subject.as_str()).collect();
+    if let Some((location, finding)) = first.split_cause() {
+        let names: Vec<&str> = others.iter().map(|entry| entry.subject.as_str()).collect();
         let more = match names.len() as u64 {
             0 => String::new(),
-            number => {
-                let rows = counted(number, "more row", "more rows");
-                format!(" and {rows} ({})", listed(&names))
+            count => {
+                let rows = counted(count, "more row", "more rows");
+                format!(" and {rows} ({})", list_names(&names))
             }
         };
-        let name = listed(&[&first.subject]);
-        merged.problem.cause = format!("{place} ({name}){more}: {finding}");
+        let name = list_names(&[&first.subject]);
+        merged.problem.cause = format!("{location} ({name}){more}: {finding}");
     }
     Some(merged)
 }

@@ -2,60 +2,62 @@
 //!
 //! No clock is used, so there are at most 100 reports on any machine.
 
-/// How far something is that takes a while.
+/// Tracks the progress of a task that consists of consecutive steps.
 pub struct Progress<'a> {
-    tell: &'a mut dyn FnMut(f64),
+    callback: &'a mut dyn FnMut(f64),
     /// The percentage reported so far.
-    told: u32,
-    /// Where the step that is being done begins, and where it ends; `None`: the whole is one step.
-    from: f64,
-    to: Option<f64>,
+    reported_percent: u32,
+    /// The fraction of the task at which the current step starts.
+    step_start: f64,
+    /// The fraction at which the current step ends. `None` if the task is a single step.
+    step_end: Option<f64>,
 }
 
 impl<'a> Progress<'a> {
-    /// Starts at zero. `tell` is called with increasing fractions.
-    pub fn new(tell: &'a mut dyn FnMut(f64)) -> Progress<'a> {
+    /// Starts at zero. `callback` is called with increasing fractions.
+    pub fn new(callback: &'a mut dyn FnMut(f64)) -> Progress<'a> {
         Progress {
-            tell,
-            told: 0,
-            from: 0.0,
-            to: None,
+            callback,
+            reported_percent: 0,
+            step_start: 0.0,
+            step_end: None,
         }
     }
 
-    /// The step before is done; the next one ends at this part of the whole.
-    pub fn step_until(&mut self, to: f64) {
-        self.from = self.to.unwrap_or(0.0);
-        self.to = Some(to.max(self.from).min(1.0));
-        self.at(0, 1);
+    /// Finishes the current step and starts one that ends at the fraction `step_end` of the task.
+    pub fn step_until(&mut self, step_end: f64) {
+        self.step_start = self.step_end.unwrap_or(0.0);
+        self.step_end = Some(step_end.max(self.step_start).min(1.0));
+        self.report(0, 1);
     }
 
-    /// Tells that `done` of `all` parts of the step are done; of no parts, all are.
-    pub fn at(&mut self, done: u64, all: u64) {
-        let part = match all {
+    /// Reports that `done` of the step's `total` items are finished. A step without items is
+    /// complete.
+    pub fn report(&mut self, done: u64, total: u64) {
+        let fraction = match total {
             0 => 1.0,
-            all => done.min(all) as f64 / all as f64,
+            total => done.min(total) as f64 / total as f64,
         };
-        let to = self.to.unwrap_or(1.0);
-        let hundredths = ((self.from + (to - self.from) * part) * 100.0) as u32;
-        if hundredths > self.told {
-            self.told = hundredths;
-            (self.tell)(f64::from(hundredths) / 100.0);
+        let step_end = self.step_end.unwrap_or(1.0);
+        let percent = ((self.step_start + (step_end - self.step_start) * fraction) * 100.0) as u32;
+        if percent > self.reported_percent {
+            self.reported_percent = percent;
+            (self.callback)(f64::from(percent) / 100.0);
         }
     }
 }
 
-/// How many rows have been read, of how many.
-pub(crate) struct Steps<'p, 't> {
+/// Reports progress by the number of rows read.
+pub(crate) struct RowProgress<'p, 't> {
     pub(crate) progress: &'p mut Progress<'t>,
     pub(crate) done: u64,
-    pub(crate) all: u64,
+    pub(crate) total: u64,
 }
 
-impl Steps<'_, '_> {
-    pub(crate) fn row(&mut self) {
+impl RowProgress<'_, '_> {
+    pub(crate) fn advance(&mut self) {
         self.done += 1;
-        self.progress.at(self.done, self.all);
+        self.progress.report(self.done, self.total);
     }
 }
 
@@ -63,30 +65,32 @@ impl Steps<'_, '_> {
 mod tests {
     use super::Progress;
 
-    fn told(work: impl FnOnce(&mut Progress<'_>)) -> Vec<f64> {
-        let mut told = Vec::new();
-        work(&mut Progress::new(&mut |part| told.push(part)));
-        told
+    fn record_progress(work: impl FnOnce(&mut Progress<'_>)) -> Vec<f64> {
+        let mut fractions = Vec::new();
+        work(&mut Progress::new(&mut |fraction| fractions.push(fraction)));
+        fractions
     }
 
     #[test]
-    fn steps_follow_each_other_and_never_go_back() {
-        let parts = told(|progress| {
+    fn progress_is_monotonic_across_steps() {
+        let fractions = record_progress(|progress| {
             progress.step_until(0.25);
-            (0..=4).for_each(|done| progress.at(done, 4));
+            (0..=4).for_each(|done| progress.report(done, 4));
             progress.step_until(0.75);
-            progress.at(1, 2);
-            progress.at(0, 2);
+            progress.report(1, 2);
+            progress.report(0, 2);
             progress.step_until(1.0);
-            progress.at(9, 0);
+            progress.report(9, 0);
         });
-        assert_eq!(parts, [0.06, 0.12, 0.18, 0.25, 0.5, 0.75, 1.0]);
+        assert_eq!(fractions, [0.06, 0.12, 0.18, 0.25, 0.5, 0.75, 1.0]);
     }
 
     #[test]
-    fn a_hundred_parts_are_told_at_most() {
-        let parts = told(|progress| (0..=1_000_000).for_each(|done| progress.at(done, 1_000_000)));
-        assert_eq!((parts.len(), parts.last()), (100, Some(&1.0)));
-        assert!(parts.is_sorted());
+    fn reports_at_most_a_hundred_times() {
+        let fractions = record_progress(|progress| {
+            (0..=1_000_000).for_each(|done| progress.report(done, 1_000_000))
+        });
+        assert_eq!((fractions.len(), fractions.last()), (100, Some(&1.0)));
+        assert!(fractions.is_sorted());
     }
 }

@@ -12,9 +12,9 @@ use crate::model::Plan;
 pub struct Opened {
     /// The plan.
     pub plan: Plan,
-    /// What was assumed or left out, in the order of the text.
+    /// Warnings about assumptions and skipped data, in input order.
     pub problems: Vec<Problem>,
-    /// What the text was.
+    /// The detected type of input.
     pub kind: Kind,
 }
 
@@ -51,36 +51,36 @@ impl fmt::Display for Kind {
     }
 }
 
-/// Why a text as a whole is not opened.
+/// An error that rejects the whole input.
 pub(crate) fn refusal(code: u16, cause: String, action: &str) -> Problem {
     Problem::error(code, Place::Text, cause, action)
 }
 
-/// What is wrong with something that is left out beside what can be read.
-pub(crate) fn left_out(problem: Problem) -> Problem {
+/// Downgrades an error to a warning, for data that is skipped while the rest is imported.
+pub(crate) fn into_warning(problem: Problem) -> Problem {
     Problem {
         severity: Severity::Warning,
         ..problem
     }
 }
 
-/// The most names in one sentence.
-const SHOWN: usize = 5;
+/// The maximum number of names in one message.
+const MAX_SHOWN: usize = 5;
 
-/// Names in a sentence: the first few, and how many more.
-pub(crate) fn listed(names: &[&str]) -> String {
-    let shown = names.iter().take(SHOWN);
-    let shown: Vec<String> = shown.map(|name| crate::units::shown(name)).collect();
-    joined(&shown, names.len())
+/// Lists the first few names and counts the rest, as in "a, b, c, d, e and 3 more".
+pub(crate) fn list_names(names: &[&str]) -> String {
+    let shown = names.iter().take(MAX_SHOWN);
+    let shown: Vec<String> = shown.map(|name| crate::units::excerpt(name)).collect();
+    join_with_remainder(&shown, names.len())
 }
 
-/// Like [`listed`], for texts that are already fit to be shown.
+/// Like [`list_names`], for texts that are already formatted for display.
 pub(crate) fn first_few(texts: &[String]) -> String {
-    joined(texts.get(..SHOWN).unwrap_or(texts), texts.len())
+    join_with_remainder(texts.get(..MAX_SHOWN).unwrap_or(texts), texts.len())
 }
 
-fn joined(shown: &[String], all: usize) -> String {
-    match all - shown.len() {
+fn join_with_remainder(shown: &[String], total: usize) -> String {
+    match total - shown.len() {
         0 => shown.join(", "),
         more => format!("{} and {more} more", shown.join(", ")),
     }

@@ -3,6 +3,7 @@
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 
 pub mod base;
+mod compat;
 pub mod model;
 pub mod presentation;
 pub mod settings;

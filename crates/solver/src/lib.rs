@@ -4,6 +4,7 @@
 
 pub mod audit;
 pub mod cluster;
+mod compat;
 pub mod packing;
 pub mod placement;
 pub mod survival;

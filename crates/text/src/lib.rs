@@ -3,6 +3,7 @@
 //! This crate is internal to Headroom. Programs should depend on `headroom`, which re-exports it.
 
 pub mod chart;
+mod compat;
 pub mod report;
 
 use headroom_analysis::{advice, analysis, outage, readiness, rules, sizing, what_if};

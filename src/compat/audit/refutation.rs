@@ -1,143 +1,166 @@
-//! Verifies a proof that no placement survives, from the individual VMs and in integers.
+//! Verifies a refutation (a proof that no placement survives) in exact integer arithmetic.
 //!
-//! Shares no code with the solvers: claims are added up from single VMs, weights are computed
-//! anew, and where a proof rests on a search of one host's fillings, a search of its own
-//! follows. Only what was really re-checked is called checked.
+//! It shares no code with the solvers. Demands are summed from the individual VMs, and weights are
+//! recomputed. A *price proof* assigns points to each kind (a set of interchangeable VMs or VM
+//! groups), and shows that the VMs total more points than the hosts can fit. Each host's limit is
+//! verified either as a weighted sum of constraints, or by a branch-and-bound knapsack search.
+//!
+//! Invariant: [`Check::Holds`] is returned only for a proof that was rechecked. A proof that would
+//! take too long to repeat gives [`Check::TooLong`].
 
 use std::ops::Deref;
 
 use crate::base::sorting::{sort_by, sort_by_key};
 use crate::cluster::{Cluster, Dimension, HostIndex, KindIndex, Size};
 use crate::packing::bounds::Reason;
-use crate::packing::prices::{Ground, PriceProof, PricedClass, Row};
+use crate::packing::prices::{BoundReason, PriceProof, PricedClass, Row};
 use crate::placement::Refutation;
-use crate::proof::Question;
+use crate::proof::PackingInstance;
 
-/// What became of a check.
+/// The result of verifying a proof.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Check {
-    /// The proof holds.
+    /// The proof is valid.
     Holds,
-    /// It does not, for this reason.
+    /// The proof is invalid, for this reason.
     Wrong(String),
-    /// It would take too long to say.
+    /// The proof was not verified, because that would take too long.
     TooLong,
 }
 
-/// More steps than this are not taken for one host.
+/// The step budget of the knapsack search for one host.
 const MAX_STEPS: u64 = 2_000_000;
 
-/// Checks that `more` VMs of the probe size beside all units cannot survive, as claimed.
-pub fn refutation(cluster: &Cluster, more: u32, claim: &Refutation) -> Check {
-    let together = cluster.together();
-    let checker = Checker(Question {
-        cluster: &together,
-        more: i128::from(more),
-        failed: &claim.failed,
+/// Verifies a proof that the cluster cannot run all its VMs plus `probe_vms` VMs of the probe size.
+pub fn refutation(cluster: &Cluster, probe_vms: u32, refutation: &Refutation) -> Check {
+    let merged = cluster.with_merged_affinity();
+    let checker = Checker(PackingInstance {
+        cluster: &merged,
+        more: i128::from(probe_vms),
+        failed: &refutation.failed,
     });
-    match &claim.reason {
-        Reason::FitsNowhere { kind, .. } => checker.fits_nowhere(*kind),
+    match &refutation.reason {
+        Reason::FitsNowhere { kind, .. } => checker.check_fits_nowhere(*kind),
         Reason::Sum {
             dimension, hosts, ..
-        } => checker.sum(*dimension, *hosts),
-        Reason::Exclusion { group, .. } => checker.exclusion(*group),
-        Reason::Prices(proof) => checker.prices(proof),
+        } => checker.check_total_demand(*dimension, *hosts),
+        Reason::Exclusion { group, .. } => checker.check_anti_affinity(*group),
+        Reason::Prices(proof) => checker.check_prices(proof),
         Reason::Exhausted { .. } | Reason::NoRestart { .. } | Reason::NoPlacement { .. } => {
             Check::TooLong
         }
     }
 }
 
-struct Checker<'a>(Question<'a>);
+/// Checks proofs against one cluster and one set of failed hosts.
+struct Checker<'a>(PackingInstance<'a>);
 
 impl<'a> Deref for Checker<'a> {
-    type Target = Question<'a>;
+    type Target = PackingInstance<'a>;
 
-    fn deref(&self) -> &Question<'a> {
+    fn deref(&self) -> &PackingInstance<'a> {
         &self.0
     }
 }
 
 impl Checker<'_> {
-    /// Whether a host that carries nothing else has room for a VM of a kind.
+    /// Whether one unit (VMs that must share a host) of a kind is allowed on an otherwise empty
+    /// host, and fits there.
     fn fits(&self, kind: KindIndex, host: HostIndex) -> bool {
-        let room = self.room(host);
+        let capacity = self.capacity(host);
         let size = self.size(kind);
         self.may_run(kind, host)
-            && !self.meets(kind, host)
-            && (0..Dimension::COUNT).all(|d| size.0[d] <= room.0[d])
+            && !self.conflicts_with_bound_vm(kind, host)
+            && (0..Dimension::COUNT).all(|d| size.0[d] <= capacity.0[d])
     }
 
-    fn fits_nowhere(&self, kind: KindIndex) -> Check {
-        let counted = self.counts().iter().any(|(other, _)| *other == kind);
-        if !counted {
-            return wrong("no such VM must run");
+    /// Verifies that a required kind fits on no surviving host.
+    fn check_fits_nowhere(&self, kind: KindIndex) -> Check {
+        let is_required = self.counts().iter().any(|(other, _)| *other == kind);
+        if !is_required {
+            return invalid("no such VM must run");
         }
         match self.hosts().iter().find(|host| self.fits(kind, **host)) {
-            Some(host) => wrong(&format!("it fits on host {}", host.0)),
+            Some(host) => invalid(&format!("it fits on host {}", host.0)),
             None => Check::Holds,
         }
     }
 
-    fn sum(&self, dimension: Dimension, set: Option<usize>) -> Check {
-        let within = |host: HostIndex| {
-            set.is_none_or(|set| self.cluster.allowed_sets[set].iter().any(|one| one == host))
+    /// Verifies that the VMs confined to a set of hosts need more of one resource than those hosts
+    /// have. `set` indexes `allowed_sets`, and `None` means all hosts.
+    fn check_total_demand(&self, dimension: Dimension, set: Option<usize>) -> Check {
+        let is_in_set = |host: HostIndex| {
+            set.is_none_or(|set| {
+                self.cluster.allowed_sets[set]
+                    .iter()
+                    .any(|member| member == host)
+            })
         };
-        let all = (0..self.cluster.hosts.len() as u32).map(HostIndex);
-        let outside: Vec<HostIndex> = all.filter(|host| !within(*host)).collect();
-        let confined = |kind: KindIndex| outside.iter().all(|host| !self.may_run(kind, *host));
+        let all_hosts = (0..self.cluster.hosts.len() as u32).map(HostIndex);
+        let other_hosts: Vec<HostIndex> = all_hosts.filter(|host| !is_in_set(*host)).collect();
+        let is_confined =
+            |kind: KindIndex| other_hosts.iter().all(|host| !self.may_run(kind, *host));
         let needed: i128 = self
             .counts()
             .iter()
-            .filter(|(kind, _)| confined(*kind))
+            .filter(|(kind, _)| is_confined(*kind))
             .map(|(kind, count)| i128::from(self.size(*kind)[dimension]) * count)
             .sum();
-        let room: i128 = self
+        let capacity: i128 = self
             .hosts()
             .iter()
-            .filter(|host| within(**host))
-            .map(|host| i128::from(self.room(*host)[dimension].max(0)))
+            .filter(|host| is_in_set(**host))
+            .map(|host| i128::from(self.capacity(*host)[dimension].max(0)))
             .sum();
-        if needed > room {
+        if needed > capacity {
             Check::Holds
         } else {
-            wrong(&format!("{needed} are needed and {room} are there"))
+            invalid(&format!("{needed} are needed and {capacity} are there"))
         }
     }
 
-    fn exclusion(&self, group: u32) -> Check {
+    /// Verifies that an anti-affinity group has more members than usable locations (hosts, fault
+    /// domains or sites).
+    fn check_anti_affinity(&self, group: u32) -> Check {
         let members: Vec<(KindIndex, i128)> = self
             .counts()
             .into_iter()
             .filter(|(kind, _)| self.groups(*kind).contains(&group))
             .collect();
-        let takes = |host: &&HostIndex| members.iter().any(|(kind, _)| self.fits(*kind, **host));
-        let mut places: Vec<HostIndex> = self.hosts().iter().filter(takes).copied().collect();
-        for place in &mut places {
-            *place = self.cluster.place_of(group, *place);
+        let fits_a_member =
+            |host: &&HostIndex| members.iter().any(|(kind, _)| self.fits(*kind, **host));
+        let mut locations: Vec<HostIndex> =
+            self.hosts().iter().filter(fits_a_member).copied().collect();
+        for location in &mut locations {
+            *location = self.cluster.group_location(group, *location);
         }
-        sort_by(&mut places, Ord::cmp);
-        places.dedup();
-        let hosts = places.len() as i128;
+        sort_by(&mut locations, Ord::cmp);
+        locations.dedup();
+        let location_count = locations.len() as i128;
         let count: i128 = members.iter().map(|(_, count)| count).sum();
-        if count > hosts {
+        if count > location_count {
             Check::Holds
         } else {
-            wrong(&format!("{count} members and {hosts} hosts"))
+            invalid(&format!("{count} members and {location_count} hosts"))
         }
     }
 
-    fn prices(&self, proof: &PriceProof) -> Check {
+    /// Verifies that the VMs' points exceed the sum of the hosts' limits, and that each limit is
+    /// valid.
+    fn check_prices(&self, proof: &PriceProof) -> Check {
         let points = |kind: KindIndex| {
             let priced = proof.kinds.iter().find(|priced| priced.kind == kind);
             priced.map_or(0, |priced| priced.points)
         };
         if proof.kinds.iter().any(|kind| kind.points < 0) || proof.unit < 1 {
-            return wrong("points or their unit are negative");
+            return invalid("points or their unit are negative");
         }
         let counts = self.counts();
-        let needed: i128 = counts.iter().map(|(kind, n)| points(*kind) * n).sum();
-        let mut possible: i128 = 0;
+        let needed: i128 = counts
+            .iter()
+            .map(|(kind, count)| points(*kind) * count)
+            .sum();
+        let mut total_limit: i128 = 0;
         for host in self.hosts() {
             let classes = || {
                 proof
@@ -146,26 +169,27 @@ impl Checker<'_> {
                     .filter(|class| class.hosts.contains(&host))
             };
             let Some(class) = classes().next() else {
-                return wrong(&format!("host {} is in no class", host.0));
+                return invalid(&format!("host {} is in no class", host.0));
             };
-            if class.room != self.room(host) {
-                return wrong(&format!("host {} has another room", host.0));
+            if class.room != self.capacity(host) {
+                return invalid(&format!("host {} has another room", host.0));
             }
-            possible += class.most;
+            total_limit += class.most;
         }
-        if needed <= possible {
-            return wrong(&format!("needed {needed}, possible {possible}"));
+        if needed <= total_limit {
+            return invalid(&format!("needed {needed}, possible {total_limit}"));
         }
         proof
             .classes
             .iter()
-            .map(|class| self.class(proof, class, &counts))
+            .map(|class| self.check_class(proof, class, &counts))
             .find(|check| *check != Check::Holds)
             .unwrap_or(Check::Holds)
     }
 
-    /// Whether no filling of a host of this class is worth more than is claimed.
-    fn class(
+    /// Verifies that no packing of a host in this class of equivalent hosts exceeds the class's
+    /// point limit.
+    fn check_class(
         &self,
         proof: &PriceProof,
         class: &PricedClass,
@@ -174,7 +198,8 @@ impl Checker<'_> {
         let Some(host) = class.hosts.first().copied() else {
             return Check::Holds;
         };
-        let usable: Vec<(KindIndex, i128, i128)> = counts
+        // `(kind, count, points per unit)` for each kind that fits on this host.
+        let items: Vec<(KindIndex, i128, i128)> = counts
             .iter()
             .filter(|(kind, _)| self.fits(*kind, host))
             .map(|(kind, count)| {
@@ -183,55 +208,57 @@ impl Checker<'_> {
             })
             .collect();
         match &class.ground {
-            Ground::Rows(rows) => self.rows(proof, class, rows, &usable),
-            Ground::Search => {
-                let mut search = Search {
+            BoundReason::Rows(rows) => self.check_constraints(proof, class, rows, &items),
+            BoundReason::Search => {
+                let mut search = KnapsackSearch {
                     checker: self,
-                    items: usable.into_iter().filter(|item| item.2 > 0).collect(),
-                    most: class.most,
+                    items: items.into_iter().filter(|item| item.2 > 0).collect(),
+                    max_points: class.most,
                     steps: 0,
                 };
                 sort_by_key(&mut search.items, |item| std::cmp::Reverse(item.2));
                 match search.exceeds(0, class.room, 0, &mut Vec::new()) {
                     _ if search.steps > MAX_STEPS => Check::TooLong,
-                    true => wrong("a filling is worth more"),
+                    true => invalid("a filling is worth more"),
                     false => Check::Holds,
                 }
             }
         }
     }
 
-    /// Each VM's points are at most its weights times the multipliers, and these weights sum
-    /// up to at most the bounds.
-    fn rows(
+    /// Verifies a point limit from `(constraint, multiplier)` pairs. The weighted sum of the
+    /// constraints must cover each kind's points, and its right-hand side must not exceed the
+    /// limit.
+    fn check_constraints(
         &self,
         proof: &PriceProof,
         class: &PricedClass,
         rows: &[(Row, i128)],
-        usable: &[(KindIndex, i128, i128)],
+        items: &[(KindIndex, i128, i128)],
     ) -> Check {
-        if rows.iter().any(|(_, factor)| *factor < 0) {
-            return wrong("a multiplier is negative");
+        if rows.iter().any(|(_, multiplier)| *multiplier < 0) {
+            return invalid("a multiplier is negative");
         }
         let bound: i128 = rows
             .iter()
-            .map(|(row, factor)| factor * self.bound(*row, class))
+            .map(|(row, multiplier)| multiplier * self.row_limit(*row, class))
             .sum();
         if bound / proof.unit > class.most {
-            return wrong("the rows allow more points");
+            return invalid("the rows allow more points");
         }
-        for (kind, _, points) in usable {
+        for (kind, _, points) in items {
             let weights = rows
                 .iter()
-                .map(|(row, factor)| factor * self.weight(*row, *kind, class));
+                .map(|(row, multiplier)| multiplier * self.weight(*row, *kind, class));
             if *points > weights.sum::<i128>() / proof.unit {
-                return wrong("a VM has more points than its weights give");
+                return invalid("a VM has more points than its weights give");
             }
         }
         Check::Holds
     }
 
-    fn bound(&self, row: Row, class: &PricedClass) -> i128 {
+    /// The right-hand side of a constraint.
+    fn row_limit(&self, row: Row, class: &PricedClass) -> i128 {
         match row {
             Row::Room(dimension) => i128::from(class.room[dimension]),
             Row::Count(dimension, q) => i128::from(class.room[dimension]) * i128::from(q),
@@ -239,16 +266,18 @@ impl Checker<'_> {
         }
     }
 
+    /// The coefficient of a kind in a constraint.
     fn weight(&self, row: Row, kind: KindIndex, class: &PricedClass) -> i128 {
         let size = |dimension: Dimension| i128::from(self.size(kind)[dimension]);
         match row {
             Row::Room(dimension) => size(dimension),
             Row::Count(dimension, q) => {
-                let (q, room) = (i128::from(q), i128::from(class.room[dimension]));
-                let parts = (q + 1) * size(dimension);
-                match parts % room {
+                // The dual feasible function of Fekete and Schepers, scaled by `q * capacity`.
+                let (q, capacity) = (i128::from(q), i128::from(class.room[dimension]));
+                let scaled_size = (q + 1) * size(dimension);
+                match scaled_size % capacity {
                     0 => q * size(dimension),
-                    _ => parts / room * room,
+                    _ => scaled_size / capacity * capacity,
                 }
             }
             Row::Exclusion(group) => i128::from(self.groups(kind).contains(&group)),
@@ -256,84 +285,96 @@ impl Checker<'_> {
     }
 }
 
-/// Looks for a filling of one host that is worth more than `most`.
-struct Search<'a> {
+/// A branch-and-bound search for a packing of one host that is worth more than `max_points`.
+struct KnapsackSearch<'a> {
     checker: &'a Checker<'a>,
+    /// `(kind, count, points per unit)`, by descending points.
     items: Vec<(KindIndex, i128, i128)>,
-    most: i128,
+    max_points: i128,
     steps: u64,
 }
 
-impl Search<'_> {
-    fn exceeds(&mut self, at: usize, room: Size, value: i128, groups: &mut Vec<u32>) -> bool {
+impl KnapsackSearch<'_> {
+    /// Whether adding items from `index` on can raise `value` above `max_points`. `used_groups` has
+    /// the anti-affinity groups already on the host. Also returns `false` when the step budget runs
+    /// out.
+    fn exceeds(
+        &mut self,
+        index: usize,
+        free: Size,
+        value: i128,
+        used_groups: &mut Vec<u32>,
+    ) -> bool {
         self.steps += 1;
-        if value > self.most {
+        if value > self.max_points {
             return true;
         }
-        if at == self.items.len()
+        if index == self.items.len()
             || self.steps > MAX_STEPS
-            || value + self.rest(at, &room) <= self.most
+            || value + self.upper_bound(index, &free) <= self.max_points
         {
             return false;
         }
-        let (kind, count, points) = self.items[at];
+        let (kind, count, points) = self.items[index];
         let size = self.checker.size(kind);
-        let own = self.checker.groups(kind).to_vec();
-        let mut most = (0..Dimension::COUNT)
+        let kind_groups = self.checker.groups(kind).to_vec();
+        let mut max_copies = (0..Dimension::COUNT)
             .filter(|d| size.0[*d] > 0)
-            .map(|d| i128::from(room.0[d] / size.0[d]))
+            .map(|d| i128::from(free.0[d] / size.0[d]))
             .min()
             .unwrap_or(count)
             .min(count);
-        if own.iter().any(|group| groups.contains(group)) {
-            most = 0;
-        } else if !own.is_empty() {
-            most = most.min(1);
+        if kind_groups.iter().any(|group| used_groups.contains(group)) {
+            max_copies = 0;
+        } else if !kind_groups.is_empty() {
+            max_copies = max_copies.min(1);
         }
-        for number in (0..=most).rev() {
-            let mut left = room;
+        for copies in (0..=max_copies).rev() {
+            let mut remaining = free;
             for d in 0..Dimension::COUNT {
-                left.0[d] -= size.0[d] * number as i64;
+                remaining.0[d] -= size.0[d] * copies as i64;
             }
-            let before = groups.len();
-            if number > 0 {
-                groups.extend(&own);
+            let group_count = used_groups.len();
+            if copies > 0 {
+                used_groups.extend(&kind_groups);
             }
-            let found = self.exceeds(at + 1, left, value + points * number, groups);
-            groups.truncate(before);
-            if found {
+            let is_exceeded =
+                self.exceeds(index + 1, remaining, value + points * copies, used_groups);
+            used_groups.truncate(group_count);
+            if is_exceeded {
                 return true;
             }
         }
         false
     }
 
-    /// What the items from this position on are worth at most in this room: the least of
-    /// what each dimension alone allows, pieces included.
-    fn rest(&self, at: usize, room: &Size) -> i128 {
-        let all: i128 = self.items[at..]
+    /// An upper bound on the points that the items from `index` on can add within `free`. Relaxes
+    /// each dimension to a fractional knapsack, and takes the tightest result.
+    fn upper_bound(&self, index: usize, free: &Size) -> i128 {
+        let total_points: i128 = self.items[index..]
             .iter()
-            .map(|(_, n, points)| n * points)
+            .map(|(_, count, points)| count * points)
             .sum();
         (0..Dimension::COUNT)
             .map(|d| {
-                // The best points for each unit of this dimension; free items count whole.
-                let mut free = 0;
-                let (mut best, mut per) = (0i128, 1i128);
-                for (kind, count, points) in &self.items[at..] {
+                // Fill the dimension at the best ratio of points to size. Items of size zero count
+                // in full.
+                let mut zero_size_points = 0;
+                let (mut best_points, mut best_size) = (0i128, 1i128);
+                for (kind, count, points) in &self.items[index..] {
                     let size = i128::from(self.checker.size(*kind).0[d]);
                     if size == 0 {
-                        free += count * points;
-                    } else if points * per > best * size {
-                        (best, per) = (*points, size);
+                        zero_size_points += count * points;
+                    } else if points * best_size > best_points * size {
+                        (best_points, best_size) = (*points, size);
                     }
                 }
-                free + i128::from(room.0[d]) * best / per + 1
+                zero_size_points + i128::from(free.0[d]) * best_points / best_size + 1
             })
-            .fold(all, i128::min)
+            .fold(total_points, i128::min)
     }
 }
 
-fn wrong(why: &str) -> Check {
-    Check::Wrong(why.to_owned())
+fn invalid(reason: &str) -> Check {
+    Check::Wrong(reason.to_owned())
 }

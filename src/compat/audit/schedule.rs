@@ -1,13 +1,15 @@
-//! Verifies that a migration schedule can be carried out, from its steps alone.
+//! Verifies that a migration schedule is feasible, independently of the scheduler.
 //!
-//! Replays the steps by their times with nothing of the scheduler: what each host carries at
-//! each instant (a VM that moves counts at both ends), how many migrations each host takes part
-//! in, which VMs of one anti-affinity group meet, and where each VM is in the end.
+//! A sweep over the steps in time order tracks each host's load, its concurrent migrations, the
+//! members of each anti-affinity group, and each VM's final host. A migrating VM counts on both its
+//! source and its target. A *unit* is a set of VMs that must be placed together.
 //!
-//! Links: work with release and due times fits a link exactly if, for every interval, what must
-//! begin and end within it takes no longer than the interval. So for every pair of a start and
-//! an end the bytes of the steps in between are added up. Both ends of a step are checked, which
-//! is necessary, each by itself.
+//! Throughput is checked with the interval demand criterion. Transfers with release times and
+//! deadlines fit a link exactly if, for every interval, those that lie within it take no longer
+//! than the interval. So the bytes are summed for every pair of a start and an end.
+//!
+//! Invariant: each reported flaw violates a necessary condition. Source and target throughput are
+//! checked separately, so passing does not prove that both can be met together.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -15,45 +17,46 @@ use std::time::Duration;
 
 use crate::base::sorting::{sort_by, sort_by_key};
 use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex, VmIndex};
-use crate::migration::schedule::{Schedule, Step, Way};
+use crate::migration::schedule::{MoveKind, Schedule, Step};
 use crate::units::ByteRate;
 
-/// What a schedule is checked against.
+/// The limits that a schedule must respect.
 #[derive(Debug, Clone, Copy)]
 pub struct Rules {
-    /// Migrations at once on one host.
+    /// Maximum number of concurrent migrations per host.
     pub at_once: u32,
-    /// Whether those into and out of a host are limited each by itself.
+    /// Whether that limit applies separately to incoming and outgoing migrations.
     pub each_way: bool,
-    /// What a host's links carry each way.
+    /// A host's network throughput in each direction.
     pub links: ByteRate,
-    /// What a host writes to storage.
+    /// A host's storage write throughput.
     pub write: ByteRate,
-    /// What a host reads from storage.
+    /// A host's storage read throughput.
     pub read: ByteRate,
-    /// Whether every VM has to be at home in the end.
+    /// Whether every VM must end on its original host.
     pub all_return: bool,
 }
 
-/// What is wrong with a schedule.
+/// A violation found in a schedule.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Flaw {
-    /// A VM moves from where it is not.
+    /// A VM migrates from a host that it is not on.
     NotThere(VmIndex, HostIndex),
     /// A VM moves to a host that must not run it.
     Forbidden(VmIndex, HostIndex),
-    /// A step ends before it starts, or a VM is away for longer than its step takes.
+    /// A step's times are inconsistent. For example, it ends before it starts, or is shorter than
+    /// its downtime.
     Times(VmIndex),
-    /// A host carries more than it may.
+    /// A host's load exceeds its capacity in this dimension.
     Overfull(HostIndex, Dimension),
-    /// More migrations at once than the limit.
+    /// A host exceeds the limit on concurrent migrations.
     TooMany(HostIndex),
-    /// More bytes than links or storage carry in the time.
+    /// A host's transfers exceed its network or storage throughput.
     TooFast(HostIndex),
-    /// Members of an anti-affinity group share a host that did not before, or the place that begins
-    /// with it.
+    /// A migration to this host puts members of the named anti-affinity group on the same host,
+    /// fault domain or site, beyond any violation at the start.
     Together(HostIndex, String),
-    /// A VM is not where it belongs in the end.
+    /// A VM does not end on its original host.
     NotBack(VmIndex),
 }
 
@@ -63,8 +66,8 @@ impl fmt::Display for Flaw {
             Flaw::NotThere(vm, host) => write!(f, "VM {} is not on host {}", vm.0, host.0),
             Flaw::Forbidden(vm, host) => write!(f, "VM {} must not run on {}", vm.0, host.0),
             Flaw::Times(vm) => write!(f, "the times of VM {} contradict one another", vm.0),
-            Flaw::Overfull(host, what) => {
-                write!(f, "host {} is short of {}", host.0, what.noun())
+            Flaw::Overfull(host, dimension) => {
+                write!(f, "host {} is short of {}", host.0, dimension.noun())
             }
             Flaw::TooMany(host) => write!(f, "too many migrations at once on host {}", host.0),
             Flaw::TooFast(host) => write!(f, "host {} cannot carry so many bytes", host.0),
@@ -74,100 +77,110 @@ impl fmt::Display for Flaw {
     }
 }
 
-/// Everything wrong with a schedule; empty: nothing.
+/// Returns all flaws of a schedule that starts from the `initial` placement.
 pub fn schedule(
     cluster: &Cluster,
-    before: &Placement,
+    initial: &Placement,
     schedule: &Schedule,
     rules: &Rules,
 ) -> Vec<Flaw> {
     let mut flaws = Vec::new();
-    let moves: Vec<&Step> = schedule.steps.iter().filter(|step| moves(step)).collect();
-    check_paths(cluster, before, &moves, rules, &mut flaws);
+    let moves: Vec<&Step> = schedule
+        .steps
+        .iter()
+        .filter(|step| is_migration(step))
+        .collect();
+    check_paths(cluster, initial, &moves, rules, &mut flaws);
     check_times(schedule, &mut flaws);
-    check_rooms(cluster, before, &moves, &mut flaws);
+    check_capacity_and_anti_affinity(cluster, initial, &moves, &mut flaws);
     for host in cluster.host_indices() {
-        check_slots(&moves, host, rules, &mut flaws);
-        check_bytes(&moves, host, rules, &mut flaws);
+        check_concurrency(&moves, host, rules, &mut flaws);
+        check_throughput(&moves, host, rules, &mut flaws);
     }
     flaws
 }
 
-fn moves(step: &Step) -> bool {
-    !matches!(step.way, Way::ShutDown(_))
+fn is_migration(step: &Step) -> bool {
+    !matches!(step.way, MoveKind::ShutDown(_))
 }
 
-/// Each VM moves from where it is to where it may be, and is home in the end.
+/// Checks that each VM migrates from its current host to a permitted one, and returns to its
+/// original host if required.
 fn check_paths(
     cluster: &Cluster,
-    before: &Placement,
+    initial: &Placement,
     moves: &[&Step],
     rules: &Rules,
     flaws: &mut Vec<Flaw>,
 ) {
-    let mut at: BTreeMap<VmIndex, (HostIndex, Duration)> = BTreeMap::new();
+    // Each VM's current host, and the time at which it arrived there.
+    let mut locations: BTreeMap<VmIndex, (HostIndex, Duration)> = BTreeMap::new();
     for (index, unit) in cluster.units.iter().enumerate() {
-        if let Some(host) = before.host_of(UnitIndex(index as u32)) {
-            at.extend(unit.vms.iter().map(|vm| (*vm, (host, Duration::ZERO))));
+        if let Some(host) = initial.host_of(UnitIndex(index as u32)) {
+            locations.extend(unit.vms.iter().map(|vm| (*vm, (host, Duration::ZERO))));
         }
     }
-    let homes = at.clone();
+    let homes = locations.clone();
     for step in moves {
-        let is_there = at.get(&step.vm).is_some_and(|(host, since)| {
+        let is_at_source = locations.get(&step.vm).is_some_and(|(host, since)| {
             *host == step.from && *since <= step.start && step.from != step.to
         });
-        if !is_there {
+        if !is_at_source {
             flaws.push(Flaw::NotThere(step.vm, step.from));
         }
         let claim = &cluster.vms[step.vm].claim;
         let owners = claim.allowed.map(|set| &cluster.allowed_sets[set]);
-        let may = owners.is_none_or(|set| set.iter().any(|host| host == step.to));
+        let is_allowed = owners.is_none_or(|set| set.iter().any(|host| host == step.to));
         let is_home = homes
             .get(&step.vm)
             .is_some_and(|(home, _)| *home == step.to);
         let processors = [step.from, step.to].map(|host| cluster.hosts[host].processor);
-        let goes_on = !cluster.vms[step.vm].moves_running
+        let is_cpu_compatible = !cluster.vms[step.vm].moves_running
             || processors.contains(&None)
             || processors[0] == processors[1];
-        if !cluster.hosts[step.to].in_service || !(may || is_home) || !goes_on {
+        if !cluster.hosts[step.to].in_service || !(is_allowed || is_home) || !is_cpu_compatible {
             flaws.push(Flaw::Forbidden(step.vm, step.to));
         }
-        at.insert(step.vm, (step.to, step.end));
+        locations.insert(step.vm, (step.to, step.end));
     }
-    let strayed = at.iter().filter(|(vm, place)| homes[vm].0 != place.0);
+    let displaced = locations
+        .iter()
+        .filter(|(vm, location)| homes[vm].0 != location.0);
     if rules.all_return {
-        flaws.extend(strayed.map(|(vm, _)| Flaw::NotBack(*vm)));
+        flaws.extend(displaced.map(|(vm, _)| Flaw::NotBack(*vm)));
     }
 }
 
+/// Checks that each step lies within the schedule, and contains its downtime and its use of a
+/// migration slot.
 fn check_times(schedule: &Schedule, flaws: &mut Vec<Flaw>) {
     for step in &schedule.steps {
-        let lasts = step.end.checked_sub(step.start);
+        let duration = step.end.checked_sub(step.start);
         let [from, until] = step.held;
-        let fits = lasts.is_some_and(|lasts| step.downtime <= lasts)
+        let is_consistent = duration.is_some_and(|duration| step.downtime <= duration)
             && step.end <= schedule.total
             && step.start <= from
             && from <= until
             && until <= step.end;
-        if !fits {
+        if !is_consistent {
             flaws.push(Flaw::Times(step.vm));
         }
     }
 }
 
-/// A change of what a host carries.
-struct Change {
-    at: Duration,
-    /// What leaves at an instant leaves before anything comes.
-    comes: bool,
+/// A unit arriving at a host or leaving it.
+struct LoadEvent {
+    time: Duration,
+    /// Departures sort before arrivals at the same time.
+    is_arrival: bool,
     host: HostIndex,
-    /// The other end of the way.
-    other: HostIndex,
+    /// The host at the other end of the migration.
+    peer: HostIndex,
     unit: UnitIndex,
 }
 
-/// A unit's way from one host to another: those of its VMs together.
-struct Trip {
+/// A unit's move between two hosts, spanning the migrations of all its VMs.
+struct UnitMove {
     unit: UnitIndex,
     start: Duration,
     end: Duration,
@@ -175,76 +188,96 @@ struct Trip {
     to: HostIndex,
 }
 
-/// The way of each unit, out and back in each wave.
-fn trips(moves: &[&Step]) -> BTreeMap<(u32, bool, UnitIndex), Trip> {
-    let mut trips: BTreeMap<(u32, bool, UnitIndex), Trip> = BTreeMap::new();
+/// Merges the steps into one move per `(wave, is return move, unit)`.
+fn unit_moves(moves: &[&Step]) -> BTreeMap<(u32, bool, UnitIndex), UnitMove> {
+    let mut by_unit: BTreeMap<(u32, bool, UnitIndex), UnitMove> = BTreeMap::new();
     for step in moves {
-        let trip = trips
+        let unit_move = by_unit
             .entry((step.wave, step.back, step.unit))
-            .or_insert(Trip {
+            .or_insert(UnitMove {
                 unit: step.unit,
                 start: step.start,
                 end: step.end,
                 from: step.from,
                 to: step.to,
             });
-        (trip.start, trip.end) = (trip.start.min(step.start), trip.end.max(step.end));
+        (unit_move.start, unit_move.end) =
+            (unit_move.start.min(step.start), unit_move.end.max(step.end));
     }
-    trips
+    by_unit
 }
 
-/// Adds up what each host carries from change to change. A unit comes with the first of its
-/// VMs and leaves with the last one. What a host carried at first it may always carry.
-fn check_rooms(cluster: &Cluster, before: &Placement, moves: &[&Step], flaws: &mut Vec<Flaw>) {
-    let trips = trips(moves);
-    let mut changes = Vec::new();
-    for trip in trips.values() {
-        let unit = trip.unit;
-        for (at, comes, host, other) in [
-            (trip.start, true, trip.to, trip.from),
-            (trip.end, false, trip.from, trip.to),
+/// Replays arrivals and departures, and checks the host after each arrival.
+///
+/// A unit arrives when its first VM starts migrating, and leaves when its last VM finishes. A
+/// host's initial load is always accepted, even if it exceeds the capacity.
+fn check_capacity_and_anti_affinity(
+    cluster: &Cluster,
+    initial: &Placement,
+    moves: &[&Step],
+    flaws: &mut Vec<Flaw>,
+) {
+    let by_unit = unit_moves(moves);
+    let mut events = Vec::new();
+    for unit_move in by_unit.values() {
+        let unit = unit_move.unit;
+        for (time, is_arrival, host, peer) in [
+            (unit_move.start, true, unit_move.to, unit_move.from),
+            (unit_move.end, false, unit_move.from, unit_move.to),
         ] {
-            changes.push(Change {
-                at,
-                comes,
+            events.push(LoadEvent {
+                time,
+                is_arrival,
                 host,
-                other,
+                peer,
                 unit,
             });
         }
     }
-    sort_by_key(&mut changes, |change| {
-        (change.at, change.comes, change.unit)
+    sort_by_key(&mut events, |event| {
+        (event.time, event.is_arrival, event.unit)
     });
-    let hosts = cluster.hosts.len();
-    let mut used = vec![[0i128; Dimension::COUNT]; hosts];
+    let host_count = cluster.hosts.len();
+    let mut used = vec![[0i128; Dimension::COUNT]; host_count];
+    // Member counts by `(location, anti-affinity group)`. A location is a host, or the first host
+    // of a fault domain or site.
     let mut members: BTreeMap<(HostIndex, u32), i64> = BTreeMap::new();
     for unit in cluster.unit_indices() {
-        if let Some(host) = before.host_of(unit) {
-            carry(cluster, unit, (host, None), 1, &mut used, &mut members);
+        if let Some(host) = initial.host_of(unit) {
+            update_load(cluster, unit, (host, None), 1, &mut used, &mut members);
         }
     }
-    let (at_first, together) = (used.clone(), members.clone());
-    for change in changes {
-        let sign = if change.comes { 1 } else { -1 };
-        let (host, at) = (change.host, change.host.position());
-        let ends = (host, Some(change.other));
-        carry(cluster, change.unit, ends, sign, &mut used, &mut members);
-        if !change.comes {
+    let (initial_used, initial_members) = (used.clone(), members.clone());
+    for event in events {
+        let sign = if event.is_arrival { 1 } else { -1 };
+        let (host, index) = (event.host, event.host.position());
+        let endpoints = (host, Some(event.peer));
+        update_load(
+            cluster,
+            event.unit,
+            endpoints,
+            sign,
+            &mut used,
+            &mut members,
+        );
+        if !event.is_arrival {
             continue;
         }
         for dimension in Dimension::ALL {
             let d = dimension as usize;
-            let most = i128::from(cluster.hosts[at].capacity.0[d]).max(at_first[at][d]);
-            if used[at][d] > most {
+            let limit = i128::from(cluster.hosts[index].capacity.0[d]).max(initial_used[index][d]);
+            if used[index][d] > limit {
                 flaws.push(Flaw::Overfull(host, dimension));
             }
         }
-        for vm in &cluster.units[change.unit].vms {
+        for vm in &cluster.units[event.unit].vms {
             for group in cluster.hard_exclusions(&cluster.vms[*vm].claim) {
-                let place = (cluster.place_of(*group, host), *group);
-                let most = together.get(&place).copied().unwrap_or(0).max(1);
-                if members.get(&place).is_some_and(|members| *members > most) {
+                let key = (cluster.group_location(*group, host), *group);
+                let max_members = initial_members.get(&key).copied().unwrap_or(0).max(1);
+                if members
+                    .get(&key)
+                    .is_some_and(|members| *members > max_members)
+                {
                     let name = cluster.exclusion_groups[*group as usize].name.clone();
                     flaws.push(Flaw::Together(host, name));
                 }
@@ -253,77 +286,81 @@ fn check_rooms(cluster: &Cluster, before: &Placement, moves: &[&Step], flaws: &m
     }
 }
 
-/// Counts a unit on a host. On its way from one host of a place to another it is one member there.
-fn carry(
+/// Adds a unit to a host's totals (`sign` 1) or removes it (`sign` -1). A move within one location
+/// leaves that location's member count unchanged.
+fn update_load(
     cluster: &Cluster,
     unit: UnitIndex,
-    (host, other): (HostIndex, Option<HostIndex>),
+    (host, peer): (HostIndex, Option<HostIndex>),
     sign: i64,
     used: &mut [[i128; Dimension::COUNT]],
     members: &mut BTreeMap<(HostIndex, u32), i64>,
 ) {
     for vm in &cluster.units[unit].vms {
         let claim = &cluster.vms[*vm].claim;
-        for (sum, need) in used[host].iter_mut().zip(claim.demand.0) {
-            *sum += i128::from(need) * i128::from(sign);
+        for (sum, demand) in used[host].iter_mut().zip(claim.demand.0) {
+            *sum += i128::from(demand) * i128::from(sign);
         }
         for group in &claim.exclusions {
-            let place = cluster.place_of(*group, host);
-            if other.is_none_or(|other| cluster.place_of(*group, other) != place) {
-                *members.entry((place, *group)).or_default() += sign;
+            let location = cluster.group_location(*group, host);
+            if peer.is_none_or(|peer| cluster.group_location(*group, peer) != location) {
+                *members.entry((location, *group)).or_default() += sign;
             }
         }
     }
 }
 
-/// Migrations at once on one host: units, since the VMs of one move one after another.
-fn check_slots(moves: &[&Step], host: HostIndex, rules: &Rules, flaws: &mut Vec<Flaw>) {
-    let mut changes: Vec<(Duration, i64, bool)> = Vec::new();
+/// Checks a host's concurrent migrations. A unit takes one slot, because its VMs migrate
+/// sequentially.
+fn check_concurrency(moves: &[&Step], host: HostIndex, rules: &Rules, flaws: &mut Vec<Flaw>) {
+    // `(time, change in active migrations, is outgoing)`.
+    let mut events: Vec<(Duration, i64, bool)> = Vec::new();
     for step in moves.iter().filter(|step| step.held[0] < step.held[1]) {
-        for (end, leaves) in [(step.from, true), (step.to, false)] {
-            if end == host {
+        for (endpoint, is_outgoing) in [(step.from, true), (step.to, false)] {
+            if endpoint == host {
                 let [from, until] = step.held;
-                changes.extend([(from, 1, leaves), (until, -1, leaves)]);
+                events.extend([(from, 1, is_outgoing), (until, -1, is_outgoing)]);
             }
         }
     }
-    sort_by(&mut changes, Ord::cmp);
-    let mut under_way = [0i64; 2];
-    for (_, change, leaves) in changes {
-        under_way[usize::from(leaves)] += change;
-        let most = if rules.each_way {
-            under_way[0].max(under_way[1])
+    sort_by(&mut events, Ord::cmp);
+    let mut active = [0i64; 2];
+    for (_, delta, is_outgoing) in events {
+        active[usize::from(is_outgoing)] += delta;
+        let concurrent = if rules.each_way {
+            active[0].max(active[1])
         } else {
-            under_way[0] + under_way[1]
+            active[0] + active[1]
         };
-        if most > i64::from(rules.at_once) {
+        if concurrent > i64::from(rules.at_once) {
             flaws.push(Flaw::TooMany(host));
             return;
         }
     }
 }
 
-/// The four ways through which bytes reach or leave a host.
-fn check_bytes(moves: &[&Step], host: HostIndex, rules: &Rules, flaws: &mut Vec<Flaw>) {
-    for (quick, leaves, rate) in [
+/// Checks a host's four channels: network out and in, and the storage writes and reads of quick
+/// migrations.
+fn check_throughput(moves: &[&Step], host: HostIndex, rules: &Rules, flaws: &mut Vec<Flaw>) {
+    for (is_quick, is_outgoing, rate) in [
         (false, true, rules.links),
         (false, false, rules.links),
         (true, true, rules.write),
         (true, false, rules.read),
     ] {
-        let passes = |step: &&Step| {
-            let end = if leaves { step.from } else { step.to };
-            end == host && matches!(step.way, Way::Quick(_)) == quick
+        let uses_channel = |step: &&Step| {
+            let endpoint = if is_outgoing { step.from } else { step.to };
+            endpoint == host && matches!(step.way, MoveKind::Quick(_)) == is_quick
         };
-        let steps: Vec<&Step> = moves.iter().copied().filter(passes).collect();
-        if !fits(&steps, rate) {
+        let steps: Vec<&Step> = moves.iter().copied().filter(uses_channel).collect();
+        if !fits_rate(&steps, rate) {
             flaws.push(Flaw::TooFast(host));
         }
     }
 }
 
-/// Whether for every interval the bytes of the steps within it pass in its time.
-fn fits(steps: &[&Step], rate: ByteRate) -> bool {
+/// Whether, for every interval, the steps within it can transfer their bytes at `rate`.
+fn fits_rate(steps: &[&Step], rate: ByteRate) -> bool {
     let mut by_end = steps.to_vec();
     sort_by_key(&mut by_end, |step| step.end);
     let mut starts: Vec<Duration> = steps.iter().map(|step| step.start).collect();
@@ -333,10 +370,11 @@ fn fits(steps: &[&Step], rate: ByteRate) -> bool {
         let mut bytes = 0u128;
         for step in by_end.iter().filter(|step| step.start >= start) {
             bytes += u128::from(step.bytes);
-            let time = step.end.saturating_sub(start).as_micros();
-            // A microsecond of rounding for each step.
-            let most = (time + by_end.len() as u128) * u128::from(rate.bytes_per_second());
-            if bytes * 1_000_000 > most {
+            let micros = step.end.saturating_sub(start).as_micros();
+            // Allow a microsecond of rounding per step. Both sides are in bytes × 1,000,000.
+            let scaled_limit =
+                (micros + by_end.len() as u128) * u128::from(rate.bytes_per_second());
+            if bytes * 1_000_000 > scaled_limit {
                 return false;
             }
         }

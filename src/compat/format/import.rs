@@ -1,11 +1,11 @@
 //! Former names in `format::import`.
 
-use super::{Opened, Options, Preview, Progress, Sources, complete};
+use super::{Opened, Options, Preview, Progress, Sources, finish_preview};
 use crate::base::problem::Problem;
 use crate::model::Plan;
 
 /// Imports tables and reports progress.
-#[deprecated = "use `headroom::format::import::Lists::open`"]
+#[deprecated = "use `headroom::format::import::InventoryCache::open`"]
 pub fn open_telling(
     sources: &Sources,
     options: &Options,
@@ -16,14 +16,14 @@ pub fn open_telling(
 }
 
 /// Previews an import and reports progress.
-#[deprecated = "use `headroom::format::import::Lists::preview`"]
+#[deprecated = "use `headroom::format::import::InventoryCache::preview`"]
 pub fn preview_telling(
     sources: &Sources,
     options: &Options,
     current: Option<&Plan>,
     progress: &mut Progress<'_>,
 ) -> Preview {
-    complete(headroom_import::preview_with_progress(
+    finish_preview(headroom_import::preview_with_progress(
         sources, options, current, progress,
     ))
 }

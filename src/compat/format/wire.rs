@@ -55,7 +55,7 @@ impl Answer {
     pub fn of(opened: Result<Opened, Problem>, is_link: bool) -> Answer {
         Answer {
             is_link: is_link || matches!(&opened, Ok(opened) if opened.kind == Kind::Link),
-            outcome: opened.map(arrived).map_err(|problem| Refusal {
+            outcome: opened.map(summarize_import).map_err(|problem| Refusal {
                 cause: problem.cause,
                 action: problem.action,
             }),
@@ -73,7 +73,7 @@ impl Answer {
     }
 }
 
-fn arrived(opened: Opened) -> Arrived {
+fn summarize_import(opened: Opened) -> Arrived {
     let mut problems = opened.problems;
     problems.sort_by_key(|problem| problem.severity != Severity::Error);
     Arrived {

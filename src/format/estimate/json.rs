@@ -3,13 +3,13 @@
 use serde::Serialize;
 
 use crate::format::report::Number;
-use crate::format::report::bands::{Band, Help};
+use crate::format::report::ranges::{Band, Help};
 use crate::migration::Outcome;
-use crate::migration::band::Unsure;
+use crate::migration::band::UncertainInput;
 use crate::migration::estimate::{Estimate, LinkResult, RequiredLink, Scenario};
 use crate::model::platform::MoveTool;
 use crate::report::migration::estimate::assumptions;
-use crate::settings::NetworkInForce;
+use crate::settings::EffectiveNetwork;
 use crate::settings::choices::Choice;
 use crate::units::Memory;
 use headroom_text::report::migration::evidence;
@@ -190,14 +190,14 @@ impl EstimateReport {
     /// Converts an estimate.
     pub fn new(estimate: &Estimate) -> EstimateReport {
         let plan = estimate.request.plan();
-        let network = NetworkInForce::of(&plan);
+        let network = EffectiveNetwork::from_plan(&plan);
         let assumptions = assumptions(estimate).into_iter();
-        let assumptions = assumptions.map(|one| EstimateAssumption {
-            name: one.name,
-            value: one.value,
-            origin: one.origin,
+        let assumptions = assumptions.map(|assumption| EstimateAssumption {
+            name: assumption.name,
+            value: assumption.value,
+            origin: assumption.origin,
         });
-        let workload = |scenario| workload(scenario, plan.platform_facts().move_tool);
+        let convert = |scenario| convert_workload(scenario, plan.platform_facts().move_tool);
         EstimateReport {
             platform: plan.platform_facts().key,
             platform_version: plan.platform_version.map(|version| version.key()),
@@ -206,14 +206,14 @@ impl EstimateReport {
             link_gigabits_per_second: Number::gigabits(network.link_speed.value),
             links: network.links.value,
             compression_ratio_percent: Number::percent(network.compression_ratio.value),
-            main: workload(&estimate.main),
-            workloads: estimate.scenarios().into_iter().map(workload).collect(),
+            main: convert(&estimate.main),
+            workloads: estimate.scenarios().into_iter().map(convert).collect(),
             assumptions: assumptions.collect(),
         }
     }
 }
 
-fn workload(scenario: &Scenario, tool: MoveTool) -> EstimateWorkload {
+fn convert_workload(scenario: &Scenario, tool: MoveTool) -> EstimateWorkload {
     let (inputs, ranges, copy) = (&scenario.inputs, &scenario.ranges, scenario.disk_copy);
     let restarts = scenario.times.unplanned.is_ok();
     let pending = copy.map(|copy| Memory::from_bytes_up(copy.pending().bytes()));
@@ -228,33 +228,38 @@ fn workload(scenario: &Scenario, tool: MoveTool) -> EstimateWorkload {
                 Some(Outcome::DoesNotConverge(_)) => "doesNotConverge",
                 None => "unsupported",
             },
-            downtime: ranges.live.map(|live| Band::of(live.downtime)),
-            total: ranges.live.map(|live| Band::of(live.total)),
-            matters_most: scenario.matters_most.map(Unsure::key),
+            downtime: ranges.live.map(|live| Band::from_range(live.downtime)),
+            total: ranges.live.map(|live| Band::from_range(live.total)),
+            matters_most: scenario.matters_most.map(UncertainInput::key),
             measure_next: scenario.narrowing.map(|narrowing| EstimateMeasurement {
                 input: match narrowing.input {
-                    Unsure::Share => "throughputMegabytesPerSecond",
-                    Unsure::Orchestration => "setupMilliseconds",
-                    Unsure::DirtyRate => "dirtyRateMegabytesPerSecond",
-                    Unsure::WorkingSet => "workingSetMib",
-                    Unsure::Storage => "storageMegabytesPerSecond",
+                    UncertainInput::Share => "throughputMegabytesPerSecond",
+                    UncertainInput::Orchestration => "setupMilliseconds",
+                    UncertainInput::DirtyRate => "dirtyRateMegabytesPerSecond",
+                    UncertainInput::WorkingSet => "workingSetMib",
+                    UncertainInput::Storage => "storageMegabytesPerSecond",
                     _ => "memoryInUseMib",
                 },
                 how: evidence::how_to_measure(tool, narrowing.input),
-                total: narrowing.total.map(Band::of),
+                total: narrowing.total.map(Band::from_range),
             }),
-            helps: scenario.helps.iter().copied().map(Help::of).collect(),
+            helps: scenario
+                .helps
+                .iter()
+                .copied()
+                .map(Help::from_change)
+                .collect(),
         },
         quick: EstimateQuick {
-            downtime: ranges.quick.map(Band::of),
-            total: ranges.quick.map(Band::of),
+            downtime: ranges.quick.map(Band::from_range),
+            total: ranges.quick.map(Band::from_range),
         },
         host_failure: EstimateHostFailure {
             restarts,
-            downtime: restarts.then(|| Band::of(ranges.outage)),
+            downtime: restarts.then(|| Band::from_range(ranges.outage)),
         },
-        link_speeds: scenario.links.iter().map(link).collect(),
-        required_link: scenario.required_link.map(required_link),
+        link_speeds: scenario.links.iter().map(convert_link).collect(),
+        required_link: scenario.required_link.map(convert_required_link),
         memory_in_use_mib: Number::mib(inputs.in_use),
         dirty_rate_megabytes_per_second: Number::megabytes(inputs.writer.rate),
         working_set_mib: Number::mib(inputs.writer.working_set),
@@ -264,15 +269,15 @@ fn workload(scenario: &Scenario, tool: MoveTool) -> EstimateWorkload {
     }
 }
 
-fn link(result: &LinkResult) -> EstimateLink {
+fn convert_link(result: &LinkResult) -> EstimateLink {
     EstimateLink {
         gigabits_per_second: Number::gigabits(result.speed),
-        downtime: result.live.map(|live| Band::of(live.downtime)),
-        total: result.live.map(|live| Band::of(live.total)),
+        downtime: result.live.map(|live| Band::from_range(live.downtime)),
+        total: result.live.map(|live| Band::from_range(live.total)),
     }
 }
 
-fn required_link(required: RequiredLink) -> EstimateRequiredLink {
+fn convert_required_link(required: RequiredLink) -> EstimateRequiredLink {
     let (limit, with_limit) = required.with_downtime_limit.unzip();
     let (streams, with_streams) = required.with_streams.unzip();
     EstimateRequiredLink {

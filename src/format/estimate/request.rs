@@ -7,7 +7,7 @@ use crate::format::{code, document};
 use crate::migration::estimate::EstimateRequest;
 use crate::model::WorkloadProfile;
 use crate::settings::choices::Choice;
-use crate::units::{BitRate, ByteRate, DiskSpace, Memory, seconds, shown};
+use crate::units::{BitRate, ByteRate, DiskSpace, Memory, excerpt, seconds};
 
 /// The VM and network of a migration estimate. Omitted fields have defaults.
 #[derive(Deserialize)]
@@ -62,17 +62,17 @@ pub(crate) struct EstimateInput {
 pub fn request_from_json(text: &str) -> Result<EstimateRequest, Problem> {
     // Serde would read an array as the fields in their order.
     if !text.trim_start().starts_with('{') {
-        return Err(unreadable("it is not an object"));
+        return Err(invalid_input("it is not an object"));
     }
     let input: EstimateInput =
-        serde_json::from_str(text).map_err(|error| unreadable(&error.to_string()))?;
+        serde_json::from_str(text).map_err(|error| invalid_input(&error.to_string()))?;
     let scaled = |value: f64, unit: f64| (value * unit).round() as u64;
     let memory = |mib| Memory::from_kib(scaled(mib, 1024.0));
     let rate = |megabytes| ByteRate::from_bytes_per_second(scaled(megabytes, 1e6));
     let speed = |gigabits| BitRate::from_bits_per_second(scaled(gigabits, 1e9));
     let disk = |mib| DiskSpace::from_bytes(scaled(mib, 1024.0 * 1024.0));
     let workload = |key: &str| {
-        let unknown = || unreadable(&format!("the workload “{}” is unknown", shown(key)));
+        let unknown = || invalid_input(&format!("the workload “{}” is unknown", excerpt(key)));
         WorkloadProfile::of_key(key).ok_or_else(unknown)
     };
     let mut request = EstimateRequest::new(memory(input.memory_mib));
@@ -103,11 +103,11 @@ pub fn request_from_json(text: &str) -> Result<EstimateRequest, Problem> {
     Ok(request)
 }
 
-fn unreadable(why: &str) -> Problem {
+fn invalid_input(reason: &str) -> Problem {
     Problem::error(
         code::UNREADABLE_OPTIONS,
         Place::Text,
-        format!("The input of the estimate cannot be read: {why}."),
+        format!("The input of the estimate cannot be read: {reason}."),
         "Use the fields and values of the type EstimateInput.",
     )
 }

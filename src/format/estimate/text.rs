@@ -6,10 +6,10 @@ use crate::report::migration::estimate::describe;
 
 /// The content of `headroom estimate`. `details` adds sources and derivations.
 pub fn outline(estimate: &Estimate, details: bool) -> Outline {
-    let mut page = Outline::new(details);
-    page.text(0, &describe(estimate));
-    page.mention_details();
-    page
+    let mut outline = Outline::new(details);
+    outline.text(0, &describe(estimate));
+    outline.mention_details();
+    outline
 }
 
 /// Renders an estimate as the text of `headroom estimate`, without wrapping it.

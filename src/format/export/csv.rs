@@ -10,9 +10,9 @@ use crate::report::restarts::RestartRow;
 
 /// The placement, with a header row.
 pub fn placement_csv(rows: &[PlacementRow]) -> String {
-    let heads = ["VM", "Host now", "Host planned", "Restarts on"];
+    let headers = ["VM", "Host now", "Host planned", "Restarts on"];
     csv(
-        heads,
+        headers,
         rows.iter()
             .map(|row| [&*row.vm, &row.host_now, &row.host_planned, &row.restarts_on]),
     )
@@ -20,9 +20,9 @@ pub fn placement_csv(rows: &[PlacementRow]) -> String {
 
 /// Where each VM restarts after each failure, with a header row.
 pub fn restarts_csv(rows: &[RestartRow]) -> String {
-    let heads = ["Lost", "VM", "Ran on", "Runs on", "What happens"];
+    let headers = ["Lost", "VM", "Ran on", "Runs on", "What happens"];
     csv(
-        heads,
+        headers,
         rows.iter()
             .map(|row| [&*row.lost, &row.vm, &row.ran_on, &row.runs_on, row.what]),
     )
@@ -30,26 +30,28 @@ pub fn restarts_csv(rows: &[RestartRow]) -> String {
 
 /// The steps of a maintenance schedule. The last column repeats `Downtime` under its former name.
 pub(super) fn schedule_csv(rows: impl Iterator<Item = [String; 9]>) -> String {
-    fn with_away<T>(
-        [wave, vm, from, to, how, starts, ends, downtime, sent]: [T; 9],
-        away: T,
+    fn with_legacy_column<T>(
+        [wave, vm, from, to, method, starts, ends, downtime, sent]: [T; 9],
+        legacy: T,
     ) -> [T; 10] {
-        [wave, vm, from, to, how, starts, ends, downtime, sent, away]
+        [
+            wave, vm, from, to, method, starts, ends, downtime, sent, legacy,
+        ]
     }
     let rows = rows.map(|row| {
         let [.., downtime, _] = &row;
-        let away = downtime.clone();
-        with_away(row, away)
+        let legacy = downtime.clone();
+        with_legacy_column(row, legacy)
     });
-    csv(with_away(operations::COLUMNS, "Away"), rows)
+    csv(with_legacy_column(operations::COLUMNS, "Away"), rows)
 }
 
 /// A table as CSV: a byte order mark, a header row and the rows.
 pub fn csv<T: AsRef<str>, const COLUMNS: usize>(
-    heads: [&str; COLUMNS],
+    headers: [&str; COLUMNS],
     rows: impl Iterator<Item = [T; COLUMNS]>,
 ) -> String {
-    let mut text = "\u{feff}".to_owned() + csv_row(heads).as_str();
+    let mut text = "\u{feff}".to_owned() + csv_row(headers).as_str();
     for row in rows {
         text += &csv_row(row.iter().map(AsRef::as_ref));
     }
@@ -58,13 +60,13 @@ pub fn csv<T: AsRef<str>, const COLUMNS: usize>(
 
 /// One row of CSV with its line ending, safe to open in a spreadsheet.
 pub fn csv_row<'a>(cells: impl IntoIterator<Item = &'a str>) -> String {
-    let cells: Vec<String> = cells.into_iter().map(cell).collect();
+    let cells: Vec<String> = cells.into_iter().map(escape_cell).collect();
     cells.join(",") + "\r\n"
 }
 
-fn cell(text: &str) -> String {
-    let formulas = ['=', '+', '-', '@', '\t', '\r', '\n', '＝', '＋', '－', '＠'];
-    let text = if text.starts_with(formulas) {
+fn escape_cell(text: &str) -> String {
+    let formula_prefixes = ['=', '+', '-', '@', '\t', '\r', '\n', '＝', '＋', '－', '＠'];
+    let text = if text.starts_with(formula_prefixes) {
         format!("'{text}")
     } else {
         text.to_owned()

@@ -4,11 +4,12 @@ use std::collections::BTreeMap;
 
 use super::{csv, markdown};
 use crate::report::blocks::Block;
-use crate::report::fleet::{Fleet, FleetCluster, HEADS};
+use crate::report::fleet::{CSV_HEADERS, Fleet, FleetCluster};
 use crate::report::summary::Section;
 
-/// The columns that follow the released ones: the summary's status, and the state of each check.
-const SUMMARY_HEADS: [&str; 10] = [
+/// The columns after [`CSV_HEADERS`]: the summary status, the state of each check, and the verified
+/// headroom.
+const SUMMARY_HEADERS: [&str; 10] = [
     "Status",
     "Capacity",
     "Restart",
@@ -21,16 +22,20 @@ const SUMMARY_HEADS: [&str; 10] = [
     "Verified headroom",
 ];
 
-const COLUMNS: usize = HEADS.len() + SUMMARY_HEADS.len();
+const COLUMNS: usize = CSV_HEADERS.len() + SUMMARY_HEADERS.len();
 
-/// A row for each cluster. With `before`, a column lists the changes, and removed clusters get a row.
+/// Renders a CSV row for each cluster. If an earlier fleet is passed as `before`, a column lists
+/// the changes, and removed clusters get a row too.
 pub fn fleet_csv(fleet: &Fleet, before: Option<&Fleet>) -> String {
     let Some(before) = before else {
         let rows = fleet
             .clusters
             .iter()
-            .map(|cluster| row::<COLUMNS, _>(cells(cluster, None)));
-        return csv(row(HEADS.into_iter().chain(SUMMARY_HEADS)), rows);
+            .map(|cluster| padded_row::<COLUMNS, _>(cells(cluster, None)));
+        return csv(
+            padded_row(CSV_HEADERS.into_iter().chain(SUMMARY_HEADERS)),
+            rows,
+        );
     };
     let mut changes: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for (name, sentence) in fleet.changes_by_cluster(before) {
@@ -39,18 +44,22 @@ pub fn fleet_csv(fleet: &Fleet, before: Option<&Fleet>) -> String {
     let mut rows: Vec<[String; COLUMNS + 1]> = Vec::new();
     for cluster in &fleet.clusters {
         let changed = changes.remove(&cluster.name).unwrap_or_default().join(" ");
-        rows.push(row(cells(cluster, Some(changed))));
+        rows.push(padded_row(cells(cluster, Some(changed))));
     }
     rows.extend(changes.into_iter().map(|(name, changed)| {
         let mut row = [const { String::new() }; COLUMNS + 1];
-        (row[0], row[HEADS.len()]) = (name, changed.join(" "));
+        (row[0], row[CSV_HEADERS.len()]) = (name, changed.join(" "));
         row
     }));
-    let heads = HEADS.into_iter().chain(["Changed"]).chain(SUMMARY_HEADS);
-    csv(row(heads), rows.into_iter())
+    let headers = CSV_HEADERS
+        .into_iter()
+        .chain(["Changed"])
+        .chain(SUMMARY_HEADERS);
+    csv(padded_row(headers), rows.into_iter())
 }
 
-/// The cells of a cluster. The column "Verdict" keeps its four released values, and "Headroom" the best case.
+/// The cells of a cluster's row. For compatibility, "Verdict" (index 1) keeps its four original
+/// values, and "Headroom" (index 3) remains the best case.
 fn cells(cluster: &FleetCluster, changed: Option<String>) -> impl Iterator<Item = String> {
     let mut texts = cluster.texts();
     cluster.status.word().clone_into(&mut texts[1]);
@@ -67,17 +76,17 @@ fn cells(cluster: &FleetCluster, changed: Option<String>) -> impl Iterator<Item 
 }
 
 /// The first `N` cells, padded with empty ones.
-fn row<const N: usize, T: Default>(mut cells: impl Iterator<Item = T>) -> [T; N] {
+fn padded_row<const N: usize, T: Default>(mut cells: impl Iterator<Item = T>) -> [T; N] {
     std::array::from_fn(|_| cells.next().unwrap_or_default())
 }
 
-/// The clusters and what has changed, for a ticket.
+/// Renders the clusters and their changes as Markdown, for a ticket.
 pub fn fleet_markdown(fleet: &Fleet, changes: &[String]) -> String {
-    let said = fleet.text();
-    let notes = [said.headline].into_iter().chain(changes.iter().cloned());
+    let text = fleet.text();
+    let notes = [text.headline].into_iter().chain(changes.iter().cloned());
     let section = Section {
         title: "Clusters",
-        blocks: notes.map(Block::Note).chain(said.blocks).collect(),
+        blocks: notes.map(Block::Note).chain(text.blocks).collect(),
     };
     markdown("clusters", &[section])
 }

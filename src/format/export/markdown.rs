@@ -6,24 +6,24 @@
 use crate::report::blocks::{Block, Row, Table};
 use crate::report::summary::Section;
 
-/// The sections of a summary under a title.
+/// Renders the sections of a summary under a title.
 pub fn markdown(title: &str, sections: &[Section]) -> String {
-    let mut text = format!("# Headroom: {}\n", escaped(title));
+    let mut text = format!("# Headroom: {}\n", escape(title));
     for section in sections {
         text += &format!("\n## {}\n", section.title);
-        blocks(&mut text, &section.blocks);
+        write_blocks(&mut text, &section.blocks);
     }
     text
 }
 
-fn blocks(text: &mut String, all: &[Block]) {
-    for block in all {
+fn write_blocks(text: &mut String, blocks: &[Block]) {
+    for block in blocks {
         match block {
-            Block::Note(sentence) => *text += &format!("\n{}\n", paragraph(sentence)),
-            Block::Table(shown) => table(text, shown),
+            Block::Note(sentence) => *text += &format!("\n{}\n", escape_paragraph(sentence)),
+            Block::Table(content) => write_table(text, content),
             Block::Details(details) => {
-                *text += &format!("\n**{}**\n", escaped(&details.summary));
-                blocks(text, &details.blocks);
+                *text += &format!("\n**{}**\n", escape(&details.summary));
+                write_blocks(text, &details.blocks);
             }
             // Every chart's data is also in a table.
             Block::Picture(_) => {}
@@ -31,38 +31,39 @@ fn blocks(text: &mut String, all: &[Block]) {
     }
 }
 
-fn table(text: &mut String, table: &Table) {
-    *text += &format!("\n{}:\n\n", paragraph(&table.caption));
-    *text += &line(&table.heads);
-    *text += &line(&vec!["---".to_owned(); table.heads.len()]);
+fn write_table(text: &mut String, table: &Table) {
+    *text += &format!("\n{}:\n\n", escape_paragraph(&table.caption));
+    *text += &table_row(&table.heads);
+    *text += &table_row(&vec!["---".to_owned(); table.heads.len()]);
     for row in &table.rows {
-        *text += &line(&cells(row));
+        *text += &table_row(&cells(row));
     }
     for details in table.rows.iter().filter_map(|row| row.details.as_ref()) {
-        *text += &format!("\n**{}**\n", escaped(&details.summary));
-        blocks(text, &details.blocks);
+        *text += &format!("\n**{}**\n", escape(&details.summary));
+        write_blocks(text, &details.blocks);
     }
 }
 
 fn cells(row: &Row) -> Vec<String> {
     row.cells
         .iter()
-        .map(|cell| escaped(&cell.whole()))
+        .map(|cell| escape(&cell.full_text()))
         .collect()
 }
 
-fn line(cells: &[String]) -> String {
+fn table_row(cells: &[String]) -> String {
     format!("| {} |\n", cells.join(" | "))
 }
 
 /// Escapes a text so that it cannot start a list, a heading or a quotation.
-fn paragraph(text: &str) -> String {
-    let escaped = escaped(text);
-    let digits = escaped.trim_start_matches(|c: char| c.is_ascii_digit());
-    let begins_a_list = digits.len() < escaped.len() && digits.starts_with(['.', ')']);
-    if begins_a_list {
-        let number = escaped.len() - digits.len();
-        let (number, rest) = escaped.split_at(number);
+fn escape_paragraph(text: &str) -> String {
+    let escaped = escape(text);
+    let after_digits = escaped.trim_start_matches(|c: char| c.is_ascii_digit());
+    let starts_ordered_list =
+        after_digits.len() < escaped.len() && after_digits.starts_with(['.', ')']);
+    if starts_ordered_list {
+        let digit_count = escaped.len() - after_digits.len();
+        let (number, rest) = escaped.split_at(digit_count);
         return format!("{number}\\{rest}");
     }
     if escaped.starts_with(['-', '+', '=']) {
@@ -73,38 +74,39 @@ fn paragraph(text: &str) -> String {
 }
 
 /// Escapes Markdown syntax. A `_` inside a word needs no escape.
-fn escaped(text: &str) -> String {
-    const SIGNS: &str = "\\`*[]<>#|~&!${}@";
-    const JOINER: char = '\u{2060}';
-    let letters: Vec<char> = text.trim().chars().collect();
-    let is_word = |at: Option<usize>| {
-        let letter = at.and_then(|at| letters.get(at));
-        letter.is_some_and(|letter| letter.is_alphanumeric() || *letter == '_')
+fn escape(text: &str) -> String {
+    const SPECIAL_CHARS: &str = "\\`*[]<>#|~&!${}@";
+    const WORD_JOINER: char = '\u{2060}';
+    let characters: Vec<char> = text.trim().chars().collect();
+    let is_word = |index: Option<usize>| {
+        let character = index.and_then(|index| characters.get(index));
+        character.is_some_and(|character| character.is_alphanumeric() || *character == '_')
     };
     let mut escaped = String::with_capacity(text.len());
-    for (at, letter) in letters.iter().enumerate() {
-        let within = is_word(at.checked_sub(1)) && is_word(Some(at + 1));
-        if letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}') {
+    for (index, character) in characters.iter().enumerate() {
+        let is_inside_word = is_word(index.checked_sub(1)) && is_word(Some(index + 1));
+        if character.is_control() || matches!(character, '\u{2028}' | '\u{2029}') {
             escaped.push(' ');
             continue;
         }
-        let before = |text: &str| {
-            at.checked_sub(text.len()).is_some_and(|from| {
-                letters[from..at]
+        let is_preceded_by = |prefix: &str| {
+            index.checked_sub(prefix.len()).is_some_and(|from| {
+                characters[from..index]
                     .iter()
                     .map(char::to_ascii_lowercase)
-                    .eq(text.chars())
+                    .eq(prefix.chars())
             })
         };
-        if *letter == '/' && before(":") || *letter == '.' && before("www") {
-            escaped.push(JOINER);
+        // An invisible character in `://`, in `www.` or after `@` prevents an automatic link.
+        if *character == '/' && is_preceded_by(":") || *character == '.' && is_preceded_by("www") {
+            escaped.push(WORD_JOINER);
         }
-        if SIGNS.contains(*letter) || (*letter == '_' && !within) {
+        if SPECIAL_CHARS.contains(*character) || (*character == '_' && !is_inside_word) {
             escaped.push('\\');
         }
-        escaped.push(*letter);
-        if *letter == '@' {
-            escaped.push(JOINER);
+        escaped.push(*character);
+        if *character == '@' {
+            escaped.push(WORD_JOINER);
         }
     }
     escaped
@@ -112,11 +114,11 @@ fn escaped(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{escaped, paragraph};
+    use super::{escape, escape_paragraph};
 
     #[test]
-    fn signs_are_letters() {
-        let check = |text: &str, expect: &str| assert_eq!(escaped(text), expect);
+    fn escapes_syntax_and_breaks_autolinks() {
+        let check = |text: &str, expected: &str| assert_eq!(escape(text), expected);
         check("web_01", "web_01");
         check("_a_ *b*", "\\_a\\_ \\*b\\*");
         check("a|b\n# c", "a\\|b \\# c");
@@ -131,8 +133,8 @@ mod tests {
     }
 
     #[test]
-    fn paragraphs_are_paragraphs() {
-        let check = |text: &str, expect: &str| assert_eq!(paragraph(text), expect);
+    fn paragraph_cannot_start_a_list_or_heading() {
+        let check = |text: &str, expected: &str| assert_eq!(escape_paragraph(text), expected);
         check("1. a", "1\\. a");
         check("12 of 14 hosts.", "12 of 14 hosts.");
         check("- a", "\\- a");

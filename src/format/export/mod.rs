@@ -8,7 +8,7 @@ pub mod commands;
 mod csv;
 mod fleet;
 mod markdown;
-mod motions;
+mod move_builder;
 mod steps;
 pub(crate) mod svg;
 pub(crate) mod writer;
@@ -52,12 +52,13 @@ pub struct Exported {
     pub text: String,
 }
 
-/// Every kind, with a title that names its format.
+/// Every export kind as `(key, title)`. The title includes the file format.
 pub fn kinds() -> &'static [(&'static str, &'static str)] {
     &KINDS
 }
 
-/// The first 22 of [`kinds`]. The length is part of the type, so this array never grows.
+/// The first 22 entries of [`kinds`]. The length is part of the public type, so this array must not
+/// grow.
 pub const KINDS: [(&str, &str); 22] = [
     ("report", "Report, Markdown"),
     ("plan", "Plan file, JSON"),
@@ -92,8 +93,9 @@ pub const KINDS: [(&str, &str); 22] = [
     ("restart-preferences", "Restart preferences, script"),
 ];
 
-/// The kinds that are charts, each with its topic and its index in that topic.
-const PICTURES: [(&str, &str, usize); 7] = [
+/// The charts that come from an advice topic, as `(export kind, topic, chart index within the
+/// topic)`.
+const TOPIC_CHARTS: [(&str, &str, usize); 7] = [
     ("night", "night", 0),
     ("drain", "night", 1),
     ("outage", "outage", 0),
@@ -136,19 +138,19 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
     if kind == "plan" {
         return Some(plan_file(plan));
     }
-    if !kinds().iter().any(|(known, _)| *known == kind) || unsupported(plan, kind).is_some() {
+    if !kinds().iter().any(|(key, _)| *key == kind) || unsupported(plan, kind).is_some() {
         return None;
     }
     let chart_suffix = format!("-{kind}.svg");
-    if let Some((.., topic, number)) = PICTURES.iter().find(|(known, ..)| *known == kind) {
-        let drawing = picture(describe(analysis, topic)?, *number)?;
+    if let Some((.., topic, index)) = TOPIC_CHARTS.iter().find(|(key, ..)| *key == kind) {
+        let drawing = nth_chart(describe(analysis, topic)?, *index)?;
         return Some(file(
             &chart_suffix,
             "image/svg+xml",
             svg(&drawing, &title(plan)),
         ));
     }
-    let analysis = settled(analysis, kind);
+    let analysis = refined_analysis(analysis, kind);
     let assessment = analysis.assessment();
     if kind == "report" {
         let sections = summary::summary(plan, assessment, Effort::INTERACTIVE);
@@ -159,7 +161,11 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
     const CSV: &str = "text/csv;charset=utf-8";
     const TEXT: &str = "text/plain;charset=utf-8";
     Some(match kind {
-        "placement" => file("-placement.csv", CSV, placement_csv(&placed(answers)?)),
+        "placement" => file(
+            "-placement.csv",
+            CSV,
+            placement_csv(&placement_rows(answers)?),
+        ),
         "restarts" => {
             // Uses the current placement, as far as it is known.
             let rows = restarts::table(answers, answers.assumed_placement(), Effort::INTERACTIVE);
@@ -167,8 +173,8 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
         }
         "formula" | "proof" => {
             let refutation = proof::refutation(answers)?;
-            let together = answers.cluster.together();
-            let formula = Formula::of(&together, &refutation.failed);
+            let merged = answers.cluster.with_merged_affinity();
+            let formula = Formula::new(&merged, &refutation.failed);
             // A formula is only useful with a proof that can be checked.
             let proof = proof::derivation(&formula, &refutation.reason)?;
             match kind {
@@ -176,25 +182,25 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
                 _ => file("-no.pbp", TEXT, proof),
             }
         }
-        "schedule" => file("-schedule.csv", CSV, schedule(&analysis)?),
+        "schedule" => file("-schedule.csv", CSV, update_schedule_csv(&analysis)?),
         "moves" | "fewest-moves" => {
             let script = match kind {
-                "moves" => steps::to_planned(plan, answers),
+                "moves" => steps::for_planned_placement(plan, answers),
                 _ => match analysis.moves_for_checks() {
-                    Some((_, moves)) => steps::proposed(plan, answers, moves),
-                    None => steps::fewest(plan, answers, analysis.moves()?),
+                    Some((_, moves)) => steps::for_proposed_change(plan, answers, moves),
+                    None => steps::for_fewest_moves(plan, answers, analysis.moves()?),
                 },
             };
-            let suffix = format!("-{kind}.{}", commands::ending(plan.platform));
+            let suffix = format!("-{kind}.{}", commands::file_extension(plan.platform));
             file(&suffix, TEXT, script.text_for(plan))
         }
         "restart-preferences" => {
             let text = commands::preferences::script(&analysis)?;
-            let suffix = format!("-{kind}.{}", commands::ending(plan.platform));
+            let suffix = format!("-{kind}.{}", commands::file_extension(plan.platform));
             file(&suffix, TEXT, text)
         }
         _ => {
-            let drawing = chart(kind, plan, assessment, answers)?;
+            let drawing = standalone_chart(kind, plan, assessment, answers)?;
             file(&chart_suffix, "image/svg+xml", svg(&drawing, &title(plan)))
         }
     })
@@ -209,22 +215,26 @@ pub fn plan_file(plan: &Plan) -> Exported {
     }
 }
 
-/// Why the plan's platform has no export of this kind, if that is so. It needs no analysis.
+/// Explains why the plan's platform has no export of this kind, or returns `None` if it has one.
+/// Needs no analysis.
 pub fn unsupported(plan: &Plan, kind: &str) -> Option<&'static str> {
-    commands::preferences::obstacle(plan).filter(|_| kind == "restart-preferences")
+    commands::preferences::unsupported_reason(plan).filter(|_| kind == "restart-preferences")
 }
 
-/// Explains why there is no file of a kind.
+/// Explains why [`exported`] returns `None` for this kind.
 pub fn why_none(plan: &Plan, kind: &str, effort: Effort) -> String {
     if let Some(reason) = unsupported(plan, kind) {
         return reason.to_owned();
     }
     let analysis = Analysis::new(plan, effort);
-    let analysis = settled(&analysis, kind);
+    let analysis = refined_analysis(&analysis, kind);
     let Some(answers) = analysis.answers() else {
         return "The plan has errors. Run “headroom assess” to list them.".to_owned();
     };
-    let why = match (kind, proof::refutation(answers).map(|why| why.reason)) {
+    let explanation = match (
+        kind,
+        proof::refutation(answers).map(|explanation| explanation.reason),
+    ) {
         ("formula" | "proof", None) => {
             "No number of failures was proved infeasible, so there is nothing to prove."
         }
@@ -239,16 +249,17 @@ pub fn why_none(plan: &Plan, kind: &str, effort: Effort) -> String {
         ("outage", _) => "No VM restarts after the worst failure.",
         _ => "The plan has no results of this kind.",
     };
-    format!("The “{kind}” export is not available. {why}")
+    format!("The “{kind}” export is not available. {explanation}")
 }
 
-/// The analysis on which an export of this kind is based.
-fn settled<'a>(analysis: &'a Analysis, kind: &str) -> Analysis<'a> {
+/// Refines the analysis to match the web app's final results. Failure sets are counted only for the
+/// kinds that show them.
+fn refined_analysis<'a>(analysis: &'a Analysis, kind: &str) -> Analysis<'a> {
     analysis.settled(matches!(kind, "report" | "levels"))
 }
 
-/// The rows of the proposed placement.
-fn placed(answers: &Answers) -> Option<Vec<PlacementRow>> {
+/// The rows of the proposed placement, or `None` if no placement was found.
+fn placement_rows(answers: &Answers) -> Option<Vec<PlacementRow>> {
     match &answers.planned {
         Answer::Placed(planned) => Some(placement::table(
             answers,
@@ -259,24 +270,31 @@ fn placed(answers: &Answers) -> Option<Vec<PlacementRow>> {
     }
 }
 
-/// Every move of the maintenance window.
-fn schedule(analysis: &Analysis) -> Option<String> {
-    let (answers, night) = (analysis.answers()?, analysis.patch_night()?);
+/// Renders every move of the rolling update as CSV, and marks migrations that may time out.
+fn update_schedule_csv(analysis: &Analysis) -> Option<String> {
+    let (answers, update) = (analysis.answers()?, analysis.rolling_update()?);
     let cluster = &answers.cluster;
     let may_time_out = timeout::step_check(analysis.plan(), cluster, &answers.migration);
-    let rows = operations::rows(cluster, &night.schedule).zip(&night.schedule.steps);
+    let rows = operations::rows(cluster, &update.schedule).zip(&update.schedule.steps);
     let rows = rows.map(|(mut row, step)| {
         if may_time_out(step) {
-            let [_wave, _vm, _from, _to, how, ..] = &mut row;
-            *how += " (may time out)";
+            let [_wave, _vm, _from, _to, method, ..] = &mut row;
+            *method += " (may time out)";
         }
         row
     });
-    Some(schedule_csv(operations::stops(cluster, night).chain(rows)))
+    Some(schedule_csv(
+        operations::cluster_stop_rows(cluster, update).chain(rows),
+    ))
 }
 
-/// A chart that belongs to no topic.
-fn chart(kind: &str, plan: &Plan, assessment: &Assessment, answers: &Answers) -> Option<Drawing> {
+/// Draws a chart that is not in [`TOPIC_CHARTS`].
+fn standalone_chart(
+    kind: &str,
+    plan: &Plan,
+    assessment: &Assessment,
+    answers: &Answers,
+) -> Option<Drawing> {
     match kind {
         "hosts" => {
             let (policy, placement) = (&assessment.policy, answers.assumed_placement());
@@ -285,9 +303,9 @@ fn chart(kind: &str, plan: &Plan, assessment: &Assessment, answers: &Answers) ->
         "levels" => Some(levels::drawing(answers, &answers.levels)),
         "pairs" => {
             let is_small = plan.host_count() <= pairs::MAX_HOSTS;
-            is_small.then(|| pairs::Matrix::of(answers, &|_| true).drawing())
+            is_small.then(|| pairs::Matrix::from_answers(answers, &|_| true).drawing())
         }
-        "times" => migration::picture(plan, &answers.migration),
+        "times" => migration::downtime_chart(plan, &answers.migration),
         _ => {
             let workload = migration::typical_workload(plan);
             let curves = curves(plan, workload, &answers.migration)?;
@@ -297,21 +315,21 @@ fn chart(kind: &str, plan: &Plan, assessment: &Assessment, answers: &Answers) ->
 }
 
 /// The chart at this index in a section. Its caption defaults to the section's headline.
-fn picture(answer: TextSection, number: usize) -> Option<Drawing> {
-    let charts = answer.blocks.into_iter().filter_map(|block| match block {
+fn nth_chart(section: TextSection, index: usize) -> Option<Drawing> {
+    let charts = section.blocks.into_iter().filter_map(|block| match block {
         Block::Picture(drawing) => Some(drawing),
         _ => None,
     });
-    let mut drawing = charts.into_iter().nth(number)?;
+    let mut drawing = charts.into_iter().nth(index)?;
     if drawing.caption.is_empty() {
-        drawing.caption = answer.headline;
+        drawing.caption = section.headline;
     }
     Some(drawing)
 }
 
-/// A file name made of a plan's name: letters, digits and `-`.
-fn file_name(plan: &str, suffix: &str) -> String {
-    let words: String = plan
+/// Builds a file name from the first words of the plan's name, in lowercase and joined by `-`.
+fn file_name(plan_name: &str, suffix: &str) -> String {
+    let words: String = plan_name
         .chars()
         .map(|c| if c.is_alphanumeric() { c } else { ' ' })
         .collect();

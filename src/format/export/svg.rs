@@ -2,165 +2,179 @@
 //! converts it to PNG.
 
 use super::writer::Writer;
-use crate::chart::drawing::{Drawing, GAP, LEAST, Mark, Row, Shape, Tone, path};
-use crate::chart::{FULL, at};
+use crate::chart::drawing::{Drawing, MIN_WIDTH, Mark, ROW_GAP, Row, Shape, Tone, path};
+use crate::chart::{AXIS_LENGTH, format_position};
 
 const WIDTH: f64 = 960.0;
 const MARGIN: f64 = 24.0;
-/// The width of the value at the end of a row.
-const FIGURE: f64 = 160.0;
+/// The width reserved for the value at the end of a row.
+const VALUE_WIDTH: f64 = 160.0;
 /// The height of a line of text.
-const LINE: f64 = 18.0;
+const LINE_HEIGHT: f64 = 18.0;
 /// The height of a note below a row.
-const NOTE: f64 = 16.0;
-/// How wide a character may be.
-const LETTER: f64 = 6.5;
-const INK: &str = "#1b1e24";
-const SOFT: &str = "#555b66";
+const NOTE_HEIGHT: f64 = 16.0;
+/// The assumed width of a character, for estimating the width of text.
+const CHAR_WIDTH: f64 = 6.5;
+const TEXT_COLOR: &str = "#1b1e24";
+const MUTED_COLOR: &str = "#555b66";
 
-/// The start and total width of the marks. Labels get the width of the longest, up to a limit.
+/// The horizontal extent of the marks, in pixels. The row labels to its left get the width of the
+/// longest label, up to a limit.
 #[derive(Clone, Copy)]
-struct Across {
+struct PlotArea {
     left: f64,
     width: f64,
 }
 
-impl Across {
-    fn of(drawing: &Drawing) -> Across {
-        let names = drawing.rows.iter().map(|row| row.name.chars().count());
-        let longest = names.max().unwrap_or(0) as f64 * LETTER;
-        let left = MARGIN + longest.clamp(72.0, 300.0) + 12.0;
-        Across {
+impl PlotArea {
+    fn for_drawing(drawing: &Drawing) -> PlotArea {
+        let label_lengths = drawing.rows.iter().map(|row| row.name.chars().count());
+        let label_width = label_lengths.max().unwrap_or(0) as f64 * CHAR_WIDTH;
+        let left = MARGIN + label_width.clamp(72.0, 300.0) + 12.0;
+        PlotArea {
             left,
-            width: WIDTH - FIGURE - left,
+            width: WIDTH - VALUE_WIDTH - left,
         }
     }
 
-    fn at(self, x: f64) -> f64 {
-        self.left + x / FULL * self.width
+    /// Converts a position on the chart's axis to a pixel coordinate.
+    fn pixel_x(self, x: f64) -> f64 {
+        self.left + x / AXIS_LENGTH * self.width
     }
 }
 
-/// The SVG file of a chart. `of` names its subject.
-pub(crate) fn svg(drawing: &Drawing, of: &str) -> String {
-    let across = Across::of(drawing);
-    let title = format!("{} – {of}", drawing.title);
-    // The title has larger letters.
-    let heads = lines(&title, 106);
-    let caption = lines(&drawing.caption, ((WIDTH - 2.0 * MARGIN) / LETTER) as usize);
-    let legend = Legend::of(&drawing.legend, across);
-    let first = MARGIN + LINE * (heads.len() + caption.len()) as f64 + 24.0;
-    let below = first + drawing.rows.iter().map(height).sum::<f64>() + 8.0;
-    let (width, height_of_all) = (at(WIDTH), at(below + legend.height() + MARGIN));
-    let size = format!("0 0 {width} {height_of_all}");
+/// Renders a chart as an SVG document. `subject` is appended to its title.
+pub(crate) fn svg(drawing: &Drawing, subject: &str) -> String {
+    let plot = PlotArea::for_drawing(drawing);
+    let title = format!("{} – {subject}", drawing.title);
+    // The title has a larger font, so fewer characters fit on a line.
+    let title_lines = wrap(&title, 106);
+    let caption = wrap(
+        &drawing.caption,
+        ((WIDTH - 2.0 * MARGIN) / CHAR_WIDTH) as usize,
+    );
+    let legend = Legend::new(&drawing.legend, plot);
+    let rows_top = MARGIN + LINE_HEIGHT * (title_lines.len() + caption.len()) as f64 + 24.0;
+    let legend_top = rows_top + drawing.rows.iter().map(row_height).sum::<f64>() + 8.0;
+    let (width, total_height) = (
+        format_position(WIDTH),
+        format_position(legend_top + legend.height() + MARGIN),
+    );
+    let view_box = format!("0 0 {width} {total_height}");
     let mut out = Writer::default();
-    let picture = [
+    let attributes = [
         ("xmlns", "http://www.w3.org/2000/svg"),
         ("width", &*width),
-        ("height", &height_of_all),
-        ("viewBox", &size),
+        ("height", &total_height),
+        ("viewBox", &view_box),
         ("font-family", "system-ui, sans-serif"),
         ("font-size", "12"),
         ("role", "img"),
     ];
-    out.open("svg", &picture);
-    out.element("title", &[], &letters(&title));
-    out.element("desc", &[], &letters(&drawing.caption));
-    hatches(&mut out);
-    let paper = [
+    out.open("svg", &attributes);
+    out.element("title", &[], &sanitize(&title));
+    out.element("desc", &[], &sanitize(&drawing.caption));
+    write_hatch_patterns(&mut out);
+    let background = [
         ("width", &*width),
-        ("height", &height_of_all),
+        ("height", &total_height),
         ("fill", "#ffffff"),
     ];
-    out.element("rect", &paper, "");
+    out.element("rect", &background, "");
     let mut y = MARGIN;
     out.open("g", &[("font-size", "15"), ("font-weight", "600")]);
-    for line in heads {
-        y += LINE;
-        text(&mut out, (MARGIN, y - 4.0), "start", INK, &line);
+    for line in title_lines {
+        y += LINE_HEIGHT;
+        draw_text(&mut out, (MARGIN, y - 4.0), "start", TEXT_COLOR, &line);
     }
     out.close("g");
     for line in caption {
-        y += LINE;
-        text(&mut out, (MARGIN, y), "start", SOFT, &line);
+        y += LINE_HEIGHT;
+        draw_text(&mut out, (MARGIN, y), "start", MUTED_COLOR, &line);
     }
-    let mut top = first;
-    for shown in &drawing.rows {
-        row(&mut out, shown, across, top);
-        top += height(shown);
+    let mut top = rows_top;
+    for chart_row in &drawing.rows {
+        draw_row(&mut out, chart_row, plot, top);
+        top += row_height(chart_row);
     }
-    legend.draw(&mut out, below);
+    legend.draw(&mut out, legend_top);
     out.close("svg");
     out.finish() + "\n"
 }
 
-/// The patterns of hatched areas, each under the name of its tone.
-fn hatches(out: &mut Writer) {
-    const SIDE: &str = "6";
+/// Defines the fill patterns of hatched areas. Each pattern's id is the name of its tone.
+fn write_hatch_patterns(out: &mut Writer) {
+    const TILE_SIZE: &str = "6";
     out.open("defs", &[]);
     for (tone, lines) in Tone::HATCHES {
-        let (name, colour) = tone.style();
+        let (name, color) = tone.style();
         let pattern = [
             ("id", name),
-            ("width", SIDE),
-            ("height", SIDE),
+            ("width", TILE_SIZE),
+            ("height", TILE_SIZE),
             ("patternUnits", "userSpaceOnUse"),
         ];
         out.open("pattern", &pattern);
-        let ground = [("width", SIDE), ("height", SIDE), ("fill", colour)];
-        out.element("rect", &ground, "");
+        let background = [("width", TILE_SIZE), ("height", TILE_SIZE), ("fill", color)];
+        out.element("rect", &background, "");
         // Faint enough to keep a bar's label readable.
-        let (ink, opacity) = match tone {
-            Tone::Kept => (SOFT, "0.6"),
+        let (stroke, opacity) = match tone {
+            Tone::Kept => (MUTED_COLOR, "0.6"),
             _ => ("#ffffff", "0.35"),
         };
-        let lines = [
+        let attributes = [
             ("d", lines),
             ("fill", "none"),
-            ("stroke", ink),
+            ("stroke", stroke),
             ("stroke-opacity", opacity),
         ];
-        out.element("path", &lines, "");
+        out.element("path", &attributes, "");
         out.close("pattern");
     }
     out.close("defs");
 }
 
 /// The fill for a tone, which is a color or a pattern.
-fn filling(tone: Tone) -> String {
-    let (name, colour) = tone.style();
+fn fill(tone: Tone) -> String {
+    let (name, color) = tone.style();
     if Tone::HATCHES.iter().any(|(hatched, _)| *hatched == tone) {
         format!("url(#{name})")
     } else {
-        colour.to_owned()
+        color.to_owned()
     }
 }
 
-fn height(row: &Row) -> f64 {
-    let note = if row.note.is_empty() { 0.0 } else { NOTE };
-    row.height + note + GAP
+fn row_height(row: &Row) -> f64 {
+    let note = if row.note.is_empty() {
+        0.0
+    } else {
+        NOTE_HEIGHT
+    };
+    row.height + note + ROW_GAP
 }
 
-fn row(out: &mut Writer, row: &Row, across: Across, top: f64) {
-    let (left, right) = (across.left, across.at(FULL));
-    let name = short(&row.name, ((left - 12.0 - MARGIN) / LETTER) as usize);
+/// Draws a row's label, value, note and marks, with its upper edge at `top`.
+fn draw_row(out: &mut Writer, row: &Row, plot: PlotArea, top: f64) {
+    let (left, right) = (plot.left, plot.pixel_x(AXIS_LENGTH));
+    let name = truncate(&row.name, ((left - 12.0 - MARGIN) / CHAR_WIDTH) as usize);
     // Centered in a bar or cell, and at the top of taller shapes.
-    let line = top + row.height.min(20.0) / 2.0 + 4.0;
-    text(out, (left - 12.0, line), "end", INK, &name);
-    let figure = short(&row.figure, 22);
-    text(out, (right + 12.0, line), "start", SOFT, &figure);
-    let note = short(&row.note, 100);
-    let below = top + row.height + NOTE - 2.0;
-    text(out, (left, below), "start", SOFT, &note);
-    for shown in &row.marks {
-        mark(out, row, shown, across, top);
+    let baseline = top + row.height.min(20.0) / 2.0 + 4.0;
+    draw_text(out, (left - 12.0, baseline), "end", TEXT_COLOR, &name);
+    let value = truncate(&row.figure, 22);
+    draw_text(out, (right + 12.0, baseline), "start", MUTED_COLOR, &value);
+    let note = truncate(&row.note, 100);
+    let note_baseline = top + row.height + NOTE_HEIGHT - 2.0;
+    draw_text(out, (left, note_baseline), "start", MUTED_COLOR, &note);
+    for row_mark in &row.marks {
+        draw_mark(out, row, row_mark, plot, top);
     }
 }
 
-fn mark(out: &mut Writer, row: &Row, mark: &Mark, across: Across, top: f64) {
-    let place = |x: f64, y: f64| (across.at(x), top + y);
-    let (_, colour) = mark.tone.style();
-    let says = row.says(mark).unwrap_or_default();
+/// Draws one mark of the row whose upper edge is at `top`.
+fn draw_mark(out: &mut Writer, row: &Row, mark: &Mark, plot: PlotArea, top: f64) {
+    let to_pixels = |x: f64, y: f64| (plot.pixel_x(x), top + y);
+    let (_, color) = mark.tone.style();
+    let tooltip = row.tooltip(mark).unwrap_or_default();
     match &mark.shape {
         Shape::Area {
             x,
@@ -168,147 +182,152 @@ fn mark(out: &mut Writer, row: &Row, mark: &Mark, across: Across, top: f64) {
             y,
             height,
         } => {
-            let size = (width.max(LEAST) / FULL * across.width, *height);
-            rectangle(out, place(*x, *y), size, mark.tone, &says);
+            let size = (width.max(MIN_WIDTH) / AXIS_LENGTH * plot.width, *height);
+            draw_rectangle(out, to_pixels(*x, *y), size, mark.tone, &tooltip);
         }
         Shape::Lines(lines) => {
-            let path = path(lines, place);
-            let line = [
+            let path = path(lines, to_pixels);
+            let attributes = [
                 ("d", &*path),
                 ("fill", "none"),
-                ("stroke", colour),
+                ("stroke", color),
                 ("stroke-width", mark.tone.thickness()),
             ];
-            out.element("path", &line, "");
+            out.element("path", &attributes, "");
         }
         Shape::Dot(x, y) => {
-            let (x, y) = place(*x, *y);
+            let (x, y) = to_pixels(*x, *y);
             let dot = [
-                ("cx", &*at(x)),
-                ("cy", &at(y)),
+                ("cx", &*format_position(x)),
+                ("cy", &format_position(y)),
                 ("r", "3.5"),
-                ("fill", colour),
+                ("fill", color),
             ];
-            telling(out, "circle", &dot, &says);
+            draw_with_tooltip(out, "circle", &dot, &tooltip);
         }
         Shape::Text {
             x,
             y,
-            aside,
-            text: words,
+            aside: offset,
+            text,
         } => {
-            let (x, y) = place(*x, *y);
-            text(out, (x + aside, y), Shape::anchor(*aside), colour, words);
+            let (x, y) = to_pixels(*x, *y);
+            draw_text(out, (x + offset, y), Shape::anchor(*offset), color, text);
         }
     }
 }
 
 /// The legend, wrapped to as many lines as it needs.
 struct Legend<'a> {
-    /// Each with its left edge and its line.
-    meanings: Vec<(f64, usize, &'a (Tone, String))>,
+    /// Each entry as `(left edge, line index, (tone, label))`.
+    entries: Vec<(f64, usize, &'a (Tone, String))>,
 }
 
 impl Legend<'_> {
-    fn of(legend: &[(Tone, String)], across: Across) -> Legend<'_> {
-        let (mut x, mut line) = (across.left, 0);
-        let meanings = legend.iter().map(|meaning| {
-            let width = 44.0 + LETTER * meaning.1.chars().count() as f64;
-            if x + width > WIDTH && x > across.left {
-                (x, line) = (across.left, line + 1);
+    fn new(legend: &[(Tone, String)], plot: PlotArea) -> Legend<'_> {
+        let (mut x, mut line) = (plot.left, 0);
+        let entries = legend.iter().map(|entry| {
+            let width = 44.0 + CHAR_WIDTH * entry.1.chars().count() as f64;
+            if x + width > WIDTH && x > plot.left {
+                (x, line) = (plot.left, line + 1);
             }
-            let place = (x, line, meaning);
+            let positioned = (x, line, entry);
             x += width;
-            place
+            positioned
         });
         Legend {
-            meanings: meanings.collect(),
+            entries: entries.collect(),
         }
     }
 
     fn height(&self) -> f64 {
-        self.meanings
+        self.entries
             .last()
-            .map_or(0.0, |(_, line, _)| (line + 1) as f64 * LINE)
+            .map_or(0.0, |(_, line, _)| (line + 1) as f64 * LINE_HEIGHT)
     }
 
     fn draw(&self, out: &mut Writer, top: f64) {
-        for (x, line, (tone, meaning)) in &self.meanings {
-            let y = top + *line as f64 * LINE;
-            rectangle(out, (*x, y), (14.0, 12.0), *tone, "");
-            text(out, (x + 20.0, y + 11.0), "start", SOFT, meaning);
+        for (x, line, (tone, label)) in &self.entries {
+            let y = top + *line as f64 * LINE_HEIGHT;
+            draw_rectangle(out, (*x, y), (14.0, 12.0), *tone, "");
+            draw_text(out, (x + 20.0, y + 11.0), "start", MUTED_COLOR, label);
         }
     }
 }
 
-fn rectangle(
+fn draw_rectangle(
     out: &mut Writer,
     (x, y): (f64, f64),
     (width, height): (f64, f64),
     tone: Tone,
-    says: &str,
+    tooltip: &str,
 ) {
-    let place = [
-        ("x", &*at(x)),
-        ("y", &at(y)),
-        ("width", &at(width)),
-        ("height", &at(height)),
-        ("fill", &filling(tone)),
+    let attributes = [
+        ("x", &*format_position(x)),
+        ("y", &format_position(y)),
+        ("width", &format_position(width)),
+        ("height", &format_position(height)),
+        ("fill", &fill(tone)),
     ];
-    telling(out, "rect", &place, says);
+    draw_with_tooltip(out, "rect", &attributes, tooltip);
 }
 
-/// An element with a tooltip.
-fn telling(out: &mut Writer, tag: &'static str, attributes: &[(&str, &str)], says: &str) {
+/// Writes an element, with a tooltip unless that is empty.
+fn draw_with_tooltip(
+    out: &mut Writer,
+    tag: &'static str,
+    attributes: &[(&str, &str)],
+    tooltip: &str,
+) {
     out.open(tag, attributes);
-    if !says.is_empty() {
-        out.element("title", &[], &letters(says));
+    if !tooltip.is_empty() {
+        out.element("title", &[], &sanitize(tooltip));
     }
     out.close(tag);
 }
 
-/// A text element, unless the text is empty.
-fn text(out: &mut Writer, (x, y): (f64, f64), anchor: &str, colour: &str, words: &str) {
-    if !words.is_empty() {
-        let (x, y) = (at(x), at(y));
-        let place = [
+/// Writes a text element, unless the text is empty.
+fn draw_text(out: &mut Writer, (x, y): (f64, f64), anchor: &str, color: &str, text: &str) {
+    if !text.is_empty() {
+        let (x, y) = (format_position(x), format_position(y));
+        let attributes = [
             ("x", &*x),
             ("y", &y),
             ("text-anchor", anchor),
-            ("fill", colour),
+            ("fill", color),
         ];
-        out.element("text", &place, &letters(words));
+        out.element("text", &attributes, &sanitize(text));
     }
 }
 
-/// Removes the characters that XML forbids.
-fn letters(text: &str) -> String {
-    let is_foreign = |c: char| c.is_control() || matches!(c, '\u{fffe}' | '\u{ffff}');
+/// Replaces control characters and others that XML forbids with U+FFFD.
+fn sanitize(text: &str) -> String {
+    let is_forbidden = |c: char| c.is_control() || matches!(c, '\u{fffe}' | '\u{ffff}');
     text.chars()
-        .map(|c| if is_foreign(c) { '\u{fffd}' } else { c })
+        .map(|c| if is_forbidden(c) { '\u{fffd}' } else { c })
         .collect()
 }
 
-/// Wraps a text to lines of at most `most` characters, without breaking words.
-fn lines(text: &str, most: usize) -> Vec<String> {
+/// Wraps text at whitespace to lines of at most `max_chars` characters. Longer words are truncated.
+fn wrap(text: &str, max_chars: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
         match lines.last_mut() {
-            Some(line) if line.chars().count() + word.chars().count() < most => {
+            Some(line) if line.chars().count() + word.chars().count() < max_chars => {
                 line.push(' ');
                 *line += word;
             }
-            _ => lines.push(short(word, most)),
+            _ => lines.push(truncate(word, max_chars)),
         }
     }
     lines
 }
 
-/// A text, cut to at most `most` characters.
-fn short(text: &str, most: usize) -> String {
-    if text.chars().count() <= most {
+/// Truncates text to at most `max_chars` characters, including an ellipsis.
+fn truncate(text: &str, max_chars: usize) -> String {
+    if text.chars().count() <= max_chars {
         return text.to_owned();
     }
-    let kept = text.chars().take(most.saturating_sub(1));
-    kept.chain(['…']).collect()
+    let prefix = text.chars().take(max_chars.saturating_sub(1));
+    prefix.chain(['…']).collect()
 }

@@ -1,13 +1,13 @@
 //! Writes XML elements, and escapes all text and attribute values.
 
-/// Collects elements.
+/// Builds an XML string.
 #[derive(Default)]
 pub(crate) struct Writer {
     out: String,
 }
 
 impl Writer {
-    /// Begins an element; attributes without a value are left out.
+    /// Writes a start tag. Attributes with an empty value are omitted.
     pub(crate) fn open(&mut self, tag: &'static str, attributes: &[(&str, &str)]) {
         self.out.push('<');
         self.out += tag;
@@ -21,24 +21,24 @@ impl Writer {
         self.out.push('>');
     }
 
-    /// Ends an element.
+    /// Writes an end tag.
     pub(crate) fn close(&mut self, tag: &'static str) {
         self.out += "</";
         self.out += tag;
         self.out.push('>');
     }
 
-    /// An element with nothing but text in it.
+    /// Writes an element that contains only text.
     pub(crate) fn element(&mut self, tag: &'static str, attributes: &[(&str, &str)], text: &str) {
         self.open(tag, attributes);
         self.text(text);
         self.close(tag);
     }
 
-    /// A text that is shown as it is.
+    /// Writes escaped text.
     pub(crate) fn text(&mut self, text: &str) {
-        for letter in text.chars() {
-            match letter {
+        for character in text.chars() {
+            match character {
                 '<' => self.out += "&lt;",
                 '>' => self.out += "&gt;",
                 '&' => self.out += "&amp;",
@@ -63,11 +63,14 @@ mod tests {
     use super::Writer;
 
     #[test]
-    fn texts_and_values_are_never_read_as_elements() {
+    fn escapes_text_and_attribute_values() {
         let mut out = Writer::default();
         let text = "<b>\"&\"</b>'";
         out.element("p", &[("title", text), ("class", "")], text);
-        let shown = "&lt;b&gt;&quot;&amp;&quot;&lt;/b&gt;'";
-        assert_eq!(out.finish(), format!("<p title=\"{shown}\">{shown}</p>"));
+        let escaped = "&lt;b&gt;&quot;&amp;&quot;&lt;/b&gt;'";
+        assert_eq!(
+            out.finish(),
+            format!("<p title=\"{escaped}\">{escaped}</p>")
+        );
     }
 }

@@ -8,7 +8,7 @@ use super::change::ClusterChange;
 use super::number::Number;
 use super::placement::VmSize;
 use super::reason::Impossible;
-use crate::advice::{self, At, SmallestHost as Smallest};
+use crate::advice::{self, BracketEnd, SmallestHost as Smallest};
 use crate::analysis::Analysis;
 use crate::model::{Plan, ProbeVm};
 use crate::placement::Answer;
@@ -200,59 +200,64 @@ pub struct Month {
 
 impl Advice {
     /// The advice for a plan. It is empty if the plan has errors.
-    pub fn of(plan: &Plan, effort: Effort) -> Advice {
+    pub fn from_plan(plan: &Plan, effort: Effort) -> Advice {
         Advice::new(&Analysis::new(plan, effort))
     }
 
     pub(super) fn new(analysis: &Analysis) -> Advice {
-        let next = analysis.next_actions(&mut |_| {});
-        let actions = next.iter().flat_map(|next| &next.actions);
+        let fixes = analysis.next_actions(&mut |_| {});
+        let actions = fixes.iter().flat_map(|fixes| &fixes.actions);
         let actions = actions.map(|action| RecommendedAction {
             steps: action_sentences(action),
             status: action.then.summary.status.key(),
             headline: action.then.summary.headline.clone(),
             changes: ClusterChange::list(&action.changes),
-            optional: next.is_some_and(|next| action.is_optional(&next.now)),
+            optional: fixes.is_some_and(|fixes| action.is_optional(&fixes.now)),
         });
-        let power_off = analysis.hosts_off().and_then(|off| {
-            let summary = off.then.as_ref()?.1.summary();
+        let power_off = analysis.hosts_off().and_then(|power_off| {
+            let summary = power_off.then.as_ref()?.1.summary();
             Some(RecommendedAction {
                 steps: vec![describe(analysis, "off")?.headline],
                 status: summary.status.key(),
                 headline: summary.headline,
-                changes: ClusterChange::list(&off.changes),
+                changes: ClusterChange::list(&power_off.changes),
                 optional: true,
             })
         });
         Advice {
             power_off,
             actions: actions.collect(),
-            hosts_to_buy: analysis.hosts_to_buy().iter().map(HostsToBuy::of).collect(),
-            frontier: analysis.frontier().map(Frontier::of),
-            growth: analysis.growth().map(Growth::of),
+            hosts_to_buy: analysis
+                .hosts_to_buy()
+                .iter()
+                .map(HostsToBuy::new)
+                .collect(),
+            frontier: analysis.frontier().map(Frontier::new),
+            growth: analysis.growth().map(Growth::new),
             answers: describe_all(analysis)
                 .into_iter()
-                .map(Answered::of)
+                .map(Answered::new)
                 .collect(),
         }
     }
 }
 
 impl Answered {
-    fn of((topic, title, text): (&'static str, &'static str, TextSection)) -> Answered {
-        let mut answered = Answered {
+    fn new((topic, title, text): (&'static str, &'static str, TextSection)) -> Answered {
+        let mut section = Answered {
             topic,
             title,
             headline: text.headline,
             notes: Vec::new(),
             tables: Vec::new(),
         };
-        answered.add(text.blocks);
-        answered
+        section.add_blocks(text.blocks);
+        section
     }
 
-    /// Charts are omitted, because tables have the same data.
-    fn add(&mut self, blocks: Vec<Block>) {
+    /// Collects the notes and tables, including nested ones. Charts are omitted, because tables
+    /// have the same data.
+    fn add_blocks(&mut self, blocks: Vec<Block>) {
         for block in blocks {
             match block {
                 Block::Note(note) => self.notes.push(note),
@@ -261,42 +266,44 @@ impl Answered {
                     caption: table.caption,
                     heads: table.heads,
                 }),
-                Block::Details(details) => self.add(details.blocks),
+                Block::Details(details) => self.add_blocks(details.blocks),
                 Block::Picture(_) => {}
             }
         }
     }
 }
 
-fn number(at: &Option<At>) -> Option<u32> {
-    at.as_ref().map(|at| at.number)
+/// The value at one end of a bisection's bracket, such as a host count or a month.
+fn bound_value(bound: &Option<BracketEnd>) -> Option<u32> {
+    bound.as_ref().map(|bound| bound.number)
 }
 
-/// The proof of a bound.
-fn reason(at: &Option<At>) -> Option<Impossible> {
-    let tried = &at.as_ref()?.tried;
-    match &tried.answer {
-        Answer::Impossible(refutation) => Some(Impossible::of(&tried.cluster, refutation)),
+/// The proof that the VMs do not fit at this bound, if there is one.
+fn infeasibility_proof(bound: &Option<BracketEnd>) -> Option<Impossible> {
+    let trial = &bound.as_ref()?.tried;
+    match &trial.answer {
+        Answer::Impossible(refutation) => Some(Impossible::new(&trial.cluster, refutation)),
         Answer::Placed(_) | Answer::Undecided => None,
     }
 }
 
-/// Whether the insufficient number of hosts has enough capacity.
-fn lacks_votes(at: &Option<At>) -> bool {
-    let tried = at.as_ref().map(|at| &at.tried);
-    tried.is_some_and(|tried| {
-        matches!(tried.answer, Answer::Placed(_)) && tried.standing().cause() == Some(Cause::Votes)
+/// Whether the VMs fit at this bound, but the cluster lacks quorum.
+fn loses_quorum(bound: &Option<BracketEnd>) -> bool {
+    let trial = bound.as_ref().map(|bound| &bound.tried);
+    trial.is_some_and(|trial| {
+        matches!(trial.answer, Answer::Placed(_)) && trial.health().cause() == Some(Cause::Votes)
     })
 }
 
-fn domains(at: &Option<At>) -> Vec<HostsForDomain> {
-    let domains = at.as_ref().map_or(&[][..], |at| &at.tried.domains);
-    let some = domains.iter().filter(|(_, hosts)| *hosts > 0);
-    let each = some.map(|(name, hosts)| HostsForDomain {
+/// The number of hosts that each fault domain gains at this bound.
+fn hosts_by_domain(bound: &Option<BracketEnd>) -> Vec<HostsForDomain> {
+    let domains = bound.as_ref().map_or(&[][..], |bound| &bound.tried.domains);
+    let nonempty = domains.iter().filter(|(_, hosts)| *hosts > 0);
+    let entries = nonempty.map(|(name, hosts)| HostsForDomain {
         fault_domain: name.clone(),
         hosts: *hosts,
     });
-    each.collect()
+    entries.collect()
 }
 
 fn vm_size(size: ProbeVm) -> VmSize {
@@ -307,46 +314,55 @@ fn vm_size(size: ProbeVm) -> VmSize {
 }
 
 impl HostsToBuy {
-    /// What a plan needs that has no host in service.
+    /// The hosts to buy for a plan that has no host in service.
     pub(super) fn needed(analysis: &Analysis) -> Vec<HostsToBuy> {
-        analysis.hosts_needed().iter().map(HostsToBuy::of).collect()
+        analysis
+            .hosts_needed()
+            .iter()
+            .map(HostsToBuy::new)
+            .collect()
     }
 
-    fn of(bought: &advice::Purchases) -> HostsToBuy {
-        let classes = bought.classes.iter().map(|class| HostsOfClass {
+    fn new(purchases: &advice::Purchases) -> HostsToBuy {
+        // `above` is the smallest host count found sufficient, and `below` the largest found
+        // insufficient.
+        let classes = purchases.classes.iter().map(|class| HostsOfClass {
             memory_mib: Number::mib(class.like.memory),
             cores: class.like.cores,
-            enough: number(&class.hosts.above),
-            for_fault_domains: domains(&class.hosts.above),
-            too_few: number(&class.hosts.below),
-            reason: reason(&class.hosts.below),
-            lacks_votes: lacks_votes(&class.hosts.below),
+            enough: bound_value(&class.hosts.above),
+            for_fault_domains: hosts_by_domain(&class.hosts.above),
+            too_few: bound_value(&class.hosts.below),
+            reason: infeasibility_proof(&class.hosts.below),
+            lacks_votes: loses_quorum(&class.hosts.below),
         });
         HostsToBuy {
-            failures: bought.failures,
-            verdict: match bought.now.answer {
+            failures: purchases.failures,
+            verdict: match purchases.now.answer {
                 // Capacity is sufficient, but storage or another check is not.
-                Answer::Placed(_) if !bought.holds_now() => "impossible",
+                Answer::Placed(_) if !purchases.needs_no_purchase() => "impossible",
                 Answer::Placed(_) => "possible",
                 Answer::Impossible(_) => "impossible",
                 Answer::Undecided => "undecided",
             },
             classes: classes.collect(),
-            cheapest: bought.cheapest.as_ref().map(CheapestHosts::of),
-            other_classes: Number::count(bought.other_classes as u64),
-            smallest_host: bought.smallest.as_ref().map(SmallestHost::of),
-            status: bought.outcome.as_ref().map(|one| one.summary.status.key()),
+            cheapest: purchases.cheapest.as_ref().map(CheapestHosts::new),
+            other_classes: Number::count(purchases.other_classes as u64),
+            smallest_host: purchases.smallest.as_ref().map(SmallestHost::new),
+            status: purchases
+                .outcome
+                .as_ref()
+                .map(|outcome| outcome.summary.status.key()),
         }
     }
 }
 
 impl CheapestHosts {
-    fn of(mix: &advice::Mix) -> CheapestHosts {
-        let hosts = mix.hosts.iter().map(|(like, hosts)| HostsAtPrice {
-            memory_mib: Number::mib(like.memory),
-            cores: like.cores,
+    fn new(mix: &advice::Mix) -> CheapestHosts {
+        let hosts = mix.hosts.iter().map(|(model, hosts)| HostsAtPrice {
+            memory_mib: Number::mib(model.memory),
+            cores: model.cores,
             hosts: *hosts,
-            price_each: like.price.unwrap_or_default(),
+            price_each: model.price.unwrap_or_default(),
         });
         CheapestHosts {
             price: Number::count(mix.price),
@@ -357,28 +373,30 @@ impl CheapestHosts {
 }
 
 impl SmallestHost {
-    fn of(host: &Smallest) -> SmallestHost {
-        let mib = |at: &Option<At>| Some(Number::mib(Smallest::memory(number(at)?)));
+    fn new(host: &Smallest) -> SmallestHost {
+        let mib =
+            |bound: &Option<BracketEnd>| Some(Number::mib(Smallest::memory(bound_value(bound)?)));
         SmallestHost {
             cores: host.like.cores,
             enough_mib: mib(&host.steps.above),
             too_little_mib: mib(&host.steps.below),
             no_memory_is_enough: host.is_impossible(),
-            reason: reason(&host.steps.below),
+            reason: infeasibility_proof(&host.steps.below),
         }
     }
 }
 
 impl Frontier {
-    fn of(frontier: &advice::Frontier) -> Frontier {
+    fn new(frontier: &advice::Frontier) -> Frontier {
         let points = frontier.points.iter().map(|point| {
             let limit = point.found.limit.as_ref();
-            let own = limit.filter(|_| point.found.at_most == point.at_most);
+            // The proof applies only if this point's own search produced the upper bound.
+            let binding_limit = limit.filter(|_| point.found.at_most == point.at_most);
             Point {
                 first: point.first,
                 at_least: point.at_least,
                 at_most: point.at_most,
-                reason: own.map(|limit| Impossible::of(&point.base.cluster, limit)),
+                reason: binding_limit.map(|limit| Impossible::new(&point.base.cluster, limit)),
             }
         });
         Frontier {
@@ -391,9 +409,9 @@ impl Frontier {
 }
 
 impl Growth {
-    fn of(growth: &advice::Growth) -> Growth {
-        let month = |at: &Option<At>| {
-            let month = number(at)?;
+    fn new(growth: &advice::Growth) -> Growth {
+        let month = |bound: &Option<BracketEnd>| {
+            let month = bound_value(bound)?;
             Some(Month {
                 month,
                 vms: Number::count(growth.vms_in(month)),
@@ -405,7 +423,7 @@ impl Growth {
             months_looked_at: growth.most,
             holds_until: month(&growth.months.below),
             ends_in: month(&growth.months.above),
-            reason: reason(&growth.months.above),
+            reason: infeasibility_proof(&growth.months.above),
             verified_until: growth.verified.as_ref().map(|(month, _)| Month {
                 month: *month,
                 vms: Number::count(growth.vms_in(*month)),

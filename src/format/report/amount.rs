@@ -1,4 +1,4 @@
-//! Amounts and names in a report.
+//! Converts resource amounts, and indices of hosts, groups and VMs, for the JSON report.
 
 use serde::Serialize;
 
@@ -24,10 +24,11 @@ pub enum Amount {
 }
 
 impl Amount {
-    pub(super) fn of(dimension: Dimension, amount: i64) -> Amount {
+    /// Converts an amount from the solver's units, such as KiB or thousandths of a vCPU.
+    pub(super) fn new(dimension: Dimension, amount: i64) -> Amount {
         match dimension {
             Dimension::Memory => Amount::MemoryMib(Number::mib_of_kib(amount)),
-            Dimension::Vcpus => Amount::Vcpus(Number::of_thousandths(amount)),
+            Dimension::Vcpus => Amount::Vcpus(Number::from_thousandths(amount)),
             Dimension::Megahertz => Amount::CpuReservationMhz(Number::whole(amount)),
             Dimension::Vms => Amount::Vms(Number::whole(amount)),
             Dimension::GpuParts => Amount::GpuParts(Number::whole(amount)),
@@ -36,7 +37,10 @@ impl Amount {
 }
 
 /// The names of hosts.
-pub(super) fn names(cluster: &Cluster, hosts: impl IntoIterator<Item = HostIndex>) -> Vec<String> {
+pub(super) fn host_names(
+    cluster: &Cluster,
+    hosts: impl IntoIterator<Item = HostIndex>,
+) -> Vec<String> {
     hosts
         .into_iter()
         .map(|host| cluster.host_name(host))
@@ -49,9 +53,13 @@ pub(super) fn group_name(cluster: &Cluster, group: u32) -> String {
     group.map(|group| group.name.clone()).unwrap_or_default()
 }
 
-/// A VM of a kind: among these units, or else anywhere.
-pub(super) fn example(cluster: &Cluster, kind: KindIndex, named: &[UnitIndex]) -> Option<String> {
-    unit_of_kind(cluster, kind, named)
+/// The name of a VM of this kind, taken from the `preferred` units if possible.
+pub(super) fn example_vm(
+    cluster: &Cluster,
+    kind: KindIndex,
+    preferred: &[UnitIndex],
+) -> Option<String> {
+    unit_of_kind(cluster, kind, preferred)
         .and_then(|unit| cluster.unit(unit).vms.first())
         .map(|vm| cluster.vm_name(*vm))
 }

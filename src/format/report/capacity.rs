@@ -3,14 +3,14 @@
 use serde::Serialize;
 
 use super::Options;
-use super::amount::names;
+use super::amount::host_names;
 use super::number::Number;
 use super::reason::{Reason, Shortage};
 use super::storage::Data;
-use crate::assess::variants::Count;
+use crate::assess::variants::MemoryAccounting;
 use crate::assess::{Answers, Basis};
 use crate::cluster::{Cluster, FailureUnit, Placement, UnitIndex, VmIndex};
-use crate::report::beside;
+use crate::report::describe_variant;
 use crate::report::levels::down;
 use crate::report::words::units_down;
 use crate::scheduler::{Prediction, PredictionKind};
@@ -198,8 +198,8 @@ pub struct AfterLoss {
 }
 
 impl FailoverCapacity {
-    /// The section of these answers.
-    pub fn of(answers: &Answers, options: &Options, effort: Effort) -> FailoverCapacity {
+    /// Builds the failover capacity section of the report.
+    pub fn from_answers(answers: &Answers, options: &Options, effort: Effort) -> FailoverCapacity {
         let cluster = &answers.cluster;
         let (basis, placed_by_headroom) = match answers.basis {
             Basis::Given => ("given", 0),
@@ -209,45 +209,45 @@ impl FailoverCapacity {
         FailoverCapacity {
             basis,
             placed_by_headroom,
-            placement: homes(cluster, &answers.placement),
+            placement: vm_hosts(cluster, &answers.placement),
             homeless_reason: answers.homeless_reason.as_ref().map(|reason| {
-                let homeless = units_down(cluster, &answers.placement, &[], &[]);
-                Reason::of(cluster, reason, &homeless)
+                let unplaced = units_down(cluster, &answers.placement, &[], &[]);
+                Reason::new(cluster, reason, &unplaced)
             }),
             tolerated: answers.tolerated(),
             levels: answers
                 .levels
                 .iter()
-                .map(|level| Level::of(answers, level))
+                .map(|level| Level::new(answers, level))
                 .collect(),
             counted_otherwise: answers
                 .variants
                 .iter()
                 .map(|variant| CountedOtherwise {
                     count: match variant.count {
-                        Count::Within(_) => "within-target",
-                        Count::GivingBack => "giving-back",
+                        MemoryAccounting::Within(_) => "within-target",
+                        MemoryAccounting::GivingBack => "giving-back",
                     },
                     tolerated: variant.tolerated,
-                    sentence: beside(answers, *variant),
+                    sentence: describe_variant(answers, *variant),
                 })
                 .collect(),
-            quorum: Quorum::of(answers),
-            data: Data::of(answers),
-            pools: Data::all(answers),
+            quorum: Quorum::new(answers),
+            data: Data::least_resilient(answers),
+            pools: Data::all_pools(answers),
             restart_plans: options.restart_plans.then(|| {
                 let plans = cluster.hosts_in_service().map(|host| RestartPlan {
                     failed_host: cluster.host_name(host),
-                    then: AfterLoss::of(answers, &FailureUnit::host(host), effort),
+                    then: AfterLoss::new(answers, &FailureUnit::host(host), effort),
                 });
                 plans.collect()
             }),
             domain_restart_plans: options.restart_plans.then(|| {
-                let plans = cluster.losses().filter_map(|lost| {
+                let plans = cluster.single_failures().filter_map(|failed| {
                     Some(DomainRestartPlan {
-                        failed_domain: lost.name.clone()?,
-                        hosts: names(cluster, lost.hosts.iter().copied()),
-                        then: AfterLoss::of(answers, &lost, effort),
+                        failed_domain: failed.name.clone()?,
+                        hosts: host_names(cluster, failed.hosts.iter().copied()),
+                        then: AfterLoss::new(answers, &failed, effort),
                     })
                 });
                 plans.collect()
@@ -257,15 +257,15 @@ impl FailoverCapacity {
 }
 
 impl Quorum {
-    fn of(answers: &Answers) -> Quorum {
+    fn new(answers: &Answers) -> Quorum {
         let quorum = &answers.ground.quorum;
         let votes = quorum.votes_now();
         Quorum {
             votes,
             needed: quorum.needed_now(),
-            survived_at_once: quorum.at_once(),
-            survived_one_after_another: quorum.one_after_another(),
-            survived_if_witness_elsewhere: quorum.survived_if_elsewhere(),
+            survived_at_once: quorum.tolerated_simultaneous(),
+            survived_one_after_another: quorum.tolerated_sequential(),
+            survived_if_witness_elsewhere: quorum.tolerated_with_external_witness(),
             one_survived_without_witness: quorum.survives_one_without_witness(),
             sentence: crate::report::quorum::sentence(answers),
         }
@@ -273,73 +273,77 @@ impl Quorum {
 }
 
 impl Level {
-    fn of(answers: &Answers, level: &survival::Level) -> Level {
+    fn new(answers: &Answers, level: &survival::Level) -> Level {
         Level {
             failures: level.failures,
-            verdict: word(answers.verdict(level)),
-            room: word(answers.verdict_on_room(level)),
-            votes: footing(answers.ground.after(level.failures).votes),
-            data: of_data(&answers.ground, answers.ground.after(level.failures)),
+            verdict: verdict_key(answers.verdict(level)),
+            room: verdict_key(answers.capacity_verdict(level)),
+            votes: health_key(answers.ground.after(level.failures).votes),
+            data: storage_key(&answers.ground, answers.ground.after(level.failures)),
             sets: Number::count(level.sets),
             tested: Number::count(level.tested),
             survived: Number::count(level.survived),
             failed: Number::count(level.failed),
             breaks_anti_affinity: level.breaks_soft_exclusion,
-            worst: level.worst.as_ref().map(|set| FailingSet::of(answers, set)),
+            worst: level
+                .worst
+                .as_ref()
+                .map(|set| FailingSet::new(answers, set)),
         }
     }
 }
 
 impl FailingSet {
-    fn of(answers: &Answers, set: &survival::FailingSet) -> FailingSet {
+    fn new(answers: &Answers, set: &survival::FailingSet) -> FailingSet {
         let cluster = &answers.cluster;
         let down = down(answers, set);
         // Before a failure, all VMs of a unit count. After one, only those that restart do.
         let after_a_failure = !set.hosts.is_empty();
         let left_over = vm_names(cluster, &set.left_over, after_a_failure);
         FailingSet {
-            hosts: names(cluster, set.hosts.iter().copied()),
+            hosts: host_names(cluster, set.hosts.iter().copied()),
             first_left_over: left_over.first().cloned(),
             left_over,
             left_over_memory_mib: Number::mib_of_kib(set.left_over_memory),
             shortage: set
                 .shortage
                 .as_ref()
-                .map(|shortage| Shortage::of(cluster, shortage)),
+                .map(|shortage| Shortage::new(cluster, shortage)),
             reason: set
                 .reason
                 .as_ref()
-                .map(|reason| Reason::of(cluster, reason, &down)),
+                .map(|reason| Reason::new(cluster, reason, &down)),
         }
     }
 }
 
 impl AfterLoss {
-    fn of(answers: &Answers, lost: &FailureUnit, effort: Effort) -> AfterLoss {
+    /// Evaluates the failure of one host, fault domain or site.
+    fn new(answers: &Answers, failed: &FailureUnit, effort: Effort) -> AfterLoss {
         let cluster = &answers.cluster;
         let name = |vm| cluster.vm_name(vm);
-        let home = |(vm, host)| Home {
+        let vm_host = |(vm, host)| Home {
             vm: cluster.vm_name(vm),
             host: Some(cluster.host_name(host)),
         };
-        let result = answers.tested_failures().of_unit(lost, effort);
+        let result = answers.tested_failures().evaluate_unit(failed, effort);
         let (outcome, verdict) = match result.blocker {
             Some(_) => (&result.expected, result.verdict),
             None => (&result.best_case, result.best_case.overall()),
         };
         let prediction = result.predicted;
         AfterLoss {
-            predicted: predicted(cluster, prediction.as_ref()),
+            predicted: predicted_hosts(cluster, prediction.as_ref()),
             predicted_by: prediction.map(|prediction| match prediction.kind {
                 PredictionKind::Simulated => "simulated",
                 PredictionKind::StrandingOrder => "stranding-order",
                 _ => "example",
             }),
-            verdict: word(verdict),
-            votes: footing(outcome.standing.votes),
-            data: of_data(&answers.ground, outcome.standing),
-            restarts: outcome.restarted().map(home).collect(),
-            moves: outcome.moved().map(home).collect(),
+            verdict: verdict_key(verdict),
+            votes: health_key(outcome.standing.votes),
+            data: storage_key(&answers.ground, outcome.standing),
+            restarts: outcome.restarted().map(vm_host).collect(),
+            moves: outcome.moved().map(vm_host).collect(),
             shed: outcome.shed_vms().all().map(name).collect(),
             left_over: outcome.vms(VmOutcome::FindsNoRoom).map(name).collect(),
         }
@@ -347,37 +351,38 @@ impl AfterLoss {
 }
 
 /// The restarts of a prediction in start order, then the VMs that it displaces or reboots.
-pub(super) fn predicted(cluster: &Cluster, prediction: Option<&Prediction>) -> Vec<Home> {
-    let each = prediction.into_iter();
-    let each = each.flat_map(|one| {
-        one.restarts
+pub(super) fn predicted_hosts(cluster: &Cluster, prediction: Option<&Prediction>) -> Vec<Home> {
+    let assignments = prediction.into_iter();
+    let assignments = assignments.flat_map(|prediction| {
+        prediction
+            .restarts
             .iter()
-            .chain(&one.displaced)
+            .chain(&prediction.displaced)
             .copied()
-            .chain(one.rebooted_in_place())
+            .chain(prediction.rebooted_in_place())
     });
-    each.map(|(vm, host)| Home {
-        vm: cluster.vm_name(vm),
-        host: host.map(|host| cluster.host_name(host)),
-    })
-    .collect()
-}
-
-/// Where each VM that counts runs, in the order of the plan.
-pub(super) fn homes(cluster: &Cluster, placement: &Placement) -> Vec<Home> {
-    let counted = (0..).map(VmIndex).zip(&cluster.vms);
-    counted
-        .filter_map(|(index, vm)| {
-            let host = placement.host_of(vm.unit?);
-            Some(Home {
-                vm: cluster.vm_name(index),
-                host: host.map(|host| cluster.host_name(host)),
-            })
+    assignments
+        .map(|(vm, host)| Home {
+            vm: cluster.vm_name(vm),
+            host: host.map(|host| cluster.host_name(host)),
         })
         .collect()
 }
 
-pub(super) fn word(verdict: Verdict) -> &'static str {
+/// The host of each VM, in plan order. VMs that belong to no placement unit are omitted.
+pub(super) fn vm_hosts(cluster: &Cluster, placement: &Placement) -> Vec<Home> {
+    let vms = (0..).map(VmIndex).zip(&cluster.vms);
+    vms.filter_map(|(index, vm)| {
+        let host = placement.host_of(vm.unit?);
+        Some(Home {
+            vm: cluster.vm_name(index),
+            host: host.map(|host| cluster.host_name(host)),
+        })
+    })
+    .collect()
+}
+
+pub(super) fn verdict_key(verdict: Verdict) -> &'static str {
     match verdict {
         Verdict::Survives => "survives",
         Verdict::Fails => "fails",
@@ -385,16 +390,20 @@ pub(super) fn word(verdict: Verdict) -> &'static str {
     }
 }
 
-/// The state of the storage, if the plan specifies its type.
-pub(super) fn of_data(ground: &QuorumAndStorage, standing: ClusterHealth) -> &'static str {
-    match ground.data {
-        Some(_) => footing(standing.data),
+/// The JSON keyword for the health of storage, or `not-told` if the plan specifies no storage type.
+pub(super) fn storage_key(
+    quorum_and_storage: &QuorumAndStorage,
+    health: ClusterHealth,
+) -> &'static str {
+    match quorum_and_storage.data {
+        Some(_) => health_key(health.data),
         None => "not-told",
     }
 }
 
-pub(super) fn footing(of: Health) -> &'static str {
-    match of {
+/// The JSON keyword for the health of quorum or storage.
+pub(super) fn health_key(health: Health) -> &'static str {
+    match health {
         Health::Kept => "kept",
         Health::IfElsewhere => "if-witness-elsewhere",
         Health::Lost => "lost",

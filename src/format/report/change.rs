@@ -4,6 +4,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::what_if::Change;
 
+/// Defines `ClusterChange` as a serializable mirror of [`Change`], with conversions in both
+/// directions.
 macro_rules! cluster_changes {
     ($($variant:ident { $($field:ident: $kind:ty),* })*) => {
         /// A change to a cluster; `docs/what-if.md` describes each type.

@@ -55,14 +55,14 @@ pub struct ClusterOfInventory {
 }
 
 impl ClusterOfInventory {
-    pub fn of(cluster: &Cluster) -> ClusterOfInventory {
-        let told = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
+    pub fn new(cluster: &Cluster) -> ClusterOfInventory {
+        let nonempty = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
         ClusterOfInventory {
             cluster: cluster.label.clone(),
             kind: cluster.kind,
-            name: told(&cluster.name),
-            datacenter: told(&cluster.datacenter),
-            source: told(&cluster.source),
+            name: nonempty(&cluster.name),
+            datacenter: nonempty(&cluster.datacenter),
+            source: nonempty(&cluster.source),
             hosts: cluster.hosts,
             vms: cluster.vms,
         }
@@ -71,32 +71,32 @@ impl ClusterOfInventory {
 
 impl Clusters {
     /// The reports of clusters, in the order in which they were opened.
-    pub fn of(problems_of_all: &[problem::Problem], clusters: Vec<ClusterReport>) -> Clusters {
+    pub fn new(inventory_problems: &[problem::Problem], clusters: Vec<ClusterReport>) -> Clusters {
         Clusters {
             format: FORMAT,
             version: super::VERSION,
-            problems: problems(problems_of_all, None),
+            problems: problems(inventory_problems, None),
             clusters,
         }
     }
 
-    /// As JSON for people and files: indented, fields in a fixed order.
+    /// Renders the reports as indented JSON, with fields in a fixed order.
     pub fn to_json(&self) -> String {
-        // Writing to a string fails only for maps with keys that are not strings: there are none.
+        // Serialization fails only for maps with keys that are not strings, and there are none.
         super::pretty::to_string(self)
     }
 }
 
 impl ClusterReport {
     /// A cluster's report, or the reason that it has none.
-    pub fn of(cluster: &Cluster, report: Result<Report, &problem::Problem>) -> ClusterReport {
-        let (report, refused) = match report {
+    pub fn new(cluster: &Cluster, report: Result<Report, &problem::Problem>) -> ClusterReport {
+        let (report, errors) = match report {
             Ok(report) => (Some(report), Vec::new()),
             Err(problem) => (None, vec![problem.clone()]),
         };
         ClusterReport {
-            cluster: ClusterOfInventory::of(cluster),
-            problems: problems(&refused, None),
+            cluster: ClusterOfInventory::new(cluster),
+            problems: problems(&errors, None),
             report,
         }
     }

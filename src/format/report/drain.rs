@@ -4,9 +4,13 @@
 //!
 //! T = Σ sentᵢ / B + ⌈n / N⌉ · fixed
 //!
-//! where sentᵢ is what VM i sends at a goodput of B / N. Saved states share the storage in the same way.
-//! The estimate ignores the order of the VMs and the capacity of the target hosts, so it takes linear
-//! time. [`crate::migration::schedule`] simulates both.
+//! where n is the number of VMs, sentᵢ is the memory that VM i sends at a goodput of B / N, and
+//! fixed is the longest setup and resume time. Quick migrations share the storage throughput in the
+//! same way.
+//!
+//! Invariant: the estimate ignores the order of the VMs and the capacity of the target hosts, so it
+//! takes linear time and never claims that the VMs fit. [`crate::migration::schedule`] simulates
+//! both.
 
 use std::time::Duration;
 
@@ -19,7 +23,7 @@ use crate::units::{ByteRate, Memory, seconds};
 /// The estimate for one migration method.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Drain {
-    /// Until the last VM that moves runs elsewhere.
+    /// The time until the last VM that moves runs on another host.
     pub time: Duration,
     /// The number of VMs that move.
     pub moved: u64,
@@ -43,6 +47,7 @@ pub struct Drains {
 /// Estimates the drain of the running VMs from each host in service, by host name.
 pub fn estimate_each(plan: &Plan, answers: &Answers) -> Vec<(String, Drains)> {
     let cluster = &answers.cluster;
+    // The running VMs of each host, as `(group index, count)`.
     let mut running: Vec<Vec<(usize, u64)>> = vec![Vec::new(); cluster.hosts.len()];
     for vm in &cluster.vms {
         let is_running = plan
@@ -60,7 +65,7 @@ pub fn estimate_each(plan: &Plan, answers: &Answers) -> Vec<(String, Drains)> {
             _ => groups.push((vm.group, 1)),
         }
     }
-    let environment = Environment::of(plan);
+    let environment = Environment::from_plan(plan);
     let hosts = cluster.hosts_in_service();
     hosts
         .map(|host| {
@@ -72,43 +77,44 @@ pub fn estimate_each(plan: &Plan, answers: &Answers) -> Vec<(String, Drains)> {
 
 /// Estimates the drain of `(group index, count)` VMs. Indices outside the plan are ignored.
 pub fn estimate(plan: &Plan, environment: &Environment, on_host: &[(usize, u64)]) -> Drains {
-    let (mut by_live, mut by_quick, mut never_live) = (Vec::new(), Vec::new(), 0u64);
+    let (mut live_vms, mut quick_vms, mut unsupported_count) = (Vec::new(), Vec::new(), 0u64);
     let total = (on_host.iter()).fold(0u64, |sum, (_, count)| sum.saturating_add(*count));
-    let at_once = total.min(environment.network.concurrent.value.into()) as u32;
+    let concurrent = total.min(environment.network.concurrent.value.into()) as u32;
     for &(group, count) in on_host {
         let Some(group) = plan.vms.get(group) else {
             continue;
         };
-        let vm = VmInputs::of(group, plan.platform);
-        by_quick.push((environment.quick_among(&vm, at_once).ok(), count));
-        match environment.live_among(&vm, at_once) {
-            Some(migration) => by_live.push((migration, count)),
-            None => never_live = never_live.saturating_add(count),
+        let vm = VmInputs::from_group(group, plan.platform);
+        quick_vms.push((environment.quick_among(&vm, concurrent).ok(), count));
+        match environment.live_among(&vm, concurrent) {
+            Some(migration) => live_vms.push((migration, count)),
+            None => unsupported_count = unsupported_count.saturating_add(count),
         }
     }
-    let concurrent = environment.network.concurrent.value;
-    let together = |migrations| goodput::together(&environment.network, migrations);
+    let max_concurrent = environment.network.concurrent.value;
+    let total_goodput = |migrations| goodput::together(&environment.network, migrations);
     Drains {
         live: environment.platform.live_migration.value.then(|| {
-            let mut drain = live(&by_live, together, concurrent);
-            drain.stay = drain.stay.saturating_add(never_live);
+            let mut drain = estimate_live(&live_vms, total_goodput, max_concurrent);
+            drain.stay = drain.stay.saturating_add(unsupported_count);
             drain
         }),
-        quick: quick(&by_quick, concurrent),
+        quick: estimate_quick(&quick_vms, max_concurrent),
     }
 }
 
-/// Estimates a drain by live migration. `together` gives the total goodput of concurrent migrations.
-pub fn live(
+/// Estimates a drain by live migration, from `(migration, VM count)` pairs. `total_goodput` maps a
+/// number of concurrent migrations to their combined goodput.
+pub fn estimate_live(
     vms: &[(Migration, u64)],
-    together: impl Fn(u64) -> ByteRate,
-    concurrent: u32,
+    total_goodput: impl Fn(u64) -> ByteRate,
+    max_concurrent: u32,
 ) -> Drain {
     let count = vms.iter().fold(0u64, |sum, (_, n)| sum.saturating_add(*n));
-    let at_once = u64::from(concurrent.max(1)).min(count.max(1));
-    let goodput = together(at_once);
-    let share = ByteRate::from_bytes_per_second(goodput.bytes_per_second() / at_once);
-    let mut sum = Sum::default();
+    let concurrent = u64::from(max_concurrent.max(1)).min(count.max(1));
+    let goodput = total_goodput(concurrent);
+    let share = ByteRate::from_bytes_per_second(goodput.bytes_per_second() / concurrent);
+    let mut totals = DrainTotals::default();
     for (migration, count) in vms {
         // No goodput means that disk writes outrun their copy, whatever the share.
         let is_stalled = migration.goodput.bytes_per_second() == 0;
@@ -116,54 +122,71 @@ pub fn live(
         match outcome(&migration).times() {
             Some(times) => {
                 let fixed = migration.fixed.setup.saturating_add(migration.fixed.resume);
-                let transfer = times.sent.bytes() / goodput.bytes_per_second().max(1) as f64;
-                sum.add(*count, times.sent, transfer, fixed, times.downtime);
+                let transfer_seconds =
+                    times.sent.bytes() / goodput.bytes_per_second().max(1) as f64;
+                totals.add(*count, times.sent, transfer_seconds, fixed, times.downtime);
             }
-            None => sum.drain.stay = sum.drain.stay.saturating_add(*count),
+            None => totals.drain.stay = totals.drain.stay.saturating_add(*count),
         }
     }
-    sum.finish(at_once)
+    totals.finish(concurrent)
 }
 
 /// Estimates a drain by saving and restoring. `None` stands for VMs whose state cannot be saved.
-pub fn quick(vms: &[(Option<Quick>, u64)], concurrent: u32) -> Drain {
-    let mut sum = Sum::default();
+pub fn estimate_quick(vms: &[(Option<Quick>, u64)], max_concurrent: u32) -> Drain {
+    let mut totals = DrainTotals::default();
     for (quick, count) in vms {
         match quick {
             Some(quick) => {
-                let transfer = quick.transfer().as_secs_f64();
-                sum.add(*count, quick.state, transfer, quick.fixed, quick.downtime());
+                let transfer_seconds = quick.transfer().as_secs_f64();
+                totals.add(
+                    *count,
+                    quick.state,
+                    transfer_seconds,
+                    quick.fixed,
+                    quick.downtime(),
+                );
             }
-            None => sum.drain.stay = sum.drain.stay.saturating_add(*count),
+            None => totals.drain.stay = totals.drain.stay.saturating_add(*count),
         }
     }
-    sum.finish(u64::from(concurrent.max(1)))
+    totals.finish(u64::from(max_concurrent.max(1)))
 }
 
+/// Accumulates the terms of the module's formula.
 #[derive(Default)]
-struct Sum {
+struct DrainTotals {
     drain: Drain,
-    transfer: f64,
+    transfer_seconds: f64,
+    /// The longest fixed overhead of any migration. It is counted once per wave.
     fixed: Duration,
 }
 
-impl Sum {
-    fn add(&mut self, count: u64, sent: Memory, transfer: f64, fixed: Duration, down: Duration) {
+impl DrainTotals {
+    /// Adds `count` identical migrations. The other arguments are per VM.
+    fn add(
+        &mut self,
+        count: u64,
+        sent: Memory,
+        transfer_seconds: f64,
+        fixed: Duration,
+        downtime: Duration,
+    ) {
         if count == 0 {
             return;
         }
-        self.transfer += transfer * count as f64;
+        self.transfer_seconds += transfer_seconds * count as f64;
         self.fixed = self.fixed.max(fixed);
         self.drain.moved = self.drain.moved.saturating_add(count);
         self.drain.sent = self.drain.sent.plus(sent.times(count));
-        self.drain.longest_downtime = self.drain.longest_downtime.max(down);
+        self.drain.longest_downtime = self.drain.longest_downtime.max(downtime);
     }
 
-    fn finish(self, at_once: u64) -> Drain {
-        let waves = self.drain.moved.div_ceil(at_once.max(1));
+    fn finish(self, concurrent: u64) -> Drain {
+        let waves = self.drain.moved.div_ceil(concurrent.max(1));
         let fixed = waves as f64 * self.fixed.as_secs_f64();
         Drain {
-            time: seconds(self.transfer + fixed),
+            time: seconds(self.transfer_seconds + fixed),
             ..self.drain
         }
     }

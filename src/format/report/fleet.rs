@@ -9,9 +9,9 @@ use crate::report::fleet::FleetCluster;
 use crate::settings;
 use crate::survival::Verdict;
 
-/// The row of a cluster that was opened, or why it has none.
-pub fn row_of(cluster: &ClusterOpened) -> FleetCluster {
-    let name = cluster.cluster.words();
+/// The row for an imported cluster. If the import failed, the row contains the error.
+pub fn row_for_cluster(cluster: &ClusterOpened) -> FleetCluster {
+    let name = cluster.cluster.display_label();
     match &cluster.opened {
         Ok(opened) => row(&name, &opened.plan),
         Err(problem) => FleetCluster::unanswered(&name, problem.cause.clone()),
@@ -20,20 +20,23 @@ pub fn row_of(cluster: &ClusterOpened) -> FleetCluster {
 
 /// The row for a plan. Fleets are large, so the longer search runs only if the quick one is undecided.
 pub fn row(name: &str, plan: &Plan) -> FleetCluster {
-    let with = |effort| {
+    let assess_with = |effort| {
         let options = Options {
             effort,
             ..Options::default()
         };
         let (plan, mut assessment) = assessment(plan, &options);
         if let Some(answers) = &mut assessment.answers {
-            answers.look_further(settings::Effort::BRIEF);
+            answers.refine_levels(settings::Effort::BRIEF);
         }
-        let is_open = assessment.answers.as_ref().is_some_and(needs_longer_search);
-        (FleetCluster::of(name, &plan, &assessment), is_open)
+        let is_undecided = assessment.answers.as_ref().is_some_and(needs_longer_search);
+        (
+            FleetCluster::from_assessment(name, &plan, &assessment),
+            is_undecided,
+        )
     };
-    match with(Effort::Interactive) {
-        (_, true) => with(Effort::Thorough).0,
+    match assess_with(Effort::Interactive) {
+        (_, true) => assess_with(Effort::Thorough).0,
         (row, false) => row,
     }
 }
@@ -48,3 +51,7 @@ pub fn needs_longer_search(answers: &Answers) -> bool {
             .is_some_and(|check| check.state == CheckState::Unconfirmed && check.blocks_requirement)
         || (answers.headroom.at_least == 0 && answers.headroom.at_most > 0)
 }
+
+// The names in earlier releases.
+#[doc(hidden)]
+pub use self::row_for_cluster as row_of;

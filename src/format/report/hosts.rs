@@ -6,9 +6,9 @@ use serde::Serialize;
 
 use super::number::Number;
 use super::settings::InForce;
-use crate::cluster::sizing::host_room;
+use crate::cluster::sizing::memory_breakdown;
 use crate::model::Plan;
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::settings::host::host_reserve;
 
 /// The memory of each host of a group.
@@ -27,15 +27,15 @@ pub struct HostMemory {
 }
 
 impl HostMemory {
-    /// The hosts of this plan, in its order.
-    pub(super) fn of(plan: &Plan) -> Vec<HostMemory> {
-        let policy = PolicyInForce::of(plan);
+    /// Builds an entry for each host group, in plan order.
+    pub(super) fn from_plan(plan: &Plan) -> Vec<HostMemory> {
+        let policy = EffectivePolicy::from_plan(plan);
         let groups = plan.hosts.iter().map(|host| HostMemory {
             host: host.name.clone(),
             count: host.count,
             installed_mib: Number::mib(host.memory),
-            reserve_mib: InForce::of(host_reserve(plan, host), Number::mib),
-            usable_mib: Number::mib(host_room(plan, &policy, host).usable),
+            reserve_mib: InForce::from_setting(host_reserve(plan, host), Number::mib),
+            usable_mib: Number::mib(memory_breakdown(plan, &policy, host).usable),
         });
         groups.collect()
     }

@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 
-use super::bands::Bands;
 use super::drain::{Drain, estimate_each};
 use super::number::Number;
 use super::outcome::Live;
+use super::ranges::Bands;
 use crate::assess::Answers;
 use crate::migration::precopy::{Remedy, remedy};
 use crate::migration::{self, Environment, Outage, VmInputs, VmTimes};
@@ -128,13 +128,13 @@ impl Migration {
         });
         Migration {
             hosts: hosts.collect(),
-            ..Migration::of(plan, &answers.migration)
+            ..Migration::from_times(plan, &answers.migration)
         }
     }
 
     /// Builds `vms` only. `hosts` needs a placement and stays empty; see [`Migration::from_answers`].
-    pub fn of(plan: &Plan, times: &[VmTimes]) -> Migration {
-        let environment = Environment::of(plan);
+    pub fn from_times(plan: &Plan, times: &[VmTimes]) -> Migration {
+        let environment = Environment::from_plan(plan);
         Migration {
             vms: plan
                 .vms
@@ -143,17 +143,17 @@ impl Migration {
                 .map(|(group, times)| VmMigration {
                     vm: group.name.clone(),
                     count: group.count,
-                    quick: times.quick.ok().map(Quick::of),
+                    quick: times.quick.ok().map(Quick::new),
                     quick_obstacle: times.quick.err().map(|obstacle| obstacle.to_string()),
                     live: times.live.as_ref().map(|live| {
-                        Live::of(live, || {
-                            let migration =
-                                environment.live(&VmInputs::of(group, environment.platform.id));
+                        Live::new(live, || {
+                            let migration = environment
+                                .live(&VmInputs::from_group(group, environment.platform.id));
                             migration.map_or(Remedy::default(), |migration| remedy(&migration))
                         })
                     }),
-                    unplanned: times.unplanned.ok().map(Unplanned::of),
-                    bands: Bands::of(&environment, group),
+                    unplanned: times.unplanned.ok().map(Unplanned::new),
+                    bands: Bands::new(&environment, group),
                 })
                 .collect(),
             hosts: Vec::new(),
@@ -162,7 +162,7 @@ impl Migration {
 }
 
 impl Quick {
-    fn of(quick: migration::Quick) -> Quick {
+    fn new(quick: migration::Quick) -> Quick {
         Quick {
             downtime_seconds: Number::seconds(quick.downtime()),
             write_seconds: Number::seconds(quick.write),
@@ -174,7 +174,7 @@ impl Quick {
 }
 
 impl Unplanned {
-    fn of(outage: Outage) -> Unplanned {
+    fn new(outage: Outage) -> Unplanned {
         Unplanned {
             outage_seconds: Number::seconds(outage.total()),
             detection_seconds: Number::seconds(outage.detection),

@@ -21,7 +21,6 @@
 
 pub mod advice;
 mod amount;
-pub mod bands;
 mod capacity;
 mod change;
 pub mod clusters;
@@ -30,7 +29,6 @@ pub mod fleet;
 mod hosts;
 pub mod migration;
 pub mod moves;
-pub mod night;
 mod number;
 mod opened;
 mod options;
@@ -41,8 +39,10 @@ pub mod placement;
 mod pretty;
 mod prices;
 mod problems;
+pub mod ranges;
 mod readiness;
 mod reason;
+pub mod rolling_update;
 pub mod rules;
 #[cfg(feature = "schema")]
 mod schema;
@@ -65,7 +65,6 @@ pub use clusters::{ClusterOfInventory, ClusterReport, Clusters};
 pub use hosts::HostMemory;
 pub use migration::Migration;
 pub use moves::{Moves, MovesProof, Step};
-pub use night::PatchNight;
 pub use number::Number;
 pub use opened::{Opened, OpenedCluster, OpenedClusters, opened, opened_clusters};
 pub use options::{Effort, Options};
@@ -77,6 +76,7 @@ pub use prices::{PriceRow, PricedHosts, PricedSize};
 pub use problems::{Problem, ProblemPlace, problems};
 pub use readiness::{CheckResult, Readiness, ServiceTimes, TimesAway};
 pub use reason::{Impossible, Reason, Shortage};
+pub use rolling_update::PatchNight;
 pub use rules::Rules;
 #[cfg(feature = "schema")]
 pub use schema::{clusters_schema, schema};
@@ -87,7 +87,7 @@ pub use summary::{MemoryResults, Summary, SummaryCheck, SummaryHeadroom};
 
 /// The value of every report's `format` field.
 pub const FORMAT: &str = "headroom-report";
-/// The version of the fields.
+/// The version of the report format.
 pub const VERSION: u32 = 1;
 
 /// All results for a plan.
@@ -144,25 +144,26 @@ pub struct Sections {
     pub year: Option<Year>,
 }
 
-/// Answers every question about a plan, as the options ask.
+/// Assesses a plan, and builds a report with the sections that `options` selects.
 pub fn assess(plan: &Plan, options: &Options) -> Report {
     let (plan, assessment) = assessment(plan, options);
-    of(&plan, &assessment, options)
+    from_assessment(&plan, &assessment, options)
 }
 
-/// The assessment that a report with these options is made of, and the plan it is about.
+/// Assesses a plan for a report. Also returns the assessed plan, whose failure target `options` may
+/// override.
 pub fn assessment(plan: &Plan, options: &Options) -> (Plan, Assessment) {
     let effort = options.effort.steps(plan);
-    let plan = options.asked(plan);
+    let plan = options.apply_to(plan);
     let assessment = match options.failures {
-        Some(failures) => assess::assess_loss(&plan, failures, effort),
+        Some(failures) => assess::assess_failures(&plan, failures, effort),
         None => assess::assess(&plan, effort),
     };
     (plan, assessment)
 }
 
-/// The report of an assessment of this plan.
-pub fn of(plan: &Plan, assessment: &Assessment, options: &Options) -> Report {
+/// Builds a report from an existing assessment of `plan`.
+pub fn from_assessment(plan: &Plan, assessment: &Assessment, options: &Options) -> Report {
     let effort = options.effort.steps(plan);
     from_analysis(
         &Analysis::from_assessment(plan, assessment, effort),
@@ -177,7 +178,7 @@ pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
         format: FORMAT,
         version: VERSION,
         name: plan.name.clone(),
-        platform: Platform::of(plan),
+        platform: Platform::from_plan(plan),
         policy: Policy::new(plan, plan),
         network: Network::new(plan, plan),
         storage: Storage::new(plan, plan),
@@ -187,7 +188,7 @@ pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
             .map(|pool| PoolSettings::new(pool, plan))
             .collect(),
         operations: Operations::new(plan, plan),
-        hosts: HostMemory::of(plan),
+        hosts: HostMemory::from_plan(plan),
         problems: problems(&assessment.problems, Some(plan)),
         answers: sections(analysis, options),
         hosts_needed: match assessment.answers {
@@ -197,10 +198,11 @@ pub fn from_analysis(analysis: &Analysis, options: &Options) -> Report {
     }
 }
 
+/// Builds the result sections, or returns `None` if the plan could not be assessed.
 fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
     let (plan, assessment, effort) = (analysis.plan(), analysis.assessment(), analysis.effort());
     let answers = analysis.answers()?;
-    let mut placement = Placement::of(
+    let mut placement = Placement::new(
         plan,
         &assessment.policy,
         &answers.cluster,
@@ -210,15 +212,15 @@ fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
     if answers.restart.state == RestartState::Pass {
         placement.headroom.with_restart_check = analysis
             .headroom()
-            .map(|found| found.vms.min(answers.headroom.at_least))
-            .or_else(|| analysis.restart_headroom().map(|found| found.vms));
+            .map(|headroom| headroom.vms.min(answers.headroom.at_least))
+            .or_else(|| analysis.restart_headroom().map(|headroom| headroom.vms));
     }
     Some(Sections {
         summary: Summary {
             headroom: Some(SummaryHeadroom::new(analysis)),
             ..Summary::new(answers)
         },
-        failover_capacity: FailoverCapacity::of(answers, options, effort),
+        failover_capacity: FailoverCapacity::from_answers(answers, options, effort),
         migration: Migration::from_answers(plan, answers),
         placement,
         moves: options
@@ -235,7 +237,7 @@ fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
             .flatten(),
         outages: options
             .outage
-            .then(|| Outages::of(plan, answers, analysis.timelines())),
+            .then(|| Outages::new(plan, answers, analysis.timelines())),
         year: options
             .year
             .then(|| analysis.year())
@@ -244,8 +246,12 @@ fn sections(analysis: &Analysis, options: &Options) -> Option<Sections> {
     })
 }
 
-/// The report as JSON for people and files: indented, fields in a fixed order.
+/// Renders the report as indented JSON, with fields in a fixed order.
 pub fn to_json(report: &Report) -> String {
-    // Writing to a string fails only for maps with keys that are not strings: there are none.
+    // Serialization fails only for maps with keys that are not strings, and there are none.
     pretty::to_string(report)
 }
+
+// The names in earlier releases.
+#[doc(hidden)]
+pub use self::{from_assessment as of, ranges as bands, rolling_update as night};

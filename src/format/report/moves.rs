@@ -72,15 +72,15 @@ pub enum MovesProof {
 }
 
 impl Moves {
-    /// The section of these answers.
-    pub fn of(answers: &Answers, effort: Effort) -> Moves {
+    /// Searches for the fewest moves that make the cluster safe, and builds their report section.
+    pub fn from_answers(answers: &Answers, effort: Effort) -> Moves {
         let cluster = &answers.cluster;
         let advice = fewest_moves(cluster, &answers.planned, &answers.migration, effort);
         Moves::new(cluster, &advice)
     }
 
     pub(super) fn new(cluster: &Cluster, advice: &Advice) -> Moves {
-        let nothing = Moves {
+        let empty = Moves {
             verdict: "none",
             steps: Vec::new(),
             without_order: Vec::new(),
@@ -92,71 +92,72 @@ impl Moves {
             refutation: None,
         };
         match advice.clone() {
-            Advice::Safe => nothing,
+            Advice::Safe => empty,
             Advice::NotKnown { .. } => Moves {
                 verdict: "unknownHosts",
-                ..nothing
+                ..empty
             },
             Advice::Impossible(refutation) => Moves {
                 verdict: "impossible",
-                refutation: Some(Impossible::of(cluster, &refutation)),
-                ..nothing
+                refutation: Some(Impossible::new(cluster, &refutation)),
+                ..empty
             },
             Advice::NotFound { at_least, proof } => Moves {
                 verdict: "undecided",
                 moves_at_least: at_least,
-                proof: MovesProof::of(cluster, proof),
-                ..nothing
+                proof: MovesProof::new(cluster, proof),
+                ..empty
             },
-            Advice::Moves(found) => Moves::found(cluster, &found),
+            Advice::Moves(moves) => Moves::solution(cluster, &moves),
         }
     }
 
-    fn found(cluster: &Cluster, found: &Found) -> Moves {
-        let steps = |moves: &[Move]| moves.iter().map(|one| Step::of(cluster, one)).collect();
+    fn solution(cluster: &Cluster, solution: &Found) -> Moves {
+        let convert_steps =
+            |moves: &[Move]| moves.iter().map(|step| Step::new(cluster, step)).collect();
         Moves {
-            verdict: match found.refuted {
+            verdict: match solution.refuted {
                 None => "found",
                 Some(_) => "impossible",
             },
-            steps: steps(&found.steps),
-            without_order: steps(&found.stuck),
-            moves_at_least: found.at_least,
-            proof: MovesProof::of(cluster, found.proof),
-            total_seconds: Number::seconds(found.total),
-            longest_downtime_seconds: Number::seconds(found.longest_downtime),
-            longest_blackout_seconds: Number::seconds(found.longest_downtime),
-            refutation: found
+            steps: convert_steps(&solution.steps),
+            without_order: convert_steps(&solution.stuck),
+            moves_at_least: solution.at_least,
+            proof: MovesProof::new(cluster, solution.proof),
+            total_seconds: Number::seconds(solution.total),
+            longest_downtime_seconds: Number::seconds(solution.longest_downtime),
+            longest_blackout_seconds: Number::seconds(solution.longest_downtime),
+            refutation: solution
                 .refuted
                 .as_ref()
-                .map(|why| Impossible::of(cluster, why)),
+                .map(|refutation| Impossible::new(cluster, refutation)),
         }
     }
 }
 
 impl Step {
-    fn of(cluster: &Cluster, one: &Move) -> Step {
-        let vms = cluster.unit(one.unit).vms.iter();
+    fn new(cluster: &Cluster, step: &Move) -> Step {
+        let vms = cluster.unit(step.unit).vms.iter();
         Step {
             vms: vms.map(|vm| cluster.vm_name(*vm)).collect(),
-            from: cluster.host_name(one.from),
-            to: cluster.host_name(one.to),
-            way: match one.time.way {
+            from: cluster.host_name(step.from),
+            to: cluster.host_name(step.to),
+            way: match step.time.way {
                 MoveMethod::Live => "live",
                 MoveMethod::Quick => "quick",
                 MoveMethod::Start => "start",
                 MoveMethod::Restart => "restart",
                 MoveMethod::Unknown => "unknown",
             },
-            seconds: one.time.total.map(Number::seconds),
-            downtime_seconds: one.time.downtime.map(Number::seconds),
-            blackout_seconds: one.time.downtime.map(Number::seconds),
+            seconds: step.time.total.map(Number::seconds),
+            downtime_seconds: step.time.downtime.map(Number::seconds),
+            blackout_seconds: step.time.downtime.map(Number::seconds),
         }
     }
 }
 
 impl MovesProof {
-    fn of(cluster: &Cluster, proof: Proof) -> Option<MovesProof> {
+    fn new(cluster: &Cluster, proof: Proof) -> Option<MovesProof> {
         match proof {
             Proof::Nothing => None,
             Proof::NotSafe => Some(MovesProof::NotSafe),

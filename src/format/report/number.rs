@@ -9,99 +9,100 @@ use serde::{Serialize, Serializer};
 
 use crate::units::{BitRate, ByteRate, CpuRatio, Memory, Percent};
 
-/// A whole number of smallest units, shown in units of `unit` smallest ones.
+/// An exact fraction that is serialized as a JSON number. For example, memory in MiB is stored as
+/// KiB / 1024.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Number {
-    smallest: i64,
-    unit: i64,
+    numerator: i64,
+    denominator: i64,
 }
 
 impl Number {
-    /// A number of things.
+    /// An unsigned count.
     pub fn count(count: u64) -> Number {
-        Number::of(count, 1)
+        Number::from_fraction(count, 1)
     }
 
     /// Memory in MiB.
     pub fn mib(memory: Memory) -> Number {
-        Number::of(memory.kib(), 1024)
+        Number::from_fraction(memory.kib(), 1024)
     }
 
     /// Memory in KiB, shown in MiB.
     pub fn mib_of_kib(kib: i64) -> Number {
         Number {
-            smallest: kib,
-            unit: 1024,
+            numerator: kib,
+            denominator: 1024,
         }
     }
 
-    /// Thousandths, shown as a number of wholes.
-    pub fn of_thousandths(thousandths: i64) -> Number {
+    /// A value given in thousandths, so that 1500 is serialized as 1.5.
+    pub fn from_thousandths(thousandths: i64) -> Number {
         Number {
-            smallest: thousandths,
-            unit: 1000,
+            numerator: thousandths,
+            denominator: 1000,
         }
     }
 
-    /// A whole number.
+    /// A signed integer.
     pub fn whole(value: i64) -> Number {
         Number {
-            smallest: value,
-            unit: 1,
+            numerator: value,
+            denominator: 1,
         }
     }
 
-    /// Points of a proof.
+    /// A weight in a weighted-sum proof. It is serialized as `null` if it is too large.
     pub fn points(points: i128) -> Number {
         Number::whole(i64::try_from(points).unwrap_or(i64::MAX))
     }
 
-    /// vCPUs for each core.
+    /// A ratio of vCPUs per core.
     pub fn ratio(ratio: CpuRatio) -> Number {
-        Number::of(ratio.thousandths(), 1000)
+        Number::from_fraction(ratio.thousandths(), 1000)
     }
 
     /// A share in percent.
     pub fn percent(share: Percent) -> Number {
-        Number::of(share.hundredths(), 100)
+        Number::from_fraction(share.hundredths(), 100)
     }
 
     /// A link speed in Gbit/s.
     pub fn gigabits(speed: BitRate) -> Number {
-        Number::of(speed.bits_per_second(), 1_000_000_000)
+        Number::from_fraction(speed.bits_per_second(), 1_000_000_000)
     }
 
     /// A throughput in MB/s.
     pub fn megabytes(rate: ByteRate) -> Number {
-        Number::of(rate.bytes_per_second(), 1_000_000)
+        Number::from_fraction(rate.bytes_per_second(), 1_000_000)
     }
 
-    /// A time in seconds, whole microseconds.
+    /// A duration in seconds, truncated to microseconds.
     pub fn seconds(time: Duration) -> Number {
         let micros = u64::try_from(time.as_micros()).unwrap_or(u64::MAX);
-        Number::of(micros, 1_000_000)
+        Number::from_fraction(micros, 1_000_000)
     }
 
-    /// An amount of smallest units, of which `unit` are one of those that are shown.
-    pub(super) fn of(smallest: u64, unit: u64) -> Number {
-        let whole = |amount| i64::try_from(amount).unwrap_or(i64::MAX);
+    /// The value `numerator / denominator`. Both saturate at `i64::MAX`.
+    pub(super) fn from_fraction(numerator: u64, denominator: u64) -> Number {
+        let saturate = |amount| i64::try_from(amount).unwrap_or(i64::MAX);
         Number {
-            smallest: whole(smallest),
-            unit: whole(unit),
+            numerator: saturate(numerator),
+            denominator: saturate(denominator),
         }
     }
 }
 
 impl Serialize for Number {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        const MAX: u64 = (1 << 53) - 1;
-        let whole = self.smallest / self.unit;
-        if whole.unsigned_abs() > MAX {
+        const MAX_SAFE_INTEGER: u64 = (1 << 53) - 1;
+        let quotient = self.numerator / self.denominator;
+        if quotient.unsigned_abs() > MAX_SAFE_INTEGER {
             serializer.serialize_none()
-        } else if self.smallest % self.unit == 0 {
-            serializer.serialize_i64(whole)
+        } else if self.numerator % self.denominator == 0 {
+            serializer.serialize_i64(quotient)
         } else {
-            serializer.serialize_f64(self.smallest as f64 / self.unit as f64)
+            serializer.serialize_f64(self.numerator as f64 / self.denominator as f64)
         }
     }
 }
@@ -111,13 +112,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_whole_where_they_can_be_and_never_inexact() {
+    fn serializes_as_integer_or_decimal_or_null_if_too_large() {
         let check = |number: Number, expected: &str| {
             assert_eq!(serde_json::to_string(&number).unwrap(), expected);
         };
         check(Number::mib(Memory::from_gib(4)), "4096");
         check(Number::mib_of_kib(-512), "-0.5");
-        check(Number::of_thousandths(1500), "1.5");
+        check(Number::from_thousandths(1500), "1.5");
         check(Number::seconds(Duration::from_micros(85_001)), "0.085001");
         check(Number::count((1 << 53) - 1), "9007199254740991");
         check(Number::count(1 << 53), "null");

@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::clusters::ClusterOfInventory;
 use super::problems::{Problem, problems};
 use crate::format::document;
-use crate::format::import::{self, Each, Kind};
+use crate::format::import::{self, ImportedClusters, Kind};
 
 /// A plan opened from a text.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -48,26 +48,26 @@ pub struct OpenedCluster<Document> {
     pub problems: Vec<Problem>,
 }
 
-/// Every cluster with its plan as a document.
-pub fn opened_clusters(each: &Each) -> OpenedClusters<impl Serialize> {
-    let clusters = each.clusters.iter().map(|one| {
-        let (plan, said) = match &one.opened {
+/// Converts imported clusters to their JSON form, with each plan as a document.
+pub fn opened_clusters(imported: &ImportedClusters) -> OpenedClusters<impl Serialize> {
+    let clusters = imported.clusters.iter().map(|entry| {
+        let (plan, cluster_problems) = match &entry.opened {
             Ok(opened) => (Some(&opened.plan), opened.problems.clone()),
             Err(problem) => (None, vec![problem.clone()]),
         };
         OpenedCluster {
-            cluster: ClusterOfInventory::of(&one.cluster),
-            problems: problems(&said, plan),
+            cluster: ClusterOfInventory::new(&entry.cluster),
+            problems: problems(&cluster_problems, plan),
             plan: plan.map(document::serializable),
         }
     });
     OpenedClusters {
-        problems: problems(&each.problems, None),
+        problems: problems(&imported.problems, None),
         clusters: clusters.collect(),
     }
 }
 
-/// An opened text with its plan as a document.
+/// Converts the result of an import to its JSON form, with the plan as a document.
 pub fn opened(opened: &import::Opened) -> Opened<impl Serialize> {
     Opened {
         kind: opened.kind,

@@ -56,8 +56,8 @@ impl Effort {
 }
 
 impl Options {
-    /// The plan to assess, with `failures` as its target if that is given.
-    pub fn asked(&self, plan: &Plan) -> Plan {
+    /// Returns a copy of the plan, with `failures` as its target if that option is set.
+    pub fn apply_to(&self, plan: &Plan) -> Plan {
         let mut plan = plan.clone();
         plan.policy.tolerate = self.failures.or(plan.policy.tolerate);
         plan
@@ -68,19 +68,19 @@ impl Options {
         if matches!(text.trim(), "" | "null") {
             return Ok(Options::default());
         }
-        // A list would be read as the fields in their order.
+        // Serde would accept an array, and read it as the fields in declaration order.
         if !text.trim_start().starts_with('{') {
-            return Err(unreadable("they are not an object"));
+            return Err(invalid_options("they are not an object"));
         }
-        serde_json::from_str(text).map_err(|error| unreadable(&error.to_string()))
+        serde_json::from_str(text).map_err(|error| invalid_options(&error.to_string()))
     }
 }
 
-fn unreadable(why: &str) -> Problem {
+fn invalid_options(reason: &str) -> Problem {
     Problem::error(
         code::UNREADABLE_OPTIONS,
         Place::Text,
-        format!("The report options cannot be read: {why}."),
+        format!("The report options cannot be read: {reason}."),
         "Use only the fields effort, failures, restartPlans, moves, advice, rules, schedule, outage and year.",
     )
 }

@@ -6,18 +6,18 @@ use std::time::Duration;
 
 use serde::Serialize;
 
-use super::amount::names;
-use super::bands::Band;
-use super::capacity::{Home, predicted, word};
+use super::amount::host_names;
+use super::capacity::{Home, predicted_hosts, verdict_key};
 use super::number::Number;
+use super::ranges::Band;
 use crate::assess::Answers;
 use crate::base::explain::{Explanation, Input};
 use crate::cluster::{Cluster, VmIndex};
 use crate::migration::{Detection, GuestFailover};
 use crate::model::Plan;
-use crate::outage::availability::{self, Method, MethodYear, NoYear};
+use crate::outage::availability::{self, Method, MethodYear, NoEstimate};
 use crate::outage::storm::NeverStarts;
-use crate::outage::{self, Class, Restarted, Timeline, explain};
+use crate::outage::{self, PriorityRecovery, Restarted, Timeline, explain};
 use crate::settings::choices::Choice;
 
 /// The outage after each host's failure.
@@ -191,42 +191,48 @@ pub struct DerivationInput {
 }
 
 impl Outages {
-    /// The failure of each host in service.
-    pub(super) fn of(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> Outages {
+    /// Builds the outage section from the timeline of each host, fault domain or site failure.
+    pub(super) fn new(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> Outages {
         let cluster = &answers.cluster;
-        let detection = Detection::of(plan);
-        let guests = GuestFailover::of(plan).total();
-        let of_hosts = || timelines.iter().filter(|loss| loss.is_of_host());
-        let of_domains = timelines.iter().filter(|loss| !loss.is_of_host());
-        let worst = outage::worst(of_hosts());
+        let detection = Detection::from_plan(plan);
+        let guest_failover = GuestFailover::from_plan(plan).total();
+        let host_timelines = || {
+            timelines
+                .iter()
+                .filter(|timeline| timeline.is_host_failure())
+        };
+        let domain_timelines = timelines
+            .iter()
+            .filter(|timeline| !timeline.is_host_failure());
+        let worst = outage::worst(host_timelines());
         Outages {
             detection: DetectionTimes {
                 silence_seconds: Number::seconds(detection.silence.value),
                 decision_seconds: Number::seconds(detection.decision.value),
                 fencing_seconds: Number::seconds(detection.fencing.value),
                 total_seconds: Number::seconds(detection.total()),
-                total_band: Band::of(detection.range()),
+                total_band: Band::from_range(detection.range()),
                 waiting_seconds: Number::seconds(detection.wait.value),
                 isolated_host_seconds: detection.when_isolated().map(Number::seconds),
-                formula: Derivation::of(detection.explain()),
+                formula: Derivation::new(detection.explain()),
             },
-            guest_cluster_seconds: Number::seconds(guests.likely),
-            guest_cluster_band: Band::of(guests),
+            guest_cluster_seconds: Number::seconds(guest_failover.likely),
+            guest_cluster_band: Band::from_range(guest_failover),
             worst_host: worst.map(|worst| worst.failed_name(cluster)),
             worst_formula: worst
-                .and_then(|worst| explain::last(plan, cluster, worst))
-                .map(Derivation::of),
-            losses: of_hosts()
-                .map(|loss| HostLoss {
-                    host: loss.failed_name(cluster),
-                    restarts: Restarts::of(cluster, loss),
+                .and_then(|worst| explain::last_recovery(plan, cluster, worst))
+                .map(Derivation::new),
+            losses: host_timelines()
+                .map(|timeline| HostLoss {
+                    host: timeline.failed_name(cluster),
+                    restarts: Restarts::new(cluster, timeline),
                 })
                 .collect(),
-            domain_losses: of_domains
-                .map(|loss| DomainLoss {
-                    domain: loss.failed_name(cluster),
-                    hosts: names(cluster, loss.failed.hosts.iter().copied()),
-                    restarts: Restarts::of(cluster, loss),
+            domain_losses: domain_timelines
+                .map(|timeline| DomainLoss {
+                    domain: timeline.failed_name(cluster),
+                    hosts: host_names(cluster, timeline.failed.hosts.iter().copied()),
+                    restarts: Restarts::new(cluster, timeline),
                 })
                 .collect(),
         }
@@ -234,32 +240,37 @@ impl Outages {
 }
 
 impl Restarts {
-    fn of(cluster: &Cluster, loss: &Timeline) -> Restarts {
+    fn new(cluster: &Cluster, timeline: &Timeline) -> Restarts {
         let vm_names = |vms: &[VmIndex]| vms.iter().map(|vm| cluster.vm_name(*vm)).collect();
-        let restart = |one: &Restarted| RestartTime {
-            vm: cluster.vm_name(one.vm),
-            host: cluster.host_name(one.host),
-            priority: one.priority.word().key,
-            begins_seconds: Number::seconds(one.begins),
-            answers_seconds: Number::seconds(one.answers),
-            answers_band: Band::of(one.range()),
+        let convert_restart = |restart: &Restarted| RestartTime {
+            vm: cluster.vm_name(restart.vm),
+            host: cluster.host_name(restart.host),
+            priority: restart.priority.word().key,
+            begins_seconds: Number::seconds(restart.begins),
+            answers_seconds: Number::seconds(restart.answers),
+            answers_band: Band::from_range(restart.range()),
         };
         Restarts {
-            verdict: word(loss.verdict),
-            priorities: loss.classes().iter().map(of_class).collect(),
-            restarts: loss.restarted().iter().map(restart).collect(),
-            left_over: vm_names(&loss.left_over),
-            shed: loss.shed.all().map(|vm| cluster.vm_name(vm)).collect(),
-            not_restarted: vm_names(&loss.not_restarted),
-            predicted: predicted(cluster, loss.predicted.as_ref()),
-            never_starts: loss.restarts.as_ref().err().copied().map(never_starts),
+            verdict: verdict_key(timeline.verdict),
+            priorities: timeline.classes().iter().map(priority_times).collect(),
+            restarts: timeline.restarted().iter().map(convert_restart).collect(),
+            left_over: vm_names(&timeline.left_over),
+            shed: timeline.shed.all().map(|vm| cluster.vm_name(vm)).collect(),
+            not_restarted: vm_names(&timeline.not_restarted),
+            predicted: predicted_hosts(cluster, timeline.predicted.as_ref()),
+            never_starts: timeline
+                .restarts
+                .as_ref()
+                .err()
+                .copied()
+                .map(never_starts_key),
         }
     }
 }
 
-/// Why nothing ever starts.
-pub(super) fn never_starts(why: NeverStarts) -> &'static str {
-    match why {
+/// The JSON keyword for the reason that no VM restarts.
+pub(super) fn never_starts_key(reason: NeverStarts) -> &'static str {
+    match reason {
         NeverStarts::NoStarts => "noStarts",
         NeverStarts::NoStorage => "noStorage",
         NeverStarts::NoMajority => "noMajority",
@@ -267,45 +278,47 @@ pub(super) fn never_starts(why: NeverStarts) -> &'static str {
     }
 }
 
-fn of_class(class: &Class) -> PriorityTimes {
+fn priority_times(class: &PriorityRecovery) -> PriorityTimes {
     PriorityTimes {
         priority: class.priority.word().key,
         vms: class.vms,
         first_seconds: Number::seconds(class.first.likely),
         median_seconds: Number::seconds(class.median.likely),
         last_seconds: Number::seconds(class.last.likely),
-        first_band: Band::of(class.first),
-        median_band: Band::of(class.median),
-        last_band: Band::of(class.last),
+        first_band: Band::from_range(class.first),
+        median_band: Band::from_range(class.median),
+        last_band: Band::from_range(class.last),
     }
 }
 
 impl Year {
-    /// A year of this plan.
+    /// Converts a yearly downtime estimate.
     pub(super) fn new(year: &availability::Year) -> Year {
         Year {
-            methods: year.methods.iter().map(of_method).collect(),
+            methods: year.methods.iter().map(year_by_method).collect(),
             failure_units: year.units,
             tolerated: year.tolerated,
             chance_beyond: year.beyond,
             chance_beyond_low: year.beyond_between.map(|(low, _)| low),
             chance_beyond_high: year.beyond_between.map(|(_, high)| high),
-            chance_formula: Derivation::of(year.formula.clone()),
+            chance_formula: Derivation::new(year.formula.clone()),
             mean_restart_seconds: year.mean_restart.map(|mean| Number::seconds(mean.likely)),
-            mean_restart_band: year.mean_restart.map(Band::of),
+            mean_restart_band: year.mean_restart.map(Band::from_range),
         }
     }
 }
 
-fn of_method((method, answer): &(Method, Result<MethodYear, NoYear>)) -> YearByMethod {
-    let year = answer.as_ref().ok();
+/// Converts the yearly downtime with one HA method. The highest downtime gives the lowest
+/// availability.
+fn year_by_method((method, result): &(Method, Result<MethodYear, NoEstimate>)) -> YearByMethod {
+    let year = result.as_ref().ok();
     let range = year.map(MethodYear::downtime);
     let [low, likely] = [
         range.map(|range| range.low),
         range.map(|range| range.likely),
     ];
     let high = range.and_then(|range| range.high);
-    let up = |downtime: Option<Duration>| {
+    let availability_percent = |downtime: Option<Duration>| {
         downtime.map(|downtime| 100.0 * availability::availability(downtime))
     };
     let nines = |downtime: Option<Duration>| downtime.and_then(availability::nines);
@@ -316,35 +329,35 @@ fn of_method((method, answer): &(Method, Result<MethodYear, NoYear>)) -> YearByM
             Method::Live => "live",
             Method::Guests => "guestCluster",
         },
-        unknown_because: answer.as_ref().err().map(|why| match why {
-            NoYear::NoLiveMigration => "noLiveMigration",
-            NoYear::NothingRuns => "nothingRuns",
-            NoYear::SomeCannotMove => "someCannotMove",
-            NoYear::NeverStarts => "neverStarts",
-            NoYear::ClusterStops => "clusterStops",
-            NoYear::NoTimeBetweenFailures => "noTimeBetweenFailures",
+        unknown_because: result.as_ref().err().map(|reason| match reason {
+            NoEstimate::NoLiveMigration => "noLiveMigration",
+            NoEstimate::NothingRuns => "nothingRuns",
+            NoEstimate::SomeCannotMove => "someCannotMove",
+            NoEstimate::NeverStarts => "neverStarts",
+            NoEstimate::ClusterStops => "clusterStops",
+            NoEstimate::NoTimeBetweenFailures => "noTimeBetweenFailures",
         }),
         planned_seconds: year.map(|year| Number::seconds(year.planned.likely)),
         unplanned_seconds: year.map(|year| Number::seconds(year.unplanned.likely)),
-        availability_percent: up(likely),
+        availability_percent: availability_percent(likely),
         nines: nines(likely),
-        planned_band: year.map(|year| Band::of(year.planned)),
-        unplanned_band: year.map(|year| Band::of(year.unplanned)),
-        availability_low_percent: up(high),
-        availability_high_percent: up(low),
+        planned_band: year.map(|year| Band::from_range(year.planned)),
+        unplanned_band: year.map(|year| Band::from_range(year.unplanned)),
+        availability_low_percent: availability_percent(high),
+        availability_high_percent: availability_percent(low),
         nines_low: nines(high),
         nines_high: nines(low),
-        cluster_band: year.map(|year| Band::of(year.cluster)),
-        guest_patches_band: year.map(|year| Band::of(year.guest_patches)),
-        guest_crashes_band: year.map(|year| Band::of(year.guest_crashes)),
+        cluster_band: year.map(|year| Band::from_range(year.cluster)),
+        guest_patches_band: year.map(|year| Band::from_range(year.guest_patches)),
+        guest_crashes_band: year.map(|year| Band::from_range(year.guest_crashes)),
         formulas: year.map_or_else(Vec::new, |year| {
-            year.formulas.iter().cloned().map(Derivation::of).collect()
+            year.formulas.iter().cloned().map(Derivation::new).collect()
         }),
     }
 }
 
 impl Derivation {
-    pub(super) fn of(explanation: Explanation) -> Derivation {
+    pub(super) fn new(explanation: Explanation) -> Derivation {
         let input = |input: Input| DerivationInput {
             name: input.name,
             value: input.value,

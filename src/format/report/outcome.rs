@@ -94,11 +94,11 @@ pub enum StallCause {
 }
 
 impl Live {
-    /// Remedies are computed only if the migration does not converge.
-    pub(super) fn of(outcome: &Outcome, remedy: impl FnOnce() -> Remedy) -> Live {
+    /// Converts an outcome. `remedy` is called only if the migration does not converge.
+    pub(super) fn new(outcome: &Outcome, remedy: impl FnOnce() -> Remedy) -> Live {
         match *outcome {
             Outcome::Converged(times) => {
-                let (total_seconds, downtime_seconds, sent_mib, rest_mib) = figures(&times);
+                let (total_seconds, downtime_seconds, sent_mib, rest_mib) = common_fields(&times);
                 Live::Converged {
                     total_seconds,
                     downtime_seconds,
@@ -108,7 +108,7 @@ impl Live {
                 }
             }
             Outcome::Slowed { times, speed } => {
-                let (total_seconds, downtime_seconds, sent_mib, rest_mib) = figures(&times);
+                let (total_seconds, downtime_seconds, sent_mib, rest_mib) = common_fields(&times);
                 Live::Slowed {
                     total_seconds,
                     downtime_seconds,
@@ -119,14 +119,14 @@ impl Live {
                 }
             }
             Outcome::Forced { times, limit } => {
-                let (total_seconds, downtime_seconds, sent_mib, rest_mib) = figures(&times);
+                let (total_seconds, downtime_seconds, sent_mib, rest_mib) = common_fields(&times);
                 Live::Forced {
                     total_seconds,
                     downtime_seconds,
                     rounds: times.rounds,
                     sent_mib,
                     rest_mib,
-                    limit: RoundLimit::of(limit),
+                    limit: RoundLimit::new(limit),
                 }
             }
             Outcome::PostCopy { times, at_risk } => Live::PostCopy {
@@ -138,7 +138,7 @@ impl Live {
             Outcome::DoesNotConverge(stall) => {
                 let remedy = remedy();
                 Live::DoesNotConverge {
-                    stall: StallCause::of(&stall),
+                    stall: StallCause::new(&stall),
                     needed_megabytes_per_second: remedy.goodput.map(Number::megabytes),
                     needed_downtime_limit_seconds: remedy.downtime_limit.map(Number::seconds),
                 }
@@ -148,7 +148,7 @@ impl Live {
 }
 
 impl RoundLimit {
-    fn of(limit: Limit) -> RoundLimit {
+    fn new(limit: Limit) -> RoundLimit {
         match limit {
             Limit::Rounds(rounds) => RoundLimit::Rounds(rounds),
             Limit::SentTimesMemory(times) => RoundLimit::SentTimesMemory(times),
@@ -159,7 +159,7 @@ impl RoundLimit {
 }
 
 impl StallCause {
-    fn of(stall: &Stall) -> StallCause {
+    fn new(stall: &Stall) -> StallCause {
         match stall.reason {
             StallReason::NoGoodput => StallCause::NoGoodput,
             StallReason::ChangesFasterThanSent { changed, permitted } => {
@@ -176,8 +176,8 @@ impl StallCause {
     }
 }
 
-/// Total and downtime in seconds, sent and rest in MiB.
-fn figures(times: &Times) -> (Number, Number, Number, Number) {
+/// Returns `(total seconds, downtime seconds, MiB sent, MiB remaining for the final copy)`.
+fn common_fields(times: &Times) -> (Number, Number, Number, Number) {
     (
         Number::seconds(times.total),
         Number::seconds(times.downtime),

@@ -1,4 +1,4 @@
-//! Reports on a single question, without the work for the others.
+//! Reports that contain a single section, together with the plan's problems.
 
 use serde::Serialize;
 
@@ -22,9 +22,9 @@ pub fn failover_capacity(plan: &Plan, options: &Options) -> Part<FailoverCapacit
     let (plan, assessment) = super::assessment(plan, options);
     Part {
         problems: problems(&assessment.problems, Some(&plan)),
-        answer: assessment
-            .answers
-            .map(|answers| FailoverCapacity::of(&answers, options, options.effort.steps(&plan))),
+        answer: assessment.answers.map(|answers| {
+            FailoverCapacity::from_answers(&answers, options, options.effort.steps(&plan))
+        }),
     }
 }
 

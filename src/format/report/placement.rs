@@ -2,14 +2,14 @@
 
 use serde::Serialize;
 
-use super::amount::names;
-use super::capacity::{Home, footing, homes, of_data};
+use super::amount::host_names;
+use super::capacity::{Home, health_key, storage_key, vm_hosts};
 use super::number::Number;
 use super::reason::Impossible;
 use crate::cluster::{Cluster, probe_vm};
 use crate::model::Plan;
 use crate::placement::{self, Answer};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::survival::QuorumAndStorage;
 
 /// A placement with which any k hosts can fail.
@@ -82,22 +82,22 @@ pub struct VmSize {
 }
 
 impl Placement {
-    /// The section of these answers.
-    pub fn of(
+    /// Builds the placement section from the results of the placement and headroom searches.
+    pub fn new(
         plan: &Plan,
-        policy: &PolicyInForce,
+        policy: &EffectivePolicy,
         cluster: &Cluster,
         planned: &Answer,
         headroom: &placement::Headroom,
     ) -> Placement {
-        let headroom = Headroom::of(plan, policy, cluster, headroom);
-        let ground = QuorumAndStorage::of(cluster);
-        let standing = ground.after(cluster.failures);
+        let headroom = Headroom::new(plan, policy, cluster, headroom);
+        let quorum_and_storage = QuorumAndStorage::from_cluster(cluster);
+        let health = quorum_and_storage.after(cluster.failures);
         let undecided = Placement {
             failures: cluster.failures,
             verdict: "undecided",
-            votes: footing(standing.votes),
-            data: of_data(&ground, standing),
+            votes: health_key(health.votes),
+            data: storage_key(&quorum_and_storage, health),
             placement: None,
             spares: None,
             by_spare_host_theorem: None,
@@ -107,14 +107,14 @@ impl Placement {
         match planned {
             Answer::Placed(planned) => Placement {
                 verdict: "possible",
-                placement: Some(homes(cluster, &planned.placement)),
-                spares: Some(names(cluster, planned.spares.iter().copied())),
+                placement: Some(vm_hosts(cluster, &planned.placement)),
+                spares: Some(host_names(cluster, planned.spares.iter().copied())),
                 by_spare_host_theorem: Some(planned.by_theorem),
                 ..undecided
             },
             Answer::Impossible(refutation) => Placement {
                 verdict: "impossible",
-                refutation: Some(Impossible::of(cluster, refutation)),
+                refutation: Some(Impossible::new(cluster, refutation)),
                 ..undecided
             },
             Answer::Undecided => undecided,
@@ -123,9 +123,9 @@ impl Placement {
 }
 
 impl Headroom {
-    fn of(
+    fn new(
         plan: &Plan,
-        policy: &PolicyInForce,
+        policy: &EffectivePolicy,
         cluster: &Cluster,
         headroom: &placement::Headroom,
     ) -> Headroom {
@@ -142,7 +142,7 @@ impl Headroom {
             reason: headroom
                 .limit
                 .as_ref()
-                .map(|refutation| Impossible::of(cluster, refutation)),
+                .map(|refutation| Impossible::new(cluster, refutation)),
             platform_limit: headroom.platform_limit.map(|limit| PlatformLimit {
                 kind: limit.key(),
                 text: limit.phrase(),

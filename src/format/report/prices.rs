@@ -7,10 +7,10 @@
 
 use serde::Serialize;
 
-use super::amount::{Amount, example, group_name, names};
+use super::amount::{Amount, example_vm, group_name, host_names};
 use super::number::Number;
 use crate::cluster::{Cluster, UnitIndex};
-use crate::packing::prices::{Ground, PriceProof, PricedClass, PricedKind, Row};
+use crate::packing::prices::{BoundReason, PriceProof, PricedClass, PricedKind, Row};
 
 /// VMs of equal size and rules.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -59,42 +59,47 @@ pub enum PriceRow {
     },
 }
 
-/// The points of all kinds of VMs.
-pub(super) fn sizes(cluster: &Cluster, proof: &PriceProof, named: &[UnitIndex]) -> Vec<PricedSize> {
-    let priced = |kind: &PricedKind| PricedSize {
-        vm: example(cluster, kind.kind, named),
+/// The weight, in points, of each kind of VM. Example VMs are taken from the `preferred` units if
+/// possible.
+pub(super) fn sizes(
+    cluster: &Cluster,
+    proof: &PriceProof,
+    preferred: &[UnitIndex],
+) -> Vec<PricedSize> {
+    let convert = |kind: &PricedKind| PricedSize {
+        vm: example_vm(cluster, kind.kind, preferred),
         count: kind.count,
         points: Number::points(kind.points),
     };
-    proof.kinds.iter().map(priced).collect()
+    proof.kinds.iter().map(convert).collect()
 }
 
-/// The most points of all classes of hosts.
+/// The maximum points that fit on a host of each class, with the constraints that prove it.
 pub(super) fn host_classes(cluster: &Cluster, proof: &PriceProof) -> Vec<PricedHosts> {
     let rows = |class: &PricedClass| match &class.ground {
-        Ground::Search => None,
-        Ground::Rows(rows) => Some(
+        BoundReason::Search => None,
+        BoundReason::Rows(rows) => Some(
             rows.iter()
                 .map(|(row, multiplier)| price_row(cluster, class, *row, multiplier.to_string()))
                 .collect(),
         ),
     };
-    let priced = |class: &PricedClass| PricedHosts {
-        hosts: names(cluster, class.hosts.iter().copied()),
+    let convert = |class: &PricedClass| PricedHosts {
+        hosts: host_names(cluster, class.hosts.iter().copied()),
         most_points: Number::points(class.most),
         rows: rows(class),
     };
-    proof.classes.iter().map(priced).collect()
+    proof.classes.iter().map(convert).collect()
 }
 
 fn price_row(cluster: &Cluster, class: &PricedClass, row: Row, multiplier: String) -> PriceRow {
     match row {
         Row::Room(dimension) => PriceRow::Room {
-            room: Amount::of(dimension, class.room[dimension]),
+            room: Amount::new(dimension, class.room[dimension]),
             multiplier,
         },
         Row::Count(dimension, q) => PriceRow::Count {
-            room: Amount::of(dimension, class.room[dimension]),
+            room: Amount::new(dimension, class.room[dimension]),
             q,
             multiplier,
         },

@@ -89,6 +89,7 @@ pub fn problems(problems: &[problem::Problem], plan: Option<&Plan>) -> Vec<Probl
         .collect()
 }
 
+/// Converts the location of a problem, and looks up the name of its item in the plan.
 pub(super) fn place(place: &Place, plan: Option<&Plan>) -> ProblemPlace {
     match *place {
         Place::Plan => ProblemPlace::Plan,

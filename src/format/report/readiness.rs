@@ -5,13 +5,13 @@
 use serde::Serialize;
 
 use super::ProblemPlace;
-use super::bands::Band;
 use super::number::Number;
-use super::outage::never_starts;
+use super::outage::never_starts_key;
 use super::problems::place;
+use super::ranges::Band;
 use crate::analysis::Analysis;
 use crate::model::{Plan, Service};
-use crate::outage::service::{Alternative, ServiceAnswer, SiteLoss};
+use crate::outage::service::{Alternative, ServiceAnswer, SiteFailureOutcome};
 use crate::readiness::{Finding, Level, Severity, State};
 use crate::settings::choices::Choice;
 
@@ -100,23 +100,25 @@ impl Readiness {
     pub(super) fn new(analysis: &Analysis) -> Readiness {
         let (plan, findings) = (analysis.plan(), analysis.readiness().iter().cloned());
         Readiness {
-            checks: findings.map(|one| CheckResult::of(plan, one)).collect(),
+            checks: findings
+                .map(|finding| CheckResult::new(plan, finding))
+                .collect(),
             services: plan
                 .services
                 .iter()
                 .zip(analysis.services())
-                .map(|(service, answer)| ServiceTimes::of(service, answer))
+                .map(|(service, answer)| ServiceTimes::new(service, answer))
                 .collect(),
         }
     }
 }
 
 impl CheckResult {
-    fn of(plan: &Plan, one: Finding) -> CheckResult {
-        let check = one.check;
+    fn new(plan: &Plan, finding: Finding) -> CheckResult {
+        let check = finding.check;
         CheckResult {
             code: check.code,
-            level: match one.level {
+            level: match finding.level {
                 Level::Hardware => "hardware",
                 Level::Node => "nodes",
                 Level::Paths => "paths",
@@ -128,85 +130,96 @@ impl CheckResult {
                 Severity::Warning => "warning",
                 Severity::Advice => "advice",
             },
-            state: match one.state {
+            state: match finding.state {
                 State::Met => "met",
                 State::Missing => "missing",
                 State::Accepted(_) => "accepted",
                 State::NotTold => "notTold",
             },
             should_be: check.title,
-            found: one.found,
-            accepted_because: match one.state {
+            found: finding.found,
+            accepted_because: match finding.state {
                 State::Accepted(reason) => Some(reason),
                 _ => None,
             },
             why: check.why,
             remedy: check.remedy_on(plan.platform),
             source: check.source,
-            place: one.place.map(|at| place(&at, Some(plan))),
+            place: finding.place.map(|location| place(&location, Some(plan))),
         }
     }
 }
 
 impl ServiceTimes {
-    fn of(service: &Service, answer: &ServiceAnswer) -> ServiceTimes {
-        let own = answer.times.as_ref();
-        let own = own.map(|times| Alternative {
+    fn new(service: &Service, answer: &ServiceAnswer) -> ServiceTimes {
+        let configured = answer.times.as_ref();
+        let configured = configured.map(|times| Alternative {
             takeover: answer.settings.takeover.value,
             replica_seconds: None,
             times: times.clone(),
             site: answer.site,
         });
-        let own = own.map(|own| TimesAway::of(&own, true));
+        let configured = configured.map(|configured| TimesAway::new(&configured, true));
         let others = answer.others.iter();
-        let others = others.map(|other| TimesAway::of(other, false));
-        let (site_loss, back, lost) = of_site(answer.site);
+        let others = others.map(|other| TimesAway::new(other, false));
+        let (site_effect, recovery_time, lost_seconds) = site_failure_fields(answer.site);
         ServiceTimes {
             name: service.name.clone(),
             nodes: answer.nodes,
             needed: answer.needed,
             goes_on_after: answer.goes_on_after,
             stops_with: answer.stops_with.clone(),
-            times: own.into_iter().chain(others).collect(),
-            site_loss,
-            site_loss_band: back,
-            lost_seconds: lost,
+            times: configured.into_iter().chain(others).collect(),
+            site_loss: site_effect,
+            site_loss_band: recovery_time,
+            lost_seconds,
         }
     }
 }
 
-/// The effect of a site failure, its duration and the data loss.
-fn of_site(loss: SiteLoss) -> (&'static str, Option<Band>, Option<Number>) {
-    match loss {
-        SiteLoss::GoesOn(time) => ("goesOn", Some(Band::of(time)), None),
-        SiteLoss::Elsewhere(time) => ("elsewhere", Some(Band::of(time)), None),
-        SiteLoss::Restarts(time) => ("restarts", Some(Band::of(time)), None),
-        SiteLoss::Replica { lost, back } => {
-            let lost = Some(Number::seconds(lost));
-            ("replica", Some(Band::of(back)), lost)
+/// The outcome of a site failure as `(JSON keyword, recovery time, data loss window in seconds)`.
+fn site_failure_fields(
+    outcome: SiteFailureOutcome,
+) -> (&'static str, Option<Band>, Option<Number>) {
+    match outcome {
+        SiteFailureOutcome::GoesOn(time) => ("goesOn", Some(Band::from_range(time)), None),
+        SiteFailureOutcome::Elsewhere(time) => ("elsewhere", Some(Band::from_range(time)), None),
+        SiteFailureOutcome::Restarts(time) => ("restarts", Some(Band::from_range(time)), None),
+        SiteFailureOutcome::Replica {
+            lost: lost_time,
+            back: recovery_time,
+        } => {
+            let lost_seconds = Some(Number::seconds(lost_time));
+            (
+                "replica",
+                Some(Band::from_range(recovery_time)),
+                lost_seconds,
+            )
         }
-        SiteLoss::Down => ("down", None, None),
+        SiteFailureOutcome::Down => ("down", None, None),
     }
 }
 
 impl TimesAway {
-    fn of(one: &Alternative, is_in_force: bool) -> TimesAway {
-        let times = &one.times;
-        let (site_loss, site_loss_band, lost_seconds) = of_site(one.site);
+    /// Converts the downtimes with one failover method. `is_configured` marks the method that the
+    /// service uses now.
+    fn new(alternative: &Alternative, is_configured: bool) -> TimesAway {
+        let times = &alternative.times;
+        let (site_effect, recovery_time, lost_seconds) = site_failure_fields(alternative.site);
         TimesAway {
-            with_replica_seconds: one.replica_seconds,
-            site_loss,
-            site_loss_band,
+            with_replica_seconds: alternative.replica_seconds,
+            site_loss: site_effect,
+            site_loss_band: recovery_time,
             lost_seconds,
-            takeover: one.takeover.word().key,
-            is_in_force,
-            guest_patch: Band::of(times.guest_patch),
-            guest_crash: Band::of(times.guest_crash),
-            host_patch: Band::of(times.host_patch),
+            takeover: alternative.takeover.word().key,
+            is_in_force: is_configured,
+            guest_patch: Band::from_range(times.guest_patch),
+            guest_crash: Band::from_range(times.guest_crash),
+            host_patch: Band::from_range(times.host_patch),
             stops_for_patch: times.stops_for_patch,
-            host_failure: times.host_failure.ok().map(Band::of),
-            never_starts: times.host_failure.err().map(never_starts),
-            in_a_year: Band::of(times.year),
+            host_failure: times.host_failure.ok().map(Band::from_range),
+            never_starts: times.host_failure.err().map(never_starts_key),
+            in_a_year: Band::from_range(times.year),
         }
     }
 }

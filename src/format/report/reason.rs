@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::amount::{Amount, example, group_name, names};
+use super::amount::{Amount, example_vm, group_name, host_names};
 use super::number::Number;
 use super::prices::{self, PricedHosts, PricedSize};
 use crate::cluster::{Cluster, UnitIndex};
@@ -93,23 +93,28 @@ pub struct Impossible {
 }
 
 impl Shortage {
-    pub(super) fn of(cluster: &Cluster, shortage: &bounds::Shortage) -> Shortage {
+    pub(super) fn new(cluster: &Cluster, shortage: &bounds::Shortage) -> Shortage {
         Shortage {
-            missing: Amount::of(shortage.dimension, shortage.missing),
+            missing: Amount::new(shortage.dimension, shortage.missing),
             on_host: cluster.host_name(shortage.host),
         }
     }
 }
 
 impl Reason {
-    /// `named` are the units that the reason is likely to be about.
-    pub(super) fn of(cluster: &Cluster, reason: &bounds::Reason, named: &[UnitIndex]) -> Reason {
+    /// Converts a proof of infeasibility. Example VMs are taken from the `preferred` units if
+    /// possible.
+    pub(super) fn new(
+        cluster: &Cluster,
+        reason: &bounds::Reason,
+        preferred: &[UnitIndex],
+    ) -> Reason {
         match reason {
             bounds::Reason::FitsNowhere { kind, shortage } => Reason::FitsNowhere {
-                vm: example(cluster, *kind, named),
+                vm: example_vm(cluster, *kind, preferred),
                 shortage: shortage
                     .as_ref()
-                    .map(|shortage| Shortage::of(cluster, shortage)),
+                    .map(|shortage| Shortage::new(cluster, shortage)),
             },
             bounds::Reason::Sum {
                 dimension,
@@ -117,11 +122,11 @@ impl Reason {
                 room,
                 hosts,
             } => Reason::Sum {
-                needed: Amount::of(*dimension, *needed),
-                room: Amount::of(*dimension, *room),
+                needed: Amount::new(*dimension, *needed),
+                room: Amount::new(*dimension, *room),
                 hosts: hosts
                     .and_then(|set| cluster.allowed_sets.get(set))
-                    .map(|set| names(cluster, set.iter())),
+                    .map(|set| host_names(cluster, set.iter())),
             },
             bounds::Reason::Exclusion {
                 group,
@@ -136,7 +141,7 @@ impl Reason {
                 needed_points: Number::points(proof.needed),
                 possible_points: Number::points(proof.possible),
                 point_unit: proof.unit.to_string(),
-                sizes: prices::sizes(cluster, proof, named),
+                sizes: prices::sizes(cluster, proof, preferred),
                 host_classes: prices::host_classes(cluster, proof),
             },
             bounds::Reason::NoPlacement { steps } => Reason::NoPlacement {
@@ -153,10 +158,10 @@ impl Reason {
 }
 
 impl Impossible {
-    pub(super) fn of(cluster: &Cluster, refutation: &Refutation) -> Impossible {
+    pub(super) fn new(cluster: &Cluster, refutation: &Refutation) -> Impossible {
         Impossible {
-            hosts: names(cluster, refutation.failed.iter().copied()),
-            reason: Reason::of(cluster, &refutation.reason, &[]),
+            hosts: host_names(cluster, refutation.failed.iter().copied()),
+            reason: Reason::new(cluster, &refutation.reason, &[]),
         }
     }
 }

@@ -8,8 +8,8 @@ use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::model::Plan;
 use crate::report::blocks::{Row, Table};
-use crate::report::rules::{figures, headline, why};
-use crate::rules::{Agreement, Compared, Says, hosts_to_lose};
+use crate::report::rules::{calculation_tables, headline, why};
+use crate::rules::{Agreement, RuleComparison, RuleVerdict, target_host_failures};
 use crate::settings::Effort;
 
 /// Each vendor's admission rule, compared with the proved result.
@@ -54,8 +54,8 @@ pub struct FigureTable {
 }
 
 impl Rules {
-    /// Every rule, with the documented defaults.
-    pub fn of(plan: &Plan, answers: &Answers) -> Rules {
+    /// Evaluates every vendor rule with its documented defaults.
+    pub fn from_answers(plan: &Plan, answers: &Answers) -> Rules {
         Rules::new(
             &Analysis::from_answers(plan, answers, Effort::QUICK),
             answers,
@@ -63,22 +63,22 @@ impl Rules {
     }
 
     pub(super) fn new(analysis: &Analysis, answers: &Answers) -> Rules {
-        let (plan, compared) = (analysis.plan(), analysis.vendor_rules());
+        let (plan, comparisons) = (analysis.plan(), analysis.vendor_rules());
         Rules {
             failures: answers.cluster.failures,
-            hosts: hosts_to_lose(&answers.cluster),
-            headline: headline(answers, compared),
-            rules: compared
+            hosts: target_host_failures(&answers.cluster),
+            headline: headline(answers, comparisons),
+            rules: comparisons
                 .iter()
-                .map(|one| RuleResult::of(plan, answers, one))
+                .map(|comparison| RuleResult::new(plan, answers, comparison))
                 .collect(),
         }
     }
 }
 
 impl RuleResult {
-    fn of(plan: &Plan, answers: &Answers, compared: &Compared) -> RuleResult {
-        let rule = compared.rule;
+    fn new(plan: &Plan, answers: &Answers, comparison: &RuleComparison) -> RuleResult {
+        let rule = comparison.rule;
         let table = |table: Table| FigureTable {
             caption: table.caption,
             heads: table.heads,
@@ -88,25 +88,25 @@ impl RuleResult {
             key: rule.key,
             name: rule.name,
             of_this_platform: rule.applies_to(plan),
-            says: match compared.answer.says {
-                Says::Yes => "yes",
-                Says::No => "no",
-                Says::NotApplicable(_) => "notApplicable",
-                Says::Nothing(_) => "nothing",
+            says: match comparison.answer.says {
+                RuleVerdict::Yes => "yes",
+                RuleVerdict::No => "no",
+                RuleVerdict::NotApplicable(_) => "notApplicable",
+                RuleVerdict::Nothing(_) => "nothing",
             },
-            yes_up_to: match compared.answer.says {
-                Says::Yes | Says::No => compared.answer.largest,
-                Says::NotApplicable(_) | Says::Nothing(_) => None,
+            yes_up_to: match comparison.answer.says {
+                RuleVerdict::Yes | RuleVerdict::No => comparison.answer.largest,
+                RuleVerdict::NotApplicable(_) | RuleVerdict::Nothing(_) => None,
             },
-            judgement: match compared.agreement {
+            judgement: match comparison.agreement {
                 Agreement::Right => "right",
                 Agreement::NoThoughYes => "noThoughYes",
                 Agreement::YesThoughNo => "yesThoughNo",
                 Agreement::Undecided => "undecided",
                 Agreement::Silent => "silent",
             },
-            why: Some(why(answers, compared)).filter(|why| !why.is_empty()),
-            figures: figures(&answers.cluster, compared)
+            why: Some(why(answers, comparison)).filter(|why| !why.is_empty()),
+            figures: calculation_tables(&answers.cluster, comparison)
                 .into_iter()
                 .map(table)
                 .collect(),

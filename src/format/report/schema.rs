@@ -10,7 +10,7 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::Value;
 
 use super::{Clusters, Number, Report};
-use headroom_document::document::bound;
+use headroom_document::document::add_integer_bounds;
 
 impl JsonSchema for Number {
     fn inline_schema() -> bool {
@@ -22,31 +22,31 @@ impl JsonSchema for Number {
     }
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        // Beyond 2^53 a number is not exact, and is left out.
+        // A number beyond 2^53 is not exact in JavaScript, so it is written as `null`.
         json_schema!({"type": ["number", "null"]})
     }
 }
 
 /// The published schema of a report.
 pub fn schema() -> Value {
-    published::<Report>("report", "Headroom report, version 1")
+    root_schema::<Report>("report", "Headroom report, version 1")
 }
 
 /// The published schema of the reports of several clusters. It contains that of a report, so that a
 /// validator needs only one file.
 pub fn clusters_schema() -> Value {
-    published::<Clusters>(
+    root_schema::<Clusters>(
         "clusters",
         "Headroom reports of several clusters, version 1",
     )
 }
 
-fn published<Root: JsonSchema>(name: &str, title: &str) -> Value {
+fn root_schema<Root: JsonSchema>(name: &str, title: &str) -> Value {
     let generator = SchemaSettings::draft2020_12().for_serialize();
     let generator = generator.into_generator();
     let mut schema = generator.into_root_schema_for::<Root>().to_value();
     schema["$id"] = format!("urn:headroom:schema:{name}:1").into();
     schema["title"] = title.into();
-    bound(&mut schema);
+    add_integer_bounds(&mut schema);
     schema
 }

@@ -51,14 +51,16 @@ pub enum Decided {
     Default,
 }
 
-/// A value in the unit that its name ends with.
+/// The value of a setting. A number is in the unit that ends the setting's key.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(untagged)]
 pub enum Amount {
-    /// No amount.
+    /// No value, serialized as `null`.
     None,
+    /// An integer.
     Whole(u64),
     YesNo(bool),
+    /// The keyword of a choice.
     Word(&'static str),
     Text(String),
     Names(Vec<String>),
@@ -67,15 +69,15 @@ pub enum Amount {
 
 /// Defines the report type for each section of a plan's effective settings.
 macro_rules! parts {
-    ($(#[doc = $about:literal] $part:ident: $fields:ident of $of:ty;)*) => {$(
-        #[doc = $about]
+    ($(#[doc = $description:literal] $part:ident: $fields:ident of $owner:ty;)*) => {$(
+        #[doc = $description]
         #[derive(Debug, Clone, PartialEq)]
         pub struct $part(Vec<(String, InForce<Amount>)>);
 
         impl $part {
-            pub(super) fn new(of: &$of, plan: &Plan) -> $part {
+            pub(super) fn new(owner: &$owner, plan: &Plan) -> $part {
                 let fields = $fields.iter();
-                $part(fields.map(|field| (name(field), in_force(field, of, plan))).collect())
+                $part(fields.map(|field| (json_key(field), effective_value(field, owner, plan))).collect())
             }
         }
 
@@ -92,7 +94,7 @@ macro_rules! parts {
             }
 
             fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-                schema($about.trim(), $fields, generator)
+                schema($description.trim(), $fields, generator)
             }
         }
     )*};
@@ -112,7 +114,7 @@ parts! {
 }
 
 impl Platform {
-    pub(super) fn of(plan: &Plan) -> Platform {
+    pub(super) fn from_plan(plan: &Plan) -> Platform {
         let facts = plan.platform_facts();
         Platform {
             key: facts.key,
@@ -121,23 +123,26 @@ impl Platform {
     }
 }
 
-/// The name of a setting in its part of a report: that of the document, but times are in seconds.
-fn name<Of>(field: &Field<Of>) -> String {
+/// The key of a setting within its report section. It matches the plan file's key, except that
+/// times are in seconds.
+fn json_key<Owner>(field: &Field<Owner>) -> String {
     let name = field.path.rsplit('.').next().unwrap_or_default();
     name.replace("Milliseconds", "Seconds")
 }
 
-fn in_force<Of>(field: &Field<Of>, of: &Of, plan: &Plan) -> InForce<Amount> {
-    let mut setting = field.in_force(of, plan);
+/// The effective value and origin of a setting. `owner` is the plan or pool that has the field.
+fn effective_value<Owner>(field: &Field<Owner>, owner: &Owner, plan: &Plan) -> InForce<Amount> {
+    let mut setting = field.effective(owner, plan);
     if !field.has_default() {
-        setting = implied(field.path, setting.value, plan).unwrap_or(setting);
+        setting = implied_default(field.path, setting.value, plan).unwrap_or(setting);
     }
     let is_specified = !setting.is_default();
-    InForce::of(setting, |value| match value {
+    InForce::from_setting(setting, |value| match value {
         Value::Number(amount) => self::amount(field.kind, amount),
         Value::Text(text) if is_specified => Amount::Text(text.to_owned()),
         Value::Names(names) => Amount::Names(names.to_vec()),
-        Value::Ports(all) => Amount::Names(all.iter().map(ports::text).collect()),
+        Value::Ports(entries) => Amount::Names(entries.iter().map(ports::text).collect()),
+        // `none[0]` is the label that forms show for an absent value.
         Value::None if field.kind == Kind::Text && !field.none[0].is_empty() => {
             Amount::Text(field.none[0].to_owned())
         }
@@ -145,8 +150,9 @@ fn in_force<Of>(field: &Field<Of>, of: &Of, plan: &Plan) -> InForce<Amount> {
     })
 }
 
-/// The default of a setting whose row has none. `None` if the entered value applies.
-fn implied<'a>(path: &str, entered: Value<'a>, plan: &Plan) -> Option<Setting<Value<'a>>> {
+/// The assumed value of a setting whose [`Field`] defines no default. Returns `None` if the entered
+/// value applies.
+fn implied_default<'a>(path: &str, entered: Value<'a>, plan: &Plan) -> Option<Setting<Value<'a>>> {
     let (value, source) = match (path, entered) {
         ("policy.scheduler", _) => {
             let effective = scheduler::effective(plan);
@@ -174,8 +180,8 @@ fn implied<'a>(path: &str, entered: Value<'a>, plan: &Plan) -> Option<Setting<Va
 }
 
 impl<T> InForce<T> {
-    /// A setting with its value as reports have it.
-    pub(super) fn of<V>(setting: Setting<V>, show: impl Fn(V) -> T) -> InForce<T> {
+    /// Converts a setting, and maps its value to JSON with `convert`.
+    pub(super) fn from_setting<V>(setting: Setting<V>, convert: impl Fn(V) -> T) -> InForce<T> {
         let (origin, source, verified) = match setting.origin {
             Origin::Pinned => (Decided::Plan, None, None),
             Origin::Default { source, verified } => {
@@ -183,7 +189,7 @@ impl<T> InForce<T> {
             }
         };
         InForce {
-            value: show(setting.value),
+            value: convert(setting.value),
             origin,
             source,
             verified,
@@ -191,29 +197,31 @@ impl<T> InForce<T> {
     }
 }
 
+/// Converts a setting's raw integer to the JSON value for its kind. Times are stored in
+/// milliseconds.
 fn amount(kind: Kind, amount: u64) -> Amount {
     match kind {
         Kind::Whole => Amount::Whole(amount),
         Kind::YesNo => Amount::YesNo(amount == 1),
-        Kind::Choice(_) => Amount::Word(kind.word(amount).key),
-        Kind::Time => Amount::Number(Number::of(amount, 1000)),
-        kind => Amount::Number(Number::of(amount, kind.scale())),
+        Kind::Choice(_) => Amount::Word(kind.option(amount).key),
+        Kind::Time => Amount::Number(Number::from_fraction(amount, 1000)),
+        kind => Amount::Number(Number::from_fraction(amount, kind.scale())),
     }
 }
 
-/// A part of a report with the settings of these rows.
+/// The JSON Schema of a report section with these fields.
 #[cfg(feature = "schema")]
-fn schema<Of: crate::settings::HasSettings>(
-    about: &str,
-    fields: &[Field<Of>],
+fn schema<Owner: crate::settings::HasSettings>(
+    description: &str,
+    fields: &[Field<Owner>],
     generator: &mut schemars::SchemaGenerator,
 ) -> schemars::Schema {
     let mut properties = serde_json::Map::new();
     let mut names = Vec::new();
-    let (of, plan) = (Of::plain(), crate::settings::HasSettings::plain());
+    let (owner, plan) = (Owner::plain(), crate::settings::HasSettings::plain());
     for field in fields {
-        let may_be_none =
-            !field.none[0].is_empty() || in_force(field, &of, &plan).value == Amount::None;
+        let may_be_none = !field.none[0].is_empty()
+            || effective_value(field, &owner, &plan).value == Amount::None;
         let mut value = match (field.kind, may_be_none) {
             (Kind::Whole, false) => generator.subschema_for::<InForce<u32>>(),
             (Kind::Whole, true) => generator.subschema_for::<InForce<Option<u32>>>(),
@@ -233,10 +241,10 @@ fn schema<Of: crate::settings::HasSettings>(
                 format!("`None`: {}.", field.null).into(),
             );
         }
-        names.push(name(field));
-        properties.insert(name(field), value.to_value());
+        names.push(json_key(field));
+        properties.insert(json_key(field), value.to_value());
     }
     schemars::json_schema!({
-        "type": "object", "description": about, "required": names, "properties": properties,
+        "type": "object", "description": description, "required": names, "properties": properties,
     })
 }

@@ -39,37 +39,37 @@ pub struct Data {
 
 impl Data {
     /// The least resilient pool that VMs use.
-    pub(super) fn of(answers: &Answers) -> Option<Data> {
-        let data = answers.ground.data.as_ref()?;
-        let decisive = data.decisive()?;
-        Some(Data::of_pool(answers, data, decisive))
+    pub(super) fn least_resilient(answers: &Answers) -> Option<Data> {
+        let model = answers.ground.data.as_ref()?;
+        let pool = model.limiting_pool()?;
+        Some(Data::from_pool(answers, model, pool))
     }
 
-    /// Every pool.
-    pub(super) fn all(answers: &Answers) -> Vec<Data> {
-        let Some(data) = &answers.ground.data else {
+    /// Converts every pool. The result is empty if the plan specifies no storage type.
+    pub(super) fn all_pools(answers: &Answers) -> Vec<Data> {
+        let Some(model) = &answers.ground.data else {
             return Vec::new();
         };
-        let pools = data.pools.iter();
+        let pools = model.pools.iter();
         pools
-            .map(|pool| Data::of_pool(answers, data, pool))
+            .map(|pool| Data::from_pool(answers, model, pool))
             .collect()
     }
 
-    fn of_pool(answers: &Answers, all: &storage::Data, data: &storage::Pool) -> Data {
-        let gigabytes = |space: DiskSpace| Number::of(space.bytes(), 1_000_000_000);
-        let storage = &data.storage;
+    fn from_pool(answers: &Answers, model: &storage::StorageModel, pool: &storage::Pool) -> Data {
+        let gigabytes = |space: DiskSpace| Number::from_fraction(space.bytes(), 1_000_000_000);
+        let storage = &pool.storage;
         Data {
             pool: Some(storage.name.clone()).filter(|name| !name.is_empty()),
             kind: storage.kind.word().key,
-            protection: (!data.is_outside()).then(|| storage.protection.word().key),
-            survived_at_once: data.in_order(false).survived(),
-            survived_one_after_another: data.in_order(true).survived(),
+            protection: (!pool.is_external()).then(|| storage.protection.word().key),
+            survived_at_once: pool.with_sequential_failures(false).tolerated_failures(),
+            survived_one_after_another: pool.with_sequential_failures(true).tolerated_failures(),
             written_gigabytes: gigabytes(storage.used),
             promised_gigabytes: gigabytes(storage.promised),
-            usable_gigabytes: data.usable(0).map(gigabytes),
-            usable_after_failures_gigabytes: data.usable(answers.cluster.failures).map(gigabytes),
-            sentence: crate::report::storage::of_pool(&answers.cluster, all, data),
+            usable_gigabytes: pool.usable(0).map(gigabytes),
+            usable_after_failures_gigabytes: pool.usable(answers.cluster.failures).map(gigabytes),
+            sentence: crate::report::storage::describe_pool(&answers.cluster, model, pool),
         }
     }
 }

@@ -50,17 +50,17 @@ pub struct SummaryHeadroom {
 
 impl SummaryHeadroom {
     pub(super) fn new(analysis: &Analysis) -> SummaryHeadroom {
-        let (found, size) = (
+        let (headroom, size) = (
             analysis.headroom(),
             probe(analysis.plan(), &analysis.assessment().policy),
         );
         SummaryHeadroom {
-            vms: found.map_or(0, |found| found.vms),
+            vms: headroom.map_or(0, |headroom| headroom.vms),
             memory_mib: Number::mib(size.memory),
             vcpus: size.vcpus,
-            over_budget: found.is_some_and(|found| found.is_over_budget),
-            changes: found
-                .map(|found| ClusterChange::list(&found.changes()))
+            over_budget: headroom.is_some_and(|headroom| headroom.is_over_budget),
+            changes: headroom
+                .map(|headroom| ClusterChange::list(&headroom.changes()))
                 .unwrap_or_default(),
         }
     }
@@ -93,8 +93,8 @@ pub struct MemoryResults {
 }
 
 #[cfg(feature = "schema")]
-fn keys<Of: Choice>() -> Vec<&'static str> {
-    Of::ALL.iter().map(|option| option.word().key).collect()
+fn keys<T: Choice>() -> Vec<&'static str> {
+    T::ALL.iter().map(|option| option.word().key).collect()
 }
 
 impl Summary {
@@ -119,15 +119,15 @@ impl Summary {
 impl MemoryResults {
     fn new(answers: &Answers) -> Option<MemoryResults> {
         let comparison = answers.memory_comparison()?;
-        let own = answers.capacity_in(&answers.levels).0;
-        let [own, other] = [own, comparison.other].map(|verdict| match verdict {
+        let selected = answers.capacity_in(&answers.levels).0;
+        let [selected, other] = [selected, comparison.other].map(|verdict| match verdict {
             Verdict::Survives => CheckState::Pass.key(),
             Verdict::Fails => CheckState::Fail.key(),
             Verdict::Undecided => CheckState::Unconfirmed.key(),
         });
         let (configured, consumed) = match comparison.basis {
-            MemoryBasis::Configured => (own, other),
-            MemoryBasis::Consumed => (other, own),
+            MemoryBasis::Configured => (selected, other),
+            MemoryBasis::Consumed => (other, selected),
         };
         Some(MemoryResults {
             basis: comparison.basis.word().key,

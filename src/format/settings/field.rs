@@ -1,28 +1,29 @@
 //! Builds a form input from a setting's entered value and its default.
 
-use super::{AS_EACH_IS, Input};
+use super::{Input, KEEP_VALUES};
 use crate::model::Plan;
 use crate::settings::Origin;
 use crate::settings::fields::Field;
 
 /// A setting's entered value and its default.
 #[derive(Debug, Clone, PartialEq)]
-struct Shown {
-    /// Empty: nothing was entered.
+struct FieldText {
+    /// The entered value, or empty if there is none.
     entered: String,
-    /// Empty: there is no default.
+    /// The default, or empty if there is none.
     default: String,
     /// Where the default comes from.
     origin: Option<Origin>,
 }
 
-impl Shown {
-    fn of<Of: Clone>(field: &Field<Of>, of: &Of, plan: &Plan) -> Shown {
-        let entered = field.entered(of).map(|value| field.text(value));
-        let mut plain = of.clone();
-        let default = (field.has_default() && field.enter(&mut plain, None))
-            .then(|| field.in_force(&plain, plan));
-        Shown {
+impl FieldText {
+    fn new<Owner: Clone>(field: &Field<Owner>, owner: &Owner, plan: &Plan) -> FieldText {
+        let entered = field.entered(owner).map(|value| field.text(value));
+        // The default is the effective value of a copy in which the field is cleared.
+        let mut cleared = owner.clone();
+        let default = (field.has_default() && field.enter(&mut cleared, None))
+            .then(|| field.effective(&cleared, plan));
+        FieldText {
             entered: entered.unwrap_or_default(),
             default: default.map_or_else(String::new, |default| field.default_text(default.value)),
             origin: default.map(|default| default.origin),
@@ -30,28 +31,31 @@ impl Shown {
     }
 }
 
-/// The input for one setting of one or more items.
-pub(super) fn input<'a, Of: Clone + 'a>(
-    field: &Field<Of>,
-    all: impl Iterator<Item = &'a Of>,
+/// Builds the input for a setting of one or more owners, such as VM groups. It shows a value only
+/// if all owners have the same one.
+pub(super) fn input<'a, Owner: Clone + 'a>(
+    field: &Field<Owner>,
+    owners: impl Iterator<Item = &'a Owner>,
     plan: &Plan,
 ) -> Input {
-    let values: Vec<Shown> = all.map(|of| Shown::of(field, of, plan)).collect();
-    let all_have = |of: fn(&Shown) -> &str| {
-        let first = values.first().map(of)?;
-        let is_same = |value| of(value) == first;
+    let values: Vec<FieldText> = owners
+        .map(|owner| FieldText::new(field, owner, plan))
+        .collect();
+    let common_text = |select: fn(&FieldText) -> &str| {
+        let first = values.first().map(select)?;
+        let is_same = |value| select(value) == first;
         values.iter().all(is_same).then_some(first)
     };
-    let words = field.kind.words().iter();
-    let choices: Vec<_> = words.map(|word| (word.key, word.label)).collect();
-    let entered = all_have(|value| &value.entered);
-    let as_each_is = if choices.is_empty() { "" } else { AS_EACH_IS };
-    let default = all_have(|value| &value.default).unwrap_or("varies");
+    let options = field.kind.options().iter();
+    let choices: Vec<_> = options.map(|option| (option.key, option.label)).collect();
+    let entered = common_text(|value| &value.entered);
+    let mixed_value = if choices.is_empty() { "" } else { KEEP_VALUES };
+    let default = common_text(|value| &value.default).unwrap_or("varies");
     Input {
         name: field.path,
         label: field.label,
         hint: field.help,
-        value: entered.unwrap_or(as_each_is).to_owned(),
+        value: entered.unwrap_or(mixed_value).to_owned(),
         default: default.to_owned(),
         origin: values.first().and_then(|value| value.origin),
         differs: entered.is_none(),

@@ -1,7 +1,8 @@
-//! The form of the settings dialog, which a worker describes and reads back as a whole.
+//! Builds the form of the settings dialog, and applies its submitted values to a plan.
 //!
-//! The web app renders what [`step`] describes, sends back the form's values, and finally applies the resulting
-//! plan. Values are read as follows:
+//! The web app renders the form that [`submit_form`] returns in a worker, sends back all its
+//! values, and finally adopts the resulting plan. VM settings apply to a *scope*, which is a
+//! selection of VM groups. Values are read as follows:
 //!
 //! - An unedited value changes nothing, so displayed values lose no digits and groups that
 //!   differ keep their values.
@@ -32,47 +33,47 @@ use scope::Scope;
 #[doc(hidden)]
 pub use self::compat::*;
 
-/// The name of the input that identifies the VMs to which the form applies.
-pub const ABOUT: &str = "about";
-/// The name of the list of VMs to choose from.
+/// The name of the input that identifies the VMs to which the submitted values apply.
+pub const CURRENT_SCOPE: &str = "about";
+/// The name of the input that selects the VMs to edit next.
 pub const VMS: &str = "vms";
-/// The name of the input for a part of a VM's name.
+/// The name of the input that filters VM groups by a part of their name.
 pub const FIND: &str = "find";
 /// The value of the option that leaves differing groups unchanged.
-pub const AS_EACH_IS: &str = "-";
+pub const KEEP_VALUES: &str = "-";
 /// The value that selects the default.
 pub const DEFAULT: &str = "default";
 
-/// A form.
+/// The content of the settings dialog.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Form {
-    /// Inputs that belong together.
+    /// The fieldsets, in display order.
     pub parts: Vec<Fieldset>,
-    /// Which VMs the last part is about; `None`: the plan has none.
+    /// Selects the VMs to which the VM settings apply. `None` if the plan has no VMs.
     pub chooser: Option<Chooser>,
 }
 
-/// Inputs that belong together.
+/// A group of related inputs.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Fieldset {
-    /// What the inputs are about.
+    /// The heading.
     pub title: &'static str,
     /// The inputs.
     pub inputs: Vec<Input>,
-    /// Whether they are about the chosen VMs.
+    /// Whether the inputs apply to the selected VMs instead of the whole plan.
     pub is_about_vms: bool,
 }
 
-/// An input.
+/// The form control for one setting.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Input {
-    /// Its name in the form: the path of the field in a document.
+    /// The control's name, which is the path of the field in a plan file.
     pub name: &'static str,
     /// The label.
     pub label: &'static str,
     /// Help text, or empty if the label is enough.
     pub hint: &'static str,
-    /// The options of a choice; empty: a text.
+    /// The `(value, label)` of each option. Empty for a text input.
     pub choices: Vec<(&'static str, &'static str)>,
     /// The value, or empty if nothing was entered.
     pub value: String,
@@ -82,100 +83,105 @@ pub struct Input {
     pub origin: Option<Origin>,
     /// Whether the groups have different values, which they keep until one is entered.
     pub differs: bool,
-    /// What is wrong with what was entered.
+    /// An error or a warning about the value.
     pub problem: Option<Problem>,
 }
 
-/// The selection of VMs.
+/// The control that selects the VM groups to edit.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Chooser {
     /// The value and label of each option.
     pub options: Vec<(String, String)>,
-    /// The value of the chosen one.
+    /// The value of the selected option.
     pub chosen: String,
-    /// Whether a part of a name is asked for, because the groups are too many to list.
+    /// Whether to show a name filter, because there are too many groups to list.
     pub can_find: bool,
     /// A note about the options, or empty.
     pub note: String,
 }
 
-/// The result of reading a form.
+/// The result of submitting a form.
 #[derive(Debug, Clone, PartialEq)]
 pub struct NextForm {
-    /// The plan with everything that could be read.
+    /// The plan with all valid values applied.
     pub plan: Plan,
-    /// The form as it is now.
+    /// The form to show next.
     pub form: Form,
     /// Whether this is the first form, or the VM selection changed. The submitted values are then part of the plan,
     /// which is the base for the next submission.
     pub is_about_others: bool,
-    /// The positions of the VM groups that it is about.
+    /// The indices of the selected VM groups.
     pub groups: Vec<usize>,
-    /// Whether some text could not be read.
+    /// Whether any submitted value could not be parsed.
     pub is_refused: bool,
 }
 
-/// Reads the values of a form that was described for `base`, and describes the next form.
+/// Applies the values of a form that was built for `base`, and builds the next form.
 ///
-/// `texts` are pairs of name and value. If there are none, this describes the plan's first form. Omitted inputs are
-/// unchanged.
-pub fn step(base: &Plan, texts: &[(String, String)]) -> NextForm {
-    let text = |name: &str| {
-        let mut texts = texts.iter();
-        let found = texts.find(|(known, _)| known == name);
-        found.map(|(_, text)| text.trim())
+/// `values` are `(name, value)` pairs. If there are none, this builds the plan's first form.
+/// Omitted inputs are unchanged.
+pub fn submit_form(base: &Plan, values: &[(String, String)]) -> NextForm {
+    let submitted = |name: &str| {
+        let mut values = values.iter();
+        let entry = values.find(|(key, _)| key == name);
+        entry.map(|(_, text)| text.trim())
     };
-    let about = text(ABOUT).and_then(|key| Scope::of_key(base, key));
+    let current_scope = submitted(CURRENT_SCOPE).and_then(|key| Scope::from_key(base, key));
     let mut plan = base.clone();
-    let groups = about.map_or_else(Vec::new, |scope| scope.groups(base));
-    let told = read(&mut plan, &groups, &text);
-    let is_refused = told.iter().any(|told| told.severity == Severity::Error);
-    let wanted = text(VMS).and_then(|key| Scope::of_key(&plan, key));
-    let is_moving = wanted != about && wanted.is_some() && !is_refused;
-    let scope = match about {
-        Some(scope) if !is_moving => Some(scope),
-        _ => wanted.or_else(|| first(&plan)),
+    let groups = current_scope.map_or_else(Vec::new, |scope| scope.groups(base));
+    let input_problems = apply_edits(&mut plan, &groups, &submitted);
+    let has_errors = input_problems
+        .iter()
+        .any(|problem| problem.severity == Severity::Error);
+    let requested_scope = submitted(VMS).and_then(|key| Scope::from_key(&plan, key));
+    // The scope stays the same until all values are valid, so that errors remain visible.
+    let changes_scope =
+        requested_scope != current_scope && requested_scope.is_some() && !has_errors;
+    let scope = match current_scope {
+        Some(scope) if !changes_scope => Some(scope),
+        _ => requested_scope.or_else(|| initial_scope(&plan)),
     };
-    let groups = if scope == about {
+    let groups = if scope == current_scope {
         groups
     } else {
         scope.map_or_else(Vec::new, |scope| scope.groups(&plan))
     };
-    let note = if wanted.is_some() && wanted != scope {
+    let note = if requested_scope.is_some() && requested_scope != scope {
         "Correct the marked fields before you choose other VMs."
     } else {
         ""
     };
-    let find = text(FIND).unwrap_or_default();
+    let filter = submitted(FIND).unwrap_or_default();
     let form = Form {
-        parts: parts(&plan, &groups, &told),
-        chooser: scope.map(|scope| Chooser::of(&plan, scope, find, note)),
+        parts: build_fieldsets(&plan, &groups, &input_problems),
+        chooser: scope.map(|scope| Chooser::new(&plan, scope, filter, note)),
     };
     NextForm {
         form,
-        is_about_others: scope != about || texts.is_empty(),
-        is_refused,
+        is_about_others: scope != current_scope || values.is_empty(),
+        is_refused: has_errors,
         groups,
         plan,
     }
 }
 
 /// An error or a warning about an entered value.
-struct Told {
+struct InputProblem {
     name: &'static str,
     text: String,
     cause: String,
     severity: Severity,
 }
 
-/// The slowest group of VMs.
-fn first(plan: &Plan) -> Option<Scope> {
+/// Selects the VM group with the slowest migration.
+fn initial_scope(plan: &Plan) -> Option<Scope> {
     let slowest = slowest(&migration_times(plan));
-    slowest.first().map(|at| Scope::Group(*at))
+    slowest.first().map(|index| Scope::Group(*index))
 }
 
-/// The settings of migrations, which come before those of VMs, and all others.
-fn fields() -> [Vec<&'static Field<Plan>>; 2] {
+/// The dialog's plan-wide fields as `[migration settings, other settings]`. VM settings appear
+/// between the two.
+fn plan_fields() -> [Vec<&'static Field<Plan>>; 2] {
     let in_dialog = |fields: [&'static [Field<Plan>]; 2]| {
         let fields = fields.into_iter().flatten();
         fields.filter(|field| !field.part.is_empty()).collect()
@@ -188,42 +194,44 @@ fn vm_fields() -> impl Iterator<Item = &'static Field<VmGroup>> {
     VM.iter().filter(|field| !field.part.is_empty())
 }
 
-/// Applies the values that were edited.
-fn read<'a>(
+/// Applies the edited values to the plan and to the VM groups at these indices, and returns their
+/// problems. `submitted` looks up a value by input name.
+fn apply_edits<'a>(
     plan: &mut Plan,
     groups: &[usize],
-    text: &impl Fn(&str) -> Option<&'a str>,
-) -> Vec<Told> {
-    let mut told = Vec::new();
-    let bare = without_groups(plan);
-    for field in fields().concat() {
-        let described = input(field, [&bare].into_iter(), plan);
-        let changed = text(field.path).and_then(|text| described.changed(text));
-        told.extend(changed.and_then(|text| take(field, plan, text)));
+    submitted: &impl Fn(&str) -> Option<&'a str>,
+) -> Vec<InputProblem> {
+    let mut problems = Vec::new();
+    let settings_only = without_groups(plan);
+    for field in plan_fields().concat() {
+        let original = input(field, [&settings_only].into_iter(), plan);
+        let edited = submitted(field.path).and_then(|text| original.edited_value(text));
+        problems.extend(edited.and_then(|text| apply_value(field, plan, text)));
     }
     for field in vm_fields() {
-        let described = input(field, chosen(plan, groups), plan);
-        let Some(changed) = text(field.path).and_then(|text| described.changed(text)) else {
+        let original = input(field, selected_groups(plan, groups), plan);
+        let Some(edited) = submitted(field.path).and_then(|text| original.edited_value(text))
+        else {
             continue;
         };
         let mut groups = groups.iter();
-        let refused = groups.find_map(|at| take(field, plan.vms.get_mut(*at)?, changed));
-        told.extend(refused.or_else(|| {
-            Some(Told {
+        let error = groups.find_map(|index| apply_value(field, plan.vms.get_mut(*index)?, edited));
+        problems.extend(error.or_else(|| {
+            Some(InputProblem {
                 name: field.path,
-                text: changed.to_owned(),
-                cause: field.doubt(changed)?,
+                text: edited.to_owned(),
+                cause: field.input_warning(edited)?,
                 severity: Severity::Warning,
             })
         }));
     }
-    told
+    problems
 }
 
-/// Applies a value, or records why it is invalid.
-fn take<Of>(field: &Field<Of>, of: &mut Of, text: &str) -> Option<Told> {
-    let cause = field.read(of, text).err()?;
-    Some(Told {
+/// Parses `text` into a field of `owner`. Returns the error if it is invalid.
+fn apply_value<Owner>(field: &Field<Owner>, owner: &mut Owner, text: &str) -> Option<InputProblem> {
+    let cause = field.read(owner, text).err()?;
+    Some(InputProblem {
         name: field.path,
         text: text.to_owned(),
         cause,
@@ -233,7 +241,7 @@ fn take<Of>(field: &Field<Of>, of: &mut Of, text: &str) -> Option<Told> {
 
 impl Input {
     /// The value to apply, or `None` if it was not edited.
-    fn changed<'a>(&self, text: &'a str) -> Option<&'a str> {
+    fn edited_value<'a>(&self, text: &'a str) -> Option<&'a str> {
         if text == self.value {
             return None;
         }
@@ -242,7 +250,7 @@ impl Input {
     }
 }
 
-/// Everything of a plan but its hosts and VMs, which may be many.
+/// Copies the plan's settings without its hosts and VMs, which may be expensive to clone.
 fn without_groups(plan: &Plan) -> Plan {
     Plan {
         policy: plan.policy.clone(),
@@ -255,77 +263,91 @@ fn without_groups(plan: &Plan) -> Plan {
 }
 
 /// The VM groups at these positions.
-fn chosen<'a>(plan: &'a Plan, groups: &[usize]) -> impl Iterator<Item = &'a VmGroup> {
-    groups.iter().filter_map(|at| plan.vms.get(*at))
+fn selected_groups<'a>(plan: &'a Plan, groups: &[usize]) -> impl Iterator<Item = &'a VmGroup> {
+    groups.iter().filter_map(|index| plan.vms.get(*index))
 }
 
-/// Every input, with its problem.
-fn parts(plan: &Plan, groups: &[usize], said: &[Told]) -> Vec<Fieldset> {
+/// Builds all fieldsets, and attaches each problem to its input.
+fn build_fieldsets(
+    plan: &Plan,
+    groups: &[usize],
+    input_problems: &[InputProblem],
+) -> Vec<Fieldset> {
     let problems = check(plan).problems;
-    let bare = without_groups(plan);
-    let about_plan = |field: &'static Field<Plan>| {
+    let settings_only = without_groups(plan);
+    let plan_input = |field: &'static Field<Plan>| {
         let place = Place::Field(field.path);
-        let told = problems.iter().find(|problem| problem.place == place);
-        let input = input(field, [&bare].into_iter(), plan);
-        (field.part, input.with(told, said))
+        let validation = problems.iter().find(|problem| problem.place == place);
+        let input = input(field, [&settings_only].into_iter(), plan);
+        (field.part, input.with_problem(validation, input_problems))
     };
-    let about_vms = |field: &'static Field<VmGroup>| {
-        let is_told = |problem: &&Problem| match problem.place {
-            Place::Vm(at, path) => path == field.path && groups.binary_search(&at).is_ok(),
+    let vm_input = |field: &'static Field<VmGroup>| {
+        let concerns_field = |problem: &&Problem| match problem.place {
+            Place::Vm(index, path) => path == field.path && groups.binary_search(&index).is_ok(),
             _ => false,
         };
-        let told = problems.iter().find(is_told);
-        let input = input(field, chosen(plan, groups), plan);
-        (field.part, input.with(told, said))
+        let validation = problems.iter().find(concerns_field);
+        let input = input(field, selected_groups(plan, groups), plan);
+        (field.part, input.with_problem(validation, input_problems))
     };
-    let [migrations, others] = fields().map(|fields| fields.into_iter().map(about_plan));
-    let vms = vm_fields().filter(|_| !groups.is_empty()).map(about_vms);
-    let mut parts = titled(migrations, false);
-    parts.extend(titled(vms, true));
-    parts.extend(titled(others, false));
-    parts
+    let [migrations, others] = plan_fields().map(|fields| fields.into_iter().map(plan_input));
+    let vms = vm_fields().filter(|_| !groups.is_empty()).map(vm_input);
+    let mut fieldsets = group_by_title(migrations, false);
+    fieldsets.extend(group_by_title(vms, true));
+    fieldsets.extend(group_by_title(others, false));
+    fieldsets
 }
 
-/// Inputs under their titles.
-fn titled(
+/// Groups consecutive `(title, input)` pairs with the same title into fieldsets.
+fn group_by_title(
     inputs: impl Iterator<Item = (&'static str, Input)>,
     is_about_vms: bool,
 ) -> Vec<Fieldset> {
-    let mut parts: Vec<Fieldset> = Vec::new();
+    let mut fieldsets: Vec<Fieldset> = Vec::new();
     for (title, input) in inputs {
-        match parts.last_mut().filter(|part| part.title == title) {
-            Some(part) => part.inputs.push(input),
-            None => parts.push(Fieldset {
+        match fieldsets
+            .last_mut()
+            .filter(|fieldset| fieldset.title == title)
+        {
+            Some(fieldset) => fieldset.inputs.push(input),
+            None => fieldsets.push(Fieldset {
                 title,
                 inputs: vec![input],
                 is_about_vms,
             }),
         }
     }
-    parts
+    fieldsets
 }
 
 impl Input {
-    /// Attaches a problem. One about the entered text takes precedence over one from validation.
-    fn with(mut self, told: Option<&Problem>, said: &[Told]) -> Input {
-        self.problem = told.cloned();
-        let is_error = told.is_some_and(|problem| problem.severity == Severity::Error);
-        let said = said.iter().find(|said| said.name == self.name);
-        match said.map(|said| (said, said.severity)) {
-            Some((said, Severity::Error)) => {
-                self.value.clone_from(&said.text);
+    /// Attaches the more severe of the input's parsing and validation problems. The parsing problem
+    /// wins a tie.
+    fn with_problem(
+        mut self,
+        validation: Option<&Problem>,
+        input_problems: &[InputProblem],
+    ) -> Input {
+        self.problem = validation.cloned();
+        let is_error = validation.is_some_and(|problem| problem.severity == Severity::Error);
+        let problem = input_problems
+            .iter()
+            .find(|problem| problem.name == self.name);
+        match problem.map(|problem| (problem, problem.severity)) {
+            Some((problem, Severity::Error)) => {
+                self.value.clone_from(&problem.text);
                 self.problem = Some(Problem::error(
                     code::UNREADABLE_INPUT,
                     Place::Text,
-                    said.cause.clone(),
+                    problem.cause.clone(),
                     "The previous value applies until you correct it.",
                 ));
             }
-            Some((said, _)) if !is_error => {
+            Some((problem, _)) if !is_error => {
                 self.problem = Some(Problem::warning(
                     code::DOUBTFUL_INPUT,
                     Place::Text,
-                    said.cause.clone(),
+                    problem.cause.clone(),
                     "The value is used as interpreted until you change it.",
                 ));
             }
@@ -336,23 +358,27 @@ impl Input {
 }
 
 impl Chooser {
-    fn of(plan: &Plan, scope: Scope, find: &str, note: &str) -> Chooser {
-        let (options, left_out) = scope::offered(plan, scope, find);
-        let more = || {
+    fn new(plan: &Plan, scope: Scope, filter: &str, note: &str) -> Chooser {
+        let (options, omitted) = scope::options(plan, scope, filter);
+        let filter_hint = || {
             format!(
                 "Enter part of a name to find {} more.",
-                count(left_out as u64)
+                count(omitted as u64)
             )
         };
         Chooser {
             options,
             chosen: scope.key(),
-            can_find: plan.vms.len() > scope::MAX_OFFERED,
-            note: match (note, left_out) {
+            can_find: plan.vms.len() > scope::MAX_LISTED_GROUPS,
+            note: match (note, omitted) {
                 ("", 0) => String::new(),
-                ("", _) => more(),
+                ("", _) => filter_hint(),
                 (note, _) => note.to_owned(),
             },
         }
     }
 }
+
+// The names in earlier releases.
+#[doc(hidden)]
+pub use self::{CURRENT_SCOPE as ABOUT, KEEP_VALUES as AS_EACH_IS, submit_form as step};

@@ -3,7 +3,7 @@
 use crate::base::words::{counted, vms};
 use crate::model::{Plan, VmGroup, WorkloadProfile};
 use crate::settings::choices::Choice;
-use crate::units::shown;
+use crate::units::excerpt;
 
 /// A selection of VM groups.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -16,12 +16,12 @@ pub(super) enum Scope {
     Group(usize),
 }
 
-/// Most single groups that are offered at once; the others are found by their name.
-pub(super) const MAX_OFFERED: usize = 100;
+/// The maximum number of individual groups in the selector. The name filter reaches the others.
+pub(super) const MAX_LISTED_GROUPS: usize = 100;
 
 impl Scope {
-    /// From the value of an option; nothing if the plan has no such groups.
-    pub(super) fn of_key(plan: &Plan, key: &str) -> Option<Scope> {
+    /// Parses an option's value. Returns `None` if it selects no group of the plan.
+    pub(super) fn from_key(plan: &Plan, key: &str) -> Option<Scope> {
         let scope = match key {
             "all" => Scope::All,
             key => match WorkloadProfile::of_key(key) {
@@ -32,80 +32,87 @@ impl Scope {
         (!scope.groups(plan).is_empty()).then_some(scope)
     }
 
-    /// The value of its option.
+    /// The value of this scope's option in the selector.
     pub(super) fn key(self) -> String {
         match self {
             Scope::All => "all".to_owned(),
             Scope::Profile(profile) => profile.word().key.to_owned(),
-            Scope::Group(at) => at.to_string(),
+            Scope::Group(index) => index.to_string(),
         }
     }
 
-    /// The positions of its groups.
+    /// The indices of the selected groups, in ascending order.
     pub(super) fn groups(self, plan: &Plan) -> Vec<usize> {
-        let is_meant = |(at, group): &(usize, &VmGroup)| match self {
+        let is_selected = |(index, group): &(usize, &VmGroup)| match self {
             Scope::All => true,
             Scope::Profile(profile) => group.workload.profile == profile,
-            Scope::Group(wanted) => *at == wanted,
+            Scope::Group(selected) => *index == selected,
         };
-        let groups = plan.vms.iter().enumerate().filter(is_meant);
-        groups.map(|(at, _)| at).collect()
+        let groups = plan.vms.iter().enumerate().filter(is_selected);
+        groups.map(|(index, _)| index).collect()
     }
 
-    /// Its label, with the number of VMs.
-    fn words(self, plan: &Plan) -> Option<String> {
+    /// The label of this scope's option, including the number of VMs.
+    fn label(self, plan: &Plan) -> Option<String> {
         let groups = self.groups(plan);
-        let number = groups.iter().filter_map(|at| plan.vms.get(*at));
-        let number = number.fold(0u64, |sum, group| sum.saturating_add(group.count.into()));
-        let many = counted(groups.len() as u64, "group", "groups");
+        let members = groups.iter().filter_map(|index| plan.vms.get(*index));
+        let vm_count = members.fold(0u64, |sum, group| sum.saturating_add(group.count.into()));
+        let group_count = counted(groups.len() as u64, "group", "groups");
         match self {
-            Scope::All => Some(format!("All {many}: {}", vms(number))),
+            Scope::All => Some(format!("All {group_count}: {}", vms(vm_count))),
             Scope::Profile(profile) => {
                 let name = profile.word().label;
-                Some(format!("Workload “{name}”, {many}: {}", vms(number)))
+                Some(format!(
+                    "Workload “{name}”, {group_count}: {}",
+                    vms(vm_count)
+                ))
             }
-            Scope::Group(at) => {
-                let group = plan.vms.get(at)?;
+            Scope::Group(index) => {
+                let group = plan.vms.get(index)?;
                 let memory = group.memory.assigned();
-                let name = shown(&group.name);
+                let name = excerpt(&group.name);
                 Some(format!("{name}: {} of {memory}", vms(group.count.into())))
             }
         }
     }
 
     fn option(self, plan: &Plan) -> Option<(String, String)> {
-        Some((self.key(), self.words(plan)?))
+        Some((self.key(), self.label(plan)?))
     }
 }
 
-/// The options (all VMs, each workload with several groups, and single groups whose name contains `find`) and the
-/// number of matching groups that are not listed.
-pub(super) fn offered(plan: &Plan, now: Scope, find: &str) -> (Vec<(String, String)>, usize) {
-    let mut all = Vec::new();
+/// Returns the selector's `(value, label)` options, and the number of matching groups that were
+/// omitted.
+///
+/// The options are all VMs, each workload with several groups, and each group whose name contains
+/// `filter`. The `current` group is listed even if it does not match.
+pub(super) fn options(plan: &Plan, current: Scope, filter: &str) -> (Vec<(String, String)>, usize) {
+    let mut options = Vec::new();
     if plan.vms.len() > 1 {
-        all.extend(Scope::All.option(plan));
+        options.extend(Scope::All.option(plan));
         for profile in WorkloadProfile::ALL {
             let scope = Scope::Profile(*profile);
-            if scope == now || scope.groups(plan).len() > 1 {
-                all.extend(scope.option(plan));
+            if scope == current || scope.groups(plan).len() > 1 {
+                options.extend(scope.option(plan));
             }
         }
     }
-    let find = find.trim().to_lowercase();
-    let found = |(_, group): &(usize, &VmGroup)| group.name.to_lowercase().contains(&find);
-    let found = plan.vms.iter().enumerate().filter(found);
-    let mut groups: Vec<usize> = found.map(|(at, _)| at).collect();
-    let left_out = groups.len().saturating_sub(MAX_OFFERED);
-    groups.truncate(MAX_OFFERED);
-    if let Scope::Group(at) = now
-        && !groups.contains(&at)
+    let filter = filter.trim().to_lowercase();
+    let matches_filter =
+        |(_, group): &(usize, &VmGroup)| group.name.to_lowercase().contains(&filter);
+    let matching = plan.vms.iter().enumerate().filter(matches_filter);
+    let mut groups: Vec<usize> = matching.map(|(index, _)| index).collect();
+    let omitted = groups.len().saturating_sub(MAX_LISTED_GROUPS);
+    groups.truncate(MAX_LISTED_GROUPS);
+    if let Scope::Group(index) = current
+        && !groups.contains(&index)
     {
-        groups.insert(0, at);
+        groups.insert(0, index);
     }
-    all.extend(
+    options.extend(
         groups
             .iter()
-            .filter_map(|at| Scope::Group(*at).option(plan)),
+            .filter_map(|index| Scope::Group(*index).option(plan)),
     );
-    (all, left_out)
+    (options, omitted)
 }

@@ -103,7 +103,7 @@ fn resource_keys() -> Vec<Option<&'static str>> {
     keys.into_iter().chain([None]).collect()
 }
 
-/// The sizing for any serializer.
+/// Converts a sizing to its serializable form.
 pub fn serializable(sizing: &sizing::Sizing) -> Sizing<impl Serialize> {
     let results = sizing.options.iter().map(|option| {
         let sizing::SizingOption {

@@ -37,7 +37,7 @@ pub struct SizingOptions {
     /// The storage type. `hyperconverged` is each platform's own.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = Request::storage_keys())))]
     pub storage: Option<String>,
-    #[cfg_attr(feature = "schema", schemars(extend("enum" = protections())))]
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = protection_keys())))]
     pub protection: Option<String>,
     /// The disk space that counts. Default: used, where it is known.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = DISK_SPACES)))]
@@ -111,16 +111,18 @@ pub struct SizingCorePrice {
 /// Fails on unknown fields or platforms, on negative values, and on growth without years.
 pub fn request(json: &str) -> Result<Request, Problem> {
     let options: SizingOptions =
-        serde_json::from_str(json).map_err(|error| unreadable(&error.to_string()))?;
+        serde_json::from_str(json).map_err(|error| invalid_options(&error.to_string()))?;
     if options.growth_percent.is_some() != options.years.is_some() {
-        return Err(unreadable("growthPercent and years are required together"));
+        return Err(invalid_options(
+            "growthPercent and years are required together",
+        ));
     }
     let mut request = Request::default();
     for host in &options.hosts {
         let mut details = HostDetails::default();
         details.clock = host.clock_mhz.map(|mhz| Megahertz::new(mhz.into()));
         (details.drives, details.price) = (host.drives, host.price);
-        details.drive_size = space("driveGigabytes", host.drive_gigabytes)?;
+        details.drive_size = disk_space("driveGigabytes", host.drive_gigabytes)?;
         request.hosts.push(HostModel {
             memory: Memory::from_mib(host.memory_mib.into()),
             cores: host.cores,
@@ -128,25 +130,29 @@ pub fn request(json: &str) -> Result<Request, Problem> {
         request.host_details.push(details);
     }
     for key in &options.platforms {
-        platform(key)?;
+        parse_platform(key)?;
         request.add_platform(key);
     }
-    if let Some(own) = options.totals {
-        let mut totals = Totals::new(own.vms, own.vcpus, Memory::from_mib(own.memory_mib.into()));
-        totals.storage = space("diskGigabytes", own.disk_gigabytes)?;
-        totals.cpu_load = own.cpu_load_mhz.map(|mhz| Megahertz::new(mhz.into()));
+    if let Some(input) = options.totals {
+        let mut totals = Totals::new(
+            input.vms,
+            input.vcpus,
+            Memory::from_mib(input.memory_mib.into()),
+        );
+        totals.storage = disk_space("diskGigabytes", input.disk_gigabytes)?;
+        totals.cpu_load = input.cpu_load_mhz.map(|mhz| Megahertz::new(mhz.into()));
         request.totals = Some(totals);
     }
     (request.tolerate, request.exclude) = (options.tolerate, options.exclude);
     request.growth = percent("growthPercent", options.growth_percent)?.unwrap_or_default();
     request.years = options.years.unwrap_or_default();
     request.set_storage(
-        one_of("storage", options.storage, &Request::storage_keys())?.unwrap_or_default(),
+        parse_keyword("storage", options.storage, &Request::storage_keys())?.unwrap_or_default(),
     );
-    request.protection =
-        one_of("protection", options.protection, &protections())?.and_then(Protection::of_key);
-    request.count_provisioned =
-        one_of("diskSpace", options.disk_space, &DISK_SPACES)?.map(|basis| basis == "provisioned");
+    request.protection = parse_keyword("protection", options.protection, &protection_keys())?
+        .and_then(Protection::of_key);
+    request.count_provisioned = parse_keyword("diskSpace", options.disk_space, &DISK_SPACES)?
+        .map(|basis| basis == "provisioned");
     request.data_reduction =
         scaled("dataReduction", options.data_reduction, 1e4)?.map(Percent::from_hundredths);
     request.max_utilization = percent("maxUtilizationPercent", options.max_utilization_percent)?;
@@ -160,48 +166,54 @@ pub fn request(json: &str) -> Result<Request, Problem> {
         scaled("vcpusPerCore", options.vcpus_per_core, 1e3)?.map(CpuRatio::from_thousandths);
     (request.reserved_cores, request.min_hosts) = (options.reserved_cores, options.min_hosts);
     (request.core_price, request.license_years) = (options.core_price, options.license_years);
-    for one in options.core_prices {
+    for entry in options.core_prices {
         request
             .core_prices
-            .push((platform(&one.platform)?, one.price));
+            .push((parse_platform(&entry.platform)?, entry.price));
     }
     Ok(request)
 }
 
-fn unreadable(why: &str) -> Problem {
+fn invalid_options(reason: &str) -> Problem {
     Problem::error(
         code::UNREADABLE_OPTIONS,
         Place::Text,
-        format!("The sizing options cannot be read: {why}."),
+        format!("The sizing options cannot be read: {reason}."),
         "Use the fields of the type SizingOptions.",
     )
 }
 
-fn platform(key: &str) -> Result<PlatformId, Problem> {
+fn parse_platform(key: &str) -> Result<PlatformId, Problem> {
     PlatformVersion::from_key(key)
         .map_or_else(|| document::platform(key), |version| Ok(version.base()))
 }
 
-fn protections() -> Vec<&'static str> {
-    Protection::ALL.iter().map(|one| one.word().key).collect()
+fn protection_keys() -> Vec<&'static str> {
+    Protection::ALL
+        .iter()
+        .map(|protection| protection.word().key)
+        .collect()
 }
 
-fn one_of(
+/// Checks that an optional value is one of `keys`. `field` names it in the error.
+fn parse_keyword(
     field: &str,
     value: Option<String>,
     keys: &[&'static str],
 ) -> Result<Option<&'static str>, Problem> {
     let find = |value: String| {
         let key = keys.iter().copied().find(|key| *key == value);
-        key.ok_or_else(|| unreadable(&format!("{field} must be one of {}", keys.join(", "))))
+        key.ok_or_else(|| invalid_options(&format!("{field} must be one of {}", keys.join(", "))))
     };
     value.map(find).transpose()
 }
 
-/// A positive number in its smallest unit.
+/// Multiplies an optional value by `scale` and rounds it. Fails unless the value is positive.
 fn scaled(field: &str, value: Option<f64>, scale: f64) -> Result<Option<u64>, Problem> {
     if value.is_some_and(|value| value <= 0.0) {
-        return Err(unreadable(&format!("{field} must be greater than zero")));
+        return Err(invalid_options(&format!(
+            "{field} must be greater than zero"
+        )));
     }
     Ok(value.map(|value| (value * scale).round() as u64))
 }
@@ -210,6 +222,6 @@ fn percent(field: &str, value: Option<f64>) -> Result<Option<Percent>, Problem> 
     Ok(scaled(field, value, 1e2)?.map(Percent::from_hundredths))
 }
 
-fn space(field: &str, gigabytes: Option<f64>) -> Result<Option<DiskSpace>, Problem> {
+fn disk_space(field: &str, gigabytes: Option<f64>) -> Result<Option<DiskSpace>, Problem> {
     Ok(scaled(field, gigabytes, 1e9)?.map(DiskSpace::from_bytes))
 }

@@ -1,4 +1,5 @@
-//! The JSON form of the parts of a design.
+//! The JSON form of a sized cluster's verdict, constraints, capacity breakdown, storage and
+//! settings.
 
 use serde::Serialize;
 
@@ -69,8 +70,9 @@ pub struct SizingSetting {
     pub source: String,
 }
 
+/// Disk space in GB, rounded up to a whole MB.
 pub(super) fn gigabytes(space: DiskSpace) -> Number {
-    Number::of_thousandths(space.bytes().div_ceil(1_000_000) as i64)
+    Number::from_thousandths(space.bytes().div_ceil(1_000_000) as i64)
 }
 
 pub(super) fn summary(summary: &Summary) -> SizingSummary {

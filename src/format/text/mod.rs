@@ -29,56 +29,57 @@ pub fn from_analysis(analysis: &Analysis, options: &Options, details: bool) -> S
 
 /// The content of `headroom assess`.
 ///
-/// By default it is an overview that fits one screen. If `options` select sections, or `platforms`
-/// has an analysis to compare platforms with, only the status precedes those sections. `details`
-/// gives everything in full. A plan without answers gives the hosts that its VMs need, or nothing.
+/// By default it is an overview that fits one screen. If `options` selects sections, or `platforms`
+/// is an analysis for the platform comparison, only the status precedes those sections. `details`
+/// includes everything in full. If the plan cannot be assessed, the outline lists the hosts that
+/// its VMs need, or is empty.
 pub fn outline(
     analysis: &Analysis,
     options: &Options,
     platforms: Option<&Analysis>,
     details: bool,
 ) -> Outline {
-    let mut page = Outline::new(details);
+    let mut outline = Outline::new(details);
     let Some(answers) = analysis.answers() else {
         if let Some(text) = advice::needed(analysis.plan(), Effort::INTERACTIVE) {
-            page.heading("Hosts needed");
-            page.text(1, &text);
+            outline.heading("Hosts needed");
+            outline.text(1, &text);
         }
-        return page;
+        return outline;
     };
     let verdict = report::verdict(answers, &answers.levels);
     let mut selected = sections::selected(analysis, answers, options, details);
     if let Some(analysis) = platforms {
         sections::platforms(&mut selected, analysis);
     }
-    page.heading(&report::title(analysis.plan()));
-    overview::status(&mut page, &verdict.summary);
+    outline.heading(&report::title(analysis.plan()));
+    overview::status(&mut outline, &verdict.summary);
     let is_overview = details || selected.items().is_empty();
     if is_overview {
-        overview::checks(&mut page, answers, &verdict.summary);
+        overview::checks(&mut outline, answers, &verdict.summary);
     }
     if is_overview && !answers.cluster.vms.is_empty() {
         if details {
-            details::answers(&mut page, analysis, answers, &verdict);
+            details::answers(&mut outline, analysis, answers, &verdict);
         } else {
-            overview::answers(&mut page, analysis, answers);
+            overview::answers(&mut outline, analysis, answers);
         }
-        overview::host_load(&mut page, analysis, answers);
+        overview::host_load(&mut outline, analysis, answers);
     }
     if selected.items().is_empty() {
-        next_step::add(&mut page, answers, &verdict.summary);
+        next_step::add(&mut outline, answers, &verdict.summary);
     } else {
-        page.append(selected);
-        page.mention_details();
+        outline.append(selected);
+        outline.mention_details();
     }
-    page
+    outline
 }
 
 /// The section that compares the plan on every platform. `details` adds what differs on each.
 pub fn platforms(analysis: &Analysis, details: bool) -> String {
-    let mut page = Outline::new(details);
-    sections::platforms(&mut page, analysis);
-    page.to_string()
+    let mut outline = Outline::new(details);
+    sections::platforms(&mut outline, analysis);
+    outline.to_string()
 }
 
 /// A problem as one line, with its severity, code, cause and fix.
@@ -91,8 +92,12 @@ pub fn problem(problem: &Problem) -> String {
 }
 
 /// The lines of a section, with all its details.
-pub fn advised(text: TextSection) -> Vec<String> {
-    let mut page = Outline::new(true);
-    page.text(0, &text);
-    page.to_string().lines().map(str::to_owned).collect()
+pub fn section_lines(text: TextSection) -> Vec<String> {
+    let mut outline = Outline::new(true);
+    outline.text(0, &text);
+    outline.to_string().lines().map(str::to_owned).collect()
 }
+
+// The names in earlier releases.
+#[doc(hidden)]
+pub use self::section_lines as advised;

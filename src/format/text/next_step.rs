@@ -7,8 +7,8 @@ use crate::model::{CheckKind, MemoryBasis};
 use crate::placement::Answer;
 use crate::survival::Verdict;
 
-/// Adds what to do about the most serious check, and the option that shows more.
-pub(super) fn add(page: &mut Outline, answers: &Answers, summary: &Summary) {
+/// Adds the recommended action for the most serious check, and the CLI option that shows more.
+pub(super) fn add(outline: &mut Outline, answers: &Answers, summary: &Summary) {
     let step = match (summary.status, summary.concerns().next()) {
         _ if answers.cluster.vms.is_empty() => {
             "Add VMs to the plan, or assess an inventory that lists them."
@@ -25,10 +25,10 @@ pub(super) fn add(page: &mut Outline, answers: &Answers, summary: &Summary) {
         }
         (_, None) => "No change is needed. Run with --advice to plan for growth or more failures.",
     };
-    page.blank();
-    page.labeled("Next step:".into(), step);
-    if fits_only_as_consumed(answers) {
-        page.paragraphs(
+    outline.blank();
+    outline.labeled("Next step:".into(), step);
+    if fits_only_by_consumed_memory(answers) {
+        outline.paragraphs(
             0,
             ["To assess this cluster by consumed memory, add --memory consumed."],
         );
@@ -78,7 +78,7 @@ fn remedy(answers: &Answers, check: &Check) -> &'static str {
     }
 }
 
-fn fits_only_as_consumed(answers: &Answers) -> bool {
+fn fits_only_by_consumed_memory(answers: &Answers) -> bool {
     answers.memory_comparison().is_some_and(|comparison| {
         comparison.basis == MemoryBasis::Configured
             && comparison.other == Verdict::Survives

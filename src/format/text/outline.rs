@@ -4,9 +4,9 @@ use super::printable::printable;
 use crate::base::words::counted;
 use crate::report::blocks::{Block, Cell, Table, TextSection};
 
-/// The rows that a long table keeps without details.
+/// The row limit of a table, unless details are requested.
 pub(super) const MAX_ROWS: usize = 10;
-/// The rows that the first table of a section keeps, because it has the main result.
+/// The higher row limit of a section's first table, which contains the main result.
 const MAX_MAIN_ROWS: usize = 20;
 
 /// A sequence of headings, paragraphs and tables. All of its text is [`printable`].
@@ -14,6 +14,7 @@ const MAX_MAIN_ROWS: usize = 20;
 pub struct Outline {
     items: Vec<Item>,
     has_details: bool,
+    /// Whether anything was omitted that `--details` would show.
     is_shortened: bool,
 }
 
@@ -68,7 +69,7 @@ impl Outline {
                 vec![text.clone()]
             }
             Item::Table { heads, rows, .. } => {
-                let cells = rows.iter().flatten().map(Cell::whole);
+                let cells = rows.iter().flatten().map(Cell::full_text);
                 heads.iter().cloned().chain(cells).collect()
             }
         };
@@ -113,12 +114,12 @@ impl Outline {
         self.items.push(Item::Verbatim(printable(line)));
     }
 
-    /// Adds all of these rows as aligned columns. `heads` may be empty.
-    pub fn columns(&mut self, depth: usize, heads: &[String], rows: &[Vec<Cell>]) {
+    /// Adds rows as aligned columns, without a row limit. `headers` may be empty.
+    pub fn columns(&mut self, depth: usize, headers: &[String], rows: &[Vec<Cell>]) {
         let row = |cells: &Vec<Cell>| cells.iter().map(printable_cell).collect();
         self.items.push(Item::Table {
             depth,
-            heads: heads.iter().map(|head| printable(head)).collect(),
+            heads: headers.iter().map(|header| printable(header)).collect(),
             rows: rows.iter().map(row).collect(),
         });
     }
@@ -137,7 +138,7 @@ impl Outline {
                 Block::Note(note) => self.paragraphs(depth, [note]),
                 Block::Picture(_) => {}
                 Block::Table(table) => {
-                    self.cut_table(depth, table, limit);
+                    self.truncated_table(depth, table, limit);
                     limit = MAX_ROWS;
                 }
                 Block::Details(details) => self.details(depth, &details.summary, &details.blocks),
@@ -147,21 +148,21 @@ impl Outline {
 
     /// Adds a table between empty lines, followed by the details of its rows.
     pub fn table(&mut self, depth: usize, table: &Table) {
-        self.cut_table(depth, table, MAX_MAIN_ROWS);
+        self.truncated_table(depth, table, MAX_MAIN_ROWS);
     }
 
-    fn cut_table(&mut self, depth: usize, table: &Table, limit: usize) {
+    fn truncated_table(&mut self, depth: usize, table: &Table, limit: usize) {
         if table.rows.is_empty() {
             return;
         }
-        let shown = &table.rows[..self.shown(table.rows.len(), limit)];
-        let cells: Vec<Vec<Cell>> = shown.iter().map(|row| row.cells.clone()).collect();
+        let visible = &table.rows[..self.visible_count(table.rows.len(), limit)];
+        let cells: Vec<Vec<Cell>> = visible.iter().map(|row| row.cells.clone()).collect();
         self.blank();
         self.paragraphs(depth, [&table.caption]);
         self.columns(depth + 1, &table.heads, &cells);
-        self.count_rest(depth + 1, table.rows.len() - shown.len(), "row", "rows");
+        self.note_omitted(depth + 1, table.rows.len() - visible.len(), "row", "rows");
         self.blank();
-        for row in shown {
+        for row in visible {
             if let (Some(name), Some(details)) = (row.cells.first(), &row.details) {
                 let title = format!("{} ({})", details.summary, name.text);
                 self.details(depth + 1, &title, &details.blocks);
@@ -197,24 +198,36 @@ impl Outline {
         self.is_shortened = true;
     }
 
-    /// How many entries of a list to show. A count never replaces just one or two.
-    pub(super) fn shown(&self, all: usize, limit: usize) -> usize {
-        if self.has_details || all <= limit + 2 {
-            all
+    /// The number of entries to show out of `total`. A list that exceeds `limit` by only one or two
+    /// is shown in full.
+    pub(super) fn visible_count(&self, total: usize, limit: usize) -> usize {
+        if self.has_details || total <= limit + 2 {
+            total
         } else {
             limit
         }
     }
 
     /// Adds the number of omitted entries, if there are any.
-    pub(super) fn count_rest(&mut self, depth: usize, rest: usize, one: &str, many: &str) {
-        if rest > 0 {
-            let rest = counted(rest as u64, &format!("more {one}"), &format!("more {many}"));
-            self.paragraphs(depth, [format!("… and {rest}")]);
+    pub(super) fn note_omitted(
+        &mut self,
+        depth: usize,
+        omitted: usize,
+        singular: &str,
+        plural: &str,
+    ) {
+        if omitted > 0 {
+            let omitted = counted(
+                omitted as u64,
+                &format!("more {singular}"),
+                &format!("more {plural}"),
+            );
+            self.paragraphs(depth, [format!("… and {omitted}")]);
             self.mark_shortened();
         }
     }
 
+    /// Adds a detail block if details are requested, and otherwise records the omission.
     fn details(&mut self, depth: usize, title: &str, blocks: &[Block]) {
         if self.has_details {
             self.blank();

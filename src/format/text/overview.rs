@@ -12,53 +12,54 @@ use crate::survival::Verdict;
 use crate::units::{count, significant};
 use headroom_text::report::{self, levels, migration, placement};
 
-/// The hosts in the chart, without details.
+/// The maximum number of hosts in the chart, unless details are requested.
 const MAX_BARS: usize = 3;
-/// The characters of a full bar.
+/// The width of a bar, in characters.
 const BAR_WIDTH: u64 = 24;
 /// The load, in percent, from which a bar has a warning color.
 const HIGH_LOAD: u64 = 90;
 
 /// Adds the status and the headline.
-pub(super) fn status(page: &mut Outline, summary: &Summary) {
-    let label = Cell::toned(format!("{}:", summary.label), summary.status.tone());
-    page.blank();
-    page.labeled(label, &summary.headline);
+pub(super) fn status(outline: &mut Outline, summary: &Summary) {
+    let label = Cell::with_status(format!("{}:", summary.label), summary.status.tone());
+    outline.blank();
+    outline.labeled(label, &summary.headline);
 }
 
 /// Adds a row for each check. A plan without VMs shows only the checks that need attention.
-pub(super) fn checks(page: &mut Outline, answers: &Answers, summary: &Summary) {
+pub(super) fn checks(outline: &mut Outline, answers: &Answers, summary: &Summary) {
     let table = report::checks_table(summary);
-    let (mut rows, mut previous) = (Vec::new(), "");
+    let (mut rows, mut previous_finding) = (Vec::new(), "");
     for (check, row) in summary.checks.iter().zip(table.rows) {
         let is_acceptable = check.state.is_acceptable();
         if is_acceptable && answers.cluster.vms.is_empty() {
             continue;
         }
+        // Avoid repeating the headline or the previous row.
         let reason = if check.finding == summary.headline {
             check.detail.clone()
-        } else if is_acceptable && check.finding == previous {
+        } else if is_acceptable && check.finding == previous_finding {
             String::new()
-        } else if is_acceptable && !page.has_details() {
+        } else if is_acceptable && !outline.has_details() {
             check.finding.clone()
         } else {
             check.reason()
         };
-        previous = &check.finding;
+        previous_finding = &check.finding;
         let name_and_state = row.cells.into_iter().take(2);
         rows.push(name_and_state.chain([reason.into()]).collect());
     }
     if !rows.is_empty() {
-        page.columns(1, &[], &rows);
+        outline.columns(1, &[], &rows);
     }
 }
 
 /// Adds the main sentence of each answer.
-pub(super) fn answers(page: &mut Outline, analysis: &Analysis, answers: &Answers) {
+pub(super) fn answers(outline: &mut Outline, analysis: &Analysis, answers: &Answers) {
     let plan = analysis.plan();
     let failover = match answers.levels.as_slice() {
-        [only] => levels::sentence(answers, only),
-        all => levels::takeaway(answers, all),
+        [level] => levels::sentence(answers, level),
+        levels => levels::takeaway(answers, levels),
     };
     let rows = [
         ("Failover capacity", failover),
@@ -66,27 +67,27 @@ pub(super) fn answers(page: &mut Outline, analysis: &Analysis, answers: &Answers
         ("Placement", placement::placement(answers).sentence),
         ("Migration", migration::takeaway(plan, &answers.migration)),
     ];
-    page.blank();
+    outline.blank();
     let rows = rows.map(|(name, text)| vec![Cell::from(name), Cell::from(text)]);
-    page.columns(0, &[], &rows);
+    outline.columns(0, &[], &rows);
 }
 
-/// The sentences on how many more VMs fit, and the one on what limits that number.
+/// Returns the sentences on how many more VMs fit, and those on the limiting factor.
 pub(super) fn headroom(analysis: &Analysis, answers: &Answers) -> (Vec<String>, Vec<String>) {
     let probe = report::probe(analysis.plan(), &analysis.assessment().policy);
-    let found = analysis.headroom();
-    let limits = report::verified_headroom(found)
+    let verified = analysis.headroom();
+    let limits = report::verified_headroom(verified)
         .limit
         .into_iter()
         .chain(report::headroom(answers, probe).limit);
     (
-        report::headroom_sentences(answers, probe, found),
+        report::headroom_sentences(answers, probe, verified),
         limits.collect(),
     )
 }
 
 /// Adds a bar for each of the fullest hosts after the worst failure, unless the cluster stops.
-pub(super) fn host_load(page: &mut Outline, analysis: &Analysis, answers: &Answers) {
+pub(super) fn host_load(outline: &mut Outline, analysis: &Analysis, answers: &Answers) {
     let Some(result) = analysis.worst_failure_result() else {
         return;
     };
@@ -107,9 +108,9 @@ pub(super) fn host_load(page: &mut Outline, analysis: &Analysis, answers: &Answe
     if bars.is_empty() {
         return;
     }
-    sort_by_key(&mut bars, |bar| (u64::MAX - percent(bar), bar.host));
-    let all = bars.len();
-    if !page.has_details() {
+    sort_by_key(&mut bars, |bar| (u64::MAX - load_percent(bar), bar.host));
+    let host_count = bars.len();
+    if !outline.has_details() {
         bars.truncate(MAX_BARS);
     }
     let cluster = &answers.cluster;
@@ -124,36 +125,41 @@ pub(super) fn host_load(page: &mut Outline, analysis: &Analysis, answers: &Answe
         None if result.follows_scheduler => ", with the predicted restarts",
         None => ", with one possible choice of hosts",
     };
-    if bars.len() < all {
-        caption += &format!(" (fullest {} of {} hosts)", bars.len(), count(all as u64));
+    if bars.len() < host_count {
+        caption += &format!(
+            " (fullest {} of {} hosts)",
+            bars.len(),
+            count(host_count as u64)
+        );
     }
     let row = |bar: &HostBar| {
         let (used, capacity) = (significant(bar.used.gib()), significant(bar.room.gib()));
         vec![
             cluster.host_name(bar.host).into(),
-            drawn(bar),
-            format!("{:>3}%", percent(bar)).into(),
+            load_bar(bar),
+            format!("{:>3}%", load_percent(bar)).into(),
             format!("{used} of {capacity} GiB").into(),
         ]
     };
-    page.heading(&caption);
-    page.columns(1, &[], &bars.iter().map(row).collect::<Vec<_>>());
+    outline.heading(&caption);
+    outline.columns(1, &[], &bars.iter().map(row).collect::<Vec<_>>());
 }
 
 /// The share of a host's usable memory that VMs need. It is rounded up, so that an overload shows.
-fn percent(bar: &HostBar) -> u64 {
+fn load_percent(bar: &HostBar) -> u64 {
     let used = bar.used.kib().saturating_mul(100);
     used.div_ceil(bar.room.kib().max(1))
 }
 
-fn drawn(bar: &HostBar) -> Cell {
-    let percent = percent(bar);
-    let full = percent.min(100) * BAR_WIDTH / 100;
+/// Draws a host's memory load as a colored bar of block characters.
+fn load_bar(bar: &HostBar) -> Cell {
+    let percent = load_percent(bar);
+    let filled = percent.min(100) * BAR_WIDTH / 100;
     let tone = match percent {
         ..HIGH_LOAD => Status::Ok,
         HIGH_LOAD..=100 => Status::Tight,
         _ => Status::Broken,
     };
-    let rest = "░".repeat((BAR_WIDTH - full) as usize);
-    Cell::toned("█".repeat(full as usize) + &rest, tone)
+    let empty = "░".repeat((BAR_WIDTH - filled) as usize);
+    Cell::with_status("█".repeat(filled as usize) + &empty, tone)
 }

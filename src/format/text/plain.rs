@@ -17,19 +17,26 @@ impl Display for Outline {
                     let indent = "  ".repeat(*depth);
                     writeln!(f, "{indent}{}{text}", label.unwrap_or_default())?;
                 }
-                Item::Table { depth, heads, rows } => table(f, *depth, heads, rows)?,
+                Item::Table { depth, heads, rows } => write_table(f, *depth, heads, rows)?,
             }
         }
         Ok(())
     }
 }
 
-fn table(f: &mut Formatter<'_>, depth: usize, heads: &[String], rows: &[Vec<Cell>]) -> fmt::Result {
+fn write_table(
+    f: &mut Formatter<'_>,
+    depth: usize,
+    headers: &[String],
+    rows: &[Vec<Cell>],
+) -> fmt::Result {
     /// A longer cell shifts the rest of its own row instead of widening all rows.
     const MAX_WIDTH: usize = 60;
-    let body = rows.iter().map(|row| row.iter().map(Cell::whole).collect());
-    let head = (!heads.is_empty()).then(|| heads.to_vec());
-    let rows: Vec<Vec<String>> = head.into_iter().chain(body).collect();
+    let body = rows
+        .iter()
+        .map(|row| row.iter().map(Cell::full_text).collect());
+    let header_row = (!headers.is_empty()).then(|| headers.to_vec());
+    let rows: Vec<Vec<String>> = header_row.into_iter().chain(body).collect();
     let width = |column: usize| {
         let cells = rows.iter().filter_map(|row| row.get(column));
         let widths = cells.map(|cell| cell.chars().count().min(MAX_WIDTH));

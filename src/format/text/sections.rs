@@ -11,7 +11,8 @@ use crate::report::moves::MovesText;
 use crate::report::words::named;
 use headroom_text::report::{self, advice, failure, operations, predicted};
 
-/// The topics of advice that show their tables without details. The others show their headline.
+/// The advice topics whose tables are always shown. Other topics show only their headline, unless
+/// details are requested.
 const MAIN_TOPICS: [&str; 2] = ["next", "hosts"];
 
 /// The sections that `options` select.
@@ -21,138 +22,145 @@ pub(super) fn selected(
     options: &Options,
     details: bool,
 ) -> Outline {
-    let mut page = Outline::new(details);
+    let mut outline = Outline::new(details);
     if options.restart_plans {
-        restarts(&mut page, analysis, answers);
+        restarts(&mut outline, analysis, answers);
     }
     if options.moves
-        && let Some(text) = advice::judged_moves(analysis)
+        && let Some(text) = advice::moves_with_status(analysis)
     {
-        moves(&mut page, text);
+        moves(&mut outline, text);
     }
     if options.advice {
-        all_advice(&mut page, analysis);
+        all_advice(&mut outline, analysis);
     }
     if options.rules {
         let text = report::rules::rules(answers, analysis.vendor_rules());
-        section(&mut page, "Vendor admission rules", Some(text));
+        section(&mut outline, "Vendor admission rules", Some(text));
     }
     if options.schedule {
         section(
-            &mut page,
+            &mut outline,
             "Maintenance window",
-            operations::describe_night(analysis),
+            operations::describe_maintenance_window(analysis),
         );
     }
     if options.outage {
         section(
-            &mut page,
+            &mut outline,
             "Outage after a host failure",
             operations::describe_outage(analysis),
         );
     }
     if options.year {
         section(
-            &mut page,
+            &mut outline,
             "Yearly downtime",
             operations::describe_year(analysis),
         );
     }
-    page
+    outline
 }
 
 /// Adds the comparison of the plan on every platform.
-pub(super) fn platforms(page: &mut Outline, analysis: &Analysis) {
+pub(super) fn platforms(outline: &mut Outline, analysis: &Analysis) {
     section(
-        page,
+        outline,
         "Other platforms",
         advice::describe(analysis, "platforms"),
     );
 }
 
-fn section(page: &mut Outline, title: &str, text: Option<TextSection>) {
+fn section(outline: &mut Outline, title: &str, text: Option<TextSection>) {
     if let Some(text) = text {
-        page.heading(title);
-        page.text(1, &text);
+        outline.heading(title);
+        outline.text(1, &text);
     }
 }
 
-fn all_advice(page: &mut Outline, analysis: &Analysis) {
+fn all_advice(outline: &mut Outline, analysis: &Analysis) {
     for (topic, title, mut text) in advice::describe_all(analysis) {
-        if !page.has_details() && !MAIN_TOPICS.contains(&topic) {
+        if !outline.has_details() && !MAIN_TOPICS.contains(&topic) {
             text.blocks.clear();
-            page.mark_shortened();
+            outline.mark_shortened();
         }
-        section(page, title, Some(text));
+        section(outline, title, Some(text));
     }
 }
 
-fn moves(page: &mut Outline, text: MovesText) {
-    page.heading("Moves");
-    page.paragraphs(1, [text.headline]);
-    page.paragraphs(1, text.why.into_iter().chain(text.times));
+fn moves(outline: &mut Outline, text: MovesText) {
+    outline.heading("Moves");
+    outline.paragraphs(1, [text.headline]);
+    outline.paragraphs(1, text.why.into_iter().chain(text.times));
     let rows = text.rows.into_iter();
     let rows = rows.map(|row| vec![row.step, row.vm, row.from, row.to, row.time, row.downtime]);
-    let heads = ["Step", "VM", "From", "To", "Duration", "Downtime"];
-    page.table(1, &Table::new("", heads, rows));
-    page.paragraphs(1, text.notes);
+    let headers = ["Step", "VM", "From", "To", "Duration", "Downtime"];
+    outline.table(1, &Table::new("", headers, rows));
+    outline.paragraphs(1, text.notes);
 }
 
 /// Adds the restarts after each failure, the worst first.
-fn restarts(page: &mut Outline, analysis: &Analysis, answers: &Answers) {
+fn restarts(outline: &mut Outline, analysis: &Analysis, answers: &Answers) {
     let failures = answers.failures();
     let evaluator = failures.evaluator(analysis.effort());
     let evaluate = |unit| evaluator(&unit);
-    let mut outcomes: Vec<_> = answers.cluster.losses().map(evaluate).enumerate().collect();
+    let mut outcomes: Vec<_> = answers
+        .cluster
+        .single_failures()
+        .map(evaluate)
+        .enumerate()
+        .collect();
     sort_by_key(&mut outcomes, |(position, result)| {
         (std::cmp::Reverse(result.rank), *position)
     });
-    page.heading("Restarts");
-    let shown = page.shown(outcomes.len(), MAX_ROWS);
-    for (_, outcome) in &outcomes[..shown] {
-        restarts_after(page, answers, outcome);
+    outline.heading("Restarts");
+    let visible = outline.visible_count(outcomes.len(), MAX_ROWS);
+    for (_, outcome) in &outcomes[..visible] {
+        restarts_after(outline, answers, outcome);
     }
-    page.count_rest(1, outcomes.len() - shown, "failure", "failures");
+    outline.note_omitted(1, outcomes.len() - visible, "failure", "failures");
 }
 
-fn restarts_after(page: &mut Outline, answers: &Answers, result: &FailureResult) {
+/// Adds the outcome of one failure, the hosts on which its VMs restart, and the scheduler's
+/// prediction.
+fn restarts_after(outline: &mut Outline, answers: &Answers, result: &FailureResult) {
     let cluster = &answers.cluster;
     let text = failure::describe(&answers.failures(), result);
-    page.paragraphs(1, [text.sentence]);
-    page.paragraphs(2, text.why.into_iter().chain(text.room_made));
-    page.paragraphs(2, text.not_restarted);
-    let restart = |(vm, host)| {
+    outline.paragraphs(1, [text.sentence]);
+    outline.paragraphs(2, text.why.into_iter().chain(text.room_made));
+    outline.paragraphs(2, text.not_restarted);
+    let describe_restart = |(vm, host)| {
         format!(
             "{} on {}",
             named(&cluster.vm_name(vm)),
             cluster.host_name(host)
         )
     };
-    let found: Vec<String> = result.expected.restarted().map(restart).collect();
-    let limit = if page.has_details() {
+    let restarts: Vec<String> = result.expected.restarted().map(describe_restart).collect();
+    let limit = if outline.has_details() {
         usize::MAX
     } else {
         MAX_ROWS
     };
-    if !found.is_empty() {
+    if !restarts.is_empty() {
         let label = if result.follows_scheduler {
             "Restarts"
         } else {
             "Restart plan"
         };
-        page.paragraphs(2, [format!("{label}: {}.", list(&found, limit))]);
+        outline.paragraphs(2, [format!("{label}: {}.", list(&restarts, limit))]);
     }
-    if found.len() > limit {
-        page.mark_shortened();
+    if restarts.len() > limit {
+        outline.mark_shortened();
     }
     if let Some(prediction) = &result.predicted
         && let Some(text) = predicted::predicted(answers, prediction)
     {
-        page.paragraphs(2, [text.sentence]);
-        if page.has_details() {
-            page.table(2, &predicted::table(cluster, prediction));
+        outline.paragraphs(2, [text.sentence]);
+        if outline.has_details() {
+            outline.table(2, &predicted::table(cluster, prediction));
         } else {
-            page.mark_shortened();
+            outline.mark_shortened();
         }
     }
 }

@@ -2,11 +2,11 @@
 
 use headroom::model::PlatformId;
 
-const FIELDS: &str = include_str!("../../../crates/document/src/document/fields.rs");
-const LINK_FIELDS: &str = include_str!("../../../crates/document/src/link_codec/keys.rs");
-const DOCUMENT: &str = include_str!("../../../docs/document.md");
+const FIELDS_SOURCE: &str = include_str!("../../../crates/document/src/document/fields.rs");
+const LINK_KEYS_SOURCE: &str = include_str!("../../../crates/document/src/link_codec/keys.rs");
+const DOCUMENTATION: &str = include_str!("../../../docs/document.md");
 
-/// Names of fields as serde writes them: `memory_mib` is `memoryMib`.
+/// Converts a field name as serde does, such as `memory_mib` to `memoryMib`.
 fn camel_case(name: &str) -> String {
     let mut parts = name.split('_');
     let first = parts.next().unwrap_or_default().to_owned();
@@ -18,7 +18,7 @@ fn camel_case(name: &str) -> String {
 
 #[test]
 fn each_field_of_the_document_is_documented() {
-    let (source, documented) = (FIELDS, DOCUMENT);
+    let (source, documentation) = (FIELDS_SOURCE, DOCUMENTATION);
     let fields = source
         .lines()
         .filter_map(|line| line.trim().strip_prefix("pub "))
@@ -29,13 +29,13 @@ fn each_field_of_the_document_is_documented() {
         count += 1;
         let field = format!("`{}`", camel_case(name));
         assert!(
-            documented.contains(&field),
+            documentation.contains(&field),
             "{field} is not in docs/document.md"
         );
-        // Spelt out in every link otherwise.
-        let listed = format!("    \"{}\",", camel_case(name));
+        // A field that is missing from the key table would be spelled out in every link.
+        let key_entry = format!("    \"{}\",", camel_case(name));
         assert!(
-            LINK_FIELDS.contains(&listed),
+            LINK_KEYS_SOURCE.contains(&key_entry),
             "{field} is not in src/format/link_codec/keys.rs"
         );
     }
@@ -44,11 +44,11 @@ fn each_field_of_the_document_is_documented() {
 
 #[test]
 fn each_platform_is_documented() {
-    let documented = DOCUMENT;
+    let documentation = DOCUMENTATION;
     for platform in PlatformId::all() {
         let key = format!("`{}`", platform.facts().key);
         assert!(
-            documented.contains(&key),
+            documentation.contains(&key),
             "{key} is not in docs/document.md"
         );
     }

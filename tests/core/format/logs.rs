@@ -1,10 +1,10 @@
-//! Logs of live migrations: what platforms write is read, and what is learned narrows the bands.
+//! Tests the parsing of live migration logs, and the calibration of migration estimates from them.
 
 use std::time::Duration;
 
 use headroom::format::logs::migrations;
-use headroom::migration::band::Bands;
-use headroom::migration::learned::{Learned, Logged, learn};
+use headroom::migration::band::RangeSampler;
+use headroom::migration::calibration::{Calibration, LoggedMigration, learn};
 use headroom::model::{Plan, PlatformId, VmGroup};
 use headroom::report::migration::learned::learned;
 use headroom::units::{BitRate, ByteRate, Memory, parse_memory};
@@ -58,10 +58,11 @@ Task Name,Target,Status,Queued For,Start Time,Completion Time
 Relocate virtual machine,app01,Completed,3 ms,\"03/02/2026, 11:59:50 PM\",\"03/03/2026, 12:00:20 AM\"
 Power On virtual machine,app01,Completed,3 ms,\"03/02/2026, 10:00:00 PM\",\"03/02/2026, 10:00:02 PM\"";
 
-fn only(text: &str) -> Logged {
-    let found = migrations(text);
-    assert_eq!(found.len(), 1, "{found:?}");
-    found[0].clone()
+/// Parses a log that must contain exactly one migration.
+fn parse_single(text: &str) -> LoggedMigration {
+    let parsed = migrations(text);
+    assert_eq!(parsed.len(), 1, "{parsed:?}");
+    parsed[0].clone()
 }
 
 #[test]
@@ -73,31 +74,31 @@ fn libvirt_time_outside_the_transfer_is_setup_time() {
         )
     };
     let log = [(200, 4_000), (800, 11_000)].map(job).concat();
-    let found = learn(
+    let calibration = learn(
         &Plan::empty("", PlatformId::KvmPacemaker),
         &migrations(&log),
     );
-    assert_eq!(found.rate.unwrap().bytes_per_second(), 100 << 20);
-    assert_eq!(found.setup, Some(Duration::from_millis(2_500)));
+    assert_eq!(calibration.rate.unwrap().bytes_per_second(), 100 << 20);
+    assert_eq!(calibration.setup, Some(Duration::from_millis(2_500)));
 }
 
 #[test]
 fn an_impossible_libvirt_bandwidth_is_ignored() {
     for bandwidth in ["0.000", "1.000", "many"] {
-        let job = only(&LIBVIRT.replace("421.000", bandwidth));
+        let job = parse_single(&LIBVIRT.replace("421.000", bandwidth));
         assert_eq!(job.copying, Some(Duration::from_millis(9_000)));
         assert_eq!(job.setup(), Some(Duration::from_millis(8)));
     }
 }
 
 #[test]
-fn a_task_of_proxmox_says_everything() {
-    let task = only(PROXMOX);
+fn parses_all_fields_of_proxmox_task() {
+    let task = parse_single(PROXMOX);
     assert_eq!(
         (task.vm.as_str(), task.memory),
         ("201", Some(Memory::from_gib(8)))
     );
-    // Over midnight: ten seconds from the order to the last look.
+    // Ten seconds pass between the migrate command and the last progress line, across midnight.
     assert_eq!(task.copying, Some(Duration::from_secs(10)));
     assert_eq!(task.total, Some(Duration::from_secs(19)));
     assert_eq!(task.downtime, Some(Duration::from_millis(61)));
@@ -107,17 +108,17 @@ fn a_task_of_proxmox_says_everything() {
 }
 
 #[test]
-fn other_platforms_say_what_they_know() {
-    let job = only(LIBVIRT);
+fn parses_libvirt_nova_and_hyper_v_logs() {
+    let job = parse_single(LIBVIRT);
     assert_eq!(job.copying.unwrap().as_millis(), 8_999);
     assert_eq!(job.setup().unwrap().as_millis(), 100);
-    let nova = only(NOVA);
+    let nova = parse_single(NOVA);
     assert_eq!(
         (nova.vm.as_str(), nova.sent),
         ("7c1e", Some(Memory::from_gib(4)))
     );
     assert_eq!(nova.copying, Some(Duration::from_secs(10)));
-    let event = only(HYPER_V);
+    let event = parse_single(HYPER_V);
     assert_eq!(
         (event.vm.as_str(), event.downtime, event.total),
         (
@@ -134,14 +135,14 @@ fn other_platforms_say_what_they_know() {
 }
 
 #[test]
-fn hyper_v_puts_two_spaces_before_the_name() {
-    let real = HYPER_V.replace("virtual machine '", "virtual machine  '");
-    assert_eq!(only(&real), only(HYPER_V));
+fn accepts_two_spaces_before_hyper_v_vm_name() {
+    let double_spaced = HYPER_V.replace("virtual machine '", "virtual machine  '");
+    assert_eq!(parse_single(&double_spaced), parse_single(HYPER_V));
 }
 
 #[test]
 fn wrapped_hyper_v_messages_are_joined() {
-    let list = "\
+    let log = "\
 TimeCreated : 3/2/2026 10:00:16 AM
 Message     : The Virtual Machine Management service successfully completed the live \r
               migration of virtual machine  'web01' with a blackout time of 0.6
@@ -150,18 +151,18 @@ Message     : The Virtual Machine Management service successfully completed the 
 TimeCreated : 3/2/2026 10:00:01 AM
 Message     : The Virtual Machine Management service initiated the live migration of
               virtual machine  'web01' to destination host 'north2' (VMID 0815).";
-    assert_eq!(only(list), only(HYPER_V));
+    assert_eq!(parse_single(log), parse_single(HYPER_V));
 }
 
 #[test]
 fn migrations_that_did_not_complete_are_ignored() {
-    let copying = PROXMOX.lines().take(5).collect::<Vec<_>>().join("\n");
+    let truncated = PROXMOX.lines().take(5).collect::<Vec<_>>().join("\n");
     let problems =
         "2026-03-03 00:02:06 ERROR: migration finished with problems (duration 00:02:16)";
     let incomplete = [
-        format!("{copying}\n{problems}\nTASK ERROR: migration problems"),
+        format!("{truncated}\n{problems}\nTASK ERROR: migration problems"),
         PROXMOX.replace("finished successfully", "finished with problems"),
-        copying,
+        truncated,
         LIBVIRT.replace("Outgoing migration", "Save"),
         LIBVIRT.replace("Completed", "Failed"),
         LIBVIRT.replace("Completed", "Unbounded"),
@@ -170,7 +171,10 @@ fn migrations_that_did_not_complete_are_ignored() {
     ];
     for log in incomplete {
         assert_eq!(migrations(&log), [], "{log}");
-        assert_eq!(only(&format!("{log}\n{PROXMOX}\n{log}")), only(PROXMOX));
+        assert_eq!(
+            parse_single(&format!("{log}\n{PROXMOX}\n{log}")),
+            parse_single(PROXMOX)
+        );
     }
 }
 
@@ -191,32 +195,33 @@ fn the_start_of_a_failed_migration_is_not_paired_with_another_end() {
     for _ in 0..2 {
         assert_eq!(
             migrations(&events.join("\n")),
-            [only(HYPER_V), only(HYPER_V)]
+            [parse_single(HYPER_V), parse_single(HYPER_V)]
         );
         events.reverse();
     }
 }
 
-/// `Format-List` has the time in a line of its own; of an end alone the downtime is known.
+/// `Format-List` prints the time on a separate line. A completion event alone gives only the
+/// downtime.
 #[test]
-fn events_of_hyper_v_may_be_a_list() {
-    let list: Vec<String> = HYPER_V
+fn parses_hyper_v_format_list_output() {
+    let records: Vec<String> = HYPER_V
         .lines()
         .skip(1)
         .map(|line| line.replacen("\",", "\nMessage : ", 1))
         .collect();
-    assert_eq!(only(&list.join("\n\n")), only(HYPER_V));
-    let end = only(&list[0]);
+    assert_eq!(parse_single(&records.join("\n\n")), parse_single(HYPER_V));
+    let end = parse_single(&records[0]);
     assert_eq!(
         (end.downtime, end.total),
         (Some(Duration::from_millis(600)), None)
     );
 }
 
-/// Up to version 6 it counted bytes, and not every version says when it gave the command.
+/// Up to version 6, Proxmox VE logs sizes in bytes. Some versions do not log the migrate command.
 #[test]
-fn older_tasks_say_the_same_in_bytes() {
-    let older = only(
+fn parses_byte_counts_of_older_proxmox_tasks() {
+    let older = parse_single(
         "2020-03-31 23:59:50 starting migration of VM 201 to node 'north2' (192.0.2.12)
 2020-03-31 23:59:54 starting online/live migration on unix:/run/qemu-server/201.migrate
 2020-04-01 00:00:04 migration status: active (transferred 4294967296, remaining 1024), total 8589934592)
@@ -226,98 +231,99 @@ fn older_tasks_say_the_same_in_bytes() {
     let sent = Some(Memory::from_gib(4));
     assert_eq!(
         older,
-        Logged {
+        LoggedMigration {
             sent,
-            ..only(PROXMOX)
+            ..parse_single(PROXMOX)
         }
     );
 }
 
-/// Since its version 9, Proxmox says once more at the end what was sent.
+/// Since version 9, Proxmox VE logs the total transferred when the migration completes.
 #[test]
-fn the_last_line_of_a_task_counts() {
+fn uses_final_transfer_total_of_proxmox_task() {
     let newer = PROXMOX.replace(
         "2026-03-03 00:00:05 migration status: completed",
         "2026-03-03 00:00:05 migration completed, transferred 4.9 GiB VM-state",
     );
-    let task = only(&newer);
+    let task = parse_single(&newer);
     assert_eq!(task.memory, Some(Memory::from_gib(8)));
     assert_eq!(task.sent, parse_memory("4.9 GiB", Memory::ZERO).ok());
     assert_eq!(task.copying, Some(Duration::from_secs(11)));
 }
 
-/// Proxmox VE and OpenStack log numbers, which their lists have beside the names.
+/// Proxmox VE and OpenStack log only IDs, which their VM tables map to names.
 #[test]
-fn lists_of_vms_give_logs_their_names() {
-    let list = "      VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID\n       201 web01                running    8192              32.00 1234\n";
-    assert_eq!(only(&format!("{PROXMOX}\n{list}")).vm, "web01");
+fn resolves_vm_ids_with_a_pasted_vm_table() {
+    let vm_table = "      VMID NAME                 STATUS     MEM(MB)    BOOTDISK(GB) PID\n       201 web01                running    8192              32.00 1234\n";
+    assert_eq!(parse_single(&format!("{PROXMOX}\n{vm_table}")).vm, "web01");
     let id = "0f0b2c2e-7b1c-4c1b-9a55-0d2f6a3e7c1e";
-    let list = format!("| {id} | db01 | ACTIVE | net=10.0.0.4 |");
+    let vm_table = format!("| {id} | db01 | ACTIVE | net=10.0.0.4 |");
     let log = NOVA.replace("7c1e", id);
-    assert_eq!(only(&format!("{list}\n{log}")).vm, "db01");
+    assert_eq!(parse_single(&format!("{vm_table}\n{log}")).vm, "db01");
 }
 
-/// What OpenStack does before the copy stands in a line of its own.
+/// OpenStack logs the preparation time on a separate line.
 #[test]
-fn openstack_says_what_it_prepares() {
-    let before = "2026-03-02 09:59:55.1 7 INFO nova.compute.manager [req-1] [instance: 7c1e] Took 5.21 seconds for pre_live_migration on destination host cmp2.";
-    let nova = only(&format!("{before}\n{NOVA}"));
+fn parses_openstack_setup_time() {
+    let preparation = "2026-03-02 09:59:55.1 7 INFO nova.compute.manager [req-1] [instance: 7c1e] Took 5.21 seconds for pre_live_migration on destination host cmp2.";
+    let nova = parse_single(&format!("{preparation}\n{NOVA}"));
     assert_eq!(nova.setup(), Some(Duration::from_millis(5_210)));
     assert_eq!(nova.copying, Some(Duration::from_secs(10)));
 }
 
-/// `virsh` names no VM: the only one that is as large was meant.
+/// The output of `virsh` has no VM name, so the VM is identified by its memory size.
 #[test]
-fn a_log_without_a_name_is_that_of_the_only_vm_of_its_size() {
+fn matches_unnamed_log_to_the_only_vm_of_its_size() {
     let vm = |name: &str, gib| VmGroup::new(name, Memory::from_gib(gib), 2);
     let mut plan = Plan {
         vms: vec![vm("web01", 4), vm("db01", 8)],
         ..Plan::empty("test", PlatformId::KvmPacemaker)
     };
-    let changed = learned(&plan, &migrations(LIBVIRT)).1.unwrap();
-    assert!(changed.vms[0].memory_in_use.is_some() && changed.vms[1].memory_in_use.is_none());
+    let calibrated = learned(&plan, &migrations(LIBVIRT)).1.unwrap();
+    assert!(calibrated.vms[0].memory_in_use.is_some() && calibrated.vms[1].memory_in_use.is_none());
     plan.vms.push(vm("web02", 4));
-    let changed = learned(&plan, &migrations(LIBVIRT)).1.unwrap();
-    assert!(changed.vms.iter().all(|vm| vm.memory_in_use.is_none()));
+    let calibrated = learned(&plan, &migrations(LIBVIRT)).1.unwrap();
+    assert!(calibrated.vms.iter().all(|vm| vm.memory_in_use.is_none()));
 }
 
-/// A log from 1 GbE says what the link carried: 10 GbE carry more.
+/// A migration that saturates 1 GbE measures the link, not the stream. It would be faster on 10
+/// GbE.
 #[test]
-fn a_link_that_was_full_is_no_limit_of_connections() {
+fn saturated_link_sets_no_stream_limit() {
     let mut plan = Plan {
         vms: vec![VmGroup::new("201", Memory::from_gib(8), 2)],
         ..Plan::empty("test", PlatformId::Proxmox)
     };
     plan.network.link_speed = Some(BitRate::from_gigabits(1));
     let slow = PROXMOX.replace("23:59:54 start migrate", "23:59:24 start migrate");
-    let changed = learned(&plan, &migrations(&slow)).1.unwrap();
-    assert_eq!(changed.network.stream_limit, None);
+    let calibrated = learned(&plan, &migrations(&slow)).1.unwrap();
+    assert_eq!(calibrated.network.stream_limit, None);
     plan.network.link_speed = None;
-    let changed = learned(&plan, &migrations(&slow)).1.unwrap();
-    assert!(changed.network.stream_limit.is_some());
+    let calibrated = learned(&plan, &migrations(&slow)).1.unwrap();
+    assert!(calibrated.network.stream_limit.is_some());
 }
 
-/// Newest first or last, over noon and over midnight.
+/// Events may be in ascending or descending order, and may span noon or midnight.
 #[test]
-fn vcenter_says_how_long_each_took() {
-    let took = |text: &str| -> Vec<(String, u64)> {
-        let found = migrations(text).into_iter();
-        found
-            .map(|one| (one.vm, one.total.unwrap().as_secs()))
+fn parses_vcenter_migration_durations() {
+    let durations = |text: &str| -> Vec<(String, u64)> {
+        let parsed = migrations(text).into_iter();
+        parsed
+            .map(|migration| (migration.vm, migration.total.unwrap().as_secs()))
             .collect()
     };
-    let both = [("db01".to_owned(), 60), ("web01".to_owned(), 15)];
-    assert_eq!(took(VCENTER), both);
-    let turned: Vec<&str> = VCENTER.lines().rev().collect();
-    let mut turned = took(&turned.join("\n"));
-    turned.reverse();
-    assert_eq!(turned, both);
-    assert_eq!(took(VCENTER_TASKS), [("app01".to_owned(), 30)]);
+    let expected = [("db01".to_owned(), 60), ("web01".to_owned(), 15)];
+    assert_eq!(durations(VCENTER), expected);
+    let reversed: Vec<&str> = VCENTER.lines().rev().collect();
+    let mut reversed = durations(&reversed.join("\n"));
+    reversed.reverse();
+    assert_eq!(reversed, expected);
+    assert_eq!(durations(VCENTER_TASKS), [("app01".to_owned(), 30)]);
 }
 
-/// 5 s and a second for each 512 MiB that are in use.
+/// Apart from one outlier, each migration takes 5 s plus 1 s per 512 MiB of memory in use.
 #[test]
-fn times_of_vms_of_different_sizes_say_rate_and_set_up() {
+fn fits_rate_and_setup_time_to_vms_of_different_sizes() {
     let _wording = wording::snapshot!();
     let sizes = [4, 8, 16, 32];
     let vm = |gib| VmGroup {
@@ -328,109 +334,126 @@ fn times_of_vms_of_different_sizes_say_rate_and_set_up() {
         vms: sizes.map(vm).to_vec(),
         ..Plan::empty("test", PlatformId::Vsphere8)
     };
-    let one = |gib: u64, odd: u64| Logged {
+    let log_entry = |gib: u64, extra_seconds: u64| LoggedMigration {
         vm: format!("vm{gib}"),
-        total: Some(Duration::from_secs(5 + 2 * gib + odd)),
-        ..Logged::default()
+        total: Some(Duration::from_secs(5 + 2 * gib + extra_seconds)),
+        ..LoggedMigration::default()
     };
-    let logged = [one(4, 0), one(8, 0), one(16, 30), one(32, 0), one(32, 0)];
-    let told = learn(&plan, &logged);
-    let rate = told.rate.unwrap().bytes_per_second();
+    let logged = [
+        log_entry(4, 0),
+        log_entry(8, 0),
+        log_entry(16, 30),
+        log_entry(32, 0),
+        log_entry(32, 0),
+    ];
+    let calibration = learn(&plan, &logged);
+    let rate = calibration.rate.unwrap().bytes_per_second();
     assert!(rate.abs_diff(512 * 1_048_576) < 10, "{rate}");
-    assert_eq!(told.setup.map(|time| time.as_secs_f64().round()), Some(5.0));
-    // Alike VMs draw no line, and the page says what is needed.
-    let alike = [one(8, 0), one(8, 1), one(8, 2)];
-    assert_eq!(learn(&plan, &alike), Learned::default());
-    let (text, changed) = learned(&plan, &alike);
+    assert_eq!(
+        calibration.setup.map(|time| time.as_secs_f64().round()),
+        Some(5.0)
+    );
+    // No line can be fitted to VMs of one size. The headline explains which logs are needed.
+    let same_size = [log_entry(8, 0), log_entry(8, 1), log_entry(8, 2)];
+    assert_eq!(learn(&plan, &same_size), Calibration::default());
+    let (text, calibrated) = learned(&plan, &same_size);
     wording::record(&text.headline);
-    assert_eq!(changed, None);
+    assert_eq!(calibrated, None);
     assert!(learned(&plan, &logged).0.blocks.len() == 2);
-    // The memory that was assumed belongs to what was learned.
-    let mut unknown = plan.clone();
-    unknown
+    // The fit depends on the assumed memory in use, so that is also stored in the plan.
+    let mut without_usage = plan.clone();
+    without_usage
         .vms
         .iter_mut()
         .for_each(|vm| vm.memory_in_use = None);
-    let changed = learned(&unknown, &logged).1.unwrap();
-    assert!(changed.vms.iter().all(|vm| vm.memory_in_use.is_some()));
+    let calibrated = learned(&without_usage, &logged).1.unwrap();
+    assert!(calibrated.vms.iter().all(|vm| vm.memory_in_use.is_some()));
 }
 
-/// The middle one of several counts, and the last log of a VM.
+/// The rate is the median of all migrations. A VM's memory in use comes from its last migration.
 #[test]
-fn one_odd_migration_teaches_nothing() {
-    let one = |vm: &str, sent: u64, copying: u64| Logged {
+fn outlier_does_not_affect_the_rate() {
+    let log_entry = |vm: &str, sent_mib: u64, copy_seconds: u64| LoggedMigration {
         vm: vm.to_owned(),
         memory: Some(Memory::from_gib(8)),
-        sent: Some(Memory::from_mib(sent)),
-        copying: Some(Duration::from_secs(copying)),
-        ..Logged::default()
+        sent: Some(Memory::from_mib(sent_mib)),
+        copying: Some(Duration::from_secs(copy_seconds)),
+        ..LoggedMigration::default()
     };
-    let logged = [one("a", 1000, 10), one("b", 2000, 10), one("a", 3000, 1)];
-    let learned = learn(&Plan::empty("any", PlatformId::Proxmox), &logged);
+    let logged = [
+        log_entry("a", 1000, 10),
+        log_entry("b", 2000, 10),
+        log_entry("a", 3000, 1),
+    ];
+    let calibration = learn(&Plan::empty("any", PlatformId::Proxmox), &logged);
     assert_eq!(
-        learned.rate,
+        calibration.rate,
         Some(ByteRate::from_bytes_per_second(200 * 1_048_576))
     );
     let in_use = [("a".to_owned(), 3000), ("b".to_owned(), 2000)];
     assert_eq!(
-        learned.in_use,
+        calibration.in_use,
         in_use.map(|(vm, mib)| (vm, Memory::from_mib(mib)))
     );
 }
 
 #[test]
-fn the_shortest_of_several_downtimes_is_what_the_target_takes() {
-    let still = |milliseconds| Logged {
+fn resume_time_is_the_shortest_of_at_least_three_downtimes() {
+    let with_downtime = |milliseconds| LoggedMigration {
         vm: "web01".to_owned(),
         downtime: Some(Duration::from_millis(milliseconds)),
-        ..Logged::default()
+        ..LoggedMigration::default()
     };
     let plan = Plan::empty("any", PlatformId::HyperV2022);
-    let learned = learn(&plan, &[1_500, 600, 2_000].map(still));
-    assert_eq!(learned.resume, Some(Duration::from_millis(600)));
-    let (changed, _) = learned.taken_over(&plan);
-    assert_eq!(changed.network.resume, learned.resume);
-    let learned = learn(&plan, &[1_500, 600].map(still));
-    assert_eq!(learned, Learned::default());
+    let calibration = learn(&plan, &[1_500, 600, 2_000].map(with_downtime));
+    assert_eq!(calibration.resume, Some(Duration::from_millis(600)));
+    let (calibrated, _) = calibration.apply_to(&plan);
+    assert_eq!(calibrated.network.resume, calibration.resume);
+    let calibration = learn(&plan, &[1_500, 600].map(with_downtime));
+    assert_eq!(calibration, Calibration::default());
 }
 
 #[test]
-fn what_was_learned_is_taken_over_and_narrows_the_band() {
+fn applying_calibration_narrows_the_range() {
     let _wording = wording::snapshot!();
     let vm = VmGroup::new("201", Memory::from_gib(8), 2);
     let plan = Plan {
         vms: vec![vm],
         ..Plan::empty("test", PlatformId::Proxmox)
     };
-    let (text, changed) = learned(&plan, &migrations(PROXMOX));
-    let changed = changed.unwrap();
+    let (text, calibrated) = learned(&plan, &migrations(PROXMOX));
+    let calibrated = calibrated.unwrap();
     wording::record(&text.headline);
-    assert_eq!(changed.network.setup, Some(Duration::from_millis(8_939)));
-    assert!(changed.vms[0].memory_in_use.is_some());
-    let width = |plan: &Plan| {
-        let total = Bands::of(plan).away(&plan.vms[0]).live.unwrap().total;
+    assert_eq!(calibrated.network.setup, Some(Duration::from_millis(8_939)));
+    assert!(calibrated.vms[0].memory_in_use.is_some());
+    let range_ratio = |plan: &Plan| {
+        let total = RangeSampler::from_plan(plan)
+            .downtime(&plan.vms[0])
+            .live
+            .unwrap()
+            .total;
         total.high.unwrap().as_secs_f64() / total.low.as_secs_f64()
     };
-    assert!(width(&changed) < 1.5 && width(&plan) > 2.0);
+    assert!(range_ratio(&calibrated) < 1.5 && range_ratio(&plan) > 2.0);
     assert_eq!(learned(&plan, &[]).1, None);
 }
 
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Whatever is pasted, also pieces of real logs in any order.
+    /// The input is truncated lines of real logs, in any order and with random suffixes.
     #[test]
-    fn nothing_that_is_pasted_ends_it(
+    fn arbitrary_input_does_not_panic(
         pieces in prop::collection::vec((0usize..30, 0usize..200, ".{0,12}"), 0..20),
     ) {
         let logs = [PROXMOX, LIBVIRT, NOVA, HYPER_V, VCENTER, VCENTER_TASKS];
         let lines: Vec<&str> = logs.iter().flat_map(|log| log.lines()).collect();
-        let text = pieces.iter().map(|(line, cut, more)| {
-            let line: String = lines[line % lines.len()].chars().take(*cut).collect();
-            format!("{line}{more}\n")
+        let text = pieces.iter().map(|(line, length, suffix)| {
+            let line: String = lines[line % lines.len()].chars().take(*length).collect();
+            format!("{line}{suffix}\n")
         });
-        let found = migrations(&text.collect::<String>());
+        let parsed = migrations(&text.collect::<String>());
         let plan = Plan::empty("any", PlatformId::Proxmox);
-        learned(&plan, &found);
+        learned(&plan, &parsed);
     }
 }

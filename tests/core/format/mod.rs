@@ -1,4 +1,5 @@
-//! Texts, links, files and bytes that go in and out.
+//! Tests of the input and output formats: exports, migration logs, JSON reports and the settings
+//! form.
 
 mod docs;
 mod export;

@@ -5,7 +5,7 @@ use headroom::format::module;
 const SCHEMA: &str = include_str!("../../../docs/schema/module-v1.schema.json");
 
 #[test]
-fn the_published_schema_is_that_of_the_types() {
+fn published_schema_matches_the_types() {
     let text = serde_json::to_string_pretty(&module::schema()).unwrap() + "\n";
     #[cfg(not(target_family = "wasm"))]
     if std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
@@ -15,6 +15,6 @@ fn the_published_schema_is_that_of_the_types() {
     }
     assert!(
         text == SCHEMA,
-        "docs/schema/module-v1.schema.json differs from the types; HEADROOM_BLESS=1 writes it anew"
+        "docs/schema/module-v1.schema.json differs from the types; HEADROOM_BLESS=1 regenerates it"
     );
 }

@@ -1,10 +1,15 @@
 //! Checks that the settings form reads each value as entered, and into its own field only.
+//!
+//! In the result of a submission, `is_refused` means that an input could not be parsed, and
+//! `is_about_others` that the form is the first one or its VM selection changed.
 
 use std::collections::BTreeSet;
 
 use headroom::base::problem::Severity;
 use headroom::format::document;
-use headroom::format::settings::{ABOUT, DEFAULT, FIND, Form, Input, NextForm, VMS, step};
+use headroom::format::settings::{
+    CURRENT_SCOPE, DEFAULT, FIND, Form, Input, NextForm, VMS, submit_form,
+};
 use headroom::model::{
     MigrationMethod, MigrationNetwork, Operations, Plan, PlatformId, VmGroup, Workload,
     WorkloadProfile, WritePattern,
@@ -18,7 +23,8 @@ use test_support::arbitrary;
 use test_support::tables::tables;
 use test_support::wording;
 
-type Texts = Vec<(String, String)>;
+/// The submitted `(input name, value)` pairs of a form.
+type FormData = Vec<(String, String)>;
 
 fn inputs(form: &Form) -> impl Iterator<Item = &Input> {
     form.parts.iter().flat_map(|part| &part.inputs)
@@ -28,9 +34,9 @@ fn input<'a>(form: &'a Form, name: &str) -> &'a Input {
     inputs(form).find(|input| input.name == name).unwrap()
 }
 
-/// The texts of a form as a browser would send them.
-fn texts(form: &Form) -> Texts {
-    let all = inputs(form).map(|input| {
+/// The data that a browser would submit for an unedited form.
+fn form_data(form: &Form) -> FormData {
+    let pairs = inputs(form).map(|input| {
         let is_default_of_choice = input.value.is_empty() && !input.choices.is_empty();
         let value = if is_default_of_choice {
             DEFAULT
@@ -39,73 +45,73 @@ fn texts(form: &Form) -> Texts {
         };
         (input.name.to_owned(), value.to_owned())
     });
-    let mut all: Texts = all.collect();
+    let mut pairs: FormData = pairs.collect();
     if let Some(chooser) = &form.chooser {
-        all.push((ABOUT.to_owned(), chooser.chosen.clone()));
-        all.push((VMS.to_owned(), chooser.chosen.clone()));
+        pairs.push((CURRENT_SCOPE.to_owned(), chooser.chosen.clone()));
+        pairs.push((VMS.to_owned(), chooser.chosen.clone()));
     }
-    all
+    pairs
 }
 
-fn put(texts: &mut Texts, name: &str, value: &str) {
-    texts.retain(|(known, _)| known != name);
-    texts.push((name.to_owned(), value.to_owned()));
+fn set_value(data: &mut FormData, name: &str, value: &str) {
+    data.retain(|(key, _)| key != name);
+    data.push((name.to_owned(), value.to_owned()));
 }
 
-/// The form about these VMs of a plan.
-fn about(plan: &Plan, vms: &str) -> Form {
-    let shown = step(plan, &[(VMS.to_owned(), vms.to_owned())]);
-    assert_eq!(shown.form.chooser.as_ref().unwrap().chosen, vms);
-    assert_eq!(shown.plan, *plan);
-    shown.form
+/// The form for the VM selection `vms`, which is a group index, a workload key or `all`.
+fn form_for(plan: &Plan, vms: &str) -> Form {
+    let next = submit_form(plan, &[(VMS.to_owned(), vms.to_owned())]);
+    assert_eq!(next.form.chooser.as_ref().unwrap().chosen, vms);
+    assert_eq!(next.plan, *plan);
+    next.form
 }
 
-/// What becomes of a plan in whose form about these VMs one text is changed.
-fn enter(plan: &Plan, vms: &str, name: &str, text: &str) -> NextForm {
-    let mut texts = texts(&about(plan, vms));
-    put(&mut texts, name, text);
-    step(plan, &texts)
+/// Submits the form for the selection `vms`, with the input `name` set to `text`.
+fn submit(plan: &Plan, vms: &str, name: &str, text: &str) -> NextForm {
+    let mut data = form_data(&form_for(plan, vms));
+    set_value(&mut data, name, text);
+    submit_form(plan, &data)
 }
 
-/// Where two documents differ: paths of fields, positions in lists left out.
-fn differences(one: &Value, other: &Value, path: &str, found: &mut BTreeSet<String>) {
-    match (one, other) {
-        (one, other) if one == other => {}
-        (Value::Array(one), Value::Array(other)) if one.len() == other.len() => {
-            for (one, other) in one.iter().zip(other) {
-                differences(one, other, &format!("{path}[]"), found);
+/// Collects the paths of the fields in which two documents differ. Array indices appear as `[]`.
+fn collect_differences(left: &Value, right: &Value, path: &str, paths: &mut BTreeSet<String>) {
+    match (left, right) {
+        (left, right) if left == right => {}
+        (Value::Array(left), Value::Array(right)) if left.len() == right.len() => {
+            for (left, right) in left.iter().zip(right) {
+                collect_differences(left, right, &format!("{path}[]"), paths);
             }
         }
         (Value::Object(_) | Value::Null, Value::Object(_) | Value::Null) => {
-            let keys = [one, other].into_iter().filter_map(Value::as_object);
+            let keys = [left, right].into_iter().filter_map(Value::as_object);
             for key in keys.flat_map(|object| object.keys()) {
                 let path = match path {
                     "" => key.clone(),
                     path => format!("{path}.{key}"),
                 };
-                let of = |value: &Value| value.get(key).cloned().unwrap_or_default();
-                differences(&of(one), &of(other), &path, found);
+                let child = |value: &Value| value.get(key).cloned().unwrap_or_default();
+                collect_differences(&child(left), &child(right), &path, paths);
             }
         }
         _ => {
-            found.insert(path.to_owned());
+            paths.insert(path.to_owned());
         }
     }
 }
 
-fn changed(before: &Plan, after: &Plan) -> BTreeSet<String> {
-    let mut found = BTreeSet::new();
+fn changed_fields(before: &Plan, after: &Plan) -> BTreeSet<String> {
+    let mut paths = BTreeSet::new();
     let [before, after] = [before, after].map(document::to_value);
     // The version follows from the other fields.
     let [before, after] = [before, after].map(|mut document| {
         document["version"] = 1.into();
         document
     });
-    differences(&before, &after, "", &mut found);
-    found
+    collect_differences(&before, &after, "", &mut paths);
+    paths
 }
 
-fn sample() -> Plan {
+fn sample_plan() -> Plan {
     let mut plan = Plan::empty("", PlatformId::Proxmox);
     for (name, profile) in [
         ("web1", WorkloadProfile::General),
@@ -121,87 +127,90 @@ fn sample() -> Plan {
 
 proptest! {
     #[test]
-    fn a_form_that_is_read_back_changes_nothing(plan in arbitrary::plans(), pick in any::<usize>()) {
-        let first = step(&plan, &[]);
+    fn submitting_an_unedited_form_changes_nothing(plan in arbitrary::plans(), option_index in any::<usize>()) {
+        let first = submit_form(&plan, &[]);
         prop_assert_eq!(&first.plan, &plan);
         prop_assert!(first.is_about_others);
         let mut form = first.form;
         if let Some(chooser) = &form.chooser {
-            let (key, _) = &chooser.options[pick % chooser.options.len()];
-            form = about(&plan, key);
+            let (key, _) = &chooser.options[option_index % chooser.options.len()];
+            form = form_for(&plan, key);
         }
-        let back = step(&plan, &texts(&form));
-        prop_assert!(!back.is_refused && !back.is_about_others);
-        prop_assert_eq!(back.plan, plan);
-        prop_assert_eq!(back.form, form);
+        let resubmitted = submit_form(&plan, &form_data(&form));
+        prop_assert!(!resubmitted.is_refused && !resubmitted.is_about_others);
+        prop_assert_eq!(resubmitted.plan, plan);
+        prop_assert_eq!(resubmitted.form, form);
     }
 
     #[test]
-    fn a_value_is_written_so_that_it_is_read_as_the_same_value(plan in arbitrary::plans()) {
+    fn values_round_trip_through_the_form(plan in arbitrary::plans()) {
         prop_assume!(!plan.vms.is_empty());
-        let mut bare = plan.clone();
-        bare.network = MigrationNetwork {
+        // Clear the fields that the form covers. Submitting the original form must restore them.
+        let mut cleared = plan.clone();
+        cleared.network = MigrationNetwork {
             concurrent: plan.network.concurrent,
             vm_ports: plan.network.vm_ports,
             ports: plan.network.ports.clone(),
             ..MigrationNetwork::default()
         };
-        bare.operations = Operations {
+        cleared.operations = Operations {
             starts_at_once: None,
             boot_storage_share: None,
             boot_read: None,
             storage_read: None,
             ..plan.operations
         };
-        bare.vms[0].workload = Workload::default();
-        bare.vms[0].memory_in_use = None;
-        let entered = step(&bare, &texts(&about(&plan, "0")));
+        cleared.vms[0].workload = Workload::default();
+        cleared.vms[0].memory_in_use = None;
+        let entered = submit_form(&cleared, &form_data(&form_for(&plan, "0")));
         prop_assert!(!entered.is_refused);
         prop_assert_eq!(entered.plan, plan);
     }
 
     #[test]
-    fn whatever_is_entered_is_read_or_refused(
+    fn arbitrary_input_is_parsed_or_rejected(
         plan in arbitrary::plans(),
-        texts in proptest::collection::vec(("\\PC{0,8}|all|0|1|default|-|9{1,30}", any::<prop::sample::Index>()), 0..30),
+        data in proptest::collection::vec(("\\PC{0,8}|all|0|1|default|-|9{1,30}", any::<prop::sample::Index>()), 0..30),
     ) {
-        let names: Vec<&str> = inputs(&step(&sample(), &[]).form).map(|input| input.name)
-            .chain([ABOUT, VMS, FIND]).collect();
-        let texts: Texts = texts.into_iter()
+        let names: Vec<&str> = inputs(&submit_form(&sample_plan(), &[]).form).map(|input| input.name)
+            .chain([CURRENT_SCOPE, VMS, FIND]).collect();
+        let data: FormData = data.into_iter()
             .map(|(text, name)| (names[name.index(names.len())].to_owned(), text))
             .collect();
-        let step = step(&plan, &texts);
-        let errors = inputs(&step.form).filter_map(|input| input.problem.as_ref());
+        let next = submit_form(&plan, &data);
+        let errors = inputs(&next.form).filter_map(|input| input.problem.as_ref());
         let errors = errors.filter(|problem| problem.code.0 == 3601).count();
-        prop_assert!(step.is_refused || errors == 0);
-        effect(&plan, &step.plan, &step.groups);
+        prop_assert!(next.is_refused || errors == 0);
+        effect(&plan, &next.plan, &next.groups);
     }
 }
 
-/// Texts of every kind of quantity; each input takes at least one.
+/// One value of every kind of quantity. Each text input accepts at least one of them.
 const SAMPLES: [&str; 6] = ["37", "3 GiB", "3 MB/s", "3 Gbit/s", "37 %", "elsewhere"];
 
 #[test]
 fn each_input_changes_its_own_field_and_no_other() {
     for plan in [
-        sample(),
-        enter(&sample(), "2", "vms[].workload.pattern", "random").plan,
+        sample_plan(),
+        submit(&sample_plan(), "2", "vms[].workload.pattern", "random").plan,
     ] {
-        for shown in inputs(&about(&plan, "2")) {
-            let keys = shown.choices.iter().map(|(key, _)| *key);
-            let texts: Vec<&str> = if shown.choices.is_empty() {
+        for field in inputs(&form_for(&plan, "2")) {
+            let keys = field.choices.iter().map(|(key, _)| *key);
+            let samples: Vec<&str> = if field.choices.is_empty() {
                 SAMPLES.to_vec()
             } else {
                 keys.collect()
             };
-            let changes = texts.iter().map(|text| enter(&plan, "2", shown.name, text));
+            let changes = samples
+                .iter()
+                .map(|text| submit(&plan, "2", field.name, text));
             let changes: Vec<_> = changes
-                .map(|step| changed(&plan, &step.plan))
+                .map(|next| changed_fields(&plan, &next.plan))
                 .filter(|changes| !changes.is_empty())
                 .collect();
-            assert!(!changes.is_empty(), "{}", shown.name);
+            assert!(!changes.is_empty(), "{}", field.name);
             for changes in changes {
-                assert_eq!(changes, BTreeSet::from([shown.name.to_owned()]));
+                assert_eq!(changes, BTreeSet::from([field.name.to_owned()]));
             }
         }
     }
@@ -209,131 +218,138 @@ fn each_input_changes_its_own_field_and_no_other() {
 
 #[test]
 fn every_choice_can_be_chosen_and_reset() {
-    let plan = sample();
-    for shown in inputs(&about(&plan, "0")) {
-        for (key, words) in &shown.choices {
-            let chosen = enter(&plan, "0", shown.name, key);
-            assert_eq!(input(&chosen.form, shown.name).value, *key, "{words}");
-            if shown.origin.is_some() {
-                assert_eq!(enter(&chosen.plan, "0", shown.name, DEFAULT).plan, plan);
-                assert_eq!(enter(&chosen.plan, "0", shown.name, "").plan, plan);
+    let plan = sample_plan();
+    for field in inputs(&form_for(&plan, "0")) {
+        for (key, label) in &field.choices {
+            let chosen = submit(&plan, "0", field.name, key);
+            assert_eq!(input(&chosen.form, field.name).value, *key, "{label}");
+            if field.origin.is_some() {
+                assert_eq!(submit(&chosen.plan, "0", field.name, DEFAULT).plan, plan);
+                assert_eq!(submit(&chosen.plan, "0", field.name, "").plan, plan);
             }
         }
     }
 }
 
 #[test]
-fn what_cannot_be_read_is_refused_with_a_sentence_at_its_input() {
-    let plan = sample();
-    for shown in inputs(&about(&plan, "1")) {
-        let step = enter(&plan, "1", shown.name, "plenty");
-        assert!(step.is_refused && !step.is_about_others, "{}", shown.name);
-        assert_eq!(step.plan, plan);
-        let shown = input(&step.form, shown.name);
-        let problem = shown.problem.as_ref().unwrap();
+fn unparsable_value_shows_an_error_on_its_input() {
+    let plan = sample_plan();
+    for field in inputs(&form_for(&plan, "1")) {
+        let next = submit(&plan, "1", field.name, "plenty");
+        assert!(next.is_refused && !next.is_about_others, "{}", field.name);
+        assert_eq!(next.plan, plan);
+        let field = input(&next.form, field.name);
+        let problem = field.problem.as_ref().unwrap();
         assert_eq!((problem.code.0, problem.severity), (3601, Severity::Error));
         assert!(problem.to_string().starts_with("E3601: "), "{problem}");
         assert!(problem.cause.ends_with('.'), "{problem}");
-        assert_eq!(shown.value, "plenty");
-        let wrong = inputs(&step.form).filter(|input| input.problem.is_some());
-        assert_eq!(wrong.count(), 1);
+        assert_eq!(field.value, "plenty");
+        let invalid_inputs = inputs(&next.form).filter(|input| input.problem.is_some());
+        assert_eq!(invalid_inputs.count(), 1);
     }
 }
 
+/// Asserts that `text` is accepted, and that its input shows the problem `code`.
 #[track_caller]
-fn check_told(vms: &str, name: &str, text: &str, code: u16) {
-    let step = enter(&sample(), vms, name, text);
-    assert!(!step.is_refused);
-    let told = input(&step.form, name).problem.as_ref();
-    assert_eq!(told.map(|problem| problem.code.0), Some(code));
+fn assert_field_problem(vms: &str, name: &str, text: &str, code: u16) {
+    let next = submit(&sample_plan(), vms, name, text);
+    assert!(!next.is_refused);
+    let problem = input(&next.form, name).problem.as_ref();
+    assert_eq!(problem.map(|problem| problem.code.0), Some(code));
 }
 
 #[test]
-fn a_bare_amount_that_looks_like_mib_is_taken_over_and_questioned() {
+fn unitless_amount_that_looks_like_mib_is_applied_with_a_warning() {
     for name in ["vms[].workload.workingSetMib", "vms[].memoryInUseMib"] {
-        check_told("0", name, "131072", 3602);
-        let step = enter(&sample(), "0", name, "131072 GiB");
-        let told = input(&step.form, name).problem.as_ref();
-        assert_ne!(told.map(|problem| problem.code.0), Some(3602));
-        assert_eq!(enter(&sample(), "0", name, "131072").plan, step.plan);
+        assert_field_problem("0", name, "131072", 3602);
+        let next = submit(&sample_plan(), "0", name, "131072 GiB");
+        let problem = input(&next.form, name).problem.as_ref();
+        assert_ne!(problem.map(|problem| problem.code.0), Some(3602));
+        assert_eq!(submit(&sample_plan(), "0", name, "131072").plan, next.plan);
     }
 }
 
 #[test]
-fn what_validation_says_stands_beside_its_input() {
-    check_told("0", "network.compressionRatioPercent", "50 %", 1037);
-    check_told("0", "network.deltaRatioPercent", "0", 1037);
-    check_told("0", "network.downtimeLimitMilliseconds", "0", 1036);
-    check_told("0", "network.linkGigabitsPerSecond", "0", 1030);
-    check_told("0", "network.streams", "0", 1030);
-    check_told("0", "network.streamLimitGigabitsPerSecond", "0", 1030);
-    check_told("0", "network.bandwidthCapMegabytesPerSecond", "0", 1030);
-    check_told("0", "network.compressionMegabytesPerSecond", "0", 1030);
-    check_told("0", "network.mtuBytes", "100", 1031);
-    check_told("0", "network.sharePercent", "101", 1032);
-    check_told("0", "operations.startsAtOnce", "0", 1033);
-    check_told("0", "operations.storageReadMegabytesPerSecond", "0", 1033);
-    check_told("0", "operations.bootStoragePercent", "101", 1034);
-    check_told("0", "vms[].workload.workingSetMib", "17 GiB", 1038);
-    check_told("all", "vms[].memoryInUseMib", "17 GiB", 1038);
-    // A problem of VMs that are not looked at is not beside their inputs.
-    let wrong = enter(&sample(), "0", "vms[].workload.workingSetMib", "17 GiB").plan;
-    let shown = about(&wrong, "1");
-    assert_eq!(input(&shown, "vms[].workload.workingSetMib").problem, None);
+fn validation_problems_appear_on_their_inputs() {
+    assert_field_problem("0", "network.compressionRatioPercent", "50 %", 1037);
+    assert_field_problem("0", "network.deltaRatioPercent", "0", 1037);
+    assert_field_problem("0", "network.downtimeLimitMilliseconds", "0", 1036);
+    assert_field_problem("0", "network.linkGigabitsPerSecond", "0", 1030);
+    assert_field_problem("0", "network.streams", "0", 1030);
+    assert_field_problem("0", "network.streamLimitGigabitsPerSecond", "0", 1030);
+    assert_field_problem("0", "network.bandwidthCapMegabytesPerSecond", "0", 1030);
+    assert_field_problem("0", "network.compressionMegabytesPerSecond", "0", 1030);
+    assert_field_problem("0", "network.mtuBytes", "100", 1031);
+    assert_field_problem("0", "network.sharePercent", "101", 1032);
+    assert_field_problem("0", "operations.startsAtOnce", "0", 1033);
+    assert_field_problem("0", "operations.storageReadMegabytesPerSecond", "0", 1033);
+    assert_field_problem("0", "operations.bootStoragePercent", "101", 1034);
+    assert_field_problem("0", "vms[].workload.workingSetMib", "17 GiB", 1038);
+    assert_field_problem("all", "vms[].memoryInUseMib", "17 GiB", 1038);
+    // Problems of unselected VMs are not shown.
+    let invalid_plan = submit(
+        &sample_plan(),
+        "0",
+        "vms[].workload.workingSetMib",
+        "17 GiB",
+    )
+    .plan;
+    let form = form_for(&invalid_plan, "1");
+    assert_eq!(input(&form, "vms[].workload.workingSetMib").problem, None);
 }
 
 #[test]
 fn an_empty_input_shows_the_default_with_its_source() {
     let _wording = wording::snapshot!();
-    let form = about(&sample(), "2");
-    let shown = input(&form, "vms[].workload.dirtyRateMegabytesPerSecond");
+    let form = form_for(&sample_plan(), "2");
+    let field = input(&form, "vms[].workload.dirtyRateMegabytesPerSecond");
     assert_eq!(
-        (shown.value.as_str(), shown.default.as_str()),
+        (field.value.as_str(), field.default.as_str()),
         ("", "200 MB/s")
     );
     let pattern = input(&form, "vms[].workload.pattern");
     wording::record(&pattern.default);
-    // The default of an entered value is that of nothing entered.
-    let entered = enter(&sample(), "2", pattern.name, "random").form;
+    // Entering a value does not change the displayed default.
+    let entered = submit(&sample_plan(), "2", pattern.name, "random").form;
     let entered = input(&entered, pattern.name);
     assert_eq!(
         (entered.value.as_str(), &entered.default),
         ("random", &pattern.default)
     );
     assert_eq!(entered.origin, pattern.origin);
-    // Another workload has other defaults.
-    let idle = enter(&sample(), "2", "vms[].workload.profile", "idle").form;
-    assert_eq!(input(&idle, shown.name).default, "1 MB/s");
+    // The defaults depend on the workload.
+    let idle = submit(&sample_plan(), "2", "vms[].workload.profile", "idle").form;
+    assert_eq!(input(&idle, field.name).default, "1 MB/s");
     assert_eq!(input(&idle, "vms[].memoryInUseMib").default, "955 MiB");
 }
 
 #[test]
-fn groups_that_differ_stay_as_they_are_until_something_is_entered_for_all() {
+fn mixed_values_are_preserved_until_overwritten() {
     let rate = "vms[].workload.dirtyRateMegabytesPerSecond";
-    let mut plan = sample();
+    let mut plan = sample_plan();
     plan.vms[1].workload.dirty_rate = Some(ByteRate::from_megabytes(40));
     plan.vms[1].workload.pattern = Some(WritePattern::Skewed);
-    let form = about(&plan, "general");
+    let form = form_for(&plan, "general");
     assert!(input(&form, rate).differs);
     assert_eq!(input(&form, "vms[].workload.pattern").value, "-");
-    assert_eq!(step(&plan, &texts(&form)).plan, plan);
+    assert_eq!(submit_form(&plan, &form_data(&form)).plan, plan);
     let rates = |plan: &Plan| {
         let rates = plan.vms.iter().map(|group| group.workload.dirty_rate);
         rates
             .map(|rate| rate.map(ByteRate::megabytes))
             .collect::<Vec<_>>()
     };
-    let all = enter(&plan, "general", rate, "25");
-    assert_eq!(rates(&all.plan), [Some(25.0), Some(25.0), None]);
+    let submitted = submit(&plan, "general", rate, "25");
+    assert_eq!(rates(&submitted.plan), [Some(25.0), Some(25.0), None]);
     assert_eq!(
-        rates(&enter(&plan, "general", rate, " Default ").plan),
+        rates(&submit(&plan, "general", rate, " Default ").plan),
         [None; 3]
     );
     assert_eq!(
-        rates(&enter(&plan, "all", rate, "25").plan),
+        rates(&submit(&plan, "all", rate, "25").plan),
         [Some(25.0); 3]
     );
-    let pattern = enter(&plan, "all", "vms[].workload.pattern", DEFAULT).plan;
+    let pattern = submit(&plan, "all", "vms[].workload.pattern", DEFAULT).plan;
     assert!(
         pattern
             .vms
@@ -343,61 +359,64 @@ fn groups_that_differ_stay_as_they_are_until_something_is_entered_for_all() {
 }
 
 #[test]
-fn who_chooses_other_vms_takes_along_what_was_entered() {
-    let plan = sample();
+fn changing_the_selection_applies_pending_edits() {
+    let plan = sample_plan();
     let rate = "vms[].workload.dirtyRateMegabytesPerSecond";
-    let mut texts = texts(&about(&plan, "0"));
-    put(&mut texts, rate, "25");
-    put(&mut texts, VMS, "2");
-    let moved = step(&plan, &texts);
-    assert!(moved.is_about_others);
-    assert_eq!(moved.groups, [2]);
-    assert_eq!(input(&moved.form, rate).value, "");
+    let mut data = form_data(&form_for(&plan, "0"));
+    set_value(&mut data, rate, "25");
+    set_value(&mut data, VMS, "2");
+    let switched = submit_form(&plan, &data);
+    assert!(switched.is_about_others);
+    assert_eq!(switched.groups, [2]);
+    assert_eq!(input(&switched.form, rate).value, "");
     let expected = Some(ByteRate::from_megabytes(25));
-    assert_eq!(moved.plan.vms[0].workload.dirty_rate, expected);
-    assert_eq!(moved.plan.vms[2], plan.vms[2]);
-    // Not before everything can be read.
-    put(&mut texts, "network.streams", "several");
-    let stayed = step(&plan, &texts);
-    assert!(!stayed.is_about_others && stayed.is_refused);
-    let chooser = stayed.form.chooser.unwrap();
+    assert_eq!(switched.plan.vms[0].workload.dirty_rate, expected);
+    assert_eq!(switched.plan.vms[2], plan.vms[2]);
+    // The selection does not change while an input is invalid.
+    set_value(&mut data, "network.streams", "several");
+    let rejected = submit_form(&plan, &data);
+    assert!(!rejected.is_about_others && rejected.is_refused);
+    let chooser = rejected.form.chooser.unwrap();
     assert_eq!(chooser.chosen, "0");
     assert!(chooser.note.starts_with("Correct"), "{}", chooser.note);
 }
 
 #[test]
-fn of_many_groups_some_are_offered_and_the_others_found() {
+fn long_group_list_is_truncated_and_searchable() {
     let _wording = wording::snapshot!();
     let mut plan = Plan::empty("", PlatformId::HyperV2022);
     for number in 0..150 {
         let name = format!("VM{number:03}");
         plan.vms.push(VmGroup::new(&name, Memory::from_gib(4), 2));
     }
-    let chooser = about(&plan, "0").chooser.unwrap();
-    // All of them, those of one workload, and single ones.
+    let chooser = form_for(&plan, "0").chooser.unwrap();
+    // One option for all VMs, one for the workload, and 100 for individual groups.
     assert_eq!(chooser.options.len(), 102);
     assert!(chooser.can_find);
     wording::check(&chooser.note, &["50"]);
-    let mut texts = texts(&about(&plan, "0"));
-    put(&mut texts, FIND, "vm14");
-    let found = step(&plan, &texts).form.chooser.unwrap();
-    let words: Vec<&str> = found
+    let mut data = form_data(&form_for(&plan, "0"));
+    set_value(&mut data, FIND, "vm14");
+    let filtered = submit_form(&plan, &data).form.chooser.unwrap();
+    let labels: Vec<&str> = filtered
         .options
         .iter()
-        .map(|(_, words)| words.as_str())
+        .map(|(_, label)| label.as_str())
         .collect();
-    assert_eq!(words.len(), 13);
-    assert_eq!(words[1], "Workload “General”, 150 groups: 150 VMs");
-    wording::check(&words[2..4].join("\n"), &["VM000", "4 GiB", "VM140"]);
-    assert_eq!((found.chosen.as_str(), found.note.as_str()), ("0", ""));
+    assert_eq!(labels.len(), 13);
+    assert_eq!(labels[1], "Workload “General”, 150 groups: 150 VMs");
+    wording::check(&labels[2..4].join("\n"), &["VM000", "4 GiB", "VM140"]);
+    assert_eq!(
+        (filtered.chosen.as_str(), filtered.note.as_str()),
+        ("0", "")
+    );
 }
 
 #[test]
-fn the_slowest_vm_is_looked_at_first_and_a_plan_without_vms_has_no_such_part() {
-    let first = step(&sample(), &[]);
+fn initially_selects_the_slowest_vm_if_there_is_one() {
+    let first = submit_form(&sample_plan(), &[]);
     assert_eq!(first.groups, [2]);
     assert!(first.form.parts.iter().any(|part| part.is_about_vms));
-    let empty = step(&Plan::empty("", PlatformId::HyperV2022), &[]);
+    let empty = submit_form(&Plan::empty("", PlatformId::HyperV2022), &[]);
     assert!(empty.is_about_others && empty.form.chooser.is_none());
     assert!(!empty.form.parts.iter().any(|part| part.is_about_vms));
 }
@@ -405,7 +424,7 @@ fn the_slowest_vm_is_looked_at_first_and_a_plan_without_vms_has_no_such_part() {
 #[test]
 fn the_effect_compares_the_slowest_vm_before_and_after() {
     let _wording = wording::snapshot!();
-    let before = sample();
+    let before = sample_plan();
     let mut after = before.clone();
     after.network.compression_ratio = Some(Percent::new(200));
     let rows = |before: &Plan, after: &Plan, groups: &[usize]| {
@@ -416,15 +435,18 @@ fn the_effect_compares_the_slowest_vm_before_and_after() {
             .map(|row| row.texts())
             .collect::<Vec<_>>()
     };
-    let same = rows(&before, &before, &[2]);
-    assert_eq!((same.len(), &same[0][1..]), (2, &same[1][1..]));
-    assert_eq!(same[0][0], "db1");
+    let unchanged = rows(&before, &before, &[2]);
+    assert_eq!(
+        (unchanged.len(), &unchanged[0][1..]),
+        (2, &unchanged[1][1..])
+    );
+    assert_eq!(unchanged[0][0], "db1");
     let faster = rows(&before, &after, &[0]);
     assert_eq!((faster.len(), faster[2][0].as_str()), (4, "web1"));
     assert_ne!(faster[0][2], faster[1][2]);
-    let said = |after: &Plan| effect(&before, after, &[]).headline;
-    wording::check(&said(&before), &["db1"]);
-    wording::record(&said(&after));
+    let headline = |after: &Plan| effect(&before, after, &[]).headline;
+    wording::check(&headline(&before), &["db1"]);
+    wording::record(&headline(&after));
     after.network.method = Some(MigrationMethod::PostCopy);
     after.platform = PlatformId::KvmPacemaker;
     wording::record(&rows(&before, &after, &[0])[1][1]);

@@ -1,10 +1,11 @@
-//! Random CIBs in the form that `pcs` writes. They use nothing from Headroom's model.
+//! Generates random CIBs (Pacemaker's XML configuration) in the form that `pcs` writes,
+//! independently of Headroom's model. Here, a *unit* is a top-level VM resource or a group of VMs.
 
 use std::collections::BTreeMap;
 
 use test_support::oracle::Random;
 
-pub struct Generated {
+pub struct GeneratedCib {
     pub xml: String,
     /// The memory of each node and each VM in MiB.
     pub nodes: BTreeMap<String, u64>,
@@ -17,9 +18,9 @@ pub struct Generated {
     pub has_fencing_gap: bool,
 }
 
-const ALL: &[&str] = &["cpu", "host_memory", "hv_memory"];
+const ALL_ATTRIBUTES: &[&str] = &["cpu", "host_memory", "hv_memory"];
 
-fn values(tag: &str, id: &str, pairs: &[(&str, String)]) -> String {
+fn nvpair_set(tag: &str, id: &str, pairs: &[(&str, String)]) -> String {
     let pairs = pairs.iter().map(|(name, value)| {
         format!(r#"<nvpair id="{id}-{tag}-{name}" name="{name}" value="{value}"/>"#)
     });
@@ -35,7 +36,7 @@ pub fn utilization(id: &str, attributes: &[&str], mib: u64, cpus: u64) -> String
         .iter()
         .map(|name| (*name, amount(name).to_string()))
         .collect();
-    values("utilization", id, &pairs)
+    nvpair_set("utilization", id, &pairs)
 }
 
 pub fn location(id: &str, resource: &str, node: &str, score: &str) -> String {
@@ -48,12 +49,12 @@ fn primitive(id: &str, agent: &str, content: &str) -> String {
     )
 }
 
-fn clone(id: &str, content: &str, option: &str) -> String {
-    let meta = values("meta_attributes", id, &[(option, "true".to_owned())]);
+fn clone_resource(id: &str, content: &str, option: &str) -> String {
+    let meta = nvpair_set("meta_attributes", id, &[(option, "true".to_owned())]);
     format!(r#"<clone id="{id}">{content}{meta}</clone>"#)
 }
 
-struct Writer {
+struct CibBuilder {
     random: Random,
     nodes: Vec<String>,
     resources: Vec<String>,
@@ -63,20 +64,22 @@ struct Writer {
     history: BTreeMap<String, String>,
 }
 
-impl Writer {
+impl CibBuilder {
     fn pick<T: Clone>(&mut self, options: &[T]) -> T {
         options[self.random.below(options.len() as u64) as usize].clone()
     }
 
-    fn node(&mut self) -> String {
+    fn random_node(&mut self) -> String {
         self.pick(&self.nodes.clone())
     }
 
-    fn add(&mut self, resource: String) {
+    /// Inserts a resource at a random position.
+    fn add_resource(&mut self, resource: String) {
         let position = self.random.below(self.resources.len() as u64 + 1);
         self.resources.insert(position as usize, resource);
     }
 
+    /// Adds an `rsc_{tag}` constraint. `ID` in `content` is replaced with the constraint's ID.
     fn constrain(&mut self, tag: &str, attributes: &str, content: &str) {
         let id = format!("c{}", self.constraints.len());
         let content = content.replace("ID", &id);
@@ -94,25 +97,31 @@ impl Writer {
         ));
     }
 
-    fn require(&mut self, resource: &str, needed: &str, role: &str, action: &str) {
+    /// Colocates `resource` with `dependency` in this role, and starts it after the dependency's
+    /// `action`.
+    fn add_dependency(&mut self, resource: &str, dependency: &str, role: &str, action: &str) {
         self.constrain(
             "colocation",
             &format!(
-                r#"rsc="{resource}" with-rsc="{needed}" with-rsc-role="{role}" score="INFINITY""#
+                r#"rsc="{resource}" with-rsc="{dependency}" with-rsc-role="{role}" score="INFINITY""#
             ),
             "",
         );
         self.constrain(
             "order",
             &format!(
-                r#"first="{needed}" first-action="{action}" then="{resource}" then-action="start""#
+                r#"first="{dependency}" first-action="{action}" then="{resource}" then-action="start""#
             ),
             "",
         );
     }
 
+    /// Records a failed probe ("not installed") of a resource on a random node.
     fn fail_probe(&mut self, id: &str, agent: &str) {
-        let (node, key) = (self.node(), "1:1:7:00000000-0000-0000-0000-000000000000");
+        let (node, key) = (
+            self.random_node(),
+            "1:1:7:00000000-0000-0000-0000-000000000000",
+        );
         *self.history.entry(node).or_default() += &format!(
             r#"<lrm_resource id="{id}" class="ocf" provider="heartbeat" type="{agent}"><lrm_rsc_op id="{id}_last_failure_0"
             operation_key="{id}_monitor_0" operation="monitor" transition-key="{key}" transition-magic="0:5;{key}"
@@ -120,25 +129,26 @@ impl Writer {
         );
     }
 
-    fn fencing(&mut self, has_gap: bool) {
+    /// Adds fence devices in a random style. With `has_gap`, none covers the first node.
+    fn add_fencing(&mut self, has_gap: bool) {
         let covered = self.nodes[usize::from(has_gap)..].to_vec();
         let device = |id: &str, name: &str, targets: String| {
-            let parameters = values("instance_attributes", id, &[(name, targets)]);
+            let parameters = nvpair_set("instance_attributes", id, &[(name, targets)]);
             format!(
                 r#"<primitive id="{id}" class="stonith" type="fence_apc">{parameters}</primitive>"#
             )
         };
         match self.random.below(5) {
-            0 => self.add(device("fence", "pcmk_host_list", covered.join(" "))),
-            1 => self.add(device("fence", "pcmk_host_map", covered.join(":1;") + ":2")),
-            2 => self.add(clone(
+            0 => self.add_resource(device("fence", "pcmk_host_list", covered.join(" "))),
+            1 => self.add_resource(device("fence", "pcmk_host_map", covered.join(":1;") + ":2")),
+            2 => self.add_resource(clone_resource(
                 "fences",
                 &device("fence", "pcmk_host_list", covered.join(",")),
                 "interleave",
             )),
             _ => {
                 for node in covered {
-                    self.add(device(
+                    self.add_resource(device(
                         &format!("fence-{node}"),
                         "pcmk_host_list",
                         node.clone(),
@@ -149,21 +159,23 @@ impl Writer {
         }
     }
 
-    fn storage(&mut self, units: &[String], attributes: &[&str]) {
+    /// Randomly adds a cloned file system or a promotable DRBD resource, on which some units
+    /// depend.
+    fn add_storage(&mut self, units: &[String], attributes: &[&str]) {
         if self.random.chance(50) {
             let size = self.pick(&[0, 0, 1024]);
             let lock = primitive("dlm", "controld", &utilization("dlm", attributes, size, 0));
             let images = primitive("images", "Filesystem", "");
             if self.random.chance(50) {
-                self.add(clone(
+                self.add_resource(clone_resource(
                     "storage",
                     &format!(r#"<group id="stack">{lock}{images}</group>"#),
                     "interleave",
                 ));
             } else {
-                self.add(clone("locking", &lock, "interleave"));
-                self.add(clone("storage", &images, "interleave"));
-                self.require("storage", "locking", "Started", "start");
+                self.add_resource(clone_resource("locking", &lock, "interleave"));
+                self.add_resource(clone_resource("storage", &images, "interleave"));
+                self.add_dependency("storage", "locking", "Started", "start");
             }
             if self.random.chance(15) {
                 self.fail_probe("images", "Filesystem");
@@ -171,16 +183,16 @@ impl Writer {
             let share = self.pick(&[40, 100]);
             for unit in units {
                 if self.random.chance(share) {
-                    self.require(unit, "storage", "Started", "start");
+                    self.add_dependency(unit, "storage", "Started", "start");
                 }
             }
         } else if self.random.chance(30) {
-            self.add(clone(
+            self.add_resource(clone_resource(
                 "replica",
                 &primitive("drbd", "Stateful", ""),
                 "promotable",
             ));
-            self.require(&units[0], "replica", "Promoted", "promote");
+            self.add_dependency(&units[0], "replica", "Promoted", "promote");
             for node in &self.nodes[..2] {
                 self.transient
                     .entry(node.clone())
@@ -191,11 +203,15 @@ impl Writer {
     }
 
     /// Adds constraints that lead from later resources to earlier ones, so that they form no cycle.
-    fn rules(&mut self, units: &[String]) {
+    fn add_rules(&mut self, units: &[String]) {
         for _ in 0..self.pick(&[0, 1, 2, 3, 5]) {
-            let at = 2 + self.random.below(units.len() as u64 - 2) as usize;
-            let (unit, other, node) = (&units[at], self.pick(&units[..at]), self.node());
-            let members: String = units[at - 2..=at]
+            let index = 2 + self.random.below(units.len() as u64 - 2) as usize;
+            let (unit, other, node) = (
+                &units[index],
+                self.pick(&units[..index]),
+                self.random_node(),
+            );
+            let members: String = units[index - 2..=index]
                 .iter()
                 .map(|id| format!(r#"<resource_ref id="{id}"/>"#))
                 .collect();
@@ -218,12 +234,12 @@ impl Writer {
                 }
                 6 => self.constrain("order", "", &set),
                 7 => {
-                    let test =
+                    let expression =
                         r#"<expression id="ID-e" attribute="pingd" operation="lt" value="1"/>"#;
                     self.constrain(
                         "location",
                         &format!(r#"rsc="{unit}""#),
-                        &format!(r#"<rule id="ID-r" score="{score}">{test}</rule>"#),
+                        &format!(r#"<rule id="ID-r" score="{score}">{expression}</rule>"#),
                     );
                 }
                 _ => self.locate(unit, &node, score),
@@ -232,12 +248,13 @@ impl Writer {
     }
 }
 
-/// Constraints whose ids start with `temporary` give the VMs their first nodes.
-pub fn generate(seed: u64) -> Generated {
+/// Generates the cluster for a seed. Constraints whose IDs start with `temporary` set the initial
+/// placement.
+pub fn generate(seed: u64) -> GeneratedCib {
     let mut random = Random::new(seed.wrapping_add(1) << 1);
-    let mut writer = Writer {
+    let mut builder = CibBuilder {
         nodes: (0..2 + random.below(5))
-            .map(|at| format!("kvm{}", 8 + at))
+            .map(|index| format!("kvm{}", 8 + index))
             .collect(),
         random,
         resources: Vec::new(),
@@ -246,59 +263,80 @@ pub fn generate(seed: u64) -> Generated {
         history: BTreeMap::new(),
     };
     let strategy = ["default", "balanced", "utilization", "minimal", "default"][seed as usize % 5];
-    let of_vms = writer.pick(&[ALL, ALL, &["hv_memory"], &["cpu", "hv_memory"]]);
-    // Such nodes lose every VM under another strategy.
-    let lacks_attribute = strategy == "default" && of_vms == ALL && writer.random.chance(50);
-    let attributes = if lacks_attribute { &ALL[..2] } else { of_vms };
+    let vm_attributes = builder.pick(&[
+        ALL_ATTRIBUTES,
+        ALL_ATTRIBUTES,
+        &["hv_memory"],
+        &["cpu", "hv_memory"],
+    ]);
+    // Under any other strategy, nodes that lack an attribute of the VMs could run none of them.
+    let lacks_attribute =
+        strategy == "default" && vm_attributes == ALL_ATTRIBUTES && builder.random.chance(50);
+    let attributes = if lacks_attribute {
+        &ALL_ATTRIBUTES[..2]
+    } else {
+        vm_attributes
+    };
     let (sizes, cores) = (
-        writer.pick(&[&[64][..], &[48, 64, 96]]),
-        writer.pick(&[16, 32]),
+        builder.pick(&[&[64][..], &[48, 64, 96]]),
+        builder.pick(&[16, 32]),
     );
-    let nodes: BTreeMap<String, u64> = writer
+    let nodes: BTreeMap<String, u64> = builder
         .nodes
         .clone()
         .into_iter()
-        .map(|name| (name, writer.pick(sizes) << 10))
+        .map(|name| (name, builder.pick(sizes) << 10))
         .collect();
-    let usable = nodes.values().sum::<u64>() - nodes.values().max().unwrap();
-    let target = usable * (35 + writer.random.below(55)) / 100;
-    let priorities = writer.pick(&[&[0][..], &[0], &[0, 10], &[0, 1, 5, 20, 100]]);
-    let (groups, cold) = (writer.pick(&[0, 20]), writer.pick(&[0, 0, 20]));
+    let usable_mib = nodes.values().sum::<u64>() - nodes.values().max().unwrap();
+    let target_mib = usable_mib * (35 + builder.random.below(55)) / 100;
+    let priorities = builder.pick(&[&[0][..], &[0], &[0, 10], &[0, 1, 5, 20, 100]]);
+    let (group_percent, no_migration_percent) = (builder.pick(&[0, 20]), builder.pick(&[0, 0, 20]));
     let (mut vms, mut units, mut free) = (BTreeMap::new(), Vec::new(), nodes.clone());
     let mut tables = vec![
         "Host,Memory (MiB),Cores\n".to_owned(),
         "VM,Memory (MiB),vCPUs\n".to_owned(),
     ];
-    while units.len() < 3 || vms.values().sum::<u64>() < target {
-        let is_group = writer.random.chance(groups);
-        let home = [writer.node(), writer.node(), writer.node()]
-            .into_iter()
-            .max_by_key(|node| free[node])
-            .unwrap();
+    // Add VMs until they use 35% to 89% of the memory that remains without the largest node.
+    while units.len() < 3 || vms.values().sum::<u64>() < target_mib {
+        let is_group = builder.random.chance(group_percent);
+        let initial_node = [
+            builder.random_node(),
+            builder.random_node(),
+            builder.random_node(),
+        ]
+        .into_iter()
+        .max_by_key(|node| free[node])
+        .unwrap();
         let (mut content, mut unit) = (String::new(), String::new());
-        if is_group && writer.random.chance(50) {
+        if is_group && builder.random.chance(50) {
             content = primitive(&format!("disk{}", units.len()), "Filesystem", "");
         }
         for _ in 0..=usize::from(is_group) {
             unit = format!("vm{}", vms.len());
             let (mib, cpus) = (
-                writer.pick(&[2, 4, 4, 8, 8, 16, 24]) << 10,
-                writer.pick(&[1, 1, 2, 4]),
+                builder.pick(&[2, 4, 4, 8, 8, 16, 24]) << 10,
+                builder.pick(&[1, 1, 2, 4]),
             );
             let meta = [
-                ("allow-migrate", (!writer.random.chance(cold)).to_string()),
-                ("priority", writer.pick(priorities).to_string()),
+                (
+                    "allow-migrate",
+                    (!builder.random.chance(no_migration_percent)).to_string(),
+                ),
+                ("priority", builder.pick(priorities).to_string()),
             ];
             let timeout = format!(
                 r#"<operations><op id="{unit}-op" name="migrate_to" interval="0s" timeout="20min"/></operations>"#
             );
             let parts = [
-                values("meta_attributes", &unit, &meta),
+                nvpair_set("meta_attributes", &unit, &meta),
                 timeout,
-                utilization(&unit, of_vms, mib, cpus),
+                utilization(&unit, vm_attributes, mib, cpus),
             ];
             content += &primitive(&unit, "VirtualDomain", &parts.concat());
-            free.insert(home.clone(), free[&home].saturating_sub(mib));
+            free.insert(
+                initial_node.clone(),
+                free[&initial_node].saturating_sub(mib),
+            );
             tables[1] += &format!("{unit},{mib},{cpus}\n");
             vms.insert(unit.clone(), mib);
         }
@@ -306,31 +344,35 @@ pub fn generate(seed: u64) -> Generated {
             unit = format!("group{}", units.len());
             content = format!(r#"<group id="{unit}">{content}</group>"#);
         }
-        writer.add(content);
-        writer
-            .constraints
-            .push(location(&format!("temporary-{unit}"), &unit, &home, "10"));
+        builder.add_resource(content);
+        builder.constraints.push(location(
+            &format!("temporary-{unit}"),
+            &unit,
+            &initial_node,
+            "10",
+        ));
         units.push(unit);
     }
-    let has_fencing_gap = writer.random.chance(5);
-    writer.fencing(has_fencing_gap);
-    writer.storage(&units, of_vms);
-    writer.rules(&units);
-    if writer.random.chance(10) {
-        writer.fail_probe("vm1", "VirtualDomain");
+    let has_fencing_gap = builder.random.chance(5);
+    builder.add_fencing(has_fencing_gap);
+    builder.add_storage(&units, vm_attributes);
+    builder.add_rules(&units);
+    if builder.random.chance(10) {
+        builder.fail_probe("vm1", "VirtualDomain");
     }
-    let (mut configured, mut status) = (String::new(), String::new());
-    for (id, name) in (1..).zip(writer.nodes.clone()) {
-        let mut transient = writer.transient.remove(&name).unwrap_or_default();
-        transient.push(("pingd", writer.pick(&["0", "1000", "1000"]).to_owned()));
+    // Write the configuration and status of each node.
+    let (mut nodes_xml, mut status) = (String::new(), String::new());
+    for (id, name) in (1..).zip(builder.nodes.clone()) {
+        let mut transient = builder.transient.remove(&name).unwrap_or_default();
+        transient.push(("pingd", builder.pick(&["0", "1000", "1000"]).to_owned()));
         transient.extend(
-            writer
+            builder
                 .random
                 .chance(3)
                 .then(|| ("fail-count-vm2#start_0", "INFINITY".to_owned())),
         );
         tables[0] += &format!("{name},{},{cores}\n", nodes[&name]);
-        configured += &format!(
+        nodes_xml += &format!(
             r#"<node id="{id}" uname="{name}">{}</node>"#,
             utilization(&name, attributes, nodes[&name], cores)
         );
@@ -338,28 +380,28 @@ pub fn generate(seed: u64) -> Generated {
             r#"<node_state id="{id}" uname="{name}" in_ccm="true" crmd="online" join="member" expected="member">
             <transient_attributes id="{id}">{}</transient_attributes>
             <lrm id="{id}"><lrm_resources>{}</lrm_resources></lrm></node_state>"#,
-            values("instance_attributes", &name, &transient),
-            writer.history.remove(&name).unwrap_or_default()
+            nvpair_set("instance_attributes", &name, &transient),
+            builder.history.remove(&name).unwrap_or_default()
         );
     }
-    let stickiness = writer.pick(&["0", "1", "100", "100", "100", "1000", "INFINITY"]);
+    let stickiness = builder.pick(&["0", "1", "100", "100", "100", "1000", "INFINITY"]);
     let mut defaults = vec![("resource-stickiness", stickiness.to_owned())];
-    defaults.retain(|_| stickiness != "0" || writer.random.chance(30));
+    defaults.retain(|_| stickiness != "0" || builder.random.chance(30));
     let xml = format!(
         r#"<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoch="0" have-quorum="1">
-        <configuration><crm_config>{}</crm_config><nodes>{configured}</nodes><resources>{}</resources>
+        <configuration><crm_config>{}</crm_config><nodes>{nodes_xml}</nodes><resources>{}</resources>
         <constraints>{}</constraints><rsc_defaults>{}</rsc_defaults></configuration><status>{status}</status></cib>"#,
-        values(
+        nvpair_set(
             "cluster_property_set",
             "options",
             &[("placement-strategy", strategy.to_owned())]
         ),
-        writer.resources.concat(),
-        writer.constraints.concat(),
-        values("meta_attributes", "defaults", &defaults),
+        builder.resources.concat(),
+        builder.constraints.concat(),
+        nvpair_set("meta_attributes", "defaults", &defaults),
     );
-    tables.retain(|_| !of_vms.contains(&"cpu"));
-    Generated {
+    tables.retain(|_| !vm_attributes.contains(&"cpu"));
+    GeneratedCib {
         tables,
         xml,
         nodes,

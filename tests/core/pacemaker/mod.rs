@@ -1,62 +1,70 @@
-//! Compares verdicts, predicted hosts and fixes with `crm_simulate`. Each cluster starts as a CIB, and goes through
-//! the collector, the importer and a share link. `HEADROOM_CIB_SEEDS=0..600` selects the clusters.
+//! Differential test of verdicts, predicted hosts and fixes against `crm_simulate`. Each cluster
+//! starts as a CIB (Pacemaker's XML configuration), and goes through the collector, the importer
+//! and a share link. `HEADROOM_CIB_SEEDS=0..600` selects the clusters.
 
 mod generate;
-mod real;
+mod simulator;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use generate::{Generated, generate, location, utilization};
-use headroom::advice::next::{Action, Fix, Step};
+use generate::{GeneratedCib, generate, location, utilization};
+use headroom::advice::fixes::{Action, Fix, Step};
 use headroom::assess::{Answers, assess};
 use headroom::format::link;
 use headroom::report::advice::action_sentences;
 use headroom::scheduler::RestartState;
 use headroom::settings::choices::Choice;
 use headroom::{Effort, Plan};
-use real::Real;
-use test_support::inventories::opened;
+use simulator::SimulatedCluster;
+use test_support::inventories::open_with_form;
 
+/// Statistics and errors across all clusters.
 #[derive(Default)]
 struct Results {
+    /// The seed of the cluster being checked.
     seed: u64,
     counts: BTreeMap<&'static str, usize>,
-    faults: Vec<String>,
+    errors: Vec<String>,
 }
 
 impl Results {
-    fn count(&mut self, name: &'static str, is_so: bool) {
-        *self.counts.entry(name).or_default() += usize::from(is_so);
+    fn count(&mut self, name: &'static str, condition: bool) {
+        *self.counts.entry(name).or_default() += usize::from(condition);
     }
 
-    fn require(&mut self, is_so: bool, fault: &str) {
-        self.faults
-            .extend((!is_so).then(|| format!("seed {}: {fault}", self.seed)));
+    fn require(&mut self, condition: bool, message: &str) {
+        self.errors
+            .extend((!condition).then(|| format!("seed {}: {message}", self.seed)));
     }
 }
 
 /// Whether all VMs run within the memory of their nodes.
-fn is_healthy(real: &Real, vms: &BTreeMap<String, u64>, nodes: &BTreeMap<String, u64>) -> bool {
+fn is_healthy(
+    pacemaker: &SimulatedCluster,
+    vms: &BTreeMap<String, u64>,
+    nodes: &BTreeMap<String, u64>,
+) -> bool {
     let used = |node| -> u64 {
-        real.hosts
+        pacemaker
+            .hosts
             .iter()
             .filter(|(_, host)| *host == node)
             .map(|(vm, _)| vms[vm])
             .sum()
     };
-    real.hosts.len() == vms.len() && nodes.iter().all(|(node, mib)| used(node) <= *mib)
+    pacemaker.hosts.len() == vms.len() && nodes.iter().all(|(node, mib)| used(node) <= *mib)
 }
 
 /// Fails each node, and returns whether the cluster always recovers. `inspect` sees the first transition.
 fn recovers(
-    real: &Real,
+    pacemaker: &SimulatedCluster,
     vms: &BTreeMap<String, u64>,
     nodes: &BTreeMap<String, u64>,
-    mut inspect: impl FnMut(&str, &Real),
+    mut inspect: impl FnMut(&str, &SimulatedCluster),
 ) -> bool {
     let failures = nodes.keys().filter(|node| {
-        let mut after = real.clone();
+        let mut after = pacemaker.clone();
         after.transition(&["--node-fail", node]);
         inspect(node, &after);
         !(is_healthy(&after, vms, nodes) && {
@@ -67,11 +75,13 @@ fn recovers(
     failures.count() == 0
 }
 
+/// Compares the predicted hosts and reboots after the failure of `node` with Pacemaker's, and
+/// counts the matches.
 fn compare_hosts(
     answers: &Answers,
     node: &str,
-    before: &Real,
-    after: &Real,
+    before: &SimulatedCluster,
+    after: &SimulatedCluster,
     results: &mut Results,
 ) {
     let cluster = &answers.cluster;
@@ -87,8 +97,8 @@ fn compare_hosts(
         predicted.remove(&cluster.vm_name(*vm));
         predicted.extend(host.map(|host| (cluster.vm_name(*vm), cluster.host_name(host))));
     }
-    for (vm, home) in &before.hosts {
-        if predicted.get(vm) != Some(home) || after.hosts.get(vm) != Some(home) {
+    for (vm, original_host) in &before.hosts {
+        if predicted.get(vm) != Some(original_host) || after.hosts.get(vm) != Some(original_host) {
             results.count("hosts", true);
             results.count("hosts right", predicted.get(vm) == after.hosts.get(vm));
         }
@@ -98,11 +108,11 @@ fn compare_hosts(
         .iter()
         .map(|(vm, _)| cluster.vm_name(*vm))
         .collect();
-    let really = after
+    let actual_reboots = after
         .interrupted
         .iter()
         .filter(|vm| before.hosts[*vm] != node && after.hosts.contains_key(*vm));
-    let is_same = predicted == after.hosts && really.clone().eq(&rebooted);
+    let is_same = predicted == after.hosts && actual_reboots.clone().eq(&rebooted);
     results.count("failures", true);
     results.count("failures with the right hosts and reboots", is_same);
     if !is_same && prediction.is_exact {
@@ -111,17 +121,18 @@ fn compare_hosts(
             "seed {}, {node}: wrong {predicted:?}, stranded {}, reboots {rebooted:?} for {:?}",
             results.seed,
             prediction.stranded.len(),
-            Vec::from_iter(really)
+            Vec::from_iter(actual_reboots)
         );
     }
 }
 
-/// Makes the changes of an action, and returns the nodes. `None`: they are not all changes to the CIB.
-fn apply(
+/// Applies a recommended action to the CIB, and returns each node's memory in MiB afterward.
+/// Returns `None` if the action has a change that cannot be made in the CIB.
+fn apply_action(
     action: &Action,
     plan: &Plan,
-    generated: &Generated,
-    real: &mut Real,
+    generated: &GeneratedCib,
+    pacemaker: &mut SimulatedCluster,
 ) -> Option<BTreeMap<String, u64>> {
     let (mut nodes, cluster) = (generated.nodes.clone(), &action.then.answers.cluster);
     for step in &action.steps {
@@ -144,39 +155,41 @@ fn apply(
                             nodes[&name],
                             group.cores.into(),
                         );
-                        real.create(
+                        pacemaker.append_xml(
                             "nodes",
                             &format!(r#"<node id="{id}" uname="{name}">{capacity}</node>"#),
                         );
-                        real.create("status", &format!(r#"<node_state id="{id}" uname="{name}" in_ccm="true" crmd="online" join="member" expected="member"/>"#));
+                        pacemaker.append_xml("status", &format!(r#"<node_state id="{id}" uname="{name}" in_ccm="true" crmd="online" join="member" expected="member"/>"#));
                     }
                 }
-                real.settle();
+                pacemaker.settle();
             }
             Step::Move(moved) => {
-                let [fixed, lowered] =
+                let [infinite, lowered] =
                     ["INFINITY", "100000"].map(|value| format!(r#"stickiness" value="{value}""#));
                 if action_sentences(action)
                     .concat()
                     .contains("Lower resource-stickiness")
                 {
-                    real.xml = real.xml.replace(&fixed, &lowered);
+                    pacemaker.xml = pacemaker.xml.replace(&infinite, &lowered);
                 }
-                for one in &moved.moves.as_ref()?.steps {
-                    let vm = moved.cluster.vm_name(moved.cluster.unit(one.unit).vms[0]);
-                    real.create(
+                for migration in &moved.moves.as_ref()?.steps {
+                    let vm = moved
+                        .cluster
+                        .vm_name(moved.cluster.unit(migration.unit).vms[0]);
+                    pacemaker.append_xml(
                         "constraints",
                         &location(
                             "temporary",
                             &vm,
-                            &moved.cluster.host_name(one.to),
+                            &moved.cluster.host_name(migration.to),
                             "INFINITY",
                         ),
                     );
-                    real.settle();
-                    real.remove_temporary_constraints();
+                    pacemaker.settle();
+                    pacemaker.remove_temporary_constraints();
                 }
-                real.xml = real.xml.replace(&lowered, &fixed);
+                pacemaker.xml = pacemaker.xml.replace(&lowered, &infinite);
             }
             _ => return None,
         }
@@ -185,7 +198,7 @@ fn apply(
         match fix {
             Fix::SetScheduler(mode) => {
                 let strategy = mode.word().key.strip_prefix("pacemaker-").unwrap();
-                real.run(
+                pacemaker.run(
                     "crm_attribute",
                     &["--name", "placement-strategy", "--update", strategy],
                 );
@@ -193,7 +206,7 @@ fn apply(
             Fix::InstallPreferences(_) => {
                 for (old, new) in plan.vms.iter().zip(&action.plan.vms) {
                     if old.preferred_owners != new.preferred_owners {
-                        real.create(
+                        pacemaker.append_xml(
                             "constraints",
                             &location(
                                 &format!("restart-{}", new.name),
@@ -207,21 +220,23 @@ fn apply(
             }
             _ => return None,
         }
-        real.settle();
+        pacemaker.settle();
     }
     Some(nodes)
 }
 
-fn compare(directory: &Path, results: &mut Results) {
+/// Generates and imports the cluster for `results.seed`, and checks its verdict and each
+/// recommended fix against Pacemaker.
+fn check_cluster(directory: &Path, results: &mut Results) {
     let generated = generate(results.seed);
-    let mut real = Real::start(directory, &generated.xml);
-    std::fs::write(directory.join("collected.xml"), &real.xml).unwrap();
-    let collected = real.collect(generated.nodes.len());
+    let mut pacemaker = SimulatedCluster::start(directory, &generated.xml);
+    std::fs::write(directory.join("collected.xml"), &pacemaker.xml).unwrap();
+    let collected = pacemaker.collect(generated.nodes.len());
     let tables = generated
         .tables
         .iter()
         .map(|table| ("sizes.csv", table.as_str()));
-    let imported = opened(
+    let imported = open_with_form(
         &Vec::from_iter([("link.txt", collected.as_str())].into_iter().chain(tables)),
         "",
     )
@@ -232,7 +247,7 @@ fn compare(directory: &Path, results: &mut Results) {
     let Some(answers) = assess(&plan, Effort::THOROUGH).answers else {
         results.count("clusters refused for contradicting rules", true);
         return results.require(
-            real.hosts.len() < generated.vms.len(),
+            pacemaker.hosts.len() < generated.vms.len(),
             "a working cluster is refused",
         );
     };
@@ -244,36 +259,39 @@ fn compare(directory: &Path, results: &mut Results) {
         anonymous.restart == answers.restart,
         "names change the restart check",
     );
-    if real.hosts.len() < generated.vms.len() || generated.has_fencing_gap {
+    if pacemaker.hosts.len() < generated.vms.len() || generated.has_fencing_gap {
         results.count("clusters with a stopped VM or a fencing gap", true);
         return results.require(!summary.status.recovers(), "false pass of a broken cluster");
     }
-    let restarts = recovers(&real, &generated.vms, &generated.nodes, |node, after| {
-        compare_hosts(&answers, node, &real, after, results)
-    });
-    results.require(restarts || !summary.status.recovers(), "false pass");
-    let is_sound = is_healthy(&real, &generated.vms, &generated.nodes);
+    let does_recover = recovers(
+        &pacemaker,
+        &generated.vms,
+        &generated.nodes,
+        |node, after| compare_hosts(&answers, node, &pacemaker, after, results),
+    );
+    results.require(does_recover || !summary.status.recovers(), "false pass");
+    let starts_healthy = is_healthy(&pacemaker, &generated.vms, &generated.nodes);
     results.require(
-        restarts || !is_sound || answers.restart.state != RestartState::Pass,
+        does_recover || !starts_healthy || answers.restart.state != RestartState::Pass,
         "false pass of the restart check",
     );
-    results.count("recovering", restarts);
+    results.count("recovering", does_recover);
     results.count("recovering and Safe or Tight", summary.status.recovers());
     if summary.status.recovers() {
         return;
-    } else if restarts {
+    } else if does_recover {
         println!(
             "seed {} recovers: {}",
             results.seed,
             summary.concerns().next().unwrap().reason()
         );
     }
-    for action in headroom::advice::next(&plan, Effort::THOROUGH)
+    for action in headroom::advice::recommend_actions(&plan, Effort::THOROUGH)
         .unwrap()
         .actions
     {
-        let (mut fixed, text) = (real.clone(), action_sentences(&action).join(" "));
-        let Some(nodes) = apply(&action, &plan, &generated, &mut fixed) else {
+        let (mut fixed, text) = (pacemaker.clone(), action_sentences(&action).join(" "));
+        let Some(nodes) = apply_action(&action, &plan, &generated, &mut fixed) else {
             results.count("fixes not applied", true);
             continue;
         };
@@ -284,20 +302,20 @@ fn compare(directory: &Path, results: &mut Results) {
             is_harmless,
             &format!("{:?} stop after: {text}", fixed.interrupted),
         );
-        let is_stated =
+        let mentions_migrations =
             fixed.migrated.is_empty() || text.contains("Move ") || text.contains("migrates");
         results.require(
-            is_stated,
+            mentions_migrations,
             &format!("{:?} migrate after: {text}", fixed.migrated),
         );
-        let is_kept = !action.then.summary.status.recovers()
+        let promise_holds = !action.then.summary.status.recovers()
             || recovers(&fixed, &generated.vms, &nodes, |_, _| {});
-        results.require(is_kept, &format!("false pass after: {text}"));
+        results.require(promise_holds, &format!("false pass after: {text}"));
     }
 }
 
 #[test]
-fn no_pass_is_false_and_no_fix_stops_a_vm() {
+fn verdicts_and_fixes_agree_with_crm_simulate() {
     if !test_support::require_tool("crm_simulate") {
         return;
     }
@@ -308,10 +326,10 @@ fn no_pass_is_false_and_no_fix_stops_a_vm() {
     let mut results = Results::default();
     for seed in first.parse().unwrap()..end.parse().unwrap() {
         results.seed = seed;
-        compare(&directory, &mut results);
+        check_cluster(&directory, &mut results);
     }
     println!("{:#?}", results.counts);
-    assert!(results.faults.is_empty(), "{}", results.faults.join("\n"));
+    assert!(results.errors.is_empty(), "{}", results.errors.join("\n"));
     let count = |name: &str| results.counts[name];
     assert!(count("fixes applied") > 0);
     assert!(count("hosts right") * 100 >= count("hosts") * 95);

@@ -4,7 +4,7 @@ use headroom::model::{Plan, ProbeVm};
 use headroom::settings::Effort;
 use headroom::units::Memory;
 
-/// Enough to decide most of these clusters, little enough for hundreds of them.
+/// A search budget that decides most test clusters, and is fast enough for hundreds of them.
 pub const EFFORT: Effort = Effort {
     sets: 200,
     samples: true,
@@ -16,7 +16,8 @@ pub const EFFORT: Effort = Effort {
     ..Effort::INTERACTIVE
 };
 
-pub fn two_sizes(plan: &mut Plan) {
+/// Makes the plan count headroom in two VM sizes, 8 GiB and 4 GiB.
+pub fn set_two_probe_sizes(plan: &mut Plan) {
     let size = |gib| ProbeVm {
         memory: Memory::from_gib(gib),
         vcpus: 1,

@@ -1,7 +1,8 @@
 //! Arbitrary plans for property tests.
 //!
-//! The values cover every field and variant, not only sensible ones: documents and links
-//! must keep whatever a plan holds. Amounts stay below 2^40 of their smallest unit.
+//! The values cover every field and variant, including unrealistic ones, because plan files and
+//! links must preserve any plan. Amounts stay below 2^40 of their smallest unit, and disk space
+//! below 2^50 bytes.
 
 use std::time::Duration;
 
@@ -92,7 +93,7 @@ prop_compose! {
     fn import_notes()(
         check in select(CheckKind::ALL),
         result in select(NoteResult::ALL),
-        code in small(),
+        code in optional_u32(),
         text in option::of(names()),
     ) -> ImportNote {
         ImportNote { check, result, code, text }
@@ -120,7 +121,7 @@ fn costs() -> impl Strategy<Value = Costs> {
         })
 }
 
-/// Answers about the stack, and nonsense.
+/// Answers to the readiness checks, including invalid codes.
 pub fn readiness() -> impl Strategy<Value = Readiness> {
     let codes = || {
         vec(
@@ -137,7 +138,7 @@ pub fn readiness() -> impl Strategy<Value = Readiness> {
     })
 }
 
-/// Names as people and strangers write them.
+/// Typical names, printable Unicode and arbitrary strings.
 pub fn names() -> impl Strategy<Value = String> {
     prop_oneof!["[a-z]{1,8}[0-9]{0,3}", "\\PC{0,12}", any::<String>()]
 }
@@ -183,7 +184,7 @@ prop_compose! {
         state in select(vec![HostState::InService, HostState::Maintenance, HostState::Offline]),
         (drives, price) in (option::of(any::<u32>()), option::of(any::<u32>())),
         drive_size in option::of(disk_space()),
-        (gpu_parts, processor, votes) in (small(), option::of(names()), small()),
+        (gpu_parts, processor, votes) in (optional_u32(), option::of(names()), optional_u32()),
     ) -> HostGroup {
         HostGroup { name, count, memory, cores, threads, clock, reserve, fault_domain, site, state,
             drives, drive_size, price, gpu_parts, processor, votes }
@@ -292,7 +293,7 @@ prop_compose! {
         count_stopped in option::of(any::<bool>()),
         anti_affinity_is_hard in option::of(any::<bool>()),
         (vms_per_host, reserved_cores, cpu_target, cpu_load_vm_sum) in
-            (option::of(any::<u32>()), small(), option::of(percents()), option::of(megahertz())),
+            (option::of(any::<u32>()), optional_u32(), option::of(percents()), option::of(megahertz())),
         (failure_order, after_failure, failure_unit) in
             (option::of(failure_orders()), option::of(after_failures()), option::of(failure_units())),
         (shed, search_budget) in (option::of(sheds()), option::of(search_budgets())),
@@ -300,7 +301,7 @@ prop_compose! {
             (option::of(percents()), any::<Option<bool>>(), any::<Option<bool>>(), any::<Option<bool>>()),
         (scheduler, memory_basis, manager, cpu_load, cpu_load_vcpus, cpu_load_is_peak) in (
             option::of(select(Scheduler::ALL)), option::of(select(MemoryBasis::ALL)),
-            option::of(select(ClusterManager::ALL)), option::of(megahertz()), small(), any::<Option<bool>>(),
+            option::of(select(ClusterManager::ALL)), option::of(megahertz()), optional_u32(), any::<Option<bool>>(),
         ),
         (quorum, witness, witness_place) in
             (option::of(quorum_rules()), option::of(witnesses()), option::of(witness_places())),
@@ -371,7 +372,7 @@ fn witness_places() -> impl Strategy<Value = WitnessPlace> {
     ]
 }
 
-fn small() -> impl Strategy<Value = Option<u32>> {
+fn optional_u32() -> impl Strategy<Value = Option<u32>> {
     option::of(any::<u32>())
 }
 
@@ -381,18 +382,18 @@ prop_compose! {
         links in option::of(any::<u32>()),
         mtu in option::of(any::<u32>()),
         share in option::of(percents()),
-        (concurrent, streams) in (small(), small()),
-        (vm_ports, limit) in (small(), small()),
+        (concurrent, streams) in (optional_u32(), optional_u32()),
+        (vm_ports, limit) in (optional_u32(), optional_u32()),
         (vlan, slows_guest) in (option::of(any::<bool>()), option::of(any::<bool>())),
         transport in option::of(select(Transport::ALL)),
         method in option::of(select(MigrationMethod::ALL)),
-        (setup, resume) in (small(), small()),
-        (changeover, guest_tick, empty_page) in (small(), small(), small()),
+        (setup, resume) in (optional_u32(), optional_u32()),
+        (changeover, guest_tick, empty_page) in (optional_u32(), optional_u32(), optional_u32()),
         stream_limit in option::of((0u64..1 << 40).prop_map(BitRate::from_bits_per_second)),
         (bandwidth_cap, compression_speed) in (option::of(byte_rates()), option::of(byte_rates())),
         (compression_ratio, delta_ratio) in (option::of(percents()), option::of(percents())),
         (round_trip, site_speed, ports) in
-            (small(), option::of((0u64..1 << 40).prop_map(BitRate::from_bits_per_second)), vec(ports(), 0..3)),
+            (optional_u32(), option::of((0u64..1 << 40).prop_map(BitRate::from_bits_per_second)), vec(ports(), 0..3)),
     ) -> MigrationNetwork {
         MigrationNetwork {
             link_speed, links, mtu, share, concurrent, vm_ports, vlan, transport, streams, stream_limit,
@@ -442,7 +443,7 @@ prop_compose! {
         changed_gigabytes in option::of(any::<u32>()),
         takeover in option::of(select(Takeover::ALL)),
         shared_disk in option::of(select(SharedDisk::ALL)),
-        (physical, is_monitored, has_witness) in (small(), option::of(any::<bool>()), option::of(any::<bool>())),
+        (physical, is_monitored, has_witness) in (optional_u32(), option::of(any::<bool>()), option::of(any::<bool>())),
         (keeps_data, knows_clusters) in (option::of(any::<bool>()), option::of(any::<bool>())),
     ) -> Service {
         Service {
@@ -479,34 +480,34 @@ prop_compose! {
             option::of(disk_space()),
         ),
         fill in option::of(percents()),
-        apart in option::of(failure_units()),
+        replica_scope in option::of(failure_units()),
         place in option::of(witness_places()),
     ) -> SharedStorage {
         SharedStorage {
             name, write, read, drive_letter_per_vm, kind, protection, drives, drive_size, raw, cache,
-            usable, fill, apart, place, written, replication_seconds, data_reduction, count_provisioned,
+            usable, fill, apart: replica_scope, place, written, replication_seconds, data_reduction, count_provisioned,
         }
     }
 }
 
 prop_compose! {
     pub fn operations()(
-        (patches_per_year, patch_minutes, hosts_at_once) in
+        (patches_per_year, patch_minutes, parallel_hosts) in
             (option::of(any::<u32>()), option::of(any::<u32>()), option::of(any::<u32>())),
-        (host_mtbf_hours, repair_hours, starts_at_once) in
+        (host_mtbf_hours, repair_hours, parallel_starts) in
             (option::of(any::<u32>()), option::of(any::<u32>()), option::of(any::<u32>())),
         (boot_storage_share, boot_read, storage_read) in
             (option::of(percents()), option::of(memories()), option::of(byte_rates())),
         cross_subnet in option::of(any::<bool>()),
         application_seconds in option::of(any::<u32>()),
-        (resiliency, resiliency_seconds) in (option::of(select(Resiliency::ALL)), small()),
+        (resiliency, resiliency_seconds) in (option::of(select(Resiliency::ALL)), optional_u32()),
         (guest_patches_per_year, guest_patch_minutes, guest_mtbf_hours, load_balancer_seconds) in
-            (small(), small(), small(), small()),
-        (detection_seconds, window_minutes) in (small(), small()),
+            (optional_u32(), optional_u32(), optional_u32(), optional_u32()),
+        (detection_seconds, window_minutes) in (optional_u32(), optional_u32()),
     ) -> Operations {
         Operations {
-            patches_per_year, patch_minutes, hosts_at_once, host_mtbf_hours, repair_hours,
-            starts_at_once, boot_storage_share, boot_read, storage_read, cross_subnet,
+            patches_per_year, patch_minutes, hosts_at_once: parallel_hosts, host_mtbf_hours, repair_hours,
+            starts_at_once: parallel_starts, boot_storage_share, boot_read, storage_read, cross_subnet,
             application_seconds, resiliency, resiliency_seconds, guest_patches_per_year,
             guest_patch_minutes, guest_mtbf_hours, load_balancer_seconds, detection_seconds, window_minutes,
         }

@@ -4,12 +4,13 @@
 
 use std::fs;
 
-/// The files of a part of the corpus by name, without endings; none where there is no corpus.
-pub fn files(part: &str) -> Vec<(String, String)> {
+/// Reads a subfolder of the corpus as sorted pairs of file stem and content. Returns no files if
+/// `HEADROOM_CORPUS` is not set.
+pub fn files(subfolder: &str) -> Vec<(String, String)> {
     let Ok(corpus) = std::env::var("HEADROOM_CORPUS") else {
         return Vec::new();
     };
-    let entries = fs::read_dir(format!("{corpus}/{part}")).unwrap();
+    let entries = fs::read_dir(format!("{corpus}/{subfolder}")).unwrap();
     let paths = entries.map(|entry| entry.unwrap().path());
     let mut files: Vec<(String, String)> = paths
         .map(|path| {

@@ -5,7 +5,7 @@ use headroom::model::{
     WitnessPlace,
 };
 
-use crate::plain::plain;
+use crate::simple::simple_plan;
 
 /// A plan with a target of one failure, and what happens in its worst failure.
 pub struct FailingCheck {
@@ -15,7 +15,7 @@ pub struct FailingCheck {
     pub worst: &'static str,
     /// The VMs that then restart.
     pub restarted: &'static [&'static str],
-    /// How the outputs describe the problem. `None`: the failure itself goes well.
+    /// How the outputs describe the problem, or `None` if the cluster recovers from the failure.
     pub problem: Option<&'static str>,
 }
 
@@ -25,27 +25,27 @@ pub fn failing_checks() -> [FailingCheck; 8] {
     [
         Capacity, Restart, Quorum, Storage, Ha, Rules, Cpu, Inventory,
     ]
-    .map(failing)
+    .map(failing_check)
 }
 
-fn failing(kind: CheckKind) -> FailingCheck {
-    let mut plan = plain(&[256; 4], &[(16, 0), (16, 0), (8, 1), (8, 2)]);
+fn failing_check(kind: CheckKind) -> FailingCheck {
+    let mut plan = simple_plan(&[256; 4], &[(16, 0), (16, 0), (8, 1), (8, 2)]);
     let (mut worst, mut restarted, mut problem) = ("h0", &["v0", "v1"][..], None);
     match kind {
         // On a platform that does not overcommit, the restart check would fail too.
         CheckKind::Capacity => {
-            plan = plain(&[64; 3], &[(12, 0), (12, 0), (48, 1), (12, 2), (12, 2)]);
+            plan = simple_plan(&[64; 3], &[(12, 0), (12, 0), (48, 1), (12, 2), (12, 2)]);
             plan.platform = PlatformId::Vsphere8;
             (worst, restarted, problem) = ("h1", &["v2"], Some("memory is overcommitted"));
         }
         CheckKind::Restart => {
-            plan = plain(&[64; 3], &[(8, 0), (16, 1), (48, 1), (24, 2)]);
+            plan = simple_plan(&[64; 3], &[(8, 0), (16, 1), (48, 1), (24, 2)]);
             plan.platform = PlatformId::KvmPacemaker;
             plan.policy.scheduler = Some(Scheduler::PacemakerBalanced);
             (worst, restarted, problem) = ("h1", &["v1"], Some("v2 stays down"));
         }
         CheckKind::Quorum => {
-            plan = plain(&[256; 2], &[(16, 0), (8, 1)]);
+            plan = simple_plan(&[256; 2], &[(16, 0), (8, 1)]);
             plan.policy.witness = Some(Witness::None);
             (restarted, problem) = (&[], Some("may lose quorum"));
         }

@@ -2,42 +2,42 @@
 
 use headroom::base::problem::Problem;
 use headroom::format::import::{
-    Choice, Content, File, Gathered, Opened, Options, Sources, gather, open, preview,
+    Choice, Content, DecodedInput, File, Opened, Options, Sources, decode_files, open, preview,
 };
 use headroom::model::{HostState, Plan, Power, VmMemory};
 use headroom::report::blocks::{Block, TextSection};
 
-/// Files by their names.
+/// Decodes inventory files, given as `(name, content)` pairs.
 pub fn sources(files: &[(&str, &str)]) -> Result<Sources, Problem> {
     let files = files.iter().map(|(name, text)| File {
         name: (*name).to_owned(),
         content: Content::Bytes(text.as_bytes().to_vec()),
     });
-    match gather(files.collect())? {
-        Gathered::Sources(sources) => Ok(sources),
-        Gathered::Plan(_) => unreachable!("the samples are no plans"),
+    match decode_files(files.collect())? {
+        DecodedInput::Sources(sources) => Ok(sources),
+        DecodedInput::Plan(_) => unreachable!("the samples are not plans"),
     }
 }
 
-/// What files become with what a form says.
-pub fn opened(files: &[(&str, &str)], form: &str) -> Opened {
+/// Imports files with the options in the URL-encoded `form`.
+pub fn open_with_form(files: &[(&str, &str)], form: &str) -> Opened {
     let sources = sources(files).unwrap();
     open(&sources, &Options::from_form(form), None).unwrap()
 }
 
-/// Fails if a row of files is lost in silence: neither used, nor named in what is said or in the preview.
+/// Asserts that every row is imported, or is reported in a problem or in the preview.
 #[track_caller]
 pub fn check_rows(files: &[(&str, &str)]) {
-    let options = Options::from_form(TOGETHER);
-    super::lost::check(files, &|files| {
+    let options = Options::from_form(MERGE_CLUSTERS);
+    super::dropped_rows::check(files, &|files| {
         let sources = sources(files)?;
-        let unread = unread(&preview(&sources, &options, None).outcome);
-        Ok((open(&sources, &options, None)?, unread))
+        let ignored = ignored_rows(&preview(&sources, &options, None).outcome);
+        Ok((open(&sources, &options, None)?, ignored))
     });
 }
 
-/// What the preview says of what was found and not read.
-fn unread(text: &TextSection) -> String {
+/// The rows of the preview that report ignored input.
+fn ignored_rows(text: &TextSection) -> String {
     let tables = text.blocks.iter().filter_map(|block| match block {
         Block::Table(table) => Some(table),
         _ => None,
@@ -48,23 +48,26 @@ fn unread(text: &TextSection) -> String {
     rows.filter(|row| row.contains("|ignored")).collect()
 }
 
-/// The form in which one of several clusters is chosen.
-pub fn choosing(files: &[(&str, &str)], cluster: &str, more: &str) -> String {
-    let shown = preview(&sources(files).unwrap(), &Options::default(), None);
-    let inputs = shown.controls.into_iter().flat_map(|group| group.inputs);
-    let starts = format!("{cluster}: ");
+/// The form data that selects the named cluster, followed by `extra_fields`.
+pub fn form_for_cluster(files: &[(&str, &str)], cluster: &str, extra_fields: &str) -> String {
+    let import_preview = preview(&sources(files).unwrap(), &Options::default(), None);
+    let inputs = import_preview
+        .controls
+        .into_iter()
+        .flat_map(|group| group.inputs);
+    let prefix = format!("{cluster}: ");
     let mut keys = inputs.filter_map(|input| match input.choice {
-        Choice::Either(key, _) if input.label.starts_with(&starts) => Some(key),
+        Choice::Either(key, _) if input.label.starts_with(&prefix) => Some(key),
         _ => None,
     });
-    format!("form=1&cluster={}&{more}", keys.next().unwrap())
+    format!("form=1&cluster={}&{extra_fields}", keys.next().unwrap())
 }
 
-/// All clusters as if they were one, with what else is usual.
-pub const TOGETHER: &str = "cluster=all";
+/// The form data that merges all clusters, with defaults for the other options.
+pub const MERGE_CLUSTERS: &str = "cluster=all";
 
-/// The hosts and VMs of a plan, a line each; what is usual is left out.
-pub fn lines(plan: &Plan) -> String {
+/// Summarizes a plan with one line per host group or VM group. Omits default values.
+pub fn plan_lines(plan: &Plan) -> String {
     let mut text = String::new();
     for host in &plan.hosts {
         text += &format!("{} {} {} cores", host.name, host.memory, host.cores);
@@ -89,17 +92,17 @@ pub fn lines(plan: &Plan) -> String {
                 ..
             } => format!("{minimum}–{startup}–{maximum}"),
         };
-        let times = if vm.count == 1 {
+        let count_prefix = if vm.count == 1 {
             String::new()
         } else {
             format!("{} × ", vm.count)
         };
-        text += &format!("{times}{} {size} {} vCPU", vm.name, vm.vcpus);
+        text += &format!("{count_prefix}{} {size} {} vCPU", vm.name, vm.vcpus);
         let hosts = vm.current_hosts.join("+");
         if !hosts.is_empty() {
             text += &format!(" on {hosts}");
         }
-        let more = [
+        let attributes = [
             (vm.power == Power::Stopped, "stopped".to_owned()),
             (!vm.highly_available, "not HA".to_owned()),
             (
@@ -122,9 +125,9 @@ pub fn lines(plan: &Plan) -> String {
                 format!("apart {}", vm.anti_affinity.as_deref().unwrap_or_default()),
             ),
         ];
-        for (is, word) in more {
-            if is {
-                text += &format!(", {word}");
+        for (applies, label) in attributes {
+            if applies {
+                text += &format!(", {label}");
             }
         }
         text += "\n";
@@ -132,7 +135,8 @@ pub fn lines(plan: &Plan) -> String {
     text
 }
 
-/// The codes of an import's problems, without the one about the platform that every list has.
+/// The codes of an import's problems, except the assumed-platform warning that every generic table
+/// causes.
 pub fn codes(opened: &Opened) -> Vec<String> {
     let codes = opened
         .problems
@@ -141,7 +145,8 @@ pub fn codes(opened: &Opened) -> Vec<String> {
     codes.filter(|code| code != "E3412").collect()
 }
 
-/// RVTools' list of VMs: two clusters, a template, a placeholder, a VM on a host that is not listed.
+/// An RVTools vInfo sheet with two clusters, a template, an SRM placeholder and a VM on an unlisted
+/// host.
 pub const V_INFO: &str = "VM,Powerstate,Template,SRM Placeholder,CPUs,Memory,Active Memory,In Use MiB,Owner,\
      HA Restart Priority,Cluster,Host,VM ID\n\
      web,poweredOn,False,False,2,4096,12,99999,me,high,C1,esx1,vm-1\n\
@@ -152,7 +157,7 @@ pub const V_INFO: &str = "VM,Powerstate,Template,SRM Placeholder,CPUs,Memory,Act
      odd,poweredOn,False,False,1,2048,12,99999,me,low,C1,esx9,vm-6\n\
      ,,,,,,,,,,,,\n";
 
-/// RVTools' list of their hosts.
+/// The RVTools vHost sheet for [`V_INFO`].
 pub const V_HOST: &str = "Host,Datacenter,Cluster,in Maintenance Mode,CPU Model,Speed,# CPU,Cores per CPU,# Cores,# Memory\n\
      esx1,dc,C1,False,Xeon,2600,2,16,32,524288\n\
      esx2,dc,C1,True,Xeon,2600,2,16,32,524288\n\

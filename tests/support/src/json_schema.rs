@@ -3,8 +3,8 @@
 
 use serde_json::Value;
 
-/// What is wrong with a value; empty: it is valid.
-pub fn problems_by(root: &Value, value: &Value) -> Vec<String> {
+/// Validates `value` against the schema `root`. Returns an empty list if it is valid.
+pub fn schema_violations(root: &Value, value: &Value) -> Vec<String> {
     let mut problems = Vec::new();
     check(root, root, value, "", &mut problems);
     problems
@@ -16,62 +16,72 @@ fn is_valid(root: &Value, schema: &Value, value: &Value) -> bool {
     problems.is_empty()
 }
 
-fn check(root: &Value, schema: &Value, value: &Value, at: &str, problems: &mut Vec<String>) {
-    for (word, wanted) in schema.as_object().unwrap() {
-        let all = || wanted.as_array().unwrap().iter();
-        let valid = || all().filter(|one| is_valid(root, one, value)).count();
-        let holds = match word.as_str() {
+/// Appends the violations of `schema` to `problems`. `path` locates `value`, and `root` resolves
+/// `$ref`.
+fn check(root: &Value, schema: &Value, value: &Value, path: &str, problems: &mut Vec<String>) {
+    for (keyword, expected) in schema.as_object().unwrap() {
+        let elements = || expected.as_array().unwrap().iter();
+        let match_count = || {
+            elements()
+                .filter(|subschema| is_valid(root, subschema, value))
+                .count()
+        };
+        let is_satisfied = match keyword.as_str() {
             "$schema" | "$id" | "$defs" | "title" | "description" | "default" | "writeOnly" => true,
             "$ref" => {
-                let name = wanted.as_str().unwrap().strip_prefix("#/$defs/").unwrap();
-                check(root, &root["$defs"][name], value, at, problems);
+                let name = expected.as_str().unwrap().strip_prefix("#/$defs/").unwrap();
+                check(root, &root["$defs"][name], value, path, problems);
                 true
             }
-            "type" => match wanted {
-                Value::Array(_) => all().any(|one| has_type(value, one)),
-                one => has_type(value, one),
+            "type" => match expected {
+                Value::Array(_) => elements().any(|type_name| has_type(value, type_name)),
+                type_name => has_type(value, type_name),
             },
-            "const" => value == wanted,
-            "enum" => all().any(|one| one == value),
-            "oneOf" => valid() == 1,
-            "anyOf" => valid() > 0,
-            "not" => !is_valid(root, wanted, value),
-            "minimum" => value.as_f64().is_none_or(|n| n >= wanted.as_f64().unwrap()),
-            "maximum" => value.as_f64().is_none_or(|n| n <= wanted.as_f64().unwrap()),
-            "required" => value
-                .as_object()
-                .is_none_or(|fields| all().all(|name| fields.contains_key(name.as_str().unwrap()))),
+            "const" => value == expected,
+            "enum" => elements().any(|allowed| allowed == value),
+            "oneOf" => match_count() == 1,
+            "anyOf" => match_count() > 0,
+            "not" => !is_valid(root, expected, value),
+            "minimum" => value
+                .as_f64()
+                .is_none_or(|n| n >= expected.as_f64().unwrap()),
+            "maximum" => value
+                .as_f64()
+                .is_none_or(|n| n <= expected.as_f64().unwrap()),
+            "required" => value.as_object().is_none_or(|fields| {
+                elements().all(|name| fields.contains_key(name.as_str().unwrap()))
+            }),
             "items" => {
-                for (number, item) in value.as_array().into_iter().flatten().enumerate() {
-                    check(root, wanted, item, &format!("{at}/{number}"), problems);
+                for (index, item) in value.as_array().into_iter().flatten().enumerate() {
+                    check(root, expected, item, &format!("{path}/{index}"), problems);
                 }
                 true
             }
             "properties" => {
-                for (name, inner) in wanted.as_object().unwrap() {
+                for (name, subschema) in expected.as_object().unwrap() {
                     if let Some(field) = value.get(name) {
-                        check(root, inner, field, &format!("{at}/{name}"), problems);
+                        check(root, subschema, field, &format!("{path}/{name}"), problems);
                     }
                 }
                 true
             }
             "additionalProperties" => {
-                assert_eq!(wanted, false);
-                let known = &schema["properties"];
+                assert_eq!(expected, false);
+                let properties = &schema["properties"];
                 value
                     .as_object()
-                    .is_none_or(|fields| fields.keys().all(|name| known.get(name).is_some()))
+                    .is_none_or(|fields| fields.keys().all(|name| properties.get(name).is_some()))
             }
-            other => panic!("the schema says `{other}`, which this test does not know"),
+            other => panic!("the schema uses `{other}`, which this validator does not support"),
         };
-        if !holds {
-            problems.push(format!("{at}: {word} {wanted}"));
+        if !is_satisfied {
+            problems.push(format!("{path}: {keyword} {expected}"));
         }
     }
 }
 
-fn has_type(value: &Value, wanted: &Value) -> bool {
-    match wanted.as_str().unwrap() {
+fn has_type(value: &Value, expected: &Value) -> bool {
+    match expected.as_str().unwrap() {
         "null" => value.is_null(),
         "boolean" => value.is_boolean(),
         "string" => value.is_string(),
@@ -79,6 +89,6 @@ fn has_type(value: &Value, wanted: &Value) -> bool {
         "object" => value.is_object(),
         "number" => value.is_number(),
         "integer" => value.is_u64() || value.is_i64(),
-        other => panic!("`{other}` is no type"),
+        other => panic!("`{other}` is not a type"),
     }
 }

@@ -6,30 +6,30 @@
 pub mod advice;
 pub mod arbitrary;
 pub mod corpus;
-pub mod data;
+pub mod dropped_rows;
 pub mod failing_checks;
 pub mod inventories;
 pub mod json_schema;
-pub mod laws;
-pub mod lost;
 pub mod oracle;
 pub mod pacemaker;
-pub mod plain;
 #[cfg(not(target_family = "wasm"))]
 pub mod powershell;
 pub mod published;
+pub mod quorum_oracle;
 pub mod replay;
 pub mod rules;
 pub mod samples;
 pub mod scenarios;
 pub mod sentences;
+pub mod simple;
 pub mod sites;
+pub mod small_cluster;
+pub mod storage_oracle;
+pub mod strategies;
 pub mod tables;
-pub mod three;
 #[cfg(not(target_family = "wasm"))]
 mod tools;
 pub mod valid_plans;
-pub mod votes;
 pub mod wording;
 
 #[cfg(not(target_family = "wasm"))]

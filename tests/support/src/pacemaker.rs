@@ -1,4 +1,5 @@
-//! Random Pacemaker clusters, their CIBs, and `crm_simulate` where it is installed.
+//! Generates random Pacemaker clusters and their CIBs (Pacemaker's XML configuration and status),
+//! and runs `crm_simulate` on them if it is installed.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -8,7 +9,7 @@ use headroom::units::Memory;
 
 use crate::oracle::Random;
 
-/// What a random cluster contains in addition to sizes.
+/// The optional features that a random cluster uses.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Mix {
     pub priorities: bool,
@@ -25,67 +26,82 @@ pub fn random_plan(seed: u64, mix: Mix) -> Plan {
     let mut plan = Plan::empty("Random cluster", PlatformId::KvmPacemaker);
     plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
     plan.policy.anti_affinity_is_hard = Some(true);
-    let (hosts, is_uniform) = (3 + random.below(4) as usize, random.chance(60));
-    let mut free: Vec<u64> = Vec::new();
-    for at in 0..hosts {
+    let (host_count, is_uniform) = (3 + random.below(4) as usize, random.chance(60));
+    let mut free_gib: Vec<u64> = Vec::new();
+    for index in 0..host_count {
         let gib = if is_uniform {
             256
         } else {
             192 + 64 * random.below(3)
         };
-        let mut host = HostGroup::new(&format!("h{}", 8 + at), Memory::from_gib(gib), 64);
+        let mut host = HostGroup::new(&format!("h{}", 8 + index), Memory::from_gib(gib), 64);
         host.reserve = Some(Memory::ZERO);
         plan.hosts.push(host);
-        free.push(gib);
+        free_gib.push(gib);
     }
-    let after_failure = free.iter().sum::<u64>() - free.iter().max().unwrap();
-    let mut left = after_failure * (70 + random.below(31)) / 100;
-    let mut homes: Vec<usize> = Vec::new();
-    while left >= 4 {
+    let failover_gib = free_gib.iter().sum::<u64>() - free_gib.iter().max().unwrap();
+    let mut remaining_gib = failover_gib * (70 + random.below(31)) / 100;
+    let mut vm_hosts: Vec<usize> = Vec::new();
+    // Place each VM on the emptier of two random hosts.
+    while remaining_gib >= 4 {
         let gib = [4, 8, 8, 16, 16, 24, 32, 32, 48, 64, 96][random.below(11) as usize];
-        let [one, other] = [0; 2].map(|_| random.below(hosts as u64) as usize);
-        let home = if free[one] >= free[other] { one } else { other };
-        if gib > left || gib > free[home] {
+        let [first, second] = [0; 2].map(|_| random.below(host_count as u64) as usize);
+        let host_index = if free_gib[first] >= free_gib[second] {
+            first
+        } else {
+            second
+        };
+        if gib > remaining_gib || gib > free_gib[host_index] {
             continue;
         }
-        (left, free[home]) = (left - gib, free[home] - gib);
+        (remaining_gib, free_gib[host_index]) = (remaining_gib - gib, free_gib[host_index] - gib);
         let name = format!("vm{}", 100 + plan.vms.len());
         let mut vm = VmGroup::new(&name, Memory::from_gib(gib), 1 + random.below(4) as u32);
-        vm.current_hosts = vec![plan.hosts[home].name.clone()];
+        vm.current_hosts = vec![plan.hosts[host_index].name.clone()];
         if mix.priorities {
             vm.priority =
                 [Priority::High, Priority::Medium, Priority::Low][random.below(3) as usize];
         }
-        let other = |step: u64| plan.hosts[(home + 1 + step as usize) % hosts].name.clone();
+        let other_host = |step: u64| {
+            plan.hosts[(host_index + 1 + step as usize) % host_count]
+                .name
+                .clone()
+        };
         if mix.preferences && random.chance(25) {
-            vm.preferred_owners = vec![vm.current_hosts[0].clone(), other(random.below(2))];
+            vm.preferred_owners = vec![vm.current_hosts[0].clone(), other_host(random.below(2))];
         } else if mix.preferences && random.chance(10) {
-            vm.possible_owners = vec![vm.current_hosts[0].clone(), other(0), other(1)];
+            vm.possible_owners = vec![vm.current_hosts[0].clone(), other_host(0), other_host(1)];
         }
         plan.vms.push(vm);
-        homes.push(home);
+        vm_hosts.push(host_index);
     }
+    // Add rules that the current placement satisfies, with 20 attempts to find members for each.
     for rule in 0..1 + random.below(4) {
         for is_affinity in [false, true] {
-            let is_wanted = if is_affinity {
+            let is_enabled = if is_affinity {
                 mix.affinity
             } else {
                 mix.anti_affinity
             };
-            let size = if random.chance(25) && hosts > 3 { 3 } else { 2 };
+            let size = if random.chance(25) && host_count > 3 {
+                3
+            } else {
+                2
+            };
             let mut members: Vec<usize> = Vec::new();
-            for _ in 0..if is_wanted { 20 } else { 0 } {
-                let at = random.below(homes.len() as u64) as usize;
-                let vm = &plan.vms[at];
-                let is_free = vm.affinity.is_none() && vm.anti_affinity.is_none();
-                let suits =
-                    |other: &usize| *other != at && (homes[*other] == homes[at]) == is_affinity;
-                if members.len() < size && is_free && members.iter().all(suits) {
-                    members.push(at);
+            for _ in 0..if is_enabled { 20 } else { 0 } {
+                let index = random.below(vm_hosts.len() as u64) as usize;
+                let vm = &plan.vms[index];
+                let has_no_rule = vm.affinity.is_none() && vm.anti_affinity.is_none();
+                let is_compatible = |other: &usize| {
+                    *other != index && (vm_hosts[*other] == vm_hosts[index]) == is_affinity
+                };
+                if members.len() < size && has_no_rule && members.iter().all(is_compatible) {
+                    members.push(index);
                 }
             }
-            for at in members.iter().filter(|_| members.len() > 1) {
-                let vm = &mut plan.vms[*at];
+            for index in members.iter().filter(|_| members.len() > 1) {
+                let vm = &mut plan.vms[*index];
                 if is_affinity {
                     vm.affinity = Some(format!("together{rule}"));
                 } else {
@@ -97,13 +113,13 @@ pub fn random_plan(seed: u64, mix: Mix) -> Plan {
     plan
 }
 
-/// The CIB of a plan with single hosts and VMs and no reserves. In each rule, a later VM is
-/// colocated with an earlier one.
+/// The CIB of a plan that has no reserves and lists hosts and VMs individually. In each rule, a
+/// later VM is colocated with an earlier one.
 pub fn cib(plan: &Plan) -> String {
     cib_with_directions(plan, 0)
 }
 
-/// The same, with the rules reversed whose bit is set.
+/// Like [`cib`], but reverses the member order of rule `n` if bit `n` of `reversed` is set.
 pub fn cib_with_directions(plan: &Plan, reversed: u64) -> String {
     let strategy = match plan.policy.scheduler {
         Some(Scheduler::PacemakerBalanced) => "balanced",
@@ -111,13 +127,13 @@ pub fn cib_with_directions(plan: &Plan, reversed: u64) -> String {
         Some(Scheduler::PacemakerMinimal) => "minimal",
         _ => "default",
     };
-    let pair = |id: &str, name: &str, value: &dyn std::fmt::Display| {
+    let nvpair = |id: &str, name: &str, value: &dyn std::fmt::Display| {
         format!(r#"<nvpair id="{id}-{name}" name="{name}" value="{value}"/>"#)
     };
     let ratio = plan.policy.vcpus_per_core.map(|ratio| ratio.thousandths());
     let utilization = |id: &str, memory: Memory, thousandths: Option<u64>| {
-        let cpu = thousandths.map(|cpus| pair(id, "cpu", &(cpus / 1000)));
-        let memory = pair(id, "memory", &(memory.kib() / 1024));
+        let cpu = thousandths.map(|cpus| nvpair(id, "cpu", &(cpus / 1000)));
+        let memory = nvpair(id, "memory", &(memory.kib() / 1024));
         format!(
             r#"<utilization id="{id}-u">{memory}{}</utilization>"#,
             cpu.unwrap_or_default()
@@ -145,12 +161,13 @@ pub fn cib_with_directions(plan: &Plan, reversed: u64) -> String {
         status += "</lrm_resources></lrm></node_state>\n";
     }
     let mut constraints = String::new();
+    // The members of each colocation constraint, by rule name and score.
     let mut rules: BTreeMap<(&str, &str), Vec<&str>> = BTreeMap::new();
     for vm in &plan.vms {
         let name = vm.name.as_str();
         let priority = match vm.priority {
-            Priority::High => pair(name, "priority", &10),
-            Priority::Low => pair(name, "priority", &-10),
+            Priority::High => nvpair(name, "priority", &10),
+            Priority::Low => nvpair(name, "priority", &-10),
             _ => String::new(),
         };
         let demand = utilization(
@@ -159,15 +176,15 @@ pub fn cib_with_directions(plan: &Plan, reversed: u64) -> String {
             ratio.map(|_| u64::from(vm.vcpus) * 1000),
         );
         writeln!(resources, r#"<primitive id="{name}" {agent}><meta_attributes id="{name}-m">{priority}</meta_attributes>{demand}</primitive>"#).unwrap();
-        let mut locate = |host: &str, score: &str| {
+        let mut add_location = |host: &str, score: &str| {
             writeln!(constraints, r#"<rsc_location id="{name}-on-{host}" rsc="{name}" node="{host}" score="{score}"/>"#).unwrap();
         };
         for host in &plan.hosts {
             let host = &host.name;
             if !vm.possible_owners.is_empty() && !vm.possible_owners.contains(host) {
-                locate(host, "-INFINITY");
+                add_location(host, "-INFINITY");
             } else if vm.preferred_owners.contains(host) && vm.current_host(0) != Some(host) {
-                locate(host, "50");
+                add_location(host, "50");
             }
         }
         for (rule, score) in [(&vm.anti_affinity, "-INFINITY"), (&vm.affinity, "INFINITY")] {
@@ -176,8 +193,8 @@ pub fn cib_with_directions(plan: &Plan, reversed: u64) -> String {
             }
         }
     }
-    for (number, ((rule, score), mut members)) in rules.into_iter().enumerate() {
-        if (reversed >> (number % 64)) & 1 == 1 {
+    for (index, ((rule, score), mut members)) in rules.into_iter().enumerate() {
+        if (reversed >> (index % 64)) & 1 == 1 {
             members.reverse();
         }
         let members: Vec<String> = members
@@ -187,14 +204,14 @@ pub fn cib_with_directions(plan: &Plan, reversed: u64) -> String {
         writeln!(constraints, r#"<rsc_colocation id="{rule}" score="{score}"><resource_set id="{rule}-set">{}</resource_set></rsc_colocation>"#, members.concat()).unwrap();
     }
     let options = [
-        pair("options", "placement-strategy", &strategy),
-        pair("options", "stonith-enabled", &true),
-        pair("options", "have-watchdog", &true),
-        pair("options", "no-quorum-policy", &"ignore"),
-        pair("options", "enable-startup-probes", &false),
+        nvpair("options", "placement-strategy", &strategy),
+        nvpair("options", "stonith-enabled", &true),
+        nvpair("options", "have-watchdog", &true),
+        nvpair("options", "no-quorum-policy", &"ignore"),
+        nvpair("options", "enable-startup-probes", &false),
     ]
     .concat();
-    let stickiness = pair("defaults", "resource-stickiness", &100);
+    let stickiness = nvpair("defaults", "resource-stickiness", &100);
     format!(
         r#"<cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0" have-quorum="1">
 <configuration>
@@ -210,7 +227,7 @@ pub fn cib_with_directions(plan: &Plan, reversed: u64) -> String {
     )
 }
 
-/// What `crm_simulate` prints for these arguments and this input. `None`: it is not installed.
+/// Runs `crm_simulate` and returns its output, or `None` if it is not installed.
 #[cfg(not(target_family = "wasm"))]
 pub fn run(arguments: &[&str], input: &str) -> Option<String> {
     use std::io::Write;
@@ -239,7 +256,8 @@ pub fn run(arguments: &[&str], input: &str) -> Option<String> {
     Some(String::from_utf8(output.stdout).unwrap())
 }
 
-/// The host of each VM after these hosts fail. `None`: `crm_simulate` is not installed.
+/// Maps each VM to its host after the given hosts fail, or to `None` if it stays down. Returns
+/// `None` if `crm_simulate` is not installed.
 #[cfg(not(target_family = "wasm"))]
 pub fn crm_simulate(cib: &str, failed: &[&str]) -> Option<BTreeMap<String, Option<String>>> {
     let mut arguments = vec!["--xml-pipe", "--simulate"];

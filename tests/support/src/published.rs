@@ -1,4 +1,4 @@
-//! Placement problems with known verdicts: small ones decided by counting, and those of the corpus.
+//! Placement problems with known verdicts, from the corpus and from a small built-in set.
 
 use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
 use headroom::units::{CpuRatio, Memory};
@@ -6,18 +6,21 @@ use serde::Deserialize;
 
 use crate::corpus;
 
+/// A problem in the JSON format of the corpus. Memory is in MiB.
 #[derive(Deserialize)]
 pub struct Case {
-    hosts: Vec<Room>,
+    hosts: Vec<Host>,
     vms: Vec<Vm>,
     pub failures: u32,
+    /// The recovery mode that `verdict` applies to, such as `reshuffle`.
     pub mode: Option<String>,
     pub verdict: Option<String>,
+    /// The verdict for each recovery mode, if the case has several.
     pub verdicts: Option<std::collections::BTreeMap<String, String>>,
 }
 
 #[derive(Deserialize)]
-struct Room {
+struct Host {
     mem: u64,
     cpu: u32,
 }
@@ -30,6 +33,7 @@ struct Vm {
     allowed_hosts: Option<Vec<usize>>,
 }
 
+/// Converts a case to a plan without overhead, reserves or CPU overcommit.
 pub fn plan(case: &Case) -> Plan {
     let mut plan = Plan::empty("corpus", PlatformId::HyperV2022);
     plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
@@ -37,13 +41,17 @@ pub fn plan(case: &Case) -> Plan {
     plan.policy.anti_affinity_is_hard = Some(true);
     plan.policy.tolerate = Some(case.failures);
     plan.policy.vms_per_host = Some(1_000_000);
-    for (at, room) in case.hosts.iter().enumerate() {
-        let mut host = HostGroup::new(&format!("h{at}x"), Memory::from_mib(room.mem), room.cpu);
+    for (index, capacity) in case.hosts.iter().enumerate() {
+        let mut host = HostGroup::new(
+            &format!("h{index}x"),
+            Memory::from_mib(capacity.mem),
+            capacity.cpu,
+        );
         host.reserve = Some(Memory::ZERO);
         plan.hosts.push(host);
     }
-    for (at, vm) in case.vms.iter().enumerate() {
-        let mut group = VmGroup::new(&format!("v{at}x"), Memory::from_mib(vm.mem), vm.cpu);
+    for (index, vm) in case.vms.iter().enumerate() {
+        let mut group = VmGroup::new(&format!("v{index}x"), Memory::from_mib(vm.mem), vm.cpu);
         group.anti_affinity = vm.anti_affinity_group.as_ref().and_then(|name| match name {
             serde_json::Value::Null => None,
             name => Some(name.to_string()),
@@ -59,8 +67,9 @@ pub fn plan(case: &Case) -> Plan {
     plan
 }
 
-/// Equal hosts, whose verdicts are found by counting how many of the VMs fit each of them.
-fn counted() -> Vec<(String, Case)> {
+/// Cases with identical hosts, whose verdicts follow from counting how many VMs fit on a host.
+fn builtin_cases() -> Vec<(String, Case)> {
+    // (host count, host memory, VM sizes, failures, verdict)
     let cases = [
         (4, 10, &[6; 3][..], 1, "feasible"),
         (4, 10, &[6; 4], 1, "infeasible"),
@@ -68,11 +77,11 @@ fn counted() -> Vec<(String, Case)> {
         (5, 10, &[6; 4], 2, "infeasible"),
         (4, 10, &[4; 6], 1, "feasible"),
         (4, 10, &[4; 7], 1, "infeasible"),
-        // 4 + 5 and 4 + 3 + 2 fill two hosts, whichever are left.
+        // 4 + 5 and 4 + 3 + 2 exactly fill any two surviving hosts.
         (3, 9, &[4, 3, 2, 4, 5], 1, "feasible"),
         (3, 9, &[5, 5, 5, 1], 1, "infeasible"),
     ];
-    let case = |(hosts, room, vms, failures, verdict): (usize, u64, &[u64], u32, &str)| {
+    let case = |(hosts, host_mib, vms, failures, verdict): (usize, u64, &[u64], u32, &str)| {
         let vm = |size: &u64| Vm {
             mem: *size,
             cpu: 1,
@@ -80,21 +89,26 @@ fn counted() -> Vec<(String, Case)> {
             allowed_hosts: None,
         };
         let case = Case {
-            hosts: (0..hosts).map(|_| Room { mem: room, cpu: 16 }).collect(),
+            hosts: (0..hosts)
+                .map(|_| Host {
+                    mem: host_mib,
+                    cpu: 16,
+                })
+                .collect(),
             vms: vms.iter().map(vm).collect(),
             failures,
             mode: None,
             verdict: Some(verdict.to_owned()),
             verdicts: None,
         };
-        (format!("{vms:?} on {hosts} hosts of {room}"), case)
+        (format!("{vms:?} on {hosts} hosts of {host_mib}"), case)
     };
     cases.map(case).into()
 }
 
 /// Every case by name.
 pub fn cases() -> Vec<(String, Case)> {
-    let mut cases = counted();
+    let mut cases = builtin_cases();
     for (name, text) in corpus::files("placement") {
         cases.push((name, serde_json::from_str(&text).unwrap()));
     }

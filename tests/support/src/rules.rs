@@ -3,39 +3,43 @@
 use headroom::assess::assess;
 use headroom::format::document;
 use headroom::model::{Plan, VmMemory};
-use headroom::report::rules::{figures, why};
-use headroom::rules::{Agreement, Compared, RuleOptions, Says, compare_with};
+use headroom::report::rules::{calculation_tables, why};
+use headroom::rules::{Agreement, RuleComparison, RuleOptions, RuleVerdict, compare_with};
 use headroom::settings::Effort;
 use std::path::Path;
 
-/// A rule's answer in plain values.
+/// The result of a vendor rule, in a form that is easy to assert on.
 #[derive(Debug)]
-pub struct Asked {
-    pub says: Says,
-    pub largest: Option<u32>,
+pub struct RuleOutput {
+    pub verdict: RuleVerdict,
+    /// The most failures that the rule tolerates, or `None` if it reports no number.
+    pub max_failures: Option<u32>,
     pub agreement: Agreement,
-    pub why: String,
-    /// A line for each row of its figures, cells apart by ` | `.
+    pub explanation: String,
+    /// One line per row of the rule's tables, with cells separated by ` | `.
     pub lines: Vec<String>,
 }
 
-/// Asks one rule, with the documented defaults.
-pub fn ask(plan: &Plan, key: &str) -> Asked {
-    ask_with(plan, key, RuleOptions::default())
+/// Evaluates the rule with this key, using the documented defaults.
+pub fn evaluate_rule(plan: &Plan, key: &str) -> RuleOutput {
+    evaluate_rule_with(plan, key, RuleOptions::default())
 }
 
-/// Asks one rule.
-pub fn ask_with(plan: &Plan, key: &str, options: RuleOptions) -> Asked {
+/// Evaluates the rule with this key.
+pub fn evaluate_rule_with(plan: &Plan, key: &str, options: RuleOptions) -> RuleOutput {
     let answers = assess(plan, Effort::THOROUGH).answers.unwrap();
-    let all = compare_with(plan, &answers, options);
-    let one: &Compared = all.iter().find(|one| one.rule.key == key).unwrap();
-    let tables = figures(&answers.cluster, one);
+    let comparisons = compare_with(plan, &answers, options);
+    let comparison: &RuleComparison = comparisons
+        .iter()
+        .find(|comparison| comparison.rule.key == key)
+        .unwrap();
+    let tables = calculation_tables(&answers.cluster, comparison);
     let rows = tables.iter().flat_map(|table| &table.rows);
-    Asked {
-        says: one.answer.says,
-        largest: one.answer.largest,
-        agreement: one.agreement,
-        why: why(&answers, one),
+    RuleOutput {
+        verdict: comparison.answer.says,
+        max_failures: comparison.answer.largest,
+        agreement: comparison.agreement,
+        explanation: why(&answers, comparison),
         lines: rows
             .map(|row| {
                 row.texts()
@@ -47,26 +51,26 @@ pub fn ask_with(plan: &Plan, key: &str, options: RuleOptions) -> Asked {
     }
 }
 
-impl Asked {
+impl RuleOutput {
     #[track_caller]
-    pub fn has(&self, lines: &[&str]) {
+    pub fn assert_lines(&self, lines: &[&str]) {
         for line in lines {
             assert!(
-                self.lines.iter().any(|found| found == line),
+                self.lines.iter().any(|actual| actual == line),
                 "{line} in {self:#?}"
             );
         }
     }
 }
 
-/// The same plan for another number of failures.
+/// A copy of the plan that must tolerate `failures` failures.
 pub fn tolerating(plan: &Plan, failures: u32) -> Plan {
     let mut plan = plan.clone();
     plan.policy.tolerate = Some(failures);
     plan
 }
 
-/// The same plan with every VM's memory reserved.
+/// A copy of the plan in which each VM reserves all of its static memory.
 pub fn all_reserved(plan: &Plan) -> Plan {
     let mut plan = plan.clone();
     for vm in &mut plan.vms {
@@ -77,8 +81,8 @@ pub fn all_reserved(plan: &Plan) -> Plan {
     plan
 }
 
-/// A document of the repository.
-pub fn read(path: &str) -> Plan {
+/// Reads a plan file. The path is relative to the repository root.
+pub fn read_plan_file(path: &str) -> Plan {
     let path = Path::new(crate::ROOT).join(path);
     document::decode(&std::fs::read_to_string(path).unwrap()).unwrap()
 }

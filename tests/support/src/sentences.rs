@@ -9,34 +9,34 @@ use headroom::units::{CpuRatio, DiskSpace, Memory};
 
 use crate::oracle::Random;
 
-/// An unusual plan. Names begin with capital letters, so that a small one that begins a sentence
-/// is none of theirs.
-pub fn plan(seed: u64) -> Plan {
+/// Generates a plan with many edge cases. All names are capitalized, so a sentence that starts in
+/// lowercase is always a wording defect.
+pub fn edge_case_plan(seed: u64) -> Plan {
     let mut random = Random::new(seed + 1);
     let platforms: Vec<PlatformId> = PlatformId::all().collect();
     let platform = platforms[random.below(platforms.len() as u64) as usize];
     let mut plan = Plan::empty("Plan", platform);
-    for at in 0..1 + random.below(3) {
-        plan.hosts.push(host(&mut random, at));
+    for index in 0..1 + random.below(3) {
+        plan.hosts.push(random_host(&mut random, index));
     }
-    let hosts = names(&plan);
-    for at in 0..random.below(5) {
-        plan.vms.push(vm(&mut random, at, &hosts));
+    let hosts = host_names(&plan);
+    for index in 0..random.below(5) {
+        plan.vms.push(random_vm(&mut random, index, &hosts));
     }
-    policy(&mut random, &mut plan);
+    randomize_policy(&mut random, &mut plan);
     if random.chance(40) {
-        storage(&mut random, &mut plan);
+        randomize_storage(&mut random, &mut plan);
     }
     plan
 }
 
-fn host(random: &mut Random, at: u64) -> HostGroup {
+fn random_host(random: &mut Random, index: u64) -> HostGroup {
     let memory = Memory::from_gib(16 + 8 * random.below(7));
-    let mut host = HostGroup::new(&format!("H{at}x"), memory, 4 + random.below(13) as u32);
+    let mut host = HostGroup::new(&format!("H{index}x"), memory, 4 + random.below(13) as u32);
     host.count = match random.below(10) {
         0 => 0,
         1..=5 => 1,
-        more => more as u32 - 4,
+        draw => draw as u32 - 4,
     };
     if random.chance(50) {
         host.reserve = Some(Memory::ZERO);
@@ -51,26 +51,26 @@ fn host(random: &mut Random, at: u64) -> HostGroup {
 }
 
 /// The names of the plan's hosts.
-fn names(plan: &Plan) -> Vec<String> {
-    let of = |host: &HostGroup| {
+fn host_names(plan: &Plan) -> Vec<String> {
+    let member_names = |host: &HostGroup| {
         let (name, count) = (host.name.clone(), host.count);
         (0..count).map(move |member| headroom::model::member_name(&name, count, member))
     };
-    plan.hosts.iter().flat_map(of).collect()
+    plan.hosts.iter().flat_map(member_names).collect()
 }
 
-fn vm(random: &mut Random, at: u64, hosts: &[String]) -> VmGroup {
+fn random_vm(random: &mut Random, index: u64, hosts: &[String]) -> VmGroup {
     let name = if random.chance(8) {
         String::new()
     } else {
-        format!("V{at}n")
+        format!("V{index}n")
     };
     let memory = Memory::from_mib(512 + 512 * random.below(50));
     let mut vm = VmGroup::new(&name, memory, 1 + random.below(4) as u32);
     vm.count = match random.below(8) {
         0 => 0,
         1..=3 => 1,
-        more => more as u32 - 2,
+        draw => draw as u32 - 2,
     };
     if random.chance(10) {
         vm.memory = VmMemory::Dynamic {
@@ -80,20 +80,20 @@ fn vm(random: &mut Random, at: u64, hosts: &[String]) -> VmGroup {
             assigned: random.chance(50).then_some(memory),
         };
     }
-    let some_host = |random: &mut Random| match hosts.len() {
+    let pick_host = |random: &mut Random| match hosts.len() {
         0 => "Hx".to_owned(),
-        all => hosts[random.below(all as u64) as usize].clone(),
+        count => hosts[random.below(count as u64) as usize].clone(),
     };
     vm.current_hosts = match random.below(4) {
         0 => Vec::new(),
-        1 => vec![some_host(random)],
-        _ => (0..vm.count).map(|_| some_host(random)).collect(),
+        1 => vec![pick_host(random)],
+        _ => (0..vm.count).map(|_| pick_host(random)).collect(),
     };
     if random.chance(15) {
-        vm.possible_owners = vec![some_host(random), some_host(random)];
+        vm.possible_owners = vec![pick_host(random), pick_host(random)];
     }
     if random.chance(15) {
-        vm.preferred_owners = vec![some_host(random)];
+        vm.preferred_owners = vec![pick_host(random)];
     }
     vm.anti_affinity = random.chance(25).then(|| format!("G{}", random.below(2)));
     if vm.anti_affinity.as_deref() == Some("G1") {
@@ -116,7 +116,7 @@ fn vm(random: &mut Random, at: u64, hosts: &[String]) -> VmGroup {
     vm
 }
 
-fn policy(random: &mut Random, plan: &mut Plan) {
+fn randomize_policy(random: &mut Random, plan: &mut Plan) {
     let policy = &mut plan.policy;
     policy.tolerate = Some(random.below(4) as u32).filter(|_| random.chance(90));
     policy.anti_affinity_is_hard = random.chance(50).then(|| random.chance(70));
@@ -143,23 +143,23 @@ fn policy(random: &mut Random, plan: &mut Plan) {
     policy.witness = random.chance(30).then_some(Witness::None);
 }
 
-/// Up to three pools of any kind, and disks in them.
-fn storage(random: &mut Random, plan: &mut Plan) {
-    fn any<T: Choice>(random: &mut Random) -> Option<T> {
-        let which = random.below(T::ALL.len() as u64) as usize;
-        random.chance(70).then_some(T::ALL[which])
+/// Configures up to three pools of random kinds, and gives VMs disks in them.
+fn randomize_storage(random: &mut Random, plan: &mut Plan) {
+    fn maybe_pick<T: Choice>(random: &mut Random) -> Option<T> {
+        let index = random.below(T::ALL.len() as u64) as usize;
+        random.chance(70).then_some(T::ALL[index])
     }
     let drive = DiskSpace::from_gigabytes(960);
-    plan.storage.kind = any(random);
-    plan.storage.protection = any(random);
+    plan.storage.kind = maybe_pick(random);
+    plan.storage.protection = maybe_pick(random);
     plan.storage.drives = random.chance(60).then_some(4);
     plan.storage.drive_size = random.chance(60).then_some(drive);
     plan.storage.name = random.chance(30).then(|| "SSD".to_owned());
     for name in ["Archive", "SAN"].iter().take(random.below(3) as usize) {
         plan.pools.push(Pool {
             name: (*name).to_owned(),
-            kind: any(random),
-            protection: any(random),
+            kind: maybe_pick(random),
+            protection: maybe_pick(random),
             drives: random.chance(40).then_some(6),
             drive_size: random.chance(40).then_some(drive),
             usable: random.chance(40).then_some(drive),
@@ -178,20 +178,21 @@ fn storage(random: &mut Random, plan: &mut Plan) {
     }
 }
 
-/// What is wrong with a line of sentences or cells, if something is.
-pub fn wrong_in(line: &str) -> Option<&'static str> {
-    // A row of a table is read cell by cell; in Markdown names are escaped.
+/// Describes the first punctuation or grammar defect in a line of text or a table row.
+pub fn find_defect(line: &str) -> Option<&'static str> {
+    // Remove Markdown escapes, and check table rows cell by cell.
     let line = line.trim().replace('\\', "");
     let cells: Vec<&str> = line.split(" | ").collect();
-    cells.iter().find_map(|cell| wrong_in_cell(cell))
+    cells.iter().find_map(|cell| find_cell_defect(cell))
 }
 
-fn wrong_in_cell(cell: &str) -> Option<&'static str> {
-    let cell = cell.trim_matches(|letter: char| letter == '|' || letter.is_whitespace());
-    let number = |what: &str| {
-        cell.match_indices(what).any(|(at, _)| {
-            let before = cell[..at].chars().next_back();
-            before.is_none_or(|letter| !letter.is_ascii_digit() && !",.-".contains(letter))
+fn find_cell_defect(cell: &str) -> Option<&'static str> {
+    let cell = cell.trim_matches(|character: char| character == '|' || character.is_whitespace());
+    // Ignore matches inside a longer number, such as "1 VMs" in "21 VMs".
+    let contains_phrase = |phrase: &str| {
+        cell.match_indices(phrase).any(|(offset, _)| {
+            let before = cell[..offset].chars().next_back();
+            before.is_none_or(|character| !character.is_ascii_digit() && !",.-".contains(character))
         })
     };
     if cell.starts_with([',', ';', '.', ':'])
@@ -204,10 +205,10 @@ fn wrong_in_cell(cell: &str) -> Option<&'static str> {
     if cell.contains("  ") {
         return Some("doubled spaces");
     }
-    if small_letter_begins(cell) {
+    if has_lowercase_sentence(cell) {
         return Some("a sentence begins with a small letter");
     }
-    for (what, wrong) in [
+    for (phrase, defect) in [
         ("0 VMs (", "nothing is left over"),
         ("any 0 ", "any of nothing"),
         ("Any 0 ", "any of nothing"),
@@ -225,21 +226,21 @@ fn wrong_in_cell(cell: &str) -> Option<&'static str> {
         ("1 host are", "one is no plural"),
         ("1 other hosts", "one is no plural"),
     ] {
-        if number(what) {
-            return Some(wrong);
+        if contains_phrase(phrase) {
+            return Some(defect);
         }
     }
     None
 }
 
-/// Whether a small letter follows a full stop that ends a sentence.
-fn small_letter_begins(text: &str) -> bool {
-    text.match_indices(". ").any(|(at, _)| {
-        let next = text[at + 2..].chars().next();
-        let last_word = text[..at].rsplit(' ').next().unwrap_or_default();
+/// Whether a lowercase letter follows a period that ends a sentence.
+fn has_lowercase_sentence(text: &str) -> bool {
+    text.match_indices(". ").any(|(offset, _)| {
+        let next = text[offset + 2..].chars().next();
+        let last_word = text[..offset].rsplit(' ').next().unwrap_or_default();
         let is_word = last_word.chars().count() > 1;
         let mut products = ["vSphere ", "vSAN "].into_iter();
-        let is_product = products.any(|name| text[at + 2..].starts_with(name));
+        let is_product = products.any(|name| text[offset + 2..].starts_with(name));
         is_word && !is_product && next.is_some_and(char::is_lowercase)
     })
 }

@@ -1,8 +1,8 @@
-//! The tables of an answer.
+//! Extracts the tables from a report section.
 
 use headroom::report::blocks::{Block, Table, TextSection};
 
-/// Every table in the order in which it is shown, those of details too.
+/// All tables in display order, including those nested in details.
 pub fn tables(text: &TextSection) -> Vec<&Table> {
     let mut tables = Vec::new();
     collect(&text.blocks, &mut tables);

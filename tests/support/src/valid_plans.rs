@@ -20,15 +20,17 @@ use crate::oracle::Random;
 
 /// A plan without errors, with at most 7 hosts and 15 VMs.
 pub fn valid_plan(seed: u64) -> Plan {
-    let mut draw = Draw(Random::new(seed));
-    let mut plans = (0..1_000).map(|_| draw.plan());
+    let mut generator = Generator(Random::new(seed));
+    let mut plans = (0..1_000).map(|_| generator.plan());
     let valid = plans.find(|plan| validate::check(plan).cluster.is_some());
     valid.expect("some plan is valid")
 }
 
-struct Draw(Random);
+/// Generates random plans, which may have errors. In its methods, `has_domains` means that hosts
+/// have fault domains and sites.
+struct Generator(Random);
 
-const UNITS: [FailureUnit; 3] = [
+const SCOPES: [FailureUnit; 3] = [
     FailureUnit::Host,
     FailureUnit::FaultDomain,
     FailureUnit::Site,
@@ -46,74 +48,75 @@ fn percent(percent: u32) -> Percent {
     Percent::new(percent.into())
 }
 
-impl Draw {
+impl Generator {
     fn pick<T: Clone>(&mut self, values: &[T]) -> T {
         values[self.0.below(values.len() as u64) as usize].clone()
     }
 
-    /// One of the values, in this percentage of the draws.
-    fn some<T: Clone>(&mut self, percent: u64, values: &[T]) -> Option<T> {
+    /// One of `values` with a probability of `percent`, and otherwise `None`.
+    fn maybe<T: Clone>(&mut self, percent: u64, values: &[T]) -> Option<T> {
         self.0.chance(percent).then(|| self.pick(values))
     }
 
-    fn number(&mut self, values: &[u32]) -> Option<u32> {
-        self.some(15, values)
+    fn maybe_number(&mut self, values: &[u32]) -> Option<u32> {
+        self.maybe(15, values)
     }
 
-    fn flag(&mut self) -> Option<bool> {
-        self.some(15, &[true, false])
+    fn maybe_flag(&mut self) -> Option<bool> {
+        self.maybe(15, &[true, false])
     }
 
-    fn speed(&mut self) -> Option<BitRate> {
-        self.some(15, &[10, 25].map(BitRate::from_gigabits))
+    fn maybe_speed(&mut self) -> Option<BitRate> {
+        self.maybe(15, &[10, 25].map(BitRate::from_gigabits))
     }
 
-    fn rate(&mut self) -> Option<ByteRate> {
-        self.some(15, &[100, 800].map(ByteRate::from_megabytes))
+    fn maybe_rate(&mut self) -> Option<ByteRate> {
+        self.maybe(15, &[100, 800].map(ByteRate::from_megabytes))
     }
 
-    fn time(&mut self) -> Option<Duration> {
-        self.some(10, &[4, 300].map(Duration::from_millis))
+    fn maybe_duration(&mut self) -> Option<Duration> {
+        self.maybe(10, &[4, 300].map(Duration::from_millis))
     }
 
-    /// About half of the names, in this percentage of the draws.
+    /// A random subset of about 60% of `names` with a probability of `percent`, and otherwise
+    /// empty.
     fn subset(&mut self, percent: u64, names: &[String]) -> Vec<String> {
         let is_used = self.0.chance(percent);
         let names = names.iter().filter(|_| is_used && self.0.chance(60));
         names.cloned().collect()
     }
 
-    fn place(&mut self, has_places: bool) -> Option<WitnessPlace> {
+    fn maybe_location(&mut self, has_domains: bool) -> Option<WitnessPlace> {
         let site = WitnessPlace::FaultDomain("site0".to_owned());
-        self.some(
-            if has_places { 50 } else { 0 },
+        self.maybe(
+            if has_domains { 50 } else { 0 },
             &[WitnessPlace::Elsewhere, site],
         )
     }
 
-    fn unit(&mut self, has_places: bool) -> Option<FailureUnit> {
-        self.some(if has_places { 30 } else { 0 }, &UNITS)
+    fn maybe_scope(&mut self, has_domains: bool) -> Option<FailureUnit> {
+        self.maybe(if has_domains { 30 } else { 0 }, &SCOPES)
     }
 
     fn plan(&mut self) -> Plan {
-        let usual = [PlatformId::Proxmox, PlatformId::KvmPacemaker];
-        let all: Vec<PlatformId> = PlatformId::all().chain(usual.repeat(4)).collect();
-        let (platform, has_places) = (self.pick(&all), self.0.chance(30));
-        let hosts = (0..self.pick(&[2, 3, 3, 4, 4, 5])).map(|at| self.host(at, has_places));
+        let favored = [PlatformId::Proxmox, PlatformId::KvmPacemaker];
+        let platforms: Vec<PlatformId> = PlatformId::all().chain(favored.repeat(4)).collect();
+        let (platform, has_domains) = (self.pick(&platforms), self.0.chance(30));
+        let hosts = (0..self.pick(&[2, 3, 3, 4, 4, 5])).map(|index| self.host(index, has_domains));
         let mut plan = Plan {
             name: "Generated".to_owned(),
             platform,
             hosts: hosts.collect(),
             vms: Vec::new(),
-            policy: self.policy(platform, has_places),
+            policy: self.policy(platform, has_domains),
             network: self.network(),
-            storage: self.storage(platform, has_places),
+            storage: self.storage(platform, has_domains),
             pools: Vec::new(),
             services: Vec::new(),
             operations: self.operations(),
             probe: self.probe(),
             second_probe: self.probe(),
-            growth_per_month: self.some(30, &[5, 20].map(percent)),
+            growth_per_month: self.maybe(30, &[5, 20].map(percent)),
             readiness: Readiness {
                 met: self.subset(15, &["H1".to_owned()]),
                 missing: self.subset(15, &["P3".to_owned()]),
@@ -121,7 +124,7 @@ impl Draw {
             },
             costs: self.costs(),
             rules: (0..self.pick(&[0, 0, 1, 2]))
-                .map(|at| self.rule(at, has_places))
+                .map(|index| self.rule(index, has_domains))
                 .collect(),
             pacemaker: None,
             platform_version: None,
@@ -130,14 +133,14 @@ impl Draw {
                 .map(|_| self.note())
                 .collect(),
         };
-        let hosts = (0..plan.host_count() as u32).filter_map(|at| plan.host_name(at));
+        let hosts = (0..plan.host_count() as u32).filter_map(|index| plan.host_name(index));
         let hosts: Vec<String> = hosts.collect();
         if self.0.chance(12) {
-            plan.pools.push(self.pool(&plan, &hosts, has_places));
+            plan.pools.push(self.pool(&plan, &hosts, has_domains));
         }
-        let placed = self.pick(&[0, 70, 100, 100, 100, 100]);
-        for at in 0..self.pick(&[2, 3, 4, 5]) {
-            let vm = self.vm(&plan, at, &hosts, placed);
+        let placed_percent = self.pick(&[0, 70, 100, 100, 100, 100]);
+        for index in 0..self.pick(&[2, 3, 4, 5]) {
+            let vm = self.vm(&plan, index, &hosts, placed_percent);
             plan.vms.push(vm);
         }
         let rules = plan.rules.clone().into_iter();
@@ -150,74 +153,78 @@ impl Draw {
         plan
     }
 
-    fn host(&mut self, at: u8, has_places: bool) -> HostGroup {
+    fn host(&mut self, index: u8, has_domains: bool) -> HostGroup {
         let states = [HostState::Maintenance, HostState::Offline];
         HostGroup {
-            name: format!("host-{}1", char::from(b'a' + at)),
-            count: if at == 0 { self.pick(&[1, 1, 2, 3]) } else { 1 },
+            name: format!("host-{}1", char::from(b'a' + index)),
+            count: if index == 0 {
+                self.pick(&[1, 1, 2, 3])
+            } else {
+                1
+            },
             memory: gib(self.pick(&[96, 128, 128, 192])),
             cores: self.pick(&[4, 16, 16, 32]),
-            threads: self.number(&[32, 64]),
+            threads: self.maybe_number(&[32, 64]),
             clock: Megahertz::new(self.pick(&[2_000, 2_500])),
-            reserve: self.number(&[0, 8]).map(gib),
-            fault_domain: has_places.then(|| format!("rack{}", at % 4)),
-            site: has_places.then(|| format!("site{}", at % 2)),
-            state: self.some(6, &states).unwrap_or_default(),
-            drives: self.some(5, &[2, 4]),
-            drive_size: self.some(5, &[gigabytes(2_000)]),
-            price: self.some(25, &[8_000, 12_000]),
-            gpu_parts: self.number(&[2, 4]),
+            reserve: self.maybe_number(&[0, 8]).map(gib),
+            fault_domain: has_domains.then(|| format!("rack{}", index % 4)),
+            site: has_domains.then(|| format!("site{}", index % 2)),
+            state: self.maybe(6, &states).unwrap_or_default(),
+            drives: self.maybe(5, &[2, 4]),
+            drive_size: self.maybe(5, &[gigabytes(2_000)]),
+            price: self.maybe(25, &[8_000, 12_000]),
+            gpu_parts: self.maybe_number(&[2, 4]),
             processor: self
-                .number(&[0, 1])
-                .map(|at| ["AMD EPYC 7302", "Intel Xeon Gold 6230"][at as usize].to_owned()),
-            votes: self.some(3, &[1, 2]),
+                .maybe_number(&[0, 1])
+                .map(|index| ["AMD EPYC 7302", "Intel Xeon Gold 6230"][index as usize].to_owned()),
+            votes: self.maybe(3, &[1, 2]),
         }
     }
 
-    /// `placed` is the percentage of VM groups that have a current host.
-    fn vm(&mut self, plan: &Plan, at: u8, hosts: &[String], placed: u64) -> VmGroup {
+    /// `placed_percent` is the probability that the group has current hosts.
+    fn vm(&mut self, plan: &Plan, index: u8, hosts: &[String], placed_percent: u64) -> VmGroup {
         let (count, size) = (self.pick(&[1, 1, 2, 3]), self.pick(&[4, 8, 16, 32, 48, 72]));
-        let has_places = !plan.sites().is_empty();
+        let has_domains = !plan.sites().is_empty();
         let dynamic = VmMemory::Dynamic {
             startup: gib(size / 2),
             minimum: gib(1),
             maximum: gib(size),
-            assigned: self.some(50, &[gib(size * 3 / 4)]),
+            assigned: self.maybe(50, &[gib(size * 3 / 4)]),
         };
-        let is_placed = self.0.chance(placed);
+        let is_placed = self.0.chance(placed_percent);
         let rules: Vec<String> = plan.rules.iter().map(|rule| rule.name.clone()).collect();
-        let disk = self.some(25, &[100, 400]);
+        let disk = self.maybe(25, &[100, 400]);
         let pools = plan.pools.iter().map(|pool| Disk {
             pool: pool.name.clone(),
             size: gigabytes(200),
-            used: self.some(50, &[gigabytes(80)]),
+            used: self.maybe(50, &[gigabytes(80)]),
         });
         let disks = pools.collect();
         let priorities = [Priority::High, Priority::Low, Priority::NoAutoStart];
         let has_ids = self.0.chance(30);
         VmGroup {
-            name: format!("vm-{}1", char::from(b'a' + at)),
+            name: format!("vm-{}1", char::from(b'a' + index)),
             count,
             memory: self
-                .some(12, &[dynamic])
+                .maybe(12, &[dynamic])
                 .unwrap_or(VmMemory::Static(gib(size))),
-            memory_in_use: self.some(25, &[gib(size / 2)]),
+            memory_in_use: self.maybe(25, &[gib(size / 2)]),
             vcpus: self.pick(&[1, 2, 2, 4, 8]),
-            cpu_reservation: Megahertz::new(self.some(8, &[1_000]).unwrap_or(0)),
-            memory_reservation: gib(self.some(8, &[2]).unwrap_or(0)),
+            cpu_reservation: Megahertz::new(self.maybe(8, &[1_000]).unwrap_or(0)),
+            memory_reservation: gib(self.maybe(8, &[2]).unwrap_or(0)),
             highly_available: !self.0.chance(5),
-            power: self.some(6, &[Power::Stopped]).unwrap_or_default(),
-            priority: self.some(25, &priorities).unwrap_or_default(),
+            power: self.maybe(6, &[Power::Stopped]).unwrap_or_default(),
+            priority: self.maybe(25, &priorities).unwrap_or_default(),
             current_hosts: (0..count)
                 .filter(|_| is_placed)
                 .map(|_| self.pick(hosts))
                 .collect(),
             possible_owners: self.subset(8, hosts),
             preferred_owners: self.subset(8, hosts),
-            anti_affinity: self.some(12, &["apart".to_owned()]),
-            anti_affinity_by: self.unit(has_places).unwrap_or_default(),
-            affinity: self.some(5, &["together".to_owned()]),
-            affinity_by: self.unit(has_places).unwrap_or_default(),
+            anti_affinity: self.maybe(12, &["apart".to_owned()]),
+            anti_affinity_by: self.maybe_scope(has_domains).unwrap_or_default(),
+            affinity: self.maybe(5, &["together".to_owned()]),
+            affinity_by: self.maybe_scope(has_domains).unwrap_or_default(),
             host_bound: is_placed && self.0.chance(4),
             restarts_to_move: self.0.chance(8),
             migration_timeout_seconds: None,
@@ -225,36 +232,36 @@ impl Draw {
             cpu_load: None,
             workload: Workload {
                 profile: self.pick(&[WorkloadProfile::General, WorkloadProfile::DatabaseWrite]),
-                dirty_rate: self.rate(),
-                working_set: self.number(&[1]).map(gib),
-                pattern: self.some(15, &[WritePattern::Random, WritePattern::Skewed]),
-                boot_seconds: self.number(&[30, 120]),
+                dirty_rate: self.maybe_rate(),
+                working_set: self.maybe_number(&[1]).map(gib),
+                pattern: self.maybe(15, &[WritePattern::Random, WritePattern::Skewed]),
+                boot_seconds: self.maybe_number(&[30, 120]),
             },
             disk: disk.map(gigabytes),
-            disk_used: disk.and_then(|disk| self.some(50, &[gigabytes(disk / 2)])),
+            disk_used: disk.and_then(|disk| self.maybe(50, &[gigabytes(disk / 2)])),
             disks,
-            disk_write_rate: self.rate(),
+            disk_write_rate: self.maybe_rate(),
             local_disks: self.0.chance(4),
             copies_on: match plan.storage.kind {
                 Some(StorageKind::Replicated) => self.subset(70, hosts),
                 _ => Vec::new(),
             },
-            gpu_parts: self.some(2, &[1]).unwrap_or(0),
-            contact: self.some(10, &["Operations".to_owned()]),
+            gpu_parts: self.maybe(2, &[1]).unwrap_or(0),
+            contact: self.maybe(10, &["Operations".to_owned()]),
             rules: self.subset(50, &rules),
             ids: (0..count)
                 .filter(|_| has_ids)
-                .map(|member| format!("vm:{}", 900 - 10 * u32::from(at) - member))
+                .map(|member| format!("vm:{}", 900 - 10 * u32::from(index) - member))
                 .collect(),
         }
     }
 
-    fn rule(&mut self, at: u32, has_places: bool) -> PlacementRule {
+    fn rule(&mut self, index: u32, has_domains: bool) -> PlacementRule {
         PlacementRule {
-            name: format!("rule{at}"),
-            kind: self.some(30, &[RuleKind::Affinity]).unwrap_or_default(),
-            hard: self.some(70, &[true, false]),
-            by: self.unit(has_places).unwrap_or_default(),
+            name: format!("rule{index}"),
+            kind: self.maybe(30, &[RuleKind::Affinity]).unwrap_or_default(),
+            hard: self.maybe(70, &[true, false]),
+            by: self.maybe_scope(has_domains).unwrap_or_default(),
         }
     }
 
@@ -273,12 +280,12 @@ impl Draw {
                 CheckKind::Storage,
             ]),
             result: self.pick(&results),
-            code: self.some(50, &[3418]),
-            text: self.some(70, &["The export is incomplete.".to_owned()]),
+            code: self.maybe(50, &[3418]),
+            text: self.maybe(70, &["The export is incomplete.".to_owned()]),
         }
     }
 
-    fn policy(&mut self, platform: PlatformId, has_places: bool) -> FailoverPolicy {
+    fn policy(&mut self, platform: PlatformId, has_domains: bool) -> FailoverPolicy {
         let schedulers: &[Scheduler] = match platform {
             PlatformId::Proxmox => &[
                 Scheduler::ProxmoxBasic,
@@ -301,24 +308,24 @@ impl Draw {
             Witness::QuorumDevice,
         ];
         FailoverPolicy {
-            tolerate: self.some(40, &[0, 1, 1, 1, 2]),
-            vcpus_per_core: self.some(20, &[2, 4].map(CpuRatio::new)),
-            memory_reserve: self.number(&[5]).map(percent),
-            memory_overcommit: self.number(&[100, 120]).map(percent),
-            dynamic_memory: self.some(15, &counts),
-            vm_overhead: self.some(20, &[VmOverhead::Formula, VmOverhead::Fixed(Memory::ZERO)]),
-            count_stopped: self.flag(),
-            anti_affinity_is_hard: self.flag(),
-            vms_per_host: self.number(&[5, 20]),
-            failure_order: self.some(15, &[FailureOrder::OneAfterAnother]),
-            after_failure: self.some(15, &[AfterFailure::Rearrange]),
-            failure_unit: self.unit(has_places),
-            shed: self.some(10, &[Shed::Low, Shed::LowAndMedium]),
-            search_budget: self.some(
+            tolerate: self.maybe(40, &[0, 1, 1, 1, 2]),
+            vcpus_per_core: self.maybe(20, &[2, 4].map(CpuRatio::new)),
+            memory_reserve: self.maybe_number(&[5]).map(percent),
+            memory_overcommit: self.maybe_number(&[100, 120]).map(percent),
+            dynamic_memory: self.maybe(15, &counts),
+            vm_overhead: self.maybe(20, &[VmOverhead::Formula, VmOverhead::Fixed(Memory::ZERO)]),
+            count_stopped: self.maybe_flag(),
+            anti_affinity_is_hard: self.maybe_flag(),
+            vms_per_host: self.maybe_number(&[5, 20]),
+            failure_order: self.maybe(15, &[FailureOrder::OneAfterAnother]),
+            after_failure: self.maybe(15, &[AfterFailure::Rearrange]),
+            failure_unit: self.maybe_scope(has_domains),
+            shed: self.maybe(10, &[Shed::Low, Shed::LowAndMedium]),
+            search_budget: self.maybe(
                 30,
                 &[SearchBudget::Short, SearchBudget::Usual, SearchBudget::Long],
             ),
-            quorum: self.some(
+            quorum: self.maybe(
                 10,
                 &[
                     QuorumRule::NotNeeded,
@@ -326,13 +333,13 @@ impl Draw {
                     QuorumRule::Dynamic,
                 ],
             ),
-            witness: self.some(20, &witnesses),
-            witness_place: self.place(has_places),
-            target: self.number(&[80]).map(percent),
-            processor_compatibility: self.flag(),
-            ha_enabled: self.some(25, &[true, true, false]),
-            scheduler: self.some(if schedulers.len() > 1 { 60 } else { 10 }, schedulers),
-            memory_basis: self.some(15, &[MemoryBasis::Configured, MemoryBasis::Consumed]),
+            witness: self.maybe(20, &witnesses),
+            witness_place: self.maybe_location(has_domains),
+            target: self.maybe_number(&[80]).map(percent),
+            processor_compatibility: self.maybe_flag(),
+            ha_enabled: self.maybe(25, &[true, true, false]),
+            scheduler: self.maybe(if schedulers.len() > 1 { 60 } else { 10 }, schedulers),
+            memory_basis: self.maybe(15, &[MemoryBasis::Configured, MemoryBasis::Consumed]),
             manager: None,
             cpu_load: None,
             cpu_load_vcpus: None,
@@ -341,55 +348,59 @@ impl Draw {
             cpu_target: None,
             reserved_cores: None,
             vcpu_target: None,
-            two_node: self.some(8, &[true, false]),
+            two_node: self.maybe(8, &[true, false]),
         }
     }
 
-    fn storage(&mut self, platform: PlatformId, has_places: bool) -> SharedStorage {
+    fn storage(&mut self, platform: PlatformId, has_domains: bool) -> SharedStorage {
         let mut kinds = StorageKind::ALL.to_vec();
         kinds.retain(|kind| platform.facts().has_storage(*kind));
-        let kind = self.some(40, &kinds);
-        let on_hosts = if kind.is_some_and(StorageKind::is_on_hosts) {
+        let kind = self.maybe(40, &kinds);
+        // The probability of drive settings, which apply only to storage on the hosts.
+        let drive_percent = if kind.is_some_and(StorageKind::is_on_hosts) {
             50
         } else {
             0
         };
-        let drives = self.some(on_hosts, &[2, 4]);
+        let drives = self.maybe(drive_percent, &[2, 4]);
         SharedStorage {
-            name: self.some(10, &["main".to_owned()]),
-            write: self.rate(),
-            read: self.rate(),
-            drive_letter_per_vm: self.some(5, &[true, false]),
+            name: self.maybe(10, &["main".to_owned()]),
+            write: self.maybe_rate(),
+            read: self.maybe_rate(),
+            drive_letter_per_vm: self.maybe(5, &[true, false]),
             kind,
-            protection: self.some(on_hosts, &[Protection::TwoCopies, Protection::ThreeCopies]),
+            protection: self.maybe(
+                drive_percent,
+                &[Protection::TwoCopies, Protection::ThreeCopies],
+            ),
             drives,
             drive_size: drives.map(|_| gigabytes(2_000)),
-            raw: self.some(on_hosts / 3, &[gigabytes(8_000)]),
-            cache: self.some(on_hosts / 3, &[gigabytes(400)]),
-            usable: self.some(10, &[1_000, 9_000].map(gigabytes)),
-            fill: self.number(&[80]).map(percent),
-            apart: self.unit(has_places),
-            place: self.place(has_places),
-            written: self.rate(),
-            replication_seconds: self.number(&[900]),
+            raw: self.maybe(drive_percent / 3, &[gigabytes(8_000)]),
+            cache: self.maybe(drive_percent / 3, &[gigabytes(400)]),
+            usable: self.maybe(10, &[1_000, 9_000].map(gigabytes)),
+            fill: self.maybe_number(&[80]).map(percent),
+            apart: self.maybe_scope(has_domains),
+            place: self.maybe_location(has_domains),
+            written: self.maybe_rate(),
+            replication_seconds: self.maybe_number(&[900]),
             data_reduction: None,
             count_provisioned: None,
         }
     }
 
-    fn pool(&mut self, plan: &Plan, hosts: &[String], has_places: bool) -> Pool {
-        let is_own = plan.storage_kinds().any(StorageKind::is_on_hosts);
+    fn pool(&mut self, plan: &Plan, hosts: &[String], has_domains: bool) -> Pool {
+        let is_on_hosts = plan.storage_kinds().any(StorageKind::is_on_hosts);
         Pool {
             name: "second".to_owned(),
-            kind: (!is_own).then_some(StorageKind::External),
-            protection: is_own.then_some(Protection::TwoCopies),
-            drives: is_own.then_some(2),
-            drive_size: is_own.then_some(gigabytes(2_000)),
+            kind: (!is_on_hosts).then_some(StorageKind::External),
+            protection: is_on_hosts.then_some(Protection::TwoCopies),
+            drives: is_on_hosts.then_some(2),
+            drive_size: is_on_hosts.then_some(gigabytes(2_000)),
             hosts: self.subset(30, hosts),
-            usable: (!is_own).then_some(gigabytes(5_000)),
-            fill: self.some(50, &[percent(85)]),
-            apart: self.unit(has_places),
-            place: self.place(has_places),
+            usable: (!is_on_hosts).then_some(gigabytes(5_000)),
+            fill: self.maybe(50, &[percent(85)]),
+            apart: self.maybe_scope(has_domains),
+            place: self.maybe_location(has_domains),
         }
     }
 
@@ -397,100 +408,100 @@ impl Draw {
         Service {
             name: "Shop".to_owned(),
             vms: plan.vms.iter().take(2).map(|vm| vm.name.clone()).collect(),
-            needed: self.some(50, &[1, 2]),
-            takeover: self.some(90, Takeover::ALL),
-            elsewhere: self.number(&[1]),
-            shared_disk: self.some(25, SharedDisk::ALL),
-            is_monitored: self.flag(),
-            replica_seconds: self.number(&[300]),
-            outage_hour: self.number(&[500]),
-            changed_gigabytes: self.number(&[10]),
-            physical: self.number(&[0, 1]),
-            has_witness: self.flag(),
-            keeps_data: self.flag(),
-            knows_clusters: self.flag(),
+            needed: self.maybe(50, &[1, 2]),
+            takeover: self.maybe(90, Takeover::ALL),
+            elsewhere: self.maybe_number(&[1]),
+            shared_disk: self.maybe(25, SharedDisk::ALL),
+            is_monitored: self.maybe_flag(),
+            replica_seconds: self.maybe_number(&[300]),
+            outage_hour: self.maybe_number(&[500]),
+            changed_gigabytes: self.maybe_number(&[10]),
+            physical: self.maybe_number(&[0, 1]),
+            has_witness: self.maybe_flag(),
+            keeps_data: self.maybe_flag(),
+            knows_clusters: self.maybe_flag(),
         }
     }
 
     fn network(&mut self) -> MigrationNetwork {
         let ports = (0..self.pick(&[0, 0, 0, 1])).map(|_| Ports {
-            roles: self.some(50, PortRole::ALL).into_iter().collect(),
+            roles: self.maybe(50, PortRole::ALL).into_iter().collect(),
             count: self.pick(&[2, 4]),
-            speed: self.speed(),
-            team: self.some(50, Team::ALL),
+            speed: self.maybe_speed(),
+            team: self.maybe(50, Team::ALL),
             has_rdma: self.0.chance(30),
             has_sr_iov: self.0.chance(30),
         });
         MigrationNetwork {
             ports: ports.collect(),
-            link_speed: self.speed(),
-            links: self.number(&[1, 2]),
-            mtu: self.number(&[1_500, 9_000]),
-            share: self.number(&[50]).map(percent),
-            concurrent: self.number(&[1, 2]),
-            vm_ports: self.number(&[2]),
-            vlan: self.flag(),
-            transport: self.some(10, Transport::ALL),
-            streams: self.number(&[1, 4]),
-            stream_limit: self.speed(),
-            bandwidth_cap: self.rate(),
-            compression_ratio: self.number(&[50]).map(percent),
-            compression_speed: self.rate(),
-            delta_ratio: self.number(&[50]).map(percent),
-            method: self.some(10, MigrationMethod::ALL),
-            downtime_limit: self.time(),
-            slows_guest: self.flag(),
-            setup: self.time(),
-            resume: self.time(),
-            changeover: self.time(),
-            guest_tick: self.time(),
-            empty_page: self.number(&[9]),
-            site_round_trip: self.time(),
-            site_speed: self.speed(),
+            link_speed: self.maybe_speed(),
+            links: self.maybe_number(&[1, 2]),
+            mtu: self.maybe_number(&[1_500, 9_000]),
+            share: self.maybe_number(&[50]).map(percent),
+            concurrent: self.maybe_number(&[1, 2]),
+            vm_ports: self.maybe_number(&[2]),
+            vlan: self.maybe_flag(),
+            transport: self.maybe(10, Transport::ALL),
+            streams: self.maybe_number(&[1, 4]),
+            stream_limit: self.maybe_speed(),
+            bandwidth_cap: self.maybe_rate(),
+            compression_ratio: self.maybe_number(&[50]).map(percent),
+            compression_speed: self.maybe_rate(),
+            delta_ratio: self.maybe_number(&[50]).map(percent),
+            method: self.maybe(10, MigrationMethod::ALL),
+            downtime_limit: self.maybe_duration(),
+            slows_guest: self.maybe_flag(),
+            setup: self.maybe_duration(),
+            resume: self.maybe_duration(),
+            changeover: self.maybe_duration(),
+            guest_tick: self.maybe_duration(),
+            empty_page: self.maybe_number(&[9]),
+            site_round_trip: self.maybe_duration(),
+            site_speed: self.maybe_speed(),
         }
     }
 
     fn operations(&mut self) -> Operations {
         Operations {
-            patches_per_year: self.number(&[4, 12]),
-            patch_minutes: self.number(&[20]),
-            hosts_at_once: self.number(&[1, 2]),
-            host_mtbf_hours: self.number(&[40_000]),
-            repair_hours: self.number(&[24]),
-            starts_at_once: self.number(&[4]),
-            boot_storage_share: self.number(&[50]).map(percent),
-            boot_read: self.number(&[1]).map(gib),
-            storage_read: self.rate(),
-            cross_subnet: self.flag(),
-            application_seconds: self.number(&[60]),
-            resiliency: self.some(10, Resiliency::ALL),
-            resiliency_seconds: self.number(&[120]),
-            guest_patches_per_year: self.number(&[12]),
-            guest_patch_minutes: self.number(&[5]),
-            guest_mtbf_hours: self.number(&[9_000]),
-            load_balancer_seconds: self.number(&[10]),
-            detection_seconds: self.number(&[20]),
+            patches_per_year: self.maybe_number(&[4, 12]),
+            patch_minutes: self.maybe_number(&[20]),
+            hosts_at_once: self.maybe_number(&[1, 2]),
+            host_mtbf_hours: self.maybe_number(&[40_000]),
+            repair_hours: self.maybe_number(&[24]),
+            starts_at_once: self.maybe_number(&[4]),
+            boot_storage_share: self.maybe_number(&[50]).map(percent),
+            boot_read: self.maybe_number(&[1]).map(gib),
+            storage_read: self.maybe_rate(),
+            cross_subnet: self.maybe_flag(),
+            application_seconds: self.maybe_number(&[60]),
+            resiliency: self.maybe(10, Resiliency::ALL),
+            resiliency_seconds: self.maybe_number(&[120]),
+            guest_patches_per_year: self.maybe_number(&[12]),
+            guest_patch_minutes: self.maybe_number(&[5]),
+            guest_mtbf_hours: self.maybe_number(&[9_000]),
+            load_balancer_seconds: self.maybe_number(&[10]),
+            detection_seconds: self.maybe_number(&[20]),
             window_minutes: None,
         }
     }
 
     fn costs(&mut self) -> Costs {
         Costs {
-            currency: self.some(15, &["EUR".to_owned()]),
-            outage_hour: self.number(&[1_000]),
-            years_of_use: self.number(&[5]),
-            processors: self.number(&[1, 2]),
-            core_year: self.number(&[100]),
-            standard: self.number(&[1_000]),
-            datacenter: self.number(&[6_000]),
-            windows_vms: self.number(&[1]),
-            host_watts: self.number(&[300]),
-            megawatt_hour: self.number(&[200]),
+            currency: self.maybe(15, &["EUR".to_owned()]),
+            outage_hour: self.maybe_number(&[1_000]),
+            years_of_use: self.maybe_number(&[5]),
+            processors: self.maybe_number(&[1, 2]),
+            core_year: self.maybe_number(&[100]),
+            standard: self.maybe_number(&[1_000]),
+            datacenter: self.maybe_number(&[6_000]),
+            windows_vms: self.maybe_number(&[1]),
+            host_watts: self.maybe_number(&[300]),
+            megawatt_hour: self.maybe_number(&[200]),
         }
     }
 
     fn probe(&mut self) -> Option<ProbeVm> {
-        let memory = self.some(30, &[16, 32].map(gib))?;
+        let memory = self.maybe(30, &[16, 32].map(gib))?;
         Some(ProbeVm { memory, vcpus: 2 })
     }
 }

@@ -77,8 +77,11 @@ impl Drop for Snapshot {
 /// Adds `text` to the snapshot.
 #[track_caller]
 pub fn record(text: &str) {
-    let is_started =
-        RECORDED.with_borrow_mut(|all| all.as_mut().map(|all| all.push(text.to_owned())));
+    let is_started = RECORDED.with_borrow_mut(|messages| {
+        messages
+            .as_mut()
+            .map(|messages| messages.push(text.to_owned()))
+    });
     is_started.expect("the test must start with `wording::snapshot!()`");
 }
 
@@ -95,8 +98,10 @@ pub fn mentions(text: &str, values: &[&str]) -> bool {
         left.ends_with(char::is_alphanumeric) && right.starts_with(char::is_alphanumeric)
     };
     values.iter().all(|value| {
-        let mut found = text.match_indices(value);
-        found.any(|(at, _)| !joins(&text[..at], value) && !joins(value, &text[at + value.len()..]))
+        let mut occurrences = text.match_indices(value);
+        occurrences.any(|(start, _)| {
+            !joins(&text[..start], value) && !joins(value, &text[start + value.len()..])
+        })
     })
 }
 
@@ -118,14 +123,14 @@ pub fn check_line(text: &str, values: &[&str]) {
 /// Asserts that the cause of a problem with this code mentions the values, and records each that does.
 #[track_caller]
 pub fn check_problem(problems: &[Problem], code: u16, values: &[&str]) {
-    let found: Vec<String> = problems
+    let matching: Vec<String> = problems
         .iter()
         .filter(|problem| problem.code.0 == code && mentions(&problem.cause, values))
         .map(|problem| format!("{}: {}", problem.code, problem.cause))
         .collect();
     assert!(
-        !found.is_empty(),
+        !matching.is_empty(),
         "no E{code} with {values:?}: {problems:#?}"
     );
-    record(&found.join("\n"));
+    record(&matching.join("\n"));
 }

@@ -1,20 +1,22 @@
-//! Writes workbooks for the tests, honest ones and others.
+//! Builds valid and malformed workbooks for the tests.
 
 #![allow(clippy::unwrap_used)] // A test may fail loudly.
 #![allow(dead_code)] // Each test file uses its own part.
 
 use std::io::{Cursor, Write};
 
-use headroom::format::import::{Content, File, Gathered, Opened, Options, Sheet, gather, open};
+use headroom::format::import::{
+    Content, DecodedInput, File, Opened, Options, Sheet, decode_files, open,
+};
 use headroom_workbook::read;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
-/// A part of a workbook: its name and what is in it.
+/// An archive entry of a workbook, as `(path, content)`.
 pub type Part = (String, Vec<u8>);
 
-/// The parts of a workbook with these sheets; cells that are numbers are written as such.
-pub fn parts(sheets: &[(&str, &[&[&str]])]) -> Vec<Part> {
+/// Builds the parts of a workbook from `(sheet name, rows)` pairs.
+pub fn workbook_parts(sheets: &[(&str, &[&[&str]])]) -> Vec<Part> {
     let mut parts = vec![part(
         "[Content_Types].xml",
         "<Types xmlns=\"http://schemas.openxmlformats.org/package/2006/content-types\"/>",
@@ -23,9 +25,10 @@ pub fn parts(sheets: &[(&str, &[&[&str]])]) -> Vec<Part> {
         "_rels/.rels",
         "<Relationships xmlns=\"http://schemas.openxmlformats.org/package/2006/relationships\"><Relationship Id=\"rId1\" Type=\"http://schemas.openxmlformats.org/officeDocument/2006/relationships/officeDocument\" Target=\"xl/workbook.xml\"/></Relationships>",
     ));
-    let (mut list, mut relations) = (String::new(), String::new());
+    let (mut sheet_elements, mut relations) = (String::new(), String::new());
     for (number, (name, rows)) in (1..).zip(sheets) {
-        list += &format!("<sheet name=\"{name}\" sheetId=\"{number}\" r:id=\"rId{number}\"/>");
+        sheet_elements +=
+            &format!("<sheet name=\"{name}\" sheetId=\"{number}\" r:id=\"rId{number}\"/>");
         relations += &format!(
             "<Relationship Id=\"rId{number}\" Type=\"http://schemas.openxmlformats.org/officeDocument/2006/relationships/worksheet\" Target=\"worksheets/sheet{number}.xml\"/>"
         );
@@ -37,7 +40,7 @@ pub fn parts(sheets: &[(&str, &[&[&str]])]) -> Vec<Part> {
         parts.push(part(&format!("xl/worksheets/sheet{number}.xml"), &sheet));
     }
     let workbook = format!(
-        "<workbook xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\" xmlns:r=\"http://schemas.openxmlformats.org/officeDocument/2006/relationships\"><sheets>{list}</sheets></workbook>"
+        "<workbook xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\" xmlns:r=\"http://schemas.openxmlformats.org/officeDocument/2006/relationships\"><sheets>{sheet_elements}</sheets></workbook>"
     );
     parts.push(part("xl/workbook.xml", &workbook));
     let relations = format!(
@@ -47,28 +50,30 @@ pub fn parts(sheets: &[(&str, &[&[&str]])]) -> Vec<Part> {
     parts
 }
 
-/// A sheet around its rows.
+/// Wraps `<row>` elements in a worksheet document.
 pub fn worksheet(rows: &str) -> String {
     format!(
         "<worksheet xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\"><sheetData>{rows}</sheetData></worksheet>"
     )
 }
 
-/// Texts that cells share.
-pub fn shared(claim: &str, texts: &str) -> Part {
+/// The shared strings part, with these `<si>` items and a declared count that need not match.
+pub fn shared_strings(unique_count: &str, items: &str) -> Part {
     part(
         "xl/sharedStrings.xml",
         &format!(
-            "<sst xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\" uniqueCount=\"{claim}\">{texts}</sst>"
+            "<sst xmlns=\"http://schemas.openxmlformats.org/spreadsheetml/2006/main\" uniqueCount=\"{unique_count}\">{items}</sst>"
         ),
     )
 }
 
-/// A part.
+/// Creates a part with text content.
 pub fn part(name: &str, text: &str) -> Part {
     (name.to_owned(), text.as_bytes().to_vec())
 }
 
+/// A `<row>` element. Numbers become numeric cells, text that starts with `<` is raw XML, and other
+/// text becomes an inline string.
 fn row(line: usize, cells: &[&str]) -> String {
     let cells: String = cells
         .iter()
@@ -81,8 +86,8 @@ fn row(line: usize, cells: &[&str]) -> String {
     format!("<row r=\"{line}\">{cells}</row>")
 }
 
-/// The parts in one archive.
-pub fn pack(parts: &[Part]) -> Vec<u8> {
+/// Writes the parts to a zip archive.
+pub fn zip_parts(parts: &[Part]) -> Vec<u8> {
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, content) in parts {
         archive
@@ -95,7 +100,7 @@ pub fn pack(parts: &[Part]) -> Vec<u8> {
 
 /// A workbook with these sheets.
 pub fn workbook(sheets: &[(&str, &[&[&str]])]) -> Vec<u8> {
-    pack(&parts(sheets))
+    zip_parts(&workbook_parts(sheets))
 }
 
 /// Sheets as RVTools writes them.
@@ -153,20 +158,20 @@ pub const V_DISK: &[&[&str]] = &[
     &["web", "Hard disk 1", "100"],
 ];
 
-/// What becomes of a workbook.
-pub fn opened(bytes: &[u8]) -> Opened {
+/// Reads a workbook and imports it with the default options.
+pub fn import_workbook(bytes: &[u8]) -> Opened {
     let file = File {
         name: "a.xlsx".to_owned(),
         content: Content::Sheets(read(bytes).unwrap()),
     };
-    let Ok(Gathered::Sources(sources)) = gather(vec![file]) else {
+    let Ok(DecodedInput::Sources(sources)) = decode_files(vec![file]) else {
         unreachable!("sheets are tables")
     };
     open(&sources, &Options::default(), None).unwrap()
 }
 
-/// The rows of a sheet, cells apart.
-pub fn texts(sheet: &Sheet) -> Vec<String> {
+/// Each row of a sheet, with its cells joined by `|`.
+pub fn row_texts(sheet: &Sheet) -> Vec<String> {
     sheet
         .rows()
         .map(|row| row.cells().collect::<Vec<_>>().join("|"))

@@ -2,189 +2,192 @@
 //!
 //! | Module | Role |
 //! |---|---|
-//! | [`opening`] | Reads what an address names |
-//! | [`answering`] | Schedules the assessment of each plan |
-//! | [`judging`] | Assesses the clusters of an export |
-//! | [`proposing`] | Assesses the proposal and keeps it in the URL |
-//! | [`keep`] | Saves plans and fleets |
-//! | [`location`] | Writes the address |
-//! | [`remarks`] | Saves and restores the remarks of an import |
-//! | [`navigation`], [`top`], [`notices`] | The sidebar and tabs, the top bar, and notifications |
+//! | [`opening`] | Loads the plan and the fleet that the URL refers to |
+//! | [`assessment`] | Schedules the assessment of each plan |
+//! | [`fleet_assessment`] | Assesses the clusters of an export |
+//! | [`proposal`] | Assesses the proposal and keeps it in the URL |
+//! | [`autosave`] | Saves plans and fleets |
+//! | [`location`] | Writes the URL |
+//! | [`import_warnings`] | Saves and restores the warnings of an import |
+//! | [`navigation`], [`top_bar`], [`notices`] | The sidebar and tabs, the top bar, and notifications |
 
-mod answering;
-mod judging;
-mod keep;
+mod assessment;
+mod autosave;
+mod fleet_assessment;
+mod import_warnings;
 mod location;
 mod navigation;
 mod notices;
 mod opening;
-mod proposing;
-mod remarks;
-mod top;
+mod proposal;
+mod top_bar;
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::browser::listen::{self, Gesture};
-use crate::browser::{address, page, worker};
+use crate::browser::listen::{self, WindowEvent};
+use crate::browser::{address, dom, worker};
 use crate::dialogs;
 use crate::dialogs::import::{Import, revision};
 use crate::kit::chart::patterns;
-use crate::kit::how::About;
+use crate::kit::explain::ShownPlan;
 use crate::page::{Opened, Page};
 use crate::plan::menu::open_files;
-use crate::state::{self, Action, Notice, Offer, Start};
+use crate::state::{self, Action, Notice, NoticeButton, StartupInputs};
 use crate::views::routes::shortcut;
 
-/// Reads what the page begins with, and then shows it in the place of what was drawn by the build.
+/// Loads the initial state, then replaces the prerendered HTML with the running app.
 pub fn start() {
-    opening::begin(|start| {
-        if let Some(root) = page::begin() {
+    opening::load_initial_state(|start| {
+        if let Some(root) = dom::activate_root() {
             let start = Rc::new(start);
             yew::Renderer::<App>::with_root_and_props(root, AppProps { start }).render();
-            worker::prepare();
+            worker::prestart();
         }
     });
 }
 
-/// What the page shows first.
+/// Properties of [`App`].
 #[derive(Properties)]
 pub struct AppProps {
-    /// What there was to be read.
-    pub start: Rc<Start>,
+    /// The initial state, loaded from the URL and browser storage.
+    pub start: Rc<StartupInputs>,
 }
 
 impl PartialEq for AppProps {
-    /// A page begins once.
+    /// Always equal, because the initial state is read only once.
     fn eq(&self, _: &AppProps) -> bool {
         true
     }
 }
 
-/// The page with a plan.
+/// The root component. It owns the model and the open dialog.
 #[component]
 pub fn App(props: &AppProps) -> Html {
     let model = use_reducer(|| state::start(&props.start));
     let dispatcher = model.dispatcher();
     let dispatch = use_callback((), move |action: Action, ()| dispatcher.dispatch(action));
-    let keeper = keep::use_keeping(&model, &dispatch);
-    answering::use_answers(&model, &dispatch);
-    proposing::use_proposal(&model, &dispatch);
-    judging::use_judging(&model, &dispatch);
-    remarks::use_stored_remarks(&model, &dispatch);
-    notices::use_passing(&model.notices, &dispatch);
+    let autosaver = autosave::use_autosave(&model, &dispatch);
+    assessment::use_answers(&model, &dispatch);
+    proposal::use_proposal(&model, &dispatch);
+    fleet_assessment::use_fleet_assessment(&model, &dispatch);
+    import_warnings::use_stored_warnings(&model, &dispatch);
+    notices::use_auto_dismiss(&model.notices, &dispatch);
     location::use_location(&model);
-    use_effect_with(model.route().key, |_| page::show_view());
+    use_effect_with(model.route().key, |_| dom::reset_scroll());
     let name = model.has_cluster().then(|| model.plan().name.clone());
     use_effect_with(name, |name| {
-        page::set_title(name.as_deref().unwrap_or_default())
+        dom::set_title(name.as_deref().unwrap_or_default())
     });
-    let opened = use_state(|| None::<Opened>);
+    let open_dialog = use_state(|| None::<Opened>);
     {
-        let (dispatch, opened) = (dispatch.clone(), opened.setter());
+        let (dispatch, open_dialog) = (dispatch.clone(), open_dialog.setter());
         use_effect_with((), move |()| {
-            // Somebody may have changed the address while the page was loading.
-            if address::has_moved() {
-                opening::follow_address(&keeper.model(), &dispatch);
+            // The user may have changed the URL while the app was loading.
+            if address::has_changed() {
+                opening::follow_address(&autosaver.model(), &dispatch);
             }
-            let listeners = listen::gestures(move |gesture| match gesture {
-                Gesture::Leaving => keeper.keep_now(),
-                Gesture::Address => opening::follow_address(&keeper.model(), &dispatch),
-                Gesture::Stored(id, change) => keeper.heard(id, change),
-                Gesture::Closing(event) => {
-                    if keeper.has_unsaved() {
+            let listeners = listen::window_events(move |event| match event {
+                WindowEvent::VisibilityChanged => autosaver.save_now(),
+                WindowEvent::HashChanged => opening::follow_address(&autosaver.model(), &dispatch),
+                WindowEvent::StorageChanged(id, change) => {
+                    autosaver.apply_storage_change(id, change)
+                }
+                WindowEvent::Closing(event) => {
+                    if autosaver.has_unsaved() {
                         event.prevent_default();
                     }
                 }
-                Gesture::Help => opened.set(Some(Opened::Keys)),
-                gesture => on_gesture(gesture, &dispatch),
+                WindowEvent::Help => open_dialog.set(Some(Opened::Keys)),
+                event => handle_event(event, &dispatch),
             });
             move || drop(listeners)
         });
     }
     let open = {
-        let opened = opened.setter();
-        use_callback((), move |dialog: Opened, ()| opened.set(Some(dialog)))
+        let open_dialog = open_dialog.setter();
+        use_callback((), move |dialog: Opened, ()| open_dialog.set(Some(dialog)))
     };
     let on_close = {
-        let opened = opened.setter();
-        Callback::from(move |()| opened.set(None))
+        let open_dialog = open_dialog.setter();
+        Callback::from(move |()| open_dialog.set(None))
     };
-    let shown = Page {
+    let context = Page {
         model: &model,
         dispatch: &dispatch,
         open: &open,
     };
     html! {
-        <ContextProvider<About> context={About(model.answered_plan().clone())}>
+        <ContextProvider<ShownPlan> context={ShownPlan(model.assessed_plan().clone())}>
             <div class="frame">
                 { patterns() }
-                { top::bar(shown) }
-                { navigation::sidebar(shown) }
-                <main id="answers" tabindex="-1">{ navigation::view(shown) }</main>
-                { notices::notices(shown) }
+                { top_bar::bar(context) }
+                { navigation::sidebar(context) }
+                <main id="answers" tabindex="-1">{ navigation::view(context) }</main>
+                { notices::notices(context) }
             </div>
-            // Elements of their own: what opens must not take the place of what is below it.
+            // Each dialog has a wrapper, so that opening it does not make Yew replace its siblings.
             <div>
-                if let Some((texts, what)) = &model.importing {
-                    <Import texts={texts.clone()} what={what.clone()} plan={model.plan().clone()}
-                        revision={revision(&model, texts)} fleet={model.clusters.as_ref().map(|fleet| fleet.what.clone())}
+                if let Some((texts, source_name)) = &model.importing {
+                    <Import sources={texts.clone()} source_name={source_name.clone()} plan={model.plan().clone()}
+                        revision={revision(&model, texts)} open_fleet_name={model.clusters.as_ref().map(|fleet| fleet.source_name.clone())}
                         dispatch={dispatch.clone()} />
                 }
             </div>
             <div>
-                if let Some(opened) = *opened {
-                    { dialogs::dialog(opened, shown, on_close) }
+                if let Some(dialog) = *open_dialog {
+                    { dialogs::dialog(dialog, context, on_close) }
                 }
             </div>
-        </ContextProvider<About>>
+        </ContextProvider<ShownPlan>>
     }
 }
 
-/// What a gesture means.
-fn on_gesture(gesture: Gesture, dispatch: &Callback<Action>) {
-    match gesture {
-        Gesture::Undo => dispatch.emit(Action::Undo),
-        Gesture::Redo => dispatch.emit(Action::Redo),
-        Gesture::Dropped(files) => open_files(&files, dispatch),
-        Gesture::Pasted(text) => match address::to_enter(&text) {
-            Some(fragment) => address::enter(fragment),
+/// Handles the events that need neither the autosaver nor the dialog state.
+fn handle_event(event: WindowEvent, dispatch: &Callback<Action>) {
+    match event {
+        WindowEvent::Undo => dispatch.emit(Action::Undo),
+        WindowEvent::Redo => dispatch.emit(Action::Redo),
+        WindowEvent::Dropped(files) => open_files(&files, dispatch),
+        WindowEvent::Pasted(text) => match address::navigable_fragment(&text) {
+            Some(fragment) => address::navigate(fragment),
             None => dispatch.emit(Action::open_text(&text, "the pasted text")),
         },
-        Gesture::Go(letter) => {
+        WindowEvent::ViewShortcut(letter) => {
             if let Some(key) = shortcut(letter) {
-                dispatch.emit(Action::Look(address::look().with_view(key)));
+                dispatch.emit(Action::Navigate(address::view_state().with_view(key)));
             }
         }
-        Gesture::NewVersion => {
+        WindowEvent::NewVersion => {
             let notice = Notice::note("A new version of Headroom is available.");
-            dispatch.emit(Action::Notify(notice.offering(Offer::NewVersion)));
+            dispatch.emit(Action::Notify(notice.with_button(NoticeButton::NewVersion)));
         }
-        Gesture::Address
-        | Gesture::Stored(..)
-        | Gesture::Leaving
-        | Gesture::Closing(_)
-        | Gesture::Help => {}
+        WindowEvent::HashChanged
+        | WindowEvent::StorageChanged(..)
+        | WindowEvent::VisibilityChanged
+        | WindowEvent::Closing(_)
+        | WindowEvent::Help => {}
     }
 }
 
-/// The page as it is drawn first for somebody without a plan: the build puts it into the document,
-/// so that the answers about the example are there before anything else has arrived, and the page can
-/// begin with them before it has a worker.
+/// Renders the HTML of a first visit, followed by the encoded example plan and its results.
+///
+/// The build embeds this in `index.html`. It is visible before any other file has loaded, and lets
+/// the app start without waiting for a worker.
 #[cfg(not(target_arch = "wasm32"))]
 pub fn first_view() -> String {
-    use crate::ask::{assess::Assess, at_once};
-    use crate::browser::drawn;
+    use crate::browser::prerendered;
+    use crate::requests::{assess::Assess, run_sync};
     let plan = state::example::plan();
     let example = plan.clone();
-    let report = move || at_once(Assess, &example);
-    let beside = drawn::element(&plan, &report());
-    let page = yew::ServerRenderer::<App>::with_props(move || {
-        let start = Rc::new(Start::of_example(Rc::new(report())));
+    let assess_example = move || run_sync(Assess, &example);
+    let embedded_data = prerendered::data_element(&plan, &assess_example());
+    let renderer = yew::ServerRenderer::<App>::with_props(move || {
+        let start = Rc::new(StartupInputs::for_example(Rc::new(assess_example())));
         AppProps { start }
     });
-    futures::executor::block_on(page.hydratable(false).render()) + &beside
+    futures::executor::block_on(renderer.hydratable(false).render()) + &embedded_data
 }
 
 #[cfg(test)]

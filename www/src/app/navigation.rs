@@ -3,14 +3,14 @@
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
-use crate::browser::page::follow_arrows;
-use crate::kit::{Icon, stop};
+use crate::browser::dom::on_arrow_key;
+use crate::kit::{Icon, roving_tabindex};
 use crate::page::Page;
-use crate::views::routes::{Entry, Route, Section};
+use crate::views::routes::{Route, Section, SidebarEntry};
 use crate::views::{problems, proposal_banner};
 
-/// The entries of a first visit, by the key of their view.
-const TASKS: [(&str, Entry); 4] = [
+/// The sidebar entries shown while no cluster is open, each with the key of its view.
+const TASKS: [(&str, SidebarEntry); 4] = [
     ("start", ("Start", "", Icon::Home)),
     ("new", ("Check", "Can I lose a host?", Icon::Shield)),
     (
@@ -23,11 +23,11 @@ const TASKS: [(&str, Entry); 4] = [
 /// The sidebar.
 pub fn sidebar(page: Page<'_>) -> Html {
     let current = page.model.route();
-    let of_section = |section: Section| {
+    let section_link = |section: Section| {
         let key = section.routes().next().map_or("", |route| route.key);
         link(page, key, current.section == section, section.entry())
     };
-    let task = |(key, entry)| link(page, key, current.key == key, entry);
+    let task_link = |(key, entry)| link(page, key, current.key == key, entry);
     let has_cluster = page.model.has_cluster();
     html! {
         <aside class="side" aria-label="Headroom">
@@ -39,13 +39,13 @@ pub fn sidebar(page: Page<'_>) -> Html {
             </p>
             <nav aria-label="Sections">
                 if page.model.clusters.is_some() {
-                    <div class="fleet-entry">{ of_section(Section::Fleet) }</div>
+                    <div class="fleet-entry">{ section_link(Section::Fleet) }</div>
                 }
                 if has_cluster {
-                    <p class="group">{ super::top::cluster_name(page.model) }</p>
-                    { for Section::OF_CLUSTER.map(of_section) }
+                    <p class="group">{ super::top_bar::cluster_name(page.model) }</p>
+                    { for Section::CLUSTER_SECTIONS.map(section_link) }
                 } else {
-                    { for TASKS.map(task) }
+                    { for TASKS.map(task_link) }
                 }
             </nav>
             <p class="foot">{ Icon::Lock.html() }<small>{ "Runs in your browser." }<br />{ "Nothing is uploaded." }</small></p>
@@ -53,17 +53,17 @@ pub fn sidebar(page: Page<'_>) -> Html {
     }
 }
 
-fn link(page: Page<'_>, key: &'static str, is_current: bool, entry: Entry) -> Html {
-    let (name, question, icon) = entry;
+fn link(page: Page<'_>, key: &'static str, is_current: bool, entry: SidebarEntry) -> Html {
+    let (name, request, icon) = entry;
     html! {
         <a href={page.href(key)} aria-current={is_current.then_some("page")} onclick={page.on_link(key)}>
             { icon.html() }
-            <span><span>{ name }</span>if !question.is_empty() { <small>{ question }</small> }</span>
+            <span><span>{ name }</span>if !request.is_empty() { <small>{ request }</small> }</span>
         </a>
     }
 }
 
-/// A row of links that is one stop of the Tab key. Arrow keys move within it.
+/// The tabs of the current section. They form one tab stop, and arrow keys move between them.
 fn tabs(page: Page<'_>, current: &Route) -> Html {
     if current.section.routes().count() < 2 {
         return Html::default();
@@ -71,26 +71,26 @@ fn tabs(page: Page<'_>, current: &Route) -> Html {
     let tab = |route: &Route| {
         let (key, name, is_current) = (route.key, route.title, route.key == current.key);
         html! {
-            <a href={page.href(key)} aria-current={is_current.then_some("page")} tabindex={stop(is_current)}
+            <a href={page.href(key)} aria-current={is_current.then_some("page")} tabindex={roving_tabindex(is_current)}
                 onclick={page.on_link(key)}>{ name }</a>
         }
     };
     html! {
-        <nav class="tabs" aria-label="Tabs" data-arrows="true" onkeydown={|event: KeyboardEvent| follow_arrows(&event)}>
+        <nav class="tabs" aria-label="Tabs" data-arrows="true" onkeydown={|event: KeyboardEvent| on_arrow_key(&event)}>
             { for current.section.routes().map(tab) }
         </nav>
     }
 }
 
 fn heading(page: Page<'_>, current: &'static Route) -> Html {
-    let Some((title, line)) = current.heading else {
+    let Some((title, subtitle)) = current.heading else {
         return Html::default();
     };
     let has_tabs = page.model.has_cluster() && current.section != Section::Start;
     html! {
         <div class="view-heading">
             <h1>{ title }</h1>
-            <p class="soft">{ line }</p>
+            <p class="soft">{ subtitle }</p>
             if has_tabs {
                 { tabs(page, current) }
             }
@@ -102,7 +102,7 @@ fn heading(page: Page<'_>, current: &'static Route) -> Html {
 pub fn view(page: Page<'_>) -> Html {
     let route = page.model.route();
     let class = classes!("view", format!("is-{}", route.key.replace('/', "-")));
-    let listed = |is_shown: bool| is_shown.then(|| problems(page, route.key));
+    let problems_if = |is_shown: bool| is_shown.then(|| problems(page, route.key));
     // Problems follow a form, so that nothing moves while the user types. The overview places its own.
     let is_form = route.section == Section::Inventory;
     let has_problems = route.needs_cluster && route.section != Section::Overview;
@@ -113,9 +113,9 @@ pub fn view(page: Page<'_>) -> Html {
             <div class="proposal-slot">{ proposal_banner(page) }</div>
             <div>{ heading(page, route) }</div>
             <div><div key={route.key} {class} id="view">
-                { listed(has_problems && !is_form).unwrap_or_default() }
-                { crate::views::draw(route, page) }
-                { listed(is_form).unwrap_or_default() }
+                { problems_if(has_problems && !is_form).unwrap_or_default() }
+                { crate::views::render(route, page) }
+                { problems_if(is_form).unwrap_or_default() }
             </div></div>
         </>
     }

@@ -6,35 +6,35 @@ use gloo_timers::callback::Timeout;
 use headroom::base::Status;
 use yew::prelude::*;
 
-use crate::browser::page::take_new_version;
+use crate::browser::dom::activate_new_version;
 use crate::dialogs::unsaved::download_unsaved;
 use crate::kit::{Icon, icon, sends};
 use crate::page::{Opened, Page};
-use crate::state::{Action, AddressWarning, Notice, Offer, Origin, Tone, example};
+use crate::state::{Action, AddressWarning, Notice, NoticeButton, Origin, Tone, example};
 
 /// How long a confirmation stays, in milliseconds. One with a button to act on stays longer.
-fn duration(notice: &Notice) -> u32 {
-    match notice.offer {
-        None | Some(Offer::StartAfresh) => 5_000,
+fn duration_ms(notice: &Notice) -> u32 {
+    match notice.button {
+        None | Some(NoticeButton::OpenExample) => 5_000,
         Some(_) => 12_000,
     }
 }
 
-/// Dismisses a confirmation after its time.
+/// Dismisses the newest notice after a timeout, if it is transient.
 #[hook]
-pub fn use_passing(notices: &[Notice], dispatch: &Callback<Action>) {
+pub fn use_auto_dismiss(notices: &[Notice], dispatch: &Callback<Action>) {
     let dispatch = dispatch.clone();
-    let shown = (notices.len(), notices.last().cloned());
-    use_effect_with(shown, move |(number, shown)| {
-        let passing = shown.as_ref().filter(|notice| notice.is_passing());
-        let dismiss = Action::Dismiss(number.saturating_sub(1));
-        let timer =
-            passing.map(|notice| Timeout::new(duration(notice), move || dispatch.emit(dismiss)));
+    let deps = (notices.len(), notices.last().cloned());
+    use_effect_with(deps, move |(count, newest)| {
+        let transient = newest.as_ref().filter(|notice| notice.is_transient());
+        let dismiss = Action::DismissNotice(count.saturating_sub(1));
+        let timer = transient
+            .map(|notice| Timeout::new(duration_ms(notice), move || dispatch.emit(dismiss)));
         move || drop(timer)
     });
 }
 
-/// The newest message, at the bottom.
+/// Renders the shared-plan banner and the newest notice at the bottom of the window.
 pub fn notices(page: Page<'_>) -> Html {
     let model = page.model;
     html! {
@@ -43,15 +43,16 @@ pub fn notices(page: Page<'_>) -> Html {
                 { shared_banner(page) }
             }
             <div class="toasts" role="status">
-                { for model.notices.iter().enumerate().next_back().map(|(at, notice)| one(page, at, notice)) }
+                { for model.notices.iter().enumerate().next_back().map(|(index, notice)| toast(page, index, notice)) }
             </div>
         </div>
     }
 }
 
-fn one(page: Page<'_>, at: usize, notice: &Notice) -> Html {
+/// Renders one notice. Its `index` is also the number of older notices waiting behind it.
+fn toast(page: Page<'_>, index: usize, notice: &Notice) -> Html {
     let tone = (notice.tone == Tone::Failure).then_some("is-wrong");
-    let waiting = match at {
+    let waiting = match index {
         1 => "1 more message is waiting.".to_owned(),
         more => format!("{more} more messages are waiting."),
     };
@@ -61,52 +62,52 @@ fn one(page: Page<'_>, at: usize, notice: &Notice) -> Html {
             <div class="notice-text">
                 <p>{ &notice.text }</p>
                 { for notice.details.iter().map(|text| html! { <p class="soft">{ text }</p> }) }
-                if at > 0 {
+                if index > 0 {
                     <p class="caption">{ waiting }</p>
                 }
             </div>
-            if let Some(offer) = notice.offer {
-                <button type="button" onclick={on_offer(page, offer, at)}>{ words(offer) }</button>
+            if let Some(offer) = notice.button {
+                <button type="button" onclick={on_offer(page, offer, index)}>{ offer_label(offer) }</button>
             }
-            <button type="button" class="quiet" onclick={sends(page.dispatch, Action::Dismiss(at))}
+            <button type="button" class="quiet" onclick={sends(page.dispatch, Action::DismissNotice(index))}
                 aria-label="Dismiss this message">{ "✕" }</button>
         </div>
     }
 }
 
-fn words(offer: Offer) -> &'static str {
+fn offer_label(offer: NoticeButton) -> &'static str {
     match offer {
-        Offer::StartAfresh => "Start over",
-        Offer::Undo => "Undo",
-        Offer::Versions => "Saved plans",
-        Offer::Download => "Download",
-        Offer::NewVersion => "Reload",
+        NoticeButton::OpenExample => "Start over",
+        NoticeButton::Undo => "Undo",
+        NoticeButton::Versions => "Saved plans",
+        NoticeButton::Download => "Download",
+        NoticeButton::NewVersion => "Reload",
     }
 }
 
-fn on_offer(page: Page<'_>, offer: Offer, at: usize) -> Callback<MouseEvent> {
+fn on_offer(page: Page<'_>, offer: NoticeButton, index: usize) -> Callback<MouseEvent> {
     let dispatch = page.dispatch.clone();
     match offer {
-        Offer::Versions => sends(page.open, Opened::Versions),
-        Offer::Download => Callback::from(move |_| download_unsaved(&dispatch)),
-        Offer::NewVersion => Callback::from(|_| take_new_version()),
-        Offer::Undo => Callback::from(move |_| {
-            dispatch.emit(Action::Dismiss(at));
+        NoticeButton::Versions => sends(page.open, Opened::Versions),
+        NoticeButton::Download => Callback::from(move |_| download_unsaved(&dispatch)),
+        NoticeButton::NewVersion => Callback::from(|_| activate_new_version()),
+        NoticeButton::Undo => Callback::from(move |_| {
+            dispatch.emit(Action::DismissNotice(index));
             dispatch.emit(Action::Undo);
         }),
-        Offer::StartAfresh => Callback::from(move |_| {
-            dispatch.emit(Action::Dismiss(at));
+        NoticeButton::OpenExample => Callback::from(move |_| {
+            dispatch.emit(Action::DismissNotice(index));
             let notice = Notice::note("Opened the example. Undo restores your plan.");
             let plan = Rc::new(example::plan());
-            dispatch.emit(Action::Open(plan, notice.offering(Offer::Undo)));
+            dispatch.emit(Action::Open(plan, notice.with_button(NoticeButton::Undo)));
         }),
     }
 }
 
-/// The banner for an address that does not contain what its sender saw.
+/// The banner for a URL that does not contain the plan or fleet that its sender had open.
 pub fn address_warning(page: Page<'_>) -> Html {
     let model = page.model;
-    let Some(warning) = &model.warning else {
+    let Some(warning) = &model.address_warning else {
         return Html::default();
     };
     let no_cluster = "The address contains no cluster.";
@@ -138,11 +139,11 @@ pub fn address_warning(page: Page<'_>) -> Html {
 
 /// The banner of a plan that was opened from a link.
 fn shared_banner(page: Page<'_>) -> Html {
-    let own = page.model.own_plan();
+    let own_plan = page.model.own_plan();
     // The example does not count as a plan of the user.
-    let has_own = own.is_some_and(|own| **own != example::plan());
-    let (text, back) = match own {
-        Some(_) if has_own => ("Your own plan is unchanged", "Back to my plan"),
+    let has_own_plan = own_plan.is_some_and(|own_plan| **own_plan != example::plan());
+    let (text, back_label) = match own_plan {
+        Some(_) if has_own_plan => ("Your own plan is unchanged", "Back to my plan"),
         Some(_) => ("It is not saved in this browser", "Show the example"),
         None => (
             "Your own plan could not be read and is unchanged",
@@ -158,10 +159,10 @@ fn shared_banner(page: Page<'_>) -> Html {
             <button type="button" onclick={sends(page.dispatch, Action::KeepCopy)}>
                 { "Save a copy" }
             </button>
-            if has_own {
-                <button type="button" onclick={page.go("compare")}>{ "Compare with my plan" }</button>
+            if has_own_plan {
+                <button type="button" onclick={page.go_to("compare")}>{ "Compare with my plan" }</button>
             }
-            <button type="button" onclick={sends(page.dispatch, Action::BackToMine)}>{ back }</button>
+            <button type="button" onclick={sends(page.dispatch, Action::CloseShared)}>{ back_label }</button>
         </section>
     }
 }

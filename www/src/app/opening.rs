@@ -1,86 +1,93 @@
-//! Reads the plan and the fleet that an address names. Workers parse the texts.
+//! Loads the plan and the fleet that the URL refers to.
+//!
+//! Loading is a chain of callbacks, because a worker parses each text. It reads the saved fleet,
+//! the saved plan and the link payload, in that order, and ends with a list of actions to dispatch.
 
 use std::rc::Rc;
 
 use headroom::format::link::inventory;
 use yew::Callback;
 
-use crate::ask::assess::Assess;
-use crate::ask::fleet_file::{LINK_PREFIX, ReadFleetLink};
-use crate::ask::texts::{Open, Resume};
-use crate::browser::address::{self, Address, Mark};
-use crate::browser::storage::{self, InTab, library};
-use crate::browser::{drawn, worker};
-use crate::state::open::Refusal;
+use crate::browser::address::{self, Address, HistoryState};
+use crate::browser::storage::{self, SessionItem, with_library};
+use crate::browser::{prerendered, worker};
+use crate::requests::assess::Assess;
+use crate::requests::fleet_file::{LINK_PREFIX, ReadFleetLink};
+use crate::requests::plan_io::{OpenPlan, ResumePlan};
+use crate::state::open::OpenError;
 use crate::state::place::{Id, Place, cluster_id};
-use crate::state::{self, Action, Clusters, Model, Notice, Offer, ProposalAction, Start, Visit};
+use crate::state::{
+    self, Action, FleetState, Model, Notice, NoticeButton, ProposalAction, StartupInputs, Visit,
+};
 
-/// An address whose content is being read.
-struct Opening {
+/// The state of loading one URL, passed from step to step.
+struct Loader {
     address: Address,
     visit: Visit,
-    /// The actions before the visit.
-    before: Vec<Action>,
-    /// The actions after it.
-    after: Vec<Action>,
-    /// The link that is still to be read.
+    /// The actions to dispatch before [`Action::Visit`].
+    actions_before: Vec<Action>,
+    /// The actions to dispatch after it.
+    actions_after: Vec<Action>,
+    /// The link payload that has yet to be decoded.
     link: Option<String>,
     /// Whether the plan is in memory already.
     has_plan: bool,
     /// Whether the app has no state yet.
-    is_first: bool,
-    done: Box<dyn FnOnce(Vec<Action>)>,
+    is_startup: bool,
+    on_done: Box<dyn FnOnce(Vec<Action>)>,
 }
 
-/// Reads and assesses what the app opens with.
-pub fn begin(then: impl FnOnce(Start) + 'static) {
-    open(
+/// Loads and assesses the initial plan. The example reuses its prerendered results.
+pub fn load_initial_state(on_done: impl FnOnce(StartupInputs) + 'static) {
+    load_address(
         None,
         Box::new(move |actions| {
-            let inputs = storage::in_tab(InTab::Inputs).unwrap_or_default();
-            let mut start = Start {
+            let inputs = storage::read_session(SessionItem::Inputs).unwrap_or_default();
+            let mut start = StartupInputs {
                 seed: storage::random(),
                 inputs: Rc::new(serde_json::from_str(&inputs).unwrap_or_default()),
                 actions,
-                ..Start::of_example(Rc::default())
+                ..StartupInputs::for_example(Rc::default())
             };
             let plan = state::start(&start).plan().clone();
             if Rc::ptr_eq(&plan, &start.plan)
-                && let Some((example, report)) = drawn::answered_example()
+                && let Some((example, report)) = prerendered::example_with_report()
             {
                 (start.plan, start.report) = (Rc::new(example), Rc::new(report));
-                return then(start);
+                return on_done(start);
             }
-            worker::ask(Assess, Some(&plan.clone()), move |report| {
+            worker::send(Assess, Some(&plan.clone()), move |report| {
                 let report = Rc::new(report.unwrap_or_default());
-                start.actions.push(Action::Answered(plan, report));
-                then(start);
+                start.actions.push(Action::Assessed(plan, report));
+                on_done(start);
             });
         }),
     );
 }
 
-/// Opens the address after the user has changed it.
+/// Loads the current URL after the user has changed it.
 pub fn follow_address(model: &Model, dispatch: &Callback<Action>) {
     let dispatch = dispatch.clone();
-    let done = move |actions: Vec<Action>| actions.into_iter().for_each(|one| dispatch.emit(one));
-    open(Some(model), Box::new(done));
+    let on_done =
+        move |actions: Vec<Action>| actions.into_iter().for_each(|action| dispatch.emit(action));
+    load_address(Some(model), Box::new(on_done));
 }
 
 /// A saved fleet, or `None` if this browser does not have it.
-type ReadFleet = Option<Result<Clusters, Refusal>>;
+type LoadedFleet = Option<Result<FleetState, OpenError>>;
 
 /// Reads a saved fleet with its edits.
-pub fn read_fleet(id: Id, then: Box<dyn FnOnce(ReadFleet)>) {
-    let Some(request) = library(|library| library.open_fleet(&id)) else {
-        return then(None);
+pub fn read_fleet(id: Id, on_done: Box<dyn FnOnce(LoadedFleet)>) {
+    let Some(request) = with_library(|library| library.open_fleet(&id)) else {
+        return on_done(None);
     };
-    worker::ask(request, None, move |read| {
-        then(Some(answered(read).map(|read| {
-            let mut fleet = Clusters::new(read.export, &read.source, None);
-            (fleet.id, fleet.loaded) = (id.clone(), fleet.entries.len());
-            fleet.report = library(|library| library.report(&id)).unwrap_or(fleet.report);
-            for (index, plan) in read.edits {
+    worker::send(request, None, move |response| {
+        on_done(Some(flatten_response(response).map(|saved| {
+            let mut fleet = FleetState::new(saved.export, &saved.source, None);
+            (fleet.id, fleet.loaded_count) = (id.clone(), fleet.entries.len());
+            fleet.report_settings =
+                with_library(|library| library.report_inputs(&id)).unwrap_or(fleet.report_settings);
+            for (index, plan) in saved.edits {
                 fleet.update(&cluster_id(&id, index), &plan.0);
             }
             fleet
@@ -88,154 +95,176 @@ pub fn read_fleet(id: Id, then: Box<dyn FnOnce(ReadFleet)>) {
     });
 }
 
-fn answered<T>(answer: Option<Result<T, Refusal>>) -> Result<T, Refusal> {
-    answer.unwrap_or_else(|| Err(Refusal::unanswered()))
+/// Treats a missing response, which means that the worker failed, as an error.
+fn flatten_response<T>(response: Option<Result<T, OpenError>>) -> Result<T, OpenError> {
+    response.unwrap_or_else(|| Err(OpenError::worker_failed()))
 }
 
-fn open(model: Option<&Model>, done: Box<dyn FnOnce(Vec<Action>)>) {
-    let (address, mark) = (Address::present(), Mark::present());
+/// Determines what the current URL refers to, and starts loading it. `model` is `None` at startup.
+fn load_address(model: Option<&Model>, on_done: Box<dyn FnOnce(Vec<Action>)>) {
+    let (address, history_state) = (Address::current(), HistoryState::current());
     let in_memory = |id: &Id| model.is_some_and(|model| model.find_plan(id).is_some());
-    // An earlier entry may have the example or an outdated link, but Back never undoes an edit.
-    let marked = mark.as_ref().and_then(|mark| mark.plan.clone());
-    let marked = marked.filter(|id| in_memory(id) || library(|library| library.has_plan(id)));
-    let mut link = address.plan.clone();
-    let linked = model.map(Model::document);
-    let linked = linked.filter(|open| link.is_some() && open.link.as_deref() == link.as_deref());
-    let known = marked.or_else(|| linked.map(|open| open.id.clone()));
-    link.take_if(|_| known.is_some());
+    // Prefer the plan ID in the history entry to the link. The URL of an earlier entry may have the
+    // example or an outdated link, and Back must never undo an edit.
+    let history_plan_id = history_state.as_ref().and_then(|entry| entry.plan.clone());
+    let history_plan_id =
+        history_plan_id.filter(|id| in_memory(id) || with_library(|library| library.has_plan(id)));
+    let mut link = address.payload.clone();
+    let linked_document = model.map(Model::document);
+    let linked_document = linked_document
+        .filter(|document| link.is_some() && document.link.as_deref() == link.as_deref());
+    let known_plan_id =
+        history_plan_id.or_else(|| linked_document.map(|document| document.id.clone()));
+    // A plan that is already known does not need its link decoded.
+    link.take_if(|_| known_plan_id.is_some());
     let mut place = address.place.clone();
-    place.plan = place.plan.or(known);
-    let is_external = model.is_none() || mark.is_none();
+    place.plan = place.plan.or(known_plan_id);
+    // A URL is external if it was typed, pasted or loaded, not written by the running app.
+    let is_external = model.is_none() || history_state.is_none();
     let lacks_plan = is_external && place.plan.is_none();
     let lacks_fleet = is_external && place.fleet_id().is_none();
-    let mut before = Vec::new();
-    if model.is_none() && place == Place::default() && !mark.is_some_and(|mark| mark.is_example) {
-        place = library(|library| library.last());
+    let mut actions_before = Vec::new();
+    // At startup, a URL without IDs resumes the last session.
+    if model.is_none()
+        && place == Place::default()
+        && !history_state.is_some_and(|entry| entry.is_example)
+    {
+        place = with_library(|library| library.last_opened());
         if place.plan.is_some() && link.is_none() {
             let notice = Notice::note("Restored your plan from this browser.");
-            before.push(Action::Notify(notice.offering(Offer::StartAfresh)));
+            actions_before.push(Action::Notify(
+                notice.with_button(NoticeButton::OpenExample),
+            ));
         }
     }
     let open_fleet = model.and_then(|model| Some(&model.clusters.as_ref()?.id));
-    let fleet = place.fleet_id().filter(|id| Some(id) != open_fleet);
-    let mut opening = Box::new(Opening {
+    let fleet_to_load = place.fleet_id().filter(|id| Some(id) != open_fleet);
+    let mut loader = Box::new(Loader {
         has_plan: place.plan.as_ref().is_some_and(in_memory),
         visit: Visit {
             place,
-            look: address.look.clone(),
+            view_state: address.view_state.clone(),
             lacks_plan,
             lacks_fleet,
             ..Visit::default()
         },
         address,
-        before,
-        after: Vec::new(),
+        actions_before,
+        actions_after: Vec::new(),
         link,
-        is_first: model.is_none(),
-        done,
+        is_startup: model.is_none(),
+        on_done,
     });
-    let Some(id) = fleet else {
-        return opening.read_plan();
+    let Some(id) = fleet_to_load else {
+        return loader.read_plan();
     };
     read_fleet(
         id,
-        Box::new(move |read| {
-            match read.transpose() {
-                Ok(fleet) => opening.visit.fleet = fleet,
-                Err(refusal) => opening.after.push(Action::Unreadable(refusal)),
+        Box::new(move |result| {
+            match result.transpose() {
+                Ok(fleet) => loader.visit.fleet = fleet,
+                Err(refusal) => loader.actions_after.push(Action::Unreadable(refusal)),
             }
-            opening.read_plan();
+            loader.read_plan();
         }),
     );
 }
 
-impl Opening {
+impl Loader {
+    /// Reads the saved plan unless it is in memory, then continues with the link.
     fn read_plan(mut self: Box<Self>) {
         let id = self.visit.place.plan.as_ref().filter(|_| !self.has_plan);
-        let Some(text) = id.and_then(|id| library(|library| library.open_plan(id))) else {
+        let Some(text) = id.and_then(|id| with_library(|library| library.open_plan(id))) else {
             return self.read_link();
         };
-        worker::ask(Resume(text), None, move |read| {
-            match answered(read) {
+        worker::send(ResumePlan(text), None, move |response| {
+            match flatten_response(response) {
                 Ok(plan) => self.visit.plan = Some(Rc::new(plan)),
                 Err(refusal) => {
                     self.visit.place.plan = self.address.place.plan.clone();
-                    self.after.push(Action::Unreadable(refusal));
+                    self.actions_after.push(Action::Unreadable(refusal));
                 }
             }
             self.read_link();
         });
     }
 
+    /// Decodes the link payload, if any, which contains an inventory, a fleet or a plan.
     fn read_link(mut self: Box<Self>) {
         let Some(text) = self.link.take() else {
             return self.finish(true);
         };
-        if inventory::is_one(&text) {
+        if inventory::is_inventory(&text) {
             let import = Action::open_text(&format!("#{text}"), "the inventory in the link");
-            self.before.push(import);
+            self.actions_before.push(import);
             self.finish(false);
         } else if text.starts_with(LINK_PREFIX) {
-            worker::ask(ReadFleetLink(text), None, move |read| {
-                match answered(read) {
+            worker::send(
+                ReadFleetLink(text),
+                None,
+                move |response| match flatten_response(response) {
                     Ok(export) => {
-                        self.visit.fleet = Some(Clusters::new(export, "a link", None));
+                        self.visit.fleet = Some(FleetState::new(export, "a link", None));
                         (self.visit.place, self.visit.lacks_fleet) = (Place::default(), false);
-                        if self.visit.look.view.is_empty() {
-                            self.visit.look = self.visit.look.with_view("clusters");
+                        if self.visit.view_state.view.is_empty() {
+                            self.visit.view_state = self.visit.view_state.with_view("clusters");
                         }
                         let notice = Notice::note("Opened a copy of the shared clusters.");
-                        self.before.push(Action::Notify(notice));
+                        self.actions_before.push(Action::Notify(notice));
                         self.finish(false);
                     }
-                    Err(refusal) => self.refuse(&refusal),
-                }
-            });
+                    Err(refusal) => self.fail(&refusal),
+                },
+            );
         } else {
-            worker::ask(Open::Link(text.clone()), None, move |read| {
-                match answered(read) {
+            worker::send(OpenPlan::Link(text.clone()), None, move |response| {
+                match flatten_response(response) {
                     Ok(plan) => {
-                        if self.is_first {
+                        if self.is_startup {
                             // The user's own plan stays available behind the shared one.
-                            let own = Visit {
-                                look: state::Look::default(),
+                            let own_visit = Visit {
+                                view_state: state::ViewState::default(),
                                 ..self.visit.clone()
                             };
-                            self.before.push(Action::Visit(Box::new(own)));
+                            self.actions_before.push(Action::Visit(Box::new(own_visit)));
                         }
                         (self.visit.plan, self.visit.link) =
                             (Some(Rc::new(plan)), Some(text.into()));
                         self.visit.lacks_plan = false;
                         self.finish(true);
                     }
-                    Err(refusal) => self.refuse(&refusal),
+                    Err(refusal) => self.fail(&refusal),
                 }
             });
         }
     }
 
-    fn refuse(mut self: Box<Self>, refusal: &Refusal) {
-        self.after.push(Action::Notify(Notice::refused(refusal)));
+    fn fail(mut self: Box<Self>, refusal: &OpenError) {
+        self.actions_after
+            .push(Action::Notify(Notice::open_failed(refusal)));
         self.finish(false);
     }
 
-    /// `has_proposal` is whether a proposal in the address can be about the plan that opens.
-    fn finish(self, has_proposal: bool) {
-        let present = Address {
+    /// Passes the collected actions to `on_done`. A proposal in the URL is ignored unless
+    /// `allow_proposal` is set, which means that it can belong to the loaded plan.
+    fn finish(self, allow_proposal: bool) {
+        let current = Address {
             proposal: self.address.proposal.clone(),
-            ..Address::present()
+            ..Address::current()
         };
-        if !self.is_first && present != self.address {
-            // The user has moved on, and that address is being opened.
+        if !self.is_startup && current != self.address {
+            // The URL has changed again, and another loader is handling it.
             return;
         }
-        address::set_followed(self.address);
-        let proposal = address::new_proposal(self.is_first || self.visit.plan.is_some());
-        let proposal = proposal.filter(|_| has_proposal).map(ProposalAction::Read);
-        let mut actions = self.before;
+        address::set_handled(self.address);
+        let proposal = address::new_proposal(self.is_startup || self.visit.plan.is_some());
+        let proposal = proposal
+            .filter(|_| allow_proposal)
+            .map(ProposalAction::FromUrl);
+        let mut actions = self.actions_before;
         actions.push(Action::Visit(Box::new(self.visit)));
-        actions.extend(self.after);
+        actions.extend(self.actions_after);
         actions.extend(proposal.map(Action::Proposal));
-        (self.done)(actions);
+        (self.on_done)(actions);
     }
 }

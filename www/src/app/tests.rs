@@ -10,37 +10,37 @@ use headroom::units::Memory;
 use yew::prelude::*;
 
 use super::{App, AppProps, first_view};
-use crate::ask::assess::Assess;
-use crate::ask::{at_once, topics};
 use crate::dialogs::dialog;
-use crate::kit::how::About;
-use crate::kit::table::{Applied, Applies, Paper};
+use crate::kit::explain::ShownPlan;
+use crate::kit::table::{PreviewHandler, PrintMode, ProposedChange};
 use crate::kit::{Answer, Shared, answer, shared};
 use crate::page::Opened;
 use crate::page::Page;
-use crate::state::{self, Action, Look, Start, example};
+use crate::requests::assess::Assess;
+use crate::requests::{run_sync, topics};
+use crate::state::{self, Action, StartupInputs, ViewState, example};
 
 mod wording;
 
-fn drawn<C: BaseComponent>(props: impl FnOnce() -> C::Properties + Send + 'static) -> String {
-    let page = yew::ServerRenderer::<C>::with_props(props);
-    futures::executor::block_on(page.hydratable(false).render())
+fn render<C: BaseComponent>(props: impl FnOnce() -> C::Properties + Send + 'static) -> String {
+    let renderer = yew::ServerRenderer::<C>::with_props(props);
+    futures::executor::block_on(renderer.hydratable(false).render())
 }
 
-fn start(view: &str) -> Start {
-    let report = at_once(Assess, &example::plan());
-    let look = Look {
+fn example_start(view: &str) -> StartupInputs {
+    let report = run_sync(Assess, &example::plan());
+    let view_state = ViewState {
         view: view.to_owned(),
-        ..Look::default()
+        ..ViewState::default()
     };
-    Start {
-        look,
-        ..Start::of_example(Rc::new(report))
+    StartupInputs {
+        view_state,
+        ..StartupInputs::for_example(Rc::new(report))
     }
 }
 
 #[test]
-fn every_view_has_what_it_is_about() {
+fn every_view_renders_its_main_content() {
     let views = [
         ("plan", "id=\"host-0-hosts---memoryMib\""),
         ("plan/vms", "id=\"vm-0-vms---memoryMib\""),
@@ -55,44 +55,44 @@ fn every_view_has_what_it_is_about() {
         ("calibrate", "id=\"migration-log\""),
         ("report", "class=\"part\""),
     ];
-    for (view, expect) in views {
-        check_view(view, expect);
+    for (view, expected) in views {
+        check_view(view, expected);
     }
 }
 
 /// Asserts that a view of the example is selected and contains `expect`.
 #[track_caller]
-fn check_view(view: &'static str, expect: &str) {
-    let page = drawn::<App>(move || AppProps {
-        start: Rc::new(start(view)),
+fn check_view(view: &'static str, expected: &str) {
+    let html = render::<App>(move || AppProps {
+        start: Rc::new(example_start(view)),
     });
-    assert!(page.contains(expect), "{view}: {page}");
+    assert!(html.contains(expected), "{view}: {html}");
     let route = crate::views::routes::find(view).expect("a route");
     let selected = format!("is-{}\"", route.key.replace('/', "-"));
-    assert!(page.contains(&selected), "{view}: {page}");
+    assert!(html.contains(&selected), "{view}: {html}");
 }
 
-/// A view of a plan that is not the example.
-fn view_of(plan: &Plan, view: &str) -> String {
+/// Renders a view of `plan` to HTML.
+fn render_view(plan: &Plan, view: &str) -> String {
     let (plan, view) = (plan.clone(), view.to_owned());
-    drawn::<App>(move || AppProps {
-        start: Rc::new(Start {
-            report: Rc::new(at_once(Assess, &plan)),
+    render::<App>(move || AppProps {
+        start: Rc::new(StartupInputs {
+            report: Rc::new(run_sync(Assess, &plan)),
             plan: Rc::new(plan),
-            ..start(&view)
+            ..example_start(&view)
         }),
     })
 }
 
 #[derive(Properties, PartialEq)]
-struct OpenedProps {
+struct TestDialogProps {
     opened: Opened,
 }
 
-/// A dialog above the example.
+/// A dialog for the example plan.
 #[component]
-fn Above(props: &OpenedProps) -> Html {
-    let model = use_memo((), |()| state::start(&start("")));
+fn TestDialog(props: &TestDialogProps) -> Html {
+    let model = use_memo((), |()| state::start(&example_start("")));
     let page = Page {
         model: &model,
         dispatch: &Callback::noop(),
@@ -103,48 +103,48 @@ fn Above(props: &OpenedProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct AnswerProps {
-    shown: shared::Shared<Answer>,
+    answer: shared::Shared<Answer>,
 }
 
 #[component]
-fn Answered(props: &AnswerProps) -> Html {
-    answer(&props.shown)
+fn TestAnswer(props: &AnswerProps) -> Html {
+    answer(&props.answer)
 }
 
-/// The answer about a topic.
-fn answered(plan: &Plan, topic: &str) -> TextSection {
-    at_once(topics::Topic(topic.to_owned()), plan)
+/// Calculates the result of a topic.
+fn topic_section(plan: &Plan, topic: &str) -> TextSection {
+    run_sync(topics::Topic(topic.to_owned()), plan)
         .unwrap_or_else(|| panic!("nothing about {topic}"))
 }
 
-/// What a browser gets of the answer about a topic.
-fn topic(plan: &Plan, topic: &str) -> String {
-    let text = answered(plan, topic);
-    drawn::<Answered>(move || AnswerProps {
-        shown: Shared::new(Answer::from(text)),
+/// Renders the result of a topic to HTML.
+fn render_topic(plan: &Plan, topic: &str) -> String {
+    let text = topic_section(plan, topic);
+    render::<TestAnswer>(move || AnswerProps {
+        answer: Shared::new(Answer::from(text)),
     })
 }
 
 #[test]
-fn answers_have_a_picture_with_its_table() {
+fn topics_render_accessible_charts() {
     let plan = example::plan();
-    for about in ["times", "rules", "curves", "year"] {
-        let page = topic(&plan, about);
+    for topic in ["times", "rules", "curves", "year"] {
+        let html = render_topic(&plan, topic);
         assert!(
-            about != "year" || page.contains("<table"),
-            "{about}: {page}"
+            topic != "year" || html.contains("<table"),
+            "{topic}: {html}"
         );
         assert!(
-            page.contains("<figure>") && page.contains("<svg"),
-            "{about}: {page}"
+            html.contains("<figure>") && html.contains("<svg"),
+            "{topic}: {html}"
         );
-        // Each chart is one stop of the Tab key, with one place for what its marks say.
-        let charts = page.matches("<figure>").count();
-        for part in ["role=\"application\"", "class=\"readout"] {
+        // Each chart has one tab stop and one readout for the selected mark.
+        let charts = html.matches("<figure>").count();
+        for attribute in ["role=\"application\"", "class=\"readout"] {
             assert_eq!(
-                page.matches(part).count(),
+                html.matches(attribute).count(),
                 charts,
-                "{about}, {part}: {page}"
+                "{topic}, {attribute}: {html}"
             );
         }
     }
@@ -152,33 +152,36 @@ fn answers_have_a_picture_with_its_table() {
 
 /// An answer whose rows can be applied.
 #[component]
-fn Offered(props: &AnswerProps) -> Html {
+fn PreviewableAnswer(props: &AnswerProps) -> Html {
     html! {
-        <ContextProvider<About> context={About(Rc::new(example::plan()))}>
-            <ContextProvider<Applies> context={Applies(Callback::noop())}>
-                { answer(&props.shown) }
-            </ContextProvider<Applies>>
-        </ContextProvider<About>>
+        <ContextProvider<ShownPlan> context={ShownPlan(Rc::new(example::plan()))}>
+            <ContextProvider<PreviewHandler> context={PreviewHandler(Callback::noop())}>
+                { answer(&props.answer) }
+            </ContextProvider<PreviewHandler>>
+        </ContextProvider<ShownPlan>>
     }
 }
 
 #[test]
-fn what_can_be_done_has_a_button_where_it_can_be_applied() {
+fn rows_have_preview_buttons_only_with_a_handler() {
     let mut plan = example::plan();
     plan.policy.tolerate = Some(3);
-    let text = at_once(topics::Topic("next".to_owned()), &plan).expect("a list");
+    let text = run_sync(topics::Topic("next".to_owned()), &plan).expect("a list");
     let props = |text: TextSection| AnswerProps {
-        shown: Shared::new(Answer::from(text)),
+        answer: Shared::new(Answer::from(text)),
     };
-    let buttons = |page: String| page.matches("aria-label=\"Preview: ").count();
-    let again = text.clone();
-    assert_eq!(buttons(drawn::<Answered>(move || props(again))), 0);
-    assert!(buttons(drawn::<Offered>(move || props(text))) > 0);
+    let count_buttons = |html: String| html.matches("aria-label=\"Preview: ").count();
+    let text_copy = text.clone();
+    assert_eq!(
+        count_buttons(render::<TestAnswer>(move || props(text_copy))),
+        0
+    );
+    assert!(count_buttons(render::<PreviewableAnswer>(move || props(text))) > 0);
 }
 
-/// Eleven VMs of 5 GiB on the first of five hosts of 64 GiB: too many for an even load, and few enough for hosts to
-/// be off.
-fn on_one_host() -> Plan {
+/// Eleven VMs of 5 GiB on the first of five hosts of 64 GiB. The load is unbalanced, and small
+/// enough for some hosts to be powered off.
+fn all_vms_on_one_host() -> Plan {
     let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
     plan.hosts = vec![HostGroup {
         count: 5,
@@ -193,110 +196,111 @@ fn on_one_host() -> Plan {
 }
 
 #[test]
-fn each_row_that_is_applied_keeps_its_promise() {
-    let mut demanding = on_one_host();
+fn applying_a_row_gives_the_result_that_it_states() {
+    let mut demanding = all_vms_on_one_host();
     demanding.policy.tolerate = Some(4);
-    for (about, plan) in [
+    for (topic, plan) in [
         ("next", demanding),
-        ("moves", on_one_host()),
-        ("start", on_one_host()),
-        ("balance", on_one_host()),
-        ("off", on_one_host()),
+        ("moves", all_vms_on_one_host()),
+        ("start", all_vms_on_one_host()),
+        ("balance", all_vms_on_one_host()),
+        ("off", all_vms_on_one_host()),
     ] {
-        let model = Rc::new(state::start(&Start {
+        let model = Rc::new(state::start(&StartupInputs {
             plan: Rc::new(plan.clone()),
-            ..Start::of_example(Rc::default())
+            ..StartupInputs::for_example(Rc::default())
         }));
-        let text = answered(&plan, about);
+        let text = topic_section(&plan, topic);
         let tables = text.blocks.iter().filter_map(|block| match block {
             Block::Table(table) => Some(table),
             _ => None,
         });
         let rows = tables.flat_map(|table| &table.rows);
         let rows: Vec<_> = rows.filter(|row| row.changed.is_some()).collect();
-        assert!(!rows.is_empty(), "{about}: {text:?}");
+        assert!(!rows.is_empty(), "{topic}: {text:?}");
         for row in rows {
             let after = row.changed.clone().expect("a plan");
-            let done = Action::Apply(Applied {
+            let action = Action::Preview(ProposedChange {
                 before: model.plan().clone(),
                 after: Rc::new(*after),
             });
-            let applied = model.clone().reduce(done);
+            let applied = model.clone().reduce(action);
             let proposed = &applied.proposal().expect("a proposal").plan;
             let effort = Effort::THOROUGH.to_decide(proposed);
             let answers = assess(proposed, effort).answers.expect("no errors");
-            let promised = row.texts().join(" | ").to_lowercase();
+            let row_text = row.texts().join(" | ").to_lowercase();
             let summary = answers.summary();
             let verdict = format!("{}: {}", summary.label, summary.headline).to_lowercase();
-            let most = answers.tolerated().expect("a result");
+            let tolerated = answers.tolerated().expect("a result");
             // A row states the verdict after the change, or the number of tolerated failures.
-            let ways = [
+            let phrases = [
                 verdict,
-                format!("any {most} "),
-                format!("quorum tolerates {most} "),
+                format!("any {tolerated} "),
+                format!("quorum tolerates {tolerated} "),
             ];
             assert!(
-                ways.iter().any(|survived| promised.contains(survived)),
-                "{about}: {promised}, not {most}"
+                phrases.iter().any(|phrase| row_text.contains(phrase)),
+                "{topic}: {row_text}, not {tolerated}"
             );
         }
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct OnPaperProps {
-    shown: Shared<Answer>,
-    paper: Paper,
+struct PrintableAnswerProps {
+    answer: Shared<Answer>,
+    print_mode: PrintMode,
 }
 
-/// An answer in a view for paper.
+/// An answer inside a printable view.
 #[component]
-fn OnPaper(props: &OnPaperProps) -> Html {
-    html! { <ContextProvider<Paper> context={props.paper}>{ answer(&props.shown) }</ContextProvider<Paper>> }
+fn PrintableAnswer(props: &PrintableAnswerProps) -> Html {
+    html! { <ContextProvider<PrintMode> context={props.print_mode}>{ answer(&props.answer) }</ContextProvider<PrintMode>> }
 }
 
 #[test]
-fn a_view_for_paper_has_all_rows_as_soon_as_it_is_printed() {
-    let rows = |paper: Paper| {
-        let page = drawn::<OnPaper>(move || {
-            let vms = (0..400).map(|at| vec![format!("vm{at}")]);
+fn printable_view_renders_all_rows_only_when_printing() {
+    // Returns the number of rendered rows, and whether the truncation note is shown.
+    let rows = |print_mode: PrintMode| {
+        let html = render::<PrintableAnswer>(move || {
+            let vms = (0..400).map(|index| vec![format!("vm{index}")]);
             let table = Block::Table(Table::new("All", ["VM"], vms));
             let text = TextSection {
                 headline: String::new(),
                 blocks: vec![table],
             };
-            OnPaperProps {
-                shown: Shared::new(Answer::from(text)),
-                paper,
+            PrintableAnswerProps {
+                answer: Shared::new(Answer::from(text)),
+                print_mode,
             }
         });
         (
-            page.matches("<th scope=\"row\"").count(),
-            page.contains("8 of 400"),
+            html.matches("<th scope=\"row\"").count(),
+            html.contains("8 of 400"),
         )
     };
-    assert_eq!(rows(Paper::Preview), (8, true));
-    assert_eq!(rows(Paper::Printed), (400, false));
+    assert_eq!(rows(PrintMode::Preview), (8, true));
+    assert_eq!(rows(PrintMode::Printing), (400, false));
 }
 
 #[test]
-fn the_whole_report_has_few_rows_until_it_is_printed() {
+fn full_report_preview_limits_its_row_count() {
     let mut plan = Plan::empty("Large", PlatformId::Proxmox);
     plan.hosts = vec![HostGroup {
         count: 64,
         ..HostGroup::new("host1", Memory::from_gib(96), 32)
     }];
-    let vm = |at: u64| VmGroup::new(&format!("vm{at}"), Memory::from_gib(2 + at % 9), 2);
+    let vm = |index: u64| VmGroup::new(&format!("vm{index}"), Memory::from_gib(2 + index % 9), 2);
     plan.vms = (0..60).map(vm).collect();
-    let rows = |about: &str| {
-        let text = answered(&plan, about);
-        let page = drawn::<OnPaper>(move || OnPaperProps {
-            shown: Shared::new(Answer::from(text)),
-            paper: Paper::Preview,
+    let count_rows = |topic: &str| {
+        let text = topic_section(&plan, topic);
+        let html = render::<PrintableAnswer>(move || PrintableAnswerProps {
+            answer: Shared::new(Answer::from(text)),
+            print_mode: PrintMode::Preview,
         });
-        page.matches("<tr").count() + page.matches("class=\"lane").count()
+        html.matches("<tr").count() + html.matches("class=\"lane").count()
     };
-    let all = [
+    let topic_keys = [
         "times",
         "curves",
         "night",
@@ -307,7 +311,7 @@ fn the_whole_report_has_few_rows_until_it_is_printed() {
         "rules",
         "readiness",
     ];
-    let all: usize = all.into_iter().map(rows).sum();
-    // With the map of the hosts and what stands in other views there are 600 at most.
-    assert!((100..400).contains(&all), "{all} rows");
+    let total: usize = topic_keys.into_iter().map(count_rows).sum();
+    // This keeps the total, including the host map and the other views, within 600 rows.
+    assert!((100..400).contains(&total), "{total} rows");
 }

@@ -1,6 +1,6 @@
 //! Entry points for `inventory.js`, the worker that reads inventories.
 
-use headroom_www::Inventories;
+use headroom_www::InventoryRequests;
 use js_sys::Function;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -13,7 +13,7 @@ pub fn add_file(name: String, bytes: Vec<u8>) {
 /// Answers a question about the files, in bytes. `tell` is called with how far reading is.
 #[wasm_bindgen]
 pub fn answer(question: &[u8], about: Option<Vec<u8>>, tell: &Function) -> Option<Vec<u8>> {
-    headroom_www::answer::<Inventories>(question, about.as_deref(), tell)
+    headroom_www::answer::<InventoryRequests>(question, about.as_deref(), tell)
 }
 
 fn main() {}

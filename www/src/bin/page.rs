@@ -3,7 +3,7 @@
 //! The build splits the module at the marked functions. Code that only they reach becomes a part,
 //! which `parts.js` loads on the first call.
 
-use headroom_www::{Modules, Part, Verdicts};
+use headroom_www::{ModulePart, StartupRequests, WorkerConfig};
 use js_sys::Function;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -12,11 +12,11 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// `inventory_url` is the script of the workers that read inventories, and `answer` the function below.
 #[wasm_bindgen(js_name = startPage)]
 pub fn start_page(module: JsValue, worker_url: String, inventory_url: String, answer: Function) {
-    headroom_www::start(Modules {
+    headroom_www::start(WorkerConfig {
         module,
         worker_url,
         inventory_url,
-        answer,
+        handler: answer,
     });
 }
 
@@ -24,48 +24,51 @@ pub fn start_page(module: JsValue, worker_url: String, inventory_url: String, an
 /// `tell` is called with what is known before the end.
 #[wasm_bindgen]
 pub async fn answer(question: Vec<u8>, about: Option<Vec<u8>>, tell: Function) -> Option<Vec<u8>> {
-    let about = about.as_deref();
-    match Part::of(&question)? {
-        Part::First => headroom_www::answer::<Verdicts>(&question, about, &tell),
-        Part::Usual => parts::usual(&question, about, &tell).await.ok()?,
-        Part::Views => parts::for_views(&question, about, &tell).await.ok()?,
+    let plan = about.as_deref();
+    match ModulePart::for_request(&question)? {
+        ModulePart::First => headroom_www::answer::<StartupRequests>(&question, plan, &tell),
+        ModulePart::Usual => parts::usual(&question, plan, &tell).await.ok()?,
+        ModulePart::Views => parts::for_views(&question, plan, &tell).await.ok()?,
     }
 }
 
+/// The split points. The macro makes each function async, and it fails if its part cannot be
+/// loaded.
 #[cfg(not(feature = "unsplit"))]
 mod parts {
-    use headroom_www::{Usual, Views};
+    use headroom_www::{UsualRequests, ViewRequests};
     use js_sys::Function;
     use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
     type Answer = Result<Option<Vec<u8>>, SplitLoaderError>;
 
     #[wasm_split(usual, fallible)]
-    pub fn usual(question: &[u8], about: Option<&[u8]>, tell: &Function) -> Answer {
-        Ok(headroom_www::answer::<Usual>(question, about, tell))
+    pub fn usual(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
+        Ok(headroom_www::answer::<UsualRequests>(request, plan, emit))
     }
 
     #[wasm_split(views, fallible)]
-    pub fn for_views(question: &[u8], about: Option<&[u8]>, tell: &Function) -> Answer {
-        Ok(headroom_www::answer::<Views>(question, about, tell))
+    pub fn for_views(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
+        Ok(headroom_www::answer::<ViewRequests>(request, plan, emit))
     }
 }
 
+/// The same entry points for a build that is not split.
 #[cfg(feature = "unsplit")]
 mod parts {
     use std::convert::Infallible;
 
-    use headroom_www::{Usual, Views};
+    use headroom_www::{UsualRequests, ViewRequests};
     use js_sys::Function;
 
     type Answer = Result<Option<Vec<u8>>, Infallible>;
 
-    pub async fn usual(question: &[u8], about: Option<&[u8]>, tell: &Function) -> Answer {
-        Ok(headroom_www::answer::<Usual>(question, about, tell))
+    pub async fn usual(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
+        Ok(headroom_www::answer::<UsualRequests>(request, plan, emit))
     }
 
-    pub async fn for_views(question: &[u8], about: Option<&[u8]>, tell: &Function) -> Answer {
-        Ok(headroom_www::answer::<Views>(question, about, tell))
+    pub async fn for_views(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
+        Ok(headroom_www::answer::<ViewRequests>(request, plan, emit))
     }
 }
 

@@ -4,7 +4,7 @@
 //! eleventh hosts down. Every part is optional. Views therefore survive a reload, appear in links
 //! and work with the Back button. A calculator adds its inputs after its view, as in
 //! `#/calculator&memory=64`. A proposed change follows the plan, as in `#PLAN&proposal=…&/preview`;
-//! [`crate::ask::proposal_link`] defines its text.
+//! [`crate::requests::proposal_link`] defines its text.
 //!
 //! A saved plan and a saved fleet appear by their IDs, as in `#id=…&fleet=…&/hosts`.
 
@@ -12,42 +12,43 @@ use std::cell::RefCell;
 
 use wasm_bindgen::JsValue;
 
-use crate::ask::fleet_file::LINK_PREFIX;
-use crate::state::Look;
+use crate::requests::fleet_file::LINK_PREFIX;
+use crate::state::ViewState;
 use crate::state::place::{Id, Place};
 
-/// The parts of an address.
+/// A parsed URL fragment.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Address {
-    /// The text of a shared plan, fleet or inventory.
-    pub plan: Option<String>,
+    /// The link payload of a shared plan, fleet or inventory.
+    pub payload: Option<String>,
+    /// The IDs of the saved plan and fleet.
     pub place: Place,
-    /// The text of a proposed change.
+    /// The encoded proposal.
     pub proposal: Option<String>,
-    pub look: Look,
+    pub view_state: ViewState,
 }
 
-/// What the app attaches to an entry of the browser's history. A pasted address has none.
+/// The state that the app attaches to a browser history entry. A pasted URL has none.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Mark {
+pub struct HistoryState {
     /// The open plan. It also identifies a shared plan or the example through later edits.
     pub plan: Option<Id>,
     /// Whether that plan is the example.
     pub is_example: bool,
 }
 
-impl Mark {
-    /// The mark of the current entry.
-    pub fn present() -> Option<Mark> {
+impl HistoryState {
+    /// The state of the current history entry.
+    pub fn current() -> Option<HistoryState> {
         let text = history()?.state().ok()?.as_string()?;
         let (id, is_example) = text.split_once(' ')?;
-        Some(Mark {
+        Some(HistoryState {
             plan: (!id.is_empty()).then(|| id.into()),
             is_example: is_example == "true",
         })
     }
 
-    fn state(&self) -> JsValue {
+    fn to_js(&self) -> JsValue {
         let id = self.plan.as_deref().unwrap_or_default();
         format!("{id} {}", self.is_example).into()
     }
@@ -59,7 +60,7 @@ fn history() -> Option<web_sys::History> {
 
 thread_local! {
     /// The address that the app last opened or wrote.
-    static FOLLOWED: RefCell<Address> = RefCell::default();
+    static LAST_HANDLED: RefCell<Address> = RefCell::default();
     /// The proposal that belongs in the address.
     static PROPOSAL: RefCell<Option<String>> = const { RefCell::new(None) };
     /// Every proposal that was in the address. The Back button must not reopen one of them.
@@ -70,17 +71,17 @@ impl Address {
     fn parse(fragment: &str) -> Address {
         let mut address = Address::default();
         for part in fragment.split('&').filter(|part| !part.is_empty()) {
-            let has_view = !address.look.view.is_empty();
+            let has_view = !address.view_state.view.is_empty();
             if let Some(view) = part.strip_prefix('/') {
-                address.look.view = view.to_owned();
+                address.view_state.view = view.to_owned();
             } else if let Some(text) = part.strip_prefix("proposal=") {
                 address.proposal = Some(text.to_owned());
             } else if let Some(hosts) = part.strip_prefix("failed=") {
                 let hosts = hosts.split(',').filter_map(|host| host.parse().ok());
-                address.look.failed = hosts.collect();
+                address.view_state.failed = hosts.collect();
             } else if let Some((name, value)) = part.split_once('=').filter(|_| has_view) {
                 address
-                    .look
+                    .view_state
                     .params
                     .push((name.to_owned(), value.to_owned()));
             } else if let Some(id) = part.strip_prefix("id=") {
@@ -88,19 +89,19 @@ impl Address {
             } else if let Some(id) = part.strip_prefix("fleet=") {
                 address.place.fleet = Some(id.into());
             } else {
-                address.plan.get_or_insert_with(|| part.to_owned());
+                address.payload.get_or_insert_with(|| part.to_owned());
             }
         }
         address
     }
 
-    /// What stands after `#`; empty: nothing does.
+    /// Formats the fragment without the `#`. It is empty if no part is set.
     pub fn fragment(&self) -> String {
-        let Look {
+        let ViewState {
             view,
             failed,
             params,
-        } = &self.look;
+        } = &self.view_state;
         let failed: Vec<String> = failed.iter().map(u32::to_string).collect();
         let view = (!view.is_empty()).then(|| format!("/{view}"));
         let failed = (!failed.is_empty()).then(|| format!("failed={}", failed.join(",")));
@@ -111,65 +112,66 @@ impl Address {
             .map(|text| format!("proposal={text}"));
         let id = self.place.plan.as_ref().map(|id| format!("id={id}"));
         let fleet = self.place.fleet.as_ref().map(|id| format!("fleet={id}"));
-        let parts = [self.plan.clone(), id, fleet, proposal, view, failed]
+        let parts = [self.payload.clone(), id, fleet, proposal, view, failed]
             .into_iter()
             .flatten();
         parts.chain(params).collect::<Vec<_>>().join("&")
     }
 
     /// The address in the address bar.
-    pub fn present() -> Address {
+    pub fn current() -> Address {
         let hash = web_sys::window().and_then(|window| window.location().hash().ok());
         Address::parse(hash.unwrap_or_default().trim_start_matches('#'))
     }
 
-    /// Writes it: as a new entry of the browser's history, or in place of the present one.
-    fn write(&self, mark: Option<&Mark>, is_new: bool) {
+    /// Pushes this address as a new history entry, or replaces the current entry.
+    fn write(&self, history_state: Option<&HistoryState>, is_new_entry: bool) {
         let fragment = self.fragment();
-        let address = match fragment.as_str() {
-            "" => page(),
-            fragment => format!("{}#{fragment}", page()),
+        let url = match fragment.as_str() {
+            "" => base_url(),
+            fragment => format!("{}#{fragment}", base_url()),
         };
-        let state = mark.map_or(JsValue::NULL, Mark::state);
+        let state = history_state.map_or(JsValue::NULL, HistoryState::to_js);
         let Some(history) = history() else {
             return;
         };
-        // A browser refuses this when asked too often: the address stays as it is.
-        let _ = if is_new {
-            history.push_state_with_url(&state, "", Some(&address))
+        // Browsers rate-limit these calls. On failure, the URL stays unchanged.
+        let _ = if is_new_entry {
+            history.push_state_with_url(&state, "", Some(&url))
         } else {
-            history.replace_state_with_url(&state, "", Some(&address))
+            history.replace_state_with_url(&state, "", Some(&url))
         };
     }
 }
 
-/// The address of the page without a fragment.
-pub fn page() -> String {
+/// The current URL without its fragment.
+pub fn base_url() -> String {
     let href = web_sys::window().and_then(|window| window.location().href().ok());
     let href = href.unwrap_or_default();
     href.split('#').next().unwrap_or_default().to_owned()
 }
 
-/// The link with this text of a plan and its proposal, the present view and simulated failures.
-pub fn link(shared: &str, with_names: bool) -> String {
-    let mut look = look();
-    look.params
-        .retain(|(name, value)| with_names || !Look::has_names(name, value));
+/// Builds a shareable URL from a link payload, with the current view and simulated failures.
+pub fn link(payload: &str, with_names: bool) -> String {
+    let mut view_state = view_state();
+    view_state
+        .params
+        .retain(|(name, value)| with_names || !ViewState::has_names(name, value));
     let address = Address {
-        look,
-        ..Address::parse(shared)
+        view_state,
+        ..Address::parse(payload)
     };
-    format!("{}#{}", page(), address.fragment())
+    format!("{}#{}", base_url(), address.fragment())
 }
 
-/// The fragment of a text that is one link to a fleet, to a plan with a proposed change, or to
-/// something saved. The importer reads all other links.
-pub fn to_enter(text: &str) -> Option<&str> {
+/// Returns the fragment if `text` is a single link to a fleet, a plan with a proposal, or a saved
+/// item. The app navigates to these links, and the importer reads all others.
+pub fn navigable_fragment(text: &str) -> Option<&str> {
     let text = text.trim();
     let (_, fragment) = text.split_once('#')?;
     let address = Address::parse(fragment);
     let is_one_link = !text.contains(char::is_whitespace);
-    let is_for_app = match &address.plan {
+    let is_for_app = match &address.payload {
         Some(text) => address.proposal.is_some() || text.starts_with(LINK_PREFIX),
         None => address.place != Place::default(),
     };
@@ -177,27 +179,28 @@ pub fn to_enter(text: &str) -> Option<&str> {
 }
 
 /// Opens a fragment as if the user had entered it in the address bar.
-pub fn enter(fragment: &str) {
+pub fn navigate(fragment: &str) {
     if let Some(window) = web_sys::window() {
-        // Only a sandboxed frame refuses this, and then the page stays as it is.
+        // This fails only in a sandboxed frame, where the URL stays unchanged.
         let _ = window.location().set_hash(fragment);
     }
 }
 
-/// The text of a proposal that has to be opened. Otherwise the address keeps the open proposal,
-/// unless it has a new plan.
+/// Returns the encoded proposal in the URL if it is new or comes with a new plan.
+///
+/// Otherwise, the open proposal is written back to the URL, or cleared if the plan is new.
 pub fn new_proposal(has_new_plan: bool) -> Option<String> {
     let is_new = |text: &String| PAST_PROPOSALS.with_borrow(|past| !past.contains(text));
-    let text = Address::present().proposal;
+    let text = Address::current().proposal;
     let text = text.filter(|text| has_new_plan || is_new(text));
-    let open = || PROPOSAL.with_borrow(Clone::clone).filter(|_| !has_new_plan);
-    keep_proposal(text.clone().or_else(open));
+    let open_proposal = || PROPOSAL.with_borrow(Clone::clone).filter(|_| !has_new_plan);
+    set_proposal(text.clone().or_else(open_proposal));
     text
 }
 
-/// Puts this proposal in the address, or none. A link that the user has just entered is left alone.
-pub fn keep_proposal(proposal: Option<String>) {
-    if FOLLOWED.with_borrow(|known| known.plan != plan()) {
+/// Sets or removes the proposal in the URL, unless the user has just entered another link.
+pub fn set_proposal(proposal: Option<String>) {
+    if LAST_HANDLED.with_borrow(|handled| handled.payload != link_payload()) {
         return;
     }
     PAST_PROPOSALS.with_borrow_mut(|past| {
@@ -205,71 +208,72 @@ pub fn keep_proposal(proposal: Option<String>) {
         past.extend(new.cloned());
     });
     PROPOSAL.set(proposal.clone());
-    let present = Address::present();
-    if present.proposal != proposal {
+    let current = Address::current();
+    if current.proposal != proposal {
         Address {
             proposal,
-            ..present
+            ..current
         }
-        .write(Mark::present().as_ref(), false);
+        .write(HistoryState::current().as_ref(), false);
     }
 }
 
-/// The text of a shared plan; `None`: there is none.
-pub fn plan() -> Option<String> {
-    Address::present().plan
+/// The link payload in the current URL, if any.
+pub fn link_payload() -> Option<String> {
+    Address::current().payload
 }
 
 /// Whether the address differs from the one that the app last opened or wrote.
-pub fn has_moved() -> bool {
-    let present = Address::present();
-    FOLLOWED.with_borrow(|known| {
-        (&known.plan, &known.place, &known.look) != (&present.plan, &present.place, &present.look)
+pub fn has_changed() -> bool {
+    let current = Address::current();
+    LAST_HANDLED.with_borrow(|handled| {
+        (&handled.payload, &handled.place, &handled.view_state)
+            != (&current.payload, &current.place, &current.view_state)
     })
 }
 
-/// The view in the address.
-pub fn look() -> Look {
-    Address::present().look
+/// The view state in the current URL.
+pub fn view_state() -> ViewState {
+    Address::current().view_state
 }
 
 /// Records that the app has opened this address.
-pub fn set_followed(address: Address) {
-    FOLLOWED.set(address);
+pub fn set_handled(address: Address) {
+    LAST_HANDLED.set(address);
 }
 
-/// Writes an address with the current proposal, as a new step of the history or in place.
+/// Writes an address with the current proposal, as a new history entry or in place.
 ///
-/// After two quick presses of Back, the address has changed again before the first step is drawn.
-/// That address is followed next, and must not be overwritten.
-pub fn show(mut address: Address, mark: &Mark, is_step: bool) {
-    if has_moved() {
+/// Does nothing if the URL has an unhandled change, which must not be overwritten. That happens
+/// when the user presses Back again before the first navigation has rendered.
+pub fn update(mut address: Address, history_state: &HistoryState, is_new_entry: bool) {
+    if has_changed() {
         return;
     }
-    let present = Address::present();
-    address.proposal.clone_from(&present.proposal);
-    if address != present || Mark::present().as_ref() != Some(mark) {
-        address.write(Some(mark), is_step && address != present);
-        FOLLOWED.set(Address::present());
+    let current = Address::current();
+    address.proposal.clone_from(&current.proposal);
+    if address != current || HistoryState::current().as_ref() != Some(history_state) {
+        address.write(Some(history_state), is_new_entry && address != current);
+        LAST_HANDLED.set(Address::current());
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Address, to_enter};
+    use super::{Address, navigable_fragment};
 
     #[test]
-    fn only_a_single_link_with_a_plan_and_a_proposal_is_entered() {
+    fn plan_link_is_navigable_only_alone_and_with_a_proposal() {
         let fragment = "1eJx&proposal=1.2b&/preview";
         let link = format!(" https://example.com/#{fragment}\n");
-        assert_eq!(to_enter(&link), Some(fragment));
+        assert_eq!(navigable_fragment(&link), Some(fragment));
         for other in ["#1eJx&/preview", "#proposal=1.2b", "Name\n#1&proposal=2"] {
-            assert_eq!(to_enter(other), None, "{other}");
+            assert_eq!(navigable_fragment(other), None, "{other}");
         }
     }
 
     #[test]
-    fn every_part_of_an_address_may_be_missing() {
+    fn fragments_with_missing_parts_round_trip() {
         for text in [
             "",
             "1eJx-_a",
@@ -287,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_host_and_no_plan_is_left_out() {
+    fn ignores_invalid_hosts_and_unknown_parts() {
         let address = Address::parse("plan&failed=2,x,-1&utm=mail&/");
         assert_eq!(address.fragment(), "plan&failed=2");
     }

@@ -4,7 +4,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Clipboard;
 
-/// Copies a text; whether that worked. Pages opened without TLS have no clipboard.
+/// Copies `text`, and returns whether that succeeded. The clipboard is unavailable without TLS.
 pub async fn copy(text: &str) -> bool {
     let window = web_sys::window();
     let clipboard = window
@@ -19,7 +19,7 @@ pub async fn copy(text: &str) -> bool {
 }
 
 /// The text that is being pasted.
-pub fn pasted(event: &web_sys::Event) -> Option<String> {
+pub fn pasted_text(event: &web_sys::Event) -> Option<String> {
     let event: &web_sys::ClipboardEvent = event.dyn_ref()?;
     event.clipboard_data()?.get_data("text/plain").ok()
 }

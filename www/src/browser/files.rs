@@ -9,43 +9,43 @@ use web_sys::{
 };
 use yew::NodeRef;
 
-/// Offers a text as a file to save; whether that worked.
+/// Downloads `text` as a file, and returns whether the download was started.
 pub fn save(name: &str, media_type: &str, text: &str) -> bool {
-    blob_of(media_type, text)
-        .and_then(|blob| offer(name, &blob))
+    text_blob(media_type, text)
+        .and_then(|blob| download_blob(name, &blob))
         .is_some()
 }
 
-fn blob_of(media_type: &str, text: &str) -> Option<Blob> {
+fn text_blob(media_type: &str, text: &str) -> Option<Blob> {
     let options = BlobPropertyBag::new();
     options.set_type(media_type);
     Blob::new_with_str_sequence_and_options(&Array::of1(&text.into()), &options).ok()
 }
 
-fn offer(name: &str, blob: &Blob) -> Option<()> {
-    let address = Url::create_object_url_with_blob(blob).ok()?;
-    click(name, &address)?;
-    // The browser has taken the blob by now, or will within a moment.
+fn download_blob(name: &str, blob: &Blob) -> Option<()> {
+    let url = Url::create_object_url_with_blob(blob).ok()?;
+    download_url(name, &url)?;
+    // Give the browser time to read the blob before revoking its URL.
     gloo_timers::callback::Timeout::new(10_000, move || {
-        let _ = Url::revoke_object_url(&address);
+        let _ = Url::revoke_object_url(&url);
     })
     .forget();
     Some(())
 }
 
-/// Has the browser save what is at an address.
-fn click(name: &str, address: &str) -> Option<()> {
-    let document = super::page::document()?;
+/// Starts a download by clicking a temporary link.
+fn download_url(name: &str, url: &str) -> Option<()> {
+    let document = super::dom::document()?;
     let link: HtmlAnchorElement = document.create_element("a").ok()?.dyn_into().ok()?;
-    link.set_href(address);
+    link.set_href(url);
     link.set_download(name);
     link.click();
     Some(())
 }
 
-/// A file name made of a plan's name.
-pub fn file_name(plan: &str) -> String {
-    let words: String = plan
+/// Derives a file name from the first eight words of a plan's name.
+pub fn file_name(plan_name: &str) -> String {
+    let words: String = plan_name
         .chars()
         .map(|c| if c.is_alphanumeric() { c } else { ' ' })
         .collect();
@@ -57,15 +57,15 @@ pub fn file_name(plan: &str) -> String {
     }
 }
 
-/// Offers a picture as a file, in dots: two for each of its points.
-pub async fn save_as_dots(name: &str, svg: &str) -> Option<()> {
-    let address = Url::create_object_url_with_blob(&blob_of("image/svg+xml", svg)?).ok()?;
+/// Rasterizes an SVG at twice its size, and downloads it as a PNG. Returns `None` on failure.
+pub async fn save_as_png(name: &str, svg: &str) -> Option<()> {
+    let url = Url::create_object_url_with_blob(&text_blob("image/svg+xml", svg)?).ok()?;
     let image = HtmlImageElement::new().ok()?;
-    image.set_src(&address);
-    let is_read = JsFuture::from(image.decode()).await;
-    let _ = Url::revoke_object_url(&address);
-    is_read.ok()?;
-    let canvas = super::page::document()?.create_element("canvas").ok()?;
+    image.set_src(&url);
+    let decoded = JsFuture::from(image.decode()).await;
+    let _ = Url::revoke_object_url(&url);
+    decoded.ok()?;
+    let canvas = super::dom::document()?.create_element("canvas").ok()?;
     let canvas: HtmlCanvasElement = canvas.dyn_into().ok()?;
     canvas.set_width(2 * image.natural_width());
     canvas.set_height(2 * image.natural_height());
@@ -75,19 +75,19 @@ pub async fn save_as_dots(name: &str, svg: &str) -> Option<()> {
     context
         .draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)
         .ok()?;
-    // Not as a `data:` address: Chromium at times drops the download of one without a word.
-    let dots = Promise::new(&mut |resolve, _| {
-        // Where it cannot be called, the promise has no picture.
+    // Use a blob, because Chromium sometimes silently drops the download of a `data:` URL.
+    let png = Promise::new(&mut |resolve, _| {
+        // On failure, resolve with `undefined`, which fails the cast below.
         if canvas.to_blob(&resolve).is_err() {
             let _ = resolve.call0(&JsValue::UNDEFINED);
         }
     });
-    let dots: Blob = JsFuture::from(dots).await.ok()?.dyn_into().ok()?;
-    offer(name, &dots)
+    let png: Blob = JsFuture::from(png).await.ok()?.dyn_into().ok()?;
+    download_blob(name, &png)
 }
 
-/// The texts of a form, as browsers write them in an address.
-pub fn form_text(form: &NodeRef) -> String {
+/// The fields of a form as a URL-encoded string.
+pub fn encode_form(form: &NodeRef) -> String {
     let data = form.cast::<HtmlFormElement>();
     let data = data.and_then(|form| FormData::new_with_form(&form).ok());
     let text = data.and_then(|data| UrlSearchParams::new_with_str_sequence_sequence(&data).ok());

@@ -13,76 +13,80 @@ use web_sys::{
     Element, FocusEvent, HtmlElement, HtmlInputElement, InputEvent, InputEventInit, KeyboardEvent,
 };
 
-/// What can be gone to in a row, in its order.
-const CELLS: &str = ":scope > .cell input, :scope > .unfold";
-/// Everything in a row that a browser would stop at.
-const STOPS: &str = ":scope > .row > .cell :is(input, button), :scope > .row > .unfold";
-/// The text of a cell when it was entered.
-const BEFORE: &str = "data-before";
-/// The exact value of a cell that shows a rounded one, and that value when the cell was entered.
-const EXACT: &str = "data-exact";
-const EXACT_BEFORE: &str = "data-exact-before";
+/// Selects the cells of a row that the keyboard can navigate to.
+const CELL_SELECTOR: &str = ":scope > .cell input, :scope > .unfold";
+/// Selects every focusable element in the cells of all rows.
+const FOCUSABLE_SELECTOR: &str =
+    ":scope > .row > .cell :is(input, button), :scope > .row > .unfold";
+/// The attribute that stores a cell's text from when it received focus.
+const INITIAL_TEXT_ATTR: &str = "data-before";
+/// The attribute that stores the exact value of a cell that shows a rounded one.
+const EXACT_ATTR: &str = "data-exact";
+/// The attribute that stores a cell's exact value from when it received focus.
+const INITIAL_EXACT_ATTR: &str = "data-exact-before";
 
 fn exact_value(input: &HtmlInputElement) -> String {
-    input.get_attribute(EXACT).unwrap_or_else(|| input.value())
+    input
+        .get_attribute(EXACT_ATTR)
+        .unwrap_or_else(|| input.value())
 }
 
-/// Sees to it that one cell is a stop of the Tab key, and no other.
-pub fn keep_one_stop(rows: &Element) {
-    let stops = elements(rows, STOPS);
-    let is_stop = |cell: &&HtmlElement| cell.get_attribute("tabindex").as_deref() == Some("0");
-    let kept = stops.iter().find(is_stop).or(stops.first()).cloned();
-    for cell in &stops {
-        make_stop(cell, Some(cell) == kept.as_ref());
+/// Makes exactly one cell a tab stop, preferring the current one to the first.
+pub fn ensure_one_tab_stop(rows: &Element) {
+    let cells = query_all(rows, FOCUSABLE_SELECTOR);
+    let is_tab_stop = |cell: &&HtmlElement| cell.get_attribute("tabindex").as_deref() == Some("0");
+    let tab_stop = cells.iter().find(is_tab_stop).or(cells.first()).cloned();
+    for cell in &cells {
+        set_tab_stop(cell, Some(cell) == tab_stop.as_ref());
     }
 }
 
-/// Only what changes is written: there are hundreds of cells, and rows come and go while one scrolls.
-fn make_stop(cell: &HtmlElement, is_stop: bool) {
-    let wanted = if is_stop { "0" } else { "-1" };
-    if cell.get_attribute("tabindex").as_deref() != Some(wanted) {
-        let _ = cell.set_attribute("tabindex", wanted);
+/// Sets `tabindex` only if it changes, because this runs for hundreds of cells while scrolling.
+fn set_tab_stop(cell: &HtmlElement, is_tab_stop: bool) {
+    let tabindex = if is_tab_stop { "0" } else { "-1" };
+    if cell.get_attribute("tabindex").as_deref() != Some(tabindex) {
+        let _ = cell.set_attribute("tabindex", tabindex);
     }
 }
 
-/// A cell was entered: it is the stop from now on.
-pub fn enter(event: &FocusEvent) {
-    let Some(cell) = Cell::of(event.target()) else {
+/// Makes the focused cell the tab stop, and records its value for Escape.
+pub fn on_focus(event: &FocusEvent) {
+    let Some(cell) = Cell::from_target(event.target()) else {
         return;
     };
     if let Some(rows) = cell.row.parent_element() {
-        for stop in elements(&rows, STOPS) {
-            make_stop(&stop, stop == cell.element);
+        for element in query_all(&rows, FOCUSABLE_SELECTOR) {
+            set_tab_stop(&element, element == cell.element);
         }
     }
     if let Some(input) = cell.input() {
-        let _ = input.set_attribute(BEFORE, &input.value());
-        let _ = input.set_attribute(EXACT_BEFORE, &exact_value(input));
+        let _ = input.set_attribute(INITIAL_TEXT_ATTR, &input.value());
+        let _ = input.set_attribute(INITIAL_EXACT_ATTR, &exact_value(input));
     }
 }
 
-/// Does what a key means in a cell.
-pub fn follow_key(event: &KeyboardEvent) {
-    let Some(cell) = Cell::of(event.target()) else {
+/// Handles a key press in a cell.
+pub fn on_key(event: &KeyboardEvent) {
+    let Some(cell) = Cell::from_target(event.target()) else {
         return;
     };
-    let is_with_others = event.ctrl_key() || event.meta_key() || event.alt_key();
-    let to = match event.key().as_str() {
+    let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
+    let target = match event.key().as_str() {
         "d" | "D" if event.ctrl_key() || event.meta_key() => return fill_down(event, &cell),
-        "Escape" => return take_back(event, &cell),
-        _ if is_with_others => return,
-        "ArrowUp" => cell.beside_row(false),
-        "ArrowDown" => cell.beside_row(true),
-        "Enter" if cell.input().is_some() => cell.beside_row(!event.shift_key()),
-        "ArrowLeft" if cell.is_at_end(false) => cell.next(false),
-        "ArrowRight" if cell.is_at_end(true) => cell.next(true),
-        "Tab" if cell.has_changed() => cell.next(!event.shift_key()),
+        "Escape" => return revert(event, &cell),
+        _ if has_modifier => return,
+        "ArrowUp" => cell.vertical_neighbor(false),
+        "ArrowDown" => cell.vertical_neighbor(true),
+        "Enter" if cell.input().is_some() => cell.vertical_neighbor(!event.shift_key()),
+        "ArrowLeft" if cell.is_caret_at_edge(false) => cell.horizontal_neighbor(false),
+        "ArrowRight" if cell.is_caret_at_edge(true) => cell.horizontal_neighbor(true),
+        "Tab" if cell.has_changed() => cell.horizontal_neighbor(!event.shift_key()),
         _ => return,
     };
-    if let Some(to) = to {
+    if let Some(target) = target {
         event.prevent_default();
-        let _ = to.focus();
-        if let Some(input) = to.dyn_ref::<HtmlInputElement>() {
+        let _ = target.focus();
+        if let Some(input) = target.dyn_ref::<HtmlInputElement>() {
             input.select();
         }
     }
@@ -95,10 +99,10 @@ struct Cell {
 }
 
 impl Cell {
-    fn of(target: Option<web_sys::EventTarget>) -> Option<Cell> {
+    fn from_target(target: Option<web_sys::EventTarget>) -> Option<Cell> {
         let element: HtmlElement = target?.dyn_into().ok()?;
         let row = element.closest(".row").ok()??;
-        let is_cell = elements(&row, CELLS).contains(&element);
+        let is_cell = query_all(&row, CELL_SELECTOR).contains(&element);
         is_cell.then_some(Cell { element, row })
     }
 
@@ -107,29 +111,32 @@ impl Cell {
     }
 
     fn column(&self) -> usize {
-        let cells = elements(&self.row, CELLS);
-        let at = cells.iter().position(|cell| *cell == self.element);
-        at.unwrap_or(0)
+        let cells = query_all(&self.row, CELL_SELECTOR);
+        let index = cells.iter().position(|cell| *cell == self.element);
+        index.unwrap_or(0)
     }
 
     /// The cell below or above.
-    fn beside_row(&self, is_below: bool) -> Option<HtmlElement> {
-        let row = neighbour(&self.row, is_below)?;
-        elements(&row, CELLS).into_iter().nth(self.column())
+    fn vertical_neighbor(&self, is_below: bool) -> Option<HtmlElement> {
+        let row = adjacent_row(&self.row, is_below)?;
+        query_all(&row, CELL_SELECTOR)
+            .into_iter()
+            .nth(self.column())
     }
 
-    /// The cell after or before, in the next row from the end of a row.
-    fn next(&self, is_after: bool) -> Option<HtmlElement> {
-        let at = self.column();
-        let at = if is_after {
-            at.checked_add(1)
+    /// The next or previous cell, wrapping to the adjacent row.
+    fn horizontal_neighbor(&self, forward: bool) -> Option<HtmlElement> {
+        let index = self.column();
+        let index = if forward {
+            index.checked_add(1)
         } else {
-            at.checked_sub(1)
+            index.checked_sub(1)
         };
-        let beside = at.and_then(|at| elements(&self.row, CELLS).into_iter().nth(at));
-        beside.or_else(|| {
-            let cells = elements(&neighbour(&self.row, is_after)?, CELLS);
-            if is_after {
+        let in_same_row =
+            index.and_then(|index| query_all(&self.row, CELL_SELECTOR).into_iter().nth(index));
+        in_same_row.or_else(|| {
+            let cells = query_all(&adjacent_row(&self.row, forward)?, CELL_SELECTOR);
+            if forward {
                 cells.into_iter().next()
             } else {
                 cells.into_iter().last()
@@ -137,8 +144,9 @@ impl Cell {
         })
     }
 
-    /// Whether an arrow has nowhere to go in the text.
-    fn is_at_end(&self, is_after: bool) -> bool {
+    /// Whether a horizontal arrow key should leave the cell, because the caret is at that end of
+    /// the text, all text is selected, or there is no caret.
+    fn is_caret_at_edge(&self, forward: bool) -> bool {
         let Some(input) = self.input() else {
             return true;
         };
@@ -146,38 +154,38 @@ impl Cell {
         let (start, end) = (input.selection_start(), input.selection_end());
         match (start.ok().flatten(), end.ok().flatten()) {
             (Some(0), Some(end)) if end == length => true,
-            (Some(start), Some(end)) => start == end && end == if is_after { length } else { 0 },
+            (Some(start), Some(end)) => start == end && end == if forward { length } else { 0 },
             _ => true,
         }
     }
 
     fn has_changed(&self) -> bool {
         let input = self.input();
-        input.is_some_and(|input| input.get_attribute(BEFORE) != Some(input.value()))
+        input.is_some_and(|input| input.get_attribute(INITIAL_TEXT_ATTR) != Some(input.value()))
     }
 }
 
 fn fill_down(event: &KeyboardEvent, cell: &Cell) {
-    let above = cell.beside_row(false);
+    let above = cell.vertical_neighbor(false);
     let above = above.and_then(|above| above.dyn_into::<HtmlInputElement>().ok());
     if let Some((input, above)) = cell.input().zip(above) {
         event.prevent_default();
-        write(input, &exact_value(&above));
+        simulate_input(input, &exact_value(&above));
     }
 }
 
-fn take_back(event: &KeyboardEvent, cell: &Cell) {
+fn revert(event: &KeyboardEvent, cell: &Cell) {
     if let Some(input) = cell.input().filter(|_| cell.has_changed()) {
         event.prevent_default();
-        write(
+        simulate_input(
             input,
-            &input.get_attribute(EXACT_BEFORE).unwrap_or_default(),
+            &input.get_attribute(INITIAL_EXACT_ATTR).unwrap_or_default(),
         );
     }
 }
 
 /// Writes a text as if it had been typed.
-fn write(input: &HtmlInputElement, text: &str) {
+fn simulate_input(input: &HtmlInputElement, text: &str) {
     input.set_value(text);
     let options = InputEventInit::new();
     options.set_bubbles(true);
@@ -186,19 +194,19 @@ fn write(input: &HtmlInputElement, text: &str) {
     }
 }
 
-fn neighbour(row: &Element, is_below: bool) -> Option<Element> {
-    let beside = if is_below {
+fn adjacent_row(row: &Element, is_below: bool) -> Option<Element> {
+    let sibling = if is_below {
         row.next_element_sibling()
     } else {
         row.previous_element_sibling()
     };
-    beside.filter(|beside| beside.matches(".row").unwrap_or(false))
+    sibling.filter(|sibling| sibling.matches(".row").unwrap_or(false))
 }
 
-fn elements(around: &Element, selector: &str) -> Vec<HtmlElement> {
-    let Ok(found) = around.query_selector_all(selector) else {
+fn query_all(parent: &Element, selector: &str) -> Vec<HtmlElement> {
+    let Ok(nodes) = parent.query_selector_all(selector) else {
         return Vec::new();
     };
-    let element = |at| found.get(at)?.dyn_into().ok();
-    (0..found.length()).filter_map(element).collect()
+    let element = |index| nodes.get(index)?.dyn_into().ok();
+    (0..nodes.length()).filter_map(element).collect()
 }

@@ -9,41 +9,41 @@ use web_sys::{
     HtmlInputElement, KeyboardEvent, StorageEvent,
 };
 
-use crate::library::{FLEET, REPORT};
+use crate::library::{FLEET_PREFIX, REPORT_PREFIX};
 use crate::state::place::Id;
-use crate::tabs::Stored;
-use crate::versions::{PLAN, WRITER};
+use crate::tabs::RemoteWrite;
+use crate::versions::{PLAN_PREFIX, WRITER_PREFIX};
 
-/// What the user did to the page as a whole.
-pub enum Gesture {
-    /// The part of the address after `#` changed.
-    Address,
-    /// Ctrl+Z or ⌘Z, outside of texts that are no part of the plan.
+/// A window-level event that the app handles.
+pub enum WindowEvent {
+    /// The URL fragment changed.
+    HashChanged,
+    /// Ctrl+Z or ⌘Z, except in text inputs that do not edit the plan.
     Undo,
-    /// Ctrl+Shift+Z or Ctrl+Y, there as well.
+    /// Ctrl+Shift+Z or Ctrl+Y, with the same exception.
     Redo,
-    /// “G” and then this letter, outside of texts: another view.
-    Go(char),
-    /// There is a new version of the page.
+    /// “G” followed by this letter outside text inputs, which opens a view.
+    ViewShortcut(char),
+    /// A new version of the web app is available.
     NewVersion,
-    /// “?”, outside of texts.
+    /// “?” outside text inputs.
     Help,
     /// Files were dropped on the page.
     Dropped(FileList),
-    /// A text was pasted, outside of texts.
+    /// Text was pasted outside text inputs.
     Pasted(String),
     /// Another tab has changed the plan or the fleet with this ID.
-    Stored(Id, StorageChange),
-    /// The page is about to go out of sight.
-    Leaving,
-    /// The page is about to be closed: preventing the default asks the user first.
+    StorageChanged(Id, StorageChange),
+    /// The tab is being hidden or shown, which may be the last chance to save.
+    VisibilityChanged,
+    /// The tab is about to close. Preventing the default makes the browser ask for confirmation.
     Closing(Event),
 }
 
-/// What another tab has done to a saved plan or fleet.
+/// A change that another tab has made to a saved plan or fleet.
 pub enum StorageChange {
     /// It has saved this plan.
-    Plan(Stored),
+    Plan(RemoteWrite),
     /// It has added clusters.
     Fleet,
     /// It has changed the inputs of the client report.
@@ -52,134 +52,138 @@ pub enum StorageChange {
     Deleted,
 }
 
-/// Reports gestures as long as the result lives.
-pub fn gestures(report: impl Fn(Gesture) + Clone + 'static) -> Vec<EventListener> {
+/// Calls `callback` for each event until the returned listeners are dropped.
+pub fn window_events(callback: impl Fn(WindowEvent) + Clone + 'static) -> Vec<EventListener> {
     let Some(window) = web_sys::window() else {
         return Vec::new();
     };
     let target: &EventTarget = window.as_ref();
-    let on = |name: &'static str, gesture: fn(&Event) -> Option<Gesture>| {
-        let report = report.clone();
+    let on = |name: &'static str, translate: fn(&Event) -> Option<WindowEvent>| {
+        let callback = callback.clone();
         let options = EventListenerOptions::enable_prevent_default();
         EventListener::new_with_options(target, name, options, move |event| {
-            if let Some(gesture) = gesture(event) {
-                report(gesture);
+            if let Some(window_event) = translate(event) {
+                callback(window_event);
             }
         })
     };
     vec![
-        on("hashchange", |_| Some(Gesture::Address)),
-        on("pagehide", |_| Some(Gesture::Leaving)),
-        // The document's, but it comes up to the window.
-        on("visibilitychange", |_| Some(Gesture::Leaving)),
+        on("hashchange", |_| Some(WindowEvent::HashChanged)),
+        on("pagehide", |_| Some(WindowEvent::VisibilityChanged)),
+        // This fires on the document and bubbles to the window.
+        on("visibilitychange", |_| Some(WindowEvent::VisibilityChanged)),
         on("beforeunload", |event| {
-            Some(Gesture::Closing(event.clone()))
+            Some(WindowEvent::Closing(event.clone()))
         }),
-        on("new-version", |_| Some(Gesture::NewVersion)),
-        on("storage", stored),
-        on("keydown", key),
+        on("new-version", |_| Some(WindowEvent::NewVersion)),
+        on("storage", storage_event),
+        on("keydown", undo_shortcut),
         on("keydown", {
-            // A letter after “G” is no other key.
-            thread_local!(static HAS_G: std::cell::Cell<bool> = const { std::cell::Cell::new(false) });
+            // Whether the previous key was “G”, the prefix of the view shortcuts.
+            thread_local!(static AFTER_G: std::cell::Cell<bool> = const { std::cell::Cell::new(false) });
             |event| {
-                let letter = plain_letter(event);
-                let has_g = HAS_G.replace(letter == Some('g'));
+                let letter = shortcut_char(event);
+                let is_after_g = AFTER_G.replace(letter == Some('g'));
                 match letter? {
-                    '?' => Some(Gesture::Help),
+                    '?' => Some(WindowEvent::Help),
                     '/' => {
-                        if super::page::focus_search() {
+                        if super::dom::focus_search() {
                             event.prevent_default();
                         }
                         None
                     }
-                    letter if has_g => Some(Gesture::Go(letter)),
+                    letter if is_after_g => Some(WindowEvent::ViewShortcut(letter)),
                     _ => None,
                 }
             }
         }),
-        on("paste", pasted),
+        on("paste", paste_event),
         on("dragover", |event| {
-            carries_files(event).then(|| event.prevent_default());
+            has_files(event).then(|| event.prevent_default());
             None
         }),
-        on("drop", dropped),
+        on("drop", drop_event),
     ]
 }
 
-/// Reports that the page is about to be printed, as long as the result lives. What is drawn then is on paper.
-pub fn printing(report: impl Fn() + 'static) -> Option<EventListener> {
+/// Calls `callback` before printing, until the listener is dropped. Anything it renders is printed.
+pub fn before_print(callback: impl Fn() + 'static) -> Option<EventListener> {
     let window = web_sys::window()?;
     Some(EventListener::new(&window, "beforeprint", move |_| {
-        report();
+        callback();
     }))
 }
 
-/// Reports that printing has ended, as long as the result lives.
-pub fn printed(report: impl Fn() + 'static) -> Option<EventListener> {
+/// Calls `callback` after printing, until the listener is dropped.
+pub fn after_print(callback: impl Fn() + 'static) -> Option<EventListener> {
     let window = web_sys::window()?;
-    Some(EventListener::new(&window, "afterprint", move |_| report()))
+    Some(EventListener::new(&window, "afterprint", move |_| {
+        callback()
+    }))
 }
 
-fn key(event: &Event) -> Option<Gesture> {
+fn undo_shortcut(event: &Event) -> Option<WindowEvent> {
     let event: &KeyboardEvent = event.dyn_ref()?;
-    if !(event.ctrl_key() || event.meta_key()) || event.alt_key() || is_below_dialog() {
+    if !(event.ctrl_key() || event.meta_key()) || event.alt_key() || is_dialog_open() {
         return None;
     }
-    // A browser knows nothing of the steps in which an input of the plan was changed.
-    if is_in_text(event) && !is_in_plan(event) {
+    // Plan fields use the app's undo history, which the browser's native undo does not track.
+    if targets_text_input(event) && !targets_plan_field(event) {
         return None;
     }
-    let gesture = match (event.key().as_str(), event.shift_key()) {
-        ("z", false) => Gesture::Undo,
-        ("z" | "Z", true) | ("y", false) => Gesture::Redo,
+    let window_event = match (event.key().as_str(), event.shift_key()) {
+        ("z", false) => WindowEvent::Undo,
+        ("z" | "Z", true) | ("y", false) => WindowEvent::Redo,
         _ => return None,
     };
     event.prevent_default();
-    Some(gesture)
+    Some(window_event)
 }
 
-/// A letter that is pressed without others, and does not go into a text.
-fn plain_letter(event: &Event) -> Option<char> {
+/// The character of a key pressed without Ctrl, Meta or Alt, outside text inputs and dialogs.
+fn shortcut_char(event: &Event) -> Option<char> {
     let event: &KeyboardEvent = event.dyn_ref()?;
-    let is_with_others = event.ctrl_key() || event.meta_key() || event.alt_key();
-    if is_with_others || is_in_text(event) || is_below_dialog() {
+    let has_modifier = event.ctrl_key() || event.meta_key() || event.alt_key();
+    if has_modifier || targets_text_input(event) || is_dialog_open() {
         return None;
     }
     let mut letters = event.key().chars().collect::<Vec<char>>().into_iter();
     letters.next().filter(|_| letters.next().is_none())
 }
 
-fn stored(event: &Event) -> Option<Gesture> {
-    // The writer of a plan arrives before its document, and tabs may interleave different plans.
+/// Translates a `storage` event, which another tab has caused.
+fn storage_event(event: &Event) -> Option<WindowEvent> {
+    // A plan's writer record arrives in an event before its document. Buffer the records by plan
+    // ID, because tabs may interleave different plans.
     thread_local!(static WRITERS: RefCell<Vec<(Id, String)>> = RefCell::default());
     let event: &StorageEvent = event.dyn_ref()?;
     let key = event.key()?;
     let (prefix, id) = key.split_at(key.rfind('.')? + 1);
     let id = Id::from(id);
     let change = match (prefix, event.new_value()) {
-        (WRITER, Some(text)) => {
+        (WRITER_PREFIX, Some(text)) => {
             WRITERS.with_borrow_mut(|writers| {
-                writers.retain(|(known, _)| *known != id);
+                writers.retain(|(plan_id, _)| *plan_id != id);
                 writers.push((id, text));
             });
             return None;
         }
-        (PLAN, Some(text)) => WRITERS.with_borrow(|writers| {
-            let writer = writers.iter().find(|(known, _)| *known == id);
+        (PLAN_PREFIX, Some(text)) => WRITERS.with_borrow(|writers| {
+            let writer = writers.iter().find(|(plan_id, _)| *plan_id == id);
             let writer = writer.map(|(_, text)| text.clone()).unwrap_or_default();
-            StorageChange::Plan(Stored { text, writer })
+            StorageChange::Plan(RemoteWrite { text, writer })
         }),
-        (FLEET, Some(_)) => StorageChange::Fleet,
-        (REPORT, Some(_)) => StorageChange::Report,
-        (PLAN | FLEET, None) => StorageChange::Deleted,
+        (FLEET_PREFIX, Some(_)) => StorageChange::Fleet,
+        (REPORT_PREFIX, Some(_)) => StorageChange::Report,
+        (PLAN_PREFIX | FLEET_PREFIX, None) => StorageChange::Deleted,
         _ => return None,
     };
-    Some(Gesture::Stored(id, change))
+    Some(WindowEvent::StorageChanged(id, change))
 }
 
-fn pasted(event: &Event) -> Option<Gesture> {
+fn paste_event(event: &Event) -> Option<WindowEvent> {
     let event: &ClipboardEvent = event.dyn_ref()?;
-    if is_in_text(event) || is_below_dialog() {
+    if targets_text_input(event) || is_dialog_open() {
         return None;
     }
     let data = event.clipboard_data()?;
@@ -189,50 +193,52 @@ fn pasted(event: &Event) -> Option<Gesture> {
         .ok()
         .filter(|text| !text.trim().is_empty())
     {
-        Some(text) => Some(Gesture::Pasted(text)),
-        None => files.map(Gesture::Dropped),
+        Some(text) => Some(WindowEvent::Pasted(text)),
+        None => files.map(WindowEvent::Dropped),
     }
 }
 
-fn dropped(event: &Event) -> Option<Gesture> {
-    if !carries_files(event) {
+fn drop_event(event: &Event) -> Option<WindowEvent> {
+    if !has_files(event) {
         return None;
     }
     event.prevent_default();
-    if is_below_dialog() {
+    if is_dialog_open() {
         return None;
     }
     let data = event.dyn_ref::<DragEvent>()?.data_transfer()?;
-    data.files().map(Gesture::Dropped)
+    data.files().map(WindowEvent::Dropped)
 }
 
-/// Whether files are dragged, not something of the page itself.
-fn carries_files(event: &Event) -> bool {
+/// Whether a drag event contains files, as opposed to an element of the UI.
+fn has_files(event: &Event) -> bool {
     let data = event
         .dyn_ref::<DragEvent>()
         .and_then(DragEvent::data_transfer);
     data.is_some_and(|data| data.types().includes(&"Files".into(), 0))
 }
 
-/// Whether a dialog is open: what it was opened about must not change below it.
-fn is_below_dialog() -> bool {
-    let document = super::page::document();
+/// Whether a modal dialog is open. The plan must not change behind it.
+fn is_dialog_open() -> bool {
+    let document = super::dom::document();
     let open = document.and_then(|document| document.query_selector("dialog[open]").ok());
     open.flatten().is_some()
 }
 
-/// Whether an event belongs to an input of the plan.
-fn is_in_plan(event: &Event) -> bool {
-    let element = event.target().and_then(|at| at.dyn_into::<Element>().ok());
+/// Whether the event's target is an input that edits the plan.
+fn targets_plan_field(event: &Event) -> bool {
+    let element = event
+        .target()
+        .and_then(|target| target.dyn_into::<Element>().ok());
     let field = element.and_then(|element| element.closest(".field").ok());
     field.flatten().is_some()
 }
 
-/// Whether an event belongs to a text that is being edited.
-fn is_in_text(event: &Event) -> bool {
+/// Whether the event's target is an editable text element.
+fn targets_text_input(event: &Event) -> bool {
     let Some(element) = event
         .target()
-        .and_then(|t| t.dyn_into::<HtmlElement>().ok())
+        .and_then(|target| target.dyn_into::<HtmlElement>().ok())
     else {
         return false;
     };

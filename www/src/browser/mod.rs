@@ -3,11 +3,11 @@
 
 pub mod address;
 pub mod clipboard;
-pub mod drawn;
+pub mod dom;
 pub mod files;
 pub mod grid;
 pub mod listen;
-pub mod page;
+pub mod prerendered;
 pub mod storage;
 pub mod theme;
 pub mod worker;

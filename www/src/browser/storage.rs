@@ -11,35 +11,35 @@ use web_sys::Storage;
 
 use crate::library::Library;
 use crate::state::place;
-use crate::versions::{Shelf, Unkept};
+use crate::versions::{KeyValueStore, SaveError};
 
-/// What a person has said about the columns of lists.
-const COLUMNS: &str = "headroom.columns.v1";
-/// The import remarks of recent plans, in the format of [`crate::state::remarks`].
-const REMARKS: &str = "headroom.import-remarks.v1";
-/// Whether the browser was asked not to drop what is stored.
-const ASKED: &str = "headroom.asked-to-persist.v1";
+/// The key of the column mappings that the user chose in earlier imports.
+const COLUMNS_KEY: &str = "headroom.columns.v1";
+/// The key of the import warnings of recent plans, in the format of [`crate::state::import_warnings`].
+const WARNINGS_KEY: &str = "headroom.import-remarks.v1";
+/// The key that is set once persistent storage has been requested.
+const PERSIST_REQUESTED_KEY: &str = "headroom.asked-to-persist.v1";
 
 /// One of the browser's two stores.
 #[derive(Clone, Copy)]
-pub enum Area {
+pub enum StorageArea {
     /// Shared by all tabs, and durable.
     Local,
     /// Private to a tab, until it is closed.
     Session,
 }
 
-impl Area {
+impl StorageArea {
     fn storage(self) -> Option<Storage> {
         let window = web_sys::window()?;
         match self {
-            Area::Local => window.local_storage().ok()?,
-            Area::Session => window.session_storage().ok()?,
+            StorageArea::Local => window.local_storage().ok()?,
+            StorageArea::Session => window.session_storage().ok()?,
         }
     }
 }
 
-impl Shelf for Area {
+impl KeyValueStore for StorageArea {
     fn read(&self, key: &str) -> Option<String> {
         self.storage()?.get_item(key).ok()?
     }
@@ -56,64 +56,64 @@ impl Shelf for Area {
             return Vec::new();
         };
         let count = storage.length().unwrap_or(0);
-        let key = |at| storage.key(at).ok().flatten();
+        let key = |index| storage.key(index).ok().flatten();
         (0..count).filter_map(key).collect()
     }
 }
 
-/// Reads a text.
+/// Reads a value from local storage.
 pub fn read(key: &str) -> Option<String> {
-    Area::Local.read(key)
+    StorageArea::Local.read(key)
 }
 
-/// Writes a text, or removes it; whether that worked.
+/// Writes a value to local storage, or removes it for `None`. Returns whether that succeeded.
 pub fn write(key: &str, text: Option<&str>) -> bool {
-    Area::Local.write(key, text)
+    StorageArea::Local.write(key, text)
 }
 
 /// View state that survives a reload of its tab.
 #[derive(Debug, Clone, Copy)]
-pub enum InTab {
-    /// The plan that is compared with.
-    Compared,
+pub enum SessionItem {
+    /// The other plan in the Compare view.
+    ComparedPlan,
     /// The last inputs of each view.
     Inputs,
 }
 
-impl InTab {
+impl SessionItem {
     fn key(self) -> &'static str {
         match self {
-            InTab::Compared => "headroom.compared.v1",
-            InTab::Inputs => "headroom.inputs.v2",
+            SessionItem::ComparedPlan => "headroom.compared.v1",
+            SessionItem::Inputs => "headroom.inputs.v2",
         }
     }
 }
 
-/// What this tab has kept.
-pub fn in_tab(what: InTab) -> Option<String> {
-    Area::Session.read(what.key())
+/// Reads an item from this tab's session storage.
+pub fn read_session(item: SessionItem) -> Option<String> {
+    StorageArea::Session.read(item.key())
 }
 
-/// Keeps a text until the tab is closed, if there is space for it.
-pub fn keep_in_tab(what: InTab, text: &str) {
-    if !Area::Session.write(what.key(), Some(text)) {
-        // An earlier one would be wrong.
-        Area::Session.write(what.key(), None);
+/// Stores an item until the tab is closed, if there is space for it.
+pub fn write_session(item: SessionItem, text: &str) {
+    if !StorageArea::Session.write(item.key(), Some(text)) {
+        // Remove the previous value, which is now stale.
+        StorageArea::Session.write(item.key(), None);
     }
 }
 
 thread_local! {
-    static LIBRARY: RefCell<Library<Area>> = RefCell::new(open_library());
+    static LIBRARY: RefCell<Library<StorageArea>> = RefCell::new(open_library());
 }
 
-fn open_library() -> Library<Area> {
-    let mut library = Library::new(Area::Local, place::id_from(random()).to_string());
-    library.migrate(&Area::Session, now());
+fn open_library() -> Library<StorageArea> {
+    let mut library = Library::new(StorageArea::Local, place::id_from(random()).to_string());
+    library.migrate(&StorageArea::Session, now());
     library
 }
 
 /// Gives access to the saved plans and fleets. The first call migrates older storage.
-pub fn library<T>(access: impl FnOnce(&mut Library<Area>) -> T) -> T {
+pub fn with_library<T>(access: impl FnOnce(&mut Library<StorageArea>) -> T) -> T {
     LIBRARY.with_borrow_mut(access)
 }
 
@@ -128,48 +128,52 @@ pub fn now() -> u64 {
 }
 
 /// Writes everything that is staged in the library.
-pub fn flush() -> Result<(), Unkept> {
-    if library(|library| library.unsaved_count()) > 0 {
-        library(|library| library.flush(now()))?;
-        ask_to_persist();
+pub fn flush() -> Result<(), SaveError> {
+    if with_library(|library| library.unsaved_count()) > 0 {
+        with_library(|library| library.flush(now()))?;
+        request_persistence();
     }
     Ok(())
 }
 
 /// `name`, with a number appended if a saved plan has that name.
 pub fn unused_name(name: &str) -> String {
-    let saved = library(|library| library.list()).into_iter();
-    place::unused_name(name, &Vec::from_iter(saved.map(|one| one.name)))
+    let saved = with_library(|library| library.list()).into_iter();
+    place::unused_name(name, &Vec::from_iter(saved.map(|entry| entry.name)))
 }
 
-/// Browsers may drop what a page has stored when the disk is full, unless they were asked not to. Some
-/// of them ask the user, so it is done once, and not before there is something to lose.
-fn ask_to_persist() {
+/// Requests persistent storage, which browsers do not evict when the disk is full.
+///
+/// Some browsers prompt the user, so this is done only once, after the first save.
+fn request_persistence() {
     let Some(window) = web_sys::window() else {
         return;
     };
-    if read(ASKED).is_none() && write(ASKED, Some("yes")) {
-        // Without a secure connection there is nothing to ask.
+    if read(PERSIST_REQUESTED_KEY).is_none() && write(PERSIST_REQUESTED_KEY, Some("yes")) {
+        // The API requires a secure context.
         if let Ok(promise) = window.navigator().storage().persist() {
             spawn_local(async move {
-                // Either way there is nothing more to be done.
+                // The app behaves the same whether or not the request is granted.
                 let _ = JsFuture::from(promise).await;
             });
         }
     }
 }
 
-/// Deletes everything except the browser's own settings, and returns whether no plan is left.
+/// Deletes everything except the theme and the persistence flag. Returns whether all plans are
+/// gone.
 pub fn discard_all() -> bool {
-    for area in [Area::Local, Area::Session] {
+    for area in [StorageArea::Local, StorageArea::Session] {
         for key in area.keys() {
-            if key.starts_with("headroom.") && ![ASKED, "headroom.theme"].contains(&key.as_str()) {
+            if key.starts_with("headroom.")
+                && ![PERSIST_REQUESTED_KEY, "headroom.theme"].contains(&key.as_str())
+            {
                 area.write(&key, None);
             }
         }
     }
     LIBRARY.set(open_library());
-    library(|library| library.list().is_empty())
+    with_library(|library| library.list().is_empty())
 }
 
 /// A time in the user's locale. It is empty for 0, which means unknown.
@@ -181,23 +185,23 @@ pub fn format_time(time: u64) -> String {
     date.to_locale_string("default", &JsValue::UNDEFINED).into()
 }
 
-/// The stored import remarks.
-pub fn remarks() -> String {
-    read(REMARKS).unwrap_or_default()
+/// The stored import warnings.
+pub fn import_warnings() -> String {
+    read(WARNINGS_KEY).unwrap_or_default()
 }
 
-/// Stores the import remarks. If that fails, they last until the tab is closed.
-pub fn keep_remarks(text: &str) {
-    write(REMARKS, Some(text).filter(|text| *text != "[]"));
+/// Stores the import warnings. If that fails, they last until the tab is closed.
+pub fn save_import_warnings(text: &str) {
+    write(WARNINGS_KEY, Some(text).filter(|text| *text != "[]"));
 }
 
-/// What a person has said about the columns of lists.
-pub fn columns() -> String {
-    read(COLUMNS).unwrap_or_default()
+/// The column mappings that the user chose in earlier imports.
+pub fn column_mappings() -> String {
+    read(COLUMNS_KEY).unwrap_or_default()
 }
 
-/// Remembers what a person has said about the columns of lists.
-pub fn keep_columns(text: &str) {
-    // A browser that keeps nothing asks again.
-    write(COLUMNS, Some(text));
+/// Stores the column mappings for later imports.
+pub fn save_column_mappings(text: &str) {
+    // If this fails, the next import prompts for them again.
+    write(COLUMNS_KEY, Some(text));
 }

@@ -1,13 +1,13 @@
 //! The color theme: light, dark or system.
 
-use super::{page, storage};
+use super::{dom, storage};
 
 const KEY: &str = "headroom.theme";
 
-/// Which colours the page has.
+/// The color theme of the UI.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Theme {
-    /// As the system says.
+    /// Follows the system setting.
     Auto,
     /// Always light.
     Light,
@@ -16,8 +16,8 @@ pub enum Theme {
 }
 
 impl Theme {
-    /// As kept in this browser.
-    pub fn kept() -> Theme {
+    /// Reads the theme from browser storage.
+    pub fn load() -> Theme {
         match storage::read(KEY).as_deref() {
             Some("light") => Theme::Light,
             Some("dark") => Theme::Dark,
@@ -25,7 +25,7 @@ impl Theme {
         }
     }
 
-    /// The next one of the button.
+    /// The theme that the toggle button switches to.
     pub fn next(self) -> Theme {
         match self {
             Theme::Auto => Theme::Light,
@@ -34,7 +34,7 @@ impl Theme {
         }
     }
 
-    /// In words.
+    /// The name shown to the user.
     pub fn name(self) -> &'static str {
         match self {
             Theme::Auto => "system",
@@ -43,18 +43,18 @@ impl Theme {
         }
     }
 
-    /// Colours the page, and keeps the choice. `main.js` does the same before the app starts.
+    /// Applies and saves the theme. `main.js` applies the saved theme before the app starts.
     pub fn apply(self) {
-        let key = match self {
+        let value = match self {
             Theme::Auto => None,
             Theme::Light => Some("light"),
             Theme::Dark => Some("dark"),
         };
-        storage::write(KEY, key);
-        let root = page::document().and_then(|document| document.document_element());
+        storage::write(KEY, value);
+        let root = dom::document().and_then(|document| document.document_element());
         if let Some(root) = root {
-            let _ = match key {
-                Some(key) => root.set_attribute("data-theme", key),
+            let _ = match value {
+                Some(value) => root.set_attribute("data-theme", value),
                 None => root.remove_attribute("data-theme"),
             };
         }

@@ -1,15 +1,15 @@
 //! Web workers. They share the compiled main module; the inventory module loads with the first
 //! file.
 //!
-//! Short requests go through [`ask`] to one worker, which handles them in order and caches the last
-//! plan. Longer requests go to a pool (see [`turns`]).
+//! Short requests go through [`send`] to the *main worker*, which handles them in order and caches
+//! the last plan. Longer requests go to the [`pool`].
 //!
 //! If no worker ever starts, requests run on the UI thread. Otherwise, a failed worker is restarted
 //! once with its pending requests. If it fails again, they are dropped, and the next request starts
 //! a new worker. They never fall back to the UI thread then, because a request that crashes a
 //! worker would also crash the app.
 
-mod turns;
+mod pool;
 
 use std::cell::{Cell, RefCell};
 use std::marker::PhantomData;
@@ -23,75 +23,79 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{MessageEvent, WorkerOptions, WorkerType};
 
-use crate::ask::{Ask, Listed, Module, Plans, decode, encode};
+use crate::requests::{MainModule, Routed, WasmModule, WorkerRequest, decode, encode};
 
-pub use turns::{Alone, ask_alone, ask_aside, ask_each, prepare_each};
+pub use pool::{RequestHandle, prestart_pool, send_detached, send_each, send_pooled};
 
-/// Milliseconds after which a worker that has not begun is given up, if none ever has: another one
-/// is only slow, and the page must not stand still for its question.
-const PATIENCE: u32 = 10_000;
+/// The time after which a worker that has not started counts as failed.
+///
+/// For the main module, this applies only if no worker has ever started. Otherwise, the worker is
+/// merely slow, and its requests must not block the UI thread.
+const STARTUP_TIMEOUT_MS: u32 = 10_000;
 
-/// What workers are made of.
+/// The module and the scripts that are needed to start workers.
 #[derive(Debug)]
-pub struct Modules {
-    /// The page's module, compiled.
+pub struct WorkerConfig {
+    /// The compiled main WebAssembly module.
     pub module: JsValue,
-    /// The script of workers that answer questions about plans with it.
+    /// The script of the workers that run the main module.
     pub worker_url: String,
-    /// The script of workers that read inventories, with a module of their own.
+    /// The script of the workers that read inventories, which loads a separate module.
     pub inventory_url: String,
-    /// What workers call with a question, for the page to call where there are none.
-    pub answer: Function,
+    /// The workers' request handler, which the UI thread calls if workers are unavailable.
+    pub handler: Function,
 }
 
 thread_local! {
-    static HOME: RefCell<Option<Modules>> = const { RefCell::new(None) };
-    /// Whether any worker has ever begun that answers about plans, and any that reads files: one script may arrive
-    /// where the other does not.
-    static WORKS: Cell<(bool, bool)> = const { Cell::new((false, false)) };
-    /// The worker that answers in turn.
-    static PROMPT: RefCell<Option<Worker<Plans>>> = const { RefCell::new(None) };
-    /// The plan that was sent last, in bytes.
-    static SENT: RefCell<Option<(Rc<Plan>, Uint8Array)>> = const { RefCell::new(None) };
+    static CONFIG: RefCell<Option<WorkerConfig>> = const { RefCell::new(None) };
+    /// Whether any worker has ever started, for `(main module, inventory module)`. One script may
+    /// load while the other fails.
+    static EVER_STARTED: Cell<(bool, bool)> = const { Cell::new((false, false)) };
+    /// The worker that handles short requests in order.
+    static MAIN_WORKER: RefCell<Option<Worker<MainModule>>> = const { RefCell::new(None) };
+    /// The most recently sent plan and its encoding.
+    static LAST_ENCODED_PLAN: RefCell<Option<(Rc<Plan>, Uint8Array)>> = const { RefCell::new(None) };
 }
 
-/// Names what workers are made of.
-pub fn use_modules(modules: Modules) {
-    HOME.set(Some(modules));
+/// Sets the configuration. Call this before starting any worker.
+pub fn configure(config: WorkerConfig) {
+    CONFIG.set(Some(config));
 }
 
-/// What is heard of a question.
+/// A response from a worker.
 #[derive(Debug)]
-pub enum Heard<T> {
-    /// Something that is known before the end.
-    Part(T),
-    /// The answer; `None`: the worker has failed.
-    Answer(Option<T>),
+pub enum WorkerResponse<T> {
+    /// An intermediate result or a progress report.
+    Partial(T),
+    /// The final result, or `None` if the worker failed.
+    Final(Option<T>),
 }
 
-/// Asks the worker that answers in turn.
-pub fn ask<Q: Ask + Listed<Module = Plans>>(
-    question: Q,
-    about: Option<&Rc<Plan>>,
-    then: impl FnOnce(Option<Q::Answer>) + 'static,
+/// Sends a request to the main worker. `on_done` receives `None` if the worker fails.
+pub fn send<Q: WorkerRequest + Routed<Module = MainModule>>(
+    request: Q,
+    plan: Option<&Rc<Plan>>,
+    on_done: impl FnOnce(Option<Q::Response>) + 'static,
 ) {
-    prompt().ask(question, about, then);
+    main_worker().send(request, plan, on_done);
 }
 
-/// Starts the worker that answers in turn before there is a question.
-pub fn prepare() {
-    prompt();
+/// Starts the main worker ahead of the first request.
+pub fn prestart() {
+    main_worker();
 }
 
-fn prompt() -> Worker<Plans> {
-    PROMPT.with_borrow_mut(|prompt| match prompt {
+/// Returns the main worker, starting a new one if there is none or it has failed.
+fn main_worker() -> Worker<MainModule> {
+    MAIN_WORKER.with_borrow_mut(|slot| match slot {
         Some(worker) if !worker.has_failed() => worker.clone(),
-        _ => prompt.insert(Worker::start()).clone(),
+        _ => slot.insert(Worker::start()).clone(),
     })
 }
 
-/// A worker with one of the modules; when the last handle is dropped it ends, whatever it is doing.
-pub struct Worker<M = Plans>(Rc<Running>, PhantomData<M>);
+/// A handle to a worker that runs module `M`. Dropping the last handle terminates the worker, even
+/// if it is busy.
+pub struct Worker<M = MainModule>(Rc<WorkerState>, PhantomData<M>);
 
 impl<M> Clone for Worker<M> {
     fn clone(&self) -> Worker<M> {
@@ -99,175 +103,182 @@ impl<M> Clone for Worker<M> {
     }
 }
 
+/// The state that all handles to a worker share. It survives a restart.
 #[derive(Default)]
-struct Running {
+struct WorkerState {
     worker: RefCell<Option<web_sys::Worker>>,
-    /// Whether it has the module that reads files.
+    /// Whether the worker runs the inventory module.
     is_for_files: Cell<bool>,
-    /// Whether it has got files: it remembers them from question to question.
+    /// Whether the worker was sent files, which it caches between requests.
     has_files: Cell<bool>,
-    /// Whether it has begun: it has its module.
-    has_begun: Cell<bool>,
-    /// Whether it was started once more, and has answered nothing since.
-    is_second: Cell<bool>,
+    /// Whether the worker has started and loaded its module.
+    is_ready: Cell<bool>,
+    /// Whether the worker was restarted and has not completed a request since.
+    was_restarted: Cell<bool>,
     has_failed: Cell<bool>,
-    /// The number of the last question.
-    last: Cell<u32>,
-    waiting: RefCell<Vec<Waiting>>,
+    /// IDs count up from 1, so this is also the number of requests so far.
+    last_request_id: Cell<u32>,
+    pending: RefCell<Vec<PendingRequest>>,
     closures: RefCell<Option<Closures>>,
 }
 
+/// Keeps a worker's event handlers and startup timer alive.
 struct Closures {
     _message: Closure<dyn FnMut(MessageEvent)>,
     _error: Closure<dyn FnMut(JsValue)>,
-    _patience: Timeout,
+    _startup_timer: Timeout,
 }
 
-/// A question that waits for its answer.
-struct Waiting {
-    number: u32,
-    /// What the worker gets: the number, the question, the plan, and files.
+/// A request that has no final response yet.
+struct PendingRequest {
+    id: u32,
+    /// The message to post, as `[id, request, plan, files]`.
     message: Array,
-    /// Whether the page can answer it itself, and does so rather than to go without.
-    is_answered_here: bool,
-    hear: Rc<dyn Fn(Reply)>,
+    /// Whether the request falls back to the UI thread if workers are unavailable.
+    can_run_on_ui_thread: bool,
+    on_reply: Rc<dyn Fn(EncodedReply)>,
 }
 
-/// What comes back, in bytes.
-enum Reply {
-    Part(Vec<u8>),
-    Answer(Option<Vec<u8>>),
+/// A [`WorkerResponse`] before decoding.
+enum EncodedReply {
+    Partial(Vec<u8>),
+    Final(Option<Vec<u8>>),
 }
 
-impl<M: Module> Worker<M> {
+impl<M: WasmModule> Worker<M> {
     /// Starts a worker.
     pub fn start() -> Worker<M> {
-        let running = Rc::new(Running::default());
-        running.is_for_files.set(M::READS_FILES);
-        if running.begin().is_none() {
-            running.give_up();
+        let state = Rc::new(WorkerState::default());
+        state.is_for_files.set(M::READS_FILES);
+        if state.spawn().is_none() {
+            state.on_failure();
         }
-        Worker(running, PhantomData)
+        Worker(state, PhantomData)
     }
 
-    /// Whether it answers no more.
+    /// Whether the worker has failed permanently and must be replaced.
     pub fn has_failed(&self) -> bool {
         self.0.has_failed.get()
     }
 
-    /// Asks a question about a plan.
-    pub fn ask<Q: Ask + Listed<Module = M>>(
+    /// Sends a request and ignores partial responses. `on_done` receives `None` if the worker
+    /// fails.
+    pub fn send<Q: WorkerRequest + Routed<Module = M>>(
         &self,
-        question: Q,
-        about: Option<&Rc<Plan>>,
-        then: impl FnOnce(Option<Q::Answer>) + 'static,
+        request: Q,
+        plan: Option<&Rc<Plan>>,
+        on_done: impl FnOnce(Option<Q::Response>) + 'static,
     ) {
-        let then = Cell::new(Some(then));
-        self.follow(question, about, None, move |heard| {
-            if let Heard::Answer(answer) = heard
-                && let Some(then) = then.take()
+        let on_done = Cell::new(Some(on_done));
+        self.send_streaming(request, plan, None, move |response| {
+            if let WorkerResponse::Final(result) = response
+                && let Some(on_done) = on_done.take()
             {
-                then(answer);
+                on_done(result);
             }
         });
     }
 
-    /// Asks a question, also about files, and hears what there is to be said before the end.
-    pub fn follow<Q: Ask + Listed<Module = M>>(
+    /// Sends a request with optional files, and calls `on_response` for each partial and final
+    /// response.
+    pub fn send_streaming<Q: WorkerRequest + Routed<Module = M>>(
         &self,
-        question: Q,
-        about: Option<&Rc<Plan>>,
+        request: Q,
+        plan: Option<&Rc<Plan>>,
         files: Option<&Array>,
-        hear: impl Fn(Heard<Q::Answer>) + 'static,
+        on_response: impl Fn(WorkerResponse<Q::Response>) + 'static,
     ) {
-        let running = &self.0;
-        let number = running.last.get().wrapping_add(1);
-        running.last.set(number);
-        running
+        let state = &self.0;
+        let id = state.last_request_id.get().wrapping_add(1);
+        state.last_request_id.set(id);
+        state
             .has_files
-            .set(running.has_files.get() || files.is_some());
+            .set(state.has_files.get() || files.is_some());
         let message = Array::of4(
-            &number.into(),
-            &Uint8Array::from(question.encoded().as_slice()),
-            &about.map(sent).into(),
+            &id.into(),
+            &Uint8Array::from(request.into_bytes().as_slice()),
+            &plan.map(encode_plan).into(),
             &files.cloned().into(),
         );
-        running.waiting.borrow_mut().push(Waiting {
-            number,
+        state.pending.borrow_mut().push(PendingRequest {
+            id,
             message: message.clone(),
-            is_answered_here: !Q::IS_OPTIONAL && !M::READS_FILES,
-            hear: Rc::new(move |reply| {
-                hear(match reply {
-                    Reply::Part(bytes) => match decode(&bytes) {
-                        Some(part) => Heard::Part(part),
+            can_run_on_ui_thread: !Q::IS_OPTIONAL && !M::READS_FILES,
+            on_reply: Rc::new(move |reply| {
+                on_response(match reply {
+                    EncodedReply::Partial(bytes) => match decode(&bytes) {
+                        Some(partial) => WorkerResponse::Partial(partial),
                         None => return,
                     },
-                    Reply::Answer(bytes) => Heard::Answer(bytes.and_then(|bytes| decode(&bytes))),
+                    EncodedReply::Final(bytes) => {
+                        WorkerResponse::Final(bytes.and_then(|bytes| decode(&bytes)))
+                    }
                 });
             }),
         });
-        // One that has not begun gets its questions when it has.
-        if running.worker.borrow().is_none() || running.has_begun.get() && !running.send(&message) {
-            running.give_up();
+        // If the worker is still starting, `on_ready` posts the message later.
+        if state.worker.borrow().is_none() || state.is_ready.get() && !state.post(&message) {
+            state.on_failure();
         }
     }
 }
 
-impl Running {
-    /// Starts the thread; nothing where the browser has none for the page.
-    fn begin(self: &Rc<Self>) -> Option<()> {
+impl WorkerState {
+    /// Creates the web worker, or returns `None` if the browser does not allow it.
+    fn spawn(self: &Rc<Self>) -> Option<()> {
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
-        let worker = HOME.with_borrow(|home| {
-            let home = home.as_ref()?;
+        let worker = CONFIG.with_borrow(|config| {
+            let config = config.as_ref()?;
             let start = |url| web_sys::Worker::new_with_options(url, &options).ok();
             if self.is_for_files.get() {
-                return start(&home.inventory_url);
+                return start(&config.inventory_url);
             }
-            let worker = start(&home.worker_url)?;
-            worker.post_message(&home.module).ok()?;
+            let worker = start(&config.worker_url)?;
+            worker.post_message(&config.module).ok()?;
             Some(worker)
         })?;
-        // The closures belong to the worker, so they do not keep it.
-        let here = Rc::downgrade(self);
-        let message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
-            if let Some(here) = here.upgrade() {
-                here.hear(&event.data().unchecked_into());
+        // The state owns the closures, so they use weak references to avoid a cycle.
+        let state = Rc::downgrade(self);
+        let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
+            if let Some(state) = state.upgrade() {
+                state.on_message(&event.data().unchecked_into());
             }
         });
-        let here = Rc::downgrade(self);
-        let error = Closure::<dyn FnMut(JsValue)>::new(move |_| {
-            if let Some(here) = here.upgrade() {
-                here.give_up();
+        let state = Rc::downgrade(self);
+        let on_error = Closure::<dyn FnMut(JsValue)>::new(move |_| {
+            if let Some(state) = state.upgrade() {
+                state.on_failure();
             }
         });
-        let here = Rc::downgrade(self);
-        // Its module is fetched when it begins, and nobody else can do its work.
+        let state = Rc::downgrade(self);
+        // An inventory worker gets more time, because it downloads its module and has no fallback.
         let is_for_files = self.is_for_files.get();
-        let times = if is_for_files { 3 } else { 1 };
-        let patience = Timeout::new(PATIENCE * times, move || {
-            let is_late =
-                |here: &Rc<Running>| !here.has_begun.get() && (is_for_files || !here.works());
-            if let Some(here) = here.upgrade().filter(is_late) {
-                // Another one would be as late.
-                here.is_second.set(is_for_files);
-                here.give_up();
+        let timeout_factor = if is_for_files { 3 } else { 1 };
+        let startup_timer = Timeout::new(STARTUP_TIMEOUT_MS * timeout_factor, move || {
+            let is_late = |state: &Rc<WorkerState>| {
+                !state.is_ready.get() && (is_for_files || !state.has_ever_started())
+            };
+            if let Some(state) = state.upgrade().filter(is_late) {
+                // Prevent a restart, which would time out as well.
+                state.was_restarted.set(is_for_files);
+                state.on_failure();
             }
         });
-        worker.set_onmessage(Some(message.as_ref().unchecked_ref()));
-        worker.set_onerror(Some(error.as_ref().unchecked_ref()));
+        worker.set_onmessage(Some(on_message.as_ref().unchecked_ref()));
+        worker.set_onerror(Some(on_error.as_ref().unchecked_ref()));
         self.worker.replace(Some(worker));
         self.closures.replace(Some(Closures {
-            _message: message,
-            _error: error,
-            _patience: patience,
+            _message: on_message,
+            _error: on_error,
+            _startup_timer: startup_timer,
         }));
         Some(())
     }
 
-    /// Whether any worker with the same script has ever begun.
-    fn works(&self) -> bool {
-        let (for_plans, for_files) = WORKS.get();
+    /// Whether any worker with the same script has ever started.
+    fn has_ever_started(&self) -> bool {
+        let (for_plans, for_files) = EVER_STARTED.get();
         if self.is_for_files.get() {
             for_files
         } else {
@@ -275,76 +286,81 @@ impl Running {
         }
     }
 
-    /// The worker has begun: it gets the questions that wait.
-    fn go_on(self: &Rc<Self>) {
-        let (for_plans, for_files) = WORKS.get();
+    /// Records that the worker has started, and posts the pending requests.
+    fn on_ready(self: &Rc<Self>) {
+        let (for_plans, for_files) = EVER_STARTED.get();
         let is_for_files = self.is_for_files.get();
-        WORKS.set((for_plans || !is_for_files, for_files || is_for_files));
-        self.has_begun.set(true);
-        let are_sent = self
-            .waiting
+        EVER_STARTED.set((for_plans || !is_for_files, for_files || is_for_files));
+        self.is_ready.set(true);
+        let all_sent = self
+            .pending
             .borrow()
             .iter()
-            .all(|one| self.send(&one.message));
-        if !are_sent {
-            self.give_up();
+            .all(|request| self.post(&request.message));
+        if !all_sent {
+            self.on_failure();
         }
     }
 
-    /// Whether the worker could be given a question.
-    fn send(&self, message: &Array) -> bool {
+    /// Posts a message to the worker, and returns whether that succeeded.
+    fn post(&self, message: &Array) -> bool {
         let worker = self.worker.borrow();
         worker
             .as_ref()
             .is_some_and(|worker| worker.post_message(message).is_ok())
     }
 
-    /// Whether it can take a question at once. One that has not begun forgets what it was going to be asked.
-    fn is_free(&self) -> bool {
-        if !self.has_begun.get() {
-            drop(self.waiting.take());
+    /// Returns whether the worker is free for another request. If it is still starting, its pending
+    /// requests have not been posted, and are discarded first.
+    fn try_reclaim(&self) -> bool {
+        if !self.is_ready.get() {
+            drop(self.pending.take());
         }
-        self.worker.borrow().is_some() && self.waiting.borrow().is_empty()
+        self.worker.borrow().is_some() && self.pending.borrow().is_empty()
     }
 
-    /// A message is a number, whether it is the last about its question, and what there is to say.
-    fn hear(self: &Rc<Self>, message: &Array) {
-        let number = message.get(0).as_f64().unwrap_or_default() as u32;
-        let (is_last, said) = (message.get(1).is_truthy(), message.get(2));
-        if number == 0 {
-            return self.go_on();
+    /// Handles a message of the form `[request ID, is final, payload]`. ID 0 signals that the
+    /// worker is ready.
+    fn on_message(self: &Rc<Self>, message: &Array) {
+        let id = message.get(0).as_f64().unwrap_or_default() as u32;
+        let (is_final, payload) = (message.get(1).is_truthy(), message.get(2));
+        if id == 0 {
+            return self.on_ready();
         }
-        let mut waiting = self.waiting.borrow_mut();
-        let Some(at) = waiting.iter().position(|one| one.number == number) else {
+        let mut pending = self.pending.borrow_mut();
+        let Some(index) = pending.iter().position(|request| request.id == id) else {
             return;
         };
-        let hear = waiting[at].hear.clone();
-        if is_last {
-            waiting.remove(at);
-            self.is_second.set(false);
+        let on_reply = pending[index].on_reply.clone();
+        if is_final {
+            pending.remove(index);
+            self.was_restarted.set(false);
         }
-        drop(waiting);
-        let bytes = bytes_of(&said);
-        hear(if is_last {
-            Reply::Answer(bytes)
+        drop(pending);
+        let bytes = to_bytes(&payload);
+        on_reply(if is_final {
+            EncodedReply::Final(bytes)
         } else {
-            Reply::Part(bytes.unwrap_or_default())
+            EncodedReply::Partial(bytes.unwrap_or_default())
         });
     }
 
-    /// Starts the thread once more, with the questions that wait; nothing if that was done already.
-    fn begin_again(self: &Rc<Self>) -> Option<()> {
-        let waiting = self.waiting.borrow();
-        let has_forgotten = self.has_files.get() && waiting.len() < self.last.get() as usize;
-        let is_hopeless = !self.works() && !self.is_for_files.get();
-        if is_hopeless || has_forgotten || self.is_second.replace(true) {
+    /// Restarts the worker with its pending requests. Returns `None` if it was just restarted, or
+    /// if a restart cannot help.
+    fn restart(self: &Rc<Self>) -> Option<()> {
+        let pending = self.pending.borrow();
+        // Files that came with a completed request cannot be sent again.
+        let has_lost_files =
+            self.has_files.get() && pending.len() < self.last_request_id.get() as usize;
+        let cannot_start = !self.has_ever_started() && !self.is_for_files.get();
+        if cannot_start || has_lost_files || self.was_restarted.replace(true) {
             return None;
         }
-        self.has_begun.set(false);
-        self.begin()
+        self.is_ready.set(false);
+        self.spawn()
     }
 
-    fn end(&self) {
+    fn terminate(&self) {
         if let Some(worker) = self.worker.take() {
             worker.set_onmessage(None);
             worker.set_onerror(None);
@@ -352,60 +368,74 @@ impl Running {
         }
     }
 
-    /// The worker has failed. Questions are answered here if none ever began.
-    fn give_up(self: &Rc<Self>) {
-        self.end();
-        // One of them may be what tells of the failure.
+    /// Restarts a failed worker if possible. Otherwise, its pending requests fail, or fall back to
+    /// the UI thread if no worker has ever started.
+    fn on_failure(self: &Rc<Self>) {
+        self.terminate();
+        // Drop the closures later, because one of them may be the caller.
         let closures = self.closures.take();
         Timeout::new(0, move || drop(closures)).forget();
-        if self.begin_again().is_some() {
+        if self.restart().is_some() {
             return;
         }
-        let works = self.works();
-        self.has_failed.set(works);
-        for waiting in self.waiting.take() {
-            let answer = move || {
-                if waiting.is_answered_here && !works {
-                    spawn_local(answer_here(waiting))
+        let has_ever_started = self.has_ever_started();
+        self.has_failed.set(has_ever_started);
+        for request in self.pending.take() {
+            let respond = move || {
+                if request.can_run_on_ui_thread && !has_ever_started {
+                    spawn_local(run_on_ui_thread(request))
                 } else {
-                    (waiting.hear)(Reply::Answer(None))
+                    (request.on_reply)(EncodedReply::Final(None))
                 }
             };
-            Timeout::new(0, answer).forget();
+            Timeout::new(0, respond).forget();
         }
     }
 }
 
-impl Drop for Running {
+impl Drop for WorkerState {
     fn drop(&mut self) {
-        self.end();
+        self.terminate();
     }
 }
 
-/// Answers a question on the page's own thread.
-async fn answer_here(Waiting { message, hear, .. }: Waiting) {
-    let tell = Closure::<dyn Fn(JsValue)>::new({
-        let hear = hear.clone();
-        move |part| hear(Reply::Part(bytes_of(&part).unwrap_or_default()))
+/// Handles a request on the UI thread.
+async fn run_on_ui_thread(
+    PendingRequest {
+        message, on_reply, ..
+    }: PendingRequest,
+) {
+    let emit = Closure::<dyn Fn(JsValue)>::new({
+        let on_reply = on_reply.clone();
+        move |partial| {
+            on_reply(EncodedReply::Partial(
+                to_bytes(&partial).unwrap_or_default(),
+            ))
+        }
     });
-    let arguments = Array::of3(&message.get(1), &message.get(2), tell.as_ref());
-    let answer =
-        HOME.with_borrow(|home| home.as_ref()?.answer.apply(&JsValue::NULL, &arguments).ok());
-    let answer = JsFuture::from(Promise::resolve(&JsValue::from(answer))).await;
-    hear(Reply::Answer(answer.ok().as_ref().and_then(bytes_of)));
+    let arguments = Array::of3(&message.get(1), &message.get(2), emit.as_ref());
+    let promise = CONFIG.with_borrow(|config| {
+        config
+            .as_ref()?
+            .handler
+            .apply(&JsValue::NULL, &arguments)
+            .ok()
+    });
+    let result = JsFuture::from(Promise::resolve(&JsValue::from(promise))).await;
+    on_reply(EncodedReply::Final(result.ok().as_ref().and_then(to_bytes)));
 }
 
-fn bytes_of(said: &JsValue) -> Option<Vec<u8>> {
-    said.dyn_ref().map(Uint8Array::to_vec)
+fn to_bytes(payload: &JsValue) -> Option<Vec<u8>> {
+    payload.dyn_ref().map(Uint8Array::to_vec)
 }
 
-/// A plan in bytes, which are made once.
-fn sent(plan: &Rc<Plan>) -> Uint8Array {
-    SENT.with_borrow_mut(|sent| match sent {
-        Some((known, bytes)) if Rc::ptr_eq(known, plan) => bytes.clone(),
+/// Encodes a plan, reusing the bytes of the previous call for the same plan.
+fn encode_plan(plan: &Rc<Plan>) -> Uint8Array {
+    LAST_ENCODED_PLAN.with_borrow_mut(|cached| match cached {
+        Some((cached_plan, bytes)) if Rc::ptr_eq(cached_plan, plan) => bytes.clone(),
         _ => {
             let bytes = Uint8Array::from(encode(&**plan).as_slice());
-            *sent = Some((plan.clone(), bytes.clone()));
+            *cached = Some((plan.clone(), bytes.clone()));
             bytes
         }
     })

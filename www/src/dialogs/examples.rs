@@ -2,38 +2,42 @@
 
 use yew::prelude::*;
 
-use super::AboutPlan;
-use crate::ask::texts::Open;
+use super::PlanDialogProps;
 use crate::browser::worker;
 use crate::kit::Dialog;
-use crate::state::open::Refusal;
+use crate::requests::plan_io::OpenPlan;
+use crate::state::open::OpenError;
 use crate::state::{Action, Notice, example};
 
 /// The dialog. Opening an example is one undoable step.
 #[component]
-pub fn Examples(about: &AboutPlan) -> Html {
-    let row = |one: &'static example::Example| {
-        let (dispatch, on_close) = (about.dispatch.clone(), about.on_close.clone());
+pub fn Examples(props: &PlanDialogProps) -> Html {
+    let row = |example: &'static example::Example| {
+        let (dispatch, on_close) = (props.dispatch.clone(), props.on_close.clone());
         let onclick = Callback::from(move |_| {
             let dispatch = dispatch.clone();
-            worker::ask(Open::Example(one.name.to_owned()), None, move |answer| {
-                let answer = answer.unwrap_or_else(|| Err(Refusal::unanswered()));
-                dispatch.emit(match answer {
-                    Ok(plan) => Action::open(plan, "the example"),
-                    Err(refusal) => Action::Notify(Notice::refused(&refusal)),
-                });
-            });
+            worker::send(
+                OpenPlan::Example(example.name.to_owned()),
+                None,
+                move |result| {
+                    let result = result.unwrap_or_else(|| Err(OpenError::worker_failed()));
+                    dispatch.emit(match result {
+                        Ok(plan) => Action::open(plan, "the example"),
+                        Err(refusal) => Action::Notify(Notice::open_failed(&refusal)),
+                    });
+                },
+            );
             on_close.emit(());
         });
         html! {
             <li>
-                <button type="button" class="plain" {onclick}>{ one.title }</button>
-                <small>{ one.shows }</small>
+                <button type="button" class="plain" {onclick}>{ example.title }</button>
+                <small>{ example.shows }</small>
             </li>
         }
     };
     html! {
-        <Dialog title="Examples" class="examples" on_close={&about.on_close}>
+        <Dialog title="Examples" class="examples" on_close={&props.on_close}>
             <p class="soft">{ "An example opens as a new plan. Your own plans stay saved." }</p>
             <ul>{ for example::EXAMPLES.iter().map(row) }</ul>
             <form method="dialog"><button>{ "Close" }</button></form>

@@ -7,19 +7,19 @@ use headroom::model::Plan;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use super::AboutPlan;
-use crate::ask::texts::{Exported, ToExport, ToPlanFile};
+use super::PlanDialogProps;
 use crate::browser::{clipboard, files, worker};
 use crate::kit::Dialog;
+use crate::requests::plan_io::{Exported, ToExport, ToPlanFile};
 use crate::state::{Action, Notice};
 
 /// The message for an export that has no content.
-const NOTHING: &str =
+const NOTHING_TO_EXPORT: &str =
     "There is nothing to export. The plan has errors, or this export does not apply to it.";
 const NOT_LOADED: &str = "The export could not be loaded. Check your connection and try again.";
 const REFUSED: &str = "The browser refused this action. Save the file instead.";
 
-/// What a button does with an export.
+/// The action of an export button.
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Command {
     Copy,
@@ -27,8 +27,8 @@ enum Command {
     Png,
 }
 
-const TEXT: &[Command] = &[Command::Copy, Command::Save];
-const PICTURE: &[Command] = &[Command::Save, Command::Png];
+const TEXT_COMMANDS: &[Command] = &[Command::Copy, Command::Save];
+const CHART_COMMANDS: &[Command] = &[Command::Save, Command::Png];
 
 /// The groups of the dialog, in order.
 const GROUPS: [&str; 4] = ["Documents and tables", "Scripts", "Charts", "Proofs"];
@@ -62,18 +62,18 @@ fn group_of(kind: &str) -> usize {
 /// The buttons of an export kind.
 fn commands(kind: &str) -> &'static [Command] {
     if CHARTS.contains(&kind) {
-        PICTURE
+        CHART_COMMANDS
     } else {
-        TEXT
+        TEXT_COMMANDS
     }
 }
 
 /// The dialog with every export.
 #[component]
-pub fn Exports(props: &AboutPlan) -> Html {
+pub fn Exports(props: &PlanDialogProps) -> Html {
     let message = use_state(String::new);
     let button = |kind: &'static str, title: &str, command: Command| {
-        let words = match command {
+        let label = match command {
             Command::Copy => "Copy",
             Command::Save if CHARTS.contains(&kind) => "SVG",
             Command::Save => "Save",
@@ -83,15 +83,15 @@ pub fn Exports(props: &AboutPlan) -> Html {
         let onclick = Callback::from(move |_: MouseEvent| {
             message.set("Working…".to_owned());
             let message = message.clone();
-            request(kind, &plan, move |file| match file {
+            request_export(kind, &plan, move |file| match file {
                 Some(Some(file)) => {
-                    spawn_local(async move { message.set(done(command, file).await) })
+                    spawn_local(async move { message.set(run_command(command, file).await) })
                 }
-                Some(None) => message.set(NOTHING.to_owned()),
+                Some(None) => message.set(NOTHING_TO_EXPORT.to_owned()),
                 None => message.set(NOT_LOADED.to_owned()),
             });
         });
-        html! { <button type="button" {onclick} aria-label={format!("{words}: {title}")}>{ words }</button> }
+        html! { <button type="button" {onclick} aria-label={format!("{label}: {title}")}>{ label }</button> }
     };
     let row = |(kind, title): &(&'static str, &'static str)| {
         let cells = match unsupported(&props.plan, kind) {
@@ -105,12 +105,12 @@ pub fn Exports(props: &AboutPlan) -> Html {
         };
         html! { <li><span>{ *title }</span>{ cells }</li> }
     };
-    let group = |(at, name): (usize, &'static str)| {
-        let kinds = kinds().iter().filter(|(kind, _)| group_of(kind) == at);
+    let group = |(index, name): (usize, &'static str)| {
+        let kinds = kinds().iter().filter(|(kind, _)| group_of(kind) == index);
         html! {
             <section>
                 <h3>{ name }</h3>
-                if at == group_of("moves") {
+                if index == group_of("moves") {
                     <p class="caption">{ "Scripts change your cluster. Read a script and try its dry run first." }</p>
                 }
                 <ul>{ for kinds.map(row) }</ul>
@@ -126,18 +126,23 @@ pub fn Exports(props: &AboutPlan) -> Html {
     }
 }
 
-/// Asks a worker for a file. `then` gets `None` if the worker failed.
-fn request(kind: &str, plan: &Rc<Plan>, then: impl FnOnce(Option<Option<Exported>>) + 'static) {
+/// Requests an export from a worker. `on_done` receives `None` if the worker failed, and
+/// `Some(None)` if there is nothing to export.
+fn request_export(
+    kind: &str,
+    plan: &Rc<Plan>,
+    on_done: impl FnOnce(Option<Option<Exported>>) + 'static,
+) {
     if kind == "plan" {
-        worker::ask(ToPlanFile, Some(plan), |file| then(file.map(Some)));
+        worker::send(ToPlanFile, Some(plan), |file| on_done(file.map(Some)));
     } else {
-        worker::ask_aside(ToExport(kind.to_owned()), Some(plan), then);
+        worker::send_detached(ToExport(kind.to_owned()), Some(plan), on_done);
     }
 }
 
 /// Copies or saves a file, and returns the message for the user.
-async fn done(command: Command, file: Exported) -> String {
-    let (is_done, message) = match command {
+async fn run_command(command: Command, file: Exported) -> String {
+    let (succeeded, message) = match command {
         Command::Copy => (clipboard::copy(&file.text).await, "Copied.".to_owned()),
         Command::Save => {
             let is_saved = files::save(&file.name, &file.media_type, &file.text);
@@ -145,14 +150,18 @@ async fn done(command: Command, file: Exported) -> String {
         }
         Command::Png => {
             let name = file.name.replace(".svg", ".png");
-            let is_saved = files::save_as_dots(&name, &file.text).await;
+            let is_saved = files::save_as_png(&name, &file.text).await;
             (is_saved.is_some(), format!("Saved as {name}."))
         }
     };
-    if is_done { message } else { REFUSED.to_owned() }
+    if succeeded {
+        message
+    } else {
+        REFUSED.to_owned()
+    }
 }
 
-/// Saves a file of this kind.
+/// Returns a click handler that saves an export of this kind.
 pub fn save(
     plan: &Rc<Plan>,
     kind: &'static str,
@@ -161,11 +170,11 @@ pub fn save(
     let (plan, dispatch) = (plan.clone(), dispatch.clone());
     Callback::from(move |_| {
         let dispatch = dispatch.clone();
-        request(kind, &plan, move |file| {
+        request_export(kind, &plan, move |file| {
             let failure = match file {
                 Some(Some(file)) if files::save(&file.name, &file.media_type, &file.text) => return,
                 Some(Some(_)) => "The browser could not save the file.",
-                Some(None) => NOTHING,
+                Some(None) => NOTHING_TO_EXPORT,
                 None => NOT_LOADED,
             };
             dispatch.emit(Action::Notify(Notice::failure(failure)));
@@ -175,12 +184,16 @@ pub fn save(
 
 #[cfg(test)]
 mod tests {
-    use super::{PICTURE, commands, kinds};
+    use super::{CHART_COMMANDS, commands, kinds};
 
     #[test]
     fn png_is_offered_for_exactly_the_kinds_whose_title_names_the_format() {
         for (kind, title) in kinds().iter().copied() {
-            assert_eq!(commands(kind) == PICTURE, title.contains("PNG"), "{kind}");
+            assert_eq!(
+                commands(kind) == CHART_COMMANDS,
+                title.contains("PNG"),
+                "{kind}"
+            );
         }
     }
 }

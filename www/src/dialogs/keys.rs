@@ -5,7 +5,8 @@ use yew::prelude::*;
 use crate::kit::Dialog;
 use crate::views::routes::ROUTES;
 
-const OTHERS: [(&str, &str); 13] = [
+/// The keys and the description of each shortcut that does not open a view.
+const SHORTCUTS: [(&str, &str); 13] = [
     ("Ctrl+Z", "Undo"),
     ("Ctrl+Shift+Z", "Redo"),
     ("Ctrl+V", "Import the clipboard"),
@@ -27,23 +28,23 @@ const OTHERS: [(&str, &str); 13] = [
     ("?", "Show this list"),
 ];
 
-/// The list of keys.
+/// Renders the dialog.
 pub fn keys(on_close: Callback<()>) -> Html {
     let views = ROUTES.iter().filter_map(|route| {
-        let mut place = vec![route.section.entry().0, route.title];
-        place.dedup();
+        let mut breadcrumb = vec![route.section.entry().0, route.title];
+        breadcrumb.dedup();
         let keys = format!("G, then {}", route.letter?.to_uppercase());
-        Some((keys, place.join(" › ")))
+        Some((keys, breadcrumb.join(" › ")))
     });
-    let others = OTHERS
+    let general = SHORTCUTS
         .iter()
-        .map(|(key, does)| ((*key).to_owned(), (*does).to_owned()));
-    let row = |(key, does): (String, String)| {
-        html! { <tr><th scope="row"><kbd>{ key }</kbd></th><td>{ does }</td></tr> }
+        .map(|(key, description)| ((*key).to_owned(), (*description).to_owned()));
+    let row = |(key, description): (String, String)| {
+        html! { <tr><th scope="row"><kbd>{ key }</kbd></th><td>{ description }</td></tr> }
     };
     html! {
         <Dialog title="Keyboard shortcuts" {on_close}>
-            <table><tbody>{ for others.chain(views).map(row) }</tbody></table>
+            <table><tbody>{ for general.chain(views).map(row) }</tbody></table>
             <form method="dialog"><button>{ "Close" }</button></form>
         </Dialog>
     }

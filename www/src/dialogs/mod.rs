@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 use crate::page::{Opened, Page};
 
-/// The dialog that is open.
+/// Renders the open dialog.
 pub fn dialog(opened: Opened, page: Page<'_>, on_close: Callback<()>) -> Html {
     let (plan, dispatch) = (page.model.plan().clone(), page.dispatch.clone());
     match opened {
@@ -21,7 +21,7 @@ pub fn dialog(opened: Opened, page: Page<'_>, on_close: Callback<()>) -> Html {
             let proposed = page
                 .model
                 .proposal()
-                .map(|one| crate::kit::Shared(one.plan.clone()));
+                .map(|proposal| crate::kit::Shared(proposal.plan.clone()));
             let content = share::Content::Plan(plan.into(), proposed);
             html! { <share::Share {content} {dispatch} {on_close} /> }
         }
@@ -43,20 +43,19 @@ pub fn dialog(opened: Opened, page: Page<'_>, on_close: Callback<()>) -> Html {
     }
 }
 
-/// What dialogs about the plan are given. It is the plan of the moment when they are opened: below a
-/// dialog nothing changes.
+/// Properties of the dialogs that work on the open plan.
 #[derive(Properties, Clone)]
-pub struct AboutPlan {
-    /// The plan.
+pub struct PlanDialogProps {
+    /// The plan, which the user cannot edit while the dialog is open.
     pub plan: std::rc::Rc<headroom::model::Plan>,
-    /// What a user does.
+    /// Dispatches an action to the model.
     pub dispatch: Callback<crate::state::Action>,
     /// Called when the dialog was closed.
     pub on_close: Callback<()>,
 }
 
-impl PartialEq for AboutPlan {
-    fn eq(&self, other: &AboutPlan) -> bool {
+impl PartialEq for PlanDialogProps {
+    fn eq(&self, other: &PlanDialogProps) -> bool {
         std::rc::Rc::ptr_eq(&self.plan, &other.plan) && self.dispatch == other.dispatch
     }
 }

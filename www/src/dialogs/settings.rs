@@ -5,52 +5,57 @@ use std::rc::Rc;
 
 use headroom::base::problem::Severity;
 use headroom::format::settings::{
-    ABOUT, AS_EACH_IS, Chooser, DEFAULT, FIND, Form, Input, NextForm, VMS, step,
+    CURRENT_SCOPE, Chooser, DEFAULT, FIND, Form, Input, KEEP_VALUES, NextForm, VMS, submit_form,
 };
 use headroom::model::Plan;
 use headroom::settings::Origin;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::AboutPlan;
-use crate::ask::topics::Effect;
-use crate::browser::page::focus;
+use super::PlanDialogProps;
+use crate::browser::dom::focus;
 use crate::browser::worker;
 use crate::kit::dialog::close;
-use crate::kit::{Answer, Dialog, FAILURE, Shared, answer};
+use crate::kit::{Answer, Dialog, Shared, WORKER_FAILED, answer};
+use crate::requests::topics::MigrationEffect;
 use crate::state::{Action, Edit};
 
 /// The form and the texts of its inputs.
-struct Tuning {
+struct FormState {
     /// The plan to which the texts are applied.
     base: Rc<Plan>,
     /// The name and the text of each input.
     texts: Vec<(String, String)>,
-    next: NextForm,
+    /// The form and the plan that result from applying `texts` to `base`.
+    parsed: NextForm,
 }
 
-impl Tuning {
-    fn new(plan: &Rc<Plan>) -> Tuning {
-        Tuning::from_form(plan.clone(), step(plan, &[]))
+impl FormState {
+    fn new(plan: &Rc<Plan>) -> FormState {
+        FormState::from_form(plan.clone(), submit_form(plan, &[]))
     }
 
     /// A form with its initial texts.
-    fn from_form(base: Rc<Plan>, next: NextForm) -> Tuning {
-        let inputs = next.form.parts.iter().flat_map(|part| &part.inputs);
+    fn from_form(base: Rc<Plan>, parsed: NextForm) -> FormState {
+        let inputs = parsed.form.parts.iter().flat_map(|part| &part.inputs);
         let mut texts: Vec<(String, String)> = inputs
             .map(|input| (input.name.to_owned(), initial_text(input)))
             .collect();
-        if let Some(chooser) = &next.form.chooser {
-            texts.push((ABOUT.to_owned(), chooser.chosen.clone()));
+        if let Some(chooser) = &parsed.form.chooser {
+            texts.push((CURRENT_SCOPE.to_owned(), chooser.chosen.clone()));
             texts.push((VMS.to_owned(), chooser.chosen.clone()));
             texts.push((FIND.to_owned(), String::new()));
         }
-        Tuning { base, texts, next }
+        FormState {
+            base,
+            texts,
+            parsed,
+        }
     }
 
     fn text(&self, name: &str) -> String {
-        let found = self.texts.iter().find(|(known, _)| known == name);
-        found.map_or_else(String::new, |(_, text)| text.clone())
+        let entry = self.texts.iter().find(|(input_name, _)| input_name == name);
+        entry.map_or_else(String::new, |(_, text)| text.clone())
     }
 }
 
@@ -61,7 +66,7 @@ fn initial_text(input: &Input) -> String {
             differs: true,
             choices,
             ..
-        } if !choices.is_empty() => AS_EACH_IS.to_owned(),
+        } if !choices.is_empty() => KEEP_VALUES.to_owned(),
         Input { value, choices, .. } if value.is_empty() && !choices.is_empty() => {
             DEFAULT.to_owned()
         }
@@ -69,79 +74,83 @@ fn initial_text(input: &Input) -> String {
     }
 }
 
-impl Reducible for Tuning {
+impl Reducible for FormState {
     /// The name of an input and its new text.
     type Action = (String, String);
 
     fn reduce(self: Rc<Self>, (name, text): (String, String)) -> Rc<Self> {
         let mut texts = self.texts.clone();
-        match texts.iter_mut().find(|(known, _)| *known == name) {
-            Some((_, known)) => *known = text,
+        match texts.iter_mut().find(|(input_name, _)| *input_name == name) {
+            Some((_, value)) => *value = text,
             None => texts.push((name, text)),
         }
-        let next = step(&self.base, &texts);
+        let parsed = submit_form(&self.base, &texts);
         let base = self.base.clone();
-        Rc::new(if next.is_about_others {
+        Rc::new(if parsed.is_about_others {
             // Other VMs were selected, so the edits so far become the new base.
-            Tuning::from_form(Rc::new(next.plan.clone()), next)
+            FormState::from_form(Rc::new(parsed.plan.clone()), parsed)
         } else {
-            Tuning { base, texts, next }
+            FormState {
+                base,
+                texts,
+                parsed,
+            }
         })
     }
 }
 
 /// The dialog.
 #[component]
-pub fn Settings(props: &AboutPlan) -> Html {
-    let tuning = use_reducer(|| Tuning::new(&props.plan));
+pub fn Settings(props: &PlanDialogProps) -> Html {
+    let state = use_reducer(|| FormState::new(&props.plan));
     // The effect of the settings. `Some(None)` means that the worker failed.
     let effect = use_state(|| None::<Option<Shared<Answer>>>);
     {
         let (effect, plan) = (effect.setter(), props.plan.clone());
-        let next = (tuning.next.plan.clone(), tuning.next.groups.clone());
-        use_effect_with(next, move |(after, groups)| {
-            let question = Effect {
+        let deps = (state.parsed.plan.clone(), state.parsed.groups.clone());
+        use_effect_with(deps, move |(after, groups)| {
+            let request = MigrationEffect {
                 after: Box::new(after.clone()),
                 groups: groups.clone(),
             };
-            let job = worker::ask_alone(question, Some(&plan), move |heard| {
-                if let worker::Heard::Answer(text) = heard {
+            let job = worker::send_pooled(request, Some(&plan), move |response| {
+                if let worker::WorkerResponse::Final(text) = response {
                     effect.set(Some(text.map(|text| Shared::new(Answer::from(text)))));
                 }
             });
             move || drop(job)
         });
     }
-    let enter = {
-        let tuning = tuning.dispatcher();
-        Callback::from(move |entered| tuning.dispatch(entered))
+    let on_input = {
+        let state = state.dispatcher();
+        Callback::from(move |entered| state.dispatch(entered))
     };
     let apply = {
-        let (tuning, props) = (tuning.clone(), props.clone());
+        let (state, props) = (state.clone(), props.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            if tuning.next.is_refused {
-                focus(&first_wrong(&tuning.next.form));
+            if state.parsed.is_refused {
+                focus(&first_invalid_id(&state.parsed.form));
                 return;
             }
             close();
-            let plan = Rc::new(tuning.next.plan.clone());
+            let plan = Rc::new(state.parsed.plan.clone());
             props.dispatch.emit(Action::Edit(Edit::Replace(plan)));
         })
     };
     let cancel = props.on_close.reform(|_: MouseEvent| ());
-    let shown = |effect: &Option<Shared<Answer>>| match effect {
+    let render_effect = |effect: &Option<Shared<Answer>>| match effect {
         Some(effect) => answer(effect),
-        None => html! { FAILURE },
+        None => html! { WORKER_FAILED },
     };
-    let form = &tuning.next.form;
+    let form = &state.parsed.form;
     let parts = form.parts.iter().map(|part| {
         let chooser = form.chooser.as_ref().filter(|_| part.is_about_vms);
         html! {
             <fieldset>
                 <legend>{ part.title }</legend>
-                { for chooser.map(|chooser| choose(&tuning, chooser, &enter)) }
-                { for part.inputs.iter().map(|input| line(&tuning, input, &enter)) }
+                { for chooser.map(|chooser| vm_selector(&state, chooser, &on_input)) }
+                { for part.inputs.iter().map(|input| setting_row(&state, input, &on_input)) }
             </fieldset>
         }
     });
@@ -152,7 +161,7 @@ pub fn Settings(props: &AboutPlan) -> Html {
                 <div class="tuning-inputs">{ for parts }</div>
                 <div class="tuning-effect">
                     <h3>{ "Effect on live migration" }</h3>
-                    <div class="advice" aria-live="polite">{ for effect.as_ref().map(shown) }</div>
+                    <div class="advice" aria-live="polite">{ for effect.as_ref().map(render_effect) }</div>
                     <div class="dialog-buttons">
                         <button class="primary">{ "Apply" }</button>
                         <button type="button" onclick={cancel}>{ "Cancel" }</button>
@@ -164,24 +173,28 @@ pub fn Settings(props: &AboutPlan) -> Html {
 }
 
 /// Selects the VMs to which the following inputs apply.
-fn choose(tuning: &Tuning, chooser: &Chooser, enter: &Callback<(String, String)>) -> Html {
-    let option = |(value, words): &(String, String)| {
-        html! { <option value={value.clone()} selected={*value == chooser.chosen}>{ words }</option> }
+fn vm_selector(
+    state: &FormState,
+    chooser: &Chooser,
+    on_input: &Callback<(String, String)>,
+) -> Html {
+    let option = |(value, label): &(String, String)| {
+        html! { <option value={value.clone()} selected={*value == chooser.chosen}>{ label }</option> }
     };
     html! {
         <>
             if chooser.can_find {
-                { around(FIND, "Find by name", "", Html::default(), text(tuning, FIND, "", None, enter)) }
+                { labeled_field(FIND, "Find by name", "", Html::default(), text_input(state, FIND, "", None, on_input)) }
             }
-            { around(VMS, "Selected VMs", &chooser.note, Html::default(), html! {
-                <select id={id(VMS)} onchange={on_choice(VMS, enter)}>{ for chooser.options.iter().map(option) }</select>
+            { labeled_field(VMS, "Selected VMs", &chooser.note, Html::default(), html! {
+                <select id={input_id(VMS)} onchange={on_choice(VMS, on_input)}>{ for chooser.options.iter().map(option) }</select>
             }) }
         </>
     }
 }
 
 /// An input with its label, origin, message and hint.
-fn line(tuning: &Tuning, input: &Input, enter: &Callback<(String, String)>) -> Html {
+fn setting_row(state: &FormState, input: &Input, on_input: &Callback<(String, String)>) -> Html {
     let (mark, source) = match (input.differs, input.origin) {
         (false, Some(Origin::Default { source, verified })) => {
             (if verified { "default" } else { "assumed" }, source)
@@ -189,39 +202,39 @@ fn line(tuning: &Tuning, input: &Input, enter: &Callback<(String, String)>) -> H
         _ => ("", ""),
     };
     let problem = input.problem.as_ref();
-    let is_wrong = problem.is_some_and(|problem| problem.severity == Severity::Error);
+    let is_invalid = problem.is_some_and(|problem| problem.severity == Severity::Error);
     let message = problem.map(ToString::to_string).unwrap_or_default();
     let placeholder = if input.differs {
         "mixed"
     } else {
         &input.default
     };
-    let shown = if input.choices.is_empty() {
-        text(
-            tuning,
+    let control = if input.choices.is_empty() {
+        text_input(
+            state,
             input.name,
             placeholder,
-            is_wrong.then_some("true"),
-            enter,
+            is_invalid.then_some("true"),
+            on_input,
         )
     } else {
-        let chosen = tuning.text(input.name);
-        let option = |key: &str, words: String| {
-            html! { <option value={key.to_owned()} selected={key == chosen}>{ words }</option> }
+        let chosen = state.text(input.name);
+        let option = |key: &str, label: String| {
+            html! { <option value={key.to_owned()} selected={key == chosen}>{ label }</option> }
         };
         html! {
-            <select id={id(input.name)} onchange={on_choice(input.name, enter)}>
+            <select id={input_id(input.name)} onchange={on_choice(input.name, on_input)}>
                 if input.differs {
-                    { option(AS_EACH_IS, "Keep each VM's value".to_owned()) }
+                    { option(KEEP_VALUES, "Keep each VM's value".to_owned()) }
                 }
                 if input.origin.is_some() {
                     { option(DEFAULT, format!("{}: {}", if mark.is_empty() { "default" } else { mark }, input.default)) }
                 }
-                { for input.choices.iter().map(|(key, words)| option(key, (*words).to_owned())) }
+                { for input.choices.iter().map(|(key, label)| option(key, (*label).to_owned())) }
             </select>
         }
     };
-    let is_empty = tuning.text(input.name).is_empty();
+    let is_empty = state.text(input.name).is_empty();
     let mark = html! {
         if !mark.is_empty() && is_empty {
             <span class="default-mark" title={source}>{ mark }<span class="hidden">{ format!(": {source}") }</span></span>
@@ -232,60 +245,60 @@ fn line(tuning: &Tuning, input: &Input, enter: &Callback<(String, String)>) -> H
         Some(Severity::Warning) => "is-doubtful",
         None => "",
     };
-    html! { <div class={class}>{ around(input.name, input.label, &message, mark, shown) }
-    if !input.hint.is_empty() { <p class="field-help" id={id(input.name) + "-help"}>{ input.hint }</p> }</div> }
+    html! { <div class={class}>{ labeled_field(input.name, input.label, &message, mark, control) }
+    if !input.hint.is_empty() { <p class="field-help" id={input_id(input.name) + "-help"}>{ input.hint }</p> }</div> }
 }
 
-/// An input between its label and its message.
-fn around(name: &str, label: &str, message: &str, mark: Html, input: Html) -> Html {
+/// Wraps an input with its label, default marker and validation message.
+fn labeled_field(name: &str, label: &str, message: &str, mark: Html, input: Html) -> Html {
     html! {
         <div class="field">
-            <label for={id(name)}>{ label.to_owned() }</label>
+            <label for={input_id(name)}>{ label.to_owned() }</label>
             <span class="field-line">{ input }{ mark }</span>
-            <p class="field-message" id={id(name) + "-message"}>{ message.to_owned() }</p>
+            <p class="field-message" id={input_id(name) + "-message"}>{ message.to_owned() }</p>
         </div>
     }
 }
 
-fn text(
-    tuning: &Tuning,
+fn text_input(
+    state: &FormState,
     name: &'static str,
     placeholder: &str,
-    is_wrong: Option<&'static str>,
-    enter: &Callback<(String, String)>,
+    is_invalid: Option<&'static str>,
+    on_input: &Callback<(String, String)>,
 ) -> Html {
-    let enter = enter.clone();
+    let on_input = on_input.clone();
     let oninput = Callback::from(move |event: InputEvent| {
         let text = event.target_unchecked_into::<HtmlInputElement>().value();
-        enter.emit((name.to_owned(), text));
+        on_input.emit((name.to_owned(), text));
     });
     html! {
-        <input type="text" id={id(name)} value={tuning.text(name)} placeholder={placeholder.to_owned()} autocomplete="off"
-            spellcheck="false" aria-invalid={is_wrong} aria-describedby={format!("{0}-message {0}-help", id(name))} {oninput} />
+        <input type="text" id={input_id(name)} value={state.text(name)} placeholder={placeholder.to_owned()} autocomplete="off"
+            spellcheck="false" aria-invalid={is_invalid} aria-describedby={format!("{0}-message {0}-help", input_id(name))} {oninput} />
     }
 }
 
-fn on_choice(name: &'static str, enter: &Callback<(String, String)>) -> Callback<Event> {
-    let enter = enter.clone();
+fn on_choice(name: &'static str, on_input: &Callback<(String, String)>) -> Callback<Event> {
+    let on_input = on_input.clone();
     Callback::from(move |event: Event| {
         let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();
-        enter.emit((name.to_owned(), chosen));
+        on_input.emit((name.to_owned(), chosen));
     })
 }
 
 /// The `id` of an input, without characters that a CSS selector would have to escape.
-fn id(name: &str) -> String {
+fn input_id(name: &str) -> String {
     format!("settings-{name}").replace(['.', '[', ']'], "-")
 }
 
 /// The `id` of the first invalid input.
-fn first_wrong(form: &Form) -> String {
+fn first_invalid_id(form: &Form) -> String {
     let mut inputs = form.parts.iter().flat_map(|part| &part.inputs);
-    let is_wrong = |input: &&Input| {
+    let is_invalid = |input: &&Input| {
         let problem = input.problem.as_ref();
         problem.is_some_and(|problem| problem.severity == Severity::Error)
     };
     inputs
-        .find(is_wrong)
-        .map_or_else(String::new, |input| id(input.name))
+        .find(is_invalid)
+        .map_or_else(String::new, |input| input_id(input.name))
 }

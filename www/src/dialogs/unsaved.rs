@@ -1,33 +1,35 @@
-//! Reports what browser storage has refused, and offers it as a file.
+//! Reports failed writes to browser storage, and offers the unsaved work as a download.
 
 use headroom::format::plans;
 use yew::Callback;
 
 use crate::browser::files;
-use crate::browser::storage::library;
-use crate::library::Listed;
-use crate::state::{Action, Notice, Offer};
-use crate::versions::{MAX_GUARDED, Unkept};
+use crate::browser::storage::with_library;
+use crate::library::LibraryEntry;
+use crate::state::{Action, Notice, NoticeButton};
+use crate::versions::{MAX_PROTECTED, SaveError};
 
 /// The message for a failed save.
-pub fn not_saved(cause: Unkept) -> Notice {
+pub fn save_failure_notice(cause: SaveError) -> Notice {
     let cause = match cause {
-        Unkept::Refused => "Browser storage is full or blocked.".to_owned(),
-        Unkept::TooMany => format!("This plan has {MAX_GUARDED} versions from other tabs."),
+        SaveError::WriteFailed => "Browser storage is full or blocked.".to_owned(),
+        SaveError::TooManyVersions => {
+            format!("This plan has {MAX_PROTECTED} versions from other tabs.")
+        }
     };
     Notice {
         details: vec![format!(
             "{cause} Download your work before you close this tab, or free space under “Plans in \
              this browser”. Plans saved earlier are not affected."
         )],
-        offer: Some(Offer::Download),
+        button: Some(NoticeButton::Download),
         ..Notice::failure("Your work could not be saved in this browser.")
     }
 }
 
 /// Saves several plans and fleets as one file, and returns whether that worked.
-pub fn save_backup(name: &str, all: Vec<Listed>) -> bool {
-    let texts = all.into_iter().map(|one| one.text).collect();
+pub fn save_backup(name: &str, entries: Vec<LibraryEntry>) -> bool {
+    let texts = entries.into_iter().map(|entry| entry.text).collect();
     files::save(
         name,
         "application/json",
@@ -35,19 +37,19 @@ pub fn save_backup(name: &str, all: Vec<Listed>) -> bool {
     )
 }
 
-/// Downloads the plans and fleets that are only in memory, or all of them if there are none.
+/// Downloads the unsaved plans and fleets, or everything in the library if nothing is unsaved.
 pub fn download_unsaved(dispatch: &Callback<Action>) {
-    let mut all = library(|library| library.list());
-    if all.iter().any(|one| one.is_unsaved) {
-        all.retain(|one| one.is_unsaved);
+    let mut entries = with_library(|library| library.list());
+    if entries.iter().any(|entry| entry.is_unsaved) {
+        entries.retain(|entry| entry.is_unsaved);
     }
-    let is_saved = match all.as_slice() {
+    let is_saved = match entries.as_slice() {
         [only] => files::save(
             &files::file_name(&only.name),
             "application/json",
             &only.text,
         ),
-        _ => save_backup("plans.headroom.json", all),
+        _ => save_backup("plans.headroom.json", entries),
     };
     if !is_saved {
         dispatch.emit(Action::Notify(Notice::failure(

@@ -1,41 +1,41 @@
 //! The dialog that lists the plans, fleets and versions saved in this browser.
 
-use headroom::base::words::{capitalised, counted};
+use headroom::base::words::{capitalized, counted};
 use headroom::model::Plan;
 use yew::prelude::*;
 
 use super::unsaved::save_backup;
-use crate::ask::texts::ToDocument;
-use crate::browser::storage::{self, format_time, library, now};
+use crate::browser::storage::{self, format_time, now, with_library};
 use crate::browser::{address, files, worker};
 use crate::kit::dialog::close;
 use crate::kit::{Dialog, Shared};
-use crate::library::{Item, Listed};
+use crate::library::{LibraryEntry, SavedItem};
+use crate::requests::plan_io::ToDocument;
 use crate::state::Action;
 use crate::state::place::Id;
 use crate::versions::MAX_CHANGED;
 
-fn list() -> Vec<Listed> {
-    library(|library| library.list())
+fn saved_entries() -> Vec<LibraryEntry> {
+    with_library(|library| library.list())
 }
 
 /// The saved items that pass a filter. They are read after the first render.
 #[hook]
-pub fn use_listed<F>(filter: F) -> UseStateHandle<Vec<Listed>>
+pub fn use_saved_entries<F>(filter: F) -> UseStateHandle<Vec<LibraryEntry>>
 where
-    F: Fn(&Listed) -> bool + 'static,
+    F: Fn(&LibraryEntry) -> bool + 'static,
 {
     let versions = use_state(Vec::new);
     {
         let versions = versions.setter();
         use_effect_with((), move |()| {
-            versions.set(list().into_iter().filter(filter).collect())
+            versions.set(saved_entries().into_iter().filter(filter).collect())
         });
     }
     versions
 }
 
-/// The context of the dialog.
+/// Properties of [`Versions`].
 #[derive(Properties, PartialEq)]
 pub struct VersionsProps {
     /// The open plan with its ID.
@@ -47,30 +47,30 @@ pub struct VersionsProps {
 /// The list of plans.
 #[component]
 pub fn Versions(props: &VersionsProps) -> Html {
-    let versions = use_listed(|_| true);
+    let versions = use_saved_entries(|_| true);
     let status = use_state(|| "");
     let is_confirming_all = use_state(|| false);
-    let keep = |(id, plan): (Id, Shared<Plan>)| {
+    let save_version = |(id, plan): (Id, Shared<Plan>)| {
         let (versions, status) = (versions.setter(), status.setter());
         Callback::from(move |_: MouseEvent| {
             let (id, versions, status) = (id.clone(), versions.clone(), status.clone());
-            worker::ask(ToDocument::Compact, Some(&plan.0), move |document| {
-                let is_kept = document.is_some_and(|text| {
-                    library(|library| library.save_version(&id, &text, now())).is_ok()
+            worker::send(ToDocument::Compact, Some(&plan.0), move |document| {
+                let is_saved = document.is_some_and(|text| {
+                    with_library(|library| library.save_version(&id, &text, now())).is_ok()
                 });
-                status.set(if is_kept {
+                status.set(if is_saved {
                     "Version saved."
                 } else {
                     "The browser could not save the version."
                 });
-                versions.set(list());
+                versions.set(saved_entries());
             });
         })
     };
     let save_all = {
         let status = status.setter();
         Callback::from(move |_: MouseEvent| {
-            let is_saved = save_backup("all-plans.headroom.json", list());
+            let is_saved = save_backup("all-plans.headroom.json", saved_entries());
             status.set(if is_saved {
                 "Saved. Open the file in any browser to restore the plans."
             } else {
@@ -90,7 +90,7 @@ pub fn Versions(props: &VersionsProps) -> Html {
             }
             if storage::discard_all() {
                 close();
-                dispatch.emit(Action::Forget);
+                dispatch.emit(Action::Reset);
             } else {
                 status.set("Some plans could not be deleted.");
             }
@@ -104,21 +104,23 @@ pub fn Versions(props: &VersionsProps) -> Html {
             } else {
                 "It could not be deleted."
             });
-            versions.set(list());
+            versions.set(saved_entries());
         })
     };
-    let row = |version: &&Listed| {
+    let row = |version: &&LibraryEntry| {
         let key = match &version.item {
-            Item::Plan(id) | Item::Fleet(id) => id.to_string(),
-            Item::Version(key) => key.clone(),
+            SavedItem::Plan(id) | SavedItem::Fleet(id) => id.to_string(),
+            SavedItem::Version(key) => key.clone(),
         };
         html! {
             <VersionRow {key} version={(*version).clone()} dispatch={props.dispatch.clone()} on_deleted={on_deleted.clone()} />
         }
     };
-    let is_open = |one: &&Listed| props.open.as_ref().is_some_and(|(id, _)| *id == one.id);
-    let (mut open, others): (Vec<&Listed>, Vec<&Listed>) = versions.iter().partition(is_open);
-    open.retain(|one| matches!(one.item, Item::Version(_)));
+    let is_open =
+        |entry: &&LibraryEntry| props.open.as_ref().is_some_and(|(id, _)| *id == entry.id);
+    let (mut open_versions, others): (Vec<&LibraryEntry>, Vec<&LibraryEntry>) =
+        versions.iter().partition(is_open);
+    open_versions.retain(|entry| matches!(entry.item, SavedItem::Version(_)));
     html! {
         <Dialog title="Plans in this browser" class="versions" on_close={props.on_close.clone()}>
             <p class="soft">
@@ -131,15 +133,15 @@ pub fn Versions(props: &VersionsProps) -> Html {
                         <tr>
                             <th scope="row">{ if plan.name.trim().is_empty() { "Untitled plan" } else { &plan.name } }</th>
                             <td><span class="pill info">{ "Open now" }</span></td>
-                            <td><button type="button" onclick={keep((id.clone(), plan.clone()))}>{ "Save this version" }</button></td>
+                            <td><button type="button" onclick={save_version((id.clone(), plan.clone()))}>{ "Save this version" }</button></td>
                         </tr>
                     </tbody>
                 }
-                { earlier(&open, row) }
-                { for by_plan(&others).iter().map(|plan| html! {
+                { earlier_versions(&open_versions, row) }
+                { for group_by_plan(&others).iter().map(|plan| html! {
                     <>
                         <tbody>{ for plan.first().map(row) }</tbody>
-                        { earlier(&plan[1..], row) }
+                        { earlier_versions(&plan[1..], row) }
                     </>
                 }) }
             </table>
@@ -155,8 +157,8 @@ pub fn Versions(props: &VersionsProps) -> Html {
 }
 
 /// Groups each plan with its versions. Versions without an ID are grouped by name.
-fn by_plan<'a>(versions: &[&'a Listed]) -> Vec<Vec<&'a Listed>> {
-    let mut plans: Vec<Vec<&Listed>> = Vec::new();
+fn group_by_plan<'a>(versions: &[&'a LibraryEntry]) -> Vec<Vec<&'a LibraryEntry>> {
+    let mut plans: Vec<Vec<&LibraryEntry>> = Vec::new();
     for version in versions {
         match plans.iter_mut().find(|plan| {
             plan[0].id == version.id && (!version.id.is_empty() || plan[0].name == version.name)
@@ -168,8 +170,8 @@ fn by_plan<'a>(versions: &[&'a Listed]) -> Vec<Vec<&'a Listed>> {
     plans
 }
 
-/// The versions of a plan, folded.
-fn earlier(versions: &[&Listed], row: impl Fn(&&Listed) -> Html) -> Html {
+/// Renders the earlier versions of a plan in a collapsed row.
+fn earlier_versions(versions: &[&LibraryEntry], row: impl Fn(&&LibraryEntry) -> Html) -> Html {
     if versions.is_empty() {
         return Html::default();
     }
@@ -188,10 +190,11 @@ fn earlier(versions: &[&Listed], row: impl Fn(&&Listed) -> Html) -> Html {
     }
 }
 
-/// Deletes an item, and uses the space for what could not be saved. Returns whether it is gone.
-fn delete(item: &Item, dispatch: &Callback<Action>) -> bool {
-    let is_deleted = library(|library| library.delete(item));
-    if let (Item::Plan(id) | Item::Fleet(id), true) = (item, is_deleted) {
+/// Deletes an item, then retries failed saves in the freed space. Returns whether the item was
+/// deleted.
+fn delete(item: &SavedItem, dispatch: &Callback<Action>) -> bool {
+    let is_deleted = with_library(|library| library.delete(item));
+    if let (SavedItem::Plan(id) | SavedItem::Fleet(id), true) = (item, is_deleted) {
         dispatch.emit(Action::Deleted(id.clone()));
     }
     if storage::flush().is_ok() {
@@ -203,16 +206,16 @@ fn delete(item: &Item, dispatch: &Callback<Action>) -> bool {
 /// A stored plan.
 #[derive(Properties, PartialEq)]
 struct VersionRowProps {
-    version: Listed,
+    version: LibraryEntry,
     dispatch: Callback<Action>,
     /// Called after a deletion, with whether it succeeded.
     on_deleted: Callback<bool>,
 }
 
-/// A stored plan and what can be done with it.
+/// A table row for a stored item, with Open, Save and Delete buttons.
 #[component]
 fn VersionRow(props: &VersionRowProps) -> Html {
-    let Listed {
+    let LibraryEntry {
         item,
         description: reason,
         name,
@@ -225,20 +228,20 @@ fn VersionRow(props: &VersionRowProps) -> Html {
         format_time(props.version.time)
     };
     let is_confirming = use_state(|| false);
-    let what = match time.as_str() {
+    let summary = match time.as_str() {
         "" => (*reason).to_owned(),
         time => format!("{time}: {reason}"),
     };
-    let label = |verb: &str| format!("{verb}: {name}, {what}");
+    let label = |verb: &str| format!("{verb}: {name}, {summary}");
     let open = {
         let dispatch = props.dispatch.clone();
-        let (item, text, about) = (item.clone(), text.clone(), format!("a copy of “{name}”"));
+        let (item, text, source_name) = (item.clone(), text.clone(), format!("a copy of “{name}”"));
         Callback::from(move |_: MouseEvent| {
             close();
             match &item {
-                Item::Plan(id) => address::enter(&format!("id={id}&/overview")),
-                Item::Fleet(id) => address::enter(&format!("fleet={id}&/clusters")),
-                Item::Version(_) => dispatch.emit(Action::open_text(&text, &about)),
+                SavedItem::Plan(id) => address::navigate(&format!("id={id}&/overview")),
+                SavedItem::Fleet(id) => address::navigate(&format!("fleet={id}&/clusters")),
+                SavedItem::Version(_) => dispatch.emit(Action::open_text(&text, &source_name)),
             }
         })
     };
@@ -250,7 +253,7 @@ fn VersionRow(props: &VersionRowProps) -> Html {
     };
     let delete = {
         let (item, dispatch) = (item.clone(), props.dispatch.clone());
-        let words = if *is_confirming {
+        let button_text = if *is_confirming {
             "Delete permanently"
         } else {
             "Delete"
@@ -264,12 +267,12 @@ fn VersionRow(props: &VersionRowProps) -> Html {
                 is_confirming.set(true);
             }
         });
-        html! { <button type="button" {class} {onclick} aria-label={label(words)}>{ words }</button> }
+        html! { <button type="button" {class} {onclick} aria-label={label(button_text)}>{ button_text }</button> }
     };
     html! {
         <tr>
             <th scope="row">{ name }</th>
-            <td>{ capitalised(reason) }<small>{ time }</small></td>
+            <td>{ capitalized(reason) }<small>{ time }</small></td>
             <td>
                 <button type="button" onclick={open} aria-label={label("Open")}>{ "Open" }</button>{ " " }
                 <button type="button" onclick={save} aria-label={label("Save")}>{ "Save" }</button>{ " " }

@@ -12,8 +12,8 @@ use yew::prelude::*;
 
 use super::Shared;
 use super::chart::Chart;
-use super::printing::use_paper;
-use table::{DataTable, Paper};
+use super::printing::use_print_mode;
+use table::{DataTable, PrintMode};
 
 /// How many characters of consecutive notes are shown before the remaining notes are folded.
 const MAX_NOTE_CHARS: usize = 320;
@@ -24,34 +24,34 @@ pub struct Answer {
     /// The result. It is empty if the card's heading states it.
     pub headline: String,
     /// The evidence, in order.
-    pub pieces: Vec<Piece>,
+    pub blocks: Vec<AnswerBlock>,
 }
 
-/// A part of an answer.
+/// A [`Block`] that is cheap to clone and to pass to a component.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Piece {
+pub enum AnswerBlock {
     /// A note.
     Note(String),
     /// A table.
     Table(Shared<Table>),
     /// A chart.
-    Picture(Shared<Drawing>),
+    Chart(Shared<Drawing>),
     /// A title, and content that is shown on demand.
-    Details(String, Shared<Vec<Piece>>),
+    Details(String, Shared<Vec<AnswerBlock>>),
 }
 
 impl Answer {
     /// The headline and the first chart, with everything else folded.
-    pub fn lead(&self) -> Html {
-        let mut rest = self.pieces.clone();
-        let chart = (rest.iter()).position(|piece| matches!(piece, Piece::Picture(_)));
-        let chart = chart.map(|at| piece(&rest.remove(at)));
+    pub fn render_summary(&self) -> Html {
+        let mut rest = self.blocks.clone();
+        let chart = (rest.iter()).position(|item| matches!(item, AnswerBlock::Chart(_)));
+        let chart = chart.map(|index| block(&rest.remove(index)));
         html! {
             <>
                 { headline(&self.headline) }
                 { for chart }
                 if !rest.is_empty() {
-                    <Details summary="Details" inside={Shared::new(rest)} />
+                    <Details summary="Details" content={Shared::new(rest)} />
                 }
             </>
         }
@@ -60,21 +60,22 @@ impl Answer {
 
 impl From<TextSection> for Answer {
     fn from(text: TextSection) -> Answer {
-        let pieces: Vec<Piece> = text.blocks.into_iter().map(Piece::from).collect();
-        let is_note = |piece: &Piece| matches!(piece, Piece::Note(_));
-        let runs = pieces.chunk_by(|one, next| is_note(one) && is_note(next));
+        let blocks: Vec<AnswerBlock> = text.blocks.into_iter().map(AnswerBlock::from).collect();
+        let is_note = |item: &AnswerBlock| matches!(item, AnswerBlock::Note(_));
+        let runs = blocks.chunk_by(|item, next| is_note(item) && is_note(next));
         Answer {
             headline: text.headline,
-            pieces: runs.flat_map(fold_notes).collect(),
+            blocks: runs.flat_map(fold_notes).collect(),
         }
     }
 }
 
-/// Folds the notes of a run that exceed [`MAX_NOTE_CHARS`]. The first one always stays.
-fn fold_notes(run: &[Piece]) -> Vec<Piece> {
+/// Collapses the consecutive notes beyond [`MAX_NOTE_CHARS`] into details. The first is always
+/// shown.
+fn fold_notes(run: &[AnswerBlock]) -> Vec<AnswerBlock> {
     let mut chars = 0;
-    let fitting = run.iter().take_while(|piece| {
-        if let Piece::Note(text) = piece {
+    let fitting = run.iter().take_while(|item| {
+        if let AnswerBlock::Note(text) = item {
             chars += text.chars().count();
         }
         chars <= MAX_NOTE_CHARS
@@ -82,30 +83,30 @@ fn fold_notes(run: &[Piece]) -> Vec<Piece> {
     let (shown, folded) = run.split_at(fitting.count().max(1));
     let summary = counted(folded.len() as u64, "more note", "more notes");
     let folded =
-        (!folded.is_empty()).then(|| Piece::Details(summary, Shared::new(folded.to_vec())));
+        (!folded.is_empty()).then(|| AnswerBlock::Details(summary, Shared::new(folded.to_vec())));
     shown.iter().cloned().chain(folded).collect()
 }
 
-impl From<Block> for Piece {
-    fn from(block: Block) -> Piece {
+impl From<Block> for AnswerBlock {
+    fn from(block: Block) -> AnswerBlock {
         match block {
-            Block::Note(text) => Piece::Note(text),
-            Block::Table(table) => Piece::Table(Shared::new(table)),
-            Block::Picture(drawing) => Piece::Picture(Shared::new(drawing)),
+            Block::Note(text) => AnswerBlock::Note(text),
+            Block::Table(table) => AnswerBlock::Table(Shared::new(table)),
+            Block::Picture(drawing) => AnswerBlock::Chart(Shared::new(drawing)),
             Block::Details(blocks::Details { summary, blocks }) => {
-                let inside = blocks.into_iter().map(Piece::from).collect();
-                Piece::Details(summary, Shared::new(inside))
+                let content = blocks.into_iter().map(AnswerBlock::from).collect();
+                AnswerBlock::Details(summary, Shared::new(content))
             }
         }
     }
 }
 
-/// The whole answer.
+/// Renders the headline and all blocks.
 pub fn answer(answer: &Answer) -> Html {
-    html! { <>{ headline(&answer.headline) }{ pieces(&answer.pieces) }</> }
+    html! { <>{ headline(&answer.headline) }{ render_blocks(&answer.blocks) }</> }
 }
 
-/// A headline.
+/// Renders a headline, unless it is empty.
 pub fn headline(text: &str) -> Html {
     html! {
         if !text.is_empty() {
@@ -114,18 +115,18 @@ pub fn headline(text: &str) -> Html {
     }
 }
 
-/// Parts of an answer.
-pub fn pieces(all: &[Piece]) -> Html {
-    all.iter().map(piece).collect()
+/// Renders the blocks in order.
+pub fn render_blocks(blocks: &[AnswerBlock]) -> Html {
+    blocks.iter().map(block).collect()
 }
 
-fn piece(piece: &Piece) -> Html {
-    match piece {
-        Piece::Note(text) => html! { <p class="remark soft">{ text }</p> },
-        Piece::Table(table) => html! { <DataTable table={table.clone()} /> },
-        Piece::Picture(drawing) => html! { <Chart drawing={drawing.clone()} /> },
-        Piece::Details(summary, inside) => html! {
-            <Details summary={summary.clone()} inside={inside.clone()} />
+fn block(block: &AnswerBlock) -> Html {
+    match block {
+        AnswerBlock::Note(text) => html! { <p class="remark soft">{ text }</p> },
+        AnswerBlock::Table(table) => html! { <DataTable table={table.clone()} /> },
+        AnswerBlock::Chart(drawing) => html! { <Chart drawing={drawing.clone()} /> },
+        AnswerBlock::Details(summary, content) => html! {
+            <Details summary={summary.clone()} content={content.clone()} />
         },
     }
 }
@@ -136,7 +137,7 @@ pub struct DetailsProps {
     /// The title.
     pub summary: AttrValue,
     /// The content.
-    pub inside: Shared<Vec<Piece>>,
+    pub content: Shared<Vec<AnswerBlock>>,
     /// Opening these details closes others with the same name.
     #[prop_or_default]
     pub name: Option<AttrValue>,
@@ -146,7 +147,7 @@ pub struct DetailsProps {
 #[component]
 pub fn Details(props: &DetailsProps) -> Html {
     let is_open = use_state(|| false);
-    let is_printed = use_paper() == Some(Paper::Printed);
+    let is_printed = use_print_mode() == Some(PrintMode::Printing);
     let ontoggle = {
         let is_open = is_open.setter();
         Callback::from(move |event: Event| {
@@ -157,7 +158,7 @@ pub fn Details(props: &DetailsProps) -> Html {
         <details {ontoggle} name={props.name.clone()}>
             <summary>{ &props.summary }</summary>
             if *is_open || is_printed {
-                { pieces(&props.inside) }
+                { render_blocks(&props.content) }
             }
         </details>
     }
@@ -165,17 +166,17 @@ pub fn Details(props: &DetailsProps) -> Html {
 
 /// Renders a few blocks. Each call clones them.
 pub fn blocks(blocks: &[Block]) -> Html {
-    pieces(&inside(blocks))
+    render_blocks(&shared_blocks(blocks))
 }
 
 /// Converts blocks to the content of [`Details`].
-pub fn inside(blocks: &[Block]) -> Shared<Vec<Piece>> {
-    Shared::new(blocks.iter().cloned().map(Piece::from).collect())
+pub fn shared_blocks(blocks: &[Block]) -> Shared<Vec<AnswerBlock>> {
+    Shared::new(blocks.iter().cloned().map(AnswerBlock::from).collect())
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Answer, Piece, answer};
+    use super::{Answer, AnswerBlock, answer};
     use crate::kit::Shared;
     use crate::kit::shared;
     use headroom::base::Status;
@@ -184,41 +185,45 @@ mod tests {
 
     #[derive(Properties, PartialEq)]
     struct Props {
-        shown: shared::Shared<Answer>,
+        answer: shared::Shared<Answer>,
     }
 
     #[component]
-    fn Shown(props: &Props) -> Html {
-        answer(&props.shown)
+    fn TestAnswer(props: &Props) -> Html {
+        answer(&props.answer)
     }
 
     /// The HTML of a section.
-    fn drawn(text: TextSection) -> String {
-        let page = yew::ServerRenderer::<Shown>::with_props(move || Props {
-            shown: Shared::new(Answer::from(text)),
+    fn render(text: TextSection) -> String {
+        let renderer = yew::ServerRenderer::<TestAnswer>::with_props(move || Props {
+            answer: Shared::new(Answer::from(text)),
         });
-        futures::executor::block_on(page.hydratable(false).render())
+        futures::executor::block_on(renderer.hydratable(false).render())
     }
 
     #[test]
     fn long_runs_of_notes_are_folded_without_losing_any() {
         let notes = ["a".repeat(400), "b".to_owned(), "c".to_owned()];
         let folded = Answer::from(TextSection::new(String::new(), notes));
-        let [Piece::Note(_), Piece::Details(summary, rest)] = folded.pieces.as_slice() else {
+        let [AnswerBlock::Note(_), AnswerBlock::Details(summary, rest)] = folded.blocks.as_slice()
+        else {
             panic!("{folded:?}");
         };
         assert_eq!((summary.as_str(), rest.len()), ("2 more notes", 2));
         let short = TextSection::new(String::new(), ["b".to_owned(), "c".to_owned()]);
-        let pieces = Answer::from(short).pieces;
-        assert!(matches!(pieces[..], [Piece::Note(_), Piece::Note(_)]));
+        let blocks = Answer::from(short).blocks;
+        assert!(matches!(
+            blocks[..],
+            [AnswerBlock::Note(_), AnswerBlock::Note(_)]
+        ));
     }
 
     #[test]
-    fn texts_of_a_plan_are_never_read_as_elements() {
+    fn escapes_html_in_plan_text() {
         let name = "<b>\"&\"</b>";
         let table = || {
             let mut table = Table::new(name, [name], [vec![name.to_owned()]]);
-            let cells = vec![Cell::toned(name, Status::Tight)];
+            let cells = vec![Cell::with_status(name, Status::Tight)];
             table.rows.push(Row::from(cells));
             table
         };
@@ -227,15 +232,15 @@ mod tests {
             Block::details(name, vec![Block::Table(table())]),
         ];
         let headline = name.to_owned();
-        let page = drawn(TextSection { headline, blocks });
-        assert!(!page.contains("<b>"), "{page}");
-        assert!(page.matches("&lt;b&gt;").count() >= 3, "{page}");
+        let html = render(TextSection { headline, blocks });
+        assert!(!html.contains("<b>"), "{html}");
+        assert!(html.matches("&lt;b&gt;").count() >= 3, "{html}");
         let blocks = vec![Block::Table(table())];
-        let page = drawn(TextSection {
+        let html = render(TextSection {
             headline: String::new(),
             blocks,
         });
-        assert!(!page.contains("<b>"), "{page}");
-        assert!(page.contains("status tight"), "{page}");
+        assert!(!html.contains("<b>"), "{html}");
+        assert!(html.contains("status tight"), "{html}");
     }
 }

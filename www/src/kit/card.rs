@@ -12,7 +12,7 @@ pub struct CardProps {
     /// A line below the heading.
     #[prop_or_default]
     pub subtitle: AttrValue,
-    /// Controls beside the heading.
+    /// Controls next to the heading.
     #[prop_or_default]
     pub actions: Html,
     #[prop_or_default]
@@ -42,12 +42,12 @@ pub fn Card(props: &CardProps) -> Html {
     }
 }
 
-/// A highlighted remark, with an optional link or button at its end.
+/// A highlighted note, with an optional link or button at its end.
 pub fn note(text: Html, action: Html) -> Html {
     html! { <div class="callout">{ Icon::Info.html() }<p>{ text }</p>{ action }</div> }
 }
 
-/// What a view shows when it has no content: an explanation and one action.
+/// The placeholder of a view without content, with an explanation and one action.
 pub fn empty_state(icon: Icon, title: &str, text: &str, action: Html) -> Html {
     html! {
         <section class="card empty-state">

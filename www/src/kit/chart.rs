@@ -4,18 +4,18 @@
 //! nearest one, and a tooltip describes it. Positions are percentages, so a chart fits any width,
 //! and container queries hide the labels that would overlap.
 
-use headroom::chart::drawing::{Drawing, LEAST, Mark, Row, Shape, Tone, path};
-use headroom::chart::reading::{Direction, Place};
-use headroom::chart::{FULL, at};
+use headroom::chart::drawing::{Drawing, MIN_WIDTH, Mark, Row, Shape, Tone, path};
+use headroom::chart::navigation::{Direction, MarkPosition};
+use headroom::chart::{AXIS_LENGTH, format_position};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::Shared;
-use super::names::Alike;
+use super::names::CommonAffixes;
 
 /// Names longer than this lose their common prefix and suffix.
-const SHORT_NAME: usize = 16;
+const MAX_NAME_CHARS: usize = 16;
 /// If a name and a value together are longer than this, narrow charts put both above the marks.
 const MAX_INLINE_CHARS: usize = 18;
 /// The average width of a character of a label, in pixels.
@@ -24,8 +24,8 @@ const CHAR_WIDTH: f64 = 7.0;
 const GRID_OVERHANG: f64 = 9.0;
 
 /// The common prefix and suffix of long row names.
-fn alike<'a>(rows: impl Iterator<Item = &'a Row>) -> Alike<'a> {
-    Alike::of(rows.map(|row| row.name.as_str()), SHORT_NAME)
+fn common_affixes<'a>(rows: impl Iterator<Item = &'a Row>) -> CommonAffixes<'a> {
+    CommonAffixes::from_names(rows.map(|row| row.name.as_str()), MAX_NAME_CHARS)
 }
 
 /// The class that hides a label unless its `.plot` is wide enough. `share` is the part of the plot's
@@ -55,11 +55,11 @@ pub struct ChartProps {
 #[component]
 pub fn Chart(props: &ChartProps) -> Html {
     let drawing = &props.drawing;
-    let read = use_state_eq(|| None::<Place>);
+    let selected = use_state_eq(|| None::<MarkPosition>);
     let onkeydown = {
-        let (drawing, read) = (drawing.clone(), read.clone());
+        let (drawing, selected) = (drawing.clone(), selected.clone());
         Callback::from(move |event: KeyboardEvent| {
-            let step = match event.key().as_str() {
+            let direction = match event.key().as_str() {
                 "ArrowRight" => Direction::Next,
                 "ArrowLeft" => Direction::Previous,
                 "ArrowDown" => Direction::Down,
@@ -69,36 +69,38 @@ pub fn Chart(props: &ChartProps) -> Html {
                 _ => return,
             };
             event.prevent_default();
-            read.set(drawing.step(*read, step));
+            selected.set(drawing.step(*selected, direction));
         })
     };
     let on_pointer = {
-        let (drawing, read) = (drawing.clone(), read.setter());
+        let (drawing, selected) = (drawing.clone(), selected.setter());
         Callback::from(move |event: PointerEvent| {
-            if let Some(place) = pointed(&drawing, &event) {
-                read.set(Some(place));
+            if let Some(position) = nearest_mark(&drawing, &event) {
+                selected.set(Some(position));
             }
         })
     };
     let label = format!("{} {}", drawing.title, drawing.caption);
-    let description = read.and_then(|place| drawing.says(place));
-    let alike = alike(drawing.rows.iter());
-    let lane = |(number, row): (usize, &Row)| {
-        let mark = read.filter(|(row, _)| *row == number).map(|(_, mark)| mark);
+    let description = selected.and_then(|position| drawing.tooltip(position));
+    let affixes = common_affixes(drawing.rows.iter());
+    let lane = |(row_index, row): (usize, &Row)| {
+        let mark = selected
+            .filter(|(row, _)| *row == row_index)
+            .map(|(_, mark)| mark);
         let class = classes!(
             "lane",
             is_axis(row).then_some("is-axis"),
             is_plot(row).then_some("is-plot")
         );
         html! {
-            <div {class} data-row={number.to_string()}>
-                { cells(row, alike, mark) }
+            <div {class} data-row={row_index.to_string()}>
+                { lane_cells(row, affixes, mark) }
                 { mark.and_then(|mark| tooltip(row, mark)).unwrap_or_default() }
             </div>
         }
     };
     let longest = |text: &dyn Fn(&Row) -> usize| drawing.rows.iter().map(text).max().unwrap_or(0);
-    let chars = longest(&|row| alike.rest(&row.name).chars().count())
+    let chars = longest(&|row| affixes.shorten(&row.name).chars().count())
         + longest(&|row| row.figure.chars().count());
     let class = classes!(
         "chart",
@@ -137,8 +139,7 @@ fn is_axis(row: &Row) -> bool {
 
 /// Whether a row has a vertical axis, whose labels extend to the left of the marks.
 fn is_plot(row: &Row) -> bool {
-    let is_left =
-        |mark: &Mark| matches!(mark.shape, Shape::Text { x: 0.0, aside, .. } if aside < 0.0);
+    let is_left = |mark: &Mark| matches!(mark.shape, Shape::Text { x: 0.0, aside: offset, .. } if offset < 0.0);
     row.marks.iter().any(is_left)
 }
 
@@ -146,34 +147,37 @@ fn is_plot(row: &Row) -> bool {
 fn tooltip(row: &Row, mark: usize) -> Option<Html> {
     let mark = row.marks.get(mark)?;
     let is_right = match mark.shape {
-        Shape::Area { x, .. } | Shape::Dot(x, _) | Shape::Text { x, .. } => x > FULL / 2.0,
+        Shape::Area { x, .. } | Shape::Dot(x, _) | Shape::Text { x, .. } => x > AXIS_LENGTH / 2.0,
         Shape::Lines(_) => false,
     };
     let class = classes!("chart-tip", is_right.then_some("is-right"));
-    Some(html! { <span {class} aria-hidden="true" data-text={row.says(mark)?}></span> })
+    Some(html! { <span {class} aria-hidden="true" data-text={row.tooltip(mark)?}></span> })
 }
 
-/// The described mark that is nearest to a pointer.
-fn pointed(drawing: &Drawing, event: &PointerEvent) -> Option<Place> {
+/// The `(row, mark)` indices of the mark nearest to the pointer, among those with a description.
+fn nearest_mark(drawing: &Drawing, event: &PointerEvent) -> Option<MarkPosition> {
     let target: Element = event.target()?.dyn_into().ok()?;
     let lane = target.closest("[data-row]").ok()??;
-    let number = lane.get_attribute("data-row")?.parse().ok()?;
-    let (x, y) = part_of(&lane.query_selector("svg").ok()??, event);
-    drawing.nearest(number, (x * FULL, y * drawing.rows.get(number)?.height))
+    let row_index = lane.get_attribute("data-row")?.parse().ok()?;
+    let (x, y) = relative_position(&lane.query_selector("svg").ok()??, event);
+    drawing.nearest(
+        row_index,
+        (x * AXIS_LENGTH, y * drawing.rows.get(row_index)?.height),
+    )
 }
 
 /// The position of the pointer in an element, as shares of its width and height.
-pub fn part_of(picture: &Element, event: &MouseEvent) -> (f64, f64) {
-    let around = picture.get_bounding_client_rect();
-    let part = |from: f64, to: i32, length: f64| (f64::from(to) - from) / length.max(1.0);
+pub fn relative_position(element: &Element, event: &MouseEvent) -> (f64, f64) {
+    let bounds = element.get_bounding_client_rect();
+    let fraction = |from: f64, to: i32, length: f64| (f64::from(to) - from) / length.max(1.0);
     (
-        part(around.left(), event.client_x(), around.width()),
-        part(around.top(), event.client_y(), around.height()),
+        fraction(bounds.left(), event.client_x(), bounds.width()),
+        fraction(bounds.top(), event.client_y(), bounds.height()),
     )
 }
 
 /// A color key for each tone.
-pub fn legend(meanings: &[(Tone, String)]) -> Html {
+pub fn legend(entries: &[(Tone, String)]) -> Html {
     let meaning = |(tone, meaning): &(Tone, String)| {
         let (class, _) = tone.style();
         html! {
@@ -185,37 +189,37 @@ pub fn legend(meanings: &[(Tone, String)]) -> Html {
             </li>
         }
     };
-    if meanings.is_empty() {
+    if entries.is_empty() {
         return Html::default();
     }
-    html! { <ul class="chart legend">{ for meanings.iter().map(meaning) }</ul> }
+    html! { <ul class="chart legend">{ for entries.iter().map(meaning) }</ul> }
 }
 
-/// The children of a `.lane`: its name, marks, value and note. `read` is the selected mark.
-fn cells(row: &Row, alike: Alike<'_>, read: Option<usize>) -> Html {
-    let read = read.and_then(|read| row.marks.get(read));
+/// The children of a `.lane`: its name, marks, value and note. `selected` is the index of a mark.
+fn lane_cells(row: &Row, affixes: CommonAffixes<'_>, selected: Option<usize>) -> Html {
+    let selected = selected.and_then(|selected| row.marks.get(selected));
     let is_axis = is_axis(row);
-    let drawn = |(at, one): (usize, &Mark)| {
+    let render_mark = |(index, item): (usize, &Mark)| {
         let visibility = if is_axis {
-            tick_class(row, at)
+            tick_class(row, index)
         } else {
-            inside_class(row, at)
+            bar_label_class(row, index)
         };
         mark(
-            one,
-            classes!(one.tone.style().0, visibility),
+            item,
+            classes!(item.tone.style().0, visibility),
             row.height,
             is_axis,
         )
     };
     html! {
         <>
-            <span class="name" title={row.name.clone()}>{ alike.rest(&row.name) }</span>
+            <span class="name" title={row.name.clone()}>{ affixes.shorten(&row.name) }</span>
             <span class="plot">
-                <svg height={at(row.height)} aria-hidden="true">
-                    { for row.marks.iter().enumerate().map(drawn) }
+                <svg height={format_position(row.height)} aria-hidden="true">
+                    { for row.marks.iter().enumerate().map(render_mark) }
                     // A separate group keeps the elements of the marks stable.
-                    <g>{ for read.map(|read| mark(read, classes!("read"), row.height, false)) }</g>
+                    <g>{ for selected.map(|selected| mark(selected, classes!("read"), row.height, false)) }</g>
                 </svg>
             </span>
             // The key replaces the element, so a new value does not count as a layout shift.
@@ -228,21 +232,23 @@ fn cells(row: &Row, alike: Alike<'_>, read: Option<usize>) -> Html {
 }
 
 /// Hides every second label of an axis while the labels would overlap.
-fn tick_class(axis: &Row, at: usize) -> Option<&'static str> {
+fn tick_class(axis: &Row, index: usize) -> Option<&'static str> {
     let ticks = axis.marks.iter().filter_map(|mark| match &mark.shape {
         Shape::Text { x, text, .. } => Some((*x, text.as_str())),
         _ => None,
     });
     let steps = ticks.clone().zip(ticks.clone().skip(1));
-    let step = steps.map(|(one, next)| next.0 - one.0).fold(FULL, f64::min);
+    let step = steps
+        .map(|(tick, next)| next.0 - tick.0)
+        .fold(AXIS_LENGTH, f64::min);
     let (_, longest) = ticks.max_by_key(|(_, text)| text.len())?;
     // The outer labels are not centered, so they need more than their share.
-    (at % 2 == 1).then(|| width_class(longest, 0.8 * step / FULL).unwrap_or("from-720"))
+    (index % 2 == 1).then(|| width_class(longest, 0.8 * step / AXIS_LENGTH).unwrap_or("from-720"))
 }
 
 /// Hides the label of a bar while the bar is too narrow for it.
-fn inside_class(row: &Row, at: usize) -> Option<&'static str> {
-    match row.marks.get(at.checked_sub(1)?..=at)? {
+fn bar_label_class(row: &Row, index: usize) -> Option<&'static str> {
+    match row.marks.get(index.checked_sub(1)?..=index)? {
         [
             Mark {
                 shape: Shape::Area {
@@ -254,13 +260,14 @@ fn inside_class(row: &Row, at: usize) -> Option<&'static str> {
                 shape: Shape::Text { x, text, .. },
                 ..
             },
-        ] if x == start => Some(width_class(text, width / FULL).unwrap_or("from-720")),
+        ] if x == start => Some(width_class(text, width / AXIS_LENGTH).unwrap_or("from-720")),
         _ => None,
     }
 }
 
+/// Renders a mark (a bar, lines, a dot or a label) as SVG.
 fn mark(mark: &Mark, class: Classes, row_height: f64, is_tick: bool) -> Html {
-    let percent = |position: f64| format!("{}%", at(position / FULL * 100.0));
+    let percent = |position: f64| format!("{}%", format_position(position / AXIS_LENGTH * 100.0));
     match &mark.shape {
         Shape::Area {
             x,
@@ -268,30 +275,37 @@ fn mark(mark: &Mark, class: Classes, row_height: f64, is_tick: bool) -> Html {
             y,
             height,
         } => html! {
-            <rect {class} x={percent(*x)} width={percent(width.max(LEAST))} y={at(*y)} height={at(*height)} rx="3" />
+            <rect {class} x={percent(*x)} width={percent(width.max(MIN_WIDTH))} y={format_position(*y)} height={format_position(*height)} rx="3" />
         },
         // Paths cannot use percentages, so a nested SVG stretches them. Their stroke does not scale.
         Shape::Lines(lines) => {
-            let place = |x, y: f64| match mark.tone {
+            let extend_grid = |x, y: f64| match mark.tone {
                 Tone::Grid if y < 0.0 => (x, -GRID_OVERHANG),
                 Tone::Grid if y > row_height => (x, row_height + GRID_OVERHANG),
                 _ => (x, y),
             };
             html! {
-                <svg viewBox={format!("0 0 {FULL} {}", at(row_height))} preserveAspectRatio="none">
-                    <path {class} d={path(lines, place)} stroke-width={mark.tone.thickness()} />
+                <svg viewBox={format!("0 0 {AXIS_LENGTH} {}", format_position(row_height))} preserveAspectRatio="none">
+                    <path {class} d={path(lines, extend_grid)} stroke-width={mark.tone.thickness()} />
                 </svg>
             }
         }
-        Shape::Dot(x, y) => html! { <circle {class} cx={percent(*x)} cy={at(*y)} r="3.5" /> },
-        Shape::Text { x, y, aside, text } => {
+        Shape::Dot(x, y) => {
+            html! { <circle {class} cx={percent(*x)} cy={format_position(*y)} r="3.5" /> }
+        }
+        Shape::Text {
+            x,
+            y,
+            aside: offset,
+            text,
+        } => {
             // The outer labels of an axis stay inside the plot.
-            let anchor = match x / FULL {
+            let anchor = match x / AXIS_LENGTH {
                 ..0.01 if is_tick => "start",
                 0.96.. if is_tick => "end",
-                _ => Shape::anchor(*aside),
+                _ => Shape::anchor(*offset),
             };
-            html! { <text {class} x={percent(*x)} y={at(*y)} dx={at(*aside)} text-anchor={anchor}>{ text }</text> }
+            html! { <text {class} x={percent(*x)} y={format_position(*y)} dx={format_position(*offset)} text-anchor={anchor}>{ text }</text> }
         }
     }
 }

@@ -22,12 +22,12 @@ pub fn segmented(label: &str, segments: impl IntoIterator<Item = Segment>) -> Ht
 }
 
 /// Where the tick for 100% is, in percent of the meter's width.
-const LIMIT: f64 = 75.0;
+const TICK_POSITION: f64 = 75.0;
 
-/// A utilization bar with a tick at a share of 1. It is decorative, so show the value beside it.
+/// A utilization bar with a tick at a share of 1. It is decorative, so show the value next to it.
 pub fn meter(share: f64) -> Html {
-    let width = format!("{:.1}%", (share * LIMIT).clamp(0.0, 100.0));
-    let limit = format!("{LIMIT}%");
+    let width = format!("{:.1}%", (share * TICK_POSITION).clamp(0.0, 100.0));
+    let limit = format!("{TICK_POSITION}%");
     html! {
         <svg class={classes!("meter", (share > 1.0).then_some("is-over"))} height="14" aria-hidden="true">
             <rect class="track" y="3" width="100%" height="8" rx="4" />

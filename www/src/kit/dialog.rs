@@ -4,46 +4,46 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use crate::browser::page::document;
+use crate::browser::dom::document;
 
-/// What a dialog shows.
+/// Properties of [`Dialog`].
 #[derive(Properties, PartialEq)]
 pub struct DialogProps {
-    /// What it is about.
+    /// The heading.
     pub title: AttrValue,
-    /// How it looks beside others.
+    /// The CSS classes of the `<dialog>` element.
     #[prop_or_default]
     pub class: Classes,
-    /// Called when it was closed: whoever has opened it draws it no more.
+    /// Called after the dialog has closed. The parent must then stop rendering it.
     pub on_close: Callback<()>,
-    /// What is in it.
+    /// The content.
     pub children: Html,
 }
 
-/// Closes the dialog that is open, so that the focus goes back to where it was before.
+/// Closes the open dialog through the DOM, which restores the previous focus.
 pub fn close() {
-    let open = document().and_then(|document| document.query_selector("dialog[open]").ok());
-    let open = open.flatten().and_then(|open| open.dyn_into().ok());
-    open.iter().for_each(HtmlDialogElement::close);
+    let dialog = document().and_then(|document| document.query_selector("dialog[open]").ok());
+    let dialog = dialog.flatten().and_then(|dialog| dialog.dyn_into().ok());
+    dialog.iter().for_each(HtmlDialogElement::close);
 }
 
-/// A dialog, open for as long as it is drawn.
+/// A modal dialog that is open while it is mounted.
 #[component]
 pub fn Dialog(props: &DialogProps) -> Html {
-    let place = use_node_ref();
+    let node = use_node_ref();
     {
-        let place = place.clone();
+        let node = node.clone();
         use_effect_with((), move |()| {
-            if let Some(dialog) = place.cast::<HtmlDialogElement>() {
+            if let Some(dialog) = node.cast::<HtmlDialogElement>() {
                 let _ = dialog.show_modal();
-                // It has gone to its first button, which may be below a long list.
+                // The browser scrolls to the first button, which may be below a long list.
                 dialog.set_scroll_top(0);
             }
         });
     }
     let on_close = props.on_close.reform(|_: Event| ());
     html! {
-        <dialog ref={place} class={props.class.clone()} onclose={on_close} aria-labelledby="dialog-title">
+        <dialog ref={node} class={props.class.clone()} onclose={on_close} aria-labelledby="dialog-title">
             <h2 id="dialog-title">{ &props.title }</h2>
             { props.children.clone() }
         </dialog>

@@ -1,4 +1,4 @@
-//! Line icons. They are decorative: the text beside an icon, or a label, states its meaning.
+//! Line icons. They are decorative, so adjacent text or a label must state their meaning.
 
 use yew::prelude::*;
 

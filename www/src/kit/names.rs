@@ -1,69 +1,71 @@
 //! Shortens names by removing their common prefix and suffix.
 
-/// What long names have in common: `dublin-prod-` at their beginning, `.example.com` at their end.
+/// The prefix and suffix that long names share, such as `dublin-prod-` and `.example.com`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Alike<'a> {
-    begin: &'a str,
-    end: &'a str,
+pub struct CommonAffixes<'a> {
+    prefix: &'a str,
+    suffix: &'a str,
 }
 
-impl<'a> Alike<'a> {
-    /// What those of the names have in common that are longer than this many letters. Words with blanks are no names of
-    /// machines, but stand beside them.
-    pub fn of(names: impl Iterator<Item = &'a str>, room: usize) -> Alike<'a> {
-        let mut names = names
-            .filter(|name| name.chars().count() > room && !name.contains(' ') && !is_address(name));
+impl<'a> CommonAffixes<'a> {
+    /// Finds the affixes of the names longer than `max_chars`. IPv4 addresses are ignored, and so
+    /// are names with spaces, which are labels and not machine names.
+    pub fn from_names(names: impl Iterator<Item = &'a str>, max_chars: usize) -> CommonAffixes<'a> {
+        let mut names = names.filter(|name| {
+            name.chars().count() > max_chars && !name.contains(' ') && !is_ipv4_address(name)
+        });
         let (Some(first), Some(second)) = (names.next(), names.next()) else {
-            return Alike::default();
+            return CommonAffixes::default();
         };
-        let (mut begin, mut end) = (first.len(), first.len());
+        let (mut prefix_len, mut suffix_len) = (first.len(), first.len());
         for name in names.chain([second]) {
-            begin = begin.min(same(first.chars(), name.chars()));
-            end = end.min(same(first.chars().rev(), name.chars().rev()));
+            prefix_len = prefix_len.min(common_len(first.chars(), name.chars()));
+            suffix_len = suffix_len.min(common_len(first.chars().rev(), name.chars().rev()));
         }
-        let begin = first.get(..begin).unwrap_or_default();
-        let end = first.get(first.len() - end..).unwrap_or_default();
-        let word = begin.rfind(['-', '_', '.']).map_or(0, |at| at + 1);
-        Alike {
-            begin: begin.get(..word).unwrap_or_default(),
-            end: end
+        let prefix = first.get(..prefix_len).unwrap_or_default();
+        let suffix = first.get(first.len() - suffix_len..).unwrap_or_default();
+        // Cut only at separators. The prefix ends with one, and the suffix starts with a dot.
+        let boundary = prefix.rfind(['-', '_', '.']).map_or(0, |index| index + 1);
+        CommonAffixes {
+            prefix: prefix.get(..boundary).unwrap_or_default(),
+            suffix: suffix
                 .find('.')
-                .and_then(|at| end.get(at..))
+                .and_then(|index| suffix.get(index..))
                 .unwrap_or_default(),
         }
     }
 
     /// A name without the common suffix.
     pub fn without_domain<'b>(&self, name: &'b str) -> &'b str {
-        name.strip_suffix(self.end).unwrap_or(name)
+        name.strip_suffix(self.suffix).unwrap_or(name)
     }
 
-    /// A name without that.
-    pub fn rest<'b>(&self, name: &'b str) -> &'b str {
-        let rest = name.strip_suffix(self.end).unwrap_or(name);
-        let rest = rest.strip_prefix(self.begin).unwrap_or(rest);
+    /// Strips both affixes from a name, unless that would leave it empty.
+    pub fn shorten<'b>(&self, name: &'b str) -> &'b str {
+        let rest = name.strip_suffix(self.suffix).unwrap_or(name);
+        let rest = rest.strip_prefix(self.prefix).unwrap_or(rest);
         if rest.is_empty() { name } else { rest }
     }
 }
 
 /// Whether a host is named by its IPv4 address, no part of which may be dropped.
-pub fn is_address(name: &str) -> bool {
+pub fn is_ipv4_address(name: &str) -> bool {
     name.parse::<std::net::Ipv4Addr>().is_ok()
 }
 
-/// How many bytes are the same, from letter to letter.
-fn same(one: impl Iterator<Item = char>, other: impl Iterator<Item = char>) -> usize {
-    let pairs = one.zip(other).take_while(|(one, other)| one == other);
+/// The length in bytes of the common prefix of two character sequences.
+fn common_len(a: impl Iterator<Item = char>, b: impl Iterator<Item = char>) -> usize {
+    let pairs = a.zip(b).take_while(|(a, b)| a == b);
     pairs.map(|(letter, _)| letter.len_utf8()).sum()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Alike;
+    use super::CommonAffixes;
 
     #[test]
-    fn what_long_names_have_in_common_is_left_out() {
-        for (names, expect) in [
+    fn strips_common_affixes_from_long_names() {
+        for (names, expected) in [
             (
                 ["esx01.dub.example.com", "esx11.dub.example.com", "May fail"],
                 ["esx01", "esx11", "May fail"],
@@ -76,7 +78,7 @@ mod tests {
                 ["10.17.135.71", "10.18.135.71", "10.18.136.71"],
                 ["10.17.135.71", "10.18.135.71", "10.18.136.71"],
             ),
-            // There is room for them, or nothing in common.
+            // Names stay unchanged if they are short or have nothing in common.
             (["hv-01", "hv-02", "hv-03"], ["hv-01", "hv-02", "hv-03"]),
             (
                 ["production-1", "ünique-host-2", "x"],
@@ -87,8 +89,8 @@ mod tests {
                 ["name", "name", "the-same-"],
             ),
         ] {
-            let alike = Alike::of(names.into_iter(), 8);
-            assert_eq!(names.map(|name| alike.rest(name)), expect);
+            let affixes = CommonAffixes::from_names(names.into_iter(), 8);
+            assert_eq!(names.map(|name| affixes.shorten(name)), expected);
         }
     }
 }

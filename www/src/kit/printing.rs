@@ -10,43 +10,43 @@ use yew::prelude::*;
 
 /// The state of a printable view.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Paper {
+pub enum PrintMode {
     /// On screen, with the first rows of each table.
     Preview,
     /// Being printed, with every row.
-    Printed,
+    Printing,
 }
 
 thread_local! {
     static SUBSCRIBERS: RefCell<Vec<Weak<UseStateSetter<bool>>>> = RefCell::default();
 }
 
-/// Tells every component of the open report that it is being printed.
+/// Notifies every component of the open report that printing has started.
 pub fn start_printing() {
     for subscriber in SUBSCRIBERS.take().iter().filter_map(Weak::upgrade) {
         subscriber.set(true);
     }
 }
 
-/// How much a report shows; `None` outside of reports.
+/// The print mode of the surrounding report, or `None` outside reports.
 #[hook]
-pub fn use_paper() -> Option<Paper> {
-    let paper = use_context::<Paper>();
-    let is_printed = use_state(|| false);
-    let setter = is_printed.setter();
-    use_effect_with(paper, move |paper| {
+pub fn use_print_mode() -> Option<PrintMode> {
+    let mode = use_context::<PrintMode>();
+    let is_printing = use_state(|| false);
+    let setter = is_printing.setter();
+    use_effect_with(mode, move |mode| {
         let subscriber = Rc::new(setter);
-        if *paper == Some(Paper::Preview) {
-            SUBSCRIBERS.with_borrow_mut(|all| {
-                all.retain(|known| known.strong_count() > 0);
-                all.push(Rc::downgrade(&subscriber));
+        if *mode == Some(PrintMode::Preview) {
+            SUBSCRIBERS.with_borrow_mut(|subscribers| {
+                subscribers.retain(|weak| weak.strong_count() > 0);
+                subscribers.push(Rc::downgrade(&subscriber));
             });
         }
         move || drop(subscriber)
     });
-    if *is_printed {
-        Some(Paper::Printed)
+    if *is_printing {
+        Some(PrintMode::Printing)
     } else {
-        paper
+        mode
     }
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// A shared value. Whether two are equal is known at once where they are the same.
+/// A serializable `Rc` whose equality check compares the pointers before the values.
 #[derive(Debug)]
 pub struct Shared<T>(pub Rc<T>);
 

@@ -4,7 +4,7 @@ use headroom::base::Status;
 use headroom::{CheckState, Summary};
 use yew::prelude::*;
 
-/// The icon of a tone.
+/// The icon of a status.
 pub fn icon(tone: Status) -> Html {
     let path = match tone {
         Status::Ok => "m8 12.3 2.8 2.8L16 9.5",
@@ -12,10 +12,10 @@ pub fn icon(tone: Status) -> Html {
         Status::Broken => "m8.5 8.5 7 7m0-7-7 7",
         Status::Unknown => "M9.5 9.7a2.5 2.5 0 1 1 3.6 2.2c-.7.4-1.1.8-1.1 1.6M12 16.6v.1",
     };
-    disc(tone.key(), path)
+    circle_icon(tone.key(), path)
 }
 
-fn disc(class: &'static str, path: &'static str) -> Html {
+fn circle_icon(class: &'static str, path: &'static str) -> Html {
     html! {
         <svg class={classes!("i", "icon", class)} viewBox="0 0 24 24" aria-hidden="true">
             <circle cx="12" cy="12" r="9.5" /><path d={path} />
@@ -23,8 +23,8 @@ fn disc(class: &'static str, path: &'static str) -> Html {
     }
 }
 
-/// An icon and a text in the color of a tone.
-pub fn toned(tone: Status, text: &str) -> Html {
+/// An icon and a text in the color of a status.
+pub fn status_text(tone: Status, text: &str) -> Html {
     html! { <span class={classes!("status", tone.key())}>{ icon(tone) }{ text.to_owned() }</span> }
 }
 
@@ -55,8 +55,8 @@ pub fn check_icon(state: CheckState) -> Html {
         CheckState::Pass => icon(Status::Ok),
         CheckState::Fail => icon(Status::Broken),
         CheckState::Unconfirmed => icon(Status::Unknown),
-        CheckState::Assumed => disc("assumed", "m8 12.3 2.8 2.8L16 9.5"),
-        CheckState::NotApplicable => disc("none", "M8 12h8"),
+        CheckState::Assumed => circle_icon("assumed", "m8 12.3 2.8 2.8L16 9.5"),
+        CheckState::NotApplicable => circle_icon("none", "M8 12h8"),
     }
 }
 

@@ -1,17 +1,19 @@
-//! Lists, backs up and deletes what is saved.
+//! Lists, restores and deletes saved plans, fleets and versions.
 
 use headroom::base::sorting::sort_by;
 use headroom::base::words::counted;
 use serde::de::IgnoredAny;
 
-use super::{FLEET, Library, REPORT, SAVED, migration};
-use crate::ask::fleet_file::FleetFile;
+use super::{FLEET_PREFIX, Library, REPORT_PREFIX, SAVED_AT_PREFIX, migration};
+use crate::requests::fleet_file::FleetFile;
 use crate::state::place::{Id, cluster_id, id_from};
-use crate::versions::{PLAN, Shelf, WRITER, all_versions, key, name_in};
+use crate::versions::{
+    KeyValueStore, PLAN_PREFIX, WRITER_PREFIX, all_versions, extract_plan_name, key,
+};
 
-/// Something that can be opened or deleted.
+/// Identifies a saved plan, fleet or version.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Item {
+pub enum SavedItem {
     Plan(Id),
     Fleet(Id),
     /// A version, by its storage key.
@@ -20,78 +22,98 @@ pub enum Item {
 
 /// A row in the list of saved plans.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Listed {
-    pub item: Item,
+pub struct LibraryEntry {
+    pub item: SavedItem,
     /// The ID of the plan or the fleet. A version has that of its plan.
     pub id: Id,
     pub name: String,
-    /// What it is, or why it was kept.
+    /// The kind or size of the item, or the reason why a version was saved.
     pub description: String,
     /// When it was saved, in ms since 1970, or 0 if that is unknown.
     pub time: u64,
     /// Whether its latest state is only in memory.
     pub is_unsaved: bool,
-    /// The content as a file, readable or not.
+    /// The content as a file, even if it is damaged.
     pub text: String,
 }
 
-impl<S: Shelf + Clone> Library<S> {
+impl<S: KeyValueStore + Clone> Library<S> {
     /// The plans and fleets, and then the versions, each newest first.
-    pub fn list(&self) -> Vec<Listed> {
-        let mut list = Vec::new();
-        list.extend(self.ids(FLEET).iter().filter_map(|id| self.list_fleet(id)));
-        list.extend(self.ids(PLAN).iter().filter_map(|id| self.list_plan(id)));
-        sort_by(&mut list, |one, other| other.time.cmp(&one.time));
-        for version in all_versions(&self.shelf) {
-            let text = self.shelf.read(&version.key).unwrap_or_default();
-            list.push(Listed {
-                item: Item::Version(version.key),
-                id: version.plan.into(),
+    pub fn list(&self) -> Vec<LibraryEntry> {
+        let mut entries = Vec::new();
+        entries.extend(
+            self.ids(FLEET_PREFIX)
+                .iter()
+                .filter_map(|id| self.fleet_entry(id)),
+        );
+        entries.extend(
+            self.ids(PLAN_PREFIX)
+                .iter()
+                .filter_map(|id| self.plan_entry(id)),
+        );
+        sort_by(&mut entries, |a, b| b.time.cmp(&a.time));
+        for version in all_versions(&self.storage) {
+            let text = self.storage.read(&version.key).unwrap_or_default();
+            entries.push(LibraryEntry {
+                item: SavedItem::Version(version.key),
+                id: version.plan_id.into(),
                 name: plan_name(&text).unwrap_or_else(|| DAMAGED.to_owned()),
-                description: version.reason.words().to_owned(),
+                description: version.reason.label().to_owned(),
                 time: version.time,
                 is_unsaved: false,
                 text,
             });
         }
-        list
+        entries
     }
 
-    fn list_plan(&self, id: &Id) -> Option<Listed> {
+    fn plan_entry(&self, id: &Id) -> Option<LibraryEntry> {
         // An edited cluster is listed by itself only if its fleet is gone.
         let text = self
-            .read(PLAN, id)
+            .read(PLAN_PREFIX, id)
             .filter(|_| self.fleet_of(id).is_none())?;
-        let words = plan_name(&text).map(|name| (name, "plan".to_owned()));
-        Some(self.listed(Item::Plan(id.clone()), id, words, text))
+        let labels = plan_name(&text).map(|name| (name, "plan".to_owned()));
+        Some(self.new_entry(SavedItem::Plan(id.clone()), id, labels, text))
     }
 
-    fn list_fleet(&self, id: &Id) -> Option<Listed> {
-        let (item, text) = (Item::Fleet(id.clone()), self.read(FLEET, id)?);
+    /// The entry of a fleet, whose file includes the edited plans and the latest report inputs.
+    fn fleet_entry(&self, id: &Id) -> Option<LibraryEntry> {
+        let (item, text) = (SavedItem::Fleet(id.clone()), self.read(FLEET_PREFIX, id)?);
         let Some(mut file) = FleetFile::parse(&text) else {
-            return Some(self.listed(item, id, None, text));
+            return Some(self.new_entry(item, id, None, text));
         };
         for index in self.edited_clusters(id) {
-            file.set_plan(index, self.read(PLAN, &cluster_id(id, index))?);
+            file.set_plan(index, self.read(PLAN_PREFIX, &cluster_id(id, index))?);
         }
-        file.report = self.report(id).unwrap_or(file.report);
+        file.report = self.report_inputs(id).unwrap_or(file.report);
         let name = format!("Clusters from {}", file.source);
         let size = counted(file.clusters.len() as u64, "cluster", "clusters");
-        Some(self.listed(item, id, Some((name, size)), file.text()))
+        Some(self.new_entry(item, id, Some((name, size)), file.to_json()))
     }
 
-    /// `words` has the name and the description of a readable text.
-    fn listed(&self, item: Item, id: &Id, words: Option<(String, String)>, text: String) -> Listed {
+    /// `labels` is `(name, description)`, or `None` if the text is damaged.
+    fn new_entry(
+        &self,
+        item: SavedItem,
+        id: &Id,
+        labels: Option<(String, String)>,
+        text: String,
+    ) -> LibraryEntry {
         let damaged = || (DAMAGED.to_owned(), "could not be read".to_owned());
-        let (name, description) = words.unwrap_or_else(damaged);
-        let time = self.read(SAVED, id).and_then(|time| time.parse().ok());
-        Listed {
+        let (name, description) = labels.unwrap_or_else(damaged);
+        let time = self
+            .read(SAVED_AT_PREFIX, id)
+            .and_then(|time| time.parse().ok());
+        LibraryEntry {
             item,
             id: id.clone(),
             name,
             description,
             time: time.unwrap_or_default(),
-            is_unsaved: self.unsaved.iter().any(|one| one.id.starts_with(&**id)),
+            is_unsaved: self
+                .unsaved
+                .iter()
+                .any(|staged| staged.id.starts_with(&**id)),
             text,
         }
     }
@@ -99,12 +121,12 @@ impl<S: Shelf + Clone> Library<S> {
     /// Stages the texts of a backup that are not saved already, and returns their number. Their IDs
     /// count up from `seed`.
     pub fn restore(&mut self, texts: &[String], seed: u64) -> usize {
-        let known = self.list();
-        let is_new = |text: &&String| known.iter().all(|one| one.text != **text);
+        let existing = self.list();
+        let is_new = |text: &&String| existing.iter().all(|entry| entry.text != **text);
         let mut count = 0;
         for text in texts.iter().filter(is_new) {
             let is_fleet = FleetFile::parse(text).is_some();
-            let prefix = if is_fleet { FLEET } else { PLAN };
+            let prefix = if is_fleet { FLEET_PREFIX } else { PLAN_PREFIX };
             self.stage(prefix, &id_from(seed + count as u64), text.clone());
             count += 1;
         }
@@ -112,23 +134,29 @@ impl<S: Shelf + Clone> Library<S> {
     }
 
     /// Deletes a version, a plan, or a fleet with its clusters. Returns whether it is gone.
-    pub fn delete(&mut self, item: &Item) -> bool {
+    pub fn delete(&mut self, item: &SavedItem) -> bool {
         let id = match item {
-            Item::Version(key) => return self.shelf.write(key, None),
-            Item::Plan(id) | Item::Fleet(id) => id,
+            SavedItem::Version(key) => return self.storage.write(key, None),
+            SavedItem::Plan(id) | SavedItem::Fleet(id) => id,
         };
         for index in self.edited_clusters(id) {
-            self.delete(&Item::Plan(cluster_id(id, index)));
+            self.delete(&SavedItem::Plan(cluster_id(id, index)));
         }
         if self.unmigrated.take_if(|old| old == id).is_some() {
-            self.shelf.write(migration::PLAN_1, None);
+            self.storage.write(migration::V1_PLAN_KEY, None);
         }
-        self.unsaved.retain(|one| one.id != *id);
-        self.editors.retain(|one| one.id != *id);
-        for prefix in [PLAN, WRITER, FLEET, REPORT, SAVED] {
-            self.shelf.write(&key(prefix, id), None);
+        self.unsaved.retain(|staged| staged.id != *id);
+        self.sessions.retain(|session| session.id != *id);
+        for prefix in [
+            PLAN_PREFIX,
+            WRITER_PREFIX,
+            FLEET_PREFIX,
+            REPORT_PREFIX,
+            SAVED_AT_PREFIX,
+        ] {
+            self.storage.write(&key(prefix, id), None);
         }
-        self.read(PLAN, id).is_none() && self.read(FLEET, id).is_none()
+        self.read(PLAN_PREFIX, id).is_none() && self.read(FLEET_PREFIX, id).is_none()
     }
 }
 
@@ -137,5 +165,5 @@ const DAMAGED: &str = "Damaged plan";
 /// The name in a document, or `None` if the text is not JSON.
 fn plan_name(text: &str) -> Option<String> {
     serde_json::from_str::<IgnoredAny>(text).ok()?;
-    Some(name_in(text).unwrap_or_else(|| "Untitled plan".to_owned()))
+    Some(extract_plan_name(text).unwrap_or_else(|| "Untitled plan".to_owned()))
 }

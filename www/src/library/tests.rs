@@ -9,27 +9,27 @@ use headroom::model::PlatformId;
 
 use super::*;
 
-/// A storage that refuses every write after a number of them.
+/// In-memory storage whose writes fail once `writes_left` reaches zero.
 #[derive(Clone, Default)]
-struct Fake {
+struct FakeStorage {
     texts: Rc<RefCell<BTreeMap<String, String>>>,
     writes_left: Rc<Cell<usize>>,
-    /// Whether it still removes keys then, as a full storage does.
-    is_only_full: bool,
+    /// Whether removals still succeed after that, as they do when storage is full.
+    allows_removal: bool,
 }
 
-impl Shelf for Fake {
+impl KeyValueStore for FakeStorage {
     fn read(&self, key: &str) -> Option<String> {
         self.texts.borrow().get(key).cloned()
     }
 
     fn write(&self, key: &str, text: Option<&str>) -> bool {
-        let left = self.writes_left.get();
-        self.writes_left.set(left.saturating_sub(1));
+        let remaining = self.writes_left.get();
+        self.writes_left.set(remaining.saturating_sub(1));
         let mut texts = self.texts.borrow_mut();
         match text {
-            Some(text) if left > 0 => texts.insert(key.to_owned(), text.to_owned()),
-            None if left > 0 || self.is_only_full => texts.remove(key),
+            Some(text) if remaining > 0 => texts.insert(key.to_owned(), text.to_owned()),
+            None if remaining > 0 || self.allows_removal => texts.remove(key),
             _ => return false,
         };
         true
@@ -40,7 +40,7 @@ impl Shelf for Fake {
     }
 }
 
-fn text(name: &str) -> String {
+fn plan_json(name: &str) -> String {
     document::encode_compact(&Plan::empty(name, PlatformId::Proxmox))
 }
 
@@ -48,13 +48,14 @@ fn edited_south() -> String {
     document::encode_compact(&Plan::empty("South", PlatformId::XcpNg))
 }
 
-/// Local and session storage as the second release leaves them, or with facts as the third does.
-fn storage_1(has_facts: bool, is_only_full: bool) -> [Fake; 2] {
-    let local = Fake {
-        is_only_full,
-        ..Fake::default()
+/// `[local, session]` storage in layout version 1, with a shared write budget. The third release
+/// also stored fleet metadata (`has_facts`), and the second did not.
+fn v1_storage(has_facts: bool, allows_removal: bool) -> [FakeStorage; 2] {
+    let local = FakeStorage {
+        allows_removal,
+        ..FakeStorage::default()
     };
-    let session = Fake {
+    let session = FakeStorage {
         texts: Rc::default(),
         ..local.clone()
     };
@@ -62,95 +63,110 @@ fn storage_1(has_facts: bool, is_only_full: bool) -> [Fake; 2] {
     for (key, text) in [
         ("headroom.plan.v1", edited_south()),
         ("headroom.plan.writer.v1", "a-1 0 {}".to_owned()),
-        ("headroom.plan.earlier.v1", text("Oldest")),
-        ("headroom.version.v1.5.replaced.a-1", text("Replaced")),
-        ("headroom.version.v1.6.kept.a-1", text("Kept")),
+        ("headroom.plan.earlier.v1", plan_json("Oldest")),
+        ("headroom.version.v1.5.replaced.a-1", plan_json("Replaced")),
+        ("headroom.version.v1.6.kept.a-1", plan_json("Kept")),
         ("headroom.version.v1.7.unread.", "{damaged".to_owned()),
     ] {
         local.write(key, Some(&text));
     }
-    let fleet = plans::encode(plans::Kind::Fleet, vec![text("North"), text("South")]);
+    let fleet = plans::encode(
+        plans::Kind::Fleet,
+        vec![plan_json("North"), plan_json("South")],
+    );
     session.write("headroom.clusters.v1", Some(&format!("a file\n{fleet}")));
     let facts = "remark all Skipped.\nedited 0\nopen 1\nremark 1 HA is off.\nopen 7\nother\n";
     session.write("headroom.cluster-facts.v1", has_facts.then_some(facts));
     [local, session]
 }
 
-fn load([local, session]: &[Fake; 2], writes: usize) -> Library<Fake> {
+/// Opens and migrates a library, allowing only `writes` writes.
+fn load([local, session]: &[FakeStorage; 2], writes: usize) -> Library<FakeStorage> {
     local.writes_left.set(writes);
     let mut library = Library::new(local.clone(), "tab".to_owned());
     library.migrate(session, 10);
     library
 }
 
-fn contents(library: &Library<Fake>) -> BTreeSet<String> {
-    library.list().into_iter().map(|one| one.text).collect()
+fn contents(library: &Library<FakeStorage>) -> BTreeSet<String> {
+    library.list().into_iter().map(|entry| entry.text).collect()
 }
 
 #[test]
-fn a_migration_keeps_every_plan_and_the_facts_of_the_fleet() {
-    let storage = storage_1(true, false);
+fn migration_keeps_every_plan_and_the_fleet_metadata() {
+    let storage = v1_storage(true, false);
     let mut library = load(&storage, usize::MAX);
     let list = library.list();
     let fleet = FleetFile::parse(&list[0].text).unwrap();
-    assert_eq!(fleet.plans, [text("North"), edited_south()]);
+    assert_eq!(fleet.plans, [plan_json("North"), edited_south()]);
     assert_eq!(fleet.remarks, ["Skipped."]);
     assert_eq!(fleet.clusters[1].remarks, ["HA is off."]);
     assert!(fleet.clusters[0].edited);
-    let others = Vec::from_iter(list[1..].iter().map(|one| one.text.clone()));
+    let others = Vec::from_iter(list[1..].iter().map(|entry| entry.text.clone()));
     assert_eq!(
         others,
         [
-            text("Replaced"),
-            text("Oldest"),
+            plan_json("Replaced"),
+            plan_json("Oldest"),
             "{damaged".to_owned(),
-            text("Kept")
+            plan_json("Kept")
         ]
     );
-    let open = library.last().plan.unwrap();
-    assert_eq!(library.open_plan(&open), Some(edited_south()));
+    let open_id = library.last_opened().plan.unwrap();
+    assert_eq!(library.open_plan(&open_id), Some(edited_south()));
     assert!(storage[1].keys().is_empty());
 }
 
 #[test]
-fn a_migration_that_stops_at_any_write_loses_nothing_and_is_completed_later() {
-    for (has_facts, is_only_full) in [(true, true), (true, false), (false, true), (false, false)] {
-        let whole = load(&storage_1(has_facts, is_only_full), usize::MAX);
-        for writes in 0..usize::MAX - whole.shelf.writes_left.get() {
-            let storage = storage_1(has_facts, is_only_full);
+fn interrupted_migration_loses_nothing_and_resumes() {
+    for (has_facts, allows_removal) in [(true, true), (true, false), (false, true), (false, false)]
+    {
+        let uninterrupted = load(&v1_storage(has_facts, allows_removal), usize::MAX);
+        // Interrupt at each write of the full run. Then reload with no writes, and with unlimited
+        // writes.
+        for writes in 0..usize::MAX - uninterrupted.storage.writes_left.get() {
+            let storage = v1_storage(has_facts, allows_removal);
             for allowed in [writes, 0, usize::MAX] {
                 let library = load(&storage, allowed);
-                assert_eq!(contents(&library), contents(&whole), "{writes} {allowed}");
-                assert_eq!(library.last().plan, whole.last().plan, "{writes} {allowed}");
+                assert_eq!(
+                    contents(&library),
+                    contents(&uninterrupted),
+                    "{writes} {allowed}"
+                );
+                assert_eq!(
+                    library.last_opened().plan,
+                    uninterrupted.last_opened().plan,
+                    "{writes} {allowed}"
+                );
             }
-            assert_eq!(load(&storage, 0).list().len(), whole.list().len());
+            assert_eq!(load(&storage, 0).list().len(), uninterrupted.list().len());
         }
     }
 }
 
-fn save(library: &mut Library<Fake>, id: &str, name: &str) -> Result<(), Unkept> {
+fn save(library: &mut Library<FakeStorage>, id: &str, name: &str) -> Result<(), SaveError> {
     let plan = Plan::empty(name, PlatformId::Proxmox);
-    library.put_plan(&id.into(), None, &plan, text(name), 20);
+    library.stage_plan(&id.into(), None, &plan, plan_json(name), 20);
     library.flush(20)
 }
 
 #[test]
-fn a_continued_migration_keeps_later_edits() {
+fn resumed_migration_keeps_later_edits() {
     for writes in 0..10 {
-        let storage = storage_1(true, false);
+        let storage = v1_storage(true, false);
         let mut library = load(&storage, writes);
-        let id = library.last().plan.unwrap();
+        let id = library.last_opened().plan.unwrap();
         storage[0].writes_left.set(usize::MAX);
         assert_eq!(save(&mut library, &id, "Later"), Ok(()));
         assert_eq!(
             load(&storage, usize::MAX).open_plan(&id),
-            Some(text("Later"))
+            Some(plan_json("Later"))
         );
     }
 }
 
 #[test]
-fn plans_are_kept_whatever_their_names_and_number() {
+fn keeps_many_plans_with_duplicate_or_empty_names() {
     let mut library = load(&Default::default(), usize::MAX);
     for number in 0..180 {
         let name = ["My cluster", ""][number % 2];
@@ -160,25 +176,25 @@ fn plans_are_kept_whatever_their_names_and_number() {
 }
 
 #[test]
-fn a_refused_plan_stays_available_and_is_saved_later() {
+fn plan_stays_available_after_a_failed_write_and_is_saved_later() {
     let storage = Default::default();
     let mut library = load(&storage, 0);
-    assert_eq!(save(&mut library, "1", "Lab"), Err(Unkept::Refused));
+    assert_eq!(save(&mut library, "1", "Lab"), Err(SaveError::WriteFailed));
     assert!(library.list()[0].is_unsaved);
-    assert_eq!(library.open_plan(&"1".into()), Some(text("Lab")));
+    assert_eq!(library.open_plan(&"1".into()), Some(plan_json("Lab")));
     storage[0].writes_left.set(usize::MAX);
     assert_eq!((library.flush(30), library.unsaved_count()), (Ok(()), 0));
-    assert_eq!(contents(&load(&storage, 0)), [text("Lab")].into());
+    assert_eq!(contents(&load(&storage, 0)), [plan_json("Lab")].into());
 }
 
 #[test]
 fn a_backup_restores_plans_and_fleets_once() {
-    let mut library = load(&storage_1(true, false), usize::MAX);
+    let mut library = load(&v1_storage(true, false), usize::MAX);
     let before = contents(&library);
-    for one in library.list() {
-        assert!(library.delete(&one.item));
+    for entry in library.list() {
+        assert!(library.delete(&entry.item));
     }
-    assert_eq!(library.shelf.keys(), [LAST]);
+    assert_eq!(library.storage.keys(), [LAST_OPENED_KEY]);
     let backup = Vec::from_iter(before.clone());
     assert_eq!(
         [100, 200].map(|seed| library.restore(&backup, seed)),

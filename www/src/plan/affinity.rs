@@ -8,19 +8,19 @@ use headroom::units::count;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::inputs::Inputs;
+use super::inputs::FormInputs;
 use super::settings::{add_button, check_result};
-use crate::browser::page::focus_soon;
+use crate::browser::dom::focus_soon;
 use crate::kit::{Card, Icon, empty_state, sends};
-use crate::page::{Page, to_input};
+use crate::page::{Page, focus_field};
 use crate::state::rules::{self, Rule, RuleId};
 use crate::state::{Action, Edit, Field, Path, rule_inputs};
 
-/// The rules that are listed before the user asks for more.
-const PAGE: usize = 10;
-/// The VMs that a closed rule names, and the matches that are offered for an open one.
-const MAX_NAMED: usize = 8;
-/// The VMs that an open rule lists. Its search finds the others.
+/// The number of rules listed before the user clicks “Show more”.
+const PAGE_SIZE: usize = 10;
+/// The maximum number of VMs shown for a collapsed rule, and of VMs suggested for an open one.
+const MAX_CHIPS: usize = 8;
+/// The maximum number of members listed for an open rule. Its search finds the others.
 const MAX_LISTED: usize = 100;
 
 /// The Affinity rules tab.
@@ -28,52 +28,56 @@ pub fn affinity(page: Page<'_>) -> Html {
     html! {
         <>
             { check_result(page, CheckKind::Rules) }
-            <Rules inputs={Inputs::of(page)} />
-            <HostRules inputs={Inputs::of(page)} />
+            <Rules inputs={FormInputs::from_page(page)} />
+            <HostRules inputs={FormInputs::from_page(page)} />
         </>
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct RulesProps {
-    inputs: Inputs,
+    inputs: FormInputs,
 }
 
+/// The searchable list of rules, of which one at a time is open for editing.
 #[component]
 fn Rules(props: &RulesProps) -> Html {
     let (inputs, plan) = (&props.inputs, &props.inputs.plan);
-    let (query, limit) = (use_state(String::new), use_state(|| PAGE));
-    let open = use_state(|| None::<RuleId>);
+    let (query, limit) = (use_state(String::new), use_state(|| PAGE_SIZE));
+    let open_rule = use_state(|| None::<RuleId>);
     {
-        let open = open.setter();
-        use_effect_with(inputs.aim, move |aim| {
-            if let Some((Field::Rule(at, _), _)) = aim {
-                open.set(Some(RuleId::Named(*at)));
+        let open_rule = open_rule.setter();
+        use_effect_with(inputs.focus_target, move |focus_target| {
+            if let Some((Field::Rule(index, _), _)) = focus_target {
+                open_rule.set(Some(RuleId::Named(*index)));
             }
         });
     }
-    let first = Field::Rule(plan.rules.len(), "rules[].name");
-    let add = add_button(inputs, "Add a rule", Edit::AddRule, first);
-    let all = rules::all(plan);
-    if all.is_empty() {
+    let new_name_field = Field::Rule(plan.rules.len(), "rules[].name");
+    let add = add_button(inputs, "Add a rule", Edit::AddRule, new_name_field);
+    let all_rules = rules::effective_rules(plan);
+    if all_rules.is_empty() {
         let text = "A rule keeps VMs on separate hosts, such as two domain controllers, or together on one.";
         return empty_state(Icon::Layers, "No affinity rules", text, add);
     }
-    let wanted = query.trim().to_lowercase();
-    let contains = |name: &str| name.to_lowercase().contains(&wanted);
+    let needle = query.trim().to_lowercase();
+    let contains = |name: &str| name.to_lowercase().contains(&needle);
     let (mut rows, mut matches) = (Vec::new(), 0);
-    for rule in &all {
-        let is_open = open.as_ref() == Some(&rule.id);
-        let is_match =
-            contains(&rule.name) || rule.members.iter().any(|at| contains(&plan.vms[*at].name));
+    for rule in &all_rules {
+        let is_open = open_rule.as_ref() == Some(&rule.id);
+        let is_match = contains(&rule.name)
+            || rule
+                .members
+                .iter()
+                .any(|index| contains(&plan.vms[*index].name));
         matches += usize::from(is_match);
         if is_open || (is_match && matches <= *limit) {
-            rows.push(row(inputs, rule, is_open, &open.setter()));
+            rows.push(row(inputs, rule, is_open, &open_rule.setter()));
         }
     }
     let actions = html! {
         <>
-            if all.len() > MAX_NAMED || !query.is_empty() {
+            if all_rules.len() > MAX_CHIPS || !query.is_empty() {
                 <span class="search-box">
                     { Icon::Search.html() }
                     <input type="search" aria-label="Find a rule or VM" placeholder="Find a rule or VM"
@@ -84,7 +88,7 @@ fn Rules(props: &RulesProps) -> Html {
         </>
     };
     html! {
-        <Card title={counted(all.len() as u64, "rule", "rules")} class="rules-card" {actions}>
+        <Card title={counted(all_rules.len() as u64, "rule", "rules")} class="rules-card" {actions}>
             if rows.is_empty() {
                 <p class="soft">{ "No rule matches." }</p>
             }
@@ -103,21 +107,21 @@ fn on_text(text: &UseStateHandle<String>) -> Callback<InputEvent> {
 
 /// A button that lengthens a list of `total` items, while it is cut off.
 fn show_more(limit: &UseStateHandle<usize>, total: usize) -> Html {
-    let (limit, rest) = (limit.clone(), total.saturating_sub(**limit));
+    let (limit, remaining) = (limit.clone(), total.saturating_sub(**limit));
     html! {
-        if rest > 0 {
+        if remaining > 0 {
             <p class="row-buttons">
-                <button type="button" onclick={move |_| limit.set(*limit + 10 * PAGE)}>
-                    { format!("Show more ({})", count(rest as u64)) }
+                <button type="button" onclick={move |_| limit.set(*limit + 10 * PAGE_SIZE)}>
+                    { format!("Show more ({})", count(remaining as u64)) }
                 </button>
             </p>
         }
     }
 }
 
-/// What a rule demands.
-fn demand(rule: &Rule) -> String {
-    let place = match (rule.kind, rule.by) {
+/// Describes a rule, such as "Must run on separate hosts".
+fn requirement(rule: &Rule) -> String {
+    let scope = match (rule.kind, rule.scope) {
         (RuleKind::AntiAffinity, FailureUnit::Host) => "on separate hosts",
         (RuleKind::AntiAffinity, FailureUnit::FaultDomain) => "in separate fault domains",
         (RuleKind::AntiAffinity, FailureUnit::Site) => "in separate sites",
@@ -126,7 +130,7 @@ fn demand(rule: &Rule) -> String {
         (RuleKind::Affinity, FailureUnit::Site) => "in the same site",
     };
     format!(
-        "{} run {place}",
+        "{} run {scope}",
         if rule.is_hard { "Must" } else { "Should" }
     )
 }
@@ -139,8 +143,8 @@ fn vm_label(vm: &VmGroup) -> String {
     }
 }
 
-/// The number of items that a list omits.
-fn omitted(total: usize, shown: usize) -> Html {
+/// Renders "and N more" if a list is truncated.
+fn omitted_note(total: usize, shown: usize) -> Html {
     html! {
         if total > shown {
             <span class="soft">{ format!("and {} more", count((total - shown) as u64)) }</span>
@@ -148,73 +152,80 @@ fn omitted(total: usize, shown: usize) -> Html {
     }
 }
 
-fn row(inputs: &Inputs, rule: &Rule, is_open: bool, open: &UseStateSetter<Option<RuleId>>) -> Html {
+fn row(
+    inputs: &FormInputs,
+    rule: &Rule,
+    is_open: bool,
+    open_rule: &UseStateSetter<Option<RuleId>>,
+) -> Html {
     let key = match &rule.id {
-        RuleId::Named(at) => at.to_string(),
+        RuleId::Named(index) => index.to_string(),
         RuleId::Group(kind, name) => format!("{} {name}", *kind == RuleKind::Affinity),
     };
     let toggle = {
-        let (open, next) = (open.clone(), (!is_open).then(|| rule.id.clone()));
-        Callback::from(move |_: MouseEvent| open.set(next.clone()))
+        let (open_rule, next) = (open_rule.clone(), (!is_open).then(|| rule.id.clone()));
+        Callback::from(move |_: MouseEvent| open_rule.set(next.clone()))
     };
     let remove = {
         let edit = match &rule.id {
-            RuleId::Named(at) => Edit::RemoveRule(*at),
+            RuleId::Named(index) => Edit::RemoveRule(*index),
             group => Edit::Assign(group.clone(), rule.members.clone(), false),
         };
-        let (open, dispatch) = (open.clone(), inputs.dispatch.clone());
+        let (open_rule, dispatch) = (open_rule.clone(), inputs.dispatch.clone());
         Callback::from(move |_: MouseEvent| {
-            open.set(None);
+            open_rule.set(None);
             dispatch.emit(Action::Edit(edit.clone()));
         })
     };
-    let chip =
-        |at: &usize| html! { <span class="vm-chip">{ vm_label(&inputs.plan.vms[*at]) }</span> };
+    let chip = |index: &usize| html! { <span class="vm-chip">{ vm_label(&inputs.plan.vms[*index]) }</span> };
     let verb = if is_open { "Close" } else { "Edit" };
     html! {
         <li {key}>
             <div class="rule-line">
                 <h3>{ &rule.name }</h3>
-                <p>{ demand(rule) }{ " " }<small>{ if rule.is_hard { "Hard rule" } else { "Soft rule" } }</small></p>
+                <p>{ requirement(rule) }{ " " }<small>{ if rule.is_hard { "Hard rule" } else { "Soft rule" } }</small></p>
                 <div class="vm-chips">
                     if rule.members.is_empty() {
                         <span class="soft">{ "No VMs yet" }</span>
                     } else if !is_open {
-                        { for rule.members.iter().take(MAX_NAMED).map(chip) }
-                        { omitted(rule.members.len(), MAX_NAMED) }
+                        { for rule.members.iter().take(MAX_CHIPS).map(chip) }
+                        { omitted_note(rule.members.len(), MAX_CHIPS) }
                     }
                 </div>
                 <button type="button" aria-expanded={is_open.to_string()} aria-label={format!("{verb} {}", rule.name)}
                     onclick={toggle}>{ verb }</button>
             </div>
             if is_open {
-                <Editor rule={rule.clone()} inputs={inputs.clone()} {remove} />
+                <RuleEditor rule={rule.clone()} inputs={inputs.clone()} {remove} />
             }
         </li>
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct EditorProps {
+struct RuleEditorProps {
     rule: Rule,
-    inputs: Inputs,
+    inputs: FormInputs,
     remove: Callback<MouseEvent>,
 }
 
 /// The `id` of the input that finds VMs for the open rule.
-const FIND_VMS: &str = "rule-find-vms";
+const VM_SEARCH_ID: &str = "rule-find-vms";
 
 /// The settings and the VMs of one rule.
 #[component]
-fn Editor(props: &EditorProps) -> Html {
+fn RuleEditor(props: &RuleEditorProps) -> Html {
     let (rule, inputs, plan) = (&props.rule, &props.inputs, &props.inputs.plan);
     let query = use_state(String::new);
-    let wanted = query.trim().to_lowercase();
-    let is_match = |at: &usize| plan.vms[*at].name.to_lowercase().contains(&wanted);
-    let offered = (0..plan.vms.len()).filter(|at| rule.id.accepts(plan, &plan.vms[*at]));
-    let offered: Vec<usize> = offered.filter(is_match).collect();
+    let needle = query.trim().to_lowercase();
+    let is_match = |index: &usize| plan.vms[*index].name.to_lowercase().contains(&needle);
+    let candidates = (0..plan.vms.len()).filter(|index| rule.id.accepts(plan, &plan.vms[*index]));
+    let candidates: Vec<usize> = candidates.filter(is_match).collect();
     let is_long = rule.members.len() > MAX_LISTED;
-    let members = rule.members.iter().filter(|at| !is_long || is_match(at));
+    let members = rule
+        .members
+        .iter()
+        .filter(|index| !is_long || is_match(index));
     let members: Vec<&usize> = members.collect();
     // The clicked button disappears, so the focus returns to the search.
     let assign = |vms: Vec<usize>, is_member: bool| {
@@ -222,25 +233,25 @@ fn Editor(props: &EditorProps) -> Html {
         let send = sends(&inputs.dispatch, edit);
         Callback::from(move |event: MouseEvent| {
             send.emit(event);
-            focus_soon(FIND_VMS.to_owned());
+            focus_soon(VM_SEARCH_ID.to_owned());
         })
     };
-    let chip = |at: usize, is_member: bool| {
-        let name = vm_label(&plan.vms[at]);
+    let chip = |index: usize, is_member: bool| {
+        let name = vm_label(&plan.vms[index]);
         let label = if is_member {
             format!("Remove {name} from the rule")
         } else {
             format!("Add {name} to the rule")
         };
         html! {
-            <button type="button" key={at} class={classes!("vm-chip", is_member.then_some("is-member"))}
-                aria-label={label} onclick={assign(vec![at], !is_member)}>{ name }{ Icon::Add.html() }</button>
+            <button type="button" key={index} class={classes!("vm-chip", is_member.then_some("is-member"))}
+                aria-label={label} onclick={assign(vec![index], !is_member)}>{ name }{ Icon::Add.html() }</button>
         }
     };
     html! {
         <div class="rule-editor">
-            if let RuleId::Named(at) = rule.id {
-                <div class="form-grid">{ for rule_inputs(at).map(|field| inputs.input(field, false)) }</div>
+            if let RuleId::Named(index) = rule.id {
+                <div class="form-grid">{ for rule_inputs(index).map(|field| inputs.input(field, false)) }</div>
             } else {
                 <p class="soft">{ "This rule is a group that is set on each of its VMs, where its name and scope can be changed." }</p>
             }
@@ -248,26 +259,26 @@ fn Editor(props: &EditorProps) -> Html {
                 <div>
                     <span class="label">{ "VMs in this rule" }</span>
                     <div class="vm-chips">
-                        { for members.iter().take(MAX_LISTED).map(|at| chip(**at, true)) }
-                        { omitted(members.len(), MAX_LISTED) }
+                        { for members.iter().take(MAX_LISTED).map(|index| chip(**index, true)) }
+                        { omitted_note(members.len(), MAX_LISTED) }
                     </div>
                 </div>
             }
             <div>
-                <label class="label" for={FIND_VMS}>{ "Add VMs" }</label>
+                <label class="label" for={VM_SEARCH_ID}>{ "Add VMs" }</label>
                 <div class="vm-chips">
                     <span class="search-box">
                         { Icon::Search.html() }
-                        <input type="search" id={FIND_VMS} placeholder="Find by name" autocomplete="off"
+                        <input type="search" id={VM_SEARCH_ID} placeholder="Find by name" autocomplete="off"
                             value={(*query).clone()} oninput={on_text(&query)} />
                     </span>
-                    { for offered.iter().take(MAX_NAMED).map(|at| chip(*at, false)) }
-                    { omitted(offered.len(), MAX_NAMED) }
-                    if offered.is_empty() {
+                    { for candidates.iter().take(MAX_CHIPS).map(|index| chip(*index, false)) }
+                    { omitted_note(candidates.len(), MAX_CHIPS) }
+                    if candidates.is_empty() {
                         <span class="soft">{ "No other VM matches." }</span>
-                    } else if offered.len() > 1 && !wanted.is_empty() {
-                        <button type="button" onclick={assign(offered.clone(), true)}>
-                            { format!("Add all {}", count(offered.len() as u64)) }
+                    } else if candidates.len() > 1 && !needle.is_empty() {
+                        <button type="button" onclick={assign(candidates.clone(), true)}>
+                            { format!("Add all {}", count(candidates.len() as u64)) }
                         </button>
                     }
                 </div>
@@ -277,52 +288,55 @@ fn Editor(props: &EditorProps) -> Html {
     }
 }
 
-/// The VMs with the same restriction to hosts, by its field and its hosts.
+/// Maps each host restriction, as `(field path, host names)`, to the indices of its VM groups.
 fn host_rules(plan: &Plan) -> BTreeMap<(Path, &[String]), Vec<usize>> {
     let mut rules: BTreeMap<(Path, &[String]), Vec<usize>> = BTreeMap::new();
-    for (at, vm) in plan.vms.iter().enumerate() {
+    for (index, vm) in plan.vms.iter().enumerate() {
         let lists = [
-            (POSSIBLE, &vm.possible_owners),
-            (PREFERRED, &vm.preferred_owners),
+            (POSSIBLE_OWNERS, &vm.possible_owners),
+            (PREFERRED_OWNERS, &vm.preferred_owners),
         ];
         for (path, hosts) in lists.into_iter().filter(|(_, hosts)| !hosts.is_empty()) {
-            rules.entry((path, hosts)).or_default().push(at);
+            rules.entry((path, hosts)).or_default().push(index);
         }
         if vm.host_bound {
-            rules.entry(("vms[].hostBound", &[])).or_default().push(at);
+            rules
+                .entry(("vms[].hostBound", &[]))
+                .or_default()
+                .push(index);
         }
     }
     rules
 }
 
-const POSSIBLE: Path = "vms[].possibleOwners";
-const PREFERRED: Path = "vms[].preferredOwners";
+const POSSIBLE_OWNERS: Path = "vms[].possibleOwners";
+const PREFERRED_OWNERS: Path = "vms[].preferredOwners";
 
 #[component]
 fn HostRules(props: &RulesProps) -> Html {
     let (inputs, plan) = (&props.inputs, &props.inputs.plan);
-    let limit = use_state(|| PAGE);
+    let limit = use_state(|| PAGE_SIZE);
     let rules = host_rules(plan);
     if rules.is_empty() {
         return Html::default();
     }
     let row = |((path, hosts), vms): (&(Path, &[String]), &Vec<usize>)| {
         let hosts = list(hosts.iter().map(|name| plan.short_host_name(name)), 6);
-        let demand = match *path {
-            POSSIBLE => format!("May run only on {hosts}"),
-            PREFERRED => format!("Prefers {hosts}"),
+        let requirement = match *path {
+            POSSIBLE_OWNERS => format!("May run only on {hosts}"),
+            PREFERRED_OWNERS => format!("Prefers {hosts}"),
             _ => "Cannot leave the current host".to_owned(),
         };
-        let chip = |at: &usize| {
-            let onclick = to_input(inputs.dispatch.clone(), Field::Vm(*at, path));
-            html! { <button type="button" class="vm-chip" {onclick}>{ vm_label(&plan.vms[*at]) }</button> }
+        let chip = |index: &usize| {
+            let onclick = focus_field(inputs.dispatch.clone(), Field::Vm(*index, path));
+            html! { <button type="button" class="vm-chip" {onclick}>{ vm_label(&plan.vms[*index]) }</button> }
         };
         html! {
             <li>
                 <div class="rule-line">
-                    <h3>{ Field::Vm(0, path).words().label }</h3>
-                    <p>{ demand }</p>
-                    <div class="vm-chips">{ for vms.iter().take(MAX_NAMED).map(chip) }{ omitted(vms.len(), MAX_NAMED) }</div>
+                    <h3>{ Field::Vm(0, path).labels().label }</h3>
+                    <p>{ requirement }</p>
+                    <div class="vm-chips">{ for vms.iter().take(MAX_CHIPS).map(chip) }{ omitted_note(vms.len(), MAX_CHIPS) }</div>
                 </div>
             </li>
         }

@@ -3,16 +3,16 @@
 //! The text is parsed on each keystroke and stays as typed. It is reformatted when the input loses
 //! focus or the plan changes in another way.
 
-use headroom::base::words::capitalised;
+use headroom::base::words::capitalized;
 use headroom::settings::Origin;
-use headroom::settings::value::Word;
+use headroom::settings::value::ChoiceOption;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::kit::{Icon, sends};
-use crate::state::{Action, Edit, Field, Message, Shown};
+use crate::state::{Action, DisplayValue, Edit, Field, Message};
 
-/// One input.
+/// Properties of [`FieldInput`].
 #[derive(Properties, PartialEq, Clone)]
 pub struct FieldInputProps {
     /// The field that it edits.
@@ -20,46 +20,46 @@ pub struct FieldInputProps {
     /// Whether the label is for screen readers only, because a column header replaces it.
     pub hide_label: bool,
     /// The effective value.
-    pub shown: Shown,
+    pub value: DisplayValue,
     /// The options to omit unless they are selected.
     #[prop_or_default]
-    pub unavailable: Vec<Word>,
+    pub unavailable: Vec<ChoiceOption>,
     /// The typed text, while it is invalid.
-    pub typed: Option<String>,
+    pub invalid_text: Option<String>,
     /// Its error or warning.
     pub message: Option<Message>,
-    /// Counts changes of the plan that are not typed.
+    /// Counts plan changes other than typing, such as undo. A new epoch discards the typed text.
     pub epoch: u32,
-    /// Edits of the plan.
+    /// Dispatches edits of the plan.
     pub dispatch: Callback<Action>,
 }
 
 /// An input with its label, message and help text.
 #[component]
 pub fn FieldInput(props: &FieldInputProps) -> Html {
-    let words = props.field.words();
-    let is_default = props.shown.is_default() && props.typed.is_none();
-    let state = match &props.message {
+    let texts = props.field.labels();
+    let is_default = props.value.is_default() && props.invalid_text.is_none();
+    let severity_class = match &props.message {
         Some(message) if message.is_error => Some("is-wrong"),
         Some(_) => Some("is-doubtful"),
         None => None,
     };
     html! {
-        <div class={classes!("field", is_default.then_some("is-default"), state)}>
-            <label for={props.field.id()} class={props.hide_label.then_some("hidden")}>{ words.label }</label>
+        <div class={classes!("field", is_default.then_some("is-default"), severity_class)}>
+            <label for={props.field.id()} class={props.hide_label.then_some("hidden")}>{ texts.label }</label>
             <span class="field-line">
-                if words.choices.is_empty() {
+                if texts.choices.is_empty() {
                     <TextInput ..props.clone() />
-                    { origin(props) }
+                    { default_marker_or_reset(props) }
                 } else {
-                    <ListInput ..props.clone() />
+                    <SelectInput ..props.clone() />
                 }
             </span>
             if let Some(message) = &props.message {
                 <p class="field-message" id={props.message_id()}>{ &message.text }</p>
             }
-            if !words.help.is_empty() {
-                <p class="field-help" id={props.help_id()}>{ words.help }</p>
+            if !texts.help.is_empty() {
+                <p class="field-help" id={props.help_id()}>{ texts.help }</p>
             }
         </div>
     }
@@ -68,12 +68,12 @@ pub fn FieldInput(props: &FieldInputProps) -> Html {
 /// A text input that keeps the text as typed while it has the focus.
 #[component]
 fn TextInput(props: &FieldInputProps) -> Html {
-    // What is being typed, and the epoch that it belongs to.
+    // The text being typed, and the epoch that it belongs to.
     let draft = use_state(|| None::<(String, u32)>);
-    let value = match (&*draft, &props.typed) {
+    let value = match (&*draft, &props.invalid_text) {
         (Some((draft, epoch)), _) if *epoch == props.epoch => draft.clone(),
-        (_, Some(typed)) => typed.clone(),
-        _ => props.shown.text.clone(),
+        (_, Some(invalid_text)) => invalid_text.clone(),
+        _ => props.value.text.clone(),
     };
     let oninput = {
         let (draft, dispatch) = (draft.setter(), props.dispatch.clone());
@@ -84,7 +84,7 @@ fn TextInput(props: &FieldInputProps) -> Html {
             dispatch.emit(Action::Edit(Edit::Text(field, text)));
         })
     };
-    let end = {
+    let finish_typing = {
         let (draft, dispatch) = (draft.clone(), props.dispatch.clone());
         move || {
             if draft.is_some() {
@@ -94,66 +94,68 @@ fn TextInput(props: &FieldInputProps) -> Html {
         }
     };
     let onblur = {
-        let end = end.clone();
-        Callback::from(move |_: FocusEvent| end())
+        let finish_typing = finish_typing.clone();
+        Callback::from(move |_: FocusEvent| finish_typing())
     };
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" {
-            end();
+            finish_typing();
         }
     });
     html! {
-        <input type="text" id={props.field.id()} {value} title={props.source()} data-exact={props.shown.exact.clone()}
-            placeholder={props.field.words().placeholder} autocomplete="off" spellcheck="false"
-            aria-invalid={props.is_wrong()} aria-describedby={props.described_by()}
+        <input type="text" id={props.field.id()} {value} title={props.tooltip()} data-exact={props.value.exact.clone()}
+            placeholder={props.field.labels().placeholder} autocomplete="off" spellcheck="false"
+            aria-invalid={props.aria_invalid()} aria-describedby={props.described_by()}
             {oninput} {onblur} {onkeydown} />
     }
 }
 
-/// A choice. The default is an option of its own, so that choosing the same value confirms it.
+/// A dropdown. The default is a separate option, so that choosing the same value sets it
+/// explicitly.
 #[component]
-fn ListInput(props: &FieldInputProps) -> Html {
-    let place = use_node_ref();
-    let chosen = if props.shown.is_default() {
+fn SelectInput(props: &FieldInputProps) -> Html {
+    let node = use_node_ref();
+    let selected_key = if props.value.is_default() {
         ""
     } else {
-        &props.shown.text
+        &props.value.text
     };
-    use_chosen(&place, chosen);
-    let option = |Word { key, label, .. }: &Word| {
-        html! { <option key={*key} value={*key} selected={*key == chosen}>{ *label }</option> }
+    use_selected_option(&node, selected_key);
+    let option = |ChoiceOption { key, label, .. }: &ChoiceOption| {
+        html! { <option key={*key} value={*key} selected={*key == selected_key}>{ *label }</option> }
     };
-    let choices = props.field.words().choices.iter();
-    let offered = choices.filter(|word| word.key == chosen || !props.unavailable.contains(word));
+    let choices = props.field.labels().choices.iter();
+    let available =
+        choices.filter(|choice| choice.key == selected_key || !props.unavailable.contains(choice));
     html! {
-        <select ref={place} id={props.field.id()} title={props.source()} aria-invalid={props.is_wrong()}
+        <select ref={node} id={props.field.id()} title={props.tooltip()} aria-invalid={props.aria_invalid()}
             aria-describedby={props.described_by()} onchange={on_choice(props.field, &props.dispatch)}>
             if let Some(label) = default_option(props) {
-                <option value="" selected={chosen.is_empty()}>{ label }</option>
+                <option value="" selected={selected_key.is_empty()}>{ label }</option>
             }
-            <>{ for offered.map(option) }</>
+            <>{ for available.map(option) }</>
         </select>
     }
 }
 
 /// The label of the option that leaves a choice unset. A required choice has none.
 fn default_option(props: &FieldInputProps) -> Option<String> {
-    let (words, shown) = (props.field.words(), &props.shown);
-    let word = words.choices.iter().find(|word| word.key == shown.text);
-    Some(match (shown.origin, word) {
-        (None, _) if words.placeholder.is_empty() => return None,
-        (None, _) if words.placeholder.contains("default") => capitalised(words.placeholder),
-        (None, _) => format!("{} (default)", capitalised(words.placeholder)),
+    let (texts, value) = (props.field.labels(), &props.value);
+    let choice = texts.choices.iter().find(|choice| choice.key == value.text);
+    Some(match (value.origin, choice) {
+        (None, _) if texts.placeholder.is_empty() => return None,
+        (None, _) if texts.placeholder.contains("default") => capitalized(texts.placeholder),
+        (None, _) => format!("{} (default)", capitalized(texts.placeholder)),
         (Some(Origin::Pinned), _) => "Use the default".to_owned(),
-        (Some(origin), Some(word)) if word.key != "not-told" => {
-            format!("{} ({})", word.label, mark(origin))
+        (Some(origin), Some(choice)) if choice.key != "not-told" => {
+            format!("{} ({})", choice.label, default_label(origin))
         }
         (Some(_), _) => "Not specified".to_owned(),
     })
 }
 
-/// The word that marks a default. One without a verified source is an assumption.
-fn mark(origin: Origin) -> &'static str {
+/// The label of a default value. A default without a verified source is an assumption.
+fn default_label(origin: Origin) -> &'static str {
     match origin {
         Origin::Default {
             verified: false, ..
@@ -163,43 +165,43 @@ fn mark(origin: Origin) -> &'static str {
 }
 
 /// A mark on a default, or a reset button on an entered value.
-fn origin(props: &FieldInputProps) -> Html {
-    let Some(origin) = props.shown.origin else {
+fn default_marker_or_reset(props: &FieldInputProps) -> Html {
+    let Some(origin) = props.value.origin else {
         return Html::default();
     };
-    if props.shown.is_pinned() || props.typed.is_some() {
+    if props.value.is_pinned() || props.invalid_text.is_some() {
         let reset = Action::Edit(Edit::Text(props.field, String::new()));
-        let label = format!("Reset to the default: {}", props.field.words().label);
+        let label = format!("Reset to the default: {}", props.field.labels().label);
         html! {
             <button type="button" class="reset" title={label.clone()} aria-label={label}
                 onclick={sends(&props.dispatch, reset)}>{ Icon::Undo.html() }</button>
         }
     } else if !props
-        .shown
+        .value
         .text
         .contains(|letter: char| letter.is_ascii_digit())
     {
         // A word such as “not limited” needs no mark.
         Html::default()
     } else {
-        html! { <span class="default-mark" title={props.source()}>{ mark(origin) }</span> }
+        html! { <span class="default-mark" title={props.tooltip()}>{ default_label(origin) }</span> }
     }
 }
 
 impl FieldInputProps {
     /// The source of a default, or the exact amount of a rounded value.
-    fn source(&self) -> Option<String> {
-        let origin = self.shown.origin.filter(|_| self.shown.is_default());
-        let exact = || Some(format!("Exactly {}", self.shown.exact.as_ref()?));
+    fn tooltip(&self) -> Option<String> {
+        let origin = self.value.origin.filter(|_| self.value.is_default());
+        let exact = || Some(format!("Exactly {}", self.value.exact.as_ref()?));
         origin.map(|origin| origin.to_string()).or_else(exact)
     }
 
     /// The value of `aria-describedby`, with the message before the help text.
     fn described_by(&self) -> Option<String> {
         let message = self.message.as_ref().map(|_| self.message_id());
-        let help = (!self.field.words().help.is_empty()).then(|| self.help_id());
-        let both: Vec<String> = message.into_iter().chain(help).collect();
-        (!both.is_empty()).then(|| both.join(" "))
+        let help = (!self.field.labels().help.is_empty()).then(|| self.help_id());
+        let ids: Vec<String> = message.into_iter().chain(help).collect();
+        (!ids.is_empty()).then(|| ids.join(" "))
     }
 
     fn message_id(&self) -> String {
@@ -210,13 +212,13 @@ impl FieldInputProps {
         self.field.id() + "-help"
     }
 
-    fn is_wrong(&self) -> Option<&'static str> {
+    fn aria_invalid(&self) -> Option<&'static str> {
         let message = self.message.as_ref();
         message.filter(|message| message.is_error).map(|_| "true")
     }
 }
 
-/// The option that was chosen, as an edit.
+/// Returns a change handler that writes the selected option to `field`.
 pub fn on_choice(field: Field, dispatch: &Callback<Action>) -> Callback<Event> {
     let dispatch = dispatch.clone();
     Callback::from(move |event: Event| {
@@ -227,11 +229,11 @@ pub fn on_choice(field: Field, dispatch: &Callback<Action>) -> Callback<Event> {
 
 /// Selects an option on every render. The `selected` attribute only sets the initial one.
 #[hook]
-pub fn use_chosen(list: &NodeRef, key: &str) {
-    let (list, key) = (list.clone(), key.to_owned());
+pub fn use_selected_option(select: &NodeRef, key: &str) {
+    let (select, key) = (select.clone(), key.to_owned());
     use_effect(move || {
-        if let Some(list) = list.cast::<HtmlSelectElement>() {
-            list.set_value(&key);
+        if let Some(select) = select.cast::<HtmlSelectElement>() {
+            select.set_value(&key);
         }
     });
 }

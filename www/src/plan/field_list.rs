@@ -2,17 +2,18 @@
 
 use yew::prelude::*;
 
-use super::inputs::Inputs;
-use super::layout::{Headed, Tier, tier};
+use super::inputs::FormInputs;
+use super::layout::{Sections, Visibility, visibility};
 use crate::kit::Icon;
 use crate::state::Field;
 
 /// The content of a list of inputs.
 #[derive(Properties, PartialEq)]
 pub struct FieldListProps {
-    pub groups: Headed<Field>,
-    pub inputs: Inputs,
-    /// Buttons beside the one that shows more settings.
+    /// The fields, grouped under headings.
+    pub groups: Sections<Field>,
+    pub inputs: FormInputs,
+    /// Buttons next to “More settings”.
     #[prop_or_default]
     pub actions: Html,
     /// A button that appears with the settings that are shown on demand.
@@ -20,26 +21,27 @@ pub struct FieldListProps {
     pub advanced: Html,
 }
 
-/// A field with a value or a problem is always shown, and so is the target of a link.
+/// Renders the inputs. A field is always shown if it has a value or a problem, or is a link's
+/// target.
 #[component]
 pub fn FieldList(props: &FieldListProps) -> Html {
     let inputs = &props.inputs;
     let is_expanded = use_state(|| false);
     // A revealed field stays, so that it does not vanish when the user clears it.
     let revealed = use_mut_ref(Vec::<Field>::new);
-    let mut folded = 0;
+    let mut on_demand_count = 0;
     let mut is_shown = |field: &Field| {
-        let tier = tier(*field, &inputs.plan);
+        let tier = visibility(*field, &inputs.plan);
         let mut revealed = revealed.borrow_mut();
-        if tier == Tier::Common || revealed.contains(field) {
+        if tier == Visibility::Common || revealed.contains(field) {
             return true;
         }
-        if inputs.needs_showing(*field) {
+        if inputs.must_show(*field) {
             revealed.push(*field);
             return true;
         }
-        folded += usize::from(tier == Tier::OnDemand);
-        tier == Tier::OnDemand && *is_expanded
+        on_demand_count += usize::from(tier == Visibility::OnDemand);
+        tier == Visibility::OnDemand && *is_expanded
     };
     let mut groups = Vec::new();
     for (title, fields) in &props.groups {
@@ -55,18 +57,18 @@ pub fn FieldList(props: &FieldListProps) -> Html {
     let label = if *is_expanded {
         "Fewer settings".to_owned()
     } else {
-        format!("More settings ({folded})")
+        format!("More settings ({on_demand_count})")
     };
     html! {
         <div class="field-list">
             <div class="field-groups">{ for groups }</div>
             <div class="field-actions no-print">
-                if folded > 0 {
+                if on_demand_count > 0 {
                     <button type="button" class="more-settings" aria-expanded={is_expanded.to_string()} onclick={toggle}>
                         { label }{ Icon::Dropdown.html() }
                     </button>
                 }
-                if *is_expanded || folded == 0 {
+                if *is_expanded || on_demand_count == 0 {
                     { props.advanced.clone() }
                 }
                 { props.actions.clone() }
@@ -75,7 +77,7 @@ pub fn FieldList(props: &FieldListProps) -> Html {
     }
 }
 
-fn group(inputs: &Inputs, title: &'static str, fields: &[Field]) -> Html {
+fn group(inputs: &FormInputs, title: &'static str, fields: &[Field]) -> Html {
     let grid = html! {
         <div class="form-grid">{ for fields.iter().map(|field| inputs.input(*field, false)) }</div>
     };

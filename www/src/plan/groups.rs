@@ -6,123 +6,133 @@ use headroom::units::{Memory, count};
 use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use super::inputs::Inputs;
-use super::layout::details;
+use super::inputs::FormInputs;
+use super::layout::detail_sections;
 use super::printed_rows::PrintedRows;
 use super::row::{BriefRow, GroupRow, summary_headers};
+use crate::browser::dom::{focus_soon, on_arrow_key};
 use crate::browser::grid;
-use crate::browser::page::{focus_soon, follow_arrows};
-use crate::kit::window::use_window;
-use crate::kit::{Card, Icon, sends, stop};
-use crate::state::{Action, Edit, Field, Groups, Path};
+use crate::kit::virtual_list::use_virtual_list;
+use crate::kit::{Card, Icon, roving_tabindex, sends};
+use crate::state::{Action, Edit, Field, Path, TableKind};
 
 /// Tables with more rows have a search.
-const FEW: usize = 12;
+const MAX_ROWS_WITHOUT_SEARCH: usize = 12;
 
-/// Hosts or VMs.
+/// Properties of [`GroupTable`].
 #[derive(Properties, PartialEq)]
 pub struct GroupTableProps {
     /// Whether the table lists hosts or VMs.
-    pub groups: Groups,
-    /// The inputs.
-    pub inputs: Inputs,
+    pub groups: TableKind,
+    /// The plan and the form state.
+    pub inputs: FormInputs,
 }
 
-/// A table of the plan.
+/// The editable table of host groups or VM groups.
 #[component]
 pub fn GroupTable(props: &GroupTableProps) -> Html {
     let (groups, inputs) = (props.groups, &props.inputs);
-    let wanted = use_state(String::new);
-    let found = found(&inputs.plan, groups, &wanted);
-    let number = groups.len(&inputs.plan);
-    let window = use_window(found.len());
-    let rows = use_node_ref();
+    let query = use_state(String::new);
+    let matches = matching_rows(&inputs.plan, groups, &query);
+    let row_count = groups.len(&inputs.plan);
+    let virtual_list = use_virtual_list(matches.len());
+    let rows_ref = use_node_ref();
     {
-        let rows = rows.clone();
-        use_effect(move || rows.cast::<Element>().iter().for_each(grid::keep_one_stop));
+        let rows_ref = rows_ref.clone();
+        use_effect(move || {
+            rows_ref
+                .cast::<Element>()
+                .iter()
+                .for_each(grid::ensure_one_tab_stop)
+        });
     }
     {
-        let (rows, window) = (rows.clone(), window.clone());
+        let (rows_ref, virtual_list) = (rows_ref.clone(), virtual_list.clone());
         use_effect_with((), move |()| {
-            if let Some(list) = rows.cast().filter(|_| window.scrolls()) {
-                window.follow(&list);
+            if let Some(list) = rows_ref.cast().filter(|_| virtual_list.is_scrollable()) {
+                virtual_list.update_viewport(&list);
             }
         });
     }
     {
-        let (wanted, window) = (wanted.clone(), window.clone());
-        use_effect_with(inputs.aim, move |aim| {
-            let row = match aim {
-                Some((Field::Host(at, _), _)) if groups == Groups::Hosts => at,
-                Some((Field::Vm(at, _), _)) if groups == Groups::Vms => at,
+        // When a link targets a field in this table, clear the search and reveal its row.
+        let (query, virtual_list) = (query.clone(), virtual_list.clone());
+        use_effect_with(inputs.focus_target, move |focus_target| {
+            let row = match focus_target {
+                Some((Field::Host(index, _), _)) if groups == TableKind::Hosts => index,
+                Some((Field::Vm(index, _), _)) if groups == TableKind::Vms => index,
                 _ => return,
             };
-            wanted.set(String::new());
-            window.show(*row);
+            query.set(String::new());
+            virtual_list.reveal(*row);
         });
     }
-    let (id, find, one) = match groups {
-        Groups::Hosts => ("find-hosts", "Find a host", "Add a host"),
-        Groups::Vms => ("find-vms", "Find a VM, host or rule", "Add a VM"),
+    let (id, search_label, add_label) = match groups {
+        TableKind::Hosts => ("find-hosts", "Find a host", "Add a host"),
+        TableKind::Vms => ("find-vms", "Find a VM, host or rule", "Add a VM"),
     };
     let (title, subtitle) = totals(groups, &inputs.plan);
     let add = {
-        let (dispatch, wanted, window) = (inputs.dispatch.clone(), wanted.setter(), window.clone());
+        let (dispatch, query, virtual_list) = (
+            inputs.dispatch.clone(),
+            query.setter(),
+            virtual_list.clone(),
+        );
         Callback::from(move |_: MouseEvent| {
             dispatch.emit(Action::Edit(Edit::add(groups)));
-            wanted.set(String::new());
-            window.show(number);
-            focus_soon(groups.field(number, groups.columns()[0]).id());
+            query.set(String::new());
+            virtual_list.reveal(row_count);
+            focus_soon(groups.field(row_count, groups.columns()[0]).id());
         })
     };
     let search = {
-        let (wanted, window) = (wanted.setter(), window.clone());
+        let (query, virtual_list) = (query.setter(), virtual_list.clone());
         Callback::from(move |event: InputEvent| {
-            wanted.set(event.target_unchecked_into::<HtmlInputElement>().value());
-            window.show(0);
+            query.set(event.target_unchecked_into::<HtmlInputElement>().value());
+            virtual_list.reveal(0);
         })
     };
     let row = |position: usize| {
-        let at = found[position];
-        if let Some(slot) = window.slot(position) {
-            html! { <BriefRow key={format!("slot {slot}")} {groups} {at} inputs={inputs.clone()} /> }
-        } else if window.is_whole(position) {
-            html! { <GroupRow key={at} {groups} {at} inputs={inputs.clone()} /> }
+        let index = matches[position];
+        if let Some(slot) = virtual_list.slot(position) {
+            html! { <BriefRow key={format!("slot {slot}")} table={groups} {index} inputs={inputs.clone()} /> }
+        } else if virtual_list.is_editable(position) {
+            html! { <GroupRow key={index} table={groups} {index} inputs={inputs.clone()} /> }
         } else {
-            html! { <BriefRow key={at} {groups} {at} inputs={inputs.clone()} /> }
+            html! { <BriefRow key={index} table={groups} {index} inputs={inputs.clone()} /> }
         }
     };
-    let is_searched = found.len() < number;
+    let is_filtered = matches.len() < row_count;
     let actions = html! {
-        if number > FEW || !wanted.is_empty() {
+        if row_count > MAX_ROWS_WITHOUT_SEARCH || !query.is_empty() {
             <output class="caption">
-                if is_searched {
-                    { format!("{} of {}", count(found.len() as u64), count(number as u64)) }
+                if is_filtered {
+                    { format!("{} of {}", count(matches.len() as u64), count(row_count as u64)) }
                 }
             </output>
             <span class="search-box no-print">
                 { Icon::Search.html() }
-                <input type="search" {id} aria-label={find} placeholder={find} value={(*wanted).clone()} oninput={search} />
+                <input type="search" {id} aria-label={search_label} placeholder={search_label} value={(*query).clone()} oninput={search} />
             </span>
         }
     };
     html! {
         <Card {title} {subtitle} {actions} class="groups">
-            if !found.is_empty() {
-                { heads(groups, window.scrolls(), &inputs.dispatch) }
+            if !matches.is_empty() {
+                { header_row(groups, virtual_list.is_scrollable(), &inputs.dispatch) }
             }
-            if window.scrolls() {
-                <PrintedRows {groups} rows={found.clone()} inputs={inputs.clone()} />
+            if virtual_list.is_scrollable() {
+                <PrintedRows table={groups} rows={matches.clone()} inputs={inputs.clone()} />
             }
-            <div ref={rows} class={classes!("rows", window.scrolls().then_some("is-long"), window.flies().then_some("flies"))} onscroll={window.onscroll()}
-                onkeydown={|event: KeyboardEvent| grid::follow_key(&event)}
-                onfocusin={|event: FocusEvent| grid::enter(&event)}>
-                { window.draw(row) }
+            <div ref={rows_ref} class={classes!("rows", virtual_list.is_scrollable().then_some("is-long"), virtual_list.is_fast_scrolling().then_some("flies"))} onscroll={virtual_list.onscroll()}
+                onkeydown={|event: KeyboardEvent| grid::on_key(&event)}
+                onfocusin={|event: FocusEvent| grid::on_focus(&event)}>
+                { virtual_list.render(row) }
             </div>
             <div class="table-foot no-print">
-                <button type="button" onclick={add}>{ Icon::Add.html() }{ one }</button>
-                if found.len() > 1 {
-                    <BulkEdit {groups} rows={found} dispatch={inputs.dispatch.clone()} />
+                <button type="button" onclick={add}>{ Icon::Add.html() }{ add_label }</button>
+                if matches.len() > 1 {
+                    <BulkEdit {groups} rows={matches} dispatch={inputs.dispatch.clone()} />
                 }
                 <small class="end desktop-only">{ "Paste rows from a spreadsheet into any cell." }</small>
             </div>
@@ -131,20 +141,20 @@ pub fn GroupTable(props: &GroupTableProps) -> Html {
 }
 
 /// The title of a table, and the sums of its memory and CPU columns.
-fn totals(groups: Groups, plan: &Plan) -> (String, String) {
+fn totals(groups: TableKind, plan: &Plan) -> (String, String) {
     let (mut memory, mut cpus) = (Memory::ZERO, 0_u64);
-    let mut add = |number: u32, each: Memory, cpus_each: u32| {
-        memory = memory.plus(each.times(number.into()));
-        cpus = cpus.saturating_add(u64::from(number) * u64::from(cpus_each));
+    let mut add = |group_size: u32, memory_each: Memory, cpus_each: u32| {
+        memory = memory.plus(memory_each.times(group_size.into()));
+        cpus = cpus.saturating_add(u64::from(group_size) * u64::from(cpus_each));
     };
-    let (title, one, many) = match groups {
-        Groups::Hosts => {
+    let (title, singular, plural) = match groups {
+        TableKind::Hosts => {
             plan.hosts
                 .iter()
                 .for_each(|host| add(host.count, host.memory, host.cores));
             (counted(plan.host_count(), "host", "hosts"), "core", "cores")
         }
-        Groups::Vms => {
+        TableKind::Vms => {
             plan.vms
                 .iter()
                 .for_each(|vm| add(vm.count, vm.memory.assigned(), vm.vcpus));
@@ -156,61 +166,61 @@ fn totals(groups: Groups, plan: &Plan) -> (String, String) {
         title,
         format!(
             "{gib} GiB of memory and {} in total",
-            counted(cpus, one, many)
+            counted(cpus, singular, plural)
         ),
     )
 }
 
 /// The column headers. Those of the editable columns sort the rows. Above a long list they leave space
 /// for its scroll bar.
-fn heads(groups: Groups, is_long: bool, dispatch: &Callback<Action>) -> Html {
-    let last = match groups {
-        Groups::Hosts => "Cores",
-        Groups::Vms => "vCPUs",
+fn header_row(groups: TableKind, is_long: bool, dispatch: &Callback<Action>) -> Html {
+    let cpu_label = match groups {
+        TableKind::Hosts => "Cores",
+        TableKind::Vms => "vCPUs",
     };
-    let head = |(at, (path, title)): (usize, (Path, &'static str))| {
+    let header = |(index, (path, label)): (usize, (Path, &'static str))| {
         let sort = sends(dispatch, Action::Edit(Edit::Sort(groups, path)));
         html! {
-            <button type="button" title={format!("Sort by {}", title.to_lowercase())} tabindex={stop(at == 0)} onclick={sort}>
-                { title }
+            <button type="button" title={format!("Sort by {}", label.to_lowercase())} tabindex={roving_tabindex(index == 0)} onclick={sort}>
+                { label }
             </button>
         }
     };
-    let titles = ["Name", "Count", "Memory", last];
-    let heads = groups.columns().into_iter().zip(titles).enumerate();
+    let labels = ["Name", "Count", "Memory", cpu_label];
+    let headers = groups.columns().into_iter().zip(labels).enumerate();
     html! {
-        <div class={classes!("row-heads", is_long.then_some("is-long"))} data-arrows="true" onkeydown={|event: KeyboardEvent| follow_arrows(&event)}>
-            { for heads.map(head) }
-            { for summary_headers(groups).map(|title| html! { <span class="row-fact">{ title }</span> }) }
+        <div class={classes!("row-heads", is_long.then_some("is-long"))} data-arrows="true" onkeydown={|event: KeyboardEvent| on_arrow_key(&event)}>
+            { for headers.map(header) }
+            { for summary_headers(groups).map(|label| html! { <span class="row-fact">{ label }</span> }) }
         </div>
     }
 }
 
-/// The rows whose name, hosts or rules contain a text.
-fn found(plan: &Plan, groups: Groups, wanted: &str) -> Vec<usize> {
-    let wanted = wanted.trim().to_lowercase();
-    let contains = |text: &String| text.to_lowercase().contains(&wanted);
-    let is_found = |at: &usize| match groups {
-        _ if wanted.is_empty() => true,
-        Groups::Hosts => {
-            let host = &plan.hosts[*at];
+/// The indices of the rows whose name, fault domain, hosts or rules contain `query`, ignoring case.
+fn matching_rows(plan: &Plan, groups: TableKind, query: &str) -> Vec<usize> {
+    let query = query.trim().to_lowercase();
+    let contains = |text: &String| text.to_lowercase().contains(&query);
+    let is_match = |index: &usize| match groups {
+        _ if query.is_empty() => true,
+        TableKind::Hosts => {
+            let host = &plan.hosts[*index];
             contains(&host.name) || host.fault_domain.iter().any(contains)
         }
-        Groups::Vms => {
-            let vm = &plan.vms[*at];
+        TableKind::Vms => {
+            let vm = &plan.vms[*index];
             contains(&vm.name)
                 || vm.current_hosts.iter().any(contains)
                 || vm.anti_affinity.iter().chain(&vm.affinity).any(contains)
                 || vm.rules.iter().any(contains)
         }
     };
-    (0..groups.len(plan)).filter(is_found).collect()
+    (0..groups.len(plan)).filter(is_match).collect()
 }
 
 /// The rows that are edited together.
 #[derive(Properties, PartialEq)]
 pub struct BulkEditProps {
-    groups: Groups,
+    groups: TableKind,
     rows: Vec<usize>,
     dispatch: Callback<Action>,
 }
@@ -219,60 +229,66 @@ pub struct BulkEditProps {
 #[component]
 fn BulkEdit(props: &BulkEditProps) -> Html {
     let groups = props.groups;
-    let others = details(groups)
+    let detail_paths = detail_sections(groups)
         .iter()
         .flat_map(|(_, paths)| paths.iter().copied());
-    let paths: Vec<Path> = groups.columns().into_iter().skip(2).chain(others).collect();
-    let chosen = use_state(|| 0_usize);
+    // Skip the name and count columns.
+    let paths: Vec<Path> = groups
+        .columns()
+        .into_iter()
+        .skip(2)
+        .chain(detail_paths)
+        .collect();
+    let field_index = use_state(|| 0_usize);
     let text = use_state(String::new);
-    let Some(path) = paths.get(*chosen).copied() else {
+    let Some(path) = paths.get(*field_index).copied() else {
         return Html::default();
     };
-    let choose = {
-        let (chosen, text) = (chosen.setter(), text.setter());
+    let on_field_change = {
+        let (field_index, text) = (field_index.setter(), text.setter());
         Callback::from(move |event: Event| {
-            let list: HtmlSelectElement = event.target_unchecked_into();
-            chosen.set(usize::try_from(list.selected_index()).unwrap_or(0));
+            let select: HtmlSelectElement = event.target_unchecked_into();
+            field_index.set(usize::try_from(select.selected_index()).unwrap_or(0));
             text.set(String::new());
         })
     };
-    let typed = {
+    let on_text_input = {
         let text = text.setter();
         Callback::from(move |event: InputEvent| {
             text.set(event.target_unchecked_into::<HtmlInputElement>().value());
         })
     };
-    let picked = {
+    let on_value_change = {
         let text = text.setter();
         Callback::from(move |event: Event| {
             text.set(event.target_unchecked_into::<HtmlSelectElement>().value());
         })
     };
-    let words = groups.field(0, path).words();
+    let texts = groups.field(0, path).labels();
     // Without `selected`, a browser selects the option that was rendered first, which is the last one.
-    let what = |of: &Path| {
-        html! { <option selected={*of == path}>{ groups.field(0, of).words().label }</option> }
+    let field_option = |option_path: &Path| {
+        html! { <option selected={*option_path == path}>{ groups.field(0, option_path).labels().label }</option> }
     };
-    let value = |key: &'static str, label: &'static str| {
+    let value_option = |key: &'static str, label: &'static str| {
         html! { <option value={key} selected={*key == **text}>{ label }</option> }
     };
-    let set = Edit::SetAll(groups, props.rows.clone(), path, (*text).clone());
+    let edit = Edit::SetInRows(groups, props.rows.clone(), path, (*text).clone());
     html! {
         <details class="together">
             <summary>{ format!("Change all {} rows", count(props.rows.len() as u64)) }</summary>
             <span>
-                <select aria-label="Field to change" onchange={choose}>
-                    { for paths.iter().map(what) }
+                <select aria-label="Field to change" onchange={on_field_change}>
+                    { for paths.iter().map(field_option) }
                 </select>
-                if words.choices.is_empty() {
-                    <input aria-label="New value" value={(*text).clone()} oninput={typed} />
+                if texts.choices.is_empty() {
+                    <input aria-label="New value" value={(*text).clone()} oninput={on_text_input} />
                 } else {
-                    <select aria-label="New value" onchange={picked}>
-                        { value("", "default") }
-                        { for words.choices.iter().map(|word| value(word.key, word.label)) }
+                    <select aria-label="New value" onchange={on_value_change}>
+                        { value_option("", "default") }
+                        { for texts.choices.iter().map(|choice| value_option(choice.key, choice.label)) }
                     </select>
                 }
-                <button type="button" onclick={sends(&props.dispatch, Action::Edit(set))}>{ "Change" }</button>
+                <button type="button" onclick={sends(&props.dispatch, Action::Edit(edit))}>{ "Change" }</button>
             </span>
         </details>
     }

@@ -6,51 +6,51 @@ use headroom::model::Plan;
 use yew::prelude::*;
 
 use super::field::FieldInput;
-use super::layout::unavailable;
+use super::layout::unavailable_options;
 use crate::page::Page;
 use crate::state::{Action, Field, Messages};
 
-/// What the form shows.
+/// The plan being edited and the state of its form.
 #[derive(Clone)]
-pub struct Inputs {
+pub struct FormInputs {
     /// The plan.
     pub plan: Rc<Plan>,
     /// The validation messages of its inputs.
     pub messages: Rc<Messages>,
-    /// Counts changes of the plan that are not typed.
+    /// Counts plan changes other than typing, such as undo.
     pub epoch: u32,
-    /// The input that a link last led to.
-    pub aim: Option<(Field, u32)>,
-    /// Edits of the plan.
+    /// The field that a link last targeted, and a counter that distinguishes repeated clicks.
+    pub focus_target: Option<(Field, u32)>,
+    /// Dispatches edits of the plan.
     pub dispatch: Callback<Action>,
 }
 
-impl PartialEq for Inputs {
+impl PartialEq for FormInputs {
     /// Compares plans by identity, because they may have thousands of rows.
-    fn eq(&self, other: &Inputs) -> bool {
+    fn eq(&self, other: &FormInputs) -> bool {
         Rc::ptr_eq(&self.plan, &other.plan)
             && Rc::ptr_eq(&self.messages, &other.messages)
-            && (self.epoch, self.aim) == (other.epoch, other.aim)
+            && (self.epoch, self.focus_target) == (other.epoch, other.focus_target)
             && self.dispatch == other.dispatch
     }
 }
 
-impl Inputs {
-    /// The inputs of the plan that is shown.
-    pub fn of(page: Page<'_>) -> Inputs {
-        Inputs {
+impl FormInputs {
+    /// The inputs for the open plan.
+    pub fn from_page(page: Page<'_>) -> FormInputs {
+        FormInputs {
             plan: page.model.plan().clone(),
             messages: page.model.messages.clone(),
             epoch: page.model.epoch,
-            aim: page.model.aim,
+            focus_target: page.model.focus_target,
             dispatch: page.dispatch.clone(),
         }
     }
 
-    /// Whether a field has a value or a problem, or a link has led to it.
-    pub fn needs_showing(&self, field: Field) -> bool {
-        self.aim.is_some_and(|(aimed, _)| aimed == field)
-            || self.messages.beside(field).is_some()
+    /// Whether a field has a value or a problem, or is the target of a link.
+    pub fn must_show(&self, field: Field) -> bool {
+        self.focus_target.is_some_and(|(target, _)| target == field)
+            || self.messages.for_field(field).is_some()
             || field.has_value(&self.plan)
     }
 
@@ -60,11 +60,11 @@ impl Inputs {
             <FieldInput
                 key={field.id()}
                 {field}
-                unavailable={unavailable(field, &self.plan)}
+                unavailable={unavailable_options(field, &self.plan)}
                 {hide_label}
-                shown={field.show(&self.plan)}
-                typed={self.messages.typed(field).map(str::to_owned)}
-                message={self.messages.beside(field).cloned()}
+                value={field.display_value(&self.plan)}
+                invalid_text={self.messages.invalid_text(field).map(str::to_owned)}
+                message={self.messages.for_field(field).cloned()}
                 epoch={self.epoch}
                 dispatch={self.dispatch.clone()}
             />

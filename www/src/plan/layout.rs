@@ -1,4 +1,4 @@
-//! The arrangement of the inventory's fields, and the rules for which of them apply to a plan.
+//! Arranges the inventory's fields in cards and sections, and decides which fields apply to a plan.
 //!
 //! A field that is not named here goes to the end of its tab's default card, so a new setting has
 //! an input as soon as the core defines it.
@@ -8,11 +8,11 @@ use std::sync::LazyLock;
 use headroom::model::{Plan, PlatformId, QuorumRule, Scheduler, StorageKind, Witness};
 use headroom::settings::choices::Choice;
 use headroom::settings::host::HOST;
-use headroom::settings::value::Word;
+use headroom::settings::value::ChoiceOption;
 use headroom::settings::vm::VM;
-use headroom::settings::{HasSettings, PolicyInForce};
+use headroom::settings::{EffectivePolicy, HasSettings};
 
-use crate::state::{self, Field, Groups, IS_DYNAMIC, Path, is_dynamic};
+use crate::state::{self, Field, IS_DYNAMIC, Path, TableKind, is_dynamic};
 
 /// The view keys of the tabs with settings.
 pub const STORAGE: &str = "plan/storage";
@@ -21,16 +21,16 @@ pub const POLICY: &str = "plan/policy";
 
 /// A card of settings.
 pub struct Panel {
-    /// The key of its view.
+    /// The view key of the tab that contains the card.
     pub route: &'static str,
     pub title: &'static str,
     pub subtitle: &'static str,
     /// The settings that are shown first.
     common: &'static [Path],
     /// The settings that are shown on demand.
-    more: &'static [Path],
-    /// It also takes the settings with this prefix that no card names.
-    pub prefix: Option<&'static str>,
+    on_demand: &'static [Path],
+    /// Settings with this path prefix go on this card, unless another card lists them.
+    pub fallback_prefix: Option<&'static str>,
 }
 
 /// All cards, in the order of their tabs.
@@ -48,8 +48,8 @@ pub static PANELS: [Panel; 10] = [
             "storage.replicationSeconds",
             "storage.name",
         ],
-        more: &[],
-        prefix: Some("storage."),
+        on_demand: &[],
+        fallback_prefix: Some("storage."),
     },
     Panel {
         route: STORAGE,
@@ -59,8 +59,8 @@ pub static PANELS: [Panel; 10] = [
             "storage.readMegabytesPerSecond",
             "storage.writeMegabytesPerSecond",
         ],
-        more: &["storage.writtenMegabytesPerSecond"],
-        prefix: None,
+        on_demand: &["storage.writtenMegabytesPerSecond"],
+        fallback_prefix: None,
     },
     Panel {
         route: NETWORK,
@@ -71,29 +71,29 @@ pub static PANELS: [Panel; 10] = [
             "network.links",
             "network.concurrent",
         ],
-        more: &[
+        on_demand: &[
             "network.sharePercent",
             "network.mtuBytes",
             "network.downtimeLimitMilliseconds",
             "policy.processorCompatibility",
         ],
-        prefix: Some("network."),
+        fallback_prefix: Some("network."),
     },
     Panel {
         route: NETWORK,
         title: "Between sites",
         subtitle: "The link of a stretched cluster.",
         common: &["network.siteMilliseconds", "network.siteGigabitsPerSecond"],
-        more: &[],
-        prefix: None,
+        on_demand: &[],
+        fallback_prefix: None,
     },
     Panel {
         route: NETWORK,
         title: "Host ports",
         subtitle: "Used for the readiness checks.",
         common: &["network.ports", "network.vmPorts"],
-        more: &[],
-        prefix: None,
+        on_demand: &[],
+        fallback_prefix: None,
     },
     Panel {
         route: POLICY,
@@ -106,8 +106,8 @@ pub static PANELS: [Panel; 10] = [
             "policy.manager",
             "policy.scheduler",
         ],
-        more: &["policy.failureOrder", "policy.afterFailure", "policy.shed"],
-        prefix: Some("policy."),
+        on_demand: &["policy.failureOrder", "policy.afterFailure", "policy.shed"],
+        fallback_prefix: Some("policy."),
     },
     Panel {
         route: POLICY,
@@ -118,7 +118,7 @@ pub static PANELS: [Panel; 10] = [
             "policy.memoryReservePercent",
             "policy.memoryBasis",
         ],
-        more: &[
+        on_demand: &[
             "policy.memoryOvercommitPercent",
             "policy.dynamicMemory",
             "policy.vmOverheadMib",
@@ -133,15 +133,15 @@ pub static PANELS: [Panel; 10] = [
             "policy.reservedCores",
             "policy.vcpusPerCoreTarget",
         ],
-        prefix: None,
+        fallback_prefix: None,
     },
     Panel {
         route: POLICY,
         title: "Quorum",
         subtitle: "The votes that keep the cluster running.",
         common: &["policy.witness", "policy.witnessPlace"],
-        more: &["policy.quorum", "policy.twoNode"],
-        prefix: None,
+        on_demand: &["policy.quorum", "policy.twoNode"],
+        fallback_prefix: None,
     },
     Panel {
         route: POLICY,
@@ -152,35 +152,41 @@ pub static PANELS: [Panel; 10] = [
             "operations.patchMinutes",
             "operations.repairHours",
         ],
-        more: &[],
-        prefix: Some("operations."),
+        on_demand: &[],
+        fallback_prefix: Some("operations."),
     },
     Panel {
         route: POLICY,
         title: "Costs",
         subtitle: "Prices of licenses, electricity and downtime, used to compare purchases.",
         common: &["costs.currency", "costs.outageHour", "costs.coreYear"],
-        more: &[],
-        prefix: Some("costs."),
+        on_demand: &[],
+        fallback_prefix: Some("costs."),
     },
 ];
 
 impl Panel {
-    /// The card that contains a setting. Settings that other sections edit have none.
+    /// Returns the card that contains a setting, or `None` if it is edited outside the inventory.
     pub fn containing(path: Path) -> Option<&'static Panel> {
-        let names = |panel: &&Panel| panel.common.contains(&path) || panel.more.contains(&path);
-        let takes = |panel: &&Panel| panel.prefix.is_some_and(|prefix| path.starts_with(prefix));
-        let named = PANELS.iter().find(names);
-        named.or_else(|| PANELS.iter().find(takes))
+        let lists_path =
+            |panel: &&Panel| panel.common.contains(&path) || panel.on_demand.contains(&path);
+        let matches_prefix = |panel: &&Panel| {
+            panel
+                .fallback_prefix
+                .is_some_and(|fallback_prefix| path.starts_with(fallback_prefix))
+        };
+        let explicit_panel = PANELS.iter().find(lists_path);
+        explicit_panel.or_else(|| PANELS.iter().find(matches_prefix))
     }
 
-    /// Its fields, the common ones first.
+    /// The card's fields, with the common ones first.
     pub fn fields(&self) -> Vec<Field> {
-        let mut paths = [self.common, self.more].concat();
-        for row in Plan::fields() {
-            let is_here = Panel::containing(row.path).is_some_and(|one| one.title == self.title);
-            if is_here && !paths.contains(&row.path) {
-                paths.push(row.path);
+        let mut paths = [self.common, self.on_demand].concat();
+        for setting in Plan::fields() {
+            let belongs_here =
+                Panel::containing(setting.path).is_some_and(|panel| panel.title == self.title);
+            if belongs_here && !paths.contains(&setting.path) {
+                paths.push(setting.path);
             }
         }
         paths.into_iter().map(Field::Setting).collect()
@@ -188,9 +194,10 @@ impl Panel {
 }
 
 /// Groups of fields, each with a heading that may be empty.
-pub type Headed<T> = Vec<(&'static str, Vec<T>)>;
+pub type Sections<T> = Vec<(&'static str, Vec<T>)>;
 
-const DYNAMIC: [Path; 3] = [
+/// The fields that apply only to VMs with dynamic memory.
+const DYNAMIC_MEMORY: [Path; 3] = [
     "vms[].dynamicMemory.minimumMib",
     "vms[].dynamicMemory.maximumMib",
     "vms[].dynamicMemory.assignedMib",
@@ -206,9 +213,9 @@ const COMMON_IN_ROWS: [Path; 22] = [
     "vms[].highlyAvailable",
     "vms[].priority",
     "vms[].workload.profile",
-    DYNAMIC[0],
-    DYNAMIC[1],
-    DYNAMIC[2],
+    DYNAMIC_MEMORY[0],
+    DYNAMIC_MEMORY[1],
+    DYNAMIC_MEMORY[2],
     "vms[].copiesOn",
     "pools[].name",
     "pools[].kind",
@@ -222,21 +229,21 @@ const COMMON_IN_ROWS: [Path; 22] = [
     "services[].takeover",
 ];
 
-/// The fields of a host or VM other than its columns.
-pub fn details(groups: Groups) -> &'static Headed<Path> {
-    static HOSTS: LazyLock<Headed<Path>> = LazyLock::new(|| {
-        let mut paths = state::inputs(HOST, &COMMON_IN_ROWS);
-        paths.retain(|path| !Groups::Hosts.columns().contains(path));
+/// The fields in the expanded details of a host or VM row, which are all except the table columns.
+pub fn detail_sections(table: TableKind) -> &'static Sections<Path> {
+    static HOSTS: LazyLock<Sections<Path>> = LazyLock::new(|| {
+        let mut paths = state::input_paths(HOST, &COMMON_IN_ROWS);
+        paths.retain(|path| !TableKind::Hosts.columns().contains(path));
         vec![("", paths)]
     });
-    static VMS: LazyLock<Headed<Path>> = LazyLock::new(vm_details);
-    match groups {
-        Groups::Hosts => &HOSTS,
-        Groups::Vms => &VMS,
+    static VMS: LazyLock<Sections<Path>> = LazyLock::new(vm_detail_sections);
+    match table {
+        TableKind::Hosts => &HOSTS,
+        TableKind::Vms => &VMS,
     }
 }
 
-fn vm_details() -> Headed<Path> {
+fn vm_detail_sections() -> Sections<Path> {
     let general = [
         "vms[].currentHosts",
         "vms[].highlyAvailable",
@@ -248,9 +255,9 @@ fn vm_details() -> Headed<Path> {
     ];
     let memory = [
         IS_DYNAMIC,
-        DYNAMIC[0],
-        DYNAMIC[1],
-        DYNAMIC[2],
+        DYNAMIC_MEMORY[0],
+        DYNAMIC_MEMORY[1],
+        DYNAMIC_MEMORY[2],
         "vms[].memoryInUseMib",
         "vms[].memoryReservationMib",
         "vms[].cpuReservationMhz",
@@ -275,57 +282,61 @@ fn vm_details() -> Headed<Path> {
         "vms[].copiesOn",
         "vms[].storageHosts",
     ];
-    let columns = Groups::Vms.columns();
-    let named = [&columns[..], &general, &memory, &placement, &disks].concat();
-    let mut rest = state::inputs(VM, &[]);
-    rest.retain(|path| !named.contains(path));
+    let columns = TableKind::Vms.columns();
+    let listed_paths = [&columns[..], &general, &memory, &placement, &disks].concat();
+    let mut remaining_paths = state::input_paths(VM, &[]);
+    remaining_paths.retain(|path| !listed_paths.contains(path));
     vec![
         ("", general.to_vec()),
         ("Memory and CPU", memory.to_vec()),
         ("Placement", placement.to_vec()),
         ("Storage", disks.to_vec()),
-        ("Migration and restart", rest),
+        ("Migration and restart", remaining_paths),
     ]
 }
 
-/// When a field without a value or a problem is shown.
+/// Decides when a field is shown if it has neither a value nor a validation message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Tier {
+pub enum Visibility {
+    /// Always shown.
     Common,
+    /// Shown when the user expands the field list.
     OnDemand,
-    /// Only when a search or a link leads to it. It does not apply, or the settings dialog has it.
+    /// Shown only as the target of a search or link. The field does not apply to the plan, or it
+    /// belongs to the settings dialog.
     Hidden,
 }
 
-/// The tier of a field in a plan.
-pub fn tier(field: Field, plan: &Plan) -> Tier {
+/// The visibility of `field` for this plan.
+pub fn visibility(field: Field, plan: &Plan) -> Visibility {
     let is_common = match field {
         Field::Name | Field::Platform | Field::Rule(..) => true,
         Field::Setting(path) => PANELS.iter().any(|panel| panel.common.contains(&path)),
         _ => COMMON_IN_ROWS.contains(&field.path()),
     };
-    let is_in_dialog = matches!(field, Field::Setting(_)) && !field.words().is_on_page;
+    let is_in_dialog = matches!(field, Field::Setting(_)) && !field.labels().is_in_main_form;
     if is_in_dialog || !applies(field, plan) {
-        Tier::Hidden
+        Visibility::Hidden
     } else if is_common {
-        Tier::Common
+        Visibility::Common
     } else {
-        Tier::OnDemand
+        Visibility::OnDemand
     }
 }
 
 /// Whether a field can have an effect, given the platform, the storage type and the other values.
 fn applies(field: Field, plan: &Plan) -> bool {
     let facts = plan.platform_facts();
-    let pool = match field {
-        Field::Pool(at, _) => at + 1,
+    // Index 0 is the main storage, and the additional pools follow it.
+    let pool_index = match field {
+        Field::Pool(index, _) => index + 1,
         _ => 0,
     };
-    let kind = plan.storage_kinds().nth(pool).unwrap_or_default();
-    let has_kind = |is_it: fn(StorageKind) -> bool| plan.storage_kinds().any(is_it);
-    let has_quorum = || PolicyInForce::of(plan).quorum.value != QuorumRule::NotNeeded;
+    let kind = plan.storage_kinds().nth(pool_index).unwrap_or_default();
+    let has_kind = |predicate: fn(StorageKind) -> bool| plan.storage_kinds().any(predicate);
+    let has_quorum = || EffectivePolicy::from_plan(plan).quorum.value != QuorumRule::NotNeeded;
     let vm = match field {
-        Field::Vm(at, _) => plan.vms.get(at),
+        Field::Vm(index, _) => plan.vms.get(index),
         _ => None,
     };
     match field.path() {
@@ -365,27 +376,29 @@ fn applies(field: Field, plan: &Plan) -> bool {
         "policy.twoNode" | "hosts[].votes" => facts.uses_corosync,
         "vms[].antiAffinityBy" => vm.is_some_and(|vm| vm.anti_affinity.is_some()),
         "vms[].affinityBy" => vm.is_some_and(|vm| vm.affinity.is_some()),
-        path if DYNAMIC.contains(&path) => vm.is_some_and(is_dynamic),
+        path if DYNAMIC_MEMORY.contains(&path) => vm.is_some_and(is_dynamic),
         _ => true,
     }
 }
 
 /// The options of a choice that the plan's platform does not offer.
-pub fn unavailable(field: Field, plan: &Plan) -> Vec<Word> {
-    fn except<T: Choice>(is_offered: impl Fn(&T) -> bool) -> Vec<Word> {
-        let others = T::ALL.iter().filter(|option| !is_offered(option));
-        others.map(|option| option.word()).collect()
+pub fn unavailable_options(field: Field, plan: &Plan) -> Vec<ChoiceOption> {
+    fn options_except<T: Choice>(is_offered: impl Fn(&T) -> bool) -> Vec<ChoiceOption> {
+        let unavailable = T::ALL.iter().filter(|option| !is_offered(option));
+        unavailable.map(|option| option.word()).collect()
     }
     let facts = plan.platform_facts();
     match field.path() {
         // The default option already stands for an unspecified type.
-        "storage.kind" | "pools[].kind" => {
-            except(|kind: &StorageKind| *kind != StorageKind::NotTold && facts.has_storage(*kind))
+        "storage.kind" | "pools[].kind" => options_except(|kind: &StorageKind| {
+            *kind != StorageKind::NotTold && facts.has_storage(*kind)
+        }),
+        "policy.scheduler" => {
+            options_except(|scheduler: &Scheduler| plan.schedulers().contains(scheduler))
         }
-        "policy.scheduler" => except(|one: &Scheduler| plan.schedulers().contains(one)),
-        "policy.witness" => {
-            except(|one: &Witness| *one == Witness::None || facts.witnesses.contains(one))
-        }
+        "policy.witness" => options_except(|witness: &Witness| {
+            *witness == Witness::None || facts.witnesses.contains(witness)
+        }),
         _ => Vec::new(),
     }
 }
@@ -396,35 +409,56 @@ mod tests {
     use headroom::model::{Pool, Service};
 
     #[test]
-    fn every_named_path_is_a_setting_and_has_one_place() {
+    fn every_listed_path_is_a_setting_and_appears_once() {
         let settings = PANELS.iter().flat_map(Panel::fields);
-        let rows = [Groups::Hosts, Groups::Vms].into_iter().flat_map(|groups| {
-            let paths = details(groups).iter().flat_map(|(_, paths)| paths);
-            paths.map(move |path| groups.field(0, path))
-        });
-        let all: Vec<Field> = settings.chain(rows).collect();
-        for (at, field) in all.iter().enumerate() {
-            assert!(!field.words().label.is_empty(), "{field:?}");
-            assert!(!all[..at].contains(field), "{field:?}");
+        let rows = [TableKind::Hosts, TableKind::Vms]
+            .into_iter()
+            .flat_map(|table| {
+                let paths = detail_sections(table).iter().flat_map(|(_, paths)| paths);
+                paths.map(move |path| table.field(0, path))
+            });
+        let fields: Vec<Field> = settings.chain(rows).collect();
+        for (index, field) in fields.iter().enumerate() {
+            assert!(!field.labels().label.is_empty(), "{field:?}");
+            assert!(!fields[..index].contains(field), "{field:?}");
         }
-        let pools = Pool::fields().map(|row| row.path);
-        let others = pools.chain(Service::fields().map(|row| row.path));
-        let known: Vec<Path> = all.iter().map(|field| field.path()).chain(others).collect();
+        let pools = Pool::fields().map(|setting| setting.path);
+        let item_paths = pools.chain(Service::fields().map(|setting| setting.path));
+        let known_paths: Vec<Path> = fields
+            .iter()
+            .map(|field| field.path())
+            .chain(item_paths)
+            .collect();
         for path in COMMON_IN_ROWS {
-            assert!(known.contains(&path), "{path}");
+            assert!(known_paths.contains(&path), "{path}");
         }
     }
 
     #[test]
-    fn fields_follow_the_platform_and_the_storage_type() {
+    fn visibility_depends_on_platform_and_storage_type() {
         let mut plan = Plan::empty("", PlatformId::Proxmox);
-        let of = |path, plan: &Plan| tier(Field::Setting(path), plan);
-        assert_eq!(of("storage.drivesPerHost", &plan), Tier::Hidden);
+        let setting_visibility = |path, plan: &Plan| visibility(Field::Setting(path), plan);
+        assert_eq!(
+            setting_visibility("storage.drivesPerHost", &plan),
+            Visibility::Hidden
+        );
         plan.storage.kind = Some(StorageKind::Ceph);
-        assert_eq!(of("storage.drivesPerHost", &plan), Tier::Common);
-        assert_eq!(of("storage.usableGigabytes", &plan), Tier::Hidden);
-        assert_eq!(of("policy.twoNode", &plan), Tier::OnDemand);
+        assert_eq!(
+            setting_visibility("storage.drivesPerHost", &plan),
+            Visibility::Common
+        );
+        assert_eq!(
+            setting_visibility("storage.usableGigabytes", &plan),
+            Visibility::Hidden
+        );
+        assert_eq!(
+            setting_visibility("policy.twoNode", &plan),
+            Visibility::OnDemand
+        );
         plan.set_platform(PlatformId::HyperV2022);
-        assert_eq!(of("policy.twoNode", &plan), Tier::Hidden);
+        assert_eq!(
+            setting_visibility("policy.twoNode", &plan),
+            Visibility::Hidden
+        );
     }
 }

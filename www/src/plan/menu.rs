@@ -8,24 +8,24 @@ use wasm_bindgen::JsCast;
 use web_sys::{FileList, HtmlDetailsElement, HtmlElement, HtmlInputElement, Node};
 use yew::prelude::*;
 
-use crate::browser::page::pick_files;
+use crate::browser::dom::pick_files;
 use crate::browser::storage::unused_name;
 use crate::browser::theme::Theme;
 use crate::dialogs::exports::save;
 use crate::kit::{Icon, sends};
 use crate::page::Opened;
-use crate::state::{Action, Look, example};
+use crate::state::{Action, ViewState, example};
 
-/// The content of the menu.
+/// Properties of [`PlanMenu`].
 #[derive(Properties)]
 pub struct PlanMenuProps {
     /// The label of the menu.
     pub name: AttrValue,
-    /// The open plan, if the view is about one.
+    /// The open plan, if the view shows a plan.
     pub plan: Option<Rc<Plan>>,
-    pub look: Look,
-    /// Whether there is a step to undo, and one to redo.
-    pub history: (bool, bool),
+    pub view_state: ViewState,
+    /// `(can_undo, can_redo)`.
+    pub can_undo_redo: (bool, bool),
     pub dispatch: Callback<Action>,
     /// Opens a dialog.
     pub open: Callback<Opened>,
@@ -35,28 +35,30 @@ impl PartialEq for PlanMenuProps {
     /// Plans are immutable, so their addresses are compared.
     fn eq(&self, other: &PlanMenuProps) -> bool {
         self.plan.as_ref().map(Rc::as_ptr) == other.plan.as_ref().map(Rc::as_ptr)
-            && (&self.name, &self.look, self.history) == (&other.name, &other.look, other.history)
+            && (&self.name, &self.view_state, self.can_undo_redo)
+                == (&other.name, &other.view_state, other.can_undo_redo)
     }
 }
 
-/// The menu.
+/// The dropdown menu, with a hidden file input for opening files.
 #[component]
 pub fn PlanMenu(props: &PlanMenuProps) -> Html {
     let menu = use_node_ref();
     let dispatch = &props.dispatch;
-    let item = |text: &'static str, act: Callback<MouseEvent>| {
+    let item = |text: &'static str, on_select: Callback<MouseEvent>| {
         let menu = menu.clone();
         let onclick = Callback::from(move |event| {
             close(&menu);
-            act.emit(event);
+            on_select.emit(event);
         });
         html! { <li><button type="button" {onclick}>{ text }</button></li> }
     };
-    let go = |view: &str| sends(dispatch, Action::Look(props.look.with_view(view)));
-    let opens = |make: Rc<dyn Fn() -> Plan>, what: &'static str| {
-        dispatch.reform(move |_: MouseEvent| Action::open(make(), what))
+    let navigate_to =
+        |view: &str| sends(dispatch, Action::Navigate(props.view_state.with_view(view)));
+    let open_plan = |make_plan: Rc<dyn Fn() -> Plan>, description: &'static str| {
+        dispatch.reform(move |_: MouseEvent| Action::open(make_plan(), description))
     };
-    let of_plan = |plan: &Rc<Plan>| {
+    let plan_items = |plan: &Rc<Plan>| {
         let (original, platform) = (plan.clone(), plan.platform);
         let copy = move || Plan {
             name: unused_name(&format!("{} (copy)", original.name.trim())),
@@ -66,25 +68,25 @@ pub fn PlanMenu(props: &PlanMenuProps) -> Html {
             <ul>
                 { item("Save as a file", save(plan, "plan", dispatch)) }
                 { item("Export…", sends(&props.open, Opened::Exports)) }
-                { item("Compare…", go("compare")) }
-                { item("Copy to a new plan", opens(Rc::new(copy), "a copy (the original stays in this browser)")) }
-                { item("New plan", opens(Rc::new(move || Plan::empty(&unused_name("My cluster"), platform)), "a new plan")) }
+                { item("Compare…", navigate_to("compare")) }
+                { item("Copy to a new plan", open_plan(Rc::new(copy), "a copy (the original stays in this browser)")) }
+                { item("New plan", open_plan(Rc::new(move || Plan::empty(&unused_name("My cluster"), platform)), "a new plan")) }
             </ul>
         }
     };
-    let (can_undo, can_redo) = props.history;
+    let (can_undo, can_redo) = props.can_undo_redo;
     html! {
         <details class="menu" ref={menu.clone()} onfocusout={on_focus_out(&menu)} onkeydown={on_escape(&menu)}>
             <summary><span>{ &props.name }</span>{ Icon::Dropdown.html() }</summary>
             <div>
                 <ul>
-                    { item("Check another cluster…", go("new")) }
+                    { item("Check another cluster…", navigate_to("new")) }
                     { item("Open a file…", Callback::from(|_| pick_files())) }
                     { item("Plans in this browser…", sends(&props.open, Opened::Versions)) }
-                    { item("Open the example", opens(Rc::new(example::plan), "the example")) }
+                    { item("Open the example", open_plan(Rc::new(example::plan), "the example")) }
                     { item("Other examples…", sends(&props.open, Opened::Examples)) }
                 </ul>
-                { for props.plan.as_ref().map(of_plan) }
+                { for props.plan.as_ref().map(plan_items) }
                 if can_undo || can_redo {
                     <ul class="phone-only">
                         { for can_undo.then(|| item("Undo", sends(dispatch, Action::Undo))) }
@@ -108,7 +110,7 @@ fn ThemeButton() -> Html {
     {
         // The prerendered page has no access to browser storage.
         let theme = theme.setter();
-        use_effect_with((), move |()| theme.set(Theme::kept()));
+        use_effect_with((), move |()| theme.set(Theme::load()));
     }
     let onclick = {
         let theme = theme.clone();
@@ -121,7 +123,8 @@ fn ThemeButton() -> Html {
     html! { <button type="button" {onclick}>{ format!("Theme: {}", theme.name()) }</button> }
 }
 
-/// Closes the menu and returns the focus to its label, where a closing dialog leaves it too.
+/// Closes the menu and focuses its label, so that a dialog opened from the menu returns the focus
+/// there.
 fn close(menu: &NodeRef) {
     if let Some(menu) = menu.cast::<HtmlDetailsElement>() {
         menu.set_open(false);
@@ -132,14 +135,14 @@ fn close(menu: &NodeRef) {
     }
 }
 
-/// Opens files in place of the plan; several are parts of one inventory.
+/// Opens the files as a new plan. Multiple files are imported as parts of one inventory.
 pub fn open_files(files: &FileList, dispatch: &Callback<Action>) {
-    let what = match files.get(0) {
+    let source_name = match files.get(0) {
         Some(file) if files.length() == 1 => format!("“{}”", file.name()),
         _ => "the files".to_owned(),
     };
-    // The list goes with its input; the files stay.
-    dispatch.emit(Action::OpenTexts(Array::from(files), what));
+    // Copy the files, because resetting the input empties its `FileList`.
+    dispatch.emit(Action::Import(Array::from(files), source_name));
 }
 
 fn on_picked(dispatch: &Callback<Action>) -> Callback<Event> {
@@ -149,7 +152,7 @@ fn on_picked(dispatch: &Callback<Action>) -> Callback<Event> {
         if let Some(files) = picker.files() {
             open_files(&files, &dispatch);
         }
-        // So that the same file can be opened again.
+        // Reset the input, so that picking the same file again fires a change event.
         picker.set_value("");
     })
 }
@@ -158,11 +161,11 @@ fn on_picked(dispatch: &Callback<Action>) -> Callback<Event> {
 fn on_focus_out(menu: &NodeRef) -> Callback<FocusEvent> {
     let menu = menu.clone();
     Callback::from(move |event: FocusEvent| {
-        let to = event
+        let focus_target = event
             .related_target()
-            .and_then(|to| to.dyn_into::<Node>().ok());
-        if let (Some(menu), Some(to)) = (menu.cast::<HtmlDetailsElement>(), to)
-            && !menu.contains(Some(&to))
+            .and_then(|focus_target| focus_target.dyn_into::<Node>().ok());
+        if let (Some(menu), Some(focus_target)) = (menu.cast::<HtmlDetailsElement>(), focus_target)
+            && !menu.contains(Some(&focus_target))
         {
             menu.set_open(false);
         }

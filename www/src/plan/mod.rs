@@ -6,7 +6,7 @@
 //! | `field`, `field_list` | One input, and a list of inputs with the rare ones folded |
 //! | `groups`, `row`, `printed_rows` | The host and VM tables |
 //! | `settings`, `notes`, `affinity` | The other tabs |
-//! | `search`, `targets` | The ways to a field from a search, a problem or a check |
+//! | `search`, `targets` | Navigation to a field from a search, a problem or a check |
 
 mod affinity;
 pub mod field;
@@ -27,35 +27,35 @@ use yew::prelude::*;
 
 use crate::kit::Card;
 use crate::page::Page;
-use crate::state::{Field, Groups};
+use crate::state::{Field, TableKind};
 pub use affinity::affinity;
-pub use field::use_chosen;
+pub use field::use_selected_option;
 use groups::GroupTable;
-use inputs::Inputs;
+use inputs::FormInputs;
 pub use notes::notes;
 use platform::PlatformChoice;
 use search::search;
 pub use settings::{network, policy, storage};
-pub use targets::{Target, route_of, settles};
+pub use targets::{Target, resolution_link, route_of};
 
 /// The Hosts tab.
 pub fn hosts(page: Page<'_>) -> Html {
-    let inputs = Inputs::of(page);
+    let inputs = FormInputs::from_page(page);
     html! {
         <>
             { search(page) }
             <Card title="Cluster" class="cluster-card">
                 <div class="cols2">
                     { inputs.input(Field::Name, false) }
-                    <PlatformChoice chosen={inputs.plan.platform_key()} dispatch={page.dispatch.clone()} />
+                    <PlatformChoice selected_key={inputs.plan.platform_key()} dispatch={page.dispatch.clone()} />
                 </div>
             </Card>
-            <GroupTable groups={Groups::Hosts} {inputs} />
+            <GroupTable groups={TableKind::Hosts} {inputs} />
         </>
     }
 }
 
 /// The VMs tab.
 pub fn vms(page: Page<'_>) -> Html {
-    html! { <>{ search(page) }<GroupTable groups={Groups::Vms} inputs={Inputs::of(page)} /></> }
+    html! { <>{ search(page) }<GroupTable groups={TableKind::Vms} inputs={FormInputs::from_page(page)} /></> }
 }

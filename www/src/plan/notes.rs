@@ -1,4 +1,5 @@
-//! The Import notes tab: the findings that affect a check, and the other remarks of the import.
+//! The Import notes tab, which lists the findings that affect a check and the other import
+//! warnings.
 
 use headroom::base::Status;
 use headroom::base::code::HA_IS_OFF;
@@ -9,7 +10,7 @@ use headroom::settings::choices::Choice;
 use yew::prelude::*;
 
 use super::{Target, search};
-use crate::browser::page::pick_files;
+use crate::browser::dom::pick_files;
 use crate::kit::{Card, Icon, empty_state, icon, sends};
 use crate::page::Page;
 use crate::state::{Action, Edit, Field};
@@ -19,70 +20,76 @@ const NO_EFFECT: &str = "No import note affects the status";
 /// The Import notes tab.
 pub fn notes(page: Page<'_>) -> Html {
     let notes = &page.model.plan().import_notes;
-    let remarks = page.model.remarks().map_or(&[][..], |all| &all[..]);
-    let mut open: Vec<(usize, &ImportNote)> = notes.iter().enumerate().collect();
-    open.retain(|(_, note)| note.result != NoteResult::Read);
-    sort_by_key(&mut open, |(_, note)| note.result != NoteResult::Failed);
-    let is_note = |remark: &String| {
-        open.iter()
-            .any(|(_, note)| action_in(remark, note).is_some())
+    let warnings = page
+        .model
+        .import_warnings()
+        .map_or(&[][..], |warnings| &warnings[..]);
+    let mut open_notes: Vec<(usize, &ImportNote)> = notes.iter().enumerate().collect();
+    open_notes.retain(|(_, note)| note.result != NoteResult::Read);
+    sort_by_key(&mut open_notes, |(_, note)| {
+        note.result != NoteResult::Failed
+    });
+    let duplicates_note = |warning: &String| {
+        open_notes
+            .iter()
+            .any(|(_, note)| advice_for_note(warning, note).is_some())
     };
-    // An import stores this finding in the policy, not in a note.
-    let is_imported = !(notes.is_empty() && remarks.is_empty());
+    // An import records that HA is off in the policy, not in a note, so list that separately.
+    let is_imported = !(notes.is_empty() && warnings.is_empty());
     let is_ha_off = is_imported && page.model.plan().policy.ha_enabled == Some(false);
-    let is_about_ha = |remark: &String| is_ha_off && remark.starts_with(&format!("E{HA_IS_OFF}"));
-    let others = remarks
+    let is_about_ha = |warning: &String| is_ha_off && warning.starts_with(&format!("E{HA_IS_OFF}"));
+    let other_warnings = warnings
         .iter()
-        .filter(|one| !is_note(one) && !is_about_ha(one));
-    let others: Vec<&String> = others.collect();
-    let number = open.len() as u64 + u64::from(is_ha_off);
-    let first = if number > 0 {
+        .filter(|warning| !duplicates_note(warning) && !is_about_ha(warning));
+    let other_warnings: Vec<&String> = other_warnings.collect();
+    let finding_count = open_notes.len() as u64 + u64::from(is_ha_off);
+    let findings_card = if finding_count > 0 {
         let title = format!(
             "{} {} the status",
-            counted(number, "note", "notes"),
-            verb(number, "affect")
+            counted(finding_count, "note", "notes"),
+            verb(finding_count, "affect")
         );
         html! {
             <Card {title} subtitle="Such notes are saved with the cluster, and are part of its links and reports.">
                 <ul class="note-list">
-                    { for is_ha_off.then(|| ha_is_off(page)) }
-                    { for open.iter().map(|(at, one)| note(page, *at, one, remarks)) }
+                    { for is_ha_off.then(|| ha_off_item(page)) }
+                    { for open_notes.iter().map(|(index, open_note)| note(page, *index, open_note, warnings)) }
                 </ul>
             </Card>
         }
     } else if !is_imported {
-        let import = html! {
+        let import_button = html! {
             <button type="button" class="primary" onclick={|_| pick_files()}>{ Icon::Upload.html() }{ "Choose files…" }</button>
         };
         let text = "The hosts and VMs that you entered are assumed to be complete. Import an \
                     inventory to confirm them.";
-        empty_state(Icon::Upload, "No import notes", text, import)
-    } else if others.is_empty() {
+        empty_state(Icon::Upload, "No import notes", text, import_button)
+    } else if other_warnings.is_empty() {
         empty_state(
             Icon::Report,
             NO_EFFECT,
-            &completeness(notes),
+            &completeness_sentence(notes),
             Html::default(),
         )
     } else {
-        html! { <Card title={NO_EFFECT} class="item-card" subtitle={completeness(notes)} /> }
+        html! { <Card title={NO_EFFECT} class="item-card" subtitle={completeness_sentence(notes)} /> }
     };
     html! {
         <>
             { search(page) }
-            { first }
-            if !others.is_empty() {
+            { findings_card }
+            if !other_warnings.is_empty() {
                 <Card title="Other notes from the import"
                     subtitle="Assumptions and warnings at the time of the import. They are stored in this browser only.">
-                    <ul class="note-list">{ for others.into_iter().map(|one| remark(one)) }</ul>
+                    <ul class="note-list">{ for other_warnings.into_iter().map(|text| warning(text)) }</ul>
                 </Card>
             }
         </>
     }
 }
 
-/// What the import read completely, as a sentence.
-fn completeness(notes: &[ImportNote]) -> String {
+/// A sentence that lists the parts of the inventory that were imported completely.
+fn completeness_sentence(notes: &[ImportNote]) -> String {
     let subjects = notes.iter().map(|note| match note.check {
         CheckKind::Inventory => "the hosts and VMs".to_owned(),
         CheckKind::Rules => "the placement rules".to_owned(),
@@ -94,17 +101,18 @@ fn completeness(notes: &[ImportNote]) -> String {
     }
 }
 
-/// The advice in the remark that a note was made from. A remark is “code: cause action”.
-fn action_in<'a>(remark: &'a str, note: &ImportNote) -> Option<&'a str> {
+/// Extracts the action from a warning of the form “code: cause action”. Returns `None` unless the
+/// warning has the same cause as `note`.
+fn advice_for_note<'a>(warning: &'a str, note: &ImportNote) -> Option<&'a str> {
     let text = note.text.as_deref()?;
     let cause = ["Host list: ", "VM list: "]
         .iter()
         .find_map(|label| text.strip_prefix(label));
-    let (_, action) = remark.split_once(cause.unwrap_or(text))?;
+    let (_, action) = warning.split_once(cause.unwrap_or(text))?;
     Some(action.trim())
 }
 
-/// The general advice for a note about a check, and a link to the place to follow it.
+/// Returns `(advice, link text, link target)` for resolving any note about this check.
 fn resolution(check: CheckKind) -> (&'static str, &'static str, Target) {
     let setting = |path| Target::Field(Field::Setting(path));
     match check {
@@ -141,7 +149,7 @@ fn resolution(check: CheckKind) -> (&'static str, &'static str, Target) {
     }
 }
 
-fn ha_is_off(page: Page<'_>) -> Html {
+fn ha_off_item(page: Page<'_>) -> Html {
     let setting = Target::Field(Field::Setting("policy.haEnabled"));
     html! {
         <li>
@@ -155,7 +163,9 @@ fn ha_is_off(page: Page<'_>) -> Html {
     }
 }
 
-fn note(page: Page<'_>, at: usize, note: &ImportNote, remarks: &[String]) -> Html {
+/// Renders a note with its effect, advice and a button to resolve it. `index` is its position in
+/// the plan's import notes.
+fn note(page: Page<'_>, index: usize, note: &ImportNote, warnings: &[String]) -> Html {
     let check = note.check.word().label;
     let (tone, effect) = match note.result {
         NoteResult::Failed => (Status::Broken, format!("The {check} check fails")),
@@ -169,11 +179,13 @@ fn note(page: Page<'_>, at: usize, note: &ImportNote, remarks: &[String]) -> Htm
         NoteResult::NotExported => "The export lacks information that this check needs.",
         _ => "Part of the export could not be used.",
     });
-    let (general, link, target) = resolution(note.check);
-    let specific = remarks.iter().find_map(|remark| action_in(remark, note));
-    let advice = specific
+    let (general_advice, link, target) = resolution(note.check);
+    let specific_advice = warnings
+        .iter()
+        .find_map(|warning| advice_for_note(warning, note));
+    let advice = specific_advice
         .filter(|advice| !advice.is_empty())
-        .unwrap_or(general);
+        .unwrap_or(general_advice);
     html! {
         <li>
             { icon(tone) }
@@ -183,15 +195,16 @@ fn note(page: Page<'_>, at: usize, note: &ImportNote, remarks: &[String]) -> Htm
                 <p class="soft">{ advice.to_owned() }{ " " }{ page.link_to(target, link) }</p>
             </div>
             <button type="button" title="Removes the note and its effect on the check"
-                onclick={sends(page.dispatch, Action::Edit(Edit::RemoveNote(at)))}>{ "Mark as resolved" }</button>
+                onclick={sends(page.dispatch, Action::Edit(Edit::RemoveNote(index)))}>{ "Mark as resolved" }</button>
         </li>
     }
 }
 
-fn remark(remark: &str) -> Html {
-    let coded = remark
+/// Renders a warning, with its problem code split off if it has one.
+fn warning(warning: &str) -> Html {
+    let code_and_text = warning
         .split_once(": ")
         .filter(|(code, _)| !code.contains(' '));
-    let (code, text) = coded.unwrap_or(("", remark));
+    let (code, text) = code_and_text.unwrap_or(("", warning));
     html! { <li>{ Icon::Info.html() }<p>{ text.to_owned() }</p><small>{ code.to_owned() }</small></li> }
 }

@@ -9,47 +9,52 @@ use headroom::settings::choices::Choice;
 use yew::prelude::*;
 
 use super::field_list::FieldList;
-use super::inputs::Inputs;
-use super::layout::{Headed, details};
-use crate::ask::inventory::ReadRows;
-use crate::browser::page::focus_soon;
-use crate::browser::worker::ask_aside;
+use super::inputs::FormInputs;
+use super::layout::{Sections, detail_sections};
+use crate::browser::dom::focus_soon;
+use crate::browser::worker::send_detached;
 use crate::kit::Icon;
-use crate::state::open::Arrived;
-use crate::state::{Action, Edit, Field, Groups, Notice, Path, cells, has_titles};
+use crate::requests::inventory::ReadRows;
+use crate::state::open::OpenResult;
+use crate::state::{Action, Edit, Field, Notice, Path, TableKind, has_header_row, parse_cells};
 
 /// The headers of the read-only columns that summarize a row's details.
-pub fn summary_headers(groups: Groups) -> [&'static str; 3] {
-    match groups {
-        Groups::Hosts => ["Host reserve", "Location", "State"],
-        Groups::Vms => ["Runs on", "HA priority", "Rules"],
+pub fn summary_headers(table: TableKind) -> [&'static str; 3] {
+    match table {
+        TableKind::Hosts => ["Host reserve", "Location", "State"],
+        TableKind::Vms => ["Runs on", "HA priority", "Rules"],
     }
 }
 
 /// The cells below [`summary_headers`].
-pub fn summary_texts(groups: Groups, at: usize, plan: &Plan) -> Option<[String; 3]> {
-    match groups {
-        Groups::Hosts => plan.hosts.get(at).map(|host| host_summary(plan, at, host)),
-        Groups::Vms => plan.vms.get(at).map(|vm| vm_summary(plan, vm)),
+pub fn summary_texts(table: TableKind, index: usize, plan: &Plan) -> Option<[String; 3]> {
+    match table {
+        TableKind::Hosts => plan
+            .hosts
+            .get(index)
+            .map(|host| host_summary(plan, index, host)),
+        TableKind::Vms => plan.vms.get(index).map(|vm| vm_summary(plan, vm)),
     }
 }
 
-fn summary(groups: Groups, at: usize, plan: &Plan) -> Html {
-    let texts = summary_texts(groups, at, plan);
+fn summary_cells(table: TableKind, index: usize, plan: &Plan) -> Html {
+    let texts = summary_texts(table, index, plan);
     let cell = |text: String| {
         html! { <span class="row-fact">{ if text.is_empty() { "–".to_owned() } else { text } }</span> }
     };
     html! { <>{ for texts.into_iter().flatten().map(cell) }</> }
 }
 
-fn joined<'a>(names: impl Iterator<Item = &'a String>) -> String {
+fn join_names<'a>(names: impl Iterator<Item = &'a String>) -> String {
     names.map(String::as_str).collect::<Vec<_>>().join(", ")
 }
 
-fn host_summary(plan: &Plan, at: usize, host: &HostGroup) -> [String; 3] {
+fn host_summary(plan: &Plan, index: usize, host: &HostGroup) -> [String; 3] {
     [
-        Field::Host(at, "hosts[].reserveMib").show(plan).text,
-        joined(host.site.iter().chain(&host.fault_domain)),
+        Field::Host(index, "hosts[].reserveMib")
+            .display_value(plan)
+            .text,
+        join_names(host.site.iter().chain(&host.fault_domain)),
         host.state.word().label.to_owned(),
     ]
 }
@@ -58,8 +63,10 @@ fn vm_summary(plan: &Plan, vm: &VmGroup) -> [String; 3] {
     let hosts = vm.current_hosts.iter().filter(|host| !host.is_empty());
     let hosts: BTreeSet<&String> = hosts.collect();
     let runs_on = match hosts.len() {
-        0 | 1 => plan.short_host_name(&joined(hosts.into_iter())).to_owned(),
-        number => counted(number as u64, "host", "hosts"),
+        0 | 1 => plan
+            .short_host_name(&join_names(hosts.into_iter()))
+            .to_owned(),
+        host_count => counted(host_count as u64, "host", "hosts"),
     };
     let restart = match vm.priority {
         _ if vm.power == Power::Stopped => "Stopped",
@@ -67,173 +74,181 @@ fn vm_summary(plan: &Plan, vm: &VmGroup) -> [String; 3] {
         priority => priority.word().label,
     };
     let rules = vm.rules.iter().chain(&vm.anti_affinity).chain(&vm.affinity);
-    [runs_on, restart.to_owned(), joined(rules)]
+    [runs_on, restart.to_owned(), join_names(rules)]
 }
 
-/// A row of a table.
+/// Properties of [`GroupRow`] and [`BriefRow`].
 #[derive(Properties)]
 pub struct GroupRowProps {
-    /// Which table.
-    pub groups: Groups,
+    /// The table that contains the row.
+    pub table: TableKind,
     /// The position of the row.
-    pub at: usize,
-    /// The inputs.
-    pub inputs: Inputs,
+    pub index: usize,
+    /// The form state that all inputs share.
+    pub inputs: FormInputs,
 }
 
 impl PartialEq for GroupRowProps {
-    /// A row changes with its group, its messages and the platform's defaults.
+    /// Ignores the groups and messages of other rows, so that typing in one row does not render the
+    /// others again.
     fn eq(&self, other: &GroupRowProps) -> bool {
-        let (here, there) = (&self.inputs, &other.inputs);
-        if (self.groups, self.at) == (other.groups, other.at) && here == there {
+        let (inputs, other_inputs) = (&self.inputs, &other.inputs);
+        if (self.table, self.index) == (other.table, other.index) && inputs == other_inputs {
             return true;
         }
-        let is_same_group = match self.groups {
-            Groups::Hosts => {
-                here.plan.hosts.get(self.at) == there.plan.hosts.get(self.at)
-                    && here.messages.of_host(self.at) == there.messages.of_host(self.at)
+        let is_same_group = match self.table {
+            TableKind::Hosts => {
+                inputs.plan.hosts.get(self.index) == other_inputs.plan.hosts.get(self.index)
+                    && inputs.messages.for_host(self.index)
+                        == other_inputs.messages.for_host(self.index)
             }
-            Groups::Vms => {
-                here.plan.vms.get(self.at) == there.plan.vms.get(self.at)
-                    && here.messages.of_vm(self.at) == there.messages.of_vm(self.at)
+            TableKind::Vms => {
+                inputs.plan.vms.get(self.index) == other_inputs.plan.vms.get(self.index)
+                    && inputs.messages.for_vm(self.index)
+                        == other_inputs.messages.for_vm(self.index)
             }
         };
-        (self.groups, self.at) == (other.groups, other.at)
+        (self.table, self.index) == (other.table, other.index)
             && is_same_group
-            && here.plan.platform == there.plan.platform
-            && (here.epoch, here.aim) == (there.epoch, there.aim)
-            && here.dispatch == there.dispatch
+            && inputs.plan.platform == other_inputs.plan.platform
+            && (inputs.epoch, inputs.focus_target)
+                == (other_inputs.epoch, other_inputs.focus_target)
+            && inputs.dispatch == other_inputs.dispatch
     }
 }
 
-/// A row that can be unfolded.
+/// An editable row with expandable details.
 #[component]
 pub fn GroupRow(props: &GroupRowProps) -> Html {
-    let (groups, at, inputs) = (props.groups, props.at, &props.inputs);
-    let (kind, name) = name_of(groups, at, &inputs.plan);
-    let is_open = use_open(&name, inputs.epoch);
-    let fields = |paths: &[Path]| paths.iter().map(|path| groups.field(at, path)).collect();
-    let parts = details(groups).iter();
-    let parts: Headed<Field> = parts
+    let (table, index, inputs) = (props.table, props.index, &props.inputs);
+    let (kind, name) = kind_and_name(table, index, &inputs.plan);
+    let is_expanded = use_expanded(&name, inputs.epoch);
+    let fields = |paths: &[Path]| paths.iter().map(|path| table.field(index, path)).collect();
+    let sections = detail_sections(table).iter();
+    let sections: Sections<Field> = sections
         .map(|(title, paths)| (*title, fields(paths)))
         .collect();
-    let behind: Vec<Field> = parts
+    let detail_fields: Vec<Field> = sections
         .iter()
         .flat_map(|(_, fields)| fields)
         .copied()
         .collect();
-    let aimed = inputs.aim.filter(|(field, _)| behind.contains(field));
+    // Expand the row when a search or link targets one of its detail fields.
+    let focus_target = inputs
+        .focus_target
+        .filter(|(field, _)| detail_fields.contains(field));
     {
-        let is_open = is_open.setter();
-        use_effect_with(aimed, move |aimed| {
-            if aimed.is_some() {
-                is_open.set(true);
+        let is_expanded = is_expanded.setter();
+        use_effect_with(focus_target, move |focus_target| {
+            if focus_target.is_some() {
+                is_expanded.set(true);
             }
         });
     }
-    let (class, state) = match inputs.messages.worst(&behind) {
+    let (class, label_suffix) = match inputs.messages.worst_is_error(&detail_fields) {
         None => (None, ""),
         Some(true) => (Some("is-wrong"), ", has an error"),
         Some(false) => (Some("is-doubtful"), ", has a warning"),
     };
     let toggle = {
-        let is_open = is_open.clone();
-        Callback::from(move |_: MouseEvent| is_open.set(!*is_open))
+        let is_expanded = is_expanded.clone();
+        Callback::from(move |_: MouseEvent| is_expanded.set(!*is_expanded))
     };
-    let column = |(number, path): (usize, Path)| {
+    let column = |(column_index, path): (usize, Path)| {
         html! {
-            <div class="cell" onpaste={on_paste(props, number)}>{ inputs.input(groups.field(at, path), true) }</div>
+            <div class="cell" onpaste={on_paste(props, column_index)}>{ inputs.input(table.field(index, path), true) }</div>
         }
     };
     html! {
         <div class="row" role="group" aria-label={format!("{kind} {name}")}>
-            { for groups.columns().into_iter().enumerate().map(column) }
-            { summary(groups, at, &inputs.plan) }
-            <button type="button" class={classes!("unfold", class)} aria-expanded={is_open.to_string()}
-                aria-label={format!("More about {name}{state}")} onclick={toggle}>
+            { for table.columns().into_iter().enumerate().map(column) }
+            { summary_cells(table, index, &inputs.plan) }
+            <button type="button" class={classes!("unfold", class)} aria-expanded={is_expanded.to_string()}
+                aria-label={format!("More about {name}{label_suffix}")} onclick={toggle}>
                 if class.is_some() {
                     { "!" }
                 }
                 { Icon::Dropdown.html() }
             </button>
-            if *is_open {
+            if *is_expanded {
                 <div class="row-more">
-                    <FieldList groups={parts} inputs={inputs.clone()} actions={buttons(props, &name)} />
+                    <FieldList groups={sections} inputs={inputs.clone()} actions={buttons(props, &name)} />
                 </div>
             }
         </div>
     }
 }
 
-/// The kind and the name of a row.
-fn name_of(groups: Groups, at: usize, plan: &Plan) -> (&'static str, String) {
-    let (kind, name, nameless) = match groups {
-        Groups::Hosts => (
+/// Returns "Host" or "VM", and the row's name or a placeholder.
+fn kind_and_name(table: TableKind, index: usize, plan: &Plan) -> (&'static str, String) {
+    let (kind, name, placeholder) = match table {
+        TableKind::Hosts => (
             "Host",
-            plan.hosts.get(at).map(|host| &host.name),
+            plan.hosts.get(index).map(|host| &host.name),
             "unnamed host",
         ),
-        Groups::Vms => ("VM", plan.vms.get(at).map(|vm| &vm.name), "unnamed VM"),
+        TableKind::Vms => ("VM", plan.vms.get(index).map(|vm| &vm.name), "unnamed VM"),
     };
     let name = name.filter(|name| !name.is_empty());
-    (kind, name.map_or(nameless, String::as_str).to_owned())
+    (kind, name.map_or(placeholder, String::as_str).to_owned())
 }
 
 /// A row as plain text, which is faster to render while the table scrolls.
 #[component]
 pub fn BriefRow(props: &GroupRowProps) -> Html {
-    let (groups, at, inputs) = (props.groups, props.at, &props.inputs);
-    let (kind, name) = name_of(groups, at, &inputs.plan);
+    let (table, index, inputs) = (props.table, props.index, &props.inputs);
+    let (kind, name) = kind_and_name(table, index, &inputs.plan);
     let column = |path: Path| {
-        let field = groups.field(at, path);
-        let typed = inputs.messages.typed(field).map(str::to_owned);
-        html! { <span>{ typed.unwrap_or_else(|| field.show(&inputs.plan).text) }</span> }
+        let field = table.field(index, path);
+        let invalid_text = inputs.messages.invalid_text(field).map(str::to_owned);
+        html! { <span>{ invalid_text.unwrap_or_else(|| field.display_value(&inputs.plan).text) }</span> }
     };
     html! {
         <div class="row is-brief" role="group" aria-label={format!("{kind} {name}")}>
-            { for groups.columns().into_iter().map(column) }
-            { summary(groups, at, &inputs.plan) }
+            { for table.columns().into_iter().map(column) }
+            { summary_cells(table, index, &inputs.plan) }
         </div>
     }
 }
 
-/// Whether a row is unfolded. It folds when a removal or a sort puts another host or VM in its place.
+/// Tracks whether a row is expanded. It collapses when a removal or a sort moves another host or VM
+/// to its index.
 #[hook]
-fn use_open(name: &str, epoch: u32) -> UseStateHandle<bool> {
-    let is_open = use_state(|| false);
-    let seen = use_mut_ref(|| (name.to_owned(), epoch));
-    let seen = seen.replace((name.to_owned(), epoch));
-    // A name that is being typed does not begin a new epoch.
-    let is_another = seen.0 != name && seen.1 != epoch;
-    if is_another && *is_open {
-        is_open.set(false);
+fn use_expanded(name: &str, epoch: u32) -> UseStateHandle<bool> {
+    let is_expanded = use_state(|| false);
+    let previous = use_mut_ref(|| (name.to_owned(), epoch));
+    let previous = previous.replace((name.to_owned(), epoch));
+    // Typing a new name leaves the epoch unchanged, so renaming does not collapse the row.
+    let is_different_group = previous.0 != name && previous.1 != epoch;
+    if is_different_group && *is_expanded {
+        is_expanded.set(false);
     }
-    is_open
+    is_expanded
 }
 
 /// The buttons that copy and remove a row.
 fn buttons(props: &GroupRowProps, name: &str) -> Html {
-    let at = props.at;
-    let (duplicate, remove) = match props.groups {
-        Groups::Hosts => (Edit::DuplicateHost(at), Edit::RemoveHost(at)),
-        Groups::Vms => (Edit::DuplicateVm(at), Edit::RemoveVm(at)),
+    let index = props.index;
+    let (duplicate, remove) = match props.table {
+        TableKind::Hosts => (Edit::DuplicateHost(index), Edit::RemoveHost(index)),
+        TableKind::Vms => (Edit::DuplicateVm(index), Edit::RemoveVm(index)),
     };
-    let to_name = |at: usize| props.groups.field(at, props.groups.columns()[0]).id();
+    let name_input_id = |index: usize| props.table.field(index, props.table.columns()[0]).id();
     // The focus moves to the copy, or to the row that replaces the removed one.
-    let last = props.groups.len(&props.inputs.plan).saturating_sub(2);
-    let edits = |edit: Edit, next: usize| {
-        let (dispatch, next) = (props.inputs.dispatch.clone(), to_name(next));
+    let last_after_removal = props.table.len(&props.inputs.plan).saturating_sub(2);
+    let edit_and_focus = |edit: Edit, focus_row: usize| {
+        let (dispatch, focus_id) = (props.inputs.dispatch.clone(), name_input_id(focus_row));
         Callback::from(move |_: MouseEvent| {
             dispatch.emit(Action::Edit(edit.clone()));
-            focus_soon(next.clone());
+            focus_soon(focus_id.clone());
         })
     };
     html! {
         <span class="inline end">
-            <button type="button" onclick={edits(duplicate, at + 1)} aria-label={format!("Duplicate {name}")}>
+            <button type="button" onclick={edit_and_focus(duplicate, index + 1)} aria-label={format!("Duplicate {name}")}>
                 { "Duplicate" }
             </button>
-            <button type="button" onclick={edits(remove, at.min(last))} aria-label={format!("Remove {name}")}>
+            <button type="button" onclick={edit_and_focus(remove, index.min(last_after_removal))} aria-label={format!("Remove {name}")}>
                 { "Remove" }
             </button>
         </span>
@@ -242,34 +257,41 @@ fn buttons(props: &GroupRowProps, name: &str) -> Html {
 
 /// Pastes spreadsheet cells from this row on. A range with headers is imported, and inserted below.
 fn on_paste(props: &GroupRowProps, column: usize) -> Callback<Event> {
-    let (groups, at, dispatch) = (props.groups, props.at, props.inputs.dispatch.clone());
+    let (table, index, dispatch) = (props.table, props.index, props.inputs.dispatch.clone());
     let plan = props.inputs.plan.clone();
     Callback::from(move |event: Event| {
-        let Some(text) = crate::browser::clipboard::pasted(&event) else {
+        let Some(text) = crate::browser::clipboard::pasted_text(&event) else {
             return;
         };
-        let Some(cells) = cells(&text) else { return };
+        let Some(cells) = parse_cells(&text) else {
+            return;
+        };
         event.prevent_default();
-        if !has_titles(&cells) {
-            return dispatch.emit(Action::Edit(Edit::Paste(groups, (at, column), cells)));
+        if !has_header_row(&cells) {
+            return dispatch.emit(Action::Edit(Edit::Paste(table, (index, column), cells)));
         }
         let dispatch = dispatch.clone();
-        ask_aside(ReadRows { text }, Some(&plan), move |arrived| {
-            let arrived = arrived.unwrap_or_else(Arrived::unanswered);
-            match arrived.outcome {
-                Ok(read) => {
-                    // A list of hosts belongs to the hosts, wherever it was pasted.
-                    let (into, at) = match groups.len(&read) {
-                        0 => (groups.other(), usize::MAX),
-                        _ => (groups, at),
+        send_detached(ReadRows { text }, Some(&plan), move |result| {
+            let result = result.unwrap_or_else(OpenResult::worker_failed);
+            match result.outcome {
+                Ok(imported) => {
+                    // Append the rows to the other table if hosts were pasted among the VMs, or
+                    // vice versa.
+                    let (target_table, index) = match table.len(&imported) {
+                        0 => (table.other(), usize::MAX),
+                        _ => (table, index),
                     };
-                    dispatch.emit(Action::Edit(Edit::Insert(into, at, Rc::new(read))));
+                    dispatch.emit(Action::Edit(Edit::Insert(
+                        target_table,
+                        index,
+                        Rc::new(imported),
+                    )));
                     dispatch.emit(Action::Notify(Notice::opened(
                         "the pasted text",
-                        arrived.remarks,
+                        result.remarks,
                     )));
                 }
-                Err(refusal) => dispatch.emit(Action::Notify(Notice::refused(&refusal))),
+                Err(error) => dispatch.emit(Action::Notify(Notice::open_failed(&error))),
             }
         });
     })

@@ -1,4 +1,4 @@
-//! The search over all settings, which leads to a field on any tab.
+//! Searches all settings and navigates to the selected field on any tab.
 
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::counted;
@@ -7,44 +7,45 @@ use headroom::settings::HasSettings;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::inputs::Inputs;
-use super::layout::{Panel, details};
+use super::inputs::FormInputs;
+use super::layout::{Panel, detail_sections};
 use super::{Target, route_of};
-use crate::browser::page::{focus_soon, follow_arrows};
+use crate::browser::dom::{focus_soon, on_arrow_key};
 use crate::kit::Icon;
 use crate::page::Page;
-use crate::state::{Action, Field, Groups, Look};
+use crate::state::{Action, Field, TableKind, ViewState};
 use crate::views::routes;
 
 /// The search box of the Inventory tabs.
 pub fn search(page: Page<'_>) -> Html {
-    html! { <Search inputs={Inputs::of(page)} look={page.model.look.clone()} /> }
+    html! { <SettingsSearch inputs={FormInputs::from_page(page)} view_state={page.model.view_state.clone()} /> }
 }
 
 /// A setting that matches a query.
-struct Hit {
+struct SearchHit {
     field: Field,
-    /// The tab and the card, in words.
-    place: String,
+    /// The field's location, as "tab › card".
+    breadcrumb: String,
     target: Target,
 }
 
-/// Every setting. That of a host, VM, pool, service or rule leads to the first one, or else to its tab.
-fn all_settings(plan: &Plan) -> Vec<Hit> {
+/// Returns a hit for every setting. A setting of a host, VM, pool, service or rule targets the
+/// first such item, or its tab if the plan has none.
+fn all_settings(plan: &Plan) -> Vec<SearchHit> {
     let hit = |field: Field, card: &str, target: Target| {
         let view = match target {
             Target::Field(field) => route_of(field),
             Target::View(view) => view,
         };
         let tab = routes::find(view).map_or("", |route| route.title);
-        let place = format!("{tab} › {card}");
-        Hit {
+        let breadcrumb = format!("{tab} › {card}");
+        SearchHit {
             field,
-            place,
+            breadcrumb,
             target,
         }
     };
-    let in_item = |field: Field, card: &str, items: usize| match items {
+    let item_hit = |field: Field, card: &str, item_count: usize| match item_count {
         0 => hit(field, card, Target::View(route_of(field))),
         _ => hit(field, card, Target::Field(field)),
     };
@@ -52,32 +53,32 @@ fn all_settings(plan: &Plan) -> Vec<Hit> {
     for field in [Field::Name, Field::Platform] {
         hits.push(hit(field, "Cluster", Target::Field(field)));
     }
-    for row in Plan::fields() {
-        let field = Field::Setting(row.path);
-        hits.push(match Panel::containing(row.path) {
+    for setting in Plan::fields() {
+        let field = Field::Setting(setting.path);
+        hits.push(match Panel::containing(setting.path) {
             Some(panel) => hit(field, panel.title, Target::Field(field)),
-            None if row.path.starts_with("readiness.") => {
+            None if setting.path.starts_with("readiness.") => {
                 hit(field, "Readiness", Target::View("readiness"))
             }
             None => hit(field, "Forecast", Target::View("growth")),
         });
     }
-    for (groups, card) in [(Groups::Hosts, "Each host"), (Groups::Vms, "Each VM")] {
-        let more = details(groups).iter().flat_map(|(_, paths)| paths);
-        let paths = groups.columns().into_iter().chain(more.copied());
-        hits.extend(paths.map(|path| in_item(groups.field(0, path), card, groups.len(plan))));
+    for (table, card) in [(TableKind::Hosts, "Each host"), (TableKind::Vms, "Each VM")] {
+        let detail_paths = detail_sections(table).iter().flat_map(|(_, paths)| paths);
+        let paths = table.columns().into_iter().chain(detail_paths.copied());
+        hits.extend(paths.map(|path| item_hit(table.field(0, path), card, table.len(plan))));
     }
-    let pools = Pool::fields().map(|row| Field::Pool(0, row.path));
-    hits.extend(pools.map(|field| in_item(field, "Additional pools", plan.pools.len())));
-    let services = Service::fields().map(|row| Field::Service(0, row.path));
-    hits.extend(services.map(|field| in_item(field, "Services", plan.services.len())));
-    let rules = PlacementRule::fields().map(|row| Field::Rule(0, row.path));
-    hits.extend(rules.map(|field| in_item(field, "Each rule", plan.rules.len())));
+    let pools = Pool::fields().map(|setting| Field::Pool(0, setting.path));
+    hits.extend(pools.map(|field| item_hit(field, "Additional pools", plan.pools.len())));
+    let services = Service::fields().map(|setting| Field::Service(0, setting.path));
+    hits.extend(services.map(|field| item_hit(field, "Services", plan.services.len())));
+    let rules = PlacementRule::fields().map(|setting| Field::Rule(0, setting.path));
+    hits.extend(rules.map(|field| item_hit(field, "Each rule", plan.rules.len())));
     hits
 }
 
 /// The settings that contain every word of a query. Matches in the label come first.
-fn find(plan: &Plan, query: &str) -> Vec<Hit> {
+fn find_settings(plan: &Plan, query: &str) -> Vec<SearchHit> {
     let query = query.to_lowercase();
     if query.trim().is_empty() {
         return Vec::new();
@@ -88,37 +89,37 @@ fn find(plan: &Plan, query: &str) -> Vec<Hit> {
     };
     let mut hits = all_settings(plan);
     hits.retain(|hit| {
-        let words = hit.field.words();
-        let mut texts = vec![words.label, words.help, hit.field.path(), &hit.place];
-        texts.extend(words.choices.iter().map(|choice| choice.label));
+        let labels = hit.field.labels();
+        let mut texts = vec![labels.label, labels.help, hit.field.path(), &hit.breadcrumb];
+        texts.extend(labels.choices.iter().map(|choice| choice.label));
         matches(&texts.join(" "))
     });
-    sort_by_key(&mut hits, |hit| !matches(hit.field.words().label));
+    sort_by_key(&mut hits, |hit| !matches(hit.field.labels().label));
     hits
 }
 
 #[derive(Properties, PartialEq)]
-struct SearchProps {
-    inputs: Inputs,
-    look: Look,
+struct SettingsSearchProps {
+    inputs: FormInputs,
+    view_state: ViewState,
 }
 
 #[component]
-fn Search(props: &SearchProps) -> Html {
+fn SettingsSearch(props: &SettingsSearchProps) -> Html {
     let query = use_state(String::new);
-    let hits = find(&props.inputs.plan, &query);
-    let open = {
-        let (query, dispatch, look) = (
+    let hits = find_settings(&props.inputs.plan, &query);
+    let open_target = {
+        let (query, dispatch, view_state) = (
             query.setter(),
             props.inputs.dispatch.clone(),
-            props.look.clone(),
+            props.view_state.clone(),
         );
         Callback::from(move |target: Target| {
             query.set(String::new());
             match target {
-                Target::View(view) => dispatch.emit(Action::Look(look.with_view(view))),
+                Target::View(view) => dispatch.emit(Action::Navigate(view_state.with_view(view))),
                 Target::Field(field) => {
-                    dispatch.emit(Action::Aim(field));
+                    dispatch.emit(Action::FocusField(field));
                     focus_soon(field.id());
                 }
             }
@@ -131,55 +132,57 @@ fn Search(props: &SearchProps) -> Html {
         })
     };
     let onsubmit = {
-        let (open, first) = (open.clone(), hits.first().map(|hit| hit.target));
+        let (open, first_target) = (open_target.clone(), hits.first().map(|hit| hit.target));
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            first.into_iter().for_each(|target| open.emit(target));
+            first_target
+                .into_iter()
+                .for_each(|target| open.emit(target));
         })
     };
     let onkeydown = {
         let query = query.setter();
         Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
-            "ArrowDown" | "ArrowUp" => follow_arrows(&event),
+            "ArrowDown" | "ArrowUp" => on_arrow_key(&event),
             "Escape" => {
                 query.set(String::new());
-                focus_soon(INPUT.to_owned());
+                focus_soon(INPUT_ID.to_owned());
             }
             _ => {}
         })
     };
-    let result = |hit: &Hit| {
-        let (words, target) = (hit.field.words(), hit.target);
+    let result_item = |hit: &SearchHit| {
+        let (labels, target) = (hit.field.labels(), hit.target);
         html! {
             <li>
-                <button type="button" tabindex="0" data-field={hit.field.id()} onclick={open.reform(move |_| target)}>
-                    <span>{ words.label }</span><small>{ &hit.place }</small>
+                <button type="button" tabindex="0" data-field={hit.field.id()} onclick={open_target.reform(move |_| target)}>
+                    <span>{ labels.label }</span><small>{ &hit.breadcrumb }</small>
                 </button>
             </li>
         }
     };
     let count = match hits.len() {
         0 => "No setting matches.".to_owned(),
-        number => counted(number as u64, "setting", "settings"),
+        hit_count => counted(hit_count as u64, "setting", "settings"),
     };
     html! {
         <form class="settings-search no-print" role="search" aria-label="Settings" data-arrows="true" {onsubmit} {onkeydown}>
             <span class="search-box">
                 { Icon::Search.html() }
-                <input type="search" id={INPUT} tabindex="0" aria-label="Search settings" placeholder="Search settings"
+                <input type="search" id={INPUT_ID} tabindex="0" aria-label="Search settings" placeholder="Search settings"
                     autocomplete="off" value={(*query).clone()} {oninput} />
             </span>
             // Safari does not focus a clicked button, which would close the list before the click.
             <div class="search-results" hidden={query.trim().is_empty()} onmousedown={|event: MouseEvent| event.prevent_default()}>
                 <p class="caption" role="status">{ count }</p>
-                <ul>{ for hits.iter().map(result) }</ul>
+                <ul>{ for hits.iter().map(result_item) }</ul>
             </div>
         </form>
     }
 }
 
 /// The `id` of the search input.
-const INPUT: &str = "search-settings";
+const INPUT_ID: &str = "search-settings";
 
 #[cfg(test)]
 mod tests {
@@ -195,11 +198,17 @@ mod tests {
             ("network.mtuBytes", "network.mtuBytes"),
             ("ceph", "storage.kind"),
         ] {
-            let first = find(&plan, query).first().map(|hit| hit.target);
-            assert_eq!(first, Some(Target::Field(Field::Setting(path))), "{query}");
+            let first_target = find_settings(&plan, query).first().map(|hit| hit.target);
+            assert_eq!(
+                first_target,
+                Some(Target::Field(Field::Setting(path))),
+                "{query}"
+            );
         }
-        let first = find(&plan, "service name").first().map(|hit| hit.target);
-        assert_eq!(first, Some(Target::View("plan/policy")));
-        assert!(find(&plan, "no such setting").is_empty());
+        let first_target = find_settings(&plan, "service name")
+            .first()
+            .map(|hit| hit.target);
+        assert_eq!(first_target, Some(Target::View("plan/policy")));
+        assert!(find_settings(&plan, "no such setting").is_empty());
     }
 }

@@ -5,20 +5,20 @@ use headroom::settings::HasSettings;
 use yew::prelude::*;
 
 use super::field_list::FieldList;
-use super::inputs::Inputs;
-use super::layout::{self, PANELS, Panel, Tier, tier};
+use super::inputs::FormInputs;
+use super::layout::{self, PANELS, Panel, Visibility, visibility};
 use super::search;
-use super::targets::{NOTES, settles};
+use super::targets::{NOTES, resolution_link};
 use crate::kit::{Card, Icon, check_state, sends};
-use crate::page::{Opened, Page, to_input};
+use crate::page::{Opened, Page, focus_field};
 use crate::state::{Action, Edit, Field, Path};
 
 /// The Storage tab.
 pub fn storage(page: Page<'_>) -> Html {
-    let inputs = Inputs::of(page);
+    let inputs = FormInputs::from_page(page);
     let names = inputs.plan.pools.iter().map(|pool| pool.name.as_str());
-    let pools = items::<Pool>(&inputs, names, Field::Pool, Edit::RemovePool);
-    let first = Field::Pool(inputs.plan.pools.len(), "pools[].name");
+    let pools = item_editors::<Pool>(&inputs, names, Field::Pool, Edit::RemovePool);
+    let first_field = Field::Pool(inputs.plan.pools.len(), "pools[].name");
     html! {
         <>
             { search(page) }
@@ -26,7 +26,7 @@ pub fn storage(page: Page<'_>) -> Html {
             { panels(page, &inputs, layout::STORAGE) }
             <Card title="Additional pools" class="item-card"
                 subtitle="For datastores or volumes with another type or protection."
-                actions={add_button(&inputs, "Add a pool", Edit::AddPool, first)}>
+                actions={add_button(&inputs, "Add a pool", Edit::AddPool, first_field)}>
                 { pools }
             </Card>
         </>
@@ -35,36 +35,42 @@ pub fn storage(page: Page<'_>) -> Html {
 
 /// The Network tab.
 pub fn network(page: Page<'_>) -> Html {
-    html! { <>{ search(page) }{ panels(page, &Inputs::of(page), layout::NETWORK) }</> }
+    html! { <>{ search(page) }{ panels(page, &FormInputs::from_page(page), layout::NETWORK) }</> }
 }
 
 /// The Policy tab.
 pub fn policy(page: Page<'_>) -> Html {
-    let inputs = Inputs::of(page);
-    let names = inputs.plan.services.iter().map(|one| one.name.as_str());
-    let services = items::<Service>(&inputs, names, Field::Service, Edit::RemoveService);
-    let first = Field::Service(inputs.plan.services.len(), "services[].name");
+    let inputs = FormInputs::from_page(page);
+    let names = inputs
+        .plan
+        .services
+        .iter()
+        .map(|service| service.name.as_str());
+    let services = item_editors::<Service>(&inputs, names, Field::Service, Edit::RemoveService);
+    let first_field = Field::Service(inputs.plan.services.len(), "services[].name");
     html! {
         <>
             { search(page) }
             { panels(page, &inputs, layout::POLICY) }
             <Card title="Services" class="item-card"
                 subtitle="Applications on the VMs, such as a guest cluster or a web farm."
-                actions={add_button(&inputs, "Add a service", Edit::AddService, first)}>
+                actions={add_button(&inputs, "Add a service", Edit::AddService, first_field)}>
                 { services }
             </Card>
         </>
     }
 }
 
-/// The current result of the check that the fields of a tab decide.
+/// Renders the current result of the check that depends on the tab's fields.
 pub fn check_result(page: Page<'_>, kind: CheckKind) -> Html {
     let answers = page.model.answers();
-    let mut checks = answers.iter().flat_map(|all| &all.verdict.summary.checks);
+    let mut checks = answers
+        .iter()
+        .flat_map(|results| &results.verdict.summary.checks);
     let Some(check) = checks.find(|check| check.kind == kind) else {
         return Html::default();
     };
-    let link = settles(page.model.plan(), check).filter(|(_, target)| *target == NOTES);
+    let link = resolution_link(page.model.plan(), check).filter(|(_, target)| *target == NOTES);
     html! {
         <p class="card check-result">
             <b>{ format!("{} check", check.label()) }</b>
@@ -78,16 +84,16 @@ pub fn check_result(page: Page<'_>, kind: CheckKind) -> Html {
 }
 
 /// The cards of a tab, except those without a field that applies.
-fn panels(page: Page<'_>, inputs: &Inputs, route: &str) -> Html {
+fn panels(page: Page<'_>, inputs: &FormInputs, route: &str) -> Html {
     let card = |panel: &'static Panel| {
         let fields = panel.fields();
-        let dialog = match panel.prefix {
+        let dialog_label = match panel.fallback_prefix {
             Some("network.") => Some("More migration settings…"),
             Some("operations.") => Some("More restart settings…"),
             _ => None,
         };
         let advanced = html! {
-            if let Some(text) = dialog {
+            if let Some(text) = dialog_label {
                 <button type="button" onclick={sends(page.open, Opened::Settings)}>{ text }</button>
             }
         };
@@ -103,16 +109,18 @@ struct PanelCardProps {
     subtitle: &'static str,
     fields: Vec<Field>,
     advanced: Html,
-    inputs: Inputs,
+    inputs: FormInputs,
 }
 
-/// A card that has appeared stays, so that clearing its last field does not remove it.
+/// A card of settings, hidden until one of its fields is relevant. It then stays visible, so that
+/// clearing its last field does not remove it.
 #[component]
 fn PanelCard(props: &PanelCardProps) -> Html {
     let inputs = &props.inputs;
     let has_appeared = use_mut_ref(|| false);
-    let is_relevant =
-        |field: &Field| tier(*field, &inputs.plan) != Tier::Hidden || inputs.needs_showing(*field);
+    let is_relevant = |field: &Field| {
+        visibility(*field, &inputs.plan) != Visibility::Hidden || inputs.must_show(*field)
+    };
     *has_appeared.borrow_mut() |= props.fields.iter().any(is_relevant);
     if !*has_appeared.borrow() {
         return Html::default();
@@ -125,17 +133,20 @@ fn PanelCard(props: &PanelCardProps) -> Html {
 }
 
 /// The pools or services of a plan, each with its fields and a button that removes it.
-fn items<'a, Of: HasSettings>(
-    inputs: &Inputs,
+fn item_editors<'a, T: HasSettings>(
+    inputs: &FormInputs,
     names: impl Iterator<Item = &'a str>,
     field: fn(usize, Path) -> Field,
     remove: fn(usize) -> Edit,
 ) -> Html {
-    let item = |(at, name): (usize, &str)| {
-        let fields = common_first(&inputs.plan, Of::fields().map(|row| field(at, row.path)));
+    let item = |(index, name): (usize, &str)| {
+        let fields = common_first(
+            &inputs.plan,
+            T::fields().map(|setting| field(index, setting.path)),
+        );
         let actions = html! {
             <button type="button" class="end" aria-label={format!("Remove {name}")}
-                onclick={sends(&inputs.dispatch, Action::Edit(remove(at)))}>{ "Remove" }</button>
+                onclick={sends(&inputs.dispatch, Action::Edit(remove(index)))}>{ "Remove" }</button>
         };
         html! {
             <div class="item" role="group" aria-label={name.to_owned()}>
@@ -148,15 +159,15 @@ fn items<'a, Of: HasSettings>(
 
 fn common_first(plan: &Plan, fields: impl Iterator<Item = Field>) -> Vec<Field> {
     let (mut common, rest): (Vec<Field>, Vec<Field>) =
-        fields.partition(|field| tier(*field, plan) == Tier::Common);
+        fields.partition(|field| visibility(*field, plan) == Visibility::Common);
     common.extend(rest);
     common
 }
 
-/// A button that adds an item and moves the focus to its `first` field.
-pub fn add_button(inputs: &Inputs, text: &'static str, edit: Edit, first: Field) -> Html {
+/// A button that adds an item and moves the focus to `first_field`.
+pub fn add_button(inputs: &FormInputs, text: &'static str, edit: Edit, first_field: Field) -> Html {
     let dispatch = inputs.dispatch.clone();
-    let focus = to_input(dispatch.clone(), first);
+    let focus = focus_field(dispatch.clone(), first_field);
     let onclick = Callback::from(move |event| {
         dispatch.emit(Action::Edit(edit.clone()));
         focus.emit(event);

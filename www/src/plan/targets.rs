@@ -1,4 +1,5 @@
-//! Where in the inventory a field is, and which field settles a check.
+//! Link targets in the inventory. Maps each field to its view, and each undecided check to the
+//! input that would decide it.
 
 use headroom::model::{CheckKind, HostState, NoteResult, Plan, StorageKind, VmGroup, VmMemory};
 use headroom::units::Percent;
@@ -7,7 +8,7 @@ use headroom::{Check, CheckState};
 use super::layout::{self, Panel};
 use crate::state::Field;
 
-/// A place in the inventory.
+/// The destination of a link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Target {
     Field(Field),
@@ -29,13 +30,13 @@ pub fn route_of(field: Field) -> &'static str {
         Field::Pool(..) => layout::STORAGE,
         Field::Service(..) => layout::POLICY,
         Field::Rule(..) => "affinity",
-        Field::Setting(path) => Panel::containing(path).map_or(layout::POLICY, |one| one.route),
+        Field::Setting(path) => Panel::containing(path).map_or(layout::POLICY, |panel| panel.route),
     }
 }
 
-/// The link that settles an assumed or unconfirmed check. An open import note comes before any
-/// other cause.
-pub fn settles(plan: &Plan, check: &Check) -> Option<Link> {
+/// Returns a link to the input that would decide an assumed or unconfirmed check, or `None` for any
+/// other state. An unresolved import note takes precedence over other causes.
+pub fn resolution_link(plan: &Plan, check: &Check) -> Option<Link> {
     let is_assumed = match check.state {
         CheckState::Assumed => true,
         CheckState::Unconfirmed => false,
@@ -46,104 +47,108 @@ pub fn settles(plan: &Plan, check: &Check) -> Option<Link> {
         return Some(("Review the import notes", NOTES));
     }
     Some(match check.kind {
-        CheckKind::Capacity => setting("Search longer", "policy.searchBudget"),
-        CheckKind::Restart => restart(plan),
-        CheckKind::Quorum if is_assumed => setting("Set the witness", "policy.witness"),
-        CheckKind::Quorum if check.blocks_requirement => witness_location(),
-        CheckKind::Quorum => setting("Review two_node", "policy.twoNode"),
-        CheckKind::Storage if is_assumed => assumed_storage(plan),
-        CheckKind::Storage if check.blocks_requirement => unconfirmed_storage(plan),
-        CheckKind::Storage => disk_usage(plan),
+        CheckKind::Capacity => setting_link("Search longer", "policy.searchBudget"),
+        CheckKind::Restart => restart_link(plan),
+        CheckKind::Quorum if is_assumed => setting_link("Set the witness", "policy.witness"),
+        CheckKind::Quorum if check.blocks_requirement => witness_location_link(),
+        CheckKind::Quorum => setting_link("Review two_node", "policy.twoNode"),
+        CheckKind::Storage if is_assumed => assumed_storage_link(plan),
+        CheckKind::Storage if check.blocks_requirement => unconfirmed_storage_link(plan),
+        CheckKind::Storage => disk_usage_link(plan),
         CheckKind::Rules => ("Add rules", Target::View("affinity")),
-        CheckKind::Ha if is_assumed => setting("Confirm HA", "policy.haEnabled"),
+        CheckKind::Ha if is_assumed => setting_link("Confirm HA", "policy.haEnabled"),
         CheckKind::Ha => ("Add a service", Target::View(layout::POLICY)),
         CheckKind::Cpu if plan.policy.vcpu_target.is_some() => {
-            setting("Review the target", "policy.vcpusPerCoreTarget")
+            setting_link("Review the target", "policy.vcpusPerCoreTarget")
         }
         CheckKind::Cpu if plan.policy.cpu_load.is_some() => {
-            setting("Check the load and the limit", "policy.cpuLoadMhz")
+            setting_link("Check the load and the limit", "policy.cpuLoadMhz")
         }
-        CheckKind::Cpu => setting("Set a limit", "policy.vcpusPerCore"),
+        CheckKind::Cpu => setting_link("Set a limit", "policy.vcpusPerCore"),
         CheckKind::Inventory if !plan.import_notes.is_empty() => ("Review the import", NOTES),
         CheckKind::Inventory => ("Import an export", NOTES),
     })
 }
 
-fn setting(text: &'static str, path: &'static str) -> Link {
+fn setting_link(text: &'static str, path: &'static str) -> Link {
     (text, Target::Field(Field::Setting(path)))
 }
 
-fn witness_location() -> Link {
-    setting("Set the witness location", "policy.witnessPlace")
+fn witness_location_link() -> Link {
+    setting_link("Set the witness location", "policy.witnessPlace")
 }
 
-/// No field settles a result that depends on the restart order, so that leads to the simulation.
-fn restart(plan: &Plan) -> Link {
+/// The link for the restart check. No field can decide a result that depends on the restart order,
+/// so that case links to the failure simulation.
+fn restart_link(plan: &Plan) -> Link {
     let is_static = |vm: &VmGroup| matches!(vm.memory, VmMemory::Static(_));
     let overcommits = plan.policy.memory_overcommit > Some(Percent::HUNDRED);
     if overcommits && !plan.platform.overcommits_memory() && plan.vms.iter().all(is_static) {
-        setting("Set the overcommit", "policy.memoryOvercommitPercent")
+        setting_link("Set the overcommit", "policy.memoryOvercommitPercent")
     } else if plan.policy.scheduler.is_none() && plan.schedulers().len() > 2 {
-        setting("Set the scheduler", "policy.scheduler")
+        setting_link("Set the scheduler", "policy.scheduler")
     } else {
         ("Simulate the failure", Target::View("hosts"))
     }
 }
 
-fn assumed_storage(plan: &Plan) -> Link {
+/// Links to the value that the storage check assumed: replica hosts, witness location or storage
+/// type.
+fn assumed_storage_link(plan: &Plan) -> Link {
     let is_replicated = plan
         .storage_kinds()
         .any(|kind| kind == StorageKind::Replicated);
     let lacks_replicas = |vm: &VmGroup| vm.count > 0 && vm.restarts() && vm.copies_on.is_empty();
     match plan.vms.iter().position(lacks_replicas) {
-        Some(at) if is_replicated => (
+        Some(index) if is_replicated => (
             "Set the replica hosts",
-            Target::Field(Field::Vm(at, "vms[].copiesOn")),
+            Target::Field(Field::Vm(index, "vms[].copiesOn")),
         ),
-        _ if plan.storage_kinds().any(StorageKind::is_on_hosts) => witness_location(),
-        _ => setting("Set the storage type", "storage.kind"),
+        _ if plan.storage_kinds().any(StorageKind::is_on_hosts) => witness_location_link(),
+        _ => setting_link("Set the storage type", "storage.kind"),
     }
 }
 
-/// The causes are an unknown location of external storage or of a witness, and a pending rebuild.
-fn unconfirmed_storage(plan: &Plan) -> Link {
+/// Links to the cause of an unconfirmed storage check, which is a pending rebuild or an unknown
+/// location of external storage or the witness.
+fn unconfirmed_storage_link(plan: &Plan) -> Link {
     const LOCATION: &str = "Set the storage location";
     if plan
         .storage_kinds()
         .all(|kind| kind == StorageKind::NotTold)
     {
-        return assumed_storage(plan);
+        return assumed_storage_link(plan);
     }
-    let others = plan.pools.iter().map(|pool| &pool.place);
-    let places = std::iter::once(&plan.storage.place).chain(others);
-    let mut pools = plan.storage_kinds().zip(places);
-    let unlocated =
-        pools.position(|(kind, place)| kind == StorageKind::External && place.is_none());
+    let pool_locations = plan.pools.iter().map(|pool| &pool.place);
+    let locations = std::iter::once(&plan.storage.place).chain(pool_locations);
+    let mut pools = plan.storage_kinds().zip(locations);
+    let unlocated_pool =
+        pools.position(|(kind, location)| kind == StorageKind::External && location.is_none());
     let mut hosts = plan.hosts.iter();
-    let absent =
+    let unavailable_host =
         hosts.position(|host| host.state != HostState::InService && host.drives != Some(0));
-    match (unlocated, absent) {
-        (_, Some(at)) if plan.storage_kinds().any(StorageKind::is_on_hosts) => (
+    match (unlocated_pool, unavailable_host) {
+        (_, Some(index)) if plan.storage_kinds().any(StorageKind::is_on_hosts) => (
             "Confirm the rebuild",
-            Target::Field(Field::Host(at, "hosts[].drives")),
+            Target::Field(Field::Host(index, "hosts[].drives")),
         ),
-        (Some(0), _) => setting(LOCATION, "storage.place"),
-        (Some(at), _) => (
+        (Some(0), _) => setting_link(LOCATION, "storage.place"),
+        (Some(index), _) => (
             LOCATION,
-            Target::Field(Field::Pool(at - 1, "pools[].place")),
+            Target::Field(Field::Pool(index - 1, "pools[].place")),
         ),
-        (None, _) => witness_location(),
+        (None, _) => witness_location_link(),
     }
 }
 
-/// Leads to the first VM whose disks have a size but no used space.
-fn disk_usage(plan: &Plan) -> Link {
-    let field = plan.vms.iter().enumerate().find_map(|(at, vm)| {
+/// Links to the first VM whose disks have a size but no value for the used space.
+fn disk_usage_link(plan: &Plan) -> Link {
+    let field = plan.vms.iter().enumerate().find_map(|(index, vm)| {
         if vm.disks.iter().any(|disk| disk.used.is_none()) {
-            return Some(Field::Vm(at, "vms[].disks"));
+            return Some(Field::Vm(index, "vms[].disks"));
         }
         let is_unknown = vm.disks.is_empty() && vm.disk.is_some() && vm.disk_used.is_none();
-        is_unknown.then_some(Field::Vm(at, "vms[].diskUsedMib"))
+        is_unknown.then_some(Field::Vm(index, "vms[].diskUsedMib"))
     });
     let target = field.map_or(Target::View("plan/vms"), Target::Field);
     ("Enter the used space", target)

@@ -1,4 +1,4 @@
-//! The labels and host loads with which the views show the result of a failure.
+//! Converts the result of a failure into labels and host loads for the views.
 
 use headroom::assess::{FailureResult, Failures};
 use headroom::base::Status;
@@ -10,9 +10,9 @@ use headroom::survival::{Cause, FailureOutcome, Health, Verdict, VmOutcome};
 use headroom_text::report::failure::tone;
 use serde::{Deserialize, Serialize};
 
-use super::load::{Changes, Loads};
+use super::load::{Loads, PlacementChanges};
 
-/// The result of one failure in a few words. It is never the status of a plan.
+/// A short label for the result of one failure, as opposed to the status of the whole plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Finding {
     pub tone: Status,
@@ -27,24 +27,24 @@ impl Finding {
 
     /// "All VMs fit" or "All VMs restart".
     pub(super) fn success(cluster: &Cluster, verb: &str) -> Finding {
-        let which = if cluster.sheds() { "Required" } else { "All" };
-        Finding::new(Status::Ok, format!("{which} VMs {verb}"))
+        let quantifier = if cluster.sheds() { "Required" } else { "All" };
+        Finding::new(Status::Ok, format!("{quantifier} VMs {verb}"))
     }
 
-    /// The result for capacity, quorum and storage.
-    pub(super) fn fit(failures: &Failures, outcome: &FailureOutcome) -> Finding {
+    /// Labels the best possible outcome, considering capacity, quorum and storage.
+    pub(super) fn for_best_case(failures: &Failures, outcome: &FailureOutcome) -> Finding {
         let resource = match outcome.standing.cause() {
             Some(Cause::Data) => "Storage",
             _ => "Quorum",
         };
-        let (down, does) = match outcome.vms(VmOutcome::FindsNoRoom).count() as u64 {
+        let (down, verb) = match outcome.vms(VmOutcome::FindsNoRoom).count() as u64 {
             0 => ("Some VMs".to_owned(), "do"),
             1 => (vms(1), "does"),
             down => (vms(down), "do"),
         };
-        match (outcome.standing.footing(), outcome.verdict) {
+        match (outcome.standing.overall(), outcome.verdict) {
             (Health::Lost, _) => Finding::new(Status::Broken, format!("{resource} may be lost")),
-            (_, Verdict::Fails) => Finding::new(Status::Broken, format!("{down} {does} not fit")),
+            (_, Verdict::Fails) => Finding::new(Status::Broken, format!("{down} {verb} not fit")),
             _ if existing_problem(failures).is_some() => {
                 Finding::new(Status::Broken, "Over capacity already")
             }
@@ -56,8 +56,8 @@ impl Finding {
         }
     }
 
-    /// What the platform does.
-    pub(super) fn scheduled(cluster: &Cluster, result: &FailureResult) -> Finding {
+    /// Labels the outcome that is expected from the platform's scheduler.
+    pub(super) fn for_scheduler(cluster: &Cluster, result: &FailureResult) -> Finding {
         let is_certain = result.verdict == Verdict::Fails;
         let text = match result.down.len() as u64 {
             _ if result.blocker.is_some() => "No VM restarts",
@@ -66,7 +66,13 @@ impl Finding {
             }
             0 if result.is_overcommitted && is_certain => "Overcommits a host",
             0 if result.is_overcommitted => "May overcommit a host",
-            0 if result.predicted.iter().any(|one| !one.succeeds()) => "May need manual steps",
+            0 if result
+                .predicted
+                .iter()
+                .any(|prediction| !prediction.succeeds()) =>
+            {
+                "May need manual steps"
+            }
             0 => return Finding::success(cluster, "restart"),
             down if is_certain => &counted(down, "VM stays down", "VMs stay down"),
             down => &format!("{} may stay down", vms(down)),
@@ -75,11 +81,12 @@ impl Finding {
     }
 }
 
-/// Evaluates a failure. A short search that decides nothing is followed by a longer one.
-pub(super) fn evaluate(failures: &Failures, hosts: &[HostIndex]) -> FailureResult {
-    let result = failures.of_hosts(hosts, Effort::INTERACTIVE);
+/// Evaluates the failure of `hosts`, and retries with a larger budget if the first search is
+/// undecided.
+pub(super) fn evaluate_failure(failures: &Failures, hosts: &[HostIndex]) -> FailureResult {
+    let result = failures.evaluate_hosts(hosts, Effort::INTERACTIVE);
     match result.best_case.verdict {
-        Verdict::Undecided => failures.of_hosts(hosts, Effort::QUICK),
+        Verdict::Undecided => failures.evaluate_hosts(hosts, Effort::QUICK),
         _ => result,
     }
 }
@@ -92,22 +99,22 @@ pub(super) fn existing_problem(failures: &Failures) -> Option<String> {
 
 /// The loads after the restarts that the platform makes.
 pub(super) fn expected_loads<'a>(failures: &Failures<'a>, result: &FailureResult) -> Loads<'a> {
-    let mut changes = changes(failures, &result.expected);
-    if !changes.stops {
+    let mut changes = placement_changes(failures, &result.expected);
+    if !changes.cluster_stops {
         changes.down.clone_from(&result.down);
     }
-    Loads::after(failures.cluster(), failures.placement, changes)
+    Loads::with_changes(failures.cluster(), failures.placement, changes)
 }
 
-/// What an outcome changes in the placement.
-pub(super) fn changes(failures: &Failures, outcome: &FailureOutcome) -> Changes {
+/// Converts a failure outcome into the placement changes that the load chart draws.
+pub(super) fn placement_changes(failures: &Failures, outcome: &FailureOutcome) -> PlacementChanges {
     let (cluster, failed) = (failures.cluster(), outcome.failed.clone());
     if outcome.stops() {
-        return Changes {
+        return PlacementChanges {
             down: failures.vms_on(&failed),
             failed,
-            stops: true,
-            ..Changes::default()
+            cluster_stops: true,
+            ..PlacementChanges::default()
         };
     }
     let moves = outcome
@@ -120,41 +127,42 @@ pub(super) fn changes(failures: &Failures, outcome: &FailureOutcome) -> Changes 
             VmOutcome::ShutDown | VmOutcome::FindsNoRoom => Some((*vm, None)),
             _ => None,
         });
-    // The VM that the verdict names is the one to draw.
-    let named = failures
-        .named_by_capacity()
-        .filter(|named| numbers(&named.hosts) == numbers(&failed));
-    let named = named.and_then(|named| named.left_over.first().copied());
-    let kind = named.map(|unit| cluster.unit(unit).kind);
-    let kind = kind.or(outcome.lack.as_ref().map(|lack| lack.kind));
+    // Choose which unplaced unit to draw. Prefer the unit that the verdict names, then a unit of
+    // the reported kind, then the largest.
+    let reported_set = failures
+        .capacity_finding()
+        .filter(|set| host_numbers(&set.hosts) == host_numbers(&failed));
+    let reported = reported_set.and_then(|reported| reported.left_over.first().copied());
+    let reported_kind = reported.map(|unit| cluster.unit(unit).kind);
+    let reported_kind = reported_kind.or(outcome.lack.as_ref().map(|shortfall| shortfall.kind));
     let misfit = outcome.left_over.iter().copied().min_by_key(|unit| {
         let memory = cluster.kind_of(*unit).restart.demand[Dimension::Memory];
         (
-            Some(*unit) != named,
-            Some(cluster.unit(*unit).kind) != kind,
+            Some(*unit) != reported,
+            Some(cluster.unit(*unit).kind) != reported_kind,
             -memory,
         )
     });
-    Changes {
+    PlacementChanges {
         failed,
-        stops: false,
+        cluster_stops: false,
         moves: moves.collect(),
         down: outcome.vms(VmOutcome::FindsNoRoom).collect(),
         misfit,
-        ..Changes::default()
+        ..PlacementChanges::default()
     }
 }
 
-/// The hosts in service among these numbers, which start at 1.
-pub(super) fn hosts(cluster: &Cluster, numbers: &[u32]) -> Vec<HostIndex> {
+/// Converts 1-based host numbers to indices, skipping hosts that are not in service.
+pub(super) fn hosts_from_numbers(cluster: &Cluster, numbers: &[u32]) -> Vec<HostIndex> {
     let hosts = cluster.hosts_in_service();
     hosts
         .filter(|host| numbers.contains(&(host.0 + 1)))
         .collect()
 }
 
-/// The numbers of hosts in addresses, which start at 1.
-pub(super) fn numbers(hosts: &[HostIndex]) -> Vec<u32> {
+/// Converts host indices to the sorted, 1-based numbers that URLs use.
+pub(super) fn host_numbers(hosts: &[HostIndex]) -> Vec<u32> {
     let mut numbers: Vec<u32> = hosts.iter().map(|host| host.0 + 1).collect();
     headroom::base::sorting::sort_by_key(&mut numbers, |number| *number);
     numbers

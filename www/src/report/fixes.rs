@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use headroom::advice::Next;
-use headroom::advice::next::step::Cost;
-use headroom::advice::next::{Action, Fix, Lack, Outlook, Step};
+use headroom::advice::RecommendedActions;
+use headroom::advice::fixes::step::Cost;
+use headroom::advice::fixes::{Action, Deficiency, Fix, PlanEvaluation, Step};
 use headroom::assess::checks::SummaryStatus;
 use headroom::base::words::{counted, list};
 use headroom::model::Plan;
@@ -14,71 +14,77 @@ use headroom::settings::choices::Choice;
 use headroom_text::report::advice::{action_remarks, action_sentences, fix_sentence};
 use serde::{Deserialize, Serialize};
 
-use super::change::Change;
+use super::change::ChangeSummary;
 use crate::kit::Shared;
 
-/// What can be done about a plan.
+/// The fixes that are offered for a plan.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct Fixes {
     /// Alternatives after which no check fails, the best one first.
-    pub options: Vec<Remedy>,
-    /// What to supply or set for unconfirmed checks, beyond these alternatives.
+    pub options: Vec<FixOption>,
+    /// Inputs and settings that would decide unconfirmed checks, other than those in the
+    /// alternatives.
     pub confirmations: Vec<String>,
-    /// What the alternatives leave open, or why there is none.
+    /// Problems that the alternatives leave unsolved, or the reason why there are no alternatives.
     pub notes: Vec<String>,
     /// Whether something is wrong that does not affect the status, such as a readiness check.
     pub has_gaps: bool,
 }
 
-/// One alternative.
+/// One alternative way to fix a plan.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Remedy {
-    /// What changes.
-    pub change: Change,
-    /// What it takes, in a word or two.
+pub struct FixOption {
+    /// The difference from the current plan.
+    pub change: ChangeSummary,
+    /// A short cost label, such as `No purchase`.
     pub cost: String,
-    /// Whether it takes neither hardware nor a concession.
+    /// Whether the fix needs only settings or VM moves.
     pub is_free: bool,
-    /// Whether it is an improvement that the status does not need.
+    /// Whether the fix is an improvement that the status does not require.
     pub is_optional: bool,
     /// Instructions that the lines of the change do not contain.
-    pub remarks: Vec<String>,
-    /// How long its moves take.
+    pub notes: Vec<String>,
+    /// A sentence with the total migration time, if any.
     pub duration: Option<String>,
     /// The status after the change.
     pub status: SummaryStatus,
     /// That status and the main gain, such as `Safe, with capacity for 2 failures`.
     pub result: String,
-    /// The proposed plan; `None`: only a new import can tell the result.
+    /// The proposed plan, or `None` if the result depends on a new import.
     pub plan: Option<Shared<Plan>>,
 }
 
 impl Fixes {
-    /// Describes the advice for a plan, with at most `most` alternatives.
-    pub fn new(plan: &Plan, next: &Next, most: usize) -> Fixes {
-        let is_listed = |fix: &&Fix| next.actions.iter().any(|one| one.fixes.contains(fix));
-        let open = next.confirmations.iter().filter(|fix| !is_listed(fix));
-        let actions = next.actions.iter().take(most);
+    /// Describes the advice for a plan, with at most `max_options` alternatives.
+    pub fn new(plan: &Plan, advice: &RecommendedActions, max_options: usize) -> Fixes {
+        let is_listed = |fix: &&Fix| {
+            advice
+                .actions
+                .iter()
+                .any(|action| action.fixes.contains(fix))
+        };
+        let unlisted = advice.confirmations.iter().filter(|fix| !is_listed(fix));
+        let actions = advice.actions.iter().take(max_options);
         Fixes {
             options: actions
-                .map(|action| Remedy::new(plan, &next.now, action))
+                .map(|action| FixOption::new(plan, &advice.now, action))
                 .collect(),
-            confirmations: open.map(fix_sentence).collect(),
-            notes: notes(next),
-            has_gaps: !next.now.lacks.is_empty(),
+            confirmations: unlisted.map(fix_sentence).collect(),
+            notes: limitation_notes(advice),
+            has_gaps: !advice.now.lacks.is_empty(),
         }
     }
 }
 
-impl Remedy {
-    pub(super) fn new(plan: &Plan, now: &Outlook, action: &Action) -> Remedy {
+impl FixOption {
+    pub(super) fn new(plan: &Plan, current: &PlanEvaluation, action: &Action) -> FixOption {
         let needs_import = action.fixes.iter().any(|fix| {
             matches!(
                 fix,
                 Fix::SupplyInput(_) | Fix::CorrectFinding(_) | Fix::ShareAccess(_)
             )
         });
-        let mut result = result(now, &action.then);
+        let mut result = result_label(current, &action.then);
         if needs_import {
             result = format!(
                 "{}, if the new import adds no constraint",
@@ -92,13 +98,13 @@ impl Remedy {
             Some(Cost::Purchase) => ("Purchase", false),
             Some(Cost::Wish) => ("Accepts a risk", false),
         };
-        Remedy {
-            change: Change::between(plan, &action.plan),
+        FixOption {
+            change: ChangeSummary::between(plan, &action.plan),
             cost: cost.to_owned(),
             is_free,
-            remarks: action_remarks(action),
-            is_optional: action.is_optional(now),
-            duration: duration(action),
+            notes: action_remarks(action),
+            is_optional: action.is_optional(current),
+            duration: duration_sentence(action),
             status: action.then.summary.status,
             result,
             plan: (!needs_import).then(|| Shared::new(action.plan.clone())),
@@ -106,28 +112,31 @@ impl Remedy {
     }
 }
 
-fn result(now: &Outlook, then: &Outlook) -> String {
-    let (label, answers) = (&then.summary.label, &then.answers);
-    let open = then
+/// The status after a fix, followed by any remaining concerns or else by a gain in tolerated
+/// failures.
+fn result_label(current: &PlanEvaluation, after: &PlanEvaluation) -> String {
+    let (label, answers) = (&after.summary.label, &after.answers);
+    let concerns = after
         .summary
         .concerns()
         .map(|check| check.kind.word().phrase);
-    let open = list(open, usize::MAX);
-    if !open.is_empty() {
-        return format!("{label} ({open})");
+    let concerns = list(concerns, usize::MAX);
+    if !concerns.is_empty() {
+        return format!("{label} ({concerns})");
     }
-    let is_more =
-        |most: &u32| *most > answers.cluster.failures && Some(*most) > now.answers.tolerated();
-    match answers.tolerated().filter(is_more) {
-        Some(most) => format!(
+    let is_improvement = |tolerated: &u32| {
+        *tolerated > answers.cluster.failures && Some(*tolerated) > current.answers.tolerated()
+    };
+    match answers.tolerated().filter(is_improvement) {
+        Some(tolerated) => format!(
             "{label}, with capacity for {}",
-            counted(most.into(), "failure", "failures")
+            counted(tolerated.into(), "failure", "failures")
         ),
         None => label.clone(),
     }
 }
 
-fn duration(action: &Action) -> Option<String> {
+fn duration_sentence(action: &Action) -> Option<String> {
     let times = action.steps.iter().filter_map(|step| match step {
         Step::Move(moved) => Some(moved.moves.as_ref()?.total),
         _ => None,
@@ -136,31 +145,38 @@ fn duration(action: &Action) -> Option<String> {
     (!total.is_zero()).then(|| format!("About {} of migration.", rounded_time(total)))
 }
 
-fn notes(next: &Next) -> Vec<String> {
-    let now = &next.now;
-    let limits = now.limits.iter().take(1);
+/// Reports the first platform limit that the plan exceeds. If no action improves the plan, adds
+/// partial fixes and general advice.
+fn limitation_notes(advice: &RecommendedActions) -> Vec<String> {
+    let current = &advice.now;
+    let limits = current.limits.iter().take(1);
     let mut notes: Vec<String> = limits
-        .map(|one| format!("{} {}", one.cause, one.action))
+        .map(|problem| format!("{} {}", problem.cause, problem.action))
         .collect();
-    if next
+    if advice
         .actions
         .iter()
-        .any(|action| action.then.improves_on(now))
+        .any(|action| action.then.improves_on(current))
     {
         return notes;
     }
-    if let Some(partial) = &next.partial {
+    if let Some(partial) = &advice.partial {
         notes.push(format!(
             "{} That helps, but it is not enough. {}",
             action_sentences(partial).join(" "),
             partial.then.summary.headline
         ));
-    } else if !now.summary.status.recovers() {
-        notes.extend(verdict(&now.answers, &now.answers.levels).next);
+    } else if !current.summary.status.recovers() {
+        notes.extend(verdict(&current.answers, &current.answers.levels).next);
     }
-    notes.extend(now.lacks.iter().filter_map(|lack| match lack {
-        Lack::Danger { remedy, .. } => Some((*remedy).to_owned()),
-        _ => None,
-    }));
+    notes.extend(
+        current
+            .lacks
+            .iter()
+            .filter_map(|deficiency| match deficiency {
+                Deficiency::Danger { remedy, .. } => Some((*remedy).to_owned()),
+                _ => None,
+            }),
+    );
     notes
 }

@@ -3,21 +3,27 @@
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::list;
 
-/// Each distinct sentence, after the names of its subjects unless it applies to all `total` of them.
+/// Merges `(subject, sentence)` pairs into one line per distinct sentence.
+///
+/// Sentences that apply to all `subject_count` subjects come first. The others are prefixed with
+/// the names of their subjects.
 pub fn grouped<'a>(
     sentences: impl IntoIterator<Item = (&'a String, &'a String)>,
-    total: usize,
+    subject_count: usize,
 ) -> Vec<String> {
     let mut groups: Vec<(&String, Vec<&String>)> = Vec::new();
     for (subject, sentence) in sentences {
-        match groups.iter_mut().find(|(known, _)| *known == sentence) {
+        match groups
+            .iter_mut()
+            .find(|(existing, _)| *existing == sentence)
+        {
             Some((_, subjects)) => subjects.push(subject),
             None => groups.push((sentence, vec![subject])),
         }
     }
-    sort_by_key(&mut groups, |(_, subjects)| subjects.len() != total);
+    sort_by_key(&mut groups, |(_, subjects)| subjects.len() != subject_count);
     let lines = groups.into_iter().map(|(sentence, subjects)| {
-        if subjects.len() == total {
+        if subjects.len() == subject_count {
             sentence.clone()
         } else {
             format!("{}: {sentence}", list(subjects, usize::MAX))

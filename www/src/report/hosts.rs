@@ -15,7 +15,9 @@ use headroom::units::{Memory, Percent, count};
 use headroom_text::report::failure::{describe, failure};
 use serde::{Deserialize, Serialize};
 
-use super::failure::{Finding, changes, evaluate, expected_loads, hosts};
+use super::failure::{
+    Finding, evaluate_failure, expected_loads, hosts_from_numbers, placement_changes,
+};
 use super::load::{BarState, LoadChart, Loads, gib};
 use crate::kit::Shared;
 
@@ -24,8 +26,8 @@ const ANY_ORDER: &str =
 
 /// The load of each host.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Hosts {
-    /// The fullest host.
+pub struct HostLoadReport {
+    /// A sentence that names the fullest host.
     pub caption: String,
     /// Why usable and installed memory differ.
     pub footnote: String,
@@ -36,30 +38,31 @@ pub struct Hosts {
 
 /// A placement with the failures that the user has selected.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Simulated {
+pub struct SimulatedFailure {
     /// The loads after the best restart plan.
-    pub hosts: Shared<Hosts>,
-    /// `None`: no host fails.
-    pub fallout: Option<Fallout>,
+    pub hosts: Shared<HostLoadReport>,
+    /// `None` if no host fails.
+    pub impact: Option<FailureImpact>,
 }
 
-/// What happens to the VMs of the failed hosts.
+/// The effect of a failure on the VMs of the failed hosts.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Fallout {
+pub struct FailureImpact {
     /// The failure, such as "h1 and h2 fail".
     pub clause: String,
+    /// Whether more fails than the plan is required to tolerate.
     pub is_beyond_target: bool,
     /// The best restart plan.
-    pub fit: Restarts,
-    /// What the platform's scheduler does.
-    pub scheduler: Restarts,
-    /// The loads after the scheduler's restarts, on the scale of [`Simulated::hosts`].
+    pub best_case: RestartReport,
+    /// The restarts that are expected from the platform's scheduler.
+    pub scheduler: RestartReport,
+    /// The loads after the scheduler's restarts, on the scale of [`SimulatedFailure::hosts`].
     pub scheduler_chart: Shared<LoadChart>,
 }
 
 /// One way to restart the VMs.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Restarts {
+pub struct RestartReport {
     pub finding: Finding,
     /// The result and its reason, in sentences.
     pub detail: String,
@@ -67,11 +70,11 @@ pub struct Restarts {
     pub table: Option<Shared<Table>>,
 }
 
-impl Hosts {
+impl HostLoadReport {
     /// The loads without any failure.
-    pub(super) fn new(plan: &Plan, answers: &Answers, placement: &Placement) -> Hosts {
-        let loads = Loads::before(&answers.cluster, placement);
-        Hosts::with_chart(
+    pub(super) fn new(plan: &Plan, answers: &Answers, placement: &Placement) -> HostLoadReport {
+        let loads = Loads::without_failure(&answers.cluster, placement);
+        HostLoadReport::with_chart(
             plan,
             &answers.cluster,
             &loads,
@@ -79,18 +82,23 @@ impl Hosts {
         )
     }
 
-    fn with_chart(plan: &Plan, cluster: &Cluster, loads: &Loads, chart: LoadChart) -> Hosts {
-        Hosts {
-            caption: fullest_host(cluster, loads),
-            footnote: host_reserve(plan, cluster),
+    fn with_chart(
+        plan: &Plan,
+        cluster: &Cluster,
+        loads: &Loads,
+        chart: LoadChart,
+    ) -> HostLoadReport {
+        HostLoadReport {
+            caption: fullest_host_sentence(cluster, loads),
+            footnote: host_reserve_sentence(plan, cluster),
             chart: Shared::new(chart),
-            table: Shared::new(table(plan, cluster, loads)),
+            table: Shared::new(load_table(plan, cluster, loads)),
         }
     }
 }
 
-/// "The fullest host is h3, at 79%."
-pub(super) fn fullest_host(cluster: &Cluster, loads: &Loads) -> String {
+/// Returns a sentence such as "The fullest host is h3, at 79%."
+pub(super) fn fullest_host_sentence(cluster: &Cluster, loads: &Loads) -> String {
     let percent = |host: &HostIndex| {
         let usable = cluster.host(*host).capacity[Dimension::Memory].max(1);
         (loads.hosts[*host].used(Dimension::Memory) as f64 / usable as f64 * 100.0).round() as i64
@@ -105,8 +113,8 @@ pub(super) fn fullest_host(cluster: &Cluster, loads: &Loads) -> String {
     format!("The fullest host is {name}, at {}%.", percent(&host))
 }
 
-/// Why usable and installed memory differ.
-pub(super) fn host_reserve(plan: &Plan, cluster: &Cluster) -> String {
+/// Explains why usable and installed memory differ, with amounts if they are equal on all hosts.
+pub(super) fn host_reserve_sentence(plan: &Plan, cluster: &Cluster) -> String {
     let mut sizes = cluster.hosts_in_service().map(|host| {
         let host = cluster.host(host);
         (
@@ -114,14 +122,14 @@ pub(super) fn host_reserve(plan: &Plan, cluster: &Cluster) -> String {
             host.capacity[Dimension::Memory],
         )
     });
-    let size = sizes
+    let common_size = sizes
         .next()
         .filter(|first| sizes.all(|other| other == *first));
     let is_overcommitted = plan
         .policy
         .memory_overcommit
         .is_some_and(|share| share > Percent::HUNDRED);
-    match size {
+    match common_size {
         _ if is_overcommitted => "Usable memory includes the permitted overcommit.".to_owned(),
         Some((installed, usable)) => {
             let reserve = gib(installed).saturating_sub(gib(usable));
@@ -135,12 +143,12 @@ pub(super) fn host_reserve(plan: &Plan, cluster: &Cluster) -> String {
     }
 }
 
-fn table(plan: &Plan, cluster: &Cluster, loads: &Loads) -> Table {
+fn load_table(plan: &Plan, cluster: &Cluster, loads: &Loads) -> Table {
     let rows = cluster.host_indices().map(|index| {
-        let (host, here) = (cluster.host(index), &loads.hosts[index]);
+        let (host, host_load) = (cluster.host(index), &loads.hosts[index]);
         let installed = plan.hosts[host.group].memory;
         let usable = Memory::from_kib(host.capacity[Dimension::Memory].max(0) as u64);
-        let (state, reserve) = match loads.state(index) {
+        let (state, shows_reserve) = match loads.state(index) {
             BarState::Serving => ("in service", true),
             BarState::Failed => ("failed", true),
             BarState::Stopped => ("VMs stop", true),
@@ -149,20 +157,26 @@ fn table(plan: &Plan, cluster: &Cluster, loads: &Loads) -> Table {
         let mut cells = vec![
             cluster.host_label(index),
             state.to_owned(),
-            count(here.vms),
-            count(here.restarted_vms),
+            count(host_load.vms),
+            count(host_load.restarted_vms),
             exact_memory(installed),
-            if reserve {
+            if shows_reserve {
                 exact_memory(installed.minus(usable))
             } else {
                 "–".to_owned()
             },
         ];
-        let limited = cluster.dimensions.iter();
-        cells.extend(limited.map(|of| load(*of, here.used(*of), host.capacity[*of])));
+        let dimensions = cluster.dimensions.iter();
+        cells.extend(dimensions.map(|dimension| {
+            load(
+                *dimension,
+                host_load.used(*dimension),
+                host.capacity[*dimension],
+            )
+        }));
         cells
     });
-    let heads = [
+    let headers = [
         "Host",
         "State",
         "VMs",
@@ -170,58 +184,62 @@ fn table(plan: &Plan, cluster: &Cluster, loads: &Loads) -> Table {
         "Installed",
         "Host reserve",
     ];
-    let mut table = Table::new("Load per host", heads, rows);
-    let limited = cluster.dimensions.iter().map(|dimension| match dimension {
+    let mut table = Table::new("Load per host", headers, rows);
+    let dimension_headers = cluster.dimensions.iter().map(|dimension| match dimension {
         Dimension::Memory => "Memory needed",
         Dimension::Vcpus => "vCPUs needed",
         Dimension::Megahertz => "CPU reserved",
         Dimension::Vms => "VM count",
         Dimension::GpuParts => "GPU partitions",
     });
-    table.heads.extend(limited.map(str::to_owned));
+    table.heads.extend(dimension_headers.map(str::to_owned));
     table
 }
 
-impl Simulated {
-    /// Fails the hosts with these numbers simultaneously.
-    pub fn new(plan: &Plan, failures: &Failures, numbers: &[u32]) -> Simulated {
+impl SimulatedFailure {
+    /// Simulates the simultaneous failure of the hosts with these 1-based numbers.
+    pub fn new(plan: &Plan, failures: &Failures, failed_numbers: &[u32]) -> SimulatedFailure {
         let (cluster, placement) = (failures.cluster(), failures.placement);
-        let failed = hosts(cluster, numbers);
+        let failed = hosts_from_numbers(cluster, failed_numbers);
         if failed.is_empty() {
-            return Simulated {
-                hosts: Shared::new(Hosts::new(plan, failures.answers, placement)),
-                fallout: None,
+            return SimulatedFailure {
+                hosts: Shared::new(HostLoadReport::new(plan, failures.answers, placement)),
+                impact: None,
             };
         }
-        let result = evaluate(failures, &failed);
-        let fitting = Loads::after(cluster, placement, changes(failures, &result.best_case));
-        let scheduled = expected_loads(failures, &result);
-        let scale = fitting.scale().max(scheduled.scale());
-        Simulated {
-            hosts: Shared::new(Hosts::with_chart(
+        let result = evaluate_failure(failures, &failed);
+        let best_case_loads = Loads::with_changes(
+            cluster,
+            placement,
+            placement_changes(failures, &result.best_case),
+        );
+        let scheduler_loads = expected_loads(failures, &result);
+        let scale = best_case_loads.scale().max(scheduler_loads.scale());
+        SimulatedFailure {
+            hosts: Shared::new(HostLoadReport::with_chart(
                 plan,
                 cluster,
-                &fitting,
-                fitting.chart(scale),
+                &best_case_loads,
+                best_case_loads.chart(scale),
             )),
-            fallout: Some(Fallout {
+            impact: Some(FailureImpact {
                 clause: failed_clause(cluster, &failed),
                 is_beyond_target: failures.is_beyond_target(&failed),
-                fit: fit(failures, &result.best_case),
-                scheduler: Restarts {
-                    finding: Finding::scheduled(cluster, &result),
+                best_case: best_case_report(failures, &result.best_case),
+                scheduler: RestartReport {
+                    finding: Finding::for_scheduler(cluster, &result),
                     detail: scheduler_detail(failures, &result),
-                    table: restarts("Expected restarts", cluster, &result.expected),
+                    table: restart_table("Expected restarts", cluster, &result.expected),
                 },
-                scheduler_chart: Shared::new(scheduled.chart(scale)),
+                scheduler_chart: Shared::new(scheduler_loads.chart(scale)),
             }),
         }
     }
 }
 
-fn fit(failures: &Failures, outcome: &FailureOutcome) -> Restarts {
+fn best_case_report(failures: &Failures, outcome: &FailureOutcome) -> RestartReport {
     let text = failure(failures.cluster(), failures.placement, outcome);
-    let manual = failures
+    let manual_start_note = failures
         .ha_blocker()
         .map(|_| "This needs HA, or a manual start.".to_owned());
     let sentences = [
@@ -229,15 +247,16 @@ fn fit(failures: &Failures, outcome: &FailureOutcome) -> Restarts {
         text.why,
         text.room_made,
         text.not_restarted,
-        manual,
+        manual_start_note,
     ];
-    Restarts {
-        finding: Finding::fit(failures, outcome),
+    RestartReport {
+        finding: Finding::for_best_case(failures, outcome),
         detail: Vec::from_iter(sentences.into_iter().flatten()).join(" "),
-        table: restarts("Restart plan", failures.cluster(), outcome),
+        table: restart_table("Restart plan", failures.cluster(), outcome),
     }
 }
 
+/// Explains the scheduler's predicted behavior, and how the chart relates to it.
 fn scheduler_detail(failures: &Failures, result: &FailureResult) -> String {
     let answers = failures.answers;
     let Some(prediction) = &result.predicted else {
@@ -258,8 +277,13 @@ fn scheduler_detail(failures: &Failures, result: &FailureResult) -> String {
     }
 }
 
-/// Where each VM restarts, and which others move to free capacity.
-fn restarts(title: &str, cluster: &Cluster, outcome: &FailureOutcome) -> Option<Shared<Table>> {
+/// Lists where each VM restarts, and which others move to free capacity. Returns `None` if there
+/// are no rows.
+fn restart_table(
+    title: &str,
+    cluster: &Cluster,
+    outcome: &FailureOutcome,
+) -> Option<Shared<Table>> {
     let row = |(vm, outcome): &(VmIndex, VmOutcome)| {
         let (order, result) = match *outcome {
             VmOutcome::FindsNoRoom => (0, "no host".to_owned()),

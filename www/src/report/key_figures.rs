@@ -1,4 +1,4 @@
-//! The figures of the overview's cards for failover capacity, migration downtime and placement.
+//! The values on the overview's cards for failover capacity, migration downtime and placement.
 
 use std::time::Duration;
 
@@ -9,13 +9,13 @@ use headroom::base::words::{counted, verb, vms};
 use headroom::migration::VmTimes;
 use headroom::model::Plan;
 use headroom::placement::Answer;
-use headroom::report::Loss;
+use headroom::report::FailureModel;
 use headroom::report::migration::rounded_time;
 use headroom::report::utilization::Utilization;
 use headroom::units::count;
 use serde::{Deserialize, Serialize};
 
-/// A large value, the words beside it and a line below it.
+/// The text of one card: a prominent value, the words that follow it, and a caption.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeyFigure {
     pub value: String,
@@ -33,7 +33,7 @@ impl KeyFigure {
     }
 }
 
-/// The figures that come with the verdict.
+/// The key figures that are calculated with the verdict.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeyFigures {
     pub capacity: KeyFigure,
@@ -44,30 +44,32 @@ pub struct KeyFigures {
     pub longest_outage: Option<String>,
     /// The duration of the slowest live migration.
     pub longest_migration: Option<String>,
-    /// `None` if the figure needs the search for the fewest moves.
+    /// `None` if the card depends on the search for the fewest moves. See [`moves_card`].
     pub placement: Option<KeyFigure>,
 }
 
 impl KeyFigures {
     pub(super) fn new(plan: &Plan, answers: &Answers) -> KeyFigures {
         KeyFigures {
-            capacity: capacity(answers),
-            downtime: downtime(plan, &answers.migration),
+            capacity: capacity_card(answers),
+            downtime: downtime_card(plan, &answers.migration),
             utilization: Utilization::new(&answers.cluster).percent(),
-            longest_outage: longest(plan, &answers.migration, outage),
-            longest_migration: longest(plan, &answers.migration, |vm| {
+            longest_outage: longest_time(plan, &answers.migration, outage_time),
+            longest_migration: longest_time(plan, &answers.migration, |vm| {
                 Some(vm.live?.times()?.total)
             }),
             placement: match (&answers.planned, answers.basis) {
-                (Answer::Impossible(_), _) => Some(impossible()),
-                (Answer::Placed(_), Basis::Planned | Basis::Completed(_)) => Some(assumed(answers)),
+                (Answer::Impossible(_), _) => Some(no_placement_card()),
+                (Answer::Placed(_), Basis::Planned | Basis::Completed(_)) => {
+                    Some(assumed_placement_card(answers))
+                }
                 _ => None,
             },
         }
     }
 }
 
-fn capacity(answers: &Answers) -> KeyFigure {
+fn capacity_card(answers: &Answers) -> KeyFigure {
     let cluster = &answers.cluster;
     let usage = Utilization::new(cluster);
     let Some(percent) = usage.percent() else {
@@ -76,17 +78,18 @@ fn capacity(answers: &Answers) -> KeyFigure {
     let gib = Memory::from_gib(1).kib();
     let needed = count(usage.needed_kib.unsigned_abs().div_ceil(gib));
     let available = count(usage.available_kib.unsigned_abs() / gib);
-    let reserve = Loss::of(cluster).counted(u64::from(cluster.failures));
+    let reserve = FailureModel::from_cluster(cluster).counted(u64::from(cluster.failures));
     let caption = format!("{needed} of {available} GiB, with {reserve} in reserve.");
     let unit = format!("of N+{} memory is in use", cluster.failures);
     KeyFigure::new(format!("{percent}%"), &unit, caption)
 }
 
-fn outage(vm: &VmTimes) -> Option<Duration> {
+fn outage_time(vm: &VmTimes) -> Option<Duration> {
     Some(vm.unplanned.as_ref().ok()?.total())
 }
 
-fn longest(
+/// The formatted maximum of `time` over all nonempty VM groups.
+fn longest_time(
     plan: &Plan,
     times: &[VmTimes],
     time: fn(&VmTimes) -> Option<Duration>,
@@ -103,16 +106,16 @@ fn longest(
 }
 
 /// The longest downtimes of any VM.
-fn downtime(plan: &Plan, times: &[VmTimes]) -> KeyFigure {
-    let live = longest(plan, times, |vm| Some(vm.live?.times()?.downtime));
-    let quick = longest(plan, times, |vm| Some(vm.quick.as_ref().ok()?.downtime()));
-    let mut caption = longest(plan, times, outage).map_or_else(String::new, |time| {
+fn downtime_card(plan: &Plan, times: &[VmTimes]) -> KeyFigure {
+    let live = longest_time(plan, times, |vm| Some(vm.live?.times()?.downtime));
+    let quick = longest_time(plan, times, |vm| Some(vm.quick.as_ref().ok()?.downtime()));
+    let mut caption = longest_time(plan, times, outage_time).map_or_else(String::new, |time| {
         format!("About {time} after a host failure. ")
     });
     let mut groups = plan.vms.iter().zip(times);
-    let is_stuck = groups
+    let has_nonconverging = groups
         .any(|(group, vm)| group.count > 0 && vm.live.is_some_and(|live| live.times().is_none()));
-    caption += if is_stuck {
+    caption += if has_nonconverging {
         "Some live migrations do not finish."
     } else {
         "Estimates for the slowest VM."
@@ -124,11 +127,11 @@ fn downtime(plan: &Plan, times: &[VmTimes]) -> KeyFigure {
     }
 }
 
-fn impossible() -> KeyFigure {
+fn no_placement_card() -> KeyFigure {
     KeyFigure::new("No safe placement", "", "Moving VMs is not enough.")
 }
 
-fn assumed(answers: &Answers) -> KeyFigure {
+fn assumed_placement_card(answers: &Answers) -> KeyFigure {
     let placed = match answers.basis {
         Basis::Completed(number) => u64::from(number),
         _ => answers.cluster.vms.len() as u64,
@@ -137,8 +140,8 @@ fn assumed(answers: &Answers) -> KeyFigure {
     KeyFigure::new(vms(placed), "placed by Headroom", caption)
 }
 
-/// The placement figure from the fewest moves.
-pub fn moves(answers: &Answers, advice: &Advice) -> KeyFigure {
+/// Builds the placement card from the search for the fewest moves.
+pub fn moves_card(answers: &Answers, advice: &Advice) -> KeyFigure {
     let cluster = &answers.cluster;
     match advice {
         Advice::Safe => KeyFigure::new(
@@ -153,23 +156,23 @@ pub fn moves(answers: &Answers, advice: &Advice) -> KeyFigure {
                 .chain(&moves.stuck)
                 .map(|step| step.unit)
                 .collect();
-            let number = units.len() as u64;
+            let move_count = units.len() as u64;
             headroom::base::sorting::sort_by(&mut units, Ord::cmp);
             units.dedup();
             let moved: usize = units.iter().map(|unit| cluster.unit(*unit).vms.len()).sum();
-            let others = cluster.vms.len().saturating_sub(moved) as u64;
+            let unmoved = cluster.vms.len().saturating_sub(moved) as u64;
             let caption = format!(
                 "{} {} in place.",
-                counted(others, "other VM", "other VMs"),
-                verb(others, "stay")
+                counted(unmoved, "other VM", "other VMs"),
+                verb(unmoved, "stay")
             );
             KeyFigure::new(
-                counted(number, "move", "moves"),
+                counted(move_count, "move", "moves"),
                 "until all VMs can fail over",
                 caption,
             )
         }
-        Advice::Impossible(_) => impossible(),
+        Advice::Impossible(_) => no_placement_card(),
         Advice::NotKnown { .. } | Advice::NotFound { .. } => KeyFigure::new(
             "Not found",
             "",

@@ -1,23 +1,27 @@
-//! The memory of each host, drawn to scale, before or after a failure.
+//! Builds the bar chart of each host's memory load, before or after a failure.
+//!
+//! The *misfit* is a unit (VMs that must be placed together) that fits on no host. It is drawn on
+//! the host where it comes closest to fitting, to show the shortfall.
 
 use headroom::assess::Answers;
-use headroom::assess::checks::words::{memory_up, shortfall, vm_names};
+use headroom::assess::checks::words::{memory_rounded_up, shortfall, vm_names};
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::{counted, vms};
 use headroom::cluster::{
-    Cluster, Dimension, HostIndex, Placement, Rooms, Size, UnitIndex, VmIndex,
+    Cluster, Dimension, FreeCapacity, HostIndex, Placement, Size, UnitIndex, VmIndex,
 };
 use headroom::packing::bounds::{Shortage, nearest_shortage};
 use headroom::report::hosts::load;
 use headroom::units::{Memory, count};
-use headroom_text::chart::{FULL, labeled_memory_ticks};
+use headroom_text::chart::{AXIS_LENGTH, labeled_memory_ticks};
 use serde::{Deserialize, Serialize};
 
+/// One GiB in KiB.
 const GIB: i64 = 1 << 20;
-/// The smallest distance between two dividers of VMs, as a share of the scale.
+/// The smallest distance between two VM dividers, as a fraction of the scale.
 const MIN_DIVIDER_GAP: f32 = 0.01;
 
-/// A bar for each host on a common scale. Positions and widths are shares of that scale.
+/// A bar for each host on a common scale. Positions and widths are fractions of that scale.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct LoadChart {
     /// The positions and labels of the scale.
@@ -28,11 +32,11 @@ pub struct LoadChart {
     pub value_header: String,
     /// The hosts, in the order of the plan.
     pub bars: Vec<LoadBar>,
-    /// The VMs without a host that no bar shows.
+    /// The VMs without a host, except for the misfit.
     pub unplaced: Option<Segment>,
     /// The number of hosts that a compact chart leaves out.
     pub omitted: usize,
-    /// What the highlighted part of a bar is.
+    /// The meaning of each bar's highlighted segment.
     pub arrival: Arrival,
 }
 
@@ -75,7 +79,7 @@ impl Segment {
 /// The bar of one host.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct LoadBar {
-    /// The number of the host in the plan, from 1.
+    /// The 1-based number of the host in the plan.
     pub host: u32,
     pub name: String,
     pub state: BarState,
@@ -110,7 +114,7 @@ pub enum BarState {
 impl LoadChart {
     /// The chart of a placement without any failure.
     pub fn new(answers: &Answers, placement: &Placement) -> LoadChart {
-        let loads = Loads::before(&answers.cluster, placement);
+        let loads = Loads::without_failure(&answers.cluster, placement);
         let mut chart = loads.chart(loads.scale());
         let by_host = units_by_host(&answers.cluster, placement);
         for (bar, units) in chart.bars.iter_mut().zip(by_host) {
@@ -119,46 +123,46 @@ impl LoadChart {
         chart
     }
 
-    /// Keeps the `most` hosts that explain a result best: a few failed ones, those that are short, and
-    /// the fullest of those that restart VMs.
-    pub fn keep_most_relevant(&mut self, most: usize) {
+    /// Keeps the `max_bars` hosts that best explain the result. These are a few failed hosts, the
+    /// hosts that are short of capacity, and the fullest hosts that restart VMs.
+    pub fn keep_most_relevant(&mut self, max_bars: usize) {
         let mut ranked: Vec<&LoadBar> = self.bars.iter().collect();
         let failed = ranked.iter().filter(|bar| bar.state == BarState::Failed);
-        let shown_failed: Vec<u32> = failed.take(most / 3).map(|bar| bar.host).collect();
+        let shown_failed: Vec<u32> = failed.take(max_bars / 3).map(|bar| bar.host).collect();
         sort_by_key(&mut ranked, |bar| {
-            let group = match bar.state {
+            let rank = match bar.state {
                 _ if shown_failed.contains(&bar.host) || bar.misfit.is_some() => 0,
                 BarState::Failed | BarState::Maintenance => 4,
                 _ if bar.is_short => 1,
                 _ if bar.restarted.is_some() => 2,
                 _ => 3,
             };
-            (group, ((bar.limit - bar.used()) * 1e6) as i32, bar.host)
+            (rank, ((bar.limit - bar.used()) * 1e6) as i32, bar.host)
         });
-        let kept: Vec<u32> = ranked.iter().take(most).map(|bar| bar.host).collect();
-        self.omitted = self.bars.len() - kept.len();
-        self.bars.retain(|bar| kept.contains(&bar.host));
+        let kept_hosts: Vec<u32> = ranked.iter().take(max_bars).map(|bar| bar.host).collect();
+        self.omitted = self.bars.len() - kept_hosts.len();
+        self.bars.retain(|bar| kept_hosts.contains(&bar.host));
     }
 }
 
 impl LoadBar {
-    /// Where the running and restarted VMs end.
+    /// The combined width of the running and restarted VMs.
     pub fn used(&self) -> f32 {
         self.running.width + self.restarted.as_ref().map_or(0.0, |part| part.width)
     }
 }
 
-/// What a failure changes in a placement.
+/// The changes that a failure or a set of moves makes to a placement.
 #[derive(Debug, Default)]
-pub struct Changes {
+pub struct PlacementChanges {
     pub failed: Vec<HostIndex>,
     /// Whether the whole cluster stops.
-    pub stops: bool,
-    /// VMs with their new host. `None`: the VM is shut down.
+    pub cluster_stops: bool,
+    /// VMs with their new host, or with `None` if they no longer run.
     pub moves: Vec<(VmIndex, Option<HostIndex>)>,
     /// VMs that must run and have no host.
     pub down: Vec<VmIndex>,
-    /// The unit among them to draw on its closest host.
+    /// The unit among the `down` VMs to draw as the misfit.
     pub misfit: Option<UnitIndex>,
     pub arrival: Arrival,
 }
@@ -166,7 +170,9 @@ pub struct Changes {
 /// The demand on one host.
 #[derive(Debug, Clone, Default)]
 pub struct HostLoad {
+    /// The demand of the VMs that already ran on this host.
     pub running: Size,
+    /// The demand of the VMs that restart on this host or move to it.
     pub restarted: Size,
     pub vms: u64,
     pub restarted_vms: u64,
@@ -182,77 +188,86 @@ impl HostLoad {
 /// The demand on all hosts, in exact amounts.
 pub struct Loads<'a> {
     cluster: &'a Cluster,
-    changes: Changes,
+    changes: PlacementChanges,
     pub hosts: Vec<HostLoad>,
-    /// The VMs that are drawn on their closest host, and what they lack there.
+    /// The VMs of the misfit, and the shortage on the host that is the closest fit.
     misfit: Option<(Vec<VmIndex>, Shortage)>,
 }
 
 impl<'a> Loads<'a> {
     /// The loads without a failure. VMs that the placement leaves out count as down.
-    pub fn before(cluster: &'a Cluster, placement: &Placement) -> Loads<'a> {
+    pub fn without_failure(cluster: &'a Cluster, placement: &Placement) -> Loads<'a> {
         let units = cluster.unit_indices();
         let unplaced = units.filter(|unit| placement.host_of(*unit).is_none());
         let unplaced: Vec<UnitIndex> = unplaced.collect();
         let down = unplaced.iter().flat_map(|unit| &cluster.unit(*unit).vms);
-        let changes = Changes {
+        let changes = PlacementChanges {
             down: down.copied().collect(),
             misfit: unplaced.first().copied(),
-            ..Changes::default()
+            ..PlacementChanges::default()
         };
-        Loads::after(cluster, placement, changes)
+        Loads::with_changes(cluster, placement, changes)
     }
 
-    /// Like [`Loads::before`]. But if a VM of an offline host fits nowhere, the others of such hosts are down too,
-    /// so that the chart has the shortfall that the verdict names.
-    pub fn now(cluster: &'a Cluster, placement: &Placement) -> Loads<'a> {
-        let is_down = |unit: &UnitIndex| cluster.unit(*unit).off.is_some();
-        let loads = Loads::before(cluster, placement);
-        let Some(misfit) = loads.changes.misfit.filter(is_down) else {
+    /// Like [`Loads::without_failure`], except when the misfit comes from an offline host. All VMs
+    /// of offline hosts then count as down, so that the chart shows the same shortfall as the
+    /// verdict.
+    pub fn current(cluster: &'a Cluster, placement: &Placement) -> Loads<'a> {
+        let is_on_offline_host = |unit: &UnitIndex| cluster.unit(*unit).off.is_some();
+        let loads = Loads::without_failure(cluster, placement);
+        let Some(misfit) = loads.changes.misfit.filter(is_on_offline_host) else {
             return loads;
         };
         let mut running = placement.clone();
-        for unit in cluster.unit_indices().filter(is_down) {
+        for unit in cluster.unit_indices().filter(is_on_offline_host) {
             running.0[unit] = None;
         }
-        let changes = Changes {
+        let changes = PlacementChanges {
             misfit: Some(misfit),
-            ..Loads::before(cluster, &running).changes
+            ..Loads::without_failure(cluster, &running).changes
         };
-        Loads::after(cluster, &running, changes)
+        Loads::with_changes(cluster, &running, changes)
     }
 
-    /// The loads once these changes have happened.
-    pub fn after(cluster: &'a Cluster, placement: &Placement, changes: Changes) -> Loads<'a> {
-        let home = |vm: VmIndex| placement.host_of(cluster.vms[vm].unit?);
+    /// The loads after applying `changes` to `placement`.
+    pub fn with_changes(
+        cluster: &'a Cluster,
+        placement: &Placement,
+        changes: PlacementChanges,
+    ) -> Loads<'a> {
+        let current_host_of = |vm: VmIndex| placement.host_of(cluster.vms[vm].unit?);
         let has_failed = |host: &HostIndex| changes.failed.contains(host);
+        // For each VM, `None` if it is unchanged, `Some(None)` if it stops, or else its new host.
         let mut targets = vec![None; cluster.vms.len()];
         for (vm, target) in &changes.moves {
             targets[*vm] = Some(*target);
         }
         let mut hosts = vec![HostLoad::default(); cluster.hosts.len()];
-        let mut rooms =
-            Rooms::empty(cluster, cluster.exclusion_is_hard).after_loss_of(&changes.failed);
+        let mut free = FreeCapacity::empty(cluster, cluster.exclusion_is_hard)
+            .after_failure_of(&changes.failed);
         for ((index, vm), target) in (0..).map(VmIndex).zip(&cluster.vms).zip(targets) {
-            let Some(home) = home(index) else { continue };
-            let is_lost = has_failed(&home);
-            if is_lost || target.is_none() {
-                hosts[home].running += vm.claim.demand;
-                hosts[home].vms += 1;
+            let Some(current_host) = current_host_of(index) else {
+                continue;
+            };
+            let host_failed = has_failed(&current_host);
+            // The bar of a failed host still shows the VMs that it ran.
+            if host_failed || target.is_none() {
+                hosts[current_host].running += vm.claim.demand;
+                hosts[current_host].vms += 1;
             }
             let mut claim = vm.claim.clone();
             if let Some(Some(target)) = target {
-                if is_lost {
+                if host_failed {
                     claim.demand = vm.to_restart;
                 }
                 hosts[target].restarted += claim.demand;
                 hosts[target].restarted_vms += 1;
             }
             if let Some(host) = target
-                .unwrap_or(Some(home))
+                .unwrap_or(Some(current_host))
                 .filter(|host| !has_failed(host))
             {
-                rooms.put(&claim, host, 1);
+                free.put(&claim, host, 1);
             }
         }
         let misfit = changes.misfit.and_then(|unit| {
@@ -262,7 +277,7 @@ impl<'a> Loads<'a> {
                 Some(_) => cluster.restarted_claim(cluster.unit(unit).kind),
                 None => &cluster.kind_of(unit).running,
             };
-            let shortage = nearest_shortage(&rooms, claim)?;
+            let shortage = nearest_shortage(&free, claim)?;
             (shortage.missing > 0 && !members.is_empty()).then_some((members, shortage))
         });
         Loads {
@@ -273,7 +288,7 @@ impl<'a> Loads<'a> {
         }
     }
 
-    /// What the VM that is drawn on its closest host lacks there.
+    /// The misfit's shortage on the host that is the closest fit.
     pub fn shortage(&self) -> Option<Shortage> {
         self.misfit.as_ref().map(|(_, shortage)| *shortage)
     }
@@ -284,7 +299,7 @@ impl<'a> Loads<'a> {
             BarState::Maintenance
         } else if self.changes.failed.contains(&host) {
             BarState::Failed
-        } else if self.changes.stops {
+        } else if self.changes.cluster_stops {
             BarState::Stopped
         } else {
             BarState::Serving
@@ -293,18 +308,20 @@ impl<'a> Loads<'a> {
 
     /// The memory in KiB at which the scale ends.
     pub fn scale(&self) -> i64 {
-        let end = |host: HostIndex| {
-            let misfit = self.misfit_on(host).map_or(0, |vms| self.memory_of(vms));
+        let bar_end = |host: HostIndex| {
+            let misfit = self
+                .misfit_on(host)
+                .map_or(0, |vms| self.memory_demand(vms));
             let used = self.hosts[host].used(Dimension::Memory);
-            self.usable(host).max(used.saturating_add(misfit))
+            self.usable_kib(host).max(used.saturating_add(misfit))
         };
-        self.cluster.host_indices().map(end).fold(1, i64::max)
+        self.cluster.host_indices().map(bar_end).fold(1, i64::max)
     }
 
     /// The chart on a scale that ends at `scale` KiB.
     pub fn chart(&self, scale: i64) -> LoadChart {
         let cluster = self.cluster;
-        let mut limits = cluster.hosts_in_service().map(|host| self.usable(host));
+        let mut limits = cluster.hosts_in_service().map(|host| self.usable_kib(host));
         let limit = limits
             .next()
             .filter(|first| limits.all(|other| other == *first));
@@ -316,10 +333,10 @@ impl<'a> Loads<'a> {
             }
         };
         let ticks = labeled_memory_ticks(Memory::from_kib(scale as u64), label).into_iter();
-        let ticks = ticks.map(|tick| ((tick.at / FULL) as f32, tick.label));
-        let drawn = self.misfit.as_ref().map_or(&[][..], |(vms, _)| vms);
+        let ticks = ticks.map(|tick| ((tick.at / AXIS_LENGTH) as f32, tick.label));
+        let misfit_vms = self.misfit.as_ref().map_or(&[][..], |(vms, _)| vms);
         let down = self.changes.down.iter().copied();
-        let others: Vec<VmIndex> = down.filter(|vm| !drawn.contains(vm)).collect();
+        let unplaced_vms: Vec<VmIndex> = down.filter(|vm| !misfit_vms.contains(vm)).collect();
         let header = if self.changes.failed.is_empty() {
             "Free"
         } else {
@@ -327,19 +344,25 @@ impl<'a> Loads<'a> {
         };
         LoadChart {
             ticks: ticks.collect(),
-            limit: limit.map(|kib| (share(kib, scale), format!("{} usable", count(gib(kib))))),
+            limit: limit.map(|kib| {
+                (
+                    fraction_of_scale(kib, scale),
+                    format!("{} usable", count(gib(kib))),
+                )
+            }),
             value_header: header.to_owned(),
             bars: cluster
                 .host_indices()
                 .map(|host| self.bar(host, scale))
                 .collect(),
-            unplaced: (!others.is_empty()).then(|| self.segment_of(&others, scale, rounded)),
+            unplaced: (!unplaced_vms.is_empty())
+                .then(|| self.down_vms_segment(&unplaced_vms, scale, format_rounded)),
             omitted: 0,
             arrival: self.changes.arrival,
         }
     }
 
-    fn usable(&self, host: HostIndex) -> i64 {
+    fn usable_kib(&self, host: HostIndex) -> i64 {
         self.cluster.host(host).capacity[Dimension::Memory]
     }
 
@@ -348,7 +371,8 @@ impl<'a> Loads<'a> {
         (shortage.host == host).then_some(vms)
     }
 
-    fn memory_of(&self, down: &[VmIndex]) -> i64 {
+    /// The memory in KiB that these VMs need to run, or to restart if a host has failed.
+    fn memory_demand(&self, down: &[VmIndex]) -> i64 {
         let demand = |vm: &VmIndex| {
             let vm = &self.cluster.vms[*vm];
             let size = if self.changes.failed.is_empty() {
@@ -361,16 +385,21 @@ impl<'a> Loads<'a> {
         down.iter().map(demand).fold(0, i64::saturating_add)
     }
 
-    fn segment_of(&self, down: &[VmIndex], scale: i64, show: fn(i64) -> String) -> Segment {
-        let memory = self.memory_of(down);
+    fn down_vms_segment(
+        &self,
+        down: &[VmIndex],
+        scale: i64,
+        format_memory: fn(i64) -> String,
+    ) -> Segment {
+        let memory = self.memory_demand(down);
         let name = match down {
             [_] => vm_names(self.cluster, down),
             _ => vms(down.len() as u64),
         };
         Segment {
-            width: share(memory, scale).min(1.0),
+            width: fraction_of_scale(memory, scale).min(1.0),
             label: name,
-            suffix: format!(" · {}", show(memory)),
+            suffix: format!(" · {}", format_memory(memory)),
         }
     }
 
@@ -397,7 +426,7 @@ impl<'a> Loads<'a> {
         let used = load.used(Dimension::Memory);
         let name = self.cluster.host_label(host);
         let shortage = self.shortage().filter(|shortage| shortage.host == host);
-        let lack = match (shortage, self.excess(host)) {
+        let shortage_label = match (shortage, self.excess(host)) {
             _ if state != BarState::Serving => None,
             (Some(shortage), _) => Some(format!(
                 "{} short",
@@ -410,8 +439,9 @@ impl<'a> Loads<'a> {
         let value = match state {
             BarState::Serving => {
                 // Differences of rounded amounts keep the sum of a bar's labels equal to its limit.
-                let free = gib(self.usable(host)).saturating_sub(gib(used));
-                lack.clone()
+                let free = gib(self.usable_kib(host)).saturating_sub(gib(used));
+                shortage_label
+                    .clone()
                     .unwrap_or_else(|| format!("{} GiB", count(free)))
             }
             BarState::Failed => "Failed".to_owned(),
@@ -421,23 +451,23 @@ impl<'a> Loads<'a> {
         let (label, suffix) = match state {
             BarState::Failed => (
                 format!("Ran {}", vms(load.vms)),
-                format!(" · {}", rounded(running)),
+                format!(" · {}", format_rounded(running)),
             ),
-            _ => (rounded(running), String::new()),
+            _ => (format_rounded(running), String::new()),
         };
         LoadBar {
             host: host.0 + 1,
             name: name.to_owned(),
             state,
-            limit: share(self.usable(host), scale),
+            limit: fraction_of_scale(self.usable_kib(host), scale),
             running: Segment {
-                width: share(running, scale),
+                width: fraction_of_scale(running, scale),
                 label,
                 suffix,
             },
             dividers: Vec::new(),
             restarted: (load.restarted_vms > 0).then(|| Segment {
-                width: share(restarted, scale),
+                width: fraction_of_scale(restarted, scale),
                 suffix: String::new(),
                 label: match gib(used) - gib(running) {
                     0 => String::new(),
@@ -446,39 +476,42 @@ impl<'a> Loads<'a> {
             }),
             misfit: self
                 .misfit_on(host)
-                .map(|vms| self.segment_of(vms, scale, memory_up)),
+                .map(|vms| self.down_vms_segment(vms, scale, memory_rounded_up)),
             value,
-            is_short: lack.is_some(),
+            is_short: shortage_label.is_some(),
             description: self.describe(host, &name),
         }
     }
 
     fn describe(&self, host: HostIndex, name: &str) -> String {
-        let here = &self.hosts[host];
+        let host_load = &self.hosts[host];
         let mut text = match self.state(host) {
             BarState::Maintenance => return format!("{name}: not in service"),
-            BarState::Failed => return format!("{name}: failed with {}", vms(here.vms)),
+            BarState::Failed => return format!("{name}: failed with {}", vms(host_load.vms)),
             BarState::Stopped => {
-                return format!("{name}: {}", counted(here.vms, "VM stops", "VMs stop"));
+                return format!("{name}: {}", counted(host_load.vms, "VM stops", "VMs stop"));
             }
-            BarState::Serving => format!("{name}: {}", vms(here.vms)),
+            BarState::Serving => format!("{name}: {}", vms(host_load.vms)),
         };
-        if here.restarted_vms > 0 {
+        if host_load.restarted_vms > 0 {
             text += &format!(
                 " and {} {}",
-                count(here.restarted_vms),
+                count(host_load.restarted_vms),
                 self.changes.arrival.phrase()
             );
         }
         for dimension in &self.cluster.dimensions {
             let capacity = self.cluster.host(host).capacity[*dimension];
-            text += &format!(", {}", load(*dimension, here.used(*dimension), capacity));
+            text += &format!(
+                ", {}",
+                load(*dimension, host_load.used(*dimension), capacity)
+            );
         }
         text
     }
 }
 
-/// The units of each host with their memory in KiB, in the order of its bar: the largest first.
+/// The units on each host with their memory in KiB, largest first as in the host's bar.
 pub fn units_by_host(cluster: &Cluster, placement: &Placement) -> Vec<Vec<(UnitIndex, i64)>> {
     let mut hosts = vec![Vec::new(); cluster.hosts.len()];
     for unit in cluster.unit_indices() {
@@ -495,8 +528,11 @@ pub fn units_by_host(cluster: &Cluster, placement: &Placement) -> Vec<Vec<(UnitI
     hosts
 }
 
+/// The end position of each unit in a bar, up to the first unit that is too narrow to draw.
 fn dividers(units: &[(UnitIndex, i64)], scale: i64) -> Vec<f32> {
-    let widths = units.iter().map(|(_, memory)| share(*memory, scale));
+    let widths = units
+        .iter()
+        .map(|(_, memory)| fraction_of_scale(*memory, scale));
     let visible = widths.take_while(|width| *width >= MIN_DIVIDER_GAP);
     let mut end = 0.0;
     visible
@@ -507,7 +543,7 @@ fn dividers(units: &[(UnitIndex, i64)], scale: i64) -> Vec<f32> {
         .collect()
 }
 
-fn share(kib: i64, scale: i64) -> f32 {
+fn fraction_of_scale(kib: i64, scale: i64) -> f32 {
     (kib as f64 / scale.max(1) as f64) as f32
 }
 
@@ -516,19 +552,19 @@ pub fn gib(kib: i64) -> u64 {
     (kib.max(0).saturating_add(GIB / 2) / GIB) as u64
 }
 
-/// A load in whole GiB, or in MiB if it is less than that.
-fn rounded(kib: i64) -> String {
+/// Formats a load in whole GiB, or in MiB below 1 GiB.
+fn format_rounded(kib: i64) -> String {
     if kib < GIB {
-        memory_up(kib)
+        memory_rounded_up(kib)
     } else {
         format!("{} GiB", count(gib(kib)))
     }
 }
 
-/// An amount that is rounded up, without the name of the resource if it is memory.
+/// Formats an amount, rounded up. The resource is named unless it is memory.
 fn amount(dimension: Dimension, amount: i64) -> String {
     match dimension {
-        Dimension::Memory => memory_up(amount),
+        Dimension::Memory => memory_rounded_up(amount),
         _ => shortfall(dimension, amount),
     }
 }

@@ -7,9 +7,9 @@
 //! |---|---|
 //! | [`change`], [`fixes`] | A proposed change, and the ranked fixes |
 //! | [`load`], [`hosts`] | Host load and simulated failures |
-//! | [`failure`], [`scenarios`], [`worst_failure`] | What fits after a failure, and what the scheduler does |
+//! | [`failure`], [`scenarios`], [`worst_failure`] | Capacity and scheduler results of a failure |
 //! | [`outage`] | Recovery times and yearly downtime |
-//! | [`key_figures`] | The figures of the overview's cards |
+//! | [`key_figures`] | The values on the overview's cards |
 //! | [`placement`](mod@placement), [`move_times`] | Proposed placements and the fewest moves |
 //! | [`what_if`] | Adding VMs, and hosts that fail or leave |
 //! | [`topic`] | Results for one view, built when it opens |
@@ -41,49 +41,49 @@ use headroom::report::blocks::{Block, Table};
 use headroom::report::levels::{down, drawing, sentence, share, worst_set};
 use headroom::report::placement::{PlacementText, basis, moves, placement};
 use headroom::report::{
-    HeadroomText, Loss, VerdictText, checks_table, headroom, probe, reason, refutation_proof,
-    restart_proof, verdict,
+    FailureModel, HeadroomText, VerdictText, checks_table, headroom, probe, reason,
+    refutation_proof, restart_proof, verdict,
 };
 use headroom::settings::choices::Choice;
 use headroom::survival::{FailingSet, Level, Verdict};
 use headroom::units::count;
 use serde::{Deserialize, Serialize};
 
-use crate::ask::desk::Known;
 use crate::kit::Shared;
+use crate::requests::cache::PlanResults;
 
 pub use failure::Finding;
 pub use headroom::report::input::InputPlace;
-pub use hosts::{Fallout, Hosts, Restarts, Simulated};
+pub use hosts::{FailureImpact, HostLoadReport, RestartReport, SimulatedFailure};
 pub use load::{BarState, LoadBar, LoadChart, Segment};
-pub use outage::{Estimate, Outage};
-pub use scenarios::{Scenario, Scenarios};
-pub use worst_failure::{Remark, WorstFailure};
+pub use outage::{OutageEstimate, OutageReport};
+pub use scenarios::{FailureScenario, FailureScenarios};
+pub use worst_failure::{ChartNote, WorstFailure};
 
-/// Everything that the page shows of a plan at once.
+/// The view data that is calculated for every plan, whichever view is open.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct Report {
-    /// What is wrong with the plan, errors first.
+    /// The plan's validation problems, errors first.
     pub problems: Vec<ProblemText>,
-    /// The answers; `None`: some problem is an error.
-    pub answers: Option<Answered>,
-    /// Whether more work could say more.
-    pub is_open: bool,
+    /// The results, or `None` if any problem is an error.
+    pub answers: Option<ReportAnswers>,
+    /// Whether a longer search could refine the results.
+    pub can_refine: bool,
 }
 
-/// Something that is wrong with a plan.
+/// A validation problem, formatted for display.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProblemText {
-    /// Whether it prevents answers.
+    /// Whether the problem prevents an assessment.
     pub is_error: bool,
-    /// Its number in the documentation.
+    /// The documented problem code.
     pub code: String,
-    /// What is wrong.
+    /// A description of the fault.
     pub cause: String,
-    /// What to do about it.
+    /// The suggested fix.
     pub action: String,
-    /// The input that it is about; `None`: there is none.
-    pub at: Option<InputPlace>,
+    /// The input that has the problem, if any.
+    pub input: Option<InputPlace>,
 }
 
 impl From<&Problem> for ProblemText {
@@ -93,103 +93,104 @@ impl From<&Problem> for ProblemText {
             code: problem.code.to_string(),
             cause: problem.cause.clone(),
             action: problem.action.clone(),
-            at: InputPlace::at(&problem.place),
+            input: InputPlace::from_place(&problem.place),
         }
     }
 }
 
-/// The answers.
+/// The results of assessing a valid plan, formatted for display.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Answered {
+pub struct ReportAnswers {
     /// Whether the cluster is safe.
     pub verdict: VerdictText,
-    /// The figures of the overview's cards.
+    /// The values on the overview's cards.
     pub key_figures: key_figures::KeyFigures,
     /// A row for each check.
     pub checks: Shared<Table>,
     /// The key of the memory basis that the verdict does not use, if the plan supports both.
     pub other_memory_basis: Option<String>,
-    /// The proof behind its "why", if it is one to be checked by hand.
+    /// The proof of the verdict's reason. Empty unless it can be checked by hand.
     pub proof: Vec<Block>,
-    /// The worst loss of each number of failures that leaves VMs down: hosts, the first being 1.
-    pub worst: Vec<Vec<u32>>,
-    /// How many failures are to be tolerated, and of how many at most there is something to say.
-    pub wanted: (u32, u32),
-    /// The failures that are tolerated, and whether more may be.
+    /// Indexed by the number of failures, the 1-based host numbers of the worst failure that leaves
+    /// VMs down. An entry is empty if there is no such failure.
+    pub worst_failures: Vec<Vec<u32>>,
+    /// The number of failures to tolerate, and the number of failure units in the cluster.
+    pub target_and_max_failures: (u32, u32),
+    /// The number of tolerated failures, and whether the true number may be higher.
     pub tolerated: (u32, bool),
-    /// What fails: `host` or `fault domain`.
-    pub noun: String,
-    /// Which losses are survived.
-    pub levels: Shared<Drawing>,
-    /// The same as a table.
-    pub survived: Shared<Table>,
+    /// The name of the failure unit, such as `host` or `fault domain`.
+    pub failure_unit_noun: String,
+    /// The share of scenarios survived for each number of failures.
+    pub survival_chart: Shared<Drawing>,
+    /// The data of `survival_chart` as a table.
+    pub survival_table: Shared<Table>,
     /// How many more VMs fit.
     pub headroom: HeadroomText,
-    /// The proof that no more fit, if it is one to be checked by hand.
-    pub limit: Vec<Block>,
+    /// The proof that no more VMs fit. Empty unless it can be checked by hand.
+    pub headroom_proof: Vec<Block>,
     /// The size of VM that headroom is counted in.
-    pub size: ProbeVm,
+    pub probe_vm: ProbeVm,
     /// The planned placement.
     pub placement: PlacementText,
-    /// The proof that there is none, if it is one to be checked by hand.
+    /// The proof that no safe placement exists. Empty unless it can be checked by hand.
     pub refutation: Vec<Block>,
     /// Where the tested placement comes from.
     pub basis: String,
     /// Whether the plan has no current placement, so that an even spread is assessed.
     pub is_spread_assumed: bool,
-    /// What can be done with the planned placement.
+    /// The actions to offer for the planned placement.
     pub offer: PlacementOffer,
-    /// What each host carries now.
-    pub hosts: Shared<Hosts>,
+    /// The load of each host before any failure.
+    pub hosts: Shared<HostLoadReport>,
 }
 
-/// What can be done with the planned placement.
+/// The actions that the UI offers for the planned placement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PlacementOffer {
-    /// Nothing: there is none, or every VM lives there.
+    /// There is no planned placement, or every VM already runs on its planned host.
     Nothing,
-    /// It is the tested one, and can be written into the plan.
+    /// The planned placement is the assessed one, and can be written into the plan.
     Adopt,
-    /// VMs would move to it: it can be looked at as well.
+    /// The planned placement would move VMs, so it can also be compared with the current one.
     Compare,
 }
 
 impl Report {
-    /// Everything about a plan, as far as it is known.
-    pub fn of(plan: &Plan, known: &Known) -> Report {
-        let assessment = &known.assessment;
+    /// Builds the report from the results that the worker has cached so far.
+    pub fn new(plan: &Plan, cached: &PlanResults) -> Report {
+        let assessment = &cached.assessment;
         let answers = assessment.answers.as_ref();
         Report {
             problems: assessment.problems.iter().map(ProblemText::from).collect(),
-            answers: answers.map(|answers| Answered::of(plan, known, answers)),
-            is_open: known.is_open(),
+            answers: answers.map(|answers| ReportAnswers::new(plan, cached, answers)),
+            can_refine: cached.can_refine(),
         }
     }
 }
 
-impl Answered {
-    fn of(plan: &Plan, known: &Known, answers: &Answers) -> Answered {
-        let (policy, levels) = (&known.assessment.policy, &known.levels);
+impl ReportAnswers {
+    fn new(plan: &Plan, cached: &PlanResults, answers: &Answers) -> ReportAnswers {
+        let (policy, levels) = (&cached.assessment.policy, &cached.levels);
         let cluster = &answers.cluster;
         let worst = levels.iter().find_map(|level| level.worst.as_ref());
         let worst_reason = worst.and_then(|worst| worst.reason.as_ref());
-        let size = probe(plan, policy);
+        let probe_vm = probe(plan, policy);
         let limit = answers.headroom.limit.as_ref();
-        let refuted = match &answers.planned {
-            Answer::Impossible(why) => refutation_proof(cluster, why, usize::MAX),
+        let refutation = match &answers.planned {
+            Answer::Impossible(refutation) => refutation_proof(cluster, refutation, usize::MAX),
             _ => Vec::new(),
         };
-        let loss = Loss::of(cluster);
+        let failure_model = FailureModel::from_cluster(cluster);
         let verdict = verdict(answers, levels);
-        let tolerated = tolerated(answers, levels, &verdict.summary);
+        let tolerated = tolerated_failures(answers, levels, &verdict.summary);
         let other_basis = answers
             .memory_comparison()
             .map(|comparison| match comparison.basis {
                 MemoryBasis::Configured => MemoryBasis::Consumed,
                 MemoryBasis::Consumed => MemoryBasis::Configured,
             });
-        let headroom = headroom(answers, size);
-        Answered {
+        let headroom = headroom(answers, probe_vm);
+        ReportAnswers {
             key_figures: key_figures::KeyFigures::new(plan, answers),
             checks: Shared::new(checks_table(&verdict.summary)),
             other_memory_basis: other_basis.map(|basis| basis.word().key.to_owned()),
@@ -197,37 +198,49 @@ impl Answered {
             proof: worst_reason.map_or_else(Vec::new, |reason| {
                 restart_proof(cluster, reason, usize::MAX)
             }),
-            worst: levels.iter().map(numbers_of_worst).collect(),
-            wanted: (cluster.failures, cluster.failure_units.len() as u32),
+            worst_failures: levels.iter().map(worst_host_numbers).collect(),
+            target_and_max_failures: (cluster.failures, cluster.failure_units.len() as u32),
             tolerated,
-            noun: loss.noun(1).to_owned(),
-            levels: Shared::new(chart_of_levels(answers, levels)),
-            survived: Shared::new(survived(answers, levels)),
+            failure_unit_noun: failure_model.noun(1).to_owned(),
+            survival_chart: Shared::new(survival_chart(answers, levels)),
+            survival_table: Shared::new(survival_table(answers, levels)),
             headroom,
-            limit: limit.map_or_else(Vec::new, |limit| {
+            headroom_proof: limit.map_or_else(Vec::new, |limit| {
                 refutation_proof(cluster, limit, usize::MAX)
             }),
-            size,
+            probe_vm,
             placement: placement(answers),
-            refutation: refuted,
+            refutation,
             basis: basis(cluster, answers.basis),
             is_spread_assumed: answers.basis == Basis::Planned,
-            offer: offer(answers),
-            hosts: Shared::new(Hosts::new(plan, answers, answers.assumed_placement())),
+            offer: placement_offer(answers),
+            hosts: Shared::new(HostLoadReport::new(
+                plan,
+                answers,
+                answers.assumed_placement(),
+            )),
         }
     }
 }
 
-fn tolerated(answers: &Answers, levels: &[Level], summary: &headroom::Summary) -> (u32, bool) {
-    let most = answers.failures_tolerated(levels, summary).unwrap_or(0);
+/// Returns the number of tolerated failures, and whether the true number may be higher.
+fn tolerated_failures(
+    answers: &Answers,
+    levels: &[Level],
+    summary: &headroom::Summary,
+) -> (u32, bool) {
+    let tolerated = answers.failures_tolerated(levels, summary).unwrap_or(0);
     let mut verdicts = levels.iter().map(|level| answers.verdict(level));
-    let next = verdicts.find(|verdict| *verdict != Verdict::Survives);
-    let is_last = Some(most) < answers.tolerated_in(levels)
-        || most as usize >= answers.cluster.failure_units.len();
-    (most, next != Some(Verdict::Fails) && !is_last)
+    let first_unproven = verdicts.find(|verdict| *verdict != Verdict::Survives);
+    let is_maximum = Some(tolerated) < answers.tolerated_in(levels)
+        || tolerated as usize >= answers.cluster.failure_units.len();
+    (
+        tolerated,
+        first_unproven != Some(Verdict::Fails) && !is_maximum,
+    )
 }
 
-fn offer(answers: &Answers) -> PlacementOffer {
+fn placement_offer(answers: &Answers) -> PlacementOffer {
     match &answers.planned {
         Answer::Placed(_) if answers.basis == Basis::Planned => PlacementOffer::Adopt,
         Answer::Placed(_) if !moves(answers).is_empty() => PlacementOffer::Compare,
@@ -235,25 +248,25 @@ fn offer(answers: &Answers) -> PlacementOffer {
     }
 }
 
-/// The worst loss, if any host is lost.
-fn worst_of(level: &Level) -> Option<&FailingSet> {
+/// The worst failure of a level, if it includes at least one host.
+fn worst_failing_set(level: &Level) -> Option<&FailingSet> {
     level.worst.as_ref().filter(|worst| !worst.hosts.is_empty())
 }
 
-fn numbers_of_worst(level: &Level) -> Vec<u32> {
-    let hosts = worst_of(level).map(|worst| worst.hosts.iter());
+fn worst_host_numbers(level: &Level) -> Vec<u32> {
+    let hosts = worst_failing_set(level).map(|worst| worst.hosts.iter());
     hosts.into_iter().flatten().map(|host| host.0 + 1).collect()
 }
 
-/// Rows that have their room from the beginning, so that nothing jumps when answers arrive.
-const ROWS: usize = 4;
+/// The number of chart rows to reserve, so that the layout does not shift as results arrive.
+const MIN_CHART_ROWS: usize = 4;
 
-fn chart_of_levels(answers: &Answers, levels: &[Level]) -> Drawing {
+fn survival_chart(answers: &Answers, levels: &[Level]) -> Drawing {
     let mut drawing = drawing(answers, levels);
-    // The heading around it says the same.
+    // The enclosing heading already shows the title.
     drawing.title.clear();
-    let most = answers.cluster.failure_units.len() + 1;
-    for failures in levels.len()..ROWS.min(most) {
+    let max_rows = answers.cluster.failure_units.len() + 1;
+    for failures in levels.len()..MIN_CHART_ROWS.min(max_rows) {
         drawing.rows.push(ChartRow {
             figure: "not counted".to_owned(),
             ..empty(failures as u32)
@@ -262,12 +275,12 @@ fn chart_of_levels(answers: &Answers, levels: &[Level]) -> Drawing {
     drawing
 }
 
-/// Every number of failures as a row.
-fn survived(answers: &Answers, levels: &[Level]) -> Table {
+/// Builds a table with one row for each number of failures.
+fn survival_table(answers: &Answers, levels: &[Level]) -> Table {
     let cluster = &answers.cluster;
     let rows = levels.iter().map(|level| {
-        let worst = worst_of(level);
-        let why = worst.and_then(|worst| {
+        let worst = worst_failing_set(level);
+        let explanation = worst.and_then(|worst| {
             let down = down(answers, worst);
             Some(reason(cluster, worst.reason.as_ref()?, &worst.hosts, &down))
         });
@@ -277,9 +290,9 @@ fn survived(answers: &Answers, levels: &[Level]) -> Table {
             count(level.failed),
             sentence(answers, level),
             worst.map_or_else(String::new, |worst| worst_set(answers, worst)),
-            why.unwrap_or_default(),
+            explanation.unwrap_or_default(),
         ]
     });
-    let heads = ["k", "Survived", "Failed", "Result", "Worst case", "Reason"];
-    Table::new(Loss::of(cluster).label(), heads, rows)
+    let headers = ["k", "Survived", "Failed", "Result", "Worst case", "Reason"];
+    Table::new(FailureModel::from_cluster(cluster).label(), headers, rows)
 }

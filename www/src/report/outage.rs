@@ -13,15 +13,15 @@ use serde::{Deserialize, Serialize};
 
 /// The main estimates, and the charts behind them.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Outage {
-    pub estimates: Vec<Estimate>,
+pub struct OutageReport {
+    pub estimates: Vec<OutageEstimate>,
     /// The restart timeline and the yearly downtime, each with its title.
     pub sections: Vec<(String, TextSection)>,
 }
 
 /// An estimated time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Estimate {
+pub struct OutageEstimate {
     pub title: String,
     pub time: String,
     /// The words after the time.
@@ -30,10 +30,10 @@ pub struct Estimate {
     pub explanation: String,
 }
 
-impl Estimate {
-    fn new(title: &str, range: &Range, unit: &str, explanation: String) -> Estimate {
+impl OutageEstimate {
+    fn new(title: &str, range: &Range, unit: &str, explanation: String) -> OutageEstimate {
         let cell = time_cell(range);
-        Estimate {
+        OutageEstimate {
             title: title.to_owned(),
             time: rounded_time(range.likely),
             unit: unit.to_owned(),
@@ -47,38 +47,48 @@ impl Estimate {
     }
 }
 
-impl Outage {
-    /// `None`: the plan has errors.
-    pub fn new(analysis: &Analysis) -> Option<Outage> {
+impl OutageReport {
+    /// Builds the report, or returns `None` if the plan has errors.
+    pub fn new(analysis: &Analysis) -> Option<OutageReport> {
         let cluster = &analysis.answers()?.cluster;
         let mut estimates = Vec::new();
         let timeline = describe(analysis, "outage")?;
         let mut title = "Host failure".to_owned();
         if let Some(worst) = worst(analysis.timelines())
-            && let Some([_, median, last]) = worst.answered()
+            && let Some([_, median, last]) = worst.recovery_milestones()
         {
             let name = worst.failed_name(cluster);
             let restarted = vms(worst.restarted().len() as u64);
-            let all = problem(cluster, &worst.result).unwrap_or_else(|| {
+            let last_explanation = problem(cluster, &worst.result).unwrap_or_else(|| {
                 format!("In the worst case, {name} fails and {restarted} must restart.")
             });
-            let half = "Half of the restarted VMs are back by then.".to_owned();
-            estimates.push(Estimate::new("Last VM to restart", &last, "down", all));
-            estimates.push(Estimate::new("Typical VM", &median, "down", half));
+            let median_explanation = "Half of the restarted VMs are back by then.".to_owned();
+            estimates.push(OutageEstimate::new(
+                "Last VM to restart",
+                &last,
+                "down",
+                last_explanation,
+            ));
+            estimates.push(OutageEstimate::new(
+                "Typical VM",
+                &median,
+                "down",
+                median_explanation,
+            ));
             title = format!("Recovery by priority if {name} fails");
         }
         let has_timeline = !estimates.is_empty();
         let mut sections = vec![(
             title,
-            summarize(
+            collapse_details(
                 timeline,
                 has_timeline,
                 "Times for each host, and assumptions",
             ),
         )];
-        let yearly = analysis.year().and_then(yearly);
+        let yearly = analysis.year().and_then(yearly_estimate);
         if let Some(year) = describe(analysis, "year") {
-            let year = summarize(
+            let year = collapse_details(
                 year,
                 yearly.is_some(),
                 "Availability by method, and assumptions",
@@ -86,15 +96,16 @@ impl Outage {
             sections.push(("Yearly downtime per VM".to_owned(), year));
         }
         estimates.extend(yearly);
-        Some(Outage {
+        Some(OutageReport {
             estimates,
             sections,
         })
     }
 }
 
-/// Live migration if it is possible, or else quick migration.
-fn yearly(year: &Year) -> Option<Estimate> {
+/// Estimates the yearly downtime with live migration if that is possible, or else with quick
+/// migration.
+fn yearly_estimate(year: &Year) -> Option<OutageEstimate> {
     let methods = [(Method::Live, "live"), (Method::Quick, "quick")];
     methods.into_iter().find_map(|(method, name)| {
         let (_, result) = year.methods.iter().find(|(other, _)| *other == method)?;
@@ -103,7 +114,7 @@ fn yearly(year: &Year) -> Option<Estimate> {
             "Includes guest patches and crashes. The hosts cause {} of this with {name} migration.",
             rounded_time(result.cluster.likely)
         );
-        Some(Estimate::new(
+        Some(OutageEstimate::new(
             "Average VM per year",
             &result.downtime(),
             "down",
@@ -112,14 +123,16 @@ fn yearly(year: &Year) -> Option<Estimate> {
     })
 }
 
-/// Shows the chart and folds everything else. The headline is folded too if an estimate repeats it.
-fn summarize(section: TextSection, has_estimate: bool, summary: &str) -> TextSection {
+/// Moves everything but the charts into a collapsed block labeled `summary`. The headline moves
+/// there too if an estimate repeats it.
+fn collapse_details(section: TextSection, has_estimate: bool, summary: &str) -> TextSection {
     let is_chart = |block: &Block| matches!(block, Block::Picture(_));
-    let (mut blocks, mut folded): (Vec<_>, Vec<_>) = section.blocks.into_iter().partition(is_chart);
+    let (mut blocks, mut collapsed): (Vec<_>, Vec<_>) =
+        section.blocks.into_iter().partition(is_chart);
     let mut headline = section.headline;
     if has_estimate {
-        folded.insert(0, Block::Note(std::mem::take(&mut headline)));
+        collapsed.insert(0, Block::Note(std::mem::take(&mut headline)));
     }
-    blocks.push(Block::details(summary, folded));
+    blocks.push(Block::details(summary, collapsed));
     TextSection { headline, blocks }
 }

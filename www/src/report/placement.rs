@@ -1,13 +1,13 @@
-//! View data for placements: the current one beside a proposed one, and the fewest moves.
+//! View data that compares the current placement with a proposed one, and lists the fewest moves.
 
 use headroom::advice::change::placed;
+use headroom::advice::fixes::{Action, Fix, Step};
 use headroom::advice::moves::{Advice, Moves};
-use headroom::advice::next::{Action, Fix, Step};
 use headroom::assess::{Answers, Basis};
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::vms;
 use headroom::cluster::{Placement, VmIndex};
-use headroom::migration::band::{Band, Bands};
+use headroom::migration::band::{MigrationRanges, RangeSampler};
 use headroom::model::Plan;
 use headroom::placement::Answer;
 use headroom::report::blocks::{Block, Cell, Row, Table, TextSection};
@@ -17,15 +17,15 @@ use headroom::report::placement::{self, PlacementRow};
 use headroom::settings::Effort;
 use headroom::units::count;
 use headroom::{Analysis, Summary};
-use headroom_text::report::advice::{action_remarks, judged_moves};
+use headroom_text::report::advice::{action_remarks, moves_with_status};
 use serde::{Deserialize, Serialize};
 
-use super::change::Change;
-use super::load::{Changes, Loads};
+use super::change::ChangeSummary;
+use super::load::{Loads, PlacementChanges};
 use super::{LoadChart, move_times};
 use crate::kit::Shared;
 
-/// The most hosts that the charts show at first.
+/// The maximum number of hosts that the charts show initially.
 const MAX_HOSTS: usize = 16;
 
 /// The smallest change of placement that meets the target, or why there is none.
@@ -36,24 +36,24 @@ pub struct Recommendation {
     /// The reason, and the status afterward.
     pub explanation: String,
     /// The plan after the fewest moves, if any VM moves.
-    pub moved: Option<Shared<Plan>>,
-    /// How that plan differs.
-    pub change: Change,
+    pub moved_plan: Option<Shared<Plan>>,
+    /// How `moved_plan` differs from the current plan.
+    pub change: ChangeSummary,
     /// Whether the cluster needs a fix other than these moves.
     pub needs_other_fix: bool,
 }
 
-/// The current placement beside a proposed one.
+/// A comparison of the current placement with a proposed one.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Comparison {
+pub struct PlacementReport {
     pub recommendation: Recommendation,
     /// The steps of the recommendation, if any VM moves.
     pub moves: Option<MoveList>,
     /// The host load now, if the plan has a current placement.
     pub current: Option<Shared<LoadChart>>,
-    /// What is known about the current placement.
+    /// A sentence on where the current placement comes from.
     pub basis: String,
-    pub proposal: Option<Proposal>,
+    pub proposal: Option<ProposedPlacement>,
     /// The hosts that the charts of a large cluster show first. Empty if the charts show all hosts.
     pub main_hosts: Vec<u32>,
     /// Whether both the fewest moves and a full rebalance are available.
@@ -64,7 +64,7 @@ pub struct Comparison {
 
 /// How a proposed placement was found.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Method {
+pub enum PlacementMethod {
     /// As few VMs as possible leave their current hosts.
     FewestMoves,
     /// All VMs are placed from scratch.
@@ -73,15 +73,15 @@ pub enum Method {
 
 /// A proposed placement.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Proposal {
-    pub method: Method,
+pub struct ProposedPlacement {
+    pub method: PlacementMethod,
     /// How many VMs move, and which hosts stay empty.
     pub description: String,
-    /// The verdict with this placement. `None` if it is the one that the plan's own verdict is about.
+    /// The verdict with this placement. `None` if the plan's verdict already uses this placement.
     pub summary: Option<Summary>,
     pub load: Shared<LoadChart>,
     /// The plan with this placement, if any VM moves.
-    pub moved: Option<Shared<Plan>>,
+    pub moved_plan: Option<Shared<Plan>>,
 }
 
 /// The fewest moves, in order.
@@ -95,51 +95,52 @@ pub struct MoveList {
     pub notes: Vec<String>,
 }
 
-/// A fix of the overview, and its moves.
-type MovingFix<'a> = (&'a Action, &'a Moves);
+/// A fix from the overview that needs only moves and restart preferences, paired with its moves.
+type MoveOnlyFix<'a> = (&'a Action, &'a Moves);
 
-/// The overview's first fix that takes only moves and restart preferences.
-pub fn moving_fix<'a>(analysis: &'a Analysis) -> Option<MovingFix<'a>> {
+/// Finds the first required fix that needs only moves and restart preferences. Returns `None` if
+/// the cluster already recovers or has no current placement.
+pub fn move_only_fix<'a>(analysis: &'a Analysis) -> Option<MoveOnlyFix<'a>> {
     let answers = analysis.answers()?;
     if answers.basis == Basis::Planned || answers.summary().status.recovers() {
         return None;
     }
-    let next = analysis.next_actions(&mut |_| {})?;
+    let advice = analysis.next_actions(&mut |_| {})?;
     let is_preference = |fix: &Fix| matches!(fix, Fix::InstallPreferences(_));
-    let mut needed = next
+    let mut required_actions = advice
         .actions
         .iter()
-        .filter(|action| !action.is_optional(&next.now));
-    needed.find_map(|action| match action.steps.as_slice() {
-        [Step::Move(moved)] if action.fixes.iter().all(is_preference) => {
-            Some((&**action, moved.moves.as_ref()?))
+        .filter(|action| !action.is_optional(&advice.now));
+    required_actions.find_map(|action| match action.steps.as_slice() {
+        [Step::Move(step)] if action.fixes.iter().all(is_preference) => {
+            Some((&**action, step.moves.as_ref()?))
         }
         _ => None,
     })
 }
 
 impl Recommendation {
-    fn new(analysis: &Analysis, fix: Option<MovingFix<'_>>) -> Option<Recommendation> {
+    fn new(analysis: &Analysis, fix: Option<MoveOnlyFix<'_>>) -> Option<Recommendation> {
         let (plan, answers) = (analysis.plan(), analysis.answers()?);
         let recovers = answers.summary().status.recovers();
         let without_moves = |title: &str, explanation: &str| Recommendation {
             title: title.to_owned(),
             explanation: explanation.to_owned(),
-            moved: None,
-            change: Change::default(),
+            moved_plan: None,
+            change: ChangeSummary::default(),
             needs_other_fix: answers.summary().concerns().next().is_some(),
         };
-        let planned = placement::placement(answers).sentence;
+        let planned_sentence = placement::placement(answers).sentence;
         if answers.basis == Basis::Planned {
             let title = match answers.planned {
                 Answer::Placed(_) => "Every VM has a proposed host",
                 Answer::Impossible(_) => "No safe placement",
                 Answer::Undecided => "No placement was found",
             };
-            return Some(without_moves(title, &planned));
+            return Some(without_moves(title, &planned_sentence));
         }
         if let Some((action, _)) = fix {
-            let change = Change::between(plan, &action.plan);
+            let change = ChangeSummary::between(plan, &action.plan);
             let mut sentences = action_remarks(action);
             sentences.push(format!(
                 "After this change: {}",
@@ -149,34 +150,37 @@ impl Recommendation {
                 title: change.title.clone(),
                 change,
                 explanation: sentences.join(" "),
-                moved: Some(Shared::new(action.plan.clone())),
+                moved_plan: Some(Shared::new(action.plan.clone())),
                 needs_other_fix: !action.then.summary.status.recovers(),
             });
         }
-        let text = judged_moves(analysis)?;
+        let text = moves_with_status(analysis)?;
         let title = match analysis.moves()? {
             Advice::Safe if recovers => "No VM needs to move",
             Advice::Safe => "Capacity needs no moves",
             Advice::NotKnown { .. } => "Some VMs have no current host",
             Advice::NotFound { .. } => "No moves were found",
             Advice::Impossible(_) => {
-                return Some(without_moves("Moving VMs does not help", &planned));
+                return Some(without_moves("Moving VMs does not help", &planned_sentence));
             }
-            Advice::Moves(found) => {
-                let after = found.leads_to(&answers.cluster);
+            Advice::Moves(fewest_moves) => {
+                let after = fewest_moves.leads_to(&answers.cluster);
                 let title = match text.rows.as_slice() {
-                    _ if found.refuted.is_some() => "Moving VMs is not enough".to_owned(),
-                    [only] if found.stuck.is_empty() => format!("Move {} to {}", only.vm, only.to),
-                    _ => format!("Move {}", vms(moving_vms(answers, &after))),
+                    _ if fewest_moves.refuted.is_some() => "Moving VMs is not enough".to_owned(),
+                    [row] if fewest_moves.stuck.is_empty() => {
+                        format!("Move {} to {}", row.vm, row.to)
+                    }
+                    _ => format!("Move {}", vms(count_moved_vms(answers, &after))),
                 };
-                let moved = placed(plan, &answers.cluster, &after);
-                let then = analysis.summary_after_moves();
+                let moved_plan = placed(plan, &answers.cluster, &after);
+                let summary_after = analysis.summary_after_moves();
                 return Some(Recommendation {
                     title,
                     explanation: text.headline.clone(),
-                    change: Change::between(plan, &moved),
-                    moved: Some(Shared::new(moved)),
-                    needs_other_fix: !then.is_some_and(|then| then.status.recovers()),
+                    change: ChangeSummary::between(plan, &moved_plan),
+                    moved_plan: Some(Shared::new(moved_plan)),
+                    needs_other_fix: !summary_after
+                        .is_some_and(|summary| summary.status.recovers()),
                 });
             }
         };
@@ -185,35 +189,38 @@ impl Recommendation {
 }
 
 /// How many VMs a placement takes from their current host.
-fn moving_vms(answers: &Answers, placement: &Placement) -> u64 {
+fn count_moved_vms(answers: &Answers, placement: &Placement) -> u64 {
     let vms = answers.cluster.vms.iter();
-    let hosts = vms.filter_map(|vm| Some((vm.now()?, placement.host_of(vm.unit?)?)));
+    let hosts = vms.filter_map(|vm| Some((vm.current_host()?, placement.host_of(vm.unit?)?)));
     hosts.filter(|(from, to)| from != to).count() as u64
 }
 
-impl Comparison {
-    /// Compares the current placement with the preferred proposal, or else with the other one.
-    pub fn new(analysis: &Analysis, preferred: Method) -> Option<Comparison> {
-        let (fix, analysis) = (moving_fix(analysis), &analysis.settled(false));
+impl PlacementReport {
+    /// Compares the current placement with the result of the `preferred` method, falling back to
+    /// the other method.
+    pub fn new(analysis: &Analysis, preferred: PlacementMethod) -> Option<PlacementReport> {
+        let (fix, analysis) = (move_only_fix(analysis), &analysis.settled(false));
         let answers = analysis.answers()?;
         let has_current = answers.basis != Basis::Planned;
         let fewest = match has_current.then(|| analysis.moves()).flatten() {
-            Some(Advice::Moves(found)) => Some(found.leads_to(&answers.cluster)),
+            Some(Advice::Moves(fewest_moves)) => Some(fewest_moves.leads_to(&answers.cluster)),
             Some(Advice::Safe) => Some(answers.placement.clone()),
             _ => None,
         };
         let fewest = fix
-            .map(|(_, found)| found.leads_to(&answers.cluster))
+            .map(|(_, fewest_moves)| fewest_moves.leads_to(&answers.cluster))
             .or(fewest);
         let rebalanced = match &answers.planned {
             Answer::Placed(planned) => Some(&planned.placement),
             _ => None,
         };
         let chosen = match (fewest.as_ref(), rebalanced, preferred) {
-            (Some(fewest), _, Method::FewestMoves) | (Some(fewest), None, _) => {
-                Some((Method::FewestMoves, fewest))
+            (Some(fewest), _, PlacementMethod::FewestMoves) | (Some(fewest), None, _) => {
+                Some((PlacementMethod::FewestMoves, fewest))
             }
-            (_, rebalanced, _) => rebalanced.map(|placement| (Method::Rebalance, placement)),
+            (_, rebalanced, _) => {
+                rebalanced.map(|placement| (PlacementMethod::Rebalance, placement))
+            }
         };
         let shown = chosen.map_or(&answers.placement, |(_, placement)| placement);
         let rows = placement::table(answers, shown, Effort::INTERACTIVE);
@@ -221,10 +228,10 @@ impl Comparison {
         let (before, after) = load_charts(answers, shown);
         let recommendation = Recommendation::new(analysis, fix)?;
         let moves = recommendation
-            .moved
+            .moved_plan
             .as_ref()
             .and_then(|_| MoveList::new(analysis, fix));
-        Some(Comparison {
+        Some(PlacementReport {
             recommendation,
             moves,
             main_hosts: main_hosts(&before, &after),
@@ -235,57 +242,60 @@ impl Comparison {
                 }
                 basis => placement::basis(&answers.cluster, basis),
             },
-            proposal: chosen.map(|chosen| Proposal::new(analysis, answers, chosen, fix, after)),
+            proposal: chosen
+                .map(|chosen| ProposedPlacement::new(analysis, answers, chosen, fix, after)),
             has_choice: fewest.is_some() && rebalanced.is_some(),
             vms: Shared::new(table),
         })
     }
 }
 
-/// The host load in the tested placement and in another one, on one scale. The second chart marks the VMs that arrive.
-fn load_charts(answers: &Answers, other: &Placement) -> (LoadChart, LoadChart) {
-    let (cluster, tested) = (&answers.cluster, &answers.placement);
+/// Charts the host load of the assessed and the proposed placement on one scale. The second chart
+/// highlights arriving VMs.
+fn load_charts(answers: &Answers, proposed: &Placement) -> (LoadChart, LoadChart) {
+    let (cluster, assessed) = (&answers.cluster, &answers.placement);
     let (before, after) = (
-        Loads::before(cluster, tested),
-        Loads::before(cluster, other),
+        Loads::without_failure(cluster, assessed),
+        Loads::without_failure(cluster, proposed),
     );
     let scale = before.scale().max(after.scale());
     let mut chart = after.chart(scale);
     let vms = (0..).map(VmIndex).zip(&cluster.vms);
     let moves = vms.filter_map(|(index, vm)| {
-        let (from, to) = (tested.host_of(vm.unit?)?, other.host_of(vm.unit?)?);
+        let (from, to) = (assessed.host_of(vm.unit?)?, proposed.host_of(vm.unit?)?);
         (from != to).then_some((index, Some(to)))
     });
-    let changes = Changes {
+    let changes = PlacementChanges {
         moves: moves.collect(),
-        ..Changes::default()
+        ..PlacementChanges::default()
     };
-    let split = Loads::after(cluster, tested, changes).chart(scale);
-    for (bar, split) in chart.bars.iter_mut().zip(split.bars) {
-        // VMs without a tested host have no move, and count as staying.
-        if let Some(arriving) = split.restarted {
+    let arrival_chart = Loads::with_changes(cluster, assessed, changes).chart(scale);
+    for (bar, arrival_bar) in chart.bars.iter_mut().zip(arrival_chart.bars) {
+        // VMs without a host in the assessed placement have no move, and count as staying.
+        if let Some(arriving) = arrival_bar.restarted {
             bar.running.width -= arriving.width;
-            bar.running.label = split.running.label;
+            bar.running.label = arrival_bar.running.label;
             bar.restarted = Some(arriving);
         }
     }
     (before.chart(scale), chart)
 }
 
-/// The hosts whose load changes most, and then the fullest ones.
+/// Selects the hosts to show for a large cluster. Overloaded hosts rank first, then those whose
+/// load changes most, then the fullest. Empty if all hosts can be shown.
 fn main_hosts(before: &LoadChart, after: &LoadChart) -> Vec<u32> {
     if before.bars.len() <= MAX_HOSTS {
         return Vec::new();
     }
     let mut hosts: Vec<_> = before.bars.iter().zip(&after.bars).collect();
     let descending = |share: f32| -(share * 1e4) as i32;
-    sort_by_key(&mut hosts, |(now, then)| {
-        let leaving = now.used() - then.running.width;
-        let arriving = then.used() - then.running.width;
+    sort_by_key(&mut hosts, |(current, proposed)| {
+        let leaving = current.used() - proposed.running.width;
+        let arriving = proposed.used() - proposed.running.width;
         (
-            !now.is_short,
+            !current.is_short,
             descending(leaving + arriving),
-            descending(now.used() - now.limit),
+            descending(current.used() - current.limit),
         )
     });
     hosts
@@ -295,43 +305,45 @@ fn main_hosts(before: &LoadChart, after: &LoadChart) -> Vec<u32> {
         .collect()
 }
 
-impl Proposal {
+impl ProposedPlacement {
     fn new(
         analysis: &Analysis,
         answers: &Answers,
-        (method, placement): (Method, &Placement),
-        fix: Option<MovingFix<'_>>,
+        (method, placement): (PlacementMethod, &Placement),
+        fix: Option<MoveOnlyFix<'_>>,
         load: LoadChart,
-    ) -> Proposal {
+    ) -> ProposedPlacement {
         let (plan, cluster) = (analysis.plan(), &answers.cluster);
-        let moving = moving_vms(answers, placement);
-        let is_tested = moving == 0 && *placement == answers.placement;
+        let moved_count = count_moved_vms(answers, placement);
+        let is_unchanged = moved_count == 0 && *placement == answers.placement;
         let fix = fix
             .map(|(action, _)| action)
-            .filter(|_| method == Method::FewestMoves);
-        let moved = fix
+            .filter(|_| method == PlacementMethod::FewestMoves);
+        let moved_plan = fix
             .map(|action| action.plan.clone())
-            .or_else(|| (!is_tested).then(|| placed(plan, cluster, placement)));
+            .or_else(|| (!is_unchanged).then(|| placed(plan, cluster, placement)));
         let summary = match (method, fix) {
             (_, Some(action)) => Some(action.then.summary.clone()),
-            (Method::FewestMoves, _) => analysis.summary_after_moves().cloned(),
-            _ => moved.as_ref().and_then(|moved| {
-                let after = Analysis::new(moved, analysis.effort());
+            (PlacementMethod::FewestMoves, _) => analysis.summary_after_moves().cloned(),
+            _ => moved_plan.as_ref().and_then(|moved_plan| {
+                let after = Analysis::new(moved_plan, analysis.effort());
                 after.settled(false).answers().map(Answers::summary)
             }),
         };
-        let all = vms(cluster.vms.len() as u64);
+        let total_vms = vms(cluster.vms.len() as u64);
         let description = match (method, answers.basis) {
             (_, Basis::Planned) if answers.spread_concern().is_some() => {
                 "An even spread does not meet the target.".to_owned()
             }
             (_, Basis::Planned) => "The VMs are assumed to be spread evenly.".to_owned(),
-            _ if is_tested => "Keeps every VM where it runs.".to_owned(),
-            (Method::FewestMoves, _) => format!("Moves {} of {all}.", count(moving)),
-            (Method::Rebalance, _) => {
+            _ if is_unchanged => "Keeps every VM where it runs.".to_owned(),
+            (PlacementMethod::FewestMoves, _) => {
+                format!("Moves {} of {total_vms}.", count(moved_count))
+            }
+            (PlacementMethod::Rebalance, _) => {
                 let moves = format!(
-                    "Places all VMs from scratch, which moves {} of {all}.",
-                    count(moving)
+                    "Places all VMs from scratch, which moves {} of {total_vms}.",
+                    count(moved_count)
                 );
                 let sentences = [moves]
                     .into_iter()
@@ -339,21 +351,21 @@ impl Proposal {
                 sentences.collect::<Vec<_>>().join(" ")
             }
         };
-        Proposal {
+        ProposedPlacement {
             method,
             description,
             summary,
             load: Shared::new(load),
-            moved: moved.map(Shared::new),
+            moved_plan: moved_plan.map(Shared::new),
         }
     }
 }
 
 fn vm_table(rows: Vec<PlacementRow>, has_current: bool, has_proposal: bool) -> Table {
-    let moves = |row: &PlacementRow| {
+    let is_moved = |row: &PlacementRow| {
         has_proposal && !row.host_now.is_empty() && row.host_now != row.host_planned
     };
-    let (moving, staying): (Vec<_>, Vec<_>) = rows.into_iter().partition(moves);
+    let (moving, staying): (Vec<_>, Vec<_>) = rows.into_iter().partition(is_moved);
     let caption = if moving.is_empty() {
         "All VMs"
     } else {
@@ -383,44 +395,48 @@ fn vm_table(rows: Vec<PlacementRow>, has_current: bool, has_proposal: bool) -> T
             }
         })))
     };
-    let heads = ["VM", "Current host", "Proposed host", "Can restart on"];
+    let headers = ["VM", "Current host", "Proposed host", "Can restart on"];
     Table {
         caption: caption.to_owned(),
-        heads: columns(heads.map(str::to_owned)),
+        heads: columns(headers.map(str::to_owned)),
         rows: moving.into_iter().chain(staying).map(row).collect(),
     }
 }
 
 impl MoveList {
     /// The moves of the fix, or else the fewest that capacity needs.
-    fn new(analysis: &Analysis, fix: Option<MovingFix<'_>>) -> Option<MoveList> {
+    fn new(analysis: &Analysis, fix: Option<MoveOnlyFix<'_>>) -> Option<MoveList> {
         let (plan, answers) = (analysis.plan(), analysis.answers()?);
         let text = match fix {
-            Some((_, found)) => describe_moves(&answers.cluster, &Advice::Moves(found.clone())),
-            None => judged_moves(analysis)?,
+            Some((_, fewest_moves)) => {
+                describe_moves(&answers.cluster, &Advice::Moves(fewest_moves.clone()))
+            }
+            None => moves_with_status(analysis)?,
         };
         let steps = match (fix, analysis.moves()?) {
-            (Some((_, found)), _) | (_, Advice::Moves(found)) => found.steps.as_slice(),
+            (Some((_, fewest_moves)), _) | (_, Advice::Moves(fewest_moves)) => {
+                fewest_moves.steps.as_slice()
+            }
             _ => &[],
         };
-        let mut bands = Bands::of(plan);
+        let mut sampler = RangeSampler::from_plan(plan);
         let estimates = steps
             .iter()
-            .map(|step| move_times::estimate(plan, &answers.cluster, &mut bands, step));
-        let estimates: Vec<Option<Band>> = estimates.collect();
+            .map(|step| move_times::estimate(plan, &answers.cluster, &mut sampler, step));
+        let estimates: Vec<Option<MigrationRanges>> = estimates.collect();
         let rows = text
             .rows
             .into_iter()
             .zip(&estimates)
             .map(|(row, estimate)| {
-                let times = estimate.map_or([row.time, row.downtime].map(Cell::from), |band| {
-                    cells(&band)
+                let times = estimate.map_or([row.time, row.downtime].map(Cell::from), |ranges| {
+                    time_cells(&ranges)
                 });
                 let names = [row.step, row.vm, row.from, row.to].map(Cell::from);
                 names.into_iter().chain(times).collect::<Vec<Cell>>()
             });
-        let heads = ["Step", "VM", "From", "To", "Time", "Downtime"];
-        let table = Table::new("Moves, in order", heads, rows);
+        let headers = ["Step", "VM", "From", "To", "Time", "Downtime"];
+        let table = Table::new("Moves, in order", headers, rows);
         let notes = text
             .notes
             .into_iter()
@@ -432,15 +448,15 @@ impl MoveList {
                 .cloned(),
             times: move_times::in_sequence(estimates.into_iter().flatten())
                 .as_ref()
-                .map(cells),
+                .map(time_cells),
             table: Shared::new(table),
             notes: notes.collect(),
         })
     }
 }
 
-fn cells(band: &Band) -> [Cell; 2] {
-    [time_cell(&band.total), time_cell(&band.downtime)]
+fn time_cells(ranges: &MigrationRanges) -> [Cell; 2] {
+    [time_cell(&ranges.total), time_cell(&ranges.downtime)]
 }
 
 /// The table of alternative placements.
@@ -458,7 +474,7 @@ mod tests {
     use headroom::units::Memory;
     use headroom::{SummaryStatus, analyze};
 
-    use super::{Comparison, Method};
+    use super::{PlacementMethod, PlacementReport};
 
     /// The large VM can restart only if both small ones share a host.
     fn fragmented() -> Plan {
@@ -476,10 +492,10 @@ mod tests {
 
     #[test]
     fn a_change_lists_first_the_move_that_frees_capacity() {
-        let (today, mut proposed) = (fragmented(), fragmented());
+        let (current, mut proposed) = (fragmented(), fragmented());
         proposed.vms[0].current_hosts = vec!["b".to_owned()];
         proposed.vms[1].current_hosts = vec!["c".to_owned()];
-        let lines = super::Change::between(&today, &proposed).lines;
+        let lines = super::ChangeSummary::between(&current, &proposed).lines;
         let lines: Vec<_> = lines
             .iter()
             .map(|line| (&*line.subject, &*line.detail))
@@ -488,15 +504,15 @@ mod tests {
     }
 
     #[test]
-    fn a_proposal_has_the_status_of_its_plan_including_checks_that_moves_cannot_fix() {
+    fn proposal_status_includes_checks_that_moves_cannot_fix() {
         for ha_enabled in [true, false] {
             let mut plan = fragmented();
             plan.policy.ha_enabled = Some(ha_enabled);
-            for method in [Method::FewestMoves, Method::Rebalance] {
-                let comparison = Comparison::new(&analyze(&plan), method).unwrap();
+            for method in [PlacementMethod::FewestMoves, PlacementMethod::Rebalance] {
+                let comparison = PlacementReport::new(&analyze(&plan), method).unwrap();
                 let proposal = comparison.proposal.unwrap();
-                let moved = proposal.moved.unwrap();
-                let expected = analyze(&moved).answers().unwrap().summary().status;
+                let moved_plan = proposal.moved_plan.unwrap();
+                let expected = analyze(&moved_plan).answers().unwrap().summary().status;
                 assert_eq!(proposal.method, method);
                 assert_eq!(proposal.summary.unwrap().status, expected);
                 assert_eq!(expected == SummaryStatus::NotSafe, !ha_enabled);

@@ -3,75 +3,77 @@
 use headroom::assess::{Failures, RankedFailure};
 use headroom::base::Status;
 use headroom::cluster::FailureUnit;
-use headroom::report::Loss;
+use headroom::report::FailureModel;
 use headroom::survival::Sets;
 use serde::{Deserialize, Serialize};
 
-use super::failure::{Finding, numbers};
+use super::failure::{Finding, host_numbers};
 
 /// One failure with its results.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Scenario {
-    /// The numbers of the failed hosts, from 1.
+pub struct FailureScenario {
+    /// The 1-based numbers of the failed hosts.
     pub hosts: Vec<u32>,
     /// The names of the failed hosts, fault domains or sites.
     pub names: Vec<String>,
-    pub fit: Finding,
+    /// The result with the best possible restarts.
+    pub best_case: Finding,
+    /// The result that is expected from the platform's scheduler.
     pub scheduler: Finding,
 }
 
-impl Scenario {
+impl FailureScenario {
     /// The result that decides whether the cluster recovers.
     pub fn finding(&self) -> &Finding {
-        match (self.fit.tone, self.scheduler.tone) {
+        match (self.best_case.tone, self.scheduler.tone) {
             (Status::Ok, _) | (Status::Unknown, Status::Broken) => &self.scheduler,
-            _ => &self.fit,
+            _ => &self.best_case,
         }
     }
 }
 
-/// Failures of one size.
+/// The scenarios in which the same number of failure units fail.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Scenarios {
-    /// What fails, such as "2 hosts".
+pub struct FailureScenarios {
+    /// The size of each failure, such as "2 hosts".
     pub size: String,
-    /// Whether the plan has to survive no failure at all.
+    /// Whether these failures exceed the plan's target, which happens if the target is zero.
     pub is_beyond_target: bool,
     /// The number of possible failures, which may exceed the number of listed ones.
     pub total: u64,
-    /// The worst first.
-    pub list: Vec<Scenario>,
+    /// The scenarios, worst first.
+    pub list: Vec<FailureScenario>,
 }
 
-impl Scenarios {
-    /// Labels the core's ranking.
-    pub fn new(failures: &Failures) -> Scenarios {
+impl FailureScenarios {
+    /// Builds a labeled scenario for each failure that the core has ranked.
+    pub fn new(failures: &Failures) -> FailureScenarios {
         let (cluster, size) = (failures.cluster(), failures.ranked_size());
         let name = |unit: &FailureUnit| {
             unit.name
                 .clone()
                 .or_else(|| Some(cluster.host_label(*unit.hosts.first()?)))
         };
-        let scenario = |one: &RankedFailure| {
-            let [fit, scheduler] = match &one.result {
+        let scenario = |failure: &RankedFailure| {
+            let [best_case, scheduler] = match &failure.result {
                 Some(result) => [
-                    Finding::fit(failures, &result.best_case),
-                    Finding::scheduled(cluster, result),
+                    Finding::for_best_case(failures, &result.best_case),
+                    Finding::for_scheduler(cluster, result),
                 ],
                 None => ["fit", "restart"].map(|verb| Finding::success(cluster, verb)),
             };
-            let units = failures.units(&one.hosts).into_iter();
-            Scenario {
-                hosts: numbers(&one.hosts),
+            let units = failures.units(&failure.hosts).into_iter();
+            FailureScenario {
+                hosts: host_numbers(&failure.hosts),
                 names: units.filter_map(name).collect(),
-                fit,
+                best_case,
                 scheduler,
             }
         };
-        Scenarios {
-            size: Loss::of(cluster).counted(size.into()),
+        FailureScenarios {
+            size: FailureModel::from_cluster(cluster).counted(size.into()),
             is_beyond_target: size > failures.answers.target(),
-            total: Sets::of(&cluster.failure_units, size as usize).total(),
+            total: Sets::new(&cluster.failure_units, size as usize).total(),
             list: failures.ranked().iter().map(scenario).collect(),
         }
     }

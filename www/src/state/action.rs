@@ -5,113 +5,116 @@ use std::rc::Rc;
 use headroom::model::Plan;
 use js_sys::Array;
 
-use super::open::{Arrived, Read, Refusal};
+use super::import_warnings::ImportWarnings;
+use super::open::{OpenError, OpenResult, PlanReadResult};
 use super::place::Id;
-use super::remarks::Remarks;
-use super::{Edit, Field, FleetAction, Look, Notice, Offer, ProposalAction, Visit};
-use crate::kit::table::Applied;
-use crate::report::{Report, Simulated};
+use super::{Edit, Field, FleetAction, Notice, NoticeButton, ProposalAction, ViewState, Visit};
+use crate::kit::table::ProposedChange;
+use crate::report::{Report, SimulatedFailure};
 
-/// What can happen.
+/// A user command or an external event that the reducer applies to the model.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Action {
-    /// The plan is changed.
+    /// Edits the plan.
     Edit(Edit),
     /// Opens the preview of a change, unless the plan has changed since the advice was calculated.
-    Apply(Applied),
+    Preview(ProposedChange),
     /// Updates the proposal.
     Proposal(ProposalAction),
-    /// An input was left: the next keystroke is a new step of undo.
+    /// An input lost focus, so the next keystroke starts a new undo step.
     EndTyping,
-    /// One step back.
+    /// Undoes the last step.
     Undo,
-    /// One step forward again.
+    /// Redoes the last undone step.
     Redo,
     /// Opens a new plan with its own ID. Undo returns to the previous plan.
     Open(Rc<Plan>, Notice),
-    /// Files or texts from outside are to be opened, called so in messages. What changes the plan is
-    /// the action that comes of it.
-    OpenTexts(Array, String),
-    /// They were opened, or are not to be.
+    /// Starts importing files or texts. The string names their source in messages. The plan changes
+    /// only through a later action.
+    Import(Array, String),
+    /// The import has finished or was canceled.
     EndImport,
-    /// The clusters of an export change.
+    /// Updates the fleet, which is the set of clusters from an export.
     Fleet(FleetAction),
-    /// A link was opened: its plan is shown, the user's own is set aside.
-    OpenLink(Read),
-    /// A worker has written the link of the shared plan with this ID.
-    Linked(Id, Rc<str>),
-    /// Opens what an address names.
+    /// Shows the plan from a link. The user's own plan is kept.
+    OpenLink(PlanReadResult),
+    /// A worker has encoded the link for the shared plan with this ID.
+    LinkEncoded(Id, Rc<str>),
+    /// Opens the plan, fleet and view that a URL specifies.
     Visit(Box<Visit>),
-    /// Hides the warning about the address.
+    /// Hides the warning about the URL.
     DismissWarning,
     /// A saved plan or fleet could not be read.
-    Unreadable(Refusal),
-    /// Browser storage has accepted everything that it refused earlier.
+    Unreadable(OpenError),
+    /// All writes to browser storage that failed earlier have now succeeded.
     Saved,
     /// The user has deleted the plan or the fleet with this ID.
     Deleted(Id),
     /// The shared plan becomes the user's own.
     KeepCopy,
-    /// The shared plan is closed.
-    BackToMine,
-    /// Nothing is stored any more: the page begins as for somebody who has never been there.
-    Forget,
-    /// A message.
+    /// Leaves the shared plan and returns to the user's own.
+    CloseShared,
+    /// Returns to the state of a first visit, after all stored data was deleted.
+    Reset,
+    /// Shows a notice.
     Notify(Notice),
-    /// The stored import remarks of the open plan were found.
-    RestoreRemarks(Remarks),
-    /// A message was read.
-    Dismiss(usize),
-    /// A worker has answered a plan.
-    Answered(Rc<Plan>, Rc<Report>),
-    /// Workers have failed to answer a plan.
-    GaveUp(Rc<Plan>),
-    /// A worker counts this number of failures.
+    /// Restores the open plan's import warnings from browser storage.
+    RestoreImportWarnings(ImportWarnings),
+    /// Removes the notice at this index.
+    DismissNotice(usize),
+    /// A worker has assessed this plan.
+    Assessed(Rc<Plan>, Rc<Report>),
+    /// The workers have failed to assess this plan.
+    AssessmentFailed(Rc<Plan>),
+    /// A worker is counting the scenarios with this many failures. `None` means that counting has
+    /// ended.
     Counting(Option<u32>),
-    /// A host fails to see what happens, or is revived: its number, the first being 1.
-    Fail(u32),
-    /// These hosts fail, and no others.
-    FailOnly(Vec<u32>),
-    /// Another view is opened, or other hosts fail.
-    Look(Look),
-    /// An input of the plan is led to.
-    Aim(Field),
-    /// The planned placement is looked at, or today's.
+    /// Toggles the simulated failure of the host with this 1-based number.
+    ToggleFailedHost(u32),
+    /// Simulates the failure of exactly these hosts.
+    SetFailedHosts(Vec<u32>),
+    /// Sets the view, its parameters and the simulated failures.
+    Navigate(ViewState),
+    /// Opens the view that contains a field, and reveals the field for focusing.
+    FocusField(Field),
+    /// Shows the planned placement (`true`) or the current one (`false`).
     ShowPlanned(bool),
-    /// A worker says what becomes of the VMs of hosts that fail.
-    Simulated(Option<Rc<Simulated>>),
+    /// A worker has simulated the selected failures.
+    Simulated(Option<Rc<SimulatedFailure>>),
     /// Another tab has edited the plan with this ID.
     Merge(Id, Rc<Plan>),
 }
 
 impl Action {
-    /// Opens a new plan, and confirms it.
-    pub fn open(plan: Plan, what: &str) -> Action {
-        let notice = Notice::note(format!("Opened {what}."));
-        Action::Open(Rc::new(plan), notice.offering(Offer::Undo))
+    /// An action that opens a new plan and shows a confirmation with an Undo button.
+    pub fn open(plan: Plan, source_name: &str) -> Action {
+        let notice = Notice::note(format!("Opened {source_name}."));
+        Action::Open(Rc::new(plan), notice.with_button(NoticeButton::Undo))
     }
 
-    /// Opens a text.
-    pub fn open_text(text: &str, what: &str) -> Action {
-        Action::OpenTexts(Array::of1(&text.into()), what.to_owned())
+    /// An action that imports a single text.
+    pub fn open_text(text: &str, source_name: &str) -> Action {
+        Action::Import(Array::of1(&text.into()), source_name.to_owned())
     }
 }
 
-impl Arrived {
-    /// What becomes of a text from outside. Nothing of the user's plan is lost: a link is shown
-    /// beside it, anything else takes its place in one step that can be undone.
-    pub fn into_action(self, what: &str) -> Action {
+impl OpenResult {
+    /// Converts the result into an action that opens the plan or reports the error.
+    ///
+    /// The user's plan is never lost. A link opens as a separate shared plan, and any other input
+    /// opens in one step that can be undone.
+    pub fn into_action(self, source_name: &str) -> Action {
         match self.outcome {
             outcome if self.is_link => Action::OpenLink(outcome.map(Rc::new)),
-            Err(refusal) => Action::Notify(Notice::refused(&refusal)),
+            Err(error) => Action::Notify(Notice::open_failed(&error)),
             Ok(plan) => {
-                let what = match self.kind.as_str() {
-                    // A plan file is not an import, so its stored remarks still apply.
-                    "" if self.remarks.is_empty() => return Action::open(plan, what),
-                    "" => what.to_owned(),
-                    kind => format!("{what} as {kind}"),
+                let description = match self.kind.as_str() {
+                    // A plan file is not an import, so its stored warnings still apply.
+                    "" if self.remarks.is_empty() => return Action::open(plan, source_name),
+                    "" => source_name.to_owned(),
+                    kind => format!("{source_name} as {kind}"),
                 };
-                Action::Open(Rc::new(plan), Notice::opened(&what, self.remarks))
+                Action::Open(Rc::new(plan), Notice::opened(&description, self.remarks))
             }
         }
     }

@@ -7,7 +7,7 @@ use headroom::model::Plan;
 use super::history::History;
 use super::place::Id;
 
-/// Where a plan belongs, which decides where it is saved.
+/// The source of a plan, which determines where it is saved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Origin {
     /// No cluster is open. The plan is the example, which is not shown.
@@ -16,7 +16,7 @@ pub enum Origin {
     Example,
     /// The user's own plan, saved in browser storage.
     Own,
-    /// A plan from a link, saved in the address.
+    /// A plan from a link, saved in the URL.
     Shared,
 }
 
@@ -34,7 +34,7 @@ pub struct Document {
     pub(super) history: History,
     /// The plan that was open when this one was created. Undo returns to it.
     pub(super) previous: Option<Id>,
-    /// The plan that undo has left for this one. Redo returns to it.
+    /// The plan that was open before undo returned to this one. Redo reopens it.
     pub(super) next: Option<Id>,
 }
 
@@ -46,7 +46,7 @@ impl Document {
             origin,
             loaded: None,
             link: None,
-            history: History::of(plan),
+            history: History::new(plan),
             previous: None,
             next: None,
         }

@@ -7,30 +7,31 @@ use headroom::model::{
 };
 use headroom::units::{Memory, Percent};
 
-use super::rows::Rows;
+use super::rows::RowShift;
 use super::rules::RuleId;
-use super::{Field, Groups, Path};
+use super::{Field, Path, TableKind};
 
 /// One change of a plan.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Edit {
-    /// A text was typed, or an option chosen. Emptied optional fields go back to their default.
+    /// Sets a field from typed text or an option key. Empty text resets an optional field to its
+    /// default.
     Text(Field, String),
     /// Adds a host like the last one.
     AddHost,
-    /// Adds a host group like this one.
+    /// Duplicates the host group at this index.
     DuplicateHost(usize),
     /// Removes a host group.
     RemoveHost(usize),
     /// Adds a VM.
     AddVm,
-    /// Adds a VM group like this one.
+    /// Duplicates the VM group at this index.
     DuplicateVm(usize),
     /// Removes a VM group.
     RemoveVm(usize),
-    /// Adds a pool for disks.
+    /// Adds a storage pool.
     AddPool,
-    /// Removes a pool beside the first one.
+    /// Removes one of the additional storage pools.
     RemovePool(usize),
     /// Adds a service.
     AddService,
@@ -38,103 +39,105 @@ pub enum Edit {
     RemoveService(usize),
     /// Adds a placement rule.
     AddRule,
-    /// Removes a placement rule, from its VMs too.
+    /// Removes a placement rule and the VMs' references to it.
     RemoveRule(usize),
     /// Adds VMs to a rule (true) or removes them from it (false).
     Assign(RuleId, Vec<usize>, bool),
     /// Removes an import note that the user has resolved.
     RemoveNote(usize),
-    /// Hosts that may fail at once; `None`: the default.
+    /// Sets the number of simultaneous failures to tolerate. `None` restores the default.
     SetTolerate(Option<u32>),
-    /// The size of VM that headroom is counted in; `None`: the most frequent one.
+    /// Sets the VM size in which headroom is counted. `None` selects the most common size.
     SetProbe(Option<ProbeVm>),
-    /// A second size of VM to be added; `None`: the most frequent one that is not the first.
+    /// Sets a second probe VM size. `None` selects the most common size other than the first
+    /// probe's.
     SetSecondProbe(Option<ProbeVm>),
-    /// By how much the number of VMs grows in a month; `None`: not at all.
+    /// Sets the monthly growth in the number of VMs. `None` means no growth.
     SetGrowth(Option<Percent>),
     /// Takes a host group into service or out of it.
     SetHostState(usize, HostState),
     /// Sorts hosts or VMs by a column.
-    Sort(Groups, Path),
+    Sort(TableKind, Path),
     /// Writes this text into one field of these rows.
-    SetAll(Groups, Vec<usize>, Path, String),
-    /// Cells of a spreadsheet were pasted into this row and column, and those after them.
-    Paste(Groups, (usize, usize), Vec<Vec<String>>),
-    /// Hosts or VMs that were read stand below this row.
-    Insert(Groups, usize, Rc<Plan>),
-    /// Where the VMs of each group run: the planned placement is adopted.
-    Place(Vec<Vec<String>>),
-    /// The plan as a dialog has changed it.
+    SetInRows(TableKind, Vec<usize>, Path, String),
+    /// Pastes spreadsheet cells, starting at `(row, column)`.
+    Paste(TableKind, (usize, usize), Vec<Vec<String>>),
+    /// Inserts the hosts or VMs of an imported plan below this row.
+    Insert(TableKind, usize, Rc<Plan>),
+    /// Sets the current hosts of each VM group, to adopt the planned placement.
+    SetPlacement(Vec<Vec<String>>),
+    /// Replaces the whole plan, for example with the result of a dialog.
     Replace(Rc<Plan>),
 }
 
 impl Edit {
     /// Adds a row to a table.
-    pub fn add(groups: Groups) -> Edit {
-        match groups {
-            Groups::Hosts => Edit::AddHost,
-            Groups::Vms => Edit::AddVm,
+    pub fn add(table: TableKind) -> Edit {
+        match table {
+            TableKind::Hosts => Edit::AddHost,
+            TableKind::Vms => Edit::AddVm,
         }
     }
 
-    /// The field whose keystrokes are one step of undo.
-    pub fn typing(&self) -> Option<Field> {
+    /// The field of a text edit. Consecutive edits of one field form a single undo step.
+    pub fn typed_field(&self) -> Option<Field> {
         match self {
             Edit::Text(field, _) => Some(*field),
             _ => None,
         }
     }
 
-    /// How the rows of the tables shift: what is kept beside a field has to follow.
-    pub fn rows(&self) -> Option<Rows> {
+    /// How this edit shifts row indices, so that per-field state can move with its row.
+    pub fn row_shift(&self) -> Option<RowShift> {
         match *self {
-            Edit::DuplicateHost(at) => Some(Rows::HostInserted(at + 1)),
-            Edit::RemoveHost(at) => Some(Rows::HostRemoved(at)),
-            Edit::DuplicateVm(at) => Some(Rows::VmInserted(at + 1)),
-            Edit::RemoveVm(at) => Some(Rows::VmRemoved(at)),
-            Edit::RemovePool(at) => Some(Rows::PoolRemoved(at)),
-            Edit::RemoveService(at) => Some(Rows::ServiceRemoved(at)),
-            Edit::RemoveRule(at) => Some(Rows::RuleRemoved(at)),
+            Edit::DuplicateHost(index) => Some(RowShift::HostInserted(index + 1)),
+            Edit::RemoveHost(index) => Some(RowShift::HostRemoved(index)),
+            Edit::DuplicateVm(index) => Some(RowShift::VmInserted(index + 1)),
+            Edit::RemoveVm(index) => Some(RowShift::VmRemoved(index)),
+            Edit::RemovePool(index) => Some(RowShift::PoolRemoved(index)),
+            Edit::RemoveService(index) => Some(RowShift::ServiceRemoved(index)),
+            Edit::RemoveRule(index) => Some(RowShift::RuleRemoved(index)),
             _ => None,
         }
     }
 
-    /// Changes the plan; otherwise a sentence that says what is wrong with the text typed.
+    /// Applies the edit to `plan`. The error is a message that explains why the entered text is
+    /// invalid.
     pub fn apply(&self, plan: &mut Plan) -> Result<(), String> {
         match self {
             Edit::Text(field, text) => field.write(plan, text)?,
             Edit::AddHost => add_host(plan),
-            Edit::DuplicateHost(at) => duplicate_host(plan, *at),
-            Edit::RemoveHost(at) => remove(&mut plan.hosts, *at),
+            Edit::DuplicateHost(index) => duplicate_host(plan, *index),
+            Edit::RemoveHost(index) => remove(&mut plan.hosts, *index),
             Edit::AddVm => add_vm(plan),
-            Edit::DuplicateVm(at) => duplicate_vm(plan, *at),
-            Edit::RemoveVm(at) => remove(&mut plan.vms, *at),
+            Edit::DuplicateVm(index) => duplicate_vm(plan, *index),
+            Edit::RemoveVm(index) => remove(&mut plan.vms, *index),
             Edit::AddPool => add_pool(plan),
-            Edit::RemovePool(at) => remove(&mut plan.pools, *at),
+            Edit::RemovePool(index) => remove(&mut plan.pools, *index),
             Edit::AddService => add_service(plan),
-            Edit::RemoveService(at) => remove(&mut plan.services, *at),
+            Edit::RemoveService(index) => remove(&mut plan.services, *index),
             Edit::AddRule => add_rule(plan),
-            Edit::RemoveRule(at) => remove_rule(plan, *at),
+            Edit::RemoveRule(index) => remove_rule(plan, *index),
             Edit::Assign(rule, vms, is_member) => rule.assign(plan, vms, *is_member),
-            Edit::RemoveNote(at) => remove(&mut plan.import_notes, *at),
+            Edit::RemoveNote(index) => remove(&mut plan.import_notes, *index),
             Edit::SetTolerate(failures) => plan.policy.tolerate = *failures,
             Edit::SetProbe(probe) => plan.probe = *probe,
             Edit::SetSecondProbe(probe) => plan.second_probe = *probe,
             Edit::SetGrowth(growth) => plan.growth_per_month = *growth,
-            Edit::SetHostState(at, state) => {
-                if let Some(group) = plan.hosts.get_mut(*at) {
+            Edit::SetHostState(index, state) => {
+                if let Some(group) = plan.hosts.get_mut(*index) {
                     group.state = *state;
                 }
             }
-            Edit::Sort(groups, path) => groups.sort(plan, path),
-            Edit::SetAll(groups, rows, path, text) => {
+            Edit::Sort(table, path) => table.sort(plan, path),
+            Edit::SetInRows(table, rows, path, text) => {
                 for row in rows {
-                    groups.field(*row, path).write(plan, text)?;
+                    table.field(*row, path).write(plan, text)?;
                 }
             }
-            Edit::Paste(groups, place, cells) => paste(plan, *groups, *place, cells)?,
-            Edit::Insert(groups, at, other) => groups.insert(plan, *at, other),
-            Edit::Place(hosts) => {
+            Edit::Paste(table, start_cell, cells) => paste(plan, *table, *start_cell, cells)?,
+            Edit::Insert(table, index, other) => table.insert(plan, *index, other),
+            Edit::SetPlacement(hosts) => {
                 for (group, hosts) in plan.vms.iter_mut().zip(hosts) {
                     group.current_hosts.clone_from(hosts);
                 }
@@ -145,29 +148,29 @@ impl Edit {
     }
 }
 
-/// Writes cells into the rows from `at` on and the columns from `column` on, adding rows where there are too few.
+/// Writes `cells` into the table from `first_row` and `first_column` on, adding rows as needed.
 fn paste(
     plan: &mut Plan,
-    groups: Groups,
-    (at, column): (usize, usize),
+    table: TableKind,
+    (first_row, first_column): (usize, usize),
     cells: &[Vec<String>],
 ) -> Result<(), String> {
-    for (number, line) in cells.iter().enumerate() {
-        let row = at + number;
-        if row >= groups.len(plan) {
-            Edit::add(groups).apply(plan)?;
+    for (offset, line) in cells.iter().enumerate() {
+        let row = first_row + offset;
+        if row >= table.len(plan) {
+            Edit::add(table).apply(plan)?;
         }
-        for (text, path) in line.iter().zip(groups.columns().iter().skip(column)) {
-            let written = groups.field(row, path).write(plan, text);
-            written.map_err(|cause| format!("Line {}: {cause}", number + 1))?;
+        for (text, path) in line.iter().zip(table.columns().iter().skip(first_column)) {
+            let result = table.field(row, path).write(plan, text);
+            result.map_err(|cause| format!("Line {}: {cause}", offset + 1))?;
         }
     }
     Ok(())
 }
 
-fn remove<T>(rows: &mut Vec<T>, at: usize) {
-    if at < rows.len() {
-        rows.remove(at);
+fn remove<T>(rows: &mut Vec<T>, index: usize) {
+    if index < rows.len() {
+        rows.remove(index);
     }
 }
 
@@ -179,34 +182,34 @@ fn add_host(plan: &mut Plan) {
         },
         None => HostGroup::new("host1", Memory::from_gib(256), 32),
     };
-    host.name = fresh_host(plan, &host);
+    host.name = unused_host_name(plan, &host);
     plan.hosts.push(host);
 }
 
-fn duplicate_host(plan: &mut Plan, at: usize) {
-    if let Some(mut host) = plan.hosts.get(at).cloned() {
-        host.name = fresh_host(plan, &host);
-        plan.hosts.insert(at + 1, host);
+fn duplicate_host(plan: &mut Plan, index: usize) {
+    if let Some(mut host) = plan.hosts.get(index).cloned() {
+        host.name = unused_host_name(plan, &host);
+        plan.hosts.insert(index + 1, host);
     }
 }
 
 fn add_vm(plan: &mut Plan) {
     let mut vm = VmGroup::new("vm1", Memory::from_gib(8), 2);
-    vm.name = fresh_vm(plan, &vm);
+    vm.name = unused_vm_name(plan, &vm);
     plan.vms.push(vm);
 }
 
-fn duplicate_vm(plan: &mut Plan, at: usize) {
-    if let Some(mut vm) = plan.vms.get(at).cloned() {
-        vm.name = fresh_vm(plan, &vm);
-        plan.vms.insert(at + 1, vm);
+fn duplicate_vm(plan: &mut Plan, index: usize) {
+    if let Some(mut vm) = plan.vms.get(index).cloned() {
+        vm.name = unused_vm_name(plan, &vm);
+        plan.vms.insert(index + 1, vm);
     }
 }
 
 fn add_pool(plan: &mut Plan) {
     let pools = plan.pools.iter().map(|pool| pool.name.as_str());
-    let taken = pools.chain(plan.storage.name.as_deref());
-    let name = fresh_name(taken.map(|name| (name, 1)), "pool2", 1);
+    let used_names = pools.chain(plan.storage.name.as_deref());
+    let name = fresh_name(used_names.map(|name| (name, 1)), "pool2", 1);
     plan.pools.push(Pool {
         name,
         ..Pool::default()
@@ -214,26 +217,26 @@ fn add_pool(plan: &mut Plan) {
 }
 
 fn add_service(plan: &mut Plan) {
-    let taken = plan.services.iter().map(|service| service.name.as_str());
+    let used_names = plan.services.iter().map(|service| service.name.as_str());
     plan.services.push(Service {
-        name: fresh_name(taken.map(|name| (name, 1)), "service1", 1),
+        name: fresh_name(used_names.map(|name| (name, 1)), "service1", 1),
         ..Service::default()
     });
 }
 
 fn add_rule(plan: &mut Plan) {
-    let taken = plan.rules.iter().map(|rule| (rule.name.as_str(), 1));
+    let used_names = plan.rules.iter().map(|rule| (rule.name.as_str(), 1));
     plan.rules.push(PlacementRule {
-        name: fresh_name(taken, "rule1", 1),
+        name: fresh_name(used_names, "rule1", 1),
         ..PlacementRule::default()
     });
 }
 
-fn remove_rule(plan: &mut Plan, at: usize) {
-    if at >= plan.rules.len() {
+fn remove_rule(plan: &mut Plan, index: usize) {
+    if index >= plan.rules.len() {
         return;
     }
-    let removed = plan.rules.remove(at).name;
+    let removed = plan.rules.remove(index).name;
     if plan.rules.iter().all(|rule| rule.name != removed) {
         for vm in &mut plan.vms {
             vm.rules.retain(|name| *name != removed);
@@ -241,16 +244,16 @@ fn remove_rule(plan: &mut Plan, at: usize) {
     }
 }
 
-fn fresh_host(plan: &Plan, like: &HostGroup) -> String {
-    let groups = plan.hosts.iter();
-    let taken = groups.map(|host| (host.name.as_str(), host.count));
-    fresh_name(taken, &like.name, like.count)
+fn unused_host_name(plan: &Plan, template: &HostGroup) -> String {
+    let table = plan.hosts.iter();
+    let used_names = table.map(|host| (host.name.as_str(), host.count));
+    fresh_name(used_names, &template.name, template.count)
 }
 
-fn fresh_vm(plan: &Plan, like: &VmGroup) -> String {
-    let groups = plan.vms.iter();
-    let taken = groups.map(|vm| (vm.name.as_str(), vm.count));
-    fresh_name(taken, &like.name, like.count)
+fn unused_vm_name(plan: &Plan, template: &VmGroup) -> String {
+    let table = plan.vms.iter();
+    let used_names = table.map(|vm| (vm.name.as_str(), vm.count));
+    fresh_name(used_names, &template.name, template.count)
 }
 
 #[cfg(test)]
@@ -259,15 +262,15 @@ mod tests {
     use headroom::model::PlatformId;
 
     #[test]
-    fn vms_follow_a_rule_that_is_renamed_or_removed() {
+    fn renaming_or_removing_a_rule_updates_its_vms() {
         let mut plan = Plan::empty("", PlatformId::Proxmox);
         let rename = |name: &str| Edit::Text(Field::Rule(0, "rules[].name"), name.to_owned());
-        let join = Edit::Text(Field::Vm(0, "vms[].rules"), "rule1, rule2".to_owned());
+        let add_to_rules = Edit::Text(Field::Vm(0, "vms[].rules"), "rule1, rule2".to_owned());
         for edit in [
             Edit::AddVm,
             Edit::AddRule,
             Edit::AddRule,
-            join,
+            add_to_rules,
             rename("db"),
         ] {
             assert_eq!(edit.apply(&mut plan), Ok(()));
@@ -276,7 +279,7 @@ mod tests {
         assert_eq!(plan.vms[0].rules, ["db", "rule2"]);
 
         let mut other = Plan::empty("", PlatformId::Proxmox);
-        let insert = Edit::Insert(Groups::Vms, 0, Rc::new(plan.clone()));
+        let insert = Edit::Insert(TableKind::Vms, 0, Rc::new(plan.clone()));
         assert_eq!(insert.apply(&mut other), Ok(()));
         assert_eq!(other.rules, plan.rules);
 
@@ -285,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn rows_beside_a_billion_members_are_named_at_once() {
+    fn naming_a_row_does_not_enumerate_huge_groups() {
         let mut plan = Plan::empty("", PlatformId::Proxmox);
         for edit in [Edit::AddHost, Edit::AddVm] {
             assert_eq!(edit.apply(&mut plan), Ok(()));

@@ -18,12 +18,12 @@ pub struct Example {
     pub name: &'static str,
     /// The title in the dialog.
     pub title: &'static str,
-    /// What the example demonstrates.
+    /// A description of what the example demonstrates.
     pub shows: &'static str,
     document: &'static str,
 }
 
-/// An example by the name of its file.
+/// Builds an [`Example`] that embeds the plan file with the given name.
 macro_rules! example {
     ($name:literal, $title:literal, $shows:literal) => {
         Example {
@@ -96,14 +96,17 @@ pub static EXAMPLES: [Example; 11] = [
 ];
 
 /// The example with this name.
-pub fn named(name: &str) -> Option<Plan> {
+pub fn by_name(name: &str) -> Option<Plan> {
     let example = EXAMPLES.iter().find(|example| example.name == name)?;
     document::decode(example.document).ok()
 }
 
 /// The plans of all examples.
 pub fn all() -> Vec<Plan> {
-    EXAMPLES.iter().filter_map(|one| named(one.name)).collect()
+    EXAMPLES
+        .iter()
+        .filter_map(|example| by_name(example.name))
+        .collect()
 }
 
 #[cfg(test)]
@@ -115,7 +118,7 @@ mod tests {
     #[test]
     fn every_example_opens_without_errors() {
         for example in &super::EXAMPLES {
-            let plan = super::named(example.name).expect(example.name);
+            let plan = super::by_name(example.name).expect(example.name);
             assert!(
                 headroom::validate::check(&plan).cluster.is_some(),
                 "{}",

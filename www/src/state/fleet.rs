@@ -1,4 +1,5 @@
-//! The clusters of an export, each with its current plan, its status and its next step.
+//! The state of a fleet, which is the set of clusters from an export. Each cluster has a plan, a
+//! status and a recommended next step.
 
 pub mod table;
 
@@ -10,24 +11,24 @@ use headroom::model::{ImportNote, NoteResult, Plan};
 use headroom::report::fleet::{Fleet, FleetCluster};
 use js_sys::Array;
 
-use super::Look;
-use super::open::Refusal;
+use super::ViewState;
+use super::open::OpenError;
 use super::place::{Id, split_cluster_id};
-use crate::ask::fleet::{Export, Member, NextStep, Rating};
 use crate::kit::Shared;
+use crate::requests::fleet::{Export, Member, NextStep, Rating};
 use table::TableState;
 
 /// A change to the fleet.
 #[derive(Debug, Clone, PartialEq)]
 pub enum FleetAction {
     /// Shows a new fleet. The previous one stays saved.
-    Import(Clusters),
+    Import(FleetState),
     /// Adds clusters to the open fleet.
-    Add(Clusters),
+    Add(FleetState),
     /// Another tab has added clusters to this fleet.
-    Reloaded(Clusters),
+    Reloaded(FleetState),
     /// Opens the cluster with this index, in this view.
-    Open(usize, Look),
+    Open(usize, ViewState),
     /// A worker has assessed a plan. `None` means that it failed.
     Rated(Rc<Plan>, Option<Shared<Rating>>),
     /// A worker has looked for the next step of a plan.
@@ -42,49 +43,49 @@ pub enum FleetAction {
 
 /// Clusters that were imported together.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Clusters {
+pub struct FleetState {
     /// Empty until the fleet is opened for the first time.
     pub id: Id,
     /// The number of clusters that were read from storage.
-    pub loaded: usize,
+    pub loaded_count: usize,
     /// The name of the source, for messages.
-    pub what: Rc<str>,
+    pub source_name: Rc<str>,
     /// Clusters are only appended, because their indices identify them.
-    pub entries: Vec<Rc<Entry>>,
-    /// What the import assumed or skipped in all clusters.
-    pub remarks: Shared<Vec<String>>,
+    pub entries: Vec<Rc<ClusterEntry>>,
+    /// The import warnings that apply to all clusters.
+    pub warnings: Shared<Vec<String>>,
     /// The imported files and the form with the import options. A reload loses them.
     pub source: Option<(Array, Rc<str>)>,
-    /// The cluster that is the open plan.
-    pub open: Option<usize>,
+    /// The index of the cluster whose plan is open.
+    pub open_index: Option<usize>,
     /// The earlier export, while one is compared.
     pub baseline: Option<Shared<Baseline>>,
     /// The filter, the search and the order of the table.
     pub table: TableState,
     /// The title, the author and the sizings of the client report, as names and values.
-    pub report: Vec<(String, String)>,
+    pub report_settings: Vec<(String, String)>,
 }
 
 /// One cluster of the fleet.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Entry {
-    /// The name in the table, which follows that of the plan.
+pub struct ClusterEntry {
+    /// The name in the table, kept in sync with the plan's name.
     pub name: String,
     /// The plan with the user's edits. `None` if the cluster could not be imported.
     pub plan: Option<Rc<Plan>>,
     /// The plan without edits. `None` if only the edited plan was saved.
     pub imported: Option<Rc<Plan>>,
-    /// What the import assumed or skipped in this cluster.
-    pub remarks: Vec<String>,
+    /// The import warnings for this cluster.
+    pub warnings: Vec<String>,
     /// `None` until the plan is assessed.
     pub rating: Option<Shared<Rating>>,
     /// The next step, if the status calls for one.
-    pub advice: Advice,
+    pub advice: FixSearch,
 }
 
 /// The search for a cluster's next step.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Advice {
+pub enum FixSearch {
     /// The search has not finished.
     Pending,
     /// No complete fix was found.
@@ -97,9 +98,9 @@ pub enum Advice {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Baseline {
     /// The name of its source.
-    pub what: String,
+    pub source_name: String,
     /// Its clusters and their rows. `None` while they are being read and assessed.
-    pub result: Option<Result<(Vec<Member>, Fleet), Refusal>>,
+    pub result: Option<Result<(Vec<Member>, Fleet), OpenError>>,
 }
 
 impl Baseline {
@@ -116,29 +117,35 @@ impl Baseline {
     }
 }
 
-impl Entry {
-    fn new(member: Member) -> Entry {
-        let unanswered = |cause: &String| Shared::new(Rating::unanswered(&member.name, cause));
-        let rating = member.plan.as_ref().err().map(unanswered);
+impl ClusterEntry {
+    fn new(member: Member) -> ClusterEntry {
+        let error_rating = |cause: &String| Shared::new(Rating::unassessed(&member.name, cause));
+        let rating = member.plan.as_ref().err().map(error_rating);
         let plan = member.plan.ok().map(|plan| plan.0);
-        Entry {
+        ClusterEntry {
             name: member.name,
             imported: plan.clone().filter(|_| !member.is_edited),
             plan,
-            remarks: member.remarks,
+            warnings: member.warnings,
             rating,
-            advice: Advice::Pending,
+            advice: FixSearch::Pending,
         }
     }
 
-    /// Whether this is the cluster's current plan.
-    pub fn has(&self, plan: &Rc<Plan>) -> bool {
-        self.plan.as_ref().is_some_and(|own| Rc::ptr_eq(own, plan))
+    /// Whether `plan` is the cluster's current plan, by pointer identity.
+    pub fn has_plan(&self, plan: &Rc<Plan>) -> bool {
+        self.plan
+            .as_ref()
+            .is_some_and(|current| Rc::ptr_eq(current, plan))
     }
 
     /// Whether the plan differs from the imported one.
     pub fn is_edited(&self) -> bool {
-        self.plan.is_some() && !self.imported.as_ref().is_some_and(|plan| self.has(plan))
+        self.plan.is_some()
+            && !self
+                .imported
+                .as_ref()
+                .is_some_and(|plan| self.has_plan(plan))
     }
 
     /// The result of the assessment.
@@ -169,26 +176,26 @@ impl Entry {
     }
 }
 
-impl Clusters {
+impl FleetState {
     /// The clusters of an export, none of them assessed.
-    pub fn new(export: Export, what: &str, source: Option<(Array, Rc<str>)>) -> Clusters {
-        let entries = export.members.into_iter().map(Entry::new);
-        Clusters {
-            what: what.into(),
+    pub fn new(export: Export, source_name: &str, source: Option<(Array, Rc<str>)>) -> FleetState {
+        let entries = export.members.into_iter().map(ClusterEntry::new);
+        FleetState {
+            source_name: source_name.into(),
             entries: entries.map(Rc::new).collect(),
-            remarks: Shared::new(export.remarks),
+            warnings: Shared::new(export.warnings),
             source,
-            open: None,
+            open_index: None,
             id: Id::default(),
-            loaded: 0,
+            loaded_count: 0,
             baseline: None,
             table: TableState::default(),
-            report: export.report,
+            report_settings: export.report,
         }
     }
 
     /// The number of clusters that are not assessed yet.
-    pub fn pending(&self) -> usize {
+    pub fn pending_count(&self) -> usize {
         let entries = self.entries.iter();
         entries.filter(|entry| entry.rating.is_none()).count()
     }
@@ -204,34 +211,36 @@ impl Clusters {
     }
 
     /// The plans that are not assessed yet.
-    pub fn unrated(&self) -> Vec<Rc<Plan>> {
+    pub fn unrated_plans(&self) -> Vec<Rc<Plan>> {
         let entries = self.entries.iter().filter(|entry| entry.rating.is_none());
         entries.filter_map(|entry| entry.plan.clone()).collect()
     }
 
     /// The plans whose next step is still to be found, highest risk first.
-    pub fn unadvised(&self) -> Vec<Rc<Plan>> {
-        let is_wanted = |entry: &&Rc<Entry>| entry.needs_fix() && entry.advice == Advice::Pending;
-        let mut entries: Vec<_> = self.entries.iter().filter(is_wanted).collect();
-        sort_by_key(&mut entries, |entry| table::risk(entry));
+    pub fn plans_awaiting_advice(&self) -> Vec<Rc<Plan>> {
+        let awaits_advice =
+            |entry: &&Rc<ClusterEntry>| entry.needs_fix() && entry.advice == FixSearch::Pending;
+        let mut entries: Vec<_> = self.entries.iter().filter(awaits_advice).collect();
+        sort_by_key(&mut entries, |entry| table::risk_key(entry));
         let plans = entries.into_iter().filter_map(|entry| entry.plan.clone());
         plans.collect()
     }
 
     /// The cluster that is open as the user's own plan.
-    pub fn open_entry(&self) -> Option<&Entry> {
-        self.entries.get(self.open?).map(|entry| &**entry)
+    pub fn open_entry(&self) -> Option<&ClusterEntry> {
+        self.entries.get(self.open_index?).map(|entry| &**entry)
     }
 
-    /// The cluster with this plan. Results for a replaced plan find none.
-    pub(super) fn with_plan(&mut self, plan: &Rc<Plan>) -> Option<&mut Entry> {
-        let entry = self.entries.iter_mut().find(|entry| entry.has(plan));
+    /// Finds the cluster whose current plan is `plan`. Returns `None` if it has been edited since,
+    /// so that stale results are ignored.
+    pub(super) fn entry_for_plan_mut(&mut self, plan: &Rc<Plan>) -> Option<&mut ClusterEntry> {
+        let entry = self.entries.iter_mut().find(|entry| entry.has_plan(plan));
         entry.map(Rc::make_mut)
     }
 
     /// The clusters with their current plans.
     pub fn export(&self) -> Export {
-        let member = |entry: &Rc<Entry>| {
+        let member = |entry: &Rc<ClusterEntry>| {
             let cause = || {
                 entry
                     .row()
@@ -241,20 +250,20 @@ impl Clusters {
             Member {
                 name: entry.name.clone(),
                 plan: entry.plan.clone().map(Shared).ok_or_else(cause),
-                remarks: entry.remarks.clone(),
+                warnings: entry.warnings.clone(),
                 is_edited: entry.is_edited(),
             }
         };
         Export {
             members: self.entries.iter().map(member).collect(),
-            remarks: self.remarks.to_vec(),
-            report: self.report.clone(),
+            warnings: self.warnings.to_vec(),
+            report: self.report_settings.clone(),
         }
     }
 
     /// Appends the clusters of another export, and numbers those whose name is taken.
-    pub(super) fn append(&mut self, other: Clusters) {
-        self.what = format!("{}, {}", self.what, other.what).into();
+    pub(super) fn append(&mut self, other: FleetState) {
+        self.source_name = format!("{}, {}", self.source_name, other.source_name).into();
         // Importing either export again would drop the clusters of the other.
         self.source = None;
         for mut member in other.export().members {
@@ -263,8 +272,8 @@ impl Clusters {
             if let Ok(Shared(plan)) = &mut member.plan {
                 Rc::make_mut(plan).name.clone_from(&member.name);
             }
-            member.remarks.extend_from_slice(&other.remarks);
-            self.entries.push(Rc::new(Entry::new(member)));
+            member.warnings.extend_from_slice(&other.warnings);
+            self.entries.push(Rc::new(ClusterEntry::new(member)));
         }
     }
 
@@ -275,22 +284,30 @@ impl Clusters {
     }
 
     /// The cluster with this ID.
-    pub(super) fn entry(&self, id: &str) -> Option<&Entry> {
+    pub(super) fn entry(&self, id: &str) -> Option<&ClusterEntry> {
         self.entries.get(self.index_of(id)?).map(|entry| &**entry)
     }
 
-    /// Sets the current plan of the cluster with this ID.
+    /// Sets the current plan of the cluster with this ID. A new plan invalidates the rating and the
+    /// advice.
     pub fn update(&mut self, id: &str, plan: &Rc<Plan>) {
-        let entry = self.index_of(id).and_then(|at| self.entries.get_mut(at));
-        if let Some(entry) = entry.filter(|entry| !entry.has(plan)).map(Rc::make_mut) {
+        let entry = self
+            .index_of(id)
+            .and_then(|index| self.entries.get_mut(index));
+        if let Some(entry) = entry
+            .filter(|entry| !entry.has_plan(plan))
+            .map(Rc::make_mut)
+        {
             if !plan.name.trim().is_empty() {
                 entry.name.clone_from(&plan.name);
             }
+            // `is_edited` compares pointers, so share the pointer if the plan equals the imported
+            // one again.
             if entry.imported.as_ref() == Some(plan) {
                 entry.imported = Some(plan.clone());
             }
             entry.plan = Some(plan.clone());
-            (entry.rating, entry.advice) = (None, Advice::Pending);
+            (entry.rating, entry.advice) = (None, FixSearch::Pending);
         }
     }
 }

@@ -8,76 +8,79 @@ use headroom::settings::value::Value;
 
 use super::{Field, Path};
 
-/// One of the two tables.
+/// Selects the host table or the VM table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Groups {
-    /// Hosts, single or in groups of equals.
+pub enum TableKind {
+    /// Each row is a host or a group of identical hosts.
     Hosts,
-    /// VMs, single or in groups of equals.
+    /// Each row is a VM or a group of identical VMs.
     Vms,
 }
 
-impl Groups {
-    /// The columns: what every row shows.
+impl TableKind {
+    /// The paths of the editable columns.
     pub fn columns(self) -> [Path; 4] {
         match self {
-            Groups::Hosts => [
+            TableKind::Hosts => [
                 "hosts[].name",
                 "hosts[].count",
                 "hosts[].memoryMib",
                 "hosts[].cores",
             ],
-            Groups::Vms => ["vms[].name", "vms[].count", super::VM_MEMORY, "vms[].vcpus"],
+            TableKind::Vms => ["vms[].name", "vms[].count", super::VM_MEMORY, "vms[].vcpus"],
         }
     }
 
     /// The other table.
-    pub fn other(self) -> Groups {
+    pub fn other(self) -> TableKind {
         match self {
-            Groups::Hosts => Groups::Vms,
-            Groups::Vms => Groups::Hosts,
+            TableKind::Hosts => TableKind::Vms,
+            TableKind::Vms => TableKind::Hosts,
         }
     }
 
-    /// How many rows there are.
+    /// The number of rows.
     pub fn len(self, plan: &Plan) -> usize {
         match self {
-            Groups::Hosts => plan.hosts.len(),
-            Groups::Vms => plan.vms.len(),
+            TableKind::Hosts => plan.hosts.len(),
+            TableKind::Vms => plan.vms.len(),
         }
     }
 
     /// An input of a row.
-    pub fn field(self, at: usize, path: Path) -> Field {
+    pub fn field(self, index: usize, path: Path) -> Field {
         match self {
-            Groups::Hosts => Field::Host(at, path),
-            Groups::Vms => Field::Vm(at, path),
+            TableKind::Hosts => Field::Host(index, path),
+            TableKind::Vms => Field::Vm(index, path),
         }
     }
 
-    /// Sorts the rows by a column, the smallest first; rows in that order are turned round.
+    /// Sorts the rows by a column in ascending order, or reverses them if they are already sorted.
     pub fn sort(self, plan: &mut Plan, path: Path) {
         match self {
-            Groups::Hosts => {
-                let hosts = sorted(plan, &plan.hosts, path);
+            TableKind::Hosts => {
+                let hosts = sorted_rows(plan, &plan.hosts, path);
                 plan.hosts = hosts;
             }
-            Groups::Vms => {
-                let vms = sorted(plan, &plan.vms, path);
+            TableKind::Vms => {
+                let vms = sorted_rows(plan, &plan.vms, path);
                 plan.vms = vms;
             }
         }
     }
 
-    /// Adds the rows of another plan below row `at`, or at the end; they take the place of rows with their names.
-    pub fn insert(self, plan: &mut Plan, at: usize, other: &Plan) {
+    /// Inserts the rows of `other` below row `index`, or at the end if it is out of range. Existing
+    /// rows with the same names are removed.
+    pub fn insert(self, plan: &mut Plan, index: usize, other: &Plan) {
         match self {
-            Groups::Hosts => insert(&mut plan.hosts, at, &other.hosts, |host| &host.name),
-            Groups::Vms => {
-                insert(&mut plan.vms, at, &other.vms, |vm| &vm.name);
+            TableKind::Hosts => {
+                insert_rows(&mut plan.hosts, index, &other.hosts, |host| &host.name)
+            }
+            TableKind::Vms => {
+                insert_rows(&mut plan.vms, index, &other.vms, |vm| &vm.name);
                 // The new VMs refer to their rules by name.
                 for rule in &other.rules {
-                    if plan.rules.iter().all(|own| own.name != rule.name) {
+                    if plan.rules.iter().all(|existing| existing.name != rule.name) {
                         plan.rules.push(rule.clone());
                     }
                 }
@@ -86,24 +89,29 @@ impl Groups {
     }
 }
 
-fn insert<Of: Clone>(rows: &mut Vec<Of>, at: usize, new: &[Of], name: impl Fn(&Of) -> &str) {
-    let names: BTreeSet<&str> = new.iter().map(&name).collect();
-    let is_new = |row: &Of| names.contains(name(row));
-    let before = rows
+fn insert_rows<T: Clone>(
+    rows: &mut Vec<T>,
+    index: usize,
+    new_rows: &[T],
+    name: impl Fn(&T) -> &str,
+) {
+    let names: BTreeSet<&str> = new_rows.iter().map(&name).collect();
+    let is_replaced = |row: &T| names.contains(name(row));
+    let position = rows
         .iter()
-        .take(at.saturating_add(1))
-        .filter(|row| !is_new(row))
+        .take(index.saturating_add(1))
+        .filter(|row| !is_replaced(row))
         .count();
-    rows.retain(|row| !is_new(row));
-    rows.splice(before..before, new.iter().cloned());
+    rows.retain(|row| !is_replaced(row));
+    rows.splice(position..position, new_rows.iter().cloned());
 }
 
-fn sorted<Of: HasSettings + PartialEq>(plan: &Plan, groups: &[Of], path: Path) -> Vec<Of> {
+fn sorted_rows<T: HasSettings + PartialEq>(plan: &Plan, groups: &[T], path: Path) -> Vec<T> {
     let mut sorted = groups.to_vec();
-    let Some(row) = Of::fields().find(|row| row.path == path) else {
+    let Some(setting) = T::fields().find(|setting| setting.path == path) else {
         return sorted;
     };
-    let key = |group: &Of| match row.in_force(group, plan).value {
+    let key = |group: &T| match setting.effective(group, plan).value {
         Value::Number(number) => (number, String::new()),
         Value::Text(text) => (0, text.to_lowercase()),
         Value::None | Value::Names(_) | Value::Disks(_) | Value::Ports(_) => (0, String::new()),
@@ -115,21 +123,24 @@ fn sorted<Of: HasSettings + PartialEq>(plan: &Plan, groups: &[Of], path: Path) -
     sorted
 }
 
-/// Whether the first line says what stands below it: in some column it alone begins with no digit.
-pub fn has_titles(cells: &[Vec<String>]) -> bool {
-    let is_amount = |line: &Vec<String>, column: usize| {
+/// Whether the first row is a header. That is assumed if, in some column, every cell except the
+/// first starts with a digit.
+pub fn has_header_row(cells: &[Vec<String>]) -> bool {
+    let is_numeric = |line: &Vec<String>, column: usize| {
         let cell = line.get(column);
         cell.is_some_and(|cell| cell.starts_with(|first: char| first.is_ascii_digit()))
     };
     let Some((first, rest)) = cells.split_first().filter(|(_, rest)| !rest.is_empty()) else {
         return false;
     };
-    (0..first.len())
-        .any(|column| !is_amount(first, column) && rest.iter().all(|line| is_amount(line, column)))
+    (0..first.len()).any(|column| {
+        !is_numeric(first, column) && rest.iter().all(|line| is_numeric(line, column))
+    })
 }
 
-/// The cells of a text that was copied from a spreadsheet; nothing if it is a single one.
-pub fn cells(text: &str) -> Option<Vec<Vec<String>>> {
+/// Splits tab-separated text from a spreadsheet into rows of cells. Returns `None` unless there are
+/// multiple cells.
+pub fn parse_cells(text: &str) -> Option<Vec<Vec<String>>> {
     let lines = text.trim_end_matches(['\r', '\n']).lines();
     let cells: Vec<Vec<String>> = lines
         .map(|line| {
@@ -144,74 +155,76 @@ pub fn cells(text: &str) -> Option<Vec<Vec<String>>> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Groups, cells, has_titles};
+    use super::{TableKind, has_header_row, parse_cells};
     use crate::state::Edit;
     use headroom::model::{Plan, PlatformId};
 
-    fn pasted(text: &str) -> Result<Plan, String> {
+    fn paste_vms(text: &str) -> Result<Plan, String> {
         let mut plan = Plan::empty("", PlatformId::Proxmox);
-        let cells = cells(text).expect("a range");
-        let edit = Edit::Paste(Groups::Vms, (0, 0), cells);
+        let cells = parse_cells(text).expect("a range");
+        let edit = Edit::Paste(TableKind::Vms, (0, 0), cells);
         edit.apply(&mut plan).map(|()| plan)
     }
 
-    fn shown(plan: &Plan) -> Vec<[String; 4]> {
-        let row = |at| {
-            Groups::Vms
+    fn displayed_rows(plan: &Plan) -> Vec<[String; 4]> {
+        let row = |index| {
+            TableKind::Vms
                 .columns()
-                .map(|path| Groups::Vms.field(at, path).show(plan).text)
+                .map(|path| TableKind::Vms.field(index, path).display_value(plan).text)
         };
         (0..plan.vms.len()).map(row).collect()
     }
 
     #[test]
-    fn a_range_is_pasted_and_titles_are_recognised() {
-        let plain = pasted("web\t3\t4\t2\r\ndb\t1\t16 GiB\t8\r\n").expect("VMs");
+    fn pastes_cell_range_and_detects_header_row() {
+        let plan = paste_vms("web\t3\t4\t2\r\ndb\t1\t16 GiB\t8\r\n").expect("VMs");
         assert_eq!(
-            shown(&plain),
+            displayed_rows(&plan),
             [["web", "3", "4 GiB", "2"], ["db", "1", "16 GiB", "8"]]
                 .map(|row| row.map(str::to_owned))
         );
-        for (text, is_titled) in [
+        for (text, has_header) in [
             ("web\t3\t4\ndb\t1\t16 GiB", false),
             ("Name\tRAM (GB)\nweb\t4\ndb\t16 GB", true),
             ("web\t4", false),
         ] {
             assert_eq!(
-                has_titles(&cells(text).expect("a range")),
-                is_titled,
+                has_header_row(&parse_cells(text).expect("a range")),
+                has_header,
                 "{text}"
             );
         }
-        let wrong = pasted("web\t3\nweb\tlots\n");
-        assert!(wrong.is_err_and(|cause| test_support::wording::mentions(&cause, &["2", "lots"])));
-        assert_eq!(cells("web"), None);
+        let invalid = paste_vms("web\t3\nweb\tlots\n");
+        assert!(
+            invalid.is_err_and(|cause| test_support::wording::mentions(&cause, &["2", "lots"]))
+        );
+        assert_eq!(parse_cells("web"), None);
     }
 
     #[test]
-    fn rows_that_were_read_are_added_below_a_row_and_take_the_place_of_their_like() {
-        let mut plan = pasted("a\t1\t4\t2\nb\t1\t4\t2\nc\t1\t4\t2").expect("VMs");
-        let other = pasted("d\t1\t64\t8\na\t1\t8\t2").expect("VMs");
-        Groups::Vms.insert(&mut plan, 1, &other);
+    fn inserted_rows_replace_rows_with_the_same_name() {
+        let mut plan = paste_vms("a\t1\t4\t2\nb\t1\t4\t2\nc\t1\t4\t2").expect("VMs");
+        let other = paste_vms("d\t1\t64\t8\na\t1\t8\t2").expect("VMs");
+        TableKind::Vms.insert(&mut plan, 1, &other);
         let names: Vec<&str> = plan.vms.iter().map(|vm| vm.name.as_str()).collect();
         assert_eq!(names, ["b", "d", "a", "c"]);
-        assert_eq!(shown(&plan)[2][2], "8 GiB");
+        assert_eq!(displayed_rows(&plan)[2][2], "8 GiB");
     }
 
     #[test]
-    fn rows_are_sorted_and_turned_round() {
-        let mut plan = pasted("b\t1\t8\t2\na\t1\t16\t2\nc\t1\t4\t2").expect("VMs");
+    fn sorting_twice_reverses_the_order() {
+        let mut plan = paste_vms("b\t1\t8\t2\na\t1\t16\t2\nc\t1\t4\t2").expect("VMs");
         let names = |plan: &Plan| {
             plan.vms
                 .iter()
                 .map(|vm| vm.name.clone())
                 .collect::<String>()
         };
-        Groups::Vms.sort(&mut plan, "vms[].name");
+        TableKind::Vms.sort(&mut plan, "vms[].name");
         assert_eq!(names(&plan), "abc");
-        Groups::Vms.sort(&mut plan, crate::state::VM_MEMORY);
+        TableKind::Vms.sort(&mut plan, crate::state::VM_MEMORY);
         assert_eq!(names(&plan), "cba");
-        Groups::Vms.sort(&mut plan, crate::state::VM_MEMORY);
+        TableKind::Vms.sort(&mut plan, crate::state::VM_MEMORY);
         assert_eq!(names(&plan), "abc");
     }
 }

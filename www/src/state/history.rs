@@ -1,64 +1,67 @@
-//! Undo and redo, as a list of plans and a position in it.
+//! Undo and redo, implemented as two stacks of plan snapshots.
 //!
-//! Edits from other tabs are not undo steps, and undo preserves them.
+//! Edits from other tabs are not undo steps. Undo preserves them by applying them to each older
+//! snapshot as it is restored.
 
 use std::rc::Rc;
 
 use headroom::model::Plan;
 
 use super::Field;
-use super::parts::carry;
-use super::remarks::Remarks;
+use super::import_warnings::ImportWarnings;
+use super::json_merge::apply_diff;
 
-/// Rows of hosts and VMs that all kept plans may have together: large plans keep fewer steps.
-const ROWS: usize = 200_000;
+/// The budget of host and VM rows across all snapshots, so that large plans keep fewer steps.
+const MAX_TOTAL_ROWS: usize = 200_000;
 const MAX_STEPS: usize = 200;
-const FEWEST_STEPS: usize = 10;
+const MIN_STEPS: usize = 10;
 
-/// The plans that undo and redo move between; there is always a present one.
+/// The current plan with its undo and redo stacks.
 #[derive(Debug, Clone)]
 pub struct History {
+    /// The undo stack, oldest first.
     past: Vec<Rc<Plan>>,
-    /// How many steps are too long ago to be undone.
-    forgotten: usize,
+    /// The number of old steps that were dropped from `past` and can no longer be undone.
+    dropped_steps: usize,
     present: Rc<Plan>,
-    /// Nearest step last.
+    /// The redo stack, with the next step last.
     future: Vec<Rc<Plan>>,
     /// The field whose keystrokes make up the present step.
-    typing: Option<Field>,
-    /// What other tabs have changed, oldest first.
-    foreign: Vec<Foreign>,
-    /// The import remarks from each of these steps on, oldest first.
-    remarks: Vec<(usize, Option<Remarks>)>,
+    typed_field: Option<Field>,
+    /// The edits from other tabs, oldest first.
+    remote_edits: Vec<RemoteEdit>,
+    /// `(step, warnings)` pairs, oldest first. Each applies from its step until the next entry.
+    import_warnings: Vec<(usize, Option<ImportWarnings>)>,
 }
 
 /// A change that another tab has made.
 #[derive(Debug, Clone)]
-struct Foreign {
-    /// The plan before and after it.
+struct RemoteEdit {
+    /// The plan before and after the edit.
     change: [Rc<Plan>; 2],
-    /// How many of the past plans do not have it.
-    missing: usize,
+    /// The number of snapshots at the start of `past` that do not include this edit.
+    unpatched_count: usize,
 }
 
-impl Foreign {
-    /// An earlier plan with this change.
-    fn carried_into(&self, plan: Rc<Plan>) -> Rc<Plan> {
-        carry(self.change.each_ref().map(|plan| &**plan), &plan).map_or(plan, Rc::new)
+impl RemoteEdit {
+    /// Applies the edit to an older snapshot. Returns it unchanged if the merged plan cannot be
+    /// decoded.
+    fn apply_to(&self, plan: Rc<Plan>) -> Rc<Plan> {
+        apply_diff(self.change.each_ref().map(|plan| &**plan), &plan).map_or(plan, Rc::new)
     }
 }
 
 impl History {
-    /// Begins with a plan.
-    pub fn of(plan: Rc<Plan>) -> History {
+    /// Creates a history with no steps.
+    pub fn new(plan: Rc<Plan>) -> History {
         History {
             past: Vec::new(),
-            forgotten: 0,
+            dropped_steps: 0,
             present: plan,
             future: Vec::new(),
-            typing: None,
-            foreign: Vec::new(),
-            remarks: Vec::new(),
+            typed_field: None,
+            remote_edits: Vec::new(),
+            import_warnings: Vec::new(),
         }
     }
 
@@ -78,74 +81,81 @@ impl History {
     }
 
     /// How many steps have led to the present plan.
-    pub fn steps(&self) -> usize {
-        self.forgotten + self.past.len()
+    pub fn step_count(&self) -> usize {
+        self.dropped_steps + self.past.len()
     }
 
-    /// Whether the present step is made up of keystrokes in this field, and the next one belongs to it.
+    /// Whether the next keystroke in `field` would extend the present step.
     pub fn is_typing(&self, field: Field) -> bool {
-        self.typing == Some(field)
+        self.typed_field == Some(field)
     }
 
-    /// The import remarks of the present plan.
-    pub fn remarks(&self) -> Option<&Remarks> {
-        let mut changes = self.remarks.iter().rev();
-        changes.find(|(step, _)| *step <= self.steps())?.1.as_ref()
+    /// The import warnings of the present plan.
+    pub fn import_warnings(&self) -> Option<&ImportWarnings> {
+        let mut changes = self.import_warnings.iter().rev();
+        changes
+            .find(|(step, _)| *step <= self.step_count())?
+            .1
+            .as_ref()
     }
 
-    /// Sets the import remarks from the present step on.
-    pub fn set_remarks(&mut self, remarks: Option<Remarks>) {
-        let now = self.steps();
-        let at = self.remarks.partition_point(|(step, _)| *step <= now);
-        self.remarks.insert(at, (now, remarks));
+    /// Sets the import warnings from the present step on.
+    pub fn set_import_warnings(&mut self, warnings: Option<ImportWarnings>) {
+        let current_step = self.step_count();
+        let index = self
+            .import_warnings
+            .partition_point(|(step, _)| *step <= current_step);
+        self.import_warnings.insert(index, (current_step, warnings));
     }
 
     /// Adds a step. Keystrokes in the same field are one step.
-    pub fn push(&mut self, plan: Rc<Plan>, typing: Option<Field>) {
-        let now = self.steps();
-        self.remarks.retain(|(step, _)| *step <= now);
+    pub fn push(&mut self, plan: Rc<Plan>, typed_field: Option<Field>) {
+        let current_step = self.step_count();
+        self.import_warnings
+            .retain(|(step, _)| *step <= current_step);
         self.future.clear();
         let before = std::mem::replace(&mut self.present, plan);
-        if typing.is_none() || typing != self.typing {
+        if typed_field.is_none() || typed_field != self.typed_field {
             self.past.push(before);
         }
-        self.typing = typing;
-        let surplus = self.past.len().saturating_sub(self.most_steps());
+        self.typed_field = typed_field;
+        let surplus = self.past.len().saturating_sub(self.max_steps());
         self.past.drain(..surplus);
-        self.forgotten += surplus;
-        self.foreign.retain_mut(|foreign| {
-            foreign.missing = foreign.missing.saturating_sub(surplus);
-            foreign.missing > 0
+        self.dropped_steps += surplus;
+        self.remote_edits.retain_mut(|edit| {
+            edit.unpatched_count = edit.unpatched_count.saturating_sub(surplus);
+            edit.unpatched_count > 0
         });
     }
 
-    /// Another tab has made this of the present plan.
-    pub fn take_over(&mut self, plan: Rc<Plan>) {
-        self.typing = None;
+    /// Replaces the present plan with one that includes another tab's edit, without adding an undo
+    /// step.
+    pub fn apply_remote_edit(&mut self, plan: Rc<Plan>) {
+        self.typed_field = None;
         self.future.clear();
         let before = std::mem::replace(&mut self.present, plan.clone());
-        self.foreign.push(Foreign {
+        self.remote_edits.push(RemoteEdit {
             change: [before, plan],
-            missing: self.past.len(),
+            unpatched_count: self.past.len(),
         });
     }
 
-    /// The next keystroke begins a new step.
+    /// Makes the next keystroke start a new step.
     pub fn end_typing(&mut self) {
-        self.typing = None;
+        self.typed_field = None;
     }
 
-    /// Goes one step back; whether there was one.
+    /// Undoes the last step. Returns `false` if there is none.
     pub fn undo(&mut self) -> bool {
-        self.typing = None;
+        self.typed_field = None;
         let Some(mut before) = self.past.pop() else {
             return false;
         };
-        let left = self.past.len();
-        for foreign in &mut self.foreign {
-            if foreign.missing > left {
-                before = foreign.carried_into(before);
-                foreign.missing = left;
+        let remaining = self.past.len();
+        for edit in &mut self.remote_edits {
+            if edit.unpatched_count > remaining {
+                before = edit.apply_to(before);
+                edit.unpatched_count = remaining;
             }
         }
         self.future
@@ -153,16 +163,16 @@ impl History {
         true
     }
 
-    /// Goes one step back for good.
-    pub fn forget(&mut self) {
+    /// Undoes the last step without making it available for redo.
+    pub fn discard_step(&mut self) {
         if self.undo() {
             self.future.pop();
         }
     }
 
-    /// Goes one step forward again; whether there was one.
+    /// Redoes the last undone step. Returns `false` if there is none.
     pub fn redo(&mut self) -> bool {
-        self.typing = None;
+        self.typed_field = None;
         let Some(after) = self.future.pop() else {
             return false;
         };
@@ -170,9 +180,9 @@ impl History {
         true
     }
 
-    fn most_steps(&self) -> usize {
+    fn max_steps(&self) -> usize {
         let rows = self.present.hosts.len() + self.present.vms.len();
-        (ROWS / rows.max(1)).clamp(FEWEST_STEPS, MAX_STEPS)
+        (MAX_TOTAL_ROWS / rows.max(1)).clamp(MIN_STEPS, MAX_STEPS)
     }
 }
 
@@ -187,7 +197,7 @@ mod tests {
 
     #[test]
     fn keystrokes_in_one_field_are_one_step() {
-        let mut history = History::of(plan(""));
+        let mut history = History::new(plan(""));
         for name in ["a", "ab", "abc"] {
             history.push(plan(name), Some(Field::Name));
         }
@@ -203,18 +213,18 @@ mod tests {
     }
 
     #[test]
-    fn what_another_tab_has_changed_stays_whatever_is_undone() {
+    fn undo_preserves_edits_from_other_tabs() {
         let platform = |plan: &Rc<Plan>, platform| {
             Rc::new(Plan {
                 platform,
                 ..Plan::clone(plan)
             })
         };
-        let mut history = History::of(plan("1"));
+        let mut history = History::new(plan("1"));
         history.push(plan("2"), None);
         history.push(plan("3"), None);
-        history.take_over(platform(&plan("3"), PlatformId::HyperV2022));
-        let is = |history: &History, name: &str| {
+        history.apply_remote_edit(platform(&plan("3"), PlatformId::HyperV2022));
+        let assert_merged = |history: &History, name: &str| {
             let plan = history.plan();
             assert_eq!(
                 (plan.name.as_str(), plan.platform),
@@ -222,18 +232,18 @@ mod tests {
             );
         };
         assert!(history.undo());
-        is(&history, "2");
+        assert_merged(&history, "2");
         assert!(history.undo() && !history.can_undo());
-        is(&history, "1");
+        assert_merged(&history, "1");
         assert!(history.redo() && history.redo());
-        is(&history, "3");
+        assert_merged(&history, "3");
         assert!(history.undo());
-        is(&history, "2");
+        assert_merged(&history, "2");
     }
 
     #[test]
-    fn a_new_step_forgets_what_was_undone() {
-        let mut history = History::of(plan("1"));
+    fn new_step_clears_the_redo_stack() {
+        let mut history = History::new(plan("1"));
         history.push(plan("2"), None);
         history.undo();
         history.push(plan("3"), None);

@@ -5,77 +5,82 @@ use crate::report::ProblemText;
 
 /// Typed text that is invalid, with the reason.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Typed {
-    /// Where it was typed.
+pub struct InvalidInput {
+    /// The input that contains the text.
     pub field: Field,
-    /// As it was typed.
+    /// The text exactly as typed.
     pub text: String,
-    /// What is wrong with it.
+    /// The error message.
     pub cause: String,
-    /// How many steps had led to the plan before its first keystroke, and after its last one.
+    /// The history's step count before the first keystroke and after the last. They differ if a
+    /// prefix of the text was valid and created an undo step.
     pub steps: (usize, usize),
 }
 
-/// An accepted value that is ambiguous.
+/// A warning about a value that was accepted but is ambiguous.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Doubt {
-    /// Where it was typed.
+pub struct InputWarning {
+    /// The input that contains the value.
     pub field: Field,
-    /// What may be meant, and how to enter it.
+    /// The likely intended value, and how to enter it.
     pub cause: String,
-    /// What the input shows for as long as this is about its value.
-    pub shown: String,
+    /// The formatted value. The warning is dropped once the input displays anything else.
+    pub displayed_text: String,
 }
 
-/// One sentence beside an input.
+/// An error or warning for an input.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Message {
-    /// Whether it prevents answers.
+    /// Whether the problem prevents an assessment.
     pub is_error: bool,
-    /// What is wrong and what to do about it.
+    /// The fault and the suggested fix.
     pub text: String,
 }
 
 /// The message and the invalid text of one input.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Beside {
+pub struct FieldMessage {
     field: Field,
     message: Message,
     /// The typed text, while it is invalid.
-    typed: Option<String>,
+    invalid_text: Option<String>,
 }
 
 /// The messages of all inputs.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Messages {
-    /// In the order of fields.
-    beside: Vec<Beside>,
-    /// Those that belong to no input.
-    pub elsewhere: Vec<Message>,
+    /// At most one entry per field, sorted by field for binary search.
+    by_field: Vec<FieldMessage>,
+    /// The messages that belong to no input.
+    pub general: Vec<Message>,
 }
 
 impl Messages {
-    /// Sorts the problems to the inputs that they are about.
-    pub fn of(typed: &[Typed], doubts: &[Doubt], problems: &[ProblemText]) -> Messages {
+    /// Assigns each error and warning to its input.
+    pub fn new(
+        invalid_inputs: &[InvalidInput],
+        warnings: &[InputWarning],
+        problems: &[ProblemText],
+    ) -> Messages {
         let mut messages = Messages::default();
-        for typed in typed {
+        for input in invalid_inputs {
             let message = Message {
                 is_error: true,
-                text: typed.cause.clone(),
+                text: input.cause.clone(),
             };
-            messages.add(typed.field, message, Some(typed.text.clone()));
+            messages.add(input.field, message, Some(input.text.clone()));
         }
         let is_error = |problem: &&ProblemText| problem.is_error;
         problems
             .iter()
             .filter(is_error)
             .for_each(|problem| messages.add_problem(problem));
-        for doubt in doubts {
+        for warning in warnings {
             let message = Message {
                 is_error: false,
-                text: doubt.cause.clone(),
+                text: warning.cause.clone(),
             };
-            messages.add(doubt.field, message, None);
+            messages.add(warning.field, message, None);
         }
         problems
             .iter()
@@ -89,66 +94,68 @@ impl Messages {
             is_error: problem.is_error,
             text: format!("{} {}", problem.cause, problem.action),
         };
-        match problem.at.as_ref().and_then(Field::at) {
+        match problem.input.as_ref().and_then(Field::from_place) {
             Some(field) => self.add(field, message, None),
-            None => self.elsewhere.push(message),
+            None => self.general.push(message),
         }
     }
 
     /// Keeps only the first message for each input. Invalid text is added first, then errors, then warnings.
-    fn add(&mut self, field: Field, message: Message, typed: Option<String>) {
-        let at = self.first_from(field);
-        let known = self.beside.get(at);
-        if known.is_none_or(|known| known.field != field) {
-            let beside = Beside {
+    fn add(&mut self, field: Field, message: Message, invalid_text: Option<String>) {
+        let index = self.lower_bound(field);
+        let existing = self.by_field.get(index);
+        if existing.is_none_or(|existing| existing.field != field) {
+            let entry = FieldMessage {
                 field,
                 message,
-                typed,
+                invalid_text,
             };
-            self.beside.insert(at, beside);
+            self.by_field.insert(index, entry);
         }
     }
 
-    /// The position of a field, or of the first one after it.
-    fn first_from(&self, field: Field) -> usize {
-        self.beside.partition_point(|beside| beside.field < field)
+    /// The index of the first entry whose field is not less than `field`.
+    fn lower_bound(&self, field: Field) -> usize {
+        self.by_field.partition_point(|entry| entry.field < field)
     }
 
-    fn at(&self, field: Field) -> Option<&Beside> {
-        let beside = self.beside.get(self.first_from(field))?;
-        (beside.field == field).then_some(beside)
+    fn find(&self, field: Field) -> Option<&FieldMessage> {
+        let entry = self.by_field.get(self.lower_bound(field))?;
+        (entry.field == field).then_some(entry)
     }
 
     /// The invalid text in an input.
-    pub fn typed(&self, field: Field) -> Option<&str> {
-        self.at(field)?.typed.as_deref()
+    pub fn invalid_text(&self, field: Field) -> Option<&str> {
+        self.find(field)?.invalid_text.as_deref()
     }
 
-    /// The sentence beside an input.
-    pub fn beside(&self, field: Field) -> Option<&Message> {
-        self.at(field).map(|beside| &beside.message)
+    /// The message for an input, if any.
+    pub fn for_field(&self, field: Field) -> Option<&Message> {
+        self.find(field).map(|entry| &entry.message)
     }
 
     /// The messages and invalid texts of a host group.
-    pub fn of_host(&self, at: usize) -> &[Beside] {
-        self.range(Field::Host(at, ""), Field::Host(at + 1, ""))
+    pub fn for_host(&self, index: usize) -> &[FieldMessage] {
+        self.range(Field::Host(index, ""), Field::Host(index + 1, ""))
     }
 
     /// The messages and invalid texts of a VM group.
-    pub fn of_vm(&self, at: usize) -> &[Beside] {
-        self.range(Field::Vm(at, ""), Field::Vm(at + 1, ""))
+    pub fn for_vm(&self, index: usize) -> &[FieldMessage] {
+        self.range(Field::Vm(index, ""), Field::Vm(index + 1, ""))
     }
 
-    /// No path comes before the empty one.
-    fn range(&self, first: Field, end: Field) -> &[Beside] {
-        let range = self.first_from(first)..self.first_from(end);
-        self.beside.get(range).unwrap_or_default()
+    /// The entries for the fields in `first..end`. The empty path sorts first, so it marks the
+    /// start of a row.
+    fn range(&self, first: Field, end: Field) -> &[FieldMessage] {
+        let range = self.lower_bound(first)..self.lower_bound(end);
+        self.by_field.get(range).unwrap_or_default()
     }
 
-    /// Whether any of these inputs has an error; `None`: all are in order.
-    pub fn worst(&self, fields: &[Field]) -> Option<bool> {
+    /// Returns `Some(true)` if any of these inputs has an error, `Some(false)` if they have only
+    /// warnings, and `None` if they have no messages.
+    pub fn worst_is_error(&self, fields: &[Field]) -> Option<bool> {
         let mut worst = None;
-        for message in fields.iter().filter_map(|field| self.beside(*field)) {
+        for message in fields.iter().filter_map(|field| self.for_field(*field)) {
             worst = worst.max(Some(message.is_error));
         }
         worst

@@ -13,87 +13,91 @@ use headroom::model::Plan;
 use js_sys::Array;
 
 use super::history::History;
-use super::messages::{Doubt, Messages, Typed};
+use super::import_warnings::ImportWarnings;
+use super::messages::{InputWarning, InvalidInput, Messages};
 use super::place::id_from;
-use super::remarks::Remarks;
-use super::rows::follow_row;
+use super::rows::remap_field;
 use super::{
-    AddressWarning, Clusters, Document, Edit, Field, LastInputs, Look, Notice, Offer, Origin,
-    Proposal, Subject, Tone,
+    AddressWarning, Document, Edit, Field, FleetState, LastInputs, Notice, NoticeButton, Origin,
+    Proposal, Tone, ViewState, ViewSubject,
 };
-use crate::report::{Answered, Report, Simulated};
+use crate::report::{Report, ReportAnswers, SimulatedFailure};
 use crate::views::routes;
 
-/// The whole state.
+/// The complete application state of one browser tab.
 #[derive(Debug, Clone)]
 pub struct Model {
     /// The open plan.
     document: Document,
     /// The other plans that were opened in this tab, the most recent last.
-    others: Vec<Rc<Document>>,
-    /// The plan of a first visit.
+    other_documents: Vec<Rc<Document>>,
+    /// The example plan, which is used while no other plan is open.
     example: Rc<Plan>,
-    /// The number of the last ID. Each tab counts from a random number.
+    /// The counter for plan and fleet IDs. Each tab starts it at a random number.
     last_id: u64,
-    /// Texts that are no values, one at most for each input.
-    typed: Vec<Typed>,
-    /// Values that are questioned, one at most for each input.
-    doubts: Vec<Doubt>,
-    /// The plan that was answered last.
-    answered: (Rc<Plan>, Rc<Report>),
-    /// The plan that was answered last and has no errors, since a plan was opened.
-    good: (Rc<Plan>, Rc<Report>),
-    /// The plan that workers have failed to answer.
-    given_up: Option<Rc<Plan>>,
-    /// Whether another plan was opened since: nothing of the earlier one is shown any more.
-    is_new: bool,
-    /// Whether somebody is typing into an input: the answer can wait for the end.
+    /// Typed text that could not be parsed, with at most one entry per input.
+    invalid_inputs: Vec<InvalidInput>,
+    /// Warnings about ambiguous values, with at most one per input.
+    input_warnings: Vec<InputWarning>,
+    /// The most recently assessed plan and its report, which may have errors.
+    last_assessed: (Rc<Plan>, Rc<Report>),
+    /// The plan and report that the views show. While the open plan has errors, this stays at its
+    /// last valid state, if it has had one.
+    displayed: (Rc<Plan>, Rc<Report>),
+    /// The plan that the workers failed to assess.
+    failed_plan: Option<Rc<Plan>>,
+    /// Whether a different plan was opened after the last assessment. The next report then replaces
+    /// `displayed` even if it has errors.
+    is_newly_opened: bool,
+    /// Whether the user is typing, in which case the assessment can be deferred.
     pub is_typing: bool,
-    /// What stands beside the inputs.
+    /// The validation messages of the inputs.
     pub messages: Rc<Messages>,
-    /// The number of failures that a worker counts.
+    /// The number of failures whose scenarios a worker is currently counting.
     pub counting: Option<u32>,
-    /// The view, and the hosts that a user fails.
-    pub look: Look,
-    /// The input that was led to last, while nothing else was done, and how often one was.
-    pub aim: Option<(Field, u32)>,
-    /// Whether the planned placement is looked at, not today's.
-    pub is_planned: bool,
-    /// What becomes of the VMs of hosts that fail; `None`: not asked, or not known yet.
-    pub simulated: Option<Rc<Simulated>>,
-    /// Files and texts that are being opened, and what they are called.
+    /// The open view, its parameters and the simulated failures.
+    pub view_state: ViewState,
+    /// The field that a link or search last targeted, with a counter that makes repeated requests
+    /// distinct. Navigation and edits other than typing clear it.
+    pub focus_target: Option<(Field, u32)>,
+    /// Whether the planned placement is shown instead of the current one.
+    pub shows_planned: bool,
+    /// The result of the simulated failures. `None` if it was not requested or has not arrived.
+    pub simulated: Option<Rc<SimulatedFailure>>,
+    /// The files or texts being imported, and the name of their source for messages.
     pub importing: Option<(Array, String)>,
-    /// The clusters of the last export with several.
-    pub clusters: Option<Clusters>,
+    /// The open fleet, from the last export with multiple clusters.
+    pub clusters: Option<FleetState>,
     /// The last proposed change, which may belong to an earlier plan.
     proposal: Option<Proposal>,
-    /// The text of a proposal from the address, until a worker has decoded it.
-    pub unread_proposal: Option<String>,
-    /// Messages, newest last.
+    /// The text of a proposal from the URL, until a worker has decoded it.
+    pub encoded_proposal: Option<String>,
+    /// The notifications, newest last.
     pub notices: Rc<Vec<Notice>>,
     /// Whether a saved plan could not be read.
     has_unreadable: bool,
-    /// Why the view may not be what the sender of the address saw.
-    pub warning: Option<AddressWarning>,
+    /// Why the view may differ from what the sender of the URL saw.
+    pub address_warning: Option<AddressWarning>,
     /// The last inputs of each view.
-    pub inputs: Rc<LastInputs>,
-    /// Counts changes of the plan that are not typed: a text that is being typed gives way.
+    pub last_inputs: Rc<LastInputs>,
+    /// Incremented when the plan changes other than by typing, so that inputs discard their draft
+    /// text.
     pub epoch: u32,
-    /// The number of addresses that were followed.
-    pub visits: u32,
+    /// The number of URLs that have been opened.
+    pub visit_count: u32,
 }
 
-/// How the shown answers stand to the plan.
+/// Whether the displayed results match the open plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Age {
-    /// They are about it.
+pub enum Freshness {
+    /// The results describe the open plan.
     Current,
-    /// They are about the plan before the last change; those about it are on their way.
+    /// The results predate the last change, and new ones are being calculated.
     Pending,
-    /// They are about the last plan without errors.
+    /// The plan or an input has errors, so the results describe the last valid plan.
     Outdated,
-    /// They are about the plan before the last change: workers have failed to answer this one.
-    GivenUp,
+    /// The results predate the last change, and the workers failed to assess the new plan.
+    Failed,
 }
 
 impl Model {
@@ -101,31 +105,31 @@ impl Model {
     pub fn new(plan: Rc<Plan>, report: Rc<Report>, seed: u64) -> Model {
         let mut model = Model {
             document: Document::new(id_from(seed), Origin::Blank, plan.clone()),
-            others: Vec::new(),
+            other_documents: Vec::new(),
             example: plan.clone(),
             last_id: seed,
-            typed: Vec::new(),
-            doubts: Vec::new(),
-            answered: (plan.clone(), report.clone()),
-            good: (plan, report),
-            given_up: None,
-            is_new: false,
+            invalid_inputs: Vec::new(),
+            input_warnings: Vec::new(),
+            last_assessed: (plan.clone(), report.clone()),
+            displayed: (plan, report),
+            failed_plan: None,
+            is_newly_opened: false,
             is_typing: false,
             messages: Rc::default(),
             counting: None,
-            look: Look::default(),
-            aim: None,
-            is_planned: false,
+            view_state: ViewState::default(),
+            focus_target: None,
+            shows_planned: false,
             simulated: None,
             importing: None,
             clusters: None,
             proposal: None,
-            unread_proposal: None,
+            encoded_proposal: None,
             notices: Rc::default(),
             has_unreadable: false,
-            warning: None,
-            inputs: Rc::default(),
-            visits: 0,
+            address_warning: None,
+            last_inputs: Rc::default(),
+            visit_count: 0,
             epoch: 0,
         };
         model.refresh_messages();
@@ -135,43 +139,45 @@ impl Model {
     /// The open view. Without a known key it is the overview, the fleet or the start page.
     pub(crate) fn route(&self) -> &'static routes::Route {
         let is_known = !self.is_unknown_address();
-        let home = if self.has_cluster() {
+        let default_view = if self.has_cluster() {
             "overview"
         } else if is_known && self.clusters.is_some() {
             "clusters"
         } else {
             "start"
         };
-        let found = routes::find(&self.look.view).filter(|_| is_known);
-        let found = found.or_else(|| routes::find(home));
-        found.unwrap_or(&routes::ROUTES[0])
+        let route = routes::find(&self.view_state.view).filter(|_| is_known);
+        let route = route.or_else(|| routes::find(default_view));
+        route.unwrap_or(&routes::ROUTES[0])
     }
 
-    /// What the view in the address describes.
-    pub fn subject(&self) -> Subject {
-        let Some(route) = routes::find(&self.look.view).filter(|one| !one.needs_cluster) else {
-            return Subject::Plan;
+    /// The data that the current view describes. For the sizing view, this depends on its
+    /// parameters.
+    pub fn subject(&self) -> ViewSubject {
+        let Some(route) = routes::find(&self.view_state.view).filter(|route| !route.needs_cluster)
+        else {
+            return ViewSubject::Plan;
         };
-        let param = |name| self.look.params.iter().find(|(known, _)| known == name);
+        let param = |name| self.view_state.params.iter().find(|(key, _)| key == name);
         match (route.key, param("vms").map(|(_, value)| value.as_str())) {
-            ("clusters", _) | ("size", Some("fleet")) => Subject::Fleet,
-            ("size", Some("cluster")) => Subject::Plan,
+            ("clusters", _) | ("size", Some("fleet")) => ViewSubject::Fleet,
+            ("size", Some("cluster")) => ViewSubject::Plan,
             ("size", None)
-                if self.look.params.is_empty()
+                if self.view_state.params.is_empty()
                     && !self.has_cluster()
                     && self.clusters.is_some() =>
             {
-                Subject::Fleet
+                ViewSubject::Fleet
             }
-            ("size", None) if param("rows").is_none() => Subject::Plan,
-            _ => Subject::Inputs,
+            ("size", None) if param("rows").is_none() => ViewSubject::Plan,
+            _ => ViewSubject::Inputs,
         }
     }
 
     /// Shows the example if the view needs a cluster and none is open.
     pub(super) fn reveal_example(&mut self) {
         let refers_to_plan =
-            !self.look.failed.is_empty() || self.look.param("vms") == Some("cluster");
+            !self.view_state.failed.is_empty() || self.view_state.param("vms") == Some("cluster");
         if !self.has_cluster()
             && (self.route().needs_cluster || refers_to_plan && !self.is_unknown_address())
         {
@@ -184,64 +190,64 @@ impl Model {
         self.document.history.plan()
     }
 
-    /// The plan that the shown answers are about.
-    pub fn answered_plan(&self) -> &Rc<Plan> {
-        &self.good.0
+    /// The plan that the displayed results describe.
+    pub fn assessed_plan(&self) -> &Rc<Plan> {
+        &self.displayed.0
     }
 
-    /// What is shown.
+    /// The displayed report.
     pub fn report(&self) -> &Rc<Report> {
-        &self.good.1
+        &self.displayed.1
     }
 
-    /// The answers that are shown; `None`: no plan without errors was answered yet.
-    pub fn answers(&self) -> Option<&Answered> {
+    /// The displayed results, or `None` if no valid plan has been assessed yet.
+    pub fn answers(&self) -> Option<&ReportAnswers> {
         self.report().answers.as_ref()
     }
 
-    /// Whether the plan is still to be answered.
-    pub fn is_unanswered(&self) -> bool {
-        !Rc::ptr_eq(&self.answered.0, self.plan())
+    /// Whether the open plan has no report yet.
+    pub fn needs_assessment(&self) -> bool {
+        !Rc::ptr_eq(&self.last_assessed.0, self.plan())
     }
 
-    /// Whether workers have failed to answer the plan.
-    pub fn is_given_up(&self) -> bool {
-        let given_up = self.given_up.as_ref();
-        given_up.is_some_and(|plan| Rc::ptr_eq(plan, self.plan()))
+    /// Whether the workers failed to assess the open plan.
+    pub fn has_assessment_failed(&self) -> bool {
+        let failed_plan = self.failed_plan.as_ref();
+        failed_plan.is_some_and(|plan| Rc::ptr_eq(plan, self.plan()))
     }
 
-    /// How the shown answers stand to the plan.
-    pub fn age(&self) -> Age {
-        if !self.typed.is_empty() || self.answered.1.answers.is_none() {
-            Age::Outdated
-        } else if self.is_given_up() {
-            Age::GivenUp
-        } else if self.is_unanswered() {
-            Age::Pending
+    /// Whether the displayed results match the open plan.
+    pub fn freshness(&self) -> Freshness {
+        if !self.invalid_inputs.is_empty() || self.last_assessed.1.answers.is_none() {
+            Freshness::Outdated
+        } else if self.has_assessment_failed() {
+            Freshness::Failed
+        } else if self.needs_assessment() {
+            Freshness::Pending
         } else {
-            Age::Current
+            Freshness::Current
         }
     }
 
-    /// Everything that is wrong with the plan that was answered last.
+    /// The problems of the most recently assessed plan.
     pub fn problems(&self) -> &[crate::report::ProblemText] {
-        &self.answered.1.problems
+        &self.last_assessed.1.problems
     }
 
     /// The warnings and assumptions of the import that the plan came from.
-    pub fn remarks(&self) -> Option<&Remarks> {
-        self.document.history.remarks()
+    pub fn import_warnings(&self) -> Option<&ImportWarnings> {
+        self.document.history.import_warnings()
     }
 
-    /// Texts that were typed and are no values, in the order in which they were.
-    pub fn typed(&self) -> &[Typed] {
-        &self.typed
+    /// The inputs with invalid text, most recently typed last.
+    pub fn invalid_inputs(&self) -> &[InvalidInput] {
+        &self.invalid_inputs
     }
 
     /// Whether there is a step to undo.
     pub fn can_undo(&self) -> bool {
         self.document.history.can_undo()
-            || !self.typed.is_empty()
+            || !self.invalid_inputs.is_empty()
             || self.document.previous.is_some()
     }
 
@@ -250,26 +256,30 @@ impl Model {
         self.document.history.can_redo() || self.document.next.is_some()
     }
 
+    /// Applies an edit and records it for undo. A failed edit leaves the plan unchanged and shows
+    /// an error.
     fn edit(&mut self, edit: &Edit) {
         let mut plan = (**self.plan()).clone();
         match edit.apply(&mut plan) {
             Err(cause) => {
                 if let Edit::Text(field, text) = edit {
-                    self.keep_typed(*field, text, cause);
+                    self.record_invalid_input(*field, text, cause);
                 } else {
                     self.notify(Notice::failure(format!("{cause} Nothing was changed.")));
                 }
             }
             Ok(()) => {
-                self.follow(edit, &plan);
+                self.update_input_state(edit, &plan);
                 if plan != **self.plan() {
                     let before = self.plan().clone();
-                    self.document.history.push(Rc::new(plan), edit.typing());
-                    if edit.rows().is_none() && !matches!(edit, Edit::Text(..)) {
-                        self.follow_rows(&before);
+                    self.document
+                        .history
+                        .push(Rc::new(plan), edit.typed_field());
+                    if edit.row_shift().is_none() && !matches!(edit, Edit::Text(..)) {
+                        self.remap_invalid_inputs(&before);
                     }
-                    self.is_typing = edit.typing().is_some();
-                    self.has_changed();
+                    self.is_typing = edit.typed_field().is_some();
+                    self.mark_edited();
                     self.document.next = None;
                 }
                 self.refresh_messages();
@@ -277,107 +287,122 @@ impl Model {
         }
     }
 
-    /// A text that is no value stands in its input, beside the plan.
-    fn keep_typed(&mut self, field: Field, text: &str, cause: String) {
-        let steps = self.document.history.steps();
-        let known = self.typed.iter().find(|typed| typed.field == field);
-        // A text that was a value after some keystrokes has made a step then.
-        let before = match known.filter(|known| known.steps.1 == steps) {
-            Some(known) => known.steps.0,
+    /// Keeps invalid text outside the plan, so that its input can still display it.
+    fn record_invalid_input(&mut self, field: Field, text: &str, cause: String) {
+        let steps = self.document.history.step_count();
+        let existing = self
+            .invalid_inputs
+            .iter()
+            .find(|input| input.field == field);
+        // If a prefix of the text was valid, it has already created an undo step.
+        let first_step = match existing.filter(|existing| existing.steps.1 == steps) {
+            Some(existing) => existing.steps.0,
             None => steps - usize::from(self.document.history.is_typing(field)),
         };
-        self.typed.retain(|typed| typed.field != field);
-        self.typed.push(Typed {
+        self.invalid_inputs.retain(|input| input.field != field);
+        self.invalid_inputs.push(InvalidInput {
             field,
             text: text.to_owned(),
             cause,
-            steps: (before, steps),
+            steps: (first_step, steps),
         });
         self.refresh_messages();
     }
 
-    /// What stands beside inputs follows an edit that leads to a plan.
-    fn follow(&mut self, edit: &Edit, plan: &Plan) {
+    /// Updates the invalid inputs and input warnings after a successful edit that produced `plan`.
+    fn update_input_state(&mut self, edit: &Edit, plan: &Plan) {
         if let Edit::Text(field, text) = edit {
-            self.typed.retain(|typed| typed.field != *field);
-            self.doubts.retain(|doubt| doubt.field != *field);
-            self.doubts.extend(field.doubt(text).map(|cause| Doubt {
-                field: *field,
-                cause,
-                shown: field.show(plan).text,
-            }));
+            self.invalid_inputs.retain(|input| input.field != *field);
+            self.input_warnings
+                .retain(|warning| warning.field != *field);
+            self.input_warnings
+                .extend(field.ambiguity_warning(text).map(|cause| InputWarning {
+                    field: *field,
+                    cause,
+                    displayed_text: field.display_value(plan).text,
+                }));
         }
-        if let Some(rows) = edit.rows() {
-            let follow = |field: &mut Field| match rows.follow(*field) {
-                Some(now) => {
-                    *field = now;
+        if let Some(shift) = edit.row_shift() {
+            let remap = |field: &mut Field| match shift.remap(*field) {
+                Some(shifted) => {
+                    *field = shifted;
                     true
                 }
                 None => false,
             };
-            self.typed.retain_mut(|typed| follow(&mut typed.field));
-            self.doubts.retain_mut(|doubt| follow(&mut doubt.field));
+            self.invalid_inputs
+                .retain_mut(|input| remap(&mut input.field));
+            self.input_warnings
+                .retain_mut(|warning| remap(&mut warning.field));
         }
     }
 
-    /// The user has changed the plan.
-    fn has_changed(&mut self) {
+    /// Records an edit by the user. The plan becomes their own, unless it is shared.
+    fn mark_edited(&mut self) {
         if !self.is_shared() {
             self.document.origin = Origin::Own;
         }
-        self.withdraw_undo();
+        self.expire_notices();
     }
 
-    /// The plan has nothing to do with the earlier one: nothing that was said about that stays.
-    fn begin_afresh(&mut self) {
-        self.typed.clear();
-        self.doubts.clear();
-        self.withdraw_undo();
-        self.look.failed.clear();
+    /// Clears the state that belongs to the previous plan, after a different plan is opened.
+    fn reset_plan_state(&mut self) {
+        self.invalid_inputs.clear();
+        self.input_warnings.clear();
+        self.expire_notices();
+        self.view_state.failed.clear();
         self.simulated = None;
         self.is_typing = false;
-        self.is_new = self.is_unanswered();
+        self.is_newly_opened = self.needs_assessment();
         self.epoch += 1;
-        self.aim = None;
+        self.focus_target = None;
         self.refresh_messages();
     }
 
-    /// A worker has answered a plan: of interest if it is still this one.
-    fn answer(&mut self, plan: Rc<Plan>, report: Rc<Report>) {
+    /// Stores a worker's report, unless the plan has changed in the meantime.
+    fn set_report(&mut self, plan: Rc<Plan>, report: Rc<Report>) {
         if !Rc::ptr_eq(&plan, self.plan()) {
             return;
         }
-        self.answered = (plan, report);
-        self.given_up = None;
-        let is_new = std::mem::take(&mut self.is_new);
-        if is_new || self.answered.1.answers.is_some() || self.good.1.answers.is_none() {
-            self.good = self.answered.clone();
+        self.last_assessed = (plan, report);
+        self.failed_plan = None;
+        let is_newly_opened = std::mem::take(&mut self.is_newly_opened);
+        if is_newly_opened
+            || self.last_assessed.1.answers.is_some()
+            || self.displayed.1.answers.is_none()
+        {
+            self.displayed = self.last_assessed.clone();
         }
-        if !self.good.1.is_open {
+        if !self.displayed.1.can_refine {
             self.counting = None;
         }
         self.refresh_messages();
     }
 
     fn refresh_messages(&mut self) {
-        // A value that was changed elsewhere, or by undo, is in doubt no more.
+        // Drop warnings about values that have since changed, for example through undo.
         let plan = self.plan().clone();
-        self.doubts
-            .retain(|doubt| doubt.field.show(&plan).text == doubt.shown);
-        self.messages = Rc::new(Messages::of(&self.typed, &self.doubts, self.problems()));
+        self.input_warnings
+            .retain(|warning| warning.field.display_value(&plan).text == warning.displayed_text);
+        self.messages = Rc::new(Messages::new(
+            &self.invalid_inputs,
+            &self.input_warnings,
+            self.problems(),
+        ));
     }
 
-    /// Takes back the last thing that was done. A text that is no value is one, with all its keystrokes.
+    /// Undoes the most recent action. Invalid text counts as one action, including any step that a
+    /// valid prefix created. With no edits left, returns to the previous plan.
     fn undo(&mut self) {
-        let steps = self.document.history.steps();
-        let is_last = |typed: &mut Typed| typed.steps.1 >= steps;
-        if let Some(typed) = self.typed.pop_if(is_last) {
-            if typed.steps.0 < steps {
-                self.document.history.forget();
-                self.has_changed();
+        let steps = self.document.history.step_count();
+        let is_last = |input: &mut InvalidInput| input.steps.1 >= steps;
+        if let Some(input) = self.invalid_inputs.pop_if(is_last) {
+            if input.steps.0 < steps {
+                self.document.history.discard_step();
+                self.mark_edited();
             }
         } else if self.document.history.can_undo() {
-            self.step(History::undo);
+            self.move_in_history(History::undo);
         } else {
             self.return_to_previous();
         }
@@ -386,7 +411,7 @@ impl Model {
 
     fn redo(&mut self) {
         if self.document.history.can_redo() {
-            self.step(History::redo);
+            self.move_in_history(History::redo);
         } else if let Some(next) = self.document.next.take() {
             self.switch_to(&next);
         }
@@ -394,64 +419,72 @@ impl Model {
     }
 
     /// Goes a step back or forward, if there is one.
-    fn step(&mut self, go: fn(&mut History) -> bool) {
+    fn move_in_history(&mut self, undo_or_redo: fn(&mut History) -> bool) {
         let before = self.plan().clone();
-        if go(&mut self.document.history) {
-            self.follow_rows(&before);
-            self.has_changed();
+        if undo_or_redo(&mut self.document.history) {
+            self.remap_invalid_inputs(&before);
+            self.mark_edited();
         }
     }
 
-    /// A text that is no value belongs to its row, which may be elsewhere now, or gone.
-    fn follow_rows(&mut self, before: &Plan) {
-        let now = self.plan().clone();
-        let follow = |typed: &mut Typed| match follow_row(typed.field, before, &now) {
+    /// Moves each invalid input to the new index of its row, or drops it if the row was removed.
+    fn remap_invalid_inputs(&mut self, before: &Plan) {
+        let after = self.plan().clone();
+        let remap = |input: &mut InvalidInput| match remap_field(input.field, before, &after) {
             Some(field) => {
-                typed.field = field;
+                input.field = field;
                 true
             }
             None => false,
         };
-        self.typed.retain_mut(follow);
+        self.invalid_inputs.retain_mut(remap);
     }
 
-    /// “Undo” in a message means what the message tells of, not what came after it.
-    fn withdraw_undo(&mut self) {
-        // What did not work before is of no interest any more.
-        let is_past = |notice: &Notice| notice.tone == Tone::Failure && notice.offer.is_none();
-        if self.notices.iter().any(is_past) {
-            Rc::make_mut(&mut self.notices).retain(|notice| !is_past(notice));
+    /// Removes stale errors and Undo buttons from the notices. After another change, such a button
+    /// would undo the wrong step.
+    fn expire_notices(&mut self) {
+        let is_stale_failure =
+            |notice: &Notice| notice.tone == Tone::Failure && notice.button.is_none();
+        if self.notices.iter().any(is_stale_failure) {
+            Rc::make_mut(&mut self.notices).retain(|notice| !is_stale_failure(notice));
         }
-        let offers_undo = |notice: &Notice| notice.offer == Some(Offer::Undo);
+        let offers_undo = |notice: &Notice| notice.button == Some(NoticeButton::Undo);
         if self.notices.iter().any(offers_undo) {
             let notices = Rc::make_mut(&mut self.notices).iter_mut();
             for notice in notices.filter(|notice| offers_undo(notice)) {
-                notice.offer = None;
+                notice.button = None;
             }
         }
     }
 
-    /// One message is shown at a time, the newest. What is only good to know gives way to it, the others
-    /// wait below it.
+    /// Adds a notice, and moves its import warnings to the plan's history.
+    ///
+    /// Only the newest notice is shown. It replaces transient notices, while the others remain
+    /// queued behind it.
     pub(super) fn notify(&mut self, mut notice: Notice) {
-        if let Some(new) = notice.remarks.take() {
-            let mut all = self.remarks().map_or_else(Vec::new, |all| all.to_vec());
-            all.retain(|remark| !new.contains(remark));
-            all.extend(new);
-            self.document.history.set_remarks(Some(Rc::new(all)));
+        if let Some(new_warnings) = notice.import_warnings.take() {
+            let mut warnings = self
+                .import_warnings()
+                .map_or_else(Vec::new, |warnings| warnings.to_vec());
+            warnings.retain(|warning| !new_warnings.contains(warning));
+            warnings.extend(new_warnings);
+            self.document
+                .history
+                .set_import_warnings(Some(Rc::new(warnings)));
         }
         let notices = Rc::make_mut(&mut self.notices);
-        notices.retain(|known| !known.is_passing() && *known != notice);
+        notices.retain(|existing| !existing.is_transient() && *existing != notice);
         notices.push(notice);
     }
 
-    /// Other hosts fail. What was said about the earlier ones stays until the worker has answered.
-    fn fail(&mut self, mut failed: Vec<u32>) {
+    /// Sets the hosts whose failure is simulated. The previous result stays visible until the
+    /// worker responds.
+    fn set_failed_hosts(&mut self, mut failed: Vec<u32>) {
         sort_by(&mut failed, Ord::cmp);
         failed.dedup();
-        if failed.is_empty() && !self.is_planned {
+        if failed.is_empty() && !self.shows_planned {
             self.simulated = None;
         }
-        self.look.failed = failed;
+        self.view_state.failed = failed;
     }
 }

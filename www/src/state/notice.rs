@@ -1,6 +1,6 @@
 //! Notifications that confirm an action or report its failure. They never contain findings.
 
-use super::open::Refusal;
+use super::open::OpenError;
 
 /// A message at the bottom of the window.
 #[derive(Debug, Clone, PartialEq)]
@@ -11,10 +11,10 @@ pub struct Notice {
     pub text: String,
     /// The explanation and the fix.
     pub details: Vec<String>,
-    /// What the user may do about it.
-    pub offer: Option<Offer>,
-    /// The remarks of an import. They move to the Import notes tab and are not shown here.
-    pub remarks: Option<Vec<String>>,
+    /// A button for a follow-up action.
+    pub button: Option<NoticeButton>,
+    /// The warnings of an import. They move to the Import notes tab and are not shown here.
+    pub import_warnings: Option<Vec<String>>,
 }
 
 /// The kind of a message.
@@ -22,20 +22,20 @@ pub struct Notice {
 pub enum Tone {
     /// A confirmation or a hint.
     Note,
-    /// Something did not work.
+    /// An operation failed.
     Failure,
 }
 
 /// A button in a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Offer {
+pub enum NoticeButton {
     /// Open the example.
-    StartAfresh,
+    OpenExample,
     /// Undo the confirmed action.
     Undo,
     /// Open the saved versions.
     Versions,
-    /// Download what browser storage has refused.
+    /// Download the data that could not be saved to browser storage.
     Download,
     /// Reload into the new version of the app.
     NewVersion,
@@ -48,21 +48,21 @@ impl Notice {
             tone: Tone::Note,
             text: text.into(),
             details: Vec::new(),
-            offer: None,
-            remarks: None,
+            button: None,
+            import_warnings: None,
         }
     }
 
     /// Reports input that could not be opened.
-    pub fn refused(refusal: &Refusal) -> Notice {
+    pub fn open_failed(error: &OpenError) -> Notice {
         Notice {
             tone: Tone::Failure,
-            details: vec![format!("{} Your plan is unchanged.", refusal.action)],
-            ..Notice::note(refusal.cause.clone())
+            details: vec![format!("{} Your plan is unchanged.", error.action)],
+            ..Notice::note(error.cause.clone())
         }
     }
 
-    /// Something did not work.
+    /// Reports a failed operation.
     pub fn failure(text: impl Into<String>) -> Notice {
         Notice {
             tone: Tone::Failure,
@@ -71,45 +71,45 @@ impl Notice {
     }
 
     /// Reports saved data that could not be read. It is never overwritten.
-    pub fn unreadable(refusal: &Refusal) -> Notice {
+    pub fn unreadable(error: &OpenError) -> Notice {
         Notice {
             details: vec![
-                format!("{} {}", refusal.cause, refusal.action),
+                format!("{} {}", error.cause, error.action),
                 "Your data is kept under Saved plans, where you can save it as a file or try to \
                  open it again."
                     .to_owned(),
             ],
-            offer: Some(Offer::Versions),
+            button: Some(NoticeButton::Versions),
             ..Notice::failure("The plan saved in this browser cannot be read.")
         }
     }
 
-    /// Another tab has stored a plan, which this one will not lose.
-    pub fn foreign() -> Notice {
+    /// Reports that another tab saved changes that could not be merged.
+    pub fn merge_failed() -> Notice {
         Notice {
             details: vec![
                 "This tab keeps its own plan. If you edit it, the other tab's plan is kept as a \
                  version."
                     .to_owned(),
             ],
-            offer: Some(Offer::Versions),
+            button: Some(NoticeButton::Versions),
             ..Notice::note("Another tab has saved changes that could not be merged.")
         }
     }
 
-    /// This tab and another one have changed the same field.
+    /// Reports that two tabs changed the same field, and that this tab's value won.
     pub fn conflict() -> Notice {
         Notice {
             details: vec![
                 "Your value applies. The other tab's plan is kept as a version.".to_owned(),
             ],
-            offer: Some(Offer::Versions),
+            button: Some(NoticeButton::Versions),
             ..Notice::note("Another tab has changed the same field of this plan.")
         }
     }
 
-    /// Another tab has changed a field after this one had.
-    pub fn overruled() -> Notice {
+    /// Reports that two tabs changed the same field, and that the other tab's value won.
+    pub fn overwritten() -> Notice {
         Notice {
             details: vec![
                 "The other tab's value now applies in both tabs. Enter yours again to restore it."
@@ -119,23 +119,23 @@ impl Notice {
         }
     }
 
-    /// Whether it only confirms an action, and so disappears by itself.
-    pub fn is_passing(&self) -> bool {
+    /// Whether the notice only confirms an action, and so disappears automatically.
+    pub fn is_transient(&self) -> bool {
         self.tone == Tone::Note && self.details.is_empty()
     }
 
     /// Confirms an import, which can be undone.
-    pub fn opened(what: &str, remarks: Vec<String>) -> Notice {
+    pub fn opened(source_name: &str, import_warnings: Vec<String>) -> Notice {
         Notice {
-            remarks: Some(remarks),
-            ..Notice::note(format!("Opened {what}.")).offering(Offer::Undo)
+            import_warnings: Some(import_warnings),
+            ..Notice::note(format!("Opened {source_name}.")).with_button(NoticeButton::Undo)
         }
     }
 
-    /// A button beside the message.
-    pub fn offering(self, offer: Offer) -> Notice {
+    /// Adds a button to the notice.
+    pub fn with_button(self, button: NoticeButton) -> Notice {
         Notice {
-            offer: Some(offer),
+            button: Some(button),
             ..self
         }
     }

@@ -8,49 +8,49 @@ use headroom::format::import::{Kind, Opened};
 use headroom::model::{Plan, PlatformId};
 use serde::{Deserialize, Serialize};
 
-/// Why a text was not opened.
+/// The reason why a file, text or link could not be opened.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Refusal {
-    /// What is wrong.
+pub struct OpenError {
+    /// A description of the fault.
     pub cause: String,
-    /// What to do about it.
+    /// The suggested fix.
     pub action: String,
 }
 
-impl Refusal {
-    /// What a reader says about a text.
-    pub fn of(problem: Problem) -> Refusal {
-        Refusal {
+impl OpenError {
+    /// Converts a problem that a parser reported.
+    pub fn from_problem(problem: Problem) -> OpenError {
+        OpenError {
             cause: problem.cause,
             action: problem.action,
         }
     }
 
-    /// A worker has failed.
-    pub fn unanswered() -> Refusal {
-        Refusal {
+    /// The error for a worker that failed to load or respond.
+    pub fn worker_failed() -> OpenError {
+        OpenError {
             cause: "This part of Headroom could not be loaded, or has stopped working.".to_owned(),
             action: "Check your connection and reload the page.".to_owned(),
         }
     }
 }
 
-/// What became of a text.
+/// The result of opening a file, text or link, with any import warnings.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct Arrived {
-    /// Whether the text was meant to be a link.
+pub struct OpenResult {
+    /// Whether the input was recognized as a link, valid or not.
     pub is_link: bool,
-    /// What else the text was than a plan document or a link, in words; otherwise empty.
+    /// The name of the detected import format. Empty for a plan file or a link.
     pub kind: String,
-    /// What was assumed or left out: a sentence or two each, errors first.
+    /// Import warnings about assumed or skipped data, errors first.
     pub remarks: Vec<String>,
     /// The plan, or why there is none.
-    pub outcome: Result<Plan, Refusal>,
+    pub outcome: Result<Plan, OpenError>,
 }
 
-impl Default for Arrived {
-    fn default() -> Arrived {
-        Arrived {
+impl Default for OpenResult {
+    fn default() -> OpenResult {
+        OpenResult {
             is_link: false,
             kind: String::new(),
             remarks: Vec::new(),
@@ -59,12 +59,12 @@ impl Default for Arrived {
     }
 }
 
-impl Arrived {
-    /// What was opened, in words.
-    pub fn of(opened: Opened, is_link: bool) -> Arrived {
+impl OpenResult {
+    /// Converts a successful import, and formats its problems as text.
+    pub fn from_opened(opened: Opened, is_link: bool) -> OpenResult {
         let mut problems = opened.problems;
         sort_by_key(&mut problems, |problem| problem.severity != Severity::Error);
-        Arrived {
+        OpenResult {
             is_link,
             kind: match opened.kind {
                 Kind::Document | Kind::Link => String::new(),
@@ -75,14 +75,14 @@ impl Arrived {
         }
     }
 
-    /// A worker that failed has opened nothing.
-    pub fn unanswered() -> Arrived {
-        Arrived {
-            outcome: Err(Refusal::unanswered()),
-            ..Arrived::default()
+    /// The result for a worker that failed to load or respond.
+    pub fn worker_failed() -> OpenResult {
+        OpenResult {
+            outcome: Err(OpenError::worker_failed()),
+            ..OpenResult::default()
         }
     }
 }
 
-/// A plan that was read, or why not.
-pub type Read = Result<Rc<Plan>, Refusal>;
+/// A decoded plan, or the reason why it could not be read.
+pub type PlanReadResult = Result<Rc<Plan>, OpenError>;

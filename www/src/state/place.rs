@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-/// Identifies a plan or a fleet within one browser. It contains hexadecimal digits, and that of a
-/// cluster is its fleet's ID, a hyphen and its index.
+/// Identifies a plan or a fleet within one browser, in hexadecimal digits. A cluster of a fleet has
+/// the ID `<fleet ID>-<index>`.
 pub type Id = Rc<str>;
 
-/// The ID for a random number or a hash.
+/// Builds an ID from the low 40 bits of a random number or a hash.
 pub fn id_from(number: u64) -> Id {
     format!("{:010x}", number & 0xff_ffff_ffff).into()
 }
@@ -16,7 +16,7 @@ pub fn cluster_id(fleet: &str, index: usize) -> Id {
     format!("{fleet}-{index}").into()
 }
 
-/// The fleet and the index of a cluster. Other plans have neither.
+/// Splits a cluster ID into its fleet ID and index. Returns `None` for any other ID.
 pub fn split_cluster_id(id: &str) -> Option<(&str, usize)> {
     let (fleet, index) = id.split_once('-')?;
     Some((fleet, index.parse().ok()?))
@@ -32,7 +32,7 @@ pub fn unused_name(name: &str, used: &[String]) -> String {
     candidate
 }
 
-/// The saved plan and the saved fleet that are open together.
+/// The IDs of the saved plan and the saved fleet that are open, as they appear in the URL.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Place {
     /// The plan, which may be a cluster.
@@ -42,7 +42,7 @@ pub struct Place {
 }
 
 impl Place {
-    /// The fleet of the cluster, or else the one that is open beside the plan.
+    /// The ID of the fleet that contains the plan, or else of the fleet that is open separately.
     pub fn fleet_id(&self) -> Option<Id> {
         let cluster = self.plan.as_deref().and_then(split_cluster_id);
         let fleet = cluster.map(|(fleet, _)| fleet.into());

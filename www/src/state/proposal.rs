@@ -1,48 +1,48 @@
-//! A proposed change, which is kept apart from the plan until the user confirms that it is done.
+//! A proposed change, which is stored separately from the plan until the user marks it as done.
 
 use std::rc::Rc;
 
 use headroom::model::Plan;
 
-use super::open::Read;
-use crate::ask::fixes::Preview;
-use crate::kit::table::Applied;
-use crate::report::Answered;
+use super::open::PlanReadResult;
+use crate::kit::table::ProposedChange;
+use crate::report::ReportAnswers;
+use crate::requests::fixes::ProposalPreview;
 
-/// The route that compares a proposal with today's plan.
+/// The route that compares a proposal with the current plan.
 pub const PREVIEW_ROUTE: &str = "preview";
 
 /// A proposed change of one plan.
 #[derive(Debug, Clone)]
 pub struct Proposal {
-    /// The plan that it changes. The proposal is shown only with that plan.
-    pub today: Rc<Plan>,
+    /// The plan before the change. The proposal is shown only while this plan is open.
+    pub base_plan: Rc<Plan>,
     /// The plan after the change.
     pub plan: Rc<Plan>,
     /// Its results, once a worker has calculated them.
-    pub preview: Option<Rc<Preview>>,
+    pub preview: Option<Rc<ProposalPreview>>,
     /// Whether the worker has failed.
     pub has_failed: bool,
 }
 
 impl Proposal {
-    /// The results for the proposed plan; `None`: they are not known yet, or the plan has errors.
-    pub fn answers(&self) -> Option<&Answered> {
+    /// The results for the proposed plan. `None` if they are pending or the plan has errors.
+    pub fn answers(&self) -> Option<&ReportAnswers> {
         self.preview.as_ref()?.report.answers.as_ref()
     }
 }
 
-/// What can happen to a proposal.
+/// An action that updates the proposal.
 #[derive(Debug, Clone, PartialEq)]
 pub enum ProposalAction {
     /// Proposes a change without leaving the view.
-    Try(Applied),
-    /// The address contains a proposal in this text.
-    Read(String),
-    /// A worker has decoded that text for this plan.
-    Decoded(Rc<Plan>, Read),
-    /// A worker has assessed this proposed plan; `None`: it has failed.
-    Assessed(Rc<Plan>, Option<Rc<Preview>>),
+    Propose(ProposedChange),
+    /// The URL contains this encoded proposal.
+    FromUrl(String),
+    /// A worker has decoded the URL's proposal against this base plan.
+    Decoded(Rc<Plan>, PlanReadResult),
+    /// A worker has assessed this proposed plan. `None` means that the worker failed.
+    Assessed(Rc<Plan>, Option<Rc<ProposalPreview>>),
     /// Drops the proposal.
     Discard,
     /// The change has been made in the real cluster, so the proposed plan becomes the plan.

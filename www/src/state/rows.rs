@@ -6,7 +6,7 @@ use super::{Field, Path};
 
 /// How the rows of a table shift.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Rows {
+pub enum RowShift {
     /// A host group was inserted at this position.
     HostInserted(usize),
     /// The host group at this position was removed.
@@ -23,75 +23,94 @@ pub enum Rows {
     RuleRemoved(usize),
 }
 
-impl Rows {
-    /// Where a field is afterwards; `None`: it is gone.
-    pub fn follow(self, field: Field) -> Option<Field> {
-        let host = |at: usize, of: Path| Field::Host(at, of);
-        let vm = |at: usize, of: Path| Field::Vm(at, of);
+impl RowShift {
+    /// Returns the field with its new row index, or `None` if its row was removed.
+    pub fn remap(self, field: Field) -> Option<Field> {
+        let host = |index: usize, path: Path| Field::Host(index, path);
+        let vm = |index: usize, path: Path| Field::Vm(index, path);
         match (self, field) {
-            (Rows::HostInserted(new), Field::Host(at, of)) if at >= new => Some(host(at + 1, of)),
-            (Rows::HostRemoved(gone), Field::Host(at, _)) if at == gone => None,
-            (Rows::HostRemoved(gone), Field::Host(at, of)) if at > gone => Some(host(at - 1, of)),
-            (Rows::VmInserted(new), Field::Vm(at, of)) if at >= new => Some(vm(at + 1, of)),
-            (Rows::VmRemoved(gone), Field::Vm(at, _)) if at == gone => None,
-            (Rows::VmRemoved(gone), Field::Vm(at, of)) if at > gone => Some(vm(at - 1, of)),
-            (Rows::PoolRemoved(gone), Field::Pool(at, _)) if at == gone => None,
-            (Rows::PoolRemoved(gone), Field::Pool(at, of)) if at > gone => {
-                Some(Field::Pool(at - 1, of))
+            (RowShift::HostInserted(inserted), Field::Host(index, path)) if index >= inserted => {
+                Some(host(index + 1, path))
             }
-            (Rows::ServiceRemoved(gone), Field::Service(at, _)) if at == gone => None,
-            (Rows::ServiceRemoved(gone), Field::Service(at, of)) if at > gone => {
-                Some(Field::Service(at - 1, of))
+            (RowShift::HostRemoved(removed), Field::Host(index, _)) if index == removed => None,
+            (RowShift::HostRemoved(removed), Field::Host(index, path)) if index > removed => {
+                Some(host(index - 1, path))
             }
-            (Rows::RuleRemoved(gone), Field::Rule(at, _)) if at == gone => None,
-            (Rows::RuleRemoved(gone), Field::Rule(at, of)) if at > gone => {
-                Some(Field::Rule(at - 1, of))
+            (RowShift::VmInserted(inserted), Field::Vm(index, path)) if index >= inserted => {
+                Some(vm(index + 1, path))
+            }
+            (RowShift::VmRemoved(removed), Field::Vm(index, _)) if index == removed => None,
+            (RowShift::VmRemoved(removed), Field::Vm(index, path)) if index > removed => {
+                Some(vm(index - 1, path))
+            }
+            (RowShift::PoolRemoved(removed), Field::Pool(index, _)) if index == removed => None,
+            (RowShift::PoolRemoved(removed), Field::Pool(index, path)) if index > removed => {
+                Some(Field::Pool(index - 1, path))
+            }
+            (RowShift::ServiceRemoved(removed), Field::Service(index, _)) if index == removed => {
+                None
+            }
+            (RowShift::ServiceRemoved(removed), Field::Service(index, path)) if index > removed => {
+                Some(Field::Service(index - 1, path))
+            }
+            (RowShift::RuleRemoved(removed), Field::Rule(index, _)) if index == removed => None,
+            (RowShift::RuleRemoved(removed), Field::Rule(index, path)) if index > removed => {
+                Some(Field::Rule(index - 1, path))
             }
             _ => Some(field),
         }
     }
 }
 
-/// The numbers of these hosts in a changed plan: they are the same ones, wherever they stand now. One
-/// without its name is the one that has its place, if there are as many.
-pub fn follow_hosts(hosts: &[u32], before: &Plan, now: &Plan) -> Vec<u32> {
-    let is_as_long = before.host_count() == now.host_count();
+/// Maps 1-based host numbers from `before` to `after` by host name.
+///
+/// A host whose name is missing keeps its number if the host count is unchanged, since it was
+/// probably renamed. Otherwise it is dropped.
+pub fn remap_host_numbers(hosts: &[u32], before: &Plan, after: &Plan) -> Vec<u32> {
+    let is_same_count = before.host_count() == after.host_count();
     let number = |number: &u32| {
         let name = before.host_name(number.checked_sub(1)?)?;
-        let found = now.host_called(&name).map(|index| index + 1);
-        found.or_else(|| is_as_long.then_some(*number))
+        let by_name = after.host_index(&name).map(|index| index + 1);
+        by_name.or_else(|| is_same_count.then_some(*number))
     };
     hosts.iter().filter_map(number).collect()
 }
 
-/// Where a field is in a changed plan, as with [`follow_hosts`]; `None`: its row is gone.
-pub fn follow_row(field: Field, before: &Plan, now: &Plan) -> Option<Field> {
-    let (at, names): (usize, fn(&Plan) -> Vec<&String>) = match field {
-        Field::Host(at, _) => (at, |plan| plan.hosts.iter().map(|one| &one.name).collect()),
-        Field::Vm(at, _) => (at, |plan| plan.vms.iter().map(|one| &one.name).collect()),
-        Field::Pool(at, _) => (at, |plan| plan.pools.iter().map(|one| &one.name).collect()),
-        Field::Service(at, _) => (at, |plan| {
-            plan.services.iter().map(|one| &one.name).collect()
+/// Maps a field from `before` to `after`, matching rows like [`remap_host_numbers`]. Returns `None`
+/// if its row was removed.
+pub fn remap_field(field: Field, before: &Plan, after: &Plan) -> Option<Field> {
+    let (index, names): (usize, fn(&Plan) -> Vec<&String>) = match field {
+        Field::Host(index, _) => (index, |plan| {
+            plan.hosts.iter().map(|row| &row.name).collect()
         }),
-        Field::Rule(at, _) => (at, |plan| plan.rules.iter().map(|one| &one.name).collect()),
+        Field::Vm(index, _) => (index, |plan| plan.vms.iter().map(|row| &row.name).collect()),
+        Field::Pool(index, _) => (index, |plan| {
+            plan.pools.iter().map(|row| &row.name).collect()
+        }),
+        Field::Service(index, _) => (index, |plan| {
+            plan.services.iter().map(|row| &row.name).collect()
+        }),
+        Field::Rule(index, _) => (index, |plan| {
+            plan.rules.iter().map(|row| &row.name).collect()
+        }),
         Field::Name | Field::Platform | Field::Setting(_) => return Some(field),
     };
-    let (before, now) = (names(before), names(now));
-    let name = before.get(at)?;
-    let is_as_long = before.len() == now.len();
-    let at = match now.get(at) {
-        Some(same) if same == name => at,
-        _ => match now.iter().position(|other| other == name) {
-            Some(at) => at,
-            None => is_as_long.then_some(at)?,
+    let (before, after) = (names(before), names(after));
+    let name = before.get(index)?;
+    let is_same_count = before.len() == after.len();
+    let index = match after.get(index) {
+        Some(candidate) if candidate == name => index,
+        _ => match after.iter().position(|other| other == name) {
+            Some(index) => index,
+            None => is_same_count.then_some(index)?,
         },
     };
     Some(match field {
-        Field::Host(_, of) => Field::Host(at, of),
-        Field::Vm(_, of) => Field::Vm(at, of),
-        Field::Pool(_, of) => Field::Pool(at, of),
-        Field::Service(_, of) => Field::Service(at, of),
-        Field::Rule(_, of) => Field::Rule(at, of),
+        Field::Host(_, path) => Field::Host(index, path),
+        Field::Vm(_, path) => Field::Vm(index, path),
+        Field::Pool(_, path) => Field::Pool(index, path),
+        Field::Service(_, path) => Field::Service(index, path),
+        Field::Rule(_, path) => Field::Rule(index, path),
         other => other,
     })
 }
@@ -104,20 +123,20 @@ mod tests {
 
     #[test]
     fn fields_follow_their_rows() {
-        let field = |at| Field::Vm(at, crate::state::VM_MEMORY);
-        assert_eq!(Rows::VmRemoved(1).follow(field(0)), Some(field(0)));
-        assert_eq!(Rows::VmRemoved(1).follow(field(1)), None);
-        assert_eq!(Rows::VmRemoved(1).follow(field(2)), Some(field(1)));
-        assert_eq!(Rows::VmInserted(1).follow(field(1)), Some(field(2)));
-        assert_eq!(Rows::HostRemoved(0).follow(field(1)), Some(field(1)));
-        let pool = |at| Field::Pool(at, "pools[].name");
-        assert_eq!(Rows::PoolRemoved(0).follow(pool(1)), Some(pool(0)));
-        assert_eq!(Rows::PoolRemoved(0).follow(pool(0)), None);
+        let field = |index| Field::Vm(index, crate::state::VM_MEMORY);
+        assert_eq!(RowShift::VmRemoved(1).remap(field(0)), Some(field(0)));
+        assert_eq!(RowShift::VmRemoved(1).remap(field(1)), None);
+        assert_eq!(RowShift::VmRemoved(1).remap(field(2)), Some(field(1)));
+        assert_eq!(RowShift::VmInserted(1).remap(field(1)), Some(field(2)));
+        assert_eq!(RowShift::HostRemoved(0).remap(field(1)), Some(field(1)));
+        let pool = |index| Field::Pool(index, "pools[].name");
+        assert_eq!(RowShift::PoolRemoved(0).remap(pool(1)), Some(pool(0)));
+        assert_eq!(RowShift::PoolRemoved(0).remap(pool(0)), None);
     }
 
     #[test]
-    fn a_host_is_the_same_one_wherever_it_stands() {
-        let of = |names: &[&str]| {
+    fn hosts_are_matched_by_name_then_by_position() {
+        let plan_with_hosts = |names: &[&str]| {
             let mut plan = Plan::empty("", PlatformId::Proxmox);
             let hosts = names.iter();
             plan.hosts = hosts
@@ -125,10 +144,10 @@ mod tests {
                 .collect();
             plan
         };
-        let before = of(&["c", "a", "b"]);
-        let follow = |names: &[&str]| follow_hosts(&[1, 2], &before, &of(names));
-        assert_eq!(follow(&["a", "b", "c"]), [3, 1]);
-        assert_eq!(follow(&["a", "b"]), [1]);
-        assert_eq!(follow(&["renamed", "a", "b"]), [1, 2]);
+        let before = plan_with_hosts(&["c", "a", "b"]);
+        let remap = |names: &[&str]| remap_host_numbers(&[1, 2], &before, &plan_with_hosts(names));
+        assert_eq!(remap(&["a", "b", "c"]), [3, 1]);
+        assert_eq!(remap(&["a", "b"]), [1]);
+        assert_eq!(remap(&["renamed", "a", "b"]), [1, 2]);
     }
 }

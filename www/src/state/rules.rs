@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use headroom::base::sorting::sort_by_key;
 use headroom::model::{FailureUnit, Plan, RuleKind, VmGroup};
-use headroom::settings::PolicyInForce;
+use headroom::settings::EffectivePolicy;
 
 /// Identifies a rule.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -24,14 +24,15 @@ pub struct Rule {
     pub name: String,
     /// Whether its VMs run together or separately.
     pub kind: RuleKind,
-    /// What its VMs share, or must not share.
-    pub by: FailureUnit,
+    /// The failure unit, such as a host or site, that the VMs must share or must not share.
+    pub scope: FailureUnit,
     /// Whether it applies even if a VM must stay down for it.
     pub is_hard: bool,
     /// The positions of its VMs in [`Plan::vms`].
     pub members: Vec<usize>,
 }
 
+/// The name and scope of the VM's affinity or anti-affinity group.
 fn group_of(vm: &VmGroup, kind: RuleKind) -> Option<(&str, FailureUnit)> {
     match kind {
         RuleKind::Affinity => Some((vm.affinity.as_deref()?, vm.affinity_by)),
@@ -40,29 +41,29 @@ fn group_of(vm: &VmGroup, kind: RuleKind) -> Option<(&str, FailureUnit)> {
 }
 
 /// The named rules in their order, followed by the groups by name, with “db2” before “db10”.
-pub fn all(plan: &Plan) -> Vec<Rule> {
-    let anti_affinity_is_hard = PolicyInForce::of(plan).anti_affinity_is_hard.value;
+pub fn effective_rules(plan: &Plan) -> Vec<Rule> {
+    let anti_affinity_is_hard = EffectivePolicy::from_plan(plan).anti_affinity_is_hard.value;
     let is_hard = |kind| kind == RuleKind::Affinity || anti_affinity_is_hard;
     let mut members: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-    for (at, vm) in plan.vms.iter().enumerate() {
+    for (index, vm) in plan.vms.iter().enumerate() {
         for name in &vm.rules {
-            members.entry(name).or_default().push(at);
+            members.entry(name).or_default().push(index);
         }
     }
-    let named = plan.rules.iter().enumerate().map(|(at, rule)| Rule {
-        id: RuleId::Named(at),
+    let named = plan.rules.iter().enumerate().map(|(index, rule)| Rule {
+        id: RuleId::Named(index),
         name: rule.name.clone(),
         kind: rule.kind,
-        by: rule.by,
+        scope: rule.by,
         is_hard: rule.hard.unwrap_or(is_hard(rule.kind)),
         members: members.get(rule.name.as_str()).cloned().unwrap_or_default(),
     });
     let mut rules: Vec<Rule> = named.collect();
     for kind in [RuleKind::AntiAffinity, RuleKind::Affinity] {
         let mut groups: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-        for (at, vm) in plan.vms.iter().enumerate() {
+        for (index, vm) in plan.vms.iter().enumerate() {
             if let Some((name, _)) = group_of(vm, kind) {
-                groups.entry(name).or_default().push(at);
+                groups.entry(name).or_default().push(index);
             }
         }
         let mut groups: Vec<_> = groups.into_iter().collect();
@@ -73,7 +74,7 @@ pub fn all(plan: &Plan) -> Vec<Rule> {
         rules.extend(groups.into_iter().map(|(name, members)| Rule {
             id: RuleId::Group(kind, name.to_owned()),
             name: name.to_owned(),
-            by: scope(plan, kind, &members),
+            scope: group_scope(plan, kind, &members),
             is_hard: is_hard(kind),
             kind,
             members,
@@ -82,18 +83,19 @@ pub fn all(plan: &Plan) -> Vec<Rule> {
     rules
 }
 
-fn scope(plan: &Plan, kind: RuleKind, members: &[usize]) -> FailureUnit {
-    let first = members.first().and_then(|at| plan.vms.get(*at));
+/// The scope of a group, taken from its first member.
+fn group_scope(plan: &Plan, kind: RuleKind, members: &[usize]) -> FailureUnit {
+    let first = members.first().and_then(|index| plan.vms.get(*index));
     let group = first.and_then(|vm| group_of(vm, kind));
-    group.map_or(FailureUnit::Host, |(_, by)| by)
+    group.map_or(FailureUnit::Host, |(_, scope)| scope)
 }
 
 impl RuleId {
     /// Whether a VM can be added. It can be in many named rules, but in only one group of each kind.
     pub fn accepts(&self, plan: &Plan, vm: &VmGroup) -> bool {
         match self {
-            RuleId::Named(at) => {
-                let rule = plan.rules.get(*at);
+            RuleId::Named(index) => {
+                let rule = plan.rules.get(*index);
                 rule.is_some_and(|rule| !vm.rules.contains(&rule.name))
             }
             RuleId::Group(kind, _) => group_of(vm, *kind).is_none(),
@@ -102,29 +104,32 @@ impl RuleId {
 
     /// Adds VMs to the rule, or removes them. A new member of a group takes the group's scope.
     pub(super) fn assign(&self, plan: &mut Plan, vms: &[usize], is_member: bool) {
-        let Some(rule) = all(plan).into_iter().find(|rule| rule.id == *self) else {
+        let Some(rule) = effective_rules(plan)
+            .into_iter()
+            .find(|rule| rule.id == *self)
+        else {
             return;
         };
         let name = is_member.then_some(rule.name.clone());
-        let by = if is_member {
-            rule.by
+        let scope = if is_member {
+            rule.scope
         } else {
             FailureUnit::Host
         };
-        for at in vms {
-            let Some(vm) = plan.vms.get_mut(*at) else {
+        for index in vms {
+            let Some(vm) = plan.vms.get_mut(*index) else {
                 continue;
             };
             match self {
                 RuleId::Named(_) => {
-                    vm.rules.retain(|own| *own != rule.name);
+                    vm.rules.retain(|name| *name != rule.name);
                     vm.rules.extend(name.clone());
                 }
                 RuleId::Group(RuleKind::Affinity, _) => {
-                    (vm.affinity, vm.affinity_by) = (name.clone(), by);
+                    (vm.affinity, vm.affinity_by) = (name.clone(), scope);
                 }
                 RuleId::Group(RuleKind::AntiAffinity, _) => {
-                    (vm.anti_affinity, vm.anti_affinity_by) = (name.clone(), by);
+                    (vm.anti_affinity, vm.anti_affinity_by) = (name.clone(), scope);
                 }
             }
         }
@@ -149,11 +154,14 @@ mod tests {
         group.assign(&mut plan, &[2], true);
         RuleId::Named(0).assign(&mut plan, &[0, 1, 2], true);
         RuleId::Named(0).assign(&mut plan, &[0], false);
-        let members: Vec<Vec<usize>> = all(&plan).into_iter().map(|rule| rule.members).collect();
+        let members: Vec<Vec<usize>> = effective_rules(&plan)
+            .into_iter()
+            .map(|rule| rule.members)
+            .collect();
         assert_eq!(members, [[1, 2], [0, 2]]);
         assert_eq!(plan.vms[2].anti_affinity_by, FailureUnit::Site);
         assert!(group.accepts(&plan, &plan.vms[1]) && !group.accepts(&plan, &plan.vms[2]));
         group.assign(&mut plan, &[0, 2], false);
-        assert_eq!(all(&plan).len(), 1);
+        assert_eq!(effective_rules(&plan).len(), 1);
     }
 }

@@ -12,62 +12,65 @@ use super::*;
 const PLAN: &str = "headroom.plan.v2.1";
 const WRITER: &str = "headroom.writer.v2.1";
 
-/// What one tab sees of the storage. As in browsers, its own writing is there at once, that of others when
-/// it hears of it, and never over what it has written since.
+/// One tab's simulated view of browser storage.
+///
+/// As in browsers, a tab sees its own writes immediately. Writes from other tabs appear on
+/// delivery, and never replace a later write by this tab.
 #[derive(Clone, Default)]
-struct View(Rc<RefCell<Seen>>);
+struct TabStorage(Rc<RefCell<StorageState>>);
 
 #[derive(Default)]
-struct Seen {
-    texts: BTreeMap<String, String>,
-    /// What was written here and is not yet on its way to others.
-    written: Vec<(String, Option<String>)>,
-    /// How much of each key was written here and has not come back.
-    on_the_way: BTreeMap<String, usize>,
+struct StorageState {
+    entries: BTreeMap<String, String>,
+    /// The `(key, value)` writes of this tab that have not been broadcast yet.
+    outbox: Vec<(String, Option<String>)>,
+    /// For each key, the number of this tab's writes that have not yet come back through its inbox.
+    in_flight: BTreeMap<String, usize>,
 }
 
-impl Seen {
-    fn put(&mut self, key: &str, text: Option<&str>) {
+impl StorageState {
+    fn set(&mut self, key: &str, text: Option<&str>) {
         match text {
-            Some(text) => drop(self.texts.insert(key.to_owned(), text.to_owned())),
-            None => drop(self.texts.remove(key)),
+            Some(text) => drop(self.entries.insert(key.to_owned(), text.to_owned())),
+            None => drop(self.entries.remove(key)),
         }
     }
 }
 
-impl Shelf for View {
+impl KeyValueStore for TabStorage {
     fn read(&self, key: &str) -> Option<String> {
-        self.0.borrow().texts.get(key).cloned()
+        self.0.borrow().entries.get(key).cloned()
     }
 
     fn write(&self, key: &str, text: Option<&str>) -> bool {
-        let mut seen = self.0.borrow_mut();
-        if seen.texts.get(key).map(String::as_str) != text {
-            seen.put(key, text);
-            seen.written.push((key.to_owned(), text.map(str::to_owned)));
-            *seen.on_the_way.entry(key.to_owned()).or_default() += 1;
+        let mut state = self.0.borrow_mut();
+        if state.entries.get(key).map(String::as_str) != text {
+            state.set(key, text);
+            state.outbox.push((key.to_owned(), text.map(str::to_owned)));
+            *state.in_flight.entry(key.to_owned()).or_default() += 1;
         }
         true
     }
 
     fn keys(&self) -> Vec<String> {
-        self.0.borrow().texts.keys().cloned().collect()
+        self.0.borrow().entries.keys().cloned().collect()
     }
 }
 
-/// A tab, as the page runs it.
+/// A simulated tab that saves and merges like the web app.
 struct Tab {
-    view: View,
-    keep: Keep<View>,
-    shared: Shared,
+    storage: TabStorage,
+    store: VersionedPlanStore<TabStorage>,
+    merge_state: MergeState,
     plan: Plan,
-    stored: Plan,
+    saved_plan: Plan,
+    /// The last writer record received from another tab.
     writer: String,
-    /// What was written and is on its way here, with the tab that wrote it.
+    /// Undelivered writes, as `(sending tab, key, value)`.
     inbox: VecDeque<(usize, String, Option<String>)>,
-    /// The document that a worker has written, but nobody has stored.
-    document: Option<Plan>,
-    conflicts: Vec<Decided>,
+    /// The plan that a worker has encoded but the tab has not stored yet.
+    pending_save: Option<Plan>,
+    conflicts: Vec<ConflictWinner>,
 }
 
 struct Browser {
@@ -75,7 +78,7 @@ struct Browser {
     time: u64,
 }
 
-fn begin() -> Plan {
+fn initial_plan() -> Plan {
     let mut plan = Plan::empty("begin", PlatformId::Proxmox);
     for name in ["a", "b"] {
         plan.vms.push(VmGroup::new(name, Memory::from_gib(8), 1));
@@ -84,83 +87,84 @@ fn begin() -> Plan {
 }
 
 impl Browser {
-    fn new(tabs: usize) -> Browser {
-        let text = document::encode(&begin());
+    fn new(tab_count: usize) -> Browser {
+        let text = document::encode(&initial_plan());
         let tab = |name: usize| {
-            let view = View::default();
-            view.0.borrow_mut().put(PLAN, Some(&text));
-            let mut keep = Keep::new(view.clone(), name.to_string(), "1");
-            keep.has_read(text.clone());
+            let storage = TabStorage::default();
+            storage.0.borrow_mut().set(PLAN, Some(&text));
+            let mut store = VersionedPlanStore::new(storage.clone(), name.to_string(), "1");
+            store.mark_opened(text.clone());
             Tab {
-                view,
-                keep,
-                shared: Shared::new(&name.to_string(), &text, None),
-                plan: begin(),
-                stored: begin(),
+                storage,
+                store,
+                merge_state: MergeState::new(&name.to_string(), &text, None),
+                plan: initial_plan(),
+                saved_plan: initial_plan(),
                 writer: String::new(),
                 inbox: VecDeque::new(),
-                document: None,
+                pending_save: None,
                 conflicts: Vec::new(),
             }
         };
         Browser {
-            tabs: (0..tabs).map(tab).collect(),
+            tabs: (0..tab_count).map(tab).collect(),
             time: 0,
         }
     }
 
-    /// The worker has written the document, or the tab stores it.
-    fn store(&mut self, at: usize) {
+    /// Runs the next of a save's two phases. The first encodes the plan if it has changed, and the
+    /// second stores and broadcasts it.
+    fn advance_save(&mut self, index: usize) {
         self.time += 1;
-        let tab = &mut self.tabs[at];
-        let Some(plan) = tab.document.take() else {
-            tab.document = (tab.plan != tab.stored).then(|| tab.plan.clone());
+        let tab = &mut self.tabs[index];
+        let Some(plan) = tab.pending_save.take() else {
+            tab.pending_save = (tab.plan != tab.saved_plan).then(|| tab.plan.clone());
             return;
         };
         let text = document::encode(&plan);
-        let changes = tab.shared.note(&plan, self.time);
-        assert_eq!(tab.keep.replace(&text, &changes, self.time), Ok(()));
-        tab.stored = plan;
-        let written = std::mem::take(&mut tab.view.0.borrow_mut().written);
-        for (key, text) in written {
+        let timestamps = tab.merge_state.record_edits(&plan, self.time);
+        assert_eq!(tab.store.replace(&text, &timestamps, self.time), Ok(()));
+        tab.saved_plan = plan;
+        let outbox = std::mem::take(&mut tab.storage.0.borrow_mut().outbox);
+        for (key, text) in outbox {
             for tab in &mut self.tabs {
-                tab.inbox.push_back((at, key.clone(), text.clone()));
+                tab.inbox.push_back((index, key.clone(), text.clone()));
             }
         }
     }
 
-    /// The tab hears of the next thing that was written.
-    fn deliver(&mut self, at: usize) {
+    /// Delivers the next write in the tab's inbox.
+    fn deliver(&mut self, index: usize) {
         self.time += 1;
-        let tab = &mut self.tabs[at];
-        let Some((from, key, text)) = tab.inbox.pop_front() else {
+        let tab = &mut self.tabs[index];
+        let Some((sender, key, text)) = tab.inbox.pop_front() else {
             return;
         };
-        let mut seen = tab.view.0.borrow_mut();
-        let on_the_way = seen.on_the_way.entry(key.clone()).or_default();
-        if from == at {
-            *on_the_way -= 1;
+        let mut state = tab.storage.0.borrow_mut();
+        let in_flight = state.in_flight.entry(key.clone()).or_default();
+        if sender == index {
+            *in_flight -= 1;
             return;
         }
-        if *on_the_way == 0 {
-            seen.put(&key, text.as_deref());
+        if *in_flight == 0 {
+            state.set(&key, text.as_deref());
         }
-        drop(seen);
+        drop(state);
         match (key.as_str(), text) {
             (WRITER, Some(text)) => tab.writer = text,
-            (PLAN, Some(text)) => tab.hear(text, self.time),
+            (PLAN, Some(text)) => tab.receive(text, self.time),
             _ => {}
         }
     }
 
-    /// Everything is stored and heard of.
+    /// Saves and delivers for enough rounds that no writes remain pending.
     fn settle(&mut self) {
         for _ in 0..100 {
-            for at in 0..self.tabs.len() {
-                self.store(at);
-                self.store(at);
-                while !self.tabs[at].inbox.is_empty() {
-                    self.deliver(at);
+            for index in 0..self.tabs.len() {
+                self.advance_save(index);
+                self.advance_save(index);
+                while !self.tabs[index].inbox.is_empty() {
+                    self.deliver(index);
                 }
             }
         }
@@ -168,85 +172,85 @@ impl Browser {
 }
 
 impl Tab {
-    fn hear(&mut self, text: String, now: u64) {
-        let theirs = Stored {
+    fn receive(&mut self, text: String, now: u64) {
+        let remote = RemoteWrite {
             text,
             writer: self.writer.clone(),
         };
-        // A document of an earlier moment lacks what is heard now.
-        self.document = None;
-        let heard = hear(
-            &mut self.keep,
-            &mut self.shared,
+        // Cancel a pending save, which would lack the incoming edits.
+        self.pending_save = None;
+        let result = merge_remote_write(
+            &mut self.store,
+            &mut self.merge_state,
             Some(&self.plan),
-            &theirs,
+            &remote,
             now,
         );
-        let Ok(Heard::Joined(joined)) = heard else {
-            panic!("{heard:?}");
+        let Ok(MergeResult::Merged(merged)) = result else {
+            panic!("{result:?}");
         };
-        if joined.is_theirs {
-            self.stored = Plan::clone(&joined.plan);
+        if merged.equals_remote {
+            self.saved_plan = Plan::clone(&merged.plan);
         }
-        self.plan = Plan::clone(&joined.plan);
-        self.conflicts.extend(joined.conflict);
+        self.plan = Plan::clone(&merged.plan);
+        self.conflicts.extend(merged.conflict);
     }
 }
 
-/// Numbers that look random, the same ones for each seed.
-fn numbers(seed: u64) -> impl FnMut(usize) -> usize {
+/// A linear congruential generator. Each call returns a number below its argument.
+fn seeded_rng(seed: u64) -> impl FnMut(usize) -> usize {
     let mut state = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) + 1;
-    move |below| {
+    move |bound| {
         state = state
             .wrapping_mul(6_364_136_223_846_793_005)
             .wrapping_add(1);
-        (state >> 33) as usize % below
+        (state >> 33) as usize % bound
     }
 }
 
 #[test]
-fn changes_of_different_fields_are_never_lost_whoever_hears_first() {
+fn edits_to_different_fields_survive_any_delivery_order() {
     for seed in 0..400 {
-        let mut number = numbers(seed);
+        let mut random = seeded_rng(seed);
         let mut browser = Browser::new(3);
-        let mut expect = begin();
+        let mut expected = initial_plan();
         for turn in 0..60 {
-            let at = number(3);
+            let index = random(3);
             let value = turn + 2;
-            match number(4) {
+            match random(4) {
                 // Each tab has its own field.
                 0 => {
-                    let plans = [&mut expect, &mut browser.tabs[at].plan];
+                    let plans = [&mut expected, &mut browser.tabs[index].plan];
                     for plan in plans {
-                        match at {
+                        match index {
                             0 => plan.name = value.to_string(),
-                            _ => plan.vms[at - 1].vcpus = value,
+                            _ => plan.vms[index - 1].vcpus = value,
                         }
                     }
                 }
-                1 => browser.store(at),
-                _ => browser.deliver(at),
+                1 => browser.advance_save(index),
+                _ => browser.deliver(index),
             }
         }
         browser.settle();
         for tab in &browser.tabs {
-            assert_eq!(tab.plan, expect, "seed {seed}");
+            assert_eq!(tab.plan, expected, "seed {seed}");
             assert_eq!(tab.conflicts, [], "seed {seed}");
         }
     }
 }
 
 #[test]
-fn all_tabs_come_to_one_plan_where_they_change_the_same_fields() {
+fn tabs_converge_after_editing_the_same_fields() {
     for seed in 0..400 {
-        let mut number = numbers(seed);
+        let mut random = seeded_rng(seed);
         let mut browser = Browser::new(3);
         for turn in 0..60 {
-            let at = number(3);
-            match number(4) {
-                0 => browser.tabs[at].plan.vms[number(2)].vcpus = turn + 2,
-                1 => browser.store(at),
-                _ => browser.deliver(at),
+            let index = random(3);
+            match random(4) {
+                0 => browser.tabs[index].plan.vms[random(2)].vcpus = turn + 2,
+                1 => browser.advance_save(index),
+                _ => browser.deliver(index),
             }
         }
         browser.settle();
@@ -260,24 +264,24 @@ fn all_tabs_come_to_one_plan_where_they_change_the_same_fields() {
 }
 
 #[test]
-fn where_both_change_a_field_at_once_the_stored_one_stays_and_the_other_is_a_version() {
+fn later_write_wins_a_conflict_and_the_loser_becomes_a_version() {
     let mut browser = Browser::new(2);
-    for (at, name) in ["mine", "yours"].into_iter().enumerate() {
-        browser.tabs[at].plan.name = name.to_owned();
-        browser.store(at);
-        browser.store(at);
+    for (index, name) in ["mine", "yours"].into_iter().enumerate() {
+        browser.tabs[index].plan.name = name.to_owned();
+        browser.advance_save(index);
+        browser.advance_save(index);
     }
     browser.settle();
     let [first, second] = browser.tabs.as_slice() else {
         panic!("two tabs");
     };
     assert_eq!([&first.plan.name, &second.plan.name], ["yours", "yours"]);
-    assert_eq!(first.conflicts, [Decided::There]);
-    assert_eq!(second.conflicts, [Decided::Here]);
-    let texts = second.keep.all();
+    assert_eq!(first.conflicts, [ConflictWinner::Remote]);
+    assert_eq!(second.conflicts, [ConflictWinner::Local]);
+    let documents = second.store.all_documents();
     for name in ["mine", "yours"] {
         let has_name = |text: &String| text.contains(&format!("\"{name}\""));
-        assert!(texts.iter().any(has_name), "{name} in {texts:?}");
+        assert!(documents.iter().any(has_name), "{name} in {documents:?}");
     }
 }
 
@@ -291,35 +295,35 @@ fn rules_from_one_tab_and_import_notes_from_another_are_both_kept() {
             ..PlacementRule::default()
         });
     };
-    let (mut browser, mut expect) = (Browser::new(2), begin());
+    let (mut browser, mut expected) = (Browser::new(2), initial_plan());
     add_rule(&mut browser.tabs[0].plan);
-    add_rule(&mut expect);
-    for plan in [&mut browser.tabs[1].plan, &mut expect] {
+    add_rule(&mut expected);
+    for plan in [&mut browser.tabs[1].plan, &mut expected] {
         plan.import_notes.push(ImportNote::default());
     }
     browser.settle();
     for tab in &browser.tabs {
-        assert_eq!(tab.plan, expect);
+        assert_eq!(tab.plan, expected);
     }
 }
 
-/// Rows that both plans begin or end with are left out; what is said of the others is the same.
+/// Trimming the common prefix and suffix must not affect which paths are reported as changed.
 #[test]
-fn changes_of_rows_are_found_between_equal_ones() {
+fn detects_changed_rows_between_unchanged_rows() {
     let plan = |names: &[&str]| {
-        let mut plan = begin();
+        let mut plan = initial_plan();
         plan.vms = names
             .iter()
             .map(|name| VmGroup::new(name, Memory::from_gib(8), 1))
             .collect();
         plan
     };
-    let check = |before: &[&str], after: &[&str], expect: &[&str]| {
-        let known = Content::Stored(Box::new(plan(before)));
-        let [before, after] = known.beside(plan(after));
+    let check = |before: &[&str], after: &[&str], expected: &[&str]| {
+        let snapshot = Snapshot::Stored(Box::new(plan(before)));
+        let [before, after] = snapshot.diff_inputs(plan(after));
         let mut changed = Vec::new();
-        differences("", &before, &after, &mut changed);
-        assert_eq!(changed, expect);
+        collect_changed_paths("", &before, &after, &mut changed);
+        assert_eq!(changed, expected);
     };
     check(&["a", "b", "c"], &["a", "b", "c"], &[]);
     check(

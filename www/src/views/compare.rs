@@ -9,72 +9,74 @@ use web_sys::{FileList, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use super::Page;
-use crate::ask::texts::Open;
-use crate::ask::topics::Compare;
-use crate::browser::storage::{InTab, format_time, in_tab, keep_in_tab};
-use crate::browser::worker::{self, Heard};
-use crate::dialogs::versions::use_listed;
-use crate::kit::answer::pieces;
-use crate::kit::how::About;
-use crate::kit::{Answer, Card, FAILURE, FileButton, Icon, Shared, empty_state};
-use crate::library::{Item, Listed};
-use crate::state::open::Refusal;
+use crate::browser::storage::{SessionItem, format_time, read_session, write_session};
+use crate::browser::worker::{self, WorkerResponse};
+use crate::dialogs::versions::use_saved_entries;
+use crate::kit::answer::render_blocks;
+use crate::kit::explain::ShownPlan;
+use crate::kit::{Answer, Card, FileButton, Icon, Shared, WORKER_FAILED, empty_state};
+use crate::library::{LibraryEntry, SavedItem};
+use crate::requests::plan_io::OpenPlan;
+use crate::requests::topics::ComparePlans;
+use crate::state::open::OpenError;
 use crate::state::place::Id;
-use crate::state::{Look, Model, example};
+use crate::state::{Model, ViewState, example};
 
 /// A plan in memory that the open one can be compared with.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Source {
     /// The user's own plan, while a shared one is shown.
-    Own,
+    UserPlan,
     /// The same cluster in the earlier export.
-    Earlier,
+    EarlierExport,
     /// The cluster before the user's edits.
     Imported,
 }
 
 impl Source {
-    const ALL: [Source; 3] = [Source::Own, Source::Earlier, Source::Imported];
+    const ALL: [Source; 3] = [Source::UserPlan, Source::EarlierExport, Source::Imported];
 
-    /// The value in addresses, and the label.
-    fn words(self) -> (&'static str, &'static str) {
+    /// The value of the `with` URL parameter, and the label.
+    fn key_and_label(self) -> (&'static str, &'static str) {
         match self {
-            Source::Own => ("own", "My own plan"),
-            Source::Earlier => ("earlier", "The earlier export"),
+            Source::UserPlan => ("own", "My own plan"),
+            Source::EarlierExport => ("earlier", "The earlier export"),
             Source::Imported => ("imported", "The cluster as imported"),
         }
     }
 
+    /// The plan of this source, or `None` if it is unavailable.
     fn plan(self, model: &Model) -> Option<&Rc<Plan>> {
         let clusters = model.clusters.as_ref().filter(|_| !model.is_shared());
         let entry = clusters.and_then(|clusters| clusters.open_entry());
         match self {
-            Source::Own => {
-                let own = model.own_plan().filter(|_| model.is_shared());
-                own.filter(|own| ***own != example::plan())
+            Source::UserPlan => {
+                let user_plan = model.own_plan().filter(|_| model.is_shared());
+                user_plan.filter(|user_plan| ***user_plan != example::plan())
             }
-            Source::Earlier => clusters?.baseline.as_ref()?.plan(&entry?.name),
+            Source::EarlierExport => clusters?.baseline.as_ref()?.plan(&entry?.name),
             Source::Imported => entry.filter(|entry| entry.is_edited())?.imported.as_ref(),
         }
     }
 }
 
-/// The view, with this source selected.
-pub fn look(source: Source) -> Look {
-    Look {
-        params: vec![("with".to_owned(), source.words().0.to_owned())],
-        ..Look::default().with_view("compare")
+/// The state that opens the Compare view with this source selected.
+pub fn view_state(source: Source) -> ViewState {
+    ViewState {
+        params: vec![("with".to_owned(), source.key_and_label().0.to_owned())],
+        ..ViewState::default().with_view("compare")
     }
 }
 
-/// The view.
+/// Renders the Compare view, preselecting the source in the URL.
 pub fn compare(page: Page<'_>) -> Html {
     let model = page.model;
-    let available = |source: Source| Some((source, About(source.plan(model)?.clone())));
+    let available = |source: Source| Some((source, ShownPlan(source.plan(model)?.clone())));
     let mut sources: Vec<_> = Source::ALL.into_iter().filter_map(available).collect();
-    let is_wanted = |(source, _): &(Source, About)| look(*source).params == model.look.params;
-    let wanted = sources.iter().position(is_wanted);
-    sources.rotate_left(wanted.unwrap_or_default());
+    let is_requested =
+        |(source, _): &(Source, ShownPlan)| view_state(*source).params == model.view_state.params;
+    let requested = sources.iter().position(is_requested);
+    sources.rotate_left(requested.unwrap_or_default());
     html! { <Comparison key={&*model.document().id} id={model.document().id.clone()} {sources} /> }
 }
 
@@ -82,45 +84,49 @@ pub fn compare(page: Page<'_>) -> Html {
 struct ComparisonProps {
     /// The ID of the open plan.
     id: Id,
-    /// The first one is selected at first.
-    sources: Vec<(Source, About)>,
+    /// The available plans. The first one is selected initially.
+    sources: Vec<(Source, ShownPlan)>,
 }
 
 /// The plan that the open one is compared with.
 #[derive(Clone, PartialEq)]
-struct Other {
-    /// The value of its option in the list. Empty for a link or a file.
+struct OtherPlan {
+    /// The value of its `<option>`: a source key or the index of a saved version. Empty for a link
+    /// or a file.
     option: String,
-    plan: About,
+    plan: ShownPlan,
 }
 
-impl From<&(Source, About)> for Other {
-    fn from((source, plan): &(Source, About)) -> Other {
-        Other {
-            option: source.words().0.to_owned(),
+impl From<&(Source, ShownPlan)> for OtherPlan {
+    fn from((source, plan): &(Source, ShownPlan)) -> OtherPlan {
+        OtherPlan {
+            option: source.key_and_label().0.to_owned(),
             plan: plan.clone(),
         }
     }
 }
 
+/// Lets the user choose the other plan, and shows the differences.
 #[component]
 fn Comparison(props: &ComparisonProps) -> Html {
-    let open = Item::Plan(props.id.clone());
-    let versions = use_listed(move |one| one.item != open && !matches!(one.item, Item::Fleet(_)));
-    let other = use_state(|| props.sources.first().map(Other::from));
+    let open_item = SavedItem::Plan(props.id.clone());
+    let versions = use_saved_entries(move |saved| {
+        saved.item != open_item && !matches!(saved.item, SavedItem::Fleet(_))
+    });
+    let other = use_state(|| props.sources.first().map(OtherPlan::from));
     let error = use_state(String::new);
     // Takes a link or a plan document, and the value of its option.
     let open = {
         let (other, error) = (other.setter(), error.setter());
         Callback::from(move |(text, option): (String, String)| {
             let (other, error) = (other.clone(), error.clone());
-            worker::ask(Open::any(&text), None, move |plan| {
-                match plan.unwrap_or_else(|| Err(Refusal::unanswered())) {
+            worker::send(OpenPlan::detect(&text), None, move |plan| {
+                match plan.unwrap_or_else(|| Err(OpenError::worker_failed())) {
                     Ok(plan) => {
-                        keep_in_tab(InTab::Compared, &text);
+                        write_session(SessionItem::ComparedPlan, &text);
                         error.set(String::new());
-                        let plan = About(Rc::new(plan));
-                        other.set(Some(Other { option, plan }));
+                        let plan = ShownPlan(Rc::new(plan));
+                        other.set(Some(OtherPlan { option, plan }));
                     }
                     Err(refusal) if text.trim_start().starts_with('{') || text.contains('#') => {
                         error.set(format!("{} {}", refusal.cause, refusal.action));
@@ -132,9 +138,10 @@ fn Comparison(props: &ComparisonProps) -> Html {
     };
     let open_text = open.reform(|text| (text, String::new()));
     {
-        let (open_text, is_free) = (open_text.clone(), props.sources.is_empty());
+        // If there is no source to preselect, restore the plan that this tab last compared.
+        let (open_text, has_no_sources) = (open_text.clone(), props.sources.is_empty());
         use_effect_with((), move |()| {
-            if let Some(text) = in_tab(InTab::Compared).filter(|_| is_free) {
+            if let Some(text) = read_session(SessionItem::ComparedPlan).filter(|_| has_no_sources) {
                 open_text.emit(text);
             }
         });
@@ -144,11 +151,15 @@ fn Comparison(props: &ComparisonProps) -> Html {
         let (sources, versions) = (props.sources.clone(), versions.clone());
         Callback::from(move |event: Event| {
             let option = event.target_unchecked_into::<HtmlSelectElement>().value();
-            let mut sources = sources.iter().map(Other::from);
+            let mut sources = sources.iter().map(OtherPlan::from);
             error.set(String::new());
-            match option.parse().ok().and_then(|at: usize| versions.get(at)) {
+            match option
+                .parse()
+                .ok()
+                .and_then(|index: usize| versions.get(index))
+            {
                 Some(version) => open.emit((version.text.clone(), option)),
-                None => other.set(sources.find(|one| one.option == option)),
+                None => other.set(sources.find(|source| source.option == option)),
             }
         })
     };
@@ -159,8 +170,8 @@ fn Comparison(props: &ComparisonProps) -> Html {
                     browser will also appear here.";
         let action = html! {
             <>
-                { file(&open_text, "primary") }
-                <details class="compare-link"><summary>{ "Use a link instead" }</summary>{ link(&open_text, "Link to a plan") }</details>
+                { file_button(&open_text, "primary") }
+                <details class="compare-link"><summary>{ "Use a link instead" }</summary>{ link_input(&open_text, "Link to a plan") }</details>
                 { error }
             </>
         };
@@ -170,10 +181,10 @@ fn Comparison(props: &ComparisonProps) -> Html {
         <>
             <section class="card compare-choice no-print" aria-label="The other plan">
                 if has_list {
-                    { list(&props.sources, &versions, other.as_ref(), select) }
+                    { plan_select(&props.sources, &versions, other.as_ref(), select) }
                 }
-                { link(&open_text, if has_list { "Or paste a link" } else { "Compare with a link" }) }
-                { file(&open_text, "") }
+                { link_input(&open_text, if has_list { "Or paste a link" } else { "Compare with a link" }) }
+                { file_button(&open_text, "") }
                 { error }
             </section>
             if let Some(other) = &*other {
@@ -186,10 +197,10 @@ fn Comparison(props: &ComparisonProps) -> Html {
 const NOT_A_PLAN: &str = "This is neither a Headroom link nor a plan file. To compare an export, \
                           import it first and save it as a plan file.";
 
-fn list(
-    sources: &[(Source, About)],
-    versions: &[Listed],
-    other: Option<&Other>,
+fn plan_select(
+    sources: &[(Source, ShownPlan)],
+    versions: &[LibraryEntry],
+    other: Option<&OtherPlan>,
     onchange: Callback<Event>,
 ) -> Html {
     let selected = other.map_or("", |other| &other.option);
@@ -197,24 +208,26 @@ fn list(
         let selected = value == selected;
         html! { <option {value} {selected}>{ label }</option> }
     };
-    let source = |(source, _): &(Source, About)| {
-        let (value, label) = source.words();
+    let source = |(source, _): &(Source, ShownPlan)| {
+        let (value, label) = source.key_and_label();
         option(value.to_owned(), label.to_owned())
     };
-    let version = |(at, version): (usize, &Listed)| match format_time(version.time).as_str() {
-        "" => option(at.to_string(), version.name.clone()),
-        time => option(at.to_string(), format!("{}, {time}", version.name)),
-    };
+    let version =
+        |(index, version): (usize, &LibraryEntry)| match format_time(version.time).as_str() {
+            "" => option(index.to_string(), version.name.clone()),
+            time => option(index.to_string(), format!("{}, {time}", version.name)),
+        };
     let unlisted = other.filter(|_| selected.is_empty());
-    let first = unlisted.map_or("Choose a plan".to_owned(), |other| {
+    let placeholder = unlisted.map_or("Choose a plan".to_owned(), |other| {
         title(&other.plan.0).to_string()
     });
     html! {
         <div>
             <label class="label" for="compared">{ "Compare with" }</label>
-            // The key redraws the list, because browsers ignore `selected` after a manual choice.
+            // The key recreates the element, because browsers ignore `selected` after a manual
+            // choice.
             <select id="compared" key={unlisted.is_some().to_string()} {onchange}>
-                { option(String::new(), first) }
+                { option(String::new(), placeholder) }
                 { for sources.iter().map(source) }
                 { for versions.iter().enumerate().map(version) }
             </select>
@@ -222,7 +235,7 @@ fn list(
     }
 }
 
-fn link(open: &Callback<String>, label: &'static str) -> Html {
+fn link_input(open: &Callback<String>, label: &'static str) -> Html {
     let open = open.clone();
     let onchange = move |event: Event| {
         let text = event.target_unchecked_into::<HtmlInputElement>().value();
@@ -239,13 +252,13 @@ fn link(open: &Callback<String>, label: &'static str) -> Html {
     }
 }
 
-fn file(open: &Callback<String>, class: &'static str) -> Html {
+fn file_button(open: &Callback<String>, class: &'static str) -> Html {
     let open = open.clone();
     let on_files = Callback::from(move |files: FileList| {
-        let (open, file) = (open.clone(), files.get(0));
+        let (open, file_button) = (open.clone(), files.get(0));
         spawn_local(async move {
-            if let Some(file) = file {
-                let text = JsFuture::from(file.text()).await.ok();
+            if let Some(file_button) = file_button {
+                let text = JsFuture::from(file_button.text()).await.ok();
                 open.emit(text.and_then(|text| text.as_string()).unwrap_or_default());
             }
         });
@@ -255,22 +268,22 @@ fn file(open: &Callback<String>, class: &'static str) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct DifferencesProps {
-    other: About,
+    other: ShownPlan,
 }
 
 /// The differences between the open plan and the other one.
 #[component]
 fn Differences(props: &DifferencesProps) -> Html {
-    let plans = (use_context::<About>(), props.other.clone());
+    let plans = (use_context::<ShownPlan>(), props.other.clone());
     // The compared plans, and their differences unless the worker has failed.
-    let found = use_state(|| None::<((Option<About>, About), Option<Shared<Answer>>)>);
-    let setter = found.setter();
+    let result = use_state(|| None::<((Option<ShownPlan>, ShownPlan), Option<Shared<Answer>>)>);
+    let setter = result.setter();
     use_effect_with(plans.clone(), move |plans| {
-        let job = plans.0.as_ref().map(|about| {
-            let request = Compare(Box::new(Plan::clone(&plans.1.0)));
+        let job = plans.0.as_ref().map(|current| {
+            let request = ComparePlans(Box::new(Plan::clone(&plans.1.0)));
             let plans = plans.clone();
-            worker::ask_alone(request, Some(&about.0), move |heard| {
-                if let Heard::Answer(text) = heard {
+            worker::send_pooled(request, Some(&current.0), move |response| {
+                if let WorkerResponse::Final(text) = response {
                     let answer = text.map(|text| Shared::new(Answer::from(text)));
                     setter.set(Some((plans.clone(), answer)));
                 }
@@ -278,13 +291,13 @@ fn Differences(props: &DifferencesProps) -> Html {
         });
         move || drop(job)
     });
-    match found.as_ref().filter(|(compared, _)| *compared == plans) {
+    match result.as_ref().filter(|(compared, _)| *compared == plans) {
         None => html! { <p class="state soft" role="status">{ "Calculating…" }</p> },
-        Some((_, None)) => html! { <p class="error" role="alert">{ FAILURE }</p> },
+        Some((_, None)) => html! { <p class="error" role="alert">{ WORKER_FAILED }</p> },
         Some((_, Some(answer))) => html! {
             <Card title={answer.headline.clone()} class="compare-result"
                 subtitle={format!("The other plan is “{}”.", title(&props.other.0))}>
-                { pieces(&answer.pieces) }
+                { render_blocks(&answer.blocks) }
             </Card>
         },
     }

@@ -1,22 +1,23 @@
-//! The VMs that can be added with no other change, which a worker verifies.
+//! Shows the headroom, which is the number of VMs that can be added with no other change. A worker
+//! verifies it.
 
 use yew::prelude::*;
 
-use crate::ask::growth::CheckedHeadroom;
 use crate::kit::use_request;
+use crate::requests::growth::CheckedHeadroom;
 
 /// How much of the result is shown.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Form {
+pub enum HeadroomFormat {
     Number,
     Sentence,
-    /// A large number, the sentence, and what limits it.
+    /// The number in large type, the sentence, and the limiting factor.
     Full,
 }
 
 #[derive(Properties, PartialEq)]
 pub struct HeadroomProps {
-    pub form: Form,
+    pub format: HeadroomFormat,
 }
 
 #[component]
@@ -24,13 +25,15 @@ pub fn Headroom(props: &HeadroomProps) -> Html {
     let request = use_request(CheckedHeadroom);
     match (
         request.value.as_deref().filter(|_| !request.is_stale),
-        props.form,
+        props.format,
     ) {
-        (None, Form::Full) => html! { <div class={request.classes()}>{ request.state() }</div> },
+        (None, HeadroomFormat::Full) => {
+            html! { <div class={request.classes()}>{ request.status_line() }</div> }
+        }
         (None, _) => html! { <span class="is-awaited">{ "Calculating…" }</span> },
-        (Some((_, text)), Form::Number) => html! { &text.number },
-        (Some((_, text)), Form::Sentence) => html! { &text.sentence },
-        (Some((vms, text)), Form::Full) => html! {
+        (Some((_, text)), HeadroomFormat::Number) => html! { &text.number },
+        (Some((_, text)), HeadroomFormat::Sentence) => html! { &text.sentence },
+        (Some((vms, text)), HeadroomFormat::Full) => html! {
             <>
                 <p class="hero">{ &text.number }{ " " }<span>{ if *vms == 1 { "more VM" } else { "more VMs" } }</span></p>
                 <p class="soft">{ &text.sentence }{ " " }{ for text.limit.iter() }</p>

@@ -1,4 +1,7 @@
 //! The matrix of single and double host failures.
+//!
+//! Each cell shows the result if the hosts of its row and its column both fail, so the diagonal
+//! contains the single failures.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -10,33 +13,33 @@ use web_sys::{Element, KeyboardEvent, MouseEvent};
 use yew::prelude::*;
 
 use super::failure::failure_link;
-use super::topic::SILENCE;
-use crate::ask::pairs::Pairs;
-use crate::browser::worker::{Alone, ask_each};
-use crate::kit::answer::{Details, Piece};
-use crate::kit::chart::part_of;
-use crate::kit::how::About;
-use crate::kit::names::Alike;
-use crate::kit::{Card, FAILURE, Shared, icon};
+use super::topic::NOTHING_TO_REPORT;
+use crate::browser::worker::{RequestHandle, send_each};
+use crate::kit::answer::{AnswerBlock, Details};
+use crate::kit::chart::relative_position;
+use crate::kit::explain::ShownPlan;
+use crate::kit::names::CommonAffixes;
+use crate::kit::{Card, Shared, WORKER_FAILED, icon};
+use crate::requests::pairs::CheckPairs;
 use crate::state::Action;
 
-/// The most failures in the list of worst cases.
+/// The maximum number of failures in the list of worst cases.
 const MAX_LISTED: usize = 4;
 
 const CALCULATING: &str = "Calculating…";
-const TOO_MANY: &str =
+const TOO_MANY_PAIRS: &str =
     "There are too many pairs of hosts to check each one. See the table below for a summary.";
 
-/// The most names along each side of the matrix.
+/// The maximum number of host names along each side of the matrix.
 const MAX_LABELS: usize = 16;
 /// Names longer than this lose their common prefix and suffix.
-const SHORT_NAME: usize = 8;
+const MAX_NAME_LEN: usize = 8;
 
-/// The state around the matrix.
+/// The properties of [`PairMatrix`].
 #[derive(Properties, PartialEq)]
 pub struct MatrixProps {
     pub dispatch: Callback<Action>,
-    /// The numbers of the hosts whose failure is simulated, from 1.
+    /// The 1-based numbers of the hosts whose failure is simulated.
     pub failed: Vec<u32>,
     pub are_pairs_beyond_target: bool,
     /// The result of the simulated failure.
@@ -46,22 +49,22 @@ pub struct MatrixProps {
 /// The matrix and the list of its worst cases.
 #[component]
 pub fn PairMatrix(props: &MatrixProps) -> Html {
-    let about = use_context::<About>();
+    let shown_plan = use_context::<ShownPlan>();
     // The matrix, or the message that replaces it.
     let matrix = use_state(|| Err(CALCULATING));
     {
         let matrix = matrix.setter();
-        use_effect_with(about, move |about| {
-            let plan = about.as_ref().map(|About(plan)| plan);
+        use_effect_with(shown_plan, move |shown_plan| {
+            let plan = shown_plan.as_ref().map(|ShownPlan(plan)| plan);
             let is_small = |plan: &&Rc<Plan>| plan.host_count() <= MAX_HOSTS;
-            let pool = match plan.filter(is_small) {
-                Some(plan) => Some(ask_all(plan, matrix)),
+            let jobs = match plan.filter(is_small) {
+                Some(plan) => Some(request_matrix(plan, matrix)),
                 None => {
-                    matrix.set(Err(TOO_MANY));
+                    matrix.set(Err(TOO_MANY_PAIRS));
                     None
                 }
             };
-            move || drop(pool)
+            move || drop(jobs)
         });
     }
     let body = match &*matrix {
@@ -77,7 +80,7 @@ pub fn PairMatrix(props: &MatrixProps) -> Html {
             Some(problem) => html! { <p>{ problem }</p> },
             None => html! {
                 <div class="losses">
-                    <Picture matrix={matrix.clone()} failed={props.failed.clone()} dispatch={props.dispatch.clone()}
+                    <MatrixChart matrix={matrix.clone()} failed={props.failed.clone()} dispatch={props.dispatch.clone()}
                         are_pairs_beyond_target={props.are_pairs_beyond_target} />
                     { worst_cases(matrix, props) }
                 </div>
@@ -108,23 +111,23 @@ pub fn PairMatrix(props: &MatrixProps) -> Html {
 
 /// The worst failures. Those within the target come first.
 fn worst_cases(matrix: &Matrix, props: &MatrixProps) -> Html {
-    let (alike, dispatch) = (short_names(matrix), &props.dispatch);
-    let item = |(one, other): (usize, usize)| {
-        let loss = matrix.loss(one, other)?;
-        let names = html! { names(matrix, alike, one, other) };
+    let (affixes, dispatch) = (common_affixes(matrix), &props.dispatch);
+    let item = |(row, column): (usize, usize)| {
+        let failure = matrix.outcome(row, column)?;
+        let names = html! { host_names(matrix, affixes, row, column) };
         Some(html! {
-            <li>{ failure_link(dispatch, &numbers(matrix, one, other), names) }<small>{ &loss.sentence }</small></li>
+            <li>{ failure_link(dispatch, &host_numbers(matrix, row, column), names) }<small>{ &failure.sentence }</small></li>
         })
     };
-    let (mut worst, beyond): (Vec<_>, Vec<_>) = (matrix.worst(usize::MAX).into_iter())
-        .partition(|(one, other)| one == other || !props.are_pairs_beyond_target);
-    worst.extend(beyond);
+    let (mut worst, beyond_target): (Vec<_>, Vec<_>) = (matrix.worst(usize::MAX).into_iter())
+        .partition(|(row, column)| row == column || !props.are_pairs_beyond_target);
+    worst.extend(beyond_target);
     worst.truncate(MAX_LISTED);
     let all_pass = matrix
         .rows
         .iter()
         .flatten()
-        .all(|loss| loss.status == Status::Ok);
+        .all(|failure| failure.status == Status::Ok);
     html! {
         <div>
             if all_pass {
@@ -137,18 +140,18 @@ fn worst_cases(matrix: &Matrix, props: &MatrixProps) -> Html {
     }
 }
 
-fn short_names(matrix: &Matrix) -> Alike<'_> {
-    Alike::of(
+fn common_affixes(matrix: &Matrix) -> CommonAffixes<'_> {
+    CommonAffixes::from_names(
         matrix.hosts.iter().map(|(name, _)| name.as_str()),
-        SHORT_NAME,
+        MAX_NAME_LEN,
     )
 }
 
 /// The short names of the hosts of a cell, such as "hv10 + hv11".
-fn names(matrix: &Matrix, alike: Alike<'_>, one: usize, other: usize) -> String {
-    let hosts = matrix.lost(one, other).into_iter();
+fn host_names(matrix: &Matrix, affixes: CommonAffixes<'_>, row: usize, column: usize) -> String {
+    let hosts = matrix.failed_hosts(row, column).into_iter();
     hosts
-        .map(|(name, _)| alike.without_domain(name))
+        .map(|(name, _)| affixes.without_domain(name))
         .collect::<Vec<_>>()
         .join(" + ")
 }
@@ -157,43 +160,45 @@ fn names(matrix: &Matrix, alike: Alike<'_>, one: usize, other: usize) -> String 
 #[component]
 fn MatrixTable(props: &CellsProps) -> Html {
     let table = use_memo(props.matrix.clone(), |matrix| {
-        Shared::new(vec![Piece::Table(Shared::new(matrix.table()))])
+        Shared::new(vec![AnswerBlock::Table(Shared::new(matrix.table()))])
     });
-    html! { <Details summary="All failures as a table" inside={(*table).clone()} /> }
+    html! { <Details summary="All failures as a table" content={(*table).clone()} /> }
 }
 
-/// Divides the rows among several workers and merges their results.
-fn ask_all(
+/// Divides the rows among several workers and merges their results. Dropping the returned handles
+/// cancels the work.
+fn request_matrix(
     plan: &Rc<Plan>,
     matrix: UseStateSetter<Result<Shared<Matrix>, &'static str>>,
-) -> Vec<Alone> {
-    let parts: Vec<Pairs> = Pairs::parts(plan.host_count()).collect();
-    let number = parts.len();
-    let questions = parts
+) -> Vec<RequestHandle> {
+    let parts: Vec<CheckPairs> = CheckPairs::parts(plan.host_count()).collect();
+    let part_count = parts.len();
+    let requests = parts
         .into_iter()
         .map(|part| (part.part, part, plan.clone()));
-    let found = RefCell::new(Vec::new());
-    ask_each(questions, move |_, answer| match answer {
-        None => matrix.set(Err(FAILURE)),
-        Some(None) => matrix.set(Err(SILENCE)),
+    let received = RefCell::new(Vec::new());
+    send_each(requests, move |_, response| match response {
+        None => matrix.set(Err(WORKER_FAILED)),
+        Some(None) => matrix.set(Err(NOTHING_TO_REPORT)),
         Some(Some(part)) => {
-            let mut found = found.borrow_mut();
-            found.push(part);
-            if found.len() == number {
-                let joined = found.drain(..).reduce(Matrix::joined);
-                matrix.set(joined.map(Shared::new).ok_or(SILENCE));
+            let mut received = received.borrow_mut();
+            received.push(part);
+            if received.len() == part_count {
+                let joined = received.drain(..).reduce(Matrix::joined);
+                matrix.set(joined.map(Shared::new).ok_or(NOTHING_TO_REPORT));
             }
         }
     })
 }
 
-fn numbers(matrix: &Matrix, one: usize, other: usize) -> Vec<u32> {
-    let hosts = matrix.lost(one, other).into_iter();
+/// The 1-based numbers of the hosts that fail in a cell.
+fn host_numbers(matrix: &Matrix, row: usize, column: usize) -> Vec<u32> {
+    let hosts = matrix.failed_hosts(row, column).into_iter();
     hosts.map(|(_, number)| *number).collect()
 }
 
 #[derive(Properties, PartialEq)]
-struct PictureProps {
+struct MatrixChartProps {
     matrix: Shared<Matrix>,
     failed: Vec<u32>,
     dispatch: Callback<Action>,
@@ -202,81 +207,91 @@ struct PictureProps {
 
 /// The matrix with a cursor, which the pointer and the arrow keys move.
 #[component]
-fn Picture(props: &PictureProps) -> Html {
+fn MatrixChart(props: &MatrixChartProps) -> Html {
     let matrix = &props.matrix;
-    let place = use_node_ref();
-    let pointed = use_state(|| (0_usize, 0_usize));
+    let svg_ref = use_node_ref();
+    // The row and column of the selected cell.
+    let cursor = use_state(|| (0_usize, 0_usize));
     {
         // The cursor follows the simulated failure.
-        let row_of = |number: &u32| matrix.hosts.iter().position(|(_, own)| own == number);
+        let row_of = |number: &u32| {
+            matrix
+                .hosts
+                .iter()
+                .position(|(_, host_number)| host_number == number)
+        };
         let rows: Vec<usize> = props.failed.iter().filter_map(row_of).collect();
-        let pointed = pointed.clone();
+        let cursor = cursor.clone();
         use_effect_with(rows, move |rows| match rows[..] {
-            [one] => pointed.set((one, one)),
-            [one, other] if *pointed != (one, other) => pointed.set((other, one)),
+            [host] => cursor.set((host, host)),
+            [first, second] if *cursor != (first, second) => cursor.set((second, first)),
             _ => {}
         });
     }
     let size = matrix.hosts.len();
     let (row, column) = (
-        pointed.0.min(size.saturating_sub(1)),
-        pointed.1.min(size.saturating_sub(1)),
+        cursor.0.min(size.saturating_sub(1)),
+        cursor.1.min(size.saturating_sub(1)),
     );
-    let fail = {
+    let simulate = {
         let (dispatch, matrix) = (props.dispatch.clone(), matrix.clone());
-        move || dispatch.emit(Action::FailOnly(numbers(&matrix, row, column)))
+        move || dispatch.emit(Action::SetFailedHosts(host_numbers(&matrix, row, column)))
     };
     let onmousemove = {
-        let (pointed, place) = (pointed.setter(), place.clone());
+        let (cursor, svg_ref) = (cursor.setter(), svg_ref.clone());
         Callback::from(move |event: MouseEvent| {
-            if let Some(picture) = place.cast::<Element>() {
-                let (across, down) = part_of(&picture, &event);
-                let at = |part: f64| ((part * size as f64) as usize).min(size - 1);
-                pointed.set((at(down), at(across)));
+            if let Some(svg) = svg_ref.cast::<Element>() {
+                let (x, y) = relative_position(&svg, &event);
+                let cell_index = |fraction: f64| ((fraction * size as f64) as usize).min(size - 1);
+                cursor.set((cell_index(y), cell_index(x)));
             }
         })
     };
     let onkeydown = {
-        let (pointed, fail) = (pointed.setter(), fail.clone());
+        let (cursor, simulate) = (cursor.setter(), simulate.clone());
         Callback::from(move |event: KeyboardEvent| {
             let last = size.saturating_sub(1);
-            let to = match event.key().as_str() {
+            let next = match event.key().as_str() {
                 "ArrowDown" => ((row + 1).min(last), column),
                 "ArrowUp" => (row.saturating_sub(1), column),
                 "ArrowRight" => (row, (column + 1).min(last)),
                 "ArrowLeft" => (row, column.saturating_sub(1)),
                 "Enter" | " " => {
                     event.prevent_default();
-                    return fail();
+                    return simulate();
                 }
                 _ => return,
             };
             event.prevent_default();
-            pointed.set(to);
+            cursor.set(next);
         })
     };
-    let loss = matrix.loss(row, column);
-    let alike = short_names(matrix);
-    let description = loss.map_or_else(String::new, |loss| {
-        format!("{}: {}", names(matrix, alike, row, column), loss.sentence)
+    let failure = matrix.outcome(row, column);
+    let affixes = common_affixes(matrix);
+    let description = failure.map_or_else(String::new, |failure| {
+        format!(
+            "{}: {}",
+            host_names(matrix, affixes, row, column),
+            failure.sentence
+        )
     });
     let step = size.div_ceil(MAX_LABELS).max(1);
     let labels = |class: &'static str| {
-        let label = |(at, (name, _)): (usize, &(String, u32))| {
-            html! { <li>if at % step == 0 { <span>{ alike.rest(name).to_owned() }</span> }</li> }
+        let label = |(index, (name, _)): (usize, &(String, u32))| {
+            html! { <li>if index % step == 0 { <span>{ affixes.shorten(name).to_owned() }</span> }</li> }
         };
         html! { <ul {class} aria-hidden="true">{ for matrix.hosts.iter().enumerate().map(label) }</ul> }
     };
-    let has = |status| {
+    let any_with_status = |status| {
         matrix
             .rows
             .iter()
             .flatten()
-            .any(|loss| loss.status == status)
+            .any(|failure| failure.status == status)
     };
-    // Without the marks in its cells, a large matrix needs the full contrast.
+    // A large matrix has no symbols in its cells, so it needs full color contrast.
     let fades_pairs = props.are_pairs_beyond_target && size <= MAX_LABELS;
-    let is_short = |(name, _): &(String, u32)| alike.rest(name).len() <= 2;
+    let is_short = |(name, _): &(String, u32)| affixes.shorten(name).len() <= 2;
     let frame = classes!(
         "matrix-frame",
         (size <= 6).then_some("is-small"),
@@ -292,12 +307,12 @@ fn Picture(props: &PictureProps) -> Html {
             <div class={frame}>
                 { labels("matrix-columns") }
                 { labels("matrix-rows") }
-                <svg ref={place} class="matrix" viewBox={format!("0 0 {size} {size}")} tabindex="0" role="application"
+                <svg ref={svg_ref} class="matrix" viewBox={format!("0 0 {size} {size}")} tabindex="0" role="application"
                     aria-label="Single and double host failures. Select with the arrow keys, and press Enter to simulate."
-                    aria-describedby="loss" {onmousemove} {onkeydown} onclick={move |_: MouseEvent| fail()}>
+                    aria-describedby="loss" {onmousemove} {onkeydown} onclick={move |_: MouseEvent| simulate()}>
                     <Cells matrix={matrix.clone()} />
-                    { for matrix.places.iter().map(|place| {
-                        let (from, size) = (place.start.to_string(), place.len().to_string());
+                    { for matrix.places.iter().map(|domain| {
+                        let (from, size) = (domain.start.to_string(), domain.len().to_string());
                         html! { <rect class="matrix-domain" x={from.clone()} y={from} width={size.clone()} height={size} /> }
                     }) }
                     <rect key={format!("{row} {column}")} class="matrix-cursor" x={column.to_string()} y={row.to_string()} width="1" height="1" />
@@ -306,14 +321,14 @@ fn Picture(props: &PictureProps) -> Html {
             <div class="load-legend">
                 <ul aria-label="Legend">
                     <li class="is-survived">{ "Survived" }</li>
-                    if has(Status::Unknown) { <li class="is-undecided">{ "Undecided" }</li> }
+                    if any_with_status(Status::Unknown) { <li class="is-undecided">{ "Undecided" }</li> }
                     <li class="is-over">{ "Fails" }</li>
-                    if fades_pairs && has(Status::Broken) { <li class="is-beyond">{ "Fails beyond the target" }</li> }
+                    if fades_pairs && any_with_status(Status::Broken) { <li class="is-beyond">{ "Fails beyond the target" }</li> }
                     if !matrix.places.is_empty() { <li class="is-domain">{ "Fault domain or site" }</li> }
                 </ul>
             </div>
             <p class="readout matrix-readout" id="loss" aria-live="polite">
-                { for loss.map(|loss| icon(loss.status)) }{ " " }{ description }
+                { for failure.map(|failure| icon(failure.status)) }{ " " }{ description }
             </p>
         </div>
     }
@@ -328,7 +343,8 @@ struct CellsProps {
 #[component]
 fn Cells(props: &CellsProps) -> Html {
     let (matrix, size) = (&props.matrix, props.matrix.hosts.len());
-    // Each result is one path, because a large matrix has thousands of cells.
+    // All cells with the same status share one SVG path, because a large matrix has thousands of
+    // cells.
     let path = |class: &'static str, is_included: &dyn Fn(usize, usize) -> bool, shape: &str| {
         let cells = (0..size).flat_map(|row| (0..size).map(move |column| (row, column)));
         let included = cells.filter(|(row, column)| is_included(*row, *column));
@@ -337,26 +353,26 @@ fn Cells(props: &CellsProps) -> Html {
             .collect();
         html! { <path {class} {d} /> }
     };
-    let is = |status| {
+    let has_status = |status| {
         move |row, column| {
             matrix
-                .loss(row, column)
-                .is_some_and(|loss| loss.status == status)
+                .outcome(row, column)
+                .is_some_and(|failure| failure.status == status)
         }
     };
-    let single_fails = |row, column| row == column && is(Status::Broken)(row, column);
-    let pair_fails = |row, column| row != column && is(Status::Broken)(row, column);
+    let single_fails = |row, column| row == column && has_status(Status::Broken)(row, column);
+    let pair_fails = |row, column| row != column && has_status(Status::Broken)(row, column);
     const SQUARE: &str = "m.06 .06h.88v.88h-.88z";
     const CROSS: &str = "m.38 .38 .24 .24m0-.24-.24 .24";
     html! {
         <g>
-            { path("matrix-survived", &is(Status::Ok), SQUARE) }
-            { path("matrix-undecided", &is(Status::Unknown), SQUARE) }
+            { path("matrix-survived", &has_status(Status::Ok), SQUARE) }
+            { path("matrix-undecided", &has_status(Status::Unknown), SQUARE) }
             { path("matrix-failed", &single_fails, SQUARE) }
             { path("matrix-failed is-pair", &pair_fails, SQUARE) }
             { path("matrix-single", &|row, column| row == column, SQUARE) }
             if size <= MAX_LABELS {
-                { path("matrix-check", &is(Status::Ok), "m.36 .51 .1 .1 .18-.2") }
+                { path("matrix-check", &has_status(Status::Ok), "m.36 .51 .1 .1 .18-.2") }
                 { path("matrix-cross", &single_fails, CROSS) }
                 { path("matrix-cross is-pair", &pair_fails, CROSS) }
             }

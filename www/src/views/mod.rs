@@ -1,47 +1,47 @@
-//! The views. [`routes`] lists them with their addresses.
+//! The views of the web app. [`routes`] lists them with their URL keys.
 //!
-//! Immediate results come with the report. Everything else is a [`topic`] or another worker
-//! request, calculated when its view opens.
+//! Results that are quick to calculate arrive with the plan's assessment. Everything else is a
+//! [`topic`] or another worker request, calculated when its view opens.
 
-mod carry;
 pub mod checks;
+mod cluster_report;
 mod clusters;
-mod code;
 mod compare;
 mod failure;
 mod fixes;
 mod growth;
 mod headroom;
 mod hosts;
+mod hovered_vm;
 mod matrix;
 mod migration;
 mod overview;
-mod paper;
 mod placement;
 mod print_header;
 mod problems;
+mod qr_code;
 pub mod readiness;
+mod report_layout;
 pub mod routes;
-mod sheets;
 mod sizing;
 mod start;
 mod topic;
-mod under_pointer;
 pub mod verdict;
+mod vm_move;
 mod what_if;
 
 use yew::Html;
 
-use crate::page::{Page, to_input};
+use crate::page::{Page, focus_field};
 use crate::plan;
 pub use fixes::proposal_banner;
 pub use print_header::print_header;
 pub use problems::problems;
 
-type Draw = fn(Page<'_>) -> Html;
+type Renderer = fn(Page<'_>) -> Html;
 
 /// The render function of a route.
-fn renderer(key: &str) -> Option<Draw> {
+fn renderer(key: &str) -> Option<Renderer> {
     Some(match key {
         "overview" => overview::overview,
         "hosts" => hosts::hosts,
@@ -62,7 +62,7 @@ fn renderer(key: &str) -> Option<Draw> {
         "plan/notes" => plan::notes,
         "clusters" => clusters::clusters,
         "compare" => compare::compare,
-        "short" => paper::report,
+        "short" => cluster_report::report,
         "start" => start::start,
         "new" => start::check_my_cluster,
         "preview" => fixes::preview,
@@ -71,9 +71,9 @@ fn renderer(key: &str) -> Option<Draw> {
 }
 
 /// Renders the view of a route.
-pub fn draw(route: &routes::Route, page: Page<'_>) -> Html {
+pub fn render(route: &routes::Route, page: Page<'_>) -> Html {
     renderer(route.key)
-        .map(|draw| draw(page))
+        .map(|render| render(page))
         .unwrap_or_default()
 }
 

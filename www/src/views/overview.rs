@@ -5,13 +5,13 @@ use yew::prelude::*;
 
 use super::failure::worst_failure;
 use super::fixes::fixes;
-use super::headroom::{Form, Headroom};
+use super::headroom::{Headroom, HeadroomFormat};
 use super::{Page, problems, start, verdict};
-use crate::ask::topics::FewestMoves;
 use crate::kit::{Icon, use_request};
 use crate::report::key_figures::{KeyFigure, KeyFigures};
+use crate::requests::topics::FewestMoves;
 
-/// The overview.
+/// Renders the overview of the open cluster.
 pub fn overview(page: Page<'_>) -> Html {
     let plan = page.model.plan();
     let is_empty = plan.hosts.is_empty() && plan.vms.is_empty();
@@ -28,7 +28,7 @@ pub fn overview(page: Page<'_>) -> Html {
             }
             if let Some(answers) = page.model.answers() {
                 <div class={classes!("split", (answers.verdict.summary.status <= SummaryStatus::Unconfirmed).then_some("needs-fix"))}>{ worst_failure(page, answers) }{ fixes(page, answers) }</div>
-                { questions(page, &answers.key_figures, answers.verdict.summary.status.recovers()) }
+                { key_figure_cards(page, &answers.key_figures, answers.verdict.summary.status.recovers()) }
             }
             if !has_errors {
                 { problems(page, "overview") }
@@ -37,7 +37,8 @@ pub fn overview(page: Page<'_>) -> Html {
     }
 }
 
-fn questions(page: Page<'_>, figures: &KeyFigures, has_headroom: bool) -> Html {
+/// Renders the cards for capacity, migration downtime and placement. Each links to its view.
+fn key_figure_cards(page: Page<'_>, key_figures: &KeyFigures, has_headroom: bool) -> Html {
     let card = |view: &'static str, icon: Icon, title: &'static str, body: Html| {
         html! {
             <section class="card key-figure">
@@ -48,39 +49,46 @@ fn questions(page: Page<'_>, figures: &KeyFigures, has_headroom: bool) -> Html {
     };
     let capacity = html! {
         <div>
-            { figure(&figures.capacity) }
+            { key_figure(&key_figures.capacity) }
             if has_headroom {
-                <p class="caption"><Headroom form={Form::Sentence} /></p>
+                <p class="caption"><Headroom format={HeadroomFormat::Sentence} /></p>
             }
         </div>
     };
-    let placement = figures.placement.as_ref().map_or_else(
+    let placement = key_figures.placement.as_ref().map_or_else(
         || card("moves", Icon::Layers, "Placement", html! { <MoveCount /> }),
-        |known| card("placement", Icon::Layers, "Placement", figure(known)),
+        |placement| {
+            card(
+                "placement",
+                Icon::Layers,
+                "Placement",
+                key_figure(placement),
+            )
+        },
     );
     html! {
         <div class="cols3">
             { card("add", Icon::Shield, "Failover capacity", capacity) }
-            { card("migration", Icon::Migrate, "Migration downtime", figure(&figures.downtime)) }
+            { card("migration", Icon::Migrate, "Migration downtime", key_figure(&key_figures.downtime)) }
             { placement }
         </div>
     }
 }
 
-fn figure(figure: &KeyFigure) -> Html {
+fn key_figure(key_figure: &KeyFigure) -> Html {
     html! {
         <div>
-            <p class="big">{ &figure.value }{ " " }<span>{ &figure.unit }</span></p>
-            <p class="caption">{ &figure.caption }</p>
+            <p class="big">{ &key_figure.value }{ " " }<span>{ &key_figure.unit }</span></p>
+            <p class="caption">{ &key_figure.caption }</p>
         </div>
     }
 }
 
-/// The fewest moves, which a worker searches for.
+/// Shows the minimum number of VM moves, which a worker searches for.
 #[component]
 fn MoveCount() -> Html {
     let request = use_request(FewestMoves);
-    let known = request.value.as_deref().and_then(Option::as_ref);
-    let known = known.filter(|_| !request.is_stale);
-    known.map_or_else(|| request.state(), figure)
+    let moves = request.value.as_deref().and_then(Option::as_ref);
+    let moves = moves.filter(|_| !request.is_stale);
+    moves.map_or_else(|| request.status_line(), key_figure)
 }

@@ -2,15 +2,15 @@
 
 use yew::prelude::*;
 
+use super::report_layout::use_current_date;
 use super::routes::Section;
-use super::sheets::use_today;
 use super::{Page, clusters};
-use crate::state::Subject;
+use crate::state::ViewSubject;
 
 /// The header for the open view.
 pub fn print_header(page: Page<'_>) -> Html {
     let (model, route) = (page.model, page.model.route());
-    let is_about_fleet = route.section == Section::Fleet || model.subject() == Subject::Fleet;
+    let is_about_fleet = route.section == Section::Fleet || model.subject() == ViewSubject::Fleet;
     let subject = match model.clusters.as_ref().filter(|_| is_about_fleet) {
         Some(fleet) => clusters::report_title(fleet),
         None if !model.has_cluster() || route.section == Section::Start => "Headroom".to_owned(),
@@ -25,9 +25,10 @@ struct HeaderProps {
     subject: String,
 }
 
-/// The print style sheet shows the attributes.
+/// Renders the subject and the date as `data-` attributes, which only the print style sheet
+/// displays.
 #[component]
 fn Header(props: &HeaderProps) -> Html {
-    let today = use_today();
-    html! { <div class="print-header"><p data-subject={props.subject.clone()} data-date={today} /></div> }
+    let date = use_current_date();
+    html! { <div class="print-header"><p data-subject={props.subject.clone()} data-date={date} /></div> }
 }

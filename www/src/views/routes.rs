@@ -1,11 +1,11 @@
-//! The sections, their tabs and the address of every view.
+//! The navigation sections, their tabs and the URL key of every view.
 //!
-//! Released addresses must keep opening the same content, so a key is never renamed or reused.
+//! Released URLs must keep opening the same content, so a key is never renamed or reused.
 
 use crate::kit::Icon;
 
-/// A name, the question that its views answer, and an icon.
-pub type Entry = (&'static str, &'static str, Icon);
+/// A section's name, the question that its views answer, and its icon.
+pub type SidebarEntry = (&'static str, &'static str, Icon);
 
 /// A group of views with a common heading.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -24,7 +24,7 @@ pub enum Section {
 
 impl Section {
     /// The sections of a cluster, in the order of the navigation.
-    pub const OF_CLUSTER: [Section; 5] = [
+    pub const CLUSTER_SECTIONS: [Section; 5] = [
         Section::Overview,
         Section::Failover,
         Section::Migration,
@@ -33,7 +33,7 @@ impl Section {
     ];
 
     /// The section's entry in the sidebar.
-    pub fn entry(self) -> Entry {
+    pub fn entry(self) -> SidebarEntry {
         match self {
             Section::Start => ("Start", "", Icon::Home),
             Section::Fleet => ("All clusters", "", Icon::Clusters),
@@ -56,14 +56,14 @@ impl Section {
 
 /// A view and its place in the navigation.
 pub struct Route {
-    /// The name in addresses.
+    /// The view's name in the URL fragment.
     pub key: &'static str,
     pub section: Section,
     /// The name of its tab.
     pub title: &'static str,
-    /// The heading and the line below it. Without them, the view draws its own heading.
+    /// The heading and its subtitle. If `None`, the view draws its own heading.
     pub heading: Option<(&'static str, &'static str)>,
-    /// The letter that opens the view after “G”.
+    /// The keyboard shortcut. Pressing G and then this letter opens the view.
     pub letter: Option<char>,
     /// Its title as an appendix of the report, if it can be one.
     pub appendix: Option<&'static str>,
@@ -84,8 +84,8 @@ impl Route {
         }
     }
 
-    const fn heading(mut self, heading: &'static str, line: &'static str) -> Route {
-        self.heading = Some((heading, line));
+    const fn heading(mut self, heading: &'static str, subtitle: &'static str) -> Route {
+        self.heading = Some((heading, subtitle));
         self
     }
 
@@ -99,16 +99,17 @@ impl Route {
         self
     }
 
+    /// Marks the view as usable without an open cluster.
     const fn standalone(mut self) -> Route {
         self.needs_cluster = false;
         self
     }
 }
 
-/// Former views: the released key, the key of the view with its content, and its shortcut.
+/// Released keys that open a part of another view, as `(key, key of that view, shortcut)`.
 ///
-/// The address keeps the released key, so that the view can lead with that content.
-pub const MERGED: &[(&str, &str, Option<char>)] = &[
+/// The URL keeps the alias, so that the view can show that part first.
+pub const ALIASES: &[(&str, &str, Option<char>)] = &[
     ("failures", "hosts", Some('f')),
     ("outage", "hosts", Some('u')),
     ("growth", "add", Some('g')),
@@ -121,7 +122,7 @@ pub const MERGED: &[(&str, &str, Option<char>)] = &[
     ("present", "short", Some('e')),
 ];
 
-/// The address of the fleet's printable report.
+/// The route of the fleet's printable report.
 pub const CLIENT_REPORT: &str = "clusters/report";
 
 /// Every view, in the order of the navigation.
@@ -254,25 +255,25 @@ pub static ROUTES: &[Route] = {
 /// The view with this key. A key may continue after a slash, as in `present/3`.
 pub fn find(key: &str) -> Option<&'static Route> {
     let exact = |key: &str| {
-        let merged = MERGED.iter().find(|(old, ..)| *old == key);
-        let key = merged.map_or(key, |(_, new, _)| new);
+        let alias = ALIASES.iter().find(|(old, ..)| *old == key);
+        let key = alias.map_or(key, |(_, new, _)| new);
         ROUTES.iter().find(|route| route.key == key)
     };
     exact(key).or_else(|| exact(key.split('/').next()?))
 }
 
-/// Every key that an address can have, with its shortcut.
+/// Every route key and alias, with its shortcut.
 fn keys() -> impl Iterator<Item = (&'static str, Option<char>)> {
-    let merged = MERGED.iter().map(|(key, _, letter)| (*key, *letter));
+    let aliases = ALIASES.iter().map(|(key, _, letter)| (*key, *letter));
     ROUTES
         .iter()
         .map(|route| (route.key, route.letter))
-        .chain(merged)
+        .chain(aliases)
 }
 
-/// The key that a letter opens after “G”.
+/// The key of the view that opens when the user presses G and then `letter`.
 pub fn shortcut(letter: char) -> Option<&'static str> {
-    keys().find_map(|(key, own)| (own == Some(letter)).then_some(key))
+    keys().find_map(|(key, shortcut)| (shortcut == Some(letter)).then_some(key))
 }
 
 #[cfg(test)]
@@ -280,7 +281,7 @@ mod tests {
     use super::{find, keys, shortcut};
 
     #[test]
-    fn released_addresses_and_shortcuts_open_their_views() {
+    fn released_urls_and_shortcuts_open_their_views() {
         let released = "plan:p hosts:h failures:f placement:l migration:m maintenance:a outage:u \
                         storage:t growth:g readiness:d rules:r compare:c clusters:k short:s \
                         report:w present:e";
@@ -293,8 +294,8 @@ mod tests {
 
     #[test]
     fn keys_and_shortcuts_are_unique() {
-        for (at, (key, letter)) in keys().enumerate() {
-            for earlier in keys().take(at) {
+        for (index, (key, letter)) in keys().enumerate() {
+            for earlier in keys().take(index) {
                 assert_ne!(key, earlier.0);
                 assert!(letter.is_none() || letter != earlier.1, "{key}");
             }

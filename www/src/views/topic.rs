@@ -1,4 +1,5 @@
-//! A result in text, tables and charts that a pool worker calculates when its view opens, or on demand.
+//! Renders a *topic*, which is an analysis in text, tables and charts. A pool worker calculates it
+//! when its view opens, or on demand.
 //!
 //! After an edit, the previous result stays visible and is marked stale until the new one arrives.
 //! Without a previous result, partial results are shown.
@@ -8,10 +9,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::Page;
-use crate::ask::topics;
-use crate::kit::how::About;
-use crate::kit::table::Applies;
-use crate::kit::{Answer, Folded, answer, use_request};
+use crate::kit::explain::ShownPlan;
+use crate::kit::table::PreviewHandler;
+use crate::kit::{Answer, CollapsibleCard, answer, use_request};
+use crate::requests::topics;
 use crate::state::Action;
 
 /// Which topic to show, and how.
@@ -25,105 +26,109 @@ pub struct TopicProps {
     /// A line below the heading.
     #[prop_or_default]
     pub subtitle: AttrValue,
-    /// Controls beside the heading, or above a folded result.
+    /// Controls next to the heading, or above the result in a collapsible card.
     #[prop_or_default]
     pub actions: Html,
     /// How much of the result is shown.
     #[prop_or_default]
-    pub part: Part,
-    /// Whether the card is folded, and calculated only when it is opened.
+    pub layout: TopicLayout,
+    /// Whether the card is collapsed, and calculated only when it is expanded.
     #[prop_or_default]
     pub on_demand: bool,
 }
 
-/// A part of a result.
+/// How much of a result is visible initially.
 #[derive(Clone, Copy, PartialEq, Default)]
-pub enum Part {
+pub enum TopicLayout {
     /// Everything.
     #[default]
-    Whole,
-    /// The headline and the first chart. The rest is folded.
-    Lead,
+    Full,
+    /// The headline and the first chart. The rest is collapsed.
+    Compact,
 }
 
 /// The text for a topic that has no result.
-pub const SILENCE: &str = "There is nothing to report for this plan.";
+pub const NOTHING_TO_REPORT: &str = "There is nothing to report for this plan.";
 
 /// Adds a preview button to each table row that proposes a change.
-pub fn applying(page: Page<'_>, topics: Html) -> Html {
-    let apply = page.dispatch.reform(Action::Apply);
-    html! { <ContextProvider<Applies> context={Applies(apply)}>{ topics }</ContextProvider<Applies>> }
+pub fn with_preview_buttons(page: Page<'_>, topics: Html) -> Html {
+    let apply = page.dispatch.reform(Action::Preview);
+    html! { <ContextProvider<PreviewHandler> context={PreviewHandler(apply)}>{ topics }</ContextProvider<PreviewHandler>> }
 }
 
 /// A topic with its result.
 #[component]
 pub fn Topic(props: &TopicProps) -> Html {
-    let result = html! { <Calculated ..props.clone() /> };
+    let result = html! { <TopicResult ..props.clone() /> };
     if !props.on_demand {
         return result;
     }
     html! {
-        <Folded id={props.topic.clone()} title={props.title.clone()} subtitle={props.subtitle.clone()}>
+        <CollapsibleCard id={props.topic.clone()} title={props.title.clone()} subtitle={props.subtitle.clone()}>
             { props.actions.clone() }
             { result }
-        </Folded>
+        </CollapsibleCard>
     }
 }
 
 /// The result itself. It is requested when this component is first rendered.
 #[component]
-fn Calculated(shown: &TopicProps) -> Html {
-    let result = use_request(topics::Topic(shown.topic.to_string()));
-    let address = result.value.as_ref().map(Rc::as_ptr);
-    // The memo keeps the result alive, so that no later result gets the same address.
-    let memo = use_memo(address, |_| {
-        let text = result.value.as_deref().cloned().flatten();
-        (text.map(Answer::from), result.value.clone())
+fn TopicResult(props: &TopicProps) -> Html {
+    let request = use_request(topics::Topic(props.topic.to_string()));
+    let pointer = request.value.as_ref().map(Rc::as_ptr);
+    // The memo is keyed by pointer. It keeps the result alive, so that no later result gets the
+    // same address.
+    let memo = use_memo(pointer, |_| {
+        let text = request.value.as_deref().cloned().flatten();
+        (text.map(Answer::from), request.value.clone())
     });
-    let progress = match (result.progress(), &memo.0) {
-        ("", None) => SILENCE,
+    let progress = match (request.progress(), &memo.0) {
+        ("", None) => NOTHING_TO_REPORT,
         (progress, _) => progress,
     };
-    let content = memo.0.as_ref().map(|known| content(known, shown.part));
-    let content = match result.about.clone() {
+    let content = memo
+        .0
+        .as_ref()
+        .map(|section| render_content(section, props.layout));
+    let content = match request.plan.clone() {
         Some(context) => {
-            html! { <ContextProvider<About> {context}>{ for content }</ContextProvider<About>> }
+            html! { <ContextProvider<ShownPlan> {context}>{ for content }</ContextProvider<ShownPlan>> }
         }
         None => content.unwrap_or_default(),
     };
-    let class = classes!("advice", result.classes());
+    let class = classes!("advice", request.classes());
     // Each partial result gets new elements, because reused ones would count as a layout shift.
-    let key = match address {
-        Some(address) if result.is_awaited => format!("{address:p}"),
+    let key = match pointer {
+        Some(pointer) if request.is_first_load => format!("{pointer:p}"),
         Some(_) => "complete".to_owned(),
         None => "awaited".to_owned(),
     };
-    let state = html! { <p class="state soft" role="status">{ progress }</p> };
-    if shown.on_demand {
-        return html! { <div {key} {class}>{ content }{ state }</div> };
+    let status_line = html! { <p class="state soft" role="status">{ progress }</p> };
+    if props.on_demand {
+        return html! { <div {key} {class}>{ content }{ status_line }</div> };
     }
     html! {
-        <section class="topic" id={shown.topic.clone()} aria-busy={result.is_working.to_string()}>
+        <section class="topic" id={props.topic.clone()} aria-busy={request.is_loading.to_string()}>
             <div class="heading">
                 <div>
-                    if !shown.title.is_empty() {
-                        <h2>{ &shown.title }</h2>
+                    if !props.title.is_empty() {
+                        <h2>{ &props.title }</h2>
                     }
-                    if !shown.subtitle.is_empty() {
-                        <p class="caption">{ &shown.subtitle }</p>
+                    if !props.subtitle.is_empty() {
+                        <p class="caption">{ &props.subtitle }</p>
                     }
                 </div>
-                { shown.actions.clone() }
+                { props.actions.clone() }
             </div>
             <div {key} {class}>{ content }</div>
-            { state }
+            { status_line }
         </section>
     }
 }
 
-fn content(known: &Answer, part: Part) -> Html {
-    match part {
-        Part::Whole => answer(known),
-        Part::Lead => known.lead(),
+fn render_content(section: &Answer, layout: TopicLayout) -> Html {
+    match layout {
+        TopicLayout::Full => answer(section),
+        TopicLayout::Compact => section.render_summary(),
     }
 }

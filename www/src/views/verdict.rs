@@ -11,40 +11,40 @@ use yew::prelude::*;
 
 use super::Page;
 use crate::kit::{Icon, Segment, check_state, check_style, pill, segmented, status_pill};
-use crate::plan::settles;
-use crate::report::Answered;
-use crate::state::{Action, Age, Edit, Model};
+use crate::plan::resolution_link;
+use crate::report::ReportAnswers;
+use crate::state::{Action, Edit, Freshness, Model};
 
-/// A longer text is clamped in its tile. The Checks tab has all of it.
+/// The length above which a tile truncates its text. The Checks tab shows all of it.
 const MAX_TILE_TEXT: usize = 160;
 
 /// The class that dims a verdict which is not about the current plan.
 fn age_class(model: &Model) -> Option<&'static str> {
-    match model.age() {
-        Age::Current => None,
-        Age::Pending => Some("pending"),
-        Age::Outdated | Age::GivenUp => Some("stale"),
+    match model.freshness() {
+        Freshness::Current => None,
+        Freshness::Pending => Some("pending"),
+        Freshness::Outdated | Freshness::Failed => Some("stale"),
     }
 }
 
-/// Which plan an outdated verdict is about.
-fn staleness(model: &Model) -> Option<&'static str> {
-    match model.age() {
-        Age::Current | Age::Pending => None,
-        Age::Outdated => Some("From the last valid plan."),
-        Age::GivenUp => Some("From before the last change."),
+/// A note on which plan an outdated verdict describes.
+fn stale_note(model: &Model) -> Option<&'static str> {
+    match model.freshness() {
+        Freshness::Current | Freshness::Pending => None,
+        Freshness::Outdated => Some("From the last valid plan."),
+        Freshness::Failed => Some("From before the last change."),
     }
 }
 
-/// Why a plan has no verdict, and what to do about it.
-fn missing(model: &Model) -> (&'static str, &'static str) {
+/// A headline that explains why the plan has no verdict, and the action to take.
+fn no_verdict_message(model: &Model) -> (&'static str, &'static str) {
     let plan = model.plan();
-    if model.is_given_up() {
+    if model.has_assessment_failed() {
         (
             "This plan could not be calculated.",
             "Undo the last change, or reload the page.",
         )
-    } else if model.is_unanswered() {
+    } else if model.needs_assessment() {
         ("Calculating…", "")
     } else if plan.hosts.is_empty() && plan.vms.is_empty() {
         (
@@ -65,16 +65,19 @@ fn missing(model: &Model) -> (&'static str, &'static str) {
 }
 
 /// The status as a link to the overview. Screen readers also get the headline.
-pub fn in_top_bar(page: Page<'_>) -> Html {
+pub fn top_bar_status(page: Page<'_>) -> Html {
     let model = page.model;
     let (status, headline) = match model.answers() {
         Some(answers) => (
             status_pill(&answers.verdict.summary),
             answers.verdict.headline.as_str(),
         ),
-        None => (pill(Status::Unknown, "No verdict"), missing(model).0),
+        None => (
+            pill(Status::Unknown, "No verdict"),
+            no_verdict_message(model).0,
+        ),
     };
-    let stale = staleness(model).filter(|_| model.answers().is_some());
+    let stale = stale_note(model).filter(|_| model.answers().is_some());
     html! {
         <section aria-label="Verdict" class={classes!("top-status", age_class(model))}>
             <a href={page.href("overview")} onclick={page.on_link("overview")} title={headline.to_owned()}>
@@ -91,7 +94,7 @@ pub fn in_top_bar(page: Page<'_>) -> Html {
 pub fn header(page: Page<'_>) -> Html {
     let model = page.model;
     let Some(answers) = model.answers() else {
-        let (headline, advice) = missing(model);
+        let (headline, advice) = no_verdict_message(model);
         return html! {
             <section aria-label="Verdict" class="card verdict-card">
                 <div class="verdict-line">
@@ -104,34 +107,34 @@ pub fn header(page: Page<'_>) -> Html {
             </section>
         };
     };
-    let text = &answers.verdict;
-    let tone = text.status;
-    let headline = text.headline.clone();
+    let verdict = &answers.verdict;
+    let tone = verdict.status;
+    let headline = verdict.headline.clone();
     html! {
         <section aria-label="Verdict" class={classes!("card", "verdict-card", age_class(model))}>
             <div class="verdict-line">
                 { emblem(tone) }
                 <div>
-                    // A live region does not name the heading around it.
-                    <h1 aria-label={format!("{}: {headline}", text.summary.label)}>
+                    // A live region gives its heading no accessible name, so set one explicitly.
+                    <h1 aria-label={format!("{}: {headline}", verdict.summary.label)}>
                         <output class="verdict" aria-live="polite">
-                            <span class={classes!("word", tone.key())}>{ &text.summary.label }</span>
+                            <span class={classes!("word", tone.key())}>{ &verdict.summary.label }</span>
                             <span class={tone.key()}>{ ": " }</span>{ &headline }
-                            { for staleness(model).map(|text| html! { <em>{ " " }{ text }</em> }) }
+                            { for stale_note(model).map(|text| html! { <em>{ " " }{ text }</em> }) }
                         </output>
                     </h1>
-                    <p class="detail soft">{ detail(&text.summary, answers.is_spread_assumed) }{ " " }{ page.link("checks", html! { "Why?" }) }</p>
+                    <p class="detail soft">{ detail(&verdict.summary, answers.is_spread_assumed) }{ " " }{ page.link("checks", html! { "Why?" }) }</p>
                 </div>
-                { target(page, answers) }
+                { target_control(page, answers) }
             </div>
-            { checks(page, &text.summary) }
+            { check_tiles(page, &verdict.summary) }
         </section>
     }
 }
 
 /// The one sentence below the headline, which names the checks that decide the status.
 fn detail(summary: &Summary, is_spread_assumed: bool) -> String {
-    let named = |state| {
+    let count_and_names = |state| {
         let checks = summary.checks.iter().filter(|check| check.state == state);
         let names: Vec<&str> = checks.map(|check| check.kind.word().phrase).collect();
         let noun = if names.len() == 1 { "check" } else { "checks" };
@@ -148,29 +151,31 @@ fn detail(summary: &Summary, is_spread_assumed: bool) -> String {
     };
     match summary.status {
         SummaryStatus::NotSafe => {
-            let (number, checks) = named(CheckState::Fail);
+            let (number, checks) = count_and_names(CheckState::Fail);
             format!("The {checks} {}{basis}.", verb(number, "fail"))
         }
         SummaryStatus::Unconfirmed => {
-            let (number, checks) = named(CheckState::Unconfirmed);
+            let (number, checks) = count_and_names(CheckState::Unconfirmed);
             format!(
                 "No check fails, but the {checks} {} attention{basis}.",
                 verb(number, "need")
             )
         }
         SummaryStatus::NotApplicable => "There is no failover to check.".to_owned(),
-        SummaryStatus::Safe | SummaryStatus::Tight => match named(CheckState::Assumed).0 {
-            0 => "Every check that applies passes.".to_owned(),
-            number => format!(
-                "No check fails, but {number} {} assumed, not confirmed.",
-                are(number)
-            ),
-        },
+        SummaryStatus::Safe | SummaryStatus::Tight => {
+            match count_and_names(CheckState::Assumed).0 {
+                0 => "Every check that applies passes.".to_owned(),
+                number => format!(
+                    "No check fails, but {number} {} assumed, not confirmed.",
+                    are(number)
+                ),
+            }
+        }
     }
 }
 
-/// A tile for each check that needs attention. The others are folded into their counts.
-fn checks(page: Page<'_>, summary: &Summary) -> Html {
+/// A tile for each check that needs attention. The others are collapsed under their counts.
+fn check_tiles(page: Page<'_>, summary: &Summary) -> Html {
     let (others, urgent): (Vec<&Check>, Vec<&Check>) = summary
         .checks
         .iter()
@@ -180,9 +185,9 @@ fn checks(page: Page<'_>, summary: &Summary) -> Html {
         (CheckState::Assumed, "assumed"),
         (CheckState::NotApplicable, "not applicable"),
     ];
-    let counts = states.into_iter().filter_map(|(state, word)| {
+    let counts = states.into_iter().filter_map(|(state, label)| {
         let number = others.iter().filter(|check| check.state == state).count();
-        (number > 0).then(|| format!("{number} {word}"))
+        (number > 0).then(|| format!("{number} {label}"))
     });
     let counts = Vec::from_iter(counts).join(", ");
     let tiles = |label: &'static str, checks: &[&Check]| {
@@ -214,8 +219,10 @@ fn tile(page: Page<'_>, check: &Check, headline: &str) -> Html {
     } else {
         &check.finding
     };
-    let is_open = matches!(check.state, CheckState::Assumed | CheckState::Unconfirmed);
-    let link = is_open.then(|| settles(page.model.plan(), check)).flatten();
+    let needs_confirmation = matches!(check.state, CheckState::Assumed | CheckState::Unconfirmed);
+    let link = needs_confirmation
+        .then(|| resolution_link(page.model.plan(), check))
+        .flatten();
     html! {
         <li class={format!("is-{}", check_style(check).0)} data-check={check.key()}>
             <div><h2>{ check.label() }</h2>{ check_state(check) }</div>
@@ -228,10 +235,12 @@ fn tile(page: Page<'_>, check: &Check, headline: &str) -> Html {
 }
 
 /// The control that sets what the cluster must survive. It always includes the plan's own target.
-fn target(page: Page<'_>, answers: &Answered) -> Html {
+fn target_control(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let plan = page.model.plan();
     let current = (
-        plan.policy.tolerate.unwrap_or(answers.wanted.0),
+        plan.policy
+            .tolerate
+            .unwrap_or(answers.target_and_max_failures.0),
         plan.policy.failure_unit.unwrap_or(FailureUnit::Host),
     );
     let mut options = vec![(1, FailureUnit::Host)];
@@ -248,14 +257,14 @@ fn target(page: Page<'_>, answers: &Answered) -> Html {
         options.push(current);
     }
     let segment = |(number, unit): (u32, FailureUnit)| {
-        let (one, many) = match unit {
+        let (singular, plural) = match unit {
             FailureUnit::Host => ("host", "hosts"),
             FailureUnit::FaultDomain => ("fault domain", "fault domains"),
             FailureUnit::Site => ("site", "sites"),
         };
         let plan = plan.clone();
         Segment {
-            label: html! { counted(u64::from(number), one, many) },
+            label: html! { counted(u64::from(number), singular, plural) },
             is_selected: (number, unit) == current,
             onclick: page.dispatch.reform(move |_| {
                 let mut plan = Plan::clone(&plan);

@@ -14,8 +14,8 @@ pub struct Observation {
 }
 
 impl Observation {
-    /// The time of the last such event.
-    pub fn time(&self, subject: &str, kind: EventKind) -> Option<f64> {
+    /// The time of the last event of this kind for a node or VM.
+    pub fn last_event_time(&self, subject: &str, kind: EventKind) -> Option<f64> {
         let event = self
             .events
             .iter()
@@ -29,8 +29,8 @@ impl Observation {
         vms.filter(|vm| {
             !self.after.contains_key(*vm)
                 || self
-                    .time(vm, EventKind::Stop)
-                    .or(self.time(vm, EventKind::Boot))
+                    .last_event_time(vm, EventKind::Stop)
+                    .or(self.last_event_time(vm, EventKind::Boot))
                     .is_some()
         })
         .collect()
@@ -38,12 +38,14 @@ impl Observation {
 
     /// The lines of a table with each VM's predicted and actual host and restart time.
     pub fn table(&self, report: &Report) -> Vec<String> {
-        let line = |[vm, before, predicted, actual, due, booted]: [&str; 6]| {
-            format!("{vm:<6}{before:<8}{predicted:<11}{actual:<8}{due:>15}{booted:>14}")
+        let line = |[vm, before, predicted, actual, predicted_start, actual_start]: [&str; 6]| {
+            format!(
+                "{vm:<6}{before:<8}{predicted:<11}{actual:<8}{predicted_start:>15}{actual_start:>14}"
+            )
         };
         let seconds =
             |time: Option<f64>| time.map_or("-".to_owned(), |time| format!("{time:.1} s"));
-        let cut = self.time(FAILED_NODE, EventKind::PowerCut);
+        let power_cut = self.last_event_time(FAILED_NODE, EventKind::PowerCut);
         let mut lines = vec![line([
             "VM",
             "Before",
@@ -62,9 +64,9 @@ impl Observation {
                 self.after.get(vm).map_or("down", String::as_str),
                 &seconds(report.restart_seconds(FAILED_NODE, vm)),
                 &seconds(
-                    self.time(vm, EventKind::Boot)
-                        .zip(cut)
-                        .map(|(boot, cut)| boot - cut),
+                    self.last_event_time(vm, EventKind::Boot)
+                        .zip(power_cut)
+                        .map(|(boot, power_cut)| boot - power_cut),
                 ),
             ]));
         }
@@ -72,45 +74,48 @@ impl Observation {
     }
 
     /// Every difference in hosts and outcome. Times depend on the machine and are not checked.
-    pub fn faults(&self, report: &Report, scenario: &Scenario) -> Vec<String> {
-        let mut faults = Vec::new();
+    pub fn mismatches(&self, report: &Report, scenario: &Scenario) -> Vec<String> {
+        let mut mismatches = Vec::new();
         let interrupted = self.interrupted();
-        let place =
+        let describe =
             |host: Option<&str>| host.map_or("down".to_owned(), |host| format!("on {host}"));
         for (vm, host) in &self.before {
             let predicted = report.predicted_host(FAILED_NODE, vm, host);
             let actual = self.after.get(vm).map(String::as_str);
             if predicted != actual {
-                faults.push(format!(
+                mismatches.push(format!(
                     "{vm} is {}, but was predicted to be {}.",
-                    place(actual),
-                    place(predicted)
+                    describe(actual),
+                    describe(predicted)
                 ));
             } else if host != FAILED_NODE
                 && interrupted.contains(&vm.as_str())
                 && !report.is_affected(FAILED_NODE, vm)
             {
-                faults.push(format!("{vm} rebooted on {host}, which was not predicted."));
+                mismatches.push(format!("{vm} rebooted on {host}, which was not predicted."));
             }
         }
-        let harm = self.harm(scenario);
-        let outcome = harm.as_deref().unwrap_or("the cluster recovered");
-        if harm.is_none() != scenario.is_safe {
-            faults.push(format!(
+        let recovery_problem = self.recovery_problem(scenario);
+        let outcome = recovery_problem
+            .as_deref()
+            .unwrap_or("the cluster recovered");
+        if recovery_problem.is_none() != scenario.is_safe {
+            mismatches.push(format!(
                 "The scenario expects another outcome, but {outcome}."
             ));
         }
         if !matches!(
-            (report.status(), &harm),
+            (report.status(), &recovery_problem),
             ("safe" | "tight", None) | ("not-safe", Some(_))
         ) {
-            faults.push(format!("The status is {}, but {outcome}.", report.status()));
+            mismatches.push(format!("The status is {}, but {outcome}.", report.status()));
         }
-        faults
+        mismatches
     }
 
-    /// A VM that is down or a node that is overcommitted.
-    pub fn harm(&self, scenario: &Scenario) -> Option<String> {
+    /// Describes a VM that is down or a node that is overcommitted. Returns `None` if the cluster
+    /// recovered.
+    pub fn recovery_problem(&self, scenario: &Scenario) -> Option<String> {
         let mut used: BTreeMap<&String, u32> = BTreeMap::new();
         for &(vm, mib, _) in scenario.vms {
             match self.after.get(vm) {
@@ -128,11 +133,12 @@ mod tests {
     use super::super::scenarios::DEFAULT;
     use super::*;
 
-    fn observed(db: Option<&str>, log: &str) -> Observation {
+    /// An observation of the default scenario, in which `db` ends up on `db_host` or is down.
+    fn observed(db_host: Option<&str>, log: &str) -> Observation {
         let before: Placement = DEFAULT.placement();
         let mut after = before.clone();
         after.remove("db");
-        after.extend(db.map(|host| ("db".to_owned(), host.to_owned())));
+        after.extend(db_host.map(|host| ("db".to_owned(), host.to_owned())));
         Observation {
             before,
             after,
@@ -150,16 +156,18 @@ mod tests {
     }
 
     #[test]
-    fn wrong_predictions_are_faults() {
-        let faults = |status: &str, db, log| {
+    fn reports_wrong_predictions() {
+        let mismatches = |status: &str, db_host, log| {
             let report = Report(serde_json::json!({
                 "summary": {"status": status},
                 "failoverCapacity": {"restartPlans": [{"failedHost": "kvm1", "predicted": [{"vm": "db", "host": "kvm3"}]}]},
             }));
-            observed(db, log).faults(&report, &DEFAULT).join(" ")
+            observed(db_host, log)
+                .mismatches(&report, &DEFAULT)
+                .join(" ")
         };
-        assert_eq!(faults("safe", Some("kvm3"), ""), "");
-        for (status, db, log, expected) in [
+        assert_eq!(mismatches("safe", Some("kvm3"), ""), "");
+        for (status, db_host, log, expected) in [
             ("safe", Some("kvm2"), "", "predicted to be on kvm3"),
             ("safe", Some("kvm2"), "", "safe, but kvm2 is overcommitted"),
             ("tight", None, "", "tight, but db stayed down"),
@@ -171,7 +179,10 @@ mod tests {
                 "app rebooted",
             ),
         ] {
-            assert!(faults(status, db, log).contains(expected), "{expected}");
+            assert!(
+                mismatches(status, db_host, log).contains(expected),
+                "{expected}"
+            );
         }
     }
 }

@@ -7,16 +7,16 @@ use serde_json::Value;
 use super::Drill;
 use super::headroom::{Report, items, text};
 use super::scenarios::Fix;
-use crate::failure::{Failure, Outcome};
+use crate::failure::{Failure, TaskResult};
 
 impl Drill<'_> {
     /// Applies a fix. Returns the status that Headroom promises after it.
-    pub fn apply(&self, fix: Fix, report: &Report, inventory: &Path) -> Outcome<String> {
+    pub fn apply(&self, fix: Fix, report: &Report, inventory: &Path) -> TaskResult<String> {
         let mut actions = (1..).zip(report.actions());
         let action = match fix {
             Fix::First => actions.next(),
-            Fix::FirstWith(words) => {
-                actions.find(|(_, action)| steps(action).any(|step| step.contains(words)))
+            Fix::FirstWith(phrase) => {
+                actions.find(|(_, action)| steps(action).any(|step| step.contains(phrase)))
             }
             Fix::RefusedMoves => {
                 self.expect_refused_moves(inventory)?;
@@ -43,7 +43,7 @@ impl Drill<'_> {
         Ok(text(&action["status"]).to_owned())
     }
 
-    fn expect_refused_moves(&self, inventory: &Path) -> Outcome {
+    fn expect_refused_moves(&self, inventory: &Path) -> TaskResult {
         let script = self.headroom.export("moves", None, inventory)?;
         self.save("moves.sh", &script)?;
         match self.lab.shell("The move script", &script, &[]) {
@@ -73,7 +73,7 @@ fn export_kind(step: &str) -> Option<&'static str> {
 }
 
 /// The command for a step that names a placement strategy.
-fn strategy_command(step: &str) -> Outcome<String> {
+fn strategy_command(step: &str) -> TaskResult<String> {
     ["balanced", "utilization", "minimal"]
         .into_iter()
         .find(|name| step.contains(&format!("placement-strategy to {name}")))

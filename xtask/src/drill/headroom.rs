@@ -5,20 +5,21 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use super::captured;
-use crate::failure::{Failure, Outcome};
+use super::capture_output;
+use crate::failure::{Failure, TaskResult};
 use crate::process;
 
+/// The path of the CLI executable.
 pub struct Headroom(PathBuf);
 
 impl Headroom {
     /// The program that `HEADROOM` names, or else a development build.
-    pub fn locate() -> Outcome<Headroom> {
+    pub fn locate() -> TaskResult<Headroom> {
         let path = match std::env::var_os("HEADROOM") {
             Some(path) => path.into(),
             None => build()?,
         };
-        captured(
+        capture_output(
             Command::new(&path).arg("--version"),
             &format!("The CLI {}", path.display()),
         )?;
@@ -26,20 +27,21 @@ impl Headroom {
     }
 
     /// Assesses an inventory, and saves the report next to it.
-    pub fn assess(&self, inventory: &Path) -> Outcome<Report> {
+    pub fn assess(&self, inventory: &Path) -> TaskResult<Report> {
         let mut command = Command::new(&self.0);
         command.args(["assess", "--json", "--advice", "--restarts", "--outage"]);
-        let json = captured(command.arg(inventory), "`headroom assess`")?;
+        let json = capture_output(command.arg(inventory), "`headroom assess`")?;
         let path = inventory.with_extension("json");
-        std::fs::write(&path, &json).map_err(Failure::at(&path))?;
+        std::fs::write(&path, &json).map_err(Failure::for_path(&path))?;
         let mut report: Value = serde_json::from_str(&json).map_err(|error| {
             Failure::new(format!("{} is not a report: {error}.", path.display()))
         })?;
         Ok(Report(report["answers"].take()))
     }
 
-    pub fn export(&self, kind: &str, fix: Option<usize>, inventory: &Path) -> Outcome<String> {
-        captured(
+    /// Exports a script. `fix` is the 1-based number of the recommended action.
+    pub fn export(&self, kind: &str, fix: Option<usize>, inventory: &Path) -> TaskResult<String> {
+        capture_output(
             Command::new(&self.0)
                 .args(["export", kind])
                 .args(fix.map(|number| format!("--fix={number}")))
@@ -49,16 +51,16 @@ impl Headroom {
     }
 }
 
-/// Builds the CLI through one of its tests. `cargo build` would select other features than `cargo test
-/// --workspace`, and compile everything again.
-fn build() -> Outcome<PathBuf> {
+/// Builds the CLI through one of its tests. `cargo build` would select different features than
+/// `cargo test --workspace`, and recompile everything.
+fn build() -> TaskResult<PathBuf> {
     let arguments = ["test", "--workspace", "--no-run", "--test", "assess"];
     let mut cargo = process::cargo();
     cargo
         .args(arguments)
         .arg("--message-format=json-render-diagnostics")
         .stderr(std::io::stderr());
-    let messages = captured(&mut cargo, "Building the CLI")?;
+    let messages = capture_output(&mut cargo, "Building the CLI")?;
     messages
         .lines()
         .filter_map(|line| serde_json::from_str::<Value>(line).ok())

@@ -1,12 +1,12 @@
-//! Starts the lab of `lab.sh` and runs commands in it.
+//! Controls the lab, a Pacemaker cluster that `lab.sh` builds in Linux namespaces.
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader};
 use std::path::Path;
 use std::process::{Child, Command, Stdio};
 
-use super::captured;
-use crate::failure::{Failure, Outcome};
+use super::capture_output;
+use crate::failure::{Failure, TaskResult};
 use crate::process;
 
 /// Debian's packages, each with a file that it installs.
@@ -39,7 +39,7 @@ const PACKAGES: [(&str, &str); 14] = [
 /// The host of each running VM.
 pub type Placement = BTreeMap<String, String>;
 
-/// Something that happened in the lab.
+/// An entry of the lab's event log.
 pub struct Event {
     /// Seconds since the Unix epoch.
     pub time: f64,
@@ -75,13 +75,13 @@ impl Event {
     }
 }
 
-/// Fails with everything that this machine lacks.
-pub fn check_requirements() -> Outcome {
-    let mut needs = Vec::new();
+/// Checks for the required privileges and packages. The error lists all that are missing.
+pub fn check_requirements() -> TaskResult {
+    let mut instructions = Vec::new();
     if process::output(isolated("id").arg("-u")).as_deref() != Some("0") {
-        needs.push("Run it as root, because it creates namespaces and mounts.".to_owned());
+        instructions.push("Run it as root, because it creates namespaces and mounts.".to_owned());
     } else if process::output(unshare().arg("true")).is_none() {
-        needs.push(
+        instructions.push(
             "Allow it to create mount, network and PID namespaces. A container must be privileged."
                 .to_owned(),
         );
@@ -91,17 +91,17 @@ pub fn check_requirements() -> Outcome {
         .filter(|(_, file)| !Path::new(file).exists());
     let missing: Vec<&str> = missing.map(|(package, _)| *package).collect();
     if !missing.is_empty() {
-        needs.push(format!(
+        instructions.push(format!(
             "Run `apt-get install --no-install-recommends {}`.",
             missing.join(" ")
         ));
     }
-    if needs.is_empty() {
+    if instructions.is_empty() {
         return Ok(());
     }
     Err(Failure::new(format!(
         "The drill cannot run here. It needs a disposable Debian machine (docs/drill.md).\n  {}",
-        needs.join("\n  ")
+        instructions.join("\n  ")
     )))
 }
 
@@ -112,7 +112,7 @@ pub struct Lab {
 
 impl Lab {
     /// Creates the namespaces, without any nodes.
-    pub fn new() -> Outcome<Lab> {
+    pub fn new() -> TaskResult<Lab> {
         let script = crate::root().join("xtask/src/drill/lab.sh");
         let mut command = unshare();
         command
@@ -122,7 +122,7 @@ impl Lab {
             .stdin(Stdio::piped())
             .stdout(Stdio::piped());
         let mut lab = Lab {
-            unshare: command.spawn().map_err(Failure::at(&script))?,
+            unshare: command.spawn().map_err(Failure::for_path(&script))?,
         };
         let output = lab.unshare.stdout.take();
         match output.and_then(|output| BufReader::new(output).lines().next()) {
@@ -134,16 +134,16 @@ impl Lab {
     }
 
     /// Calls a function of `lab.sh`, and returns its output.
-    pub fn call(&self, arguments: &[&str]) -> Outcome<String> {
-        captured(
+    pub fn call(&self, arguments: &[&str]) -> TaskResult<String> {
+        capture_output(
             self.command().args(arguments),
             &format!("`lab {}`", arguments.join(" ")),
         )
     }
 
     /// Runs a shell script on a node, and returns its output.
-    pub fn shell(&self, name: &str, script: &str, arguments: &[&str]) -> Outcome<String> {
-        captured(
+    pub fn shell(&self, name: &str, script: &str, arguments: &[&str]) -> TaskResult<String> {
+        capture_output(
             self.command()
                 .args(["any", "sh", "-ec", script, name])
                 .args(arguments),
@@ -152,7 +152,7 @@ impl Lab {
     }
 
     /// Where libvirt runs the VMs.
-    pub fn placement(&self) -> Outcome<Placement> {
+    pub fn placement(&self) -> TaskResult<Placement> {
         let mut placement = Placement::new();
         for (vm, host) in self
             .call(&["where"])?
@@ -169,7 +169,10 @@ impl Lab {
     }
 
     /// Runs an action, and returns its result with the events that it caused.
-    pub fn observe<T>(&self, action: impl FnOnce() -> Outcome<T>) -> Outcome<(T, Vec<Event>)> {
+    pub fn observe<T>(
+        &self,
+        action: impl FnOnce() -> TaskResult<T>,
+    ) -> TaskResult<(T, Vec<Event>)> {
         let before = self.call(&["events"])?.lines().count();
         let result = action()?;
         let log = self.call(&["events"])?;

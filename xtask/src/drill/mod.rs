@@ -13,7 +13,7 @@ use std::time::Instant;
 
 use clap::builder::{PossibleValue, PossibleValuesParser};
 
-use crate::failure::{Failure, Outcome};
+use crate::failure::{Failure, TaskResult};
 use compare::Observation;
 use headroom::{Headroom, Report};
 use lab::{EventKind, Lab};
@@ -22,7 +22,7 @@ use scenarios::{FAILED_NODE, Scenario};
 #[derive(Debug, PartialEq, clap::Args)]
 pub struct Options {
     /// The scenarios to run
-    #[arg(value_parser = names(), default_value = scenarios::DEFAULT.name)]
+    #[arg(value_parser = scenario_parser(), default_value = scenarios::DEFAULT.name)]
     scenarios: Vec<String>,
     /// Run every scenario
     #[arg(long, conflicts_with = "scenarios")]
@@ -32,14 +32,15 @@ pub struct Options {
     jobs: u8,
 }
 
-fn names() -> PossibleValuesParser {
+fn scenario_parser() -> PossibleValuesParser {
     scenarios::ALL
         .iter()
-        .map(|scenario| PossibleValue::new(scenario.name).help(scenario.about))
+        .map(|scenario| PossibleValue::new(scenario.name).help(scenario.description))
         .into()
 }
 
-pub fn run(options: &Options) -> Outcome {
+/// Runs the selected scenarios on `options.jobs` threads.
+pub fn run(options: &Options) -> TaskResult {
     lab::check_requirements()?;
     let headroom = Headroom::locate()?;
     let is_selected = |scenario: &&Scenario| {
@@ -47,19 +48,19 @@ pub fn run(options: &Options) -> Outcome {
     };
     let selected: Vec<&Scenario> = scenarios::ALL.iter().filter(is_selected).collect();
     let next = AtomicUsize::new(0);
-    let (failures, failed) = std::sync::mpsc::channel();
+    let (sender, receiver) = std::sync::mpsc::channel();
     std::thread::scope(|scope| {
         for _ in 0..options.jobs {
             scope.spawn(|| {
                 while let Some(scenario) = selected.get(next.fetch_add(1, Ordering::Relaxed)) {
                     if let Err(failure) = Drill::new(scenario, &headroom).and_then(Drill::run) {
-                        let _ = failures.send(format!("{}: {failure}", scenario.name));
+                        let _ = sender.send(format!("{}: {failure}", scenario.name));
                     }
                 }
             });
         }
     });
-    let failed: Vec<String> = failed.try_iter().collect();
+    let failed: Vec<String> = receiver.try_iter().collect();
     println!(
         "\nDrills: {} passed, {} failed",
         selected.len() - failed.len(),
@@ -83,13 +84,13 @@ struct Drill<'a> {
 }
 
 impl<'a> Drill<'a> {
-    fn new(scenario: &'a Scenario, headroom: &'a Headroom) -> Outcome<Drill<'a>> {
+    fn new(scenario: &'a Scenario, headroom: &'a Headroom) -> TaskResult<Drill<'a>> {
         let directory = crate::root().join(format!(
             "target/drill/{}-{}",
             scenario.name,
             std::process::id()
         ));
-        std::fs::create_dir_all(&directory).map_err(Failure::at(&directory))?;
+        std::fs::create_dir_all(&directory).map_err(Failure::for_path(&directory))?;
         Ok(Drill {
             scenario,
             headroom,
@@ -99,7 +100,7 @@ impl<'a> Drill<'a> {
         })
     }
 
-    fn run(self) -> Outcome {
+    fn run(self) -> TaskResult {
         let result = self
             .build()
             .and_then(|()| self.follow_advice())
@@ -119,11 +120,11 @@ impl<'a> Drill<'a> {
     }
 
     /// Starts the nodes, configures the cluster and starts the VMs.
-    fn build(&self) -> Outcome {
+    fn build(&self) -> TaskResult {
         let scenario = self.scenario;
         self.log(&format!(
             "{}.\nStarting {} nodes.",
-            scenario.about, scenario.nodes
+            scenario.description, scenario.nodes
         ));
         self.lab.call(&[
             "up",
@@ -152,17 +153,17 @@ impl<'a> Drill<'a> {
         }
         self.configure(&scenario.setup.join("\n"))?;
         let vms: Vec<&str> = scenario.vms.iter().map(|vm| vm.0).collect();
-        let ((), start) =
+        let ((), startup) =
             self.observe(|| self.configure(&format!("pcs resource enable {}", vms.join(" "))))?;
         // This also proves that boots are recorded, which the later checks rely on.
-        if start.after != scenario.placement()
+        if startup.after != scenario.placement()
             || vms
                 .iter()
-                .any(|vm| start.time(vm, EventKind::Boot).is_none())
+                .any(|vm| startup.last_event_time(vm, EventKind::Boot).is_none())
         {
             return Err(Failure::new(format!(
                 "libvirt did not report every VM's boot on its host. It runs {:?}.",
-                start.after
+                startup.after
             )));
         }
         self.configure(&format!(
@@ -172,32 +173,33 @@ impl<'a> Drill<'a> {
         self.configure(&scenario.changes.join("\n"))
     }
 
-    fn configure(&self, commands: &str) -> Outcome {
+    fn configure(&self, commands: &str) -> TaskResult {
         self.lab.shell("Configuring the cluster", commands, &[])?;
         self.lab.call(&["settle"]).map(drop)
     }
 
     /// Applies the scenario's fix, if it has one. Returns the report for the resulting cluster.
-    fn follow_advice(&self) -> Outcome<Report> {
+    fn follow_advice(&self) -> TaskResult<Report> {
         let (inventory, report) = self.assess("before")?;
         let Some(fix) = self.scenario.fix else {
             return Ok(report);
         };
-        let (promised, seen) = self.observe(|| {
-            // A script that fails can do harm too, so its error waits for the check below.
-            let promised = self.apply(fix, &report, &inventory);
+        let (promised_status, observation) = self.observe(|| {
+            // A failed script may still have interrupted VMs, so report its error only after the
+            // check below.
+            let promised_status = self.apply(fix, &report, &inventory);
             self.lab.call(&["settle"])?;
-            Ok(promised)
+            Ok(promised_status)
         })?;
-        let interrupted = seen.interrupted();
+        let interrupted = observation.interrupted();
         if !interrupted.is_empty() {
             return Err(Failure::new(format!(
                 "The fix stopped or rebooted {}.",
                 interrupted.join(", ")
             )));
         }
-        let promised = promised?;
-        let migrations = seen
+        let promised_status = promised_status?;
+        let migrations = observation
             .events
             .iter()
             .filter(|event| event.kind == EventKind::Migration);
@@ -206,32 +208,37 @@ impl<'a> Drill<'a> {
             migrations.count()
         ));
         let (_, report) = self.assess("after")?;
-        if report.status() != promised {
+        if report.status() != promised_status {
             return Err(Failure::new(format!(
-                "The fix promised the status {promised}, but it is {}.",
+                "The fix promised the status {promised_status}, but it is {}.",
                 report.status()
             )));
         }
         Ok(report)
     }
 
-    fn fail_node(&self, report: &Report) -> Outcome {
+    /// Powers off a node, and compares the recovery with the report's prediction.
+    fn fail_node(&self, report: &Report) -> TaskResult {
         self.log(&format!("Powering off {FAILED_NODE}."));
-        let (_, seen) = self.observe(|| self.lab.call(&["fail", FAILED_NODE]))?;
-        self.log(&seen.table(report).join("\n"));
+        let (_, observation) = self.observe(|| self.lab.call(&["fail", FAILED_NODE]))?;
+        self.log(&observation.table(report).join("\n"));
         self.log(&format!(
             "Outcome: {}.",
-            seen.harm(self.scenario).as_deref().unwrap_or("recovered")
+            observation
+                .recovery_problem(self.scenario)
+                .as_deref()
+                .unwrap_or("recovered")
         ));
-        let faults = seen.faults(report, self.scenario);
-        if faults.is_empty() {
+        let mismatches = observation.mismatches(report, self.scenario);
+        if mismatches.is_empty() {
             Ok(())
         } else {
-            Err(Failure::new(faults.join(" ")))
+            Err(Failure::new(mismatches.join(" ")))
         }
     }
 
-    fn observe<T>(&self, action: impl FnOnce() -> Outcome<T>) -> Outcome<(T, Observation)> {
+    /// Runs an action, and records its effect on the VMs.
+    fn observe<T>(&self, action: impl FnOnce() -> TaskResult<T>) -> TaskResult<(T, Observation)> {
         let before = self.lab.placement()?;
         let ((result, after), events) = self
             .lab
@@ -246,7 +253,8 @@ impl<'a> Drill<'a> {
         ))
     }
 
-    fn assess(&self, name: &str) -> Outcome<(PathBuf, Report)> {
+    /// Collects and assesses an inventory. Returns its path and the report.
+    fn assess(&self, name: &str) -> TaskResult<(PathBuf, Report)> {
         let inventory = self.collect(name)?;
         let report = self.headroom.assess(&inventory)?;
         self.log(&format!(
@@ -258,22 +266,22 @@ impl<'a> Drill<'a> {
     }
 
     /// Saves the collector's output, and the full CIB for `crm_simulate`.
-    fn collect(&self, name: &str) -> Outcome<PathBuf> {
+    fn collect(&self, name: &str) -> TaskResult<PathBuf> {
         self.save(
             &format!("{name}.xml"),
             &self.lab.call(&["any", "cibadmin", "--query"])?,
         )?;
         let path = crate::root().join("docs/collect/pacemaker.sh");
-        let collector = std::fs::read_to_string(&path).map_err(Failure::at(&path))?;
+        let collector = std::fs::read_to_string(&path).map_err(Failure::for_path(&path))?;
         self.save(
             &format!("{name}.txt"),
             &self.lab.shell("The collector", &collector, &[])?,
         )
     }
 
-    fn save(&self, name: &str, content: &str) -> Outcome<PathBuf> {
+    fn save(&self, name: &str, content: &str) -> TaskResult<PathBuf> {
         let path = self.directory.join(name);
-        std::fs::write(&path, content).map_err(Failure::at(&path))?;
+        std::fs::write(&path, content).map_err(Failure::for_path(&path))?;
         Ok(path)
     }
 
@@ -288,7 +296,7 @@ impl<'a> Drill<'a> {
 }
 
 /// Returns a command's output. If it fails, the error contains its error stream.
-fn captured(command: &mut Command, name: &str) -> Outcome<String> {
+fn capture_output(command: &mut Command, name: &str) -> TaskResult<String> {
     let output = command.stdin(Stdio::null()).output();
     let output =
         output.map_err(|error| Failure::new(format!("{name} could not be started: {error}.")))?;

@@ -10,10 +10,12 @@ pub const NODE_MIB: u32 = 4096;
 /// A VM's name, memory in MiB and first host.
 type Vm = (&'static str, u32, &'static str);
 
+/// A cluster configuration, an optional fix, and the expected outcome of a node failure.
 pub struct Scenario {
     pub name: &'static str,
-    pub about: &'static str,
+    pub description: &'static str,
     pub nodes: u32,
+    /// Corosync's token timeout.
     pub token_milliseconds: u32,
     /// Nodes on which the `Filesystem` agent reports "not installed".
     pub without_modprobe: &'static [&'static str],
@@ -39,7 +41,7 @@ impl Scenario {
     }
 }
 
-/// What the administrator does before the failure.
+/// The administrator's action before the failure.
 #[derive(Clone, Copy)]
 pub enum Fix {
     /// Applies the first recommended action.
@@ -104,7 +106,7 @@ done";
 
 const BASE: Scenario = Scenario {
     name: "",
-    about: "",
+    description: "",
     nodes: 3,
     // Longer than Corosync's 3 s, so that a busy machine does not look like a failed node.
     token_milliseconds: 10_000,
@@ -120,7 +122,7 @@ const BASE: Scenario = Scenario {
 /// The scenario that runs if none is named.
 pub const DEFAULT: Scenario = Scenario {
     name: "advice",
-    about: "The first recommended fix is applied, with NodeUtilization and one fence device",
+    description: "The first recommended fix is applied, with NodeUtilization and one fence device",
     vms: UNEVEN,
     setup: &[NODE_UTILIZATION],
     fix: Some(Fix::First),
@@ -131,27 +133,27 @@ pub const ALL: &[Scenario] = &[
     DEFAULT,
     Scenario {
         name: "strategy-advice",
-        about: "The recommended strategy is set, with every utilization attribute on the nodes",
+        description: "The recommended strategy is set, with every utilization attribute on the nodes",
         setup: &["pcs resource clone fence --force", CAPACITY],
         fix: Some(Fix::FirstWith("placement-strategy")),
         ..DEFAULT
     },
     Scenario {
         name: "missing-attribute",
-        about: "The first recommended fix is applied, and nodes lack host_memory",
+        description: "The first recommended fix is applied, and nodes lack host_memory",
         setup: &[WITHOUT_HOST_MEMORY],
         ..DEFAULT
     },
     Scenario {
         name: "preferences",
-        about: "Exported restart preferences prevent an overcommit",
+        description: "Exported restart preferences prevent an overcommit",
         vms: UNEVEN,
         fix: Some(Fix::FirstWith("restart-preferences")),
         ..BASE
     },
     Scenario {
         name: "moves",
-        about: "The exported move script frees a node for the largest VM",
+        description: "The exported move script frees a node for the largest VM",
         vms: FRAGMENTED,
         changes: &[BALANCED],
         fix: Some(Fix::FirstWith("Move ")),
@@ -159,7 +161,7 @@ pub const ALL: &[Scenario] = &[
     },
     Scenario {
         name: "migration-timeout",
-        about: "The move script refuses migrations that exceed their timeout",
+        description: "The move script refuses migrations that exceed their timeout",
         vms: FRAGMENTED,
         setup: &[CAPACITY, SHORT_TIMEOUT],
         fix: Some(Fix::RefusedMoves),
@@ -168,33 +170,33 @@ pub const ALL: &[Scenario] = &[
     },
     Scenario {
         name: "overcommit",
-        about: "The default strategy overcommits a node",
+        description: "The default strategy overcommits a node",
         vms: UNEVEN,
         is_safe: false,
         ..BASE
     },
     Scenario {
         name: "one-device",
-        about: "The default strategy counts the fence device, on four nodes",
+        description: "The default strategy counts the fence device, on four nodes",
         nodes: 4,
         ..BASE
     },
     Scenario {
         name: "device-per-node",
-        about: "Each node has its own fence device",
+        description: "Each node has its own fence device",
         fencing: DEVICE_PER_NODE,
         ..BASE
     },
     Scenario {
         name: "fence-missing",
-        about: "No fence device lists the failed node",
+        description: "No fence device lists the failed node",
         fencing: "pcs stonith create fence fence_lab pcmk_host_list=kvm2,kvm3",
         is_safe: false,
         ..BASE
     },
     Scenario {
         name: "fence-disabled",
-        about: "The failed node's fence device is disabled",
+        description: "The failed node's fence device is disabled",
         fencing: DEVICE_PER_NODE,
         changes: &["pcs stonith disable fence-kvm1"],
         is_safe: false,
@@ -202,13 +204,13 @@ pub const ALL: &[Scenario] = &[
     },
     Scenario {
         name: "file-system",
-        about: "A VM needs a file system clone",
+        description: "A VM needs a file system clone",
         setup: &[CAPACITY, FILE_SYSTEM],
         ..BASE
     },
     Scenario {
         name: "not-installed",
-        about: "That clone is not installed on the other nodes",
+        description: "That clone is not installed on the other nodes",
         without_modprobe: &["kvm2", "kvm3"],
         setup: &[CAPACITY, FILE_SYSTEM],
         is_safe: false,
@@ -216,13 +218,13 @@ pub const ALL: &[Scenario] = &[
     },
     Scenario {
         name: "group",
-        about: "Two VMs form a group",
+        description: "Two VMs form a group",
         setup: &[CAPACITY, "pcs resource group add stack db web"],
         ..BASE
     },
     Scenario {
         name: "order-timers",
-        about: "An order constraint reboots a VM on a healthy node, and fencing is delayed",
+        description: "An order constraint reboots a VM on a healthy node, and fencing is delayed",
         token_milliseconds: 15_000,
         changes: &[
             "pcs constraint order db then app",
@@ -232,13 +234,13 @@ pub const ALL: &[Scenario] = &[
     },
     Scenario {
         name: "no-stickiness",
-        about: "Without stickiness, running VMs move too",
+        description: "Without stickiness, running VMs move too",
         changes: &["pcs resource defaults update resource-stickiness=0"],
         ..BASE
     },
     Scenario {
         name: "priorities",
-        about: "A VM with a high priority displaces a running VM",
+        description: "A VM with a high priority displaces a running VM",
         vms: FULL,
         changes: &["pcs resource meta db priority=10", BALANCED],
         is_safe: false,
@@ -246,19 +248,19 @@ pub const ALL: &[Scenario] = &[
     },
     Scenario {
         name: "balanced",
-        about: "The strategy is balanced",
+        description: "The strategy is balanced",
         changes: &[BALANCED],
         ..BASE
     },
     Scenario {
         name: "utilization",
-        about: "The strategy is utilization",
+        description: "The strategy is utilization",
         changes: &["pcs property set placement-strategy=utilization"],
         ..BASE
     },
     Scenario {
         name: "minimal",
-        about: "The strategy is minimal",
+        description: "The strategy is minimal",
         changes: &["pcs property set placement-strategy=minimal"],
         ..BASE
     },

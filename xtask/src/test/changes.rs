@@ -45,8 +45,8 @@ impl Changes {
             repository: crate::root(),
             base: None,
         };
-        let chosen = std::env::var("HEADROOM_BASE").ok();
-        changes.base = chosen
+        let env_base = std::env::var("HEADROOM_BASE").ok();
+        changes.base = env_base
             .filter(|base| !base.is_empty())
             .or_else(|| changes.last_release());
         changes
@@ -62,10 +62,15 @@ impl Changes {
         // Only a source that names another file can refer to one outside its package.
         let pattern = r"include(_str|_bytes)?!|#\[path";
         let grep = ["grep", "--untracked", "-lE", pattern];
-        let Some(including) = self.git(&grep, &PACKAGED_SOURCES) else {
+        let Some(files_with_includes) = self.git(&grep, &PACKAGED_SOURCES) else {
             return true;
         };
-        self.touch(&including.lines().chain(PACKAGING_FILES).collect::<Vec<_>>())
+        self.touch(
+            &files_with_includes
+                .lines()
+                .chain(PACKAGING_FILES)
+                .collect::<Vec<_>>(),
+        )
     }
 
     /// The newest of the commits that the modules of `tests/released` are named after.
@@ -80,13 +85,15 @@ impl Changes {
         self.git(&arguments, &[])
     }
 
+    /// Whether any of these paths has changed since the base, or Git cannot determine it.
     fn touch(&self, paths: &[&str]) -> bool {
         let Some(base) = &self.base else { return true };
         let modified = ["diff", "--name-only", base];
         let untracked = ["ls-files", "--others", "--exclude-standard"];
-        [modified, untracked]
-            .iter()
-            .any(|list| self.git(list, paths).is_none_or(|files| !files.is_empty()))
+        [modified, untracked].iter().any(|arguments| {
+            self.git(arguments, paths)
+                .is_none_or(|files| !files.is_empty())
+        })
     }
 
     fn git(&self, arguments: &[&str], paths: &[&str]) -> Option<String> {

@@ -1,56 +1,60 @@
-//! Greedy load balancing: moves VMs from the fullest host to the emptiest permitted one, using as
-//! few moves as bring it below a threshold.
+//! Greedy load balancing, which moves VMs from hosts above a load threshold to the emptiest
+//! permitted host, with as few moves as it can.
 //!
 //! The thresholds of 80%, 70% and 60% are those of Windows Server, and apply here to every
-//! platform. Load is memory, and also vCPUs if the plan has a vCPU-to-core limit. Moves are
-//! recommended only if the cluster tolerates as many failures afterward and no check gets worse.
+//! platform. Load is memory, and also vCPUs if the plan has a vCPU-to-core limit.
+//!
+//! Invariant: moves are recommended only if the cluster tolerates as many failures afterward and no
+//! check gets worse.
 
 use std::cmp::Reverse;
 
 use super::change::placed;
-use super::judge::{current, proposed, worsened};
+use super::judge::{assess_current, assess_proposed, worsened};
 use super::moves::{Moves, moves_towards};
 use crate::assess::checks::Summary;
 use crate::assess::{Answers, Basis};
 use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement, Rooms, UnitIndex};
+use crate::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, Placement, UnitIndex};
 use crate::model::Plan;
 use crate::packing::budget;
 use crate::settings::Effort;
 
-/// Shares of a host's memory above which VMs leave it, in percent: the levels of Windows Server, the default first.
+/// The load thresholds of Windows Server in percent, the default first. VMs leave a host that
+/// exceeds the threshold.
 pub const LEVELS: [u32; 3] = [80, 70, 60];
 
-/// How full the hosts are, and what would make them even.
+/// The load of the hosts, and the moves that would balance it.
 #[derive(Debug, Clone)]
 pub struct Balance {
-    /// The plan in integers.
+    /// The solver's model of the plan.
     pub cluster: Cluster,
     /// The fullest host and how much of its memory or vCPUs is in use, in percent.
     pub fullest: (HostIndex, u32),
     /// Whether that is memory or vCPUs.
     pub fullest_in: Dimension,
-    /// The host with most vCPUs for each core, in hundredths, if they are more than its cores and no limit counts
-    /// them.
+    /// The host with the highest vCPU-to-core ratio, and that ratio in hundredths. `None` if it is
+    /// at most 1:1, or if the plan limits vCPUs so that they count as load.
     pub uncounted: Option<(HostIndex, u64)>,
-    /// The emptiest one.
+    /// The emptiest host and its load in percent.
     pub emptiest: (HostIndex, u32),
-    /// Each of [`LEVELS`].
+    /// The result for each threshold in [`LEVELS`].
     pub levels: Vec<Level>,
 }
 
-/// What brings the hosts below a level.
+/// The result of balancing to one load threshold.
 #[derive(Debug, Clone)]
 pub struct Level {
-    /// Hosts are to use no more of their memory and vCPUs than this, in percent.
+    /// The threshold for memory and vCPU load, in percent.
     pub percent: u32,
-    /// Hosts that use more now.
+    /// The number of hosts that are currently above the threshold.
     pub above: u32,
-    /// Hosts that use more after the moves.
+    /// The number of hosts that remain above it after the moves.
     pub left: u32,
-    /// The moves in their order; `None`: none helps, or the cluster would survive less.
+    /// The moves in order. `None` if no move helps, or if the moves would make the cluster less
+    /// safe.
     pub moves: Option<Moves>,
-    /// How many failures are survived then.
+    /// The number of failures that the cluster tolerates after the moves.
     pub survives: Option<u32>,
     /// The plan in which the VMs have moved.
     pub plan: Option<Plan>,
@@ -58,8 +62,8 @@ pub struct Level {
     pub summary: Summary,
 }
 
-/// How full the hosts are, and which moves would make them even; nothing if the plan has errors or does not specify where
-/// VMs run.
+/// Measures the load of the hosts, and finds moves that balance it. Returns `None` if the plan has
+/// errors or no current placement.
 ///
 /// ```
 /// use headroom::advice::balance::balance;
@@ -81,134 +85,160 @@ pub struct Level {
 /// ```
 pub fn balance(plan: &Plan, effort: Effort) -> Option<Balance> {
     budget::shared(effort, || {
-        search(plan, &current(plan, effort).answers?, effort)
+        search(plan, &assess_current(plan, effort).answers?, effort)
     })
 }
 
+/// Like [`balance`], for a plan that is already assessed.
 pub(crate) fn search(plan: &Plan, answers: &Answers, effort: Effort) -> Option<Balance> {
     if answers.basis != Basis::Given {
         return None;
     }
     let cluster = &answers.cluster;
-    let rooms = answers.situation().before.obeyed;
-    let load = |host: &HostIndex| (*host, percent(&rooms, *host));
-    let hosts = || rooms.open_hosts().collect::<Vec<HostIndex>>().into_iter();
+    let free = answers.placement_state().before.obeyed;
+    let load = |host: &HostIndex| (*host, load_percent(&free, *host));
+    let hosts = || free.open_hosts().collect::<Vec<HostIndex>>().into_iter();
     let fullest = hosts()
         .map(|host| load(&host))
         .max_by_key(|(host, load)| (*load, Reverse(*host)))?;
-    let is_counted = counted(cluster).any(|one| one == Dimension::Vcpus);
-    // In hundredths: a vCPU has a thousand parts.
-    let each_core = |host: HostIndex| {
-        let used = used(&rooms, host, Dimension::Vcpus).max(0) as u64;
+    let limits_vcpus = balanced_dimensions(cluster).any(|dimension| dimension == Dimension::Vcpus);
+    // vCPUs are stored in thousandths, and the ratio is in hundredths.
+    let vcpus_per_core = |host: HostIndex| {
+        let used = used(&free, host, Dimension::Vcpus).max(0) as u64;
         let cores = plan.hosts[cluster.host(host).group].cores;
         (host, used / 10 / u64::from(cores.max(1)))
     };
-    let busiest = hosts().map(each_core).max_by_key(|(_, ratio)| *ratio);
+    let busiest = hosts().map(vcpus_per_core).max_by_key(|(_, ratio)| *ratio);
     Some(Balance {
         fullest,
-        fullest_in: fullest_in(&rooms, fullest.0),
-        uncounted: busiest.filter(|(_, ratio)| !is_counted && *ratio > 100),
+        fullest_in: fullest_dimension(&free, fullest.0),
+        uncounted: busiest.filter(|(_, ratio)| !limits_vcpus && *ratio > 100),
         emptiest: hosts()
             .map(|host| load(&host))
             .min_by_key(|(host, load)| (*load, *host))?,
         levels: LEVELS
             .iter()
-            .map(|percent| level(plan, answers, &rooms, *percent, effort))
+            .map(|percent| balance_to(plan, answers, &free, *percent, effort))
             .collect(),
         cluster: cluster.clone(),
     })
 }
 
-/// What is balanced: memory, and vCPUs if hosts have a limit of them.
-fn counted(cluster: &Cluster) -> impl Iterator<Item = Dimension> {
+/// Memory, and also vCPUs if the plan limits them.
+fn balanced_dimensions(cluster: &Cluster) -> impl Iterator<Item = Dimension> {
     let is_limited = cluster.dimensions.contains(&Dimension::Vcpus);
     let vcpus = is_limited.then_some(Dimension::Vcpus);
     [Dimension::Memory].into_iter().chain(vcpus)
 }
 
 /// How much of a host is in use.
-fn used(rooms: &Rooms, host: HostIndex, dimension: Dimension) -> i64 {
-    let whole = rooms.cluster().host(host).capacity[dimension];
-    whole.saturating_sub(rooms.free(host)[dimension])
+fn used(free: &FreeCapacity, host: HostIndex, dimension: Dimension) -> i64 {
+    let capacity = free.cluster().host(host).capacity[dimension];
+    capacity.saturating_sub(free.on_host(host)[dimension])
 }
 
 /// How much of a host's memory or vCPUs is in use, whichever is more, rounded up.
-fn percent(rooms: &Rooms, host: HostIndex) -> u32 {
-    let shares = counted(rooms.cluster()).map(|dimension| share(rooms, host, dimension));
+fn load_percent(free: &FreeCapacity, host: HostIndex) -> u32 {
+    let shares =
+        balanced_dimensions(free.cluster()).map(|dimension| used_percent(free, host, dimension));
     shares.max().unwrap_or(0)
 }
 
-fn share(rooms: &Rooms, host: HostIndex, dimension: Dimension) -> u32 {
-    let whole = i128::from(rooms.cluster().host(host).capacity[dimension].max(1));
-    let used = i128::from(used(rooms, host, dimension).max(0));
-    u32::try_from((100 * used + whole - 1) / whole).unwrap_or(u32::MAX)
+fn used_percent(free: &FreeCapacity, host: HostIndex, dimension: Dimension) -> u32 {
+    let capacity = i128::from(free.cluster().host(host).capacity[dimension].max(1));
+    let used = i128::from(used(free, host, dimension).max(0));
+    u32::try_from((100 * used + capacity - 1) / capacity).unwrap_or(u32::MAX)
 }
 
-/// Of what most of a host is in use.
-fn fullest_in(rooms: &Rooms, host: HostIndex) -> Dimension {
-    let most = counted(rooms.cluster())
-        .max_by_key(|dimension| (share(rooms, host, *dimension), Reverse(*dimension)));
-    most.unwrap_or(Dimension::Memory)
+/// The dimension in which a host has its highest load.
+fn fullest_dimension(free: &FreeCapacity, host: HostIndex) -> Dimension {
+    let fullest = balanced_dimensions(free.cluster())
+        .max_by_key(|dimension| (used_percent(free, host, *dimension), Reverse(*dimension)));
+    fullest.unwrap_or(Dimension::Memory)
 }
 
-fn level(plan: &Plan, answers: &Answers, rooms: &Rooms, most: u32, effort: Effort) -> Level {
+/// Balances the hosts to one threshold, and verifies that the result is no less safe.
+fn balance_to(
+    plan: &Plan,
+    answers: &Answers,
+    free: &FreeCapacity,
+    max_percent: u32,
+    effort: Effort,
+) -> Level {
     let cluster = &answers.cluster;
-    let above = |rooms: &Rooms| {
-        let hosts = rooms.open_hosts();
-        hosts.filter(|host| percent(rooms, *host) > most).count() as u32
+    let count_above = |free: &FreeCapacity| {
+        let hosts = free.open_hosts();
+        hosts
+            .filter(|host| load_percent(free, *host) > max_percent)
+            .count() as u32
     };
-    let nothing = Level {
-        percent: most,
-        above: above(rooms),
-        left: above(rooms),
+    let unchanged = Level {
+        percent: max_percent,
+        above: count_above(free),
+        left: count_above(free),
         moves: None,
         survives: answers.tolerated(),
         plan: None,
         summary: answers.summary(),
     };
-    if nothing.above == 0 {
-        return nothing;
+    if unchanged.above == 0 {
+        return unchanged;
     }
-    // Whichever leaves fewer hosts above the level: to begin with the fullest one, or with the one that needs least.
-    let ways = [false, true].map(|least_first| {
-        let mut then = rooms.clone();
-        let target = even(&mut then, &answers.placement, most, least_first);
-        (above(&then), then, target)
+    // Start with the most or the least overloaded host, and keep the order that leaves fewer hosts
+    // above the threshold.
+    let attempts = [false, true].map(|lightest_first| {
+        let mut free_after = free.clone();
+        let target = rebalance(
+            &mut free_after,
+            &answers.placement,
+            max_percent,
+            lightest_first,
+        );
+        (count_above(&free_after), free_after, target)
     });
-    let Some((left, _, target)) = ways.into_iter().min_by_key(|(left, ..)| *left) else {
-        return nothing;
+    let Some((still_above, _, target)) = attempts
+        .into_iter()
+        .min_by_key(|(still_above, ..)| *still_above)
+    else {
+        return unchanged;
     };
-    if left == nothing.above {
-        return nothing;
+    if still_above == unchanged.above {
+        return unchanged;
     }
     let changed = placed(plan, cluster, &target);
-    let Some(then) = proposed(&changed, effort) else {
-        return nothing;
+    let Some(after) = assess_proposed(&changed, effort) else {
+        return unchanged;
     };
-    let (survives, summary) = (then.tolerated(), then.summary());
-    let asked = |survived: Option<u32>| survived.map(|most| most.min(cluster.failures));
-    let is_as_safe = asked(survives) >= asked(answers.tolerated())
-        && worsened(&nothing.summary, &summary).is_none();
+    let (survives, summary) = (after.tolerated(), after.summary());
+    let up_to_target =
+        |survived: Option<u32>| survived.map(|failures| failures.min(cluster.failures));
+    let is_as_safe = up_to_target(survives) >= up_to_target(answers.tolerated())
+        && worsened(&unchanged.summary, &summary).is_none();
     let moves = moves_towards(cluster, &target, &answers.migration);
     let moves =
         moves.filter(|moves| is_as_safe && moves.stuck.is_empty() && !moves.steps.is_empty());
     let Some(moves) = moves else {
-        return nothing;
+        return unchanged;
     };
     Level {
-        left,
+        left: still_above,
         moves: Some(moves),
         survives,
         plan: Some(changed),
         summary,
-        ..nothing
+        ..unchanged
     }
 }
 
-/// Moves units away from hosts that use more than this share of their memory or vCPUs, each to the host that is
-/// emptiest then, as long as that does not bring the other one above it.
-fn even(rooms: &mut Rooms, placement: &Placement, most: u32, least_first: bool) -> Placement {
-    let cluster = rooms.cluster();
+/// Moves units off the hosts above `max_percent`, each to the emptiest host that stays within the
+/// threshold. Updates `free` and returns the new placement.
+fn rebalance(
+    free: &mut FreeCapacity,
+    placement: &Placement,
+    max_percent: u32,
+    lightest_first: bool,
+) -> Placement {
+    let cluster = free.cluster();
     let mut placement = placement.clone();
     let mut on_host: Vec<Vec<UnitIndex>> = vec![Vec::new(); cluster.hosts.len()];
     for unit in cluster.unit_indices() {
@@ -218,12 +248,12 @@ fn even(rooms: &mut Rooms, placement: &Placement, most: u32, least_first: bool) 
             on_host[home].push(unit);
         }
     }
-    let mut waiting: Vec<HostIndex> = rooms.open_hosts().collect();
+    let mut overloaded: Vec<HostIndex> = free.open_hosts().collect();
     loop {
-        waiting.retain(|host| percent(rooms, *host) > most);
-        let load = |host: &HostIndex| percent(rooms, *host);
-        let hosts = waiting.iter().copied();
-        let next = if least_first {
+        overloaded.retain(|host| load_percent(free, *host) > max_percent);
+        let load = |host: &HostIndex| load_percent(free, *host);
+        let hosts = overloaded.iter().copied();
+        let next = if lightest_first {
             hosts.min_by_key(|host| (load(host), *host))
         } else {
             hosts.max_by_key(|host| (load(host), Reverse(*host)))
@@ -231,36 +261,39 @@ fn even(rooms: &mut Rooms, placement: &Placement, most: u32, least_first: bool) 
         let Some(from) = next else {
             return placement;
         };
-        match next_move(rooms, &on_host[from], from, most) {
+        match next_move(free, &on_host[from], from, max_percent) {
             Some((unit, to)) => {
                 let claim = &cluster.kind_of(unit).running;
-                rooms.take_back(claim, from, 1);
-                rooms.put(claim, to, 1);
+                free.take_back(claim, from, 1);
+                free.put(claim, to, 1);
                 placement.0[unit] = Some(to);
                 on_host[from].retain(|other| *other != unit);
             }
-            None => waiting.retain(|host| *host != from),
+            None => overloaded.retain(|host| *host != from),
         }
     }
 }
 
-/// The unit that leaves a host, and where to: the smallest that is enough, or the largest that finds a place.
+/// The next unit to leave `from`, and its destination. Prefers the smallest unit that removes the
+/// excess, and otherwise the largest that fits elsewhere.
 fn next_move(
-    rooms: &Rooms,
+    free: &FreeCapacity,
     units: &[UnitIndex],
     from: HostIndex,
-    most: u32,
+    max_percent: u32,
 ) -> Option<(UnitIndex, HostIndex)> {
-    let cluster = rooms.cluster();
-    let needs = |unit: UnitIndex, of: Dimension| cluster.kind_of(unit).running.demand[of];
-    let limit =
-        |host: HostIndex, of: Dimension| cluster.host(host).capacity[of] / 100 * i64::from(most);
-    let fullest = fullest_in(rooms, from);
-    let excess = used(rooms, from, fullest) - limit(from, fullest);
+    let cluster = free.cluster();
+    let demand =
+        |unit: UnitIndex, dimension: Dimension| cluster.kind_of(unit).running.demand[dimension];
+    let limit = |host: HostIndex, dimension: Dimension| {
+        cluster.host(host).capacity[dimension] / 100 * i64::from(max_percent)
+    };
+    let fullest = fullest_dimension(free, from);
+    let excess = used(free, from, fullest) - limit(from, fullest);
     let mut units = units.to_vec();
-    sort_by_key(&mut units, |unit| match needs(*unit, fullest) {
+    sort_by_key(&mut units, |unit| match demand(*unit, fullest) {
         enough if enough >= excess => (false, enough, *unit),
-        less => (true, -less, *unit),
+        too_small => (true, -too_small, *unit),
     });
     // Units of one kind fit on the same hosts, unless CPU types matter.
     if cluster.host(from).processor.is_none() {
@@ -269,25 +302,27 @@ fn next_move(
     }
     units.into_iter().find_map(|unit| {
         let claim = &cluster.kind_of(unit).running;
-        let takes = |host: &HostIndex| {
-            let stays_below = |of| used(rooms, *host, of) + needs(unit, of) <= limit(*host, of);
-            let classes = cluster
+        let accepts = |host: &HostIndex| {
+            let stays_below = |dimension| {
+                used(free, *host, dimension) + demand(unit, dimension) <= limit(*host, dimension)
+            };
+            let cpu_classes = cluster
                 .host(from)
                 .processor
                 .zip(cluster.host(*host).processor);
-            let runs_on = cluster
+            let moves_live = cluster
                 .unit(unit)
                 .vms
                 .iter()
                 .any(|vm| cluster.vms[*vm].moves_running);
-            let is_compatible = !runs_on || classes.is_none_or(|(from, to)| from == to);
+            let is_compatible = !moves_live || cpu_classes.is_none_or(|(from, to)| from == to);
             *host != from
                 && is_compatible
-                && counted(cluster).all(stays_below)
-                && rooms.accepts(claim, *host)
+                && balanced_dimensions(cluster).all(stays_below)
+                && free.accepts(claim, *host)
         };
-        let hosts = rooms.open_hosts().filter(takes);
-        let to = hosts.min_by_key(|host| (percent(rooms, *host), *host))?;
+        let hosts = free.open_hosts().filter(accepts);
+        let to = hosts.min_by_key(|host| (load_percent(free, *host), *host))?;
         Some((unit, to))
     })
 }

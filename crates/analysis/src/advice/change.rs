@@ -6,54 +6,56 @@ use crate::cluster::{Cluster, Placement};
 use crate::model::{
     Disk, FailureUnit, HostGroup, HostState, PlacementRule, Plan, ProbeVm, RuleKind, VmGroup,
 };
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::units::DiskSpace;
 
-/// The plan with `count` more hosts like those of a group; none is among the possible owners of a VM that is
-/// restricted to some hosts.
+/// The plan with `count` more hosts like `template`. They are not added to the possible owners of
+/// any VM.
 ///
-/// Where hosts fail by themselves, each stands where least memory is, but in a rack of its own if VMs are kept
-/// apart by racks. Where fault domains or sites fail, each is
-/// one of its own: [`with_hosts_in`] puts them into those that there are.
-pub fn with_hosts(plan: &Plan, like: &HostGroup, count: u32) -> Plan {
-    let is_single = PolicyInForce::of(plan).failure_unit.value == FailureUnit::Host;
-    let mut places = if is_single {
-        places_of_hosts(plan)
+/// If hosts fail independently, each new host joins the location with the least memory. It gets a
+/// rack of its own if an anti-affinity rule separates VMs by rack. If fault domains or sites fail,
+/// each new host forms its own. Use [`with_hosts_in`] to add hosts to existing ones.
+pub fn with_hosts(plan: &Plan, template: &HostGroup, count: u32) -> Plan {
+    let hosts_fail_alone = EffectivePolicy::from_plan(plan).failure_unit.value == FailureUnit::Host;
+    let mut locations = if hosts_fail_alone {
+        host_locations(plan)
     } else {
         Vec::new()
     };
-    if places.is_empty() {
-        places.push(Standing::default());
+    if locations.is_empty() {
+        locations.push(HostLocation::default());
     }
     for _ in 0..count {
-        if let Some(least) = places.iter_mut().min_by_key(|place| place.memory) {
-            least.memory = least.memory.saturating_add(like.memory.kib().max(1));
-            least.new += 1;
+        if let Some(smallest) = locations.iter_mut().min_by_key(|location| location.memory) {
+            smallest.memory = smallest.memory.saturating_add(template.memory.kib().max(1));
+            smallest.added += 1;
         }
     }
-    let by_rack = |vm: &VmGroup| {
+    let vm_needs_racks = |vm: &VmGroup| {
         vm.anti_affinity.is_some() && vm.anti_affinity_by == FailureUnit::FaultDomain
     };
-    let is_by_rack = |rule: &PlacementRule| {
+    let rule_needs_racks = |rule: &PlacementRule| {
         rule.kind == RuleKind::AntiAffinity && rule.by == FailureUnit::FaultDomain
     };
-    let needs_racks = plan.vms.iter().any(by_rack) || plan.rules.iter().any(is_by_rack);
+    let needs_racks =
+        plan.vms.iter().any(vm_needs_racks) || plan.rules.iter().any(rule_needs_racks);
     let mut plan = plan.clone();
-    for place in places.into_iter().filter(|place| place.new > 0) {
+    for location in locations.into_iter().filter(|location| location.added > 0) {
         plan.hosts.push(HostGroup {
             name: fresh_host_name(&plan, "new-host"),
-            count: place.new,
-            fault_domain: place.fault_domain.filter(|_| !needs_racks),
-            site: place.site,
-            ..like.clone()
+            count: location.added,
+            fault_domain: location.fault_domain.filter(|_| !needs_racks),
+            site: location.site,
+            ..template.clone()
         });
     }
     plan
 }
 
-/// The VMs of a plan without its hosts and further pools, and without the references to them: only that VMs must not share a host,
-/// or must share one, holds wherever they run. VMs that are bound to a host do not restart on another.
-pub fn vms_alone(plan: &Plan) -> Plan {
+/// The plan without its hosts, services and additional pools, and without references to them. Only
+/// affinity and anti-affinity by host remain, because they apply on any hardware. Host-bound VMs
+/// still do not restart elsewhere.
+pub fn without_hosts(plan: &Plan) -> Plan {
     let mut plan = Plan {
         hosts: Vec::new(),
         services: Vec::new(),
@@ -64,9 +66,9 @@ pub fn vms_alone(plan: &Plan) -> Plan {
     plan.storage.place = None;
     plan.policy.two_node = None;
     // New hosts are all in one place, so affinity by site or fault domain always holds.
-    let by_place =
+    let is_location_affinity =
         |rule: &mut PlacementRule| rule.kind == RuleKind::Affinity && rule.by != FailureUnit::Host;
-    for rule in plan.rules.extract_if(.., by_place) {
+    for rule in plan.rules.extract_if(.., is_location_affinity) {
         for vm in &mut plan.vms {
             vm.rules.retain(|name| *name != rule.name);
         }
@@ -74,9 +76,10 @@ pub fn vms_alone(plan: &Plan) -> Plan {
     for rule in &mut plan.rules {
         rule.by = FailureUnit::Host;
     }
-    let in_first: Vec<Vec<Disk>> = plan.vms.iter().map(|vm| in_first_pool(&plan, vm)).collect();
+    let first_pool_disks: Vec<Vec<Disk>> =
+        plan.vms.iter().map(|vm| in_first_pool(&plan, vm)).collect();
     plan.pools.clear();
-    for (vm, disks) in plan.vms.iter_mut().zip(in_first) {
+    for (vm, disks) in plan.vms.iter_mut().zip(first_pool_disks) {
         vm.highly_available &= !vm.is_bound();
         *vm = VmGroup {
             current_hosts: Vec::new(),
@@ -98,46 +101,48 @@ pub fn vms_alone(plan: &Plan) -> Plan {
 /// The disks of a VM that are in the first pool.
 fn in_first_pool(plan: &Plan, vm: &VmGroup) -> Vec<Disk> {
     let disks = vm.disks.iter();
-    let first = disks.filter(|disk| plan.pool_of(&disk.pool) == Some(0));
+    let first = disks.filter(|disk| plan.pool_index(&disk.pool) == Some(0));
     first.cloned().collect()
 }
 
-/// Where hosts stand.
+/// A combination of site and fault domain that contains hosts.
 #[derive(Default)]
-struct Standing {
+struct HostLocation {
     site: Option<String>,
     fault_domain: Option<String>,
-    /// Memory of the hosts there, in KiB.
+    /// The total memory of its hosts, in KiB.
     memory: u64,
-    /// Hosts that are new there.
-    new: u32,
+    /// The number of new hosts that it receives.
+    added: u32,
 }
 
-/// Where the hosts in service stand, in the order of the plan.
-fn places_of_hosts(plan: &Plan) -> Vec<Standing> {
-    let mut places: Vec<Standing> = Vec::new();
+/// The locations of the hosts in service, in plan order.
+fn host_locations(plan: &Plan) -> Vec<HostLocation> {
+    let mut locations: Vec<HostLocation> = Vec::new();
     let groups = plan.hosts.iter();
     for group in groups.filter(|group| group.state == HostState::InService && group.count > 0) {
         let memory = group.memory.times(group.count.into()).kib();
-        let mut known = places.iter_mut();
-        match known.find(|one| one.site == group.site && one.fault_domain == group.fault_domain) {
-            Some(place) => place.memory = place.memory.saturating_add(memory),
-            None => places.push(Standing {
+        let mut existing = locations.iter_mut();
+        match existing.find(|location| {
+            location.site == group.site && location.fault_domain == group.fault_domain
+        }) {
+            Some(location) => location.memory = location.memory.saturating_add(memory),
+            None => locations.push(HostLocation {
                 site: group.site.clone(),
                 fault_domain: group.fault_domain.clone(),
                 memory,
-                new: 0,
+                added: 0,
             }),
         }
     }
-    places
+    locations
 }
 
-/// The plan with further hosts like those of a group, a number of them in each fault domain or
-/// site, whichever the unit is.
+/// The plan with additional hosts like `template`. `domains` gives their number for each fault
+/// domain, or for each site if that is the `unit`.
 pub fn with_hosts_in(
     plan: &Plan,
-    like: &HostGroup,
+    template: &HostGroup,
     unit: FailureUnit,
     domains: &[(String, u32)],
 ) -> Plan {
@@ -145,26 +150,26 @@ pub fn with_hosts_in(
     let mut plan = plan.clone();
     for (domain, count) in domains.iter().filter(|(_, count)| *count > 0) {
         let mut groups = plan.hosts.iter();
-        let beside = groups.find(|group| group.fault_domain.as_ref() == Some(domain));
+        let domain_member = groups.find(|group| group.fault_domain.as_ref() == Some(domain));
         let site = if is_site {
             Some(domain.clone())
         } else {
-            beside.and_then(|group| group.site.clone())
+            domain_member.and_then(|group| group.site.clone())
         };
         plan.hosts.push(HostGroup {
             name: fresh_host_name(&plan, &format!("new-host-{}", domain.replace(' ', "-"))),
             count: *count,
             fault_domain: (!is_site).then(|| domain.clone()),
             site,
-            ..like.clone()
+            ..template.clone()
         });
     }
     plan
 }
 
-/// The plan with `count` further VMs of a size, under no rule.
+/// The plan with `count` additional VMs of one size, without placement rules.
 ///
-/// Each writes as much to its disks as the others do on the average.
+/// Each uses the average disk space of the existing VMs.
 pub fn with_vms(plan: &Plan, size: ProbeVm, count: u32) -> Plan {
     let mut plan = plan.clone();
     if count > 0 {
@@ -180,28 +185,29 @@ pub fn with_vms(plan: &Plan, size: ProbeVm, count: u32) -> Plan {
     plan
 }
 
-/// What the disks of a VM hold in each pool, on the average of those that specify it.
+/// One disk per pool, with the average used space of the VMs that specify disks.
 fn mean_disks(plan: &Plan) -> Vec<Disk> {
-    let mut pools = vec![DiskSpace::default(); 1 + plan.pools.len()];
-    let mut vms = 0;
+    let mut totals = vec![DiskSpace::default(); 1 + plan.pools.len()];
+    let mut vm_count = 0;
     for vm in &plan.vms {
-        let alone = vm.disk_used.or(vm.disk).map(|size| (Some(0), size));
+        let single_disk = vm.disk_used.or(vm.disk).map(|size| (Some(0), size));
         let listed = vm.disks.iter();
-        let listed = listed.map(|disk| (plan.pool_of(&disk.pool), disk.used.unwrap_or(disk.size)));
-        let disks: Vec<_> = alone.into_iter().chain(listed).collect();
+        let listed =
+            listed.map(|disk| (plan.pool_index(&disk.pool), disk.used.unwrap_or(disk.size)));
+        let disks: Vec<_> = single_disk.into_iter().chain(listed).collect();
         if !disks.is_empty() {
-            vms += u64::from(vm.count);
+            vm_count += u64::from(vm.count);
         }
         for (pool, size) in disks {
-            if let Some(sum) = pool.and_then(|pool| pools.get_mut(pool)) {
+            if let Some(sum) = pool.and_then(|pool| totals.get_mut(pool)) {
                 *sum = sum.plus(size.times(vm.count.into()));
             }
         }
     }
-    let others = plan.pools.iter().map(|pool| pool.name.clone());
-    let names = std::iter::once(String::new()).chain(others);
-    let mean = names.zip(pools).map(|(pool, sum)| {
-        let size = sum.part(1, vms.max(1));
+    let other_pools = plan.pools.iter().map(|pool| pool.name.clone());
+    let names = std::iter::once(String::new()).chain(other_pools);
+    let mean = names.zip(totals).map(|(pool, sum)| {
+        let size = sum.mul_div(1, vm_count.max(1));
         Disk {
             pool,
             size,
@@ -219,33 +225,42 @@ pub fn tolerating(plan: &Plan, failures: u32) -> Plan {
     plan
 }
 
-/// On which host each VM lives in a placement: a list for each group of VMs, as plans have it.
-pub fn places(plan: &Plan, cluster: &Cluster, placement: &Placement) -> Vec<Vec<String>> {
+/// Converts a placement to the `current_hosts` list of each VM group.
+pub fn host_names_by_group(
+    plan: &Plan,
+    cluster: &Cluster,
+    placement: &Placement,
+) -> Vec<Vec<String>> {
     let hosts = cluster.host_indices();
     let names: Vec<String> = hosts.map(|host| cluster.host_name(host)).collect();
-    let mut lists: Vec<Vec<String>> = vec![Vec::new(); plan.vms.len()];
+    let mut by_group: Vec<Vec<String>> = vec![Vec::new(); plan.vms.len()];
     for vm in &cluster.vms {
         let host = match vm.unit {
             Some(unit) => placement.host_of(unit).map(|host| names[host].as_str()),
             // VMs that take no part in the calculation stay where they are.
             None => plan.vms[vm.group].current_host(vm.member),
         };
-        lists[vm.group].push(host.unwrap_or_default().to_owned());
+        by_group[vm.group].push(host.unwrap_or_default().to_owned());
     }
-    lists.into_iter().map(shortened).collect()
+    by_group.into_iter().map(compact_host_names).collect()
 }
 
-/// The plan in which the VMs run where a placement has them.
+/// The plan with `placement` as its current placement.
 pub fn placed(plan: &Plan, cluster: &Cluster, placement: &Placement) -> Plan {
     let mut moved = plan.clone();
-    for (group, hosts) in moved.vms.iter_mut().zip(places(plan, cluster, placement)) {
+    for (group, hosts) in moved
+        .vms
+        .iter_mut()
+        .zip(host_names_by_group(plan, cluster, placement))
+    {
         move_to(group, &hosts);
     }
     moved
 }
 
-/// VMs of a group run on these hosts from now on. Where a copy of their disks was, the disks are then, and
-/// the copy is where they were; a group of which that cannot be expressed in one list keeps its list.
+/// Sets the current hosts of a VM group. A VM that moves to a replica host leaves a replica on its
+/// old host. The group's replica list stays unchanged if one list cannot express the result for all
+/// members.
 pub(crate) fn move_to(group: &mut VmGroup, hosts: &[String]) {
     let before = group.clone();
     group.current_hosts = hosts.to_vec();
@@ -253,15 +268,20 @@ pub(crate) fn move_to(group: &mut VmGroup, hosts: &[String]) {
         return;
     }
     // Each VM has its disks on the same hosts as before.
-    let disks = |group: &VmGroup, member: u32| -> BTreeSet<String> {
-        let now = group.current_host(member).map(str::to_owned);
-        group.copies_on.iter().cloned().chain(now).collect()
+    let disk_hosts = |group: &VmGroup, member: u32| -> BTreeSet<String> {
+        let current_host = group.current_host(member).map(str::to_owned);
+        group
+            .copies_on
+            .iter()
+            .cloned()
+            .chain(current_host)
+            .collect()
     };
     let copies = (0..group.count).flat_map(|member| {
-        let now = group.current_host(member);
-        let mut disks = disks(&before, member);
-        disks.retain(|host| Some(host.as_str()) != now);
-        disks
+        let current_host = group.current_host(member);
+        let mut disk_hosts = disk_hosts(&before, member);
+        disk_hosts.retain(|host| Some(host.as_str()) != current_host);
+        disk_hosts
     });
     let copies: BTreeSet<String> = copies.collect();
     let after = VmGroup {
@@ -269,21 +289,23 @@ pub(crate) fn move_to(group: &mut VmGroup, hosts: &[String]) {
         ..group.clone()
     };
     // An empty list would mean that every host reaches the disks.
-    let is_told = !after.copies_on.is_empty();
-    if is_told && (0..group.count).all(|member| disks(&after, member) == disks(&before, member)) {
+    let has_replicas = !after.copies_on.is_empty();
+    if has_replicas
+        && (0..group.count).all(|member| disk_hosts(&after, member) == disk_hosts(&before, member))
+    {
         *group = after;
     }
 }
 
-/// One name where all are the same, none where nothing is known.
-fn shortened(mut list: Vec<String>) -> Vec<String> {
-    if list.windows(2).all(|pair| pair[0] == pair[1]) {
-        list.truncate(1);
+/// Shortens a `current_hosts` list to one name if all are equal, or to none if all are empty.
+fn compact_host_names(mut names: Vec<String>) -> Vec<String> {
+    if names.windows(2).all(|pair| pair[0] == pair[1]) {
+        names.truncate(1);
     }
-    if list.iter().all(String::is_empty) {
-        list.clear();
+    if names.iter().all(String::is_empty) {
+        names.clear();
     }
-    list
+    names
 }
 
 /// Whether a host has the name that advice gives to new ones. An existing host may have it too.
@@ -304,10 +326,10 @@ pub fn sites_of_last(plan: &Plan, added: u64) -> Vec<(String, u32)> {
 
 /// The existing host groups, and those of the `added` hosts, which follow them.
 pub(super) fn split_added(plan: &Plan, added: u64) -> (&[HostGroup], &[HostGroup]) {
-    let (mut first, mut seen) = (plan.hosts.len(), 0);
-    while first > 0 && seen < added {
+    let (mut first, mut counted) = (plan.hosts.len(), 0);
+    while first > 0 && counted < added {
         first -= 1;
-        seen += u64::from(plan.hosts[first].count);
+        counted += u64::from(plan.hosts[first].count);
     }
     plan.hosts.split_at(first)
 }
@@ -322,7 +344,7 @@ fn count_by_site<'a>(
     }
     for host in hosts {
         let Some(site) = &host.site else { continue };
-        match sites.iter_mut().find(|(known, _)| known == site) {
+        match sites.iter_mut().find(|(name, _)| name == site) {
             Some((_, count)) => *count += host.count,
             None => sites.push((site.clone(), host.count)),
         }
@@ -330,7 +352,7 @@ fn count_by_site<'a>(
     sites
 }
 
-/// A name for new hosts: no host has a name that begins like it.
+/// Extends `name` until it is not a prefix of any existing host name.
 fn fresh_host_name(plan: &Plan, name: &str) -> String {
     let mut name = name.to_owned();
     while plan.hosts.iter().any(|group| group.name.starts_with(&name)) {
@@ -339,20 +361,21 @@ fn fresh_host_name(plan: &Plan, name: &str) -> String {
     name
 }
 
-/// Puts more drives for a pool, the first one being 0, into each host that has some, as large as those.
-pub(super) fn add_drives(plan: &mut Plan, pool: usize, more: u32) {
+/// Adds drives of the existing size to each host that has drives for this pool. Pool 0 is
+/// `plan.storage`, and the entries of `plan.pools` follow.
+pub(super) fn add_drives(plan: &mut Plan, pool: usize, added: u32) {
     let add = |drives: &mut Option<u32>| {
         if let Some(drives) = drives.as_mut().filter(|drives| **drives > 0) {
-            *drives = drives.saturating_add(more);
+            *drives = drives.saturating_add(added);
         }
     };
-    if let Some(at) = pool.checked_sub(1) {
-        let pool = plan.pools.get_mut(at);
+    if let Some(index) = pool.checked_sub(1) {
+        let pool = plan.pools.get_mut(index);
         return pool.into_iter().for_each(|pool| add(&mut pool.drives));
     }
     let storage = &mut plan.storage;
     if let (Some(raw), Some(drives)) = (storage.raw, storage.drives.filter(|drives| *drives > 0)) {
-        storage.raw = Some(raw.part((drives.saturating_add(more)).into(), drives.into()));
+        storage.raw = Some(raw.mul_div((drives.saturating_add(added)).into(), drives.into()));
     }
     add(&mut storage.drives);
     plan.hosts.iter_mut().for_each(|host| add(&mut host.drives));

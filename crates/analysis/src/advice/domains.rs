@@ -1,4 +1,4 @@
-//! Distributes additional hosts over fault domains.
+//! Distributes additional hosts over fault domains, by enumeration with symmetry breaking.
 //!
 //! If fault domains fail, each new host belongs to one and fails with it. A number of hosts is
 //! enough if some distribution of at most that many is. It is too small if every distribution is
@@ -12,49 +12,53 @@
 //! If there are few distributions, all are tried, treating identical domains as interchangeable.
 //! Otherwise only those that keep the domains equally large are tried. New domains are considered
 //! if no number of hosts is enough in the existing ones.
+//!
+//! Invariant: a number is reported as too small only with a proof that covers every distribution.
 
 use std::cmp::Reverse;
 use std::iter::successors;
 
+use super::bracket::Side;
 use super::change::{with_hosts, with_hosts_in};
-use super::enclose::Side;
-use super::{Tried, side};
+use super::{Trial, purchase_side};
 use crate::base::sorting::sort_by_key;
 use crate::model::bounds::MAX_HOSTS;
 use crate::model::{FailureUnit, HostGroup, HostState, Plan, RuleKind, VmGroup, WitnessPlace};
 use crate::placement::Answer;
-use crate::settings::{Effort, PolicyInForce};
+use crate::settings::{EffectivePolicy, Effort};
 use crate::survival::Health;
-use crate::validate::most_hosts;
+use crate::validate::max_hosts;
 
-/// Divisions over the domains are all looked at if there are at most this many.
-const MAX_WAYS: usize = 16;
-/// Most new fault domains that are looked at.
-pub(super) const MAX_NEW: usize = 2;
+/// The maximum number of distributions that are tried exhaustively.
+const MAX_DISTRIBUTIONS: usize = 16;
+/// The maximum number of new fault domains to consider.
+pub(super) const MAX_NEW_DOMAINS: usize = 2;
 
 /// The fault domains that hosts can be bought for.
 #[derive(Debug, Clone)]
 pub(super) struct Domains {
-    /// What fails as one.
+    /// Whether hosts, fault domains or sites fail as a unit.
     unit: FailureUnit,
-    /// The names, in the order of the plan; none: each host fails by itself.
+    /// The domain names in plan order. Empty if hosts fail independently.
     names: Vec<String>,
-    /// For each name the position of the first domain that is like it.
-    alike: Vec<usize>,
-    /// Whether VMs share a site or a fault domain: where they go then depends on which one is larger, so that
-    /// a host may be enough in one place and not in another.
-    is_shared: bool,
+    /// For each domain, the index of the first domain that is interchangeable with it.
+    representatives: Vec<usize>,
+    /// Whether some VMs must share a site or fault domain. Their location then depends on which
+    /// domain is larger, so a host may be enough in one domain but not in another, and the
+    /// relaxations prove nothing.
+    has_domain_affinity: bool,
 }
 
 impl Domains {
-    /// The fault domains with hosts in service, if fault domains fail, and a number of new ones.
-    pub(super) fn with_new(plan: &Plan, new: usize) -> Domains {
+    /// The domains with hosts in service, plus `new_count` empty ones. There are none if hosts fail
+    /// independently.
+    pub(super) fn with_new(plan: &Plan, new_count: usize) -> Domains {
         let mut names: Vec<String> = Vec::new();
-        let unit = PolicyInForce::of(plan).failure_unit.value;
+        let unit = EffectivePolicy::from_plan(plan).failure_unit.value;
         if unit != FailureUnit::Host {
             let in_service = |group: &&HostGroup| is_in_service(group);
-            for domain in plan.hosts.iter().filter(in_service) {
-                if let Some(name) = domain.fails_with(unit)
+            for group in plan.hosts.iter().filter(in_service) {
+                if let Some(name) = group.fails_with(unit)
                     && !names.contains(name)
                 {
                     names.push(name.clone());
@@ -62,238 +66,269 @@ impl Domains {
             }
         }
         if !names.is_empty() {
-            names.extend((0..new).map(|number| new_name(plan, unit, number)));
+            names.extend((0..new_count).map(|number| new_name(plan, unit, number)));
         }
         let classes: Vec<_> = names
             .iter()
             .map(|name| classes_of(plan, unit, name))
             .collect();
         let mut rules = plan.rules.iter();
-        let has_shared_place =
+        let has_affinity_rule =
             rules.any(|rule| rule.kind == RuleKind::Affinity && rule.by != FailureUnit::Host);
-        let hosts_are_alike = !has_shared_place
+        let hosts_are_interchangeable = !has_affinity_rule
             && !plan.vms.iter().any(|vm| {
                 vm.host_bound
                     || !vm.usable_hosts().is_empty()
                     || !vm.preferred_owners.is_empty()
                     || vm.affinity_by != FailureUnit::Host
             });
-        let has_witness = |at: usize| {
-            plan.policy.witness_place == Some(WitnessPlace::FaultDomain(names[at].clone()))
+        let has_witness = |index: usize| {
+            plan.policy.witness_place == Some(WitnessPlace::FaultDomain(names[index].clone()))
         };
-        let first_like = |at: usize| {
-            let mut before = 0..at;
-            let is_like = |other: &usize| {
-                hosts_are_alike
-                    && !has_witness(at)
+        let first_equivalent = |index: usize| {
+            let mut earlier = 0..index;
+            let is_equivalent = |other: &usize| {
+                hosts_are_interchangeable
+                    && !has_witness(index)
                     && !has_witness(*other)
-                    && are_equal(&classes[*other], &classes[at])
+                    && have_same_classes(&classes[*other], &classes[index])
             };
-            before.find(is_like).unwrap_or(at)
+            earlier.find(is_equivalent).unwrap_or(index)
         };
-        let alike = (0..names.len()).map(first_like).collect();
-        let shares = |vm: &VmGroup| vm.affinity.is_some() && vm.affinity_by != FailureUnit::Host;
+        let representatives = (0..names.len()).map(first_equivalent).collect();
+        let needs_shared_domain =
+            |vm: &VmGroup| vm.affinity.is_some() && vm.affinity_by != FailureUnit::Host;
         Domains {
             unit,
             names,
-            alike,
-            is_shared: has_shared_place || plan.vms.iter().any(shares),
+            representatives,
+            has_domain_affinity: has_affinity_rule || plan.vms.iter().any(needs_shared_domain),
         }
     }
 
-    /// Whether each host fails by itself.
-    pub(super) fn are_none(&self) -> bool {
+    /// Whether there are no domains, so that hosts fail independently.
+    pub(super) fn is_empty(&self) -> bool {
         self.names.is_empty()
     }
 
-    /// Whether there are more than two.
-    pub(super) fn are_several(&self) -> bool {
+    pub(super) fn has_more_than_two(&self) -> bool {
         self.names.len() > 2
     }
 
-    /// The most hosts that can be asked about: no more than the platform supports.
-    pub(super) fn most(&self, plan: &Plan) -> u32 {
-        let supported = most_hosts(plan).map_or(MAX_HOSTS, u64::from);
-        let free = supported.min(MAX_HOSTS).saturating_sub(plan.host_count());
-        (free / self.names.len().max(1) as u64) as u32
+    /// The most hosts that can be added to every domain without exceeding the platform's limit.
+    pub(super) fn max_added_hosts(&self, plan: &Plan) -> u32 {
+        let supported = max_hosts(plan).map_or(MAX_HOSTS, u64::from);
+        let remaining = supported.min(MAX_HOSTS).saturating_sub(plan.host_count());
+        (remaining / self.names.len().max(1) as u64) as u32
     }
 
-    /// Whether `count` further hosts like this one are enough in some division over the domains.
-    pub(super) fn ask(
+    /// Tests whether `count` additional hosts like `template` are enough (`Side::Above`) in some
+    /// distribution. Returns `None` if a modified plan has errors.
+    pub(super) fn try_adding(
         &self,
         plan: &Plan,
-        like: &HostGroup,
+        template: &HostGroup,
         count: u32,
         failures: u32,
         effort: Effort,
-    ) -> Option<(Side, Tried)> {
-        let with = with_hosts(plan, like, count);
-        let mut alone = if self.names.is_empty() {
-            Tried::on_its_ground(&with, failures, effort)?
+    ) -> Option<(Side, Trial)> {
+        // First try the relaxation in which each new host fails independently.
+        let extended = with_hosts(plan, template, count);
+        let mut independent = if self.names.is_empty() {
+            Trial::run_unless_stopped(&extended, failures, effort)?
         } else {
-            Tried::of(&with, failures, effort)?
+            Trial::run(&extended, failures, effort)?
         };
-        alone.sites = super::change::sites_of_last(&with, count.into());
-        let is_refuted = matches!(alone.answer, Answer::Impossible(_)) && !self.is_shared;
+        independent.sites = super::change::sites_of_last(&extended, count.into());
+        let is_refuted =
+            matches!(independent.answer, Answer::Impossible(_)) && !self.has_domain_affinity;
         if self.names.is_empty() || is_refuted {
-            let side = match side(&alone) {
-                Side::Below if self.is_shared && alone.standing().footing() != Health::Lost => {
-                    Side::Open
+            let side = match purchase_side(&independent) {
+                Side::Below
+                    if self.has_domain_affinity
+                        && independent.health().overall() != Health::Lost =>
+                {
+                    Side::Undecided
                 }
                 side => side,
             };
-            return Some((side, alone));
+            return Some((side, independent));
         }
-        let (ways, are_all) = self.ways(plan, like, count);
-        let mut is_open = !are_all;
+        let (distributions, is_exhaustive) = self.distributions(plan, template, count);
+        let mut is_undecided = !is_exhaustive;
         let mut refuted = None;
-        for domains in ways {
-            let with = with_hosts_in(plan, like, self.unit, &domains);
-            let mut tried = Tried::on_its_ground(&with, failures, effort)?;
-            tried.domains = domains;
-            match side(&tried) {
-                Side::Above => return Some((Side::Above, tried)),
-                Side::Below => refuted = Some(tried),
-                Side::Open => is_open = true,
+        for domains in distributions {
+            let extended = with_hosts_in(plan, template, self.unit, &domains);
+            let mut trial = Trial::run_unless_stopped(&extended, failures, effort)?;
+            trial.domains = domains;
+            match purchase_side(&trial) {
+                Side::Above => return Some((Side::Above, trial)),
+                Side::Below => refuted = Some(trial),
+                Side::Undecided => is_undecided = true,
             }
         }
         match refuted {
-            Some(refuted) if !is_open => Some((Side::Below, refuted)),
-            _ => self.ask_with_all(plan, like, count, failures, effort),
+            Some(refuted) if !is_undecided => Some((Side::Below, refuted)),
+            _ => self.try_adding_everywhere(plan, template, count, failures, effort),
         }
     }
 
-    /// Whether some number of further hosts may keep the votes: none does for two sites without a witness. VMs have
-    /// no votes, and without them thousands of hosts are tried in a moment.
-    pub(super) fn may_keep_votes(&self, plan: &Plan, like: &HostGroup, failures: u32) -> bool {
-        let bare = Plan {
+    /// Whether some number of additional hosts may preserve quorum. None does for two sites without
+    /// a witness, for example. VMs do not affect quorum, so they are removed to keep trials with
+    /// thousands of hosts fast.
+    pub(super) fn may_keep_quorum(&self, plan: &Plan, template: &HostGroup, failures: u32) -> bool {
+        let without_vms = Plan {
             vms: Vec::new(),
             services: Vec::new(),
             ..plan.clone()
         };
-        let most = self.most(plan);
+        let max_count = self.max_added_hosts(plan);
         let doubled = successors(Some(1), |count| Some(2 * count));
-        let counts = doubled.take_while(|count| *count < most).chain([most]);
-        let mut ways = counts.flat_map(|count| self.ways(plan, like, count).0);
-        ways.any(|domains| {
-            let with = with_hosts_in(&bare, like, self.unit, &domains);
-            let tried = Tried::untried(&with, failures);
-            tried.is_none_or(|tried| tried.standing().votes != Health::Lost)
+        let counts = doubled
+            .take_while(|count| *count < max_count)
+            .chain([max_count]);
+        let mut distributions =
+            counts.flat_map(|count| self.distributions(plan, template, count).0);
+        distributions.any(|domains| {
+            let extended = with_hosts_in(&without_vms, template, self.unit, &domains);
+            let trial = Trial::prepare(&extended, failures);
+            trial.is_none_or(|trial| trial.health().votes != Health::Lost)
         })
     }
 
-    /// Asks with `count` hosts in each domain: if that is refuted, every division is.
-    fn ask_with_all(
+    /// Tests the relaxation with `count` hosts in every domain. If that is infeasible, so is every
+    /// distribution.
+    fn try_adding_everywhere(
         &self,
         plan: &Plan,
-        like: &HostGroup,
+        template: &HostGroup,
         count: u32,
         failures: u32,
         effort: Effort,
-    ) -> Option<(Side, Tried)> {
+    ) -> Option<(Side, Trial)> {
         let everywhere = self.names.iter().map(|name| (name.clone(), count));
         let everywhere: Vec<(String, u32)> = everywhere.collect();
-        let tried = Tried::of(
-            &with_hosts_in(plan, like, self.unit, &everywhere),
+        let trial = Trial::run(
+            &with_hosts_in(plan, template, self.unit, &everywhere),
             failures,
             effort,
         )?;
-        match tried.answer {
-            Answer::Impossible(_) if !self.is_shared => Some((Side::Below, tried)),
-            _ => Some((Side::Open, tried)),
+        match trial.answer {
+            Answer::Impossible(_) if !self.has_domain_affinity => Some((Side::Below, trial)),
+            _ => Some((Side::Undecided, trial)),
         }
     }
 
-    /// Ways to divide at most `count` hosts over the domains, and whether these are all.
-    fn ways(&self, plan: &Plan, like: &HostGroup, count: u32) -> (Vec<Vec<(String, u32)>>, bool) {
-        let mut ways = Vec::new();
-        let are_all = self.divide(count, &mut Vec::new(), &mut ways);
-        if !are_all {
-            ways = vec![
-                self.level(plan, like, count),
-                self.even(count),
-                self.equal(plan, count),
+    /// Distributions of at most `count` hosts as `(domain, hosts)` pairs, and whether the list is
+    /// exhaustive.
+    fn distributions(
+        &self,
+        plan: &Plan,
+        template: &HostGroup,
+        count: u32,
+    ) -> (Vec<Vec<(String, u32)>>, bool) {
+        let mut distributions = Vec::new();
+        let is_exhaustive = self.enumerate(count, &mut Vec::new(), &mut distributions);
+        if !is_exhaustive {
+            distributions = vec![
+                self.equalize_memory(plan, template, count),
+                self.split_evenly(count),
+                self.equalize_host_counts(plan, count),
             ];
         }
-        // None at all is what there is already.
-        ways.retain(|way| way.iter().any(|hosts| *hosts > 0));
-        // The largest first, and of these the most even: they are the most promising.
-        sort_by_key(&mut ways, |way| {
-            let all: u32 = way.iter().sum();
-            (Reverse(all), way.iter().copied().max())
+        // Adding no host would only repeat the current plan.
+        distributions.retain(|distribution| distribution.iter().any(|hosts| *hosts > 0));
+        // Try the most promising first, which are the largest and then the most even.
+        sort_by_key(&mut distributions, |distribution| {
+            let total: u32 = distribution.iter().sum();
+            (Reverse(total), distribution.iter().copied().max())
         });
-        ways.dedup();
-        let named = |way: Vec<u32>| self.names.iter().cloned().zip(way).collect();
-        (ways.into_iter().map(named).collect(), are_all)
+        distributions.dedup();
+        let named = |distribution: Vec<u32>| self.names.iter().cloned().zip(distribution).collect();
+        (
+            distributions.into_iter().map(named).collect(),
+            is_exhaustive,
+        )
     }
 
-    /// Every division over the domains; none gets more than one that is like it and comes before.
-    fn divide(&self, left: u32, way: &mut Vec<u32>, ways: &mut Vec<Vec<u32>>) -> bool {
-        let at = way.len();
-        if at == self.names.len() {
-            ways.push(way.clone());
-            return ways.len() <= MAX_WAYS;
+    /// Appends every completion of the partial `distribution` to `distributions`. No domain gets
+    /// more hosts than an earlier interchangeable one. Returns `false` once there are too many.
+    fn enumerate(
+        &self,
+        remaining: u32,
+        distribution: &mut Vec<u32>,
+        distributions: &mut Vec<Vec<u32>>,
+    ) -> bool {
+        let index = distribution.len();
+        if index == self.names.len() {
+            distributions.push(distribution.clone());
+            return distributions.len() <= MAX_DISTRIBUTIONS;
         }
-        let before = (0..at)
+        let previous_equivalent = (0..index)
             .rev()
-            .find(|other| self.alike[*other] == self.alike[at]);
-        let most = before.map_or(left, |other| way[other].min(left));
-        for number in (0..=most).rev() {
-            way.push(number);
-            let goes_on = self.divide(left - number, way, ways);
-            way.pop();
-            if !goes_on {
+            .find(|other| self.representatives[*other] == self.representatives[index]);
+        let max_count =
+            previous_equivalent.map_or(remaining, |other| distribution[other].min(remaining));
+        for added in (0..=max_count).rev() {
+            distribution.push(added);
+            let is_within_limit = self.enumerate(remaining - added, distribution, distributions);
+            distribution.pop();
+            if !is_within_limit {
                 return false;
             }
         }
         true
     }
 
-    /// Equally many hosts for each domain, the first ones getting what is left.
-    fn even(&self, count: u32) -> Vec<u32> {
+    /// Gives each domain the same number of hosts, and the remainder to the first ones.
+    fn split_evenly(&self, count: u32) -> Vec<u32> {
         let domains = self.names.len() as u32;
-        let number = |at: u32| count / domains + u32::from(at < count % domains);
-        (0..domains).map(number).collect()
+        let added = |index: u32| count / domains + u32::from(index < count % domains);
+        (0..domains).map(added).collect()
     }
 
-    /// The most hosts with which all domains have equally many in the end; if there are too few for
-    /// that, all of them where fewest are.
-    fn equal(&self, plan: &Plan, count: u32) -> Vec<u32> {
-        let hosts = |name: &String| {
+    /// Fills all domains up to the largest common host count that `count` additional hosts can
+    /// reach. Domains that are already larger get none.
+    fn equalize_host_counts(&self, plan: &Plan, count: u32) -> Vec<u32> {
+        let host_count = |name: &String| {
             let groups = plan.hosts.iter().filter(|group| is_in_service(group));
-            let of_domain = groups.filter(|group| group.fails_with(self.unit) == Some(name));
-            of_domain.map(|group| group.count).sum()
+            let in_domain = groups.filter(|group| group.fails_with(self.unit) == Some(name));
+            in_domain.map(|group| group.count).sum()
         };
-        let now: Vec<u32> = self.names.iter().map(hosts).collect();
-        let to = |size: u32| now.iter().map(move |hosts| size.saturating_sub(*hosts));
-        let most = now.iter().copied().max().unwrap_or(0);
-        let mut sizes = (0..=most.saturating_add(count)).rev();
-        let size = sizes.find(|size| to(*size).sum::<u32>() <= count);
-        to(size.unwrap_or(0)).collect()
+        let current_counts: Vec<u32> = self.names.iter().map(host_count).collect();
+        let additions_for = |size: u32| {
+            current_counts
+                .iter()
+                .map(move |hosts| size.saturating_sub(*hosts))
+        };
+        let largest = current_counts.iter().copied().max().unwrap_or(0);
+        let mut sizes = (0..=largest.saturating_add(count)).rev();
+        let size = sizes.find(|size| additions_for(*size).sum::<u32>() <= count);
+        additions_for(size.unwrap_or(0)).collect()
     }
 
-    /// The division in which each host goes to the domain that has least memory then.
-    fn level(&self, plan: &Plan, like: &HostGroup, count: u32) -> Vec<u32> {
-        let mut way = vec![0; self.names.len()];
+    /// Assigns each host in turn to the domain with the least memory.
+    fn equalize_memory(&self, plan: &Plan, template: &HostGroup, count: u32) -> Vec<u32> {
+        let mut distribution = vec![0; self.names.len()];
         let memory = |name: &String| {
             let groups = plan.hosts.iter().filter(|group| is_in_service(group));
-            let of_domain = groups.filter(|group| group.fails_with(self.unit) == Some(name));
-            let memory = of_domain.map(|group| group.memory.times(group.count.into()).kib());
+            let in_domain = groups.filter(|group| group.fails_with(self.unit) == Some(name));
+            let memory = in_domain.map(|group| group.memory.times(group.count.into()).kib());
             memory.fold(0, u64::saturating_add)
         };
         let mut sizes: Vec<u64> = self.names.iter().map(memory).collect();
         for _ in 0..count {
-            let least = (0..sizes.len()).min_by_key(|at| (sizes[*at], *at));
-            if let Some(at) = least {
-                way[at] += 1;
-                sizes[at] = sizes[at].saturating_add(like.memory.kib().max(1));
+            let smallest = (0..sizes.len()).min_by_key(|index| (sizes[*index], *index));
+            if let Some(index) = smallest {
+                distribution[index] += 1;
+                sizes[index] = sizes[index].saturating_add(template.memory.kib().max(1));
             }
         }
-        way
+        distribution
     }
 }
 
-/// What sentences and plans call a fault domain or a site that there is not yet.
+/// An unused name for a new fault domain or site, which appears in plans and messages.
 fn new_name(plan: &Plan, unit: FailureUnit, number: usize) -> String {
     let noun = match unit {
         FailureUnit::Site => "site",
@@ -313,11 +348,11 @@ fn is_in_service(group: &HostGroup) -> bool {
     group.state == HostState::InService && group.count > 0
 }
 
-/// The hosts of a domain, as classes and their numbers.
+/// The host classes of a domain, each with its host count.
 fn classes_of(plan: &Plan, unit: FailureUnit, name: &String) -> Vec<(HostGroup, u32)> {
     let mut classes: Vec<(HostGroup, u32)> = Vec::new();
-    let of_domain = |group: &&HostGroup| group.fails_with(unit) == Some(name);
-    for group in plan.hosts.iter().filter(of_domain) {
+    let in_domain = |group: &&HostGroup| group.fails_with(unit) == Some(name);
+    for group in plan.hosts.iter().filter(in_domain) {
         let class = HostGroup {
             name: String::new(),
             count: 1,
@@ -325,7 +360,7 @@ fn classes_of(plan: &Plan, unit: FailureUnit, name: &String) -> Vec<(HostGroup, 
             site: None,
             ..group.clone()
         };
-        match classes.iter_mut().find(|(known, _)| *known == class) {
+        match classes.iter_mut().find(|(existing, _)| *existing == class) {
             Some((_, count)) => *count += group.count,
             None => classes.push((class, group.count)),
         }
@@ -333,6 +368,6 @@ fn classes_of(plan: &Plan, unit: FailureUnit, name: &String) -> Vec<(HostGroup, 
     classes
 }
 
-fn are_equal(one: &[(HostGroup, u32)], other: &[(HostGroup, u32)]) -> bool {
-    one.len() == other.len() && one.iter().all(|class| other.contains(class))
+fn have_same_classes(first: &[(HostGroup, u32)], second: &[(HostGroup, u32)]) -> bool {
+    first.len() == second.len() && first.iter().all(|class| second.contains(class))
 }

@@ -2,9 +2,11 @@
 //!
 //! For several counts of the first size, it finds how many of the second also fit. That number
 //! never increases with the first count, so each point also bounds its neighbors.
+//!
+//! Invariant: the true number at each point lies between `at_least` and `at_most`.
 
 use super::change::with_vms;
-use super::{Tried, quick};
+use super::{Trial, quick_effort};
 use crate::cluster::{probe_vm, second_probe_vm};
 use crate::model::bounds::MAX_VMS;
 use crate::model::{Plan, ProbeVm};
@@ -13,42 +15,43 @@ use crate::placement::{self, Answer, Headroom};
 use crate::settings::Effort;
 use crate::validate;
 
-/// Parts into which the headroom for the first size is divided.
-const PARTS: u64 = 12;
+/// The number of intervals into which the headroom for the first size is divided.
+const INTERVALS: u64 = 12;
 
 /// How many VMs of two sizes fit together while any k hosts can fail.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Frontier {
-    /// Hosts (or fault domains) that may fail: k.
+    /// The number k of hosts or fault domains that may fail.
     pub failures: u32,
     /// The first size.
     pub first: ProbeVm,
     /// The second size.
     pub second: ProbeVm,
-    /// From none of the first size to as many as fit; no point: not even the present VMs are
-    /// known to fit.
+    /// The points, from zero VMs of the first size to as many as fit. Empty if not even the
+    /// existing VMs are known to fit.
     pub points: Vec<Point>,
 }
 
-/// How many VMs of the second size fit beside a number of VMs of the first.
+/// The headroom in VMs of the second size, after adding some of the first.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Point {
     /// VMs of the first size.
     pub first: u32,
-    /// VMs of the second size that certainly fit in addition, here or at a later point.
+    /// A lower bound on the VMs of the second size, proved at this or a later point.
     pub at_least: u32,
-    /// More VMs of the second size certainly do not fit, here or at an earlier point.
+    /// An upper bound on the VMs of the second size, proved at this or an earlier point.
     pub at_most: u32,
-    /// What was found for this point alone.
+    /// The result for this point, before the other points tightened its bounds.
     pub found: Headroom,
     /// The plan with these VMs of the first size.
-    pub base: Tried,
+    pub base: Trial,
 }
 
-/// Most units of a plan whose points are looked at closely: with more, it would take minutes.
-const CLOSELY: usize = 150;
+/// Plans with more units are searched with reduced effort, because they would take minutes.
+const MAX_FULL_EFFORT_UNITS: usize = 150;
 
-/// How many VMs of the plan's two sizes fit together; nothing if the plan has errors.
+/// Computes how many VMs of the plan's two probe sizes fit together. Returns `None` if the plan has
+/// errors.
 pub fn frontier(plan: &Plan, effort: Effort) -> Option<Frontier> {
     budget::shared(effort, || search(plan, effort))
 }
@@ -58,73 +61,76 @@ fn search(plan: &Plan, effort: Effort) -> Option<Frontier> {
     let cluster = checked.cluster?;
     let failures = cluster.failures;
     let effort = match cluster.units.len() {
-        0..=CLOSELY => effort,
-        _ => quick(effort),
+        0..=MAX_FULL_EFFORT_UNITS => effort,
+        _ => quick_effort(effort),
     };
     let first = probe_vm(plan, &checked.policy);
     let second = second_probe_vm(plan, &checked.policy);
-    let now = Tried::of(plan, failures, effort)?;
-    let alone = budget::trial(|| placement::headroom(&now.cluster, failures, &now.answer, effort));
+    let current = Trial::run(plan, failures, effort)?;
+    let first_only =
+        budget::trial(|| placement::headroom(&current.cluster, failures, &current.answer, effort));
     let mut frontier = Frontier {
         failures,
         first,
         second,
         points: Vec::new(),
     };
-    if matches!(now.answer, Answer::Placed(_)) {
-        let room = MAX_VMS.saturating_sub(plan.vm_count());
-        let most = u64::from(alone.at_least).min(room);
-        for first in steps(most) {
-            frontier.points.extend(frontier.point(plan, first, effort));
+    if matches!(current.answer, Answer::Placed(_)) {
+        let addable = MAX_VMS.saturating_sub(plan.vm_count());
+        let max_count = u64::from(first_only.at_least).min(addable);
+        for first_count in sample_counts(max_count) {
+            frontier
+                .points
+                .extend(frontier.point(plan, first_count, effort));
         }
         tighten(&mut frontier.points);
     }
     Some(frontier)
 }
 
-/// Numbers from 0 to the most, evenly.
-fn steps(most: u64) -> Vec<u32> {
-    let mut steps: Vec<u32> = (0..=PARTS)
-        .map(|part| (most * part / PARTS) as u32)
+/// Evenly spaced, distinct counts from 0 to `max_count`.
+fn sample_counts(max_count: u64) -> Vec<u32> {
+    let mut counts: Vec<u32> = (0..=INTERVALS)
+        .map(|interval| (max_count * interval / INTERVALS) as u32)
         .collect();
-    steps.dedup();
-    steps
+    counts.dedup();
+    counts
 }
 
 impl Frontier {
-    /// The plan with `first` VMs of the first size, headroom being counted in the second.
-    pub fn plan_at(&self, plan: &Plan, first: u32) -> Plan {
-        let mut plan = with_vms(plan, self.first, first);
+    /// The plan with `first_count` additional VMs of the first size, and the second size as its
+    /// probe VM.
+    pub fn plan_at(&self, plan: &Plan, first_count: u32) -> Plan {
+        let mut plan = with_vms(plan, self.first, first_count);
         plan.probe = Some(self.second);
         plan
     }
 
-    fn point(&self, plan: &Plan, first: u32, effort: Effort) -> Option<Point> {
-        let base = Tried::of(&self.plan_at(plan, first), self.failures, effort)?;
-        let found = budget::trial(|| {
+    fn point(&self, plan: &Plan, first_count: u32, effort: Effort) -> Option<Point> {
+        let base = Trial::run(&self.plan_at(plan, first_count), self.failures, effort)?;
+        let headroom = budget::trial(|| {
             placement::headroom(&base.cluster, self.failures, &base.answer, effort)
         });
         Some(Point {
-            first,
-            at_least: found.at_least,
-            at_most: found.at_most,
-            found,
+            first: first_count,
+            at_least: headroom.at_least,
+            at_most: headroom.at_most,
+            found: headroom,
             base,
         })
     }
 }
 
-/// What fits beside more of the first size fits beside fewer; what does not fit beside fewer
-/// does not fit beside more.
+/// Uses monotonicity to propagate upper bounds to later points, and lower bounds to earlier ones.
 fn tighten(points: &mut [Point]) {
-    let mut most = u32::MAX;
+    let mut upper_bound = u32::MAX;
     for point in points.iter_mut() {
-        most = most.min(point.at_most);
-        point.at_most = most;
+        upper_bound = upper_bound.min(point.at_most);
+        point.at_most = upper_bound;
     }
-    let mut least = 0;
+    let mut lower_bound = 0;
     for point in points.iter_mut().rev() {
-        least = least.max(point.at_least);
-        point.at_least = least;
+        lower_bound = lower_bound.max(point.at_least);
+        point.at_least = lower_bound;
     }
 }

@@ -2,14 +2,16 @@
 //!
 //! The VM count grows by a percentage each month. A month counts as full if its
 //! failures cost quorum or storage, or if it exceeds a platform limit.
+//!
+//! Invariant: a month is reported as fitting only with a placement, and as full only with a proof.
 
+use super::bracket::{Bracket, Side, bisect};
 use super::change::{tolerating, with_hosts};
-use super::enclose::{Enclosed, Side, enclose};
-pub use super::grown::{MAX_MONTHS, further_vms, grown};
-use super::hosts::classes;
-use super::judge::{Outcome, current, worsened};
+use super::hosts::host_classes;
+use super::judge::{Outcome, assess_current, worsened};
+pub use super::projection::{MAX_MONTHS, added_vms, grown};
 use super::recommendation::{Change, Recommendation};
-use super::{Tried, quick};
+use super::{Trial, quick_effort};
 use crate::assess::checks::{Check, Summary, SummaryStatus};
 use crate::model::bounds::MAX_VMS;
 use crate::model::{HostGroup, Plan};
@@ -20,21 +22,22 @@ use crate::survival::{Health, QuorumAndStorage};
 use crate::units::Percent;
 use crate::validate;
 
-/// How long the hosts last.
+/// A forecast of how long the current hosts suffice.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Growth {
-    /// Hosts (or fault domains) that may fail: k.
+    /// The number k of hosts or fault domains that may fail.
     pub failures: u32,
-    /// By how much the number of VMs grows in a month.
+    /// The monthly growth rate of the VM count.
     pub per_month: Percent,
-    /// VMs of the plan.
+    /// The current number of VMs.
     pub vms: u64,
-    /// The last month that was looked at.
+    /// The last month in the search range.
     pub most: u32,
-    /// Below: a month in which the hosts certainly suffice. Above: one in which they do not.
-    pub months: Enclosed,
+    /// The hosts are proved to suffice in the month `below`, and not to suffice in the month
+    /// `above`.
+    pub months: Bracket,
     /// The last month found in which no check fails or is worse than now, with its verdict. No existing VM moves.
-    /// The forecasts of [`Otherwise`] do not have it.
+    /// Always `None` in [`GrowthAlternatives`].
     pub verified: Option<(u32, Outcome)>,
     /// The check that rules out the month after that one, although the VMs fit.
     pub limiting_check: Option<Check>,
@@ -44,29 +47,30 @@ impl Growth {
     /// Checks the months in which all VMs fit. A later month can pass after one that does not, so they are checked
     /// in order, and in large clusters at intervals.
     fn verify(&mut self, plan: &Plan, effort: Effort) -> Option<()> {
-        /// The VMs in all months that are checked in order.
+        /// Limits the total number of VMs over all months that are checked in order.
         const MAX_CHECKED_VMS: u64 = 40_000;
-        let last = self.months.below.as_ref()?.number;
-        let now = current(plan, effort).answers?.summary();
+        let last_month = self.months.below.as_ref()?.number;
+        let baseline = assess_current(plan, effort).answers?.summary();
         let obstacle = |summary: &Summary| {
             let failed = summary
                 .concerns()
                 .next()
                 .filter(|_| summary.status == SummaryStatus::NotSafe);
-            failed.or(worsened(&now, summary)).cloned()
+            failed.or(worsened(&baseline, summary)).cloned()
         };
         let grow = |months| vec![Change::Grow { months }];
-        self.limiting_check = obstacle(&now);
+        self.limiting_check = obstacle(&baseline);
         if self.limiting_check.is_some() {
             return None;
         }
-        let stride = (self.vms_in(last) * u64::from(last))
+        let stride = (self.vms_in(last_month) * u64::from(last_month))
             .div_ceil(MAX_CHECKED_VMS)
             .max(1) as u32;
-        let (mut passing, mut failing) = (0, last + 1);
+        // Advance by `stride` until a month fails, and then bisect the last interval.
+        let (mut passing, mut failing) = (0, last_month + 1);
         while passing + 1 < failing {
-            let month = if failing > last {
-                last.min(passing + stride)
+            let month = if failing > last_month {
+                last_month.min(passing + stride)
             } else {
                 passing.midpoint(failing)
             };
@@ -97,17 +101,17 @@ impl Growth {
         match (&self.limiting_check, &self.verified) {
             (Some(_), Some((month, _))) => Some(month + 1),
             (Some(_), None) => Some(0),
-            (None, _) => self.months.above.as_ref().map(|at| at.number),
+            (None, _) => self.months.above.as_ref().map(|end| end.number),
         }
     }
 
     /// How many VMs there are in a month.
     pub fn vms_in(&self, month: u32) -> u64 {
-        self.vms + further_vms(self.vms, self.per_month, month)
+        self.vms + added_vms(self.vms, self.per_month, month)
     }
 }
 
-/// How long the hosts last; nothing if the plan knows no growth, or has errors.
+/// Forecasts how long the hosts suffice. Returns `None` if the plan has errors or no growth rate.
 ///
 /// ```
 /// use headroom::advice::growth;
@@ -137,59 +141,70 @@ pub(super) fn forecast(plan: &Plan, effort: Effort) -> Option<Growth> {
     let per_month = plan.growth_per_month?;
     let failures = validate::cluster(plan)?.failures;
     let vms = plan.vm_count();
-    let fits = |month: &u32| vms + further_vms(vms, per_month, *month) <= MAX_VMS;
-    let most = (0..=MAX_MONTHS).take_while(fits).last()?;
-    let months = enclose(0, most, None, |month, closely| {
-        let effort = if closely { effort } else { quick(effort) };
-        let tried = Tried::of(&grown(plan, per_month, month), failures, effort)?;
-        let footing = QuorumAndStorage::of(&tried.cluster)
+    let is_within_vm_limit = |month: &u32| vms + added_vms(vms, per_month, *month) <= MAX_VMS;
+    let last_month = (0..=MAX_MONTHS).take_while(is_within_vm_limit).last()?;
+    let months = bisect(0, last_month, None, |month, full_effort| {
+        let effort = if full_effort {
+            effort
+        } else {
+            quick_effort(effort)
+        };
+        let trial = Trial::run(&grown(plan, per_month, month), failures, effort)?;
+        let health = QuorumAndStorage::from_cluster(&trial.cluster)
             .after(failures)
-            .footing();
-        let side = match tried.answer {
-            _ if footing == Health::Lost || tried.cluster.exceeded_limit().is_some() => Side::Above,
-            Answer::Placed(_) if !tried.has_disk_space() => Side::Above,
+            .overall();
+        let side = match trial.answer {
+            _ if health == Health::Lost || trial.cluster.exceeded_limit().is_some() => Side::Above,
+            Answer::Placed(_) if !trial.has_disk_space() => Side::Above,
             Answer::Placed(_) => Side::Below,
             Answer::Impossible(_) => Side::Above,
-            Answer::Undecided => Side::Open,
+            Answer::Undecided => Side::Undecided,
         };
-        Some((side, tried))
+        Some((side, trial))
     });
     Some(Growth {
         failures,
         per_month,
         vms,
-        most,
+        most: last_month,
         months,
         verified: None,
         limiting_check: None,
     })
 }
 
-/// How long the hosts last on other conditions than those of the plan.
+/// Growth forecasts for variations of the plan.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Otherwise {
-    /// If none, one or two hosts may fail, without the number that the plan asks for.
+pub struct GrowthAlternatives {
+    /// The forecasts for tolerating zero, one or two failures, except for the plan's own target.
     pub failures: Vec<Growth>,
-    /// With one more host like the largest, named here; `None`: there is none to be like.
+    /// The largest host class, and the forecast with one more such host. `None` if there is no
+    /// class.
     pub one_more: Option<(HostGroup, Growth)>,
 }
 
-/// How long the hosts last if other numbers of them may fail, and with one more; nothing if the plan
-/// knows no growth, or has errors.
-pub fn growth_otherwise(plan: &Plan, failures: u32, effort: Effort) -> Option<Otherwise> {
+/// Forecasts growth for other failure targets, and with one more host. Returns `None` if the plan
+/// has errors or no growth rate.
+pub fn growth_alternatives(
+    plan: &Plan,
+    failures: u32,
+    effort: Effort,
+) -> Option<GrowthAlternatives> {
     budget::shared(effort, || other_forecasts(plan, failures, effort))
 }
 
-fn other_forecasts(plan: &Plan, failures: u32, effort: Effort) -> Option<Otherwise> {
-    let effort = quick(effort);
-    let others = (0..=2).filter(|other| *other != failures);
-    let others = others.map(|other| forecast(&tolerating(plan, other), effort));
-    let like = classes(plan).into_iter().max_by_key(|host| host.memory);
-    Some(Otherwise {
+fn other_forecasts(plan: &Plan, failures: u32, effort: Effort) -> Option<GrowthAlternatives> {
+    let effort = quick_effort(effort);
+    let others = (0..=2).filter(|tolerated| *tolerated != failures);
+    let others = others.map(|tolerated| forecast(&tolerating(plan, tolerated), effort));
+    let template = host_classes(plan)
+        .into_iter()
+        .max_by_key(|host| host.memory);
+    Some(GrowthAlternatives {
         failures: others.collect::<Option<_>>()?,
-        one_more: like.and_then(|like| {
-            let growth = forecast(&with_hosts(plan, &like, 1), effort)?;
-            Some((like, growth))
+        one_more: template.and_then(|template| {
+            let growth = forecast(&with_hosts(plan, &template, 1), effort)?;
+            Some((template, growth))
         }),
     })
 }

@@ -1,7 +1,10 @@
 //! The number of VMs that can be added with no other change, while every check still passes.
 //!
-//! A fast simulation proposes the number, and all checks confirm it. The search does not depend on the effort of
-//! the assessment, so every output has the same number.
+//! A fast simulation proposes the number. If the checks reject it, an exponential search downward
+//! and a bisection find a smaller one. The search does not depend on the effort of the assessment,
+//! so every output has the same number.
+//!
+//! Invariant: every check passes with the reported number of VMs added.
 
 use super::recommendation::{Change, Recommendation};
 use crate::assess::Answers;
@@ -10,7 +13,7 @@ use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, probe_vm};
 use crate::model::{Plan, ProbeVm};
 use crate::packing::budget;
-use crate::settings::{Effort, PolicyInForce};
+use crate::settings::{EffectivePolicy, Effort};
 
 /// The VMs that can be added with no other change.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -18,7 +21,7 @@ use crate::settings::{Effort, PolicyInForce};
 pub struct VerifiedHeadroom {
     /// The size of each VM.
     pub size: ProbeVm,
-    /// Their number.
+    /// The number of VMs.
     pub vms: u32,
     /// The check that does not pass with one more VM, if one was found.
     pub limit: Option<Check>,
@@ -27,7 +30,7 @@ pub struct VerifiedHeadroom {
 }
 
 impl VerifiedHeadroom {
-    /// The headroom of a cluster. `None`: not every check passes now.
+    /// Computes the headroom of a cluster. Returns `None` unless every check currently passes.
     pub fn new(plan: &Plan, answers: &Answers) -> Option<VerifiedHeadroom> {
         let effort = Effort::thorough(plan);
         let find = || budget::separate(budget::limit(effort), || search(plan, answers, effort)).0;
@@ -50,21 +53,22 @@ fn additions(size: ProbeVm, count: u32) -> Vec<Change> {
 }
 
 fn search(plan: &Plan, answers: &Answers, effort: Effort) -> VerifiedHeadroom {
-    let size = probe_vm(plan, &PolicyInForce::of(plan));
-    let mut found = VerifiedHeadroom {
+    let size = probe_vm(plan, &EffectivePolicy::from_plan(plan));
+    let mut verified = VerifiedHeadroom {
         size,
         vms: 0,
         limit: None,
         is_over_budget: false,
     };
+    // On a failure, this also records the limiting check in `verified`.
     let mut passes =
         |count: u32| match Recommendation::checked(plan, additions(size, count), effort) {
             Ok(result) if result.summary.status.recovers() && has_disk_space(&result.answers) => {
                 true
             }
             other => {
-                found.is_over_budget = other.as_ref().is_ok_and(Recommendation::is_over_budget);
-                found.limit = other
+                verified.is_over_budget = other.as_ref().is_ok_and(Recommendation::is_over_budget);
+                verified.limit = other
                     .ok()
                     .and_then(|result| result.summary.concerns().next().cloned());
                 false
@@ -84,12 +88,13 @@ fn search(plan: &Plan, answers: &Answers, effort: Effort) -> VerifiedHeadroom {
         step = step.saturating_mul(2);
     }
     if passing == proposed {
-        // Only for the reason. The simulation placed the VMs differently, and did not confirm this number.
+        // This call only records the limiting check. Even if it passes, the simulation placed the
+        // VMs differently and did not confirm this number.
         passes(proposed + 1);
     }
     VerifiedHeadroom {
         vms: passing,
-        ..found
+        ..verified
     }
 }
 
@@ -98,14 +103,14 @@ fn has_disk_space(answers: &Answers) -> bool {
         .ground
         .data
         .as_ref()
-        .is_none_or(|data| data.holds(answers.cluster.failures))
+        .is_none_or(|storage| storage.data_fits(answers.cluster.failures))
 }
 
 /// The VMs that fit by the sum of memory after the largest failure, by storage and by the platform's limits.
 fn upper_bound(answers: &Answers) -> u32 {
-    let (cluster, best) = (&answers.cluster, &answers.headroom);
-    if best.is_by_disks || best.platform_limit.is_some() || best.at_most == 0 {
-        return best.at_most;
+    let (cluster, best_case) = (&answers.cluster, &answers.headroom);
+    if best_case.is_by_disks || best_case.platform_limit.is_some() || best_case.at_most == 0 {
+        return best_case.at_most;
     }
     let units = cluster.failure_units.iter();
     let mut capacities: Vec<i64> = units
@@ -125,11 +130,11 @@ fn upper_bound(answers: &Answers) -> u32 {
         .map(|kind| kind.least.demand[Dimension::Memory])
         .sum();
     let probe = cluster.kind(cluster.probe);
-    let lost = if probe.restarts {
+    let failed_units = if probe.restarts {
         cluster.failures as usize
     } else {
         0
     };
-    let free = capacities.iter().skip(lost).sum::<i64>() - needed;
+    let free = capacities.iter().skip(failed_units).sum::<i64>() - needed;
     u32::try_from(free.max(0) / probe.running.demand[Dimension::Memory].max(1)).unwrap_or(u32::MAX)
 }

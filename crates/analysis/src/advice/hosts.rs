@@ -1,52 +1,57 @@
 //! Finds how many hosts of each class must be bought to tolerate k failures, by bisection.
 //!
-//! An additional host never reduces capacity: it can stay empty, and a failure that includes it
-//! takes fewer of the others. Smaller numbers are proved infeasible by capacity or quorum, and the
-//! result is shown by a placement. If fault domains fail, each host joins an existing one, or a new
-//! one if no number is enough otherwise.
+//! A class is a set of hosts that differ only in name, location and price. An additional host never
+//! reduces capacity, because it can stay empty, and a failure that includes it takes fewer of the
+//! others. If fault domains fail, each host joins an existing one, or a new one if no number is
+//! enough otherwise.
+//!
+//! Invariant: a sufficient number comes with a placement, and an insufficient one is ruled out by
+//! capacity, quorum, storage or a platform limit.
 
+use super::bracket::{Bracket, BracketEnd, Side, bisect_from};
 use super::change::{tolerating, with_hosts, with_hosts_in};
-use super::domains::{Domains, MAX_NEW};
-use super::enclose::{At, Enclosed, Side, enclose_from};
-use super::judge::{Outcome, current};
-use super::mix::{Mix, cheapest};
+use super::domains::{Domains, MAX_NEW_DOMAINS};
+use super::judge::{Outcome, assess_current};
+use super::mix::{Mix, cheapest_mix};
 use super::smallest::{SmallestHost, smallest_host};
-use super::{Tried, quick, side};
+use super::{Trial, purchase_side, quick_effort};
 use crate::assess::checks::{Check, CheckState};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::Dimension;
 use crate::model::{HostGroup, HostState, Plan};
 use crate::packing::budget;
 use crate::placement::Answer;
-use crate::settings::{Effort, PolicyInForce};
+use crate::settings::{EffectivePolicy, Effort};
 use crate::survival::Health;
 use crate::units::Memory;
-use crate::validate::most_hosts;
+use crate::validate::max_hosts;
 
-/// Most classes of hosts that are looked at: those of the largest hosts.
+/// The maximum number of host classes to evaluate, starting with the largest hosts.
 const MAX_CLASSES: usize = 6;
 
-/// What must be bought so that any loss of `failures` hosts is survived.
+/// The hosts to buy so that the cluster survives any `failures` failures.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Purchases {
-    /// Hosts (or fault domains) that may fail: k.
+    /// The number k of hosts or fault domains that may fail.
     pub failures: u32,
-    /// Whether the present hosts are enough; where there are none, what one host would do.
-    pub now: Tried,
+    /// The trial with the current hosts, or with a single new host if the plan has none.
+    pub now: Trial,
     /// Whether no host is in service yet, so that all are to be bought.
     pub has_no_host: bool,
-    /// For each class how many further hosts are enough; empty: the present hosts are.
+    /// The number of additional hosts for each class. Empty if the current hosts are enough.
     pub classes: Vec<ClassPurchase>,
-    /// Of the class that is advised, where several fault domains or sites fail: fewer are enough in new ones.
+    /// A smaller purchase of the advised class that is enough if new fault domains or sites are
+    /// added.
     pub in_new_places: Option<ClassPurchase>,
-    /// What costs least of several classes together; `None`: fewer than two of them have a price, or hosts
-    /// do not fail by themselves.
+    /// The cheapest mix of classes. `None` if fewer than two have a price, or if fault domains or
+    /// sites fail.
     pub cheapest: Option<Mix>,
-    /// How many classes were not looked at.
+    /// The number of classes that were not evaluated.
     pub other_classes: usize,
-    /// More hosts than these the platform does not support in a cluster; `None`: no limit is known.
+    /// The platform's maximum number of hosts per cluster, if known.
     pub supported: Option<u32>,
-    /// The least memory of a single further host; `None`: the present hosts are enough.
+    /// The least memory with which one additional host is enough. `None` if the current hosts are
+    /// enough.
     pub smallest: Option<SmallestHost>,
     /// The plan with the [advised](Purchases::advised) hosts, and its verdict for these failures.
     pub outcome: Option<Outcome>,
@@ -54,19 +59,19 @@ pub struct Purchases {
     pub broken_check: Option<Check>,
 }
 
-/// How many further hosts of one class are enough.
+/// The number of additional hosts of one class that the cluster needs.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ClassPurchase {
-    /// A host of the class; its name and number mean nothing.
+    /// A template host of the class. Its name and count are meaningless.
     pub like: HostGroup,
-    /// Most further hosts that were looked at.
+    /// The largest number of additional hosts in the search range.
     pub most: u32,
-    /// Below: a number of hosts that is certainly too small. Above: one that is certainly enough.
-    pub hosts: Enclosed,
+    /// The host count `below` is proved insufficient, and `above` is proved sufficient.
+    pub hosts: Bracket,
 }
 
-/// What must be bought for the failures to tolerate, and for one more. Nothing if the plan has
-/// errors.
+/// Finds the purchases for the plan's failure target, and for one more failure. The result is empty
+/// if the plan has errors.
 ///
 /// ```
 /// use headroom::advice::hosts_to_buy;
@@ -83,74 +88,81 @@ pub struct ClassPurchase {
 /// ```
 pub fn hosts_to_buy(plan: &Plan, effort: Effort) -> Vec<Purchases> {
     hosts_to_buy_with(plan, effort, &|failures| {
-        for_domains(plan, failures, effort)
+        search_classes(plan, failures, effort)
     })
 }
 
-/// The same, where `search` gives the result of [`for_domains`] for a number of failures.
+/// Like [`hosts_to_buy`], but `search` supplies the result of [`search_classes`] for a number of
+/// failures.
 pub(crate) fn hosts_to_buy_with(
     plan: &Plan,
     effort: Effort,
     search: &dyn Fn(u32) -> Option<ClassSearch>,
 ) -> Vec<Purchases> {
-    let Some(now) = crate::validate::cluster(plan) else {
+    let Some(cluster) = crate::validate::cluster(plan) else {
         return hosts_needed(plan, effort);
     };
-    let failures = [now.failures, now.failures.saturating_add(1)];
-    let all = budget::shared(effort, || {
+    let failures = [cluster.failures, cluster.failures.saturating_add(1)];
+    let results = budget::shared(effort, || {
         failures.map(|failures| Some(search(failures)?.finish(plan, effort)))
     });
-    all.into_iter().flatten().collect()
+    results.into_iter().flatten().collect()
 }
 
-/// How many hosts a plan needs that has VMs, but no host in service: of each class that is described,
-/// whatever its number and its state. Nothing if a host is in service.
+/// Sizes a plan that has VMs but no host in service. Every host class in the plan is a candidate,
+/// whatever its count and state. The result is empty if a host is in service.
 pub fn hosts_needed(plan: &Plan, effort: Effort) -> Vec<Purchases> {
-    let mut described = plan.clone();
-    for group in &mut described.hosts {
+    let mut catalog = plan.clone();
+    for group in &mut catalog.hosts {
         (group.count, group.state) = (1, HostState::InService);
     }
-    let classes = classes(&described);
-    let bare = Plan {
+    let classes = host_classes(&catalog);
+    let hostless = Plan {
         hosts: Vec::new(),
         ..plan.clone()
     };
-    let is_empty = !plan.hosts.iter().any(is_in_service) && plan.vm_count() > 0;
-    let Some(largest) = classes.first().filter(|_| is_empty) else {
+    let needs_all_hosts = !plan.hosts.iter().any(is_in_service) && plan.vm_count() > 0;
+    let Some(largest) = classes.first().filter(|_| needs_all_hosts) else {
         return Vec::new();
     };
-    let tolerate = PolicyInForce::of(plan).tolerate.value;
+    let tolerate = EffectivePolicy::from_plan(plan).tolerate.value;
     let find = |failures| {
         let mut purchases = Purchases {
             other_classes: classes.len().saturating_sub(MAX_CLASSES),
-            ..Purchases::of_none(&bare, largest, failures, effort)?
+            ..Purchases::for_hostless_plan(&hostless, largest, failures, effort)?
         };
-        purchases.look_at(&classes, &bare, &described, effort);
-        purchases.outcome = purchases.judge(&bare, effort);
+        purchases.evaluate_classes(&classes, &hostless, &catalog, effort);
+        purchases.outcome = purchases.assess_advised(&hostless, effort);
         Some(purchases)
     };
-    let all = budget::shared(effort, || [tolerate, tolerate.saturating_add(1)].map(find));
-    all.into_iter().flatten().collect()
+    let results = budget::shared(effort, || [tolerate, tolerate.saturating_add(1)].map(find));
+    results.into_iter().flatten().collect()
 }
 
-/// How many hosts like this one a plan without hosts needs so that any loss of `failures` hosts is survived;
-/// nothing if the plan has errors.
-pub(super) fn needed(
-    bare: &Plan,
-    like: &HostGroup,
+/// The number of hosts like `template` that a plan without hosts needs to survive any `failures`
+/// failures. Returns `None` if the plan has errors.
+pub(super) fn hosts_needed_of_class(
+    hostless: &Plan,
+    template: &HostGroup,
     failures: u32,
     effort: Effort,
 ) -> Option<ClassPurchase> {
-    let none = Purchases::of_none(bare, like, failures, effort)?;
-    let domains = Domains::with_new(bare, 0);
-    Some(none.class(bare, like, &domains, domains.most(bare), effort))
+    let purchases = Purchases::for_hostless_plan(hostless, template, failures, effort)?;
+    let domains = Domains::with_new(hostless, 0);
+    Some(purchases.search_class(
+        hostless,
+        template,
+        &domains,
+        domains.max_added_hosts(hostless),
+        effort,
+    ))
 }
 
-/// What must be bought so that any loss of `failures` hosts is survived; nothing if the plan has
+/// Finds the hosts to buy to survive any `failures` failures. Returns `None` if the plan has
 /// errors.
 pub fn purchases(plan: &Plan, failures: u32, effort: Effort) -> Option<Purchases> {
     budget::shared(effort, || {
-        Some(for_domains(plan, failures, effort)?.finish(plan, effort))
+        Some(search_classes(plan, failures, effort)?.finish(plan, effort))
     })
 }
 
@@ -168,113 +180,127 @@ impl ClassSearch {
             mut purchases,
             domains,
         } = self;
-        purchases.outcome = purchases.judge(plan, effort);
+        purchases.outcome = purchases.assess_advised(plan, effort);
         purchases.broken_check = purchases.find_broken_check(plan, effort);
         purchases
             .outcome
             .take_if(|_| purchases.broken_check.is_some());
         if let Some(largest) = purchases.classes.first() {
-            let like = &largest.like;
-            purchases.smallest = smallest_host(plan, purchases.failures, like, &domains, effort);
+            let template = &largest.like;
+            purchases.smallest =
+                smallest_host(plan, purchases.failures, template, &domains, effort);
         }
         purchases
     }
 }
 
 /// [`purchases`] without the smallest host, which takes longer than everything else.
-pub(super) fn of_classes(plan: &Plan, failures: u32, effort: Effort) -> Option<Purchases> {
-    for_domains(plan, failures, effort).map(|found| found.purchases)
+pub(super) fn purchases_by_class(plan: &Plan, failures: u32, effort: Effort) -> Option<Purchases> {
+    search_classes(plan, failures, effort).map(|search| search.purchases)
 }
 
-/// Purchases as [`of_classes`] gives them, and for which fault domains hosts are bought.
-pub(super) fn for_domains(plan: &Plan, failures: u32, effort: Effort) -> Option<ClassSearch> {
-    let now = Tried::of(plan, failures, effort)?;
+/// Like [`purchases_by_class`], but also returns the fault domains that the hosts are bought for.
+pub(super) fn search_classes(plan: &Plan, failures: u32, effort: Effort) -> Option<ClassSearch> {
+    let current = Trial::run(plan, failures, effort)?;
     let mut purchases = Purchases {
         failures,
-        now,
+        now: current,
         has_no_host: false,
         classes: Vec::new(),
         in_new_places: None,
         cheapest: None,
         other_classes: 0,
-        supported: most_hosts(plan),
+        supported: max_hosts(plan),
         smallest: None,
         outcome: None,
         broken_check: None,
     };
-    if side(&purchases.now) == Side::Above {
+    if purchase_side(&purchases.now) == Side::Above {
         return Some(ClassSearch {
             purchases,
             domains: Domains::with_new(plan, 0),
         });
     }
-    let all = classes(plan);
-    purchases.other_classes = all.len().saturating_sub(MAX_CLASSES);
-    let domains = purchases.look_at(&all, plan, plan, effort);
-    purchases.in_new_places = purchases.fewer_in_new_places(plan, &domains, effort);
+    let all_classes = host_classes(plan);
+    purchases.other_classes = all_classes.len().saturating_sub(MAX_CLASSES);
+    let domains = purchases.evaluate_classes(&all_classes, plan, plan, effort);
+    purchases.in_new_places = purchases.fewer_in_new_domains(plan, &domains, effort);
     Some(ClassSearch { purchases, domains })
 }
 
 impl Purchases {
-    /// For a plan without hosts, before any class was looked at; nothing if the plan has errors.
-    fn of_none(bare: &Plan, like: &HostGroup, failures: u32, effort: Effort) -> Option<Purchases> {
+    /// The initial result for a plan without hosts, before any class is evaluated. Returns `None`
+    /// if the plan has errors.
+    fn for_hostless_plan(
+        hostless: &Plan,
+        template: &HostGroup,
+        failures: u32,
+        effort: Effort,
+    ) -> Option<Purchases> {
         Some(Purchases {
             failures,
-            now: Tried::of(&with_hosts(bare, like, 1), failures, effort)?,
+            now: Trial::run(&with_hosts(hostless, template, 1), failures, effort)?,
             has_no_host: true,
             classes: Vec::new(),
             in_new_places: None,
             cheapest: None,
             other_classes: 0,
-            supported: most_hosts(bare),
+            supported: max_hosts(hostless),
             smallest: None,
             outcome: None,
             broken_check: None,
         })
     }
 
-    /// Whether nothing has to be bought: there is capacity for VMs and disks, and hosts would not preserve quorum or storage
-    /// that are lost.
-    pub fn holds_now(&self) -> bool {
-        !self.has_no_host && self.classes.is_empty() && self.has_room()
+    /// Whether nothing has to be bought. The VMs and disks fit, and if quorum or storage is lost,
+    /// more hosts would not prevent that.
+    pub fn needs_no_purchase(&self) -> bool {
+        !self.has_no_host && self.classes.is_empty() && self.has_capacity()
     }
 
     /// Whether there is capacity for all VMs and their disks.
-    fn has_room(&self) -> bool {
+    fn has_capacity(&self) -> bool {
         matches!(self.now.answer, Answer::Placed(_)) && self.now.has_disk_space()
     }
 
-    /// The class of which hosts are advised, and how many are enough: those that cost least where all have a price,
-    /// else the fewest, and of as many the smallest. `None`: none was found.
-    pub fn advised(&self) -> Option<(&ClassPurchase, &At)> {
-        let enough = || {
+    /// The recommended class and its sufficient host count, or `None` if no class has one. If all
+    /// have a price, the cheapest wins. Otherwise the fewest hosts win, and then the smallest.
+    pub fn advised(&self) -> Option<(&ClassPurchase, &BracketEnd)> {
+        let sufficient = || {
             let classes = self.classes.iter();
             classes.filter_map(|class| Some((class, class.hosts.above.as_ref()?)))
         };
-        let price = |(class, at): &(&ClassPurchase, &At)| {
-            Some(u64::from(class.like.price?) * u64::from(at.number))
+        let price = |(class, end): &(&ClassPurchase, &BracketEnd)| {
+            Some(u64::from(class.like.price?) * u64::from(end.number))
         };
-        let are_priced = enough().all(|one| price(&one).is_some());
-        enough().min_by_key(|one| {
-            let (class, at) = one;
+        let are_priced = sufficient().all(|option| price(&option).is_some());
+        sufficient().min_by_key(|option| {
+            let (class, end) = option;
             let size = (class.like.memory, class.like.cores);
-            (price(one).filter(|_| are_priced), at.number, size)
+            (price(option).filter(|_| are_priced), end.number, size)
         })
     }
 
-    fn judge(&self, plan: &Plan, effort: Effort) -> Option<Outcome> {
-        let (class, At { number, tried }) = self.advised()?;
-        let plan = match tried.domains.as_slice() {
+    fn assess_advised(&self, plan: &Plan, effort: Effort) -> Option<Outcome> {
+        let (
+            class,
+            BracketEnd {
+                number,
+                tried: trial,
+            },
+        ) = self.advised()?;
+        let plan = match trial.domains.as_slice() {
             [] => with_hosts(plan, &class.like, *number),
-            domains => with_hosts_in(plan, &class.like, tried.cluster.failure_unit, domains),
+            domains => with_hosts_in(plan, &class.like, trial.cluster.failure_unit, domains),
         };
-        Outcome::new(&plan, tried, effort)
+        Outcome::new(&plan, trial, effort)
     }
 
+    /// A check that currently passes, but would not after the advised purchase.
     fn find_broken_check(&self, plan: &Plan, effort: Effort) -> Option<Check> {
         let after = &self.outcome.as_ref()?.summary;
         after.concerns().next()?;
-        let before = current(&tolerating(plan, self.failures), effort)
+        let before = assess_current(&tolerating(plan, self.failures), effort)
             .answers?
             .summary();
         let mut concerns = after.concerns();
@@ -283,84 +309,92 @@ impl Purchases {
             .cloned()
     }
 
-    /// Looks at the largest of these classes, for the fault domains of the plan that describes them; where no number
-    /// is enough in these, for new ones.
-    fn look_at(
+    /// Fills `self.classes` for the largest of `all_classes`, and returns the domains that the
+    /// hosts join. These are the fault domains of `catalog`, plus new ones if no number of hosts is
+    /// enough otherwise.
+    fn evaluate_classes(
         &mut self,
-        all: &[HostGroup],
+        all_classes: &[HostGroup],
         plan: &Plan,
-        described: &Plan,
+        catalog: &Plan,
         effort: Effort,
     ) -> Domains {
-        let of_all = |domains: &Domains| -> Vec<ClassPurchase> {
-            let classes = all.iter().take(MAX_CLASSES);
-            let most = domains.most(plan);
-            let each = classes.map(|like| self.class(plan, like, domains, most, effort));
-            each.collect()
+        let search_all = |domains: &Domains| -> Vec<ClassPurchase> {
+            let classes = all_classes.iter().take(MAX_CLASSES);
+            let max_hosts = domains.max_added_hosts(plan);
+            let results = classes
+                .map(|template| self.search_class(plan, template, domains, max_hosts, effort));
+            results.collect()
         };
-        let is_found = |classes: &[ClassPurchase]| {
+        let has_solution = |classes: &[ClassPurchase]| {
             let mut classes = classes.iter();
             classes.any(|class| class.hosts.above.is_some())
         };
-        let has_votes = self.now.standing().votes != Health::Lost;
-        let hopeful = |domains: &Domains| {
-            let may_keep = |like| domains.may_keep_votes(plan, like, self.failures);
-            let may_help = has_votes || domains.are_none() || all.first().is_some_and(may_keep);
-            may_help.then(|| of_all(domains))
+        let has_quorum = self.now.health().votes != Health::Lost;
+        // Skip the search if no number of hosts in these domains can preserve quorum.
+        let search_if_viable = |domains: &Domains| {
+            let keeps_quorum = |template| domains.may_keep_quorum(plan, template, self.failures);
+            let may_help =
+                has_quorum || domains.is_empty() || all_classes.first().is_some_and(keeps_quorum);
+            may_help.then(|| search_all(domains))
         };
-        let mut domains = Domains::with_new(described, 0);
-        let mut classes = hopeful(&domains);
-        if !classes.as_deref().is_some_and(is_found) && !domains.are_none() {
-            let mut with_new = (1..=MAX_NEW).filter_map(|new| {
-                let domains = Domains::with_new(described, new);
-                Some((hopeful(&domains)?, domains))
+        let mut domains = Domains::with_new(catalog, 0);
+        let mut classes = search_if_viable(&domains);
+        if !classes.as_deref().is_some_and(has_solution) && !domains.is_empty() {
+            let mut with_new = (1..=MAX_NEW_DOMAINS).filter_map(|new_count| {
+                let domains = Domains::with_new(catalog, new_count);
+                Some((search_if_viable(&domains)?, domains))
             });
-            match with_new.find(|(classes, _)| is_found(classes)) {
-                Some(found) => (classes, domains) = (Some(found.0), found.1),
+            match with_new.find(|(classes, _)| has_solution(classes)) {
+                Some(solution) => (classes, domains) = (Some(solution.0), solution.1),
                 // No host helps where only quorum or storage is lost, which is reported with the capacity result.
-                None if self.has_room() && !self.has_no_host => classes = Some(Vec::new()),
+                None if self.has_capacity() && !self.has_no_host => classes = Some(Vec::new()),
                 None => {}
             }
         }
-        self.classes = classes.unwrap_or_else(|| of_all(&domains));
-        if domains.are_none() {
-            self.combine(plan, effort);
+        self.classes = classes.unwrap_or_else(|| search_all(&domains));
+        if domains.is_empty() {
+            self.find_cheapest_mix(plan, effort);
         }
         domains
     }
 
-    /// How many hosts of the advised class are enough in new places, if they are fewer than in those that there are.
-    /// Two sites stay two where they are enough: a third is another cluster.
-    fn fewer_in_new_places(
+    /// The purchase of the advised class with new domains, if that takes fewer hosts than the
+    /// existing domains do. A working two-site cluster gets no third site, which would be a
+    /// different design.
+    fn fewer_in_new_domains(
         &self,
         plan: &Plan,
         domains: &Domains,
         effort: Effort,
     ) -> Option<ClassPurchase> {
-        let (class, at) = self.advised()?;
-        let most = at.number.saturating_sub(1);
-        let ways = (1..=MAX_NEW).filter(|_| most > 0 && domains.are_several());
-        let ways = ways.map(|new| {
-            let domains = Domains::with_new(plan, new);
-            let most = most.min(domains.most(plan));
-            self.class(plan, &class.like, &domains, most, effort)
+        let (class, end) = self.advised()?;
+        let max_hosts = end.number.saturating_sub(1);
+        let options =
+            (1..=MAX_NEW_DOMAINS).filter(|_| max_hosts > 0 && domains.has_more_than_two());
+        let options = options.map(|new_count| {
+            let domains = Domains::with_new(plan, new_count);
+            let max_hosts = max_hosts.min(domains.max_added_hosts(plan));
+            self.search_class(plan, &class.like, &domains, max_hosts, effort)
         });
-        let number = |class: &ClassPurchase| Some(class.hosts.above.as_ref()?.number);
-        ways.filter(|class| number(class).is_some())
-            .min_by_key(number)
+        let host_count = |class: &ClassPurchase| Some(class.hosts.above.as_ref()?.number);
+        options
+            .filter(|class| host_count(class).is_some())
+            .min_by_key(host_count)
     }
 
-    /// Looks for what costs least, where classes have a price.
-    fn combine(&mut self, plan: &Plan, effort: Effort) {
-        let alone = self.classes.iter().filter_map(|class| {
-            let enough = class.hosts.above.as_ref()?;
-            Some((&class.like, enough.number))
+    /// Sets `self.cheapest` from the classes that have a price.
+    fn find_cheapest_mix(&mut self, plan: &Plan, effort: Effort) {
+        let single_class_counts = self.classes.iter().filter_map(|class| {
+            let sufficient = class.hosts.above.as_ref()?;
+            Some((&class.like, sufficient.number))
         });
-        let alone: Vec<(&HostGroup, u32)> = alone.collect();
-        self.cheapest = cheapest(plan, &alone, self.failures, effort);
+        let single_class_counts: Vec<(&HostGroup, u32)> = single_class_counts.collect();
+        self.cheapest = cheapest_mix(plan, &single_class_counts, self.failures, effort);
     }
 
-    /// For a plan without hosts, about the most hosts whose total memory is not enough.
+    /// For a plan without hosts, estimates the largest host count whose total memory is
+    /// insufficient. Otherwise returns 0.
     fn too_few_by_memory(&self) -> u32 {
         let cluster = &self.now.cluster;
         let (true, [host]) = (self.has_no_host, cluster.hosts.as_slice()) else {
@@ -372,34 +406,40 @@ impl Purchases {
         u32::try_from(demands.sum::<i64>() / host.capacity[Dimension::Memory].max(1)).unwrap_or(0)
     }
 
-    fn class(
+    /// Brackets the number of additional hosts like `template`.
+    fn search_class(
         &self,
         plan: &Plan,
-        like: &HostGroup,
+        template: &HostGroup,
         domains: &Domains,
-        most: u32,
+        max_hosts: u32,
         effort: Effort,
     ) -> ClassPurchase {
-        let mut hosts = enclose_from(
+        let mut hosts = bisect_from(
             self.too_few_by_memory(),
             u32::from(self.has_no_host),
-            most,
+            max_hosts,
             None,
-            |count, closely| {
+            |count, full_effort| {
                 if count == 0 {
-                    return Some((side(&self.now), self.now.clone()));
+                    return Some((purchase_side(&self.now), self.now.clone()));
                 }
-                let effort = if closely { effort } else { quick(effort) };
-                domains.ask(plan, like, count, self.failures, effort)
+                let effort = if full_effort {
+                    effort
+                } else {
+                    quick_effort(effort)
+                };
+                domains.try_adding(plan, template, count, self.failures, effort)
             },
         );
-        if let Some(above) = hosts.above.as_mut().filter(|_| !domains.are_none()) {
-            let each = above.tried.domains.iter().map(|(_, hosts)| hosts);
-            above.number = each.sum();
+        // The successful distribution may use fewer hosts than the tested count.
+        if let Some(above) = hosts.above.as_mut().filter(|_| !domains.is_empty()) {
+            let per_domain = above.tried.domains.iter().map(|(_, hosts)| hosts);
+            above.number = per_domain.sum();
         }
         ClassPurchase {
-            like: like.clone(),
-            most,
+            like: template.clone(),
+            most: max_hosts,
             hosts,
         }
     }
@@ -409,7 +449,7 @@ fn is_in_service(group: &HostGroup) -> bool {
     group.state == HostState::InService && group.count > 0
 }
 
-/// A host that differs from its like in nothing.
+/// The group without its name, count, location and price, so that hosts of one class compare equal.
 fn class_of(group: &HostGroup) -> HostGroup {
     HostGroup {
         name: String::new(),
@@ -421,29 +461,33 @@ fn class_of(group: &HostGroup) -> HostGroup {
     }
 }
 
-/// A host of the class that most hosts in service are of; of several, of the largest.
-pub(crate) fn usual_host(plan: &Plan) -> Option<HostGroup> {
-    let all: Vec<HostGroup> = plan.hosts.iter().map(class_of).collect();
-    let number = |class: &HostGroup| -> u64 {
+/// A template of the class in service that has the most hosts. Ties go to the largest class.
+pub(crate) fn most_common_host(plan: &Plan) -> Option<HostGroup> {
+    let group_classes: Vec<HostGroup> = plan.hosts.iter().map(class_of).collect();
+    let host_count = |class: &HostGroup| -> u64 {
         let class = class_of(class);
-        let alike = plan.hosts.iter().zip(&all).filter(|(_, of)| **of == class);
-        alike.map(|(group, _)| u64::from(group.count)).sum()
+        let members = plan
+            .hosts
+            .iter()
+            .zip(&group_classes)
+            .filter(|(_, group_class)| **group_class == class);
+        members.map(|(group, _)| u64::from(group.count)).sum()
     };
-    // Of equals the last one is taken.
-    classes(plan).into_iter().rev().max_by_key(number)
+    // `max_by_key` returns the last maximum, hence the reversal.
+    host_classes(plan).into_iter().rev().max_by_key(host_count)
 }
 
 /// A host of each class in service or for sale, the largest first.
-pub(super) fn classes(plan: &Plan) -> Vec<HostGroup> {
+pub(super) fn host_classes(plan: &Plan) -> Vec<HostGroup> {
     let mut classes: Vec<HostGroup> = Vec::new();
     for group in &plan.hosts {
         let class = class_of(group);
         if group.state != HostState::InService {
             continue;
         }
-        let is_it = |known: &&mut HostGroup| class_of(known) == class;
-        match classes.iter_mut().find(is_it) {
-            Some(known) => known.price = known.price.or(group.price),
+        let is_same_class = |existing: &&mut HostGroup| class_of(existing) == class;
+        match classes.iter_mut().find(is_same_class) {
+            Some(existing) => existing.price = existing.price.or(group.price),
             None => classes.push(HostGroup {
                 price: group.price,
                 ..class

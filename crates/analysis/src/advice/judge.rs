@@ -1,6 +1,6 @@
 //! Judges a proposed plan by the checks of the verdict.
 
-use super::Tried;
+use super::Trial;
 use super::change::{placed, tolerating, with_vms};
 use crate::assess::checks::{Check, CheckState, Summary, SummaryStatus};
 use crate::assess::{Answers, Assessment, Basis, assess_with_restart};
@@ -9,7 +9,7 @@ use crate::model::Plan;
 use crate::packing::budget;
 use crate::placement::{self, Answer};
 use crate::scheduler::RestartCheck;
-use crate::settings::{Effort, PolicyInForce};
+use crate::settings::{EffectivePolicy, Effort};
 use crate::survival::Verdict;
 
 /// A proposed plan and its verdict.
@@ -25,21 +25,22 @@ pub struct Outcome {
 }
 
 impl Outcome {
-    /// Judges a plan for which `tried` found a placement. Its VMs move there only if that gives a better status.
-    pub(super) fn new(plan: &Plan, tried: &Tried, effort: Effort) -> Option<Outcome> {
-        let plan = tolerating(plan, tried.cluster.failures);
-        let answers = proposed(&plan, effort)?;
+    /// Assesses a plan for which `trial` found a placement. The VMs move to that placement only if
+    /// it improves the verdict.
+    pub(super) fn new(plan: &Plan, trial: &Trial, effort: Effort) -> Option<Outcome> {
+        let plan = tolerating(plan, trial.cluster.failures);
+        let answers = assess_proposed(&plan, effort)?;
         let unmoved = Outcome {
             summary: answers.summary(),
             plan,
             moves_vms: false,
         };
         let may_improve = answers.basis != Basis::Planned && !unmoved.summary.status.recovers();
-        let (Answer::Placed(found), true) = (&tried.answer, may_improve) else {
+        let (Answer::Placed(planned), true) = (&trial.answer, may_improve) else {
             return Some(unmoved);
         };
-        let plan = placed(&unmoved.plan, &tried.cluster, &found.placement);
-        let moved = proposed(&plan, effort).map(|answers| Outcome {
+        let plan = placed(&unmoved.plan, &trial.cluster, &planned.placement);
+        let moved = assess_proposed(&plan, effort).map(|answers| Outcome {
             summary: answers.summary(),
             plan,
             moves_vms: true,
@@ -80,30 +81,38 @@ pub fn worsened<'a>(before: &Summary, after: &'a Summary) -> Option<&'a Check> {
 }
 
 /// Assesses the user's own plan with the verdict's budget, so that advice and verdict agree on its status.
-pub(crate) fn current(plan: &Plan, effort: Effort) -> Assessment {
-    budget::separate(budget::verdict_limit(effort), || decide(plan, effort)).0
+pub(crate) fn assess_current(plan: &Plan, effort: Effort) -> Assessment {
+    budget::separate(budget::verdict_limit(effort), || {
+        assess_status(plan, effort)
+    })
+    .0
 }
 
 /// Assesses a proposed plan as one trial of an analysis; `None` if it has errors.
-pub(crate) fn proposed(plan: &Plan, effort: Effort) -> Option<Answers> {
-    budget::trial(|| decide(plan, effort)).answers
+pub(crate) fn assess_proposed(plan: &Plan, effort: Effort) -> Option<Answers> {
+    budget::trial(|| assess_status(plan, effort)).answers
 }
 
-/// An assessment with the status that `effort` gives. It searches that long only if a short search leaves the status
-/// open.
-pub(super) fn decide(plan: &Plan, effort: Effort) -> Assessment {
-    decide_with_restart(plan, effort, None)
+/// Assesses a plan to the status that `effort` would give. The full effort is spent only if a short
+/// search leaves the status undecided.
+pub(super) fn assess_status(plan: &Plan, effort: Effort) -> Assessment {
+    assess_status_with_restart(plan, effort, None)
 }
 
-/// The same, with the restart check of the plan's current placement if it has already run.
-pub(super) fn decide_with_restart(
+/// Like [`assess_status`], but reuses the restart check of the current placement if it has already
+/// run.
+pub(super) fn assess_status_with_restart(
     plan: &Plan,
     effort: Effort,
     restart: Option<&RestartCheck>,
 ) -> Assessment {
-    let short = effort.to_decide(plan);
-    let mut assessment = assess_with_restart(plan, short, restart);
-    let Some(answers) = assessment.answers.as_mut().filter(|_| short != effort) else {
+    let short_effort = effort.to_decide(plan);
+    let mut assessment = assess_with_restart(plan, short_effort, restart);
+    let Some(answers) = assessment
+        .answers
+        .as_mut()
+        .filter(|_| short_effort != effort)
+    else {
         return assessment;
     };
     let is_provisional = answers.planned == Answer::Undecided && answers.basis != Basis::Given;
@@ -113,31 +122,32 @@ pub(super) fn decide_with_restart(
     if !answers.summary().status.recovers() || is_headroom_decided(plan, answers, effort) {
         return assessment;
     }
-    let for_headroom = Effort {
-        sets: short.sets,
-        samples: short.samples,
-        failures: short.failures,
+    // Only the choice between Safe and Tight remains, so spend the full effort on the headroom.
+    let headroom_effort = Effort {
+        sets: short_effort.sets,
+        samples: short_effort.samples,
+        failures: short_effort.failures,
         ..effort
     };
     if answers.planned == Answer::Undecided {
-        return assess_with_restart(plan, for_headroom, Some(&answers.restart));
+        return assess_with_restart(plan, headroom_effort, Some(&answers.restart));
     }
     let cluster = &answers.cluster;
     answers.headroom =
-        placement::headroom(cluster, cluster.failures, &answers.planned, for_headroom);
+        placement::headroom(cluster, cluster.failures, &answers.planned, headroom_effort);
     assessment
 }
 
 /// Whether it is known if one more VM fits, which distinguishes Safe from Tight.
 fn is_headroom_decided(plan: &Plan, answers: &Answers, effort: Effort) -> bool {
     let one_more_fits = || {
-        let larger = with_vms(plan, probe_vm(plan, &PolicyInForce::of(plan)), 1);
-        let tried = Tried::of(
+        let larger = with_vms(plan, probe_vm(plan, &EffectivePolicy::from_plan(plan)), 1);
+        let trial = Trial::run(
             &larger,
             answers.cluster.failures,
             effort.at_most(Effort::INTERACTIVE),
         );
-        tried.is_some_and(|tried| matches!(tried.answer, Answer::Placed(_)))
+        trial.is_some_and(|trial| matches!(trial.answer, Answer::Placed(_)))
     };
     answers.headroom.at_least > 0 || answers.headroom.at_most == 0 || one_more_fits()
 }

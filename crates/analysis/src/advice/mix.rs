@@ -1,21 +1,22 @@
 //! Finds the cheapest mix of two host classes by a staircase walk.
 //!
 //! More hosts of one class never require more of the other. Each step adds one host of the first
-//! class and removes as many of the second as possible. The cheapest mix lies on this boundary, and
-//! is proved cheapest if every rejected mix is proved infeasible.
+//! class and removes as many of the second as possible. The cheapest mix lies on this boundary.
+//!
+//! Invariant: a mix is marked as cheapest only if every rejected mix was proved infeasible.
 //!
 //! This applies only if hosts fail independently. With fault domains, the hosts of each class are
 //! already distributed.
 
+use super::bracket::Side;
 use super::change::with_hosts;
-use super::enclose::Side;
-use super::{Tried, quick, side};
+use super::{Trial, purchase_side, quick_effort};
 use crate::model::{HostGroup, Plan};
 use crate::settings::Effort;
 
-/// Most plans that are tried for two classes.
-const MAX_TRIED: u32 = 64;
-/// Most classes that are combined, two at a time.
+/// The maximum number of trials for each pair of classes.
+const MAX_TRIALS: u32 = 64;
+/// The maximum number of classes from which pairs are formed.
 const MAX_CLASSES: usize = 4;
 
 /// Hosts of one or two classes that are enough together.
@@ -23,55 +24,60 @@ const MAX_CLASSES: usize = 4;
 pub struct Mix {
     /// A host of each class, and how many of them.
     pub hosts: Vec<(HostGroup, u32)>,
-    /// What they cost together.
+    /// The total price.
     pub price: u64,
-    /// Whether all that costs less is proved to be too few, of any two of these classes.
+    /// Whether every cheaper mix of two of the compared classes is proved insufficient.
     pub is_cheapest: bool,
 }
 
 impl Mix {
-    fn of(hosts: [(&HostGroup, u32); 2]) -> Mix {
-        let some = hosts.into_iter().filter(|(_, count)| *count > 0);
+    fn new(hosts: [(&HostGroup, u32); 2]) -> Mix {
+        let used = hosts.into_iter().filter(|(_, count)| *count > 0);
         Mix {
-            price: price(&hosts),
-            hosts: some.map(|(like, count)| (like.clone(), count)).collect(),
+            price: total_price(&hosts),
+            hosts: used
+                .map(|(template, count)| (template.clone(), count))
+                .collect(),
             is_cheapest: true,
         }
     }
 }
 
-fn price(hosts: &[(&HostGroup, u32)]) -> u64 {
-    let each = hosts
+fn total_price(hosts: &[(&HostGroup, u32)]) -> u64 {
+    let subtotals = hosts
         .iter()
-        .map(|(like, count)| u64::from(like.price.unwrap_or_default()) * u64::from(*count));
-    each.sum()
+        .map(|(template, count)| u64::from(template.price.unwrap_or_default()) * u64::from(*count));
+    subtotals.sum()
 }
 
-/// The cheapest hosts that let any loss of `failures` hosts be survived, of classes of which each alone
-/// is enough with so many; `None`: fewer than two of them have a price.
-pub(super) fn cheapest(
+/// The cheapest mix that survives any `failures` failures. `single_class_counts` has each class
+/// with a host count that is enough by itself. Returns `None` if fewer than two classes have a
+/// price.
+pub(super) fn cheapest_mix(
     plan: &Plan,
-    alone: &[(&HostGroup, u32)],
+    single_class_counts: &[(&HostGroup, u32)],
     failures: u32,
     effort: Effort,
 ) -> Option<Mix> {
-    let priced = alone.iter().filter(|(like, _)| like.price.is_some());
+    let priced = single_class_counts
+        .iter()
+        .filter(|(template, _)| template.price.is_some());
     let priced: Vec<(&HostGroup, u32)> = priced.copied().take(MAX_CLASSES).collect();
     let mut best: Option<Mix> = None;
     let mut is_proved = true;
-    for (at, first) in priced.iter().enumerate() {
-        for second in priced.iter().skip(at + 1) {
-            let mut border = Border {
+    for (index, first) in priced.iter().enumerate() {
+        for second in priced.iter().skip(index + 1) {
+            let mut staircase = Staircase {
                 plan,
                 classes: [first.0, second.0],
                 failures,
-                effort: quick(effort),
-                left: MAX_TRIED,
+                effort: quick_effort(effort),
+                trials_left: MAX_TRIALS,
                 is_proved: true,
             };
-            let found = border.walk([first.1, second.1], best.as_ref().map(|best| best.price));
-            is_proved &= border.is_proved;
-            best = found.or(best);
+            let cheaper = staircase.walk([first.1, second.1], best.as_ref().map(|best| best.price));
+            is_proved &= staircase.is_proved;
+            best = cheaper.or(best);
         }
     }
     best.map(|best| Mix {
@@ -80,29 +86,35 @@ pub(super) fn cheapest(
     })
 }
 
-/// Between too few hosts of two classes and enough.
-struct Border<'a> {
+/// A walk along the boundary between sufficient and insufficient mixes of two classes.
+struct Staircase<'a> {
     plan: &'a Plan,
     classes: [&'a HostGroup; 2],
     failures: u32,
     effort: Effort,
-    left: u32,
-    /// Whether all that was taken for too few is.
+    trials_left: u32,
+    /// Whether every mix rejected so far was proved insufficient.
     is_proved: bool,
 }
 
-impl Border<'_> {
-    /// The cheapest mix on the border that costs less than `below`. Each class alone is enough with its number.
-    fn walk(&mut self, enough: [u32; 2], below: Option<u64>) -> Option<Mix> {
+impl Staircase<'_> {
+    /// The cheapest mix on the boundary, if it costs less than `price_to_beat`. `enough` has the
+    /// count at which each class suffices alone.
+    fn walk(&mut self, enough: [u32; 2], price_to_beat: Option<u64>) -> Option<Mix> {
         let mut best: Option<Mix> = None;
-        let mut second = enough[1];
-        for first in 0..=enough[0] {
-            while second > 0 && (first == enough[0] || self.is_enough([first, second - 1])) {
-                second -= 1;
+        let mut second_count = enough[1];
+        for first_count in 0..=enough[0] {
+            while second_count > 0
+                && (first_count == enough[0] || self.is_enough([first_count, second_count - 1]))
+            {
+                second_count -= 1;
             }
-            let mix = Mix::of([(self.classes[0], first), (self.classes[1], second)]);
-            let least = best.as_ref().map(|best| best.price).or(below);
-            if least.is_none_or(|least| mix.price < least) {
+            let mix = Mix::new([
+                (self.classes[0], first_count),
+                (self.classes[1], second_count),
+            ]);
+            let best_price = best.as_ref().map(|best| best.price).or(price_to_beat);
+            if best_price.is_none_or(|best_price| mix.price < best_price) {
                 best = Some(mix);
             }
         }
@@ -110,17 +122,17 @@ impl Border<'_> {
     }
 
     fn is_enough(&mut self, counts: [u32; 2]) -> bool {
-        let more = with_hosts(self.plan, self.classes[0], counts[0]);
-        let more = with_hosts(&more, self.classes[1], counts[1]);
-        let tried = match self.left {
+        let extended = with_hosts(self.plan, self.classes[0], counts[0]);
+        let extended = with_hosts(&extended, self.classes[1], counts[1]);
+        let trial = match self.trials_left {
             0 => None,
-            _ => Tried::of(&more, self.failures, self.effort),
+            _ => Trial::run(&extended, self.failures, self.effort),
         };
-        self.left = self.left.saturating_sub(1);
-        let side = tried.as_ref().map_or(Side::Open, side);
-        // A plan without any host is refused instead of answered.
-        let is_bare = counts == [0, 0] && self.plan.hosts.is_empty();
-        self.is_proved &= side != Side::Open || is_bare;
+        self.trials_left = self.trials_left.saturating_sub(1);
+        let side = trial.as_ref().map_or(Side::Undecided, purchase_side);
+        // A plan without hosts fails validation, but is certainly insufficient.
+        let has_no_hosts = counts == [0, 0] && self.plan.hosts.is_empty();
+        self.is_proved &= side != Side::Undecided || has_no_hosts;
         side == Side::Above
     }
 }

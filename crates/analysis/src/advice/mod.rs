@@ -2,7 +2,7 @@
 //!
 //! Each analysis modifies the plan, validates it again so that every rule still applies, and passes
 //! it to [`crate::placement`]. A positive result comes with a placement and a negative one with a
-//! proof of infeasibility. Anything else is reported as an interval (see [`Enclosed`]).
+//! proof of infeasibility. Anything else is reported as an interval (see [`Bracket`]).
 //!
 //! | Module | Result |
 //! |---|---|
@@ -14,103 +14,104 @@
 //! | [`moves`] | The fewest moves that make the cluster safe |
 //! | [`start`] | The best host for a new VM |
 //! | [`balance`](mod@balance) | Moves that balance the load |
-//! | [`off`](mod@off) | The hosts that can be powered off overnight |
-//! | [`worth`](mod@worth) | The yearly cost of tolerating no, one or two failures |
-//! | [`next`] | Recommended actions and their results |
+//! | [`power_off`](mod@power_off) | The hosts that can be powered off overnight |
+//! | [`spare_value`] | The yearly cost of tolerating no, one or two failures |
+//! | [`fixes`] | Recommended actions and their results |
 //! | `domains` | The fault domains of new hosts |
 //! | [`headroom`] | The VMs that can be added with no other change |
 //! | [`recommendation`] | Changes, and the verdict after them |
 //! | [`judge`] | The verdict for a proposed plan |
 //! | [`change`] | Modified plans |
-//! | [`enclose`] | The bisection that these analyses share |
+//! | [`bracket`] | The bisection that these analyses share |
 
 pub mod balance;
+pub mod bracket;
 pub mod change;
 mod domains;
-pub mod enclose;
+pub mod fixes;
 pub mod frontier;
-mod grown;
 pub mod growth;
 pub mod headroom;
 pub mod hosts;
 pub mod judge;
 mod mix;
 pub mod moves;
-pub mod next;
-pub mod off;
+pub mod power_off;
+mod projection;
 pub mod recommendation;
 pub(crate) mod shared;
 pub mod smallest;
+pub mod spare_value;
 pub mod start;
-pub mod worth;
 
+pub use bracket::{Bracket, BracketEnd};
 pub use change::is_new;
-pub use enclose::{At, Enclosed};
+pub use fixes::{RecommendedActions, recommend_actions};
 pub use frontier::{Frontier, frontier};
-pub use growth::{Growth, growth, growth_otherwise};
+pub use growth::{Growth, growth, growth_alternatives};
 pub use hosts::{Purchases, hosts_to_buy, purchases};
 pub use mix::Mix;
-pub use next::{Next, next};
 pub use smallest::SmallestHost;
-pub use worth::{Worth, worth};
+pub use spare_value::{CostComparison, compare_costs};
 
 use crate::assess::tested_placement;
 use crate::cluster::{Cluster, Planned};
 use crate::model::Plan;
 use crate::packing::budget;
 use crate::placement::{self, Answer};
-use crate::settings::{Effort, PolicyInForce};
+use crate::settings::{EffectivePolicy, Effort};
 use crate::survival::{self, ClusterHealth, Health, PlacementState, QuorumAndStorage, Verdict};
 use crate::validate;
-use enclose::Side;
+use bracket::Side;
 
 /// The effort for one of the dozens of changed plans that advice tries. With a long search over all
 /// placements, the first few would use up the shared budget.
-fn per_trial(effort: Effort) -> Effort {
+fn trial_effort(effort: Effort) -> Effort {
     Effort {
         joint_steps: effort.joint_steps.min(Effort::THOROUGH.joint_steps),
         ..effort
     }
 }
 
-/// A plan that was tried.
+/// The result of a placement search on one modified plan.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Tried {
-    /// The plan in integers.
+pub struct Trial {
+    /// The solver's model of the plan.
     pub cluster: Cluster,
     /// Whether a placement survives the failures, with the proof.
     pub answer: Answer,
-    /// How many further hosts stand in each fault domain; empty: each fails by itself.
+    /// The number of added hosts in each fault domain. Empty if hosts fail independently.
     pub domains: Vec<(String, u32)>,
-    /// How many of them stand in each site; empty: there are no two.
+    /// The number of added hosts in each site. Empty if there are fewer than two sites.
     pub sites: Vec<(String, u32)>,
 }
 
-impl Tried {
-    /// Looks for a placement of a plan that survives any loss of `failures` hosts; nothing if the
-    /// plan has errors.
-    pub(crate) fn of(plan: &Plan, failures: u32, effort: Effort) -> Option<Tried> {
-        Some(Tried::untried(plan, failures)?.searched(failures, effort))
+impl Trial {
+    /// Searches for a placement that survives any `failures` failures. Returns `None` if the plan
+    /// has errors.
+    pub(crate) fn run(plan: &Plan, failures: u32, effort: Effort) -> Option<Trial> {
+        Some(Trial::prepare(plan, failures)?.solve(failures, effort))
     }
 
-    /// The same, but where quorum or storage is lost in any case, capacity is checked only if that shows
-    /// a shortfall immediately.
-    pub(crate) fn on_its_ground(plan: &Plan, failures: u32, effort: Effort) -> Option<Tried> {
-        const FEW: usize = 16;
-        let mut tried = Tried::untried(plan, failures)?;
-        if tried.standing().footing() != Health::Lost {
-            return Some(tried.searched(failures, effort));
+    /// Like [`Trial::run`], but skips most of the search if the failures cost quorum or storage
+    /// anyway. Only small clusters then get a brief capacity check.
+    pub(crate) fn run_unless_stopped(plan: &Plan, failures: u32, effort: Effort) -> Option<Trial> {
+        const MAX_CHECKED_HOSTS: usize = 16;
+        let mut trial = Trial::prepare(plan, failures)?;
+        if trial.health().overall() != Health::Lost {
+            return Some(trial.solve(failures, effort));
         }
-        if tried.cluster.hosts.len() <= FEW {
-            tried.answer = placement::plan(&tried.cluster, failures, glance(effort));
+        if trial.cluster.hosts.len() <= MAX_CHECKED_HOSTS {
+            trial.answer = placement::plan(&trial.cluster, failures, minimal_effort(effort));
         }
-        Some(tried)
+        Some(trial)
     }
 
-    fn untried(plan: &Plan, failures: u32) -> Option<Tried> {
-        let changed = (PolicyInForce::of(plan).tolerate.value != failures)
+    /// Validates the plan, and returns a trial that is still undecided.
+    fn prepare(plan: &Plan, failures: u32) -> Option<Trial> {
+        let changed = (EffectivePolicy::from_plan(plan).tolerate.value != failures)
             .then(|| change::tolerating(plan, failures));
-        Some(Tried {
+        Some(Trial {
             cluster: validate::cluster(changed.as_ref().unwrap_or(plan))?,
             answer: Answer::Undecided,
             domains: Vec::new(),
@@ -118,10 +119,12 @@ impl Tried {
         })
     }
 
-    fn searched(mut self, failures: u32, effort: Effort) -> Tried {
-        self.answer = budget::trial(|| placement::plan(&self.cluster, failures, per_trial(effort)));
+    /// Runs the placement search. If that is undecided, tries the current placement.
+    fn solve(mut self, failures: u32, effort: Effort) -> Trial {
+        self.answer =
+            budget::trial(|| placement::plan(&self.cluster, failures, trial_effort(effort)));
         if self.answer == Answer::Undecided
-            && let Some(planned) = as_it_is(&self.cluster, effort)
+            && let Some(planned) = surviving_current_placement(&self.cluster, effort)
         {
             self.answer = Answer::Placed(planned);
         }
@@ -129,59 +132,62 @@ impl Tried {
     }
 }
 
-impl Tried {
-    /// Whether the cluster keeps its votes and the data on its hosts when as many fail as it has to survive.
-    pub fn standing(&self) -> ClusterHealth {
-        with_more_hosts(&self.cluster)
+impl Trial {
+    /// The state of quorum and host-based storage after the failures to tolerate.
+    pub fn health(&self) -> ClusterHealth {
+        host_dependent_health(&self.cluster)
     }
 
     /// Whether there is space for the disks of all VMs as long as nothing fails.
-    pub fn has_room_for_disks(&self) -> bool {
-        let data = QuorumAndStorage::of(&self.cluster).data;
-        data.is_none_or(|data| data.holds(0))
+    pub fn disks_fit_without_failures(&self) -> bool {
+        let storage = QuorumAndStorage::from_cluster(&self.cluster).data;
+        storage.is_none_or(|storage| storage.data_fits(0))
     }
 
     /// Whether there is space for the disks of all VMs, and for lost copies that are rebuilt.
     pub fn has_disk_space(&self) -> bool {
-        let data = QuorumAndStorage::of(&self.cluster).data;
-        data.is_none_or(|data| data.holds(self.cluster.failures))
+        let storage = QuorumAndStorage::from_cluster(&self.cluster).data;
+        storage.is_none_or(|storage| storage.data_fits(self.cluster.failures))
     }
 
-    /// Whether all VMs have their place, and only their disks do not.
+    /// Whether disk space is the only obstacle: all VMs are placed, and neither quorum nor storage
+    /// is lost.
     pub fn lacks_only_disk_space(&self) -> bool {
         matches!(self.answer, Answer::Placed(_))
-            && self.standing().footing() != Health::Lost
+            && self.health().overall() != Health::Lost
             && !self.has_disk_space()
     }
 }
 
-/// What becomes of votes and data when as many fail as a cluster has to survive, as far as hosts can change it:
-/// storage outside them stands where it does.
-fn with_more_hosts(cluster: &Cluster) -> ClusterHealth {
-    let mut ground = QuorumAndStorage::of(cluster);
-    if let Some(data) = &mut ground.data {
-        data.pools.retain(|pool| !pool.is_outside());
+/// The state of quorum and storage after the failures to tolerate. External storage is ignored,
+/// because adding hosts cannot change it.
+fn host_dependent_health(cluster: &Cluster) -> ClusterHealth {
+    let mut quorum_and_storage = QuorumAndStorage::from_cluster(cluster);
+    if let Some(storage) = &mut quorum_and_storage.data {
+        storage.pools.retain(|pool| !pool.is_external());
     }
-    ground.after(cluster.failures)
+    quorum_and_storage.after(cluster.failures)
 }
 
-/// Small numbers of hosts are too few, by capacity, quorum, storage or a platform limit, and large ones enough.
-fn side(tried: &Tried) -> Side {
-    match tried.answer {
+/// Classifies a trial in a search for hosts to buy. It is `Above` if the hosts are enough, and
+/// `Below` if capacity, quorum, storage or a platform limit rules it out.
+fn purchase_side(trial: &Trial) -> Side {
+    match trial.answer {
         Answer::Impossible(_) => Side::Below,
-        _ if tried.standing().footing() == Health::Lost => Side::Below,
-        _ if !tried.has_disk_space() || tried.cluster.exceeded_limit().is_some() => Side::Below,
+        _ if trial.health().overall() == Health::Lost => Side::Below,
+        _ if !trial.has_disk_space() || trial.cluster.exceeded_limit().is_some() => Side::Below,
         Answer::Placed(_) => Side::Above,
-        Answer::Undecided => Side::Open,
+        Answer::Undecided => Side::Undecided,
     }
 }
 
-/// The placement of today, completed where it is silent, if that is good enough.
-fn as_it_is(cluster: &Cluster, effort: Effort) -> Option<Planned> {
+/// The current placement, completed for VMs without a host, if it is legal and proved to survive
+/// the failures.
+fn surviving_current_placement(cluster: &Cluster, effort: Effort) -> Option<Planned> {
     let placement = tested_placement(cluster, &Answer::Undecided).placement;
-    let situation = PlacementState::new(cluster, &placement);
-    let survives = survival::survives(&situation, cluster.failures, effort);
-    let is_proved = survives == Verdict::Survives && situation.is_legal();
+    let state = PlacementState::new(cluster, &placement);
+    let survives = survival::survives(&state, cluster.failures, effort);
+    let is_proved = survives == Verdict::Survives && state.is_legal();
     is_proved.then(|| Planned {
         placement: placement.clone(),
         spares: Vec::new(),
@@ -190,16 +196,16 @@ fn as_it_is(cluster: &Cluster, effort: Effort) -> Option<Planned> {
 }
 
 /// The least effort that gives a useful result.
-fn glance(effort: Effort) -> Effort {
+fn minimal_effort(effort: Effort) -> Effort {
     Effort {
         joint_steps: 0,
         steps: effort.steps.min(500),
-        ..quick(effort)
+        ..quick_effort(effort)
     }
 }
 
-/// Effort with fewer steps, for what is asked often.
-fn quick(effort: Effort) -> Effort {
+/// A reduced effort for searches that run many times.
+fn quick_effort(effort: Effort) -> Effort {
     Effort {
         rounds: 0,
         samples: false,

@@ -1,12 +1,13 @@
-//! The searches that both the list of fixes and another result need. Each runs once for a plan.
+//! Memoizes the searches that both the list of fixes and another result need, so that each runs
+//! once per plan.
 //!
-//! Such a search has a fixed step limit, and every caller is charged its steps. A result therefore does not depend
-//! on which caller came first.
+//! Invariant: a result does not depend on which caller came first, because each search has a fixed
+//! step limit and every caller is charged its steps.
 
 use std::sync::Mutex;
 
 use super::growth::{Growth, growth};
-use super::hosts::{ClassSearch, for_domains};
+use super::hosts::{ClassSearch, search_classes};
 use super::moves::{Advice, fewest_moves};
 use crate::cluster::Cluster;
 use crate::migration::VmTimes;
@@ -24,7 +25,8 @@ pub(crate) struct SharedSearches {
 }
 
 impl SharedSearches {
-    /// [`fewest_moves`], which leaves half of a budget for judging the result.
+    /// Runs [`fewest_moves`] with half of the step limit, which leaves the rest for assessing its
+    /// result.
     pub(crate) fn moves(
         &self,
         cluster: &Cluster,
@@ -40,9 +42,10 @@ impl SharedSearches {
             if restarts { times.to_vec() } else { Vec::new() },
             effort,
         );
-        self.moves.get(key, budget::limit(effort) / 2, || {
-            fewest_moves(cluster, planned, times, effort)
-        })
+        self.moves
+            .get_or_compute(key, budget::limit(effort) / 2, || {
+                fewest_moves(cluster, planned, times, effort)
+            })
     }
 
     pub(crate) fn purchases(
@@ -52,14 +55,14 @@ impl SharedSearches {
         effort: Effort,
     ) -> Option<ClassSearch> {
         self.purchases
-            .get((failures, effort), budget::limit(effort), || {
-                for_domains(plan, failures, effort)
+            .get_or_compute((failures, effort), budget::limit(effort), || {
+                search_classes(plan, failures, effort)
             })
     }
 
     pub(crate) fn growth(&self, plan: &Plan, effort: Effort) -> Option<Growth> {
         self.growth
-            .get(effort, budget::limit(effort), || growth(plan, effort))
+            .get_or_compute(effort, budget::limit(effort), || growth(plan, effort))
     }
 }
 
@@ -73,20 +76,20 @@ impl<K, V> Default for Memo<K, V> {
 }
 
 impl<K: PartialEq, V: Clone> Memo<K, V> {
-    fn get(&self, key: K, limit: u64, search: impl FnOnce() -> V) -> V {
-        let mut known = self
+    fn get_or_compute(&self, key: K, limit: u64, search: impl FnOnce() -> V) -> V {
+        let mut entries = self
             .0
             .lock()
             .unwrap_or_else(|poisoned| poisoned.into_inner());
-        let at = known
+        let index = entries
             .iter()
             .position(|(other, ..)| *other == key)
-            .unwrap_or(known.len());
-        if at == known.len() {
+            .unwrap_or(entries.len());
+        if index == entries.len() {
             let (result, usage) = budget::separate(limit, search);
-            known.push((key, result, usage.steps));
+            entries.push((key, result, usage.steps));
         }
-        let (_, result, steps) = &known[at];
+        let (_, result, steps) = &entries[index];
         budget::spend(*steps);
         result.clone()
     }
@@ -100,13 +103,13 @@ mod tests {
     fn a_search_runs_once_and_each_caller_is_charged() {
         let (memo, mut runs) = (Memo::default(), 0);
         for available in [5, 100] {
-            let (found, usage) = budget::separate(available, || {
-                memo.get((), 50, || {
+            let (result, usage) = budget::separate(available, || {
+                memo.get_or_compute((), 50, || {
                     runs += 1;
                     budget::spend(20)
                 })
             });
-            assert_eq!((found, usage.steps, runs), (true, available.min(20), 1));
+            assert_eq!((result, usage.steps, runs), (true, available.min(20), 1));
         }
     }
 }

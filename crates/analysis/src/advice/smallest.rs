@@ -2,11 +2,14 @@
 //!
 //! The host has the cores of the largest class. Memory beyond what all VMs need together changes
 //! nothing, so infeasibility at that size applies to every size.
+//!
+//! Invariant: a size is reported as sufficient only with a placement, and as insufficient only with
+//! a proof.
 
+use super::bracket::{Bracket, bisect};
 use super::change::with_hosts;
 use super::domains::Domains;
-use super::enclose::{Enclosed, enclose};
-use super::quick;
+use super::quick_effort;
 use crate::cluster::Dimension;
 use crate::model::bounds::MAX_HOST_MEMORY;
 use crate::model::{HostGroup, Plan};
@@ -14,31 +17,32 @@ use crate::settings::Effort;
 use crate::units::Memory;
 use crate::validate;
 
-/// The step in which memory is counted.
+/// The granularity of the memory sizes that are tried.
 pub const STEP: Memory = Memory::from_gib(16);
 
-/// Steps of the search for any placement at all, for each size that is looked at closely.
+/// The step limit of the search over all placements, for each size that is tested with full effort.
 const MAX_JOINT_STEPS: u64 = 5_000;
 
-/// How much memory a single further host must have.
+/// The memory that a single additional host needs.
 #[derive(Debug, Clone, PartialEq)]
 pub struct SmallestHost {
-    /// A host of the class whose cores it has.
+    /// The template for everything but the host's memory.
     pub like: HostGroup,
-    /// Below: a number of memory steps that is certainly too small. Above: one that is certainly
-    /// large enough.
-    pub steps: Enclosed,
-    /// Most steps that were looked at. A host of this size takes all VMs as far as memory goes.
+    /// Sizes in multiples of [`STEP`]. `below` is proved too small, and `above` is proved
+    /// sufficient.
+    pub steps: Bracket,
+    /// The largest size in the search range, in multiples of [`STEP`]. Such a host has memory for
+    /// all VMs.
     pub most: u32,
 }
 
 impl SmallestHost {
-    /// The memory that a number of steps makes.
+    /// Converts a multiple of [`STEP`] to a memory size.
     pub fn memory(steps: u32) -> Memory {
         Memory::from_kib(STEP.kib().saturating_mul(u64::from(steps)))
     }
 
-    /// Whether no memory is enough, and that is proved.
+    /// Whether it is proved that no amount of memory is enough.
     pub fn is_impossible(&self) -> bool {
         let below = self.steps.below.as_ref();
         below.is_some_and(|below| below.number == self.most)
@@ -50,53 +54,69 @@ impl SmallestHost {
 pub fn smallest_host_like(
     plan: &Plan,
     failures: u32,
-    like: &HostGroup,
+    template: &HostGroup,
     effort: Effort,
 ) -> Option<SmallestHost> {
-    smallest_host(plan, failures, like, &Domains::with_new(plan, 0), effort)
+    smallest_host(
+        plan,
+        failures,
+        template,
+        &Domains::with_new(plan, 0),
+        effort,
+    )
 }
 
-/// The least memory of one further host like this one that lets any loss of `failures` hosts be
-/// survived; nothing if no host can be added.
+/// The least memory with which one additional host like `template` lets the cluster survive any
+/// `failures` failures. Returns `None` if no host can be added.
 pub(super) fn smallest_host(
     plan: &Plan,
     failures: u32,
-    like: &HostGroup,
+    template: &HostGroup,
     domains: &Domains,
     effort: Effort,
 ) -> Option<SmallestHost> {
-    if domains.most(plan) == 0 {
+    if domains.max_added_hosts(plan) == 0 {
         return None;
     }
-    let most = most_steps(plan, like)?;
-    // Rules of thumb are at their best on hosts like those that are there.
-    let usual = like.memory.kib().div_ceil(STEP.kib()).clamp(1, most.into()) as u32;
-    // So many sizes are asked about that each has to be answered soon.
+    let max_steps = steps_for_all_vms(plan, template)?;
+    // The packing heuristics work best if the host matches the existing ones, so use that size as
+    // the hint.
+    let template_steps = template
+        .memory
+        .kib()
+        .div_ceil(STEP.kib())
+        .clamp(1, max_steps.into()) as u32;
+    // Many sizes are tested, so each test must be short.
     let effort = Effort {
         joint_steps: effort.joint_steps.min(MAX_JOINT_STEPS),
         ..effort
     };
-    let steps = enclose(1, most, Some(usual), |steps, closely| {
-        let effort = if closely { effort } else { quick(effort) };
-        let host = with_memory(like, steps);
-        domains.ask(plan, &host, 1, failures, effort)
+    let steps = bisect(1, max_steps, Some(template_steps), |steps, full_effort| {
+        let effort = if full_effort {
+            effort
+        } else {
+            quick_effort(effort)
+        };
+        let host = with_memory(template, steps);
+        domains.try_adding(plan, &host, 1, failures, effort)
     });
     Some(SmallestHost {
-        like: like.clone(),
+        like: template.clone(),
         steps,
-        most,
+        most: max_steps,
     })
 }
 
-/// A number of memory steps with which one host takes all VMs, as far as memory goes.
-fn most_steps(plan: &Plan, like: &HostGroup) -> Option<u32> {
+/// Doubles the size, in multiples of [`STEP`], until one host has memory for all VMs or reaches the
+/// limit.
+fn steps_for_all_vms(plan: &Plan, template: &HostGroup) -> Option<u32> {
     let limit = (MAX_HOST_MEMORY.kib() / STEP.kib()) as u32;
     let mut steps = 1;
     loop {
-        let with = with_hosts(plan, &with_memory(like, steps), 1);
-        if takes_all(&with).unwrap_or(steps >= limit) || steps >= limit {
-            // A plan that is refused whatever the memory is has no answer.
-            takes_all(&with)?;
+        let extended = with_hosts(plan, &with_memory(template, steps), 1);
+        if last_host_fits_all(&extended).unwrap_or(steps >= limit) || steps >= limit {
+            // Give up if the plan is invalid at every size.
+            last_host_fits_all(&extended)?;
             return Some(steps);
         }
         steps = (2 * steps).min(limit);
@@ -104,19 +124,19 @@ fn most_steps(plan: &Plan, like: &HostGroup) -> Option<u32> {
 }
 
 /// A host like this one, but with the memory of `steps` steps.
-fn with_memory(like: &HostGroup, steps: u32) -> HostGroup {
+fn with_memory(template: &HostGroup, steps: u32) -> HostGroup {
     HostGroup {
         memory: SmallestHost::memory(steps),
-        ..like.clone()
+        ..template.clone()
     }
 }
 
-/// Whether the last host has memory for everything; nothing if the plan has errors.
-fn takes_all(plan: &Plan) -> Option<bool> {
+/// Whether the plan's last host has memory for all VMs. Returns `None` if the plan has errors.
+fn last_host_fits_all(plan: &Plan) -> Option<bool> {
     let cluster = validate::cluster(plan)?;
-    let needs = cluster
+    let demands = cluster
         .unit_indices()
         .map(|unit| cluster.kind_of(unit).running.demand[Dimension::Memory]);
-    let needed = needs.fold(0, i64::saturating_add);
+    let needed = demands.fold(0, i64::saturating_add);
     Some(cluster.hosts.last()?.capacity[Dimension::Memory] >= needed)
 }

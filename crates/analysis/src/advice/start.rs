@@ -1,65 +1,68 @@
 //! Rates each host as the location of a new VM, by assessing the plan with the VM on it.
 //!
 //! Like intelligent placement in Virtual Machine Manager, it gives up to five stars for free
-//! capacity. A host is rated only if the cluster tolerates as many failures as before and no check
-//! gets worse.
+//! capacity.
+//!
+//! Invariant: a host gets stars only if the cluster tolerates as many failures as before and no
+//! check gets worse.
 
 use std::cmp::Reverse;
 
 use super::change::with_vms;
-use super::judge::{current, proposed, worsened};
+use super::judge::{assess_current, assess_proposed, worsened};
 use crate::assess::{Answers, Basis};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, HostIndex, probe_vm};
 use crate::model::{Plan, ProbeVm, fresh_name};
 use crate::packing::budget;
-use crate::settings::{Effort, PolicyInForce};
+use crate::settings::{EffectivePolicy, Effort};
 use crate::units::Memory;
 
-/// The most stars of a host.
+/// The highest rating.
 pub const MAX_STARS: u32 = 5;
 
-/// Hosts that are worth a line.
-const SHOWN: usize = 8;
+/// The maximum number of hosts in the result.
+const MAX_SHOWN: usize = 8;
 
-/// Hosts that are tried at most, those with most free capacity first.
-const TRIED: usize = 24;
+/// The maximum number of hosts to assess, alternating between the emptiest and the fullest.
+const MAX_TRIALS: usize = 24;
 
-/// Hosts for a new VM.
+/// The ratings of the candidate hosts for a new VM.
 #[derive(Debug, Clone)]
-pub struct Starts {
-    /// The size of the VM: that in which headroom is counted.
+pub struct HostRatings {
+    /// The size of the new VM, which is the plan's probe VM.
     pub size: ProbeVm,
-    /// Those that were tried, the best first.
-    pub hosts: Vec<Start>,
-    /// How many hosts have no capacity for it as they are.
+    /// The rated hosts, the best first.
+    pub hosts: Vec<HostRating>,
+    /// The number of hosts that currently have no capacity for the VM.
     pub full: usize,
 }
 
-/// A host for a new VM.
+/// The rating of one host for a new VM.
 #[derive(Debug, Clone)]
-pub struct Start {
+pub struct HostRating {
     /// The name of the host.
     pub host: String,
-    /// 5 where the largest share of its memory is left, 1 where little is; 0: with the VM there it is not proved that
-    /// as many of the failures to tolerate are survived as now, and as many losses of those that are not all, or the
-    /// disks have no capacity.
+    /// The rating for load balancing, from 5 for the largest share of free memory down to 1. It is
+    /// 0 if the cluster is not proved as safe as before with the VM there, or if the disks do not
+    /// fit.
     pub stars: u32,
-    /// The same where hosts are to be filled one after another, so that others stay empty or off: 5 where the least is
-    /// left.
+    /// The rating for consolidation, which keeps other hosts empty or off. The smallest share of
+    /// free memory gets 5.
     pub stars_to_fill: u32,
-    /// What is left of its memory then.
+    /// The host's free memory after the VM has started.
     pub left: Memory,
     /// The plan with the VM there.
     pub plan: Plan,
-    /// What is known about that plan.
+    /// The assessment of that plan.
     pub then: Answers,
 }
 
-/// The hosts on which a new VM may start; nothing if the plan has errors, or does not specify where VMs run.
+/// Rates the hosts on which a new VM can start. Returns `None` if the plan has errors or no current
+/// placement.
 ///
 /// ```
-/// use headroom::advice::start::starts;
+/// use headroom::advice::start::rate_hosts;
 /// use headroom::settings::Effort;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
@@ -75,99 +78,114 @@ pub struct Start {
 /// assert_eq!((starts.hosts[0].host.as_str(), starts.hosts[0].stars), ("node3", 5));
 /// # Ok::<(), &str>(())
 /// ```
-pub fn starts(plan: &Plan, effort: Effort) -> Option<Starts> {
+pub fn rate_hosts(plan: &Plan, effort: Effort) -> Option<HostRatings> {
     budget::shared(effort, || {
-        search(plan, &current(plan, effort).answers?, effort)
+        search(plan, &assess_current(plan, effort).answers?, effort)
     })
 }
 
-pub(crate) fn search(plan: &Plan, now: &Answers, effort: Effort) -> Option<Starts> {
-    let summary = now.summary();
-    if now.basis == Basis::Planned {
+/// Like [`rate_hosts`], for a plan that is already assessed.
+pub(crate) fn search(plan: &Plan, current: &Answers, effort: Effort) -> Option<HostRatings> {
+    let summary = current.summary();
+    if current.basis == Basis::Planned {
         return None;
     }
-    let size = probe_vm(plan, &PolicyInForce::of(plan));
-    let cluster = &now.cluster;
-    let rooms = now.situation().before.obeyed;
-    let share = |host: HostIndex, left: i64| {
-        let whole = cluster.hosts[host].capacity[Dimension::Memory].max(1);
-        left.saturating_mul(1_000) / whole
+    let size = probe_vm(plan, &EffectivePolicy::from_plan(plan));
+    let cluster = &current.cluster;
+    let free = current.placement_state().before.obeyed;
+    let per_mille = |host: HostIndex, memory: i64| {
+        let capacity = cluster.hosts[host].capacity[Dimension::Memory].max(1);
+        memory.saturating_mul(1_000) / capacity
     };
     let claim = &cluster.kind(cluster.probe).running;
     let needed = claim.demand[Dimension::Memory];
-    let left = |host: HostIndex| rooms.free(host)[Dimension::Memory].saturating_sub(needed);
-    let mut open: Vec<HostIndex> = rooms.open_hosts().collect();
-    let serving = open.len();
-    open.retain(|host| rooms.accepts(claim, *host));
-    let full = serving - open.len();
-    sort_by_key(&mut open, |host| Reverse(share(*host, left(*host))));
-    let best = open
+    let memory_left =
+        |host: HostIndex| free.on_host(host)[Dimension::Memory].saturating_sub(needed);
+    let mut candidates: Vec<HostIndex> = free.open_hosts().collect();
+    let in_service = candidates.len();
+    candidates.retain(|host| free.accepts(claim, *host));
+    let full = in_service - candidates.len();
+    sort_by_key(&mut candidates, |host| {
+        Reverse(per_mille(*host, memory_left(*host)))
+    });
+    let max_share = candidates
         .first()
-        .map_or(1, |host| share(*host, left(*host)).max(1));
-    // As many failures, and where that is fewer than are to be tolerated, no more ways to lose a VM.
+        .map_or(1, |host| per_mille(*host, memory_left(*host)).max(1));
+    // Higher is safer. Compares the tolerated failures and, if those miss the target, the failing
+    // scenarios at the next level.
     let safety = |answers: &Answers| {
-        let survived = answers.tolerated().map(|most| most.min(cluster.failures));
-        let next = survived.map_or(0, |survived| survived + 1);
+        let survived = answers
+            .tolerated()
+            .map(|tolerated| tolerated.min(cluster.failures));
+        let next_count = survived.map_or(0, |survived| survived + 1);
         let mut levels = answers.levels.iter();
-        let next = levels.find(|level| level.failures == next && next <= cluster.failures);
-        (survived, Reverse(next.map_or(0, |level| level.failed)))
+        let next_level =
+            levels.find(|level| level.failures == next_count && next_count <= cluster.failures);
+        (
+            survived,
+            Reverse(next_level.map_or(0, |level| level.failed)),
+        )
     };
-    let has_disks = |answers: &Answers| {
-        let data = answers.ground.data.as_ref();
-        data.is_none_or(|data| data.holds(cluster.failures))
+    let disks_fit = |answers: &Answers| {
+        let storage = answers.ground.data.as_ref();
+        storage.is_none_or(|storage| storage.data_fits(cluster.failures))
     };
-    let least = open.last().map_or(0, |host| share(*host, left(*host)));
-    let mut hosts: Vec<(usize, Start)> = Vec::new();
-    for at in from_both_ends(open.len()).take(TRIED) {
-        let host = open[at];
+    let min_share = candidates
+        .last()
+        .map_or(0, |host| per_mille(*host, memory_left(*host)));
+    let mut hosts: Vec<(usize, HostRating)> = Vec::new();
+    for index in from_both_ends(candidates.len()).take(MAX_TRIALS) {
+        let host = candidates[index];
         let plan = with_vm_on(plan, size, &cluster.host_name(host));
-        let Some(then) = proposed(&plan, effort) else {
+        let Some(after) = assess_proposed(&plan, effort) else {
             continue;
         };
-        let own = share(host, left(host));
-        let is_as_safe = safety(&then) >= safety(now)
-            && has_disks(&then)
-            && worsened(&summary, &then.summary()).is_none();
-        let rated = |share: i64, of: i64| {
+        let host_share = per_mille(host, memory_left(host));
+        let is_as_safe = safety(&after) >= safety(current)
+            && disks_fit(&after)
+            && worsened(&summary, &after.summary()).is_none();
+        let to_stars = |share: i64, scale: i64| {
             if is_as_safe {
-                let stars = share.saturating_mul(MAX_STARS.into()) / of.max(1);
+                let stars = share.saturating_mul(MAX_STARS.into()) / scale.max(1);
                 u32::try_from(stars).unwrap_or(0).clamp(1, MAX_STARS)
             } else {
                 0
             }
         };
-        let start = Start {
+        let rating = HostRating {
             host: cluster.host_name(host),
-            stars: rated(own, best),
+            stars: to_stars(host_share, max_share),
             // Where all hosts are identical, they get the same rating.
-            stars_to_fill: rated(best - own + 1, best - least + 1),
-            left: Memory::from_kib(u64::try_from(left(host)).unwrap_or(0)),
+            stars_to_fill: to_stars(max_share - host_share + 1, max_share - min_share + 1),
+            left: Memory::from_kib(u64::try_from(memory_left(host)).unwrap_or(0)),
             plan,
-            then,
+            then: after,
         };
-        hosts.push((at, start));
-        if hosts.iter().filter(|(_, start)| start.stars > 0).count() == SHOWN {
+        hosts.push((index, rating));
+        if hosts.iter().filter(|(_, rating)| rating.stars > 0).count() == MAX_SHOWN {
             break;
         }
     }
-    sort_by_key(&mut hosts, |(at, start)| (Reverse(start.stars), *at));
-    let hosts = hosts.into_iter().map(|(_, start)| start);
-    let hosts = hosts.take(SHOWN).collect();
-    Some(Starts { size, hosts, full })
+    sort_by_key(&mut hosts, |(index, rating)| {
+        (Reverse(rating.stars), *index)
+    });
+    let hosts = hosts.into_iter().map(|(_, rating)| rating);
+    let hosts = hosts.take(MAX_SHOWN).collect();
+    Some(HostRatings { size, hosts, full })
 }
 
-/// 0, the last, 1, the last but one, …: those with most free capacity and those with least.
-fn from_both_ends(number: usize) -> impl Iterator<Item = usize> {
-    (0..number).map(move |at| match at % 2 {
-        0 => at / 2,
-        _ => number - 1 - at / 2,
+/// The indices `0, len - 1, 1, len - 2, …`.
+fn from_both_ends(len: usize) -> impl Iterator<Item = usize> {
+    (0..len).map(move |index| match index % 2 {
+        0 => index / 2,
+        _ => len - 1 - index / 2,
     })
 }
 
 /// The plan with one more VM, which runs on this host.
 fn with_vm_on(plan: &Plan, size: ProbeVm, host: &str) -> Plan {
-    let taken = plan.vms.iter().map(|vm| (vm.name.as_str(), vm.count));
-    let name = fresh_name(taken, "new", 1);
+    let used_names = plan.vms.iter().map(|vm| (vm.name.as_str(), vm.count));
+    let name = fresh_name(used_names, "new", 1);
     let mut plan = with_vms(plan, size, 1);
     if let Some(vm) = plan.vms.last_mut() {
         vm.name = name;

@@ -7,43 +7,48 @@ use super::waves::{self, WindowFit};
 use crate::advice::moves::Moves;
 use crate::assess::Answers;
 use crate::cluster::{Cluster, Dimension, HostIndex, Placement};
-use crate::migration::schedule::bands::{self, Bands};
+use crate::migration::schedule::time_ranges::{self, ScheduleRanges};
 use crate::migration::schedule::{
-    HostSchedule, PatchNight, ServiceOutage, drain_each_with, drain_host, explain_waves,
+    HostSchedule, RollingUpdate, ServiceOutage, drain_each_with, drain_host, explain_waves,
     parallel_update, service_outages, survives_one_more,
 };
 use crate::model::{FailureUnit, Plan};
-use crate::settings::ranges::Unsure;
-use crate::settings::{Effort, PolicyInForce};
+use crate::settings::ranges::UncertainInput;
+use crate::settings::{EffectivePolicy, Effort};
 
 /// The time ranges of a maintenance schedule, and the drain of each host.
 #[non_exhaustive]
 pub struct Maintenance {
     /// The time ranges of the schedule.
-    pub ranges: Bands,
+    pub ranges: ScheduleRanges,
     /// The uncertain input with the largest effect on the total time.
-    pub main_uncertainty: Option<Unsure>,
+    pub main_uncertainty: Option<UncertainInput>,
     /// The drain of each host alone.
     pub drains: Vec<HostSchedule>,
     /// The time ranges of those drains.
-    pub drain_ranges: Vec<Bands>,
-    /// The result of [`other_may_fail`].
+    pub drain_ranges: Vec<ScheduleRanges>,
+    /// The result of [`other_failure_tolerance`].
     pub other_failure: Option<(FailureUnit, Vec<bool>)>,
     /// The services that the schedule stops.
     pub service_outages: Vec<ServiceOutage>,
-    /// Whether it fits the plan's maintenance window, if there is one.
+    /// Whether the schedule fits the plan's maintenance window. `None` if the plan has no window.
     pub window: Option<WindowFit>,
     /// A faster schedule with several hosts in a wave, which also meets the target throughout.
-    pub parallel: Option<PatchNight>,
+    pub parallel: Option<RollingUpdate>,
     /// Live migrations before the update that avoid shutdowns for lack of capacity.
     pub preparation: Option<Moves>,
 }
 
 impl Maintenance {
-    pub(super) fn new(analysis: &Analysis, answers: &Answers, night: &PatchNight) -> Maintenance {
+    pub(super) fn new(
+        analysis: &Analysis,
+        answers: &Answers,
+        update: &RollingUpdate,
+    ) -> Maintenance {
         let (plan, effort) = (analysis.plan(), analysis.effort());
         let (cluster, placement) = (&answers.cluster, &answers.placement);
-        let serial = (night.hosts_at_once > 1).then(|| {
+        // Per-host drains are derived from an update with one host per wave.
+        let serial_update = (update.hosts_at_once > 1).then(|| {
             explain_waves(
                 cluster,
                 placement,
@@ -56,38 +61,39 @@ impl Maintenance {
             cluster,
             placement,
             (
-                night.schedule.at_once,
-                &serial.as_ref().unwrap_or(night).waves,
+                update.schedule.at_once,
+                &serial_update.as_ref().unwrap_or(update).waves,
             ),
             effort,
         );
-        let mut other_failure = other_may_fail(plan, placement, night, effort);
+        let mut other_failure = other_failure_tolerance(plan, placement, update, effort);
         if let Some((unit, tolerated)) = &mut other_failure {
-            let mut by_unit = plan.clone();
-            by_unit.policy.failure_unit = Some(*unit);
-            let check = waves::check(&by_unit, answers, effort);
-            for (wave, is_tolerated) in night.waves.iter().zip(tolerated) {
+            // A wave tolerates the failure only if all other checks pass too.
+            let mut unit_plan = plan.clone();
+            unit_plan.policy.failure_unit = Some(*unit);
+            let check = waves::checker(&unit_plan, answers, effort);
+            for (wave, is_tolerated) in update.waves.iter().zip(tolerated) {
                 *is_tolerated = *is_tolerated && check(&wave.hosts, &wave.placement, 1).is_none();
             }
         }
-        let ranges = bands::night(plan, cluster, placement, night);
+        let ranges = time_ranges::update(plan, cluster, placement, update);
         Maintenance {
-            window: WindowFit::new(plan, night, &ranges.total),
+            window: WindowFit::new(plan, update, &ranges.total),
             parallel: parallel_update(
                 plan,
                 cluster,
                 placement,
-                night,
-                &waves::check(plan, answers, effort),
+                update,
+                &waves::checker(plan, answers, effort),
                 effort,
             ),
-            preparation: waves::preparation(analysis, night),
+            preparation: waves::preparation(analysis, update),
             ranges,
-            main_uncertainty: bands::matters_most(plan, cluster, placement, night),
-            drain_ranges: bands::drains(plan, cluster, placement, &drains),
+            main_uncertainty: time_ranges::most_influential_input(plan, cluster, placement, update),
+            drain_ranges: time_ranges::drains(plan, cluster, placement, &drains),
             drains,
             other_failure,
-            service_outages: service_outages(plan, cluster, placement, &night.schedule),
+            service_outages: service_outages(plan, cluster, placement, &update.schedule),
         }
     }
 }
@@ -100,7 +106,7 @@ pub struct FullestDrain {
     /// Its drain, with as many concurrent migrations as the maintenance schedule uses.
     pub drain: HostSchedule,
     /// The time ranges of the drain.
-    pub ranges: Option<Bands>,
+    pub ranges: Option<ScheduleRanges>,
 }
 
 impl FullestDrain {
@@ -117,9 +123,16 @@ impl FullestDrain {
             .hosts_in_service()
             .max_by_key(|host| (memory[*host], Reverse(*host)))
             .filter(|host| memory[*host] > 0)?;
-        let emptied = (host, analysis.unexplained_update()?.schedule.at_once);
-        let drain = drain_host(plan, cluster, placement, emptied, analysis.effort());
-        let ranges = bands::drains(plan, cluster, placement, std::slice::from_ref(&drain)).pop();
+        let host_and_concurrency = (host, analysis.unexplained_update()?.schedule.at_once);
+        let drain = drain_host(
+            plan,
+            cluster,
+            placement,
+            host_and_concurrency,
+            analysis.effort(),
+        );
+        let ranges =
+            time_ranges::drains(plan, cluster, placement, std::slice::from_ref(&drain)).pop();
         Some(FullestDrain {
             host,
             drain,
@@ -131,25 +144,26 @@ impl FullestDrain {
 /// Checks a second kind of failure during each wave: a host if the plan tolerates larger units, and
 /// otherwise a site or fault domain. Returns that unit and whether each wave is proved to survive it,
 /// or `None` if the plan names nothing larger than a host.
-pub fn other_may_fail(
+pub fn other_failure_tolerance(
     plan: &Plan,
     placement: &Placement,
-    night: &PatchNight,
+    update: &RollingUpdate,
     effort: Effort,
 ) -> Option<(FailureUnit, Vec<bool>)> {
-    let unit = other_unit(plan)?;
+    let unit = other_failure_unit(plan)?;
     let cluster = Cluster::failing_by(plan, unit);
-    Some((unit, survives_one_more(&cluster, placement, night, effort)))
+    Some((unit, survives_one_more(&cluster, placement, update, effort)))
 }
 
-fn other_unit(plan: &Plan) -> Option<FailureUnit> {
-    if PolicyInForce::of(plan).failure_unit.value != FailureUnit::Host {
+/// The failure unit to check in addition to the plan's. See [`other_failure_tolerance`].
+fn other_failure_unit(plan: &Plan) -> Option<FailureUnit> {
+    if EffectivePolicy::from_plan(plan).failure_unit.value != FailureUnit::Host {
         return Some(FailureUnit::Host);
     }
-    let all_name = |unit: FailureUnit| {
+    let is_named_by_all_hosts = |unit: FailureUnit| {
         let mut groups = plan.hosts.iter().filter(|group| group.count > 0);
         groups.all(|group| group.fails_with(unit).is_some())
     };
     let units = [FailureUnit::Site, FailureUnit::FaultDomain];
-    units.into_iter().find(|unit| all_name(*unit))
+    units.into_iter().find(|unit| is_named_by_all_hosts(*unit))
 }

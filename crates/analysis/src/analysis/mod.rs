@@ -1,10 +1,10 @@
-//! [`Analysis`]: the one place that runs analyses of a plan.
+//! [`Analysis`], the entry point for all analyses of a plan.
 //!
 //! Each result has its own method and is computed on first use. A renderer therefore pays only for
 //! what it shows, and the web app loads only the code of the results that it asks for.
 //!
-//! All searches for one result share one step budget. Each result has its own, so that none depends on which
-//! others were asked for first.
+//! All searches for one result share one step budget. Invariant: each result has a separate budget,
+//! so it does not depend on which other results were requested first.
 
 mod maintenance;
 mod placements;
@@ -15,33 +15,33 @@ mod worst_failure;
 use std::borrow::Cow;
 use std::sync::{Mutex, OnceLock};
 
-pub use maintenance::{FullestDrain, Maintenance, other_may_fail};
+pub use maintenance::{FullestDrain, Maintenance, other_failure_tolerance};
 pub use placements::{PlacementChoice, PlacementChoices};
 pub use waves::WindowFit;
 
 use crate::advice::balance::{self, Balance};
-use crate::advice::growth::Otherwise;
+use crate::advice::fixes::{Action, Step};
+use crate::advice::growth::GrowthAlternatives;
 use crate::advice::headroom::VerifiedHeadroom;
-use crate::advice::judge::{current, worsened};
+use crate::advice::judge::{assess_current, worsened};
 use crate::advice::moves;
-use crate::advice::next::{Action, Step};
-use crate::advice::off::{self, Obstacle, Off};
+use crate::advice::power_off::{self, Obstacle, PowerOffAdvice};
 use crate::advice::recommendation::Recommendation;
 use crate::advice::recommendation::difference::moves_to;
 use crate::advice::shared::SharedSearches;
-use crate::advice::start::{self, Starts};
-use crate::advice::{self, Frontier, Growth, Next, Purchases, Worth};
+use crate::advice::start::{self, HostRatings};
+use crate::advice::{self, CostComparison, Frontier, Growth, Purchases, RecommendedActions};
 use crate::assess::checks::{CheckState, Summary};
 use crate::assess::{Answers, Assessment, RestartHeadroom, assess};
-use crate::migration::schedule::{self, PatchNight, Stuck};
+use crate::migration::schedule::{self, RollingUpdate, StuckDrain};
 use crate::model::{CheckKind, Plan, PlatformId};
 use crate::outage::availability::{self, Year};
 use crate::outage::service::{self, ServiceAnswer};
 use crate::outage::{self, Timeline};
 use crate::packing::budget::{self, Usage};
 use crate::readiness::{self, Finding};
-use crate::rules::{self, Compared};
-use crate::settings::{Effort, OperationsInForce};
+use crate::rules::{self, RuleComparison};
+use crate::settings::{EffectiveOperations, Effort};
 use crate::survival::{Verdict, deeper};
 
 /// A plan with its assessment and all further results, each computed on first use.
@@ -92,10 +92,12 @@ pub enum Scope {
     Outages,
 }
 
+/// The cache of each lazily computed result.
 #[derive(Default)]
 struct Results {
     assessment: OnceLock<Assessment>,
-    current: OnceLock<Assessment>,
+    advice_baseline: OnceLock<Assessment>,
+    /// The name and step usage of each result computed so far.
     usage: Mutex<Vec<(&'static str, Usage)>>,
     moves: OnceLock<(moves::Advice, Option<Summary>)>,
     headroom: OnceLock<Option<VerifiedHeadroom>>,
@@ -103,27 +105,27 @@ struct Results {
     placement_choices: OnceLock<PlacementChoices>,
     worst_failure: OnceLock<crate::assess::FailureResult>,
     shared: SharedSearches,
-    unexplained_update: OnceLock<PatchNight>,
-    patch_night: OnceLock<PatchNight>,
+    unexplained_update: OnceLock<RollingUpdate>,
+    rolling_update: OnceLock<RollingUpdate>,
     maintenance: OnceLock<Maintenance>,
-    stuck: OnceLock<Option<Stuck>>,
+    stuck: OnceLock<Option<StuckDrain>>,
     fullest_drain: OnceLock<Option<FullestDrain>>,
     timelines: OnceLock<Vec<Timeline>>,
     site_timelines: OnceLock<Option<(Answers, Vec<Timeline>)>>,
     year: OnceLock<Year>,
     services: OnceLock<Vec<ServiceAnswer>>,
     readiness: OnceLock<Vec<Finding>>,
-    vendor_rules: OnceLock<Vec<Compared>>,
-    next: OnceLock<Option<Next>>,
+    vendor_rules: OnceLock<Vec<RuleComparison>>,
+    next_actions: OnceLock<Option<RecommendedActions>>,
     hosts_to_buy: OnceLock<Vec<Purchases>>,
     hosts_needed: OnceLock<Vec<Purchases>>,
     frontier: OnceLock<Option<Frontier>>,
     growth: OnceLock<Option<Growth>>,
-    growth_otherwise: OnceLock<Option<Otherwise>>,
+    growth_alternatives: OnceLock<Option<GrowthAlternatives>>,
     balance: OnceLock<Option<Balance>>,
-    hosts_off: OnceLock<Option<(Off, Option<Obstacle>)>>,
-    spare_worth: OnceLock<Option<Worth>>,
-    starts: OnceLock<Option<Starts>>,
+    hosts_off: OnceLock<Option<(PowerOffAdvice, Option<Obstacle>)>>,
+    spare_cost_benefit: OnceLock<Option<CostComparison>>,
+    starts: OnceLock<Option<HostRatings>>,
 }
 
 impl<'a> Analysis<'a> {
@@ -146,7 +148,7 @@ impl<'a> Analysis<'a> {
         Analysis::with_source(Cow::Borrowed(plan), effort, Source::Assessment(assessment))
     }
 
-    /// Continues from existing answers, for the functions that take no whole assessment.
+    /// Continues from existing answers, for callers that have no full assessment.
     #[doc(hidden)]
     pub fn from_answers(plan: &'a Plan, answers: &'a Answers, effort: Effort) -> Analysis<'a> {
         Analysis::with_source(Cow::Borrowed(plan), effort, Source::Answers(answers))
@@ -172,7 +174,7 @@ impl<'a> Analysis<'a> {
     /// A separate analysis of the same plan, whose assessment searches no more than the scope needs.
     pub fn scoped(&self, scope: Scope) -> Analysis<'_> {
         let effort = self.effort;
-        // A year needs to know how many failures are survived, so it tests more failure sets.
+        // Yearly downtime depends on the number of tolerated failures, so test more failure sets.
         let quick = Effort {
             sets: effort.sets.min(5_000),
             ..Effort::INTERACTIVE
@@ -194,10 +196,15 @@ impl<'a> Analysis<'a> {
         let (plan, effort) = (self.plan(), self.effort);
         let mut assessment = assess(plan, Effort::INTERACTIVE);
         if let Some(answers) = &mut assessment.answers {
-            answers.settle(plan, effort, counts_levels);
+            answers.refine_until_decided(plan, effort, counts_levels);
             if counts_levels {
                 let mut levels = answers.levels.clone();
-                deeper::count(&answers.situation(), &mut levels, effort, &mut |_, _| {});
+                deeper::count(
+                    &answers.placement_state(),
+                    &mut levels,
+                    effort,
+                    &mut |_, _| {},
+                );
                 answers.levels = levels;
             }
         }
@@ -222,15 +229,15 @@ impl<'a> Analysis<'a> {
             // These settings belong to one platform.
             (plan.policy.scheduler, plan.policy.two_node) = (None, None);
         }
-        let short = Analysis::owning(plan, self.effort.at_most(limit));
-        let is_open = |answers: &Answers| {
+        let quick_analysis = Analysis::owning(plan, self.effort.at_most(limit));
+        let is_inconclusive = |answers: &Answers| {
             let is_undecided = answers.capacity_in(&answers.levels).0 == Verdict::Undecided;
-            is_undecided || answers.is_open() && answers.headroom.at_least == 0
+            is_undecided || answers.can_refine() && answers.headroom.at_least == 0
         };
-        if platform == self.plan.platform && short.answers().is_some_and(is_open) {
+        if platform == self.plan.platform && quick_analysis.answers().is_some_and(is_inconclusive) {
             return Analysis::owning(self.plan().clone(), self.effort);
         }
-        short
+        quick_analysis
     }
 
     /// The plan.
@@ -249,29 +256,30 @@ impl<'a> Analysis<'a> {
         usage.map(|usage| usage.clone()).unwrap_or_default()
     }
 
-    /// Computes a result with a step budget of its own.
-    fn measured<T>(&self, name: &'static str, limit: u64, find: impl FnOnce() -> T) -> T {
-        let (result, usage) = budget::separate(limit, find);
-        if let Ok(mut all) = self.results.usage.lock() {
-            all.push((name, usage));
+    /// Computes a result with a separate step budget, and records the usage under `name`.
+    fn run_with_budget<T>(&self, name: &'static str, limit: u64, compute: impl FnOnce() -> T) -> T {
+        let (result, usage) = budget::separate(limit, compute);
+        if let Ok(mut usages) = self.results.usage.lock() {
+            usages.push((name, usage));
         }
         result
     }
 
+    /// Returns the value in `cell`, computing it with a separate step budget on first use.
     fn cached<'c, T>(
         &self,
         name: &'static str,
         cell: &'c OnceLock<T>,
-        find: impl FnOnce() -> T,
+        compute: impl FnOnce() -> T,
     ) -> &'c T {
-        cell.get_or_init(|| self.measured(name, budget::limit(self.effort), find))
+        cell.get_or_init(|| self.run_with_budget(name, budget::limit(self.effort), compute))
     }
 
     /// The plan's problems and, if none is an error, its answers.
     pub fn assessment(&self) -> &Assessment {
         let (plan, cell) = (self.plan(), &self.results.assessment);
         let assess = |effort| {
-            self.measured("assessment", budget::verdict_limit(effort), || {
+            self.run_with_budget("assessment", budget::verdict_limit(effort), || {
                 assess(plan, effort)
             })
         };
@@ -283,10 +291,10 @@ impl<'a> Analysis<'a> {
     }
 
     /// The short assessment from which all advice starts.
-    fn current(&self) -> &Assessment {
+    fn advice_baseline(&self) -> &Assessment {
         self.results
-            .current
-            .get_or_init(|| current(&self.plan, self.effort))
+            .advice_baseline
+            .get_or_init(|| assess_current(&self.plan, self.effort))
     }
 
     /// Failover capacity, placement, headroom and migration times.
@@ -300,55 +308,60 @@ impl<'a> Analysis<'a> {
     /// The fewest moves after which all VMs fit if the target failures happen. Moves that make another check worse
     /// count as not found.
     pub fn moves(&self) -> Option<&moves::Advice> {
-        self.judged_moves().map(|(moves, _)| moves)
+        self.verified_moves().map(|(moves, _)| moves)
     }
 
     /// The verdict after [`Analysis::moves`]; `None` if no VM moves.
     pub fn summary_after_moves(&self) -> Option<&Summary> {
-        self.judged_moves()?.1.as_ref()
+        self.verified_moves()?.1.as_ref()
     }
 
-    fn judged_moves(&self) -> Option<&(moves::Advice, Option<Summary>)> {
+    /// The fewest moves, with the check summary after applying them.
+    fn verified_moves(&self) -> Option<&(moves::Advice, Option<Summary>)> {
         let (answers, effort) = (self.answers()?, self.effort);
         let cluster = &answers.cluster;
-        let find = || {
+        let compute = || {
             let advice =
                 self.results
                     .shared
                     .moves(cluster, &answers.planned, &answers.migration, effort);
-            let moves::Advice::Moves(found) = &advice else {
+            let moves::Advice::Moves(proposed) = &advice else {
                 return (advice, None);
             };
-            let changes = moves_to(&self.plan, cluster, &found.leads_to(cluster));
+            let changes = moves_to(&self.plan, cluster, &proposed.leads_to(cluster));
             let summary = Recommendation::new(&self.plan, changes, effort)
                 .ok()
-                .map(|then| then.summary);
+                .map(|recommendation| recommendation.summary);
             let before = answers.summary();
-            let breaks_passed = |then: &Summary| {
-                worsened(&before, then)
+            let breaks_passing_check = |after: &Summary| {
+                worsened(&before, after)
                     .is_some_and(|check| before.state(check.kind) == CheckState::Pass)
             };
-            if summary.as_ref().is_some_and(breaks_passed) {
-                let (at_least, proof) = (found.at_least, found.proof);
+            if summary.as_ref().is_some_and(breaks_passing_check) {
+                let (at_least, proof) = (proposed.at_least, proposed.proof);
                 return (moves::Advice::NotFound { at_least, proof }, None);
             }
             (advice, summary)
         };
-        Some(self.cached("moves", &self.results.moves, find))
+        Some(self.cached("moves", &self.results.moves, compute))
     }
 
     /// Alternatives to the current placement, with the failures that each survives.
     pub fn placement_choices(&self) -> Option<&PlacementChoices> {
         let (answers, moves) = (self.answers()?, self.moves()?);
-        let find = || PlacementChoices::new(answers, moves, self.effort);
-        Some(self.cached("placement_choices", &self.results.placement_choices, find))
+        let compute = || PlacementChoices::new(answers, moves, self.effort);
+        Some(self.cached(
+            "placement_choices",
+            &self.results.placement_choices,
+            compute,
+        ))
     }
 
     /// How many more VMs fit with the restart check and the CPU check still passing.
     pub fn restart_headroom(&self) -> Option<RestartHeadroom> {
         let answers = self.answers()?;
-        let find = || answers.restart_headroom(&self.plan);
-        Some(*self.results.restart_headroom.get_or_init(find))
+        let compute = || answers.restart_headroom(&self.plan);
+        Some(*self.results.restart_headroom.get_or_init(compute))
     }
 
     /// The VMs that can be added with no other change. `None` also if not every check passes now.
@@ -360,10 +373,11 @@ impl<'a> Analysis<'a> {
             .as_ref()
     }
 
-    /// The fix that consists of moves, with those moves, if the restart check needs others than [`Analysis::moves`].
+    /// The fix that consists only of moves, with those moves, if [`Analysis::moves`] satisfies the
+    /// capacity check but not the restart check.
     #[doc(hidden)]
     pub fn moves_for_checks(&self) -> Option<(&Action, &moves::Moves)> {
-        let after = match self.judged_moves()? {
+        let after = match self.verified_moves()? {
             (moves::Advice::Safe, _) => self.answers()?.summary(),
             (_, after) => after.clone()?,
         };
@@ -382,10 +396,11 @@ impl<'a> Analysis<'a> {
         })
     }
 
-    /// The schedule that patches all hosts. Each wave's tolerance passes all checks.
-    pub fn patch_night(&self) -> Option<&PatchNight> {
+    /// The schedule that patches all hosts, in waves. A wave counts as tolerating a failure only if
+    /// all checks pass.
+    pub fn rolling_update(&self) -> Option<&RollingUpdate> {
         let (answers, update) = (self.answers()?, self.unexplained_update()?);
-        let find = || {
+        let compute = || {
             schedule::explain_waves(
                 &answers.cluster,
                 &answers.placement,
@@ -393,106 +408,111 @@ impl<'a> Analysis<'a> {
                 self.effort,
             )
         };
-        Some(self.cached("patch_night", &self.results.patch_night, find))
+        Some(self.cached("patch_night", &self.results.rolling_update, compute))
     }
 
-    /// That schedule, without the search for why a wave lacks capacity.
-    fn unexplained_update(&self) -> Option<&PatchNight> {
-        let (answers, hosts) = (
+    /// The rolling update, without the search for why a wave lacks capacity.
+    fn unexplained_update(&self) -> Option<&RollingUpdate> {
+        let (answers, max_wave_hosts) = (
             self.answers()?,
-            OperationsInForce::of(&self.plan).hosts_at_once.value,
+            EffectiveOperations::from_plan(&self.plan)
+                .hosts_at_once
+                .value,
         );
-        let find = || waves::schedule(&self.plan, answers, hosts, self.effort);
-        Some(self.cached("waves", &self.results.unexplained_update, find))
+        let compute = || waves::schedule(&self.plan, answers, max_wave_hosts, self.effort);
+        Some(self.cached("waves", &self.results.unexplained_update, compute))
     }
 
-    /// The time ranges of that schedule, and the drain of each host.
+    /// The time ranges of the rolling update, and the drain of each host.
     pub fn maintenance(&self) -> Option<&Maintenance> {
-        let (answers, night) = (self.answers()?, self.patch_night()?);
-        let find = || Maintenance::new(self, answers, night);
-        Some(self.cached("maintenance", &self.results.maintenance, find))
+        let (answers, update) = (self.answers()?, self.rolling_update()?);
+        let compute = || Maintenance::new(self, answers, update);
+        Some(self.cached("maintenance", &self.results.maintenance, compute))
     }
 
-    /// Where that schedule would get stuck if VMs did not return to their hosts.
-    pub fn stuck_without_return(&self) -> Option<&Stuck> {
+    /// The point at which the rolling update would get stuck if VMs did not return to their hosts.
+    pub fn stuck_without_return(&self) -> Option<&StuckDrain> {
         let (
             Answers {
                 cluster, placement, ..
             },
-            night,
-        ) = (self.answers()?, self.patch_night()?);
-        let find = || schedule::stuck_without_return(cluster, placement, night, self.effort);
-        self.cached("stuck", &self.results.stuck, find).as_ref()
+            update,
+        ) = (self.answers()?, self.rolling_update()?);
+        let compute = || schedule::stuck_without_return(cluster, placement, update, self.effort);
+        self.cached("stuck", &self.results.stuck, compute).as_ref()
     }
 
     /// The drain of the host whose VMs have the most memory. `None` also if no host runs a VM.
     pub fn fullest_drain(&self) -> Option<&FullestDrain> {
-        let find = || FullestDrain::new(self);
-        self.cached("fullest_drain", &self.results.fullest_drain, find)
+        let compute = || FullestDrain::new(self);
+        self.cached("fullest_drain", &self.results.fullest_drain, compute)
             .as_ref()
     }
 
     /// The outage after the failure of each host and of each fault domain.
     pub fn timelines(&self) -> &[Timeline] {
-        let find = |answers| outage::timelines(&self.plan, answers, self.effort);
-        let find = || self.answers().map(find).unwrap_or_default();
-        self.cached::<Vec<_>>("timelines", &self.results.timelines, find)
+        let compute = |answers| outage::timelines(&self.plan, answers, self.effort);
+        let compute = || self.answers().map(compute).unwrap_or_default();
+        self.cached::<Vec<_>>("timelines", &self.results.timelines, compute)
     }
 
     /// The outage after the failure of each site, with the answers for site failures. `None` also if
     /// there are fewer than two sites.
     pub fn site_timelines(&self) -> Option<&(Answers, Vec<Timeline>)> {
-        let find = || outage::of_sites(&self.plan, self.answers()?, Effort::QUICK);
-        self.cached("site_timelines", &self.results.site_timelines, find)
+        let compute = || outage::site_timelines(&self.plan, self.answers()?, Effort::QUICK);
+        self.cached("site_timelines", &self.results.site_timelines, compute)
             .as_ref()
     }
 
     /// Planned and unplanned downtime in a year.
     pub fn year(&self) -> Option<&Year> {
         let answers = self.answers()?;
-        let find = || availability::year(&self.plan, answers, self.timelines());
-        Some(self.cached("year", &self.results.year, find))
+        let compute = || availability::year(&self.plan, answers, self.timelines());
+        Some(self.cached("year", &self.results.year, compute))
     }
 
     /// The downtime of each service of the plan, in the plan's order.
     pub fn services(&self) -> &[ServiceAnswer] {
-        let find = |answers| service::services(&self.plan, answers, Effort::QUICK);
-        let find = || self.answers().map(find).unwrap_or_default();
-        self.cached::<Vec<_>>("services", &self.results.services, find)
+        let compute = |answers| service::services(&self.plan, answers, Effort::QUICK);
+        let compute = || self.answers().map(compute).unwrap_or_default();
+        self.cached::<Vec<_>>("services", &self.results.services, compute)
     }
 
     /// The result of each readiness check.
     pub fn readiness(&self) -> &[Finding] {
-        let find = |answers| readiness::readiness(&self.plan, answers);
-        let find = || self.answers().map(find).unwrap_or_default();
-        self.cached::<Vec<_>>("readiness", &self.results.readiness, find)
+        let compute = |answers| readiness::readiness(&self.plan, answers);
+        let compute = || self.answers().map(compute).unwrap_or_default();
+        self.cached::<Vec<_>>("readiness", &self.results.readiness, compute)
     }
 
     /// Each vendor's admission rule, compared with the proved result.
-    pub fn vendor_rules(&self) -> &[Compared] {
-        let find = |answers| rules::compare(&self.plan, answers);
-        let find = || self.answers().map(find).unwrap_or_default();
-        self.cached::<Vec<_>>("vendor_rules", &self.results.vendor_rules, find)
+    pub fn vendor_rules(&self) -> &[RuleComparison] {
+        let compute = |answers| rules::compare(&self.plan, answers);
+        let compute = || self.answers().map(compute).unwrap_or_default();
+        self.cached::<Vec<_>>("vendor_rules", &self.results.vendor_rules, compute)
     }
 
     /// The recommended actions. While they are searched, `progress` receives the list so far.
-    pub fn next_actions(&self, progress: &mut dyn FnMut(&Next)) -> Option<&Next> {
-        let cell = &self.results.next;
-        if let Some(known) = cell.get() {
-            return known.as_ref();
+    pub fn next_actions(
+        &self,
+        progress: &mut dyn FnMut(&RecommendedActions),
+    ) -> Option<&RecommendedActions> {
+        let cell = &self.results.next_actions;
+        if let Some(cached) = cell.get() {
+            return cached.as_ref();
         }
-        // Outside the cell's initializer, which the caller's `progress` must not enter again.
-        let find = || {
-            advice::next::from_assessment(
+        // Compute outside the cell's initializer, because `progress` might reenter it.
+        let compute = || {
+            advice::fixes::from_assessment(
                 &self.plan,
-                self.current().clone(),
+                self.advice_baseline().clone(),
                 &self.results.shared,
                 self.effort,
                 progress,
             )
         };
-        let found = self.measured("next", budget::limit(self.effort), find);
-        cell.get_or_init(|| found).as_ref()
+        let actions = self.run_with_budget("next", budget::limit(self.effort), compute);
+        cell.get_or_init(|| actions).as_ref()
     }
 
     /// The hosts to buy, for each number of failures.
@@ -502,65 +522,92 @@ impl<'a> Analysis<'a> {
                 .shared
                 .purchases(&self.plan, failures, self.effort)
         };
-        let find = || advice::hosts::hosts_to_buy_with(&self.plan, self.effort, &search);
-        self.cached::<Vec<_>>("hosts_to_buy", &self.results.hosts_to_buy, find)
+        let compute = || advice::hosts::hosts_to_buy_with(&self.plan, self.effort, &search);
+        self.cached::<Vec<_>>("hosts_to_buy", &self.results.hosts_to_buy, compute)
     }
 
     /// The hosts that a plan needs if it has VMs but no host in service.
     pub fn hosts_needed(&self) -> &[Purchases] {
-        let find = || advice::hosts::hosts_needed(&self.plan, self.effort);
-        self.cached::<Vec<_>>("hosts_needed", &self.results.hosts_needed, find)
+        let compute = || advice::hosts::hosts_needed(&self.plan, self.effort);
+        self.cached::<Vec<_>>("hosts_needed", &self.results.hosts_needed, compute)
     }
 
     /// How many VMs of two sizes fit together.
     pub fn frontier(&self) -> Option<&Frontier> {
-        let find = || advice::frontier(&self.plan, self.effort);
-        self.cached("frontier", &self.results.frontier, find)
+        let compute = || advice::frontier(&self.plan, self.effort);
+        self.cached("frontier", &self.results.frontier, compute)
             .as_ref()
     }
 
     /// The month in which the cluster is full. `None` also if the plan specifies no growth.
     pub fn growth(&self) -> Option<&Growth> {
-        let find = || self.results.shared.growth(&self.plan, self.effort);
-        self.cached("growth", &self.results.growth, find).as_ref()
+        let compute = || self.results.shared.growth(&self.plan, self.effort);
+        self.cached("growth", &self.results.growth, compute)
+            .as_ref()
     }
 
-    /// The same forecast under other assumptions, such as one more host.
-    pub fn growth_otherwise(&self) -> Option<&Otherwise> {
-        let find = || advice::growth_otherwise(&self.plan, self.growth()?.failures, self.effort);
-        self.cached("growth_otherwise", &self.results.growth_otherwise, find)
-            .as_ref()
+    /// The growth forecast under other assumptions, such as one more host.
+    pub fn growth_alternatives(&self) -> Option<&GrowthAlternatives> {
+        let compute =
+            || advice::growth_alternatives(&self.plan, self.growth()?.failures, self.effort);
+        self.cached(
+            "growth_otherwise",
+            &self.results.growth_alternatives,
+            compute,
+        )
+        .as_ref()
     }
 
     /// Moves that even out the load of the hosts.
     pub fn balance(&self) -> Option<&Balance> {
-        let find = || balance::search(&self.plan, self.current().answers.as_ref()?, self.effort);
-        self.cached("balance", &self.results.balance, find).as_ref()
+        let compute = || {
+            balance::search(
+                &self.plan,
+                self.advice_baseline().answers.as_ref()?,
+                self.effort,
+            )
+        };
+        self.cached("balance", &self.results.balance, compute)
+            .as_ref()
     }
 
     /// The hosts that can be powered off.
-    pub fn hosts_off(&self) -> Option<&Off> {
+    pub fn hosts_off(&self) -> Option<&PowerOffAdvice> {
         self.hosts_off_with_obstacle().map(|(off, _)| off)
     }
 
-    /// The same, with the placement constraint that keeps further hosts on.
+    /// Like [`Analysis::hosts_off`], with the placement constraint that prevents powering off more
+    /// hosts.
     #[doc(hidden)]
-    pub fn hosts_off_with_obstacle(&self) -> Option<&(Off, Option<Obstacle>)> {
-        let find = || off::search(&self.plan, self.current().answers.as_ref()?, self.effort);
-        self.cached("hosts_off", &self.results.hosts_off, find)
+    pub fn hosts_off_with_obstacle(&self) -> Option<&(PowerOffAdvice, Option<Obstacle>)> {
+        let compute = || {
+            power_off::search(
+                &self.plan,
+                self.advice_baseline().answers.as_ref()?,
+                self.effort,
+            )
+        };
+        self.cached("hosts_off", &self.results.hosts_off, compute)
             .as_ref()
     }
 
     /// The cost and benefit of tolerating each number of failures.
-    pub fn spare_worth(&self) -> Option<&Worth> {
-        let find = || advice::worth(&self.plan, self.effort);
-        self.cached("spare_worth", &self.results.spare_worth, find)
+    pub fn spare_cost_benefit(&self) -> Option<&CostComparison> {
+        let compute = || advice::compare_costs(&self.plan, self.effort);
+        self.cached("spare_worth", &self.results.spare_cost_benefit, compute)
             .as_ref()
     }
 
     /// The hosts on which a new VM can start, the best one first.
-    pub fn starts(&self) -> Option<&Starts> {
-        let find = || start::search(&self.plan, self.current().answers.as_ref()?, self.effort);
-        self.cached("starts", &self.results.starts, find).as_ref()
+    pub fn starts(&self) -> Option<&HostRatings> {
+        let compute = || {
+            start::search(
+                &self.plan,
+                self.advice_baseline().answers.as_ref()?,
+                self.effort,
+            )
+        };
+        self.cached("starts", &self.results.starts, compute)
+            .as_ref()
     }
 }

@@ -27,7 +27,8 @@ pub struct PlacementChoice {
     pub placement: Placement,
     /// The hosts that it keeps empty.
     pub spares: Vec<HostIndex>,
-    /// `None`: it does not work even without a failure.
+    /// The number of failures tolerated. `None` if the placement is infeasible even without a
+    /// failure.
     pub tolerated: Option<u32>,
 }
 
@@ -38,19 +39,19 @@ impl PlacementChoices {
             placement,
             spares: spares.to_vec(),
         };
-        let of_planned = |planned: &Planned| choice(planned.placement.clone(), &planned.spares);
+        let planned_choice = |planned: &Planned| choice(planned.placement.clone(), &planned.spares);
         let mut planned = Vec::new();
-        if let Answer::Placed(first) = &answers.planned {
-            planned.push(of_planned(first));
+        if let Answer::Placed(best) = &answers.planned {
+            planned.push(planned_choice(best));
             // A placement for zero failures keeps no host empty.
-            if !first.spares.is_empty()
+            if !best.spares.is_empty()
                 && let Answer::Placed(even) = placement::plan(&answers.cluster, 0, effort)
             {
-                planned.push(of_planned(&even));
+                planned.push(planned_choice(&even));
             }
         }
         let fewest_moves = match moves {
-            Advice::Moves(found) => Some(choice(found.leads_to(&answers.cluster), &[])),
+            Advice::Moves(moves) => Some(choice(moves.leads_to(&answers.cluster), &[])),
             _ => None,
         };
         PlacementChoices {
@@ -64,7 +65,8 @@ impl Analysis<'_> {
     /// The fewest restart preferences with which the platform's scheduler succeeds after any single
     /// host failure. They cover each of [`Analysis::preference_schedulers`]. Each call searches again.
     pub fn restart_preferences(&self) -> Option<Preferences> {
-        self.preferences_with_schedulers().map(|(found, _)| found)
+        self.preferences_with_schedulers()
+            .map(|(preferences, _)| preferences)
     }
 
     /// The preferences, and the schedulers that they are for. If none suit all of
@@ -72,45 +74,48 @@ impl Analysis<'_> {
     #[doc(hidden)]
     pub fn preferences_with_schedulers(&self) -> Option<(Preferences, Vec<Scheduler>)> {
         let modes = self.preference_schedulers();
-        let found = self.preferences_for(&modes)?;
-        if found.unresolved.is_empty() || modes.len() == 1 {
-            return Some((found, modes));
+        let preferences = self.preferences_for(&modes)?;
+        if preferences.unresolved.is_empty() || modes.len() == 1 {
+            return Some((preferences, modes));
         }
         let assumed = vec![effective(self.plan()).scheduler];
         Some((self.preferences_for(&assumed)?, assumed))
     }
 
+    /// Finds preferences that work under all of these scheduler modes, by iterating to a fixed
+    /// point.
     fn preferences_for(&self, modes: &[Scheduler]) -> Option<Preferences> {
         let (plan, answers, effort) = (self.plan(), self.answers()?, self.effort());
         let (cluster, placement) = (&answers.cluster, &answers.placement);
         if modes.len() == 1 {
             return Some(restart_preferences(plan, cluster, placement, effort));
         }
-        // A preference for one mode may upset another. This ends, because a VM gets at most one.
-        let mut all = Preferences::default();
+        // A preference for one mode may break another mode. The loop terminates because each VM
+        // gets at most one preference.
+        let mut combined = Preferences::default();
         loop {
-            let before = all.list.len();
-            all.unresolved.clear();
+            let previous_len = combined.list.len();
+            combined.unresolved.clear();
             for mode in modes {
-                let mut variant = with_preferences(plan, cluster, &all.list);
+                let mut variant = with_preferences(plan, cluster, &combined.list);
                 variant.policy.scheduler = Some(*mode);
                 let pinned = validate::cluster(&variant)?;
-                let found = restart_preferences(&variant, &pinned, placement, effort);
-                all.list.extend(found.list);
-                // They are the same in every mode, and the first search finds them all.
-                if all.restrictions.is_empty() {
-                    all.restrictions = found.restrictions;
+                let preferences = restart_preferences(&variant, &pinned, placement, effort);
+                combined.list.extend(preferences.list);
+                // Restrictions are the same in every mode, and the first search finds them all.
+                if combined.restrictions.is_empty() {
+                    combined.restrictions = preferences.restrictions;
                 }
-                all.unresolved.extend(found.unresolved);
+                combined.unresolved.extend(preferences.unresolved);
             }
-            if all.list.len() == before {
+            if combined.list.len() == previous_len {
                 break;
             }
         }
-        sort_by_key(&mut all.list, |preference| preference.vm);
-        sort_by_key(&mut all.unresolved, |host| *host);
-        all.unresolved.dedup();
-        Some(all)
+        sort_by_key(&mut combined.list, |preference| preference.vm);
+        sort_by_key(&mut combined.unresolved, |host| *host);
+        combined.unresolved.dedup();
+        Some(combined)
     }
 
     /// The plan's scheduler or, if it specifies none, each mode of its platform that decides by

@@ -16,13 +16,14 @@ use crate::packing::budget;
 use crate::settings::Effort;
 use crate::settings::storage_memory::is_controller;
 
+/// Assesses the waves of one rolling update, reusing the previous wave's result where possible.
 pub(super) struct WaveVerdicts<'a> {
     plan: &'a Plan,
     answers: &'a Answers,
     effort: Effort,
     /// Whether nothing in the plan's rules depends on where its VMs run.
     is_relocatable: bool,
-    /// The last wave in which all VMs ran.
+    /// The result for the last wave in which all VMs ran.
     previous: Cell<Option<Box<Recommendation>>>,
 }
 
@@ -30,8 +31,8 @@ impl<'a> WaveVerdicts<'a> {
     pub(super) fn new(plan: &'a Plan, answers: &'a Answers, effort: Effort) -> WaveVerdicts<'a> {
         let is_relocatable = plan.pacemaker.is_none()
             && answers.cluster.apart.is_empty()
-            && PlanRules::of(plan)
-                .merged_place_affinity()
+            && PlanRules::from_plan(plan)
+                .merged_location_affinity()
                 .iter()
                 .all(Option::is_none);
         WaveVerdicts {
@@ -65,6 +66,7 @@ impl<'a> WaveVerdicts<'a> {
         Ok(summary)
     }
 
+    /// Assesses a wave from scratch, by applying its moves and power-offs to the plan.
     fn assess(
         &self,
         hosts: &[HostIndex],
@@ -73,12 +75,12 @@ impl<'a> WaveVerdicts<'a> {
     ) -> Result<Recommendation, Problem> {
         let cluster = &self.answers.cluster;
         // A VM that is shut down stays on its host.
-        let homes = placement
+        let unit_hosts = placement
             .0
             .iter()
             .zip(&self.answers.placement.0)
             .map(|(during, before)| during.or(*before));
-        let mut changes = moves_to(self.plan, cluster, &Placement(homes.collect()));
+        let mut changes = moves_to(self.plan, cluster, &Placement(unit_hosts.collect()));
         changes.extend(hosts.iter().map(|host| Change::PowerOff {
             host: cluster.host_name(*host),
         }));
@@ -89,7 +91,7 @@ impl<'a> WaveVerdicts<'a> {
         Recommendation::checked(self.plan, changes, self.effort)
     }
 
-    /// Turns the result for another wave into that for this one. `None`: it must be assessed from the start.
+    /// Updates another wave's result for this wave. Returns `None` if a full assessment is needed.
     fn update(
         &self,
         mut result: Box<Recommendation>,
@@ -127,15 +129,16 @@ impl<'a> WaveVerdicts<'a> {
     }
 }
 
-/// Moves one VM of a group. `None`: that also changes its allowed hosts or a host's reserve.
+/// Moves one VM of a group. Returns `None` if the move would also change its allowed hosts or a
+/// host's reserve.
 fn set_host(group: &mut VmGroup, vm: &Vm, host: String) -> Option<()> {
     if group.host_bound || !group.copies_on.is_empty() || is_controller(&group.name) {
         return None;
     }
     if group.current_hosts.len() != group.count as usize {
-        let each = (0..group.count)
+        let host_names = (0..group.count)
             .map(|member| group.current_host(member).unwrap_or_default().to_owned());
-        group.current_hosts = each.collect();
+        group.current_hosts = host_names.collect();
     }
     group.current_hosts[vm.member as usize] = host;
     Some(())
@@ -147,10 +150,10 @@ mod tests {
 
     use super::*;
     use crate::assess::assess;
-    use crate::migration::schedule::patch_night;
+    use crate::migration::schedule::plan_rolling_update;
 
     #[test]
-    fn an_updated_wave_has_the_verdict_of_a_new_assessment() {
+    fn incremental_update_matches_full_assessment() {
         let (effort, mut updates) = (Effort::INTERACTIVE, 0);
         for seed in 0..400 {
             let plan = valid_plan(seed);
@@ -158,7 +161,8 @@ mod tests {
                 continue;
             };
             let verdicts = WaveVerdicts::new(&plan, &answers, effort);
-            let waves = patch_night(&plan, &answers.cluster, &answers.placement, effort).waves;
+            let waves =
+                plan_rolling_update(&plan, &answers.cluster, &answers.placement, effort).waves;
             for (wave, failures) in waves.iter().zip([1, 1, 2].into_iter().cycle()) {
                 let Ok(expected) = verdicts.assess(&wave.hosts, &wave.placement, failures) else {
                     continue;
@@ -168,20 +172,24 @@ mod tests {
                     Ok(expected.summary),
                     "seed {seed}"
                 );
-                // An update keeps the changes of the wave that was assessed.
-                let kept = verdicts.previous.take();
-                if let Some(kept) = kept
+                // An incremental update retains the `changes` of the earlier wave, which is how it
+                // is detected here.
+                let cached = verdicts.previous.take();
+                if let Some(cached) = cached
                     .as_ref()
-                    .filter(|kept| kept.answers.placement == wave.placement)
+                    .filter(|cached| cached.answers.placement == wave.placement)
                 {
-                    updates += usize::from(kept.changes != expected.changes);
-                    assert_eq!(kept.answers.levels, expected.answers.levels, "seed {seed}");
+                    updates += usize::from(cached.changes != expected.changes);
                     assert_eq!(
-                        kept.answers.restart, expected.answers.restart,
+                        cached.answers.levels, expected.answers.levels,
+                        "seed {seed}"
+                    );
+                    assert_eq!(
+                        cached.answers.restart, expected.answers.restart,
                         "seed {seed}"
                     );
                 }
-                verdicts.previous.set(kept);
+                verdicts.previous.set(cached);
             }
         }
         assert!(updates >= 100, "{updates}");

@@ -7,10 +7,10 @@ use super::wave_verdicts::WaveVerdicts;
 use crate::advice::moves::{Advice, MoveMethod, Moves};
 use crate::assess::Answers;
 use crate::cluster::{HostIndex, Placement};
-use crate::migration::schedule::{PatchNight, WaveConcern, WhyDown, rolling_update};
+use crate::migration::schedule::{RollingUpdate, ShutdownReason, WaveConcern, rolling_update};
 use crate::model::{CheckKind, Plan};
 use crate::settings::ranges::Range;
-use crate::settings::{Effort, OperationsInForce};
+use crate::settings::{EffectiveOperations, Effort};
 
 /// Whether a rolling update fits the plan's maintenance window.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -22,30 +22,32 @@ pub struct WindowFit {
     pub fits: bool,
     /// Whether the upper end of its range fits too.
     pub fits_range: bool,
-    /// The windows that the waves need. `None`: one wave is longer than the window.
+    /// The number of windows that the waves need. `None` if one wave is longer than the window.
     pub windows: Option<u32>,
 }
 
 impl WindowFit {
-    pub(super) fn new(plan: &Plan, update: &PatchNight, total: &Range) -> Option<WindowFit> {
+    pub(super) fn new(plan: &Plan, update: &RollingUpdate, total: &Range) -> Option<WindowFit> {
         let length = Duration::from_secs(u64::from(plan.operations.window_minutes?) * 60);
         let waves = update
             .schedule
             .lanes
-            .chunk_by(|one, next| one.wave == next.wave);
-        let starts: Vec<Duration> = waves
+            .chunk_by(|lane, next| lane.wave == next.wave);
+        let wave_boundaries: Vec<Duration> = waves
             .map(|lanes| lanes[0].start)
             .chain([update.schedule.total])
             .collect();
-        let packed = starts
-            .windows(2)
-            .try_fold((1, Duration::ZERO), |(windows, opened), wave| {
-                if wave[1].saturating_sub(opened) <= length {
-                    Some((windows, opened))
+        // Next-fit packing. A wave that overruns the current window starts a new one.
+        let packed = wave_boundaries.windows(2).try_fold(
+            (1, Duration::ZERO),
+            |(windows, window_start), wave| {
+                if wave[1].saturating_sub(window_start) <= length {
+                    Some((windows, window_start))
                 } else {
                     (wave[1].saturating_sub(wave[0]) <= length).then_some((windows + 1, wave[0]))
                 }
-            });
+            },
+        );
         Some(WindowFit {
             length,
             fits: update.schedule.total <= length,
@@ -55,8 +57,9 @@ impl WindowFit {
     }
 }
 
-/// The function that runs all checks for a wave.
-pub(super) fn check<'a>(
+/// Returns a function that runs all checks for a wave and reports the first concern. Its arguments
+/// are the hosts that are down, the placement, and the number of failures to tolerate.
+pub(super) fn checker<'a>(
     plan: &'a Plan,
     answers: &'a Answers,
     effort: Effort,
@@ -67,45 +70,45 @@ pub(super) fn check<'a>(
             Ok(summary) => summary,
             Err(problem) => return Some(WaveConcern::new(problem.cause, false)),
         };
-        let by_placement = summary
+        let is_restart_only = summary
             .concerns()
             .all(|check| check.kind == CheckKind::Restart);
-        let before = answers
+        let spread_concern = answers
             .spread_concern()
             .filter(|_| failures == answers.target());
-        let check = summary.concerns().next().or(before)?;
+        let check = summary.concerns().next().or(spread_concern)?;
         Some(WaveConcern::new(
             check.finding.clone(),
-            by_placement && before.is_none(),
+            is_restart_only && spread_concern.is_none(),
         ))
     }
 }
 
-/// The schedule with waves of at most this many hosts.
+/// Schedules a rolling update with at most `max_hosts` hosts per wave.
 pub(super) fn schedule(
     plan: &Plan,
     answers: &Answers,
-    hosts: Option<u32>,
+    max_hosts: Option<u32>,
     effort: Effort,
-) -> PatchNight {
+) -> RollingUpdate {
     rolling_update(
         plan,
         &answers.cluster,
         &answers.placement,
-        hosts,
-        &check(plan, answers, effort),
+        max_hosts,
+        &checker(plan, answers, effort),
         effort,
     )
 }
 
 /// Live migrations after which the update shuts down no VM for lack of capacity.
-pub(super) fn preparation(analysis: &Analysis, update: &PatchNight) -> Option<Moves> {
-    let lacks_capacity = |update: &PatchNight| {
+pub(super) fn preparation(analysis: &Analysis, update: &RollingUpdate) -> Option<Moves> {
+    let lacks_capacity = |update: &RollingUpdate| {
         update
             .waves
             .iter()
             .flat_map(|wave| &wave.down)
-            .any(|(_, why)| *why == WhyDown::NoRoom)
+            .any(|(_, reason)| *reason == ShutdownReason::NoRoom)
     };
     let Advice::Moves(moves) = lacks_capacity(update).then(|| analysis.moves())?? else {
         return None;
@@ -123,7 +126,9 @@ pub(super) fn preparation(analysis: &Analysis, update: &PatchNight) -> Option<Mo
         analysis.plan(),
         cluster,
         &moves.leads_to(cluster),
-        OperationsInForce::of(analysis.plan()).hosts_at_once.value,
+        EffectiveOperations::from_plan(analysis.plan())
+            .hosts_at_once
+            .value,
         &|_, _, _| None,
         analysis.effort(),
     );

@@ -9,11 +9,12 @@ impl Analysis<'_> {
     /// The result of the worst failure within the plan's target. See [`crate::assess::Failures::worst`].
     pub fn worst_failure_result(&self) -> Option<&FailureResult> {
         let failures = self.answers()?.failures();
-        let find = || failures.of_hosts(&failures.worst(), self.effort.at_most(Effort::QUICK));
-        Some(self.cached("worst_failure", &self.results.worst_failure, find))
+        let compute =
+            || failures.evaluate_hosts(&failures.worst(), self.effort.at_most(Effort::QUICK));
+        Some(self.cached("worst_failure", &self.results.worst_failure, compute))
     }
 
-    /// The best restart plan for that failure.
+    /// The best restart plan for the worst failure.
     pub fn worst_failure(&self) -> Option<&FailureOutcome> {
         Some(&self.worst_failure_result()?.best_case)
     }

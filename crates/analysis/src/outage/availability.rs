@@ -4,7 +4,7 @@
 //! ([`super::interruptions`]); failures per year = 8760 h / (MTBF + MTTR)
 //!
 //! In addition, more hosts are down than the cluster tolerates for P(X > k) of the year
-//! ([`super::tail`]), and some VMs may be down with them. A year has 365 days; availability = 1 −
+//! ([`super::binomial_tail`]), and some VMs may be down with them. A year has 365 days; availability = 1 −
 //! downtime / year, nines = −log₁₀(1 − availability).
 //!
 //! The ranges combine favorable and unfavorable values of the durations, the patches, MTBF and
@@ -12,25 +12,25 @@
 
 use std::time::Duration;
 
-use super::interruptions::{Event, Interruption, Means, likely};
-pub use super::interruptions::{Method, NoYear};
-pub use super::tail::{chance, share_beyond};
-use super::tail::{chance_beyond, tolerated};
+pub use super::binomial_tail::{chance, mean_excess_share};
+use super::binomial_tail::{exceedance_probability, tolerated};
+use super::interruptions::{Event, Interruption, VmAverages, format_likely};
+pub use super::interruptions::{Method, NoEstimate};
 use crate::assess::Answers;
 use crate::base::explain::{Explanation, Input};
 use crate::model::Plan;
 use crate::outage::Timeline;
-use crate::settings::OperationsInForce;
-use crate::settings::ranges::{Case, Range, Unsure};
+use crate::settings::EffectiveOperations;
+use crate::settings::ranges::{Case, Range, UncertainInput};
 use crate::units::{count, seconds};
 
 /// 365 days.
 pub const YEAR: Duration = Duration::from_secs(365 * 86_400);
 
-/// A year with one method, for the mean VM.
+/// The yearly downtime of the average VM under one protection method.
 #[derive(Debug, Clone, PartialEq)]
 pub struct MethodYear {
-    /// Which method.
+    /// The protection method.
     pub method: Method,
     /// Downtime for patches of hosts and guests.
     pub planned: Range,
@@ -46,26 +46,31 @@ pub struct MethodYear {
     pub formulas: [Explanation; 2],
 }
 
-/// A year.
+/// The yearly downtime under each protection method, and the risk of exceeding the failure
+/// tolerance.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Year {
-    /// Each method, or why it has no figures.
-    pub methods: Vec<(Method, Result<MethodYear, NoYear>)>,
-    /// Hosts, or fault domains, that fail one by one.
+    /// Each method with its downtime, or the reason that there is no estimate.
+    pub methods: Vec<(Method, Result<MethodYear, NoEstimate>)>,
+    /// The number of hosts or fault domains that fail independently.
     pub units: u32,
-    /// How many may be down simultaneously; `None`: the cluster is unsafe without any failure.
+    /// The number of them that may be down simultaneously. `None` if the cluster is unsafe even
+    /// without a failure.
     pub tolerated: Option<u32>,
-    /// The chance that more are down simultaneously; `None`: no time between failures is known.
+    /// The probability that more than `tolerated` are down simultaneously. `None` if the MTBF is
+    /// zero.
     pub beyond: Option<f64>,
-    /// That chance with good and with bad MTBF and repair; `None` with that.
+    /// That probability with favorable and with unfavorable MTBF and repair time. `None` if the
+    /// MTBF is zero.
     pub beyond_between: Option<(f64, f64)>,
-    /// How that is calculated.
+    /// The derivation of `beyond`.
     pub formula: Explanation,
-    /// The mean restart after the loss of a host, over every host and VM; `None`: none restarts.
+    /// The mean restart time after a host failure, over all hosts and VMs. `None` if no VM
+    /// restarts.
     pub mean_restart: Option<Range>,
 }
 
-/// A year of this plan; `timelines` has every host's loss.
+/// Estimates the plan's yearly downtime. `timelines` must cover the failure of every host.
 ///
 /// ```
 /// use headroom::outage::availability::year;
@@ -85,48 +90,48 @@ pub struct Year {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn year(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> Year {
-    let means = Means::of(plan, answers, timelines);
+    let means = VmAverages::new(plan, answers, timelines);
     let methods = [Method::Alone, Method::Quick, Method::Live, Method::Guests];
     let units = answers.cluster.failure_units.len() as u32;
     let tolerated = tolerated(answers);
     let operations = means.operations;
-    let chance = |case: &Case| match tolerated {
+    let probability_in = |case: &Case| match tolerated {
         Some(tolerated) => {
-            let mtbf = case.number(Unsure::Mtbf, operations.host_mtbf_hours);
-            let repair = case.number(Unsure::Repair, operations.repair_hours);
-            chance_beyond(units, tolerated, mtbf, repair)
+            let mtbf = case.number(UncertainInput::Mtbf, operations.host_mtbf_hours);
+            let repair = case.number(UncertainInput::Repair, operations.repair_hours);
+            exceedance_probability(units, tolerated, mtbf, repair)
         }
         None => Some(1.0),
     };
-    let is_known = operations.host_mtbf_hours.value > 0;
-    let beyond = chance(&Case::LIKELY);
-    let between = chance(&Case::good()).zip(chance(&Case::bad()));
+    let has_mtbf = operations.host_mtbf_hours.value > 0;
+    let exceedance = probability_in(&Case::LIKELY);
+    let exceedance_range = probability_in(&Case::good()).zip(probability_in(&Case::bad()));
     Year {
         methods: methods
-            .map(|method| (method, of_method(&means, method)))
+            .map(|method| (method, method_year(&means, method)))
             .to_vec(),
         units,
         tolerated,
-        beyond: beyond.filter(|_| is_known),
-        beyond_between: between.filter(|_| is_known),
-        formula: explain_beyond(units, tolerated, beyond, &operations),
+        beyond: exceedance.filter(|_| has_mtbf),
+        beyond_between: exceedance_range.filter(|_| has_mtbf),
+        formula: explain_exceedance(units, tolerated, exceedance, &operations),
         mean_restart: means.restart,
     }
 }
 
 impl MethodYear {
-    /// Planned and unplanned together.
+    /// The sum of planned and unplanned downtime, capped at one year.
     pub fn downtime(&self) -> Range {
-        let all = self.planned.plus(self.unplanned);
+        let total = self.planned.plus(self.unplanned);
         Range::around(
-            all.likely.min(YEAR),
-            all.low.min(YEAR),
-            all.high.map(|high| high.min(YEAR)),
+            total.likely.min(YEAR),
+            total.low.min(YEAR),
+            total.high.map(|high| high.min(YEAR)),
         )
     }
 }
 
-/// The share of a year that is left, 0 to 1.
+/// Converts yearly downtime to an availability between 0 and 1.
 pub fn availability(downtime: Duration) -> f64 {
     (1.0 - downtime.as_secs_f64() / YEAR.as_secs_f64()).max(0.0)
 }
@@ -136,44 +141,52 @@ pub fn allowed_downtime(percent: f64) -> Duration {
     seconds((100.0 - percent) / 100.0 * YEAR.as_secs_f64())
 }
 
-/// −log₁₀ of the share of a year that is lost; `None`: none is.
+/// Converts yearly downtime to a number of nines (3 for 99.9%). `None` if the downtime is zero.
 pub fn nines(downtime: Duration) -> Option<f64> {
-    let lost = downtime.as_secs_f64() / YEAR.as_secs_f64();
-    (lost > 0.0).then(|| (-libm::log10(lost.min(1.0))).max(0.0))
+    let unavailability = downtime.as_secs_f64() / YEAR.as_secs_f64();
+    (unavailability > 0.0).then(|| (-libm::log10(unavailability.min(1.0))).max(0.0))
 }
 
-fn of_method(means: &Means, method: Method) -> Result<MethodYear, NoYear> {
-    let [planned, unplanned] = means.of_method(method)?;
-    let part = |is_included: fn(Event) -> bool| {
-        let all = planned.iter().chain(&unplanned);
-        in_a_year(means, all.filter(|one| is_included(one.event)))
+/// Sums the interruptions under one method, and explains the planned and unplanned totals.
+fn method_year(means: &VmAverages, method: Method) -> Result<MethodYear, NoEstimate> {
+    let [planned, unplanned] = means.interruptions(method)?;
+    let downtime_from = |is_included: fn(Event) -> bool| {
+        let interruptions = planned.iter().chain(&unplanned);
+        yearly_downtime(
+            means,
+            interruptions.filter(|interruption| is_included(interruption.event)),
+        )
     };
-    let cluster = part(|event| matches!(event, Event::HostPatch | Event::HostFailure { .. }));
-    let guest_patches = part(|event| event == Event::GuestPatch);
-    let guest_crashes = part(|event| event == Event::GuestCrash);
+    let cluster =
+        downtime_from(|event| matches!(event, Event::HostPatch | Event::HostFailure { .. }));
+    let guest_patches = downtime_from(|event| event == Event::GuestPatch);
+    let guest_crashes = downtime_from(|event| event == Event::GuestCrash);
     let source = "Headroom's definition: events per year × downtime per event";
     let explained = [
         ("Planned downtime per year", planned),
         ("Unplanned downtime per year", unplanned),
     ]
-    .map(|(title, all)| {
-        let time = in_a_year(means, all.iter());
-        let formulas: Vec<&str> = all.iter().map(|one| one.formula).collect();
-        let inputs = all.iter().flat_map(|one| {
-            let mut inputs = means.explain_number(one.event);
-            inputs.extend(one.inputs.clone());
+    .map(|(title, interruptions)| {
+        let time = yearly_downtime(means, interruptions.iter());
+        let formulas: Vec<&str> = interruptions
+            .iter()
+            .map(|interruption| interruption.formula)
+            .collect();
+        let inputs = interruptions.iter().flat_map(|interruption| {
+            let mut inputs = means.explain_frequency(interruption.event);
+            inputs.extend(interruption.inputs.clone());
             inputs
         });
         let explanation = Explanation {
             title: title.to_owned(),
-            result: likely(time),
+            result: format_likely(time),
             formula: formulas.join(" + "),
             inputs: inputs.collect(),
             source: source.to_owned(),
         };
         (time, explanation)
     });
-    let [(planned, of_planned), (unplanned, of_unplanned)] = explained;
+    let [(planned, planned_formula), (unplanned, unplanned_formula)] = explained;
     Ok(MethodYear {
         method,
         planned,
@@ -181,31 +194,35 @@ fn of_method(means: &Means, method: Method) -> Result<MethodYear, NoYear> {
         cluster,
         guest_patches,
         guest_crashes,
-        formulas: [of_planned, of_unplanned],
+        formulas: [planned_formula, unplanned_formula],
     })
 }
 
-/// All interruptions of a year together.
-fn in_a_year<'a>(means: &Means, all: impl Iterator<Item = &'a Interruption>) -> Range {
-    let each = all.map(|one| {
-        let year = one
-            .time
-            .map(|case, each| times(means.number(one.event, case), each));
+/// Sums frequency × duration over the interruptions.
+fn yearly_downtime<'a>(
+    means: &VmAverages,
+    interruptions: impl Iterator<Item = &'a Interruption>,
+) -> Range {
+    let downtimes = interruptions.map(|interruption| {
+        let year = interruption.time.map(|case, per_event| {
+            total_downtime(means.frequency(interruption.event, case), per_event)
+        });
         Range::around(year.likely, year.low, year.high)
     });
-    each.fold(Range::exact(Duration::ZERO), Range::plus)
+    downtimes.fold(Range::exact(Duration::ZERO), Range::plus)
 }
 
-/// A number of equal times together; a year has no more.
-pub(super) fn times(count: f64, each: Duration) -> Duration {
-    seconds(count * each.as_secs_f64()).min(YEAR)
+/// The downtime of `count` events, capped at one year.
+pub(super) fn total_downtime(count: f64, per_event: Duration) -> Duration {
+    seconds(count * per_event.as_secs_f64()).min(YEAR)
 }
 
-fn explain_beyond(
+/// Explains the probability that more hosts are down than the cluster tolerates.
+fn explain_exceedance(
     units: u32,
     tolerated: Option<u32>,
-    beyond: Option<f64>,
-    operations: &OperationsInForce,
+    exceedance: Option<f64>,
+    operations: &EffectiveOperations,
 ) -> Explanation {
     let (mtbf, mttr) = (operations.host_mtbf_hours, operations.repair_hours);
     let tolerated = tolerated.map_or("none".to_owned(), |count| count.to_string());
@@ -213,7 +230,7 @@ fn explain_beyond(
     Explanation {
         title: "Probability that more hosts are down simultaneously than the cluster tolerates"
             .to_owned(),
-        result: beyond.map_or("unknown".to_owned(), chance),
+        result: exceedance.map_or("unknown".to_owned(), chance),
         formula: "Σ C(n, i) · uⁱ · (1 − u)ⁿ⁻ⁱ for i > k, u = repair / (MTBF + repair)".to_owned(),
         inputs: vec![
             Input::new("n", units, "hosts or fault domains in service"),

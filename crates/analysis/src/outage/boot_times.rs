@@ -3,12 +3,13 @@
 use crate::base::Lookup;
 use crate::model::{Plan, VmGroup};
 
-/// For each VM group, a value that depends only on its boot time.
+/// Evaluates `value` for each VM group, with memoization. `value` must depend only on the group's
+/// boot time.
 pub(super) fn by_boot_time<T: Copy>(plan: &Plan, value: impl Fn(&VmGroup) -> T) -> Vec<T> {
-    let mut known = Lookup::default();
-    let each = plan.vms.iter().map(|group| {
+    let mut cache = Lookup::default();
+    let values = plan.vms.iter().map(|group| {
         let key = (group.workload.profile as u8, group.workload.boot_seconds);
-        *known.entry(key).or_insert_with(|| value(group))
+        *cache.entry(key).or_insert_with(|| value(group))
     });
-    each.collect()
+    values.collect()
 }

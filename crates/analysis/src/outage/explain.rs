@@ -6,17 +6,18 @@ use crate::migration::{Detection, START_UP, boot, restart};
 use crate::model::Plan;
 use crate::outage::Timeline;
 use crate::settings::ranges::Case;
-use crate::settings::workload::WorkloadInForce;
-use crate::settings::{OperationsInForce, Setting};
+use crate::settings::workload::EffectiveWorkload;
+use crate::settings::{EffectiveOperations, Setting};
 use crate::units::{count, duration};
 
-/// The outage of the VMs of this group; `None`: no such group, or it is not restarted.
+/// Explains the outage of the VMs in a group. `None` if the group does not exist or HA does not
+/// restart it.
 pub fn unplanned(plan: &Plan, group: usize) -> Option<Explanation> {
     let group = plan.vms.get(group).filter(|group| group.restarts())?;
-    let detected = Detection::of(plan);
-    let boot = WorkloadInForce::of(group, plan.platform).boot;
-    let outage = restart(detected.total(), boot.value);
-    let mut inputs = detected.explain().inputs;
+    let detection = Detection::from_plan(plan);
+    let boot = EffectiveWorkload::from_group(group, plan.platform).boot;
+    let outage = restart(detection.total(), boot.value);
+    let mut inputs = detection.explain().inputs;
     inputs.extend([
         Setting::from(START_UP).map(duration).input("start-up"),
         Input::new("boot", duration(outage.boot), boot.origin),
@@ -31,18 +32,21 @@ pub fn unplanned(plan: &Plan, group: usize) -> Option<Explanation> {
     })
 }
 
-/// When the last VM answers after the loss of a host; `None`: none restarts.
-pub fn last(plan: &Plan, cluster: &Cluster, loss: &Timeline) -> Option<Explanation> {
-    let last = loss.restarted().last()?;
+/// Explains the outage of the last VM to recover from a failure. `None` if no VM restarts.
+pub fn last_recovery(plan: &Plan, cluster: &Cluster, timeline: &Timeline) -> Option<Explanation> {
+    let last = timeline.restarted().last()?;
     let group = plan.vms.get(cluster.vms.get(last.vm.position())?.group)?;
-    let alone = boot(plan.platform, group, &Case::LIKELY);
-    let powered = last.begins.saturating_add(START_UP.value);
-    let slowed = last.answers.saturating_sub(powered).saturating_sub(alone);
-    let operations = OperationsInForce::of(plan);
-    let workload = WorkloadInForce::of(group, plan.platform);
-    let detected = loss.detection.total();
-    let queue = last.begins.saturating_sub(detected);
-    let starts = format!(
+    let solo_boot = boot(plan.platform, group, &Case::LIKELY);
+    let powered_on = last.begins.saturating_add(START_UP.value);
+    let contention_delay = last
+        .answers
+        .saturating_sub(powered_on)
+        .saturating_sub(solo_boot);
+    let operations = EffectiveOperations::from_plan(plan);
+    let workload = EffectiveWorkload::from_group(group, plan.platform);
+    let detection = timeline.detection.total();
+    let queue = last.begins.saturating_sub(detection);
+    let start_limit = format!(
         "{} at a time per host",
         count(operations.starts_at_once.value.into())
     );
@@ -56,15 +60,19 @@ pub fn last(plan: &Plan, cluster: &Cluster, loss: &Timeline) -> Option<Explanati
         inputs: vec![
             Input::new(
                 "detection",
-                duration(detected),
+                duration(detection),
                 "heartbeat timeout + resiliency period + decision + fencing",
             ),
-            Input::new("queue", duration(queue), format!("by priority, {starts}")),
+            Input::new(
+                "queue",
+                duration(queue),
+                format!("by priority, {start_limit}"),
+            ),
             Setting::from(START_UP).map(duration).input("start-up"),
-            Input::new("boot", duration(alone), workload.boot.origin),
+            Input::new("boot", duration(solo_boot), workload.boot.origin),
             Input::new(
                 "delay from concurrent boots",
-                duration(slowed),
+                duration(contention_delay),
                 "event simulation of boots that share storage and cores",
             ),
             operations

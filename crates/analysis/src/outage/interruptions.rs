@@ -18,50 +18,51 @@ use super::storm::NeverStarts;
 use crate::assess::Answers;
 use crate::base::explain::Input;
 use crate::cluster::VmIndex;
-use crate::migration::schedule::no_room_elsewhere;
-use crate::migration::{GuestFailover, band, boot};
+use crate::migration::schedule::vms_without_destination;
+use crate::migration::{GuestFailover, boot, ranges};
 use crate::model::{Plan, Power};
-use crate::settings::ranges::{Case, Range, Unsure};
-use crate::settings::{OperationsInForce, Setting};
+use crate::settings::ranges::{Case, Range, UncertainInput};
+use crate::settings::{EffectiveOperations, Setting};
 use crate::units::{Percent, count, duration, seconds};
 
 /// How VMs are kept running.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Method {
-    /// A single host each: nothing moves, nothing restarts elsewhere.
+    /// Standalone hosts. VMs neither migrate nor restart on another host.
     Alone,
-    /// Saved and restored for patches, restarted after failures.
+    /// Quick migration (save and restore) for patches, and an HA restart after failures.
     Quick,
-    /// Moved while they run for patches, restarted after failures.
+    /// Live migration for patches, and an HA restart after failures.
     Live,
-    /// Two guests, of which one takes over the application.
+    /// A cluster of two guests, between which the application fails over.
     Guests,
 }
 
-/// Why a method has no year.
+/// The reason that a method has no estimate of yearly downtime.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum NoYear {
+pub enum NoEstimate {
     /// The platform has no live migration.
     NoLiveMigration,
     /// No VM of the plan runs.
     NothingRuns,
     /// Some VM can neither move live nor be saved.
     SomeCannotMove,
-    /// A failed host's VMs never start again on others.
+    /// A failed host's VMs can never restart on other hosts.
     NeverStarts,
-    /// With a failed host, fault domain or site, whichever the plan asks about, the cluster stops.
+    /// The cluster stops after one failure of a host, fault domain or site, depending on the plan's
+    /// failure unit.
     ClusterStops,
-    /// Without any time between failures hosts are never up.
+    /// The host or guest MTBF is zero, so there is no uptime.
     NoTimeBetweenFailures,
 }
 
-/// What happens again and again.
+/// A recurring event that interrupts a VM.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Event {
     HostPatch,
     GuestPatch,
     GuestCrash,
-    /// A host fails; whether the VM waits for its repair.
+    /// A host fails. `ends_with_repair` is set if the VM is down until the host is repaired.
     HostFailure {
         ends_with_repair: bool,
     },
@@ -75,48 +76,52 @@ pub(super) struct Interruption {
     pub inputs: Vec<Input>,
 }
 
-const MEAN: &str = "mean over the running VMs";
+const MEAN_ORIGIN: &str = "mean over the running VMs";
 
-const NO_TIME: Range = Range {
+const ZERO_RANGE: Range = Range {
     low: Duration::ZERO,
     likely: Duration::ZERO,
     high: Some(Duration::ZERO),
 };
 
-/// Means over the VMs that run.
-pub(super) struct Means {
-    pub operations: OperationsInForce,
+/// The inputs of the yearly estimate, with durations averaged over the running VMs.
+pub(super) struct VmAverages {
+    pub operations: EffectiveOperations,
+    /// The mean boot time. `None` if no VM runs.
     boot: Option<Range>,
+    /// The mean downtime of a quick migration. `None` if an unbound VM cannot be saved, or all VMs
+    /// are bound.
     quick: Option<Range>,
     /// Whether all VMs are bound to their hosts.
     are_all_bound: bool,
-    /// The part of the VMs that no other host takes while theirs is patched.
-    stay: f64,
-    /// The part of the VMs of a failed host that wait for its repair.
-    wait: f64,
-    /// The mean downtime; VMs that cannot move live are saved.
+    /// The fraction of VMs that cannot move to another host while theirs is patched.
+    unmovable_share: f64,
+    /// The fraction of VMs that are down until a failed host is repaired.
+    awaiting_repair_share: f64,
+    /// The mean downtime of a live migration, using quick migration for VMs that cannot move live.
     live: Option<Range>,
     has_live: bool,
+    /// The mean outage of a VM that restarts after a host failure. `None` if no VM restarts.
     pub restart: Option<Range>,
-    /// Why a failed host's VMs start on no other host.
-    never_starts: Option<NoYear>,
-    guests: GuestFailover,
+    /// The reason that no VM restarts after some failure, if there is one.
+    restart_blocker: Option<NoEstimate>,
+    guest_failover: GuestFailover,
     guest_detection: Setting<Duration>,
 }
 
-/// A sum of times and how many.
+/// An accumulator for the weighted mean of time ranges.
 #[derive(Default)]
-struct Mean {
-    /// Of the low, the likely and the high ends.
+struct RangeMean {
+    /// The sums of the low, likely and high values.
     seconds: [f64; 3],
-    /// Whether some time may have no end.
-    is_open: bool,
+    /// Whether any range has no upper bound.
+    is_unbounded: bool,
     count: u64,
 }
 
-impl Mean {
+impl RangeMean {
     fn add(&mut self, time: Range, count: u64) {
-        self.is_open |= time.high.is_none();
+        self.is_unbounded |= time.high.is_none();
         let ends = [time.low, time.likely, time.high.unwrap_or_default()];
         for (sum, time) in self.seconds.iter_mut().zip(ends) {
             *sum += time.as_secs_f64() * count as f64;
@@ -126,19 +131,23 @@ impl Mean {
 
     fn value(&self) -> Option<Range> {
         let [low, likely, high] = self.seconds.map(|sum| seconds(sum / self.count as f64));
-        let high = (!self.is_open).then_some(high);
+        let high = (!self.is_unbounded).then_some(high);
         (self.count > 0).then(|| Range::around(likely, low, high))
     }
 }
 
-impl Means {
-    pub fn of(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> Means {
-        let mut ranges = band::Bands::of(plan);
-        let (mut boots, mut quick, mut live) = (Mean::default(), Mean::default(), Mean::default());
+impl VmAverages {
+    pub fn new(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> VmAverages {
+        let mut sampler = ranges::RangeSampler::from_plan(plan);
+        let (mut boots, mut quick, mut live) = (
+            RangeMean::default(),
+            RangeMean::default(),
+            RangeMean::default(),
+        );
         let (mut all_quick, mut all_live) = (true, true);
-        let (mut bound, mut all) = (0, 0);
+        let (mut bound_count, mut running_count) = (0, 0);
         let boot_times = super::boot_times::by_boot_time(plan, |group| {
-            Range::of(|case| boot(plan.platform, group, case))
+            Range::from_fn(|case| boot(plan.platform, group, case))
         });
         for (group, boot_time) in plan.vms.iter().zip(boot_times) {
             let count = u64::from(group.count);
@@ -146,47 +155,51 @@ impl Means {
                 continue;
             }
             boots.add(boot_time, count);
-            all += count;
+            running_count += count;
             if group.is_bound() {
-                bound += count;
+                bound_count += count;
                 continue;
             }
-            let saved = ranges.away(group).quick;
-            let moved = ranges.drained(group);
-            all_quick &= saved.is_some();
-            all_live &= moved.is_some();
-            quick.add(saved.unwrap_or(NO_TIME), count);
-            live.add(moved.unwrap_or(NO_TIME), count);
+            let quick_downtime = sampler.downtime(group).quick;
+            let drain_downtime = sampler.drained(group);
+            all_quick &= quick_downtime.is_some();
+            all_live &= drain_downtime.is_some();
+            quick.add(quick_downtime.unwrap_or(ZERO_RANGE), count);
+            live.add(drain_downtime.unwrap_or(ZERO_RANGE), count);
         }
-        let mut restart = Mean::default();
-        let of_hosts = || timelines.iter().filter(|loss| loss.is_of_host());
-        for one in of_hosts().flat_map(Timeline::restarted) {
-            restart.add(one.range(), 1);
+        let mut restart = RangeMean::default();
+        let host_timelines = || {
+            timelines
+                .iter()
+                .filter(|timeline| timeline.is_host_failure())
+        };
+        for restarted in host_timelines().flat_map(Timeline::restarted) {
+            restart.add(restarted.range(), 1);
         }
-        let waiting: u64 = of_hosts().map(Timeline::waiting).sum();
-        Means {
-            operations: OperationsInForce::of(plan),
+        let waiting: u64 = host_timelines().map(Timeline::waiting).sum();
+        VmAverages {
+            operations: EffectiveOperations::from_plan(plan),
             boot: boots.value(),
-            are_all_bound: bound == all,
-            stay: part(staying(plan, answers), all),
-            // What is shut down for others waits as well.
-            wait: part(waiting, all).min(1.0),
+            are_all_bound: bound_count == running_count,
+            unmovable_share: ratio(count_unmovable(plan, answers), running_count),
+            // VMs that are shut down to free capacity also count, so the ratio can exceed 1.
+            awaiting_repair_share: ratio(waiting, running_count).min(1.0),
             quick: quick.value().filter(|_| all_quick),
             live: live.value().filter(|_| all_live),
             has_live: plan.platform_facts().live_migration.value,
             restart: restart.value(),
-            never_starts: never_starts(timelines.iter()),
-            guests: GuestFailover::of(plan),
+            restart_blocker: restart_blocker(timelines.iter()),
+            guest_failover: GuestFailover::from_plan(plan),
             guest_detection: plan.platform.failover().guest_detection.into(),
         }
     }
 
-    /// What is planned, and what is not.
-    pub fn of_method(&self, method: Method) -> Result<[Vec<Interruption>; 2], NoYear> {
-        let boot = self.boot.ok_or(NoYear::NothingRuns)?;
+    /// The interruptions under a method, as `[planned, unplanned]`.
+    pub fn interruptions(&self, method: Method) -> Result<[Vec<Interruption>; 2], NoEstimate> {
+        let boot = self.boot.ok_or(NoEstimate::NothingRuns)?;
         let operations = &self.operations;
         if operations.host_mtbf_hours.value == 0 || operations.guest_mtbf_hours.value == 0 {
-            return Err(NoYear::NoTimeBetweenFailures);
+            return Err(NoEstimate::NoTimeBetweenFailures);
         }
         Ok([
             vec![self.host_patch(method, boot)?, self.guest_patch(method)],
@@ -197,97 +210,98 @@ impl Means {
         ])
     }
 
-    /// What happens to the mean VM, where a part of them is off for as long as their host is.
-    fn with_part(
-        of_others: Interruption,
-        part: f64,
-        host_is_off: Range,
+    /// Adjusts `base` for the share of VMs that have no other host, and are down for
+    /// `stranded_downtime` instead.
+    fn blend_stranded(
+        base: Interruption,
+        stranded_share: f64,
+        stranded_downtime: Range,
         formula: &'static str,
     ) -> Interruption {
-        if part == 0.0 {
-            return of_others;
+        if stranded_share == 0.0 {
+            return base;
         }
-        let mut inputs = of_others.inputs;
+        let mut inputs = base.inputs;
         inputs.push(Input::new(
             "VMs without another host",
-            Percent::from_hundredths((part * 10_000.0).round() as u64),
+            Percent::from_hundredths((stranded_share * 10_000.0).round() as u64),
             "the placement and the free capacity; no VM is shut down to free capacity for a patch",
         ));
         Interruption {
-            time: of_others.time.mixed(host_is_off, part),
+            time: base.time.mixed(stranded_downtime, stranded_share),
             formula,
             inputs,
-            ..of_others
+            ..base
         }
     }
 
-    fn host_patch(&self, method: Method, boot: Range) -> Result<Interruption, NoYear> {
+    fn host_patch(&self, method: Method, boot: Range) -> Result<Interruption, NoEstimate> {
         let minutes = self.operations.patch_minutes;
-        let patch = in_minutes(minutes);
-        let (formula, name, each, origin) = match method {
+        let patch = patch_duration(minutes);
+        let (formula, name, per_move, origin) = match method {
             Method::Alone => {
                 return Ok(Interruption {
                     event: Event::HostPatch,
                     time: patch.plus(boot),
                     formula: "host patches × (patch + boot)",
                     inputs: vec![
-                        Input::new("patch", likely(patch), minutes.origin),
-                        Input::new("boot", likely(boot), MEAN),
+                        Input::new("patch", format_likely(patch), minutes.origin),
+                        Input::new("boot", format_likely(boot), MEAN_ORIGIN),
                     ],
                 });
             }
             Method::Quick => (
                 "host patches × 2 × quick migration",
                 "quick migration",
-                self.of_movers(self.quick)?,
-                MEAN.to_owned(),
+                self.movable_mean(self.quick)?,
+                MEAN_ORIGIN.to_owned(),
             ),
-            Method::Live if !self.has_live => return Err(NoYear::NoLiveMigration),
-            // A host that is patched by live migration makes no guest fail over.
+            Method::Live if !self.has_live => return Err(NoEstimate::NoLiveMigration),
+            // Draining a host by live migration causes no guest failover.
             Method::Live | Method::Guests if self.has_live => (
                 "host patches × 2 × migration downtime",
                 "migration downtime",
-                self.of_movers(self.live)?,
-                MEAN.to_owned(),
+                self.movable_mean(self.live)?,
+                MEAN_ORIGIN.to_owned(),
             ),
             Method::Live | Method::Guests => (
                 "host patches × 2 × failover",
                 "failover",
-                self.guests.application,
+                self.guest_failover.application,
                 self.operations.application_seconds.origin.to_string(),
             ),
         };
-        let away_and_back = Interruption {
+        let round_trip = Interruption {
             event: Event::HostPatch,
-            time: each.map(|_, each| each.saturating_mul(2)),
+            time: per_move.map(|_, per_move| per_move.saturating_mul(2)),
             formula,
-            inputs: vec![Input::new(name, likely(each), origin)],
+            inputs: vec![Input::new(name, format_likely(per_move), origin)],
         };
         Ok(match method {
-            Method::Guests if !self.has_live => away_and_back,
-            // The application leaves a guest that cannot leave its host.
-            Method::Guests => Means::with_part(
-                away_and_back,
-                self.stay,
-                self.guests
+            Method::Guests if !self.has_live => round_trip,
+            // If a guest cannot leave its host, the application fails over instead.
+            Method::Guests => VmAverages::blend_stranded(
+                round_trip,
+                self.unmovable_share,
+                self.guest_failover
                     .application
-                    .map(|_, each| each.saturating_mul(2)),
+                    .map(|_, per_move| per_move.saturating_mul(2)),
                 "host patches × 2 × (migration downtime, or failover for VMs without another host)",
             ),
-            _ => Means::with_part(
-                away_and_back,
-                self.stay,
+            _ => VmAverages::blend_stranded(
+                round_trip,
+                self.unmovable_share,
                 patch.plus(boot),
                 "host patches × (2 × migration downtime, or patch + boot for VMs without another host)",
             ),
         })
     }
 
-    /// The mean of the VMs that can move; nothing, where there is none.
-    fn of_movers(&self, mean: Option<Range>) -> Result<Range, NoYear> {
+    /// Unwraps a mean migration downtime. It is zero if all VMs are bound to their hosts.
+    fn movable_mean(&self, mean: Option<Range>) -> Result<Range, NoEstimate> {
         match mean {
-            None if !self.are_all_bound => Err(NoYear::SomeCannotMove),
-            mean => Ok(mean.unwrap_or(NO_TIME)),
+            None if !self.are_all_bound => Err(NoEstimate::SomeCannotMove),
+            mean => Ok(mean.unwrap_or(ZERO_RANGE)),
         }
     }
 
@@ -295,13 +309,13 @@ impl Means {
         let operations = &self.operations;
         let (time, formula, name, origin) = match method {
             Method::Guests => (
-                self.guests.application,
+                self.guest_failover.application,
                 "guest patches × failover",
                 "failover",
                 operations.application_seconds.origin,
             ),
             _ => (
-                in_minutes(operations.guest_patch_minutes),
+                patch_duration(operations.guest_patch_minutes),
                 "guest patches × guest patch time",
                 "guest patch time",
                 operations.guest_patch_minutes.origin,
@@ -311,30 +325,31 @@ impl Means {
             event: Event::GuestPatch,
             time,
             formula,
-            inputs: vec![Input::new(name, likely(time), origin)],
+            inputs: vec![Input::new(name, format_likely(time), origin)],
         }
     }
 
-    fn host_failure(&self, method: Method, boot: Range) -> Result<Interruption, NoYear> {
+    fn host_failure(&self, method: Method, boot: Range) -> Result<Interruption, NoEstimate> {
         let repair = self.operations.repair_hours;
-        let of_repair = Range::of(|case| seconds(case.number(Unsure::Repair, repair) * 3600.0));
+        let repair_time =
+            Range::from_fn(|case| seconds(case.number(UncertainInput::Repair, repair) * 3600.0));
         match method {
             Method::Alone => Ok(Interruption {
                 event: Event::HostFailure {
                     ends_with_repair: true,
                 },
-                time: of_repair.plus(boot),
+                time: repair_time.plus(boot),
                 formula: "host failures × (repair + boot)",
-                inputs: vec![Input::new("boot", likely(boot), MEAN)],
+                inputs: vec![Input::new("boot", format_likely(boot), MEAN_ORIGIN)],
             }),
             Method::Quick | Method::Live => {
-                if let Some(why) = self.never_starts {
-                    return Err(why);
+                if let Some(reason) = self.restart_blocker {
+                    return Err(reason);
                 }
-                // Nothing restarts: then a failed host's VMs wait for its repair.
-                let waits = of_repair.plus(boot);
-                let time = self.restart.unwrap_or(waits);
-                let of_others = Interruption {
+                // If no VM restarts, a failed host's VMs wait for its repair.
+                let repair_and_boot = repair_time.plus(boot);
+                let time = self.restart.unwrap_or(repair_and_boot);
+                let base = Interruption {
                     event: Event::HostFailure {
                         ends_with_repair: self.restart.is_none(),
                     },
@@ -342,26 +357,31 @@ impl Means {
                     formula: "host failures × restart",
                     inputs: vec![Input::new(
                         "restart",
-                        likely(time),
+                        format_likely(time),
                         "mean over all host failures and the VMs that restart",
                     )],
                 };
                 let formula =
                     "host failures × (restart, or repair + boot for VMs without another host)";
                 Ok(match self.restart {
-                    Some(_) => Means::with_part(of_others, self.wait, waits, formula),
-                    None => of_others,
+                    Some(_) => VmAverages::blend_stranded(
+                        base,
+                        self.awaiting_repair_share,
+                        repair_and_boot,
+                        formula,
+                    ),
+                    None => base,
                 })
             }
             // Both guests run in the cluster that stops.
-            Method::Guests if self.never_starts == Some(NoYear::ClusterStops) => {
-                Err(NoYear::ClusterStops)
+            Method::Guests if self.restart_blocker == Some(NoEstimate::ClusterStops) => {
+                Err(NoEstimate::ClusterStops)
             }
             Method::Guests => Ok(Interruption {
                 event: Event::HostFailure {
                     ends_with_repair: false,
                 },
-                time: self.guests.total(),
+                time: self.guest_failover.total(),
                 formula: "host failures × (detection + failover)",
                 inputs: self.guest_inputs(),
             }),
@@ -371,14 +391,14 @@ impl Means {
     fn guest_crash(&self, method: Method, boot: Range) -> Interruption {
         let (time, formula, inputs) = match method {
             Method::Guests => (
-                self.guests.total(),
+                self.guest_failover.total(),
                 "guest crashes × (detection + failover)",
                 Vec::new(),
             ),
             _ => (
                 boot,
                 "guest crashes × boot",
-                vec![Input::new("boot", likely(boot), MEAN)],
+                vec![Input::new("boot", format_likely(boot), MEAN_ORIGIN)],
             ),
         };
         Interruption {
@@ -393,28 +413,32 @@ impl Means {
         let GuestFailover {
             detection,
             application,
-        } = self.guests;
+        } = self.guest_failover;
         let origin = self.operations.application_seconds.origin;
         vec![
-            Input::new("detection", likely(detection), self.guest_detection.origin),
-            Input::new("failover", likely(application), origin),
+            Input::new(
+                "detection",
+                format_likely(detection),
+                self.guest_detection.origin,
+            ),
+            Input::new("failover", format_likely(application), origin),
         ]
     }
 
-    /// How often it happens in a year, in this case.
-    pub fn number(&self, event: Event, case: &Case) -> f64 {
-        how_often(event, &self.operations, case)
+    /// The number of events per year in the given case.
+    pub fn frequency(&self, event: Event, case: &Case) -> f64 {
+        events_per_year(event, &self.operations, case)
     }
 
-    /// Where that number comes from.
-    pub fn explain_number(&self, event: Event) -> Vec<Input> {
+    /// The inputs from which an event's frequency is calculated.
+    pub fn explain_frequency(&self, event: Event) -> Vec<Input> {
         let operations = &self.operations;
         let hours = |hours: u32| format!("{} h", count(hours.into()));
-        let likely = |digits| {
-            let number = self.number(event, &Case::LIKELY);
-            crate::units::fixed(number, digits)
+        let format_frequency = |digits| {
+            let frequency = self.frequency(event, &Case::LIKELY);
+            crate::units::fixed(frequency, digits)
         };
-        let (patches, of_guests) = (
+        let (patches, guest_patches) = (
             operations.patches_per_year,
             operations.guest_patches_per_year,
         );
@@ -423,14 +447,18 @@ impl Means {
             Event::HostPatch => {
                 vec![patches.input("host patches")]
             }
-            Event::GuestPatch => vec![of_guests.input("guest patches")],
+            Event::GuestPatch => vec![guest_patches.input("guest patches")],
             Event::GuestCrash => vec![Input::new(
                 "guest crashes",
-                likely(2),
+                format_frequency(2),
                 operations.guest_mtbf_hours.origin,
             )],
             Event::HostFailure { .. } => vec![
-                Input::new("host failures", likely(4), "8760 h / (MTBF + repair)"),
+                Input::new(
+                    "host failures",
+                    format_frequency(4),
+                    "8760 h / (MTBF + repair)",
+                ),
                 mtbf.map(hours).input("MTBF"),
                 repair.map(hours).input("repair"),
             ],
@@ -438,64 +466,70 @@ impl Means {
     }
 }
 
-/// How often something happens in a year, in this case. Where the VM does not wait for the repair, a long
-/// one means fewer failures: the worst is then the shortest.
-pub(super) fn how_often(event: Event, operations: &OperationsInForce, case: &Case) -> f64 {
+/// The number of events per year in the given case.
+///
+/// A longer repair means fewer failures per year. If the VM does not wait for the repair, the
+/// unfavorable case therefore uses the shortest repair time.
+pub(super) fn events_per_year(event: Event, operations: &EffectiveOperations, case: &Case) -> f64 {
     match event {
-        Event::HostPatch => case.number(Unsure::Patches, operations.patches_per_year),
-        Event::GuestPatch => case.number(Unsure::Patches, operations.guest_patches_per_year),
+        Event::HostPatch => case.number(UncertainInput::Patches, operations.patches_per_year),
+        Event::GuestPatch => {
+            case.number(UncertainInput::Patches, operations.guest_patches_per_year)
+        }
         Event::GuestCrash => {
-            let between = case.number(Unsure::Mtbf, operations.guest_mtbf_hours);
-            8_760.0 / between.max(1.0)
+            let mtbf = case.number(UncertainInput::Mtbf, operations.guest_mtbf_hours);
+            8_760.0 / mtbf.max(1.0)
         }
         Event::HostFailure { ends_with_repair } => {
-            let for_repair = if ends_with_repair {
+            let repair_case = if ends_with_repair {
                 *case
             } else {
                 case.opposite()
             };
-            let repair = for_repair.number(Unsure::Repair, operations.repair_hours);
-            let cycle = case.number(Unsure::Mtbf, operations.host_mtbf_hours) + repair;
+            let repair = repair_case.number(UncertainInput::Repair, operations.repair_hours);
+            let cycle = case.number(UncertainInput::Mtbf, operations.host_mtbf_hours) + repair;
             8_760.0 / cycle.max(1.0)
         }
     }
 }
 
-pub(super) fn in_minutes(minutes: Setting<u32>) -> Range {
+/// Converts a patch time in minutes to a range.
+pub(super) fn patch_duration(minutes: Setting<u32>) -> Range {
     let likely = Duration::from_secs(u64::from(minutes.value) * 60);
-    Range::of_input(Unsure::PatchTime, likely, !minutes.is_default())
+    Range::for_input(UncertainInput::PatchTime, likely, !minutes.is_default())
 }
 
-/// A part of a whole that may be none.
-fn part(some: u64, all: u64) -> f64 {
-    match all {
+/// `count / total`, or 0 if `total` is 0.
+fn ratio(count: u64, total: u64) -> f64 {
+    match total {
         0 => 0.0,
-        all => some as f64 / all as f64,
+        total => count as f64 / total as f64,
     }
 }
 
-/// How many of the VMs that run no other host takes while theirs is emptied.
-fn staying(plan: &Plan, answers: &Answers) -> u64 {
+/// Counts the running VMs that cannot move to another host when theirs is drained.
+fn count_unmovable(plan: &Plan, answers: &Answers) -> u64 {
     let cluster = &answers.cluster;
-    let crowded = no_room_elsewhere(cluster, &answers.placement);
+    let without_capacity = vms_without_destination(cluster, &answers.placement);
     let indices = (0..).map(VmIndex).zip(&cluster.vms);
-    let staying = indices.filter(|(index, vm)| {
+    let unmovable = indices.filter(|(index, vm)| {
         let group = &plan.vms[vm.group];
-        group.power == Power::Running && (group.is_bound() || crowded.binary_search(index).is_ok())
+        group.power == Power::Running
+            && (group.is_bound() || without_capacity.binary_search(index).is_ok())
     });
-    staying.count() as u64
+    unmovable.count() as u64
 }
 
-/// Why nothing starts again after some loss, if that is so.
-fn never_starts<'a>(mut timelines: impl Iterator<Item = &'a Timeline>) -> Option<NoYear> {
-    let why = timelines.find_map(|timeline| timeline.restarts.as_ref().err())?;
-    Some(match why {
-        NeverStarts::NoMajority | NeverStarts::NoData => NoYear::ClusterStops,
-        NeverStarts::NoStarts | NeverStarts::NoStorage => NoYear::NeverStarts,
+/// The reason for the first timeline in which restarts are impossible, if any.
+fn restart_blocker<'a>(mut timelines: impl Iterator<Item = &'a Timeline>) -> Option<NoEstimate> {
+    let reason = timelines.find_map(|timeline| timeline.restarts.as_ref().err())?;
+    Some(match reason {
+        NeverStarts::NoMajority | NeverStarts::NoData => NoEstimate::ClusterStops,
+        NeverStarts::NoStarts | NeverStarts::NoStorage => NoEstimate::NeverStarts,
     })
 }
 
-/// The likely time, as a derivation calculates with it.
-pub(super) fn likely(range: Range) -> String {
+/// Formats the likely value of a range for a derivation.
+pub(super) fn format_likely(range: Range) -> String {
     duration(range.likely)
 }

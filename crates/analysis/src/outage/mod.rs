@@ -10,12 +10,12 @@
 //! The heartbeat and timeout settings, with their sources, are in the platform table.
 
 pub mod availability;
+pub mod binomial_tail;
 mod boot_times;
 pub mod explain;
 mod interruptions;
 pub mod service;
 pub mod storm;
-pub mod tail;
 pub mod timeline;
 
-pub use timeline::{Class, Restarted, Timeline, of_sites, timelines, worst};
+pub use timeline::{PriorityRecovery, Restarted, Timeline, site_timelines, timelines, worst};

@@ -8,293 +8,329 @@
 //! | a guest is patched, or crashes | this one | it is patched, or the crash is detected and it has booted |
 //! | a host is patched | those that cannot move | the host is patched, and they have booted |
 //! | a host fails | all that ran there | each has restarted elsewhere, or its host is repaired |
-//! | a site fails | the same | the same, if the others have votes and data |
+//! | a site fails | the same | the same, if the other sites keep quorum and storage |
 //!
-//! Where enough nodes are left, another guest takes over, or a load balancer notices.
+//! If enough nodes remain, the downtime lasts only until another guest takes over or a load
+//! balancer detects the failure. A *node* is one instance of the service, and `spare` is the number
+//! of nodes that may be down simultaneously.
 
-mod away;
+mod downtime;
 mod nodes;
-mod parting;
+mod spread;
 
 use std::time::Duration;
 
-pub use away::{CALLED, Times, until_noticed, until_restarted};
-pub use parting::parted;
+pub use downtime::{OPERATOR_RESPONSE, ServiceDowntime, hang_detection, load_balancer_detection};
+pub use spread::spread_nodes;
 
-use super::timeline::{Timeline, losses, of_sites};
+use super::timeline::{Timeline, simulate_failures, site_timelines};
 use crate::assess::{Answers, Basis};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{FailureUnit, HostIndex, VmIndex};
-use crate::migration::schedule::no_room_elsewhere;
+use crate::migration::schedule::vms_without_destination;
 use crate::model::{Plan, Takeover};
 use crate::settings::Effort;
 use crate::settings::ranges::Range;
 use crate::settings::service::{
-    ServiceInForce, USUAL_REPLICA, can_replicate, keeps_data, knows_clusters,
+    DEFAULT_REPLICA_SECONDS, EffectiveService, can_replicate, is_cluster_aware, is_stateful,
 };
 use crate::survival::{ClusterHealth, Health};
-use away::Work;
-use nodes::Subject;
-pub use nodes::has_rule;
+use downtime::DowntimeModel;
+use nodes::PlacedService;
+pub use nodes::has_anti_affinity;
 
-/// What becomes of a service when the site fails that is worst for it.
+/// The effect on a service of its worst site failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum SiteLoss {
-    /// Enough nodes are left in the cluster, and have taken over after this time.
+pub enum SiteFailureOutcome {
+    /// Enough nodes remain in the cluster. They take over after this time.
     GoesOn(Range),
-    /// Enough nodes are left outside of the cluster, if they are not in the site, and have taken over after this time.
+    /// Enough nodes remain outside the cluster, provided that they are not in the failed site. They
+    /// take over after this time.
     Elsewhere(Range),
-    /// Enough of its VMs restart in another site for it to answer after this time.
+    /// Enough VMs restart in another site. The service recovers after this time.
     Restarts(Range),
-    /// A replica is started by hand, and answers after this time.
+    /// An operator starts a replica manually.
     Replica {
-        /// Changes of so long may be lost.
+        /// The maximum data loss (recovery point).
         lost: Duration,
-        /// Until it answers.
+        /// The time until the replica responds (recovery time).
         back: Range,
     },
-    /// It waits until the site is back, or for a restore.
+    /// The service is down until the site recovers or a backup is restored.
     Down,
 }
 
-/// What is answered about a service.
+/// The redundancy and downtime of one service.
 #[derive(Debug, Clone, PartialEq)]
 pub struct ServiceAnswer {
-    /// Its nodes that run, those outside of the cluster among them.
+    /// The number of running nodes, including those outside the cluster.
     pub nodes: u32,
     /// How many of them must run.
     pub needed: u32,
-    /// What is in force.
-    pub settings: ServiceInForce,
-    /// Whether its nodes share a disk with which none of them takes over on this platform.
+    /// The effective settings.
+    pub settings: EffectiveService,
+    /// Whether the nodes share a type of disk that does not support failover on this platform.
     pub has_wrong_disk: bool,
-    /// How many hosts, or what else fails as one, may fail while it goes on without a restart.
+    /// The number of hosts, fault domains or sites that may fail without the service needing a
+    /// restart.
     pub goes_on_after: u32,
-    /// The host, or what else fails as one, with so many of its VMs that too few are left, if others
-    /// could take over.
+    /// The name of a host, fault domain or site that runs more nodes than the service can lose.
+    /// `None` if there is none, or if the service has no spare nodes.
     pub stops_with: Option<String>,
     /// Whether the plan specifies where its VMs run, or an anti-affinity rule for them.
     pub is_placed: bool,
-    /// How long it is down as it is; `None`: it does not answer now.
-    pub times: Option<Times>,
-    /// The same service protected in each other way that its answers leave open.
+    /// The downtime as configured. `None` if too few nodes are running even without a failure.
+    pub times: Option<ServiceDowntime>,
+    /// The results under each other applicable protection method.
     pub others: Vec<Alternative>,
-    /// What the loss of a site does.
-    pub site: SiteLoss,
-    /// What the cluster stands on when a site fails, where that depends on the place of what stands beside the hosts:
-    /// of all sites that may be lost the worst. `None`: it does not.
+    /// The effect of the worst site failure.
+    pub site: SiteFailureOutcome,
+    /// The worst health among site failures that the cluster survives only if its witness or
+    /// storage is at a third site. `None` if no failure depends on that.
     pub needs_third_place: Option<ClusterHealth>,
-    /// Whether more nodes may be down if the guest cluster has a witness, which is not specified.
+    /// Whether a witness would let the guest cluster lose more nodes, and the plan specifies none.
     pub needs_witness: bool,
 }
 
-/// A service that is protected in another way.
+/// The results for a service under a different protection method.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Alternative {
-    /// What goes on when one of its VMs does not.
+    /// The mechanism that takes over when a VM is down.
     pub takeover: Takeover,
-    /// Seconds between two messages to a replica that it does not have yet; `None`: no other replica.
+    /// The replication interval in seconds, if this alternative adds a replica.
     pub replica_seconds: Option<u32>,
-    /// How long it is down then.
-    pub times: Times,
-    /// What the loss of a site does then.
-    pub site: SiteLoss,
+    /// The resulting downtime.
+    pub times: ServiceDowntime,
+    /// The effect of the worst site failure.
+    pub site: SiteFailureOutcome,
 }
 
-/// Nodes that may be missing where there are as many as it takes.
-const ANY_NUMBER: u32 = u32::MAX;
+/// The `spare` value of a hypothetical service that has as many nodes as it needs.
+const UNLIMITED_SPARES: u32 = u32::MAX;
 
-/// The inputs for the effects of failures and patches.
-struct Losses {
-    /// The loss of each host that has a node of a service, or without which the cluster stops.
+/// Failure and drain results that all services share.
+struct FailureScenarios {
+    /// The failure of each host that runs a service node, or without which the cluster stops.
     hosts: Vec<Timeline>,
-    /// The loss of each site, where there are several.
+    /// The failure of each site. Empty if there are fewer than two sites.
     sites: Vec<Timeline>,
     /// VMs that fit on no other host when theirs is drained.
-    stay: Vec<VmIndex>,
+    unmovable: Vec<VmIndex>,
     /// How many VMs have a replica, which an operator starts one after another.
     replicas: usize,
 }
 
-impl Losses {
-    fn needs_third_place(&self) -> Option<ClusterHealth> {
+impl FailureScenarios {
+    /// See [`ServiceAnswer::needs_third_place`].
+    fn third_site_dependency(&self) -> Option<ClusterHealth> {
         let sites = self.sites.iter().map(|site| site.standing);
-        let unsure = sites.filter(|site| site.footing() == Health::IfElsewhere);
-        unsure.reduce(ClusterHealth::worse)
+        let dependent = sites.filter(|site| site.overall() == Health::IfElsewhere);
+        dependent.reduce(ClusterHealth::worse)
     }
 }
 
-/// The answer about every service, in the order of the plan.
+/// Evaluates every service, in the order of the plan.
 pub fn services(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<ServiceAnswer> {
     if plan.services.is_empty() {
         return Vec::new();
     }
     let services = plan.services.iter();
-    let subjects: Vec<Subject> = services
-        .map(|service| Subject::of(plan, answers, service))
+    let placed_services: Vec<PlacedService> = services
+        .map(|service| PlacedService::new(plan, answers, service))
         .collect();
-    let ground = &answers.ground;
-    let matters = |host: &HostIndex| {
-        subjects.iter().any(|subject| subject.on(&[*host]) > 0)
-            || ground.may_die(*host).footing() == Health::Lost
-            || !ground.stands_without(&[*host])
+    let quorum_and_storage = &answers.ground;
+    let is_relevant = |host: &HostIndex| {
+        placed_services
+            .iter()
+            .any(|placed| placed.nodes_on(&[*host]) > 0)
+            || quorum_and_storage.after_host_failure(*host).overall() == Health::Lost
+            || !quorum_and_storage.is_available_without(&[*host])
     };
-    let hosts = answers.cluster.hosts_in_service().filter(matters);
-    let losses = Losses {
-        hosts: losses(
+    let hosts = answers.cluster.hosts_in_service().filter(is_relevant);
+    let scenarios = FailureScenarios {
+        hosts: simulate_failures(
             plan,
             answers.tested_failures(),
             hosts.map(FailureUnit::host),
             effort,
         ),
-        sites: of_sites(plan, answers, effort).map_or_else(Vec::new, |(_, sites)| sites),
-        stay: no_room_elsewhere(&answers.cluster, &answers.placement),
-        replicas: subjects
+        sites: site_timelines(plan, answers, effort).map_or_else(Vec::new, |(_, sites)| sites),
+        unmovable: vms_without_destination(&answers.cluster, &answers.placement),
+        replicas: placed_services
             .iter()
-            .filter(|subject| subject.replica_seconds.is_some())
-            .map(|subject| subject.nodes.len())
+            .filter(|placed| placed.replica_seconds.is_some())
+            .map(|placed| placed.nodes.len())
             .sum(),
     };
-    subjects
+    placed_services
         .iter()
-        .map(|subject| subject.answer(&losses))
+        .map(|placed| placed.evaluate(&scenarios))
         .collect()
 }
 
-/// Services that others of its VMs could take over, if not too many ran together: which one, and where.
-pub fn crowded(plan: &Plan, answers: &Answers) -> Vec<(usize, String)> {
+/// Finds redundant services that have too many nodes on one host, fault domain or site. Returns the
+/// index of each service and the name of that location.
+pub fn single_points_of_failure(plan: &Plan, answers: &Answers) -> Vec<(usize, String)> {
     let services = plan.services.iter().enumerate();
-    let crowded = services.filter_map(|(at, service)| {
-        let subject = Subject::of(plan, answers, service);
-        Some((at, subject.stops_with()?))
+    let exposed = services.filter_map(|(index, service)| {
+        let placed = PlacedService::new(plan, answers, service);
+        Some((index, placed.single_point_of_failure_name()?))
     });
-    crowded.collect()
+    exposed.collect()
 }
 
-impl Subject<'_> {
-    fn answer(&self, losses: &Losses) -> ServiceAnswer {
+impl PlacedService<'_> {
+    fn evaluate(&self, scenarios: &FailureScenarios) -> ServiceAnswer {
         let takeover = self.settings.takeover.value;
         let spare = self.spare();
-        let work = Work::of(self, losses);
-        let now = spare.unwrap_or_default();
-        let site = self.worst_site(&work, (takeover, now), self.replica_seconds);
+        let model = DowntimeModel::new(self, scenarios);
+        let current_spare = spare.unwrap_or_default();
+        let site = self.worst_site_failure(&model, (takeover, current_spare), self.replica_seconds);
         ServiceAnswer {
             nodes: self.running(),
             needed: self.needed(),
             settings: self.settings,
-            has_wrong_disk: self.has_wrong_disk,
-            goes_on_after: self.goes_on_after(),
-            stops_with: self.stops_with(),
-            is_placed: self.answers.basis == Basis::Given || self.has_rule,
-            times: spare.map(|spare| work.times(takeover, spare)),
-            others: self.others(&work),
-            needs_third_place: losses.needs_third_place(),
+            has_wrong_disk: self.has_unsupported_disk,
+            goes_on_after: self.failures_tolerated(),
+            stops_with: self.single_point_of_failure_name(),
+            is_placed: self.answers.basis == Basis::Given || self.has_anti_affinity,
+            times: spare.map(|spare| model.downtime(takeover, spare)),
+            others: self.alternatives(&model),
+            needs_third_place: scenarios.third_site_dependency(),
             site,
             needs_witness: self.needs_witness(),
         }
     }
 
-    /// Every other protection that is possible, as far as the plan specifies: what keeps data needs more than a load
-    /// balancer, and what does not know clusters is in none.
-    fn others(&self, work: &Work) -> Vec<Alternative> {
-        let own = self.settings.takeover.value;
+    /// Evaluates each other protection method that the plan does not rule out. A stateful service
+    /// cannot rely on a load balancer, and a guest cluster needs a cluster-aware application.
+    fn alternatives(&self, model: &DowntimeModel) -> Vec<Alternative> {
+        let configured = self.settings.takeover.value;
         let is_possible = |takeover: &Takeover| match takeover {
-            Takeover::GuestCluster => knows_clusters(self.service) != Some(false),
-            Takeover::LoadBalancer => keeps_data(self.service) != Some(true),
+            Takeover::GuestCluster => is_cluster_aware(self.service) != Some(false),
+            Takeover::LoadBalancer => is_stateful(self.service) != Some(true),
             Takeover::HostCluster | Takeover::Nothing => true,
         };
-        let ways = [
+        let options = [
             Takeover::Nothing,
             Takeover::HostCluster,
             Takeover::GuestCluster,
             Takeover::LoadBalancer,
         ];
-        let ways = ways
+        let options = options
             .into_iter()
-            .filter(|way| *way != own && is_possible(way));
-        let ways = ways.map(|way| (way, None));
-        let is_new = self.replica_seconds.is_none() && can_replicate(self.plan, self.service);
-        let with_replica = is_new.then_some((Takeover::HostCluster, Some(USUAL_REPLICA)));
-        let ways = ways.chain(with_replica);
-        let other = |(takeover, replica_seconds): (Takeover, Option<u32>)| {
+            .filter(|takeover| *takeover != configured && is_possible(takeover));
+        let options = options.map(|takeover| (takeover, None));
+        let can_add_replica =
+            self.replica_seconds.is_none() && can_replicate(self.plan, self.service);
+        let with_replica =
+            can_add_replica.then_some((Takeover::HostCluster, Some(DEFAULT_REPLICA_SECONDS)));
+        let options = options.chain(with_replica);
+        let to_alternative = |(takeover, replica_seconds): (Takeover, Option<u32>)| {
             let spare = match takeover {
-                // It has as many nodes as it takes, each on a host of its own.
-                Takeover::GuestCluster | Takeover::LoadBalancer => ANY_NUMBER,
-                // No node would take over any more.
-                _ if own != Takeover::HostCluster && own != Takeover::Nothing => 0,
+                // Assume enough nodes, each on a separate host.
+                Takeover::GuestCluster | Takeover::LoadBalancer => UNLIMITED_SPARES,
+                // Without the guest cluster or load balancer, no node takes over from another.
+                _ if configured != Takeover::HostCluster && configured != Takeover::Nothing => 0,
                 _ => self.spare().unwrap_or_default(),
             };
             let replica = replica_seconds.or(self.replica_seconds);
             Alternative {
                 takeover,
                 replica_seconds,
-                times: work.times(takeover, spare),
-                site: self.worst_site(work, (takeover, spare), replica),
+                times: model.downtime(takeover, spare),
+                site: self.worst_site_failure(model, (takeover, spare), replica),
             }
         };
-        ways.filter(|_| !self.nodes.is_empty()).map(other).collect()
+        options
+            .filter(|_| !self.nodes.is_empty())
+            .map(to_alternative)
+            .collect()
     }
 
-    fn worst_site(&self, work: &Work, way: (Takeover, u32), replica: Option<u32>) -> SiteLoss {
-        let badness = |loss: &SiteLoss| match loss {
-            SiteLoss::GoesOn(time) => (0, time.likely),
-            SiteLoss::Elsewhere(time) => (1, time.likely),
-            SiteLoss::Restarts(time) => (2, time.likely),
-            SiteLoss::Replica { .. } | SiteLoss::Down => (3, Duration::ZERO),
-        };
-        let others = work.taken_over(way.0).1;
-        let sites = work.losses.sites.iter();
-        let losses = sites.map(|loss| self.without(loss, work, way, others));
-        let all = || self.without_all(way, others);
-        let worst = losses.max_by_key(badness).unwrap_or_else(all);
-        match (worst, replica) {
-            (SiteLoss::Down, Some(interval)) => SiteLoss::Replica {
-                // What is on its way, and what is collected meanwhile.
-                lost: Duration::from_secs(2 * u64::from(interval)),
-                back: work.started_by_hand(),
-            },
-            (loss, _) => loss,
-        }
-    }
-
-    /// The whole cluster is gone.
-    fn without_all(&self, (takeover, spare): (Takeover, u32), others: Range) -> SiteLoss {
-        let is_enough = spare > 0 && self.nodes.len() as u32 <= self.outside(takeover, spare);
-        if is_enough {
-            SiteLoss::Elsewhere(others)
-        } else {
-            SiteLoss::Down
-        }
-    }
-
-    fn without(
+    /// The worst outcome of any site failure. A cluster in a single site fails as a whole.
+    /// `protection` is the takeover mechanism and the number of spare nodes, and `replica` is the
+    /// replication interval in seconds.
+    fn worst_site_failure(
         &self,
-        loss: &Timeline,
-        work: &Work,
-        way: (Takeover, u32),
-        others: Range,
-    ) -> SiteLoss {
-        let (takeover, spare) = way;
-        let Ok(restarted) = &loss.restarts else {
-            return self.without_all(way, others);
+        model: &DowntimeModel,
+        protection: (Takeover, u32),
+        replica: Option<u32>,
+    ) -> SiteFailureOutcome {
+        let severity = |outcome: &SiteFailureOutcome| match outcome {
+            SiteFailureOutcome::GoesOn(time) => (0, time.likely),
+            SiteFailureOutcome::Elsewhere(time) => (1, time.likely),
+            SiteFailureOutcome::Restarts(time) => (2, time.likely),
+            SiteFailureOutcome::Replica { .. } | SiteFailureOutcome::Down => (3, Duration::ZERO),
         };
-        let lost = self.on(&loss.failed.hosts);
-        let Some(missing) = lost.checked_sub(spare).filter(|missing| *missing > 0) else {
-            let left = self.nodes.len() as u32 - lost;
-            return if lost == 0 {
-                SiteLoss::GoesOn(away::NEVER)
-            } else if spare == ANY_NUMBER || left >= self.needed() {
-                SiteLoss::GoesOn(others)
+        let failover_time = model.failover_times(protection.0).1;
+        let sites = model.scenarios.sites.iter();
+        let outcomes =
+            sites.map(|failure| self.after_site_failure(failure, model, protection, failover_time));
+        let cluster_outcome = || self.after_cluster_outage(protection, failover_time);
+        let worst = outcomes
+            .max_by_key(severity)
+            .unwrap_or_else(cluster_outcome);
+        match (worst, replica) {
+            (SiteFailureOutcome::Down, Some(interval)) => SiteFailureOutcome::Replica {
+                // One interval of changes is in transit while the next one accumulates.
+                lost: Duration::from_secs(2 * u64::from(interval)),
+                back: model.replica_recovery_time(),
+            },
+            (outcome, _) => outcome,
+        }
+    }
+
+    /// The outcome if the entire cluster is down, so that only external nodes remain.
+    fn after_cluster_outage(
+        &self,
+        (takeover, spare): (Takeover, u32),
+        failover_time: Range,
+    ) -> SiteFailureOutcome {
+        let is_enough =
+            spare > 0 && self.nodes.len() as u32 <= self.spare_in_cluster_outage(takeover, spare);
+        if is_enough {
+            SiteFailureOutcome::Elsewhere(failover_time)
+        } else {
+            SiteFailureOutcome::Down
+        }
+    }
+
+    /// The outcome of one site failure.
+    fn after_site_failure(
+        &self,
+        failure: &Timeline,
+        model: &DowntimeModel,
+        protection: (Takeover, u32),
+        failover_time: Range,
+    ) -> SiteFailureOutcome {
+        let (takeover, spare) = protection;
+        let Ok(restarted) = &failure.restarts else {
+            return self.after_cluster_outage(protection, failover_time);
+        };
+        let failed_nodes = self.nodes_on(&failure.failed.hosts);
+        let Some(missing) = failed_nodes
+            .checked_sub(spare)
+            .filter(|missing| *missing > 0)
+        else {
+            let surviving_nodes = self.nodes.len() as u32 - failed_nodes;
+            return if failed_nodes == 0 {
+                SiteFailureOutcome::GoesOn(downtime::NO_DOWNTIME)
+            } else if spare == UNLIMITED_SPARES || surviving_nodes >= self.needed() {
+                SiteFailureOutcome::GoesOn(failover_time)
             } else {
-                SiteLoss::Elsewhere(others)
+                SiteFailureOutcome::Elsewhere(failover_time)
             };
         };
+        // The service recovers once the fastest `missing` nodes have restarted.
         let nodes = self.nodes.iter();
-        let failed = nodes.filter(|node| loss.failed.hosts.contains(&node.host));
-        let back = failed.filter_map(|node| work.restart(restarted, node, takeover));
-        let mut back: Vec<Range> = back.collect();
-        sort_by_key(&mut back, |time| time.likely);
-        let last = back.get(missing as usize - 1);
-        last.map_or(SiteLoss::Down, |last| SiteLoss::Restarts(*last))
+        let failed = nodes.filter(|node| failure.failed.hosts.contains(&node.host));
+        let restart_times = failed.filter_map(|node| model.restart_time(restarted, node, takeover));
+        let mut restart_times: Vec<Range> = restart_times.collect();
+        sort_by_key(&mut restart_times, |time| time.likely);
+        let last = restart_times.get(missing as usize - 1);
+        last.map_or(SiteFailureOutcome::Down, |last| {
+            SiteFailureOutcome::Restarts(*last)
+        })
     }
 }

@@ -1,47 +1,50 @@
 //! Simulates when each VM is up again after a host or fault domain fails.
 //!
-//! outage = silence + decision + fencing ([`Detection`]) + queue + start-up + boot ([`storm`])
+//! outage = heartbeat timeout + decision + fencing ([`Detection`]) + queue + start-up + boot
+//! ([`storm`])
 //!
 //! The VMs that restart, and their hosts, come from the [`FailureResult`].
 //! The simulation runs three times, with likely, favorable and unfavorable values for boot
 //! time, boot reads, storage and start-up ([`crate::settings::ranges`]). That gives the range of
 //! the time that VMs wait for each other. Without this wait, a VM's outage equals the one in its
 //! migration times.
+//!
+//! Invariant: each VM's likely outage lies within its range.
 
 use std::time::Duration;
 
 use super::boot_times::by_boot_time;
-use super::storm::{self, Boot, NeverStarts, Shared, Started};
+use super::storm::{self, Boot, BootResources, BootTimes, NeverStarts};
 use crate::assess::{Answers, FailureResult, Failures};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, FailureUnit, HostIndex, Priority, VmIndex};
 use crate::migration::{Detection, START_UP, boot, range};
 use crate::model::{Plan, Power};
 use crate::scheduler::Prediction;
-use crate::settings::ranges::{Case, Range, Unsure};
-use crate::settings::{Effort, OperationsInForce};
+use crate::settings::ranges::{Case, Range, UncertainInput};
+use crate::settings::{EffectiveOperations, Effort};
 use crate::survival::{Cause, ClusterHealth, ShedVms, Verdict, VmOutcome};
 
-/// What the loss of a host, or of a fault domain, costs.
+/// The recovery from the failure of one host or fault domain.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Timeline {
-    /// What fails: a host, or all hosts of a fault domain.
+    /// The failed host, or all hosts of the failed fault domain.
     pub failed: FailureUnit,
-    /// When restarts are ordered.
+    /// The timers that run before restarts are ordered.
     pub detection: Detection,
-    /// The VMs that restart, by the time they answer; an error explains why none ever does.
+    /// The restarted VMs in order of recovery, or the reason that no VM can restart.
     pub restarts: Result<Vec<Restarted>, NeverStarts>,
     /// VMs that must restart and get no host.
     pub left_over: Vec<VmIndex>,
-    /// VMs that the policy lets stay down, and that do.
+    /// VMs that stay down or are shut down, as the policy allows.
     pub shed: ShedVms,
-    /// What is left of the cluster's votes and data.
+    /// The health of quorum and storage after the failure.
     pub standing: ClusterHealth,
-    /// Whether everything that must restart does, with enough capacity.
+    /// Whether all VMs that must restart do so, with enough capacity.
     pub verdict: Verdict,
-    /// VMs that HA does not restart: they wait until their host is repaired.
+    /// VMs that HA does not restart. They are down until their host is repaired.
     pub not_restarted: Vec<VmIndex>,
-    /// The scheduler's decisions. `None`: the cluster stops, or HA is off.
+    /// The scheduler's decisions. `None` if the cluster stops or HA is off.
     pub predicted: Option<Prediction>,
     /// The evaluation on which the times are based.
     pub result: FailureResult,
@@ -50,39 +53,39 @@ pub struct Timeline {
 /// A VM that restarts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Restarted {
-    /// The position of the VM.
+    /// The index of the VM.
     pub vm: VmIndex,
     /// Its new host.
     pub host: HostIndex,
     /// Its priority.
     pub priority: Priority,
-    /// From the failure of the host until its new host begins with it.
+    /// The time from the failure until the new host begins to start the VM.
     pub begins: Duration,
-    /// From the failure of the host until the VM answers.
+    /// The likely time from the failure until the VM is up.
     pub answers: Duration,
-    /// That time with the best values: never more than `answers`.
+    /// That time with favorable inputs, at most `answers`.
     pub earliest: Duration,
-    /// That time with the worst values: never less than `answers`.
+    /// That time with unfavorable inputs, at least `answers`.
     pub latest: Duration,
 }
 
-/// The VMs of one priority.
+/// The recovery times of the VMs with one restart priority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Class {
-    /// Which priority.
+pub struct PriorityRecovery {
+    /// The restart priority.
     pub priority: Priority,
-    /// How many restart.
+    /// The number of VMs that restart.
     pub vms: u32,
-    /// The first of them answers.
+    /// The time until the first VM is up.
     pub first: Range,
-    /// Half of them answer: for an even number the earlier of the two in the middle.
+    /// The time until half of the VMs are up (the lower median).
     pub median: Range,
-    /// All of them answer.
+    /// The time until all VMs are up.
     pub last: Range,
 }
 
-/// What the loss of each host in service costs; after them, where the plan asks about fault domains,
-/// what the loss of each of those does.
+/// Simulates the failure of each host in service, followed by each fault domain if that is the
+/// plan's failure unit.
 ///
 /// ```
 /// use headroom::outage::{timelines, worst};
@@ -104,24 +107,25 @@ pub fn timelines(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Timeline
     let hosts = answers.cluster.hosts_in_service().map(FailureUnit::host);
     let units = answers.cluster.failure_units.iter();
     let domains = units.filter(|unit| unit.name.is_some()).cloned();
-    losses(plan, answers.failures(), hosts.chain(domains), effort)
+    simulate_failures(plan, answers.failures(), hosts.chain(domains), effort)
 }
 
-/// What the loss of each site costs, with the answers where sites fail; `None`: there are fewer than two.
-pub fn of_sites(
+/// Simulates the failure of each site, and also returns the answers for site failures. `None` if
+/// there are fewer than two sites.
+pub fn site_timelines(
     plan: &Plan,
     answers: &Answers,
     effort: Effort,
 ) -> Option<(Answers, Vec<Timeline>)> {
-    let by_site = answers.where_sites_fail(plan, effort)?;
+    let by_site = answers.with_site_failures(plan, effort)?;
     let sites = by_site.cluster.failure_units.iter();
     let named = sites.filter(|site| site.name.is_some()).cloned();
-    let losses = losses(plan, by_site.tested_failures(), named, effort);
-    Some((by_site, losses))
+    let timelines = simulate_failures(plan, by_site.tested_failures(), named, effort);
+    Some((by_site, timelines))
 }
 
-/// What the loss of each of these costs.
-pub(super) fn losses(
+/// Simulates the failure of each unit in `failed`, one at a time.
+pub(super) fn simulate_failures(
     plan: &Plan,
     failures: Failures,
     failed: impl Iterator<Item = FailureUnit>,
@@ -130,69 +134,72 @@ pub(super) fn losses(
     let answers = failures.answers;
     let cases = [Case::good(), Case::LIKELY, Case::bad()];
     let evaluate = failures.evaluator(effort);
-    let restarts = Restarts {
-        alone: by_boot_time(plan, |group| range(plan, group)),
-        cases: cases.map(|case| (case, shared(plan, answers, &case))),
+    let inputs = RestartInputs {
+        solo_outages: by_boot_time(plan, |group| range(plan, group)),
+        cases: cases.map(|case| (case, boot_resources(plan, answers, &case))),
     };
     failed
-        .map(|failed| timeline(plan, answers, &restarts, evaluate(&failed), failed))
+        .map(|failed| timeline(plan, answers, &inputs, evaluate(&failed), failed))
         .collect()
 }
 
 /// The failure with the highest [`FailureResult::rank`]. Among equals, the one with the slowest recovery.
 pub fn worst<'a>(timelines: impl IntoIterator<Item = &'a Timeline>) -> Option<&'a Timeline> {
-    timelines.into_iter().min_by_key(|one| {
+    timelines.into_iter().min_by_key(|timeline| {
         std::cmp::Reverse((
-            one.result.rank,
-            one.restarts.is_err(),
-            one.last(),
-            one.failed.hosts.len(),
+            timeline.result.rank,
+            timeline.restarts.is_err(),
+            timeline.last(),
+            timeline.failed.hosts.len(),
         ))
     })
 }
 
-/// What all restarts have in common.
-struct Restarts {
-    /// Between which values the outage of each VM group lies where it has its host to itself.
-    alone: Vec<Range>,
-    /// What boots share with good, likely and bad values.
-    cases: [(Case, Shared); 3],
+/// The inputs that are the same for every failure.
+struct RestartInputs {
+    /// For each VM group, the outage of one VM that restarts without contention.
+    solo_outages: Vec<Range>,
+    /// The boot resources in the favorable, likely and unfavorable cases.
+    cases: [(Case, BootResources); 3],
 }
 
-fn shared(plan: &Plan, answers: &Answers, case: &Case) -> Shared {
-    let operations = OperationsInForce::of(plan);
+fn boot_resources(plan: &Plan, answers: &Answers, case: &Case) -> BootResources {
+    let operations = EffectiveOperations::from_plan(plan);
     let share = operations.boot_storage_share.value.factor();
     let hosts = answers.cluster.hosts.iter();
     let read = operations.boot_read;
-    Shared {
+    BootResources {
         at_once: operations.starts_at_once.value,
-        start_up: case.time(Unsure::StartUp, START_UP.value, false),
+        start_up: case.time(UncertainInput::StartUp, START_UP.value, false),
         cores: hosts
             .map(|host| plan.hosts.get(host.group).map_or(0, |group| group.cores))
             .collect(),
         storage_share: share.min(1.0),
-        read: read.value.bytes() * case.factor(Unsure::StartUp, !read.is_default()),
+        read: read.value.bytes() * case.factor(UncertainInput::StartUp, !read.is_default()),
         host_read: case.storage(operations.host_read),
         storage_read: case.storage(operations.storage_read),
     }
 }
 
+/// Builds the timeline of one evaluated failure.
 fn timeline(
     plan: &Plan,
     answers: &Answers,
-    restarts: &Restarts,
+    inputs: &RestartInputs,
     result: FailureResult,
     failed: FailureUnit,
 ) -> Timeline {
     let cluster = &answers.cluster;
     let (outcome, predicted) = (&result.expected, result.predicted.clone());
     let detection = detection(plan, cluster, &failed);
-    let waits = predicted.as_ref().map_or(&[][..], |one| &one.waits);
-    let is_on = |vm: VmIndex| plan.vms.get(cluster.vms[vm].group);
-    let runs = |vm: &VmIndex| is_on(*vm).is_some_and(|group| group.power == Power::Running);
-    let with = |fate: VmOutcome| outcome.vms(fate).filter(runs).collect();
+    let waits = predicted
+        .as_ref()
+        .map_or(&[][..], |prediction| &prediction.waits);
+    let group_of = |vm: VmIndex| plan.vms.get(cluster.vms[vm].group);
+    let runs = |vm: &VmIndex| group_of(*vm).is_some_and(|group| group.power == Power::Running);
+    let running_vms_with = |vm_outcome: VmOutcome| outcome.vms(vm_outcome).filter(runs).collect();
     let mut restarting: Vec<(VmIndex, HostIndex)> = outcome.restarted().collect();
-    for rebooted in predicted.iter().flat_map(|one| &one.rebooted) {
+    for rebooted in predicted.iter().flat_map(|prediction| &prediction.rebooted) {
         if restarting.iter().all(|(vm, _)| *vm != rebooted.0) {
             restarting.push(*rebooted);
         }
@@ -201,14 +208,14 @@ fn timeline(
     sort_by_key(&mut restarting, |(vm, _)| (cluster.vms[*vm].priority, *vm));
     Timeline {
         detection,
-        left_over: with(VmOutcome::FindsNoRoom),
+        left_over: running_vms_with(VmOutcome::FindsNoRoom),
         shed: ShedVms {
-            stay_down: with(VmOutcome::StaysDown),
-            shut_down: with(VmOutcome::ShutDown),
+            stay_down: running_vms_with(VmOutcome::StaysDown),
+            shut_down: running_vms_with(VmOutcome::ShutDown),
         },
-        not_restarted: with(VmOutcome::NotRestarted),
+        not_restarted: running_vms_with(VmOutcome::NotRestarted),
         restarts: match outcome.standing.cause().filter(|_| outcome.stops()) {
-            None => restart(plan, answers, restarts, &restarting, &detection, waits),
+            None => simulate_restarts(plan, answers, inputs, &restarting, &detection, waits),
             Some(Cause::Votes) => Err(NeverStarts::NoMajority),
             Some(Cause::Data) => Err(NeverStarts::NoData),
         },
@@ -220,9 +227,10 @@ fn timeline(
     }
 }
 
-/// The timers for one failure. Those of the plan include the longest fencing delay of any host.
+/// The timers for one failure. The plan's timers include the longest fencing delay of any host,
+/// which is replaced by that of the failed hosts.
 fn detection(plan: &Plan, cluster: &Cluster, failed: &FailureUnit) -> Detection {
-    let mut detection = Detection::of(plan);
+    let mut detection = Detection::from_plan(plan);
     if let Some(configuration) = plan.pacemaker_configuration() {
         let has_failed = |name: &str| {
             failed
@@ -230,131 +238,156 @@ fn detection(plan: &Plan, cluster: &Cluster, failed: &FailureUnit) -> Detection 
                 .iter()
                 .any(|host| cluster.host_name(*host) == name)
         };
-        let shorter = configuration
+        let unused_delay = configuration
             .fencing_delay(|_| true)
             .saturating_sub(configuration.fencing_delay(has_failed));
-        detection.fencing.value = detection.fencing.value.saturating_sub(shorter);
+        detection.fencing.value = detection.fencing.value.saturating_sub(unused_delay);
     }
     detection
 }
 
-/// Delays each VM until those that it waits for are powered on.
-fn delay_ordered(restarted: &mut [Restarted], waits: &[(VmIndex, VmIndex)], start_up: Duration) {
-    let position = |vm: VmIndex| restarted.iter().position(|one| one.vm == vm);
+/// Delays each VM until its prerequisites are powered on. `waits` contains `(dependent,
+/// prerequisite)` pairs.
+fn apply_start_order(
+    restarted: &mut [Restarted],
+    waits: &[(VmIndex, VmIndex)],
+    start_up: Duration,
+) {
+    let position = |vm: VmIndex| restarted.iter().position(|entry| entry.vm == vm);
     let pairs: Vec<(usize, usize)> = waits
         .iter()
-        .filter_map(|(then, first)| position(*then).zip(position(*first)))
+        .filter_map(|(dependent, prerequisite)| position(*dependent).zip(position(*prerequisite)))
         .collect();
-    // No chain is longer than the number of VMs.
-    for (then, first) in std::iter::repeat_n(&pairs, restarted.len()).flatten() {
-        let ready = restarted[*first].begins.saturating_add(start_up);
-        let then = &mut restarted[*then];
-        let delay = ready.saturating_sub(then.begins);
-        for time in [&mut then.begins, &mut then.answers, &mut then.latest] {
+    // Each pass propagates delays by at least one link, and no chain is longer than the number of
+    // VMs.
+    for (dependent, prerequisite) in std::iter::repeat_n(&pairs, restarted.len()).flatten() {
+        let ready = restarted[*prerequisite].begins.saturating_add(start_up);
+        let dependent = &mut restarted[*dependent];
+        let delay = ready.saturating_sub(dependent.begins);
+        for time in [
+            &mut dependent.begins,
+            &mut dependent.answers,
+            &mut dependent.latest,
+        ] {
             *time = time.saturating_add(delay);
         }
     }
 }
 
-fn restart(
+/// Simulates the boot storm in all three cases, and returns the VMs in order of recovery.
+fn simulate_restarts(
     plan: &Plan,
     answers: &Answers,
-    restarts: &Restarts,
+    inputs: &RestartInputs,
     restarting: &[(VmIndex, HostIndex)],
     detection: &Detection,
     waits: &[(VmIndex, VmIndex)],
 ) -> Result<Vec<Restarted>, NeverStarts> {
     let cluster = &answers.cluster;
-    let [good, likely, bad] = &restarts.cases;
-    let played = |(case, shared): &(Case, Shared)| played(plan, cluster, restarting, case, shared);
-    let (best, worst) = (played(good)?, played(bad)?);
-    let ordered = detection.total();
-    let sooner = Detection::of(plan).total().saturating_sub(ordered);
+    let [good, likely, bad] = &inputs.cases;
+    let simulate = |(case, resources): &(Case, BootResources)| {
+        simulate_boots(plan, cluster, restarting, case, resources)
+    };
+    let (best, worst) = (simulate(good)?, simulate(bad)?);
+    let detection_time = detection.total();
+    let detection_saving = Detection::from_plan(plan)
+        .total()
+        .saturating_sub(detection_time);
     let mut restarted: Vec<Restarted> = restarting
         .iter()
-        .zip(played(likely)?)
+        .zip(simulate(likely)?)
         .zip(best.into_iter().zip(worst))
-        .map(|(((vm, host), (started, _)), ((_, least), (_, most)))| {
-            let answers = ordered.saturating_add(started.answers);
-            let alone = restarts.alone[cluster.vms[*vm].group];
-            let latest = alone.high.unwrap_or(Duration::MAX);
-            Restarted {
-                vm: *vm,
-                host: *host,
-                priority: cluster.vms[*vm].priority,
-                begins: ordered.saturating_add(started.begins),
-                answers,
-                // Boots share the storage: one that is sooner may meet others.
-                earliest: alone
-                    .low
-                    .saturating_sub(sooner)
-                    .saturating_add(least)
-                    .min(answers),
-                latest: latest.saturating_add(most).max(answers),
-            }
-        })
+        .map(
+            |(((vm, host), (started, _)), ((_, best_delay), (_, worst_delay)))| {
+                let up_after = detection_time.saturating_add(started.answers);
+                let solo_outage = inputs.solo_outages[cluster.vms[*vm].group];
+                let latest = solo_outage.high.unwrap_or(Duration::MAX);
+                Restarted {
+                    vm: *vm,
+                    host: *host,
+                    priority: cluster.vms[*vm].priority,
+                    begins: detection_time.saturating_add(started.begins),
+                    answers: up_after,
+                    // Clamp to the likely time, because an earlier boot may meet more contention for
+                    // storage.
+                    earliest: solo_outage
+                        .low
+                        .saturating_sub(detection_saving)
+                        .saturating_add(best_delay)
+                        .min(up_after),
+                    latest: latest.saturating_add(worst_delay).max(up_after),
+                }
+            },
+        )
         .collect();
-    delay_ordered(&mut restarted, waits, likely.1.start_up);
-    sort_by_key(&mut restarted, |one| (one.answers, one.vm));
+    apply_start_order(&mut restarted, waits, likely.1.start_up);
+    sort_by_key(&mut restarted, |entry| (entry.answers, entry.vm));
     Ok(restarted)
 }
 
-/// The boots of these VMs in this case: when each starts and answers, and how much later than by itself.
-fn played(
+/// Simulates the boots in one case. Returns each VM's times, and its delay from queuing and
+/// contention.
+fn simulate_boots(
     plan: &Plan,
     cluster: &Cluster,
     restarting: &[(VmIndex, HostIndex)],
     case: &Case,
-    shared: &Shared,
-) -> Result<Vec<(Started, Duration)>, NeverStarts> {
-    let alone = |vm: &VmIndex| {
+    resources: &BootResources,
+) -> Result<Vec<(BootTimes, Duration)>, NeverStarts> {
+    let solo_boot = |vm: &VmIndex| {
         let group = plan.vms.get(cluster.vms[*vm].group);
         group.map_or(Duration::ZERO, |group| boot(plan.platform, group, case))
     };
     let boots = restarting.iter().map(|(vm, host)| Boot {
         host: host.position(),
-        alone: alone(vm),
+        alone: solo_boot(vm),
     });
     let boots: Vec<Boot> = boots.collect();
-    let started = storm::start(&boots, shared)?.into_iter().zip(&boots);
-    let waits = |started: Started, boot: &Boot| {
-        let alone = shared.start_up.saturating_add(boot.alone);
-        (started, started.answers.saturating_sub(alone))
+    let started = storm::simulate(&boots, resources)?.into_iter().zip(&boots);
+    let with_delay = |started: BootTimes, boot: &Boot| {
+        let solo_time = resources.start_up.saturating_add(boot.alone);
+        (started, started.answers.saturating_sub(solo_time))
     };
     Ok(started
-        .map(|(started, boot)| waits(started, boot))
+        .map(|(started, boot)| with_delay(started, boot))
         .collect())
 }
 
-/// The first, the middle one and the last of these times.
+/// The minimum, lower median and maximum. `None` if `times` is empty.
 fn milestones(mut times: Vec<Duration>) -> Option<[Duration; 3]> {
     sort_by_key(&mut times, |time| *time);
     let median = times.len().checked_sub(1)? / 2;
     Some([*times.first()?, *times.get(median)?, *times.last()?])
 }
 
-/// When the first, half and all of these VMs answer.
-fn answered<'a>(restarted: impl Iterator<Item = &'a Restarted> + Clone) -> Option<[Range; 3]> {
-    let of = |time: fn(&Restarted) -> Duration| milestones(restarted.clone().map(time).collect());
-    let likely = of(|one| one.answers)?;
-    let (low, high) = (of(|one| one.earliest)?, of(|one| one.latest)?);
-    Some([0, 1, 2].map(|at: usize| Range::around(likely[at], low[at], Some(high[at]))))
+/// The times until the first, half and all of these VMs are up.
+fn recovery_milestones<'a>(
+    restarted: impl Iterator<Item = &'a Restarted> + Clone,
+) -> Option<[Range; 3]> {
+    let milestones_by =
+        |time: fn(&Restarted) -> Duration| milestones(restarted.clone().map(time).collect());
+    let likely = milestones_by(|entry| entry.answers)?;
+    let (low, high) = (
+        milestones_by(|entry| entry.earliest)?,
+        milestones_by(|entry| entry.latest)?,
+    );
+    Some([0, 1, 2].map(|index: usize| Range::around(likely[index], low[index], Some(high[index]))))
 }
 
 impl Restarted {
-    /// From the failure of the host until it answers.
+    /// The time from the failure until the VM is up.
     pub fn range(&self) -> Range {
         Range::around(self.answers, self.earliest, Some(self.latest))
     }
 }
 
 impl Timeline {
-    /// Whether a single host fails, and no fault domain.
-    pub fn is_of_host(&self) -> bool {
+    /// Whether a single host fails, as opposed to a fault domain or site.
+    pub fn is_host_failure(&self) -> bool {
         self.failed.name.is_none()
     }
 
-    /// What fails, by its name.
+    /// The name of the failed host, fault domain or site.
     pub fn failed_name(&self, cluster: &Cluster) -> String {
         let host = || {
             self.failed
@@ -365,30 +398,31 @@ impl Timeline {
         self.failed.name.clone().or_else(host).unwrap_or_default()
     }
 
-    /// The restarts, none where none ever ends.
+    /// The restarted VMs. Empty if restarts are impossible.
     pub fn restarted(&self) -> &[Restarted] {
         self.restarts.as_deref().unwrap_or_default()
     }
 
-    /// How many VMs are off until what has failed is repaired.
+    /// The number of VMs that are down until the failure is repaired.
     pub fn waiting(&self) -> u64 {
         let shed = self.shed.all().count();
         (self.left_over.len() + self.not_restarted.len() + shed) as u64
     }
 
-    /// When the last VM answers that restarts.
+    /// The time until the last restarted VM is up, or zero if none restarts.
     pub fn last(&self) -> Duration {
         let last = self.restarted().last();
-        last.map_or(Duration::ZERO, |one| one.answers)
+        last.map_or(Duration::ZERO, |entry| entry.answers)
     }
 
-    /// When the first, half and all of the VMs answer that restart; `None`: none does.
-    pub fn answered(&self) -> Option<[Range; 3]> {
-        answered(self.restarted().iter())
+    /// The times until the first, half and all of the restarted VMs are up. `None` if no VM
+    /// restarts.
+    pub fn recovery_milestones(&self) -> Option<[Range; 3]> {
+        recovery_milestones(self.restarted().iter())
     }
 
     /// The times of each priority that has any VM, highest first.
-    pub fn classes(&self) -> Vec<Class> {
+    pub fn classes(&self) -> Vec<PriorityRecovery> {
         let priorities = [
             Priority::High,
             Priority::Medium,
@@ -396,11 +430,11 @@ impl Timeline {
             Priority::NoAutoStart,
         ];
         let class = |priority: Priority| {
-            let of_class = self.restarted().iter();
-            let of_class = of_class.filter(move |one| one.priority == priority);
-            let vms = of_class.clone().count() as u32;
-            let [first, median, last] = answered(of_class)?;
-            Some(Class {
+            let members = self.restarted().iter();
+            let members = members.filter(move |entry| entry.priority == priority);
+            let vms = members.clone().count() as u32;
+            let [first, median, last] = recovery_milestones(members)?;
+            Some(PriorityRecovery {
                 priority,
                 vms,
                 first,

@@ -1,7 +1,7 @@
 //! Binary encoding of the number of VMs of one kind on a host.
 //!
-//! The bits have weights 1, 2, 4 and so on, and the last one has the remainder. They can express every number up to
-//! the maximum, and none above it.
+//! The bits have weights 1, 2, 4 and so on, and the last one has the remainder. Invariant: they can
+//! express every number up to the maximum, and none above it.
 
 use crate::cluster::{HostIndex, Size};
 use crate::packing::prices::Row;
@@ -9,64 +9,64 @@ use crate::packing::prices::Row;
 /// A Boolean variable that adds its weight to the number of VMs of a kind on a host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Bit {
-    /// The number in its name: 12 is `x12`.
+    /// The number in the variable's name, such as 12 for `x12`.
     pub(super) number: u32,
-    /// Which of the kinds that must run.
+    /// The index in the formula's `kinds`.
     pub(super) kind: usize,
-    /// How many VMs it stands for.
-    pub(super) worth: i128,
+    /// The bit's weight, which is the number of VMs that it represents.
+    pub(super) vm_count: i128,
     /// Whether a single VM of the kind fits on the host.
     pub(super) fits: bool,
 }
 
-/// A host that is left, with the inequalities about it.
+/// The variables and inequalities of one surviving host.
 #[derive(Debug, Clone)]
-pub(super) struct Place {
+pub(super) struct HostEncoding {
     pub(super) host: HostIndex,
-    pub(super) room: Size,
+    pub(super) capacity: Size,
     pub(super) bits: Vec<Bit>,
     /// Each inequality with its number in the formula.
     pub(super) rows: Vec<(Row, u32)>,
 }
 
-/// The bit weights for counting up to a number.
-pub(super) fn worths(most: i128) -> impl Iterator<Item = i128> {
-    let mut left = most;
+/// The bit weights for counting from 0 to `max`.
+pub(super) fn bit_weights(max: i128) -> impl Iterator<Item = i128> {
+    let mut remaining = max;
     let mut next = 1;
     std::iter::from_fn(move || {
-        let worth = next.min(left);
-        left -= worth;
+        let weight = next.min(remaining);
+        remaining -= weight;
         next *= 2;
-        (worth > 0).then_some(worth)
+        (weight > 0).then_some(weight)
     })
 }
 
-impl Place {
+impl HostEncoding {
     /// The number of the inequality of a row.
     pub(super) fn row(&self, row: Row) -> Option<u32> {
-        let found = self.rows.iter().find(|(known, _)| *known == row);
-        found.map(|(_, number)| *number)
+        let entry = self.rows.iter().find(|(candidate, _)| *candidate == row);
+        entry.map(|(_, number)| *number)
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::worths;
+    use super::bit_weights;
 
     #[test]
-    fn bits_count_up_to_their_number_and_no_further() {
-        for most in 1..70 {
-            let worths: Vec<i128> = worths(most).collect();
-            assert_eq!(worths.iter().sum::<i128>(), most);
+    fn weights_represent_exactly_zero_to_max() {
+        for max in 1..70 {
+            let weights: Vec<i128> = bit_weights(max).collect();
+            assert_eq!(weights.iter().sum::<i128>(), max);
             let mut reached = vec![true];
-            for worth in worths {
+            for weight in weights {
                 let before = reached.clone();
-                reached.resize(reached.len() + worth as usize, false);
-                for (at, is_reached) in before.into_iter().enumerate() {
-                    reached[at + worth as usize] |= is_reached;
+                reached.resize(reached.len() + weight as usize, false);
+                for (index, is_reached) in before.into_iter().enumerate() {
+                    reached[index + weight as usize] |= is_reached;
                 }
             }
-            assert!(reached.into_iter().all(|is_reached| is_reached), "{most}");
+            assert!(reached.into_iter().all(|is_reached| is_reached), "{max}");
         }
     }
 }

@@ -3,181 +3,193 @@
 //! VMs with equal size and rules form a kind, and each kind must reach its count across all hosts. On each host,
 //! demand must not exceed capacity in any dimension. Each anti-affinity group has at most one member per host,
 //! fault domain or site. A VM has no variable on hosts that may not run it.
+//!
+//! Invariant: every valid placement satisfies the formula, so unsatisfiability proves that none
+//! exists.
 
 use std::fmt::Write;
 
-use super::bits::{Bit, Place, worths};
-use super::question::Question;
+use super::bits::{Bit, HostEncoding, bit_weights};
+use super::instance::PackingInstance;
 use crate::cluster::{Cluster, HostIndex, KindIndex, Size};
 use crate::packing::prices::Row;
 use crate::settings::choices::Choice;
-use crate::units::shown;
+use crate::units::excerpt;
 
 /// The inequalities for placing all VMs after a failure.
 pub struct Formula<'a> {
-    pub(super) question: Question<'a>,
-    /// Every kind that must run, and how many VMs of it. Its inequality has the number of its position,
-    /// from 1.
-    pub(super) kinds: Vec<Wanted>,
-    pub(super) places: Vec<Place>,
-    /// Hosts that members of an anti-affinity group must not share.
-    shared: Vec<Shared>,
+    pub(super) instance: PackingInstance<'a>,
+    /// Every kind that must run. The kind at index `i` has inequality number `i + 1`.
+    pub(super) kinds: Vec<KindDemand>,
+    pub(super) hosts: Vec<HostEncoding>,
+    /// The anti-affinity inequalities that span several hosts.
+    shared: Vec<SharedExclusion>,
     variables: u32,
     inequalities: u32,
 }
 
-/// Hosts of which only one may have a member of an anti-affinity group.
-struct Shared {
+/// An inequality that allows at most one member of an anti-affinity group in a fault domain or
+/// site.
+struct SharedExclusion {
     group: u32,
-    /// The first of them in the plan.
-    place: HostIndex,
+    /// The first host of the fault domain or site in plan order, which identifies it.
+    first_host: HostIndex,
     /// The number of the inequality.
     number: u32,
 }
 
-/// VMs of one size that must run.
-pub(super) struct Wanted {
+/// The VMs of one kind that must run.
+pub(super) struct KindDemand {
     pub(super) kind: KindIndex,
     pub(super) count: i128,
     pub(super) size: Size,
+    /// The kind's hard anti-affinity groups.
     pub(super) groups: Vec<u32>,
 }
 
 impl<'a> Formula<'a> {
-    /// The question for a cluster whose units that must share a host are one ([`Cluster::together`]), after the
-    /// failure of these hosts.
-    pub fn of(cluster: &'a Cluster, failed: &'a [HostIndex]) -> Formula<'a> {
-        let question = Question {
+    /// Encodes the placement problem after the failure of these hosts. Units that must share a host
+    /// must already be merged ([`Cluster::with_merged_affinity`]).
+    pub fn new(cluster: &'a Cluster, failed: &'a [HostIndex]) -> Formula<'a> {
+        let instance = PackingInstance {
             cluster,
             more: 0,
             failed,
         };
-        let counts = question.counts().into_iter();
-        let kinds: Vec<Wanted> = counts
-            .map(|(kind, count)| Wanted {
+        let counts = instance.counts().into_iter();
+        let kinds: Vec<KindDemand> = counts
+            .map(|(kind, count)| KindDemand {
                 kind,
                 count,
-                size: question.size(kind),
-                groups: question.groups(kind).to_vec(),
+                size: instance.size(kind),
+                groups: instance.groups(kind).to_vec(),
             })
             .collect();
         let mut formula = Formula {
             variables: 0,
             inequalities: kinds.len() as u32,
-            places: Vec::new(),
+            hosts: Vec::new(),
             shared: Vec::new(),
             kinds,
-            question,
+            instance,
         };
-        for host in formula.question.hosts() {
-            let place = formula.place(host);
-            formula.places.push(place);
+        for host in formula.instance.hosts() {
+            let encoding = formula.encode_host(host);
+            formula.hosts.push(encoding);
         }
-        formula.share();
+        formula.add_shared_exclusions();
         formula
     }
 
-    /// Numbers the inequalities about several hosts.
-    fn share(&mut self) {
-        let cluster = self.question.cluster;
-        let mut found: Vec<(u32, HostIndex)> = Vec::new();
-        for place in &self.places {
-            let groups = place.rows.iter().filter_map(|(row, _)| match row {
+    /// Adds an inequality for each anti-affinity group and each location with at least two eligible
+    /// hosts.
+    fn add_shared_exclusions(&mut self) {
+        let cluster = self.instance.cluster;
+        let mut locations: Vec<(u32, HostIndex)> = Vec::new();
+        for encoding in &self.hosts {
+            let groups = encoding.rows.iter().filter_map(|(row, _)| match row {
                 Row::Exclusion(group) => Some(*group),
                 _ => None,
             });
-            found.extend(groups.map(|group| (group, cluster.place_of(group, place.host))));
+            locations
+                .extend(groups.map(|group| (group, cluster.group_location(group, encoding.host))));
         }
-        found.sort_unstable();
-        for same in found.chunk_by(|one, other| one == other) {
-            if let [(group, place), _, ..] = same {
+        locations.sort_unstable();
+        for run in locations.chunk_by(|a, b| a == b) {
+            if let [(group, first_host), _, ..] = run {
                 self.inequalities += 1;
-                self.shared.push(Shared {
+                self.shared.push(SharedExclusion {
                     group: *group,
-                    place: *place,
+                    first_host: *first_host,
                     number: self.inequalities,
                 });
             }
         }
     }
 
-    /// The inequality that limits this host's fault domain or site to one member of a group; `None`: the host is
-    /// alone there, or no member fits.
-    pub(super) fn shared(&self, group: u32, host: HostIndex) -> Option<u32> {
-        let first = self.question.cluster.place_of(group, host);
-        let mut all = self.shared.iter();
-        let shared = all.find(|shared| (shared.group, shared.place) == (group, first))?;
+    /// The inequality that limits this host's fault domain or site to one member of a group. `None`
+    /// if the host is the only one there, or no member fits.
+    pub(super) fn shared_inequality(&self, group: u32, host: HostIndex) -> Option<u32> {
+        let first_host = self.instance.cluster.group_location(group, host);
+        let mut exclusions = self.shared.iter();
+        let shared =
+            exclusions.find(|shared| (shared.group, shared.first_host) == (group, first_host))?;
         let mut bits = self.bits_of(shared);
         bits.any(|bit| bit.fits).then_some(shared.number)
     }
 
-    /// What counts in an inequality about several hosts.
-    fn bits_of<'b>(&'b self, shared: &'b Shared) -> impl Iterator<Item = &'b Bit> {
-        let cluster = self.question.cluster;
-        let is_there = |place: &&Place| cluster.place_of(shared.group, place.host) == shared.place;
+    /// The variables of an inequality that spans several hosts.
+    fn bits_of<'b>(&'b self, shared: &'b SharedExclusion) -> impl Iterator<Item = &'b Bit> {
+        let cluster = self.instance.cluster;
+        let is_in_location = |encoding: &&HostEncoding| {
+            cluster.group_location(shared.group, encoding.host) == shared.first_host
+        };
         let bits = self
-            .places
+            .hosts
             .iter()
-            .filter(is_there)
-            .flat_map(|place| &place.bits);
+            .filter(is_in_location)
+            .flat_map(|encoding| &encoding.bits);
         bits.filter(|bit| self.kinds[bit.kind].groups.contains(&shared.group))
     }
 
-    fn place(&mut self, host: HostIndex) -> Place {
-        let question = &self.question;
-        let room = Size(question.room(host).0.map(|free| free.max(0)));
-        let blocked = question.blocked_groups(host);
+    /// Allocates the variables and inequality numbers of a host.
+    fn encode_host(&mut self, host: HostIndex) -> HostEncoding {
+        let instance = &self.instance;
+        let capacity = Size(instance.capacity(host).0.map(|free| free.max(0)));
+        let blocked = instance.blocked_groups(host);
         let mut bits = Vec::new();
         let mut groups: Vec<u32> = Vec::new();
-        for (kind, wanted) in self.kinds.iter().enumerate() {
-            if wanted.groups.iter().any(|group| blocked.contains(group))
-                || !question.may_run(wanted.kind, host)
+        for (kind, demand) in self.kinds.iter().enumerate() {
+            if demand.groups.iter().any(|group| blocked.contains(group))
+                || !instance.may_run(demand.kind, host)
             {
                 continue;
             }
-            groups.extend(&wanted.groups);
-            let together = match wanted.groups.as_slice() {
-                [] => wanted.size.times_in(&room, u32::MAX),
-                _ => 1.min(wanted.size.times_in(&room, 1)),
+            groups.extend(&demand.groups);
+            let max_fitting = match demand.groups.as_slice() {
+                [] => demand.size.times_in(&capacity, u32::MAX),
+                _ => 1.min(demand.size.times_in(&capacity, 1)),
             };
-            let most = wanted.count.min(i128::from(together)).max(1);
-            for worth in worths(most) {
+            // A kind that does not fit still gets one variable, so that the checker verifies that
+            // too.
+            let max_count = demand.count.min(i128::from(max_fitting)).max(1);
+            for vm_count in bit_weights(max_count) {
                 self.variables += 1;
                 bits.push(Bit {
                     number: self.variables,
                     kind,
-                    worth,
-                    fits: together > 0,
+                    vm_count,
+                    fits: max_fitting > 0,
                 });
             }
         }
         groups.sort_unstable();
         groups.dedup();
-        let dimensions = question.cluster.dimensions.iter().copied().map(Row::Room);
-        let counts = |row: &Row| bits.iter().any(|bit| self.weight(*row, bit.kind) > 0);
+        let dimensions = instance.cluster.dimensions.iter().copied().map(Row::Room);
+        let has_terms = |row: &Row| bits.iter().any(|bit| self.weight(*row, bit.kind) > 0);
         let rows = dimensions
-            .filter(counts)
+            .filter(has_terms)
             .chain(groups.into_iter().map(Row::Exclusion));
         let rows: Vec<(Row, u32)> = rows.zip(self.inequalities + 1..).collect();
         self.inequalities += rows.len() as u32;
-        Place {
+        HostEncoding {
             host,
-            room,
+            capacity,
             bits,
             rows,
         }
     }
 
-    /// What one VM of the kind counts in a row.
+    /// The coefficient of one VM of the kind in a row.
     pub(super) fn weight(&self, row: Row, kind: usize) -> i128 {
-        let wanted = &self.kinds[kind];
+        let demand = &self.kinds[kind];
         match row {
-            Row::Exclusion(group) => i128::from(wanted.groups.contains(&group)),
-            Row::Room(dimension) | Row::Count(dimension, _) => i128::from(wanted.size[dimension]),
+            Row::Exclusion(group) => i128::from(demand.groups.contains(&group)),
+            Row::Room(dimension) | Row::Count(dimension, _) => i128::from(demand.size[dimension]),
         }
     }
 
-    /// How many inequalities there are.
+    /// The number of inequalities.
     pub(super) fn inequalities(&self) -> u32 {
         self.inequalities
     }
@@ -186,18 +198,18 @@ impl<'a> Formula<'a> {
     pub fn text(&self) -> String {
         let (variables, inequalities) = (self.variables, self.inequalities);
         let mut text = format!("* #variable= {variables} #constraint= {inequalities}\n");
-        self.introduce(&mut text);
+        self.write_header(&mut text);
         let mut sums = vec![String::new(); self.kinds.len()];
-        for bit in self.places.iter().flat_map(|place| &place.bits) {
-            let _ = write!(sums[bit.kind], "+{} x{} ", bit.worth, bit.number);
+        for bit in self.hosts.iter().flat_map(|encoding| &encoding.bits) {
+            let _ = write!(sums[bit.kind], "+{} x{} ", bit.vm_count, bit.number);
         }
-        for (wanted, sum) in self.kinds.iter().zip(sums) {
-            let _ = writeln!(text, "* {}", self.describe(wanted));
-            let _ = writeln!(text, "{sum}>= {} ;", wanted.count);
+        for (demand, sum) in self.kinds.iter().zip(sums) {
+            let _ = writeln!(text, "* {}", self.describe(demand));
+            let _ = writeln!(text, "{sum}>= {} ;", demand.count);
         }
-        for place in &self.places {
-            for (row, _) in &place.rows {
-                self.write_row(&mut text, place, *row);
+        for encoding in &self.hosts {
+            for (row, _) in &encoding.rows {
+                self.write_row(&mut text, encoding, *row);
             }
         }
         for shared in &self.shared {
@@ -206,25 +218,25 @@ impl<'a> Formula<'a> {
         text
     }
 
-    fn write_shared(&self, text: &mut String, shared: &Shared) {
-        let cluster = self.question.cluster;
+    fn write_shared(&self, text: &mut String, shared: &SharedExclusion) {
+        let cluster = self.instance.cluster;
         let group = &cluster.exclusion_groups[shared.group as usize];
-        let (place, name) = (group.by.word().phrase, comment_text(&group.name));
-        let first = self::name(cluster, shared.place);
-        let _ = writeln!(text, "* {place} with {first}: at most one of {name}");
+        let (scope, name) = (group.by.word().phrase, comment_text(&group.name));
+        let first_host = self::host_comment_name(cluster, shared.first_host);
+        let _ = writeln!(text, "* {scope} with {first_host}: at most one of {name}");
         for bit in self.bits_of(shared) {
             let _ = write!(text, "-1 x{} ", bit.number);
         }
         let _ = writeln!(text, ">= -1 ;");
     }
 
-    fn introduce(&self, text: &mut String) {
-        let cluster = self.question.cluster;
+    fn write_header(&self, text: &mut String) {
+        let cluster = self.instance.cluster;
         let failed: Vec<String> = self
-            .question
+            .instance
             .failed
             .iter()
-            .map(|host| name(cluster, *host))
+            .map(|host| host_comment_name(cluster, *host))
             .collect();
         let _ = match failed.as_slice() {
             [] => writeln!(text, "* All VMs must run simultaneously."),
@@ -238,56 +250,56 @@ impl<'a> Formula<'a> {
     }
 
     /// Describes a kind of VM in a comment.
-    fn describe(&self, wanted: &Wanted) -> String {
-        let cluster = self.question.cluster;
+    fn describe(&self, demand: &KindDemand) -> String {
+        let cluster = self.instance.cluster;
         let needs = cluster.dimensions.iter();
-        let needs: Vec<String> = needs.map(|d| d.show(wanted.size[*d])).collect();
-        let like = cluster
+        let needs: Vec<String> = needs.map(|d| d.show(demand.size[*d])).collect();
+        let example = cluster
             .unit_indices()
-            .find(|unit| cluster.unit(*unit).kind == wanted.kind);
-        let like = like.map_or(String::new(), |unit| {
+            .find(|unit| cluster.unit(*unit).kind == demand.kind);
+        let example = example.map_or(String::new(), |unit| {
             format!(", such as {}", comment_text(&cluster.unit_name(unit)))
         });
-        format!("{} with {}{like}", wanted.count, needs.join(", "))
+        format!("{} with {}{example}", demand.count, needs.join(", "))
     }
 
-    fn write_row(&self, text: &mut String, place: &Place, row: Row) {
-        let cluster = self.question.cluster;
-        let host = name(cluster, place.host);
-        let (most, what) = match row {
+    fn write_row(&self, text: &mut String, encoding: &HostEncoding, row: Row) {
+        let cluster = self.instance.cluster;
+        let host = host_comment_name(cluster, encoding.host);
+        let (limit, description) = match row {
             Row::Exclusion(group) => {
                 let group = comment_text(&cluster.exclusion_groups[group as usize].name);
                 (1, format!("at most one of {group}"))
             }
             Row::Room(dimension) | Row::Count(dimension, _) => {
-                let room = place.room[dimension];
+                let capacity = encoding.capacity[dimension];
                 (
-                    i128::from(room),
-                    format!("capacity of {}", dimension.show(room)),
+                    i128::from(capacity),
+                    format!("capacity of {}", dimension.show(capacity)),
                 )
             }
         };
-        let _ = writeln!(text, "* {host}: {what}");
-        for bit in &place.bits {
-            let weight = self.weight(row, bit.kind) * bit.worth;
+        let _ = writeln!(text, "* {host}: {description}");
+        for bit in &encoding.bits {
+            let weight = self.weight(row, bit.kind) * bit.vm_count;
             if weight > 0 {
                 let _ = write!(text, "-{weight} x{} ", bit.number);
             }
         }
-        let _ = writeln!(text, ">= -{most} ;");
+        let _ = writeln!(text, ">= -{limit} ;");
     }
 }
 
-fn name(cluster: &Cluster, host: HostIndex) -> String {
+fn host_comment_name(cluster: &Cluster, host: HostIndex) -> String {
     comment_text(&cluster.host_name(host))
 }
 
 /// Sanitizes a name for a one-line comment, because plans are untrusted input.
 fn comment_text(name: &str) -> String {
-    let in_line = |c: char| match c {
+    let replace_line_break = |c: char| match c {
         '\u{2028}' | '\u{2029}' => ' ',
         c if c.is_control() => ' ',
         c => c,
     };
-    shown(name).chars().map(in_line).collect()
+    excerpt(name).chars().map(replace_line_break).collect()
 }

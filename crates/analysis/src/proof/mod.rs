@@ -5,21 +5,21 @@
 //! `docs/proof.md` describes both files.
 
 mod bits;
-mod claim;
+mod branch_and_bound;
+mod certificate;
 mod derivation;
 mod formula;
-mod question;
-mod tree;
+mod instance;
 
 pub use derivation::derivation;
 pub use formula::Formula;
-pub use question::Question;
+pub use instance::PackingInstance;
 
 use crate::assess::Answers;
-use crate::placement::{Answer, Refutation, all_lots, first_refuted};
+use crate::placement::{Answer, Refutation, all_batches, first_refuted};
 
-/// The failure that shows that no placement meets the target. If one does, it is for the smallest number of
-/// failures that is proved infeasible.
+/// The refutation (proof of infeasibility) of the plan's failure target. If the target is not
+/// refuted, returns the one for the smallest number of failures that is proved infeasible.
 ///
 /// ```
 /// use headroom::proof::refutation;
@@ -40,9 +40,9 @@ pub fn refutation(answers: &Answers) -> Option<Refutation> {
     match &answers.planned {
         Answer::Impossible(refutation) => Some(refutation.clone()),
         _ => {
-            let together = answers.cluster.together();
-            let lots = all_lots(&together);
-            let refuted = first_refuted(&together, &lots, together.failures + 1);
+            let merged = answers.cluster.with_merged_affinity();
+            let batches = all_batches(&merged);
+            let refuted = first_refuted(&merged, &batches, merged.failures + 1);
             refuted.map(|(_, refutation)| refutation)
         }
     }

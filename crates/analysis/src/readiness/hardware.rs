@@ -1,16 +1,17 @@
 //! Readiness checks for host hardware.
 
 use super::Severity::{Advice, Error, Warning};
-use super::{Check, Seen, check, known, unknown};
+use super::{Check, Evaluation, check, decided, unanswered};
 use crate::assess::Answers;
 use crate::base::problem::Place;
 use crate::base::words::{counted, list};
 use crate::cluster::{Dimension, Vm};
 use crate::model::{HostGroup, Plan, VmGroup};
 use crate::packing::bounds::Reason;
-use crate::settings::CostsInForce;
+use crate::settings::EffectiveCosts;
 use crate::settings::processors::{
-    Alike, alike, has_open_processor, of_other_vendor, processors, serves,
+    CpuCompatibility, cpu_compatibility, first_vendor_mismatch, has_unspecified_cpu, is_in_service,
+    processors,
 };
 use crate::survival::FailingSet;
 use crate::units::Memory;
@@ -40,8 +41,8 @@ pub(super) const CHECKS: &[Check] = &[
         "Each VM must be shut down for this change. Enable processor compatibility mode before adding hosts of another generation. Use a separate cluster for each CPU vendor.",
         "Microsoft, dynamic processor compatibility mode",
     )
-    .elsewhere("Running VMs may have to be shut down for this change. Use EVC or a common CPU type before adding hosts of another generation. Use a separate cluster for each CPU vendor.")
-    .by(same_processors),
+    .non_windows_remedy("Running VMs may have to be shut down for this change. Use EVC or a common CPU type before adding hosts of another generation. Use a separate cluster for each CPU vendor.")
+    .evaluated_by(check_cpu_compatibility),
     check(
         "H4",
         Advice,
@@ -50,7 +51,7 @@ pub(super) const CHECKS: &[Check] = &[
         "Shrinking a VM usually needs a restart. Make the VM smaller, or keep it on larger hosts.",
         "xen-api pull request 6763: about 20% lower memory latency within a node",
     )
-    .by(fits_a_socket),
+    .evaluated_by(check_numa_fit),
     check(
         "H5",
         Error,
@@ -67,45 +68,45 @@ pub(super) const CHECKS: &[Check] = &[
         "Repartitioning a GPU needs a shutdown of its VMs. Give all hosts the same GPU and partitioning. Keep as many partitions free as the busiest host uses.",
         "Microsoft, GPU partitioning: the same GPU and partition count in all hosts",
     )
-    .by(has_spare_parts),
+    .evaluated_by(check_gpu_partitions),
 ];
 
 /// The field that makes the CPUs incompatible. Compatibility mode helps only between generations of one vendor.
-pub(super) fn of_processors(plan: &Plan) -> Place {
-    match of_other_vendor(plan) {
-        Some(at) => Place::Host(at, "hosts[].processor"),
+pub(super) fn cpu_mismatch_field(plan: &Plan) -> Place {
+    match first_vendor_mismatch(plan) {
+        Some(index) => Place::Host(index, "hosts[].processor"),
         None => Place::Field("policy.processorCompatibility"),
     }
 }
 
-/// Incompatible CPUs limit live migration, but not restarts.
-fn same_processors(plan: &Plan, _: &Answers) -> Option<Seen> {
-    let place = |at| Place::Host(at, "hosts[].processor");
+/// Checks that the CPUs are compatible. Incompatible CPUs limit live migration, but not restarts.
+fn check_cpu_compatibility(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+    let place = |index| Place::Host(index, "hosts[].processor");
     let names = list(processors(plan), 3);
-    let alike = alike(plan);
-    if alike == Alike::No {
-        return known(of_processors(plan), false, names);
+    let compatibility = cpu_compatibility(plan);
+    if compatibility == CpuCompatibility::No {
+        return decided(cpu_mismatch_field(plan), false, names);
     }
-    match plan.hosts.iter().position(has_open_processor) {
-        Some(at) if names.is_empty() => unknown(place(at), "CPU models not specified"),
-        Some(at) => unknown(
-            place(at),
-            format!("no CPU model specified for {}", plan.hosts[at].name),
+    match plan.hosts.iter().position(has_unspecified_cpu) {
+        Some(index) if names.is_empty() => unanswered(place(index), "CPU models not specified"),
+        Some(index) => unanswered(
+            place(index),
+            format!("no CPU model specified for {}", plan.hosts[index].name),
         ),
-        None if alike == Alike::IfCompatible => unknown(
+        None if compatibility == CpuCompatibility::IfCompatible => unanswered(
             Place::Field("policy.processorCompatibility"),
             format!("{names}; compatibility mode not specified"),
         ),
-        None => known(place(0), true, names),
+        None => decided(place(0), true, names),
     }
 }
 
 /// Compares each VM with the smallest host that may run it.
-fn fits_a_socket(plan: &Plan, answers: &Answers) -> Option<Seen> {
+fn check_numa_fit(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     // No server has more sockets, so a VM that fits an eighth of the host always fits.
-    const MAX_PROCESSORS: u64 = 8;
+    const MAX_SOCKETS: u64 = 8;
     let cluster = &answers.cluster;
-    let smallest = |vm: &Vm| -> Option<Memory> {
+    let smallest_host_memory = |vm: &Vm| -> Option<Memory> {
         let allowed = vm.claim.allowed.map(|set| &cluster.allowed_sets[set]);
         let hosts = cluster.hosts_in_service();
         let hosts = hosts.filter(|host| allowed.is_none_or(|set| set.contains(*host)));
@@ -116,89 +117,88 @@ fn fits_a_socket(plan: &Plan, answers: &Answers) -> Option<Seen> {
     let vms = cluster.vms.iter().filter(|vm| vm.unit.is_some());
     let sizes = vms.filter_map(|vm| {
         let memory = Memory::from_kib(vm.claim.demand[Dimension::Memory].max(0) as u64);
-        Some((vm, memory, smallest(vm)?))
+        Some((vm, memory, smallest_host_memory(vm)?))
     });
     // The VM that takes the largest share of its host.
-    let (largest, memory, host) = sizes.max_by(|(_, one, of_one), (_, other, of_other)| {
-        let product =
-            |one: &Memory, other: &Memory| u128::from(one.kib()) * u128::from(other.kib());
-        product(one, of_other).cmp(&product(other, of_one))
+    let (largest, memory, host) = sizes.max_by(|(_, vm_a, host_a), (_, vm_b, host_b)| {
+        let product = |a: &Memory, b: &Memory| u128::from(a.kib()) * u128::from(b.kib());
+        product(vm_a, host_b).cmp(&product(vm_b, host_a))
     })?;
-    let processors = CostsInForce::of(plan).processors;
-    let part = |number: u64| Memory::from_kib(host.kib() / number.max(1));
-    let found = format!(
+    let sockets = EffectiveCosts::from_plan(plan).processors;
+    let memory_per_socket = |socket_count: u64| Memory::from_kib(host.kib() / socket_count.max(1));
+    let evidence = format!(
         "{} has {memory}, and its smallest eligible host has {host}",
         plan.vms[largest.group].name
     );
     let place = Place::Vm(largest.group, "vms[].memoryMib");
-    if !processors.is_default() {
-        let number = u64::from(processors.value);
-        let processors = counted(number, "socket", "sockets");
-        return known(
+    if !sockets.is_default() {
+        let socket_count = u64::from(sockets.value);
+        let sockets = counted(socket_count, "socket", "sockets");
+        return decided(
             place,
-            memory <= part(number),
-            format!("{found} on {processors}"),
+            memory <= memory_per_socket(socket_count),
+            format!("{evidence} on {sockets}"),
         );
     }
-    if memory <= part(MAX_PROCESSORS) {
-        return known(place, true, found);
+    if memory <= memory_per_socket(MAX_SOCKETS) {
+        return decided(place, true, evidence);
     }
-    unknown(
+    unanswered(
         Place::Field("costs.processors"),
-        format!("{found}; socket count not specified"),
+        format!("{evidence}; socket count not specified"),
     )
 }
 
 /// Whether the capacity check finds a free GPU partition for every restart.
-fn has_spare_parts(plan: &Plan, answers: &Answers) -> Option<Seen> {
-    let needs = |vm: &VmGroup| vm.gpu_parts > 0;
-    let Some(first) = plan.vms.iter().position(needs) else {
+fn check_gpu_partitions(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
+    let needs_gpu = |vm: &VmGroup| vm.gpu_parts > 0;
+    let Some(first) = plan.vms.iter().position(needs_gpu) else {
         let place = Place::Vm(0, "vms[].gpuParts");
-        return unknown(place, "no VM has a GPU partition");
+        return unanswered(place, "no VM has a GPU partition");
     };
-    let lacks = [too_few_parts(answers), uneven_partitions(plan)];
-    let lacks: Vec<String> = lacks.into_iter().flatten().collect();
-    known(
+    let issues = [partition_shortage(answers), uneven_partitions(plan)];
+    let issues: Vec<String> = issues.into_iter().flatten().collect();
+    decided(
         Place::Vm(first, "vms[].gpuParts"),
-        lacks.is_empty(),
-        if lacks.is_empty() {
+        issues.is_empty(),
+        if issues.is_empty() {
             "enough partitions for every restart".to_owned()
         } else {
-            lacks.join("; ")
+            issues.join("; ")
         },
     )
 }
 
 /// Lists the partition counts of the hosts, if they differ.
 fn uneven_partitions(plan: &Plan) -> Option<String> {
-    let hosts = || plan.hosts.iter().filter(|host| serves(host));
-    let parts = |host: &HostGroup| host.gpu_parts.unwrap_or_default();
-    let first = parts(hosts().next()?);
-    hosts().any(|host| parts(host) != first).then(|| {
-        let each = hosts().map(|host| match parts(host) {
+    let hosts = || plan.hosts.iter().filter(|host| is_in_service(host));
+    let partitions = |host: &HostGroup| host.gpu_parts.unwrap_or_default();
+    let first = partitions(hosts().next()?);
+    hosts().any(|host| partitions(host) != first).then(|| {
+        let descriptions = hosts().map(|host| match partitions(host) {
             0 => format!("{} has none", host.name),
-            some => format!(
+            count => format!(
                 "{} has {}",
                 host.name,
-                counted(some.into(), "partition", "partitions")
+                counted(count.into(), "partition", "partitions")
             ),
         });
-        list(each, 4)
+        list(descriptions, 4)
     })
 }
 
 /// The failure after which a VM stays down for lack of a GPU partition.
-fn too_few_parts(answers: &Answers) -> Option<String> {
-    let lacks_parts = |set: &FailingSet| {
-        let of_sum = matches!(&set.reason, Some(Reason::Sum { dimension, .. }) if *dimension == Dimension::GpuParts);
-        let of_vm = set.shortage.as_ref().map(|shortage| shortage.dimension);
-        of_sum || of_vm == Some(Dimension::GpuParts)
+fn partition_shortage(answers: &Answers) -> Option<String> {
+    let is_short_of_partitions = |set: &FailingSet| {
+        let is_total_short = matches!(&set.reason, Some(Reason::Sum { dimension, .. }) if *dimension == Dimension::GpuParts);
+        let short_dimension = set.shortage.as_ref().map(|shortage| shortage.dimension);
+        is_total_short || short_dimension == Some(Dimension::GpuParts)
     };
-    let asked = answers.cluster.failures.max(1);
+    let target = answers.cluster.failures.max(1);
     let levels = answers.levels.iter();
-    let levels = levels.filter(|level| level.failures <= asked);
-    let mut worst = levels.filter_map(|level| level.worst.as_ref());
-    let set = worst.find(|set| lacks_parts(set))?;
+    let levels = levels.filter(|level| level.failures <= target);
+    let mut worst_sets = levels.filter_map(|level| level.worst.as_ref());
+    let set = worst_sets.find(|set| is_short_of_partitions(set))?;
     let hosts = set.hosts.iter();
     let hosts = hosts.map(|host| answers.cluster.host_label(*host));
     Some(if set.hosts.is_empty() {

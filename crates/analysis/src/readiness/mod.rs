@@ -23,7 +23,7 @@ use crate::base::problem::Place;
 use crate::base::sorting::sort_by;
 use crate::model::{Plan, PlatformId};
 
-pub use paths::speed_for_disks;
+pub use paths::required_storage_speed;
 
 /// The part of the stack that a check is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -64,39 +64,39 @@ pub enum State {
     NotTold,
 }
 
-/// A check: a row of its level's table.
+/// The definition of a readiness check.
 #[derive(Debug, Clone, Copy)]
 pub struct Check {
-    /// Its code, which plans name.
+    /// The stable code by which plans refer to the check, such as `H1`.
     pub code: &'static str,
     /// The severity of a failed check.
     pub severity: Severity,
-    /// What the check demands.
+    /// The requirement.
     pub title: &'static str,
-    /// What happens otherwise.
+    /// The risk if the requirement is not met.
     pub why: &'static str,
     /// The fix, with Windows tools where they differ.
     pub remedy: &'static str,
-    /// What to do on other platforms; empty: the same.
+    /// The fix on platforms other than Windows. Empty if `remedy` applies to them too.
     pub remedy_elsewhere: &'static str,
     /// The source of the requirement.
     pub source: &'static str,
-    /// Evaluates the check from the plan; `None`: only an administrator can answer it.
-    pub look: Option<Look>,
+    /// Evaluates the check from the plan. `None` if only an administrator can answer it.
+    pub look: Option<Evaluator>,
 }
 
 /// Evaluates a check. Returns `None` if it does not apply to the plan.
-pub type Look = fn(&Plan, &Answers) -> Option<Seen>;
+pub type Evaluator = fn(&Plan, &Answers) -> Option<Evaluation>;
 
 /// The result of evaluating a check from the plan.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Seen {
+pub struct Evaluation {
     /// The result.
     pub state: State,
     /// The evidence, or the missing information.
     pub found: String,
-    /// The field that decides the check; `None`: only an administrator can answer. A service that does not exist
-    /// yet has the next free index.
+    /// The field that decides the check, or `None` if only an administrator can answer. A service
+    /// that does not exist yet has the next free index.
     pub place: Option<Place>,
 }
 
@@ -111,12 +111,12 @@ pub struct Finding {
     pub state: State,
     /// The evidence from the plan, or empty.
     pub found: String,
-    /// The field that decides the check; `None`: only an administrator can answer.
+    /// The field that decides the check, or `None` if only an administrator can answer.
     pub place: Option<Place>,
 }
 
 impl Level {
-    /// All levels, from the ground up.
+    /// All levels, from the bottom of the stack to the top.
     pub const ALL: [Level; 5] = [
         Level::Hardware,
         Level::Node,
@@ -148,7 +148,7 @@ impl Level {
     }
 }
 
-/// Every check that is about this plan, level by level.
+/// Runs every check that applies to the plan, level by level.
 ///
 /// ```
 /// use headroom::readiness::{State, readiness};
@@ -170,32 +170,34 @@ pub fn readiness(plan: &Plan, answers: &Answers) -> Vec<Finding> {
 }
 
 /// The findings of at least this severity.
-pub(crate) fn findings(plan: &Plan, answers: &Answers, least: Severity) -> Vec<Finding> {
-    let all = Level::ALL.into_iter().flat_map(|level| {
+pub(crate) fn findings(plan: &Plan, answers: &Answers, min_severity: Severity) -> Vec<Finding> {
+    let all_checks = Level::ALL.into_iter().flat_map(|level| {
         let checks = level.checks().iter();
         checks.map(move |check| (level, *check))
     });
-    let asked = all.filter(|(_, check)| check.severity <= least);
-    let findings = asked.filter_map(|(level, check)| {
-        let seen = match check.look {
-            Some(look) => Some(look(plan, answers)?),
+    let selected = all_checks.filter(|(_, check)| check.severity <= min_severity);
+    let findings = selected.filter_map(|(level, check)| {
+        let evaluation = match check.look {
+            Some(evaluate) => Some(evaluate(plan, answers)?),
             None => None,
         };
-        let state = seen
+        let state = evaluation
             .as_ref()
-            .map_or(State::NotTold, |seen| seen.state.clone());
-        let answered = answered(plan, check.code, state.clone());
+            .map_or(State::NotTold, |evaluation| evaluation.state.clone());
+        let final_state = apply_answers(plan, check.code, state.clone());
         // The administrator's answer decides the check.
-        let is_answered = state == State::NotTold && answered != state;
+        let is_answered = state == State::NotTold && final_state != state;
         Some(Finding {
             level,
             check,
-            place: seen.as_ref().and_then(|seen| seen.place.clone()),
-            found: seen
+            place: evaluation
+                .as_ref()
+                .and_then(|evaluation| evaluation.place.clone()),
+            found: evaluation
                 .filter(|_| !is_answered)
-                .map(|seen| seen.found)
+                .map(|evaluation| evaluation.found)
                 .unwrap_or_default(),
-            state: answered,
+            state: final_state,
         })
     });
     findings.collect()
@@ -207,7 +209,7 @@ pub fn unknown_codes(plan: &Plan) -> Vec<&str> {
     let accepted = readiness
         .accepted
         .iter()
-        .filter_map(|one| one.split(':').next());
+        .filter_map(|entry| entry.split(':').next());
     let codes = readiness.met.iter().chain(&readiness.missing);
     let codes = codes.map(String::as_str).chain(accepted).map(str::trim);
     let checks = Level::ALL.into_iter().flat_map(Level::checks);
@@ -220,13 +222,13 @@ pub fn unknown_codes(plan: &Plan) -> Vec<&str> {
 }
 
 /// Applies the plan's answer to an unanswered check, and its accepted risks.
-fn answered(plan: &Plan, code: &str, state: State) -> State {
+fn apply_answers(plan: &Plan, code: &str, state: State) -> State {
     let readiness = &plan.readiness;
-    let has = |codes: &[String]| codes.iter().any(|one| one == code);
+    let contains_code = |codes: &[String]| codes.iter().any(|entry| entry == code);
     let state = match state {
         // If there are two answers, the worse one counts.
-        State::NotTold if has(&readiness.missing) => State::Missing,
-        State::NotTold if has(&readiness.met) => State::Met,
+        State::NotTold if contains_code(&readiness.missing) => State::Missing,
+        State::NotTold if contains_code(&readiness.met) => State::Met,
         state => state,
     };
     match (state, readiness.reason(code)) {
@@ -236,7 +238,8 @@ fn answered(plan: &Plan, code: &str, state: State) -> State {
     }
 }
 
-/// A check that only an administrator can answer, unless the plan does ([`Check::by`]).
+/// Defines a check. Only an administrator can answer it, unless it gets an evaluator
+/// ([`Check::evaluated_by`]).
 const fn check(
     code: &'static str,
     severity: Severity,
@@ -258,22 +261,22 @@ const fn check(
 }
 
 impl Check {
-    /// Evaluates this check from the plan.
-    const fn by(mut self, look: Look) -> Check {
-        self.look = Some(look);
+    /// Sets the function that evaluates this check from the plan.
+    const fn evaluated_by(mut self, evaluator: Evaluator) -> Check {
+        self.look = Some(evaluator);
         self
     }
 
-    /// This check, with what to do on platforms that are not Microsoft's.
-    const fn elsewhere(mut self, remedy: &'static str) -> Check {
+    /// Sets the fix for platforms other than Windows.
+    const fn non_windows_remedy(mut self, remedy: &'static str) -> Check {
         self.remedy_elsewhere = remedy;
         self
     }
 
-    /// What to do on a platform.
+    /// The fix for a platform.
     pub fn remedy_on(&self, platform: PlatformId) -> &'static str {
-        let has_own = !self.remedy_elsewhere.is_empty() && !platform.is_of_windows();
-        if has_own {
+        let uses_alternative = !self.remedy_elsewhere.is_empty() && !platform.is_windows();
+        if uses_alternative {
             self.remedy_elsewhere
         } else {
             self.remedy
@@ -282,19 +285,26 @@ impl Check {
 }
 
 /// A decided result, with its field and evidence.
-fn known(place: impl Into<Option<Place>>, passes: bool, found: impl Into<String>) -> Option<Seen> {
-    Some(Seen {
+fn decided(
+    place: impl Into<Option<Place>>,
+    passes: bool,
+    evidence: impl Into<String>,
+) -> Option<Evaluation> {
+    Some(Evaluation {
         state: if passes { State::Met } else { State::Missing },
-        found: found.into(),
+        found: evidence.into(),
         place: place.into(),
     })
 }
 
 /// An unanswered result, with the field that is missing.
-fn unknown(place: impl Into<Option<Place>>, needed: impl Into<String>) -> Option<Seen> {
-    Some(Seen {
+fn unanswered(
+    place: impl Into<Option<Place>>,
+    missing_input: impl Into<String>,
+) -> Option<Evaluation> {
+    Some(Evaluation {
         state: State::NotTold,
-        found: needed.into(),
+        found: missing_input.into(),
         place: place.into(),
     })
 }

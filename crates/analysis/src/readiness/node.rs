@@ -3,20 +3,22 @@
 use std::collections::BTreeMap;
 
 use super::Severity::{Error, Warning};
-use super::hardware::of_processors;
-use super::{Check, Seen, check, known, unknown};
+use super::hardware::cpu_mismatch_field;
+use super::{Check, Evaluation, check, decided, unanswered};
 use crate::assess::Answers;
 use crate::assess::checks::SummaryStatus;
 use crate::base::problem::Place;
 use crate::base::words::{counted, list};
-use crate::cluster::{Stands, Vm, VmIndex};
+use crate::cluster::{Location, Vm, VmIndex};
 use crate::migration::Outcome;
-use crate::migration::schedule::no_room_elsewhere;
+use crate::migration::schedule::vms_without_destination;
 use crate::model::{HostGroup, Plan, PlatformId, Power, Priority, QuorumRule, Witness};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::settings::choices::Choice;
 use crate::settings::host::host_reserve;
-use crate::settings::processors::{Alike, alike, has_open_processor, processors, serves};
+use crate::settings::processors::{
+    CpuCompatibility, cpu_compatibility, has_unspecified_cpu, is_in_service, processors,
+};
 use crate::survival::Verdict;
 use crate::units::{Memory, count};
 use crate::validate::{host_limit_name, supported_hosts};
@@ -30,7 +32,7 @@ pub(super) const CHECKS: &[Check] = &[
         "Add a host, or split the cluster.",
         "the platform's limits",
     )
-    .by(number_of_hosts),
+    .evaluated_by(check_host_count),
     check(
         "N2",
         Error,
@@ -39,7 +41,7 @@ pub(super) const CHECKS: &[Check] = &[
         "The verdict shows whether capacity, quorum or storage falls short. Fix that first.",
         "Headroom's failure analysis",
     )
-    .by(survives),
+    .evaluated_by(check_survival),
     check(
         "N3",
         Error,
@@ -48,8 +50,8 @@ pub(super) const CHECKS: &[Check] = &[
         "Add a file share, shared disk or cloud witness. A cloud witness needs Windows Server 2016 or later.",
         "Microsoft, manage cluster quorum",
     )
-    .elsewhere("Add a quorum device on a separate machine.")
-    .by(has_witness),
+    .non_windows_remedy("Add a quorum device on a separate machine.")
+    .evaluated_by(check_witness),
     check(
         "N4",
         Warning,
@@ -58,8 +60,8 @@ pub(super) const CHECKS: &[Check] = &[
         "Removing a device usually needs a shutdown of its VM. Raise low priorities, remove host-bound devices, or free capacity on hosts with compatible CPUs. Busy VMs need more bandwidth. Live migration needs Windows Server 2008 R2 or later.",
         "Headroom's migration model",
     )
-    .elsewhere("Removing a device usually needs a shutdown of its VM. Remove host-bound devices, or free capacity on hosts with compatible CPUs. Busy VMs need more bandwidth.")
-    .by(moves_live),
+    .non_windows_remedy("Removing a device usually needs a shutdown of its VM. Remove host-bound devices, or free capacity on hosts with compatible CPUs. Busy VMs need more bandwidth.")
+    .evaluated_by(check_live_migration),
     check(
         "N5",
         Warning,
@@ -68,7 +70,7 @@ pub(super) const CHECKS: &[Check] = &[
         "Enter the memory that each host needs under “Host reserve”.",
         "the platform's default reserve",
     )
-    .by(keeps_reserve),
+    .evaluated_by(check_host_reserve),
     check(
         "N6",
         Warning,
@@ -85,7 +87,7 @@ pub(super) const CHECKS: &[Check] = &[
         "Drain a host before you reinstall it. Install Server Core, and manage the hosts remotely.",
         "Microsoft, Hyper-V best practices: Hyper-V should be the only enabled role",
     )
-    .elsewhere("Run other software in VMs, and manage the hosts remotely."),
+    .non_windows_remedy("Run other software in VMs, and manage the hosts remotely."),
     check(
         "N8",
         Error,
@@ -94,7 +96,7 @@ pub(super) const CHECKS: &[Check] = &[
         "Use node majority, with a witness if the number of hosts is even.",
         "Microsoft, manage cluster quorum: no majority (disk witness only) is not recommended",
     )
-    .by(more_than_a_disk),
+    .evaluated_by(check_disk_only_quorum),
     check(
         "N9",
         Warning,
@@ -103,75 +105,80 @@ pub(super) const CHECKS: &[Check] = &[
         "Changing a volume's path needs a shutdown of its VMs. Use mount points, or Cluster Shared Volumes on Windows Server 2008 R2 and later.",
         "Windows: 26 letters without A, B, C, an optical drive and the witness disk",
     )
-    .by(has_letters),
+    .evaluated_by(check_drive_letters),
 ];
 
-/// Only for Windows. From 2008 R2 on volumes are shared, unless the plan says otherwise.
-fn has_letters(plan: &Plan, answers: &Answers) -> Option<Seen> {
+/// Applies only to Windows. Since 2008 R2, volumes are assumed to be shared unless the plan
+/// specifies otherwise.
+fn check_drive_letters(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     let letters = plan.platform_facts().drive_letters.value?;
     let vms = answers.cluster.vms.len() as u64;
     let is_enough = vms <= letters.into();
     let place = Place::Field("storage.driveLetterPerVm");
-    let found = format!("{} and {letters} drive letters", counted(vms, "VM", "VMs"));
+    let evidence = format!("{} and {letters} drive letters", counted(vms, "VM", "VMs"));
     match plan.storage.drive_letter_per_vm {
         None if plan.platform != PlatformId::HyperV2008 => None,
-        None if !is_enough => unknown(
+        None if !is_enough => unanswered(
             place,
-            format!("{found}; not specified whether each VM needs one"),
+            format!("{evidence}; not specified whether each VM needs one"),
         ),
-        Some(false) => known(place, true, "volumes need no drive letters"),
-        _ => known(place, is_enough, found),
+        Some(false) => decided(place, true, "volumes need no drive letters"),
+        _ => decided(place, is_enough, evidence),
     }
 }
 
 /// Applies to clusters with a quorum. Only Windows has disk-only quorum.
-fn more_than_a_disk(plan: &Plan, _: &Answers) -> Option<Seen> {
-    let quorum = PolicyInForce::of(plan).quorum;
+fn check_disk_only_quorum(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+    let quorum = EffectivePolicy::from_plan(plan).quorum;
     let (place, label) = (Place::Field("policy.quorum"), quorum.value.word().label);
     match quorum.value {
         QuorumRule::NotNeeded => None,
-        _ if quorum.is_default() && plan.platform.is_of_windows() => {
-            unknown(place, format!("{label} (assumed)"))
+        _ if quorum.is_default() && plan.platform.is_windows() => {
+            unanswered(place, format!("{label} (assumed)"))
         }
-        rule => known(place, rule != QuorumRule::DiskOnly, label),
+        rule => decided(place, rule != QuorumRule::DiskOnly, label),
     }
 }
 
-fn number_of_hosts(plan: &Plan, _: &Answers) -> Option<Seen> {
+fn check_host_count(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     // Clusters of this size are reported on platforms without a documented limit.
-    const REPORTED: u64 = 50;
+    const MAX_REPORTED_HOSTS: u64 = 50;
     let place = Place::Host(0, "hosts[].count");
-    let (hosts, most) = (plan.host_count(), supported_hosts(plan).value);
-    let limit = most.map_or("no known limit".to_owned(), |most| {
-        format!("{} supports {}", host_limit_name(plan), count(most.into()))
+    let (hosts, max_hosts) = (plan.host_count(), supported_hosts(plan).value);
+    let limit = max_hosts.map_or("no known limit".to_owned(), |max_hosts| {
+        format!(
+            "{} supports {}",
+            host_limit_name(plan),
+            count(max_hosts.into())
+        )
     });
-    let is_supported = most.is_none_or(|most| hosts <= most.into());
-    let found = format!("{}; {limit}", counted(hosts, "host", "hosts"));
-    match most {
-        None if hosts > REPORTED => unknown(place, found),
-        _ => known(place, hosts >= 2 && is_supported, found),
+    let is_supported = max_hosts.is_none_or(|max_hosts| hosts <= max_hosts.into());
+    let evidence = format!("{}; {limit}", counted(hosts, "host", "hosts"));
+    match max_hosts {
+        None if hosts > MAX_REPORTED_HOSTS => unanswered(place, evidence),
+        _ => decided(place, hosts >= 2 && is_supported, evidence),
     }
 }
 
-fn survives(_: &Plan, answers: &Answers) -> Option<Seen> {
-    let asked = answers.cluster.failures;
-    let failures = counted(asked.into(), "failure", "failures");
+fn check_survival(_: &Plan, answers: &Answers) -> Option<Evaluation> {
+    let target = answers.cluster.failures;
+    let failures = counted(target.into(), "failure", "failures");
     let place = Place::Field("policy.tolerate");
     match answers.summary().status {
         SummaryStatus::NotSafe => {
-            known(place, false, format!("does not always survive {failures}"))
+            decided(place, false, format!("does not always survive {failures}"))
         }
-        SummaryStatus::Unconfirmed => unknown(place, format!("unconfirmed for {failures}")),
-        _ if answers.verdict_on(asked) != Verdict::Survives => {
-            known(place, false, format!("does not survive {failures}"))
+        SummaryStatus::Unconfirmed => unanswered(place, format!("unconfirmed for {failures}")),
+        _ if answers.verdict_on(target) != Verdict::Survives => {
+            decided(place, false, format!("does not survive {failures}"))
         }
-        _ if asked == 0 => known(place, true, "no failures to tolerate"),
-        _ => known(place, true, format!("survives {failures}")),
+        _ if target == 0 => decided(place, true, "no failures to tolerate"),
+        _ => decided(place, true, format!("survives {failures}")),
     }
 }
 
-fn has_witness(plan: &Plan, answers: &Answers) -> Option<Seen> {
-    let policy = PolicyInForce::of(plan);
+fn check_witness(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
+    let policy = EffectivePolicy::from_plan(plan);
     if matches!(
         policy.quorum.value,
         QuorumRule::NotNeeded | QuorumRule::DiskOnly
@@ -181,37 +188,41 @@ fn has_witness(plan: &Plan, answers: &Answers) -> Option<Seen> {
     let voters = &answers.cluster.voters;
     let hosts = voters.voting_hosts();
     let witness = policy.witness.value;
-    let found = format!(
+    let evidence = format!(
         "{}, witness: {}",
         counted(hosts, "voting host", "voting hosts"),
         witness.word().phrase
     );
     let place = Place::Field("policy.witness");
-    let votes = voters.has_witness();
-    let is_of_platform = plan.platform_facts().witnesses.contains(&witness);
-    if votes && witness != Witness::None && !is_of_platform {
-        let found = format!("{found} (not supported by {})", plan.platform_facts().name);
-        return known(place, false, found);
+    let witness_has_vote = voters.has_witness();
+    let is_supported = plan.platform_facts().witnesses.contains(&witness);
+    if witness_has_vote && witness != Witness::None && !is_supported {
+        let evidence = format!(
+            "{evidence} (not supported by {})",
+            plan.platform_facts().name
+        );
+        return decided(place, false, evidence);
     }
-    if votes && matches!(voters.place, Stands::On(..)) {
-        let found = format!("{found} (on a host of this cluster)");
-        return known(Place::Field("policy.witnessPlace"), false, found);
+    if witness_has_vote && matches!(voters.place, Location::On(..)) {
+        let evidence = format!("{evidence} (on a host of this cluster)");
+        return decided(Place::Field("policy.witnessPlace"), false, evidence);
     }
     if policy.witness.is_default() && voters.can_tie() && witness != Witness::None {
-        return unknown(place, format!("{found} (assumed)"));
+        return unanswered(place, format!("{evidence} (assumed)"));
     }
     let may_be_a_vm = matches!(witness, Witness::FileShare | Witness::QuorumDevice);
-    if votes && voters.can_tie() && may_be_a_vm && plan.policy.witness_place.is_none() {
-        let found = format!("{found} (location not specified, so it may be a VM of this cluster)");
-        return unknown(Place::Field("policy.witnessPlace"), found);
+    if witness_has_vote && voters.can_tie() && may_be_a_vm && plan.policy.witness_place.is_none() {
+        let evidence =
+            format!("{evidence} (location not specified, so it may be a VM of this cluster)");
+        return unanswered(Place::Field("policy.witnessPlace"), evidence);
     }
-    known(
+    decided(
         place,
-        !voters.can_tie() || votes,
-        if votes || witness == Witness::None {
-            found
+        !voters.can_tie() || witness_has_vote,
+        if witness_has_vote || witness == Witness::None {
+            evidence
         } else {
-            format!("{found} (has no vote here)")
+            format!("{evidence} (has no vote here)")
         },
     )
 }
@@ -219,22 +230,22 @@ fn has_witness(plan: &Plan, answers: &Answers) -> Option<Seen> {
 /// Why a VM cannot be live migrated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Blocker {
-    Bound,
-    Restarts,
-    IsSaved,
-    IsBusy,
+    HostBound,
+    RestartsToMove,
+    QuickMigrated,
+    DoesNotConverge,
     IncompatibleCpu,
     NoCapacity,
 }
 
 impl Blocker {
-    /// In a sentence.
-    fn words(self) -> &'static str {
+    /// A phrase for the finding's evidence.
+    fn description(self) -> &'static str {
         match self {
-            Blocker::Bound => "host-bound",
-            Blocker::Restarts => "must restart to move",
-            Blocker::IsSaved => "low priority, so drained by quick migration",
-            Blocker::IsBusy => "dirty rate exceeds the migration bandwidth",
+            Blocker::HostBound => "host-bound",
+            Blocker::RestartsToMove => "must restart to move",
+            Blocker::QuickMigrated => "low priority, so drained by quick migration",
+            Blocker::DoesNotConverge => "dirty rate exceeds the migration bandwidth",
             Blocker::IncompatibleCpu => "no other host has a compatible CPU",
             Blocker::NoCapacity => "no compatible host has enough free capacity",
         }
@@ -243,11 +254,11 @@ impl Blocker {
     /// The field that causes it, for a VM of this group.
     fn place(self, plan: &Plan, group: usize) -> Place {
         let field = match self {
-            Blocker::Bound => "vms[].hostBound",
-            Blocker::Restarts => "vms[].restartsToMove",
-            Blocker::IsSaved => "vms[].priority",
-            Blocker::IsBusy => "vms[].workload.dirtyRateMegabytesPerSecond",
-            Blocker::IncompatibleCpu => return of_processors(plan),
+            Blocker::HostBound => "vms[].hostBound",
+            Blocker::RestartsToMove => "vms[].restartsToMove",
+            Blocker::QuickMigrated => "vms[].priority",
+            Blocker::DoesNotConverge => "vms[].workload.dirtyRateMegabytesPerSecond",
+            Blocker::IncompatibleCpu => return cpu_mismatch_field(plan),
             Blocker::NoCapacity => "vms[].memoryMib",
         };
         Place::Vm(group, field)
@@ -257,66 +268,66 @@ impl Blocker {
 /// The VMs that cannot be live migrated, by reason.
 fn blocked_vms(plan: &Plan, answers: &Answers) -> BTreeMap<Blocker, Vec<VmIndex>> {
     let cluster = &answers.cluster;
-    let crowded = no_room_elsewhere(cluster, &answers.placement);
-    let saves_low = plan.platform.failover().drains_low_by_quick.value;
+    let without_capacity = vms_without_destination(cluster, &answers.placement);
+    let quick_migrates_low_priority = plan.platform.failover().drains_low_by_quick.value;
     let blocker = |vm: &Vm| match answers.migration.get(vm.group)?.live {
-        None if plan.vms[vm.group].restarts_to_move => Some(Blocker::Restarts),
-        None => Some(Blocker::Bound),
-        Some(_) if saves_low && plan.vms[vm.group].priority == Priority::Low => {
-            Some(Blocker::IsSaved)
+        None if plan.vms[vm.group].restarts_to_move => Some(Blocker::RestartsToMove),
+        None => Some(Blocker::HostBound),
+        Some(_) if quick_migrates_low_priority && plan.vms[vm.group].priority == Priority::Low => {
+            Some(Blocker::QuickMigrated)
         }
-        Some(Outcome::DoesNotConverge(_)) => Some(Blocker::IsBusy),
+        Some(Outcome::DoesNotConverge(_)) => Some(Blocker::DoesNotConverge),
         Some(_) => None,
     };
-    let for_lack = |vm: &Vm| {
+    let destination_blocker = |vm: &Vm| {
         let home = vm.unit.and_then(|unit| answers.placement.host_of(unit));
-        if home.is_some_and(|home| cluster.is_unlike_all(home)) {
+        if home.is_some_and(|home| cluster.has_no_compatible_peer(home)) {
             Blocker::IncompatibleCpu
         } else {
             Blocker::NoCapacity
         }
     };
-    let mut all: BTreeMap<Blocker, Vec<VmIndex>> = BTreeMap::new();
-    for (at, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
-        let lacks_capacity = crowded.binary_search(&at).is_ok();
-        let why = blocker(vm).or_else(|| lacks_capacity.then(|| for_lack(vm)));
-        if let Some(why) = why.filter(|_| plan.vms[vm.group].power == Power::Running) {
-            all.entry(why).or_default().push(at);
+    let mut blocked: BTreeMap<Blocker, Vec<VmIndex>> = BTreeMap::new();
+    for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
+        let lacks_capacity = without_capacity.binary_search(&index).is_ok();
+        let reason = blocker(vm).or_else(|| lacks_capacity.then(|| destination_blocker(vm)));
+        if let Some(reason) = reason.filter(|_| plan.vms[vm.group].power == Power::Running) {
+            blocked.entry(reason).or_default().push(index);
         }
     }
-    all
+    blocked
 }
 
-fn moves_live(plan: &Plan, answers: &Answers) -> Option<Seen> {
+fn check_live_migration(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     if !plan.platform_facts().live_migration.value {
-        let found = "the platform has no live migration";
-        return known(Place::Field("platform"), false, found);
+        let evidence = "the platform has no live migration";
+        return decided(Place::Field("platform"), false, evidence);
     }
-    let (cluster, all) = (&answers.cluster, blocked_vms(plan, answers));
-    let found = all.iter().map(|(why, vms)| {
+    let (cluster, blocked) = (&answers.cluster, blocked_vms(plan, answers));
+    let evidence = blocked.iter().map(|(reason, vms)| {
         let names = vms.iter().map(|vm| cluster.vm_name(*vm));
-        format!("{}: {}", list(names, 3), why.words())
+        format!("{}: {}", list(names, 3), reason.description())
     });
-    let found: Vec<String> = found.collect();
-    let first = all.iter().find_map(|(why, vms)| {
+    let evidence: Vec<String> = evidence.collect();
+    let first_field = blocked.iter().find_map(|(reason, vms)| {
         let vm = vms.first()?;
-        Some(why.place(plan, cluster.vms[*vm].group))
+        Some(reason.place(plan, cluster.vms[*vm].group))
     });
-    let open = plan.hosts.iter().position(has_open_processor);
-    match (first, open) {
-        (Some(place), _) => known(place, false, found.join("; ")),
-        (None, Some(at)) => unknown(
-            Place::Host(at, "hosts[].processor"),
+    let unspecified_cpu = plan.hosts.iter().position(has_unspecified_cpu);
+    match (first_field, unspecified_cpu) {
+        (Some(place), _) => decided(place, false, evidence.join("; ")),
+        (None, Some(index)) => unanswered(
+            Place::Host(index, "hosts[].processor"),
             "all VMs can if the CPUs are compatible; CPU models not specified",
         ),
-        _ if alike(plan) == Alike::IfCompatible => unknown(
+        _ if cpu_compatibility(plan) == CpuCompatibility::IfCompatible => unanswered(
             Place::Field("policy.processorCompatibility"),
             format!(
                 "all VMs can if compatibility mode is on; hosts have {}",
                 list(processors(plan), 3)
             ),
         ),
-        _ => known(
+        _ => decided(
             Place::Field("network.linkGigabitsPerSecond"),
             true,
             "all VMs can",
@@ -325,30 +336,39 @@ fn moves_live(plan: &Plan, answers: &Answers) -> Option<Seen> {
 }
 
 /// Reports the host whose reserve is lowest relative to its default.
-fn keeps_reserve(plan: &Plan, _: &Answers) -> Option<Seen> {
-    let kept = |host: &HostGroup| {
-        let usual = HostGroup {
+fn check_host_reserve(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+    let compare_reserve = |host: &HostGroup| {
+        let default_host = HostGroup {
             reserve: None,
             ..host.clone()
         };
-        let (kept, usual) = (host_reserve(plan, host), host_reserve(plan, &usual).value);
-        let share = 100 * kept.value.kib() / usual.kib().max(1);
-        (kept, usual, share)
+        let (reserve, default_reserve) = (
+            host_reserve(plan, host),
+            host_reserve(plan, &default_host).value,
+        );
+        let percent_of_default = 100 * reserve.value.kib() / default_reserve.kib().max(1);
+        (reserve, default_reserve, percent_of_default)
     };
     let hosts = plan.hosts.iter().enumerate();
-    let hosts = hosts.filter(|(_, host)| serves(host));
-    let hosts = hosts.map(|(at, host)| (at, host, kept(host)));
-    let (at, host, (kept, usual, share)) =
-        hosts.min_by_key(|(_, _, (kept, _, share))| (kept.value > Memory::ZERO, *share))?;
-    let place = Place::Host(at, "hosts[].reserveMib");
-    let found = format!("{} on {}", kept.value, host.name);
-    match kept.value {
-        _ if kept.is_default() && !plan.platform_facts().host_reserve.verified => {
-            unknown(place, format!("{found} (assumed)"))
+    let hosts = hosts.filter(|(_, host)| is_in_service(host));
+    let hosts = hosts.map(|(index, host)| (index, host, compare_reserve(host)));
+    let (index, host, (reserve, default_reserve, percent_of_default)) =
+        hosts.min_by_key(|(_, _, (reserve, _, percent_of_default))| {
+            (reserve.value > Memory::ZERO, *percent_of_default)
+        })?;
+    let place = Place::Host(index, "hosts[].reserveMib");
+    let evidence = format!("{} on {}", reserve.value, host.name);
+    match reserve.value {
+        _ if reserve.is_default() && !plan.platform_facts().host_reserve.verified => {
+            unanswered(place, format!("{evidence} (assumed)"))
         }
         // A reserve below the default may be enough, but one below a tenth of it is probably a mistake.
-        Memory::ZERO => known(place, false, found),
-        _ if share < 10 => known(place, false, format!("{found}; the default is {usual}")),
-        _ => known(place, true, found),
+        Memory::ZERO => decided(place, false, evidence),
+        _ if percent_of_default < 10 => decided(
+            place,
+            false,
+            format!("{evidence}; the default is {default_reserve}"),
+        ),
+        _ => decided(place, true, evidence),
     }
 }

@@ -3,14 +3,16 @@
 use std::collections::BTreeSet;
 
 use super::Severity::{Advice, Error, Warning};
-use super::{Check, Seen, check, known, unknown};
+use super::{Check, Evaluation, check, decided, unanswered};
 use crate::assess::Answers;
 use crate::base::problem::Place;
 use crate::base::words::{counted, list};
 use crate::cluster::PlanRules;
 use crate::model::{Plan, Power, RuleKind, Service, SharedDisk, Takeover};
-use crate::outage::service::{crowded, has_rule};
-use crate::settings::service::{ServiceInForce, has_stand_ins, has_wrong_disk, keeps_data};
+use crate::outage::service::{has_anti_affinity, single_points_of_failure};
+use crate::settings::service::{
+    EffectiveService, has_node_failover, has_unsupported_disk, is_stateful,
+};
 
 pub(super) const CHECKS: &[Check] = &[
     check(
@@ -21,7 +23,7 @@ pub(super) const CHECKS: &[Check] = &[
         "A new rule can migrate VMs that share a host, or stop one that has no other host. Move the VMs to separate hosts first, then put them in an anti-affinity group.",
         "Microsoft, guest clustering: anti-affinity of the nodes",
     )
-    .by(anti_affinity),
+    .evaluated_by(check_anti_affinity),
     check(
         "S2",
         Error,
@@ -30,8 +32,8 @@ pub(super) const CHECKS: &[Check] = &[
         "Changing the disk type interrupts the guest cluster. Use a VHD set (2016), a shared VHDX (2012 R2), iSCSI, virtual Fibre Channel or an SMB share. With a physical node, only the last three work.",
         "Microsoft, guest clusters and their storage",
     )
-    .elsewhere("Changing the disk type interrupts the guest cluster. Use a multi-writer virtual disk, iSCSI or a file share.")
-    .by(shared_disks),
+    .non_windows_remedy("Changing the disk type interrupts the guest cluster. Use a multi-writer virtual disk, iSCSI or a file share.")
+    .evaluated_by(check_shared_disks),
     check(
         "S3",
         Warning,
@@ -40,7 +42,7 @@ pub(super) const CHECKS: &[Check] = &[
         "Adding a watchdog device needs a restart of the VM. Enable application monitoring or a watchdog for important services.",
         "Microsoft, VM monitoring in failover clusters",
     )
-    .by(monitored),
+    .evaluated_by(check_monitoring),
     check(
         "S4",
         Error,
@@ -57,8 +59,8 @@ pub(super) const CHECKS: &[Check] = &[
         "Use Network Load Balancing, but not on the nodes of a failover cluster.",
         "Microsoft, network load balancing",
     )
-    .elsewhere("Use a dedicated or in-guest load balancer, but not on the nodes of a failover cluster.")
-    .by(balanced),
+    .non_windows_remedy("Use a dedicated or in-guest load balancer, but not on the nodes of a failover cluster.")
+    .evaluated_by(check_load_balancing),
     check(
         "S6",
         Warning,
@@ -67,7 +69,7 @@ pub(super) const CHECKS: &[Check] = &[
         "The server is down during its conversion. Convert the physical server to a VM in another cluster.",
         "assumption: common advice about mixed clusters",
     )
-    .by(virtual_only),
+    .evaluated_by(check_physical_nodes),
     check(
         "S7",
         Error,
@@ -76,207 +78,229 @@ pub(super) const CHECKS: &[Check] = &[
         "Add a witness that is independent of the nodes, such as a file share or a cloud witness (Windows Server 2016 and later).",
         "Microsoft, manage cluster quorum",
     )
-    .by(guest_witness),
+    .evaluated_by(check_guest_witness),
 ];
 
-/// Only for guest clusters.
-fn guest_witness(plan: &Plan, _: &Answers) -> Option<Seen> {
-    let clustered = with(plan, |one| takeover(one) == Takeover::GuestCluster);
-    let even = |specified: Option<bool>| {
-        with(plan, |one| {
-            let is_even = running(plan, one).is_multiple_of(2);
-            takeover(one) == Takeover::GuestCluster && is_even && one.has_witness == specified
+/// Applies only to guest clusters.
+fn check_guest_witness(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+    let clustered = services_where(plan, |service| takeover(service) == Takeover::GuestCluster);
+    let even_clusters = |specified: Option<bool>| {
+        services_where(plan, |service| {
+            let is_even = running_nodes(plan, service).is_multiple_of(2);
+            takeover(service) == Takeover::GuestCluster
+                && is_even
+                && service.has_witness == specified
         })
     };
-    let (without, open) = (even(Some(false)), even(None));
-    let at = |services: &[usize]| first(plan, services, "services[].guestWitness");
+    let (without_witness, unspecified) = (even_clusters(Some(false)), even_clusters(None));
+    let place_of =
+        |services: &[usize]| first_service_field(plan, services, "services[].guestWitness");
     match clustered.is_empty() {
         true => None,
-        false if !without.is_empty() => known(
-            at(&without),
+        false if !without_witness.is_empty() => decided(
+            place_of(&without_witness),
             false,
-            format!("no witness for {}", names(plan, &without)),
+            format!("no witness for {}", names(plan, &without_witness)),
         ),
-        false if !open.is_empty() => unknown(
-            at(&open),
-            format!("not specified for {}", names(plan, &open)),
+        false if !unspecified.is_empty() => unanswered(
+            place_of(&unspecified),
+            format!("not specified for {}", names(plan, &unspecified)),
         ),
-        false => known(at(&clustered), true, names(plan, &clustered)),
+        false => decided(place_of(&clustered), true, names(plan, &clustered)),
     }
 }
 
-/// Only for guest clusters that have nodes elsewhere.
-fn virtual_only(plan: &Plan, _: &Answers) -> Option<Seen> {
-    let with_nodes = |is: fn(&Service) -> bool| {
-        with(plan, |one| {
-            let elsewhere = ServiceInForce::of(one).elsewhere.value;
-            takeover(one) == Takeover::GuestCluster && elsewhere > 0 && is(one)
+/// Applies only to guest clusters that have nodes outside this cluster.
+fn check_physical_nodes(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+    let with_external_nodes = |predicate: fn(&Service) -> bool| {
+        services_where(plan, |service| {
+            let external_nodes = EffectiveService::from_service(service).elsewhere.value;
+            takeover(service) == Takeover::GuestCluster && external_nodes > 0 && predicate(service)
         })
     };
-    let all = with_nodes(|_| true);
-    let mixed = with_nodes(|one| one.physical.is_some_and(|nodes| nodes > 0));
-    let open = with_nodes(|one| one.physical.is_none());
-    let at = |services: &[usize]| first(plan, services, "services[].physicalNodes");
-    if all.is_empty() {
+    let applicable = with_external_nodes(|_| true);
+    let mixed = with_external_nodes(|service| service.physical.is_some_and(|nodes| nodes > 0));
+    let unspecified = with_external_nodes(|service| service.physical.is_none());
+    let place_of =
+        |services: &[usize]| first_service_field(plan, services, "services[].physicalNodes");
+    if applicable.is_empty() {
         None
     } else if !mixed.is_empty() {
-        let found = format!("physical nodes in {}", names(plan, &mixed));
-        known(at(&mixed), false, found)
-    } else if !open.is_empty() {
-        let found = format!(
+        let evidence = format!("physical nodes in {}", names(plan, &mixed));
+        decided(place_of(&mixed), false, evidence)
+    } else if !unspecified.is_empty() {
+        let evidence = format!(
             "type of the outside nodes not specified for {}",
-            names(plan, &open)
+            names(plan, &unspecified)
         );
-        unknown(at(&open), found)
+        unanswered(place_of(&unspecified), evidence)
     } else {
-        known(at(&all), true, names(plan, &all))
+        decided(place_of(&applicable), true, names(plan, &applicable))
     }
 }
 
 /// The indices of the services that match.
-fn with(plan: &Plan, is: impl Fn(&Service) -> bool) -> Vec<usize> {
+fn services_where(plan: &Plan, predicate: impl Fn(&Service) -> bool) -> Vec<usize> {
     let services = plan.services.iter().enumerate();
-    let found = services.filter(|(_, service)| is(service));
-    found.map(|(at, _)| at).collect()
+    let matching = services.filter(|(_, service)| predicate(service));
+    matching.map(|(index, _)| index).collect()
 }
 
 fn names(plan: &Plan, services: &[usize]) -> String {
-    list(services.iter().map(|at| &plan.services[*at].name), 3)
+    list(services.iter().map(|index| &plan.services[*index].name), 3)
 }
 
 /// The field of the first of these services, or of the next service to be added.
-fn first(plan: &Plan, services: &[usize], field: &'static str) -> Place {
+fn first_service_field(plan: &Plan, services: &[usize], field: &'static str) -> Place {
     let next = plan.services.len();
     Place::Service(services.first().copied().unwrap_or(next), field)
 }
 
 fn takeover(service: &Service) -> Takeover {
-    ServiceInForce::of(service).takeover.value
+    EffectiveService::from_service(service).takeover.value
 }
 
-fn shared_disks(plan: &Plan, _: &Answers) -> Option<Seen> {
-    let is_clustered = |one: &Service| takeover(one) == Takeover::GuestCluster;
-    let clustered = with(plan, is_clustered);
-    let wrong = with(plan, |one| has_wrong_disk(plan, one));
-    let open = with(plan, |one| {
-        is_clustered(one) && one.shared_disk.unwrap_or_default() == SharedDisk::NotTold
+fn check_shared_disks(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+    let is_clustered = |service: &Service| takeover(service) == Takeover::GuestCluster;
+    let clustered = services_where(plan, is_clustered);
+    let unsupported = services_where(plan, |service| has_unsupported_disk(plan, service));
+    let unspecified = services_where(plan, |service| {
+        is_clustered(service) && service.shared_disk.unwrap_or_default() == SharedDisk::NotTold
     });
-    let at = |services: &[usize]| first(plan, services, "services[].sharedDisk");
-    if !wrong.is_empty() {
-        let found = format!("unsupported shared disk in {}", names(plan, &wrong));
-        known(at(&wrong), false, found)
+    let place_of =
+        |services: &[usize]| first_service_field(plan, services, "services[].sharedDisk");
+    if !unsupported.is_empty() {
+        let evidence = format!("unsupported shared disk in {}", names(plan, &unsupported));
+        decided(place_of(&unsupported), false, evidence)
     } else if clustered.is_empty() {
-        unknown(at(&[]), "no guest cluster specified")
-    } else if !open.is_empty() {
-        unknown(
-            at(&open),
-            format!("not specified for {}", names(plan, &open)),
+        unanswered(place_of(&[]), "no guest cluster specified")
+    } else if !unspecified.is_empty() {
+        unanswered(
+            place_of(&unspecified),
+            format!("not specified for {}", names(plan, &unspecified)),
         )
     } else {
-        known(at(&clustered), true, names(plan, &clustered))
+        decided(place_of(&clustered), true, names(plan, &clustered))
     }
 }
 
-fn monitored(plan: &Plan, _: &Answers) -> Option<Seen> {
-    let hangs = with(plan, |service| service.is_monitored == Some(false));
-    let open = with(plan, |service| service.is_monitored.is_none());
-    let at = |services: &[usize]| first(plan, services, "services[].monitored");
+fn check_monitoring(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+    let unmonitored = services_where(plan, |service| service.is_monitored == Some(false));
+    let unspecified = services_where(plan, |service| service.is_monitored.is_none());
+    let place_of = |services: &[usize]| first_service_field(plan, services, "services[].monitored");
     match plan.services.len() {
-        _ if !hangs.is_empty() => {
-            let found = format!("no monitoring for {}", names(plan, &hangs));
-            known(at(&hangs), false, found)
+        _ if !unmonitored.is_empty() => {
+            let evidence = format!("no monitoring for {}", names(plan, &unmonitored));
+            decided(place_of(&unmonitored), false, evidence)
         }
-        0 => unknown(at(&[]), "no services specified"),
-        _ if !open.is_empty() => unknown(
-            at(&open),
-            format!("not specified for {}", names(plan, &open)),
+        0 => unanswered(place_of(&[]), "no services specified"),
+        _ if !unspecified.is_empty() => unanswered(
+            place_of(&unspecified),
+            format!("not specified for {}", names(plan, &unspecified)),
         ),
-        all => known(at(&[0]), true, counted(all as u64, "service", "services")),
+        count => decided(
+            place_of(&[0]),
+            true,
+            counted(count as u64, "service", "services"),
+        ),
     }
 }
 
-/// The nodes of all guest clusters: VM groups and members.
+/// The nodes of all guest clusters, as `(VM group index, member index)`.
 fn clustered_nodes(plan: &Plan) -> BTreeSet<(usize, u32)> {
     let clustered = plan.services.iter();
-    let clustered = clustered.filter(|one| takeover(one) == Takeover::GuestCluster);
-    clustered.flat_map(|one| nodes(plan, one)).collect()
+    let clustered = clustered.filter(|service| takeover(service) == Takeover::GuestCluster);
+    clustered.flat_map(|service| nodes(plan, service)).collect()
 }
 
-/// The VMs of a service: their groups, and which members of these.
+/// The VMs of a service, as `(VM group index, member index)`.
 fn nodes(plan: &Plan, service: &Service) -> impl Iterator<Item = (usize, u32)> {
     let groups = plan.vms.iter().enumerate();
-    groups.flat_map(|(at, group)| service.members(group).into_iter().map(move |vm| (at, vm)))
+    groups.flat_map(|(index, group)| {
+        service
+            .members(group)
+            .into_iter()
+            .map(move |vm| (index, vm))
+    })
 }
 
-fn balanced(plan: &Plan, _: &Answers) -> Option<Seen> {
-    let is_balanced = |one: &Service| takeover(one) == Takeover::LoadBalancer;
-    let has_disk = |one: &Service| {
-        let disk = one.shared_disk.unwrap_or_default();
+fn check_load_balancing(plan: &Plan, _: &Answers) -> Option<Evaluation> {
+    let is_balanced = |service: &Service| takeover(service) == Takeover::LoadBalancer;
+    let has_disk = |service: &Service| {
+        let disk = service.shared_disk.unwrap_or_default();
         !matches!(disk, SharedDisk::None | SharedDisk::NotTold)
     };
     let clustered = clustered_nodes(plan);
-    let shares_node = |one: &Service| nodes(plan, one).any(|node| clustered.contains(&node));
-    let wrong: [(Vec<usize>, &str, &str); 5] = [
+    let shares_node =
+        |service: &Service| nodes(plan, service).any(|node| clustered.contains(&node));
+    // Each entry has the offending services, the field to fix, and a description.
+    let violations: [(Vec<usize>, &str, &str); 5] = [
         (
-            with(plan, |one| is_balanced(one) && shares_node(one)),
+            services_where(plan, |service| is_balanced(service) && shares_node(service)),
             "services[].vms",
             "a VM is also a guest cluster node",
         ),
         (
-            with(plan, |one| is_balanced(one) && has_disk(one)),
+            services_where(plan, |service| is_balanced(service) && has_disk(service)),
             "services[].sharedDisk",
             "a shared disk needs a guest cluster",
         ),
         (
-            with(plan, |one| is_balanced(one) && one.keeps_data == Some(true)),
+            services_where(plan, |service| {
+                is_balanced(service) && service.keeps_data == Some(true)
+            }),
             "services[].takeover",
             "stored data needs a guest cluster or VM restart",
         ),
         (
-            with(plan, |one| is_balanced(one) && has_no_spare(plan, one)),
+            services_where(plan, |service| {
+                is_balanced(service) && has_no_spare(plan, service)
+            }),
             "services[].vms",
             "no spare node",
         ),
         (
-            with(plan, |one| {
-                !is_balanced(one) && keeps_data(one) == Some(false)
+            services_where(plan, |service| {
+                !is_balanced(service) && is_stateful(service) == Some(false)
             }),
             "services[].takeover",
             "stateless, but not load balanced",
         ),
     ];
-    if let Some((services, field, what)) = wrong.iter().find(|(services, ..)| !services.is_empty())
+    if let Some((services, field, description)) = violations
+        .iter()
+        .find(|(services, ..)| !services.is_empty())
     {
-        let found = format!("{}: {what}", names(plan, services));
-        return known(first(plan, services, field), false, found);
+        let evidence = format!("{}: {description}", names(plan, services));
+        return decided(first_service_field(plan, services, field), false, evidence);
     }
-    let balanced = with(plan, is_balanced);
-    let place = first(plan, &balanced, "services[].takeover");
+    let balanced = services_where(plan, is_balanced);
+    let place = first_service_field(plan, &balanced, "services[].takeover");
     if balanced.is_empty() {
-        unknown(place, "no load-balanced service specified")
+        unanswered(place, "no load-balanced service specified")
     } else {
-        known(place, true, names(plan, &balanced))
+        decided(place, true, names(plan, &balanced))
     }
 }
 
-/// How many nodes of a service run, those outside of this cluster among them.
-fn running(plan: &Plan, service: &Service) -> u64 {
+/// The number of running nodes of a service, including those outside this cluster.
+fn running_nodes(plan: &Plan, service: &Service) -> u64 {
     let running = plan
         .vms
         .iter()
         .filter(|group| group.power == Power::Running);
     let nodes = running.map(|group| service.members(group).len());
-    nodes.sum::<usize>() as u64 + u64::from(ServiceInForce::of(service).elsewhere.value)
+    nodes.sum::<usize>() as u64 + u64::from(EffectiveService::from_service(service).elsewhere.value)
 }
 
 /// Whether a service has no spare node. Stopped VMs do not count.
 fn has_no_spare(plan: &Plan, service: &Service) -> bool {
-    let needed = ServiceInForce::of(service).needed.value;
-    running(plan, service) <= needed.unwrap_or_default().into()
+    let needed = EffectiveService::from_service(service).needed.value;
+    running_nodes(plan, service) <= needed.unwrap_or_default().into()
 }
 
-/// The rule of the first VM of a service.
-fn rule_of(plan: &Plan, service: &Service) -> Place {
+/// The anti-affinity field of the first VM of a service.
+fn anti_affinity_field(plan: &Plan, service: &Service) -> Place {
     let mut groups = plan.vms.iter();
     let first = groups.position(|group| !service.members(group).is_empty());
     Place::Vm(first.unwrap_or_default(), "vms[].antiAffinity")
@@ -293,41 +317,46 @@ fn is_placed(plan: &Plan, service: &Service) -> bool {
     })
 }
 
-fn anti_affinity(plan: &Plan, answers: &Answers) -> Option<Seen> {
-    let crowded = crowded(plan, answers);
-    if let Some((service, host)) = crowded.first() {
+fn check_anti_affinity(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
+    let exposed = single_points_of_failure(plan, answers);
+    if let Some((service, host)) = exposed.first() {
         let service = &plan.services[*service];
-        let found = format!("too many VMs of {} run on {host}", service.name);
-        return known(rule_of(plan, service), false, found);
+        let evidence = format!("too many VMs of {} run on {host}", service.name);
+        return decided(anti_affinity_field(plan, service), false, evidence);
     }
-    let mut rules = PlanRules::of(plan).all;
+    let mut rules = PlanRules::from_plan(plan).all;
     rules.retain(|rule| rule.kind == RuleKind::AntiAffinity);
     let first = rules
         .iter()
         .find_map(|rule| Some(Place::Vm(*rule.groups.first()?, rule.field())));
     let place = first.unwrap_or(Place::Vm(0, "vms[].antiAffinity"));
-    if answers.cluster.has_met() {
-        return known(place, false, "some VMs of a rule currently run together");
+    if answers.cluster.violates_anti_affinity() {
+        return decided(place, false, "some VMs of a rule currently run together");
     }
     // A service that needs every node has no redundancy. Another check reports that.
-    let is_redundant = |one: &Service| has_stand_ins(one) && !has_no_spare(plan, one);
-    let services = with(plan, is_redundant);
+    let is_redundant =
+        |service: &Service| has_node_failover(service) && !has_no_spare(plan, service);
+    let services = services_where(plan, is_redundant);
     if let Some(first) = services.first() {
-        let loose = with(plan, |one| is_redundant(one) && !has_rule(plan, one));
-        return match loose.first() {
-            Some(loosest) => {
-                let vms = names(plan, &loose);
-                let place = rule_of(plan, &plan.services[*loosest]);
-                let are_placed = loose.iter().all(|at| is_placed(plan, &plan.services[*at]));
-                let found = if are_placed {
+        let without_rule = services_where(plan, |service| {
+            is_redundant(service) && !has_anti_affinity(plan, service)
+        });
+        return match without_rule.first() {
+            Some(first_without_rule) => {
+                let vms = names(plan, &without_rule);
+                let place = anti_affinity_field(plan, &plan.services[*first_without_rule]);
+                let are_placed = without_rule
+                    .iter()
+                    .all(|index| is_placed(plan, &plan.services[*index]));
+                let evidence = if are_placed {
                     format!("the VMs of {vms} are on separate hosts, but no rule enforces it")
                 } else {
                     format!("no placement or anti-affinity rule specified for {vms}")
                 };
-                unknown(place, found)
+                unanswered(place, evidence)
             }
-            _ => known(
-                rule_of(plan, &plan.services[*first]),
+            _ => decided(
+                anti_affinity_field(plan, &plan.services[*first]),
                 true,
                 names(plan, &services),
             ),
@@ -340,7 +369,7 @@ fn anti_affinity(plan: &Plan, answers: &Answers) -> Option<Seen> {
     // A rule with one member has no effect.
     let groups = members.filter(|members| *members > 1);
     match groups.count() as u64 {
-        0 => unknown(place, "no anti-affinity rules specified"),
-        some => known(place, true, counted(some, "group", "groups")),
+        0 => unanswered(place, "no anti-affinity rules specified"),
+        count => decided(place, true, counted(count, "group", "groups")),
     }
 }

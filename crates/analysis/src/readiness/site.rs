@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use super::Severity::{Advice, Error, Warning};
-use super::{Check, Seen, State, check, known, unknown};
+use super::{Check, Evaluation, State, check, decided, unanswered};
 use crate::assess::Answers;
 use crate::base::problem::Place;
 use crate::base::words::counted;
-use crate::cluster::{Cluster, HostIndex, Stands, Voters};
+use crate::cluster::{Cluster, HostIndex, Location, Voters};
 use crate::model::{FailureUnit, Plan, QuorumRule, Service, StorageKind, WitnessPlace};
-use crate::settings::service::{keeps_data, replica};
-use crate::settings::{Effort, StorageInForce};
+use crate::settings::service::{is_stateful, replica};
+use crate::settings::{EffectiveStorage, Effort};
 use crate::survival::Verdict;
 use crate::units::{BitRate, duration};
 
@@ -32,7 +32,7 @@ pub(super) const CHECKS: &[Check] = &[
         "Set “Failure unit” to “One site”. The verdict then shows what falls short.",
         "Headroom's failure analysis",
     )
-    .by(any_site),
+    .evaluated_by(check_site_survival),
     check(
         "L3",
         Error,
@@ -41,8 +41,8 @@ pub(super) const CHECKS: &[Check] = &[
         "Use a file share at a third site, or a cloud witness on Windows Server 2016 and later.",
         "Microsoft, manage cluster quorum: sites with automatic failover",
     )
-    .elsewhere("Put a quorum device or the storage witness at a third site.")
-    .by(third_place),
+    .non_windows_remedy("Put a quorum device or the storage witness at a third site.")
+    .evaluated_by(check_witness_site),
     check(
         "L4",
         Warning,
@@ -51,8 +51,8 @@ pub(super) const CHECKS: &[Check] = &[
         "Choose an interval that meets the RPO (30 s, 5 min or 15 min), and a link that keeps up with the changes.",
         "Microsoft, Hyper-V Replica: intervals",
     )
-    .elsewhere("Choose an interval that meets the RPO, and a link that keeps up with the changes.")
-    .by(replicated),
+    .non_windows_remedy("Choose an interval that meets the RPO, and a link that keeps up with the changes.")
+    .evaluated_by(check_replication),
     check(
         "L5",
         Advice,
@@ -69,99 +69,114 @@ pub(super) const CHECKS: &[Check] = &[
         "Use array mirroring or Storage Replica over two links with a round trip of at most 5 ms (1 ms for Storage Spaces Direct).",
         "Microsoft, Storage Replica, and campus clusters with Storage Spaces Direct; VMware, stretched vSAN clusters",
     )
-    .elsewhere("Use array mirroring or stretched storage over two links with a round trip of at most 5 ms. vSAN needs 10 Gbit/s.")
-    .by(mirrored),
+    .non_windows_remedy("Use array mirroring or stretched storage over two links with a round trip of at most 5 ms. vSAN needs 10 Gbit/s.")
+    .evaluated_by(check_mirroring),
 ];
 
 /// The possible data loss is known if the plan specifies every replication interval.
-fn replicated(plan: &Plan, _: &Answers) -> Option<Seen> {
+fn check_replication(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     let has_replica = |service: &Service| service.replica_seconds.is_some();
     let mut services = plan.services.iter().enumerate();
-    if let Some((at, wrong)) = services.find_map(|(at, one)| Some((at, replica(plan, one).err()?)))
+    if let Some((index, problem)) =
+        services.find_map(|(index, service)| Some((index, replica(plan, service).err()?)))
     {
-        return known(
-            Place::Service(at, "services[].replicaSeconds"),
+        return decided(
+            Place::Service(index, "services[].replicaSeconds"),
             false,
-            wrong,
+            problem,
         );
     }
     // A stateless service needs no replica.
-    let needs_one = |one: &Service| !has_replica(one) && keeps_data(one) != Some(false);
-    let without = plan.services.iter().position(needs_one);
-    let place = |at| Place::Service(at, "services[].replicaSeconds");
-    let intervals = plan.services.iter().filter_map(|one| one.replica_seconds);
+    let needs_replica =
+        |service: &Service| !has_replica(service) && is_stateful(service) != Some(false);
+    let unreplicated = plan.services.iter().position(needs_replica);
+    let place = |index| Place::Service(index, "services[].replicaSeconds");
+    let intervals = plan
+        .services
+        .iter()
+        .filter_map(|service| service.replica_seconds);
     let Some(seconds) = intervals.max() else {
-        let open = place(without.unwrap_or_default());
-        return unknown(open, "no replicated service specified");
+        let field = place(unreplicated.unwrap_or_default());
+        return unanswered(field, "no replicated service specified");
     };
-    let lost = Duration::from_secs(2 * u64::from(seconds));
-    let found = format!("up to {} of data loss", duration(lost));
-    let is_missing = |seen: &Seen| seen.state == State::Missing;
-    match (replication_link(plan, &found), without) {
+    let max_data_loss = Duration::from_secs(2 * u64::from(seconds));
+    let evidence = format!("up to {} of data loss", duration(max_data_loss));
+    let is_failed = |evaluation: &Evaluation| evaluation.state == State::Missing;
+    match (check_replication_link(plan, &evidence), unreplicated) {
         // A slow link fails the check even if other inputs are missing.
-        (Some(seen), _) if is_missing(&seen) => Some(seen),
-        (_, Some(at)) => {
-            let name = &plan.services[at].name;
-            unknown(place(at), format!("{name} has no replica"))
+        (Some(evaluation), _) if is_failed(&evaluation) => Some(evaluation),
+        (_, Some(index)) => {
+            let name = &plan.services[index].name;
+            unanswered(place(index), format!("{name} has no replica"))
         }
-        (Some(seen), None) => Some(seen),
-        (None, None) => known(place(0), true, found),
+        (Some(evaluation), None) => Some(evaluation),
+        (None, None) => decided(place(0), true, evidence),
     }
 }
 
-/// Checks the link between sites against the change rate of all replicas; `None`: it is sufficient.
-fn replication_link(plan: &Plan, found: &str) -> Option<Seen> {
+/// Checks the link between sites against the change rate of all replicas. Returns `None` if it is
+/// sufficient.
+fn check_replication_link(plan: &Plan, evidence: &str) -> Option<Evaluation> {
     let place = Place::Field("network.siteGigabitsPerSecond");
     let services = plan.services.iter();
-    let replicated = services.filter(|one| one.replica_seconds.is_some());
-    let changed = replicated.filter_map(|one| one.changed_gigabytes);
+    let replicated = services.filter(|service| service.replica_seconds.is_some());
+    let changed = replicated.filter_map(|service| service.changed_gigabytes);
     let gigabytes: u64 = changed.map(u64::from).sum();
-    let is_open = |one: &Service| one.replica_seconds.is_some() && one.changed_gigabytes.is_none();
-    let open = plan.services.iter().position(is_open);
-    // 9 GB an hour are 20 Mbit/s.
+    let has_no_change_rate = |service: &Service| {
+        service.replica_seconds.is_some() && service.changed_gigabytes.is_none()
+    };
+    let unspecified = plan.services.iter().position(has_no_change_rate);
+    // Convert GB per hour to Mbit/s. For example, 9 GB per hour is 20 Mbit/s.
     let needed = BitRate::from_megabits((gigabytes * 8_000).div_ceil(3_600));
-    let needs = format!("{found}; replication needs {needed} between sites");
-    match (plan.network.site_speed, open) {
-        (Some(speed), _) if speed < needed => {
-            known(place, false, format!("{needs}, but the link has {speed}"))
-        }
-        (_, Some(at)) => unknown(
-            Place::Service(at, "services[].changedGigabytesPerHour"),
+    let requirement = format!("{evidence}; replication needs {needed} between sites");
+    match (plan.network.site_speed, unspecified) {
+        (Some(speed), _) if speed < needed => decided(
+            place,
+            false,
+            format!("{requirement}, but the link has {speed}"),
+        ),
+        (_, Some(index)) => unanswered(
+            Place::Service(index, "services[].changedGigabytesPerHour"),
             format!(
-                "{found} if the link keeps up; change rate not specified for {}",
-                plan.services[at].name
+                "{evidence} if the link keeps up; change rate not specified for {}",
+                plan.services[index].name
             ),
         ),
-        (None, None) if gigabytes > 0 => unknown(place, needs),
+        (None, None) if gigabytes > 0 => unanswered(place, requirement),
         _ => None,
     }
 }
 
-/// Only for a cluster whose hosts are in several sites.
-fn any_site(plan: &Plan, answers: &Answers) -> Option<Seen> {
+/// Applies only to clusters in several sites.
+fn check_site_survival(plan: &Plan, answers: &Answers) -> Option<Evaluation> {
     let by_site = answers.by_site(plan, Effort::QUICK)?;
     let units = by_site.cluster.failure_units.iter();
     let sites = units.filter(|unit| unit.name.is_some()).count();
-    let found = counted(sites as u64, "site", "sites");
+    let evidence = counted(sites as u64, "site", "sites");
     let place = Place::Field("policy.failureUnit");
     match by_site.verdict_on(1) {
-        Verdict::Survives if by_site.ground.data.is_none() => unknown(
+        Verdict::Survives if by_site.ground.data.is_none() => unanswered(
             Place::Field("storage.kind"),
-            format!("any of {found} can fail if the storage survives; storage type not specified"),
+            format!(
+                "any of {evidence} can fail if the storage survives; storage type not specified"
+            ),
         ),
-        Verdict::Survives => known(place, true, format!("any of {found} can fail")),
-        Verdict::Fails => known(
+        Verdict::Survives => decided(place, true, format!("any of {evidence} can fail")),
+        Verdict::Fails => decided(
             place,
             false,
-            format!("at least one of {found} is a single point of failure"),
+            format!("at least one of {evidence} is a single point of failure"),
         ),
-        Verdict::Undecided => unknown(place, format!("undecided whether any of {found} can fail")),
+        Verdict::Undecided => unanswered(
+            place,
+            format!("undecided whether any of {evidence} can fail"),
+        ),
     }
 }
 
-/// Only for a cluster in several sites. More than two have a majority without a witness, unless the votes
-/// can be divided into equal halves.
-fn third_place(plan: &Plan, _: &Answers) -> Option<Seen> {
+/// Applies only to clusters in several sites. More than two sites need no witness, unless their
+/// votes can split into equal halves.
+fn check_witness_site(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     let sites = plan.sites().len() as u64;
     if sites < 2 {
         return None;
@@ -170,12 +185,12 @@ fn third_place(plan: &Plan, _: &Answers) -> Option<Seen> {
     if voters.rule == QuorumRule::NotNeeded {
         return None;
     }
-    let can_part = sites == 2 || has_equal_halves(&voters);
+    let can_split_evenly = sites == 2 || has_equal_halves(&voters);
     if !voters.has_witness() {
         let sites = counted(sites, "site", "sites");
-        let found = format!("{sites} and no witness");
+        let evidence = format!("{sites} and no witness");
         let place = Place::Field("policy.witness");
-        return can_part.then(|| known(place, false, found))?;
+        return can_split_evenly.then(|| decided(place, false, evidence))?;
     }
     if sites > 2 {
         return None;
@@ -183,18 +198,18 @@ fn third_place(plan: &Plan, _: &Answers) -> Option<Seen> {
     let place = Place::Field("policy.witnessPlace");
     match voters.place {
         // A witness disk is on storage at one of the sites.
-        Stands::NotTold if voters.witness_is_a_disk() && !voters.witness_is_assumed => {
-            known(place, false, "a disk at one of the two sites")
+        Location::NotTold if voters.witness_is_a_disk() && !voters.witness_is_assumed => {
+            decided(place, false, "a disk at one of the two sites")
         }
-        Stands::NotTold => unknown(place, "witness location not specified"),
-        Stands::Elsewhere => known(place, true, "outside both sites"),
-        Stands::In(_) | Stands::On(..) | Stands::Down => {
-            known(place, false, "at one of the two sites")
+        Location::NotTold => unanswered(place, "witness location not specified"),
+        Location::Elsewhere => decided(place, true, "outside both sites"),
+        Location::In(_) | Location::On(..) | Location::Down => {
+            decided(place, false, "at one of the two sites")
         }
     }
 }
 
-/// Whether some sites have exactly half of all votes.
+/// Whether some subset of the sites has exactly half of all votes (subset sum).
 fn has_equal_halves(voters: &Voters) -> bool {
     let sites = voters.units.iter().filter(|unit| unit.name.is_some());
     let votes = |hosts: &[HostIndex]| {
@@ -204,24 +219,26 @@ fn has_equal_halves(voters: &Voters) -> bool {
             .sum()
     };
     let sites: Vec<u64> = sites.map(|site| votes(&site.hosts)).collect();
-    let all: u64 = sites.iter().sum();
+    let total_votes: u64 = sites.iter().sum();
     let mut sums = BTreeSet::from([0]);
     for site in sites {
-        let with: Vec<u64> = sums.iter().map(|sum| sum + site).collect();
-        sums.extend(with);
+        let sums_with_site: Vec<u64> = sums.iter().map(|sum| sum + site).collect();
+        sums.extend(sums_with_site);
     }
-    all.is_multiple_of(2) && sums.contains(&(all / 2))
+    total_votes.is_multiple_of(2) && sums.contains(&(total_votes / 2))
 }
 
 /// The maximum round trip and the minimum bandwidth for stretched storage.
-fn needs(plan: &Plan) -> (Duration, BitRate) {
-    let needs = plan.storage_kinds().map(|kind| match kind {
+fn link_requirements(plan: &Plan) -> (Duration, BitRate) {
+    let requirements = plan.storage_kinds().map(|kind| match kind {
         StorageKind::StorageSpacesDirect => (1, 0),
         StorageKind::VsanOriginal | StorageKind::VsanExpress => (5, 10),
         _ => (5, 0),
     });
-    let most = needs.reduce(|(time, speed), (other, more)| (time.min(other), speed.max(more)));
-    let (milliseconds, gigabits) = most.unwrap_or((5, 0));
+    let strictest = requirements.reduce(|(time, speed), (other_time, other_speed)| {
+        (time.min(other_time), speed.max(other_speed))
+    });
+    let (milliseconds, gigabits) = strictest.unwrap_or((5, 0));
     (
         Duration::from_millis(milliseconds),
         BitRate::from_gigabits(gigabits),
@@ -229,43 +246,47 @@ fn needs(plan: &Plan) -> (Duration, BitRate) {
 }
 
 /// Checks the latency and bandwidth of the link between sites, as far as they are specified.
-fn over_the_link(plan: &Plan) -> Option<Seen> {
+fn check_site_link(plan: &Plan) -> Option<Evaluation> {
     const SPEED: Place = Place::Field("network.siteGigabitsPerSecond");
-    const FAR: Place = Place::Field("network.siteMilliseconds");
-    let (longest, slowest) = needs(plan);
+    const LATENCY: Place = Place::Field("network.siteMilliseconds");
+    let (max_round_trip, min_speed) = link_requirements(plan);
     let Some(time) = plan.network.site_round_trip else {
-        return unknown(FAR, "round trip between sites not specified");
+        return unanswered(LATENCY, "round trip between sites not specified");
     };
-    let found = format!("{} round trip", duration(time));
-    if time > longest {
-        let limit = duration(longest);
-        return known(FAR, false, format!("{found}; the maximum is {limit}"));
+    let evidence = format!("{} round trip", duration(time));
+    if time > max_round_trip {
+        let limit = duration(max_round_trip);
+        return decided(
+            LATENCY,
+            false,
+            format!("{evidence}; the maximum is {limit}"),
+        );
     }
-    let written = StorageInForce::of(plan).written;
-    let bits = written.value.bytes_per_second().saturating_mul(8);
-    let needed = BitRate::from_bits_per_second(bits).max(slowest);
+    let write_rate = EffectiveStorage::from_plan(plan).written;
+    let bits = write_rate.value.bytes_per_second().saturating_mul(8);
+    let needed = BitRate::from_bits_per_second(bits).max(min_speed);
     let Some(speed) = plan.network.site_speed else {
-        return unknown(
+        return unanswered(
             SPEED,
-            format!("{found}; bandwidth between sites not specified"),
+            format!("{evidence}; bandwidth between sites not specified"),
         );
     };
-    let found = format!("{found}, {speed} for writes that need {needed}");
+    let evidence = format!("{evidence}, {speed} for writes that need {needed}");
     if speed < needed {
-        known(SPEED, false, found)
-    } else if written.is_default() {
-        unknown(
+        decided(SPEED, false, evidence)
+    } else if write_rate.is_default() {
+        unanswered(
             Place::Field("storage.writtenMegabytesPerSecond"),
-            format!("{found} (write rate assumed)"),
+            format!("{evidence} (write rate assumed)"),
         )
     } else {
-        known(SPEED, true, found)
+        decided(SPEED, true, evidence)
     }
 }
 
 /// Applies to clusters in several sites. The plan decides it only if it separates copies by site, or has all disks
 /// at one site.
-fn mirrored(plan: &Plan, _: &Answers) -> Option<Seen> {
+fn check_mirroring(plan: &Plan, _: &Answers) -> Option<Evaluation> {
     if plan.sites().len() < 2 {
         return None;
     }
@@ -273,17 +294,17 @@ fn mirrored(plan: &Plan, _: &Answers) -> Option<Seen> {
     if let (Some(WitnessPlace::FaultDomain(site)), Some(StorageKind::External)) =
         (&storage.place, storage.kind)
     {
-        let found = format!("the storage is only in {site}");
-        return known(Place::Field("storage.place"), false, found);
+        let evidence = format!("the storage is only in {site}");
+        return decided(Place::Field("storage.place"), false, evidence);
     }
-    let seen = over_the_link(plan)?;
-    if storage.apart == Some(FailureUnit::Site) || seen.state != State::Met {
-        Some(seen)
+    let evaluation = check_site_link(plan)?;
+    if storage.apart == Some(FailureUnit::Site) || evaluation.state != State::Met {
+        Some(evaluation)
     } else {
         // A sufficient link does not show that the storage is mirrored.
-        unknown(
+        unanswered(
             Place::Field("storage.copiesApartBy"),
-            format!("{}; mirroring not specified", seen.found),
+            format!("{}; mirroring not specified", evaluation.found),
         )
     }
 }

@@ -4,10 +4,10 @@
 //! demand / capacity per host⌉ + k ≤ hosts instead.
 
 use crate::cluster::Dimension;
-use crate::rules::rule_view::{largest, sum_without_largest, total};
-use crate::rules::{Figure, FigureTable, Guarantee, Rule, RuleAnswer, RuleView, Says};
+use crate::rules::rule_view::{largest_positions, sum_without_largest, total};
+use crate::rules::{Guarantee, Rule, RuleAnswer, RuleVerdict, RuleView, Value, ValueTable};
 
-/// Sums without the largest hosts.
+/// Compares total demand with total capacity, less the largest hosts.
 pub static RULE: Rule = Rule {
     key: "aggregate",
     name: "Total capacity without the largest hosts (N+1)",
@@ -19,11 +19,11 @@ pub static RULE: Rule = Rule {
     ],
     guarantee: Guarantee::NeverNoWrongly,
     source: "spreadsheets; cld2day N+1 planner, ODIN, vcf-sizer and others",
-    needs_homes: false,
-    answer: by_sums,
+    needs_placement: false,
+    answer: by_totals,
 };
 
-/// The number of equal hosts.
+/// Counts the hosts needed, treating all hosts as average-sized.
 pub static MEAN_HOST: Rule = Rule {
     key: "node-count",
     name: "Host count by average host size",
@@ -35,62 +35,63 @@ pub static MEAN_HOST: Rule = Rule {
     ],
     guarantee: Guarantee::NeverNoWrongly,
     source: "ODIN: nodes = demand / usable memory per node, rounded up, plus one",
-    needs_homes: false,
-    answer: by_number,
+    needs_placement: false,
+    answer: by_host_count,
 };
 
-struct Sums {
+/// The total demand, and the capacity of each host, in one dimension.
+struct DimensionTotals {
     dimension: Dimension,
     needed: i64,
     capacities: Vec<i64>,
 }
 
-impl Sums {
-    fn of(view: &RuleView, dimension: Dimension) -> Sums {
+impl DimensionTotals {
+    fn new(view: &RuleView, dimension: Dimension) -> DimensionTotals {
         let vms = view.cluster.vms.iter().filter(|vm| vm.unit.is_some());
         let needs = vms.map(|vm| vm.claim.demand[dimension]);
-        Sums {
+        DimensionTotals {
             dimension,
             needed: needs.fold(0, i64::saturating_add),
             capacities: view.capacities(dimension),
         }
     }
 
-    fn left(&self, failures: u32) -> i64 {
+    fn remaining(&self, failures: u32) -> i64 {
         sum_without_largest(&self.capacities, failures)
     }
 
     fn passes(&self, failures: u32) -> bool {
-        self.needed <= self.left(failures)
+        self.needed <= self.remaining(failures)
     }
 }
 
-fn by_sums(view: &RuleView) -> RuleAnswer {
+fn by_totals(view: &RuleView) -> RuleAnswer {
     let dimensions = view.cluster.dimensions.iter();
-    let counted = dimensions.filter(|dimension| **dimension != Dimension::Vms);
-    let sums: Vec<Sums> = counted
-        .map(|dimension| Sums::of(view, *dimension))
+    let resources = dimensions.filter(|dimension| **dimension != Dimension::Vms);
+    let totals: Vec<DimensionTotals> = resources
+        .map(|dimension| DimensionTotals::new(view, *dimension))
         .collect();
     let failures = view.failures;
-    let passes = |failures| sums.iter().all(|sums| sums.passes(failures));
-    let worst = sums
+    let passes = |failures| totals.iter().all(|totals| totals.passes(failures));
+    let worst = totals
         .iter()
-        .find(|sums| !sums.passes(failures))
-        .or(sums.first());
-    let rows = sums.iter().map(|sums| {
+        .find(|totals| !totals.passes(failures))
+        .or(totals.first());
+    let rows = totals.iter().map(|totals| {
         vec![
-            Figure::Text(sums.dimension.noun()),
-            Figure::Amount(sums.dimension, sums.needed),
-            Figure::Amount(sums.dimension, total(&sums.capacities)),
-            Figure::Amount(sums.dimension, sums.left(failures)),
-            Figure::Holds(sums.passes(failures)),
+            Value::Text(totals.dimension.noun()),
+            Value::Amount(totals.dimension, totals.needed),
+            Value::Amount(totals.dimension, total(&totals.capacities)),
+            Value::Amount(totals.dimension, totals.remaining(failures)),
+            Value::Holds(totals.passes(failures)),
         ]
     });
     RuleAnswer {
-        loss: worst.map_or_else(Vec::new, |sums| {
-            view.at(&largest(&sums.capacities, failures))
+        loss: worst.map_or_else(Vec::new, |totals| {
+            view.hosts_at(&largest_positions(&totals.capacities, failures))
         }),
-        figures: vec![FigureTable {
+        figures: vec![ValueTable {
             caption: "Totals",
             heads: &[
                 "Resource",
@@ -101,28 +102,30 @@ fn by_sums(view: &RuleView) -> RuleAnswer {
             ],
             rows: rows.collect(),
         }],
-        ..RuleAnswer::counted(passes(failures), view, passes)
+        ..RuleAnswer::with_max_failures(passes(failures), view, passes)
     }
 }
 
-fn by_number(view: &RuleView) -> RuleAnswer {
-    let sums = Sums::of(view, Dimension::Memory);
-    let (all, hosts) = (
-        i128::from(total(&sums.capacities)),
+fn by_host_count(view: &RuleView) -> RuleAnswer {
+    let totals = DimensionTotals::new(view, Dimension::Memory);
+    let (total_memory, hosts) = (
+        i128::from(total(&totals.capacities)),
         view.hosts.len() as i128,
     );
-    if all == 0 {
-        return RuleAnswer::of(Says::NotApplicable("The hosts have no memory for VMs."));
+    if total_memory == 0 {
+        return RuleAnswer::new(RuleVerdict::NotApplicable(
+            "The hosts have no memory for VMs.",
+        ));
     }
-    // ⌈needed / (all / hosts)⌉, exactly.
-    let busy = (i128::from(sums.needed) * hosts + all - 1) / all;
-    let passes = |failures: u32| busy + i128::from(failures) <= hosts;
-    let count = |number: i128| Figure::Count(u64::try_from(number).unwrap_or(u64::MAX));
-    let amount = |kib| Figure::Amount(Dimension::Memory, kib);
-    let needed = busy.saturating_add(i128::from(view.failures));
+    // ⌈needed / (total_memory / hosts)⌉ in exact integer arithmetic.
+    let hosts_for_demand = (i128::from(totals.needed) * hosts + total_memory - 1) / total_memory;
+    let passes = |failures: u32| hosts_for_demand + i128::from(failures) <= hosts;
+    let count = |number: i128| Value::Count(u64::try_from(number).unwrap_or(u64::MAX));
+    let amount = |kib| Value::Amount(Dimension::Memory, kib);
+    let needed = hosts_for_demand.saturating_add(i128::from(view.failures));
     RuleAnswer {
-        loss: view.at(&largest(&sums.capacities, view.failures)),
-        figures: vec![FigureTable {
+        loss: view.hosts_at(&largest_positions(&totals.capacities, view.failures)),
+        figures: vec![ValueTable {
             caption: "Number of hosts",
             heads: &[
                 "Memory needed",
@@ -132,13 +135,13 @@ fn by_number(view: &RuleView) -> RuleAnswer {
                 "Hosts in service",
             ],
             rows: vec![vec![
-                amount(sums.needed),
-                amount((all / hosts) as i64),
-                count(busy),
+                amount(totals.needed),
+                amount((total_memory / hosts) as i64),
+                count(hosts_for_demand),
                 count(needed),
                 count(hosts),
             ]],
         }],
-        ..RuleAnswer::counted(passes(view.failures), view, passes)
+        ..RuleAnswer::with_max_failures(passes(view.failures), view, passes)
     }
 }

@@ -4,9 +4,9 @@ use crate::assess::Answers;
 use crate::cluster::HostIndex;
 use crate::model::{Plan, Scheduler};
 use crate::packing::bounds::Reason;
-use crate::placement::{Answer, Refutation, all_lots, first_refuted};
-use crate::rules::judgement::{Agreement, Proof, claimed, judge};
-use crate::rules::rule_view::{hosts_of, hosts_to_lose};
+use crate::placement::{Answer, Refutation, all_batches, first_refuted};
+use crate::rules::judgment::{Agreement, Proof, judge, max_accepted_failures};
+use crate::rules::rule_view::{max_failed_hosts, target_host_failures};
 use crate::rules::{RULES, Rule, RuleAnswer, RuleOptions, RuleView};
 use crate::scheduler::Prediction;
 use crate::settings::Effort;
@@ -14,26 +14,26 @@ use crate::survival::{self, Cause, FailingSet, FailureOutcome, Health, Level, Ve
 
 /// A rule's answer compared with the proved one.
 #[derive(Debug, Clone)]
-pub struct Compared {
+pub struct RuleComparison {
     /// The rule.
     pub rule: &'static Rule,
-    /// What it says.
+    /// The rule's answer.
     pub answer: RuleAnswer,
-    /// What is proved for the failures to tolerate.
+    /// The proved verdict on the plan's failure target.
     pub proved: Verdict,
-    /// What is proved in numbers of hosts.
+    /// The proved bounds on the number of host failures that are survived.
     pub proof: Proof,
     /// Whether the two agree.
     pub agreement: Agreement,
-    /// Why they differ; `None`: they do not, or the rule says nothing.
-    pub why: Option<Why>,
+    /// The reason that the rule is wrong. `None` unless it is proved wrong.
+    pub why: Option<Discrepancy>,
     /// The restart order that justifies a "no" although a restart plan exists.
     pub stranding_order: Option<Prediction>,
 }
 
 /// The simplest reason why a rule is wrong.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Why {
+pub enum Discrepancy {
     /// The rule overlooks this smallest failing set.
     Overlooks(FailingSet),
     /// The rule overlooks that no placement survives this number of failures.
@@ -48,8 +48,8 @@ pub enum Why {
     AllTested,
 }
 
-impl Compared {
-    /// Whether the rule errs.
+impl RuleComparison {
+    /// Whether the rule contradicts the proved result.
     pub fn is_wrong(&self) -> bool {
         matches!(
             self.agreement,
@@ -71,57 +71,57 @@ impl Compared {
 /// # use headroom::assess::assess;
 /// # use headroom::settings::Effort;
 /// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
-/// // Every rule that errs says why.
+/// // Every wrong rule has an explanation.
 /// for compared in compare(&plan, &answers) {
 ///     assert_eq!(compared.is_wrong(), compared.why.is_some(), "{}", compared.rule.name);
 /// }
 /// # Ok::<(), &str>(())
 /// ```
-pub fn compare(plan: &Plan, answers: &Answers) -> Vec<Compared> {
+pub fn compare(plan: &Plan, answers: &Answers) -> Vec<RuleComparison> {
     compare_with(plan, answers, RuleOptions::default())
 }
 
-/// Compares the rules with other options than the defaults.
-pub fn compare_with(plan: &Plan, answers: &Answers, options: RuleOptions) -> Vec<Compared> {
-    let view = RuleView::of(plan, &answers.cluster, &answers.placement, options);
-    let target = hosts_to_lose(&answers.cluster);
-    let (own, others): (Vec<&Rule>, Vec<&Rule>) =
+/// Like [`compare`], with custom rule options.
+pub fn compare_with(plan: &Plan, answers: &Answers, options: RuleOptions) -> Vec<RuleComparison> {
+    let view = RuleView::new(plan, &answers.cluster, &answers.placement, options);
+    let target = target_host_failures(&answers.cluster);
+    let (platform_rules, other_rules): (Vec<&Rule>, Vec<&Rule>) =
         RULES.into_iter().partition(|rule| rule.applies_to(plan));
-    let stated: Vec<(&Rule, RuleAnswer)> = own
+    let rule_answers: Vec<(&Rule, RuleAnswer)> = platform_rules
         .into_iter()
-        .chain(others)
+        .chain(other_rules)
         .map(|rule| (rule, rule.answer(&view)))
         .collect();
-    let most = stated
+    let claims = rule_answers
         .iter()
-        .filter_map(|(_, answer)| claimed(answer, target));
-    let known = Known::of(answers, most.max());
-    let mut losses = Losses {
+        .filter_map(|(_, answer)| max_accepted_failures(answer, target));
+    let proved = ProvedLimits::new(answers, claims.max());
+    let mut rejections = RejectionCache {
         answers,
-        known: Vec::new(),
+        entries: Vec::new(),
     };
-    stated
+    rule_answers
         .into_iter()
         .map(|(rule, answer)| {
-            let mut agreement = judge(&answer, known.proof, target);
-            let is_in_doubt =
-                agreement == Agreement::NoThoughYes && GUARD_ORDER.contains(&rule.key);
-            let stranding_order = is_in_doubt.then(|| stranding_order(answers)).flatten();
+            let mut agreement = judge(&answer, proved.proof, target);
+            let may_guard_order =
+                agreement == Agreement::NoThoughYes && ORDER_AWARE_RULES.contains(&rule.key);
+            let stranding_order = may_guard_order.then(|| stranding_order(answers)).flatten();
             if stranding_order.is_some() {
                 agreement = Agreement::Right;
             }
-            let why = match agreement {
+            let discrepancy = match agreement {
                 Agreement::Right | Agreement::Undecided | Agreement::Silent => None,
-                Agreement::YesThoughNo => known.refuted.clone(),
-                Agreement::NoThoughYes => Some(losses.restarts(&answer.loss)),
+                Agreement::YesThoughNo => proved.failure_reason.clone(),
+                Agreement::NoThoughYes => Some(rejections.explain_rejection(&answer.loss)),
             };
-            Compared {
+            RuleComparison {
                 rule,
                 answer,
-                proved: known.verdict,
-                proof: known.proof,
+                proved: proved.verdict,
+                proof: proved.proof,
                 agreement,
-                why,
+                why: discrepancy,
                 stranding_order,
             }
         })
@@ -129,142 +129,157 @@ pub fn compare_with(plan: &Plan, answers: &Answers, options: RuleOptions) -> Vec
 }
 
 /// The rules that require more than a restart plan, because they guard against the restart order.
-const GUARD_ORDER: [&str; 2] = ["scvmm", "xapi"];
+const ORDER_AWARE_RULES: [&str; 2] = ["scvmm", "xapi"];
 
 /// An order of restarts that leaves a VM down after a failure that the plan must tolerate.
 fn stranding_order(answers: &Answers) -> Option<Prediction> {
-    let (cluster, any) = (
+    let (cluster, any_order) = (
         &answers.cluster,
         answers.simulator.with_scheduler(Scheduler::Any),
     );
-    let check = any.check_up_to(cluster, &answers.placement, cluster.failures);
+    let check = any_order.check_up_to(cluster, &answers.placement, cluster.failures);
     check.finding.filter(|order| !order.stranded.is_empty())
 }
 
-/// What is proved, at the failures to tolerate and beyond.
-struct Known {
-    /// For the failures to tolerate.
+/// The proved results at the failure target and beyond.
+struct ProvedLimits {
+    /// The verdict on the failure target.
     verdict: Verdict,
     proof: Proof,
-    /// What is not survived.
-    refuted: Option<Why>,
+    /// The explanation of `proof.refuted`.
+    failure_reason: Option<Discrepancy>,
 }
 
-impl Known {
+impl ProvedLimits {
     /// The proved results, as far as needed to judge rules that accept at most `claimed` hosts.
-    fn of(answers: &Answers, claimed: Option<u32>) -> Known {
+    fn new(answers: &Answers, claimed: Option<u32>) -> ProvedLimits {
         let cluster = &answers.cluster;
         let units = cluster.failure_units.len() as u32;
         let target = cluster.failures.min(units);
-        let asked = answers
+        // A level is the result for one failure count. Evaluate the target's if the assessment
+        // omitted it.
+        let target_level = answers
             .levels
             .iter()
             .all(|level| level.failures != target)
-            .then(|| survival::level(&answers.situation(), target, Effort::INTERACTIVE));
-        let levels = || answers.levels.iter().chain(&asked);
+            .then(|| survival::level(&answers.placement_state(), target, Effort::INTERACTIVE));
+        let levels = || answers.levels.iter().chain(&target_level);
         // Rules check only capacity. The proved verdict includes quorum and storage.
         let fails = |level: &&Level| answers.verdict(level) == Verdict::Fails;
         let failing = levels().filter(fails).min_by_key(|level| level.failures);
         let survives = |level: &&Level| answers.verdict(level) == Verdict::Survives;
         let survived = levels().filter(survives).map(|level| level.failures).max();
-        let in_hosts = survived.map(|most| {
-            if most == units {
+        let survived_hosts = survived.map(|max_survived| {
+            if max_survived == units {
                 u32::MAX
             } else {
-                hosts_of(cluster, most)
+                max_failed_hosts(cluster, max_survived)
             }
         });
         let refuted = failing
             .and_then(|level| refuted_by_level(answers, level))
             .or_else(|| {
-                let is_open = claimed > in_hosts;
-                refuted_for_all(answers, survived).filter(|_| is_open || survived < Some(target))
+                let has_unproved_claim = claimed > survived_hosts;
+                refuted_for_all_placements(answers, survived)
+                    .filter(|_| has_unproved_claim || survived < Some(target))
             });
-        let (refuted, why) = refuted.unzip();
+        let (refuted, discrepancy) = refuted.unzip();
         let verdict = if survived >= Some(target) {
             Verdict::Survives
-        } else if refuted.is_some_and(|least| least <= hosts_of(cluster, target)) {
+        } else if refuted
+            .is_some_and(|min_refuted| min_refuted <= max_failed_hosts(cluster, target))
+        {
             Verdict::Fails
         } else {
             Verdict::Undecided
         };
-        Known {
+        ProvedLimits {
             verdict,
             proof: Proof {
-                survived: in_hosts,
+                survived: survived_hosts,
                 refuted,
             },
-            refuted: why,
+            failure_reason: discrepancy,
         }
     }
 }
 
 /// The number of hosts in a failing level, and the reason. For a simultaneous failure, it is the size of the worst
 /// set.
-fn refuted_by_level(answers: &Answers, level: &Level) -> Option<(u32, Why)> {
+fn refuted_by_level(answers: &Answers, level: &Level) -> Option<(u32, Discrepancy)> {
     let cluster = &answers.cluster;
     if level.verdict != Verdict::Fails {
-        let standing = answers.ground.after(level.failures);
-        let cause = standing
+        let health = answers.ground.after(level.failures);
+        let cause = health
             .cause()
-            .filter(|_| standing.footing() == Health::Lost)?;
-        let hosts = hosts_of(cluster, level.failures);
-        return Some((hosts, Why::Stops(level.failures, cause)));
+            .filter(|_| health.overall() == Health::Lost)?;
+        let hosts = max_failed_hosts(cluster, level.failures);
+        return Some((hosts, Discrepancy::Stops(level.failures, cause)));
     }
     let worst = level.worst.as_ref()?;
     let hosts = match &worst.reason {
-        None | Some(Reason::NoRestart { .. }) => hosts_of(cluster, level.failures),
+        None | Some(Reason::NoRestart { .. }) => max_failed_hosts(cluster, level.failures),
         Some(_) => worst.hosts.len() as u32,
     };
-    Some((hosts, Why::Overlooks(worst.clone())))
+    Some((hosts, Discrepancy::Overlooks(worst.clone())))
 }
 
 /// The smallest number of failed hosts that no placement survives, and the reason.
-fn refuted_for_all(answers: &Answers, survived: Option<u32>) -> Option<(u32, Why)> {
+fn refuted_for_all_placements(
+    answers: &Answers,
+    survived: Option<u32>,
+) -> Option<(u32, Discrepancy)> {
     let cluster = &answers.cluster;
     let (failures, refutation) = match (&answers.planned, answers.refuted()) {
-        (Answer::Impossible(refutation), Some(least)) if survived < Some(least) => {
-            (least, refutation.clone())
+        (Answer::Impossible(refutation), Some(min_refuted)) if survived < Some(min_refuted) => {
+            (min_refuted, refutation.clone())
         }
         _ => {
-            let from = survived.map_or(0, |most| most.saturating_add(1));
-            first_refuted(cluster, &all_lots(cluster), from)?
+            let from = survived.map_or(0, |max_survived| max_survived.saturating_add(1));
+            first_refuted(cluster, &all_batches(cluster), from)?
         }
     };
-    let hosts = hosts_of(cluster, failures);
-    Some((hosts, Why::OverlooksAny(failures, refutation)))
+    let hosts = max_failed_hosts(cluster, failures);
+    Some((hosts, Discrepancy::OverlooksAny(failures, refutation)))
 }
 
 /// Caches failure outcomes, because several rules name the same hosts.
-struct Losses<'a> {
+struct RejectionCache<'a> {
     answers: &'a Answers,
-    known: Vec<(Vec<HostIndex>, Why)>,
+    entries: Vec<(Vec<HostIndex>, Discrepancy)>,
 }
 
-impl Losses<'_> {
-    /// Whether hosts fail one by one.
-    fn are_single(&self) -> bool {
+impl RejectionCache<'_> {
+    /// Whether every failure unit is a single host.
+    fn hosts_fail_individually(&self) -> bool {
         let units = &self.answers.cluster.failure_units;
         units.iter().all(|unit| unit.hosts.len() == 1)
     }
 
-    fn restarts(&mut self, hosts: &[HostIndex]) -> Why {
-        if let Some((_, why)) = self.known.iter().find(|(known, _)| known == hosts) {
-            return why.clone();
+    /// Explains why a rule is wrong to reject the failure of these hosts.
+    fn explain_rejection(&mut self, hosts: &[HostIndex]) -> Discrepancy {
+        if let Some((_, discrepancy)) = self
+            .entries
+            .iter()
+            .find(|(cached_hosts, _)| cached_hosts == hosts)
+        {
+            return discrepancy.clone();
         }
-        let why = match hosts {
-            [] => Why::AllTested,
+        let discrepancy = match hosts {
+            [] => Discrepancy::AllTested,
             hosts => {
                 let outcome = self.answers.fail(hosts, Effort::INTERACTIVE);
                 match outcome.overall() {
-                    Verdict::Survives => Why::Restarts(outcome),
-                    // Where fault domains fail, this set need not be survived.
-                    _ if self.are_single() => Why::AllTested,
-                    Verdict::Fails | Verdict::Undecided => Why::DoNotFailTogether(hosts.to_vec()),
+                    Verdict::Survives => Discrepancy::Restarts(outcome),
+                    // The target can exclude this set only if hosts fail by fault domain.
+                    _ if self.hosts_fail_individually() => Discrepancy::AllTested,
+                    Verdict::Fails | Verdict::Undecided => {
+                        Discrepancy::DoNotFailTogether(hosts.to_vec())
+                    }
                 }
             }
         };
-        self.known.push((hosts.to_vec(), why.clone()));
-        why
+        self.entries.push((hosts.to_vec(), discrepancy.clone()));
+        discrepancy
     }
 }

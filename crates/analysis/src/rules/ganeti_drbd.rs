@@ -6,9 +6,9 @@
 
 use crate::cluster::Dimension;
 use crate::model::PlatformId;
-use crate::rules::ganeti_global::{Nodes, Storage};
+use crate::rules::ganeti_global::{DiskTemplate, Nodes};
 use crate::rules::rule_view::RuleView;
-use crate::rules::{Figure, FigureTable, Guarantee, Rule, RuleAnswer, Says};
+use crate::rules::{Guarantee, Rule, RuleAnswer, RuleVerdict, Value, ValueTable};
 
 /// DRBD N+1.
 pub static RULE: Rule = Rule {
@@ -21,54 +21,55 @@ pub static RULE: Rule = Rule {
     ],
     guarantee: Guarantee::NeverYesWrongly,
     source: "ganeti c35736d8, src/Ganeti/HTools/Node.hs",
-    needs_homes: true,
+    needs_placement: true,
     answer,
 };
 
 fn answer(view: &RuleView) -> RuleAnswer {
     if view.failures > 1 {
-        return RuleAnswer::of(Says::NotApplicable(
+        return RuleAnswer::new(RuleVerdict::NotApplicable(
             "The rule covers only one node failure.",
         ));
     }
-    let nodes = Nodes::of(view);
+    let nodes = Nodes::new(view);
     let hosts = view.hosts.len();
     let mut reserved = vec![0i64; hosts];
-    let mut is_used = false;
+    let mut has_drbd = false;
     for peer in 0..hosts {
-        let mut sent = vec![0i64; hosts];
+        let mut failover_memory = vec![0i64; hosts];
         for vm in view.running[peer].iter().filter(|vm| view.restarts(**vm)) {
-            if let Storage::Drbd(Some(other)) = nodes.storage(*vm, peer) {
-                is_used = true;
-                sent[other] = sent[other].saturating_add(view.demand(*vm, Dimension::Memory));
+            if let DiskTemplate::Drbd(Some(secondary)) = nodes.disk_template(*vm, peer) {
+                has_drbd = true;
+                failover_memory[secondary] =
+                    failover_memory[secondary].saturating_add(view.demand(*vm, Dimension::Memory));
             }
         }
-        for (most, sent) in reserved.iter_mut().zip(sent) {
-            *most = sent.max(*most);
+        for (reserve, failover_memory) in reserved.iter_mut().zip(failover_memory) {
+            *reserve = failover_memory.max(*reserve);
         }
     }
-    if !is_used {
-        return RuleAnswer::of(Says::NotApplicable(
+    if !has_drbd {
+        return RuleAnswer::new(RuleVerdict::NotApplicable(
             "No VM has exactly two possible owners.",
         ));
     }
-    let fails = |at: &usize| nodes.free[*at] <= reserved[*at];
-    let bad: Vec<usize> = (0..hosts).filter(fails).collect();
-    let passes = |failures: u32| failures == 0 || (failures == 1 && bad.is_empty());
-    let amount = |amount| Figure::Amount(Dimension::Memory, amount);
+    let fails = |index: &usize| nodes.free[*index] <= reserved[*index];
+    let failing_nodes: Vec<usize> = (0..hosts).filter(fails).collect();
+    let passes = |failures: u32| failures == 0 || (failures == 1 && failing_nodes.is_empty());
+    let amount = |amount| Value::Amount(Dimension::Memory, amount);
     RuleAnswer {
         loss: Vec::new(),
-        figures: vec![FigureTable {
+        figures: vec![ValueTable {
             caption: "Nodes",
             heads: &["Nodes", "Free", "Largest failover from a peer", "Enough"],
-            rows: view.by_host(|at| {
+            rows: view.host_rows(|index| {
                 vec![
-                    amount(nodes.free[at]),
-                    amount(reserved[at]),
-                    Figure::Holds(!fails(&at)),
+                    amount(nodes.free[index]),
+                    amount(reserved[index]),
+                    Value::Holds(!fails(&index)),
                 ]
             }),
         }],
-        ..RuleAnswer::counted(passes(view.failures), view, passes)
+        ..RuleAnswer::with_max_failures(passes(view.failures), view, passes)
     }
 }

@@ -1,17 +1,20 @@
 //! Ganeti's global N+1 check, a greedy evacuation of every node.
 //!
-//! For each node: DRBD instances go to their secondary, those on shared storage to any node
-//! of their group, one after another, the others are recreated, the largest first. Each must
-//! leave some memory free. Source: ganeti, src/Ganeti/HTools/GlobalN1.hs, Node.hs.
+//! For each node, DRBD instances fail over to their secondary. Instances on shared storage then
+//! move one at a time to the node of their group with the most free memory (worst fit). The rest
+//! are recreated, largest first. Invariant: every placed instance leaves some memory free on its
+//! node.
+//!
+//! Source: ganeti, src/Ganeti/HTools/GlobalN1.hs, Node.hs.
 
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, HostSet, VmIndex};
 use crate::model::PlatformId;
 use crate::rules::rule_view::RuleView;
-use crate::rules::{Figure, FigureTable, Guarantee, Rule, RuleAnswer, Says};
+use crate::rules::{Guarantee, Rule, RuleAnswer, RuleVerdict, Value, ValueTable};
 
-/// Ganeti's unit of memory: what is left free is at least one of it.
-pub(super) const LEAST_FREE: i64 = 1024;
+/// The memory that must stay free on a node. It is 1 MiB, Ganeti's unit of memory.
+pub(super) const MIN_FREE_KIB: i64 = 1024;
 
 /// Global N+1 of hcheck.
 pub static RULE: Rule = Rule {
@@ -26,136 +29,142 @@ pub static RULE: Rule = Rule {
     ],
     guarantee: Guarantee::NeverYesWrongly,
     source: "ganeti c35736d8, src/Ganeti/HTools/GlobalN1.hs",
-    needs_homes: true,
+    needs_placement: true,
     answer,
 };
 
 fn answer(view: &RuleView) -> RuleAnswer {
     if view.failures > 1 {
-        return RuleAnswer::of(Says::NotApplicable(
+        return RuleAnswer::new(RuleVerdict::NotApplicable(
             "The rule covers only one node failure.",
         ));
     }
-    let nodes = Nodes::of(view);
-    let stuck: Vec<(usize, u64)> = (0..view.hosts.len())
-        .map(|at| (at, nodes.stuck(at)))
-        .filter(|(_, stuck)| *stuck > 0)
+    let nodes = Nodes::new(view);
+    let unplaced: Vec<(usize, u64)> = (0..view.hosts.len())
+        .map(|index| (index, nodes.count_unplaced(index)))
+        .filter(|(_, unplaced)| *unplaced > 0)
         .collect();
-    let passes = |failures: u32| failures == 0 || (failures == 1 && stuck.is_empty());
-    let bad: Vec<usize> = stuck.iter().map(|(at, _)| *at).collect();
-    let rows = stuck.iter().map(|(at, stuck)| {
+    let passes = |failures: u32| failures == 0 || (failures == 1 && unplaced.is_empty());
+    let failing_nodes: Vec<usize> = unplaced.iter().map(|(index, _)| *index).collect();
+    let rows = unplaced.iter().map(|(index, unplaced)| {
         vec![
-            Figure::Hosts(view.at(&[*at])),
-            Figure::Count(view.running[*at].len() as u64),
-            Figure::Count(*stuck),
+            Value::Hosts(view.hosts_at(&[*index])),
+            Value::Count(view.running[*index].len() as u64),
+            Value::Count(*unplaced),
         ]
     });
     RuleAnswer {
-        loss: view.at(bad
-            .get(..view.failures.min(bad.len() as u32) as usize)
-            .unwrap_or_default()),
-        figures: vec![FigureTable {
+        loss: view.hosts_at(
+            failing_nodes
+                .get(..view.failures.min(failing_nodes.len() as u32) as usize)
+                .unwrap_or_default(),
+        ),
+        figures: vec![ValueTable {
             caption: "Nodes that cannot be evacuated",
             heads: &["Node", "Instances", "Unplaced"],
             rows: rows.collect(),
         }],
-        ..RuleAnswer::counted(passes(view.failures), view, passes)
+        ..RuleAnswer::with_max_failures(passes(view.failures), view, passes)
     }
 }
 
-/// Where an instance may go.
+/// An instance's storage type, which determines the nodes that it can move to.
 #[derive(Clone, Copy)]
-pub(super) enum Storage<'a> {
-    /// To its other node, by position; `None`: that is not in service.
+pub(super) enum DiskTemplate<'a> {
+    /// It fails over to its secondary node, given by position. `None` if that node is not in
+    /// service.
     Drbd(Option<usize>),
-    /// To any of these nodes, or to any at all.
+    /// It can move to any of these nodes, or to any node if `None`.
     Shared(Option<&'a HostSet>),
-    /// To any node, where it is recreated.
+    /// It is recreated on any node.
     Plain,
 }
 
+/// The free memory of each node, as Ganeti calculates it.
 pub(super) struct Nodes<'a> {
     view: &'a RuleView<'a>,
-    /// Free memory in KiB, what the platform keeps free included.
+    /// Free memory in KiB, including the amount that the platform keeps free.
     pub(super) free: Vec<i64>,
 }
 
 impl<'a> Nodes<'a> {
-    pub(super) fn of(view: &'a RuleView<'a>) -> Nodes<'a> {
-        let kept = view
+    pub(super) fn new(view: &'a RuleView<'a>) -> Nodes<'a> {
+        let reserve = view
             .hosts
             .iter()
             .map(|host| view.cluster.host(*host).kept_free_at_start);
-        let free = view.free_memory().into_iter().zip(kept);
+        let free = view.free_memory().into_iter().zip(reserve);
         Nodes {
             view,
-            free: free.map(|(free, kept)| free + kept).collect(),
+            free: free.map(|(free, reserve)| free + reserve).collect(),
         }
     }
 
-    /// What a VM's possible owners say about its disks.
-    pub(super) fn storage(&self, vm: VmIndex, home: usize) -> Storage<'a> {
+    /// Infers a VM's disk template from its possible owners.
+    pub(super) fn disk_template(&self, vm: VmIndex, home: usize) -> DiskTemplate<'a> {
         let view = self.view;
         let claim = &view.cluster.vms[vm].claim;
         let set = claim.allowed.map(|set| &view.cluster.allowed_sets[set]);
         match set {
-            Some(set) if set.len() == 1 => Storage::Plain,
+            Some(set) if set.len() == 1 => DiskTemplate::Plain,
             Some(set) if set.len() == 2 && set.contains(view.hosts[home]) => {
-                let other = |at: &usize| *at != home && set.contains(view.hosts[*at]);
-                Storage::Drbd((0..view.hosts.len()).find(other))
+                let is_secondary =
+                    |index: &usize| *index != home && set.contains(view.hosts[*index]);
+                DiskTemplate::Drbd((0..view.hosts.len()).find(is_secondary))
             }
-            set => Storage::Shared(set),
+            set => DiskTemplate::Shared(set),
         }
     }
 
-    /// How many instances of a node find no other.
-    fn stuck(&self, failed: usize) -> u64 {
+    /// Evacuates a node and counts the instances that fit on no other node.
+    fn count_unplaced(&self, failed: usize) -> u64 {
         let view = self.view;
         let size = |vm: VmIndex| view.demand(vm, Dimension::Memory);
         let vms = view.running[failed].iter();
         let mut order = Vec::new();
         for vm in vms.copied().filter(|vm| view.restarts(*vm)) {
-            let storage = self.storage(vm, failed);
-            // Those on shared storage in the order of the plan, plain ones the largest first.
-            let rank = match storage {
-                Storage::Drbd(_) => (0, 0),
-                Storage::Shared(_) => (1, 0),
-                Storage::Plain => (2, -size(vm)),
+            let disk_template = self.disk_template(vm, failed);
+            // DRBD first, then shared storage in plan order, then plain instances by decreasing
+            // size.
+            let rank = match disk_template {
+                DiskTemplate::Drbd(_) => (0, 0),
+                DiskTemplate::Shared(_) => (1, 0),
+                DiskTemplate::Plain => (2, -size(vm)),
             };
-            order.push((rank, size(vm), storage));
+            order.push((rank, size(vm), disk_template));
         }
         sort_by_key(&mut order, |(rank, ..)| *rank);
         let mut free = self.free.clone();
         // The failed node accepts nothing.
         free[failed] = i64::MIN;
-        let mut stuck = 0;
-        for (_, size, storage) in order {
-            let to = match storage {
-                Storage::Drbd(other) => other,
-                Storage::Shared(Some(set)) => self.most_free_of(&free, set),
-                Storage::Shared(None) | Storage::Plain => Some(most_free(&free)),
+        let mut unplaced = 0;
+        for (_, size, disk_template) in order {
+            let target = match disk_template {
+                DiskTemplate::Drbd(secondary) => secondary,
+                DiskTemplate::Shared(Some(set)) => self.emptiest_node_in(&free, set),
+                DiskTemplate::Shared(None) | DiskTemplate::Plain => Some(emptiest_node(&free)),
             };
-            match to.filter(|to| free[*to] >= size + LEAST_FREE) {
-                Some(to) => free[to] -= size,
-                None => stuck += 1,
+            match target.filter(|target| free[*target] >= size + MIN_FREE_KIB) {
+                Some(target) => free[target] -= size,
+                None => unplaced += 1,
             }
         }
-        stuck
+        unplaced
     }
 
-    /// The node of a set with most free memory; of equal ones the first.
-    fn most_free_of(&self, free: &[i64], set: &HostSet) -> Option<usize> {
-        let nodes = (0..free.len()).filter(|at| set.contains(self.view.hosts[*at]));
-        nodes.max_by_key(|at| (free[*at], std::cmp::Reverse(*at)))
+    /// The first node of the set with the most free memory.
+    fn emptiest_node_in(&self, free: &[i64], set: &HostSet) -> Option<usize> {
+        let nodes = (0..free.len()).filter(|index| set.contains(self.view.hosts[*index]));
+        nodes.max_by_key(|index| (free[*index], std::cmp::Reverse(*index)))
     }
 }
 
 /// The first node with the most free memory. It runs for every instance, so it avoids iterators.
-fn most_free(free: &[i64]) -> usize {
-    let (mut best, mut most) = (0, i64::MIN);
-    for (at, free) in free.iter().enumerate() {
-        if *free > most {
-            (best, most) = (at, *free);
+fn emptiest_node(free: &[i64]) -> usize {
+    let (mut best, mut max_free) = (0, i64::MIN);
+    for (index, free) in free.iter().enumerate() {
+        if *free > max_free {
+            (best, max_free) = (index, *free);
         }
     }
     best

@@ -4,14 +4,14 @@
 //! Each rule has a file here with its assumptions, guarantee and source. All are computed on the same data as the
 //! proved answer ([`compare`]).
 //!
-//! Rules count single hosts ([`hosts_to_lose`]) and use the tested placement. Most check only memory, none follows
+//! Rules count single hosts ([`target_host_failures`]) and use the tested placement. Most check only memory, none follows
 //! anti-affinity, and only Ganeti's read possible owners.
 
 mod aggregate;
 mod compare;
 mod ganeti_drbd;
 mod ganeti_global;
-mod judgement;
+mod judgment;
 mod no_admission;
 mod nutanix;
 pub mod power_off;
@@ -27,11 +27,11 @@ mod vsphere_slots;
 mod xapi;
 mod xapi_plan;
 
-pub use compare::{Compared, Why, compare, compare_with};
-pub use judgement::{Agreement, Proof, judge, judge_about, says_about};
+pub use compare::{Discrepancy, RuleComparison, compare, compare_with};
+pub use judgment::{Agreement, Proof, accepts_failures, judge, judge_acceptance};
 #[doc(hidden)]
-pub use rule_view::WITHOUT_END;
-pub use rule_view::{RuleView, hosts_to_lose};
+pub use rule_view::UNLIMITED;
+pub use rule_view::{RuleView, target_host_failures};
 
 use crate::cluster::{Dimension, HostIndex};
 use crate::model::{Plan, PlatformId};
@@ -44,7 +44,7 @@ pub struct Rule {
     pub key: &'static str,
     /// The display name.
     pub name: &'static str,
-    /// The platforms that use the rule; empty: a generic calculation.
+    /// The platforms that use the rule. Empty for a generic calculation.
     pub platforms: &'static [PlatformId],
     /// The rule's assumptions.
     pub assumptions: &'static [&'static str],
@@ -52,8 +52,9 @@ pub struct Rule {
     pub guarantee: Guarantee,
     /// Where the rule is published.
     pub source: &'static str,
-    /// Whether the rule asks where each VM runs.
-    needs_homes: bool,
+    /// Whether the rule needs the host of each VM.
+    needs_placement: bool,
+    /// Evaluates the rule.
     answer: fn(&RuleView) -> RuleAnswer,
 }
 
@@ -81,11 +82,11 @@ const VSPHERE: &[PlatformId] = &[
 /// The reliability of a rule's answer under its assumptions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Guarantee {
-    /// The rule's yes is right.
+    /// A “yes” is reliable, but a “no” may be wrong.
     NeverYesWrongly,
-    /// The rule's no is right.
+    /// A “no” is reliable, but a “yes” may be wrong.
     NeverNoWrongly,
-    /// Neither the rule's yes nor its no is right.
+    /// Both “yes” and “no” may be wrong.
     Neither,
     /// The rule gives no answer.
     Silent,
@@ -94,47 +95,47 @@ pub enum Guarantee {
 /// A rule's result for a cluster.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RuleAnswer {
-    /// Whether the failures to tolerate are survived, by the rule.
-    pub says: Says,
-    /// The largest number of failures that it accepts, along with every smaller one; `None`: it accepts none, or
-    /// gives no number.
+    /// The rule's verdict on the plan's failure target.
+    pub says: RuleVerdict,
+    /// The largest number of failures that the rule accepts, along with every smaller one. `None`
+    /// if it accepts none, or gives no number.
     pub largest: Option<u32>,
     /// The failed hosts that it examined. For a “no”, this is the set that it rejects.
     pub loss: Vec<HostIndex>,
     /// The rule's intermediate results.
-    pub figures: Vec<FigureTable>,
+    pub figures: Vec<ValueTable>,
 }
 
-/// A rule's verdict: yes, no, or nothing.
+/// A rule's verdict on the plan's failure target.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Says {
-    /// The hosts to tolerate may fail.
+pub enum RuleVerdict {
+    /// The rule accepts the target.
     Yes,
-    /// The hosts to tolerate may not fail, or the rule cannot show it.
+    /// The rule rejects the target, or cannot show that it is met.
     No,
-    /// The rule cannot be applied to this cluster, and why.
+    /// The rule cannot be applied to this cluster, for the given reason.
     NotApplicable(&'static str),
-    /// The rule says nothing about failures, and why.
+    /// The rule makes no claim about failures, for the given reason.
     Nothing(&'static str),
 }
 
-/// Intermediate figures; the first cell of each row names it.
+/// A table of intermediate results. The first cell of each row is its label.
 #[derive(Debug, Clone, PartialEq)]
-pub struct FigureTable {
-    /// What the table shows.
+pub struct ValueTable {
+    /// The table's caption.
     pub caption: &'static str,
-    /// The heads of its columns.
+    /// The column headers.
     pub heads: &'static [&'static str],
     /// The table's rows.
-    pub rows: Vec<Vec<Figure>>,
+    pub rows: Vec<Vec<Value>>,
 }
 
 /// An unformatted value.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Figure {
+pub enum Value {
     /// A word or a short sentence.
     Text(&'static str),
-    /// Hosts; none is "no host".
+    /// A list of hosts. An empty list is shown as "no host".
     Hosts(Vec<HostIndex>),
     /// An amount of a dimension; may be negative.
     Amount(Dimension, i64),
@@ -142,26 +143,27 @@ pub enum Figure {
     Count(u64),
     /// A share.
     Percent(Percent),
-    /// Whether a check holds.
+    /// Whether a check passes.
     Holds(bool),
 }
 
-/// Rule parameters that a plan lacks. They start at the documented defaults.
+/// Rule parameters that are not part of a plan. The defaults are those that the vendors document.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct RuleOptions {
-    /// CPU of a vSphere slot at most (`das.slotcpuinmhz`).
+    /// The maximum CPU of a vSphere slot (`das.slotcpuinmhz`).
     pub slot_cpu_cap: Option<Megahertz>,
-    /// Memory of a vSphere slot at most (`das.slotmeminmb`).
+    /// The maximum memory of a vSphere slot (`das.slotmeminmb`).
     pub slot_memory_cap: Option<Memory>,
     /// CPU of a VM without a reservation (`das.vmcpuminmhz`): 32 MHz since vSphere 5.0.
     pub least_cpu: Megahertz,
     /// Memory of a VM without a reservation (`das.vmmemoryminmb`), without overhead.
     pub least_memory: Memory,
-    /// The share that vSphere's percentage policy reserves; `None`: failures / hosts.
+    /// The share that vSphere's percentage policy reserves. `None` means failures / hosts.
     pub reserved: Option<Percent>,
     /// Performance degradation that VMs tolerate: 100% never warns.
     pub degradation: Percent,
-    /// What SCVMM adds to each VM; `None`: the overhead that the plan fixes, or else 64 MB.
+    /// The memory that SCVMM adds to each VM. `None` means the plan's fixed overhead, or else 64
+    /// MB.
     pub scvmm_overhead: Option<Memory>,
 }
 
@@ -202,27 +204,27 @@ pub static RULES: [&Rule; 17] = [
 
 impl Rule {
     /// The rule with this key.
-    pub fn of_key(key: &str) -> Option<&'static Rule> {
+    pub fn from_key(key: &str) -> Option<&'static Rule> {
         RULES.into_iter().find(|rule| rule.key == key)
     }
 
-    /// Whether the rule is one of this platform.
-    pub fn is_of(&self, platform: PlatformId) -> bool {
+    /// Whether the platform uses this rule.
+    pub fn is_for_platform(&self, platform: PlatformId) -> bool {
         self.platforms.contains(&platform)
     }
 
-    /// Whether the rule is one of the plan's platform and cluster manager.
+    /// Whether the plan's platform and cluster manager use this rule.
     pub fn applies_to(&self, plan: &Plan) -> bool {
-        self.is_of(plan.platform) && plan.foreign_manager().is_none()
+        self.is_for_platform(plan.platform) && plan.foreign_manager().is_none()
     }
 
-    /// What the rule says.
+    /// Evaluates the rule.
     pub fn answer(&self, view: &RuleView) -> RuleAnswer {
         if view.hosts.is_empty() {
-            return RuleAnswer::of(Says::NotApplicable("No host is in service."));
+            return RuleAnswer::new(RuleVerdict::NotApplicable("No host is in service."));
         }
-        if self.needs_homes && view.unplaced > 0 {
-            return RuleAnswer::of(Says::NotApplicable(
+        if self.needs_placement && view.unplaced > 0 {
+            return RuleAnswer::new(RuleVerdict::NotApplicable(
                 "The rule needs the host of every VM, and some VMs have none.",
             ));
         }
@@ -231,30 +233,41 @@ impl Rule {
 }
 
 impl RuleAnswer {
-    /// An answer without figures.
-    fn of(says: Says) -> RuleAnswer {
+    /// An answer with only a verdict.
+    fn new(verdict: RuleVerdict) -> RuleAnswer {
         RuleAnswer {
-            says,
+            says: verdict,
             largest: None,
             loss: Vec::new(),
             figures: Vec::new(),
         }
     }
 
-    /// Yes or no for the failures to tolerate, and the most failures with a yes.
-    fn counted(yes: bool, view: &RuleView, mut passes: impl FnMut(u32) -> bool) -> RuleAnswer {
-        let most = view.hosts.len() as u32;
-        let largest = (0..=most).take_while(|failures| passes(*failures)).last();
+    /// An answer with the verdict for the target, and the largest failure count up to which
+    /// `passes` is true.
+    fn with_max_failures(
+        accepts_target: bool,
+        view: &RuleView,
+        mut passes: impl FnMut(u32) -> bool,
+    ) -> RuleAnswer {
+        let host_count = view.hosts.len() as u32;
+        let largest = (0..=host_count)
+            .take_while(|failures| passes(*failures))
+            .last();
         RuleAnswer {
             largest,
-            ..RuleAnswer::of(if yes { Says::Yes } else { Says::No })
+            ..RuleAnswer::new(if accepts_target {
+                RuleVerdict::Yes
+            } else {
+                RuleVerdict::No
+            })
         }
     }
 }
 
 impl Guarantee {
-    /// The guarantee in words, for people.
-    pub fn words(self) -> &'static str {
+    /// Describes the guarantee for display.
+    pub fn description(self) -> &'static str {
         match self {
             Guarantee::NeverYesWrongly => "a “yes” is reliable, but a “no” may be wrong",
             Guarantee::NeverNoWrongly => "a “no” is reliable, but a “yes” may be wrong",

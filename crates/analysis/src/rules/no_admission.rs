@@ -1,7 +1,7 @@
 //! Platforms that have no admission control.
 
 use crate::model::PlatformId;
-use crate::rules::{Guarantee, Rule, RuleAnswer, Says, WINDOWS};
+use crate::rules::{Guarantee, Rule, RuleAnswer, RuleVerdict, WINDOWS};
 
 /// Windows Failover Clustering without SCVMM.
 pub static FAILOVER_CLUSTERING: Rule = Rule {
@@ -13,8 +13,12 @@ pub static FAILOVER_CLUSTERING: Rule = Rule {
     ],
     guarantee: Guarantee::Silent,
     source: "Microsoft, failover placement of VMs (2010)",
-    needs_homes: false,
-    answer: |_| RuleAnswer::of(Says::Nothing("This platform has no admission control.")),
+    needs_placement: false,
+    answer: |_| {
+        RuleAnswer::new(RuleVerdict::Nothing(
+            "This platform has no admission control.",
+        ))
+    },
 };
 
 /// Proxmox VE.
@@ -27,8 +31,12 @@ pub static PROXMOX: Rule = Rule {
     ],
     guarantee: Guarantee::Silent,
     source: "pve-ha-manager; Proxmox documentation, cluster resource scheduling",
-    needs_homes: false,
-    answer: |_| RuleAnswer::of(Says::Nothing("This platform has no admission control.")),
+    needs_placement: false,
+    answer: |_| {
+        RuleAnswer::new(RuleVerdict::Nothing(
+            "This platform has no admission control.",
+        ))
+    },
 };
 
 /// KVM with Pacemaker.
@@ -42,6 +50,10 @@ pub static PACEMAKER: Rule = Rule {
     ],
     guarantee: Guarantee::Silent,
     source: "Red Hat, configuring high availability clusters: utilization and placement strategy",
-    needs_homes: false,
-    answer: |_| RuleAnswer::of(Says::Nothing("This platform has no admission control.")),
+    needs_placement: false,
+    answer: |_| {
+        RuleAnswer::new(RuleVerdict::Nothing(
+            "This platform has no admission control.",
+        ))
+    },
 };

@@ -1,14 +1,14 @@
 //! The HA guarantee of Nutanix AHV, which reserves segments for the VMs of the largest hosts.
 //!
-//! One host (RF2) or two (RF3) may fail, those with most memory; what is reserved are
-//! segments as large as the largest VM, several small VMs to a segment; memory only.
-//! Source: Nutanix, VM high availability guarantee.
+//! The one (RF2) or two (RF3) hosts with the most memory may fail. Each segment is as large as the
+//! largest VM, and small VMs share segments. Only memory counts. Source: Nutanix, VM high
+//! availability guarantee.
 
 use crate::cluster::Dimension;
 use crate::model::PlatformId;
-use crate::rules::rule_view::{RuleView, kib, largest, sum_without_largest, times_in};
+use crate::rules::rule_view::{RuleView, kib, largest_positions, slot_count, sum_without_largest};
 use crate::rules::vmm_2008::shared_slots;
-use crate::rules::{Figure, FigureTable, Guarantee, Rule, RuleAnswer, Says};
+use crate::rules::{Guarantee, Rule, RuleAnswer, RuleVerdict, Value, ValueTable};
 
 /// Reserved segments.
 pub static RULE: Rule = Rule {
@@ -23,48 +23,51 @@ pub static RULE: Rule = Rule {
     ],
     guarantee: Guarantee::Neither,
     source: "Nutanix AHV administration, VM high availability, guarantee",
-    needs_homes: true,
+    needs_placement: true,
     answer,
 };
 
 fn answer(view: &RuleView) -> RuleAnswer {
     if view.failures > 2 {
-        return RuleAnswer::of(Says::NotApplicable(
+        return RuleAnswer::new(RuleVerdict::NotApplicable(
             "The rule covers only one or two failures.",
         ));
     }
-    let restarting = |at: &usize| -> Vec<i64> {
-        let vms = view.running[*at].iter().filter(|vm| view.restarts(**vm));
+    let protected_sizes = |index: &usize| -> Vec<i64> {
+        let vms = view.running[*index].iter().filter(|vm| view.restarts(**vm));
         vms.map(|vm| view.demand(*vm, Dimension::Memory)).collect()
     };
-    let all = (0..view.hosts.len()).flat_map(|at| restarting(&at));
-    let segment = all.max().unwrap_or(0);
+    let sizes = (0..view.hosts.len()).flat_map(|index| protected_sizes(&index));
+    let segment = sizes.max().unwrap_or(0);
     let memory: Vec<i64> = view
         .hosts
         .iter()
         .map(|host| kib(view.plan.hosts[view.cluster.host(*host).group].memory))
         .collect();
-    let free: Vec<i64> = view
+    let free_segments: Vec<i64> = view
         .free_memory()
         .iter()
-        .map(|free| times_in(*free, segment))
+        .map(|free_memory| slot_count(*free_memory, segment))
         .collect();
-    let lost = |failures: u32| largest(&memory, failures);
+    let failed_hosts = |failures: u32| largest_positions(&memory, failures);
     let needed = |failures: u32| -> i64 {
-        let hosts = lost(failures);
+        let hosts = failed_hosts(failures);
         hosts
             .iter()
-            .map(|at| shared_slots(restarting(at), segment))
+            .map(|index| shared_slots(protected_sizes(index), segment))
             .sum()
     };
-    let there = |failures: u32| -> i64 {
-        let gone: i64 = lost(failures).iter().map(|at| free[*at]).sum();
-        sum_without_largest(&free, 0) - gone
+    let available = |failures: u32| -> i64 {
+        let on_failed_hosts: i64 = failed_hosts(failures)
+            .iter()
+            .map(|index| free_segments[*index])
+            .sum();
+        sum_without_largest(&free_segments, 0) - on_failed_hosts
     };
-    let passes = |failures: u32| failures <= 2 && needed(failures) <= there(failures);
+    let passes = |failures: u32| failures <= 2 && needed(failures) <= available(failures);
     RuleAnswer {
-        loss: view.at(&lost(view.failures)),
-        figures: vec![FigureTable {
+        loss: view.hosts_at(&failed_hosts(view.failures)),
+        figures: vec![ValueTable {
             caption: "Segments",
             heads: &[
                 "Failed hosts",
@@ -74,13 +77,13 @@ fn answer(view: &RuleView) -> RuleAnswer {
                 "Enough",
             ],
             rows: vec![vec![
-                Figure::Hosts(view.at(&lost(view.failures))),
-                Figure::Amount(Dimension::Memory, segment),
-                Figure::Count(needed(view.failures) as u64),
-                Figure::Count(there(view.failures) as u64),
-                Figure::Holds(passes(view.failures)),
+                Value::Hosts(view.hosts_at(&failed_hosts(view.failures))),
+                Value::Amount(Dimension::Memory, segment),
+                Value::Count(needed(view.failures) as u64),
+                Value::Count(available(view.failures) as u64),
+                Value::Holds(passes(view.failures)),
             ]],
         }],
-        ..RuleAnswer::counted(passes(view.failures), view, passes)
+        ..RuleAnswer::with_max_failures(passes(view.failures), view, passes)
     }
 }

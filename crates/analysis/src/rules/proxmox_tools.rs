@@ -1,7 +1,8 @@
 //! The greedy failure simulations of ProxCenter and PegaProx, two tools for Proxmox VE.
 //!
-//! Both place VMs one by one on the host with the most free memory, and count current memory use. A “no” may be
-//! wrong because another order may fit, and a “yes” because VMs may grow. Source: the code of both tools in 2026.
+//! Both use worst fit, placing VMs one by one on the host with the most free memory, and count
+//! current memory use. Invariant: neither answer is treated as a proof. A “no” may be wrong because
+//! another order may fit, and a “yes” because VMs may grow. Source: the code of both tools in 2026.
 
 use std::collections::BinaryHeap;
 
@@ -9,10 +10,10 @@ use crate::cluster::sizing::restart_memory;
 use crate::cluster::{Dimension, HostIndex, VmIndex};
 use crate::model::{PlatformId, StorageKind};
 use crate::rules::rule_view::{RuleView, kib};
-use crate::rules::{Figure, FigureTable, Guarantee, Rule, RuleAnswer, Says};
+use crate::rules::{Guarantee, Rule, RuleAnswer, RuleVerdict, Value, ValueTable};
 use crate::settings::workload::memory_in_use;
 use crate::survival::Health;
-use crate::survival::storage::Data;
+use crate::survival::storage::StorageModel;
 
 /// ProxCenter's failure simulation.
 pub static PROXCENTER: Rule = Rule {
@@ -27,8 +28,8 @@ pub static PROXCENTER: Rule = Rule {
     ],
     guarantee: Guarantee::Neither,
     source: "ProxCenter 98d5c54",
-    needs_homes: true,
-    answer: lost,
+    needs_placement: true,
+    answer: proxcenter_answer,
 };
 
 /// PegaProx's drain preview.
@@ -43,74 +44,80 @@ pub static PEGAPROX: Rule = Rule {
     ],
     guarantee: Guarantee::Neither,
     source: "PegaProx a05e2e6",
-    needs_homes: true,
-    answer: drained,
+    needs_placement: true,
+    answer: pegaprox_answer,
 };
 
 /// The maximum number of simulated failures.
-const MAX: usize = 5_000;
+const MAX_SCENARIOS: usize = 5_000;
 
 /// The parameters of a tool's simulation.
 struct Simulation {
-    /// The memory of a VM on its new host, in KiB.
-    comes: Vec<i64>,
-    /// What a VM takes on the host on which it runs, in KiB.
-    runs: Vec<i64>,
+    /// For each VM group, the memory of a VM on its new host, in KiB.
+    restart_sizes: Vec<i64>,
+    /// For each VM group, the memory of a VM on its current host, in KiB.
+    running_sizes: Vec<i64>,
     /// The share of its memory up to which a host is filled, in percent.
-    filled: i64,
+    max_fill_percent: i64,
     is_largest_first: bool,
 }
 
-fn lost(view: &RuleView) -> RuleAnswer {
-    if let Some(loss) = without_copies(view) {
+fn proxcenter_answer(view: &RuleView) -> RuleAnswer {
+    if let Some(failed_hosts) = first_ceph_outage(view) {
         return RuleAnswer {
-            figures: vec![FigureTable {
+            figures: vec![ValueTable {
                 caption: "First failure that leaves too few data copies",
                 heads: &["Failed hosts"],
-                rows: vec![vec![Figure::Hosts(loss.clone())]],
+                rows: vec![vec![Value::Hosts(failed_hosts.clone())]],
             }],
-            loss,
-            ..RuleAnswer::of(Says::No)
+            loss: failed_hosts,
+            ..RuleAnswer::new(RuleVerdict::No)
         };
     }
-    let policy = view.at_maximum();
+    let policy = view.max_memory_policy();
     let simulation = Simulation {
-        comes: view.by_group(|group| kib(restart_memory(&policy, group))),
-        runs: in_use(view),
-        filled: 100,
+        restart_sizes: view.by_group(|group| kib(restart_memory(&policy, group))),
+        running_sizes: in_use(view),
+        max_fill_percent: 100,
         is_largest_first: true,
     };
-    answer(view, &simulation, view.failures)
+    simulate(view, &simulation, view.failures)
 }
 
 /// The first failure that leaves a Ceph pool with too few copies, by its `size`, `min_size` and failure domain.
-fn without_copies(view: &RuleView) -> Option<Vec<HostIndex>> {
-    let mut data = Data::of(view.cluster)?;
-    data.pools
+fn first_ceph_outage(view: &RuleView) -> Option<Vec<HostIndex>> {
+    let mut storage = StorageModel::from_cluster(view.cluster)?;
+    storage
+        .pools
         .retain(|pool| pool.storage.kind == StorageKind::Ceph);
-    let losses = view.sets(view.failures).take(MAX).map(|set| {
-        let gone: Vec<usize> = set.iter().map(|host| host.position()).collect();
-        view.at(&gone)
-    });
-    let mut losses = losses.filter(|loss| data.may_fail(&[], loss) == Health::Lost);
-    losses.next()
+    let scenarios = view
+        .failure_sets(view.failures)
+        .take(MAX_SCENARIOS)
+        .map(|set| {
+            let failed: Vec<usize> = set.iter().map(|host| host.position()).collect();
+            view.hosts_at(&failed)
+        });
+    let mut scenarios = scenarios
+        .filter(|failed_hosts| storage.after_failure_of(&[], failed_hosts) == Health::Lost);
+    scenarios.next()
 }
 
-fn drained(view: &RuleView) -> RuleAnswer {
+fn pegaprox_answer(view: &RuleView) -> RuleAnswer {
     if view.failures > 1 {
-        return RuleAnswer::of(Says::NotApplicable(
+        return RuleAnswer::new(RuleVerdict::NotApplicable(
             "The rule covers draining only one host.",
         ));
     }
     let simulation = Simulation {
-        comes: in_use(view),
-        runs: in_use(view),
-        filled: 90,
+        restart_sizes: in_use(view),
+        running_sizes: in_use(view),
+        max_fill_percent: 90,
         is_largest_first: false,
     };
-    answer(view, &simulation, 1)
+    simulate(view, &simulation, 1)
 }
 
+/// For each VM group, the memory that a VM uses, in KiB.
 fn in_use(view: &RuleView) -> Vec<i64> {
     view.by_group(|group| {
         let used = memory_in_use(group, view.plan.platform).value;
@@ -118,60 +125,74 @@ fn in_use(view: &RuleView) -> Vec<i64> {
     })
 }
 
-fn answer(view: &RuleView, simulation: &Simulation, failures: u32) -> RuleAnswer {
-    if view.sets(failures).take(MAX + 1).count() > MAX {
-        return RuleAnswer::of(Says::NotApplicable(
+/// Simulates the failure of every set of `failures` hosts, until one leaves a VM unplaced.
+fn simulate(view: &RuleView, simulation: &Simulation, failures: u32) -> RuleAnswer {
+    if view.failure_sets(failures).take(MAX_SCENARIOS + 1).count() > MAX_SCENARIOS {
+        return RuleAnswer::new(RuleVerdict::NotApplicable(
             "There are too many failure scenarios to simulate.",
         ));
     }
-    let used = view.sums(|vm| view.of_vm(&simulation.runs, vm));
-    let stuck = view.sets(failures).find_map(|set| {
-        let gone: Vec<usize> = set.iter().map(|host| host.position()).collect();
+    let used = view.sum_per_host(|vm| view.vm_amount(&simulation.running_sizes, vm));
+    let unplaced = view.failure_sets(failures).find_map(|set| {
+        let failed: Vec<usize> = set.iter().map(|host| host.position()).collect();
         simulation
-            .first_stuck(view, &used, &gone)
-            .map(|vm| (gone, vm))
+            .first_unplaced(view, &used, &failed)
+            .map(|vm| (failed, vm))
     });
-    let says = if stuck.is_none() { Says::Yes } else { Says::No };
-    let rows = stuck.iter().map(|(gone, vm)| {
+    let verdict = if unplaced.is_none() {
+        RuleVerdict::Yes
+    } else {
+        RuleVerdict::No
+    };
+    let rows = unplaced.iter().map(|(failed, vm)| {
         vec![
-            Figure::Hosts(view.at(gone)),
-            Figure::Amount(Dimension::Memory, view.of_vm(&simulation.comes, *vm)),
+            Value::Hosts(view.hosts_at(failed)),
+            Value::Amount(
+                Dimension::Memory,
+                view.vm_amount(&simulation.restart_sizes, *vm),
+            ),
         ]
     });
     RuleAnswer {
-        loss: stuck.as_ref().map_or(Vec::new(), |(gone, _)| view.at(gone)),
-        figures: vec![FigureTable {
+        loss: unplaced
+            .as_ref()
+            .map_or(Vec::new(), |(failed, _)| view.hosts_at(failed)),
+        figures: vec![ValueTable {
             caption: "First failure that leaves a VM unplaced",
             heads: &["Failed hosts", "Memory of the unplaced VM"],
             rows: rows.collect(),
         }],
-        ..RuleAnswer::of(says)
+        ..RuleAnswer::new(verdict)
     }
 }
 
 impl Simulation {
-    /// The first VM of these hosts that finds no other one.
-    fn first_stuck(&self, view: &RuleView, used: &[i64], gone: &[usize]) -> Option<VmIndex> {
+    /// The first VM of the failed hosts that fits on no surviving host.
+    fn first_unplaced(&self, view: &RuleView, used: &[i64], failed: &[usize]) -> Option<VmIndex> {
         let free = view.hosts.iter().zip(used).map(|(host, used)| {
             let memory = view.plan.hosts[view.cluster.host(*host).group].memory;
-            kib(memory) / 100 * self.filled - used
+            kib(memory) / 100 * self.max_fill_percent - used
         });
-        let survivors = free.enumerate().filter(|(at, _)| !gone.contains(at));
+        let survivors = free
+            .enumerate()
+            .filter(|(index, _)| !failed.contains(index));
         let mut free: BinaryHeap<i64> = survivors.map(|(_, free)| free).collect();
-        let moved = gone.iter().flat_map(|at| view.running[*at].iter().copied());
-        let mut moved: Vec<VmIndex> = moved.filter(|vm| view.restarts(*vm)).collect();
-        let size = |vm: &VmIndex| view.of_vm(&self.comes, *vm);
-        moved.sort_by_key(|vm| {
+        let displaced = failed
+            .iter()
+            .flat_map(|index| view.running[*index].iter().copied());
+        let mut displaced: Vec<VmIndex> = displaced.filter(|vm| view.restarts(*vm)).collect();
+        let size = |vm: &VmIndex| view.vm_amount(&self.restart_sizes, *vm);
+        displaced.sort_by_key(|vm| {
             if self.is_largest_first {
                 -size(vm)
             } else {
                 size(vm)
             }
         });
-        moved.into_iter().find(|vm| {
-            free.peek_mut().is_none_or(|mut most| {
-                *most -= size(vm);
-                *most < 0
+        displaced.into_iter().find(|vm| {
+            free.peek_mut().is_none_or(|mut max_free| {
+                *max_free -= size(vm);
+                *max_free < 0
             })
         })
     }

@@ -3,8 +3,8 @@
 use crate::base::sorting::{sort_by, sort_by_key};
 use crate::cluster::{Cluster, Dimension, FailureUnit, HostIndex, Placement, VmIndex};
 use crate::model::{DynamicMemoryCount, Plan, VmGroup};
-use crate::rules::{Figure, RuleOptions};
-use crate::settings::PolicyInForce;
+use crate::rules::{RuleOptions, Value};
+use crate::settings::EffectivePolicy;
 use crate::survival::Sets;
 use crate::survival::quorum::unit_sizes;
 use crate::units::{Memory, Percent};
@@ -13,70 +13,71 @@ use crate::units::{Memory, Percent};
 #[derive(Debug)]
 pub struct RuleView<'a> {
     pub(super) plan: &'a Plan,
-    pub(super) policy: PolicyInForce,
+    pub(super) policy: EffectivePolicy,
     pub(super) cluster: &'a Cluster,
     pub(super) options: RuleOptions,
-    /// The hosts in service; everything else here goes by positions in this list.
+    /// The hosts in service. A host's *position* is its index in this list, and indexes all
+    /// per-host vectors.
     pub(super) hosts: Vec<HostIndex>,
-    /// The VMs that count, for each host.
+    /// For each host, the VMs that consume capacity.
     pub(super) running: Vec<Vec<VmIndex>>,
-    /// The VMs that are stopped and do not count, for each host.
+    /// For each host, the stopped VMs that consume no capacity.
     pub(super) stopped: Vec<Vec<VmIndex>>,
-    /// Each of the hosts by itself, by position.
-    singles: Vec<FailureUnit>,
-    /// How many VMs that count have no host.
+    /// One failure unit per host. Each contains a position, not the host's index in the cluster.
+    host_units: Vec<FailureUnit>,
+    /// The number of VMs that need capacity but have no host.
     pub(super) unplaced: usize,
-    /// The hosts that may fail: see [`hosts_to_lose`].
+    /// The number of host failures to tolerate. See [`target_host_failures`].
     pub(super) failures: u32,
 }
 
 /// The number of failed hosts for which rules are evaluated. Rules ignore fault domains, so where those fail, it is
 /// the host count of the largest ones.
-pub fn hosts_to_lose(cluster: &Cluster) -> u32 {
-    hosts_of(cluster, cluster.failures)
+pub fn target_host_failures(cluster: &Cluster) -> u32 {
+    max_failed_hosts(cluster, cluster.failures)
 }
 
-/// How many hosts a number of failures takes at most.
-pub(super) fn hosts_of(cluster: &Cluster, failures: u32) -> u32 {
+/// The maximum number of hosts in `failures` failure units.
+pub(super) fn max_failed_hosts(cluster: &Cluster, failures: u32) -> u32 {
     let units = &cluster.failure_units;
     let domains = unit_sizes(units);
     let hosts = domains.iter().take(failures as usize).sum::<u32>();
     // A target above the number of failure units stays above it, but is capped.
-    let is_beyond = u64::from(failures) > units.len() as u64;
-    hosts.saturating_add(is_beyond.into())
+    let exceeds_units = u64::from(failures) > units.len() as u64;
+    hosts.saturating_add(exceeds_units.into())
 }
 
 impl<'a> RuleView<'a> {
-    /// Reads a placement.
-    pub fn of(
+    /// Groups the VMs of a placement by host.
+    pub fn new(
         plan: &'a Plan,
         cluster: &'a Cluster,
         placement: &Placement,
         options: RuleOptions,
     ) -> RuleView<'a> {
         let hosts: Vec<HostIndex> = cluster.hosts_in_service().collect();
-        let mut at_host = vec![usize::MAX; cluster.hosts.len()];
-        for (at, host) in hosts.iter().enumerate() {
-            at_host[*host] = at;
+        let mut position_of = vec![usize::MAX; cluster.hosts.len()];
+        for (position, host) in hosts.iter().enumerate() {
+            position_of[*host] = position;
         }
         let mut view = RuleView {
             plan,
-            policy: PolicyInForce::of(plan),
+            policy: EffectivePolicy::from_plan(plan),
             cluster,
             options,
             running: vec![Vec::new(); hosts.len()],
             stopped: vec![Vec::new(); hosts.len()],
-            singles: (0..hosts.len() as u32).map(single).collect(),
+            host_units: (0..hosts.len() as u32).map(host_unit).collect(),
             hosts,
             unplaced: 0,
-            failures: hosts_to_lose(cluster),
+            failures: target_host_failures(cluster),
         };
         for (vm, index) in cluster.vms.iter().zip(0..) {
             let (host, rows) = match vm.unit {
                 Some(unit) => (placement.host_of(unit), &mut view.running),
                 None => (vm.home, &mut view.stopped),
             };
-            match host.and_then(|host| rows.get_mut(at_host[host])) {
+            match host.and_then(|host| rows.get_mut(position_of[host])) {
                 Some(row) => row.push(VmIndex(index)),
                 None => view.unplaced += usize::from(vm.unit.is_some()),
             }
@@ -89,8 +90,8 @@ impl<'a> RuleView<'a> {
         self.plan.vms.iter().map(amount).collect()
     }
 
-    /// A VM's amount, from those of the groups.
-    pub(super) fn of_vm(&self, amounts: &[i64], vm: VmIndex) -> i64 {
+    /// Looks up a VM in a result of [`RuleView::by_group`].
+    pub(super) fn vm_amount(&self, amounts: &[i64], vm: VmIndex) -> i64 {
         amounts[self.cluster.vms[vm.position()].group]
     }
 
@@ -110,31 +111,31 @@ impl<'a> RuleView<'a> {
     }
 
     /// The policy with dynamic memory at its maximum, which some tools count.
-    pub(super) fn at_maximum(&self) -> PolicyInForce {
+    pub(super) fn max_memory_policy(&self) -> EffectivePolicy {
         let mut policy = self.policy;
         policy.dynamic_memory.value = DynamicMemoryCount::Maximum;
         policy
     }
 
-    /// What each host offers to VMs, after all reserves.
+    /// The capacity of each host for VMs, after all reserves.
     pub(super) fn capacities(&self, dimension: Dimension) -> Vec<i64> {
         let capacity = |host: &HostIndex| self.cluster.host(*host).capacity[dimension];
         self.hosts.iter().map(capacity).collect()
     }
 
     /// The memory that VMs can reserve on each host, without overcommit.
-    pub(super) fn memories(&self) -> Vec<i64> {
-        let promised = self.policy.memory_overcommit.value.max(Percent::HUNDRED);
-        let once = |room: i64| {
-            let hundredths = i128::from(room) * i128::from(Percent::HUNDRED.hundredths());
-            (hundredths / i128::from(promised.hundredths())) as i64
+    pub(super) fn reservable_memory(&self) -> Vec<i64> {
+        let overcommit = self.policy.memory_overcommit.value.max(Percent::HUNDRED);
+        let without_overcommit = |capacity: i64| {
+            let hundredths = i128::from(capacity) * i128::from(Percent::HUNDRED.hundredths());
+            (hundredths / i128::from(overcommit.hundredths())) as i64
         };
         let capacities = self.capacities(Dimension::Memory).into_iter();
-        capacities.map(once).collect()
+        capacities.map(without_overcommit).collect()
     }
 
-    /// For each host, the sum over those of its VMs that count and are chosen.
-    pub(super) fn sums(&self, amount: impl Fn(VmIndex) -> i64) -> Vec<i64> {
+    /// For each host, the sum of `amount` over its running VMs.
+    pub(super) fn sum_per_host(&self, amount: impl Fn(VmIndex) -> i64) -> Vec<i64> {
         let sum = |vms: &Vec<VmIndex>| {
             vms.iter()
                 .map(|vm| amount(*vm))
@@ -143,72 +144,77 @@ impl<'a> RuleView<'a> {
         self.running.iter().map(sum).collect()
     }
 
-    /// The memory that each host has left beside all VMs that count.
+    /// The free memory of each host, in KiB.
     pub(super) fn free_memory(&self) -> Vec<i64> {
-        let used = self.sums(|vm| self.demand(vm, Dimension::Memory));
+        let used = self.sum_per_host(|vm| self.demand(vm, Dimension::Memory));
         let capacity = self.capacities(Dimension::Memory);
         capacity
             .iter()
             .zip(used)
-            .map(|(all, used)| all - used)
+            .map(|(host_capacity, used)| host_capacity - used)
             .collect()
     }
 
     /// The sets of `failures` hosts, each as positions.
-    pub(super) fn sets(&self, failures: u32) -> Sets<'_> {
-        Sets::of(&self.singles, failures as usize)
+    pub(super) fn failure_sets(&self, failures: u32) -> Sets<'_> {
+        Sets::new(&self.host_units, failures as usize)
     }
 
-    /// A row for each host; hosts with equal figures share one.
-    pub(super) fn by_host(&self, figures: impl Fn(usize) -> Vec<Figure>) -> Vec<Vec<Figure>> {
-        let mut rows: Vec<(Vec<usize>, Vec<Figure>)> = Vec::new();
-        for at in 0..self.hosts.len() {
-            let own = figures(at);
-            match rows.iter_mut().find(|(_, figures)| *figures == own) {
-                Some((hosts, _)) => hosts.push(at),
-                None => rows.push((vec![at], own)),
+    /// A table row for each host. Hosts with equal values share a row.
+    pub(super) fn host_rows(&self, values_of: impl Fn(usize) -> Vec<Value>) -> Vec<Vec<Value>> {
+        let mut rows: Vec<(Vec<usize>, Vec<Value>)> = Vec::new();
+        for position in 0..self.hosts.len() {
+            let host_values = values_of(position);
+            match rows.iter_mut().find(|(_, values)| *values == host_values) {
+                Some((hosts, _)) => hosts.push(position),
+                None => rows.push((vec![position], host_values)),
             }
         }
-        let whole = |(hosts, figures): (Vec<usize>, Vec<Figure>)| {
-            let mut row = vec![Figure::Hosts(self.at(&hosts))];
-            row.extend(figures);
+        let labeled_row = |(hosts, values): (Vec<usize>, Vec<Value>)| {
+            let mut row = vec![Value::Hosts(self.hosts_at(&hosts))];
+            row.extend(values);
             row
         };
-        rows.into_iter().map(whole).collect()
+        rows.into_iter().map(labeled_row).collect()
     }
 
     /// The hosts at these positions, in the order of the plan.
-    pub(super) fn at(&self, positions: &[usize]) -> Vec<HostIndex> {
-        let mut hosts: Vec<HostIndex> = positions.iter().map(|at| self.hosts[*at]).collect();
+    pub(super) fn hosts_at(&self, positions: &[usize]) -> Vec<HostIndex> {
+        let mut hosts: Vec<HostIndex> = positions
+            .iter()
+            .map(|position| self.hosts[*position])
+            .collect();
         sort_by(&mut hosts, Ord::cmp);
         hosts
     }
 }
 
-fn single(position: u32) -> FailureUnit {
+fn host_unit(position: u32) -> FailureUnit {
     FailureUnit {
         name: None,
         hosts: vec![HostIndex(position)],
     }
 }
 
-/// Positions of the largest of these amounts, at most `count`; of equal ones the first.
-pub(super) fn largest(amounts: &[i64], count: u32) -> Vec<usize> {
+/// The positions of the `count` largest amounts. Ties go to the earlier position.
+pub(super) fn largest_positions(amounts: &[i64], count: u32) -> Vec<usize> {
     let mut positions: Vec<usize> = (0..amounts.len()).collect();
-    sort_by_key(&mut positions, |at| std::cmp::Reverse(amounts[*at]));
+    sort_by_key(&mut positions, |position| {
+        std::cmp::Reverse(amounts[*position])
+    });
     positions.truncate(count as usize);
     positions
 }
 
-/// The sum of the largest of these amounts, at most `count`.
+/// The sum of the `count` largest amounts.
 pub(super) fn largest_sum(amounts: &[i64], count: u32) -> i64 {
-    largest(amounts, count)
+    largest_positions(amounts, count)
         .iter()
-        .map(|at| amounts[*at])
+        .map(|position| amounts[*position])
         .fold(0, i64::saturating_add)
 }
 
-/// The sum of all but the largest of these amounts.
+/// The sum of all but the `count` largest amounts.
 pub(super) fn sum_without_largest(amounts: &[i64], count: u32) -> i64 {
     total(amounts).saturating_sub(largest_sum(amounts, count))
 }
@@ -218,15 +224,15 @@ pub(super) fn total(amounts: &[i64]) -> i64 {
     amounts.iter().copied().fold(0, i64::saturating_add)
 }
 
-/// Stands for an unlimited count, and is small enough to be summed.
+/// Represents an unlimited count, but is small enough to be summed without overflow.
 #[doc(hidden)]
-pub const WITHOUT_END: i64 = u32::MAX as i64;
+pub const UNLIMITED: i64 = u32::MAX as i64;
 
-/// How often a part goes into an amount.
-pub(super) fn times_in(amount: i64, part: i64) -> i64 {
-    match part {
-        ..=0 => WITHOUT_END,
-        part => amount.max(0) / part,
+/// The number of slots that fit in `amount`, or [`UNLIMITED`] if the slot size is not positive.
+pub(super) fn slot_count(amount: i64, slot_size: i64) -> i64 {
+    match slot_size {
+        ..=0 => UNLIMITED,
+        slot_size => amount.max(0) / slot_size,
     }
 }
 

@@ -1,21 +1,23 @@
 //! SCVMM's cluster reserve. The cluster is overcommitted unless one of four checks passes.
 //!
-//! N hosts, R of which may fail. With the slot of the largest highly available VM:
+//! There are N hosts, of which R may fail. A *slot* is as large as the largest highly available VM.
+//! A host's *additional memory* is max(available − largest VM, 0). VMs on failed hosts are
+//! *orphaned*.
 //!
-//! - slot-simple: Σ of the N − R smallest total slots ≥ Σ used slots;
-//! - slot-full: for every set of R hosts, the slot being the largest VM on them: Σ total
-//!   slots of the others ≥ Σ used slots;
-//! - proof-simple: Σ of the R largest sums of VMs − largest ≤ Σ of the N − R smallest
-//!   additional memory, which is max(available − largest, 0) of each host;
-//! - proof-full: the same for every set, with the largest VM on it.
+//! - slot-simple: the N − R hosts with the fewest slots have at least as many as are in use.
+//! - slot-full: the same for the survivors of every set of R hosts, with the slot sized by the
+//!   largest orphaned VM.
+//! - proof-simple: the VM memory of the R fullest hosts, less the largest VM, fits in the N − R
+//!   smallest amounts of additional memory.
+//! - proof-full: the same for every set of R hosts, with the largest orphaned VM.
 //!
-//! Proofs do not count where nothing is orphaned beside one VM and no host has additional
-//! memory. The full checks run only if N^R < 5000. Source: Microsoft KB 3023928.
+//! A proof check does not pass if only one VM is orphaned and no host has additional memory. The
+//! full checks run only if N^R < 5000. Source: Microsoft KB 3023928.
 
 use crate::cluster::Dimension;
-use crate::rules::rule_view::{largest, largest_sum, sum_without_largest, total};
-use crate::rules::scvmm_tables::{BySize, HostMemory};
-use crate::rules::{Figure, FigureTable, Guarantee, Rule, RuleAnswer, RuleView, WINDOWS};
+use crate::rules::rule_view::{largest_positions, largest_sum, sum_without_largest, total};
+use crate::rules::scvmm_tables::{AmountsByVmSize, HostMemory};
+use crate::rules::{Guarantee, Rule, RuleAnswer, RuleView, Value, ValueTable, WINDOWS};
 
 /// Cluster reserve of SCVMM 2012 R2 and later.
 pub static RULE: Rule = Rule {
@@ -32,17 +34,17 @@ pub static RULE: Rule = Rule {
     ],
     guarantee: Guarantee::NeverYesWrongly,
     source: "Microsoft KB 3023928",
-    needs_homes: true,
+    needs_placement: true,
     answer,
 };
 
 /// The full checks run below this number of cases, N^R.
 const MAX_CASES: u64 = 5000;
-/// If there are more sets, only the one that decides is shown.
+/// The maximum number of host sets listed per check. Above it, only the first failing set is shown.
 const MAX_ROWS: u64 = 12;
 
 fn answer(view: &RuleView) -> RuleAnswer {
-    let reserve = Reserve::of(view);
+    let reserve = ClusterReserve::new(view);
     let failures = view.failures;
     let passes = |failures| {
         CHECKS
@@ -53,115 +55,117 @@ fn answer(view: &RuleView) -> RuleAnswer {
         .iter()
         .rev()
         .find_map(|check| reserve.proves(*check, failures).err());
-    let fallback = || largest(&reserve.hosts.sums, failures);
+    let fallback = || largest_positions(&reserve.hosts.ha_memory, failures);
     RuleAnswer {
-        loss: view.at(&unproved.flatten().unwrap_or_else(fallback)),
-        figures: vec![reserve.of_hosts(), reserve.of_checks(failures)],
-        ..RuleAnswer::counted(passes(failures), view, passes)
+        loss: view.hosts_at(&unproved.flatten().unwrap_or_else(fallback)),
+        figures: vec![reserve.hosts_table(), reserve.checks_table(failures)],
+        ..RuleAnswer::with_max_failures(passes(failures), view, passes)
     }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Check {
+enum ReserveCheck {
     SlotSimple,
     SlotFull,
     ProofSimple,
     ProofFull,
 }
 
-const CHECKS: [Check; 4] = [
-    Check::SlotSimple,
-    Check::ProofSimple,
-    Check::SlotFull,
-    Check::ProofFull,
+const CHECKS: [ReserveCheck; 4] = [
+    ReserveCheck::SlotSimple,
+    ReserveCheck::ProofSimple,
+    ReserveCheck::SlotFull,
+    ReserveCheck::ProofFull,
 ];
 
-impl Check {
+impl ReserveCheck {
     fn name(self) -> &'static str {
         match self {
-            Check::SlotSimple => "slot-simple",
-            Check::SlotFull => "slot-full",
-            Check::ProofSimple => "proof-simple",
-            Check::ProofFull => "proof-full",
+            ReserveCheck::SlotSimple => "slot-simple",
+            ReserveCheck::SlotFull => "slot-full",
+            ReserveCheck::ProofSimple => "proof-simple",
+            ReserveCheck::ProofFull => "proof-full",
         }
     }
 
     fn is_full(self) -> bool {
-        matches!(self, Check::SlotFull | Check::ProofFull)
+        matches!(self, ReserveCheck::SlotFull | ReserveCheck::ProofFull)
     }
 
     fn counts_slots(self) -> bool {
-        matches!(self, Check::SlotSimple | Check::SlotFull)
+        matches!(self, ReserveCheck::SlotSimple | ReserveCheck::SlotFull)
     }
 }
 
-/// What a check compares.
-struct Compared {
-    largest: i64,
+/// The result of one check. `needed` and `available` are in slots or KiB, depending on the check.
+struct CheckResult {
+    largest_vm: i64,
     needed: i64,
-    there: i64,
+    available: i64,
     proved: bool,
 }
 
-impl Compared {
-    fn slots(largest: i64, needed: i64, there: i64) -> Compared {
-        Compared {
-            largest,
+impl CheckResult {
+    fn slots(largest_vm: i64, needed: i64, available: i64) -> CheckResult {
+        CheckResult {
+            largest_vm,
             needed,
-            there,
-            proved: there >= needed,
+            available,
+            proved: available >= needed,
         }
     }
 
-    /// The special case: one VM is orphaned, and it is not shown that any host takes it.
-    fn memory(largest: i64, orphaned: i64, there: i64) -> Compared {
-        let special = orphaned == 0 && largest > 0 && there == 0;
-        Compared {
-            largest,
+    /// The result of a proof check. `orphaned` excludes the largest VM. If that VM is the only
+    /// orphan and there is no additional memory, nothing shows that it fits.
+    fn memory(largest_vm: i64, orphaned: i64, available: i64) -> CheckResult {
+        let is_lone_vm_unproved = orphaned == 0 && largest_vm > 0 && available == 0;
+        CheckResult {
+            largest_vm,
             needed: orphaned,
-            there,
-            proved: orphaned <= there && !special,
+            available,
+            proved: orphaned <= available && !is_lone_vm_unproved,
         }
     }
 }
 
-struct Reserve<'a> {
+/// The precomputed inputs of the four checks.
+struct ClusterReserve<'a> {
     view: &'a RuleView<'a>,
     hosts: HostMemory,
-    slots: BySize,
-    additional: BySize,
+    slots: AmountsByVmSize,
+    additional: AmountsByVmSize,
 }
 
-impl<'a> Reserve<'a> {
-    fn of(view: &'a RuleView<'a>) -> Reserve<'a> {
-        let hosts = HostMemory::of(view);
-        Reserve {
+impl<'a> ClusterReserve<'a> {
+    fn new(view: &'a RuleView<'a>) -> ClusterReserve<'a> {
+        let hosts = HostMemory::new(view);
+        ClusterReserve {
             view,
-            slots: BySize::of(&hosts, |slot| hosts.slots(slot)),
-            additional: BySize::of(&hosts, |largest| hosts.additional(largest)),
+            slots: AmountsByVmSize::new(&hosts, |slot| hosts.slots(slot)),
+            additional: AmountsByVmSize::new(&hosts, |largest_vm| hosts.additional(largest_vm)),
             hosts,
         }
     }
 
     /// Whether a check proves sufficient capacity. The error has the failing hosts, if the check examines single
     /// sets.
-    fn proves(&self, check: Check, failures: u32) -> Result<(), Option<Vec<usize>>> {
+    fn proves(&self, check: ReserveCheck, failures: u32) -> Result<(), Option<Vec<usize>>> {
         if failures == 0 {
             return Ok(());
         }
         if !check.is_full() {
-            return if self.simple(check, failures).proved {
+            return if self.run_simple(check, failures).proved {
                 Ok(())
             } else {
                 Err(None)
             };
         }
-        if !runs_full(self.view.hosts.len() as u64, failures) {
+        if !are_full_checks_enabled(self.view.hosts.len() as u64, failures) {
             return Err(None);
         }
-        for failed in self.view.sets(failures) {
-            let failed: Vec<usize> = failed.iter().map(|at| at.position()).collect();
-            if !self.full(check, &failed).proved {
+        for failed in self.view.failure_sets(failures) {
+            let failed: Vec<usize> = failed.iter().map(|host| host.position()).collect();
+            if !self.run_full(check, &failed).proved {
                 return Err(Some(failed));
             }
         }
@@ -172,37 +176,42 @@ impl<'a> Reserve<'a> {
         }
     }
 
-    fn simple(&self, check: Check, failures: u32) -> Compared {
+    fn run_simple(&self, check: ReserveCheck, failures: u32) -> CheckResult {
         let hosts = &self.hosts;
         let size = hosts.largest_vm();
         if check.counts_slots() {
-            let there = sum_without_largest(&hosts.slots(size), failures);
-            Compared::slots(size, total(&hosts.vms), there)
+            let available = sum_without_largest(&hosts.slots(size), failures);
+            CheckResult::slots(size, total(&hosts.used_slots), available)
         } else {
-            let there = sum_without_largest(&hosts.additional(size), failures);
-            Compared::memory(size, largest_sum(&hosts.sums, failures) - size, there)
+            let available = sum_without_largest(&hosts.additional(size), failures);
+            CheckResult::memory(
+                size,
+                largest_sum(&hosts.ha_memory, failures) - size,
+                available,
+            )
         }
     }
 
-    fn full(&self, check: Check, failed: &[usize]) -> Compared {
-        let lost = |amounts: &[i64]| failed.iter().map(|at| amounts[*at]).sum::<i64>();
+    fn run_full(&self, check: ReserveCheck, failed: &[usize]) -> CheckResult {
+        let sum_on_failed =
+            |amounts: &[i64]| failed.iter().map(|index| amounts[*index]).sum::<i64>();
         if check.counts_slots() {
-            let (size, there) = self.slots.without(failed);
-            match lost(&self.hosts.vms) {
-                // Nothing is orphaned, whatever a slot is.
-                0 => Compared::slots(size, 0, 0),
-                _ => Compared::slots(size, total(&self.hosts.vms), there),
+            let (size, available) = self.slots.after_failure(failed);
+            match sum_on_failed(&self.hosts.used_slots) {
+                // No VM is orphaned, so the slot size is irrelevant.
+                0 => CheckResult::slots(size, 0, 0),
+                _ => CheckResult::slots(size, total(&self.hosts.used_slots), available),
             }
         } else {
-            let (size, there) = self.additional.without(failed);
-            Compared::memory(size, lost(&self.hosts.sums) - size, there)
+            let (size, available) = self.additional.after_failure(failed);
+            CheckResult::memory(size, sum_on_failed(&self.hosts.ha_memory) - size, available)
         }
     }
 
-    fn of_hosts(&self) -> FigureTable {
-        let memory = |amount| Figure::Amount(Dimension::Memory, amount);
+    fn hosts_table(&self) -> ValueTable {
+        let memory = |amount| Value::Amount(Dimension::Memory, amount);
         let hosts = &self.hosts;
-        FigureTable {
+        ValueTable {
             caption: "Hosts",
             heads: &[
                 "Hosts",
@@ -211,25 +220,25 @@ impl<'a> Reserve<'a> {
                 "Memory of highly available VMs",
                 "Largest VM",
             ],
-            rows: self.view.by_host(|at| {
+            rows: self.view.host_rows(|index| {
                 vec![
-                    memory(hosts.available[at]),
-                    Figure::Count(hosts.vms[at] as u64),
-                    memory(hosts.sums[at]),
-                    memory(hosts.largest[at]),
+                    memory(hosts.available[index]),
+                    Value::Count(hosts.used_slots[index] as u64),
+                    memory(hosts.ha_memory[index]),
+                    memory(hosts.largest[index]),
                 ]
             }),
         }
     }
 
-    fn of_checks(&self, failures: u32) -> FigureTable {
+    fn checks_table(&self, failures: u32) -> ValueTable {
         let order = [
-            Check::SlotSimple,
-            Check::SlotFull,
-            Check::ProofSimple,
-            Check::ProofFull,
+            ReserveCheck::SlotSimple,
+            ReserveCheck::SlotFull,
+            ReserveCheck::ProofSimple,
+            ReserveCheck::ProofFull,
         ];
-        FigureTable {
+        ValueTable {
             caption: "Checks (one must pass for every failure)",
             heads: &[
                 "Check",
@@ -246,23 +255,23 @@ impl<'a> Reserve<'a> {
         }
     }
 
-    fn rows(&self, check: Check, failures: u32) -> Vec<Vec<Figure>> {
-        let name = Figure::Text(check.name());
-        let row = |hosts: Figure, compared: Compared| {
+    fn rows(&self, check: ReserveCheck, failures: u32) -> Vec<Vec<Value>> {
+        let name = Value::Text(check.name());
+        let row = |hosts: Value, result: CheckResult| {
             let amount = |amount| {
                 if check.counts_slots() {
-                    Figure::Count(amount as u64)
+                    Value::Count(amount as u64)
                 } else {
-                    Figure::Amount(Dimension::Memory, amount)
+                    Value::Amount(Dimension::Memory, amount)
                 }
             };
             vec![
                 name.clone(),
                 hosts,
-                Figure::Amount(Dimension::Memory, compared.largest),
-                amount(compared.needed.max(0)),
-                amount(compared.there),
-                Figure::Holds(compared.proved),
+                Value::Amount(Dimension::Memory, result.largest_vm),
+                amount(result.needed.max(0)),
+                amount(result.available),
+                Value::Holds(result.proved),
             ]
         };
         if failures == 0 {
@@ -270,57 +279,63 @@ impl<'a> Reserve<'a> {
         }
         if !check.is_full() {
             return vec![row(
-                Figure::Text("worst case"),
-                self.simple(check, failures),
+                Value::Text("worst case"),
+                self.run_simple(check, failures),
             )];
         }
-        if !runs_full(self.view.hosts.len() as u64, failures) {
-            return vec![vec![name, Figure::Text("skipped (too many host sets)")]];
+        if !are_full_checks_enabled(self.view.hosts.len() as u64, failures) {
+            return vec![vec![name, Value::Text("skipped (too many host sets)")]];
         }
-        let sets = self.view.sets(failures);
-        let single = |failed: &[usize]| {
+        let sets = self.view.failure_sets(failures);
+        let row_for_set = |failed: &[usize]| {
             row(
-                Figure::Hosts(self.view.at(failed)),
-                self.full(check, failed),
+                Value::Hosts(self.view.hosts_at(failed)),
+                self.run_full(check, failed),
             )
         };
         if sets.total() <= MAX_ROWS {
-            let positions = sets.map(|set| set.iter().map(|at| at.position()).collect());
+            let positions = sets.map(|set| set.iter().map(|host| host.position()).collect());
             return positions
-                .map(|failed: Vec<usize>| single(&failed))
+                .map(|failed: Vec<usize>| row_for_set(&failed))
                 .collect();
         }
         match self.proves(check, failures) {
-            Err(Some(failed)) => vec![single(&failed)],
+            Err(Some(failed)) => vec![row_for_set(&failed)],
             Err(None) => Vec::new(),
             Ok(()) => vec![vec![
                 name,
-                Figure::Text("every set"),
-                Figure::Text(""),
-                Figure::Text(""),
-                Figure::Text(""),
-                Figure::Holds(true),
+                Value::Text("every set"),
+                Value::Text(""),
+                Value::Text(""),
+                Value::Text(""),
+                Value::Holds(true),
             ]],
         }
     }
 }
 
 /// Whether SCVMM runs the full checks for these numbers of hosts and failures.
-pub(super) fn runs_full(hosts: u64, failures: u32) -> bool {
+pub(super) fn are_full_checks_enabled(hosts: u64, failures: u32) -> bool {
     let cases = (0..failures).try_fold(1u64, |cases, _| cases.checked_mul(hosts));
     cases.is_some_and(|cases| cases < MAX_CASES)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::runs_full;
+    use super::are_full_checks_enabled;
 
     /// The largest N with N^R < 5000, for R = 1 to 5.
     #[test]
-    fn the_full_checks_end_where_n_to_the_r_reaches_5000() {
+    fn full_checks_are_skipped_from_5000_cases() {
         for (failures, hosts) in [(1, 4999), (2, 70), (3, 17), (4, 8), (5, 5)] {
-            assert!(runs_full(hosts, failures), "{hosts} hosts, {failures}");
-            assert!(!runs_full(hosts + 1, failures), "{hosts} hosts, {failures}");
+            assert!(
+                are_full_checks_enabled(hosts, failures),
+                "{hosts} hosts, {failures}"
+            );
+            assert!(
+                !are_full_checks_enabled(hosts + 1, failures),
+                "{hosts} hosts, {failures}"
+            );
         }
     }
 }

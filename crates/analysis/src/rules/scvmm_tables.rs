@@ -6,54 +6,58 @@ use crate::base::sorting::sort_by_key;
 use crate::cluster::sizing::restart_memory;
 use crate::cluster::{Dimension, VmIndex};
 use crate::model::{DynamicMemoryCount, VmGroup, VmOverhead};
-use crate::rules::rule_view::{RuleView, kib, times_in, total};
-use crate::settings::PolicyInForce;
+use crate::rules::rule_view::{RuleView, kib, slot_count, total};
+use crate::settings::EffectivePolicy;
 use crate::units::Memory;
 
-/// What SCVMM adds to each VM.
-const USUAL_OVERHEAD: Memory = Memory::from_mib(64);
+/// The memory that SCVMM adds to each VM.
+const DEFAULT_OVERHEAD: Memory = Memory::from_mib(64);
 
 /// Each host's memory in KiB, by position.
 pub(super) struct HostMemory {
-    /// What VMs, stopped ones included, leave of the host's memory.
+    /// The memory that remains after all VMs, including stopped ones.
     pub(super) available: Vec<i64>,
-    /// How many highly available VMs each host runs: its used slots.
-    pub(super) vms: Vec<i64>,
+    /// The number of highly available VMs on each host.
+    pub(super) used_slots: Vec<i64>,
     /// The memory of those VMs.
-    pub(super) sums: Vec<i64>,
+    pub(super) ha_memory: Vec<i64>,
     /// The largest of the highly available VMs on each host.
     pub(super) largest: Vec<i64>,
 }
 
 impl HostMemory {
-    pub(super) fn of(view: &RuleView) -> HostMemory {
+    pub(super) fn new(view: &RuleView) -> HostMemory {
         let overhead = match (view.options.scvmm_overhead, view.policy.vm_overhead.value) {
             (Some(overhead), _) | (None, VmOverhead::Fixed(overhead)) => overhead,
-            (None, VmOverhead::Formula) => USUAL_OVERHEAD,
+            (None, VmOverhead::Formula) => DEFAULT_OVERHEAD,
         };
-        let mut policy: PolicyInForce = view.policy;
+        let mut policy: EffectivePolicy = view.policy;
         policy.dynamic_memory.value = DynamicMemoryCount::Assigned;
         let sizes = view.by_group(|vm| kib(restart_memory(&policy, vm).plus(overhead)));
         let mut hosts = HostMemory {
             available: view.capacities(Dimension::Memory),
-            vms: vec![0; view.hosts.len()],
-            sums: vec![0; view.hosts.len()],
+            used_slots: vec![0; view.hosts.len()],
+            ha_memory: vec![0; view.hosts.len()],
             largest: vec![0; view.hosts.len()],
         };
-        for at in 0..view.hosts.len() {
-            for vm in view.running[at].iter().chain(&view.stopped[at]) {
-                hosts.add(at, view.of_vm(&sizes, *vm), is_highly_available(view, *vm));
+        for index in 0..view.hosts.len() {
+            for vm in view.running[index].iter().chain(&view.stopped[index]) {
+                hosts.add(
+                    index,
+                    view.vm_amount(&sizes, *vm),
+                    is_highly_available(view, *vm),
+                );
             }
         }
         hosts
     }
 
-    fn add(&mut self, at: usize, size: i64, highly_available: bool) {
-        self.available[at] = self.available[at].saturating_sub(size);
+    fn add(&mut self, index: usize, size: i64, highly_available: bool) {
+        self.available[index] = self.available[index].saturating_sub(size);
         if highly_available {
-            self.vms[at] += 1;
-            self.sums[at] = self.sums[at].saturating_add(size);
-            self.largest[at] = self.largest[at].max(size);
+            self.used_slots[index] += 1;
+            self.ha_memory[index] = self.ha_memory[index].saturating_add(size);
+            self.largest[index] = self.largest[index].max(size);
         }
     }
 
@@ -64,13 +68,14 @@ impl HostMemory {
 
     /// Slots of each host, used ones included.
     pub(super) fn slots(&self, slot: i64) -> Vec<i64> {
-        let hosts = self.available.iter().zip(&self.vms);
+        let hosts = self.available.iter().zip(&self.used_slots);
         hosts
-            .map(|(free, used)| times_in(*free, slot) + used)
+            .map(|(free, used)| slot_count(*free, slot) + used)
             .collect()
     }
 
-    /// SCVMM's additional memory: what each host has free even if it takes the largest VM.
+    /// SCVMM's additional memory, which each host would still have free after taking the largest
+    /// VM.
     pub(super) fn additional(&self, largest: i64) -> Vec<i64> {
         let free = self.available.iter();
         free.map(|free| (free - largest).max(0)).collect()
@@ -82,16 +87,17 @@ fn is_highly_available(view: &RuleView, vm: VmIndex) -> bool {
     group.highly_available && !group.host_bound
 }
 
-/// Amounts of each host that depend on the largest VM of those that fail, for every host that can run it.
-pub(super) struct BySize {
+/// Per-host amounts (slots or additional memory), precomputed for each possible size of the largest
+/// orphaned VM.
+pub(super) struct AmountsByVmSize {
     /// The distinct sizes, the largest first, each with the amounts and their sum.
     rows: Vec<(i64, Vec<i64>, i64)>,
     /// The row of each host's own largest VM.
     row_of: Vec<usize>,
 }
 
-impl BySize {
-    pub(super) fn of(hosts: &HostMemory, amounts: impl Fn(i64) -> Vec<i64>) -> BySize {
+impl AmountsByVmSize {
+    pub(super) fn new(hosts: &HostMemory, amounts: impl Fn(i64) -> Vec<i64>) -> AmountsByVmSize {
         let mut sizes = hosts.largest.clone();
         sort_by_key(&mut sizes, |size| std::cmp::Reverse(*size));
         sizes.dedup();
@@ -100,20 +106,25 @@ impl BySize {
             let sum = total(&amounts);
             (*size, amounts, sum)
         };
-        let row_of = |size: &i64| sizes.iter().position(|known| known == size).unwrap_or(0);
-        BySize {
+        let row_of = |size: &i64| {
+            sizes
+                .iter()
+                .position(|candidate| candidate == size)
+                .unwrap_or(0)
+        };
+        AmountsByVmSize {
             row_of: hosts.largest.iter().map(row_of).collect(),
             rows: sizes.iter().map(row).collect(),
         }
     }
 
     /// The largest VM on the hosts that fail, and the sum of the amounts of the others.
-    pub(super) fn without(&self, failed: &[usize]) -> (i64, i64) {
-        let row = failed.iter().map(|at| self.row_of[*at]).min();
+    pub(super) fn after_failure(&self, failed: &[usize]) -> (i64, i64) {
+        let row = failed.iter().map(|index| self.row_of[*index]).min();
         let Some((size, amounts, sum)) = row.and_then(|row| self.rows.get(row)) else {
             return (0, 0);
         };
-        let lost = failed.iter().map(|at| amounts[*at]);
-        (*size, lost.fold(*sum, i64::saturating_sub))
+        let failed_amounts = failed.iter().map(|index| amounts[*index]);
+        (*size, failed_amounts.fold(*sum, i64::saturating_sub))
     }
 }

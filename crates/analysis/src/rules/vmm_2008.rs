@@ -1,14 +1,15 @@
 //! The cluster reserve of VMM 2008, which compares free slots with the slots of the largest hosts.
 //!
-//! Slot = the largest highly available VM. Used slots of a host: its VMs packed into slots,
-//! the smallest first. Not over-committed iff Σ free slots > Σ of the R largest
-//! (free + used). Source: Microsoft KB 2463008; sanjars.com.
+//! A slot is as large as the largest highly available VM. A host's used slots result from packing
+//! its VMs into slots, smallest first. The cluster is not overcommitted if its free slots exceed
+//! the total (free + used) slots of the R largest hosts, where R is the number of failures. Source:
+//! Microsoft KB 2463008; sanjars.com.
 
 use crate::base::sorting::sort_by;
 use crate::cluster::{Dimension, VmIndex};
 use crate::model::PlatformId;
-use crate::rules::rule_view::{RuleView, largest, largest_sum, times_in, total};
-use crate::rules::{Figure, FigureTable, Guarantee, Rule, RuleAnswer};
+use crate::rules::rule_view::{RuleView, largest_positions, largest_sum, slot_count, total};
+use crate::rules::{Guarantee, Rule, RuleAnswer, Value, ValueTable};
 
 /// Cluster reserve of VMM 2008 and 2008 R2.
 pub static RULE: Rule = Rule {
@@ -24,53 +25,56 @@ pub static RULE: Rule = Rule {
     ],
     guarantee: Guarantee::NeverYesWrongly,
     source: "Microsoft KB 2463008; sanjars.com",
-    needs_homes: true,
+    needs_placement: true,
     answer,
 };
 
 fn answer(view: &RuleView) -> RuleAnswer {
     let demand = |vm: VmIndex| view.demand(vm, Dimension::Memory);
-    let restarting = |at: usize| -> Vec<i64> {
-        let vms = view.running[at].iter().filter(|vm| view.restarts(**vm));
+    let protected_sizes = |index: usize| -> Vec<i64> {
+        let vms = view.running[index].iter().filter(|vm| view.restarts(**vm));
         vms.map(|vm| demand(*vm)).collect()
     };
     let hosts = 0..view.hosts.len();
-    let sizes: Vec<Vec<i64>> = hosts.clone().map(restarting).collect();
+    let sizes: Vec<Vec<i64>> = hosts.clone().map(protected_sizes).collect();
     let slot = sizes.iter().flatten().copied().max().unwrap_or(0);
-    let stopped = |at: usize| {
-        view.stopped[at]
+    let stopped_memory = |index: usize| {
+        view.stopped[index]
             .iter()
             .map(|vm| demand(*vm))
             .fold(0, i64::saturating_add)
     };
-    let left: Vec<i64> = view
+    let free_memory: Vec<i64> = view
         .free_memory()
         .iter()
         .zip(hosts)
-        .map(|(free, at)| free - stopped(at))
+        .map(|(free, index)| free - stopped_memory(index))
         .collect();
-    let free: Vec<i64> = left.iter().map(|left| times_in(*left, slot)).collect();
+    let free: Vec<i64> = free_memory
+        .iter()
+        .map(|free_memory| slot_count(*free_memory, slot))
+        .collect();
     let used: Vec<i64> = sizes
         .into_iter()
         .map(|sizes| shared_slots(sizes, slot))
         .collect();
-    let both: Vec<i64> = free
+    let total_slots: Vec<i64> = free
         .iter()
         .zip(&used)
         .map(|(free, used)| free + used)
         .collect();
-    let needs = |failures| largest_sum(&both, failures);
-    let passes = |failures: u32| failures == 0 || total(&free) > needs(failures);
-    let count = |amount: i64| Figure::Count(amount.max(0) as u64);
+    let needed = |failures| largest_sum(&total_slots, failures);
+    let passes = |failures: u32| failures == 0 || total(&free) > needed(failures);
+    let count = |amount: i64| Value::Count(amount.max(0) as u64);
     RuleAnswer {
-        loss: view.at(&largest(&both, view.failures)),
+        loss: view.hosts_at(&largest_positions(&total_slots, view.failures)),
         figures: vec![
-            FigureTable {
+            ValueTable {
                 caption: "Slots per host",
                 heads: &["Hosts", "Free", "Used"],
-                rows: view.by_host(|at| vec![count(free[at]), count(used[at])]),
+                rows: view.host_rows(|index| vec![count(free[index]), count(used[index])]),
             },
-            FigureTable {
+            ValueTable {
                 caption: "Slots",
                 heads: &[
                     "Slot",
@@ -79,28 +83,28 @@ fn answer(view: &RuleView) -> RuleAnswer {
                     "Enough",
                 ],
                 rows: vec![vec![
-                    Figure::Amount(Dimension::Memory, slot),
+                    Value::Amount(Dimension::Memory, slot),
                     count(total(&free)),
-                    count(needs(view.failures)),
-                    Figure::Holds(passes(view.failures)),
+                    count(needed(view.failures)),
+                    Value::Holds(passes(view.failures)),
                 ]],
             },
         ],
-        ..RuleAnswer::counted(passes(view.failures), view, passes)
+        ..RuleAnswer::with_max_failures(passes(view.failures), view, passes)
     }
 }
 
-/// How many slots these VMs take if they share, the smallest first. A slot that one does not
-/// fit into is full for all that follow, because they are no smaller.
+/// The number of slots that these VMs need under next-fit increasing. Once a VM does not fit in a
+/// slot, no later one does, because they are at least as large.
 pub(super) fn shared_slots(mut sizes: Vec<i64>, slot: i64) -> i64 {
     sort_by(&mut sizes, Ord::cmp);
-    let (mut slots, mut room) = (0, 0);
+    let (mut slots, mut slot_free) = (0, 0);
     for size in sizes {
-        if size > room {
+        if size > slot_free {
             slots += 1;
-            room = slot;
+            slot_free = slot;
         }
-        room -= size;
+        slot_free -= size;
     }
     slots
 }

@@ -1,12 +1,15 @@
 //! The vSphere HA warning for “performance degradation VMs tolerate”.
 //!
-//! Warn iff use − use × p > what is left after the failures. It never blocks, and at the default p = 100% it never
-//! warns. Source: vSphere Availability 8.0.
+//! With tolerance p, vSphere warns if memory in use × (1 − p) exceeds the capacity after the
+//! failures. It never blocks, and at the default p = 100% it never warns. Source: vSphere
+//! Availability 8.0.
 
 use crate::cluster::Dimension;
 use crate::cluster::sizing::running_memory;
-use crate::rules::rule_view::{kib, largest, sum_without_largest};
-use crate::rules::{Figure, FigureTable, Guarantee, Rule, RuleAnswer, RuleView, Says, VSPHERE};
+use crate::rules::rule_view::{kib, largest_positions, sum_without_largest};
+use crate::rules::{
+    Guarantee, Rule, RuleAnswer, RuleVerdict, RuleView, VSPHERE, Value, ValueTable,
+};
 use crate::units::Percent;
 
 /// Performance degradation VMs tolerate.
@@ -21,7 +24,7 @@ pub static RULE: Rule = Rule {
     ],
     guarantee: Guarantee::Neither,
     source: "VMware vSphere Availability 8.0, performance degradation",
-    needs_homes: false,
+    needs_placement: false,
     answer,
 };
 
@@ -33,16 +36,17 @@ fn answer(view: &RuleView) -> RuleAnswer {
     let vms = view.cluster.vms.iter().filter(|vm| vm.unit.is_some());
     let used = vms.map(|vm| in_use[vm.group]).fold(0, i64::saturating_add);
     let capacity = view.capacities(Dimension::Memory);
-    let tolerated = view.options.degradation.hundredths().min(10_000);
-    let is_quiet = |failures: u32, tolerated: u64| {
-        let reduced = i128::from(used) * i128::from(10_000 - tolerated);
+    // In hundredths of a percent.
+    let tolerance = view.options.degradation.hundredths().min(10_000);
+    let has_no_warning = |failures: u32, tolerance: u64| {
+        let reduced = i128::from(used) * i128::from(10_000 - tolerance);
         reduced <= i128::from(sum_without_largest(&capacity, failures)) * 10_000
     };
-    let amount = |kib| Figure::Amount(Dimension::Memory, kib);
-    let left = sum_without_largest(&capacity, view.failures);
-    let missing = i128::from(used.saturating_sub(left).max(0));
-    let needed = (missing as u128 * 10_000).div_ceil(used.max(1) as u128);
-    let table = FigureTable {
+    let amount = |kib| Value::Amount(Dimension::Memory, kib);
+    let remaining = sum_without_largest(&capacity, view.failures);
+    let shortfall = i128::from(used.saturating_sub(remaining).max(0));
+    let needed_tolerance = (shortfall as u128 * 10_000).div_ceil(used.max(1) as u128);
+    let table = ValueTable {
         caption: "Usage and remaining capacity",
         heads: &[
             "Memory in use",
@@ -53,22 +57,24 @@ fn answer(view: &RuleView) -> RuleAnswer {
         ],
         rows: vec![vec![
             amount(used),
-            amount(left),
-            Figure::Percent(Percent::from_hundredths(tolerated)),
-            Figure::Percent(Percent::from_hundredths(needed as u64)),
-            Figure::Holds(is_quiet(view.failures, tolerated)),
+            amount(remaining),
+            Value::Percent(Percent::from_hundredths(tolerance)),
+            Value::Percent(Percent::from_hundredths(needed_tolerance as u64)),
+            Value::Holds(has_no_warning(view.failures, tolerance)),
         ]],
     };
-    let answer = match tolerated {
-        10_000 => RuleAnswer::of(Says::Nothing(
+    let answer = match tolerance {
+        10_000 => RuleAnswer::new(RuleVerdict::Nothing(
             "At its default of 100%, this setting never warns.",
         )),
-        _ => RuleAnswer::counted(is_quiet(view.failures, tolerated), view, |failures| {
-            is_quiet(failures, tolerated)
-        }),
+        _ => RuleAnswer::with_max_failures(
+            has_no_warning(view.failures, tolerance),
+            view,
+            |failures| has_no_warning(failures, tolerance),
+        ),
     };
     RuleAnswer {
-        loss: view.at(&largest(&capacity, view.failures)),
+        loss: view.hosts_at(&largest_positions(&capacity, view.failures)),
         figures: vec![table],
         ..answer
     }

@@ -4,7 +4,9 @@
 //! checked. Source: vSphere Availability, failover hosts.
 
 use crate::cluster::Dimension;
-use crate::rules::{Figure, FigureTable, Guarantee, Rule, RuleAnswer, RuleView, Says, VSPHERE};
+use crate::rules::{
+    Guarantee, Rule, RuleAnswer, RuleVerdict, RuleView, VSPHERE, Value, ValueTable,
+};
 
 /// Dedicated failover hosts.
 pub static RULE: Rule = Rule {
@@ -17,32 +19,35 @@ pub static RULE: Rule = Rule {
     ],
     guarantee: Guarantee::Neither,
     source: "VMware vSphere Availability, specify failover hosts",
-    needs_homes: true,
+    needs_placement: true,
     answer,
 };
 
 fn answer(view: &RuleView) -> RuleAnswer {
-    let is_empty = |at: &usize| view.running[*at].is_empty();
+    let is_empty = |index: &usize| view.running[*index].is_empty();
     let empty: Vec<usize> = (0..view.hosts.len()).filter(is_empty).collect();
     if empty.is_empty() {
-        return RuleAnswer::of(Says::NotApplicable("No host is kept empty."));
+        return RuleAnswer::new(RuleVerdict::NotApplicable("No host is kept empty."));
     }
     let capacity = view.capacities(Dimension::Memory);
-    let rows = empty.iter().map(|at| {
+    let rows = empty.iter().map(|index| {
         vec![
-            Figure::Hosts(view.at(&[*at])),
-            Figure::Amount(Dimension::Memory, capacity[*at]),
+            Value::Hosts(view.hosts_at(&[*index])),
+            Value::Amount(Dimension::Memory, capacity[*index]),
         ]
     });
     let passes = |failures: u32| failures as usize <= empty.len();
-    let used = view.sums(|vm| view.demand(vm, Dimension::Memory));
+    let used = view.sum_per_host(|vm| view.demand(vm, Dimension::Memory));
     RuleAnswer {
-        loss: view.at(&crate::rules::rule_view::largest(&used, view.failures)),
-        figures: vec![FigureTable {
+        loss: view.hosts_at(&crate::rules::rule_view::largest_positions(
+            &used,
+            view.failures,
+        )),
+        figures: vec![ValueTable {
             caption: "Failover hosts",
             heads: &["Host", "Capacity for VMs"],
             rows: rows.collect(),
         }],
-        ..RuleAnswer::counted(passes(view.failures), view, passes)
+        ..RuleAnswer::with_max_failures(passes(view.failures), view, passes)
     }
 }

@@ -1,14 +1,17 @@
 //! The vSphere HA cluster resource percentage policy, which keeps a share of all resources unreserved.
 //!
-//! (total − Σ requirement) / total ≥ share, for CPU and for memory; requirement: the
-//! reservation, CPU at least 32 MHz, memory with overhead. For N equal hosts the share is
-//! failures / N. Source: vSphere Availability 6.7, cluster resource percentage.
+//! For both CPU and memory, (total − Σ requirement) / total must be at least that share. A VM's
+//! requirement is its reservation, with at least 32 MHz of CPU and with the memory overhead. For N
+//! identical hosts, the share is failures / N. Source: vSphere Availability 6.7, cluster resource
+//! percentage.
 
 use crate::cluster::Dimension;
-use crate::cluster::sizing::{never_promised_twice, vm_overhead};
+use crate::cluster::sizing::{reservation_surcharge, vm_overhead};
 use crate::model::VmGroup;
-use crate::rules::rule_view::{kib, largest, total};
-use crate::rules::{Figure, FigureTable, Guarantee, Rule, RuleAnswer, RuleView, Says, VSPHERE};
+use crate::rules::rule_view::{kib, largest_positions, total};
+use crate::rules::{
+    Guarantee, Rule, RuleAnswer, RuleVerdict, RuleView, VSPHERE, Value, ValueTable,
+};
 use crate::units::Percent;
 
 /// Cluster resource percentage.
@@ -24,70 +27,75 @@ pub static RULE: Rule = Rule {
     ],
     guarantee: Guarantee::NeverNoWrongly,
     source: "VMware vSphere Availability 6.7, page 23",
-    needs_homes: false,
+    needs_placement: false,
     answer,
 };
 
 /// Totals of one dimension.
-struct Share {
+struct ResourceTotals {
     name: &'static str,
     dimension: Dimension,
     total: i64,
     required: i64,
 }
 
-impl Share {
-    /// Whether at least a share of the total, `part` of `of`, is not required.
-    fn leaves(&self, part: u64, of: u64) -> bool {
-        let left = i128::from(self.total) - i128::from(self.required);
-        left * i128::from(of) >= i128::from(self.total) * i128::from(part)
+impl ResourceTotals {
+    /// Whether at least `numerator / denominator` of the total is unreserved.
+    fn meets_reserve(&self, numerator: u64, denominator: u64) -> bool {
+        let unreserved = i128::from(self.total) - i128::from(self.required);
+        unreserved * i128::from(denominator) >= i128::from(self.total) * i128::from(numerator)
     }
 
-    /// What is not required beyond `part` of `of`, in whole percent, rounded down.
-    fn free(&self, part: u64, of: u64) -> Figure {
-        let left = i128::from(self.total) - i128::from(self.required);
-        let (of, part) = (i128::from(of), i128::from(part));
-        let above = left * of - i128::from(self.total) * part;
-        let percent = 100 * above.max(0) / (i128::from(self.total) * of).max(1);
-        Figure::Percent(Percent::new(percent as u64))
+    /// The unreserved share in excess of `numerator / denominator`, in whole percent, rounded down.
+    fn free_percent(&self, numerator: u64, denominator: u64) -> Value {
+        let unreserved = i128::from(self.total) - i128::from(self.required);
+        let (denominator, numerator) = (i128::from(denominator), i128::from(numerator));
+        let excess = unreserved * denominator - i128::from(self.total) * numerator;
+        let percent = 100 * excess.max(0) / (i128::from(self.total) * denominator).max(1);
+        Value::Percent(Percent::new(percent as u64))
     }
 }
 
 fn answer(view: &RuleView) -> RuleAnswer {
-    let shares = shares(view);
-    if shares.iter().any(|share| share.total == 0) {
-        return RuleAnswer::of(Says::NotApplicable(
+    let resources = resource_totals(view);
+    if resources.iter().any(|resource| resource.total == 0) {
+        return RuleAnswer::new(RuleVerdict::NotApplicable(
             "The hosts have no CPU or memory capacity.",
         ));
     }
     let hosts = view.hosts.len() as u64;
-    let share_for = |failures: u32| match view.options.reserved {
+    let reserve_fraction = |failures: u32| match view.options.reserved {
         Some(reserved) => (reserved.hundredths(), 10_000),
         None => (u64::from(failures).min(hosts), hosts),
     };
     let passes = |failures| {
-        let (part, of) = share_for(failures);
-        shares.iter().all(|share| share.leaves(part, of))
+        let (numerator, denominator) = reserve_fraction(failures);
+        resources
+            .iter()
+            .all(|resource| resource.meets_reserve(numerator, denominator))
     };
-    let (part, of) = share_for(view.failures);
-    let reserved = Figure::Percent(Percent::of(part, of));
-    let rows = shares.iter().map(|share| {
+    let (numerator, denominator) = reserve_fraction(view.failures);
+    let reserved = Value::Percent(Percent::from_ratio(numerator, denominator));
+    let rows = resources.iter().map(|resource| {
         vec![
-            Figure::Text(share.name),
-            Figure::Amount(share.dimension, share.required),
-            Figure::Amount(share.dimension, share.total),
-            share.free(0, 1),
+            Value::Text(resource.name),
+            Value::Amount(resource.dimension, resource.required),
+            Value::Amount(resource.dimension, resource.total),
+            resource.free_percent(0, 1),
             reserved.clone(),
-            share.free(part, of),
-            Figure::Holds(share.leaves(part, of)),
+            resource.free_percent(numerator, denominator),
+            Value::Holds(resource.meets_reserve(numerator, denominator)),
         ]
     });
-    let answer = RuleAnswer::counted(passes(view.failures), view, passes);
+    let answer = RuleAnswer::with_max_failures(passes(view.failures), view, passes);
     RuleAnswer {
         // A fixed percentage implies no number of hosts.
         largest: answer.largest.filter(|_| view.options.reserved.is_none()),
-        loss: view.at(&largest(&view.capacities(Dimension::Memory), view.failures)),
-        figures: vec![FigureTable {
+        loss: view.hosts_at(&largest_positions(
+            &view.capacities(Dimension::Memory),
+            view.failures,
+        )),
+        figures: vec![ValueTable {
             caption: "Failover capacity",
             heads: &[
                 "Resource",
@@ -104,7 +112,7 @@ fn answer(view: &RuleView) -> RuleAnswer {
     }
 }
 
-fn shares(view: &RuleView) -> [Share; 2] {
+fn resource_totals(view: &RuleView) -> [ResourceTotals; 2] {
     let options = &view.options;
     let cpu = |vm: &VmGroup| {
         vm.cpu_reservation
@@ -115,21 +123,21 @@ fn shares(view: &RuleView) -> [Share; 2] {
     let memory = |vm: &VmGroup| {
         let reserved = vm.memory_reservation.max(options.least_memory);
         let overhead = vm_overhead(view.plan, &view.policy, vm);
-        let more = never_promised_twice(&view.policy, reserved);
-        kib(reserved.plus(overhead).plus(more))
+        let overcommit_correction = reservation_surcharge(&view.policy, reserved);
+        kib(reserved.plus(overhead).plus(overcommit_correction))
     };
     let required = |amounts: Vec<i64>| {
         let vms = view.cluster.vms.iter().filter(|vm| vm.unit.is_some());
         vms.map(|vm| amounts[vm.group]).fold(0, i64::saturating_add)
     };
     [
-        Share {
+        ResourceTotals {
             name: "CPU",
             dimension: Dimension::Megahertz,
             total: total(&view.capacities(Dimension::Megahertz)),
             required: required(view.by_group(cpu)),
         },
-        Share {
+        ResourceTotals {
             name: "memory",
             dimension: Dimension::Memory,
             total: total(&view.capacities(Dimension::Memory)),

@@ -4,9 +4,9 @@
 
 use crate::cluster::Dimension;
 use crate::model::{HostState, Plan, PlatformId};
-use crate::rules::rule_view::{RuleView, largest};
+use crate::rules::rule_view::{RuleView, largest_positions};
 use crate::rules::xapi_plan::{Planner, is_exact};
-use crate::rules::{Figure, FigureTable, Guarantee, Rule, RuleAnswer};
+use crate::rules::{Guarantee, Rule, RuleAnswer, Value, ValueTable};
 
 /// The HA planner.
 pub static RULE: Rule = Rule {
@@ -22,95 +22,99 @@ pub static RULE: Rule = Rule {
     ],
     guarantee: Guarantee::NeverYesWrongly,
     source: "xen-api e2ee48d6, ocaml/xapi/binpack.ml",
-    needs_homes: true,
+    needs_placement: true,
     answer,
 };
 
 fn answer(view: &RuleView) -> RuleAnswer {
-    let planner = Planner::of(view);
+    let planner = Planner::new(view);
     let failures = view.failures;
-    let modes = Modes {
+    let pool = PoolPlanner {
         planner,
-        hosts: view.hosts.len() as u64,
-        all: view.cluster.hosts.len() as u64,
-        off: off(view.plan),
+        hosts_in_service: view.hosts.len() as u64,
+        pool_size: view.cluster.hosts.len() as u64,
+        offline_hosts: count_offline(view.plan),
     };
     let passes = |failures| {
-        if is_exact(modes.all, failures) {
-            modes.exact(failures).is_ok()
+        if is_exact(pool.pool_size, failures) {
+            pool.exact(failures).is_ok()
         } else {
-            modes.approximate(failures)
+            pool.approximate(failures)
         }
     };
-    let own = if is_exact(modes.all, failures) {
-        modes.exact(failures).err()
+    let failing_set = if is_exact(pool.pool_size, failures) {
+        pool.exact(failures).err()
     } else {
         None
     };
-    let fullest = || largest(&modes.planner.counts(), failures);
+    let fullest = || largest_positions(&pool.planner.vm_counts(), failures);
     RuleAnswer {
-        loss: view.at(&own.clone().unwrap_or_else(fullest)),
-        figures: vec![modes.table(view, own), modes.limit()],
-        ..RuleAnswer::counted(passes(failures), view, passes)
+        loss: view.hosts_at(&failing_set.clone().unwrap_or_else(fullest)),
+        figures: vec![
+            pool.modes_table(view, failing_set),
+            pool.corosync_limit_table(),
+        ],
+        ..RuleAnswer::with_max_failures(passes(failures), view, passes)
     }
 }
 
-struct Modes {
+/// Runs the planner for a pool, in exact or approximate mode.
+struct PoolPlanner {
     planner: Planner,
     /// Hosts in service.
-    hosts: u64,
-    /// All hosts of the pool: their number decides which mode is used.
-    all: u64,
-    /// Hosts that are off, unlike those in maintenance.
-    off: u64,
+    hosts_in_service: u64,
+    /// The number of hosts in the pool, which determines the mode.
+    pool_size: u64,
+    /// The number of offline hosts, excluding those in maintenance.
+    offline_hosts: u64,
 }
 
-impl Modes {
+impl PoolPlanner {
     fn exact(&self, failures: u32) -> Result<(), Vec<usize>> {
         if self.planner.has_too_few_hosts(failures) {
-            Err((0..self.hosts as usize).collect())
+            Err((0..self.hosts_in_service as usize).collect())
         } else {
             self.planner.exact(failures)
         }
     }
 
     fn approximate(&self, failures: u32) -> bool {
-        let found = self.planner.approximate(failures);
-        !self.planner.has_too_few_hosts(failures) && found.needed <= found.there
+        let approximation = self.planner.approximate(failures);
+        !self.planner.has_too_few_hosts(failures) && approximation.needed <= approximation.available
     }
 
-    fn table(&self, view: &RuleView, without_plan: Option<Vec<usize>>) -> FigureTable {
+    fn modes_table(&self, view: &RuleView, failing_set: Option<Vec<usize>>) -> ValueTable {
         let failures = view.failures;
-        let exact = if is_exact(self.all, failures) {
+        let exact = if is_exact(self.pool_size, failures) {
             vec![
-                Figure::Text("exact"),
-                Figure::Hosts(view.at(without_plan.as_deref().unwrap_or_default())),
-                Figure::Text(""),
-                Figure::Text(""),
-                Figure::Text(""),
-                Figure::Holds(without_plan.is_none()),
+                Value::Text("exact"),
+                Value::Hosts(view.hosts_at(failing_set.as_deref().unwrap_or_default())),
+                Value::Text(""),
+                Value::Text(""),
+                Value::Text(""),
+                Value::Holds(failing_set.is_none()),
             ]
         } else {
             vec![
-                Figure::Text("exact"),
-                Figure::Text("skipped (too many failure orders)"),
+                Value::Text("exact"),
+                Value::Text("skipped (too many failure orders)"),
             ]
         };
-        let found = self.planner.approximate(failures);
-        let places = match found.largest {
+        let approximation = self.planner.approximate(failures);
+        let free_slots = match approximation.largest {
             // The count is unlimited if no VM must restart.
-            ..=0 => Figure::Text(""),
-            _ => Figure::Count(found.there.max(0) as u64),
+            ..=0 => Value::Text(""),
+            _ => Value::Count(approximation.available.max(0) as u64),
         };
         let approximate = vec![
-            Figure::Text("approximate"),
-            Figure::Text(""),
-            Figure::Amount(Dimension::Memory, found.largest),
-            Figure::Count(found.needed.max(0) as u64),
-            places,
-            Figure::Holds(self.approximate(failures)),
+            Value::Text("approximate"),
+            Value::Text(""),
+            Value::Amount(Dimension::Memory, approximation.largest),
+            Value::Count(approximation.needed.max(0) as u64),
+            free_slots,
+            Value::Holds(self.approximate(failures)),
         ];
-        FigureTable {
+        ValueTable {
             caption: "Modes (exact mode decides if it runs)",
             heads: &[
                 "Mode",
@@ -124,23 +128,23 @@ impl Modes {
         }
     }
 
-    /// With the cluster stack of GFS2 xapi looks for no greater number than this.
-    fn limit(&self) -> FigureTable {
-        let votes = self.all.saturating_sub(self.off);
-        FigureTable {
+    /// The maximum number of failures that xapi plans for with Corosync, the cluster stack of GFS2.
+    fn corosync_limit_table(&self) -> ValueTable {
+        let votes = self.pool_size.saturating_sub(self.offline_hosts);
+        ValueTable {
             caption: "Failure limit with Corosync",
             heads: &["Hosts", "Off", "(hosts − off − 1) / 2 + off"],
             rows: vec![vec![
-                Figure::Count(self.all),
-                Figure::Count(self.off),
-                Figure::Count(votes.saturating_sub(1) / 2 + self.off),
+                Value::Count(self.pool_size),
+                Value::Count(self.offline_hosts),
+                Value::Count(votes.saturating_sub(1) / 2 + self.offline_hosts),
             ]],
         }
     }
 }
 
-fn off(plan: &Plan) -> u64 {
+fn count_offline(plan: &Plan) -> u64 {
     let groups = plan.hosts.iter();
-    let off = groups.filter(|group| group.state == HostState::Offline);
-    off.map(|group| u64::from(group.count)).sum()
+    let offline = groups.filter(|group| group.state == HostState::Offline);
+    offline.map(|group| u64::from(group.count)).sum()
 }

@@ -2,15 +2,18 @@
 //!
 //! VMs are placed largest first, each on the host with the most free memory. Exact mode simulates every order of
 //! every host set, and restarted VMs stay where they are. Approximate mode counts every VM as large as the largest.
+//! Invariant: a plan that is found fits in memory, but finding none does not prove that none
+//! exists.
+//!
 //! Source: xen-api, ocaml/xapi/binpack.ml.
 
 use crate::base::sorting::sort_by_key;
 use crate::cluster::sizing::{restart_memory, vm_overhead};
 use crate::cluster::{Dimension, VmIndex};
 use crate::model::VmGroup;
-use crate::rules::rule_view::{RuleView, largest_sum, sum_without_largest, times_in};
+use crate::rules::rule_view::{RuleView, largest_sum, slot_count, sum_without_largest};
 
-/// Most hosts for which exact mode is used.
+/// The maximum pool size for exact mode.
 const MAX_HOSTS: u64 = 32;
 /// Exact mode is used for fewer cases than this.
 const MAX_CASES: u64 = 3500;
@@ -22,32 +25,32 @@ pub(super) struct Planner {
     vms: Vec<Vec<i64>>,
 }
 
-/// What approximate mode compares.
+/// The slots needed and available in approximate mode. Each slot has the size `largest`, in KiB.
 pub(super) struct Approximation {
     pub(super) largest: i64,
     pub(super) needed: i64,
-    pub(super) there: i64,
+    pub(super) available: i64,
 }
 
 impl Planner {
-    pub(super) fn of(view: &RuleView) -> Planner {
+    pub(super) fn new(view: &RuleView) -> Planner {
         // The static maximum counts.
-        let policy = view.at_maximum();
+        let policy = view.max_memory_policy();
         let sizes = view.by_group(|vm: &VmGroup| {
             let memory = restart_memory(&policy, vm).plus(vm_overhead(view.plan, &policy, vm));
             crate::rules::rule_view::kib(memory)
         });
-        let used = view.sums(|vm| view.of_vm(&sizes, vm));
+        let used = view.sum_per_host(|vm| view.vm_amount(&sizes, vm));
         let capacity = view.capacities(Dimension::Memory);
         let protected = |vms: &Vec<VmIndex>| {
             let vms = vms.iter().filter(|vm| view.restarts(**vm));
-            vms.map(|vm| view.of_vm(&sizes, *vm)).collect()
+            vms.map(|vm| view.vm_amount(&sizes, *vm)).collect()
         };
         Planner {
             free: capacity
                 .iter()
                 .zip(used)
-                .map(|(all, used)| all - used)
+                .map(|(host_capacity, used)| host_capacity - used)
                 .collect(),
             vms: view.running.iter().map(protected).collect(),
         }
@@ -60,67 +63,71 @@ impl Planner {
         hosts < failures as usize || (hosts == failures as usize && has_vms)
     }
 
-    /// Whether a plan exists for every order of this number of failures; if not, the failures that
-    /// have none.
+    /// Checks that a plan exists for every sequence of this many failures. The error is the first
+    /// sequence without one.
     pub(super) fn exact(&self, failures: u32) -> Result<(), Vec<usize>> {
         let mut state = self.clone();
         let mut failed = Vec::new();
         state.simulate(failures, &mut failed)
     }
 
+    /// Fails each remaining host in turn, restarts its VMs, recurses, and then undoes the restarts.
     fn simulate(&mut self, failures: u32, failed: &mut Vec<usize>) -> Result<(), Vec<usize>> {
         if failures == 0 {
             return Ok(());
         }
-        for at in 0..self.free.len() {
-            if failed.contains(&at) {
+        for host in 0..self.free.len() {
+            if failed.contains(&host) {
                 continue;
             }
-            failed.push(at);
-            let mut sizes = self.vms[at].clone();
+            failed.push(host);
+            let mut sizes = self.vms[host].clone();
             sort_by_key(&mut sizes, |size| std::cmp::Reverse(*size));
             let mut restarts = Vec::new();
             for size in sizes {
-                let Some(to) = self.most_free(failed).filter(|to| self.free[*to] >= size) else {
+                let Some(target) = self
+                    .emptiest_host(failed)
+                    .filter(|target| self.free[*target] >= size)
+                else {
                     return Err(failed.clone());
                 };
-                self.free[to] -= size;
-                self.vms[to].push(size);
-                restarts.push(to);
+                self.free[target] -= size;
+                self.vms[target].push(size);
+                restarts.push(target);
             }
             self.simulate(failures - 1, failed)?;
-            for to in restarts.into_iter().rev() {
-                self.free[to] += self.vms[to].pop().unwrap_or(0);
+            for target in restarts.into_iter().rev() {
+                self.free[target] += self.vms[target].pop().unwrap_or(0);
             }
             failed.pop();
         }
         Ok(())
     }
 
-    /// The host with most free memory; of equal ones the first.
-    fn most_free(&self, failed: &[usize]) -> Option<usize> {
-        let hosts = (0..self.free.len()).filter(|at| !failed.contains(at));
-        hosts.max_by_key(|at| (self.free[*at], std::cmp::Reverse(*at)))
+    /// The first surviving host with the most free memory.
+    fn emptiest_host(&self, failed: &[usize]) -> Option<usize> {
+        let hosts = (0..self.free.len()).filter(|host| !failed.contains(host));
+        hosts.max_by_key(|host| (self.free[*host], std::cmp::Reverse(*host)))
     }
 
-    /// What approximate mode compares.
+    /// Counts the slots needed and available in the worst case.
     pub(super) fn approximate(&self, failures: u32) -> Approximation {
         let largest = self.vms.iter().flatten().copied().max().unwrap_or(0);
-        let places: Vec<i64> = self
+        let slots: Vec<i64> = self
             .free
             .iter()
-            .map(|free| times_in(*free, largest))
+            .map(|free| slot_count(*free, largest))
             .collect();
         let vms: Vec<i64> = self.vms.iter().map(|vms| vms.len() as i64).collect();
         Approximation {
             largest,
             needed: largest_sum(&vms, failures),
-            there: sum_without_largest(&places, failures),
+            available: sum_without_largest(&slots, failures),
         }
     }
 
-    /// How many VMs each host runs.
-    pub(super) fn counts(&self) -> Vec<i64> {
+    /// The number of protected VMs on each host.
+    pub(super) fn vm_counts(&self) -> Vec<i64> {
         self.vms.iter().map(|vms| vms.len() as i64).collect()
     }
 }
@@ -139,7 +146,7 @@ mod tests {
     /// Cases: 4·3 = 12; 8·7·6·5 = 1680, ·4 = 6720; 9·8·7·6 = 3024; 10·9·8·7 = 5040;
     /// 16·15·14 = 3360; 17·16·15 = 4080; 32·31 = 992; more than 32 hosts never.
     #[test]
-    fn exact_mode_ends_where_its_source_says() {
+    fn exact_mode_limits_match_xapi() {
         let exact = [(4, 2), (8, 4), (9, 4), (16, 3), (32, 2)];
         let approximate = [(8, 5), (10, 4), (16, 4), (17, 3), (32, 3), (33, 1)];
         for (hosts, failures) in exact {

@@ -1,30 +1,36 @@
-//! Finds the first number that passes a test.
+//! Finds the first number that passes a test, by linear search, then exponential search and
+//! bisection.
+//!
+//! Invariant: the result passes, and is either the minimum or follows a number that fails. It is
+//! the smallest passing number if the test is monotonic beyond the linear steps.
 
 /// The consecutive numbers that are tried before the step doubles.
 const LINEAR_STEPS: u32 = 6;
 
-/// Quorum, storage and the restart check are not monotonic in small host counts. The search therefore tries
-/// consecutive numbers first, and only then doubles its step and bisects.
+/// Searches `min..=max`. Returns `None` if no tested number passes.
+///
+/// Quorum, storage and the restart check are not monotonic in small host counts. The search
+/// therefore tries consecutive numbers first, and only then doubles its step and bisects.
 pub(super) fn first_passing(
-    least: u32,
-    most: u32,
+    min: u32,
+    max: u32,
     mut passes: impl FnMut(u32) -> bool,
 ) -> Option<u32> {
-    let (mut untried, mut number) = (least, least);
-    while number > most || !passes(number) {
-        if number >= most {
+    let (mut lower_bound, mut candidate) = (min, min);
+    while candidate > max || !passes(candidate) {
+        if candidate >= max {
             return None;
         }
-        let step = (number - least).saturating_sub(LINEAR_STEPS).max(1);
-        (untried, number) = (number + 1, number.saturating_add(step).min(most));
+        let step = (candidate - min).saturating_sub(LINEAR_STEPS).max(1);
+        (lower_bound, candidate) = (candidate + 1, candidate.saturating_add(step).min(max));
     }
-    while untried < number {
-        let middle = untried.midpoint(number);
+    while lower_bound < candidate {
+        let middle = lower_bound.midpoint(candidate);
         if passes(middle) {
-            number = middle;
+            candidate = middle;
         } else {
-            untried = middle + 1;
+            lower_bound = middle + 1;
         }
     }
-    Some(number)
+    Some(candidate)
 }

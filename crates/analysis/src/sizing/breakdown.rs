@@ -10,9 +10,9 @@ use super::totals::counted_space;
 use crate::advice::recommendation::Recommendation;
 use crate::assess::checks::cpu::{allowed_load, load_and_capacity};
 use crate::cluster::Dimension;
-use crate::cluster::sizing::{counts, running_memory};
+use crate::cluster::sizing::{is_counted, running_memory};
 use crate::model::{HostGroup, VmGroup};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::units::{DiskSpace, Megahertz, Memory};
 
 /// A source or a use of capacity. The uses add up to `Installed` plus `Overcommit`.
@@ -29,7 +29,7 @@ pub enum Item {
     Hypervisor,
     /// Their storage services, and space reserved for failed drives.
     StorageServices,
-    /// What the targets keep free.
+    /// The capacity that the utilization targets keep free.
     Margin,
     /// Redundant copies and parity.
     Protection,
@@ -46,15 +46,15 @@ pub enum Item {
 impl Item {
     /// The value in JSON.
     pub fn key(self) -> &'static str {
-        self.words()[0]
+        self.key_and_label()[0]
     }
 
-    /// The name for people.
+    /// The display name.
     pub fn label(self) -> &'static str {
-        self.words()[1]
+        self.key_and_label()[1]
     }
 
-    fn words(self) -> [&'static str; 2] {
+    fn key_and_label(self) -> [&'static str; 2] {
         match self {
             Item::Installed => ["installed", "Installed"],
             Item::Overcommit => ["overcommit", "Added by overcommit"],
@@ -87,9 +87,11 @@ pub struct Line {
     pub storage: DiskSpace,
 }
 
-/// The amounts of one resource in its smallest unit, without the free rest.
+/// The amounts of one resource in its smallest unit, excluding [`Item::Free`].
 type Column = Vec<(Item, u64)>;
 
+/// Sums each item over all clusters. Items with no amount are omitted, except for the free
+/// capacity.
 pub(super) fn breakdown(clusters: &[Recommendation]) -> Vec<Line> {
     let mut sums: BTreeMap<Item, [u64; 4]> = BTreeMap::new();
     for cluster in clusters.iter().filter_map(SizedCluster::new) {
@@ -99,7 +101,7 @@ pub(super) fn breakdown(clusters: &[Recommendation]) -> Vec<Line> {
             cluster.cpu_load(),
             cluster.storage(),
         ];
-        for (at, column) in columns.into_iter().enumerate() {
+        for (index, column) in columns.into_iter().enumerate() {
             let column = column.unwrap_or_default();
             let free = column
                 .iter()
@@ -108,7 +110,7 @@ pub(super) fn breakdown(clusters: &[Recommendation]) -> Vec<Line> {
                     _ => free.saturating_sub(*amount),
                 });
             for (item, amount) in column.into_iter().chain([(Item::Free, free)]) {
-                let sum = &mut sums.entry(item).or_default()[at];
+                let sum = &mut sums.entry(item).or_default()[index];
                 *sum = sum.saturating_add(amount);
             }
         }
@@ -124,8 +126,9 @@ pub(super) fn breakdown(clusters: &[Recommendation]) -> Vec<Line> {
     sums.into_iter().map(line).collect()
 }
 
+/// One cluster of a design, with its host model and its numbers of spare and surviving hosts.
 struct SizedCluster<'a> {
-    verdict: &'a Recommendation,
+    assessed: &'a Recommendation,
     host: &'a HostGroup,
     spares: u64,
     survivors: u64,
@@ -133,14 +136,14 @@ struct SizedCluster<'a> {
 }
 
 impl SizedCluster<'_> {
-    fn new(verdict: &Recommendation) -> Option<SizedCluster<'_>> {
-        let spares = u64::from(verdict.answers.target());
+    fn new(assessed: &Recommendation) -> Option<SizedCluster<'_>> {
+        let spares = u64::from(assessed.answers.target());
         Some(SizedCluster {
-            verdict,
-            host: verdict.plan.hosts.first()?,
+            assessed,
+            host: assessed.plan.hosts.first()?,
             spares,
-            survivors: verdict.plan.host_count() - spares,
-            bridge: verdict
+            survivors: assessed.plan.host_count() - spares,
+            bridge: assessed
                 .plan
                 .vms
                 .iter()
@@ -149,73 +152,76 @@ impl SizedCluster<'_> {
     }
 
     fn memory(&self) -> Column {
-        let plan = &self.verdict.plan;
-        let (policy, each) = (
-            PolicyInForce::of(plan),
+        let plan = &self.assessed.plan;
+        let (policy, per_host) = (
+            EffectivePolicy::from_plan(plan),
             memory_within_target(plan, self.host),
         );
         let hypervisor = if plan.storage_kind().is_on_hosts() {
             plan.platform_facts()
-                .reserve_of(each.installed, Memory::ZERO)
-                .min(each.reserve)
+                .reserve_of(per_host.installed, Memory::ZERO)
+                .min(per_host.reserve)
         } else {
-            each.reserve
+            per_host.reserve
         };
-        let physical = each.installed.minus(each.reserve);
-        let overcommit = each.usable.plus(each.kept_free).minus(physical);
-        let counted = plan.vms.iter().filter(|vm| counts(&policy, vm));
+        let physical = per_host.installed.minus(per_host.reserve);
+        let overcommit = per_host.usable.plus(per_host.kept_free).minus(physical);
+        let counted = plan.vms.iter().filter(|vm| is_counted(&policy, vm));
         let vms: u64 = counted
             .map(|vm| running_memory(&policy, vm).times(vm.count.into()).kib())
             .sum();
         let bridge = self.bridge.map_or(0, |vm| vm.memory.assigned().kib());
-        let surviving = |memory: Memory| memory.times(self.survivors).kib();
+        let on_survivors = |memory: Memory| memory.times(self.survivors).kib();
         vec![
             (
                 Item::Installed,
-                each.installed.times(plan.host_count()).kib(),
+                per_host.installed.times(plan.host_count()).kib(),
             ),
-            (Item::Overcommit, surviving(overcommit)),
-            (Item::SpareHosts, each.installed.times(self.spares).kib()),
-            (Item::Hypervisor, surviving(hypervisor)),
+            (Item::Overcommit, on_survivors(overcommit)),
+            (
+                Item::SpareHosts,
+                per_host.installed.times(self.spares).kib(),
+            ),
+            (Item::Hypervisor, on_survivors(hypervisor)),
             (
                 Item::StorageServices,
-                surviving(each.reserve.minus(hypervisor)),
+                on_survivors(per_host.reserve.minus(hypervisor)),
             ),
             (
                 Item::Margin,
-                surviving(physical.plus(overcommit).minus(each.usable)),
+                on_survivors(physical.plus(overcommit).minus(per_host.usable)),
             ),
             (
                 Item::VmOverhead,
-                demand(&self.verdict.answers.cluster, Dimension::Memory).saturating_sub(vms),
+                demand(&self.assessed.answers.cluster, Dimension::Memory).saturating_sub(vms),
             ),
             (Item::PlatformVms, bridge),
             (Item::Vms, vms - bridge),
         ]
     }
 
-    /// The lines of a CPU column. `of_cores` converts the cores of one host.
-    fn cpu(&self, of_cores: impl Fn(u64) -> u64, vms: u64, bridge: u64) -> Column {
-        let plan = &self.verdict.plan;
-        let [all, usable] =
-            [self.host.cores, plan.cores_for_vms(self.host)].map(|cores| of_cores(cores.into()));
+    /// The lines of a CPU column. `capacity_of` converts a number of cores to the column's unit.
+    fn cpu(&self, capacity_of: impl Fn(u64) -> u64, vms: u64, bridge: u64) -> Column {
+        let plan = &self.assessed.plan;
+        let [installed, usable] =
+            [self.host.cores, plan.cores_for_vms(self.host)].map(|cores| capacity_of(cores.into()));
         let reserved = if plan.storage_kind().is_on_hosts() {
             Item::StorageServices
         } else {
             Item::Hypervisor
         };
         vec![
-            (Item::Installed, all * plan.host_count()),
-            (Item::SpareHosts, all * self.spares),
-            (reserved, (all - usable) * self.survivors),
+            (Item::Installed, installed * plan.host_count()),
+            (Item::SpareHosts, installed * self.spares),
+            (reserved, (installed - usable) * self.survivors),
             (Item::PlatformVms, bridge),
             (Item::Vms, vms.saturating_sub(bridge)),
         ]
     }
 
     fn vcpus(&self) -> Option<Column> {
-        let ratio = self.verdict.plan.policy.vcpu_target?.thousandths();
-        let vcpus = demand(&self.verdict.answers.cluster, Dimension::Vcpus) / 1000;
+        let ratio = self.assessed.plan.policy.vcpu_target?.thousandths();
+        let vcpus = demand(&self.assessed.answers.cluster, Dimension::Vcpus) / 1000;
         Some(self.cpu(
             |cores| cores * ratio / 1000,
             vcpus,
@@ -224,8 +230,8 @@ impl SizedCluster<'_> {
     }
 
     fn cpu_load(&self) -> Option<Column> {
-        let plan = &self.verdict.plan;
-        let (load, capacity) = load_and_capacity(plan, &self.verdict.answers.cluster)?;
+        let plan = &self.assessed.plan;
+        let (load, capacity) = load_and_capacity(plan, &self.assessed.answers.cluster)?;
         let mut column = self.cpu(
             |cores| self.host.clock.times(cores).mhz(),
             load.mhz(),
@@ -239,7 +245,7 @@ impl SizedCluster<'_> {
     }
 
     fn storage(&self) -> Option<Column> {
-        let (plan, answers) = (&self.verdict.plan, &self.verdict.answers);
+        let (plan, answers) = (&self.assessed.plan, &self.assessed.answers);
         let (raw, pool) = (
             specified_raw(plan)?,
             answers.ground.data.as_ref()?.pools.first()?,
@@ -252,9 +258,9 @@ impl SizedCluster<'_> {
         let reserve = pool.reserve(survivors as usize);
         let available = raw.times(survivors).minus(reserve);
         let (allowed, used) = (available.share(pool.storage.fill), pool.storage.used);
-        let protected = used.part(allowed.bytes(), usable.bytes().max(1));
+        let protected = used.mul_div(allowed.bytes(), usable.bytes().max(1));
         let bridge = self.bridge.and_then(|vm| vm.disk).unwrap_or_default();
-        let bridge = used.part(
+        let bridge = used.mul_div(
             bridge.bytes(),
             counted_space(plan, &plan.vms)?.bytes().max(1),
         );

@@ -1,10 +1,11 @@
-//! Sentences about what the sources lack, or specify without effect on the new cluster.
+//! Warnings about data that is missing from the source plans, and about settings that the new
+//! cluster ignores.
 
 use super::errors::named_vms;
 use crate::base::words::list;
 use crate::model::{CheckKind, FailureUnit, ImportNote, NoteResult, Plan, Power, Shed, VmGroup};
 use crate::settings::fields::Field;
-use crate::settings::{HasSettings, PolicyInForce};
+use crate::settings::{EffectivePolicy, HasSettings};
 
 /// Whether a note reports VMs, rules or CPU load that are missing from an inventory.
 pub(super) fn is_gap(note: &ImportNote) -> bool {
@@ -17,9 +18,10 @@ pub(super) fn is_gap(note: &ImportNote) -> bool {
     }
 }
 
+/// Names the running VMs that match. `None` if there are none.
 fn running_vms(sources: &[Plan], include: impl Fn(&VmGroup) -> bool) -> Option<String> {
-    let all = sources.iter().flat_map(|source| &source.vms);
-    named_vms(all.filter(|vm| vm.power == Power::Running && include(vm)))
+    let groups = sources.iter().flat_map(|source| &source.vms);
+    named_vms(groups.filter(|vm| vm.power == Power::Running && include(vm)))
 }
 
 /// The reasons why the real need may exceed the result.
@@ -53,18 +55,18 @@ pub(super) fn warnings(sources: &[Plan], gaps: &[ImportNote]) -> Vec<String> {
 
 /// How the new cluster treats the VMs differently.
 pub(super) fn assumptions(sources: &[Plan]) -> Vec<String> {
-    let any = |is_true: &dyn Fn(&Plan) -> bool, text: &str| {
+    let note_if_any = |is_true: &dyn Fn(&Plan) -> bool, text: &str| {
         sources.iter().any(is_true).then(|| text.to_owned())
     };
-    let is_tied = |vm: &VmGroup| {
+    let is_restricted = |vm: &VmGroup| {
         vm.host_bound || vm.local_disks || !vm.usable_hosts().is_empty() || !vm.copies_on.is_empty()
     };
-    let has_wide_rule = |plan: &Plan| {
-        let of_vms = plan
+    let has_domain_rule = |plan: &Plan| {
+        let vm_rule_scopes = plan
             .vms
             .iter()
             .flat_map(|vm| [vm.affinity_by, vm.anti_affinity_by]);
-        of_vms
+        vm_rule_scopes
             .chain(plan.rules.iter().map(|rule| rule.by))
             .any(|unit| unit != FailureUnit::Host)
     };
@@ -77,29 +79,29 @@ pub(super) fn assumptions(sources: &[Plan]) -> Vec<String> {
                 "The new cluster protects all VMs, including {vms} that HA does not restart today."
             )
         }),
-        any(
-            &|plan| PolicyInForce::of(plan).shed.value != Shed::Nothing,
+        note_if_any(
+            &|plan| EffectivePolicy::from_plan(plan).shed.value != Shed::Nothing,
             "VMs of every priority keep running after a failure.",
         ),
-        running_vms(sources, is_tied)
+        running_vms(sources, is_restricted)
             .map(|vms| format!("Restrictions to present hosts are ignored for {vms}.")),
-        any(
-            &has_wide_rule,
+        note_if_any(
+            &has_domain_rule,
             "The new hosts are in one location, so anti-affinity rules separate VMs only by host.",
         ),
-        any(
+        note_if_any(
             &|plan| plan.import_notes.iter().any(lacks_rules),
             "The export contains no placement rules. Large anti-affinity rules may need more hosts.",
         ),
-        any(
+        note_if_any(
             &|plan| !plan.pools.is_empty(),
             "The disks of all storage pools move to one pool.",
         ),
-        any(
+        note_if_any(
             &|plan| !plan.services.is_empty(),
             "The services of the plan are not carried over.",
         ),
-        any(
+        note_if_any(
             &|plan| plan.hosts.iter().any(|host| host.reserve.is_some()),
             "The reserves of the present hosts do not apply to the new ones.",
         ),

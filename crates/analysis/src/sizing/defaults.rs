@@ -2,7 +2,7 @@
 
 use super::exclude::RESOURCE_BRIDGE;
 use crate::model::{Plan, PlatformId, StorageKind, VmGroup};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::units::{CpuRatio, DiskSpace, Memory, Percent};
 
 /// A default and its source.
@@ -48,7 +48,7 @@ pub(super) fn reserved_cores(plan: &Plan, cores: u32) -> Sourced<u32> {
 
 /// The fewest hosts that the vendor recommends, where the checks would accept fewer.
 pub(super) fn min_hosts(plan: &Plan) -> Option<Sourced<u32>> {
-    let has_ha = PolicyInForce::of(plan).tolerate.value > 0;
+    let has_ha = EffectivePolicy::from_plan(plan).tolerate.value > 0;
     let source = match (plan.storage_kind(), plan.platform) {
         (StorageKind::Nutanix, _) => "Nutanix supports two hosts only on selected models",
         (StorageKind::VsanOriginal | StorageKind::VsanExpress, _) => {

@@ -7,16 +7,16 @@ use super::errors::no_vms;
 use super::limit::{Limit, Resource, demand};
 use super::needs::Need;
 use super::request::Request;
-use super::search::Found;
+use super::search::ClusterSize;
 use super::split::size_clusters;
 use super::storage::specified_raw;
 use super::template::{Parameter, Template};
 use super::totals::counted_space;
-use super::trial::Outcome;
+use super::trial::TrialOutcome;
 use super::verify::verify;
 use super::workload::Workload;
 use crate::advice::recommendation::Recommendation;
-use crate::advice::worth::{hypervisor_cores, windows_cores};
+use crate::advice::spare_value::{hypervisor_cores, windows_cores};
 use crate::assess::checks::cpu::{load_and_capacity, vcpus_and_cores};
 use crate::assess::checks::{CheckState, Summary};
 use crate::base::problem::Problem;
@@ -24,7 +24,7 @@ use crate::base::sorting::sort_by_key;
 use crate::cluster::Dimension;
 use crate::model::{CheckKind, Plan, PlatformId, Protection, Scheduler, StorageKind};
 use crate::settings::host::host_reserve;
-use crate::settings::{CostsInForce, Effort};
+use crate::settings::{EffectiveCosts, Effort};
 use crate::units::{CpuRatio, DiskSpace, Percent};
 
 /// The recommended hosts.
@@ -37,15 +37,15 @@ pub struct Design {
     pub summary: Summary,
     /// Whether a check ran out of steps or could not predict the platform. More hosts may then be needed.
     pub is_undecided: bool,
-    /// The fewest hosts that pass every check without any margin. `None`: it could not be decided.
+    /// The fewest hosts that pass every check without any margin. `None` if undecided.
     pub bare_minimum: Option<u64>,
-    /// What sets the host count of the largest cluster.
+    /// The limiting factor of the largest cluster.
     pub limit: Limit,
     /// The hosts that each resource needs by itself.
     pub minimums: Vec<Minimum>,
     /// The same in more detail, with reasons.
     pub needs: Vec<Need>,
-    /// Where the installed capacity goes.
+    /// The allocation of the installed capacity.
     pub breakdown: Vec<Line>,
     /// The highest share of installed memory that a cluster uses after the failures.
     pub utilization: Percent,
@@ -57,7 +57,8 @@ pub struct Design {
     pub storage: StorageDesign,
     /// The cores to license, including the platform's minimums.
     pub licensed_cores: u64,
-    /// The price of all hosts and licenses. `None`: the request has no prices, or lacks one for this option.
+    /// The price of all hosts and licenses. `None` if the request has no prices, or one is missing
+    /// for this option.
     pub cost: Option<u64>,
     /// The scheduler mode that must be set, if the platform's default needs more hosts.
     pub scheduler: Option<Scheduler>,
@@ -65,7 +66,7 @@ pub struct Design {
     pub needs_witness: bool,
     /// The settings that were used, with their sources.
     pub parameters: Vec<Parameter>,
-    /// What this option changes or ignores, in sentences.
+    /// Sentences about the inputs that this option changes or ignores.
     pub notes: Vec<String>,
 }
 
@@ -85,7 +86,7 @@ pub struct Minimum {
 pub struct StorageDesign {
     /// The storage type.
     pub kind: StorageKind,
-    /// The protection of the largest cluster; `None`: the storage is external.
+    /// The protection of the largest cluster. `None` if the storage is external.
     pub protection: Option<Protection>,
     /// The raw capacity that each host needs, if the disks are known and the drives are not.
     pub raw_per_host: Option<DiskSpace>,
@@ -101,39 +102,44 @@ impl Design {
         self.clusters.iter().map(Plan::host_count).sum()
     }
 
+    /// Sizes and verifies the clusters for one template.
     pub(super) fn new(
         template: Template,
         workload: &Workload,
         request: &Request,
         effort: Effort,
     ) -> Result<Design, Problem> {
-        // A sizing needs the status, but no count of further VMs or of failures beyond the target.
+        // A sizing needs the status, but neither the headroom nor failures beyond the target.
         let effort = Effort {
             tries: 0,
             counts: false,
             failures: 1,
             ..effort
         };
-        let mut found = size_clusters(&template.plan, &template.goal, effort)?;
-        let verdicts = found
+        let mut results = size_clusters(&template.plan, &template.goal, effort)?;
+        let verdicts = results
             .iter_mut()
-            .map(|one| verify(one, &template, &workload.gaps, effort));
+            .map(|result| verify(result, &template, &workload.gaps, effort));
         let verdicts: Vec<Recommendation> = verdicts.collect::<Result<_, _>>()?;
-        sort_by_key(&mut found, |one| Reverse(one.hosts()));
-        let hosts = verdicts.iter().map(|one| one.plan.host_count()).sum();
-        let is_undecided = confirmed_hosts(&found).is_none();
-        let bare_minimum = confirmed_hosts(&found).and_then(|_| {
+        sort_by_key(&mut results, |result| Reverse(result.hosts()));
+        let hosts = verdicts
+            .iter()
+            .map(|cluster| cluster.plan.host_count())
+            .sum();
+        let is_undecided = confirmed_hosts(&results).is_none();
+        let bare_minimum = confirmed_hosts(&results).and_then(|_| {
             let (plan, goal) = template.without_margins(workload, request);
             Some(confirmed_hosts(&size_clusters(&plan, &goal, effort).ok()?)?.min(hosts))
         });
-        let each = || verdicts.iter();
-        let worst = each()
-            .min_by_key(|one| one.summary.status)
+        let all_clusters = || verdicts.iter();
+        let worst = all_clusters()
+            .min_by_key(|cluster| cluster.summary.status)
             .ok_or_else(no_vms)?;
-        let loads = each().filter_map(|one| load_and_capacity(&one.plan, &one.answers.cluster));
+        let loads = all_clusters()
+            .filter_map(|cluster| load_and_capacity(&cluster.plan, &cluster.answers.cluster));
         let (needs, limit) = (
-            merged_needs(&found),
-            found.first().ok_or_else(no_vms)?.limit.clone(),
+            merged_needs(&results),
+            results.first().ok_or_else(no_vms)?.limit.clone(),
         );
         let licensed_cores = licensed_cores(&template.plan, hosts);
         Ok(Design {
@@ -144,52 +150,60 @@ impl Design {
             limit,
             needs,
             breakdown: breakdown(&verdicts),
-            utilization: each().map(utilization).max().unwrap_or_default(),
-            vcpus_per_core: each().map(ratio).fold(ratio(worst), Ord::max),
+            utilization: all_clusters().map(utilization).max().unwrap_or_default(),
+            vcpus_per_core: all_clusters()
+                .map(vcpu_ratio)
+                .fold(vcpu_ratio(worst), Ord::max),
             cpu_load: loads
-                .map(|(load, capacity)| Percent::of(load.mhz(), capacity.mhz()))
+                .map(|(load, capacity)| Percent::from_ratio(load.mhz(), capacity.mhz()))
                 .max(),
             storage: storage(&template.plan, &verdicts),
             licensed_cores,
             cost: cost(&template.plan, request, hosts, licensed_cores),
-            scheduler: each().find_map(|one| one.plan.policy.scheduler),
-            needs_witness: each().any(needs_witness),
+            scheduler: all_clusters().find_map(|cluster| cluster.plan.policy.scheduler),
+            needs_witness: all_clusters().any(needs_witness),
             parameters: template.parameters,
             notes: template.notes,
-            clusters: verdicts.into_iter().map(|one| one.plan).collect(),
+            clusters: verdicts.into_iter().map(|cluster| cluster.plan).collect(),
         })
     }
 }
 
-fn confirmed_hosts(clusters: &[Found]) -> Option<u64> {
+/// The total number of hosts. `None` unless every cluster passed its trial.
+fn confirmed_hosts(clusters: &[ClusterSize]) -> Option<u64> {
     clusters
         .iter()
-        .map(|one| (one.trial.outcome == Outcome::Passes).then(|| u64::from(one.hosts())))
+        .map(|result| {
+            (result.trial.outcome == TrialOutcome::Passes).then(|| u64::from(result.hosts()))
+        })
         .sum()
 }
 
-/// The needs of the first cluster, each with the hosts of all. A cluster without that need counts in full.
-fn merged_needs(clusters: &[Found]) -> Vec<Need> {
+/// The needs of the first cluster, with the hosts summed over all clusters. A cluster without a
+/// given need contributes all its hosts.
+fn merged_needs(clusters: &[ClusterSize]) -> Vec<Need> {
     let mut needs = clusters
         .first()
         .map(|first| first.needs.clone())
         .unwrap_or_default();
     for need in &mut needs {
         for other in &clusters[1..] {
-            let own = other
+            let matching = other
                 .needs
                 .iter()
-                .find(|one| one.constraint == need.constraint);
-            need.hosts += own.map_or(other.hosts().into(), |one| one.hosts);
+                .find(|other_need| other_need.constraint == need.constraint);
+            need.hosts += matching.map_or(other.hosts().into(), |other_need| other_need.hosts);
         }
     }
     needs
 }
 
+/// The largest need of each resource. If the limiting resource has no need, it gets the `total`
+/// host count.
 fn minimums(needs: &[Need], limit: &Limit, total: u64) -> Vec<Minimum> {
     let minimum = |resource: Resource| {
-        let own = needs.iter().filter(|need| need.resource == resource);
-        let hosts = own
+        let matching = needs.iter().filter(|need| need.resource == resource);
+        let hosts = matching
             .map(|need| need.hosts)
             .max()
             .or((limit.resource == resource).then_some(total))?;
@@ -203,19 +217,22 @@ fn storage(template: &Plan, clusters: &[Recommendation]) -> StorageDesign {
     let pools = clusters
         .iter()
         .filter(|_| is_on_hosts)
-        .flat_map(|one| &one.answers.ground.data)
+        .flat_map(|cluster| &cluster.answers.ground.data)
         .flat_map(|data| &data.pools);
     let spaces = clusters
         .iter()
-        .filter_map(|one| counted_space(&one.plan, &one.plan.vms));
-    let divided = |space: DiskSpace, share: Option<Percent>| {
-        space.part(
+        .filter_map(|cluster| counted_space(&cluster.plan, &cluster.plan.vms));
+    let divide_by = |space: DiskSpace, share: Option<Percent>| {
+        space.mul_div(
             Percent::HUNDRED.hundredths(),
             share.unwrap_or(Percent::HUNDRED).hundredths(),
         )
     };
     let external = spaces.reduce(DiskSpace::plus).filter(|_| !is_on_hosts);
-    let raw = clusters.iter().filter_map(|one| one.plan.storage.raw).max();
+    let raw = clusters
+        .iter()
+        .filter_map(|cluster| cluster.plan.storage.raw)
+        .max();
     StorageDesign {
         kind: if is_on_hosts {
             template.storage_kind()
@@ -228,8 +245,8 @@ fn storage(template: &Plan, clusters: &[Recommendation]) -> StorageDesign {
             .map(|pool| pool.storage.protection),
         raw_per_host: raw.filter(|_| specified_raw(template).is_none()),
         external: external.map(|space| {
-            divided(
-                divided(space, template.storage.data_reduction),
+            divide_by(
+                divide_by(space, template.storage.data_reduction),
                 template.storage.fill,
             )
         }),
@@ -241,8 +258,8 @@ fn storage(template: &Plan, clusters: &[Recommendation]) -> StorageDesign {
 
 fn licensed_cores(plan: &Plan, hosts: u64) -> u64 {
     let cores = plan.hosts.first().map_or(0, |host| host.cores);
-    let sockets = CostsInForce::of(plan).processors.value;
-    if plan.platform.is_of_windows() && plan.platform != PlatformId::AzureLocal {
+    let sockets = EffectiveCosts::from_plan(plan).processors.value;
+    if plan.platform.is_windows() && plan.platform != PlatformId::AzureLocal {
         return windows_cores(cores, sockets) * hosts;
     }
     hypervisor_cores(
@@ -253,22 +270,26 @@ fn licensed_cores(plan: &Plan, hosts: u64) -> u64 {
     )
 }
 
-/// An option that lacks a price which others have gets no cost, because it would seem cheaper than it is.
+/// The price of the hosts and licenses. `None` if a price is missing that other options have,
+/// because this one would seem cheaper than it is.
 fn cost(plan: &Plan, request: &Request, hosts: u64, cores: u64) -> Option<u64> {
-    let (host, core) = (
+    let (host_price, core_price) = (
         plan.hosts.first()?.price,
         request.core_price_on(plan.platform),
     );
-    let lacks_host = host.is_none()
+    let is_host_price_missing = host_price.is_none()
         && request
             .host_details
             .iter()
             .any(|details| details.price.is_some());
-    let lacks_core = core.is_none() && !request.core_prices.is_empty();
-    host.or(core).filter(|_| !lacks_host && !lacks_core)?;
-    let times = |price: Option<u32>, number: u64| number.saturating_mul(price.unwrap_or(0).into());
-    Some(times(host, hosts).saturating_add(times(
-        core,
+    let is_core_price_missing = core_price.is_none() && !request.core_prices.is_empty();
+    host_price
+        .or(core_price)
+        .filter(|_| !is_host_price_missing && !is_core_price_missing)?;
+    let subtotal =
+        |price: Option<u32>, number: u64| number.saturating_mul(price.unwrap_or(0).into());
+    Some(subtotal(host_price, hosts).saturating_add(subtotal(
+        core_price,
         cores * u64::from(request.license_years.unwrap_or(1)),
     )))
 }
@@ -279,7 +300,7 @@ fn needs_witness(verdict: &Recommendation) -> bool {
         || verdict.summary.state(CheckKind::Quorum) == CheckState::Assumed
 }
 
-fn ratio(verdict: &Recommendation) -> CpuRatio {
+fn vcpu_ratio(verdict: &Recommendation) -> CpuRatio {
     let (vcpus, cores) = vcpus_and_cores(&verdict.plan, &verdict.answers.cluster);
     CpuRatio::from_thousandths((vcpus * 1000).div_ceil(cores.max(1)))
 }
@@ -293,7 +314,7 @@ fn utilization(verdict: &Recommendation) -> Percent {
         .max(1);
     plan.hosts.first().map_or(Percent::default(), |host| {
         let reserves = host_reserve(plan, host).value.times(survivors);
-        Percent::of(
+        Percent::from_ratio(
             demand(cluster, Dimension::Memory) + reserves.kib(),
             host.memory.times(survivors).kib(),
         )

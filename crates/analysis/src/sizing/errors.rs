@@ -5,7 +5,7 @@ use crate::base::problem::{Place, Problem};
 use crate::base::words::{list, vms};
 use crate::model::bounds::MAX_VMS;
 use crate::model::{VmGroup, member_name};
-use crate::units::{count, shown};
+use crate::units::{count, excerpt};
 
 pub(super) fn invalid(cause: impl Into<String>, action: &str) -> Problem {
     Problem::error(
@@ -27,7 +27,7 @@ pub(super) fn impossible(cause: String, action: &str) -> Problem {
     Problem::error(code::SIZING_IMPOSSIBLE, Place::Plan, cause, action)
 }
 
-pub(super) fn too_many() -> Problem {
+pub(super) fn too_many_vms() -> Problem {
     invalid(
         format!(
             "There would be more than {}, the most that Headroom calculates.",
@@ -40,13 +40,13 @@ pub(super) fn too_many() -> Problem {
 /// "5 VMs (a, b, c and 2 more)", or `None` if there are none.
 pub(super) fn named_vms<'a>(groups: impl IntoIterator<Item = &'a VmGroup>) -> Option<String> {
     const MAX_NAMES: usize = 3;
-    let (mut names, mut number) = (Vec::new(), 0);
+    let (mut names, mut total) = (Vec::new(), 0);
     for vm in groups {
         let members = (0..vm.count).take(MAX_NAMES - names.len());
-        names.extend(members.map(|member| shown(&member_name(&vm.name, vm.count, member))));
-        number += u64::from(vm.count);
+        names.extend(members.map(|member| excerpt(&member_name(&vm.name, vm.count, member))));
+        total += u64::from(vm.count);
     }
-    let rest = number - names.len() as u64;
-    names.extend((rest > 0).then(|| format!("{} more", count(rest))));
-    (number > 0).then(|| format!("{} ({})", vms(number), list(names, usize::MAX)))
+    let unnamed = total - names.len() as u64;
+    names.extend((unnamed > 0).then(|| format!("{} more", count(unnamed))));
+    (total > 0).then(|| format!("{} ({})", vms(total), list(names, usize::MAX)))
 }

@@ -5,7 +5,7 @@ use wildmatch::WildMatch;
 use super::errors::{invalid, named_vms};
 use crate::base::problem::Problem;
 use crate::model::{Plan, VmGroup, member_name};
-use crate::units::shown;
+use crate::units::excerpt;
 
 /// The name of the VM that a sizing adds to each Azure Local cluster.
 pub(super) const RESOURCE_BRIDGE: &str = "arc-resource-bridge";
@@ -27,7 +27,7 @@ pub(super) fn exclude(
         for source in &mut *sources {
             for vm in std::mem::take(&mut source.vms) {
                 let (matching, others): (Vec<_>, Vec<_>) =
-                    members(&vm).partition(|one| matcher.matches(&one.name));
+                    members(&vm).partition(|member| matcher.matches(&member.name));
                 source.vms.extend(if matching.is_empty() {
                     vec![vm]
                 } else {
@@ -38,7 +38,7 @@ pub(super) fn exclude(
         }
         if pattern != RESOURCE_BRIDGE && !removed.iter().any(|vm| matcher.matches(&vm.name)) {
             return Err(invalid(
-                format!("No VM matches the exclusion “{}”.", shown(pattern)),
+                format!("No VM matches the exclusion “{}”.", excerpt(pattern)),
                 "Enter a whole name, or use * for any text, as in test-*.",
             ));
         }

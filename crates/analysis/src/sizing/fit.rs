@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use super::errors::{impossible, named_vms, no_vms};
 use crate::base::code;
 use crate::base::problem::{Problem, Severity};
-use crate::cluster::sizing::host_room;
+use crate::cluster::sizing::memory_breakdown;
 use crate::cluster::{Cluster, Dimension};
 use crate::model::{HostGroup, Plan};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::validate;
 
 /// The cluster of a plan with one host. It is an error if a VM does not fit on that host.
@@ -16,9 +16,12 @@ pub(super) fn single_host(plan: &Plan) -> Result<Cluster, Problem> {
     let host = plan.hosts.first().ok_or_else(no_vms)?;
     check_reserves(plan, host)?;
     let checked = validate::check(plan);
-    let is_fatal = |one: &Problem| {
-        one.severity == Severity::Error
-            || matches!(one.code.0, code::HOST_CORE_LIMIT..=code::VM_MEMORY_LIMIT)
+    let is_fatal = |problem: &Problem| {
+        problem.severity == Severity::Error
+            || matches!(
+                problem.code.0,
+                code::HOST_CORE_LIMIT..=code::VM_MEMORY_LIMIT
+            )
     };
     if let Some(problem) = checked.problems.into_iter().find(is_fatal) {
         return Err(Problem {
@@ -44,7 +47,7 @@ fn check_reserves(plan: &Plan, host: &HostGroup) -> Result<(), Problem> {
             "Reserve fewer cores, or choose a host with more.",
         ));
     }
-    let reserve = host_room(plan, &PolicyInForce::of(plan), host).reserve;
+    let reserve = memory_breakdown(plan, &EffectivePolicy::from_plan(plan), host).reserve;
     if reserve >= host.memory {
         let cause = format!(
             "The host reserve of {reserve} leaves no memory for VMs on a host of {}.",
@@ -58,6 +61,7 @@ fn check_reserves(plan: &Plan, host: &HostGroup) -> Result<(), Problem> {
     Ok(())
 }
 
+/// Fails if any VM or affinity group exceeds the capacity of one host in this dimension.
 fn check_size(
     plan: &Plan,
     model: &HostGroup,
@@ -74,14 +78,14 @@ fn check_size(
             .vms
             .iter()
             .map(|vm| cluster.vms[*vm].group);
-        let is_too_wide = dimension == Dimension::Vcpus
+        let exceeds_vcpu_limit = dimension == Dimension::Vcpus
             && members
                 .clone()
                 .any(|group| plan.vms[group].vcpus > host.most_vcpus);
-        if is_too_wide {
+        if exceeds_vcpu_limit {
             capacity = capacity.min(i64::from(host.most_vcpus) * 1000);
         }
-        if is_too_wide || demand > host.capacity[dimension] {
+        if exceeds_vcpu_limit || demand > host.capacity[dimension] {
             largest = largest.max(demand);
             has_affinity |= members.len() > 1;
             groups.extend(members);

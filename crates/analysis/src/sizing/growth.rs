@@ -2,20 +2,20 @@
 
 use std::collections::BTreeMap;
 
-use super::errors::too_many;
+use super::errors::too_many_vms;
 use super::request::Request;
 use super::totals::{Totals, push_renamed, total_space};
 use crate::base::problem::Problem;
 use crate::base::words::{counted, vms};
-use crate::cluster::sizing::{counts, running_memory};
+use crate::cluster::sizing::{is_counted, running_memory};
 use crate::model::bounds::MAX_VMS;
 use crate::model::{Plan, VmGroup};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::units::{DiskSpace, Memory, Percent};
 
 /// The factor 1 in fixed-point form.
 const ONE: u128 = 1_000_000_000;
-const NAME: &str = "growth1";
+const GROUP_NAME: &str = "growth1";
 
 /// Grows the VMs, memory, vCPUs and disk space by one factor, and returns a sentence about it.
 ///
@@ -28,26 +28,26 @@ pub(super) fn grow(plan: &mut Plan, request: &Request) -> Result<Option<String>,
     for _ in 0..request.years {
         factor = factor * (10_000 + u128::from(request.growth.hundredths())) / 10_000;
         if factor > ONE * u128::from(MAX_VMS) {
-            return Err(too_many());
+            return Err(too_many_vms());
         }
     }
-    let (rate, policy) = (factor - ONE, PolicyInForce::of(plan));
-    let mut sizes: BTreeMap<(Memory, u32), u128> = BTreeMap::new();
-    for vm in plan.vms.iter().filter(|vm| counts(&policy, vm)) {
+    let (rate, policy) = (factor - ONE, EffectivePolicy::from_plan(plan));
+    let mut new_vms_by_size: BTreeMap<(Memory, u32), u128> = BTreeMap::new();
+    for vm in plan.vms.iter().filter(|vm| is_counted(&policy, vm)) {
         let memory = running_memory(&policy, vm).max(vm.memory.assigned());
-        *sizes.entry((memory, vm.vcpus)).or_default() += u128::from(vm.count) * rate;
+        *new_vms_by_size.entry((memory, vm.vcpus)).or_default() += u128::from(vm.count) * rate;
     }
-    let added = sizes.values().sum::<u128>().div_ceil(ONE) as u64;
+    let added = new_vms_by_size.values().sum::<u128>().div_ceil(ONE) as u64;
     if plan.vm_count() + added > MAX_VMS {
-        return Err(too_many());
+        return Err(too_many_vms());
     }
-    let per_new_vm = |all: DiskSpace| all.part(rate as u64, ONE as u64 * added.max(1));
+    let per_new_vm = |total: DiskSpace| total.mul_div(rate as u64, ONE as u64 * added.max(1));
     let disk = total_space(&plan.vms, |vm| vm.disk.or(vm.disk_used)).map(per_new_vm);
     let used = total_space(&plan.vms, |vm| vm.disk_used.or(vm.disk)).map(per_new_vm);
     let first_new = plan.vms.len();
     let (mut rest, mut rest_kib, mut rest_vcpus) = (0, 0, 0);
-    for (&(memory, vcpus), &number) in sizes.iter().rev() {
-        let (count, fraction) = ((number / ONE) as u32, number % ONE);
+    for (&(memory, vcpus), &scaled_count) in new_vms_by_size.iter().rev() {
+        let (count, fraction) = ((scaled_count / ONE) as u32, scaled_count % ONE);
         rest += fraction;
         rest_kib += fraction * u128::from(memory.kib());
         rest_vcpus += fraction * u128::from(vcpus);
@@ -56,13 +56,13 @@ pub(super) fn grow(plan: &mut Plan, request: &Request) -> Result<Option<String>,
                 plan,
                 VmGroup {
                     count,
-                    ..VmGroup::new(NAME, memory, vcpus)
+                    ..VmGroup::new(GROUP_NAME, memory, vcpus)
                 },
             );
         }
     }
     let [rest, kib, vcpus] = [rest, rest_kib, rest_vcpus].map(|sum| sum.div_ceil(ONE) as u64);
-    Totals::new(rest as u32, vcpus as u32, Memory::from_kib(kib)).add_to(plan, NAME);
+    Totals::new(rest as u32, vcpus as u32, Memory::from_kib(kib)).add_to(plan, GROUP_NAME);
     for vm in &mut plan.vms[first_new..] {
         (vm.disk, vm.disk_used) = (disk, used.filter(|_| used != disk));
     }

@@ -2,7 +2,7 @@
 
 use crate::assess::Answers;
 use crate::assess::checks::Check;
-use crate::assess::checks::words::{failures_clause, memory_up};
+use crate::assess::checks::words::{failures_clause, memory_rounded_up};
 use crate::base::words::counted;
 use crate::cluster::{Cluster, Dimension};
 use crate::model::{CheckKind, Plan};
@@ -11,7 +11,7 @@ use crate::placement::{Answer, plan_checked};
 use crate::settings::Effort;
 use crate::survival::Verdict;
 
-/// What sets the number of hosts.
+/// A resource or requirement that determines the number of hosts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Resource {
@@ -48,15 +48,15 @@ impl Resource {
 
     /// The value in JSON.
     pub fn key(self) -> &'static str {
-        self.words()[0]
+        self.key_and_label()[0]
     }
 
-    /// The name for people.
+    /// The display name.
     pub fn label(self) -> &'static str {
-        self.words()[1]
+        self.key_and_label()[1]
     }
 
-    fn words(self) -> [&'static str; 2] {
+    fn key_and_label(self) -> [&'static str; 2] {
         match self {
             Resource::Memory => ["memory", "Memory"],
             Resource::Cpu => ["cpu", "CPU"],
@@ -76,7 +76,7 @@ impl Resource {
 pub struct Limit {
     /// The host count that does not pass.
     pub hosts: u32,
-    /// What is short.
+    /// The insufficient resource.
     pub resource: Resource,
     /// The reason, in complete sentences.
     pub reason: String,
@@ -87,6 +87,7 @@ pub struct Limit {
 }
 
 impl Limit {
+    /// The limit if no host would survive the failures.
     pub(super) fn minimum(hosts: u32, failures: u32) -> Limit {
         let reason = match failures {
             0 => "The VMs need a host.".to_owned(),
@@ -130,7 +131,7 @@ impl Limit {
             CheckKind::Capacity => {
                 let cluster = &answers.cluster;
                 let (best, _) = plan_checked(cluster, cluster.failures, Effort::INTERACTIVE);
-                let (resource, reason) = capacity(answers, &best, check);
+                let (resource, reason) = capacity_shortage(answers, &best, check);
                 let is_proved =
                     resource == Resource::PlatformLimit || matches!(best, Answer::Impossible(_));
                 limit(resource, reason, is_proved)
@@ -146,13 +147,15 @@ impl Limit {
     }
 }
 
-fn capacity(answers: &Answers, best: &Answer, check: &Check) -> (Resource, String) {
+/// The resource and the reason behind a failed capacity check. `best` is the result of the
+/// placement search.
+fn capacity_shortage(answers: &Answers, best: &Answer, check: &Check) -> (Resource, String) {
     let cluster = &answers.cluster;
     if answers.capacity_in(&answers.levels).0 == Verdict::Survives {
         return (Resource::PlatformLimit, check.reason());
     }
     let Answer::Impossible(refutation) = best else {
-        return (fullest(cluster), check.finding.clone());
+        return (scarcest_resource(cluster), check.finding.clone());
     };
     let failures = if refutation.is_without_failure() {
         0
@@ -164,16 +167,23 @@ fn capacity(answers: &Answers, best: &Answer, check: &Check) -> (Resource, Strin
         Reason::Sum {
             dimension,
             needed,
-            room,
+            room: available,
             ..
         } => {
-            let [needed, room] = match dimension {
-                Dimension::Memory => [memory_up(needed), memory_up(room - room % (1 << 20))],
-                _ => [needed, room].map(|amount| dimension.show(amount)),
+            let [needed, available] = match dimension {
+                // Round the need up, and the capacity down to whole GiB, so that they never look
+                // equal.
+                Dimension::Memory => [
+                    memory_rounded_up(needed),
+                    memory_rounded_up(available - available % (1 << 20)),
+                ],
+                _ => [needed, available].map(|amount| dimension.show(amount)),
             };
             (
                 resource_of(dimension),
-                format!("The VMs need {needed}, but only {room} would be available if {clause}."),
+                format!(
+                    "The VMs need {needed}, but only {available} would be available if {clause}."
+                ),
             )
         }
         Reason::Exclusion { members, .. } => (
@@ -181,14 +191,14 @@ fn capacity(answers: &Answers, best: &Answer, check: &Check) -> (Resource, Strin
             format!("An anti-affinity rule needs {members} separate hosts, even if {clause}."),
         ),
         _ => (
-            fullest(cluster),
+            scarcest_resource(cluster),
             format!("The VMs cannot be divided among the hosts so that all fit if {clause}."),
         ),
     }
 }
 
 /// The resource of which the VMs need the largest share.
-pub(super) fn fullest(cluster: &Cluster) -> Resource {
+pub(super) fn scarcest_resource(cluster: &Cluster) -> Resource {
     let share = |dimension: &Dimension| {
         let capacity = cluster
             .hosts
@@ -204,10 +214,10 @@ pub(super) fn fullest(cluster: &Cluster) -> Resource {
 
 /// The demand of all running VMs.
 pub(super) fn demand(cluster: &Cluster, dimension: Dimension) -> u64 {
-    let each = cluster
+    let demands = cluster
         .unit_indices()
         .map(|unit| cluster.kind_of(unit).running.demand[dimension] as u64);
-    each.fold(0, u64::saturating_add)
+    demands.fold(0, u64::saturating_add)
 }
 
 /// The resource that a dimension of demand belongs to.

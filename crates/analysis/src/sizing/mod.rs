@@ -37,11 +37,11 @@ pub use totals::Totals;
 
 use crate::base::problem::Problem;
 use crate::base::sorting::sort_by_key;
-use crate::cluster::sizing::{counts, running_memory};
+use crate::cluster::sizing::{is_counted, running_memory};
 use crate::model::platform::Platform;
 use crate::model::{Plan, PlatformId, PlatformVersion};
 use crate::packing::budget;
-use crate::settings::{Effort, PolicyInForce};
+use crate::settings::{EffectivePolicy, Effort};
 use crate::units::{DiskSpace, Memory};
 use errors::invalid;
 use request::check_request;
@@ -57,7 +57,7 @@ pub struct Sizing {
     pub memory: Memory,
     /// Their vCPUs.
     pub vcpus: u64,
-    /// The disk space of all VMs, before data reduction and protection; `None`: not known.
+    /// The disk space of all VMs, before data reduction and protection. `None` if unknown.
     pub storage: Option<DiskSpace>,
     /// The host failures that each cluster survives.
     pub tolerate: u32,
@@ -65,7 +65,7 @@ pub struct Sizing {
     pub options: Vec<SizingOption>,
     /// Why the real need may be higher, such as an incomplete inventory. Show them above the result.
     pub warnings: Vec<String>,
-    /// What was assumed or ignored, in sentences.
+    /// Sentences that describe the assumptions and the ignored inputs.
     pub assumptions: Vec<String>,
 }
 
@@ -135,8 +135,8 @@ pub fn size_with_progress(
     let mut options = Vec::new();
     for (platform, version) in platforms {
         let key = version.map_or(platform.facts().key, PlatformVersion::key);
-        for (at, &host) in request.hosts.iter().enumerate() {
-            let details = request.host_details.get(at).copied().unwrap_or_default();
+        for (index, &host) in request.hosts.iter().enumerate() {
+            let details = request.host_details.get(index).copied().unwrap_or_default();
             let template = Template::new(&workload, request, key, host, details);
             let design = template.and_then(|template| {
                 budget::within(budget::verdict_limit(effort), || {
@@ -158,9 +158,15 @@ pub fn size_with_progress(
     {
         return Err(problem.clone());
     }
-    let policy = PolicyInForce::of(&workload.plan);
-    let counted = || workload.plan.vms.iter().filter(|vm| counts(&policy, vm));
-    let memory = counted().map(|vm| running_memory(&policy, vm).times(vm.count.into()));
+    let policy = EffectivePolicy::from_plan(&workload.plan);
+    let counted_vms = || {
+        workload
+            .plan
+            .vms
+            .iter()
+            .filter(|vm| is_counted(&policy, vm))
+    };
+    let memory = counted_vms().map(|vm| running_memory(&policy, vm).times(vm.count.into()));
     sort_by_key(&mut options, |option| {
         option
             .design
@@ -171,9 +177,9 @@ pub fn size_with_progress(
     });
     let prices = price_assumption(request);
     Ok(Sizing {
-        vms: counted().map(|vm| u64::from(vm.count)).sum(),
+        vms: counted_vms().map(|vm| u64::from(vm.count)).sum(),
         memory: memory.fold(Memory::ZERO, Memory::plus),
-        vcpus: counted()
+        vcpus: counted_vms()
             .map(|vm| u64::from(vm.vcpus) * u64::from(vm.count))
             .sum(),
         tolerate: policy.tolerate.value,
@@ -187,23 +193,23 @@ pub fn size_with_progress(
 /// The platforms to compare.
 fn platforms(
     request: &Request,
-    present: PlatformId,
+    current: PlatformId,
 ) -> Result<Vec<(PlatformId, Option<PlatformVersion>)>, Problem> {
     let versions = request
         .versions
         .iter()
         .map(|version| (version.base(), Some(*version)));
-    let mut all: Vec<_> = request
+    let mut selected: Vec<_> = request
         .platforms
         .iter()
         .map(|platform| (*platform, None))
         .chain(versions)
         .collect();
-    if all.is_empty() {
-        all.push((present, None));
+    if selected.is_empty() {
+        selected.push((current, None));
     }
     let mut priced = request.core_prices.iter().map(|(platform, _)| *platform);
-    match priced.find(|platform| all.iter().all(|(one, _)| one != platform)) {
+    match priced.find(|platform| selected.iter().all(|(candidate, _)| candidate != platform)) {
         Some(unused) => Err(invalid(
             format!(
                 "There is a core price for {}, which is not being sized.",
@@ -211,20 +217,20 @@ fn platforms(
             ),
             "Add that platform, or remove its price.",
         )),
-        None => Ok(all),
+        None => Ok(selected),
     }
 }
 
-/// What the cost includes.
+/// A sentence that describes the scope of the cost. `None` if the request has no prices.
 fn price_assumption(request: &Request) -> Option<String> {
-    let has_hosts = request
+    let has_host_prices = request
         .host_details
         .iter()
         .any(|details| details.price.is_some());
-    let has_cores = request.core_price.is_some() || !request.core_prices.is_empty();
+    let has_core_prices = request.core_price.is_some() || !request.core_prices.is_empty();
     let years =
         crate::base::words::counted(request.license_years.unwrap_or(1).into(), "year", "years");
-    match (has_hosts, has_cores) {
+    match (has_host_prices, has_core_prices) {
         (true, true) => Some(format!(
             "The cost covers the hosts and {years} of licenses, but no external storage."
         )),

@@ -1,23 +1,24 @@
-//! The hosts that each constraint needs by itself. The largest number is where the search starts.
+//! Calculates the hosts that each constraint requires by itself (a *need*). The search starts at
+//! the largest need.
 
 use super::errors::{impossible, no_vms};
 use super::limit::{Limit, Resource, demand};
-use super::restart::{for_largest_vm, for_rules};
+use super::restart::{hosts_for_largest_vm, hosts_for_rules};
 use super::storage::{Skeleton, specified_raw};
 use super::template::Goal;
 use crate::assess::checks::cpu::{allowed_load, average_ratio_limit, load_and_capacity};
-use crate::assess::checks::words::memory_up;
+use crate::assess::checks::words::memory_rounded_up;
 use crate::base::problem::Problem;
 use crate::base::words::counted;
-use crate::cluster::sizing::{HostRoom, host_room};
+use crate::cluster::sizing::{MemoryBreakdown, memory_breakdown};
 use crate::cluster::{Cluster, Dimension};
 use crate::model::bounds::MAX_HOSTS;
 use crate::model::{HostGroup, Plan};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::settings::choices::Choice;
 use crate::units::{DiskSpace, Memory, Percent, count};
 
-/// Something that needs a number of hosts.
+/// A constraint on the number of hosts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Constraint {
@@ -43,7 +44,7 @@ pub enum Constraint {
     VmsPerHost,
     /// The recommended or requested minimum.
     MinHosts,
-    /// What sums do not show: the sizes of single VMs, their rules and the scheduler.
+    /// Effects that totals do not capture, namely individual VM sizes, rules and the scheduler.
     Placement,
 }
 
@@ -53,11 +54,12 @@ impl Constraint {
         self.facts().0
     }
 
-    /// The name for people.
+    /// The display name.
     pub fn label(self) -> &'static str {
         self.facts().1
     }
 
+    /// The JSON key, display name and resource.
     fn facts(self) -> (&'static str, &'static str, Resource) {
         match self {
             Constraint::Memory => ("memory", "Memory", Resource::Memory),
@@ -118,8 +120,8 @@ pub(super) fn largest(needs: &[Need]) -> Option<&Need> {
 }
 
 /// The memory of a host that stays within the plan's memory target.
-pub(super) fn memory_within_target(plan: &Plan, host: &HostGroup) -> HostRoom {
-    let mut policy = PolicyInForce::of(plan);
+pub(super) fn memory_within_target(plan: &Plan, host: &HostGroup) -> MemoryBreakdown {
+    let mut policy = EffectivePolicy::from_plan(plan);
     let target = plan.policy.target.unwrap_or(Percent::HUNDRED);
     let margin = Percent::from_hundredths(
         Percent::HUNDRED
@@ -127,24 +129,27 @@ pub(super) fn memory_within_target(plan: &Plan, host: &HostGroup) -> HostRoom {
             .saturating_sub(target.hundredths()),
     );
     policy.memory_reserve.value = policy.memory_reserve.value.max(margin);
-    host_room(plan, &policy, host)
+    memory_breakdown(plan, &policy, host)
 }
 
 /// The needs of a plan with one host, whose cluster is `cluster`.
 pub(super) fn needs(plan: &Plan, cluster: &Cluster, goal: &Goal) -> Result<Vec<Need>, Problem> {
-    let mut needs = by_sums(plan, cluster)?;
+    let mut needs = needs_from_totals(plan, cluster)?;
     if goal.has_margin && plan.policy.target < Some(Percent::HUNDRED) {
         let by_memory = needs.first().map_or(0, |need| need.hosts);
-        let found = for_largest_vm(plan, cluster).filter(|(hosts, _)| *hosts > by_memory);
-        needs.extend(found.map(|(hosts, reason)| Need::new(Constraint::LargestVm, hosts, reason)));
+        let largest_vm_need =
+            hosts_for_largest_vm(plan, cluster).filter(|(hosts, _)| *hosts > by_memory);
+        needs.extend(
+            largest_vm_need.map(|(hosts, reason)| Need::new(Constraint::LargestVm, hosts, reason)),
+        );
     }
     needs.extend(
-        for_rules(plan, cluster.failures, goal.has_margin)
+        hosts_for_rules(plan, cluster.failures, goal.has_margin)
             .map(|(hosts, reason)| Need::new(Constraint::Rules, hosts, reason)),
     );
     let mut skeleton = Skeleton::new(plan);
     if plan.storage_kind().is_on_hosts() {
-        needs.extend(by_storage(plan, &mut skeleton, goal)?);
+        needs.extend(storage_needs(plan, &mut skeleton, goal)?);
     }
     let failures = counted(cluster.failures.into(), "host failure", "host failures");
     let quorum = skeleton.hosts_for_quorum().filter(|hosts| *hosts > 1);
@@ -161,56 +166,57 @@ pub(super) fn needs(plan: &Plan, cluster: &Cluster, goal: &Goal) -> Result<Vec<N
     Ok(needs)
 }
 
-fn by_sums(plan: &Plan, cluster: &Cluster) -> Result<Vec<Need>, Problem> {
+/// The needs of the form ⌈total demand / capacity per host⌉ + failures. Memory is first.
+fn needs_from_totals(plan: &Plan, cluster: &Cluster) -> Result<Vec<Need>, Problem> {
     let (host, capacity) = plan
         .hosts
         .first()
         .zip(cluster.hosts.first().map(|host| host.capacity))
         .ok_or_else(no_vms)?;
     let mut needs = Vec::new();
-    let mut add = |constraint, demand: u64, each: u64, reason| {
+    let mut add = |constraint, demand: u64, per_host: u64, reason| {
         let hosts = demand
-            .div_ceil(each.max(1))
+            .div_ceil(per_host.max(1))
             .max(1)
             .saturating_add(cluster.failures.into());
         needs.push(Need::new(constraint, hosts, reason));
     };
     let target = plan.policy.target.unwrap_or(Percent::HUNDRED);
-    let (memory, each) = (
+    let (memory, per_host) = (
         demand(cluster, Dimension::Memory),
         memory_within_target(plan, host),
     );
-    if each.usable == Memory::ZERO {
+    if per_host.usable == Memory::ZERO {
         return Err(impossible(
             format!(
                 "The memory target of {target} leaves nothing for VMs beside the host reserve of {}.",
-                each.reserve
+                per_host.reserve
             ),
             "Raise the memory target, or choose a host with more memory.",
         ));
     }
     let reason = format!(
         "The VMs need {}, and a host offers {} at {target}.",
-        memory_up(memory as i64),
-        each.usable
+        memory_rounded_up(memory as i64),
+        per_host.usable
     );
-    add(Constraint::Memory, memory, each.usable.kib(), reason);
+    add(Constraint::Memory, memory, per_host.usable.kib(), reason);
 
     let cores = u64::from(plan.cores_for_vms(host));
     if let Some(ratio) = average_ratio_limit(plan).or(plan.policy.vcpus_per_core) {
-        let (vcpus, each) = (
+        let (vcpus, per_host) = (
             demand(cluster, Dimension::Vcpus) / 1000,
             cores * ratio.thousandths() / 1000,
         );
         let reason = format!(
             "The VMs have {}, and a host offers {} at {ratio}.",
             counted(vcpus, "vCPU", "vCPUs"),
-            count(each)
+            count(per_host)
         );
-        add(Constraint::CpuRatio, vcpus, each, reason);
+        add(Constraint::CpuRatio, vcpus, per_host, reason);
     }
     if let Some((load, _)) = load_and_capacity(plan, cluster) {
-        let each = allowed_load(plan, host.clock.times(cores));
+        let per_host = allowed_load(plan, host.clock.times(cores));
         let kind = if plan.policy.cpu_load_is_peak == Some(true) {
             "peak"
         } else {
@@ -220,29 +226,31 @@ fn by_sums(plan: &Plan, cluster: &Cluster) -> Result<Vec<Need>, Problem> {
         add(
             Constraint::CpuLoad,
             load.mhz(),
-            each.mhz(),
-            format!("The load is {load} ({kind}), and a host offers {each} at {target}."),
+            per_host.mhz(),
+            format!("The load is {load} ({kind}), and a host offers {per_host} at {target}."),
         );
     }
     for (constraint, dimension) in [
         (Constraint::CpuReservations, Dimension::Megahertz),
         (Constraint::VmsPerHost, Dimension::Vms),
     ] {
-        let (all, each) = (demand(cluster, dimension), capacity[dimension]);
-        if all > each as u64 {
+        let (total, per_host) = (demand(cluster, dimension), capacity[dimension]);
+        if total > per_host as u64 {
             let reason = format!(
                 "The total is {}, and a host takes {}.",
-                dimension.show(all as i64),
-                dimension.show(each)
+                dimension.show(total as i64),
+                dimension.show(per_host)
             );
-            add(constraint, all, each as u64, reason);
+            add(constraint, total, per_host as u64, reason);
         }
     }
     Ok(needs)
 }
 
-fn by_storage(plan: &Plan, skeleton: &mut Skeleton, goal: &Goal) -> Result<Vec<Need>, Problem> {
-    let Some((least, pool)) = skeleton
+/// The needs of hyperconverged storage for data protection and disk space, with the limiting one
+/// first.
+fn storage_needs(plan: &Plan, skeleton: &mut Skeleton, goal: &Goal) -> Result<Vec<Need>, Problem> {
+    let Some((min_hosts, pool)) = skeleton
         .hosts_for_protection()
         .and_then(|hosts| Some((hosts, skeleton.pool(hosts)?)))
     else {
@@ -250,18 +258,18 @@ fn by_storage(plan: &Plan, skeleton: &mut Skeleton, goal: &Goal) -> Result<Vec<N
     };
     let (kind, used) = (pool.storage.kind.word().label, pool.storage.used);
     let reason = match plan.storage.protection {
-        Some(own) => format!(
-            "{kind} with {} needs at least {least} hosts.",
-            own.word().phrase
+        Some(protection) => format!(
+            "{kind} with {} needs at least {min_hosts} hosts.",
+            protection.word().phrase
         ),
-        None => format!("{kind} needs at least {least} hosts."),
+        None => format!("{kind} needs at least {min_hosts} hosts."),
     };
-    let protection = Need::new(Constraint::Protection, least.into(), reason);
+    let protection = Need::new(Constraint::Protection, min_hosts.into(), reason);
     let Some(raw) = specified_raw(plan).filter(|_| used > DiskSpace::default()) else {
         return Ok(vec![protection]);
     };
     let hosts = skeleton
-        .hosts_for_space(least, goal.has_margin)
+        .hosts_for_space(min_hosts, goal.has_margin)
         .ok_or_else(|| {
             impossible(
                 format!(
@@ -271,10 +279,10 @@ fn by_storage(plan: &Plan, skeleton: &mut Skeleton, goal: &Goal) -> Result<Vec<N
                 "Specify more or larger drives.",
             )
         })?;
-    let failures = PolicyInForce::of(plan).tolerate.value;
-    let short = skeleton
+    let failures = EffectivePolicy::from_plan(plan).tolerate.value;
+    let shortage_reason = skeleton
         .pool(hosts - 1)
-        .filter(|_| hosts > least)
+        .filter(|_| hosts > min_hosts)
         .and_then(|pool| {
             let usable = (0..=failures)
                 .filter_map(|failed| pool.usable(failed))
@@ -285,7 +293,7 @@ fn by_storage(plan: &Plan, skeleton: &mut Skeleton, goal: &Goal) -> Result<Vec<N
                 hosts - 1
             ))
         });
-    Ok(match short {
+    Ok(match shortage_reason {
         Some(reason) => vec![
             Need::new(Constraint::DiskSpace, hosts.into(), reason),
             protection,

@@ -43,7 +43,7 @@ pub struct HostDetails {
     pub price: Option<u32>,
 }
 
-/// What the new cluster must provide. Start from [`Request::default`].
+/// The requirements for the new cluster. Start from [`Request::default`].
 ///
 /// A setting that is `None` comes from the first plan, or else has the default that the result lists.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -51,29 +51,29 @@ pub struct HostDetails {
 pub struct Request {
     /// The host models to compare. At least one is required.
     pub hosts: Vec<HostModel>,
-    /// The details of each host model, in the same order; empty: none has any.
+    /// The details of each host model, in the same order. Empty if no model has details.
     pub host_details: Vec<HostDetails>,
     /// The platforms to compare. Without these and `versions`, that of the first plan is used.
     pub platforms: Vec<PlatformId>,
     /// Platform versions to compare, after `platforms`.
     pub versions: Vec<PlatformVersion>,
-    /// The host failures to survive; `None`: the first plan's target.
+    /// The host failures to survive. `None` means the first plan's target.
     pub tolerate: Option<u32>,
     /// The yearly growth in the number of VMs, compounded over `years`.
     pub growth: Percent,
     /// The years of growth.
     pub years: u32,
-    /// The most memory that a host may use after the failures, its own reserve included.
+    /// The maximum memory utilization of any host after the failures, including its reserve.
     pub max_utilization: Option<Percent>,
     /// VMs known only by their totals, in addition to those of the plans.
     pub totals: Option<Totals>,
     /// Patterns for the names of VMs to omit, with `*` and `?`. Case is ignored.
     pub exclude: Vec<String>,
-    /// The most memory that the hosts may use on average after the failures.
+    /// The maximum average memory utilization after the failures.
     pub memory_target: Option<Percent>,
     /// The memory of each host for its hypervisor and storage services.
     pub host_reserve: Option<Memory>,
-    /// The most vCPUs for each core that is not reserved.
+    /// The maximum number of vCPUs per unreserved core.
     pub vcpus_per_core: Option<CpuRatio>,
     /// The cores of each host for its hypervisor and storage services.
     pub reserved_cores: Option<u32>,
@@ -97,12 +97,12 @@ pub struct Request {
     pub core_price: Option<u32>,
     /// The yearly price of a licensed core, by platform.
     pub core_prices: Vec<(PlatformId, u32)>,
-    /// The years of licenses in the cost; `None`: one.
+    /// The years of licenses in the cost. `None` means one.
     pub license_years: Option<u32>,
 }
 
 impl Request {
-    /// Adds the platform or the version with this key, and returns whether there is one.
+    /// Adds the platform or version with this key. Returns `false` if the key is unknown.
     #[doc(hidden)]
     pub fn add_platform(&mut self, key: &str) -> bool {
         let (platform, version) = (PlatformId::from_key(key), PlatformVersion::from_key(key));
@@ -118,7 +118,8 @@ impl Request {
         [HYPERCONVERGED].into_iter().chain(kinds).collect()
     }
 
-    /// Selects the storage with this key, and returns whether there is one.
+    /// Selects the storage with this key. Returns `false` if the key is not one of
+    /// [`Request::storage_keys`].
     #[doc(hidden)]
     pub fn set_storage(&mut self, key: &str) -> bool {
         self.storage = StorageKind::of_key(key).filter(|kind| STORAGE_KINDS.contains(kind));
@@ -127,8 +128,11 @@ impl Request {
     }
 
     pub(super) fn core_price_on(&self, platform: PlatformId) -> Option<u32> {
-        let own = self.core_prices.iter().rfind(|(one, _)| *one == platform);
-        own.map(|(_, price)| *price).or(self.core_price)
+        let platform_price = self
+            .core_prices
+            .iter()
+            .rfind(|(candidate, _)| *candidate == platform);
+        platform_price.map(|(_, price)| *price).or(self.core_price)
     }
 }
 
@@ -154,8 +158,8 @@ pub(super) fn check_request(request: &Request) -> Result<(), Problem> {
             Megahertz::new(100_000),
         )?;
         check_range("number of drives", details.drives, 1, 1_000)?;
-        let [least, most] = [1, 1_000_000].map(DiskSpace::from_gigabytes);
-        check_range("drive size", details.drive_size, least, most)?;
+        let [min, max] = [1, 1_000_000].map(DiskSpace::from_gigabytes);
+        check_range("drive size", details.drive_size, min, max)?;
         if details.drive_size.is_some() && details.drives.is_none() {
             return Err(invalid(
                 "A host model has a drive size, but no number of drives.",
@@ -195,13 +199,13 @@ pub(super) fn check_request(request: &Request) -> Result<(), Problem> {
 fn check_range<T: PartialOrd + std::fmt::Display>(
     name: &str,
     value: Option<T>,
-    least: T,
-    most: T,
+    min: T,
+    max: T,
 ) -> Result<(), Problem> {
     match value {
-        Some(value) if value < least || value > most => Err(invalid(
+        Some(value) if value < min || value > max => Err(invalid(
             format!("The {name} is out of range."),
-            &format!("Specify {least} to {most}."),
+            &format!("Specify {min} to {max}."),
         )),
         _ => Ok(()),
     }

@@ -1,24 +1,26 @@
-//! The hosts that single VMs need in order to restart, beyond the sums of demand.
+//! Host counts that the largest VM and anti-affinity rules need for restarts, which total demand
+//! does not capture.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::assess::checks::words::memory_up;
+use crate::assess::checks::words::memory_rounded_up;
 use crate::base::sorting::sort_by_key;
-use crate::cluster::sizing::counts;
+use crate::cluster::sizing::is_counted;
 use crate::cluster::{Cluster, Dimension};
 use crate::model::{Plan, RuleKind, member_name};
-use crate::settings::PolicyInForce;
-use crate::units::{count, shown};
+use crate::settings::EffectivePolicy;
+use crate::units::{count, excerpt};
 
 /// Assumption: a larger soft rule only spreads its VMs, and is no reason to buy a host for each.
 pub(super) const MAX_SOFT_RULE_HOSTS: u64 = 4;
 
-/// The hosts with which the largest VM restarts in any placement and order, and the reason.
+/// The host count at which the largest VM restarts in any placement and order, and the reason.
 ///
-/// It is one more than the other VMs can fill too far for it. Unlike the result for one placement, this number
-/// never falls when a VM is added.
-pub(super) fn for_largest_vm(plan: &Plan, cluster: &Cluster) -> Option<(u64, String)> {
+/// A host is *blocked* if it has too little free memory for that VM. One more host must survive
+/// than the other VMs can block. Unlike the result for one placement, this number never falls when
+/// a VM is added.
+pub(super) fn hosts_for_largest_vm(plan: &Plan, cluster: &Cluster) -> Option<(u64, String)> {
     let capacity = cluster
         .hosts
         .first()
@@ -30,20 +32,25 @@ pub(super) fn for_largest_vm(plan: &Plan, cluster: &Cluster) -> Option<(u64, Str
         .collect();
     sort_by_key(&mut sizes, |size| Reverse(*size));
     let (&largest, others) = sizes.split_first()?;
-    let too_full = (capacity - largest).max(0) + 1;
-    let by_memory = others.iter().map(|size| too_full.min(*size)).sum::<i64>() / too_full;
+    let blocking_load = (capacity - largest).max(0) + 1;
+    let blocked_by_memory = others
+        .iter()
+        .map(|size| blocking_load.min(*size))
+        .sum::<i64>()
+        / blocking_load;
     let mut sum = 0;
-    let fewest_vms = 1 + others.iter().position(|size| {
+    let min_vms_to_block = 1 + others.iter().position(|size| {
         sum += size;
-        sum >= too_full
+        sum >= blocking_load
     })?;
-    let filled = (by_memory as u64).min((others.len() / fewest_vms) as u64);
+    let max_blocked_hosts =
+        (blocked_by_memory as u64).min((others.len() / min_vms_to_block) as u64);
     let unit = cluster
         .unit_indices()
         .find(|unit| cluster.kind_of(*unit).most.demand[Dimension::Memory] == largest)?;
     let members = &cluster.unit(unit).vms;
     let vm = &cluster.vms[*members.first()?];
-    let name = shown(&member_name(
+    let name = excerpt(&member_name(
         &plan.vms[vm.group].name,
         plan.vms[vm.group].count,
         vm.member,
@@ -55,33 +62,38 @@ pub(super) fn for_largest_vm(plan: &Plan, cluster: &Cluster) -> Option<(u64, Str
     };
     let reason = format!(
         "{subject} {name} needs {} free on one host to restart, wherever the others run.",
-        memory_up(largest)
+        memory_rounded_up(largest)
     );
-    Some((filled + 1 + u64::from(cluster.failures), reason))
+    Some((max_blocked_hosts + 1 + u64::from(cluster.failures), reason))
 }
 
-/// The hosts that keep the largest anti-affinity rule after the failures, and the reason.
-pub(super) fn for_rules(
+/// The host count that satisfies the largest anti-affinity rule after the failures, and the reason.
+/// `None` if no rule needs more than one host.
+pub(super) fn hosts_for_rules(
     plan: &Plan,
     failures: u32,
     keeps_soft_rules: bool,
 ) -> Option<(u64, String)> {
-    let policy = PolicyInForce::of(plan);
-    let by_default = policy.anti_affinity_is_hard.value;
-    let separating = plan
+    let policy = EffectivePolicy::from_plan(plan);
+    let is_hard_by_default = policy.anti_affinity_is_hard.value;
+    let anti_affinity = plan
         .rules
         .iter()
         .filter(|rule| rule.kind == RuleKind::AntiAffinity);
-    let rules: BTreeMap<&String, bool> = separating
-        .map(|rule| (&rule.name, rule.hard.unwrap_or(by_default)))
+    let rules: BTreeMap<&String, bool> = anti_affinity
+        .map(|rule| (&rule.name, rule.hard.unwrap_or(is_hard_by_default)))
         .collect();
     let mut members: BTreeMap<(&String, bool), u64> = BTreeMap::new();
-    for vm in plan.vms.iter().filter(|vm| counts(&policy, vm)) {
-        let named = vm
+    for vm in plan.vms.iter().filter(|vm| is_counted(&policy, vm)) {
+        let named_rules = vm
             .rules
             .iter()
             .filter_map(|name| Some((name, *rules.get(name)?)));
-        for rule in named.chain(vm.anti_affinity.iter().map(|name| (name, by_default))) {
+        for rule in named_rules.chain(
+            vm.anti_affinity
+                .iter()
+                .map(|name| (name, is_hard_by_default)),
+        ) {
             *members.entry(rule).or_default() += u64::from(vm.count);
         }
     }
@@ -96,7 +108,7 @@ pub(super) fn for_rules(
     let (hosts, name) = hosts.max().filter(|(hosts, _)| *hosts > 1)?;
     let reason = format!(
         "The rule “{}” needs {} separate hosts after the failures.",
-        shown(name),
+        excerpt(name),
         count(hosts)
     );
     Some((hosts + u64::from(failures), reason))

@@ -1,6 +1,8 @@
 //! Finds the fewest hosts for one cluster.
 //!
-//! The search starts at the largest of the [`needs`], which usually passes at the first trial.
+//! The search starts at the largest of the [`needs`], which usually passes at the first trial, and
+//! continues with exponential search and bisection. Invariant: the returned count was assessed, and
+//! its trial passed or is undecided.
 
 use super::bisect::first_passing;
 use super::errors::no_vms;
@@ -8,30 +10,30 @@ use super::fit::single_host;
 use super::limit::Limit;
 use super::needs::{Constraint, Need, largest, needs};
 use super::template::Goal;
-use super::trial::{Outcome, Trial};
+use super::trial::{Trial, TrialOutcome};
 use crate::base::problem::Problem;
 use crate::model::Plan;
 use crate::model::bounds::MAX_HOSTS;
 use crate::settings::Effort;
 use crate::validate::supported_hosts;
 
-/// How many hosts are added to an undecided count in the hope of a confirmed one.
+/// The maximum number of hosts added to an undecided count in order to reach a confirmed one.
 const MAX_HOSTS_TO_CONFIRM: u32 = 2;
 
 /// A host count at which no check finds a fault.
-pub(super) struct Found {
+pub(super) struct ClusterSize {
     pub trial: Trial,
     pub needs: Vec<Need>,
     /// Why the cluster does not have one host fewer.
     pub limit: Limit,
 }
 
-impl Found {
+impl ClusterSize {
     pub fn hosts(&self) -> u32 {
         self.trial.checked.plan.host_count() as u32
     }
 
-    /// Records that the count exceeds all sums for this reason.
+    /// Records why the count exceeds every need that was calculated in advance.
     pub fn set_limit(&mut self, limit: Limit) {
         let need = Need::new(
             Constraint::Placement,
@@ -48,7 +50,7 @@ impl Found {
     }
 }
 
-/// The most hosts in one cluster of a plan.
+/// The maximum number of hosts in one cluster of a plan.
 pub(super) fn max_hosts(plan: &Plan) -> u32 {
     supported_hosts(plan)
         .value
@@ -56,31 +58,32 @@ pub(super) fn max_hosts(plan: &Plan) -> u32 {
         .min(MAX_HOSTS as u32)
 }
 
-/// The fewest hosts for a plan that has one host of the model, or why even the most do not pass.
+/// Finds the fewest hosts for a plan that has one host of the model. The inner error explains why
+/// even the largest count does not pass.
 pub(super) fn fewest_hosts(
     plan: &Plan,
     goal: &Goal,
     effort: Effort,
-) -> Result<Result<Found, Limit>, Problem> {
+) -> Result<Result<ClusterSize, Limit>, Problem> {
     let cluster = single_host(plan)?;
     let needs = needs(plan, &cluster, goal)?;
-    let (bound, supported) = (largest(&needs).ok_or_else(no_vms)?, max_hosts(plan));
-    if bound.hosts > supported.into() {
-        return Ok(Err(bound.limit(supported)));
+    let (largest_need, supported) = (largest(&needs).ok_or_else(no_vms)?, max_hosts(plan));
+    if largest_need.hosts > supported.into() {
+        return Ok(Err(largest_need.limit(supported)));
     }
-    let first = bound.hosts as u32;
+    let lower_bound = largest_need.hosts as u32;
     // Once each VM has a host of its own, more hosts do not help.
-    let most = supported.min(first + cluster.units.len() as u32 + cluster.failures);
+    let upper_bound = supported.min(lower_bound + cluster.units.len() as u32 + cluster.failures);
     // The search narrows from both sides, so the last trial of each kind is the nearest to the result.
     let (mut accepted, mut rejected) = (None, None);
-    first_passing(first, most, |hosts| {
+    first_passing(lower_bound, upper_bound, |hosts| {
         match Trial::new(plan, hosts, goal, effort) {
-            Ok(trial) if trial.outcome == Outcome::Fails => {
+            Ok(trial) if trial.outcome == TrialOutcome::Fails => {
                 rejected = Some(trial);
                 false
             }
-            other => {
-                accepted = Some(other);
+            result => {
+                accepted = Some(result);
                 true
             }
         }
@@ -89,30 +92,30 @@ pub(super) fn fewest_hosts(
     let Some(trial) = accepted.transpose()? else {
         return rejected.map(Err).ok_or_else(no_vms);
     };
-    let limit = match first - 1 {
+    let limit = match lower_bound - 1 {
         fewer if fewer <= cluster.failures => Limit::minimum(fewer, cluster.failures),
-        fewer => bound.limit(fewer),
+        fewer => largest_need.limit(fewer),
     };
-    let mut found = Found {
+    let mut size = ClusterSize {
         trial,
         needs,
         limit,
     };
     if let Some(limit) = rejected {
-        found.set_limit(limit);
+        size.set_limit(limit);
     }
     if goal.has_margin
-        && found.trial.outcome == Outcome::Undecided
-        && !found.trial.has_too_many_failures()
+        && size.trial.outcome == TrialOutcome::Undecided
+        && !size.trial.has_too_many_scenarios()
     {
-        for hosts in found.hosts() + 1..=supported.min(found.hosts() + MAX_HOSTS_TO_CONFIRM) {
+        for hosts in size.hosts() + 1..=supported.min(size.hosts() + MAX_HOSTS_TO_CONFIRM) {
             let larger = Trial::new(plan, hosts, goal, effort)?;
-            if larger.outcome == Outcome::Passes {
-                let limit = std::mem::replace(&mut found.trial, larger).limit();
-                found.set_limit(limit);
+            if larger.outcome == TrialOutcome::Passes {
+                let limit = std::mem::replace(&mut size.trial, larger).limit();
+                size.set_limit(limit);
                 break;
             }
         }
     }
-    Ok(Ok(found))
+    Ok(Ok(size))
 }

@@ -1,19 +1,20 @@
 //! Replaces soft rules for a new Pacemaker cluster.
 //!
-//! There a soft rule is a colocation score, which a plan does not contain, so no host count could be confirmed with
-//! one. Anti-affinity becomes mandatory for as many members as get their own host anyway, and affinity is omitted.
+//! In Pacemaker, a soft rule is a colocation score. A plan does not contain such scores, so no host
+//! count could be confirmed with a soft rule. Anti-affinity therefore becomes mandatory for as many
+//! members as get a separate host anyway, and affinity is omitted.
 
 use super::exclude::members;
 use super::restart::MAX_SOFT_RULE_HOSTS;
 use crate::base::words::list;
-use crate::cluster::sizing::counts;
+use crate::cluster::sizing::is_counted;
 use crate::cluster::{PlanRules, Rule};
 use crate::model::{FailureUnit, Plan, RuleKind, Scheduler};
-use crate::settings::PolicyInForce;
-use crate::units::shown;
+use crate::settings::EffectivePolicy;
+use crate::units::excerpt;
 
-/// The most rules that a note names.
-const MAX_NAMED: usize = 4;
+/// The maximum number of rules that a note names.
+const MAX_NAMED_RULES: usize = 4;
 
 /// Changes the plan, and returns the notes that describe the change.
 pub(super) fn replace(plan: &mut Plan) -> Vec<String> {
@@ -21,19 +22,23 @@ pub(super) fn replace(plan: &mut Plan) -> Vec<String> {
         return Vec::new();
     }
     let original = plan.clone();
-    let (rules, policy) = (PlanRules::of(&original), PolicyInForce::of(&original));
+    let (rules, policy) = (
+        PlanRules::from_plan(&original),
+        EffectivePolicy::from_plan(&original),
+    );
     let affinity = rules.merged_affinity(FailureUnit::Host);
     for rule in rules.all.iter().filter(|rule| is_soft(rule)) {
-        let mut kept = Vec::new();
+        // The affinity group, if any, of each VM that stays in the rule.
+        let mut hard_members = Vec::new();
         for &group in &rule.groups {
             let vm = &mut plan.vms[group];
-            let shares_host = affinity[group].is_some() && kept.contains(&affinity[group]);
+            let shares_host = affinity[group].is_some() && hard_members.contains(&affinity[group]);
             if rule.kind == RuleKind::AntiAffinity
-                && counts(&policy, vm)
+                && is_counted(&policy, vm)
                 && !shares_host
-                && (kept.len() as u64) < MAX_SOFT_RULE_HOSTS
+                && (hard_members.len() as u64) < MAX_SOFT_RULE_HOSTS
             {
-                kept.push(affinity[group]);
+                hard_members.push(affinity[group]);
             } else if rule.declared.is_some() {
                 vm.rules.retain(|name| name != rule.name);
             } else {
@@ -47,20 +52,20 @@ pub(super) fn replace(plan: &mut Plan) -> Vec<String> {
         .iter_mut()
         .for_each(|rule| rule.hard = Some(true));
     plan.policy.anti_affinity_is_hard = Some(true);
-    let named = |kind| {
+    let rule_names = |kind| {
         let changed = rules
             .all
             .iter()
             .filter(|rule| is_soft(rule) && rule.kind == kind);
         let names: Vec<String> = changed
-            .map(|rule| format!("“{}”", shown(rule.name)))
+            .map(|rule| format!("“{}”", excerpt(rule.name)))
             .collect();
-        (!names.is_empty()).then(|| list(names, MAX_NAMED))
+        (!names.is_empty()).then(|| list(names, MAX_NAMED_RULES))
     };
     let notes = [
         Some("Pacemaker's restarts cannot be confirmed with soft rules. If you keep them, test the cluster with crm_simulate.".to_owned()),
-        named(RuleKind::AntiAffinity).map(|names| format!("This option makes anti-affinity mandatory for up to {MAX_SOFT_RULE_HOSTS} VMs per rule, and omits it for any others, in {names}.")),
-        named(RuleKind::Affinity).map(|names| format!("This option omits the soft affinity of {names}.")),
+        rule_names(RuleKind::AntiAffinity).map(|names| format!("This option makes anti-affinity mandatory for up to {MAX_SOFT_RULE_HOSTS} VMs per rule, and omits it for any others, in {names}.")),
+        rule_names(RuleKind::Affinity).map(|names| format!("This option omits the soft affinity of {names}.")),
     ];
     notes.into_iter().flatten().collect()
 }
@@ -69,15 +74,15 @@ fn is_soft(rule: &Rule) -> bool {
     !rule.is_hard && !rule.groups.is_empty()
 }
 
-/// Gives each member of a soft rule a group of its own, and returns whether there is any.
+/// Splits the VM groups in soft rules into single VMs. Returns `false` if there is no soft rule.
 fn separate_members(plan: &mut Plan) -> bool {
-    let rules = PlanRules::of(plan);
+    let rules = PlanRules::from_plan(plan);
     if !rules.all.iter().any(is_soft) {
         return false;
     }
     let mut vms = Vec::new();
     for (group, vm) in plan.vms.iter().enumerate() {
-        if rules.of_vm(group).any(is_soft) {
+        if rules.for_vm_group(group).any(is_soft) {
             vms.extend(members(vm));
         } else {
             vms.push(vm.clone());

@@ -1,4 +1,7 @@
 //! Divides VMs that exceed the limits of one cluster among several clusters of similar size.
+//!
+//! The method is greedy multidimensional partitioning, largest first. Invariant: VMs that affinity
+//! rules connect stay in one cluster.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -8,15 +11,15 @@ use super::exclude::members;
 use super::fit::single_host;
 use super::limit::{Limit, Resource};
 use super::needs::{Constraint, needs};
-use super::search::{Found, fewest_hosts, max_hosts};
+use super::search::{ClusterSize, fewest_hosts, max_hosts};
 use super::template::Goal;
 use super::totals::counted_space;
 use crate::base::problem::Problem;
 use crate::base::sorting::sort_by_key;
 use crate::base::words::counted;
-use crate::cluster::sizing::counts;
+use crate::cluster::sizing::is_counted;
 use crate::model::{Plan, RuleKind, VmGroup};
-use crate::settings::{Effort, PolicyInForce};
+use crate::settings::{EffectivePolicy, Effort};
 
 /// How many cluster counts beyond the lower bound are tried.
 const MAX_EXTRA_CLUSTERS: u32 = 4;
@@ -26,29 +29,30 @@ pub(super) fn size_clusters(
     plan: &Plan,
     goal: &Goal,
     effort: Effort,
-) -> Result<Vec<Found>, Problem> {
+) -> Result<Vec<ClusterSize>, Problem> {
     let cluster = single_host(plan)?;
-    let (most, failures) = (max_hosts(plan), cluster.failures);
+    let (host_limit, failures) = (max_hosts(plan), cluster.failures);
     let platform = plan.platform_facts();
-    if failures >= most {
+    if failures >= host_limit {
         return Err(impossible(
             format!(
-                "{} supports at most {most} hosts in a cluster, so none would survive.",
+                "{} supports at most {host_limit} hosts in a cluster, so none would survive.",
                 platform.name
             ),
             "Tolerate fewer failures.",
         ));
     }
-    let by_vms = platform
+    let clusters_by_vm_limit = platform
         .vms_per_cluster
         .value
         .map(|limit| (cluster.units.len() as u64).div_ceil(limit.max(1).into()));
-    let mut least = by_vms.unwrap_or(1);
+    let mut min_clusters = clusters_by_vm_limit.unwrap_or(1);
     for need in needs(plan, &cluster, goal)? {
         let clusters = need
             .hosts
             .saturating_sub(failures.into())
-            .div_ceil((most - failures).into());
+            .div_ceil((host_limit - failures).into());
+        // Splitting does not reduce a per-cluster need, and cannot yield more clusters than units.
         let is_per_cluster = matches!(
             need.constraint,
             Constraint::Quorum | Constraint::Protection | Constraint::MinHosts
@@ -60,31 +64,31 @@ pub(super) fn size_clusters(
                 cluster.units.len() as u64
             }
         {
-            return Err(no_cluster(plan, &need.limit(most)));
+            return Err(no_cluster_error(plan, &need.limit(host_limit)));
         }
         // The largest VM is in only one of the clusters.
         if need.constraint != Constraint::LargestVm {
-            least = least.max(clusters);
+            min_clusters = min_clusters.max(clusters);
         }
     }
-    let (least, mut clusters) = (least as u32, least as u32);
+    let (min_clusters, mut clusters) = (min_clusters as u32, min_clusters as u32);
     loop {
-        let found = divide(plan, clusters).into_iter().map(|mut part| {
+        let sizes = divide(plan, clusters).into_iter().map(|mut part| {
             part.vms.extend(goal.platform_vm.clone());
             fewest_hosts(&part, goal, effort)
         });
-        let limit = match found.collect::<Result<Result<Vec<Found>, Limit>, Problem>>()? {
-            Ok(found) => return Ok(found),
+        let limit = match sizes.collect::<Result<Result<Vec<ClusterSize>, Limit>, Problem>>()? {
+            Ok(sizes) => return Ok(sizes),
             Err(limit) => limit,
         };
-        if limit.hosts < most || clusters >= least * 2 + MAX_EXTRA_CLUSTERS {
-            return Err(no_cluster(plan, &limit));
+        if limit.hosts < host_limit || clusters >= min_clusters * 2 + MAX_EXTRA_CLUSTERS {
+            return Err(no_cluster_error(plan, &limit));
         }
         clusters += 1;
     }
 }
 
-fn no_cluster(plan: &Plan, limit: &Limit) -> Problem {
+fn no_cluster_error(plan: &Plan, limit: &Limit) -> Problem {
     let action = match limit.resource {
         Resource::Memory => "Choose a host with more memory, or raise the memory target.",
         Resource::Cpu => "Choose a host with more or faster cores, or raise the CPU limits.",
@@ -107,19 +111,20 @@ fn no_cluster(plan: &Plan, limit: &Limit) -> Problem {
     )
 }
 
-/// Gives each set of VMs that must stay together, largest first, to the cluster that has the least of what the set
-/// needs. This balances memory, vCPUs, disk space and the number of VMs.
+/// Assigns each set of VMs that must stay together, largest first, to the cluster whose load has
+/// the smallest dot product with the set's demand. This balances memory, vCPUs, disk space and the
+/// number of VMs.
 fn divide(plan: &Plan, clusters: u32) -> Vec<Plan> {
-    const WHOLE: u128 = 1_000_000_000;
+    const SHARE_SCALE: u128 = 1_000_000_000;
     if clusters <= 1 {
         return vec![plan.clone()];
     }
-    let policy = PolicyInForce::of(plan);
+    let policy = EffectivePolicy::from_plan(plan);
     let amounts = |vms: &[VmGroup]| {
-        let sum = |each: fn(&VmGroup) -> u64| {
+        let sum = |per_vm: fn(&VmGroup) -> u64| {
             vms.iter()
-                .filter(|vm| counts(&policy, vm))
-                .map(|vm| each(vm) * u64::from(vm.count))
+                .filter(|vm| is_counted(&policy, vm))
+                .map(|vm| per_vm(vm) * u64::from(vm.count))
                 .sum()
         };
         let space = counted_space(plan, vms).unwrap_or_default().bytes();
@@ -133,9 +138,9 @@ fn divide(plan: &Plan, clusters: u32) -> Vec<Plan> {
     };
     let totals = amounts(&plan.vms);
     let with_shares = |set: Vec<VmGroup>| {
-        let own = amounts(&set);
+        let set_amounts = amounts(&set);
         (
-            std::array::from_fn(|at| own[at] * WHOLE / totals[at].max(1)),
+            std::array::from_fn(|index| set_amounts[index] * SHARE_SCALE / totals[index].max(1)),
             set,
         )
     };
@@ -168,7 +173,7 @@ fn divide(plan: &Plan, clusters: u32) -> Vec<Plan> {
                 .sum::<u128>()
         };
         if let Some((load, part)) = parts.iter_mut().min_by_key(|(load, _)| overlap(load)) {
-            *load = std::array::from_fn(|at| load[at] + shares[at]);
+            *load = std::array::from_fn(|index| load[index] + shares[index]);
             part.vms.extend(set);
         }
     }
@@ -195,17 +200,18 @@ fn inseparable_sets(plan: &Plan) -> Vec<Vec<VmGroup>> {
             sets.extend(members(vm).map(|single| vec![single]));
             continue;
         }
-        let (own, mut set) = (sets.len(), vec![vm.clone()]);
+        // Start a new set, and merge into it every earlier set that shares a rule.
+        let (set_index, mut set) = (sets.len(), vec![vm.clone()]);
         for rule in rules {
             let earlier = set_of_rule
-                .insert(rule, own)
-                .filter(|earlier| *earlier != own);
+                .insert(rule, set_index)
+                .filter(|earlier| *earlier != set_index);
             if let Some(earlier) = earlier {
                 set.append(&mut sets[earlier]);
                 set_of_rule
                     .values_mut()
-                    .filter(|at| **at == earlier)
-                    .for_each(|at| *at = own);
+                    .filter(|index| **index == earlier)
+                    .for_each(|index| *index = set_index);
             }
         }
         sets.push(set);

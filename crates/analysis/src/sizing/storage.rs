@@ -7,7 +7,7 @@ use crate::base::problem::Problem;
 use crate::base::words::counted;
 use crate::model::bounds::MAX_HOSTS;
 use crate::model::{Plan, Protection, VmGroup};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::settings::choices::Choice;
 use crate::survival::storage::Pool;
 use crate::survival::{Health, QuorumAndStorage};
@@ -17,7 +17,7 @@ use crate::validate;
 /// No protection needs more hosts than this.
 const MAX_HOSTS_FOR_PROTECTION: u32 = 9;
 
-/// A plan in which one small VM has the disks of all.
+/// A minimal plan that is cheap to evaluate, with one small VM that has the disk space of all VMs.
 pub(super) struct Skeleton {
     plan: Plan,
     failures: u32,
@@ -36,70 +36,76 @@ impl Skeleton {
             ..VmGroup::new("vm", Memory::from_mib(64), 1)
         });
         Skeleton {
-            failures: PolicyInForce::of(&plan).tolerate.value,
+            failures: EffectivePolicy::from_plan(&plan).tolerate.value,
             plan,
         }
     }
 
-    fn on(&mut self, hosts: u32) -> Option<QuorumAndStorage> {
+    fn with_hosts(&mut self, hosts: u32) -> Option<QuorumAndStorage> {
         self.plan.hosts.first_mut()?.count = hosts;
-        Some(QuorumAndStorage::of(&validate::cluster(&self.plan)?))
+        Some(QuorumAndStorage::from_cluster(&validate::cluster(
+            &self.plan,
+        )?))
     }
 
     pub fn pool(&mut self, hosts: u32) -> Option<Pool> {
-        self.on(hosts)?.data?.pools.pop()
+        self.with_hosts(hosts)?.data?.pools.pop()
     }
 
-    /// The fewest hosts that keep quorum. `None`: the cluster needs none.
+    /// The fewest hosts that keep quorum. `None` if the cluster needs no quorum.
     pub fn hosts_for_quorum(&mut self) -> Option<u32> {
         let failures = self.failures;
         let majority = 2 * failures + 1;
-        self.on(failures + 1)
+        self.with_hosts(failures + 1)
             .filter(|state| state.quorum.counts_votes())?;
         let keeps_quorum = |hosts| {
-            self.on(hosts)
+            self.with_hosts(hosts)
                 .is_some_and(|state| state.quorum.after(failures) == Health::Kept)
         };
         Some(first_passing(failures + 1, majority, keeps_quorum).unwrap_or(majority))
     }
 
-    /// The fewest hosts on which the protection is complete and survives the failures, whatever the space.
+    /// The fewest hosts on which the protection is complete and survives the failures, ignoring
+    /// disk space.
     pub fn hosts_for_protection(&mut self) -> Option<u32> {
         let (failures, disk) = (self.failures, self.plan.vms[0].disk.take());
-        let found = (failures.saturating_add(1)..=MAX_HOSTS_FOR_PROTECTION).find(|&hosts| {
+        let min_hosts = (failures.saturating_add(1)..=MAX_HOSTS_FOR_PROTECTION).find(|&hosts| {
             self.pool(hosts).is_some_and(|pool| {
                 is_complete(&self.plan, &pool) && pool.survives(&[], failures) == Health::Kept
             })
         });
         self.plan.vms[0].disk = disk;
-        found
+        min_hosts
     }
 
     /// The fewest hosts whose drives store the disks.
-    pub fn hosts_for_space(&mut self, least: u32, has_margin: bool) -> Option<u32> {
+    pub fn hosts_for_space(&mut self, min_hosts: u32, has_margin: bool) -> Option<u32> {
         let failures = self.failures;
-        first_passing(least, MAX_HOSTS as u32, |hosts| {
+        first_passing(min_hosts, MAX_HOSTS as u32, |hosts| {
             self.pool(hosts).is_some_and(|pool| {
                 if has_margin {
-                    pool.holds(failures)
+                    pool.data_fits(failures)
                 } else {
-                    pool.holds_at_most() >= Some(pool.storage.used)
+                    pool.max_capacity() >= Some(pool.storage.used)
                 }
             })
         })
     }
 }
 
-/// Whether the storage supports its protection on these hosts, and has a host for every piece.
+/// Whether the storage supports its protection on these hosts, and has a host for every copy or
+/// parity fragment.
 pub(super) fn is_complete(plan: &Plan, pool: &Pool) -> bool {
     let storage = &pool.storage;
     let is_supported = plan
         .storage
         .protection
-        .is_none_or(|own| own == storage.protection);
+        .is_none_or(|configured| configured == storage.protection);
     // A witness votes, but stores no parity.
-    let has_pieces = storage.witness.is_none() || storage.protection == Protection::TwoCopies;
-    pool.is_outside() || is_supported && has_pieces && pool.lacks_places() == Some(false)
+    let stores_all_pieces =
+        storage.witness.is_none() || storage.protection == Protection::TwoCopies;
+    pool.is_external()
+        || is_supported && stores_all_pieces && pool.has_too_few_locations() == Some(false)
 }
 
 /// The raw capacity that a plan specifies for each host.
@@ -120,41 +126,42 @@ pub(super) fn needed_raw(plan: &Plan) -> Option<DiskSpace> {
         .filter(|vm| vm.disk.or(vm.disk_used).is_some());
     let vms: u64 = with_disks.map(|vm| u64::from(vm.count)).sum();
     let disk = skeleton.plan.vms[0].disk.as_mut()?;
-    *disk = disk.part(vms + 1, vms.max(1));
+    *disk = disk.mul_div(vms + 1, vms.max(1));
     let steps = first_passing(1, 1 << 20, |steps| {
         skeleton.plan.storage.raw = Some(STEP.times(steps.into()));
         let pool = skeleton.pool(plan.host_count() as u32);
-        pool.is_some_and(|pool| pool.holds(skeleton.failures))
+        pool.is_some_and(|pool| pool.data_fits(skeleton.failures))
     });
     Some(STEP.times(steps?.into()))
 }
 
-/// Raises the protection until it survives the failures, and returns whether it changed. A requested one stays.
+/// Raises the protection until it survives the failures, and returns whether it changed. If the
+/// protection was explicitly requested and is insufficient, this fails instead.
 pub(super) fn choose_protection(plan: &mut Plan, is_requested: bool) -> Result<bool, Problem> {
-    let own = plan.storage.protection;
+    let configured = plan.storage.protection;
     let mut skeleton = Skeleton::new(plan);
     if skeleton.hosts_for_protection().is_some() {
         return Ok(false);
     }
-    let parity = (own == Some(Protection::SingleParity)).then_some(Protection::DualParity);
+    let parity = (configured == Some(Protection::SingleParity)).then_some(Protection::DualParity);
     let mut stronger = parity
         .into_iter()
         .chain([Protection::ThreeCopies, Protection::FourCopies]);
-    let found = stronger.find(|protection| {
+    let sufficient = stronger.find(|protection| {
         skeleton.plan.storage.protection = Some(*protection);
         skeleton.hosts_for_protection().is_some()
     });
     let kind = plan.storage_kind().word().label;
     let failures = counted(skeleton.failures.into(), "host failure", "host failures");
-    match (found, own.filter(|_| is_requested)) {
+    match (sufficient, configured.filter(|_| is_requested)) {
         (Some(_), None) => {
-            plan.storage.protection = found;
+            plan.storage.protection = sufficient;
             Ok(true)
         }
-        (Some(better), Some(own)) => Err(impossible(
+        (Some(better), Some(configured)) => Err(impossible(
             format!(
                 "{kind} has no layout with {} that tolerates {failures}.",
-                own.word().phrase
+                configured.word().phrase
             ),
             &format!("Choose {} as the data protection.", better.word().phrase),
         )),

@@ -12,15 +12,15 @@ use super::storage::{choose_protection, specified_raw};
 use super::totals::counted_space;
 use super::workload::Workload;
 use crate::base::problem::Problem;
-use crate::base::words::capitalised;
+use crate::base::words::capitalized;
 use crate::model::{
     HostGroup, MemoryBasis, Plan, PlatformId, QuorumRule, SharedStorage, StorageKind, VmGroup,
     VmOverhead,
 };
 use crate::settings::choices::Choice;
 use crate::settings::host::host_reserve;
-use crate::settings::pool::PoolInForce;
-use crate::settings::{Origin, PolicyInForce, Setting};
+use crate::settings::pool::EffectivePool;
+use crate::settings::{EffectivePolicy, Origin, Setting};
 use crate::units::{Percent, significant};
 
 const REQUESTED: &str = "Your input";
@@ -38,7 +38,7 @@ pub struct Parameter {
     pub source: String,
 }
 
-/// What a cluster must meet in addition to the settings of its plan.
+/// The requirements on a cluster in addition to the settings of its plan.
 #[derive(Clone)]
 pub(super) struct Goal {
     /// Whether it needs storage space for a rebuild, and capacity for one more VM.
@@ -93,7 +93,7 @@ impl Template {
         template.set_protection(request)?;
         template
             .notes
-            .extend(dropped_settings(&workload.first, &template.plan));
+            .extend(dropped_settings(&workload.first_source, &template.plan));
         Ok(template)
     }
 
@@ -117,7 +117,8 @@ impl Template {
         )
     }
 
-    fn show(&mut self, label: &'static str, value: impl Display, source: &str) {
+    /// Adds a parameter to the list that the result reports.
+    fn record(&mut self, label: &'static str, value: impl Display, source: &str) {
         self.parameters.push(Parameter {
             label,
             value: value.to_string(),
@@ -125,8 +126,8 @@ impl Template {
         });
     }
 
-    /// Shows a setting whose default is that of any plan.
-    fn show_setting<T>(
+    /// Records a setting that has the regular plan default, not one specific to sizing.
+    fn record_setting<T>(
         &mut self,
         label: &'static str,
         value: impl Display,
@@ -138,30 +139,32 @@ impl Template {
                 source,
                 verified: false,
             } if !source.contains("assum") => format!("Not verified: {source}"),
-            Origin::Default { source, .. } => capitalised(source),
+            Origin::Default { source, .. } => capitalized(source),
             Origin::Pinned if is_requested => REQUESTED.to_owned(),
             Origin::Pinned => FROM_PLAN.to_owned(),
         };
-        self.show(label, value, &source);
+        self.record(label, value, &source);
     }
 
+    /// Resolves a setting, records it, and returns its value.
     fn choose<T: Display>(
         &mut self,
         label: &'static str,
         requested: Option<T>,
-        own: Option<T>,
+        from_plan: Option<T>,
         default: Sourced<T>,
     ) -> T {
-        let (value, source) = first_of(requested, own, default);
-        self.show(label, &value, source);
+        let (value, source) = resolve(requested, from_plan, default);
+        self.record(label, &value, source);
         value
     }
 
+    /// Selects the storage type and drives. Fails if the platform does not support the type.
     fn set_storage(&mut self, request: &Request, details: HostDetails) -> Result<(), Problem> {
-        let (facts, present) = (self.plan.platform_facts(), self.plan.storage_kind());
+        let (facts, current_kind) = (self.plan.platform_facts(), self.plan.storage_kind());
         let has_layout = details.drives.is_some() || request.protection.is_some();
         let wants_drives = request.is_hyperconverged || has_layout;
-        let distributed = [present]
+        let distributed = [current_kind]
             .into_iter()
             .chain(STORAGE_KINDS.iter().copied())
             .find(|kind| facts.storages.contains(kind));
@@ -171,7 +174,7 @@ impl Template {
             .map_or((StorageKind::External, "Assumption"), |implied| {
                 (implied.value, "Part of the platform")
             });
-        let (kind, source) = first_of(requested, self.plan.storage.kind, default);
+        let (kind, source) = resolve(requested, self.plan.storage.kind, default);
         if !facts.has_storage(kind) {
             return Err(impossible(
                 format!(
@@ -182,10 +185,10 @@ impl Template {
                 "Choose another type, or “hyperconverged” for each platform's own.",
             ));
         }
-        self.show("Storage", kind.word().label, source);
+        self.record("Storage", kind.word().label, source);
         let storage = &mut self.plan.storage;
-        if kind != present && present != StorageKind::NotTold {
-            *storage = portable(storage);
+        if kind != current_kind && current_kind != StorageKind::NotTold {
+            *storage = portable_storage(storage);
         }
         storage.kind = requested.or(storage.kind);
         if !kind.is_on_hosts() {
@@ -219,7 +222,7 @@ impl Template {
             (Some(count), ..) => count.to_string(),
             _ => return Ok(()),
         };
-        self.show(
+        self.record(
             "Drives per host",
             drives,
             if details.drives.is_some() {
@@ -232,12 +235,12 @@ impl Template {
     }
 
     fn set_protection(&mut self, request: &Request) -> Result<(), Problem> {
-        let own = self.plan.storage.protection;
+        let from_plan = self.plan.storage.protection;
         if self.plan.storage_kind().is_on_hosts()
             && choose_protection(&mut self.plan, request.protection.is_some())?
             && let Some(new) = self.plan.storage.protection
         {
-            let old = own.map_or("the default", |own| own.word().phrase);
+            let old = from_plan.map_or("the default", |from_plan| from_plan.word().phrase);
             self.notes.push(format!(
                 "The failure target needs {} instead of {old}.",
                 new.word().phrase
@@ -247,37 +250,37 @@ impl Template {
     }
 
     fn set_disk_space(&mut self, request: &Request) {
-        let own = self.plan.storage.clone();
+        let plan_storage = self.plan.storage.clone();
         let storage = &mut self.plan.storage;
-        storage.data_reduction = request.data_reduction.or(own.data_reduction);
-        storage.fill = request.storage_target.or(own.fill);
+        storage.data_reduction = request.data_reduction.or(plan_storage.data_reduction);
+        storage.fill = request.storage_target.or(plan_storage.fill);
         if counted_space(&self.plan, &self.plan.vms).is_none() {
             return self
                 .notes
                 .push("Disk space is not sized, because no VM has a disk size.".to_owned());
         }
         let has_usage = self.plan.vms.iter().any(|vm| vm.disk_used.is_some());
-        match first_of(
+        match resolve(
             request.count_provisioned,
-            own.count_provisioned,
+            plan_storage.count_provisioned,
             (false, "Assumption: thin provisioning"),
         ) {
-            (true, source) => self.show("Disk space", "Provisioned", source),
-            (false, source) if has_usage => self.show("Disk space", "Used, where known", source),
-            (false, _) => self.show("Disk space", "Provisioned", "The used space is not known"),
+            (true, source) => self.record("Disk space", "Provisioned", source),
+            (false, source) if has_usage => self.record("Disk space", "Used, where known", source),
+            (false, _) => self.record("Disk space", "Provisioned", "The used space is not known"),
         }
-        let (reduction, source) = first_of(
+        let (reduction, source) = resolve(
             request.data_reduction,
-            own.data_reduction,
+            plan_storage.data_reduction,
             (Percent::HUNDRED, "Assumption: none"),
         );
-        self.show(
+        self.record(
             "Data reduction",
             format!("{}:1", significant(reduction.factor())),
             source,
         );
-        let fill = PoolInForce::of(&self.plan, &self.plan.storage.first_pool()).fill;
-        self.show_setting(
+        let fill = EffectivePool::from_plan(&self.plan, &self.plan.storage.first_pool()).fill;
+        self.record_setting(
             "Storage target",
             fill.value,
             fill,
@@ -294,13 +297,13 @@ impl Template {
             defaults::MEMORY_TARGET,
         ));
         let reserve = host_reserve(&self.plan, &self.plan.hosts[0]);
-        self.show_setting("Host reserve", reserve.value, reserve, true);
-        let policy = PolicyInForce::of(&self.plan);
+        self.record_setting("Host reserve", reserve.value, reserve, true);
+        let policy = EffectivePolicy::from_plan(&self.plan);
         match policy.vm_overhead.value {
             VmOverhead::Fixed(memory) => {
-                self.show_setting("Overhead per VM", memory, policy.vm_overhead, false)
+                self.record_setting("Overhead per VM", memory, policy.vm_overhead, false)
             }
-            VmOverhead::Formula => self.show_setting(
+            VmOverhead::Formula => self.record_setting(
                 "Overhead per VM",
                 "Platform default",
                 policy.vm_overhead,
@@ -309,7 +312,7 @@ impl Template {
         }
         if policy.memory_reserve.value > Percent::default() {
             let free = policy.memory_reserve;
-            self.show_setting(
+            self.record_setting(
                 "Memory kept free on each host",
                 free.value,
                 free,
@@ -317,7 +320,7 @@ impl Template {
             );
         }
         if policy.memory_overcommit.value != Percent::HUNDRED {
-            self.show_setting(
+            self.record_setting(
                 "Memory overcommit",
                 policy.memory_overcommit.value,
                 policy.memory_overcommit,
@@ -325,40 +328,46 @@ impl Template {
             );
         }
         if policy.memory_basis.value == MemoryBasis::Consumed {
-            self.show("VM memory", "Consumed", FROM_PLAN);
+            self.record("VM memory", "Consumed", FROM_PLAN);
         }
     }
 
+    /// Sets the vCPU-to-core ratio and reserved cores, and the clock speed and load target if they
+    /// are relevant.
     fn set_cpu(&mut self, request: &Request, details: HostDetails, workload: &Workload) {
-        let own = self.plan.policy.clone();
-        let present = own.vcpu_target.into_iter().chain(own.vcpus_per_core).min();
+        let plan_policy = self.plan.policy.clone();
+        let plan_ratio = plan_policy
+            .vcpu_target
+            .into_iter()
+            .chain(plan_policy.vcpus_per_core)
+            .min();
         let ratio = self.choose(
             "vCPUs per core",
             request.vcpus_per_core,
-            present,
+            plan_ratio,
             defaults::VCPUS_PER_CORE,
         );
         self.plan.policy.vcpu_target = Some(ratio);
-        self.plan.policy.vcpus_per_core = own.vcpus_per_core.map(|limit| limit.max(ratio));
+        self.plan.policy.vcpus_per_core = plan_policy.vcpus_per_core.map(|limit| limit.max(ratio));
         let default = defaults::reserved_cores(&self.plan, self.plan.hosts[0].cores);
         let reserved = self.choose(
             "Reserved cores",
             request.reserved_cores,
-            own.reserved_cores,
+            plan_policy.reserved_cores,
             default,
         );
         self.plan.policy.reserved_cores = Some(reserved);
-        let has_load = own.cpu_load.is_some();
+        let has_load = plan_policy.cpu_load.is_some();
         let has_reservations = self.plan.vms.iter().any(|vm| vm.cpu_reservation.mhz() > 0);
         if has_load || has_reservations || details.clock.is_some() {
-            let present = workload
-                .first
+            let slowest_clock = workload
+                .first_source
                 .hosts
                 .iter()
                 .map(|host| host.clock)
                 .filter(|clock| clock.mhz() > 0)
                 .min();
-            let default = present.map_or((self.plan.hosts[0].clock, "Assumption"), |clock| {
+            let default = slowest_clock.map_or((self.plan.hosts[0].clock, "Assumption"), |clock| {
                 (clock, "Assumption: as on the slowest present host")
             });
             self.plan.hosts[0].clock = self.choose("Clock speed", details.clock, None, default);
@@ -367,7 +376,7 @@ impl Template {
             self.plan.policy.cpu_target = Some(self.choose(
                 "CPU load target",
                 request.cpu_target,
-                own.cpu_target,
+                plan_policy.cpu_target,
                 defaults::CPU_TARGET,
             ));
         }
@@ -379,14 +388,14 @@ impl Template {
             .map(|hosts| (hosts, "You requested this minimum"));
         self.goal.min_hosts = requested.or(defaults::min_hosts(&self.plan));
         if let Some((hosts, source)) = self.goal.min_hosts {
-            self.show("Minimum hosts", hosts, source);
+            self.record("Minimum hosts", hosts, source);
         }
         let has_disks = counted_space(&self.plan, &self.plan.vms).is_some();
         if self.plan.platform == PlatformId::AzureLocal
             && !is_excluded(&request.exclude, RESOURCE_BRIDGE)
         {
             let vm = defaults::resource_bridge(has_disks);
-            self.show(
+            self.record(
                 "Resource bridge VM",
                 format!("{}, {} vCPUs", vm.memory.assigned(), vm.vcpus),
                 "Microsoft's ODIN sizer",
@@ -396,15 +405,16 @@ impl Template {
     }
 }
 
-fn first_of<T>(requested: Option<T>, own: Option<T>, default: Sourced<T>) -> Sourced<T> {
+/// The requested value, or else the plan's, or else the default, with its source.
+fn resolve<T>(requested: Option<T>, from_plan: Option<T>, default: Sourced<T>) -> Sourced<T> {
     let requested = requested.map(|value| (value, REQUESTED));
     requested
-        .or(own.map(|value| (value, FROM_PLAN)))
+        .or(from_plan.map(|value| (value, FROM_PLAN)))
         .unwrap_or(default)
 }
 
 /// The storage settings that apply to any type of storage.
-fn portable(storage: &SharedStorage) -> SharedStorage {
+fn portable_storage(storage: &SharedStorage) -> SharedStorage {
     SharedStorage {
         count_provisioned: storage.count_provisioned,
         ..SharedStorage::default()
@@ -427,7 +437,7 @@ fn on_platform(source: &Plan, key: &str) -> Plan {
     }
     let is_supported = |kind: StorageKind| plan.platform_facts().storages.contains(&kind);
     if plan.platform != source.platform && !plan.storage.kind.is_some_and(is_supported) {
-        plan.storage = portable(&plan.storage);
+        plan.storage = portable_storage(&plan.storage);
     }
     if !plan.platform.overcommits_memory() {
         (plan.policy.memory_overcommit, plan.policy.memory_basis) = (None, None);

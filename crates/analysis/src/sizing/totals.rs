@@ -1,6 +1,6 @@
 //! VMs that are known only by their totals.
 
-use super::errors::{invalid, too_many};
+use super::errors::{invalid, too_many_vms};
 use crate::base::problem::Problem;
 use crate::model::bounds::MAX_VMS;
 use crate::model::{Plan, VmGroup, fresh_name};
@@ -36,7 +36,7 @@ impl Totals {
 
     pub(super) fn check(&self) -> Result<(), Problem> {
         if u64::from(self.vms) > MAX_VMS {
-            return Err(too_many());
+            return Err(too_many_vms());
         }
         let cause = if self.vms == 0 {
             "The totals have no VMs."
@@ -54,15 +54,22 @@ impl Totals {
     pub(super) fn add_to(&self, plan: &mut Plan, name: &str) {
         let vms = u64::from(self.vms.max(1));
         let (mib, vcpus) = (self.memory.kib().div_ceil(1024), u64::from(self.vcpus));
-        let (one, other) = (mib % vms, vcpus % vms);
-        let edges = [0, one.min(other), one.max(other), self.vms.into()];
-        for pair in edges.windows(2).filter(|pair| pair[0] < pair[1]) {
-            let each = |total: u64| total / vms + u64::from(pair[0] < total % vms);
-            let mut vm = VmGroup::new(name, Memory::from_mib(each(mib)), each(vcpus) as u32);
+        // The first VMs each take one unit of the remainders, which gives up to three groups of
+        // identical VMs.
+        let (extra_mib, extra_vcpus) = (mib % vms, vcpus % vms);
+        let boundaries = [
+            0,
+            extra_mib.min(extra_vcpus),
+            extra_mib.max(extra_vcpus),
+            self.vms.into(),
+        ];
+        for pair in boundaries.windows(2).filter(|pair| pair[0] < pair[1]) {
+            let per_vm = |total: u64| total / vms + u64::from(pair[0] < total % vms);
+            let mut vm = VmGroup::new(name, Memory::from_mib(per_vm(mib)), per_vm(vcpus) as u32);
             vm.count = (pair[1] - pair[0]) as u32;
             vm.disk = self
                 .storage
-                .map(|all| DiskSpace::from_bytes(all.bytes() / vms));
+                .map(|total| DiskSpace::from_bytes(total.bytes() / vms));
             push_renamed(plan, vm);
         }
         if let Some(load) = self.cpu_load {
@@ -83,10 +90,10 @@ pub(super) fn total_space(
     vms: &[VmGroup],
     space: impl Fn(&VmGroup) -> Option<DiskSpace>,
 ) -> Option<DiskSpace> {
-    let each = vms
+    let spaces = vms
         .iter()
         .filter_map(|vm| Some(space(vm)?.times(vm.count.into())));
-    each.reduce(DiskSpace::plus)
+    spaces.reduce(DiskSpace::plus)
 }
 
 /// The disk space of some VMs as a plan counts it, before data reduction.

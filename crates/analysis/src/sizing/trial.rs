@@ -24,9 +24,9 @@ const SIZE_AWARE: [Scheduler; 3] = [
 
 /// The result of a trial, from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Outcome {
+pub(super) enum TrialOutcome {
     Passes,
-    /// Nothing was found to go wrong, but a check ran out of steps or cannot predict the platform.
+    /// No check failed, but one ran out of steps or cannot predict the platform.
     Undecided,
     Fails,
 }
@@ -34,8 +34,8 @@ pub(super) enum Outcome {
 /// One assessed host count.
 pub(super) struct Trial {
     pub checked: Recommendation,
-    pub outcome: Outcome,
-    /// What the storage lacks, although its check may pass.
+    pub outcome: TrialOutcome,
+    /// A storage deficiency that fails the trial even if the storage check passes.
     storage_fault: Option<String>,
 }
 
@@ -50,14 +50,15 @@ impl Trial {
             return Ok(even);
         }
         match budget::trial(|| placement::plan(cluster, cluster.failures, effort)) {
-            Answer::Placed(found) => {
-                Trial::with_best_scheduler(placed(&plan, cluster, &found.placement), goal, effort)
+            Answer::Placed(planned) => {
+                Trial::with_best_scheduler(placed(&plan, cluster, &planned.placement), goal, effort)
             }
             _ => Ok(even),
         }
     }
 
-    /// If only the restart check objects, other scheduler modes are tried.
+    /// Assesses the plan. If only the restart check does not pass, also tries the size-aware
+    /// scheduler modes.
     fn with_best_scheduler(mut plan: Plan, goal: &Goal, effort: Effort) -> Result<Trial, Problem> {
         let mut best = Trial::assess(&plan, goal, effort)?;
         let is_restart_only = best
@@ -73,15 +74,15 @@ impl Trial {
             .into_iter()
             .filter(|mode| available.contains(mode))
         {
-            if best.outcome == Outcome::Passes {
+            if best.outcome == TrialOutcome::Passes {
                 break;
             }
             plan.policy.scheduler = Some(mode);
-            let other = Trial::assess(&plan, goal, effort)?;
-            if other.outcome <= best.outcome {
-                best = other;
+            let candidate = Trial::assess(&plan, goal, effort)?;
+            if candidate.outcome <= best.outcome {
+                best = candidate;
             }
-            if best.has_too_many_failures() {
+            if best.has_too_many_scenarios() {
                 break;
             }
         }
@@ -121,15 +122,15 @@ impl Trial {
                         "Data protection with {protection} is not possible on that many hosts."
                     ));
                 }
-                (goal.has_margin && !pool.holds(answers.target()))
+                (goal.has_margin && !pool.data_fits(answers.target()))
                     .then(|| format!("The drives would be too full to rebuild {protection}."))
             });
         let outcome = if storage_fault.is_some() || !checked.summary.concerns().all(is_undecided) {
-            Outcome::Fails
+            TrialOutcome::Fails
         } else if checked.summary.concerns().next().is_some() {
-            Outcome::Undecided
+            TrialOutcome::Undecided
         } else {
-            Outcome::Passes
+            TrialOutcome::Passes
         };
         Ok(Trial {
             checked,
@@ -139,7 +140,7 @@ impl Trial {
     }
 
     /// Whether a simulation could not cover every failure. More hosts only add failures to simulate.
-    pub fn has_too_many_failures(&self) -> bool {
+    pub fn has_too_many_scenarios(&self) -> bool {
         self.checked.answers.restart.evidence == Evidence::OverBudget
             && self.checked.plan.schedulers() != [Scheduler::Any]
     }
@@ -151,7 +152,7 @@ impl Trial {
             (limit.resource, limit.reason, limit.is_proved) =
                 (Resource::Storage, fault.clone(), true);
         }
-        limit.is_undecided = self.outcome == Outcome::Undecided && !limit.is_proved;
+        limit.is_undecided = self.outcome == TrialOutcome::Undecided && !limit.is_proved;
         limit
     }
 }

@@ -1,10 +1,10 @@
 //! Completes the plan of a sized cluster, and gives it the full verdict.
 
-use super::limit::{Limit, Resource, fullest};
-use super::search::{Found, max_hosts};
+use super::limit::{Limit, Resource, scarcest_resource};
+use super::search::{ClusterSize, max_hosts};
 use super::storage::{needed_raw, specified_raw};
 use super::template::Template;
-use super::trial::{Outcome, Trial};
+use super::trial::{Trial, TrialOutcome};
 use crate::advice::recommendation::Recommendation;
 use crate::assess::Answers;
 use crate::base::problem::Problem;
@@ -12,45 +12,45 @@ use crate::cluster::Dimension;
 use crate::model::{ImportNote, Plan};
 use crate::settings::Effort;
 
-/// No host is added for one more VM if it would take fewer such VMs than this.
+/// A host is added for headroom only if it has capacity for at least this many probe VMs.
 const MIN_VMS_PER_EXTRA_HOST: i64 = 4;
 
 /// The verdict on the plan to save. A cluster in which no further VM would fit first gets another host.
 pub(super) fn verify(
-    found: &mut Found,
+    size: &mut ClusterSize,
     template: &Template,
     gaps: &[ImportNote],
     effort: Effort,
 ) -> Result<Recommendation, Problem> {
-    let verdict = |trial: &Trial| trial.checked.completed(&finished(trial, gaps), effort);
-    let (first, hosts) = (verdict(&found.trial)?, found.hosts());
+    let assess_fully = |trial: &Trial| trial.checked.completed(&final_plan(trial, gaps), effort);
+    let (initial, hosts) = (assess_fully(&size.trial)?, size.hosts());
     let can_grow =
-        found.trial.outcome == Outcome::Passes && hosts > 1 && hosts < max_hosts(&first.plan);
-    let Some(resource) = exhausted(&first.answers).filter(|_| can_grow) else {
-        return Ok(first);
+        size.trial.outcome == TrialOutcome::Passes && hosts > 1 && hosts < max_hosts(&initial.plan);
+    let Some(resource) = exhausted_resource(&initial.answers).filter(|_| can_grow) else {
+        return Ok(initial);
     };
-    let mut plan = found.trial.checked.plan.clone();
+    let mut plan = size.trial.checked.plan.clone();
     plan.policy.scheduler = template.plan.policy.scheduler;
     let larger = Trial::new(&plan, hosts + 1, &template.goal, effort)?;
-    let second = verdict(&larger)?;
-    if larger.outcome != Outcome::Passes || exhausted(&second.answers).is_some() {
-        return Ok(first);
+    let enlarged = assess_fully(&larger)?;
+    if larger.outcome != TrialOutcome::Passes || exhausted_resource(&enlarged.answers).is_some() {
+        return Ok(initial);
     }
-    found.trial = larger;
+    size.trial = larger;
     let reason =
         format!("With {hosts} hosts the status would be Tight, because no further VM would fit.");
-    found.set_limit(Limit {
+    size.set_limit(Limit {
         hosts,
         resource,
         reason,
         is_proved: true,
         is_undecided: false,
     });
-    Ok(second)
+    Ok(enlarged)
 }
 
 /// The resource that rules out one more VM of ordinary size.
-fn exhausted(answers: &Answers) -> Option<Resource> {
+fn exhausted_resource(answers: &Answers) -> Option<Resource> {
     let (cluster, headroom) = (&answers.cluster, &answers.headroom);
     if !headroom.base_fits || headroom.at_most > 0 {
         return None;
@@ -64,12 +64,12 @@ fn exhausted(answers: &Answers) -> Option<Resource> {
     );
     let is_ordinary = Dimension::ALL
         .into_iter()
-        .all(|one| probe[one] <= capacity[one] / MIN_VMS_PER_EXTRA_HOST);
-    (is_ordinary && headroom.platform_limit.is_none()).then(|| fullest(cluster))
+        .all(|dimension| probe[dimension] <= capacity[dimension] / MIN_VMS_PER_EXTRA_HOST);
+    (is_ordinary && headroom.platform_limit.is_none()).then(|| scarcest_resource(cluster))
 }
 
 /// The plan of a trial with its placement, the raw capacity that it relies on, and the inventory's gaps.
-fn finished(trial: &Trial, gaps: &[ImportNote]) -> Plan {
+fn final_plan(trial: &Trial, gaps: &[ImportNote]) -> Plan {
     let (mut plan, answers) = (trial.checked.plan.clone(), &trial.checked.answers);
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     for vm in &answers.cluster.vms {

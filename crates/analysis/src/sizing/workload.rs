@@ -3,19 +3,19 @@
 use std::collections::BTreeSet;
 
 use super::caveats;
-use super::errors::{invalid, named_vms, no_vms, too_many};
+use super::errors::{invalid, named_vms, no_vms, too_many_vms};
 use super::exclude::{RESOURCE_BRIDGE, exclude};
 use super::growth::grow;
 use super::request::{Request, STORAGE_KINDS};
 use super::totals::counted_space;
 use crate::base::problem::Problem;
 use crate::base::words::counted;
-use crate::cluster::sizing::counts;
+use crate::cluster::sizing::is_counted;
 use crate::model::bounds::MAX_VMS;
 use crate::model::{
     FailoverPolicy, FailureUnit, ImportNote, Plan, Priority, RuleKind, SharedStorage, VmGroup,
 };
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::settings::storage_memory::is_controller;
 use crate::units::{DiskSpace, Megahertz, Memory, Percent};
 
@@ -24,22 +24,23 @@ pub(super) struct Workload {
     /// A plan without hosts, on the platform of the first source.
     pub plan: Plan,
     /// The first source.
-    pub first: Plan,
-    /// The import notes about what is missing from the sources.
+    pub first_source: Plan,
+    /// The import notes about data that is missing from the sources.
     pub gaps: Vec<ImportNote>,
     pub warnings: Vec<String>,
     pub assumptions: Vec<String>,
 }
 
+/// Merges the VMs of all plans and the request's totals, and applies exclusions and growth.
 pub(super) fn extract(plans: &[Plan], request: &Request) -> Result<Workload, Problem> {
     let mut assumptions = Vec::new();
     let mut sources = selected_vms(plans, request, &mut assumptions)?;
-    let mut plan = settings(sources.first().ok_or_else(no_vms)?, request);
+    let mut plan = base_plan(sources.first().ok_or_else(no_vms)?, request);
     for (number, source) in (1u32..).zip(&sources) {
         add_vms(&mut plan, source, (sources.len() > 1).then_some(number));
     }
-    let policy = PolicyInForce::of(&plan);
-    if !plan.vms.iter().any(|vm| counts(&policy, vm)) {
+    let policy = EffectivePolicy::from_plan(&plan);
+    if !plan.vms.iter().any(|vm| is_counted(&policy, vm)) {
         return Err(no_vms());
     }
     let mut gaps: Vec<ImportNote> = Vec::new();
@@ -51,15 +52,15 @@ pub(super) fn extract(plans: &[Plan], request: &Request) -> Result<Workload, Pro
     let mut warnings = caveats::warnings(&sources, &gaps);
     let lacks_disk = |vm: &VmGroup| vm.disk.or(vm.disk_used).is_none();
     if counted_space(&plan, &plan.vms).is_some() {
-        let unknown = named_vms(plan.vms.iter().filter(|vm| lacks_disk(vm)));
-        warnings.extend(unknown.map(|vms| {
+        let without_disk_size = named_vms(plan.vms.iter().filter(|vm| lacks_disk(vm)));
+        warnings.extend(without_disk_size.map(|vms| {
             format!("The storage may be too small, because no disk size is known for {vms}.")
         }));
     }
     let stopped: u64 = plan
         .vms
         .iter()
-        .filter(|vm| !counts(&policy, vm))
+        .filter(|vm| !is_counted(&policy, vm))
         .map(|vm| u64::from(vm.count))
         .sum();
     if stopped > 0 {
@@ -68,14 +69,15 @@ pub(super) fn extract(plans: &[Plan], request: &Request) -> Result<Workload, Pro
             counted(stopped, "stopped VM", "stopped VMs")
         ));
     }
-    plan.vms.retain(|vm| counts(&policy, vm) || !lacks_disk(vm));
+    plan.vms
+        .retain(|vm| is_counted(&policy, vm) || !lacks_disk(vm));
     assumptions.extend(caveats::assumptions(&sources));
-    assumptions.push(carry_cpu_load(&mut plan, &sources));
+    assumptions.push(merge_cpu_load(&mut plan, &sources));
     assumptions.extend(grow(&mut plan, request)?);
     assumptions.push("Network bandwidth and storage performance are not sized.".to_owned());
     Ok(Workload {
         plan,
-        first: sources.swap_remove(0),
+        first_source: sources.swap_remove(0),
         gaps,
         warnings,
         assumptions,
@@ -107,7 +109,7 @@ fn selected_vms(
         assumptions.push("The totals are divided into VMs of equal size. A few large VMs may need more or larger hosts.".to_owned());
     }
     if sources.iter().map(Plan::vm_count).sum::<u64>() > MAX_VMS {
-        return Err(too_many());
+        return Err(too_many_vms());
     }
     sources.iter_mut().for_each(Plan::pin_cpu_load);
     assumptions.extend(exclude(&mut sources, &request.exclude)?);
@@ -124,7 +126,7 @@ fn selected_vms(
 }
 
 /// A plan without hosts and VMs, with the settings that do not describe the present hardware.
-fn settings(source: &Plan, request: &Request) -> Plan {
+fn base_plan(source: &Plan, request: &Request) -> Plan {
     let mut plan = Plan::empty("New cluster", source.platform);
     plan.policy = demand_policy(&source.policy, request);
     plan.platform_version = source.effective_version();
@@ -135,18 +137,18 @@ fn settings(source: &Plan, request: &Request) -> Plan {
     );
     (plan.probe, plan.second_probe, plan.growth_per_month) =
         (source.probe, source.second_probe, source.growth_per_month);
-    let own = &source.storage;
-    let of_hosts = source.hosts.iter().filter(|host| host.drives != Some(0));
-    let drives = of_hosts.map(|host| {
+    let storage = &source.storage;
+    let hosts_with_drives = source.hosts.iter().filter(|host| host.drives != Some(0));
+    let drives = hosts_with_drives.map(|host| {
         (
-            host.drives.or(own.drives),
-            host.drive_size.or(own.drive_size),
+            host.drives.or(storage.drives),
+            host.drive_size.or(storage.drive_size),
         )
     });
-    let (drives, drive_size) = drives.max().unwrap_or((own.drives, own.drive_size));
+    let (drives, drive_size) = drives.max().unwrap_or((storage.drives, storage.drive_size));
     plan.storage = SharedStorage {
-        kind: own.kind.filter(|kind| STORAGE_KINDS.contains(kind)),
-        count_provisioned: request.count_provisioned.or(own.count_provisioned),
+        kind: storage.kind.filter(|kind| STORAGE_KINDS.contains(kind)),
+        count_provisioned: request.count_provisioned.or(storage.count_provisioned),
         drives,
         drive_size,
         usable: None,
@@ -154,21 +156,22 @@ fn settings(source: &Plan, request: &Request) -> Plan {
         place: None,
         replication_seconds: None,
         drive_letter_per_vm: None,
-        ..own.clone()
+        ..storage.clone()
     };
     plan
 }
 
-/// Adds up the measured CPU load of the sources. The VMs of a source without one get the average.
-fn carry_cpu_load(plan: &mut Plan, sources: &[Plan]) -> String {
+/// Adds up the measured CPU load of the sources, and returns a sentence about it. The VMs of a
+/// source without a measurement get the average.
+fn merge_cpu_load(plan: &mut Plan, sources: &[Plan]) -> String {
     let (mut load, mut vcpus) = (0_u64, 0_u64);
     for source in sources {
-        if let Some(own) = source.running_cpu_load() {
-            load = load.saturating_add(own.mhz());
+        if let Some(source_load) = source.running_cpu_load() {
+            load = load.saturating_add(source_load.mhz());
             vcpus = vcpus.saturating_add(source.running_vcpus());
         }
     }
-    let Some(each) = load.checked_div(vcpus) else {
+    let Some(mhz_per_vcpu) = load.checked_div(vcpus) else {
         return "No CPU load was measured, so CPU is sized only by the vCPU-to-core ratio."
             .to_owned();
     };
@@ -186,7 +189,7 @@ fn carry_cpu_load(plan: &mut Plan, sources: &[Plan]) -> String {
     };
     format!(
         "The measured CPU load of {} per vCPU is {kind}. Old and new cores count as equally fast per GHz.",
-        Megahertz::new(each)
+        Megahertz::new(mhz_per_vcpu)
     )
 }
 
@@ -229,7 +232,8 @@ fn demand_policy(source: &FailoverPolicy, request: &Request) -> FailoverPolicy {
 
 /// Adds the VMs and rules of a source. `number` keeps the rules of several sources distinct.
 fn add_vms(plan: &mut Plan, source: &Plan, number: Option<u32>) {
-    let own = |name: &String| number.map_or(name.clone(), |number| format!("{name} ({number})"));
+    let unique_name =
+        |name: &String| number.map_or(name.clone(), |number| format!("{name} ({number})"));
     // The new hosts have no sites or fault domains, so affinity to such a place is always met.
     let rules = source.rules.iter();
     let rules =
@@ -237,14 +241,14 @@ fn add_vms(plan: &mut Plan, source: &Plan, number: Option<u32>) {
     let rules: Vec<_> = rules.collect();
     for rule in &rules {
         let mut rule = (*rule).clone();
-        (rule.name, rule.by) = (own(&rule.name), FailureUnit::Host);
+        (rule.name, rule.by) = (unique_name(&rule.name), FailureUnit::Host);
         plan.rules.push(rule);
     }
-    let known: BTreeSet<&String> = rules.iter().map(|rule| &rule.name).collect();
-    let taken: BTreeSet<String> = plan.vms.iter().map(|vm| vm.name.clone()).collect();
+    let rule_names: BTreeSet<&String> = rules.iter().map(|rule| &rule.name).collect();
+    let used_names: BTreeSet<String> = plan.vms.iter().map(|vm| vm.name.clone()).collect();
     for vm in &source.vms {
         let mut new = VmGroup::new(&vm.name, Memory::ZERO, vm.vcpus);
-        if taken.contains(&vm.name) {
+        if used_names.contains(&vm.name) {
             new.name = format!("{}/{}", number.unwrap_or_default(), vm.name);
         }
         (new.count, new.memory, new.memory_in_use) = (vm.count, vm.memory, vm.memory_in_use);
@@ -265,17 +269,17 @@ fn add_vms(plan: &mut Plan, source: &Plan, number: Option<u32>) {
                 .map(|disk| disk.used.unwrap_or(disk.size))
                 .reduce(DiskSpace::plus);
         }
-        new.anti_affinity = vm.anti_affinity.as_ref().map(own);
+        new.anti_affinity = vm.anti_affinity.as_ref().map(unique_name);
         new.affinity = vm
             .affinity
             .as_ref()
             .filter(|_| vm.affinity_by == FailureUnit::Host)
-            .map(own);
+            .map(unique_name);
         new.rules = vm
             .rules
             .iter()
-            .filter(|name| known.contains(name))
-            .map(own)
+            .filter(|name| rule_names.contains(name))
+            .map(unique_name)
             .collect();
         plan.vms.push(new);
     }

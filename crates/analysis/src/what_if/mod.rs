@@ -1,18 +1,20 @@
 //! Checks changes to a cluster before they are made.
 //!
-//! Sizes change first. Then hosts fail, and the platform restarts what it can. Then VMs move or are started, and new
-//! ones are created last. Searches only propose placements: the answer comes from assessing the resulting plan.
+//! Size changes apply first. Then hosts fail, and the platform restarts the VMs that it can. Then
+//! VMs move or are started, and new ones are created last.
+//!
+//! Invariant: searches only propose placements. The answer comes from assessing the resulting plan.
 
 mod relocate;
 
 use crate::advice::change::{move_to, placed};
-use crate::advice::judge::current;
+use crate::advice::judge::assess_current;
 use crate::advice::moves::{Move, MoveMethod, MoveTime, Moves};
-use crate::advice::recommendation::answers;
-use crate::advice::recommendation::edit::{Departure, Edited, remove_host, set_state};
+use crate::advice::recommendation::answers_or_error;
+use crate::advice::recommendation::edit::{Departure, EditedPlan, remove_host, set_state};
 pub use crate::advice::recommendation::{Assignment, Change};
 use crate::assess::checks::{Check, CheckState, Summary};
-use crate::assess::{Answers, Basis, assess_loss};
+use crate::assess::{Answers, Basis, assess_failures};
 use crate::base::problem::Problem;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{HostIndex, VmIndex};
@@ -20,13 +22,13 @@ use crate::model::{CheckKind, HostState, Plan};
 use crate::packing::budget;
 use crate::settings::Effort;
 use crate::survival::Verdict;
-use relocate::{Miss, Proposal};
+use relocate::{Proposal, ProposalError};
 
 /// The result of some changes.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct WhatIf {
-    /// Why the changes cannot be made. `None`: they can.
+    /// The reason that the changes cannot be made, or `None` if they can.
     pub obstacle: Option<Obstacle>,
     /// The assessment of the unchanged plan.
     pub before: Answers,
@@ -46,7 +48,7 @@ pub struct WhatIf {
     pub shut_down: Vec<String>,
     /// Stopped VMs on a retired host. They have no host in the changed plan.
     pub left_behind: Vec<String>,
-    /// What the administrator must move or start. `None`: nothing.
+    /// The moves and starts that the administrator must perform, if any.
     pub steps: Option<Steps>,
 }
 
@@ -54,9 +56,9 @@ pub struct WhatIf {
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Obstacle {
-    /// This check then fails without any further failure.
+    /// After the changes, this check fails without any further failure.
     Check(Check),
-    /// These VMs can then run nowhere.
+    /// After the changes, these VMs cannot run on any host.
     LostVms(Vec<String>),
     /// No order of moves was found that keeps every host within its capacity and rules.
     NoMoves,
@@ -120,7 +122,7 @@ fn is_placement_known(answers: &Answers) -> bool {
             .cluster
             .units
             .iter()
-            .all(|unit| unit.now().is_some())
+            .all(|unit| unit.current_host().is_some())
 }
 
 /// Applies changes to a copy of a plan, and runs all checks on the result.
@@ -140,29 +142,32 @@ fn is_placement_known(answers: &Answers) -> bool {
 ///
 /// Fails if a change names an unknown host or VM, or if the plan has errors before or after the changes.
 pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf, Problem> {
-    let before = answers(current(plan, effort))?;
-    let failing = failing_now(plan, &before, effort);
-    let requested = Edited::new(plan.clone(), changes)?;
-    let is_emptied = |how: &Departure| *how == Departure::PowerOff && !requested.targets.is_empty();
-    let exact = requested
+    let before = answers_or_error(assess_current(plan, effort))?;
+    let already_failing = baseline_failed_checks(plan, &before, effort);
+    let requested = EditedPlan::new(plan.clone(), changes)?;
+    let is_evacuated_power_off =
+        |departure: &Departure| *departure == Departure::PowerOff && !requested.targets.is_empty();
+    // The changes apply as given if no host leaves, except hosts that are powered off along with
+    // explicit moves.
+    let exact_plan = requested
         .departures
         .values()
-        .all(is_emptied)
+        .all(is_evacuated_power_off)
         .then(|| requested.clone().finish());
     // Steps need a known start. Without one, the changed plan keeps the assumption of an even spread.
-    if let Some(changed) = exact.as_ref().filter(|changed| {
+    if let Some(changed) = exact_plan.as_ref().filter(|changed| {
         !is_placement_known(&before)
             || changed.vm_count() > plan.vm_count() && requested.new_vms.is_empty()
     }) {
-        let after = answers(current(changed, effort))?;
-        let obstacle = blocker(changed, &after, &failing, effort);
+        let after = answers_or_error(assess_current(changed, effort))?;
+        let obstacle = find_obstacle(changed, &after, &already_failing, effort);
         if obstacle.is_none() || before.basis == Basis::Planned {
             let (cluster, placement) = (&after.cluster, after.assumed_placement());
-            let new = (0..)
+            let new_vms = (0..)
                 .map(VmIndex)
                 .zip(&cluster.vms)
                 .filter(|(_, vm)| obstacle.is_none() && vm.group >= requested.plan.vms.len());
-            let added = new
+            let added = new_vms
                 .filter_map(|(index, vm)| {
                     Some((
                         cluster.vm_name(index),
@@ -176,10 +181,12 @@ pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf
             });
         }
     }
-    let edited = Edited::new(relocate::with_provisional_hosts(plan, &before), changes)?;
+    // Build the state from which moves start, with restarts done and departing hosts out of
+    // service.
+    let edited = EditedPlan::new(relocate::with_provisional_hosts(plan, &before), changes)?;
     let mut start = edited.plan.clone();
-    let failed = edited.hosts(Departure::Fail);
-    let restarted = restart(&mut start, &failed, effort)?;
+    let failed = edited.departing_hosts(Departure::Fail);
+    let restarted = simulate_restarts(&mut start, &failed, effort)?;
     set_state(&mut start, &failed, HostState::Offline);
     set_state(
         &mut start,
@@ -191,13 +198,13 @@ pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf
         .iter()
         .all(|host| host.count == 0 || host.state != HostState::InService)
     {
-        let lost = before
+        let lost_vms = before
             .cluster
             .units
             .iter()
             .flat_map(|unit| &unit.vms)
             .map(|vm| before.cluster.vm_name(*vm));
-        let obstacle = Some(Obstacle::LostVms(lost.collect()));
+        let obstacle = Some(Obstacle::LostVms(lost_vms.collect()));
         return Ok(WhatIf::without_steps(
             before.clone(),
             plan.clone(),
@@ -208,56 +215,64 @@ pub fn what_if(plan: &Plan, changes: &[Change], effort: Effort) -> Result<WhatIf
     start.vms.extend(edited.new_vms.iter().cloned());
     let unplaced = start.clone();
     if start.vm_count() > plan.vm_count() || !edited.new_vms.is_empty() {
-        start = relocate::with_provisional_hosts(&start, &briefly(&start, effort)?);
+        start = relocate::with_provisional_hosts(&start, &assess_briefly(&start, effort)?);
     }
-    let trial = Trial {
-        answers: briefly(&start, effort)?,
-        failing,
-        exact: exact.filter(|_| edited.new_vms.is_empty()),
+    let search = ChangeSearch {
+        answers: assess_briefly(&start, effort)?,
+        already_failing,
+        exact_plan: exact_plan.filter(|_| edited.new_vms.is_empty()),
         unplaced,
         start,
         before,
         edited,
         effort,
     };
-    let mut result = trial.best()?;
+    let mut result = search.best_result()?;
     result.restarted = restarted;
-    let drained = trial.edited.hosts(Departure::Drain);
+    let drained = search.edited.departing_hosts(Departure::Drain);
     if result.is_possible() && !drained.is_empty() {
         let mut rebooting = result.plan.clone();
         set_state(&mut rebooting, &drained, HostState::Offline);
-        let answers = answers(current(&rebooting, effort))?;
-        let is_about_cluster =
+        let answers = answers_or_error(assess_current(&rebooting, effort))?;
+        let is_quorum_or_storage =
             |check: &Check| matches!(check.kind, CheckKind::Quorum | CheckKind::Storage);
-        result.reboot_obstacle = failing_now(&rebooting, &answers, effort)
+        result.reboot_obstacle = baseline_failed_checks(&rebooting, &answers, effort)
             .into_iter()
-            .find(is_about_cluster);
+            .find(is_quorum_or_storage);
         result.during_reboot = Some(answers.summary());
     }
     Ok(result)
 }
 
 /// Assesses an intermediate plan, whose verdict is not needed.
-fn briefly(plan: &Plan, effort: Effort) -> Result<Answers, Problem> {
-    answers(assess_loss(plan, 0, effort.at_most(Effort::BRIEF)))
+fn assess_briefly(plan: &Plan, effort: Effort) -> Result<Answers, Problem> {
+    answers_or_error(assess_failures(plan, 0, effort.at_most(Effort::BRIEF)))
 }
 
 /// The checks that fail even if no host does.
-fn failing_now(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Check> {
+fn baseline_failed_checks(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Check> {
     let mut checks = answers.summary_for(plan, 0, effort).checks;
     checks.retain(|check| check.state == CheckState::Fail);
     checks
 }
 
-/// What keeps the placed VMs of a plan from running. The `failing` checks failed before the changes.
-fn blocker(plan: &Plan, after: &Answers, failing: &[Check], effort: Effort) -> Option<Obstacle> {
-    let runs = after.verdict_on(0);
+/// The obstacle that prevents the placed VMs from running, if any. `already_failing` lists the
+/// checks that failed before the changes.
+fn find_obstacle(
+    plan: &Plan,
+    after: &Answers,
+    already_failing: &[Check],
+    effort: Effort,
+) -> Option<Obstacle> {
+    let baseline_verdict = after.verdict_on(0);
     let blocks = |check: &Check| match check.kind {
-        CheckKind::Capacity => runs == Verdict::Fails || after.cluster.exceeded_limit().is_some(),
-        CheckKind::Quorum | CheckKind::Storage if runs == Verdict::Fails => true,
-        kind => failing.iter().all(|known| known.kind != kind),
+        CheckKind::Capacity => {
+            baseline_verdict == Verdict::Fails || after.cluster.exceeded_limit().is_some()
+        }
+        CheckKind::Quorum | CheckKind::Storage if baseline_verdict == Verdict::Fails => true,
+        kind => already_failing.iter().all(|earlier| earlier.kind != kind),
     };
-    let mut checks = failing_now(plan, after, effort);
+    let mut checks = baseline_failed_checks(plan, after, effort);
     // Without quorum, nothing else matters.
     sort_by_key(&mut checks, |check| check.kind != CheckKind::Quorum);
     if let Some(check) = checks.into_iter().find(blocks) {
@@ -271,11 +286,11 @@ fn blocker(plan: &Plan, after: &Answers, failing: &[Check], effort: Effort) -> O
     if !stopped.is_empty() {
         return Some(Obstacle::LostVms(stopped));
     }
-    (runs != Verdict::Survives).then_some(Obstacle::OverBudget)
+    (baseline_verdict != Verdict::Survives).then_some(Obstacle::OverBudget)
 }
 
 /// Places the VMs as the platform does after these hosts fail, and returns those that it starts or moves.
-fn restart(
+fn simulate_restarts(
     plan: &mut Plan,
     failed: &[&String],
     effort: Effort,
@@ -283,93 +298,99 @@ fn restart(
     if failed.is_empty() {
         return Ok(Vec::new());
     }
-    let answers = briefly(plan, effort)?;
+    let answers = assess_briefly(plan, effort)?;
     let hosts: Vec<HostIndex> = failed
         .iter()
-        .filter_map(|name| plan.host_called(name).map(HostIndex))
+        .filter_map(|name| plan.host_index(name).map(HostIndex))
         .collect();
     let (cluster, mut restarted) = (&answers.cluster, Vec::new());
-    let current = |vm: &crate::model::VmGroup| {
+    let current_hosts = |vm: &crate::model::VmGroup| {
         (0..vm.count)
             .map(|member| vm.current_host(member).unwrap_or_default().to_owned())
             .collect()
     };
-    let mut lists: Vec<Vec<String>> = plan.vms.iter().map(current).collect();
+    let mut hosts_by_group: Vec<Vec<String>> = plan.vms.iter().map(current_hosts).collect();
     let prediction = answers.failure(&hosts, effort).predicted;
     for (index, host) in prediction
         .iter()
-        .flat_map(|one| one.restarts.iter().chain(&one.displaced))
+        .flat_map(|prediction| prediction.restarts.iter().chain(&prediction.displaced))
     {
         let (vm, host) = (
             &cluster.vms[*index],
             host.map(|host| cluster.host_name(host)),
         );
-        // A VM that the platform leaves down or stops counts as one of a failed host, and gets a step that starts it.
-        lists[vm.group][vm.member as usize].clone_from(host.as_ref().unwrap_or(failed[0]));
+        // Assign a VM that the platform leaves down or stops to a failed host, so that it gets a
+        // start step.
+        hosts_by_group[vm.group][vm.member as usize].clone_from(host.as_ref().unwrap_or(failed[0]));
         restarted.extend(host.map(|host| (cluster.vm_name(*index), host)));
     }
-    for (group, hosts) in plan.vms.iter_mut().zip(lists) {
+    for (group, hosts) in plan.vms.iter_mut().zip(hosts_by_group) {
         move_to(group, &hosts);
     }
     Ok(restarted)
 }
 
 /// The cluster after the edits and restarts, from which placements are tried.
-struct Trial {
+struct ChangeSearch {
     before: Answers,
     /// The checks that failed before the changes even without a failure.
-    failing: Vec<Check>,
-    edited: Edited,
+    already_failing: Vec<Check>,
+    edited: EditedPlan,
     /// The plan with only the requested changes, if they leave no VM to be placed.
-    exact: Option<Plan>,
-    /// The plan in which new VMs have no host, and the one in which they have a provisional host.
+    exact_plan: Option<Plan>,
+    /// The plan in which new VMs have no host.
     unplaced: Plan,
+    /// The plan in which new VMs have a provisional host.
     start: Plan,
+    /// The assessment of `start`.
     answers: Answers,
     effort: Effort,
 }
 
-impl Trial {
+impl ChangeSearch {
     /// Moves other VMs only if that makes the changes possible, or keeps a cluster safe that would not be otherwise.
-    fn best(&self) -> Result<WhatIf, Problem> {
-        let direct = relocate::direct(&self.start, &self.answers, &self.edited.targets);
+    fn best_result(&self) -> Result<WhatIf, Problem> {
+        let direct = relocate::propose_direct(&self.start, &self.answers, &self.edited.targets);
         // A requested move may take other VMs along.
-        let exact = self
-            .exact
+        let exact_plan = self
+            .exact_plan
             .as_ref()
             .filter(|_| direct.is_none() || self.edited.targets.is_empty());
-        let mut best = self.judge(direct, exact)?;
+        let mut best = self.evaluate(direct, exact_plan)?;
         if !self.edited.targets.is_empty() {
             return Ok(best);
         }
         let search = |failures| {
             budget::shared(self.effort, || {
-                relocate::fewest(&self.answers, failures, self.effort)
+                relocate::propose_fewest_moves(&self.answers, failures, self.effort)
             })
         };
         if !best.is_possible() {
-            let lacks_room = best.after.verdict_on(0) != Verdict::Survives
+            let is_short_of_capacity = best.after.verdict_on(0) != Verdict::Survives
                 && best.after.ground.after(0).and(Verdict::Survives) == Verdict::Survives;
             match search(0) {
-                Ok(proposal) => best = self.judge(Some(proposal), None)?,
-                Err(Miss::OverBudget) if lacks_room => best.obstacle = Some(Obstacle::OverBudget),
+                Ok(proposal) => best = self.evaluate(Some(proposal), None)?,
+                Err(ProposalError::OverBudget) if is_short_of_capacity => {
+                    best.obstacle = Some(Obstacle::OverBudget)
+                }
                 // The provisional hosts of new VMs would distort the reason.
-                Err(_) if lacks_room && !self.edited.new_vms.is_empty() => {
-                    best = self.judge(None, None)?
+                Err(_) if is_short_of_capacity && !self.edited.new_vms.is_empty() => {
+                    best = self.evaluate(None, None)?
                 }
                 Err(_) => {}
             }
         }
         let recovers = |answers: &Answers| answers.summary().status.recovers();
-        let may_stay_safe = recovers(&self.before) && self.edited.hosts(Departure::Fail).is_empty();
+        let may_stay_safe =
+            recovers(&self.before) && self.edited.departing_hosts(Departure::Fail).is_empty();
         if best.is_possible()
             && may_stay_safe
             && !recovers(&best.after)
             && let Ok(proposal) = search(self.answers.cluster.failures)
         {
-            let other = self.judge(Some(proposal), None)?;
-            if other.is_possible() && recovers(&other.after) {
-                return Ok(other);
+            let safer = self.evaluate(Some(proposal), None)?;
+            if safer.is_possible() && recovers(&safer.after) {
+                return Ok(safer);
             }
         }
         Ok(best)
@@ -379,8 +400,9 @@ impl Trial {
         self.answers.cluster.vms[vm].group >= self.edited.plan.vms.len()
     }
 
-    /// The VMs that take no part in the placement and whose host leaves in this way.
-    fn remaining(&self, how: Departure, is_stopped: bool) -> Vec<String> {
+    /// The names of the stopped or running VMs that are not part of the placement, and whose host
+    /// has this departure.
+    fn stranded_vms(&self, departure: Departure, is_stopped: bool) -> Vec<String> {
         let cluster = &self.answers.cluster;
         let remaining = (0..).map(VmIndex).zip(&cluster.vms).filter(|(_, vm)| {
             let host = self.start.vms[vm.group]
@@ -388,41 +410,45 @@ impl Trial {
                 .unwrap_or_default();
             vm.unit.is_none()
                 && vm.is_stopped == is_stopped
-                && self.edited.departures.get(host) == Some(&how)
+                && self.edited.departures.get(host) == Some(&departure)
         });
         remaining.map(|(index, _)| cluster.vm_name(index)).collect()
     }
 
     /// Assesses the plan that a proposal leads to. Without one, the assessment explains what is missing.
-    fn judge(&self, proposal: Option<Proposal>, exact: Option<&Plan>) -> Result<WhatIf, Problem> {
+    fn evaluate(
+        &self,
+        proposal: Option<Proposal>,
+        exact_plan: Option<&Plan>,
+    ) -> Result<WhatIf, Problem> {
         let cluster = &self.answers.cluster;
-        let lost = [Departure::Retire, Departure::Fail]
-            .map(|how| self.remaining(how, false))
+        let lost_vms = [Departure::Retire, Departure::Fail]
+            .map(|departure| self.stranded_vms(departure, false))
             .concat();
-        let mut plan = match (exact, &proposal) {
-            (Some(exact), _) => exact.clone(),
+        let mut plan = match (exact_plan, &proposal) {
+            (Some(exact_plan), _) => exact_plan.clone(),
             (_, Some(proposal)) => placed(&self.start, cluster, &proposal.placement),
             (_, None) => self.unplaced.clone(),
         };
         set_state(
             &mut plan,
-            &self.edited.hosts(Departure::PowerOff),
+            &self.edited.departing_hosts(Departure::PowerOff),
             HostState::Offline,
         );
-        if proposal.is_some() && lost.is_empty() {
-            for host in self.edited.hosts(Departure::Retire) {
+        if proposal.is_some() && lost_vms.is_empty() {
+            for host in self.edited.departing_hosts(Departure::Retire) {
                 remove_host(&mut plan, host);
             }
         }
-        let after = answers(current(&plan, self.effort))?;
-        let blocker = blocker(&plan, &after, &self.failing, self.effort);
+        let after = answers_or_error(assess_current(&plan, self.effort))?;
+        let blocker = find_obstacle(&plan, &after, &self.already_failing, self.effort);
         // The other VMs of a failed host can still be started.
-        let has_steps = blocker.is_none() && self.remaining(Departure::Retire, false).is_empty();
-        let obstacle = blocker.or((!lost.is_empty()).then_some(Obstacle::LostVms(lost)));
-        let new = (0..cluster.vms.len() as u32)
+        let has_steps = blocker.is_none() && self.stranded_vms(Departure::Retire, false).is_empty();
+        let obstacle = blocker.or((!lost_vms.is_empty()).then_some(Obstacle::LostVms(lost_vms)));
+        let new_vms = (0..cluster.vms.len() as u32)
             .map(VmIndex)
             .filter(|vm| has_steps && self.is_new(*vm));
-        let added = new.filter_map(|vm| {
+        let added = new_vms.filter_map(|vm| {
             let host = proposal
                 .as_ref()?
                 .placement
@@ -433,18 +459,19 @@ impl Trial {
         Ok(WhatIf {
             added: added.collect(),
             shut_down: [Departure::Drain, Departure::PowerOff]
-                .map(|how| self.remaining(how, false))
+                .map(|departure| self.stranded_vms(departure, false))
                 .concat(),
-            left_behind: self.remaining(Departure::Retire, true),
+            left_behind: self.stranded_vms(Departure::Retire, true),
             steps: proposal
                 // No VM moves in the exact plan, even if its host was already out of service.
-                .filter(|_| has_steps && exact.is_none())
+                .filter(|_| has_steps && exact_plan.is_none())
                 .and_then(|proposal| self.steps(proposal)),
             ..WhatIf::without_steps(self.before.clone(), plan, after, obstacle)
         })
     }
 
-    /// New VMs are created on their final hosts, so their moves are no steps.
+    /// The steps of a proposal, or `None` if there are none. New VMs are created on their final
+    /// hosts, so their moves are omitted.
     fn steps(&self, proposal: Proposal) -> Option<Steps> {
         let Proposal {
             placement,

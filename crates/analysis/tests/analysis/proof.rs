@@ -1,8 +1,12 @@
-//! VeriPB, an independent checker, accepts the infeasibility proofs and rejects them for feasible cases.
+//! VeriPB, an independent checker, accepts the infeasibility proofs and rejects them for feasible
+//! cases.
+//!
+//! A *formula* states the placement problem as pseudo-Boolean inequalities in OPB format. A *proof*
+//! derives a contradiction from them. See `docs/proof.md`.
 
-#![cfg(not(target_family = "wasm"))] // The checker reads files as only a whole machine has them.
+#![cfg(not(target_family = "wasm"))] // The checker needs a native file system.
 
-mod yes;
+mod placements;
 
 use std::fs;
 use std::path::PathBuf;
@@ -12,7 +16,7 @@ use headroom::cluster::HostIndex;
 use headroom::format::export::{exported, why_none};
 use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 use headroom::packing::bounds::Reason;
-use headroom::packing::prices::Ground;
+use headroom::packing::prices::BoundReason;
 use headroom::placement::{Answer, Refutation};
 use headroom::proof::{Formula, derivation, refutation};
 use headroom::settings::Effort;
@@ -21,19 +25,19 @@ use headroom::units::Memory;
 use test_support::oracle::{Case, Random, sample};
 use test_support::published;
 
-/// A folder for two files, gone when the test ends.
-struct Folder(PathBuf);
+/// A temporary directory for a checker's input files, removed on drop.
+struct TempDir(PathBuf);
 
-impl Folder {
-    fn new(name: &str) -> Folder {
+impl TempDir {
+    fn new(name: &str) -> TempDir {
         let path =
             std::env::temp_dir().join(format!("headroom-proof-{name}-{}", std::process::id()));
         fs::create_dir_all(&path).unwrap();
-        Folder(path)
+        TempDir(path)
     }
 
-    /// Whether VeriPB finds that the proof refutes the formula.
-    fn accepts(&self, formula: &str, proof: &str) -> Result<(), String> {
+    /// Succeeds if VeriPB confirms that the proof refutes the formula.
+    fn run_veripb(&self, formula: &str, proof: &str) -> Result<(), String> {
         let args = veripb::args::Args {
             formula: self.0.join("no.opb"),
             derivation: self.0.join("no.pbp"),
@@ -46,67 +50,74 @@ impl Folder {
     }
 }
 
-impl Drop for Folder {
+impl Drop for TempDir {
     fn drop(&mut self) {
         let _ = fs::remove_dir_all(&self.0);
     }
 }
 
-fn is_searched(refutation: &Refutation) -> bool {
+/// Whether the refutation uses dual prices, with a bound for some host class that was found by
+/// search.
+fn uses_search(refutation: &Refutation) -> bool {
     let Reason::Prices(proof) = &refutation.reason else {
         return false;
     };
     let mut classes = proof.classes.iter();
-    classes.any(|class| class.ground == Ground::Search)
+    classes.any(|class| class.ground == BoundReason::Search)
 }
 
-/// A “no” that VeriPB has accepted.
-struct Accepted {
+/// An infeasibility proof that VeriPB accepted.
+struct VerifiedProof {
     formula: String,
     proof: String,
-    why: Refutation,
+    refutation: Refutation,
 }
 
-/// The “no” about a plan, if there is one that sums, counts or prices show.
-fn accepted(plan: &Plan, name: &str, folder: &Folder) -> Option<Accepted> {
+/// Exports the plan's infeasibility proof and asserts that VeriPB accepts it. Returns `None` if the
+/// plan is not refuted, or only by exhaustive search, which has no exportable proof.
+fn verified_proof(plan: &Plan, name: &str, dir: &TempDir) -> Option<VerifiedProof> {
     let answers = assess(plan, Effort::THOROUGH).answers?;
-    let Answer::Impossible(why) = answers.planned else {
+    let Answer::Impossible(refutation) = answers.planned else {
         return None;
     };
-    let together = answers.cluster.together();
-    let formula = Formula::of(&together, &why.failed);
+    let cluster = answers.cluster.with_merged_affinity();
+    let formula = Formula::new(&cluster, &refutation.failed);
     let text = formula.text();
-    let Some(proof) = derivation(&formula, &why.reason) else {
+    let Some(proof) = derivation(&formula, &refutation.reason) else {
         let is_search = matches!(
-            why.reason,
+            refutation.reason,
             Reason::Exhausted { .. } | Reason::NoPlacement { .. } | Reason::NoRestart { .. }
         );
-        assert!(is_search, "{name}: no proof of {:?}", why.reason);
-        let said = why_none(plan, "proof", Effort::THOROUGH);
-        assert!(said.contains("trying every placement"), "{name}: {said}");
+        assert!(is_search, "{name}: no proof of {:?}", refutation.reason);
+        let message = why_none(plan, "proof", Effort::THOROUGH);
+        assert!(
+            message.contains("trying every placement"),
+            "{name}: {message}"
+        );
         return None;
     };
-    let checked = folder.accepts(&text, &proof);
-    assert_eq!(checked, Ok(()), "{name}: {why:?}\n{text}\n{proof}");
-    Some(Accepted {
+    let checked = dir.run_veripb(&text, &proof);
+    assert_eq!(checked, Ok(()), "{name}: {refutation:?}\n{text}\n{proof}");
+    Some(VerifiedProof {
         formula: text,
         proof,
-        why,
+        refutation,
     })
 }
 
-/// The same question with a single VM, of a kind that has room somewhere.
+/// Relaxes the formula to demand a single VM, of a random kind that fits on some host. Returns
+/// `None` if there is no such kind.
 fn with_one_vm(formula: &str, random: &mut Random) -> Option<String> {
-    let wanted: Vec<usize> = (formula.lines().enumerate())
+    let demand_lines: Vec<usize> = (formula.lines().enumerate())
         .filter(|(_, line)| line.starts_with('+'))
-        .map(|(at, _)| at)
+        .map(|(index, _)| index)
         .collect();
-    let chosen = *wanted.get(random.below(wanted.len().max(1) as u64) as usize)?;
-    let lines = formula.lines().enumerate().map(|(at, line)| {
-        let count = u32::from(at == chosen);
+    let chosen = *demand_lines.get(random.below(demand_lines.len().max(1) as u64) as usize)?;
+    let lines = formula.lines().enumerate().map(|(index, line)| {
+        let count = u32::from(index == chosen);
         match line
             .split_once(" >= ")
-            .filter(|_| wanted.contains(&at) || line.starts_with(">="))
+            .filter(|_| demand_lines.contains(&index) || line.starts_with(">="))
         {
             Some((sum, _)) => format!("{sum} >= {count} ;\n"),
             None if line.starts_with(">= ") => ">= 0 ;\n".to_owned(),
@@ -116,7 +127,8 @@ fn with_one_vm(formula: &str, random: &mut Random) -> Option<String> {
     Some(lines.collect())
 }
 
-/// The same question with hosts of which some placement survives the losses; `None`: more room is not enough.
+/// The formula for the same plan with hosts 64 times as large. Returns `None` if that does not make
+/// the plan feasible.
 fn with_larger_hosts(plan: &Plan, failed: &[HostIndex]) -> Option<String> {
     let mut larger = plan.clone();
     for host in &mut larger.hosts {
@@ -125,18 +137,20 @@ fn with_larger_hosts(plan: &Plan, failed: &[HostIndex]) -> Option<String> {
     }
     let answers = assess(&larger, Effort::QUICK).answers?;
     let is_placed = matches!(answers.planned, Answer::Placed(_));
-    is_placed.then(|| Formula::of(&answers.cluster.together(), failed).text())
+    is_placed.then(|| Formula::new(&answers.cluster.with_merged_affinity(), failed).text())
 }
 
-/// The same proof with other divisors; `None`: it divides by nothing.
+/// Corrupts the proof by changing its divisors. Returns `None` if it has no division.
 fn with_other_divisors(proof: &str) -> Option<String> {
-    let words: Vec<&str> = proof.split(' ').collect();
-    let changed = words.iter().enumerate().map(|(at, word)| {
-        let next = words.get(at + 1).map(|next| next.trim_end_matches(";\n"));
+    let tokens: Vec<&str> = proof.split(' ').collect();
+    let changed = tokens.iter().enumerate().map(|(index, token)| {
+        let next = tokens
+            .get(index + 1)
+            .map(|next| next.trim_end_matches(";\n"));
         let divides = next.is_some_and(|next| matches!(next.split(';').next(), Some("d" | "m")));
-        match word.parse::<i128>() {
+        match token.parse::<i128>() {
             Ok(divisor) if divides => (divisor * 3 + 1).to_string(),
-            _ => (*word).to_owned(),
+            _ => (*token).to_owned(),
         }
     });
     let changed = changed.collect::<Vec<String>>().join(" ");
@@ -144,77 +158,92 @@ fn with_other_divisors(proof: &str) -> Option<String> {
 }
 
 #[test]
-fn others_accept_what_is_refuted_and_reject_what_is_not() {
-    let folder = Folder::new("random");
-    let (mut proved, mut rejected, mut by_room, mut by_divisor) = (0, 0, 0, 0);
+fn veripb_accepts_valid_proofs_and_rejects_invalid_ones() {
+    let dir = TempDir::new("random");
+    let (mut proved, mut rejected_one_vm, mut rejected_larger_hosts, mut rejected_divisors) =
+        (0, 0, 0, 0);
     let seeds = sample(3_000);
     let total = seeds.len() as u32;
     for seed in seeds {
         let mut random = Random::new(seed ^ 0x9c0f);
         let plan = Case::with_all_fields(&mut random, false).plan();
-        let Some(no) = accepted(&plan, &format!("seed {seed}"), &folder) else {
+        let Some(verified) = verified_proof(&plan, &format!("seed {seed}"), &dir) else {
             continue;
         };
         proved += 1;
-        if let Some(easy) = with_larger_hosts(&plan, &no.why.failed) {
-            let verdict = folder.accepts(&easy, &no.proof);
-            assert!(verdict.is_err(), "seed {seed}\n{easy}\n{}", no.proof);
-            by_room += 1;
+        if let Some(feasible_formula) = with_larger_hosts(&plan, &verified.refutation.failed) {
+            let verdict = dir.run_veripb(&feasible_formula, &verified.proof);
+            assert!(
+                verdict.is_err(),
+                "seed {seed}\n{feasible_formula}\n{}",
+                verified.proof
+            );
+            rejected_larger_hosts += 1;
         }
-        if let Some(wrong) = with_other_divisors(&no.proof) {
-            // Some proofs hold with several divisors.
-            by_divisor += u32::from(folder.accepts(&no.formula, &wrong).is_err());
+        if let Some(corrupted_proof) = with_other_divisors(&verified.proof) {
+            // Some proofs remain valid with other divisors.
+            rejected_divisors +=
+                u32::from(dir.run_veripb(&verified.formula, &corrupted_proof).is_err());
         }
-        // A VM that is too large for every host has no room alone either.
-        if no.proof.contains("@u") {
+        // A VM that is too large for every host is infeasible even on its own.
+        if verified.proof.contains("@u") {
             continue;
         }
         for _ in 0..4 {
-            let Some(easy) = with_one_vm(&no.formula, &mut random) else {
+            let Some(feasible_formula) = with_one_vm(&verified.formula, &mut random) else {
                 break;
             };
-            let verdict = folder.accepts(&easy, &no.proof);
-            assert!(verdict.is_err(), "seed {seed}\n{easy}\n{}", no.proof);
-            rejected += 1;
+            let verdict = dir.run_veripb(&feasible_formula, &verified.proof);
+            assert!(
+                verdict.is_err(),
+                "seed {seed}\n{feasible_formula}\n{}",
+                verified.proof
+            );
+            rejected_one_vm += 1;
         }
     }
-    println!("{proved} proofs accepted; rejected: {rejected}, {by_room}, {by_divisor}");
-    assert!(proved > total / 10 && rejected > total / 3);
-    assert!(by_room > total / 30 && by_divisor > total / 300);
+    println!(
+        "{proved} proofs accepted; rejected: {rejected_one_vm}, {rejected_larger_hosts}, {rejected_divisors}"
+    );
+    assert!(proved > total / 10 && rejected_one_vm > total / 3);
+    assert!(rejected_larger_hosts > total / 30 && rejected_divisors > total / 300);
 }
 
-/// Each inequality of a formula: factors with their variables, and the least sum.
+/// Parses each inequality into its (coefficient, variable index) terms and the lower bound of their
+/// sum.
 fn inequalities(formula: &str) -> Vec<(Vec<(i128, usize)>, i128)> {
     let lines = formula.lines().filter(|line| !line.starts_with('*'));
-    let read = |line: &str| {
-        let (sum, least) = line.trim_end_matches(" ;").split_once(">= ").unwrap();
-        let words: Vec<&str> = sum.split_whitespace().collect();
-        let terms = words.chunks(2).map(|term| {
-            let number: usize = term[1][1..].parse().unwrap();
-            (term[0].parse().unwrap(), number - 1)
+    let parse_line = |line: &str| {
+        let (sum, lower_bound) = line.trim_end_matches(" ;").split_once(">= ").unwrap();
+        let tokens: Vec<&str> = sum.split_whitespace().collect();
+        let terms = tokens.chunks(2).map(|term| {
+            let variable: usize = term[1][1..].parse().unwrap();
+            (term[0].parse().unwrap(), variable - 1)
         });
-        (terms.collect(), least.parse().unwrap())
+        (terms.collect(), lower_bound.parse().unwrap())
     };
-    lines.map(read).collect()
+    lines.map(parse_line).collect()
 }
 
-/// Whether any choice of variables makes all inequalities hold; `None`: too many to try.
-fn has_an_answer(formula: &str) -> Option<bool> {
+/// Decides satisfiability by brute force. Returns `None` if there are too many variables.
+fn is_satisfiable(formula: &str) -> Option<bool> {
     let rows = inequalities(formula);
     let terms = rows.iter().flat_map(|(terms, _)| terms);
-    let variables = terms.map(|(_, at)| at + 1).max().unwrap_or(0);
-    let holds = |choice: u32, (terms, least): &(Vec<(i128, usize)>, i128)| {
-        let chosen = terms.iter().filter(|(_, at)| choice >> at & 1 == 1);
-        chosen.map(|(factor, _)| factor).sum::<i128>() >= *least
+    let variables = terms.map(|(_, variable)| variable + 1).max().unwrap_or(0);
+    let satisfies = |bits: u32, (terms, lower_bound): &(Vec<(i128, usize)>, i128)| {
+        let chosen = terms
+            .iter()
+            .filter(|(_, variable)| bits >> variable & 1 == 1);
+        chosen.map(|(coefficient, _)| coefficient).sum::<i128>() >= *lower_bound
     };
-    let is_answer = |choice: u32| rows.iter().all(|row| holds(choice, row));
-    (variables <= 14).then(|| (0..1 << variables).any(is_answer))
+    let is_solution = |bits: u32| rows.iter().all(|row| satisfies(bits, row));
+    (variables <= 14).then(|| (0..1 << variables).any(is_solution))
 }
 
-/// What is placed so that any loss is survived makes no question about a loss impossible.
+/// If some placement survives every failure, the formula for each failure must be satisfiable.
 #[test]
-fn the_question_is_no_harder_than_the_plan() {
-    let mut asked = 0;
+fn formula_of_a_feasible_plan_is_satisfiable() {
+    let mut checked = 0;
     let seeds = sample(3_000);
     let total = seeds.len() as u32;
     for seed in seeds {
@@ -226,24 +255,25 @@ fn the_question_is_no_harder_than_the_plan() {
         if !matches!(answers.planned, Answer::Placed(_)) {
             continue;
         }
-        let together = answers.cluster.together();
-        let units = together.failure_units.iter().map(|unit| unit.hosts.clone());
-        let losses = units.filter(|_| together.failures > 0).chain([Vec::new()]);
-        for failed in losses {
-            let text = Formula::of(&together, &failed).text();
-            let answer = has_an_answer(&text);
-            assert_ne!(answer, Some(false), "seed {seed}: {failed:?}\n{text}");
-            asked += u32::from(answer.is_some());
+        let cluster = answers.cluster.with_merged_affinity();
+        let units = cluster.failure_units.iter().map(|unit| unit.hosts.clone());
+        let failures = units.filter(|_| cluster.failures > 0).chain([Vec::new()]);
+        for failed in failures {
+            let text = Formula::new(&cluster, &failed).text();
+            let satisfiable = is_satisfiable(&text);
+            assert_ne!(satisfiable, Some(false), "seed {seed}: {failed:?}\n{text}");
+            checked += u32::from(satisfiable.is_some());
         }
     }
-    println!("{asked} questions with an answer");
-    assert!(asked > total / 10);
+    println!("{checked} satisfiable formulas");
+    assert!(checked > total / 10);
 }
 
-/// Few hosts, nearly full of VMs of few sizes: every filling of a host must be tried to refute them.
+/// A few nearly full hosts with few VM sizes. Refuting these requires trying every way to fill a
+/// host.
 #[test]
-fn others_accept_what_only_fillings_refute() {
-    let folder = Folder::new("fillings");
+fn veripb_accepts_proofs_that_enumerate_host_packings() {
+    let dir = TempDir::new("fillings");
     let (mut proved, mut searched) = (0, 0);
     let seeds = sample(400);
     let total = seeds.len() as u32;
@@ -255,12 +285,12 @@ fn others_accept_what_only_fillings_refute() {
             reserve: Some(Memory::ZERO),
             ..HostGroup::new("h", Memory::from_gib(100), 64)
         };
-        let mut left = (hosts - 1) * 100;
+        let mut remaining_gib = (hosts - 1) * 100;
         let mut vms = Vec::new();
-        while left > 0 {
-            let size = (15 + random.below(40)).min(left);
-            let count = (1 + random.below(3)).min(left / size);
-            left -= size * count;
+        while remaining_gib > 0 {
+            let size = (15 + random.below(40)).min(remaining_gib);
+            let count = (1 + random.below(3)).min(remaining_gib / size);
+            remaining_gib -= size * count;
             vms.push(VmGroup {
                 count: count as u32,
                 ..VmGroup::new(&format!("vm{}-", vms.len()), Memory::from_gib(size), 1)
@@ -271,25 +301,24 @@ fn others_accept_what_only_fillings_refute() {
             vms,
             ..Plan::empty("Full", PlatformId::KvmPacemaker)
         };
-        if let Some(no) = accepted(&plan, &format!("seed {seed}"), &folder) {
+        if let Some(verified) = verified_proof(&plan, &format!("seed {seed}"), &dir) {
             proved += 1;
-            searched += u32::from(is_searched(&no.why));
+            searched += u32::from(uses_search(&verified.refutation));
         }
     }
     println!("{proved} proofs accepted, {searched} of them with searches");
     assert!(searched > total / 40);
 }
 
-/// The refutations of cases that others published.
 #[test]
-fn others_accept_what_is_refuted_of_published_cases() {
-    let folder = Folder::new("published");
+fn veripb_accepts_proofs_for_published_cases() {
+    let dir = TempDir::new("published");
     let (mut proved, mut searched) = (0, 0);
     let cases = published::cases();
     for (name, case) in &cases {
-        if let Some(no) = accepted(&published::plan(case), name, &folder) {
+        if let Some(verified) = verified_proof(&published::plan(case), name, &dir) {
             proved += 1;
-            searched += u32::from(is_searched(&no.why));
+            searched += u32::from(uses_search(&verified.refutation));
         }
     }
     println!(
@@ -299,9 +328,9 @@ fn others_accept_what_is_refuted_of_published_cases() {
     assert!(proved > 3);
 }
 
-/// Two hosts for three VMs that each need more than half of one.
+/// A failure leaves two hosts for three VMs that each need more than half a host.
 #[test]
-fn a_small_no_reads_like_this() {
+fn small_proof_matches_the_documentation() {
     let host = HostGroup {
         count: 3,
         reserve: Some(Memory::ZERO),
@@ -317,10 +346,13 @@ fn a_small_no_reads_like_this() {
         ..Plan::empty("Small", PlatformId::KvmPacemaker)
     };
     let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
-    let why = refutation(&answers).unwrap();
-    assert!(matches!(why.reason, Reason::Prices(_)), "{why:?}");
-    let file = |kind| exported(&plan, kind, Effort::THOROUGH).unwrap();
-    let (formula, proof) = (file("formula"), file("proof"));
+    let infeasibility = refutation(&answers).unwrap();
+    assert!(
+        matches!(infeasibility.reason, Reason::Prices(_)),
+        "{infeasibility:?}"
+    );
+    let export = |kind| exported(&plan, kind, Effort::THOROUGH).unwrap();
+    let (formula, proof) = (export("formula"), export("proof"));
     assert_eq!(
         (formula.name.as_str(), proof.name.as_str()),
         ("small-no.opb", "small-no.pbp")
@@ -328,7 +360,7 @@ fn a_small_no_reads_like_this() {
     let documented = include_str!("../../../../docs/proof.md");
     assert!(documented.contains(&formula.text), "{}", formula.text);
     assert_eq!(
-        Folder::new("small").accepts(&formula.text, &proof.text),
+        TempDir::new("small").run_veripb(&formula.text, &proof.text),
         Ok(())
     );
 }

@@ -2,7 +2,7 @@
 
 mod examples;
 mod inputs;
-mod laws;
+mod properties;
 
 use headroom::model::{Plan, PlatformId, VmGroup, VmOverhead};
 use headroom::sizing::{Design, HostModel, Request, Resource, size};
@@ -11,7 +11,8 @@ use headroom::{Effort, SummaryStatus};
 use test_support::oracle::{Case, Oracle, Random};
 use test_support::valid_plans::valid_plan;
 
-fn request(gib: u64, cores: u32) -> Request {
+/// A sizing request with a single host model.
+fn host_request(gib: u64, cores: u32) -> Request {
     let mut request = Request::default();
     request.hosts.push(HostModel {
         memory: Memory::from_gib(gib),
@@ -20,21 +21,24 @@ fn request(gib: u64, cores: u32) -> Request {
     request
 }
 
-fn vms(platform: PlatformId, groups: &[(u32, u64, u32)]) -> Plan {
+/// A plan without hosts. Each VM group is (count, GiB per VM, vCPUs per VM).
+fn workload(platform: PlatformId, groups: &[(u32, u64, u32)]) -> Plan {
     let mut plan = Plan::empty("", platform);
     plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
-    for (at, &(count, gib, vcpus)) in groups.iter().enumerate() {
-        let vm = VmGroup::new(&format!("g{at}-"), Memory::from_gib(gib), vcpus);
+    for (index, &(count, gib, vcpus)) in groups.iter().enumerate() {
+        let vm = VmGroup::new(&format!("g{index}-"), Memory::from_gib(gib), vcpus);
         plan.vms.push(VmGroup { count, ..vm });
     }
     plan
 }
 
-fn design(plan: &Plan, request: &Request) -> Design {
+/// Sizes the plan and returns the design of the first option.
+fn first_design(plan: &Plan, request: &Request) -> Design {
     let sizing = size(std::slice::from_ref(plan), request, Effort::THOROUGH).unwrap();
     sizing.options[0].design.clone().unwrap()
 }
 
+/// Asserts that each cluster passes all checks, except those that an import note leaves open.
 #[track_caller]
 fn assert_passes(design: &Design) {
     for plan in &design.clusters {
@@ -60,29 +64,32 @@ fn the_bare_minimum_agrees_with_the_oracle() {
     for seed in 0..60 {
         let mut random = Random::new(seed);
         let failures = 1 + random.below(5) as u32 / 4;
-        let mut plan = vms(PlatformId::Vsphere8, &[]);
+        let mut plan = workload(PlatformId::Vsphere8, &[]);
         let mut sizes = Vec::new();
-        for number in 0..2 + random.below(4) {
-            let (gib, is_separate) = (2 + random.below(11), random.chance(35));
-            let mut vm = VmGroup::new(&format!("vm{number}"), Memory::from_gib(gib), 1);
-            vm.anti_affinity = is_separate.then(|| "apart".to_owned());
+        for index in 0..2 + random.below(4) {
+            let (gib, has_anti_affinity) = (2 + random.below(11), random.chance(35));
+            let mut vm = VmGroup::new(&format!("vm{index}"), Memory::from_gib(gib), 1);
+            vm.anti_affinity = has_anti_affinity.then(|| "apart".to_owned());
             plan.vms.push(vm);
-            sizes.push((gib, is_separate));
+            sizes.push((gib, has_anti_affinity));
         }
-        let mut request = request(16 + random.below(12), 16);
+        let mut request = host_request(16 + random.below(12), 16);
         request.tolerate = Some(failures);
         request.memory_target = Some(Percent::HUNDRED);
-        let design = design(&plan, &request);
+        let design = first_design(&plan, &request);
         let sized = &design.clusters[0];
         let reserve = headroom::settings::host::host_reserve(sized, &sized.hosts[0]).value;
-        let exists = |hosts: u64| {
+        let is_feasible = |hosts: u64| {
             let gib = request.hosts[0].memory.kib() >> 20;
             let case = Case::uniform(hosts as usize, gib, reserve.kib().div_ceil(1024), &sizes);
-            Oracle::a_placement_exists(&case, failures)
+            Oracle::placement_exists(&case, failures)
         };
-        let least = design.bare_minimum.unwrap();
-        assert!(exists(least) && least <= design.hosts(), "seed {seed}");
-        assert!(!exists(least - 1), "seed {seed}: {:?}", design.limit);
+        let minimum = design.bare_minimum.unwrap();
+        assert!(
+            is_feasible(minimum) && minimum <= design.hosts(),
+            "seed {seed}"
+        );
+        assert!(!is_feasible(minimum - 1), "seed {seed}: {:?}", design.limit);
         limited_by_rules += usize::from(design.limit.resource == Resource::Rules);
     }
     assert!(limited_by_rules > 0);
@@ -92,21 +99,29 @@ fn the_bare_minimum_agrees_with_the_oracle() {
 fn the_limit_names_the_resource_that_sets_the_count() {
     let cases = [
         (
-            vms(PlatformId::Vsphere8, &[(100, 16, 2)]),
+            workload(PlatformId::Vsphere8, &[(100, 16, 2)]),
             5,
             Resource::Memory,
         ),
         // 1,200 vCPUs need ten hosts of 32 cores at 4:1.
-        (vms(PlatformId::Vsphere8, &[(150, 2, 8)]), 11, Resource::Cpu),
-        (vms(PlatformId::Proxmox, &[(4, 2, 1)]), 3, Resource::Quorum),
         (
-            vms(PlatformId::Vsphere8, &[(4, 2, 1)]),
+            workload(PlatformId::Vsphere8, &[(150, 2, 8)]),
+            11,
+            Resource::Cpu,
+        ),
+        (
+            workload(PlatformId::Proxmox, &[(4, 2, 1)]),
+            3,
+            Resource::Quorum,
+        ),
+        (
+            workload(PlatformId::Vsphere8, &[(4, 2, 1)]),
             2,
             Resource::Minimum,
         ),
     ];
     for (plan, hosts, resource) in cases {
-        let design = design(&plan, &request(512, 32));
+        let design = first_design(&plan, &host_request(512, 32));
         assert_eq!((design.hosts(), design.limit.resource), (hosts, resource));
         assert_passes(&design);
     }
@@ -114,11 +129,14 @@ fn the_limit_names_the_resource_that_sets_the_count() {
 
 #[test]
 fn storage_redundancy_follows_the_target() {
-    let (plan, mut request) = (vms(PlatformId::NutanixAhv, &[(4, 2, 1)]), request(512, 32));
+    let (plan, mut request) = (
+        workload(PlatformId::NutanixAhv, &[(4, 2, 1)]),
+        host_request(512, 32),
+    );
     request.tolerate = Some(2);
-    let found = design(&plan, &request);
+    let design = first_design(&plan, &request);
     assert_eq!(
-        (found.hosts(), found.limit.resource),
+        (design.hosts(), design.limit.resource),
         (5, Resource::Storage)
     );
     request.tolerate = Some(3);
@@ -130,25 +148,28 @@ fn storage_redundancy_follows_the_target() {
 
 #[test]
 fn growth_is_compounded_and_utilization_is_capped() {
-    let (plan, mut request) = (vms(PlatformId::Vsphere8, &[(100, 16, 2)]), request(512, 32));
+    let (plan, mut request) = (
+        workload(PlatformId::Vsphere8, &[(100, 16, 2)]),
+        host_request(512, 32),
+    );
     (request.growth, request.years) = (Percent::new(10), 2);
-    assert_eq!(design(&plan, &request).clusters[0].vm_count(), 121);
+    assert_eq!(first_design(&plan, &request).clusters[0].vm_count(), 121);
     request.max_utilization = Some(Percent::new(70));
-    let capped = design(&plan, &request);
-    // 70% of a host take 21 VMs beside the reserve, so six hosts must survive.
+    let capped = first_design(&plan, &request);
+    // 70% of a host fits the reserve and 21 VMs, so six hosts must survive.
     assert_eq!(capped.hosts(), 7);
     assert!(capped.utilization <= Percent::new(70));
 }
 
 #[test]
-fn vms_beyond_the_cluster_limit_are_divided() {
+fn splits_vms_that_exceed_one_cluster() {
     // Hyper-V 2008 R2 supports 16 hosts, and each takes one of these VMs.
-    let mut plan = vms(PlatformId::HyperV2008R2, &[(20, 40, 2), (2, 2, 1)]);
+    let mut plan = workload(PlatformId::HyperV2008R2, &[(20, 40, 2), (2, 2, 1)]);
     plan.vms[1].affinity = Some("pair".to_owned());
-    let found = design(&plan, &request(64, 8));
-    assert_eq!((found.clusters.len(), found.hosts()), (2, 22));
-    assert_eq!(found.clusters.iter().map(Plan::vm_count).sum::<u64>(), 22);
-    assert_passes(&found);
+    let design = first_design(&plan, &host_request(64, 8));
+    assert_eq!((design.clusters.len(), design.hosts()), (2, 22));
+    assert_eq!(design.clusters.iter().map(Plan::vm_count).sum::<u64>(), 22);
+    assert_passes(&design);
 }
 
 #[test]
@@ -157,7 +178,7 @@ fn every_design_passes_all_checks() {
     for seed in 0..40 {
         let sizing = size(
             &[valid_plan(seed), valid_plan(seed + 1)],
-            &request(256, 32),
+            &host_request(256, 32),
             Effort::QUICK,
         );
         for option in sizing.iter().flat_map(|sizing| &sizing.options) {
@@ -171,19 +192,23 @@ fn every_design_passes_all_checks() {
 #[test]
 fn each_resource_has_its_own_minimum() {
     let minimums = |plan: &Plan| -> Vec<(Resource, u64)> {
-        let minimums = design(plan, &request(512, 16)).minimums.into_iter();
-        minimums.map(|one| (one.resource, one.hosts)).collect()
+        let minimums = first_design(plan, &host_request(512, 16))
+            .minimums
+            .into_iter();
+        minimums
+            .map(|minimum| (minimum.resource, minimum.hosts))
+            .collect()
     };
     // 1,600 GiB fill four hosts, 200 vCPUs at 4:1 fill four, and one more host may fail.
-    let plan = vms(PlatformId::Vsphere8, &[(100, 16, 2)]);
+    let plan = workload(PlatformId::Vsphere8, &[(100, 16, 2)]);
     assert_eq!(minimums(&plan), [(Resource::Memory, 5), (Resource::Cpu, 5)]);
 
     // The sum of 1,500 GiB fits on three hosts, but each VM needs its own.
-    let plan = vms(PlatformId::Vsphere8, &[(5, 300, 2)]);
+    let plan = workload(PlatformId::Vsphere8, &[(5, 300, 2)]);
     assert_eq!(minimums(&plan), [(Resource::Memory, 6), (Resource::Cpu, 2)]);
 
     // Three copies need three hosts, even for one small VM.
-    let mut plan = vms(PlatformId::Proxmox, &[(1, 4, 2)]);
+    let mut plan = workload(PlatformId::Proxmox, &[(1, 4, 2)]);
     plan.storage.kind = Some(headroom::model::StorageKind::Ceph);
     let ceph = minimums(&plan);
     assert!(ceph.contains(&(Resource::Memory, 2)), "{ceph:?}");
@@ -192,13 +217,13 @@ fn each_resource_has_its_own_minimum() {
 
 #[test]
 fn soft_rules_on_pacemaker_are_replaced_and_named() {
-    let mut plan = vms(PlatformId::KvmPacemaker, &[(9, 8, 2)]);
+    let mut plan = workload(PlatformId::KvmPacemaker, &[(9, 8, 2)]);
     plan.vms[0].anti_affinity = Some("web".to_owned());
     plan.policy.anti_affinity_is_hard = Some(false);
-    let found = design(&plan, &request(256, 32));
-    assert_passes(&found);
-    let vms = &found.clusters[0].vms;
+    let design = first_design(&plan, &host_request(256, 32));
+    assert_passes(&design);
+    let vms = &design.clusters[0].vms;
     let separated = vms.iter().filter(|vm| vm.anti_affinity.is_some()).count();
-    assert_eq!((found.hosts(), vms.len(), separated), (5, 9, 4));
-    assert!(found.notes.iter().any(|note| note.contains("“web”")));
+    assert_eq!((design.hosts(), vms.len(), separated), (5, 9, 4));
+    assert!(design.notes.iter().any(|note| note.contains("“web”")));
 }

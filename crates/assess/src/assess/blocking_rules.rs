@@ -1,8 +1,11 @@
 //! Finds the placement rules that make a plan unsafe.
 //!
 //! A rule is blocking if the plan would be safe without it. Each rule is removed in turn. If no
-//! single rule is blocking, all are removed together, and that set is reduced to the rules whose
-//! removal is necessary. If removing all rules does not help, the cause is capacity.
+//! single rule is blocking, all are removed together, and a deletion filter reduces that set to the
+//! rules whose removal is necessary. If removing all rules does not help, the cause is capacity.
+//!
+//! Invariant: removing the reported rules was verified to help. The work is limited, so the result
+//! may be neither complete nor minimal.
 
 use std::cell::LazyCell;
 
@@ -33,127 +36,132 @@ pub enum VmRule {
     VmsPerHost,
 }
 
-/// The rules that make an answer "no".
+/// The rules that prevent a restart or a placement.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Blame {
-    /// The rules; empty: none is to blame, or it was not looked for.
+pub struct BlockingRules {
+    /// The blocking rules. Empty if there are none, or if the search was skipped.
     pub rules: Vec<VmRule>,
-    /// Whether all these rules must be lifted together; otherwise any one is enough.
+    /// Whether all these rules must be removed together. Otherwise, removing any one is enough.
     pub together: bool,
 }
 
-/// More VMs times rules than this are not looked at: the plan is built anew for each rule.
+/// The limit on the number of VMs times the number of rules tried, because each trial rebuilds the
+/// cluster.
 const MAX_WORK: usize = 16_000;
 
-/// The rules without which the first loss that certainly fails would be survived.
-pub(crate) fn of_restart(
+/// Finds the rules without which the worst failure of the first failing level would be survived.
+pub(crate) fn for_restart(
     plan: &Plan,
     cluster: &Cluster,
     placement: &Placement,
     levels: &[Level],
     effort: Effort,
-) -> Blame {
+) -> BlockingRules {
     let failing = levels.iter().find(|level| level.verdict == Verdict::Fails);
     let Some(worst) = failing.and_then(|level| level.worst.as_ref()) else {
-        return Blame::default();
+        return BlockingRules::default();
     };
-    let at_once = !matches!(worst.reason, Some(Reason::NoRestart { .. }));
-    if worst.hosts.is_empty() || !at_once {
-        return Blame::default();
+    let is_simultaneous = !matches!(worst.reason, Some(Reason::NoRestart { .. }));
+    if worst.hosts.is_empty() || !is_simultaneous {
+        return BlockingRules::default();
     }
-    let survives = |lifted: &Cluster| {
-        let placement = same_places(cluster, placement, lifted);
-        let situation = PlacementState::new(lifted, &placement);
-        let restart = survival::test(&situation, &worst.hosts, effort);
+    let survives = |relaxed: &Cluster| {
+        let placement = translate_placement(cluster, placement, relaxed);
+        let state = PlacementState::new(relaxed, &placement);
+        let restart = survival::test(&state, &worst.hosts, effort);
         matches!(restart, Restart::Complete(_))
     };
-    look(plan, survives)
+    find_blocking_rules(plan, survives)
 }
 
-/// The rules without which some placement would survive. Each takes a search of its own, and explains
-/// an answer that is proved already: so none is worth as much as that.
-pub(crate) fn of_placement(plan: &Plan, planned: &Answer, effort: Effort) -> Blame {
+/// Finds the rules without which some placement would survive.
+///
+/// Each rule needs a separate search, which only explains a proved result, so the effort is capped
+/// at [`Effort::QUICK`].
+pub(crate) fn for_placement(plan: &Plan, planned: &Answer, effort: Effort) -> BlockingRules {
     let effort = effort.at_most(Effort::QUICK);
     match planned {
-        Answer::Impossible(_) => look(plan, |lifted| {
-            let answer = placement::plan(lifted, lifted.failures, effort);
+        Answer::Impossible(_) => find_blocking_rules(plan, |relaxed| {
+            let answer = placement::plan(relaxed, relaxed.failures, effort);
             matches!(answer, Answer::Placed(_))
         }),
-        _ => Blame::default(),
+        _ => BlockingRules::default(),
     }
 }
 
-fn look(plan: &Plan, is_possible: impl Fn(&Cluster) -> bool) -> Blame {
-    let rules = rules(plan);
-    let most = MAX_WORK / (plan.vm_count() as usize).max(1);
-    let possible_without = |lifted: &[VmRule]| {
+/// Finds the rules whose removal makes `is_feasible` true for the plan's cluster.
+fn find_blocking_rules(plan: &Plan, is_feasible: impl Fn(&Cluster) -> bool) -> BlockingRules {
+    let rules = hard_rules(plan);
+    let max_trials = MAX_WORK / (plan.vm_count() as usize).max(1);
+    let is_feasible_without = |removed: &[VmRule]| {
         let mut plan = plan.clone();
-        lift_all(lifted, &mut plan);
+        remove_rules(removed, &mut plan);
         let cluster = validate::cluster(&plan);
-        cluster.is_some_and(|cluster| is_possible(&cluster))
+        cluster.is_some_and(|cluster| is_feasible(&cluster))
     };
-    // Removing these two can also make things worse.
+    // Removing a rule only relaxes the problem, except for these two, which can also make it
+    // harder.
     let is_monotone = !rules.contains(&VmRule::HostBound) && !rules.contains(&VmRule::CopiesOn);
-    let all_help = LazyCell::new(|| possible_without(&rules));
-    if is_monotone && rules.len() > 1 && most > 0 && !*all_help {
-        return Blame::default();
+    let is_feasible_without_all = LazyCell::new(|| is_feasible_without(&rules));
+    if is_monotone && rules.len() > 1 && max_trials > 0 && !*is_feasible_without_all {
+        return BlockingRules::default();
     }
-    let to_blame: Vec<VmRule> = rules
+    let blocking: Vec<VmRule> = rules
         .iter()
-        .take(most)
-        .filter(|rule| possible_without(std::slice::from_ref(rule)))
+        .take(max_trials)
+        .filter(|rule| is_feasible_without(std::slice::from_ref(rule)))
         .cloned()
         .collect();
-    let together = to_blame.is_empty() && rules.len() > 1 && most > 0;
-    if together && *all_help {
-        let rules = needed(rules.clone(), most, possible_without);
-        Blame {
+    let try_together = blocking.is_empty() && rules.len() > 1 && max_trials > 0;
+    if try_together && *is_feasible_without_all {
+        let rules = minimize(rules.clone(), max_trials, is_feasible_without);
+        BlockingRules {
             rules,
             together: true,
         }
     } else {
-        Blame {
-            rules: to_blame,
+        BlockingRules {
+            rules: blocking,
             together: false,
         }
     }
 }
 
-/// Of rules that help when all are lifted those that have to be: each of the first `most` that the
-/// others help without is left out.
-fn needed(
+/// Shrinks a set of rules whose joint removal makes the plan feasible. Each of the first
+/// `max_trials` rules is dropped from the set if removing the others is enough.
+fn minimize(
     mut rules: Vec<VmRule>,
-    most: usize,
-    possible_without: impl Fn(&[VmRule]) -> bool,
+    max_trials: usize,
+    is_feasible_without: impl Fn(&[VmRule]) -> bool,
 ) -> Vec<VmRule> {
-    for rule in rules.clone().into_iter().take(most) {
+    for rule in rules.clone().into_iter().take(max_trials) {
         let others = rules.iter().filter(|other| **other != rule);
         let others: Vec<VmRule> = others.cloned().collect();
-        if possible_without(&others) {
+        if is_feasible_without(&others) {
             rules = others;
         }
     }
     rules
 }
 
-/// Every hard rule of the plan, once.
-fn rules(plan: &Plan) -> Vec<VmRule> {
+/// The distinct hard rules of the plan.
+fn hard_rules(plan: &Plan) -> Vec<VmRule> {
     let mut rules: Interner<VmRule> = Interner::default();
-    let named = PlanRules::of(plan);
+    let named_rules = PlanRules::from_plan(plan);
     for (group, vm) in plan.vms.iter().enumerate().filter(|(_, vm)| vm.count > 0) {
-        for rule in named.of_vm(group).filter(|rule| rule.is_hard) {
+        for rule in named_rules.for_vm_group(group).filter(|rule| rule.is_hard) {
             rules.insert_full(match rule.kind {
                 RuleKind::AntiAffinity => VmRule::AntiAffinity(rule.name.to_owned()),
                 RuleKind::Affinity => VmRule::Affinity(rule.name.to_owned()),
             });
         }
-        let groups = [
+        let implicit_rules = [
             vm.host_bound.then_some(VmRule::HostBound),
             (!vm.copies_on.is_empty()).then_some(VmRule::CopiesOn),
             (!vm.usable_hosts().is_empty())
                 .then(|| VmRule::PossibleOwners(vm.usable_hosts().into_owned())),
         ];
-        for rule in groups.into_iter().flatten() {
+        for rule in implicit_rules.into_iter().flatten() {
             rules.insert_full(rule);
         }
     }
@@ -164,33 +172,33 @@ fn rules(plan: &Plan) -> Vec<VmRule> {
 }
 
 impl VmRule {
-    /// Takes the rule out of a plan.
+    /// Removes this rule from a plan.
     #[doc(hidden)]
-    pub fn lift(&self, plan: &mut Plan) {
-        lift_all(std::slice::from_ref(self), plan);
+    pub fn remove_from(&self, plan: &mut Plan) {
+        remove_rules(std::slice::from_ref(self), plan);
     }
 }
 
-/// Takes rules out of a plan, in one pass over its VMs.
-fn lift_all(rules: &[VmRule], plan: &mut Plan) {
+/// Removes rules from a plan, in one pass over its VMs.
+fn remove_rules(rules: &[VmRule], plan: &mut Plan) {
     let rules: Interner<&VmRule> = rules.iter().collect();
-    let has = |rule: VmRule| rules.contains(&rule);
-    if has(VmRule::VmsPerHost) {
+    let is_removed = |rule: VmRule| rules.contains(&rule);
+    if is_removed(VmRule::VmsPerHost) {
         plan.policy.vms_per_host = None;
     }
     let declared = plan.rules.extract_if(.., |rule| match rule.kind {
-        RuleKind::AntiAffinity => has(VmRule::AntiAffinity(rule.name.clone())),
-        RuleKind::Affinity => has(VmRule::Affinity(rule.name.clone())),
+        RuleKind::AntiAffinity => is_removed(VmRule::AntiAffinity(rule.name.clone())),
+        RuleKind::Affinity => is_removed(VmRule::Affinity(rule.name.clone())),
     });
     let removed: Interner<String> = declared.map(|rule| rule.name).collect();
-    let (unbinds, drops_copies) = (has(VmRule::HostBound), has(VmRule::CopiesOn));
+    let (unbinds, drops_copies) = (is_removed(VmRule::HostBound), is_removed(VmRule::CopiesOn));
     for vm in &mut plan.vms {
         vm.rules.retain(|name| !removed.contains(name));
         vm.anti_affinity
-            .take_if(|name| has(VmRule::AntiAffinity(name.clone())));
+            .take_if(|name| is_removed(VmRule::AntiAffinity(name.clone())));
         vm.affinity
-            .take_if(|name| has(VmRule::Affinity(name.clone())));
-        if has(VmRule::PossibleOwners(vm.usable_hosts().into_owned())) {
+            .take_if(|name| is_removed(VmRule::Affinity(name.clone())));
+        if is_removed(VmRule::PossibleOwners(vm.usable_hosts().into_owned())) {
             vm.possible_owners.clear();
             vm.storage_hosts.clear();
         }
@@ -202,16 +210,18 @@ fn lift_all(rules: &[VmRule], plan: &mut Plan) {
     }
 }
 
-/// A placement's hosts for the same VMs in a cluster with fewer rules, whose units may differ.
-fn same_places(cluster: &Cluster, placement: &Placement, lifted: &Cluster) -> Placement {
+/// Translates a placement to `relaxed`, which has the same VMs and fewer rules, so its units may
+/// differ.
+fn translate_placement(cluster: &Cluster, placement: &Placement, relaxed: &Cluster) -> Placement {
     let host_of = |vm: usize| -> Option<HostIndex> {
         let vm = cluster.vms.get(vm)?;
         placement.host_of(vm.unit?)
     };
-    // Without a rule a VM may run that stayed down: those that must share its host run where they did.
-    let places = lifted.units.iter().map(|unit| {
+    // Removing a rule may add a VM that was down to a unit, so use the first member that has a
+    // host.
+    let hosts = relaxed.units.iter().map(|unit| {
         let mut vms = unit.vms.iter();
         vms.find_map(|vm| host_of(vm.position()))
     });
-    Placement(places.collect())
+    Placement(hosts.collect())
 }

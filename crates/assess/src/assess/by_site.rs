@@ -8,40 +8,41 @@ use crate::settings::Effort;
 use crate::survival::{self, PlacementState, QuorumAndStorage, Verdict};
 
 impl Answers {
-    /// The answers where sites fail, one at a time; `None`: there are fewer than two.
+    /// Returns the results for the failure of any one site, or `None` if there are fewer than two
+    /// sites.
     ///
-    /// They are about the tested placement. Where it was Headroom's own and does not survive, another one may:
-    /// then they are about that.
+    /// They describe the tested placement. If Headroom chose that placement and it is not proved to
+    /// survive, the plan is assessed again with sites as the failure unit.
     pub fn by_site(&self, plan: &Plan, effort: Effort) -> Option<Answers> {
-        let as_it_is = self.where_sites_fail(plan, effort)?;
-        if self.basis == Basis::Given || as_it_is.verdict_on(1) == Verdict::Survives {
-            return Some(as_it_is);
+        let tested = self.with_site_failures(plan, effort)?;
+        if self.basis == Basis::Given || tested.verdict_on(1) == Verdict::Survives {
+            return Some(tested);
         }
-        let mut by_site = plan.clone();
-        by_site.policy.failure_unit = Some(FailureUnit::Site);
-        by_site.policy.tolerate = Some(1);
-        assess(&by_site, effort).answers
+        let mut site_plan = plan.clone();
+        site_plan.policy.failure_unit = Some(FailureUnit::Site);
+        site_plan.policy.tolerate = Some(1);
+        assess(&site_plan, effort).answers
     }
 
     /// The results of site failures for the tested placement, whether current or proposed.
-    pub fn where_sites_fail(&self, plan: &Plan, effort: Effort) -> Option<Answers> {
+    pub fn with_site_failures(&self, plan: &Plan, effort: Effort) -> Option<Answers> {
         if plan.sites().len() < 2 {
             return None;
         }
         let mut cluster = Cluster::failing_by(plan, FailureUnit::Site);
         cluster.failures = 1;
         let placement: &Placement = &self.placement;
-        let mut situation = PlacementState::new(&cluster, placement);
-        situation.homeless_reason.clone_from(&self.homeless_reason);
+        let mut state = PlacementState::new(&cluster, placement);
+        state.homeless_reason.clone_from(&self.homeless_reason);
         let mut answers = Answers {
-            levels: vec![survival::level(&situation, 1, effort)],
-            ground: QuorumAndStorage::of(&cluster),
-            // What was planned was planned for other failures.
+            levels: vec![survival::level(&state, 1, effort)],
+            ground: QuorumAndStorage::from_cluster(&cluster),
+            // The planned placement applies only to the plan's original target.
             planned: Answer::Undecided,
             cluster,
             ..self.clone()
         };
-        answers.settle_checks(plan, effort);
+        answers.evaluate_checks(plan, effort);
         Some(answers)
     }
 }

@@ -2,18 +2,26 @@
 //!
 //! [`assess`] is the only entry point of the web app, the CLI and the JavaScript module. It is a
 //! pure function, so the same plan and effort give the same assessment everywhere.
+//!
+//! The *tested placement* is the one that the results describe. It is the plan's current placement
+//! or, without one, the *planned placement* that the solver finds. A partial placement is completed
+//! by greedy bin packing and a bounded exhaustive search. A *unit* is a set of VMs that must be
+//! placed together, a *level* is the capacity result for one number of failures, and the *target*
+//! is the number of failures to tolerate.
+//!
+//! Invariant: a computed placement that fails the independent audit is withheld and never tested.
 
 pub mod blocking_rules;
 mod by_site;
 pub mod checks;
 mod failure;
-mod further;
+mod refinement;
 mod restart_headroom;
 mod restarts;
 mod soft_affinity;
 pub mod variants;
 
-use crate::assess::blocking_rules::Blame;
+use crate::assess::blocking_rules::BlockingRules;
 use crate::assess::variants::Variant;
 use crate::audit::{self, Violation};
 use crate::base::problem::Problem;
@@ -22,58 +30,61 @@ use crate::migration::VmTimes;
 use crate::model::Plan;
 use crate::packing::bounds::{Reason, refute};
 use crate::packing::budget;
-use crate::packing::exact::{Found, search};
-use crate::packing::into_lots;
-use crate::packing::{Assignment, Batch, Fit, Need, Order, Ranks, Weights, by_kind, pack, take};
+use crate::packing::exact::{SearchResult, search};
+use crate::packing::into_batches;
+use crate::packing::{
+    Assignment, Batch, Fit, Need, Order, Ranks, Weights, pack, queues_by_kind, take_units,
+};
 use crate::placement::{self, Answer, Headroom, Refutation};
 use crate::scheduler::{self, Prediction, RestartCheck, Simulator};
-use crate::settings::{Effort, PolicyInForce};
+use crate::settings::{EffectivePolicy, Effort};
 pub use crate::survival::FailureOutcome;
 use crate::survival::{self, Level, PlacementState, QuorumAndStorage, Verdict};
 use crate::validate;
 pub use failure::{FailureRank, FailureResult, Failures, RankedFailure, RestartBlocker};
-pub use further::Refined;
+pub use refinement::Refined;
 pub use restart_headroom::{RestartHeadroom, RestartLimit};
 #[doc(hidden)]
-pub use restarts::times_away;
+pub use restarts::downtimes_ignoring_capacity;
 
 /// All results for a plan.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Assessment {
-    /// What the user should know, errors first.
+    /// The errors and warnings, errors first.
     pub problems: Vec<Problem>,
-    /// The policy's values in force.
-    pub policy: PolicyInForce,
-    /// The answers; `None`: some problem is an error.
+    /// The effective policy.
+    pub policy: EffectivePolicy,
+    /// The results. `None` if any problem is an error.
     pub answers: Option<Answers>,
 }
 
-/// The answers to the three questions.
+/// The results for a valid plan: failure tolerance, headroom and migration times.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Answers {
-    /// The plan in integers.
+    /// The solver's integer model of the plan.
     pub cluster: Cluster,
     /// Where the tested placement comes from.
     pub basis: Basis,
     /// The placement that was tested.
     pub placement: Placement,
-    /// Why units without a host certainly find none; `None`: all have one, or not proved.
+    /// The proof that the unplaced units cannot all be placed. `None` if all units have a host, or
+    /// if there is no proof.
     pub homeless_reason: Option<Reason>,
-    /// What the placement survives: k = 0, 1, 2, …
+    /// The capacity results of the tested placement, by ascending number of failures.
     pub levels: Vec<Level>,
-    /// What the cluster stands on besides room: its votes and its data.
+    /// The models of quorum and storage, which must survive in addition to capacity.
     pub ground: QuorumAndStorage,
     /// The best placement for the failures to tolerate.
     pub planned: Answer,
-    /// The rules without which the worst loss would be survived.
-    pub blame_for_loss: Blame,
+    /// The rules without which the worst failure would be survived.
+    pub blame_for_loss: BlockingRules,
     /// The rules without which some placement would survive.
-    pub blame_for_placement: Blame,
-    /// What is survived if demand is counted otherwise.
+    pub blame_for_placement: BlockingRules,
+    /// The results under alternative ways of counting demand.
     pub variants: Vec<Variant>,
-    /// How many more VMs fit while that many hosts can fail.
+    /// The number of probe VMs that can be added while the target is met.
     pub headroom: Headroom,
-    /// How long each VM of each of the plan's groups is away.
+    /// The migration times and downtimes for each VM group of the plan.
     pub migration: Vec<VmTimes>,
     /// Predicts the restarts of the platform's scheduler.
     pub simulator: Simulator,
@@ -87,15 +98,15 @@ pub struct Answers {
 /// Where the tested placement comes from.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Basis {
-    /// The plan says where every VM runs.
+    /// The plan specifies the host of every VM.
     Given,
-    /// The plan says where some VMs run; Headroom placed this number of others.
+    /// The plan specifies the hosts of some VMs, and Headroom placed this many other units.
     Completed(u32),
-    /// The plan does not say where VMs run; Headroom placed them.
+    /// The plan has no current placement, so Headroom placed all VMs.
     Planned,
 }
 
-/// Answers every question about a plan, as far as the effort allows.
+/// Computes all results for a plan, within the limits of `effort`.
 pub fn assess(plan: &Plan, effort: Effort) -> Assessment {
     assess_with_restart(plan, effort, None)
 }
@@ -107,19 +118,19 @@ pub fn assess_with_restart(
     effort: Effort,
     restart: Option<&RestartCheck>,
 ) -> Assessment {
-    assess_by(plan, [effort; 2], restart, &|situation| {
-        survival::levels(situation, effort)
+    assess_with_levels(plan, [effort; 2], restart, &|state| {
+        survival::levels(state, effort)
     })
 }
 
 /// Assesses a plan for this number of failures only. The effort is spent on whether they are
 /// survived. Other results, including headroom, are only quick estimates.
-pub fn assess_loss(plan: &Plan, failures: u32, effort: Effort) -> Assessment {
-    let at_once = effort.at_most(Effort::INTERACTIVE);
-    assess_by(plan, [effort, at_once], None, &|situation| {
-        // More hosts than there are cannot fail: then all do.
-        let units = situation.cluster.failure_units.len() as u32;
-        vec![survival::level(situation, failures.min(units), effort)]
+pub fn assess_failures(plan: &Plan, failures: u32, effort: Effort) -> Assessment {
+    let quick_effort = effort.at_most(Effort::INTERACTIVE);
+    assess_with_levels(plan, [effort, quick_effort], None, &|state| {
+        // The number of failures cannot exceed the number of failure units.
+        let units = state.cluster.failure_units.len() as u32;
+        vec![survival::level(state, failures.min(units), effort)]
     })
 }
 
@@ -139,11 +150,11 @@ pub fn assess_checks(plan: &Plan, effort: Effort) -> Assessment {
             .then(|| scheduler::even_spread(&cluster))
             .flatten()
         {
-            Some(placement) => Tested {
+            Some(placement) => TestedPlacement {
                 basis: Basis::Planned,
                 placement,
                 reason: None,
-                withheld: None,
+                audit_violation: None,
             },
             None => tested_placement(&cluster, &Answer::Undecided),
         };
@@ -164,23 +175,23 @@ pub fn assess_checks(plan: &Plan, effort: Effort) -> Assessment {
     }
 }
 
-/// What a placement survives.
-type Levels<'a> = &'a dyn Fn(&PlacementState) -> Vec<Level>;
+/// Computes the failure levels of a placement.
+type LevelsFn<'a> = &'a dyn Fn(&PlacementState) -> Vec<Level>;
 
-/// With the effort for what is survived, and that for all else.
-fn assess_by(
+/// Validates and assesses a plan. `efforts` is `[for the verdict, for all other results]`.
+fn assess_with_levels(
     plan: &Plan,
     efforts: [Effort; 2],
     restart: Option<&RestartCheck>,
-    levels: Levels,
+    compute_levels: LevelsFn,
 ) -> Assessment {
     let mut checked = validate::check(plan);
     let problems = &mut checked.problems;
     let answers = budget::within(budget::verdict_limit(efforts[0]), || {
-        Some(answer(
+        Some(compute_answers(
             plan,
             checked.cluster?,
-            (efforts, levels),
+            (efforts, compute_levels),
             restart,
             problems,
         ))
@@ -192,39 +203,53 @@ fn assess_by(
     }
 }
 
-fn answer(
+/// Plans a placement, selects the one to test, and computes its levels, headroom and checks. Audit
+/// violations and warnings are appended to `problems`.
+fn compute_answers(
     plan: &Plan,
     cluster: Cluster,
-    ([effort, beside], levels): ([Effort; 2], Levels),
+    ([effort, secondary_effort], compute_levels): ([Effort; 2], LevelsFn),
     restart: Option<&RestartCheck>,
     problems: &mut Vec<Problem>,
 ) -> Answers {
-    let (planned, wrong) = placement::plan_checked(&cluster, cluster.failures, effort);
-    let planned = soft_affinity::keep(plan, &cluster, planned, effort);
+    let (planned, violation) = placement::plan_checked(&cluster, cluster.failures, effort);
+    let planned = soft_affinity::improve_placement(plan, &cluster, planned, effort);
     let simulator = Simulator::new(plan, &cluster);
-    let (mut planned, passed) = scheduler::prefer_passing(&simulator, &cluster, planned, effort);
-    problems.extend(wrong.map(|wrong| audit::withheld("A placement", &wrong)));
+    let (mut planned, passed_restart) =
+        scheduler::prefer_passing(&simulator, &cluster, planned, effort);
+    problems.extend(violation.map(|violation| audit::withheld("A placement", &violation)));
     let mut tested = tested_placement(&cluster, &planned);
-    let wrong = tested.withheld.take();
-    problems.extend(wrong.map(|wrong| audit::withheld("A completed placement", &wrong)));
+    let violation = tested.audit_violation.take();
+    problems
+        .extend(violation.map(|violation| audit::withheld("A completed placement", &violation)));
     let mut answers = Answers::untested(plan, simulator, cluster, tested, problems);
-    let situation = answers.situation();
-    let levels = levels(&situation);
-    if planned == Answer::Undecided && is_proved_by(&situation, &levels) {
-        // Nothing better was found than what was tested, but that is good enough.
+    let state = answers.placement_state();
+    let levels = compute_levels(&state);
+    if planned == Answer::Undecided && meets_target(&state, &levels) {
+        // The search found no placement, but the tested one meets the target and can be used
+        // instead.
         planned = Answer::Placed(Planned {
             placement: answers.placement.clone(),
             spares: Vec::new(),
             by_theorem: false,
         });
     }
-    drop(situation);
-    answers.headroom =
-        placement::headroom(&answers.cluster, answers.cluster.failures, &planned, beside);
+    drop(state);
+    answers.headroom = placement::headroom(
+        &answers.cluster,
+        answers.cluster.failures,
+        &planned,
+        secondary_effort,
+    );
     (answers.levels, answers.planned) = (levels, planned);
     let is_proposed = matches!(&answers.planned, Answer::Placed(planned) if planned.placement == answers.placement);
-    let known = restart.filter(|_| answers.basis == Basis::Given).cloned();
-    answers.conclude(plan, known.or(passed.filter(|_| is_proposed)), beside);
+    // Reuse a restart check that has already run for the tested placement.
+    let prior_restart = restart.filter(|_| answers.basis == Basis::Given).cloned();
+    answers.derive_results(
+        plan,
+        prior_restart.or(passed_restart.filter(|_| is_proposed)),
+        secondary_effort,
+    );
     problems.extend(crate::migration::timeout::warnings(
         plan,
         &answers.migration,
@@ -233,110 +258,117 @@ fn answer(
 }
 
 /// Whether the tested placement survives the failures to tolerate, and obeys every rule.
-fn is_proved_by(situation: &PlacementState, levels: &[Level]) -> bool {
-    let failures = situation.cluster.failures;
+fn meets_target(state: &PlacementState, levels: &[Level]) -> bool {
+    let failures = state.cluster.failures;
     let survives = |level: &Level| level.failures == failures && level.verdict == Verdict::Survives;
-    levels.iter().any(survives) && situation.is_legal()
+    levels.iter().any(survives) && state.is_legal()
 }
 
-/// The placement that is tested.
-pub struct Tested {
+/// The placement to test, and how it was obtained.
+pub struct TestedPlacement {
     pub(crate) basis: Basis,
     #[doc(hidden)]
     pub placement: Placement,
-    /// Why units without a host certainly find none.
+    /// The proof that the unplaced units cannot all be placed.
     reason: Option<Reason>,
-    /// What was wrong with the hosts that were found for VMs without one, and are withheld.
-    withheld: Option<Violation>,
+    /// The audit violation, if the completed placement had to be discarded.
+    audit_violation: Option<Violation>,
 }
 
-/// The user's placement, completed where it is silent; or the planned one.
+/// Returns the plan's current placement, completed for VMs without a host. If no VM has a host, it
+/// returns the planned placement where there is one.
 #[doc(hidden)]
-pub fn tested_placement(cluster: &Cluster, planned: &Answer) -> Tested {
+pub fn tested_placement(cluster: &Cluster, planned: &Answer) -> TestedPlacement {
     let given = Placement::given(cluster);
-    let silent = given.0.iter().filter(|home| home.is_none()).count();
-    let as_it_is = |basis: Basis, placement: Placement| Tested {
+    let unplaced_count = given.0.iter().filter(|home| home.is_none()).count();
+    let tested = |basis: Basis, placement: Placement| TestedPlacement {
         basis,
         placement,
         reason: None,
-        withheld: None,
+        audit_violation: None,
     };
-    if silent == 0 && !given.0.is_empty() {
-        return as_it_is(Basis::Given, given);
+    if unplaced_count == 0 && !given.0.is_empty() {
+        return tested(Basis::Given, given);
     }
-    // Of VMs that leave a host in maintenance it is known where they run.
-    let nothing_known = cluster.units.iter().all(|unit| unit.leaves.is_none());
-    let basis = if silent == given.0.len() && nothing_known {
+    // VMs that must leave a host in maintenance need a new host, but their current one is known.
+    let has_no_evacuees = cluster.units.iter().all(|unit| unit.leaves.is_none());
+    let basis = if unplaced_count == given.0.len() && has_no_evacuees {
         Basis::Planned
     } else {
-        Basis::Completed(silent as u32)
+        Basis::Completed(unplaced_count as u32)
     };
-    if silent == given.0.len()
+    if unplaced_count == given.0.len()
         && let Answer::Placed(planned) = planned
     {
-        return as_it_is(basis, planned.placement.clone());
+        return tested(basis, planned.placement.clone());
     }
-    let (placement, reason) = complete(cluster, &given);
+    let (placement, reason) = complete_placement(cluster, &given);
     if let Some(violation) = audit::completed(cluster, &given, &placement).pop() {
-        return Tested {
-            withheld: Some(violation),
-            ..as_it_is(basis, given)
+        return TestedPlacement {
+            audit_violation: Some(violation),
+            ..tested(basis, given)
         };
     }
-    let homeless = placement.0.iter().any(Option::is_none);
-    let without_a_failure = match planned {
-        Answer::Impossible(why) if homeless && holds_without_a_failure(cluster, why) => {
-            Some(why.reason.clone())
+    let has_unplaced = placement.0.iter().any(Option::is_none);
+    let no_failure_reason = match planned {
+        Answer::Impossible(refutation)
+            if has_unplaced && applies_without_failure(cluster, refutation) =>
+        {
+            Some(refutation.reason.clone())
         }
         _ => None,
     };
-    Tested {
-        // A proof that a person can check comes before a search.
+    TestedPlacement {
+        // Prefer a human-readable proof over the result of an exhaustive search.
         reason: match reason {
-            Some(Reason::Exhausted { .. }) | None => without_a_failure.or(reason),
+            Some(Reason::Exhausted { .. }) | None => no_failure_reason.or(reason),
             Some(reason) => Some(reason),
         },
-        ..as_it_is(basis, placement)
+        ..tested(basis, placement)
     }
 }
 
-/// Whether no placement holds all VMs even while nothing fails. That every placement was tried
-/// says so only where nothing restarts, or nothing is to fail: else each may just not survive.
-fn holds_without_a_failure(cluster: &Cluster, why: &Refutation) -> bool {
-    let was_tried = matches!(why.reason, Reason::NoPlacement { .. });
+/// Whether a refutation proves that the VMs do not fit even if no host fails.
+///
+/// An exhaustive search proves that only if no VM restarts or the target is zero. Otherwise,
+/// placements may fit and merely not survive a failure.
+fn applies_without_failure(cluster: &Cluster, refutation: &Refutation) -> bool {
+    let is_exhaustive = matches!(refutation.reason, Reason::NoPlacement { .. });
     let restarts = |unit: UnitIndex| cluster.kind_of(unit).restarts;
-    let may_be_a_loss = cluster.failures > 0 && cluster.unit_indices().any(restarts);
-    why.failed.is_empty() && !(was_tried && may_be_a_loss)
+    let may_depend_on_failure = cluster.failures > 0 && cluster.unit_indices().any(restarts);
+    refutation.failed.is_empty() && !(is_exhaustive && may_depend_on_failure)
 }
 
-/// Places what has no host, nothing else being moved: beside those that it must share a host with, if
-/// all find room so.
-fn complete(cluster: &Cluster, given: &Placement) -> (Placement, Option<Reason>) {
-    if let Some(joined) = join_groups(cluster, given) {
-        let (placement, reason) = fill(cluster, &joined);
+/// Places the units that have no host, without moving any other. Units join the rest of their
+/// affinity group if everything then fits. The result is that of [`place_remaining`].
+fn complete_placement(cluster: &Cluster, given: &Placement) -> (Placement, Option<Reason>) {
+    if let Some(joined) = join_affinity_groups(cluster, given) {
+        let (placement, reason) = place_remaining(cluster, &joined);
         if placement.0.iter().all(Option::is_some) {
             return (placement, reason);
         }
     }
-    fill(cluster, given)
+    place_remaining(cluster, given)
 }
 
-/// Puts units without a host where the others run that they must share one with; `None`: there are none.
-fn join_groups(cluster: &Cluster, given: &Placement) -> Option<Placement> {
-    let situation = PlacementState::new(cluster, given);
-    let mut rooms = situation.before.obeyed;
+/// Places each unplaced unit of a split affinity group on the host that the group's placed units
+/// share, if it fits. Returns `None` if nothing was placed.
+fn join_affinity_groups(cluster: &Cluster, given: &Placement) -> Option<Placement> {
+    let state = PlacementState::new(cluster, given);
+    let mut free = state.before.obeyed;
     let mut joined = given.clone();
+    // These are the affinity groups whose VMs do not currently share a host.
     for group in &cluster.apart {
         let mut hosts = group.units.iter().filter_map(|unit| given.host_of(*unit));
-        let common = hosts
+        let shared_host = hosts
             .next()
             .filter(|first| hosts.all(|host| host == *first));
-        let Some(host) = common else { continue };
+        let Some(host) = shared_host else { continue };
         let units = group.units.iter();
         for unit in units.filter(|unit| given.host_of(**unit).is_none()) {
             let claim = &cluster.kind_of(*unit).running;
-            if rooms.accepts(claim, host) {
-                rooms.put(claim, host, 1);
+            if free.accepts(claim, host) {
+                free.put(claim, host, 1);
                 joined.0[*unit] = Some(host);
             }
         }
@@ -344,63 +376,69 @@ fn join_groups(cluster: &Cluster, given: &Placement) -> Option<Placement> {
     (joined != *given).then_some(joined)
 }
 
-/// Places what has no host into the rooms that are left, nothing else being moved.
-fn fill(cluster: &Cluster, given: &Placement) -> (Placement, Option<Reason>) {
-    let situation = PlacementState::new(cluster, given);
-    let kinds = situation
-        .homeless
-        .iter()
-        .map(|unit| cluster.unit(*unit).kind);
-    let lots = into_lots(kinds.collect());
-    let weights = Weights::of(cluster);
-    let ranks = Ranks::of(cluster, &weights, Need::Running);
-    const ATTEMPTS: [(Fit, Order); 3] = [
+/// Packs as many unplaced units as it can into the free capacity, without moving any other.
+///
+/// Returns the placement and, if some units are proved not to fit, the reason.
+fn place_remaining(cluster: &Cluster, given: &Placement) -> (Placement, Option<Reason>) {
+    let state = PlacementState::new(cluster, given);
+    let kinds = state.homeless.iter().map(|unit| cluster.unit(*unit).kind);
+    let batches = into_batches(kinds.collect());
+    let weights = Weights::new(cluster);
+    let ranks = Ranks::new(cluster, &weights, Need::Running);
+    const HEURISTICS: [(Fit, Order); 3] = [
         (Fit::Worst, Order::WeightedLargest),
         (Fit::Best, Order::WeightedLargest),
         (Fit::DotProduct, Order::WeightedSum),
     ];
-    // What simple rules leave open is searched through, if it is small.
+    // The limit of the exhaustive search that runs if heuristics and bounds are inconclusive.
     const MAX_STEPS: u64 = 5_000;
+    // The best packing so far, as the number of unplaced units and the assignments.
     let mut best: Option<(u32, Vec<Assignment>)> = None;
-    let mut refuted = None;
-    for rooms in situation.before.each() {
-        for (rule, order) in ATTEMPTS {
-            let mut sorted: Vec<Batch> = lots.clone();
+    let mut refutation = None;
+    for free in state.before.iter() {
+        for (fit, order) in HEURISTICS {
+            let mut sorted: Vec<Batch> = batches.clone();
             ranks.sort(order, &mut sorted);
-            let packing = pack(&mut rooms.clone(), &weights, &sorted, Need::Running, rule);
-            let left = packing.left_over.iter().map(|lot| lot.count).sum();
-            if best.as_ref().is_none_or(|(least, _)| left < *least) {
-                best = Some((left, packing.puts));
+            let packing = pack(&mut free.clone(), &weights, &sorted, Need::Running, fit);
+            let unplaced_count = packing.left_over.iter().map(|batch| batch.count).sum();
+            if best
+                .as_ref()
+                .is_none_or(|(best_count, _)| unplaced_count < *best_count)
+            {
+                best = Some((unplaced_count, packing.puts));
             }
         }
-        refuted = refute(rooms, &lots, Need::Running);
-        let is_open = best.as_ref().is_some_and(|(left, _)| *left > 0) && refuted.is_none();
-        if is_open {
-            match search(&mut rooms.clone(), &lots, Need::Running, MAX_STEPS) {
-                Found::Arrangement(puts) => best = Some((0, puts)),
-                Found::Nothing { steps } => refuted = Some(Reason::Exhausted { steps }),
-                Found::Limit => {}
+        refutation = refute(free, &batches, Need::Running);
+        let is_undecided = best
+            .as_ref()
+            .is_some_and(|(unplaced_count, _)| *unplaced_count > 0)
+            && refutation.is_none();
+        if is_undecided {
+            match search(&mut free.clone(), &batches, Need::Running, MAX_STEPS) {
+                SearchResult::Arrangement(assignments) => best = Some((0, assignments)),
+                SearchResult::Nothing { steps } => refutation = Some(Reason::Exhausted { steps }),
+                SearchResult::Limit => {}
             }
         }
     }
-    let (left, puts) = best.unwrap_or_default();
-    let mut waiting = by_kind(cluster, situation.homeless.iter().copied());
+    let (unplaced_count, assignments) = best.unwrap_or_default();
+    let mut unplaced_by_kind = queues_by_kind(cluster, state.homeless.iter().copied());
     let mut placement = given.clone();
-    for put in puts {
-        for unit in take(&mut waiting, put) {
-            placement.0[unit] = Some(put.host);
+    for assignment in assignments {
+        for unit in take_units(&mut unplaced_by_kind, assignment) {
+            placement.0[unit] = Some(assignment.host);
         }
     }
-    (placement, refuted.filter(|_| left > 0))
+    (placement, refutation.filter(|_| unplaced_count > 0))
 }
 
 impl Answers {
-    /// The answers before any search.
+    /// Creates the initial results, before any search has run.
     fn untested(
         plan: &Plan,
         simulator: Simulator,
         cluster: Cluster,
-        tested: Tested,
+        tested: TestedPlacement,
         problems: &[Problem],
     ) -> Answers {
         Answers {
@@ -412,15 +450,15 @@ impl Answers {
                 is_by_disks: false,
                 platform_limit: None,
             },
-            ground: QuorumAndStorage::of(&cluster),
+            ground: QuorumAndStorage::from_cluster(&cluster),
             basis: tested.basis,
             placement: tested.placement,
             homeless_reason: tested.reason,
             levels: Vec::new(),
             planned: Answer::Undecided,
             cluster,
-            blame_for_loss: Blame::default(),
-            blame_for_placement: Blame::default(),
+            blame_for_loss: BlockingRules::default(),
+            blame_for_placement: BlockingRules::default(),
             variants: Vec::new(),
             migration: Vec::new(),
             simulator,
@@ -429,13 +467,18 @@ impl Answers {
         }
     }
 
+    /// Computes only the level of the target, and evaluates the checks.
     fn run_checks(&mut self, plan: &Plan, effort: Effort) {
         let effort = Effort {
             counts: false,
             ..effort.to_decide(plan)
         };
-        self.levels = vec![survival::level(&self.situation(), self.target(), effort)];
-        self.settle_checks(plan, effort);
+        self.levels = vec![survival::level(
+            &self.placement_state(),
+            self.target(),
+            effort,
+        )];
+        self.evaluate_checks(plan, effort);
     }
 
     /// Updates a result of [`assess_checks`] after a change that [`Cluster::relocate`] can follow.
@@ -443,25 +486,25 @@ impl Answers {
     pub fn relocate(&mut self, plan: &Plan, placement: &Placement, effort: Effort) {
         self.cluster.relocate(plan, placement);
         self.placement.clone_from(placement);
-        self.ground = QuorumAndStorage::of(&self.cluster);
+        self.ground = QuorumAndStorage::from_cluster(&self.cluster);
         self.findings.relocate(plan, &self.cluster);
         self.run_checks(plan, effort);
     }
 
     /// The tested placement, prepared for testing failures.
-    pub fn situation(&self) -> PlacementState<'_> {
-        let mut situation = PlacementState::new(&self.cluster, &self.placement);
-        situation.homeless_reason = self.homeless_reason.clone();
-        situation
+    pub fn placement_state(&self) -> PlacementState<'_> {
+        let mut state = PlacementState::new(&self.cluster, &self.placement);
+        state.homeless_reason = self.homeless_reason.clone();
+        state
     }
 
     /// Derives the remaining results. `restart` is the restart check of the tested placement, if it has run.
-    fn conclude(&mut self, plan: &Plan, restart: Option<RestartCheck>, effort: Effort) {
+    fn derive_results(&mut self, plan: &Plan, restart: Option<RestartCheck>, effort: Effort) {
         let (cluster, placement, levels) = (&self.cluster, &self.placement, &self.levels);
-        self.blame_for_loss = blocking_rules::of_restart(plan, cluster, placement, levels, effort);
-        self.blame_for_placement = blocking_rules::of_placement(plan, &self.planned, effort);
+        self.blame_for_loss = blocking_rules::for_restart(plan, cluster, placement, levels, effort);
+        self.blame_for_placement = blocking_rules::for_placement(plan, &self.planned, effort);
         self.variants = variants::variants(plan, self, effort);
-        self.settle_checks_with(plan, restart, effort);
+        self.evaluate_checks_with(plan, restart, effort);
         self.migration = restarts::downtimes(plan, self);
     }
 
@@ -471,7 +514,7 @@ impl Answers {
         self.tolerated_in(&self.levels)
     }
 
-    /// The largest number of failures that these levels tolerate: more may be known than at first.
+    /// Like [`Answers::tolerated`], but for `levels`, which may come from a longer search.
     pub fn tolerated_in(&self, levels: &[Level]) -> Option<u32> {
         let survived = |level: &&Level| self.verdict(level) == Verdict::Survives;
         let survived = levels.iter().take_while(survived);
@@ -493,12 +536,12 @@ impl Answers {
 
     /// Whether capacity, quorum and storage all survive the failures of a level.
     pub fn verdict(&self, level: &Level) -> Verdict {
-        let room = self.verdict_on_room(level);
-        self.ground.after(level.failures).and(room)
+        let capacity = self.capacity_verdict(level);
+        self.ground.after(level.failures).and(capacity)
     }
 
-    /// Whether this number of failures is survived. Levels end where not all is: what fails for
-    /// fewer failures fails for more.
+    /// Whether this number of failures is survived. Without a level for it, failure is inferred if
+    /// a smaller number already fails.
     pub fn verdict_on(&self, failures: u32) -> Verdict {
         let mut levels = self.levels.iter();
         match levels.rfind(|level| level.failures <= failures) {
@@ -508,25 +551,28 @@ impl Answers {
         }
     }
 
-    /// The smallest number of failures that certainly no placement survives, so that the tested one
-    /// does not either; `None`: the best one is found, or not refuted, or the tested one breaks a
-    /// rule, and may survive because it does.
+    /// The smallest number of failures that no placement, including the tested one, can survive.
+    ///
+    /// Returns `None` if there is no such proof. It also does if the current placement breaks a
+    /// rule, because it may then survive where no compliant placement does.
     pub fn refuted(&self) -> Option<u32> {
-        let least = match &self.planned {
-            Answer::Impossible(why) if why.is_without_failure() => 0,
+        let min_failures = match &self.planned {
+            Answer::Impossible(refutation) if refutation.is_without_failure() => 0,
             Answer::Impossible(_) => self.target(),
             Answer::Placed(_) | Answer::Undecided => return None,
         };
-        (!self.cluster.runs_as_none_could_start()).then_some(least)
+        (!self.cluster.violates_start_conditions()).then_some(min_failures)
     }
 
     /// The capacity verdict of a level. If no placement survives it, the tested one fails too, even
     /// if none of its failure sets was decided.
-    pub fn verdict_on_room(&self, level: &Level) -> Verdict {
-        let is_refuted = self.refuted().is_some_and(|least| level.failures >= least);
+    pub fn capacity_verdict(&self, level: &Level) -> Verdict {
+        let is_refuted = self
+            .refuted()
+            .is_some_and(|min_failures| level.failures >= min_failures);
         match level.verdict {
             Verdict::Undecided if is_refuted => Verdict::Fails,
-            known => known,
+            verdict => verdict,
         }
     }
 
@@ -542,49 +588,53 @@ impl Answers {
         failed: &[HostIndex],
         effort: Effort,
     ) -> FailureOutcome {
-        let standing = match failed {
-            [host] => self.ground.may_die(*host),
-            several => self.ground.may_fail(&[], several),
+        let health = match failed {
+            [host] => self.ground.after_host_failure(*host),
+            hosts => self.ground.after_failure_of(&[], hosts),
         };
-        FailureOutcome::of(&self.cluster, placement, failed, standing, effort)
+        FailureOutcome::simulate(&self.cluster, placement, failed, health, effort)
     }
 
-    /// What the platform's scheduler does after the failure of `outcome`. `None`: the cluster stops.
+    /// Predicts the scheduler's decisions after the failure in `outcome`. Returns `None` if the
+    /// cluster stops.
     pub fn predict(&self, placement: &Placement, outcome: &FailureOutcome) -> Option<Prediction> {
         let (simulator, cluster) = (&self.simulator, &self.cluster);
         (!outcome.stops()).then(|| simulator.predict(cluster, placement, &outcome.failed))
     }
 
     /// The outcome when one failure unit fails: a host, or a fault domain with everything in it.
-    pub fn lose_in(
+    pub fn fail_unit_in(
         &self,
         placement: &Placement,
-        lost: &FailureUnit,
+        failure_unit: &FailureUnit,
         effort: Effort,
     ) -> FailureOutcome {
-        self.lose_in_state(
+        self.fail_unit_in_state(
             &PlacementState::new(&self.cluster, placement),
             placement,
-            lost,
+            failure_unit,
             effort,
         )
     }
 
-    fn lose_in_state(
+    /// Like [`Answers::fail_unit_in`], with a `state` that was already prepared for `placement`.
+    fn fail_unit_in_state(
         &self,
         state: &PlacementState,
         placement: &Placement,
-        lost: &FailureUnit,
+        failure_unit: &FailureUnit,
         effort: Effort,
     ) -> FailureOutcome {
-        let health = match (&lost.name, &lost.hosts[..]) {
-            (None, [host]) => self.ground.may_die(*host),
+        let health = match (&failure_unit.name, &failure_unit.hosts[..]) {
+            (None, [host]) => self.ground.after_host_failure(*host),
             // Hosts in maintenance run no VMs, but vote and may serve data.
-            _ => self.ground.may_fail(&[], &self.cluster.failing_with(lost)),
+            _ => self
+                .ground
+                .after_failure_of(&[], &self.cluster.failing_with(failure_unit)),
         };
         FailureOutcome {
-            domain: lost.name.clone(),
-            ..FailureOutcome::in_state(state, placement, &lost.hosts, health, effort)
+            domain: failure_unit.name.clone(),
+            ..FailureOutcome::simulate_in(state, placement, &failure_unit.hosts, health, effort)
         }
     }
 }

@@ -18,20 +18,27 @@ use crate::survival::{
 /// The downtime of the VMs of each group. It is unbounded after a host failure that may stop the
 /// cluster. Capacity on the other hosts is not checked.
 #[doc(hidden)]
-pub fn times_away(plan: &Plan, cluster: &Cluster) -> Vec<VmTimes> {
-    let mut all = migration_times(plan);
-    if let Some(why) = stops_with_a_host(cluster, &QuorumAndStorage::of(cluster)) {
-        for times in all.iter_mut().filter(|times| times.unplanned.is_ok()) {
-            times.unplanned = Err(why);
+pub fn downtimes_ignoring_capacity(plan: &Plan, cluster: &Cluster) -> Vec<VmTimes> {
+    let mut group_times = migration_times(plan);
+    if let Some(reason) = cluster_stop_risk(cluster, &QuorumAndStorage::from_cluster(cluster)) {
+        for times in group_times
+            .iter_mut()
+            .filter(|times| times.unplanned.is_ok())
+        {
+            times.unplanned = Err(reason);
         }
     }
-    all
+    group_times
 }
 
-/// What the death of a single host does to the whole cluster, if it may stop that: it depends on the
-/// host where a witness or a storage runs on one.
-fn stops_with_a_host(cluster: &Cluster, ground: &QuorumAndStorage) -> Option<StaysDown> {
-    let stops = |host: HostIndex| ground.may_die(host).footing() == Health::Lost;
+/// Whether some or all single host failures stop the cluster, or `None` if none does. Hosts can
+/// differ, because a witness or storage may run on one of them.
+fn cluster_stop_risk(
+    cluster: &Cluster,
+    quorum_and_storage: &QuorumAndStorage,
+) -> Option<StaysDown> {
+    let stops =
+        |host: HostIndex| quorum_and_storage.after_host_failure(host).overall() == Health::Lost;
     match (
         cluster.hosts_in_service().any(stops),
         cluster.hosts_in_service().all(stops),
@@ -42,12 +49,13 @@ fn stops_with_a_host(cluster: &Cluster, ground: &QuorumAndStorage) -> Option<Sta
     }
 }
 
-/// Whether it is known already that every VM restarts, whichever host dies: then none has to be played.
-fn are_proved(cluster: &Cluster, levels: &[Level]) -> bool {
-    let fail_alone = cluster.failure_units.iter().all(|unit| unit.name.is_none());
-    // What survives more failures survives one.
+/// Whether `levels` already prove that every VM restarts after any single host failure, so that no
+/// simulation is needed.
+fn are_restarts_proved(cluster: &Cluster, levels: &[Level]) -> bool {
+    let hosts_fail_individually = cluster.failure_units.iter().all(|unit| unit.name.is_none());
+    // Surviving several failures implies surviving one.
     let is_survived = |level: &Level| level.failures > 0 && level.verdict == Verdict::Survives;
-    fail_alone && !cluster.sheds() && levels.iter().any(is_survived)
+    hosts_fail_individually && !cluster.sheds() && levels.iter().any(is_survived)
 }
 
 /// The downtime of the VMs of each group, without a restart time for those that stay down or have no host.
@@ -57,33 +65,36 @@ pub(super) fn downtimes(plan: &Plan, answers: &Answers) -> Vec<VmTimes> {
         &answers.placement,
         answers.tested_failures(),
     );
-    let mut times = times_away(plan, cluster);
+    let mut times = downtimes_ignoring_capacity(plan, cluster);
     if failures.ha_blocker().is_some() {
         for times in times.iter_mut().filter(|times| times.unplanned.is_ok()) {
             times.unplanned = Err(StaysDown::NotRestarted);
         }
         return times;
     }
-    // Of each group: all VMs, and those of them that stay down.
-    let mut groups = vec![(0_u32, 0_u32); times.len()];
-    let mut count = |vm: VmIndex, number: u32, stuck: u32| {
-        if let Some(group) = groups.get_mut(cluster.vms[vm].group) {
-            *group = (group.0 + number, group.1 + stuck);
+    // For each VM group, `(all VMs, VMs that stay down)`.
+    let mut counts = vec![(0_u32, 0_u32); times.len()];
+    let mut add_counts = |vm: VmIndex, total: u32, down: u32| {
+        if let Some(group) = counts.get_mut(cluster.vms[vm].group) {
+            *group = (group.0 + total, group.1 + down);
         }
     };
     for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
         let host = vm.unit.and_then(|unit| placement.host_of(unit));
-        count(index, 1, u32::from(host.is_none()));
+        add_counts(index, 1, u32::from(host.is_none()));
     }
-    let is_open =
-        !are_proved(cluster, &answers.levels) || answers.restart.state == RestartState::Fail;
-    let (state, predict) = (LazyCell::new(|| answers.situation()), failures.predictor());
-    for host in cluster.hosts_in_service().filter(|_| is_open) {
-        let mut outcome = FailureOutcome::in_state(
+    let needs_simulation = !are_restarts_proved(cluster, &answers.levels)
+        || answers.restart.state == RestartState::Fail;
+    let (state, predict) = (
+        LazyCell::new(|| answers.placement_state()),
+        failures.predictor(),
+    );
+    for host in cluster.hosts_in_service().filter(|_| needs_simulation) {
+        let mut outcome = FailureOutcome::simulate_in(
             &state,
             placement,
             &[host],
-            ClusterHealth::FIRM,
+            ClusterHealth::HEALTHY,
             Effort::QUICK,
         );
         if failures.scheduler_matters() {
@@ -94,13 +105,15 @@ pub(super) fn downtimes(plan: &Plan, answers: &Answers) -> Vec<VmTimes> {
                 result.best_case
             };
         }
-        for fate in [VmOutcome::FindsNoRoom, VmOutcome::StaysDown] {
-            outcome.vms(fate).for_each(|vm| count(vm, 0, 1));
+        for down_outcome in [VmOutcome::FindsNoRoom, VmOutcome::StaysDown] {
+            outcome
+                .vms(down_outcome)
+                .for_each(|vm| add_counts(vm, 0, 1));
         }
     }
-    for (times, (all, stuck)) in times.iter_mut().zip(groups) {
-        if stuck > 0 && times.unplanned.is_ok() {
-            times.unplanned = Err(if stuck == all {
+    for (times, (total, down)) in times.iter_mut().zip(counts) {
+        if down > 0 && times.unplanned.is_ok() {
+            times.unplanned = Err(if down == total {
                 StaysDown::NoRoom
             } else {
                 StaysDown::SomeNoRoom

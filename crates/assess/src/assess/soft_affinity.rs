@@ -1,6 +1,9 @@
-//! Keeps soft affinity rules where possible, by solving the plan again with them as hard rules.
+//! Satisfies soft affinity rules where possible, by solving the plan again with them as hard rules.
 //!
-//! The cluster of a plan ignores soft affinity, so such a rule never changes what is survived.
+//! All rules are tried together first. If that fails, they are added greedily, one at a time.
+//!
+//! Invariant: soft affinity never changes which failures are survived, because the solver's cluster
+//! model does not enforce it.
 
 use crate::audit;
 use crate::cluster::{Cluster, Placement, Planned};
@@ -13,18 +16,23 @@ use crate::validate;
 /// If the rules cannot all be kept, this many are tried one at a time.
 const MAX_RULES_TRIED: usize = 6;
 
-/// The planned placement, or an equally safe one that keeps more soft affinity rules.
-pub(super) fn keep(plan: &Plan, cluster: &Cluster, planned: Answer, effort: Effort) -> Answer {
-    let Answer::Placed(first) = &planned else {
+/// Returns the planned placement, or an equally safe one that satisfies more soft affinity rules.
+pub(super) fn improve_placement(
+    plan: &Plan,
+    cluster: &Cluster,
+    planned: Answer,
+    effort: Effort,
+) -> Answer {
+    let Answer::Placed(initial) = &planned else {
         return planned;
     };
-    let kept = |planned: &Planned| {
+    let satisfied_count = |planned: &Planned| {
         let rules = cluster.soft_affinity.iter();
         rules
-            .filter(|rule| rule.is_kept(cluster, &planned.placement))
+            .filter(|rule| rule.is_satisfied(cluster, &planned.placement))
             .count()
     };
-    if kept(first) == cluster.soft_affinity.len() {
+    if satisfied_count(initial) == cluster.soft_affinity.len() {
         return planned;
     }
     let effort = effort.at_most(Effort::QUICK);
@@ -33,39 +41,56 @@ pub(super) fn keep(plan: &Plan, cluster: &Cluster, planned: Answer, effort: Effo
         .iter()
         .map(|rule| &*rule.name)
         .collect();
-    if let Some(all) = place(plan, cluster, &names, effort) {
-        return Answer::Placed(all);
+    if let Some(compliant) = place_with_rules(plan, cluster, &names, effort) {
+        return Answer::Placed(compliant);
     }
-    let (mut best, mut hard) = (first.clone(), Vec::new());
+    let (mut best, mut enforced) = (initial.clone(), Vec::new());
     for name in names
         .iter()
         .take(MAX_RULES_TRIED)
         .filter(|_| names.len() > 1)
     {
-        hard.push(*name);
-        match place(plan, cluster, &hard, effort.at_most(Effort::INTERACTIVE)) {
-            Some(other) if kept(&other) >= kept(&best) => best = other,
-            _ => drop(hard.pop()),
+        enforced.push(*name);
+        match place_with_rules(
+            plan,
+            cluster,
+            &enforced,
+            effort.at_most(Effort::INTERACTIVE),
+        ) {
+            Some(candidate) if satisfied_count(&candidate) >= satisfied_count(&best) => {
+                best = candidate
+            }
+            _ => drop(enforced.pop()),
         }
     }
     Answer::Placed(best)
 }
 
-/// A placement that keeps these rules and survives the cluster's failures.
-fn place(plan: &Plan, cluster: &Cluster, names: &[&str], effort: Effort) -> Option<Planned> {
-    let strict = hardened(plan.clone(), names)?;
-    let Answer::Placed(found) = placement::plan(&strict, cluster.failures, effort) else {
+/// Searches for a placement that satisfies the named rules and survives the cluster's failures.
+fn place_with_rules(
+    plan: &Plan,
+    cluster: &Cluster,
+    names: &[&str],
+    effort: Effort,
+) -> Option<Planned> {
+    let strict_cluster = cluster_with_hard_rules(plan.clone(), names)?;
+    let Answer::Placed(solution) = placement::plan(&strict_cluster, cluster.failures, effort)
+    else {
         return None;
     };
+    // Hard affinity merges units, so map the solution back to the original ones.
     let hosts = cluster.units.iter().map(|unit| {
-        let unit = strict.vms[*unit.vms.first()?].unit?;
-        found.placement.host_of(unit)
+        let unit = strict_cluster.vms[*unit.vms.first()?].unit?;
+        solution.placement.host_of(unit)
     });
     let placement = Placement(hosts.collect());
-    let planned = Planned { placement, ..found };
+    let planned = Planned {
+        placement,
+        ..solution
+    };
     let survives = || {
-        let situation = PlacementState::new(cluster, &planned.placement);
-        survival::survives(&situation, cluster.failures, effort) == Verdict::Survives
+        let state = PlacementState::new(cluster, &planned.placement);
+        survival::survives(&state, cluster.failures, effort) == Verdict::Survives
     };
     let is_valid = audit::planned(cluster, cluster.failures, &planned).is_empty()
         && (planned.by_theorem || survives());
@@ -84,30 +109,40 @@ pub(super) fn broken_by_failure(
     effort: Effort,
 ) -> Option<Vec<String>> {
     let rules = &cluster.soft_affinity;
-    if rules.is_empty() || rules.iter().any(|rule| !rule.is_kept(cluster, placement)) {
+    if rules.is_empty()
+        || rules
+            .iter()
+            .any(|rule| !rule.is_satisfied(cluster, placement))
+    {
         return None;
     }
     let names: Vec<&str> = rules.iter().map(|rule| &*rule.name).collect();
-    let Some(strict) = hardened(placed(plan, cluster, placement), &names) else {
+    let Some(strict_cluster) =
+        cluster_with_hard_rules(plan_with_placement(plan, cluster, placement), &names)
+    else {
         return Some(Vec::new());
     };
-    let given = Placement::given(&strict);
-    let level = survival::level(&PlacementState::new(&strict, &given), failures, effort);
+    let given = Placement::given(&strict_cluster);
+    let level = survival::level(
+        &PlacementState::new(&strict_cluster, &given),
+        failures,
+        effort,
+    );
     if level.verdict == Verdict::Survives && !level.breaks_soft_exclusion {
         return None;
     }
-    let down = || {
+    let down_vms = || {
         let units = level.worst.iter().flat_map(|worst| &worst.left_over);
-        units.flat_map(|unit| &strict.unit(*unit).vms)
+        units.flat_map(|unit| &strict_cluster.unit(*unit).vms)
     };
     let affected = rules
         .iter()
-        .filter(|rule| down().any(|vm| rule.vms.contains(vm)));
+        .filter(|rule| down_vms().any(|vm| rule.vms.contains(vm)));
     Some(affected.map(|rule| rule.name.clone()).collect())
 }
 
 /// The plan with this placement as its current one.
-fn placed(plan: &Plan, cluster: &Cluster, placement: &Placement) -> Plan {
+fn plan_with_placement(plan: &Plan, cluster: &Cluster, placement: &Placement) -> Plan {
     let mut plan = plan.clone();
     for group in &mut plan.vms {
         group.current_hosts.clear();
@@ -116,7 +151,7 @@ fn placed(plan: &Plan, cluster: &Cluster, placement: &Placement) -> Plan {
         let host = vm
             .unit
             .and_then(|unit| placement.host_of(unit))
-            .or(vm.now());
+            .or(vm.current_host());
         let name = host.map(|host| cluster.host_name(host));
         plan.vms[vm.group]
             .current_hosts
@@ -126,7 +161,7 @@ fn placed(plan: &Plan, cluster: &Cluster, placement: &Placement) -> Plan {
 }
 
 /// The cluster in which these affinity rules are hard, unless they then conflict with other rules.
-fn hardened(mut plan: Plan, names: &[&str]) -> Option<Cluster> {
+fn cluster_with_hard_rules(mut plan: Plan, names: &[&str]) -> Option<Cluster> {
     for rule in &mut plan.rules {
         if rule.kind == RuleKind::Affinity && names.contains(&rule.name.as_str()) {
             rule.hard = Some(true);

@@ -9,72 +9,85 @@
 use crate::assess::Answers;
 use crate::cluster::{Cluster, Dimension, Placement};
 use crate::model::{DynamicMemoryCount, Plan, VmGroup, VmMemory};
-use crate::settings::{Effort, PolicyInForce};
+use crate::settings::{EffectivePolicy, Effort};
 use crate::survival::{Health, PlacementState, QuorumAndStorage, Verdict, level};
 use crate::units::{Memory, Percent};
 use crate::validate;
 
 /// An alternative way to count demand.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Count {
+pub enum MemoryAccounting {
     /// No host uses more than this share of its memory.
     Within(Percent),
-    /// VMs restart one after another, and each gives back what it needs to start only.
+    /// VMs restart sequentially, and each releases its extra startup memory before the next starts.
     GivingBack,
 }
 
 /// The failures survived when demand is counted in another way.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Variant {
-    /// How it is counted.
-    pub count: Count,
-    /// The largest number of failures that is survived, as far as the answer looks; `None`: not
-    /// even none.
+    /// How memory demand is counted.
+    pub count: MemoryAccounting,
+    /// The largest number of failures survived, among those checked. `None` if even the state
+    /// without failures is not proved to fit.
     pub tolerated: Option<u32>,
-    /// Whether one more certainly is not.
+    /// Whether one more failure is proved not to be survived.
     pub is_refuted: bool,
 }
 
-/// The variants of a plan that say something, for as many failures as are to be tolerated, and one at least.
+/// Assesses the variants that apply to a plan, up to its target number of failures but for at least
+/// one.
 pub(super) fn variants(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Variant> {
     let failures = answers.cluster.failures.max(1);
-    let asked = |count: Count, changed: Plan, given_back: Memory| {
-        let cluster = with_room_to_start(validate::cluster(&changed)?, given_back);
-        let (tolerated, is_refuted) = tolerated(&cluster, &answers.placement, failures, effort);
+    let assess_variant = |count: MemoryAccounting, modified_plan: Plan, max_released: Memory| {
+        let cluster = with_startup_reserve(validate::cluster(&modified_plan)?, max_released);
+        let (tolerated, is_refuted) =
+            tolerated_failures(&cluster, &answers.placement, failures, effort);
         Some(match count {
-            Count::Within(_) => Variant {
+            MemoryAccounting::Within(_) => Variant {
                 count,
                 tolerated,
                 is_refuted,
             },
-            // What restarts all at once does so one after another as well; and that there is room for the most that
-            // any gives back is enough, but not needed.
-            Count::GivingBack => Variant {
+            // VMs that can restart simultaneously can also restart sequentially, so the main result
+            // is a lower bound. The startup reserve is sufficient but not necessary, so this
+            // variant refutes nothing.
+            MemoryAccounting::GivingBack => Variant {
                 count,
                 tolerated: tolerated.max(answers.tolerated()),
                 is_refuted: false,
             },
         })
     };
-    let within = plan.policy.target.and_then(|target| {
-        let mut changed = plan.clone();
-        let kept = PolicyInForce::of(plan).memory_reserve.value.hundredths();
-        let beyond = Percent::HUNDRED
+    let within_target = plan.policy.target.and_then(|target| {
+        let mut modified_plan = plan.clone();
+        let reserve = EffectivePolicy::from_plan(plan)
+            .memory_reserve
+            .value
+            .hundredths();
+        let above_target = Percent::HUNDRED
             .hundredths()
             .saturating_sub(target.hundredths());
-        changed.policy.memory_reserve = Some(Percent::from_hundredths(kept.max(beyond)));
-        asked(Count::Within(target), changed, Memory::ZERO)
+        modified_plan.policy.memory_reserve =
+            Some(Percent::from_hundredths(reserve.max(above_target)));
+        assess_variant(
+            MemoryAccounting::Within(target),
+            modified_plan,
+            Memory::ZERO,
+        )
     });
     let counts_assigned =
-        PolicyInForce::of(plan).dynamic_memory.value == DynamicMemoryCount::Assigned;
-    let needs_more = counts_assigned && plan.vms.iter().any(starts_with_more);
-    // What votes or data end, no memory that is given back prolongs.
-    let next = answers.tolerated().map_or(0, |most| most + 1);
-    let is_by_room = answers.ground.after(next).footing() == Health::Kept;
-    let giving_back = (needs_more && is_by_room).then(|| {
-        let mut changed = plan.clone();
-        let mut given_back = Memory::ZERO;
-        for vm in &mut changed.vms {
+        EffectivePolicy::from_plan(plan).dynamic_memory.value == DynamicMemoryCount::Assigned;
+    let any_vm_releases = counts_assigned && plan.vms.iter().any(releases_startup_memory);
+    // Releasing memory cannot help if the next failure loses quorum or storage.
+    let first_unproved = answers
+        .tolerated()
+        .map_or(0, |max_failures| max_failures + 1);
+    let is_capacity_limited = answers.ground.after(first_unproved).overall() == Health::Kept;
+    let with_release = (any_vm_releases && is_capacity_limited).then(|| {
+        let mut modified_plan = plan.clone();
+        let mut max_released = Memory::ZERO;
+        for vm in &mut modified_plan.vms {
             if let VmMemory::Dynamic {
                 startup,
                 minimum,
@@ -82,18 +95,21 @@ pub(super) fn variants(plan: &Plan, answers: &Answers, effort: Effort) -> Vec<Va
                 ..
             } = &mut vm.memory
             {
-                given_back = given_back.max(startup.minus(*assigned));
+                max_released = max_released.max(startup.minus(*assigned));
                 *startup = (*startup).min(*assigned);
                 *minimum = (*minimum).min(*startup);
             }
         }
-        asked(Count::GivingBack, changed, given_back)
+        assess_variant(MemoryAccounting::GivingBack, modified_plan, max_released)
     });
-    within.into_iter().chain(giving_back.flatten()).collect()
+    within_target
+        .into_iter()
+        .chain(with_release.flatten())
+        .collect()
 }
 
-/// Whether a VM needs more to start than is assigned to it.
-fn starts_with_more(vm: &VmGroup) -> bool {
+/// Whether a restarting VM needs more memory to start than is assigned to it.
+fn releases_startup_memory(vm: &VmGroup) -> bool {
     match vm.memory {
         VmMemory::Dynamic {
             startup,
@@ -104,31 +120,33 @@ fn starts_with_more(vm: &VmGroup) -> bool {
     }
 }
 
-/// The cluster whose hosts keep this much free when a VM starts; what runs there already may use it.
-fn with_room_to_start(mut cluster: Cluster, given_back: Memory) -> Cluster {
-    let kept = given_back.kib() as i64;
+/// Reserves `max_released` on each host for starting VMs. VMs that already run there may use the
+/// reserve.
+fn with_startup_reserve(mut cluster: Cluster, max_released: Memory) -> Cluster {
+    let reserve = max_released.kib() as i64;
     for host in cluster.hosts.iter_mut().filter(|host| host.in_service) {
-        host.capacity[Dimension::Memory] -= kept;
-        host.kept_free_at_start += kept;
+        host.capacity[Dimension::Memory] -= reserve;
+        host.kept_free_at_start += reserve;
     }
     cluster
 }
 
-/// What this placement survives of up to `most` failures, and whether it certainly does not survive one more.
-fn tolerated(
+/// Returns how many failures this placement survives, up to `max_failures`, and whether one more is
+/// refuted.
+fn tolerated_failures(
     cluster: &Cluster,
     placement: &Placement,
-    most: u32,
+    max_failures: u32,
     effort: Effort,
 ) -> (Option<u32>, bool) {
-    let (ground, situation) = (
-        QuorumAndStorage::of(cluster),
+    let (quorum_and_storage, state) = (
+        QuorumAndStorage::from_cluster(cluster),
         PlacementState::new(cluster, placement),
     );
     let mut tolerated = None;
-    for failures in 0..=most {
-        let room = level(&situation, failures, effort).verdict;
-        match ground.after(failures).and(room) {
+    for failures in 0..=max_failures {
+        let capacity_verdict = level(&state, failures, effort).verdict;
+        match quorum_and_storage.after(failures).and(capacity_verdict) {
             Verdict::Survives => tolerated = Some(failures),
             other => return (tolerated, other == Verdict::Fails),
         }

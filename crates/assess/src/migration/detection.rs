@@ -12,39 +12,41 @@ use std::time::Duration;
 use crate::base::explain::Explanation;
 use crate::model::platform::{Fact, Heartbeats, Isolation};
 use crate::model::{Plan, Resiliency};
-use crate::settings::ranges::{Case, Range, Unsure};
-use crate::settings::{OperationsInForce, Origin, Setting};
+use crate::settings::ranges::{Case, Range, UncertainInput};
+use crate::settings::{EffectiveOperations, Origin, Setting};
 use crate::units::duration;
 
-/// The part of each side of a range that lies within a band: a tenth of all is beyond either end.
-const WITHIN_BAND: f64 = 0.75;
+/// The distance from the median, from 0 to 1, at which a sample gets the full spread. About a tenth
+/// of all samples lie beyond it on each side.
+const FULL_SPREAD_DEVIATION: f64 = 0.75;
 
 /// The time from a host failure to the order to restart its VMs.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Detection {
-    /// Heartbeats stay out for so long; or all of the time, where the plan says it.
+    /// The heartbeat timeout, or the whole detection time if the plan specifies that.
     pub silence: Setting<Duration>,
-    /// For so long the cluster waits for the host to come back.
+    /// The resiliency period, during which the cluster waits for the host to return.
     pub wait: Setting<Duration>,
-    /// From there to the decision.
+    /// The time that the cluster then takes to decide on a restart.
     pub decision: Fact<Duration>,
-    /// Making sure that the host is off.
+    /// The time to fence the host, which ensures that it is off.
     pub fencing: Fact<Duration>,
-    /// How much sooner and how much later the order may come.
+    /// How much sooner and how much later than the total the restart may be ordered.
     pub spread: Fact<[Duration; 2]>,
-    /// Instead of all that, for a host that still runs but has lost the others.
+    /// The response to a host that still runs but has lost contact with the others.
     pub isolation: Fact<Isolation>,
-    /// Where the cluster waits for an isolated host: until when.
+    /// The detection time for an isolated host, if the cluster waits for it.
     pub waited: Duration,
-    /// From one heartbeat to the next, where that is known.
+    /// The heartbeat interval, if it is known.
     pub interval: Option<Duration>,
 }
 
 impl Detection {
-    /// By the platform's timers, across subnets if the plan says so.
-    pub fn of(plan: &Plan) -> Detection {
+    /// Uses the platform's timers, or its cross-subnet timers if the cluster spans subnets. A
+    /// measured time in the plan overrides them.
+    pub fn from_plan(plan: &Plan) -> Detection {
         let failover = plan.failover();
-        let operations = OperationsInForce::of(plan);
+        let operations = EffectiveOperations::from_plan(plan);
         let heartbeats: Fact<Heartbeats> = match failover.across_subnets.value {
             Some(value) if operations.cross_subnet.value => failover.across_subnets.with(value),
             _ => failover.heartbeats,
@@ -65,24 +67,24 @@ impl Detection {
             waited: heartbeats.value.silence.saturating_add(period),
         };
         match operations.detection_seconds.value {
-            Some(seconds) => by_timers.told(Duration::from_secs(seconds.into())),
+            Some(seconds) => by_timers.with_measured_total(Duration::from_secs(seconds.into())),
             None => by_timers,
         }
     }
 
-    /// All of it is told, and no timer counts.
-    fn told(self, time: Duration) -> Detection {
-        const WITHIN: &str = "included in the measured detection time";
-        let nothing = Fact::read(Duration::ZERO, WITHIN);
+    /// Replaces all timers with one measured detection time.
+    fn with_measured_total(self, time: Duration) -> Detection {
+        const SOURCE: &str = "included in the measured detection time";
+        let zero = Fact::verified(Duration::ZERO, SOURCE);
         Detection {
             silence: Setting {
                 value: time,
                 origin: Origin::Pinned,
             },
-            wait: nothing.into(),
-            decision: nothing,
-            fencing: nothing,
-            spread: Fact::read([Duration::ZERO; 2], WITHIN),
+            wait: zero.into(),
+            decision: zero,
+            fencing: zero,
+            spread: Fact::verified([Duration::ZERO; 2], SOURCE),
             interval: None,
             ..self
         }
@@ -95,34 +97,36 @@ impl Detection {
             .fold(self.silence.value, Duration::saturating_add)
     }
 
-    /// The total, and what it may be instead.
+    /// The total with its range.
     pub fn range(&self) -> Range {
-        Range::of(|case| self.in_case(case))
+        Range::from_fn(|case| self.in_case(case))
     }
 
     /// The total in this case. It varies with the timing of the failure between heartbeats, whether
     /// the failed host was the coordinator, and whether Windows waits for a failed host.
     pub fn in_case(&self, case: &Case) -> Duration {
-        let (share, total) = (case.share(Unsure::Timers), self.total());
+        let (quantile, total) = (case.quantile(UncertainInput::Timers), self.total());
         if !self.silence.is_default() {
-            return case.time(Unsure::Timers, total, true);
+            return case.time(UncertainInput::Timers, total, true);
         }
         let [sooner, later] = self.spread.value;
-        // The ends of the band are these times themselves.
-        let way = ((2.0 * share - 1.0).abs() / WITHIN_BAND).min(1.0);
-        if share >= 0.5 {
-            return total.saturating_add(later.mul_f64(way));
+        // The 10th and 90th percentiles get exactly the full spread.
+        let spread_fraction = ((2.0 * quantile - 1.0).abs() / FULL_SPREAD_DEVIATION).min(1.0);
+        if quantile >= 0.5 {
+            return total.saturating_add(later.mul_f64(spread_fraction));
         }
-        let unwaited = if self.wait.is_default() && share < 0.25 {
+        // In the lowest quarter of the samples, the cluster skips a default resiliency period.
+        let base_time = if self.wait.is_default() && quantile < 0.25 {
             total.saturating_sub(self.wait.value)
         } else {
             total
         };
         let sooner = sooner.max(self.interval.unwrap_or_default());
-        unwaited.saturating_sub(sooner.mul_f64(way))
+        base_time.saturating_sub(sooner.mul_f64(spread_fraction))
     }
 
-    /// From the isolation of a host that still runs to the order; `None`: its VMs go on running there.
+    /// The time from the isolation of a running host to the restart order. `None` if its VMs keep
+    /// running there.
     pub fn when_isolated(&self) -> Option<Duration> {
         match self.isolation.value {
             Isolation::AsIfDead => Some(self.total()),
@@ -132,7 +136,7 @@ impl Detection {
         }
     }
 
-    /// How it was calculated.
+    /// The derivation of the total.
     pub fn explain(&self) -> Explanation {
         let input =
             |name: &str, fact: Fact<Duration>| Setting::from(fact).map(duration).input(name);
@@ -154,20 +158,24 @@ impl Detection {
 /// An application that fails over inside a cluster of guests.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct GuestFailover {
-    /// From the death of the host to the decision of the other guest.
+    /// The time from the host failure until another guest decides to take over.
     pub detection: Range,
-    /// From there until the application answers.
+    /// The time from that decision until the application responds.
     pub application: Range,
 }
 
 impl GuestFailover {
-    /// By the timers of guest clusters, and what the plan says about its applications.
-    pub fn of(plan: &Plan) -> GuestFailover {
-        let application = OperationsInForce::of(plan).application_seconds;
+    /// Uses the platform's guest cluster timers and the plan's application failover time.
+    pub fn from_plan(plan: &Plan) -> GuestFailover {
+        let application = EffectiveOperations::from_plan(plan).application_seconds;
         let likely = Duration::from_secs(u64::from(application.value));
         GuestFailover {
             detection: Range::exact(plan.platform.failover().guest_detection.value),
-            application: Range::of_input(Unsure::Application, likely, !application.is_default()),
+            application: Range::for_input(
+                UncertainInput::Application,
+                likely,
+                !application.is_default(),
+            ),
         }
     }
 

@@ -13,32 +13,32 @@
 
 use std::time::Duration;
 
-use super::in_bytes;
+use super::bytes_to_memory;
 pub use crate::model::WritePattern as Pattern;
-use crate::settings::workload::WorkloadInForce;
+use crate::settings::workload::EffectiveWorkload;
 use crate::units::{ByteRate, Memory};
 
-/// A guest as a source of changed memory.
+/// How a guest dirties its memory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Writer {
     /// The order of its writes.
     pub pattern: Pattern,
-    /// Rate at which it changes memory.
+    /// The dirty rate, D.
     pub rate: ByteRate,
-    /// The memory that it changes again and again.
+    /// The writable working set, W, which the guest rewrites continually.
     pub working_set: Memory,
 }
 
 impl Writer {
-    /// A guest that changes nothing.
+    /// A guest that dirties no memory.
     pub(crate) const IDLE: Writer = Writer {
         pattern: Pattern::Sequential,
         rate: ByteRate::from_megabytes(0),
         working_set: Memory::ZERO,
     };
 
-    /// The guest of this workload; it cannot change more than the memory that it has.
-    pub fn of(workload: &WorkloadInForce, assigned: Memory) -> Writer {
+    /// A guest with this workload. Its working set is limited to the assigned memory.
+    pub fn from_workload(workload: &EffectiveWorkload, assigned: Memory) -> Writer {
         Writer {
             pattern: workload.pattern.value,
             rate: workload.dirty_rate.value,
@@ -46,42 +46,44 @@ impl Writer {
         }
     }
 
-    /// The distinct memory changed in this time.
+    /// The distinct memory dirtied in this time.
     pub fn distinct(&self, time: Duration) -> Memory {
-        in_bytes(self.distinct_bytes(time.as_secs_f64())).min(self.working_set)
+        bytes_to_memory(self.distinct_bytes(time.as_secs_f64())).min(self.working_set)
     }
 
-    /// Whether u(T) is less than `bytes`. It is at most D·T and at most W, which mostly says it.
-    pub(crate) fn changes_less(&self, time: f64, bytes: f64) -> bool {
+    /// Whether u(T) is less than `bytes`, for T = `time` seconds. The cheap upper bounds D·T and W
+    /// usually decide it.
+    pub(crate) fn dirties_less_than(&self, time: f64, bytes: f64) -> bool {
         self.rate.bytes_per_second() as f64 * time < bytes
             || self.working_set.bytes() < bytes
             || self.distinct_bytes(time) < bytes
     }
 
-    /// u(T): distinct bytes changed in `time` seconds.
+    /// u(T), the distinct bytes dirtied in `time` seconds.
     pub(crate) fn distinct_bytes(&self, time: f64) -> f64 {
         let rate = self.rate.bytes_per_second() as f64;
         let (written, working_set) = (rate * time, self.working_set.bytes());
         match self.pattern {
             _ if working_set <= 0.0 || written <= 0.0 => 0.0,
             Pattern::Sequential => written.min(working_set),
-            Pattern::Random => working_set * share_hit(time * (rate / working_set)),
+            Pattern::Random => working_set * dirtied_fraction(time * (rate / working_set)),
             Pattern::Skewed => {
-                // 1 − 1/√(1 + 2x) without the loss for small x.
-                let twice = 2.0 * written / working_set;
-                let root = (1.0 + twice).sqrt();
+                // W·(1 − 1/√(1 + 2x)) with x = D·T/W, rearranged to avoid cancellation for small x.
+                let two_x = 2.0 * written / working_set;
+                let root = (1.0 + two_x).sqrt();
                 working_set.min(written * 2.0 / (root * (root + 1.0)))
             }
         }
     }
 }
 
-/// 1 − exp(−x): the share of pages that is hit by x random writes for each page.
+/// 1 − exp(−x), the fraction of pages dirtied by an average of x random writes per page.
 ///
-/// Up to 1 by Padé's fraction of degree 6, which is exact to 12 digits, loses nothing for small x, and takes half
-/// the time: each pass of each draw of a band waits for it.
+/// Up to x = 1, this uses the Padé approximant of degree 6. It is accurate to 12 digits, avoids
+/// cancellation for small x, and takes half the time. Speed matters because every pass of every
+/// sample calls it.
 #[inline(always)]
-fn share_hit(x: f64) -> f64 {
+fn dirtied_fraction(x: f64) -> f64 {
     if x > 1.0 {
         return 1.0 - libm::exp(-x);
     }

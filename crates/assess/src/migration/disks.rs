@@ -68,37 +68,39 @@ impl DiskCopy {
     pub fn pending(&self) -> DiskSpace {
         let size = self.size();
         let bytes = self.replica_age.map_or(size, |age| {
-            -size * libm::expm1(-bytes(self.write_rate) * age.as_secs_f64() / size)
+            -size * libm::expm1(-bytes_per_second(self.write_rate) * age.as_secs_f64() / size)
         });
         DiskSpace::from_bytes(bytes as u64)
     }
 
     /// The duration while the guest writes. `None` if the copy cannot catch up.
     pub fn while_running(&self) -> Option<Duration> {
-        let (size, write_rate) = (self.size(), bytes(self.write_rate));
-        let gain = bytes(self.rate()) - write_rate;
+        let (size, write_rate) = (self.size(), bytes_per_second(self.write_rate));
+        let net_rate = bytes_per_second(self.rate()) - write_rate;
         if write_rate == 0.0 {
             return self.while_stopped();
         }
         let pending = self.pending().bytes() as f64 / size;
-        (gain > 0.0).then(|| seconds(size / write_rate * libm::log1p(write_rate * pending / gain)))
+        (net_rate > 0.0)
+            .then(|| seconds(size / write_rate * libm::log1p(write_rate * pending / net_rate)))
     }
 
     /// The duration while the guest is stopped. `None` if the rate is zero.
     pub fn while_stopped(&self) -> Option<Duration> {
-        let rate = bytes(self.rate());
+        let rate = bytes_per_second(self.rate());
         (rate > 0.0).then(|| seconds(self.pending().bytes() as f64 / rate))
     }
 
     /// Adds this copy to a memory migration. It extends the setup, and mirrored writes take their
     /// share of the goodput. A copy that cannot catch up leaves no goodput.
-    pub fn before(&self, mut migration: Migration) -> Migration {
+    pub fn prepend_to(&self, mut migration: Migration) -> Migration {
         let Some(time) = self.while_running() else {
             return migration.with_goodput(ByteRate::default());
         };
-        let free = 1.0 - bytes(self.write_rate) / bytes(self.network);
-        migration.goodput =
-            ByteRate::from_bytes_per_second((bytes(migration.goodput) * free) as u64);
+        let memory_share = 1.0 - bytes_per_second(self.write_rate) / bytes_per_second(self.network);
+        migration.goodput = ByteRate::from_bytes_per_second(
+            (bytes_per_second(migration.goodput) * memory_share) as u64,
+        );
         migration.fixed.setup = migration.fixed.setup.saturating_add(time);
         migration
     }
@@ -108,6 +110,6 @@ impl DiskCopy {
     }
 }
 
-fn bytes(rate: ByteRate) -> f64 {
+fn bytes_per_second(rate: ByteRate) -> f64 {
     rate.bytes_per_second() as f64
 }

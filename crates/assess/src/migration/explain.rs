@@ -13,15 +13,15 @@ use crate::base::explain::{Explanation, Input};
 use crate::model::platform::{MigrationLoop, SavedState, StopRule};
 use crate::model::{MigrationMethod, Plan, VmGroup};
 use crate::settings::local_disks::{disk_data, disk_write_rate};
-use crate::settings::workload::{WorkloadInForce, memory_in_use};
+use crate::settings::workload::{EffectiveWorkload, memory_in_use};
 use crate::settings::{Origin, Setting};
 use crate::units::{Percent, count, duration};
 
-/// The downtime by quick migration.
+/// Explains the downtime of quick migration.
 pub fn quick(plan: &Plan, group: usize) -> Option<Explanation> {
     let group = plan.vms.get(group)?;
-    let environment = Environment::of(plan);
-    let vm = VmInputs::of(group, plan.platform);
+    let environment = Environment::from_plan(plan);
+    let vm = VmInputs::from_group(group, plan.platform);
     let (storage, platform) = (environment.storage, environment.platform);
     let quick = environment.quick(&vm);
     let state = match platform.saved_state.value {
@@ -57,16 +57,16 @@ pub fn quick(plan: &Plan, group: usize) -> Option<Explanation> {
     Some(explanation)
 }
 
-/// Total time and downtime by live migration.
+/// Explains the total time and downtime of live migration.
 pub fn live(plan: &Plan, group: usize) -> Option<Explanation> {
     let group = plan.vms.get(group)?;
-    let environment = Environment::of(plan);
-    let vm = VmInputs::of(group, plan.platform);
+    let environment = Environment::from_plan(plan);
+    let vm = VmInputs::from_group(group, plan.platform);
     let migration = environment.live(&vm)?;
     let mut inputs = vm_inputs(plan, group, &migration);
     inputs.extend(network_inputs(&environment));
     inputs.extend(platform_inputs(&environment));
-    inputs.extend(rest(&migration));
+    inputs.extend(final_copy_input(&migration));
     if !vm.dirty_scan.is_zero() {
         let source = environment.platform.downtime_per_tib.source;
         inputs.push(Input::new(
@@ -117,7 +117,7 @@ fn disk_inputs(
     data.into_iter().chain(others).collect()
 }
 
-/// The formula of the model that the platform has, and its source.
+/// The formula of the migration's model, and its source.
 fn formula(migration: &Migration) -> (&'static str, &'static str) {
     match (migration.method, migration.passes) {
         (MigrationMethod::StopAndCopy, _) => (
@@ -149,39 +149,40 @@ fn formula(migration: &Migration) -> (&'static str, &'static str) {
     }
 }
 
-/// What is left when the VM stops.
-fn rest(migration: &Migration) -> Option<Input> {
-    let left = precopy::outcome(migration).times()?.rest;
+/// The memory that is still dirty when the VM is paused. `None` if the migration never finishes.
+fn final_copy_input(migration: &Migration) -> Option<Input> {
+    let final_copy = precopy::outcome(migration).times()?.rest;
     let origin = match migration.rest {
-        Some(rest) => {
-            let more = if rest.of_slice.is_some() && migration.passes == MigrationLoop::Windows {
-                ", or all of it if the guest dirties that much"
-            } else {
-                ""
-            };
+        Some(estimate) => {
+            let qualifier =
+                if estimate.of_slice.is_some() && migration.passes == MigrationLoop::Windows {
+                    ", or all of it if the guest dirties that much"
+                } else {
+                    ""
+                };
             format!(
-                "typically {} of the amount that the stop rule allows{more}",
-                rest.usual
+                "typically {} of the amount that the stop rule allows{qualifier}",
+                estimate.usual
             )
         }
         None => "memory dirtied during the last round".to_owned(),
     };
     Some(Input::new(
         "dirty memory at switchover, V_last",
-        left,
+        final_copy,
         origin,
     ))
 }
 
 fn vm_inputs(plan: &Plan, group: &VmGroup, migration: &Migration) -> Vec<Input> {
-    let workload = WorkloadInForce::of(group, plan.platform);
-    let u = match migration.writer.pattern {
+    let workload = EffectiveWorkload::from_group(group, plan.platform);
+    let dirty_formula = match migration.writer.pattern {
         super::dirtying::Pattern::Sequential => "min(D·T, W)",
         super::dirtying::Pattern::Random => "W·(1 − exp(−D·T/W))",
         super::dirtying::Pattern::Skewed => "W·(1 − (1 + 2·D·T/W)^−½)",
     };
     let working_set = match workload.working_set.value {
-        entered if entered > migration.assigned => "limited to the assigned memory".to_owned(),
+        size if size > migration.assigned => "limited to the assigned memory".to_owned(),
         _ => workload.working_set.origin.to_string(),
     };
     vec![
@@ -194,7 +195,7 @@ fn vm_inputs(plan: &Plan, group: &VmGroup, migration: &Migration) -> Vec<Input> 
         Input::new("working set, W", migration.writer.working_set, working_set),
         Input::new(
             "memory dirtied in time T, u(T)",
-            u,
+            dirty_formula,
             "the workload's write pattern",
         ),
     ]
@@ -202,9 +203,9 @@ fn vm_inputs(plan: &Plan, group: &VmGroup, migration: &Migration) -> Vec<Input> 
 
 fn network_inputs(environment: &Environment) -> Vec<Input> {
     let network = &environment.network;
-    let frame = goodput::efficiency_of(network);
+    let efficiency = goodput::efficiency_of(network);
     let mtu = format!(
-        "{} bytes ({frame} payload)",
+        "{} bytes ({efficiency} payload)",
         count(network.mtu.value.into())
     );
     let mut inputs = vec![
@@ -236,8 +237,8 @@ fn network_inputs(environment: &Environment) -> Vec<Input> {
 
 fn platform_inputs(environment: &Environment) -> Vec<Input> {
     let (platform, network) = (environment.platform, &environment.network);
-    let pinned = [network.downtime_limit.origin, network.slows_guest.origin];
-    let origin = if pinned.contains(&Origin::Pinned) {
+    let origins = [network.downtime_limit.origin, network.slows_guest.origin];
+    let origin = if origins.contains(&Origin::Pinned) {
         Origin::Pinned
     } else {
         Setting::from(platform.stop_rule).origin
@@ -255,7 +256,7 @@ fn platform_inputs(environment: &Environment) -> Vec<Input> {
 }
 
 fn live_result(environment: &Environment, migration: &Migration) -> String {
-    let figures = |times: Times| {
+    let describe_times = |times: Times| {
         format!(
             "{} in total, {} of downtime, {} sent in {} {} and the final copy",
             duration(times.total),
@@ -266,18 +267,18 @@ fn live_result(environment: &Environment, migration: &Migration) -> String {
         )
     };
     match precopy::outcome(migration) {
-        Outcome::Converged(times) => figures(times),
+        Outcome::Converged(times) => describe_times(times),
         Outcome::Slowed { times, speed } => format!(
             "{}; the guest is throttled to {speed} of its dirty rate{}",
-            figures(times),
-            advice(environment, migration, false),
+            describe_times(times),
+            advice_suffix(environment, migration, false),
         ),
         Outcome::Forced { times, limit } => format!(
             "{}; the switchover is forced by {} with {} still to send{}",
-            figures(times),
-            limit_name(limit),
+            describe_times(times),
+            describe_limit(limit),
             times.rest,
-            advice(environment, migration, false),
+            advice_suffix(environment, migration, false),
         ),
         Outcome::PostCopy { times, at_risk } => format!(
             "{} in total, {} of downtime; the VM depends on both hosts for {}",
@@ -287,23 +288,28 @@ fn live_result(environment: &Environment, migration: &Migration) -> String {
         ),
         Outcome::DoesNotConverge(stall) => format!(
             "does not converge, because {}{}",
-            stall_name(stall.reason),
-            advice(environment, migration, true),
+            describe_stall(stall.reason),
+            advice_suffix(environment, migration, true),
         ),
     }
 }
 
-fn advice(environment: &Environment, migration: &Migration, may_wait: bool) -> String {
-    match converges_from(environment, migration, may_wait) {
-        Some(from) => format!("; it {from}"),
+fn advice_suffix(
+    environment: &Environment,
+    migration: &Migration,
+    suggest_downtime_limit: bool,
+) -> String {
+    match describe_remedy(environment, migration, suggest_downtime_limit) {
+        Some(clause) => format!("; it {clause}"),
         None => String::new(),
     }
 }
 
-fn converges_from(
+/// A clause that names the link speed or downtime limit at which the migration would converge.
+fn describe_remedy(
     environment: &Environment,
     migration: &Migration,
-    may_wait: bool,
+    suggest_downtime_limit: bool,
 ) -> Option<String> {
     if migration.method == MigrationMethod::StopAndCopy {
         return None;
@@ -313,19 +319,21 @@ fn converges_from(
         .goodput
         .and_then(|goodput| environment.link_speed_for(goodput))
         .map(|speed| format!("a link speed of {speed}"));
-    // Only a migration that would go on for ever is helped by stopping the VM for longer.
+    // A higher downtime limit helps only a migration that would otherwise never finish.
     let limit = remedy
         .downtime_limit
-        .filter(|_| may_wait)
+        .filter(|_| suggest_downtime_limit)
         .map(|limit| format!("a downtime limit of {}", duration(limit)));
     match (link, limit) {
         (Some(link), Some(limit)) => Some(format!("would converge with {link} or {limit}")),
-        (Some(one), None) | (None, Some(one)) => Some(format!("would converge with {one}")),
+        (Some(change), None) | (None, Some(change)) => {
+            Some(format!("would converge with {change}"))
+        }
         (None, None) => None,
     }
 }
 
-fn stall_name(reason: StallReason) -> String {
+fn describe_stall(reason: StallReason) -> String {
     match reason {
         StallReason::NoGoodput => {
             "no bandwidth is left for memory (check link speed, links, share, MTU and disk writes)"
@@ -334,22 +342,25 @@ fn stall_name(reason: StallReason) -> String {
         StallReason::ChangesFasterThanSent { changed, permitted } => format!(
             "the guest dirties {changed} while the largest allowed final copy ({permitted}) is sent"
         ),
-        StallReason::TooSlow { rounds, rest } => {
+        StallReason::TooSlow {
+            rounds,
+            rest: remaining,
+        } => {
             format!(
-                "{rest} is still dirty after {} rounds",
+                "{remaining} is still dirty after {} rounds",
                 count(rounds.into())
             )
         }
     }
 }
 
-fn limit_name(limit: Limit) -> String {
+fn describe_limit(limit: Limit) -> String {
     match limit {
         Limit::Rounds(rounds) => format!("the limit of {} rounds", count(rounds.into())),
-        Limit::SentTimesMemory(times) => {
+        Limit::SentTimesMemory(multiple) => {
             format!(
                 "the transfer limit of {} times the VM's memory",
-                count(times.into())
+                count(multiple.into())
             )
         }
         Limit::Raised(limit) => {
@@ -359,6 +370,7 @@ fn limit_name(limit: Limit) -> String {
     }
 }
 
+/// Lists the conditions of a stop rule in words.
 fn rule(rule: &StopRule) -> String {
     let mut parts = Vec::new();
     parts.extend(
@@ -369,10 +381,13 @@ fn rule(rule: &StopRule) -> String {
         rule.remaining_pages
             .map(|pages| format!("at most {} pages remain", count(pages.into()))),
     );
-    parts.extend(rule.rounds.map(|most| limit_name(Limit::Rounds(most))));
+    parts.extend(
+        rule.rounds
+            .map(|max_rounds| describe_limit(Limit::Rounds(max_rounds))),
+    );
     parts.extend(
         rule.sent_times_memory
-            .map(|most| limit_name(Limit::SentTimesMemory(most))),
+            .map(|multiple| describe_limit(Limit::SentTimesMemory(multiple))),
     );
     if rule.slows_guest {
         parts.push("the guest is throttled until the rule is met".to_owned());

@@ -14,14 +14,15 @@
 //! with 119.5 to 122.8 MB/s seen on 1 GbE (aidanfinn.com, live migration of Windows Server 2012).
 
 use crate::model::Transport;
-use crate::settings::NetworkInForce;
+use crate::settings::EffectiveNetwork;
 use crate::units::{BitRate, ByteRate, Percent};
 
-/// IP 20, TCP 20, TCP timestamps 12: bytes of each packet that are not payload.
+/// The header bytes of a TCP packet: IP 20, TCP 20, TCP timestamps 12.
 const TCP_HEADERS: u32 = 52;
-/// IP 20, UDP 8, base header 12, extended header 16, checksum 4.
+/// The header bytes of an RDMA packet: IP 20, UDP 8, base header 12, extended header 16, checksum
+/// 4.
 const RDMA_HEADERS: u32 = 60;
-/// Ethernet header 14, check sequence 4, preamble 8, gap 12: bytes around each packet.
+/// The bytes around each packet: Ethernet header 14, check sequence 4, preamble 8, gap 12.
 const FRAME_OVERHEAD: u32 = 38;
 /// A VLAN tag.
 const VLAN_TAG: u32 = 4;
@@ -32,51 +33,51 @@ pub fn efficiency(mtu: u32) -> Percent {
 }
 
 /// The share of a link's bits that is payload.
-pub fn efficiency_of(network: &NetworkInForce) -> Percent {
-    Percent::from_hundredths((payload_of(network) * 1e4 + 0.5) as u64)
+pub fn efficiency_of(network: &EffectiveNetwork) -> Percent {
+    Percent::from_hundredths((network_payload_factor(network) * 1e4 + 0.5) as u64)
 }
 
 /// The goodput of one migration that has the links to itself.
-pub fn alone(network: &NetworkInForce) -> ByteRate {
-    let all = uncapped(network);
+pub fn alone(network: &EffectiveNetwork) -> ByteRate {
+    let goodput = uncapped(network);
     match network.bandwidth_cap.value {
-        Some(cap) => all.min(cap),
-        None => all,
+        Some(cap) => goodput.min(cap),
+        None => goodput,
     }
 }
 
 /// The goodput of one migration without the bandwidth cap, as in QEMU's final copy.
-pub fn uncapped(network: &NetworkInForce) -> ByteRate {
+pub fn uncapped(network: &EffectiveNetwork) -> ByteRate {
     let streams = network.streams.value;
-    compressed(network, path(network, streams), streams)
+    compressed(network, path_rate(network, streams), streams)
 }
 
 /// The goodput of each of `migrations` concurrent migrations.
-pub fn shared(network: &NetworkInForce, migrations: u64) -> ByteRate {
+pub fn shared(network: &EffectiveNetwork, migrations: u64) -> ByteRate {
     let migrations = migrations.max(1);
     ByteRate::from_bytes_per_second(together(network, migrations).bytes_per_second() / migrations)
 }
 
 /// The total goodput of `migrations` concurrent migrations, which can use more links than one.
-pub fn together(network: &NetworkInForce, migrations: u64) -> ByteRate {
-    let each = u64::from(network.streams.value);
-    let streams = each.saturating_mul(migrations);
+pub fn together(network: &EffectiveNetwork, migrations: u64) -> ByteRate {
+    let streams_per_migration = u64::from(network.streams.value);
+    let streams = streams_per_migration.saturating_mul(migrations);
     let streams = u32::try_from(streams).unwrap_or(u32::MAX);
-    let path = path(network, streams);
-    let all = compressed(network, path, streams);
+    let wire_rate = path_rate(network, streams);
+    let goodput = compressed(network, wire_rate, streams);
     match network.bandwidth_cap.value {
         Some(cap) => {
-            let caps = cap.bytes_per_second().saturating_mul(migrations);
-            all.min(ByteRate::from_bytes_per_second(caps))
+            let total_cap = cap.bytes_per_second().saturating_mul(migrations);
+            goodput.min(ByteRate::from_bytes_per_second(total_cap))
         }
-        None => all,
+        None => goodput,
     }
 }
 
-/// The slowest link that carries this goodput, in whole Mbit/s, whatever connections and caps do; `None`: none
-/// carries anything.
-pub(super) fn link_speed_for(network: &NetworkInForce, goodput: ByteRate) -> Option<BitRate> {
-    let per_bit = payload_of(network)
+/// The lowest link speed that provides this goodput, in whole Mbit/s. It ignores connection limits
+/// and bandwidth caps. Returns `None` if the links transmit no payload at any speed.
+pub(super) fn link_speed_for(network: &EffectiveNetwork, goodput: ByteRate) -> Option<BitRate> {
+    let per_bit = network_payload_factor(network)
         * links_used(network, network.streams.value)
         * network.share.value.factor()
         * ratio(network)
@@ -85,37 +86,40 @@ pub(super) fn link_speed_for(network: &NetworkInForce, goodput: ByteRate) -> Opt
     (per_bit > 0.0).then(|| BitRate::from_megabits(megabits.ceil() as u64))
 }
 
-/// Wire bytes in a second.
-fn path(network: &NetworkInForce, streams: u32) -> f64 {
-    let links = payload_of(network) * links_used(network, streams) * network.share.value.factor();
-    let bytes = network.link_speed.value.bits_per_second() as f64 * (links / 8.0);
+/// The payload bytes per second that `streams` connections transmit.
+fn path_rate(network: &EffectiveNetwork, streams: u32) -> f64 {
+    let effective_links = network_payload_factor(network)
+        * links_used(network, streams)
+        * network.share.value.factor();
+    let bytes = network.link_speed.value.bits_per_second() as f64 * (effective_links / 8.0);
     match network.stream_limit.value {
         Some(limit) => bytes.min(limit.bits_per_second() as f64 / 8.0 * f64::from(streams)),
         None => bytes,
     }
 }
 
-/// The rate at which memory is sent, compressed where that helps, over a path of `path` bytes/s.
-fn compressed(network: &NetworkInForce, path: f64, streams: u32) -> ByteRate {
+/// The rate at which memory is sent, including any compression, if the path transmits `wire_rate`
+/// bytes per second.
+fn compressed(network: &EffectiveNetwork, wire_rate: f64, streams: u32) -> ByteRate {
     let ratio = ratio(network);
     let speed = network.compression_speed.value.bytes_per_second() as f64;
     let bytes = if ratio > 1.0 {
-        (path * ratio).min(speed * f64::from(streams))
+        (wire_rate * ratio).min(speed * f64::from(streams))
     } else {
-        path
+        wire_rate
     };
     ByteRate::from_bytes_per_second(bytes as u64)
 }
 
-fn ratio(network: &NetworkInForce) -> f64 {
+fn ratio(network: &EffectiveNetwork) -> f64 {
     network.compression_ratio.value.factor().max(1.0)
 }
 
-fn links_used(network: &NetworkInForce, streams: u32) -> f64 {
+fn links_used(network: &EffectiveNetwork, streams: u32) -> f64 {
     f64::from(network.links.value.min(streams))
 }
 
-fn payload_of(network: &NetworkInForce) -> f64 {
+fn network_payload_factor(network: &EffectiveNetwork) -> f64 {
     let headers = match network.transport.value {
         Transport::Tcp | Transport::Smb | Transport::Tunnel => TCP_HEADERS,
         Transport::Rdma => RDMA_HEADERS,
@@ -124,6 +128,6 @@ fn payload_of(network: &NetworkInForce) -> f64 {
     payload_factor(network.mtu.value, headers, FRAME_OVERHEAD + tag)
 }
 
-fn payload_factor(mtu: u32, headers: u32, around: u32) -> f64 {
-    f64::from(mtu.saturating_sub(headers)) / (f64::from(mtu) + f64::from(around))
+fn payload_factor(mtu: u32, headers: u32, frame_overhead: u32) -> f64 {
+    f64::from(mtu.saturating_sub(headers)) / (f64::from(mtu) + f64::from(frame_overhead))
 }

@@ -7,28 +7,28 @@
 //! - [`estimate`]: all times of one VM, without a cluster;
 //! - [`schedule`]: drains and rolling updates;
 //! - [`sweep`](fn@sweep): the data of a chart;
-//! - [`band`]: ranges of times; [`help`]: changes that lead to convergence;
+//! - [`ranges`]: ranges of times; [`convergence`]: changes that lead to convergence;
 //! - [`basis`]: the evidence behind an estimate; [`narrowing`]: the input to measure next;
-//! - [`learned`]: calibration from logs;
+//! - [`calibration`]: calibration from logs;
 //! - [`stop_rules`]: the stop rules of other platforms;
 //! - [`timeout`]: migrations that the cluster manager would abort;
 //! - [`explain`]: the derivation of each number.
 //!
 //! Times are estimates of the stated models, not bounds.
 
-pub mod band;
 pub mod basis;
+pub mod calibration;
+pub mod convergence;
 mod detection;
 pub mod dirtying;
 pub mod disks;
 pub mod estimate;
 pub mod explain;
 pub mod goodput;
-pub mod help;
-pub mod learned;
 pub mod narrowing;
 pub mod precopy;
 pub mod quick;
+pub mod ranges;
 pub mod schedule;
 pub mod stop_rules;
 mod sweep;
@@ -49,16 +49,17 @@ pub use sweep::{Point, sweep};
 pub use unplanned::{Outage, START_UP, boot, range, restart};
 pub use vm::{Environment, VmInputs};
 
-/// How long each VM of a group is away, whichever way it moves.
+/// The migration and restart times of each VM of a group.
 ///
-/// For a VM with the network and the storage to itself. A stopped VM is answered as if it ran.
+/// They assume that the VM has the network and the storage to itself. A stopped VM migrates as if
+/// it were running.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct VmTimes {
-    /// Saved, moved and restored; an error says what prevents it.
+    /// Quick migration (save, move and restore), or the reason why it is impossible.
     pub quick: Result<Quick, Obstacle>,
-    /// Moved while running; `None`: the platform cannot.
+    /// Live migration. `None` if the platform or the VM does not support it.
     pub live: Option<Outcome>,
-    /// Restarted after its host died, or why it stays down.
+    /// The outage after its host fails, or the reason why it stays down.
     pub unplanned: Result<Outage, StaysDown>,
 }
 
@@ -69,19 +70,19 @@ pub enum StaysDown {
     NotRestarted,
     /// It is stopped already.
     DoesNotRun,
-    /// The cluster loses the majority of its votes with the host, and stops.
+    /// The cluster loses quorum when the host fails, and stops.
     ClusterStops,
-    /// The death of some hosts takes the majority or the data along, that of others does not.
+    /// The cluster loses quorum or storage, depending on which host fails.
     ClusterMayStop,
-    /// No other host has room for it, or may run it.
+    /// No other host both has the capacity for it and may run it.
     NoRoom,
-    /// So it is for some VMs of a group.
+    /// [`StaysDown::NoRoom`] applies to only some VMs of the group.
     SomeNoRoom,
 }
 
 impl StaysDown {
-    /// In the words of a table.
-    pub fn word(self) -> &'static str {
+    /// A short label for a table cell.
+    pub fn label(self) -> &'static str {
         match self {
             StaysDown::NotRestarted => "not restarted",
             StaysDown::DoesNotRun => "stopped",
@@ -93,9 +94,10 @@ impl StaysDown {
     }
 }
 
-/// The times of each VM group of the plan, in its order.
+/// The times of each VM group, in plan order.
 ///
-/// Groups with equal inputs are computed once: a plan of thousands of VMs has few shapes.
+/// Groups with equal inputs are computed once, because even a plan with thousands of VMs has few
+/// distinct inputs.
 ///
 /// ```
 /// use headroom::migration::{migration_times, precopy::Outcome};
@@ -111,26 +113,26 @@ impl StaysDown {
 /// # Ok::<(), &str>(())
 /// ```
 pub fn migration_times(plan: &Plan) -> Vec<VmTimes> {
-    let environment = Environment::of(plan);
-    let mut known: Interner<VmInputs> = Interner::default();
-    let mut times: Vec<VmTimes> = Vec::new();
-    let mut all = Vec::with_capacity(plan.vms.len());
+    let environment = Environment::from_plan(plan);
+    let mut distinct_inputs: Interner<VmInputs> = Interner::default();
+    let mut cached_times: Vec<VmTimes> = Vec::new();
+    let mut group_times = Vec::with_capacity(plan.vms.len());
     for group in &plan.vms {
-        let vm = VmInputs::of(group, plan.platform);
-        let (number, is_new) = known.insert_full(vm);
+        let vm = VmInputs::from_group(group, plan.platform);
+        let (index, is_new) = distinct_inputs.insert_full(vm);
         if is_new {
-            times.push(times_of(&environment, &vm));
+            cached_times.push(vm_times(&environment, &vm));
         }
-        let mut times = times[number];
+        let mut times = cached_times[index];
         if group.power != Power::Running && times.unplanned.is_ok() {
             times.unplanned = Err(StaysDown::DoesNotRun);
         }
-        all.push(times);
+        group_times.push(times);
     }
-    all
+    group_times
 }
 
-fn times_of(environment: &Environment, vm: &VmInputs) -> VmTimes {
+fn vm_times(environment: &Environment, vm: &VmInputs) -> VmTimes {
     VmTimes {
         quick: environment.quick(vm),
         live: environment.live(vm).map(|live| precopy::outcome(&live)),
@@ -142,6 +144,6 @@ fn times_of(environment: &Environment, vm: &VmInputs) -> VmTimes {
 }
 
 /// Bytes as memory, rounded up to a whole KiB; saturates.
-fn in_bytes(bytes: f64) -> Memory {
+fn bytes_to_memory(bytes: f64) -> Memory {
     Memory::from_kib((bytes / 1024.0).ceil() as u64)
 }

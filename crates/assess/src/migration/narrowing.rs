@@ -1,20 +1,21 @@
 //! Finds the measurement that would narrow the range of a live migration's total time most.
 //!
-//! Each input that still has its default is entered with its likely value, and the range is sampled again.
+//! Each input that still has its default is pinned to its likely value, as if it had been measured,
+//! and the range is sampled again.
 
-use super::band::{self, Range, Unsure};
+use super::ranges::{self, Range, UncertainInput};
 use super::{Environment, VmInputs};
 use crate::model::VmGroup;
 use crate::settings::Origin;
 
 /// The inputs that an administrator can measure. Those that decide convergence come first.
-const MEASURABLE: [Unsure; 6] = [
-    Unsure::DirtyRate,
-    Unsure::Share,
-    Unsure::WorkingSet,
-    Unsure::MemoryInUse,
-    Unsure::Orchestration,
-    Unsure::Storage,
+const MEASURABLE: [UncertainInput; 6] = [
+    UncertainInput::DirtyRate,
+    UncertainInput::Share,
+    UncertainInput::WorkingSet,
+    UncertainInput::MemoryInUse,
+    UncertainInput::Orchestration,
+    UncertainInput::Storage,
 ];
 /// A measurement is worthwhile if it leaves at most this share of the range's width.
 const MAX_REMAINING: f64 = 0.98;
@@ -23,31 +24,31 @@ const MAX_REMAINING: f64 = 0.98;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Narrowing {
-    /// The input. [`Unsure::Share`] is the network throughput.
-    pub input: Unsure,
+    /// The input. [`UncertainInput::Share`] is the network throughput.
+    pub input: UncertainInput,
     /// The total time if the measurement confirms the default. `None` if the migration then does not converge.
     pub total: Option<Range>,
 }
 
 /// The best input to measure. `None` if there is no live migration, or no measurement would help.
 pub fn best(environment: &Environment, vm: &VmGroup) -> Option<Narrowing> {
-    let inputs = VmInputs::of(vm, environment.platform.id);
+    let inputs = VmInputs::from_group(vm, environment.platform.id);
     environment.live(&inputs)?;
     let candidates = MEASURABLE.into_iter().filter_map(|input| {
         let (mut environment, mut vm) = (*environment, vm.clone());
-        enter(input, &inputs, &mut environment, &mut vm)?;
-        let total = band::live(&environment, &vm).map(|live| live.total);
+        pin_input(input, &inputs, &mut environment, &mut vm)?;
+        let total = ranges::live(&environment, &vm).map(|live| live.total);
         Some(Narrowing { input, total })
     });
-    let best = candidates.min_by(|one, other| width(one.total).total_cmp(&width(other.total)))?;
-    let present = width(band::live(environment, vm).map(|live| live.total));
-    let cannot_help = best.input == Unsure::Orchestration && present.is_infinite();
-    (width(best.total) <= MAX_REMAINING * present && !cannot_help).then_some(best)
+    let best = candidates.min_by(|a, b| width(a.total).total_cmp(&width(b.total)))?;
+    let current_width = width(ranges::live(environment, vm).map(|live| live.total));
+    let cannot_help = best.input == UncertainInput::Orchestration && current_width.is_infinite();
+    (width(best.total) <= MAX_REMAINING * current_width && !cannot_help).then_some(best)
 }
 
-/// Enters the likely value of an input. Returns `None` if it has been entered already.
-fn enter(
-    input: Unsure,
+/// Pins an input to its likely value. Returns `None` if it is already specified or does not apply.
+fn pin_input(
+    input: UncertainInput,
     likely: &VmInputs,
     environment: &mut Environment,
     vm: &mut VmGroup,
@@ -56,20 +57,22 @@ fn enter(
     let storage = &mut environment.storage;
     let (network, workload) = (&mut environment.network, &mut vm.workload);
     match input {
-        Unsure::DirtyRate if workload.dirty_rate.is_none() => {
+        UncertainInput::DirtyRate if workload.dirty_rate.is_none() => {
             workload.dirty_rate = Some(likely.writer.rate)
         }
-        Unsure::WorkingSet if workload.working_set.is_none() => {
+        UncertainInput::WorkingSet if workload.working_set.is_none() => {
             workload.working_set = Some(likely.writer.working_set)
         }
-        Unsure::MemoryInUse if vm.memory_in_use.is_none() => vm.memory_in_use = Some(likely.in_use),
-        Unsure::Share if network.stream_limit.is_default() => {
+        UncertainInput::MemoryInUse if vm.memory_in_use.is_none() => {
+            vm.memory_in_use = Some(likely.in_use)
+        }
+        UncertainInput::Share if network.stream_limit.is_default() => {
             network.stream_limit.origin = Origin::Pinned
         }
-        Unsure::Orchestration if network.setup.is_default() => {
+        UncertainInput::Orchestration if network.setup.is_default() => {
             network.setup.origin = Origin::Pinned
         }
-        Unsure::Storage if has_disk_copy && storage.write.is_default() => {
+        UncertainInput::Storage if has_disk_copy && storage.write.is_default() => {
             (storage.read.origin, storage.write.origin) = (Origin::Pinned, Origin::Pinned)
         }
         _ => return None,

@@ -1,6 +1,9 @@
 //! Inputs and results of the pre-copy models of live migration.
 //!
-//! The platform selects one of two models: `textbook` copies in rounds, and `windows` simulates
+//! Pre-copy sends memory while the VM runs. Each *round*, or *pass*, sends the pages dirtied during
+//! the previous one. The VM is then paused for the *final copy* of the remaining dirty memory.
+//!
+//! The platform selects one of two models: `textbook` copies in rounds, and `qemu_loop` simulates
 //! QEMU's loop. `rising` covers platforms that raise the downtime limit of a migration that does
 //! not converge.
 //!
@@ -11,133 +14,134 @@
 
 mod postcopy;
 mod progress;
+mod qemu_loop;
 mod remedy;
 pub(crate) mod rising;
-mod stopped;
+mod stop_and_copy;
 mod textbook;
 mod throttle;
-mod windows;
 
 use std::time::Duration;
 
+use super::bytes_to_memory;
 use super::dirtying::Writer;
-use super::in_bytes;
 use crate::model::MigrationMethod;
-use crate::model::platform::{LiveFixed, MigrationLoop, Rising, StopRule};
+use crate::model::platform::{LiveOverhead, MigrationLoop, RisingLimit, StopRule};
 use crate::units::{ByteRate, Memory, Percent, seconds};
 
 pub use remedy::{Remedy, remedy};
 pub use textbook::{MAX_ROUNDS, SLOWED_RATE};
 
-/// One live migration: everything a model needs.
+/// The model inputs of one live migration.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Migration {
-    /// Memory that has to be sent: touched and not zero. V₀.
+    /// V₀, the memory that must be sent. It excludes untouched pages and zero pages.
     pub in_use: Memory,
-    /// Memory of the VM. M.
+    /// M, the memory assigned to the VM.
     pub assigned: Memory,
-    /// The guest as a source of changed memory. u(T).
+    /// u(T), the memory that the guest dirties over time.
     pub writer: Writer,
-    /// Memory sent in a second during the rounds. B.
+    /// B, the goodput during the rounds.
     pub goodput: ByteRate,
-    /// Memory sent in a second while the VM stands still. C. More than B if B is a cap.
+    /// C, the goodput while the VM is paused. It exceeds B if a bandwidth cap limits B.
     pub final_goodput: ByteRate,
     /// When the platform ends the rounds.
     pub rule: StopRule,
-    /// What the platform needs before and after.
-    pub fixed: LiveFixed,
-    /// How the platform goes through memory.
+    /// The fixed setup and resume times.
+    pub fixed: LiveOverhead,
+    /// The model of the platform's copy loop.
     pub passes: MigrationLoop,
-    /// Whether memory or the VM goes first.
+    /// The method, such as pre-copy or post-copy.
     pub method: MigrationMethod,
-    /// How many times smaller compression makes the pages: goodput counts them as they were.
+    /// The compression ratio. Goodput counts uncompressed bytes.
     pub compression: Percent,
-    /// How many times smaller pages become that are sent as changes, from the third pass on.
+    /// The ratio of delta compression, which applies from the third pass on.
     pub delta_ratio: Percent,
-    /// The timer at whose ticks the guest works; `None`: it is always busy.
+    /// The period of the timer that drives the guest's work. `None` if the guest is always busy.
     pub tick: Option<Duration>,
-    /// How the permitted downtime grows where the migration does not end with it.
-    pub rises: Option<Rising>,
-    /// What is left when the VM stops; `None`: the model says it.
-    pub rest: Option<Rest>,
-    /// Finding that a page is zero.
+    /// How the platform raises the downtime limit of a migration that does not converge.
+    pub rises: Option<RisingLimit>,
+    /// The assumed size of the final copy. `None` if the model calculates it.
+    pub rest: Option<FinalCopyEstimate>,
+    /// The time to detect one zero page.
     pub zero_page: Duration,
 }
 
 /// The assumed size of the final copy, for a VM whose inputs are too uncertain to calculate it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Rest {
-    /// The part of the permitted rest that is usual.
+pub struct FinalCopyEstimate {
+    /// The typical size, as a share of the largest final copy that the stop rule allows.
     pub usual: Percent,
-    /// By which part of a slice QEMU stops a guest below its limit that keeps writing; `None`: the dirty rate
-    /// is not entered, so nobody knows whether it does.
+    /// How far below its limit QEMU pauses a guest that keeps writing, as a share of one 50 ms
+    /// slice. `None` if the dirty rate is not specified, so that the guest may be idle.
     pub of_slice: Option<Percent>,
 }
 
 /// How a live migration ends.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Outcome {
-    /// The rest became small enough by itself.
+    /// The dirty memory became small enough without intervention.
     Converged(Times),
-    /// The rest became small enough because the hypervisor slowed the guest.
+    /// The dirty memory became small enough because the hypervisor throttled the guest.
     Slowed {
-        /// The migration with a slowed guest.
+        /// The times with the throttled guest.
         times: Times,
         /// Share of its dirty rate that the guest kept from the second round on.
         speed: Percent,
     },
-    /// The platform ended the rounds and stopped the VM with the rest still to send: the
-    /// downtime may be long.
+    /// The platform forced the switchover before convergence, so the downtime may be long.
     Forced {
-        /// The migration with that rest.
+        /// The times with the forced final copy.
         times: Times,
-        /// What ended the rounds.
+        /// The limit that ended the rounds.
         limit: Limit,
     },
     /// The VM moved first, and its memory after it.
     PostCopy {
-        /// The migration; its downtime does not depend on the memory.
+        /// The times. The downtime does not depend on the memory size.
         times: Times,
-        /// How long the VM is lost if either host or the network fails.
+        /// The period during which a failure of either host or of the network destroys the running
+        /// VM.
         at_risk: Duration,
     },
     /// The rounds never end.
     DoesNotConverge(Stall),
 }
 
-/// The figures of a migration that ends.
+/// The times and transfer volumes of a migration that finishes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Times {
     /// Rounds while the VM ran.
     pub rounds: u32,
-    /// From the order to the VM running on the target.
+    /// The time from the migration request until the VM runs on the target.
     pub total: Duration,
-    /// How long the VM stood still.
+    /// How long the VM was paused.
     pub downtime: Duration,
-    /// What the source reports as total time: it is done when its sockets have taken all.
+    /// The total time that the source reports. It ends when the last byte enters the socket
+    /// buffers.
     pub source_total: Duration,
-    /// What the source reports as downtime.
+    /// The downtime that the source reports.
     pub source_downtime: Duration,
-    /// Memory sent, all rounds and the rest.
+    /// The memory sent in all rounds and the final copy.
     pub sent: Memory,
-    /// Memory sent while the VM stood still.
+    /// The size of the final copy, which is sent while the VM is paused.
     pub rest: Memory,
 }
 
-/// What ended the rounds of a migration that did not converge.
+/// The limit that ended the rounds of a migration that did not converge.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Limit {
     /// The number of rounds.
     Rounds(u32),
     /// The data sent, as a multiple of the VM's memory.
     SentTimesMemory(u32),
-    /// The permitted downtime, which was raised to this one.
+    /// The downtime limit, which was raised to this value.
     Raised(Duration),
-    /// Nothing: the VM was stopped before any memory was sent.
+    /// There were no rounds, because the VM was paused before any memory was sent.
     StoppedFirst,
 }
 
-/// A migration that never ends. What would help is asked with [`remedy`].
+/// A migration that never finishes. [`remedy`] finds settings with which it would.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Stall {
     /// Why the migration never ends.
@@ -149,18 +153,18 @@ pub struct Stall {
 pub enum StallReason {
     /// Nothing can be sent: link speed, links, share or MTU leave no goodput.
     NoGoodput,
-    /// While a rest that is small enough would be sent, the guest changes as much again.
+    /// The guest dirties memory at least as fast as it is sent.
     ChangesFasterThanSent {
-        /// What the guest changes in the time that the largest permitted rest takes.
+        /// The memory dirtied while the largest allowed final copy is sent.
         changed: Memory,
-        /// The largest rest that the platform's rule permits.
+        /// The largest final copy that the stop rule allows.
         permitted: Memory,
     },
-    /// Each round is smaller than the one before, but the rest after all rounds is still too large.
+    /// The rounds shrink, but too much memory is still dirty after all simulated rounds.
     TooSlow {
-        /// Rounds counted.
+        /// The number of rounds simulated.
         rounds: u32,
-        /// The rest after them.
+        /// The memory that is still dirty after them.
         rest: Memory,
     },
 }
@@ -172,37 +176,40 @@ pub struct Round {
     pub sent: Memory,
     /// How long the round took.
     pub time: Duration,
-    /// Memory changed during the round: what remains.
+    /// The memory that is dirty at the end of the round.
     pub left: Memory,
 }
 
-/// A round as it is counted: bytes sent, seconds, and bytes left.
+/// A [`Round`] in the units of the simulation, which are bytes and seconds.
 #[derive(Clone, Copy)]
 struct Pass {
     sent: f64,
     time: f64,
-    left: f64,
+    remaining: f64,
 }
 
-/// What is wanted of the passes of QEMU's loop, beside how they end.
-struct Watch {
-    /// Seconds after the order from which an end is of no interest.
-    until: f64,
-    /// The passes so far, if they are noted.
+/// Limits a simulation of QEMU's loop, and optionally records its passes.
+struct PassObserver {
+    /// The simulation gives up this many seconds after the migration request.
+    deadline: f64,
+    /// The passes so far. `None` if they are not recorded.
     passes: Option<Vec<Pass>>,
 }
 
-impl Watch {
-    /// Only an end within so many seconds.
-    fn until(until: f64) -> Watch {
+impl PassObserver {
+    /// Gives up after this many seconds, and records nothing.
+    fn until(until: f64) -> PassObserver {
         let passes = None;
-        Watch { until, passes }
+        PassObserver {
+            deadline: until,
+            passes,
+        }
     }
 
-    /// Each pass, however long they take.
-    fn noting() -> Watch {
-        Watch {
-            until: f64::INFINITY,
+    /// Records every pass, without a deadline.
+    fn recording() -> PassObserver {
+        PassObserver {
+            deadline: f64::INFINITY,
             passes: Some(Vec::with_capacity(32)),
         }
     }
@@ -214,33 +221,34 @@ pub fn outcome(migration: &Migration) -> Outcome {
         MigrationMethod::PreCopy => {}
         MigrationMethod::PostCopy => return postcopy::outcome(migration),
         MigrationMethod::PostCopyAfterPass => return postcopy::after_pass(migration),
-        MigrationMethod::StopAndCopy => return stopped::outcome(migration),
+        MigrationMethod::StopAndCopy => return stop_and_copy::outcome(migration),
     }
     match &migration.rises {
-        Some(rises) => rising::ends(migration, rises),
-        None => with_one_limit(migration, &mut Watch::until(f64::INFINITY)),
+        Some(rises) => rising::outcome_with_rising_limit(migration, rises),
+        None => outcome_with_fixed_limit(migration, &mut PassObserver::until(f64::INFINITY)),
     }
 }
 
-/// How it ends if the permitted downtime stays as it is.
-fn with_one_limit(migration: &Migration, watch: &mut Watch) -> Outcome {
+/// The outcome if the downtime limit is never raised.
+fn outcome_with_fixed_limit(migration: &Migration, observer: &mut PassObserver) -> Outcome {
     let outcome = match migration.passes {
         MigrationLoop::Rounds => textbook::outcome(migration),
-        MigrationLoop::Windows => windows::outcome(migration, watch),
+        MigrationLoop::Windows => qemu_loop::outcome(migration, observer),
     };
     match (outcome, migration.rest) {
-        (Outcome::Converged(times), Some(rest)) => {
-            Outcome::Converged(with_rest(migration, times, rest))
+        (Outcome::Converged(times), Some(estimate)) => {
+            Outcome::Converged(with_estimated_final_copy(migration, times, estimate))
         }
-        (Outcome::Slowed { times, speed }, Some(rest)) => Outcome::Slowed {
-            times: with_rest(migration, times, rest),
+        (Outcome::Slowed { times, speed }, Some(estimate)) => Outcome::Slowed {
+            times: with_estimated_final_copy(migration, times, estimate),
             speed,
         },
-        // More is left than is permitted, so no less than usual.
-        (Outcome::Forced { times, limit }, Some(rest)) => {
-            let usual = with_rest(migration, times, rest);
-            let times = if usual.rest > times.rest {
-                usual
+        // A forced final copy exceeds the allowed size, so it is at least as large as the typical
+        // one.
+        (Outcome::Forced { times, limit }, Some(estimate)) => {
+            let estimated_times = with_estimated_final_copy(migration, times, estimate);
+            let times = if estimated_times.rest > times.rest {
+                estimated_times
             } else {
                 times
             };
@@ -250,8 +258,12 @@ fn with_one_limit(migration: &Migration, watch: &mut Watch) -> Outcome {
     }
 }
 
-/// These times where such a rest is left when the VM stops.
-fn with_rest(migration: &Migration, times: Times, rest: Rest) -> Times {
+/// Replaces the calculated final copy in `times` with the estimated one.
+fn with_estimated_final_copy(
+    migration: &Migration,
+    times: Times,
+    estimate: FinalCopyEstimate,
+) -> Times {
     let speed = match migration.final_goodput.bytes_per_second() {
         0 => goodput(migration),
         speed => speed as f64,
@@ -259,52 +271,58 @@ fn with_rest(migration: &Migration, times: Times, rest: Rest) -> Times {
     if speed <= 0.0 {
         return times;
     }
-    let (in_use, permitted) = (migration.in_use.bytes(), permitted_rest(migration));
-    let usual = permitted * rest.usual.factor();
-    let changed = || left_of(in_use, migration, &migration.writer);
-    let rest = match migration.passes {
-        // A round leaves no more than the first one.
-        MigrationLoop::Rounds => usual.min(changed()),
-        // QEMU stops before it has sent all of a pass.
+    let (in_use, max_bytes) = (migration.in_use.bytes(), max_final_copy(migration));
+    let typical_bytes = max_bytes * estimate.usual.factor();
+    let first_round_dirty = || dirtied_while_sending(in_use, migration, &migration.writer);
+    let final_bytes = match migration.passes {
+        // No round leaves more dirty memory than the first.
+        MigrationLoop::Rounds => typical_bytes.min(first_round_dirty()),
+        // QEMU can pause the VM partway through a pass.
         MigrationLoop::Windows => {
-            let busy = |part| windows::busy_rest(migration, permitted, part).min(changed());
-            usual.max(rest.of_slice.map_or(0.0, busy)).min(in_use)
+            let busy_guest_bytes = |slice_fraction| {
+                qemu_loop::busy_final_copy(migration, max_bytes, slice_fraction)
+                    .min(first_round_dirty())
+            };
+            typical_bytes
+                .max(estimate.of_slice.map_or(0.0, busy_guest_bytes))
+                .min(in_use)
         }
     };
-    let copying = seconds(rest / speed);
-    let downtime = copying.saturating_add(migration.fixed.resume);
-    let before = |total: Duration, downtime: Duration| total.saturating_sub(downtime);
-    let rest = in_bytes(rest);
+    let copy_time = seconds(final_bytes / speed);
+    let downtime = copy_time.saturating_add(migration.fixed.resume);
+    let precopy_time = |total: Duration, downtime: Duration| total.saturating_sub(downtime);
+    let final_copy = bytes_to_memory(final_bytes);
     Times {
-        total: before(times.total, times.downtime).saturating_add(downtime),
+        total: precopy_time(times.total, times.downtime).saturating_add(downtime),
         downtime,
-        source_total: before(times.source_total, times.source_downtime).saturating_add(copying),
-        source_downtime: copying,
-        sent: times.sent.minus(times.rest).plus(rest),
-        rest,
+        source_total: precopy_time(times.source_total, times.source_downtime)
+            .saturating_add(copy_time),
+        source_downtime: copy_time,
+        sent: times.sent.minus(times.rest).plus(final_copy),
+        rest: final_copy,
         ..times
     }
 }
 
-/// The first rounds of this migration while the VM runs, at most `most`.
-pub fn rounds(migration: &Migration, most: usize) -> Vec<Round> {
+/// The first `max_rounds` rounds of this migration, without the final copy.
+pub fn rounds(migration: &Migration, max_rounds: usize) -> Vec<Round> {
     let round = |pass: &Pass| Round {
-        sent: in_bytes(pass.sent),
+        sent: bytes_to_memory(pass.sent),
         time: seconds(pass.time),
-        left: in_bytes(pass.left),
+        left: bytes_to_memory(pass.remaining),
     };
-    passes(migration, most).iter().map(round).collect()
+    passes(migration, max_rounds).iter().map(round).collect()
 }
 
-fn passes(migration: &Migration, most: usize) -> Vec<Pass> {
+fn passes(migration: &Migration, max_rounds: usize) -> Vec<Pass> {
     match migration.passes {
-        MigrationLoop::Rounds => textbook::passes(migration, most),
-        MigrationLoop::Windows => windows::passes(migration, most),
+        MigrationLoop::Rounds => textbook::passes(migration, max_rounds),
+        MigrationLoop::Windows => qemu_loop::passes(migration, max_rounds),
     }
 }
 
 impl Outcome {
-    /// The figures, if the migration ends.
+    /// The times, or `None` if the migration never finishes.
     pub fn times(&self) -> Option<Times> {
         match *self {
             Outcome::Converged(times)
@@ -315,16 +333,16 @@ impl Outcome {
         }
     }
 
-    /// Whether the rest becomes small enough without slowing or stopping the guest for it.
+    /// Whether the migration finishes without throttling or a forced switchover.
     ///
-    /// With post-copy there is nothing to wait for.
+    /// Post-copy always counts as converging.
     pub fn converges(&self) -> bool {
         matches!(self, Outcome::Converged(_) | Outcome::PostCopy { .. })
     }
 }
 
 impl Migration {
-    /// This migration with another goodput, in the rounds and at the end.
+    /// This migration with another goodput, for both the rounds and the final copy.
     pub fn with_goodput(self, goodput: ByteRate) -> Migration {
         Migration {
             goodput,
@@ -334,55 +352,61 @@ impl Migration {
     }
 }
 
-const PAGE: f64 = 4096.0;
+const PAGE_BYTES: f64 = 4096.0;
 
 fn stall(reason: StallReason) -> Outcome {
     Outcome::DoesNotConverge(Stall { reason })
 }
 
-fn changes_faster(migration: &Migration) -> StallReason {
-    let permitted = permitted_rest(migration);
+fn dirty_rate_stall(migration: &Migration) -> StallReason {
+    let max_bytes = max_final_copy(migration);
     StallReason::ChangesFasterThanSent {
-        changed: in_bytes(left_of(permitted, migration, &migration.writer)),
-        permitted: in_bytes(permitted),
+        changed: bytes_to_memory(dirtied_while_sending(
+            max_bytes,
+            migration,
+            &migration.writer,
+        )),
+        permitted: bytes_to_memory(max_bytes),
     }
 }
 
-/// θ, the largest rest with which the platform stops the VM, in bytes.
-fn permitted_rest(migration: &Migration) -> f64 {
+/// θ, the largest final copy that the stop rule allows, in bytes.
+fn max_final_copy(migration: &Migration) -> f64 {
     let rule = &migration.rule;
-    // QEMU measures what leaves the host, so compressed pages permit less to be left.
-    let measured = match migration.passes {
+    // QEMU measures the compressed rate on the wire, which allows a smaller final copy.
+    let measured_rate = match migration.passes {
         MigrationLoop::Rounds => goodput(migration),
         MigrationLoop::Windows => goodput(migration) / migration.compression.factor().max(1.0),
     };
-    let fits = rule
+    let bytes_by_time = rule
         .remaining_fits
-        .map_or(0.0, |limit| measured * limit.as_secs_f64());
-    let pages = f64::from(rule.remaining_pages.unwrap_or(0)) * PAGE;
-    fits.max(pages).max(PAGE)
+        .map_or(0.0, |limit| measured_rate * limit.as_secs_f64());
+    let bytes_by_pages = f64::from(rule.remaining_pages.unwrap_or(0)) * PAGE_BYTES;
+    bytes_by_time.max(bytes_by_pages).max(PAGE_BYTES)
 }
 
-fn has_limit(migration: &Migration) -> bool {
+/// Whether the stop rule limits the number of rounds or the data sent.
+fn has_forced_stop(migration: &Migration) -> bool {
     migration.rule.rounds.is_some() || migration.rule.sent_times_memory.is_some()
 }
 
+/// The limit that forces the switchover after `rounds` rounds and `sent` bytes, if any.
 fn limit_reached(migration: &Migration, rounds: u32, sent: f64) -> Option<Limit> {
     let rule = &migration.rule;
-    let most_rounds = rule.rounds.filter(|most| rounds >= *most);
-    let times = rule
+    let round_limit = rule.rounds.filter(|max_rounds| rounds >= *max_rounds);
+    let transfer_limit = rule
         .sent_times_memory
-        .filter(|most| sent > f64::from(*most) * migration.assigned.bytes());
-    most_rounds
+        .filter(|multiple| sent > f64::from(*multiple) * migration.assigned.bytes());
+    round_limit
         .map(Limit::Rounds)
-        .or(times.map(Limit::SentTimesMemory))
+        .or(transfer_limit.map(Limit::SentTimesMemory))
 }
 
 fn goodput(migration: &Migration) -> f64 {
     migration.goodput.bytes_per_second() as f64
 }
 
-/// Bytes that the guest changes while `bytes` are sent.
-fn left_of(bytes: f64, migration: &Migration, writer: &Writer) -> f64 {
+/// The bytes that the guest dirties while `bytes` are sent.
+fn dirtied_while_sending(bytes: f64, migration: &Migration, writer: &Writer) -> f64 {
     writer.distinct_bytes(bytes / goodput(migration))
 }

@@ -12,28 +12,28 @@
 use std::fmt;
 use std::time::Duration;
 
-use crate::settings::StorageInForce;
+use crate::settings::EffectiveStorage;
 use crate::units::{ByteRate, Memory, seconds};
 
 /// A quick migration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Quick {
-    /// The state file.
+    /// The size of the state file.
     pub state: Memory,
-    /// Writing the state.
+    /// The time to write the state.
     pub write: Duration,
-    /// Reading the state.
+    /// The time to read the state.
     pub read: Duration,
-    /// Pause, change of owner and resume, and the copy of local disks.
+    /// The time to pause, change owner, copy any local disks and resume.
     pub fixed: Duration,
 }
 
 /// Why a VM can never be saved and restored on another host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Obstacle {
-    /// Nothing can be written.
+    /// The write throughput is zero.
     Write,
-    /// Nothing can be read.
+    /// The read throughput is zero.
     Read,
     /// The VM can run on no other host.
     Bound,
@@ -41,20 +41,24 @@ pub enum Obstacle {
 
 impl Quick {
     /// The quick migration of a VM with this state file.
-    pub fn of(state: Memory, storage: &StorageInForce, fixed: Duration) -> Result<Quick, Obstacle> {
+    pub fn new(
+        state: Memory,
+        storage: &EffectiveStorage,
+        fixed: Duration,
+    ) -> Result<Quick, Obstacle> {
         Ok(Quick {
             state,
-            write: transfer(state, storage.write.value).ok_or(Obstacle::Write)?,
-            read: transfer(state, storage.read.value).ok_or(Obstacle::Read)?,
+            write: transfer_time(state, storage.write.value).ok_or(Obstacle::Write)?,
+            read: transfer_time(state, storage.read.value).ok_or(Obstacle::Read)?,
             fixed,
         })
     }
 
-    /// This migration when `at_once` concurrent ones share the storage.
-    pub fn among(self, at_once: u32) -> Quick {
+    /// This migration when `concurrency` migrations share the storage.
+    pub fn with_concurrency(self, concurrency: u32) -> Quick {
         Quick {
-            write: self.write.saturating_mul(at_once.max(1)),
-            read: self.read.saturating_mul(at_once.max(1)),
+            write: self.write.saturating_mul(concurrency.max(1)),
+            read: self.read.saturating_mul(concurrency.max(1)),
             ..self
         }
     }
@@ -64,7 +68,7 @@ impl Quick {
         self.transfer().saturating_add(self.fixed)
     }
 
-    /// Writing and reading.
+    /// The time to write and read the state.
     pub fn transfer(&self) -> Duration {
         self.write.saturating_add(self.read)
     }
@@ -80,7 +84,7 @@ impl fmt::Display for Obstacle {
     }
 }
 
-fn transfer(state: Memory, rate: ByteRate) -> Option<Duration> {
+fn transfer_time(state: Memory, rate: ByteRate) -> Option<Duration> {
     match rate.bytes_per_second() {
         0 => None,
         rate => Some(seconds(state.bytes() / rate as f64)),

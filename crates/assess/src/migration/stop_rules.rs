@@ -11,39 +11,40 @@ use std::time::Duration;
 
 use super::precopy::{Migration, Outcome, Times, outcome, rising};
 use crate::model::MigrationMethod;
-use crate::model::platform::{Each, MigrationLoop, Rising, Steps, StopRule};
+use crate::model::platform::{LimitSteps, MigrationLoop, RaiseCondition, RisingLimit, StopRule};
 
-/// A rule that some platform has.
+/// The stop rule of a known platform.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct KnownRule {
-    /// The platforms whose rule it is.
+    /// The platforms that use the rule.
     pub name: &'static str,
-    /// How the platform goes through memory.
+    /// The model of the platform's copy loop.
     pub passes: MigrationLoop,
-    /// What ends the rounds, with the first permitted downtime.
+    /// The conditions that end the rounds, with the initial downtime limit.
     pub rule: StopRule,
-    /// How the permitted downtime grows when the first one is not enough.
-    pub rises: Rising,
-    /// How long it is tried for each GiB of memory, and the least number of GiB that counts.
+    /// How the downtime limit rises if the initial one is too low.
+    pub rises: RisingLimit,
+    /// The timeout per GiB of memory, and the minimum number of GiB that count. `None` if there is
+    /// no timeout.
     pub patience: Option<(Duration, u64)>,
-    /// Where the rule was read.
+    /// The source of the rule.
     pub source: &'static str,
-    /// Whether the rule was read there, or recalled.
+    /// Whether the rule was verified against that source.
     pub verified: bool,
 }
 
 /// The outcome of a migration under one stop rule.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub enum Under {
-    /// The migration ends like this.
+pub enum RuleOutcome {
+    /// The migration finishes with this outcome.
     Ends(Outcome),
-    /// The migration would take longer than is waited for.
+    /// The migration is aborted, because these times exceed the timeout.
     GivenUp(Times),
     /// The migration never ends.
     Never,
 }
 
-const NONE: StopRule = StopRule {
+const NO_CONDITIONS: StopRule = StopRule {
     remaining_fits: None,
     remaining_pages: None,
     rounds: None,
@@ -51,21 +52,21 @@ const NONE: StopRule = StopRule {
     slows_guest: false,
 };
 
-const fn fits(ms: u64) -> StopRule {
+const fn downtime_limit(ms: u64) -> StopRule {
     StopRule {
         remaining_fits: Some(Duration::from_millis(ms)),
-        ..NONE
+        ..NO_CONDITIONS
     }
 }
 
-const fn slows_until_it_fits(ms: u64) -> StopRule {
+const fn throttled_downtime_limit(ms: u64) -> StopRule {
     StopRule {
         slows_guest: true,
-        ..fits(ms)
+        ..downtime_limit(ms)
     }
 }
 
-const fn after(rounds: u32, rule: StopRule) -> StopRule {
+const fn with_max_rounds(rounds: u32, rule: StopRule) -> StopRule {
     StopRule {
         rounds: Some(rounds),
         ..rule
@@ -74,14 +75,14 @@ const fn after(rounds: u32, rule: StopRule) -> StopRule {
 
 const FEW_PAGES: StopRule = StopRule {
     remaining_pages: Some(50),
-    ..NONE
+    ..NO_CONDITIONS
 };
 
 const fn seconds(seconds: u64) -> Duration {
     Duration::from_secs(seconds)
 }
 
-const fn known(
+const fn known_rule(
     name: &'static str,
     passes: MigrationLoop,
     rule: StopRule,
@@ -91,9 +92,9 @@ const fn known(
         name,
         passes,
         rule,
-        rises: Rising {
-            steps: Steps::Listed(&[]),
-            each: Each::Stall,
+        rises: RisingLimit {
+            steps: LimitSteps::Listed(&[]),
+            each: RaiseCondition::Stall,
         },
         patience: None,
         source,
@@ -112,128 +113,128 @@ pub(super) const NOVA_TIMEOUT: (Duration, u64) = (seconds(800), 2);
 pub static KNOWN_RULES: [KnownRule; 13] = [
     KnownRule {
         verified: false,
-        ..known(
+        ..known_rule(
             "Hyper-V 2012 R2 and later",
             Rounds,
-            after(5, fits(500)),
+            with_max_rounds(5, downtime_limit(500)),
             "Savill, Mastering Windows Server 2016 Hyper-V: 5 passes; the 0.5 s downtime limit is an assumption",
         )
     },
     KnownRule {
         verified: false,
-        ..known(
+        ..known_rule(
             "Hyper-V 2012 and earlier",
             Rounds,
-            after(10, fits(500)),
+            with_max_rounds(10, downtime_limit(500)),
             "Directions on Microsoft: 10 passes; the 0.5 s downtime limit is an assumption",
         )
     },
-    known(
+    known_rule(
         "vMotion",
         Rounds,
-        slows_until_it_fits(500),
+        throttled_downtime_limit(500),
         "Broadcom KB 436882: switchover goal 0.5 s, stun during page send",
     ),
-    known(
+    known_rule(
         "Xen, old toolstack",
         Rounds,
         StopRule {
             sent_times_memory: Some(3),
-            ..after(29, FEW_PAGES)
+            ..with_max_rounds(29, FEW_PAGES)
         },
         "xc_domain_save.c: 29 iterations, or 3 times the memory sent",
     ),
-    known(
+    known_rule(
         "Xen",
         Rounds,
-        after(5, FEW_PAGES),
+        with_max_rounds(5, FEW_PAGES),
         "tools/libs/saverestore/save.c: fewer than 50 pages, or 5 iterations",
     ),
-    known("QEMU", Windows, fits(300), "QEMU 10.2.2, options.c: 300 ms"),
-    known(
+    known_rule("QEMU", Windows, downtime_limit(300), "QEMU 10.2.2, options.c: 300 ms"),
+    known_rule(
         "QEMU with auto-converge",
         Windows,
-        slows_until_it_fits(300),
+        throttled_downtime_limit(300),
         "QEMU 10.2.2, options.c: throttles by 20%, then 10% more each time, up to 99%",
     ),
-    known(
+    known_rule(
         "RHEL 7",
         Windows,
-        fits(30),
+        downtime_limit(30),
         "RHEL 7 virtualization guide, A.8: 30 ms",
     ),
-    known(
+    known_rule(
         "Proxmox VE",
         Windows,
-        slows_until_it_fits(100),
+        throttled_downtime_limit(100),
         "Proxmox qemu-server, QemuMigrate.pm: 100 ms, doubled every six passes; QemuMigrate/Helpers.pm: auto-converge",
     )
-    .rising(Steps::Doubled, Each::Passes(6)),
-    known(
+    .with_rising_limit(LimitSteps::Doubled, RaiseCondition::Passes(6)),
+    known_rule(
         "oVirt",
         Windows,
-        slows_until_it_fits(100),
+        throttled_downtime_limit(100),
         "public engine.log: 100 ms, then 150, 200, 300, 400 and 500 at stalls, then abort",
     )
-    .rising(Steps::Listed(&[150, 200, 300, 400, 500]), Each::Stall),
-    known(
+    .with_rising_limit(LimitSteps::Listed(&[150, 200, 300, 400, 500]), RaiseCondition::Stall),
+    known_rule(
         "KubeVirt",
         Windows,
-        fits(300),
+        downtime_limit(300),
         "KubeVirt VEP 248: 300 ms, completion within 150 s per GiB; VEP 291: 150 ms more every 10 s, up to 1,050 ms",
     )
-    .rising(Steps::Listed(&[450, 600, 750, 900, 1_050]), Each::Time(seconds(10)))
-    .given_up_after(KUBEVIRT_TIMEOUT),
-    known(
+    .with_rising_limit(LimitSteps::Listed(&[450, 600, 750, 900, 1_050]), RaiseCondition::Time(seconds(10)))
+    .with_timeout(KUBEVIRT_TIMEOUT),
+    known_rule(
         "Nova (OpenStack)",
         Windows,
-        fits(50),
+        downtime_limit(50),
         "nova/virt/libvirt/migration.py and nova/conf/libvirt.py: 50 to 500 ms in 10 steps, \
          75 s per GiB between them, abort after 800 s per GiB, at least 2 GiB",
     )
-    .rising(
-        Steps::Listed(&[95, 140, 185, 230, 275, 320, 365, 410, 455, 500]),
-        Each::ForGib(seconds(75), 2),
+    .with_rising_limit(
+        LimitSteps::Listed(&[95, 140, 185, 230, 275, 320, 365, 410, 455, 500]),
+        RaiseCondition::ForGib(seconds(75), 2),
     )
-    .given_up_after(NOVA_TIMEOUT),
-    known(
+    .with_timeout(NOVA_TIMEOUT),
+    known_rule(
         "Cloud Hypervisor, first release",
         Rounds,
-        after(5, NONE),
+        with_max_rounds(5, NO_CONDITIONS),
         "Cloud Hypervisor PR 1968: at most 5 passes",
     ),
 ];
 
 impl KnownRule {
-    /// With more permitted downtimes than the first.
-    const fn rising(mut self, steps: Steps, each: Each) -> KnownRule {
-        self.rises = Rising { steps, each };
+    /// Sets the steps by which the downtime limit rises, and the condition for each step.
+    const fn with_rising_limit(mut self, steps: LimitSteps, each: RaiseCondition) -> KnownRule {
+        self.rises = RisingLimit { steps, each };
         self
     }
 
-    /// With an end of patience: a time for each GiB, and the least number that counts.
-    const fn given_up_after(mut self, timeout: (Duration, u64)) -> KnownRule {
+    /// Sets the timeout per GiB, and the minimum number of GiB that count.
+    const fn with_timeout(mut self, timeout: (Duration, u64)) -> KnownRule {
         self.patience = Some(timeout);
         self
     }
 
-    /// What this rule makes of a migration, all else as it is.
-    pub fn of(&self, migration: &Migration) -> Under {
-        let ends = outcome(&Migration {
+    /// The outcome of a pre-copy migration under this rule, with its other inputs unchanged.
+    pub fn evaluate(&self, migration: &Migration) -> RuleOutcome {
+        let result = outcome(&Migration {
             passes: self.passes,
             method: MigrationMethod::PreCopy,
             rule: self.rule,
             rises: Some(self.rises),
             ..*migration
         });
-        let patience = self.patience;
-        let patience = patience.map_or(Duration::MAX, |(each, least)| {
-            rising::for_memory(each, least, migration)
+        let timeout = self.patience;
+        let timeout = timeout.map_or(Duration::MAX, |(per_gib, min_gib)| {
+            rising::for_memory(per_gib, min_gib, migration)
         });
-        match ends.times() {
-            None => Under::Never,
-            Some(times) if times.total > patience => Under::GivenUp(times),
-            Some(_) => Under::Ends(ends),
+        match result.times() {
+            None => RuleOutcome::Never,
+            Some(times) if times.total > timeout => RuleOutcome::GivenUp(times),
+            Some(_) => RuleOutcome::Ends(result),
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::units::{BitRate, Memory};
 /// One point of the grid.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Point {
-    /// Memory of the VM, of which as much is in use as is usual.
+    /// The memory of the VM. The default share of it is in use.
     pub memory: Memory,
     /// Speed of one link.
     pub link_speed: BitRate,
@@ -22,25 +22,25 @@ pub struct Point {
     pub quick: Result<Quick, Obstacle>,
 }
 
-/// The grid, memory by memory, each with every link speed.
+/// The points of the grid, ordered by memory size and then by link speed.
 pub fn sweep(
     plan: &Plan,
     workload: Workload,
     memories: &[Memory],
     link_speeds: &[BitRate],
 ) -> Vec<Point> {
-    let environment = Environment::of(plan);
-    // Faster links have hosts whose connections carry more.
-    let links = link_speeds
+    let environment = Environment::from_plan(plan);
+    // The default throughput per connection also grows with the link speed.
+    let environments = link_speeds
         .iter()
         .map(|speed| (*speed, environment.with_links(*speed)));
-    let links: Vec<(BitRate, Environment)> = links.collect();
+    let environments: Vec<(BitRate, Environment)> = environments.collect();
     let mut points = Vec::new();
     for &memory in memories {
         let mut group = VmGroup::new("", memory, 1);
         group.workload = workload;
-        let vm = VmInputs::of(&group, plan.platform);
-        points.extend(links.iter().map(|(link_speed, environment)| Point {
+        let vm = VmInputs::from_group(&group, plan.platform);
+        points.extend(environments.iter().map(|(link_speed, environment)| Point {
             memory,
             link_speed: *link_speed,
             live: environment.live(&vm).map(|migration| outcome(&migration)),

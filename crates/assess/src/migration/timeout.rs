@@ -6,8 +6,8 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use super::band::{Bands, Range};
-use super::schedule::{Step, Way, WhyQuick};
+use super::ranges::{Range, RangeSampler};
+use super::schedule::{MoveKind, QuickReason, Step};
 use super::stop_rules::{KUBEVIRT_TIMEOUT, NOVA_TIMEOUT};
 use super::{VmTimes, precopy::rising};
 use crate::base::code;
@@ -15,11 +15,11 @@ use crate::base::problem::{Place, Problem};
 use crate::base::words::list;
 use crate::cluster::Cluster;
 use crate::model::{ClusterManager, Plan, PlatformId, Power, VmGroup};
-use crate::units::{duration, shown};
+use crate::units::{duration, excerpt};
 
 /// The default of CloudStack's global setting `migratewait`.
 const CLOUDSTACK_TIMEOUT: Duration = Duration::from_secs(3_600);
-/// The most VM groups that get a warning of their own. One more warning covers the rest.
+/// The maximum number of VM groups that get their own warning. One more warning covers the rest.
 const MAX_WARNINGS: usize = 20;
 const FIELD: &str = "vms[].migrationTimeoutSeconds";
 
@@ -58,7 +58,7 @@ fn timeout(plan: &Plan, group: &VmGroup) -> Option<Duration> {
 ///
 /// Where a timeout restarts the VM, the upper end of the range counts. Elsewhere the likely time does.
 pub fn overruns(plan: &Plan, times: &[VmTimes]) -> Vec<Overrun> {
-    let mut bands = None;
+    let mut sampler = None;
     let groups = plan.vms.iter().zip(times).enumerate();
     groups
         .filter(|(_, (group, _))| group.count > 0 && group.power == Power::Running)
@@ -66,8 +66,8 @@ pub fn overruns(plan: &Plan, times: &[VmTimes]) -> Vec<Overrun> {
             let timeout = timeout(plan, group)?;
             let total = match times.live?.times() {
                 Some(_) if restarts_vm(plan) => {
-                    let bands = bands.get_or_insert_with(|| Bands::of(plan));
-                    bands.away(group).live.map(|band| band.total)
+                    let sampler = sampler.get_or_insert_with(|| RangeSampler::from_plan(plan));
+                    sampler.downtime(group).live.map(|ranges| ranges.total)
                 }
                 likely => likely.map(|times| Range::exact(times.total)),
             };
@@ -89,23 +89,26 @@ pub fn step_check<'a>(
     cluster: &'a Cluster,
     times: &[VmTimes],
 ) -> impl Fn(&Step) -> bool + use<'a> {
-    let alone: BTreeSet<usize> = overruns(plan, times).iter().map(|one| one.group).collect();
+    let overrunning_groups: BTreeSet<usize> = overruns(plan, times)
+        .iter()
+        .map(|overrun| overrun.group)
+        .collect();
     move |step| {
         let group = cluster.vms[step.vm].group;
         let timeout = plan.vms.get(group).and_then(|group| timeout(plan, group));
         match step.way {
-            Way::Live => {
+            MoveKind::Live => {
                 let time = step.end.saturating_sub(step.start);
-                alone.contains(&group) || timeout.is_some_and(|timeout| time > timeout)
+                overrunning_groups.contains(&group) || timeout.is_some_and(|timeout| time > timeout)
             }
             // These managers try a live migration anyway.
-            Way::Quick(WhyQuick::NeverEnds) => timeout.is_some() || restarts_vm(plan),
+            MoveKind::Quick(QuickReason::NeverEnds) => timeout.is_some() || restarts_vm(plan),
             _ => false,
         }
     }
 }
 
-/// What happens at the timeout, as a sentence.
+/// A sentence that describes the effect of the timeout.
 pub fn consequence(plan: &Plan) -> &'static str {
     if restarts_vm(plan) {
         "At the timeout, Pacemaker stops and restarts the VM."
@@ -150,25 +153,25 @@ impl Overrun {
 
 /// A warning for each VM that may exceed its timeout.
 pub(crate) fn warnings(plan: &Plan, times: &[VmTimes]) -> Vec<Problem> {
-    let all = overruns(plan, times);
-    let (first, rest) = all.split_at(all.len().min(MAX_WARNINGS));
-    let name = |one: &Overrun| format!("“{}”", shown(&plan.vms[one.group].name));
-    let problem = |one: &Overrun, finding: String, action: &str| {
+    let all_overruns = overruns(plan, times);
+    let (listed, unlisted) = all_overruns.split_at(all_overruns.len().min(MAX_WARNINGS));
+    let name = |overrun: &Overrun| format!("“{}”", excerpt(&plan.vms[overrun.group].name));
+    let problem = |overrun: &Overrun, finding: String, action: &str| {
         let cause = format!("Live migration of {finding}. {}", consequence(plan));
-        let place = Place::Vm(one.group, FIELD);
+        let place = Place::Vm(overrun.group, FIELD);
         Problem::warning(code::MIGRATION_MAY_TIME_OUT, place, cause, action)
     };
-    let each = first.iter().map(|one| {
-        let finding = format!("{} {}", name(one), one.comparison());
-        problem(one, finding, &one.action(plan))
+    let individual = listed.iter().map(|overrun| {
+        let finding = format!("{} {}", name(overrun), overrun.comparison());
+        problem(overrun, finding, &overrun.action(plan))
     });
-    let others = rest.first().map(|one| {
-        let finding = format!("{} may also time out", list(rest.iter().map(name), 4));
+    let summary = unlisted.first().map(|overrun| {
+        let finding = format!("{} may also time out", list(unlisted.iter().map(name), 4));
         problem(
-            one,
+            overrun,
             finding,
             "Raise the timeouts, or use a faster migration network.",
         )
     });
-    each.chain(others).collect()
+    individual.chain(summary).collect()
 }

@@ -10,7 +10,7 @@ use std::time::Duration;
 use super::{Detection, VmInputs};
 use crate::model::platform::Fact;
 use crate::model::{Plan, PlatformId, VmGroup};
-use crate::settings::ranges::{Case, Range, Unsure};
+use crate::settings::ranges::{Case, Range, UncertainInput};
 
 /// From the restart order to power-on, on every platform.
 pub const START_UP: Fact<Duration> = Fact::unverified(
@@ -21,11 +21,11 @@ pub const START_UP: Fact<Duration> = Fact::unverified(
 /// The parts of an unplanned outage.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Outage {
-    /// From the death of the host to the restart order.
+    /// From the host failure to the restart order.
     pub detection: Duration,
     /// From the restart order to power-on.
     pub start_up: Duration,
-    /// From power-on until the application answers.
+    /// From power-on until the application responds.
     pub boot: Duration,
 }
 
@@ -49,10 +49,10 @@ pub fn restart(detection: Duration, boot: Duration) -> Outage {
 
 /// The range of the outage of a VM of this group that restarts immediately.
 pub fn range(plan: &Plan, group: &VmGroup) -> Range {
-    let detection = Detection::of(plan);
-    Range::of(|case| {
+    let detection = Detection::from_plan(plan);
+    Range::from_fn(|case| {
         let boot = boot(plan.platform, group, case);
-        let start_up = case.time(Unsure::StartUp, START_UP.value, false);
+        let start_up = case.time(UncertainInput::StartUp, START_UP.value, false);
         detection
             .in_case(case)
             .saturating_add(start_up)
@@ -62,10 +62,10 @@ pub fn range(plan: &Plan, group: &VmGroup) -> Range {
 
 /// How long a VM of this group takes to boot alone, in this case.
 pub fn boot(platform: PlatformId, group: &VmGroup, case: &Case) -> Duration {
-    let usual = VmInputs::of(group, platform).boot;
+    let likely = VmInputs::from_group(group, platform).boot;
     case.time(
-        Unsure::BootTime,
-        usual,
+        UncertainInput::BootTime,
+        likely,
         group.workload.boot_seconds.is_some(),
     )
 }

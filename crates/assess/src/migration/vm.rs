@@ -5,51 +5,55 @@ use std::time::Duration;
 use super::dirtying::Writer;
 use super::disks::{DiskCopy, VmDisks};
 use super::goodput;
-use super::precopy::{Migration, Rest};
+use super::precopy::{FinalCopyEstimate, Migration};
 use super::quick::{Obstacle, Quick};
 use crate::migration::Detection;
-use crate::model::platform::{LiveFixed, MigrationLoop, MoveTool, Platform, SavedState};
+use crate::model::platform::{LiveOverhead, MigrationLoop, MoveTool, Platform, SavedState};
 use crate::model::{Plan, PlatformId, StorageKind, VmGroup};
 use crate::settings::Setting;
 use crate::settings::local_disks::replication_seconds;
-use crate::settings::network::{USUAL_SPEEDS, default_streams, stream_range, usual_stream};
+use crate::settings::network::{
+    STANDARD_SPEEDS, default_stream_limit, default_streams, stream_range,
+};
 use crate::settings::priors::{Prior, prior};
-use crate::settings::ranges::{Case, Unsure};
-use crate::settings::workload::{WorkloadInForce, memory_in_use};
-use crate::settings::{NetworkInForce, StorageInForce};
+use crate::settings::ranges::{Case, UncertainInput};
+use crate::settings::workload::{EffectiveWorkload, memory_in_use};
+use crate::settings::{EffectiveNetwork, EffectiveStorage};
 use crate::units::{BitRate, ByteRate, Memory, Percent, seconds};
 
-/// The part of the permitted rest that is left when the VM stops: 13 to 150 % were seen (Proxmox task
-/// logs, KubeVirt VEP 291).
-const USUAL_REST: Percent = Percent::new(60);
+/// The typical final copy, as a share of the largest that the stop rule allows. Observed values
+/// range from 13% to 150% (Proxmox task logs, KubeVirt VEP 291).
+const TYPICAL_FINAL_COPY: Percent = Percent::new(60);
 
-/// The range of that part, as factors, for a guest that uses less than half of its memory. It is fitted to idle QEMU
-/// guests, which stay within the downtime limit and are often far below it.
-const SPARSE_REST: [f64; 2] = [0.058, 1.67];
+/// The lowest and highest factor on that share, for a guest that uses less than half of its memory.
+/// They are fitted to idle QEMU guests, which stay within the downtime limit and are often far
+/// below it.
+const SPARSE_FINAL_COPY_FACTORS: [f64; 2] = [0.058, 1.67];
 
 /// How far a guest with a measured dirty rate may exceed libvirt's downtime limit. The model stops such a guest just
 /// below the limit, but three of six benchmarks exceeded it, by up to this time (Jo, Cho, Egger, SoCC 2017).
 const MAX_OVERRUN: Duration = Duration::from_millis(400);
 
-/// Everything about a VM that its times depend on.
+/// The properties of a VM that determine its migration and restart times.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct VmInputs {
     /// Memory assigned now.
     pub assigned: Memory,
     /// Memory in use.
     pub in_use: Memory,
-    /// The guest as a source of changed memory.
+    /// How the guest dirties its memory.
     pub writer: Writer,
-    /// From power-on until the application answers.
+    /// The time from power-on until the application responds.
     pub boot: Duration,
     /// Whether a host failure restarts it.
     pub restarts: bool,
     /// Whether it moves by a restart, never while it runs.
     pub restarts_to_move: bool,
-    /// Whether it can run on no other host than its own, so that it never moves.
+    /// Whether it can run only on its current host, and so never moves.
     pub is_bound: bool,
-    /// What is left when it stops; `None`: the model says it, since all that it depends on is entered.
-    pub rest: Option<Rest>,
+    /// The assumed size of the final copy. `None` if the plan specifies enough for the model to
+    /// calculate it.
+    pub rest: Option<FinalCopyEstimate>,
     /// Its disks.
     pub disks: VmDisks,
     /// The downtime during which the last dirty pages are found. It grows with the assigned memory.
@@ -60,16 +64,16 @@ pub struct VmInputs {
     pub max_overrun: Duration,
 }
 
-/// Everything about a plan that all migrations have in common.
+/// The settings that all migrations of a plan share.
 #[derive(Debug, Clone, Copy)]
 pub struct Environment {
     /// The migration network.
-    pub network: NetworkInForce,
+    pub network: EffectiveNetwork,
     /// The shared storage.
-    pub storage: StorageInForce,
+    pub storage: EffectiveStorage,
     /// The platform.
     pub platform: &'static Platform,
-    /// From the death of a host to the order to restart its VMs.
+    /// The time from a host failure to the order to restart its VMs.
     pub detection: Duration,
     /// Whether the first pool consists of replicated local disks.
     pub is_replicated: bool,
@@ -79,14 +83,14 @@ pub struct Environment {
 
 impl VmInputs {
     /// The inputs of each VM of this group.
-    pub fn of(group: &VmGroup, platform: PlatformId) -> VmInputs {
+    pub fn from_group(group: &VmGroup, platform: PlatformId) -> VmInputs {
         let assigned = group.memory.assigned();
         let in_use = memory_in_use(group, platform).value.min(assigned);
-        let workload = WorkloadInForce::of(group, platform);
-        let entered = &group.workload;
-        let is_described = group.memory_in_use.is_some()
-            && entered.dirty_rate.is_some()
-            && entered.working_set.is_some();
+        let workload = EffectiveWorkload::from_group(group, platform);
+        let specified = &group.workload;
+        let is_fully_specified = group.memory_in_use.is_some()
+            && specified.dirty_rate.is_some()
+            && specified.working_set.is_some();
         let facts = platform.facts();
         let tib = assigned.bytes() / Memory::from_gib(1024).bytes();
         VmInputs {
@@ -99,23 +103,23 @@ impl VmInputs {
                 .min_memory_sent
                 .map_or(Memory::ZERO, |min| assigned.share(min.value)),
             max_overrun: match facts.move_tool {
-                MoveTool::Libvirt if entered.dirty_rate.is_some() => MAX_OVERRUN,
+                MoveTool::Libvirt if specified.dirty_rate.is_some() => MAX_OVERRUN,
                 _ => Duration::ZERO,
             },
-            writer: Writer::of(&workload, assigned),
+            writer: Writer::from_workload(&workload, assigned),
             boot: workload.boot.value,
             restarts: group.restarts(),
             restarts_to_move: group.restarts_to_move,
             is_bound: group.is_bound(),
             disks: VmDisks::new(group),
-            rest: (!is_described).then_some(Rest {
-                usual: USUAL_REST,
-                of_slice: entered.dirty_rate.map(|_| of_slice(&Case::LIKELY)),
+            rest: (!is_fully_specified).then_some(FinalCopyEstimate {
+                usual: TYPICAL_FINAL_COPY,
+                of_slice: specified.dirty_rate.map(|_| slice_fraction(&Case::LIKELY)),
             }),
         }
     }
 
-    /// Whether it moves while it runs, on this platform.
+    /// Whether the VM can migrate live on this platform.
     pub(super) fn can_move_live(&self, platform: &Platform) -> bool {
         // These platforms move local disks only while the VM is stopped.
         let needs_shared_disks =
@@ -124,22 +128,23 @@ impl VmInputs {
         platform.live_migration.value && !must_stop && !self.is_bound
     }
 
-    /// The migration of this VM, of which all that is common to migrations is known.
-    pub(super) fn migrating(&self, common: Migration) -> Migration {
+    /// Fills in a template from [`Environment::migration_template`] with this VM's inputs.
+    pub(super) fn to_migration(&self, template: Migration) -> Migration {
         Migration {
             in_use: self.in_use,
             assigned: self.assigned,
             writer: self.writer,
             rest: self.rest,
-            fixed: LiveFixed {
-                resume: common.fixed.resume.saturating_add(self.dirty_scan),
-                ..common.fixed
+            fixed: LiveOverhead {
+                resume: template.fixed.resume.saturating_add(self.dirty_scan),
+                ..template.fixed
             },
-            ..common
+            ..template
         }
     }
 
-    /// These inputs with the values that they have in this case; the group says which are entered.
+    /// These inputs with the values of one sample. `group` determines which of them the plan
+    /// specifies.
     pub fn in_case(self, group: &VmGroup, case: &Case) -> VmInputs {
         let (workload, writer) = (&group.workload, self.writer);
         let has_memory = group.memory_in_use.is_some();
@@ -148,73 +153,87 @@ impl VmInputs {
         } else {
             case.default_memory_in_use(self.in_use, workload.profile)
         };
-        let set = writer.working_set;
-        let set = case.memory(Unsure::WorkingSet, set, workload.working_set.is_some());
+        let working_set = writer.working_set;
+        let working_set = case.memory(
+            UncertainInput::WorkingSet,
+            working_set,
+            workload.working_set.is_some(),
+        );
         if !has_memory && workload.working_set.is_some() {
-            in_use = in_use.max(set);
+            in_use = in_use.max(working_set);
         }
         let has_rate = workload.dirty_rate.is_some();
-        let rest = self.rest.map(|rest| {
+        let final_copy = self.rest.map(|final_copy| {
             let factor = if self.in_use.times(2) < self.assigned {
                 let sparse = Prior {
-                    least: SPARSE_REST[0],
-                    most: SPARSE_REST[1],
-                    ..*prior(Unsure::Rest, false)
+                    least: SPARSE_FINAL_COPY_FACTORS[0],
+                    most: SPARSE_FINAL_COPY_FACTORS[1],
+                    ..*prior(UncertainInput::Rest, false)
                 };
-                sparse.factor(case.share(Unsure::Rest))
+                sparse.factor(case.quantile(UncertainInput::Rest))
             } else {
-                case.factor(Unsure::Rest, false)
+                case.factor(UncertainInput::Rest, false)
             };
-            let part = rest.usual.hundredths() as f64 * factor;
-            Rest {
-                usual: Percent::from_hundredths(part as u64),
-                of_slice: rest.of_slice.map(|_| of_slice(case)),
+            let hundredths = final_copy.usual.hundredths() as f64 * factor;
+            FinalCopyEstimate {
+                usual: Percent::from_hundredths(hundredths as u64),
+                of_slice: final_copy.of_slice.map(|_| slice_fraction(case)),
             }
         });
         // A guest that is busier than assumed also writes more to its disks.
         let has_write_rate = group.disk_write_rate.is_some();
-        let write_rate = case.rate(Unsure::DirtyRate, self.disks.write_rate, has_write_rate);
+        let write_rate = case.rate(
+            UncertainInput::DirtyRate,
+            self.disks.write_rate,
+            has_write_rate,
+        );
         VmInputs {
             disks: VmDisks {
                 write_rate,
                 ..self.disks
             },
             in_use: in_use.max(self.min_sent).min(self.assigned),
-            dirty_scan: case.time(Unsure::Resume, self.dirty_scan, false)
+            dirty_scan: case.time(UncertainInput::Resume, self.dirty_scan, false)
                 + self
                     .max_overrun
-                    .mul_f64((2.0 * case.share(Unsure::Resume) - 1.0).max(0.0)),
+                    .mul_f64((2.0 * case.quantile(UncertainInput::Resume) - 1.0).max(0.0)),
             writer: Writer {
-                rate: case.rate(Unsure::DirtyRate, writer.rate, has_rate),
-                working_set: set.min(self.assigned),
+                rate: case.rate(UncertainInput::DirtyRate, writer.rate, has_rate),
+                working_set: working_set.min(self.assigned),
                 ..writer
             },
-            boot: case.time(Unsure::BootTime, self.boot, workload.boot_seconds.is_some()),
-            rest,
+            boot: case.time(
+                UncertainInput::BootTime,
+                self.boot,
+                workload.boot_seconds.is_some(),
+            ),
+            rest: final_copy,
             ..self
         }
     }
 }
 
-/// Where in a slice a limit lies is an accident: each place is as likely.
-fn of_slice(case: &Case) -> Percent {
-    Percent::from_hundredths(((1.0 - case.share(Unsure::Rest)) * 10_000.0) as u64)
+/// The position of the downtime limit within one of QEMU's slices. It is arbitrary, so it is
+/// sampled uniformly.
+fn slice_fraction(case: &Case) -> Percent {
+    Percent::from_hundredths(((1.0 - case.quantile(UncertainInput::Rest)) * 10_000.0) as u64)
 }
 
 impl Environment {
-    /// What the migrations of this plan have in common.
-    pub fn of(plan: &Plan) -> Environment {
+    /// Collects the effective settings of a plan.
+    pub fn from_plan(plan: &Plan) -> Environment {
         Environment {
-            network: NetworkInForce::of(plan),
-            storage: StorageInForce::of(plan),
-            detection: Detection::of(plan).total(),
+            network: EffectiveNetwork::from_plan(plan),
+            storage: EffectiveStorage::from_plan(plan),
+            detection: Detection::from_plan(plan).total(),
             platform: plan.platform_facts(),
             is_replicated: plan.storage_kind() == StorageKind::Replicated,
             replication: replication_seconds(plan).map(|time| Duration::from_secs(time.into())),
         }
     }
 
-    /// The environment with links of this speed. Hosts with faster links have faster processors, too.
+    /// The environment with links of this speed. The connection defaults follow it, because hosts
+    /// with faster links also have faster CPUs.
     pub fn with_links(mut self, speed: BitRate) -> Environment {
         let network = &mut self.network;
         network.link_speed.value = speed;
@@ -222,87 +241,101 @@ impl Environment {
             network.streams = default_streams(self.platform, network.links.value, speed).into();
         }
         if network.stream_limit.is_default() {
-            let usual = usual_stream(self.platform, network.transport.value, speed);
-            network.stream_limit = usual.into();
+            let default_limit = default_stream_limit(self.platform, network.transport.value, speed);
+            network.stream_limit = default_limit.into();
         }
         self
     }
 
-    /// The slowest links that reach this goodput, in whole Mbit/s, or of a usual speed where only
-    /// those do; `None`: none does. A cap, or what connections and processors can do, may be less at any speed.
+    /// The lowest link speed that reaches this goodput, in whole Mbit/s, or else the first standard
+    /// speed that does. Returns `None` if a bandwidth cap, the connections or the CPUs prevent it
+    /// at every speed.
     pub fn link_speed_for(&self, goodput: ByteRate) -> Option<BitRate> {
-        let usual = USUAL_SPEEDS.map(BitRate::from_gigabits).into_iter();
+        let standard_speeds = STANDARD_SPEEDS.map(BitRate::from_gigabits).into_iter();
         let exact = goodput::link_speed_for(&self.network, goodput)?;
-        let faster = usual.filter(|speed| *speed > exact);
-        let mut tried = [exact].into_iter().chain(faster);
-        tried.find(|speed| goodput::alone(&self.with_links(*speed).network) >= goodput)
+        let faster = standard_speeds.filter(|speed| *speed > exact);
+        let mut candidates = [exact].into_iter().chain(faster);
+        candidates.find(|speed| goodput::alone(&self.with_links(*speed).network) >= goodput)
     }
 
-    /// The inputs of migrations with the values that links, storage and orchestration have in this case.
+    /// This environment with the network, storage and orchestration values of one sample.
     pub fn in_case(mut self, case: &Case) -> Environment {
         let network = &mut self.network;
-        // A link carries no more than it does, a connection may.
-        let share = case.factor(Unsure::Share, true).min(1.0);
+        // A link cannot exceed its nominal share, but a connection can be faster than assumed.
+        let share = case.factor(UncertainInput::Share, true).min(1.0);
         let share = network.share.value.hundredths() as f64 * share;
         network.share.value = Percent::from_hundredths(share as u64);
-        let is_told = !network.share.is_default() || !network.stream_limit.is_default();
-        let ends = stream_range(self.platform, network);
+        let is_specified = !network.share.is_default() || !network.stream_limit.is_default();
+        let observed_range = stream_range(self.platform, network);
         network.stream_limit.value = network.stream_limit.value.map(|limit| {
-            if is_told {
-                case.speed(Unsure::Share, limit)
+            if is_specified {
+                case.speed(UncertainInput::Share, limit)
             } else {
-                case.speed_between(Unsure::Share, limit, ends)
+                case.speed_between(UncertainInput::Share, limit, observed_range)
             }
         });
         network.compression_ratio.value = case.ratio(network.compression_ratio);
         let longest = self.platform.longest_fixed.value;
         // Above its default, the setup time is uniform. Long resume times are rare, so they are log-uniform.
         let (setup, resume) = (network.setup, network.resume);
-        network.setup.value = match 2.0 * case.share(Unsure::Orchestration) - 1.0 {
-            beyond if beyond > 0.0 && setup.is_default() => {
-                setup.value + longest.setup.saturating_sub(setup.value).mul_f64(beyond)
+        network.setup.value = match 2.0 * case.quantile(UncertainInput::Orchestration) - 1.0 {
+            deviation if deviation > 0.0 && setup.is_default() => {
+                setup.value + longest.setup.saturating_sub(setup.value).mul_f64(deviation)
             }
-            _ => case.time(Unsure::Orchestration, setup.value, !setup.is_default()),
+            _ => case.time(
+                UncertainInput::Orchestration,
+                setup.value,
+                !setup.is_default(),
+            ),
         };
-        network.resume.value = match 2.0 * case.share(Unsure::Resume) - 1.0 {
-            beyond if beyond > 0.0 && resume.is_default() && !resume.value.is_zero() => {
+        network.resume.value = match 2.0 * case.quantile(UncertainInput::Resume) - 1.0 {
+            deviation if deviation > 0.0 && resume.is_default() && !resume.value.is_zero() => {
                 let ratio = longest.resume.div_duration_f64(resume.value).max(1.0);
-                seconds(resume.value.as_secs_f64() * libm::pow(ratio, beyond))
+                seconds(resume.value.as_secs_f64() * libm::pow(ratio, deviation))
             }
-            _ => case.time(Unsure::Resume, resume.value, !resume.is_default()),
+            _ => case.time(UncertainInput::Resume, resume.value, !resume.is_default()),
         };
-        let time = |input: Unsure, setting: Setting<Duration>| {
+        let time = |input: UncertainInput, setting: Setting<Duration>| {
             case.time(input, setting.value, !setting.is_default())
         };
-        network.changeover.value = time(Unsure::ChangeOver, network.changeover);
-        network.guest_tick.value = time(Unsure::Tick, network.guest_tick);
-        network.empty_page.value = case.number(Unsure::ZeroPages, network.empty_page) as u32;
+        network.changeover.value = time(UncertainInput::ChangeOver, network.changeover);
+        network.guest_tick.value = time(UncertainInput::Tick, network.guest_tick);
+        network.empty_page.value =
+            case.number(UncertainInput::ZeroPages, network.empty_page) as u32;
         self.storage.write.value = case.storage(self.storage.write);
         self.storage.read.value = case.storage(self.storage.read);
         self
     }
 
-    /// The live migration of a VM that has the links to itself, if the platform has any and the VM can.
+    /// The live migration of a VM that has the links to itself. `None` if the VM cannot migrate
+    /// live.
     pub fn live(&self, vm: &VmInputs) -> Option<Migration> {
-        let memory = (vm.can_move_live(self.platform)).then(|| vm.migrating(self.migration()))?;
-        Some(self.with_disk_copy(vm, 1, memory))
+        let memory_migration = (vm.can_move_live(self.platform))
+            .then(|| vm.to_migration(self.migration_template()))?;
+        Some(self.with_disk_copy(vm, 1, memory_migration))
     }
 
-    /// The live migration of a VM that shares links and storage among `at_once` migrations.
-    pub fn live_among(&self, vm: &VmInputs, at_once: u32) -> Option<Migration> {
-        let memory = (vm.can_move_live(self.platform)).then(|| vm.migrating(self.migration()))?;
-        let share = goodput::shared(&self.network, at_once.into());
-        Some(self.with_disk_copy(vm, at_once, memory.with_goodput(share)))
+    /// The live migration of a VM when `concurrency` migrations share links and storage.
+    pub fn live_among(&self, vm: &VmInputs, concurrency: u32) -> Option<Migration> {
+        let memory_migration = (vm.can_move_live(self.platform))
+            .then(|| vm.to_migration(self.migration_template()))?;
+        let share = goodput::shared(&self.network, concurrency.into());
+        Some(self.with_disk_copy(vm, concurrency, memory_migration.with_goodput(share)))
     }
 
-    fn with_disk_copy(&self, vm: &VmInputs, at_once: u32, memory: Migration) -> Migration {
-        let copy = self.disk_copy(vm, at_once);
-        copy.map_or(memory, |copy| copy.before(memory))
+    fn with_disk_copy(
+        &self,
+        vm: &VmInputs,
+        concurrency: u32,
+        memory_migration: Migration,
+    ) -> Migration {
+        let copy = self.disk_copy(vm, concurrency);
+        copy.map_or(memory_migration, |copy| copy.prepend_to(memory_migration))
     }
 
-    /// The copy of a VM's disks among `at_once` migrations. `None` if the storage is shared or
-    /// replicated synchronously.
-    pub fn disk_copy(&self, vm: &VmInputs, at_once: u32) -> Option<DiskCopy> {
+    /// The copy of a VM's disks during `concurrency` concurrent migrations. `None` if the storage
+    /// is shared or replicated synchronously.
+    pub fn disk_copy(&self, vm: &VmInputs, concurrency: u32) -> Option<DiskCopy> {
         let (disks, interval) = (vm.disks, self.replication.value);
         let has_changes = (disks.have_replica || self.is_replicated) && !interval.is_zero();
         if !disks.are_local && !has_changes {
@@ -310,15 +343,15 @@ impl Environment {
         }
         let mut uncompressed = self.network;
         uncompressed.compression_ratio.value = Percent::HUNDRED;
-        let at_once = u64::from(at_once.max(1));
+        let concurrency = u64::from(concurrency.max(1));
         let storage = self.storage.read.value.min(self.storage.write.value);
         Some(DiskCopy {
             data: disks.data,
             write_rate: disks.write_rate,
             // On average, a migration starts halfway between two updates.
             replica_age: (!disks.are_local).then(|| interval / 2),
-            network: goodput::shared(&uncompressed, at_once),
-            storage: ByteRate::from_bytes_per_second(storage.bytes_per_second() / at_once),
+            network: goodput::shared(&uncompressed, concurrency),
+            storage: ByteRate::from_bytes_per_second(storage.bytes_per_second() / concurrency),
         })
     }
 
@@ -334,11 +367,12 @@ impl Environment {
         seconds(bits / (speed * f64::from(network.links.value)) + 5e-7)
     }
 
-    /// What live migrations have in common: one of a VM without memory.
+    /// The inputs that all live migrations share, as the migration of a VM without memory.
     ///
-    /// QEMU sends the rest without its bandwidth cap. Elsewhere the rest is sent at the goodput
-    /// of the rounds: a share that a platform lifts would only shorten the downtime.
-    pub(super) fn migration(&self) -> Migration {
+    /// QEMU lifts its bandwidth cap for the final copy. Other platforms are assumed to keep the
+    /// goodput of the rounds, which is conservative because lifting a limit would only shorten the
+    /// downtime.
+    pub(super) fn migration_template(&self) -> Migration {
         let (network, passes) = (&self.network, self.platform.migration_loop.value);
         let goodput = goodput::alone(network);
         let final_goodput = match passes {
@@ -352,7 +386,7 @@ impl Environment {
             goodput,
             final_goodput,
             rule: network.stop_rule(self.platform.stop_rule.value),
-            fixed: LiveFixed {
+            fixed: LiveOverhead {
                 setup: network.setup.value,
                 resume: network
                     .resume
@@ -376,9 +410,9 @@ impl Environment {
         self.quick_among(vm, 1)
     }
 
-    /// The same, with the disk copy shared among `at_once` migrations. That copy is part of
-    /// [`Quick::fixed`].
-    pub fn quick_among(&self, vm: &VmInputs, at_once: u32) -> Result<Quick, Obstacle> {
+    /// Like [`Self::quick`], but the disk copy shares its bandwidth among `concurrency` migrations.
+    /// That copy is part of [`Quick::fixed`].
+    pub fn quick_among(&self, vm: &VmInputs, concurrency: u32) -> Result<Quick, Obstacle> {
         if vm.is_bound {
             return Err(Obstacle::Bound);
         }
@@ -387,13 +421,13 @@ impl Environment {
             SavedState::Assigned => (vm.assigned, self.platform.quick_fixed.value),
             SavedState::InUse => (vm.in_use, self.platform.quick_fixed.value),
         };
-        let mut quick = Quick::of(state, &self.storage, fixed)?;
-        if let Some(copy) = self.disk_copy(vm, at_once) {
+        let mut quick = Quick::new(state, &self.storage, fixed)?;
+        if let Some(copy) = self.disk_copy(vm, concurrency) {
             // Without shared storage, the saved state crosses the network too.
-            let state = seconds(state.bytes() / copy.network.bytes_per_second() as f64);
-            let disks = copy.while_stopped().ok_or(Obstacle::Write)?;
-            quick.read = quick.read.max(state);
-            quick.fixed = quick.fixed.saturating_add(disks);
+            let state_transfer = seconds(state.bytes() / copy.network.bytes_per_second() as f64);
+            let disk_copy_time = copy.while_stopped().ok_or(Obstacle::Write)?;
+            quick.read = quick.read.max(state_transfer);
+            quick.fixed = quick.fixed.saturating_add(disk_copy_time);
         }
         Ok(quick)
     }

@@ -5,45 +5,48 @@
 //! If these amounts add up to more than the failed hosts had, no such VM exists. The hosts that need the most are
 //! left out of the sum, one for each host that fails or that anti-affinity can close to a VM.
 //!
-//! The argument needs running VMs to stay, and restarting VMs to have no constraint other than anti-affinity between
-//! hosts. The failure of a host with any other VM is left to the simulation.
+//! The argument needs running VMs to stay, and restarting VMs to have no constraint other than
+//! anti-affinity between hosts. The failure of a host with any other VM is left to the simulation.
+//!
+//! Invariant: this counting argument can prove that a recovery succeeds, but never that it fails.
 
 use super::bound::{Condition, sum_of_largest};
 use super::layout::Layout;
 use crate::cluster::{Dimension, HostIndex, VmIndex};
 
-/// What the failure of up to `width` hosts can set free.
-pub(super) struct Losses<'a> {
+/// The VMs that a failure of up to `max_failed` hosts can displace.
+pub(super) struct BalanceBound<'a> {
     layout: &'a Layout<'a>,
-    width: usize,
-    /// The VMs of each host. `None`: the argument does not cover one of them.
+    max_failed: usize,
+    /// The VMs of each host. `None` if the argument does not cover one of them.
     vms: Vec<Option<&'a [VmIndex]>>,
-    /// The most hosts that anti-affinity closes to one VM.
-    blocked: usize,
+    /// The maximum number of hosts from which anti-affinity excludes one VM.
+    max_blocked: usize,
 }
 
-impl<'a> Losses<'a> {
-    /// `blocked` gives the number of hosts that can be closed to a VM, or `None` if it has other constraints.
+impl<'a> BalanceBound<'a> {
+    /// `blocked_hosts` returns the number of hosts from which anti-affinity can exclude a VM, or
+    /// `None` if it has other constraints.
     pub(super) fn new(
         layout: &'a Layout<'a>,
-        width: usize,
+        max_failed: usize,
         by_host: &'a [Vec<VmIndex>],
-        blocked: &dyn Fn(VmIndex) -> Option<usize>,
-    ) -> Losses<'a> {
-        let mut losses = Losses {
+        blocked_hosts: &dyn Fn(VmIndex) -> Option<usize>,
+    ) -> BalanceBound<'a> {
+        let mut bound = BalanceBound {
             layout,
-            width,
+            max_failed,
             vms: Vec::new(),
-            blocked: 0,
+            max_blocked: 0,
         };
         for vms in by_host {
-            let most = vms
-                .iter()
-                .try_fold(0, |most, vm| Some(blocked(*vm)?.max(most)));
-            losses.blocked = losses.blocked.max(most.unwrap_or(0));
-            losses.vms.push(most.map(|_| &vms[..]));
+            let max_blocked = vms.iter().try_fold(0, |max_blocked, vm| {
+                Some(blocked_hosts(*vm)?.max(max_blocked))
+            });
+            bound.max_blocked = bound.max_blocked.max(max_blocked.unwrap_or(0));
+            bound.vms.push(max_blocked.map(|_| &vms[..]));
         }
-        losses
+        bound
     }
 
     pub(super) fn vms(&self) -> impl Iterator<Item = VmIndex> {
@@ -57,44 +60,49 @@ impl<'a> Losses<'a> {
         self.layout.restart_demand(vm)[Dimension::Memory]
     }
 
-    /// The most of a quantity that one failure sets free.
-    pub(super) fn most(&self, amount: impl Fn(VmIndex) -> i64) -> i64 {
+    /// The largest total of `amount` over the VMs that one failure displaces.
+    pub(super) fn max_displaced(&self, amount: impl Fn(VmIndex) -> i64) -> i64 {
         let totals = self
             .vms
             .iter()
             .flatten()
             .map(|vms| vms.iter().map(|vm| amount(*vm)).sum());
-        sum_of_largest(totals.collect(), self.width)
+        sum_of_largest(totals.collect(), self.max_failed)
     }
 
-    /// The bound for a failure that sets `load` free. `needed(host, other)` is the least load that `other` has received
-    /// when `host` is chosen for the VM that overcommits it. `None`: it proves nothing.
+    /// The condition for a failure that displaces at most `load`, or `None` if the bound proves
+    /// nothing. `needed(host, other)` is the minimum load that `other` has received when `host` is
+    /// chosen for the VM that overcommits it.
     pub(super) fn by_load(
         &self,
         load: i64,
         needed: &dyn Fn(HostIndex, HostIndex) -> i64,
     ) -> Option<Condition> {
-        let (rooms, left_out) = (&self.layout.hard, self.width + self.blocked);
-        let memory = self.most(|vm| self.memory(vm));
+        let (capacity, excluded_hosts) = (&self.layout.hard, self.max_failed + self.max_blocked);
+        let memory = self.max_displaced(|vm| self.memory(vm));
         let is_safe = |host: HostIndex| {
-            memory <= rooms.free(host)[Dimension::Memory] || {
-                let others = rooms.open_hosts().filter(|other| *other != host);
-                let needs: Vec<i64> = others
+            memory <= capacity.on_host(host)[Dimension::Memory] || {
+                let others = capacity.open_hosts().filter(|other| *other != host);
+                let needed_loads: Vec<i64> = others
                     .map(|other| needed(host, other).clamp(0, load + 1))
                     .collect();
-                needs.iter().sum::<i64>() - sum_of_largest(needs, left_out) > load
+                needed_loads.iter().sum::<i64>() - sum_of_largest(needed_loads, excluded_hosts)
+                    > load
             }
         };
-        (rooms.open_hosts().count() > left_out && rooms.open_hosts().all(is_safe)).then(|| {
-            Condition {
-                costs: self
-                    .vms
-                    .iter()
-                    .map(|vms| i64::from(vms.is_none()))
-                    .collect(),
-                margin: 1,
-            }
-        })
+        (capacity.open_hosts().count() > excluded_hosts && capacity.open_hosts().all(is_safe)).then(
+            || {
+                // The condition holds unless a failed host has a VM that the argument does not cover.
+                Condition {
+                    costs: self
+                        .vms
+                        .iter()
+                        .map(|vms| i64::from(vms.is_none()))
+                        .collect(),
+                    margin: 1,
+                }
+            },
+        )
     }
 
     /// The bound if the load is the number of VMs. `lead(host, other)` is the most by which the count of `other`
@@ -106,23 +114,28 @@ impl<'a> Losses<'a> {
             let mut sizes: Vec<i64> = vms.iter().map(|vm| self.memory(*vm)).collect();
             sizes.sort_unstable();
             largest.resize(largest.len().max(sizes.len()), 0);
-            for (most, size) in largest.iter_mut().zip(sizes.into_iter().rev()) {
-                *most = size.max(*most);
+            for (max_size, size) in largest.iter_mut().zip(sizes.into_iter().rev()) {
+                *max_size = size.max(*max_size);
             }
         }
-        let always_fit = |host: HostIndex| {
-            let mut free = self.layout.hard.free(host)[Dimension::Memory];
+        let guaranteed_vm_count = |host: HostIndex| {
+            let mut free = self.layout.hard.on_host(host)[Dimension::Memory];
             let sizes = largest
                 .iter()
-                .flat_map(|size| std::iter::repeat_n(*size, self.width));
+                .flat_map(|size| std::iter::repeat_n(*size, self.max_failed));
             let fitting = sizes.take_while(|size| {
                 free -= size;
                 free >= 0
             });
             fitting.count() as i64
         };
-        let received: Vec<i64> = self.layout.cluster.host_indices().map(always_fit).collect();
-        self.by_load(self.most(|_| 1), &|host, other| {
+        let received: Vec<i64> = self
+            .layout
+            .cluster
+            .host_indices()
+            .map(guaranteed_vm_count)
+            .collect();
+        self.by_load(self.max_displaced(|_| 1), &|host, other| {
             received[host] - lead(host, other)
         })
     }

@@ -1,29 +1,40 @@
-//! The failures that are proved to succeed without a simulation.
+//! Sufficient conditions that prove, without a simulation, that the scheduler recovers from a
+//! failure.
 
 use crate::cluster::HostIndex;
 
 /// A condition on a failure: the costs of its hosts add up to less than the margin.
 pub(super) struct Condition {
+    /// The cost of each host, by index.
     pub(super) costs: Vec<i64>,
     pub(super) margin: i64,
 }
 
-/// Conditions that together prove that a failure of up to `width` hosts succeeds.
+/// Conditions that together prove the recovery from a failure of up to `max_failed` hosts.
 pub(super) struct Bound {
-    pub(super) width: usize,
+    pub(super) max_failed: usize,
     pub(super) conditions: Vec<Condition>,
 }
 
 impl Bound {
+    /// Whether the recovery from this failure is proved.
     pub(super) fn clears(&self, failed: &[HostIndex]) -> bool {
-        let holds =
-            |one: &Condition| failed.iter().map(|host| one.costs[*host]).sum::<i64>() < one.margin;
-        failed.len() <= self.width && self.conditions.iter().all(holds)
+        let is_met = |condition: &Condition| {
+            failed
+                .iter()
+                .map(|host| condition.costs[*host])
+                .sum::<i64>()
+                < condition.margin
+        };
+        failed.len() <= self.max_failed && self.conditions.iter().all(is_met)
     }
 
+    /// Whether the recovery from every failure of up to `max_failed` hosts is proved.
     pub(super) fn clears_all(&self) -> bool {
-        let holds = |one: &Condition| sum_of_largest(one.costs.clone(), self.width) < one.margin;
-        self.conditions.iter().all(holds)
+        let is_met = |condition: &Condition| {
+            sum_of_largest(condition.costs.clone(), self.max_failed) < condition.margin
+        };
+        self.conditions.iter().all(is_met)
     }
 }
 

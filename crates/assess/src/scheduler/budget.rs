@@ -9,7 +9,7 @@ use crate::packing::budget as request;
 const BASE_STEPS: u64 = 30_000_000;
 /// A check that can finish may take this multiple of the base amount.
 const MAX_EXTENSION: u64 = 5;
-/// Steps for the searches of one check for an order that strands a VM.
+/// The steps that one check may spend searching for an order that strands a VM.
 const MAX_SEARCH_STEPS: u64 = 300_000;
 /// A `long` search budget multiplies all limits by this, as it does the request's budget.
 const LONG_FACTOR: u64 = 4;
@@ -20,7 +20,7 @@ const STEPS_PER_REQUEST_STEP: u64 = 32;
 #[derive(Debug)]
 pub(super) struct Budget {
     pub(super) used: u64,
-    searched: u64,
+    search_steps: u64,
     factor: u64,
     limit: u64,
     extended_limit: u64,
@@ -37,7 +37,7 @@ impl Budget {
         let factor = if is_long { LONG_FACTOR } else { 1 };
         Budget {
             used: 0,
-            searched: 0,
+            search_steps: 0,
             factor,
             limit: factor * BASE_STEPS,
             extended_limit: factor * BASE_STEPS * MAX_EXTENSION,
@@ -63,17 +63,18 @@ impl Budget {
         }
     }
 
-    /// Counts steps. `None`: the budget is spent.
+    /// Counts steps. Returns `None` if the budget is exhausted.
     pub(super) fn spend(&mut self, steps: usize) -> Option<()> {
         self.used = self.used.saturating_add(steps as u64);
         (!self.is_spent()).then_some(())
     }
 
-    /// Counts steps of a search. `None`: the budget for searches is spent.
-    pub(super) fn search(&mut self, steps: usize) -> Option<()> {
-        self.searched = self.searched.saturating_add(steps as u64);
+    /// Counts steps of a search. Returns `None` if the total budget or the search budget is
+    /// exhausted.
+    pub(super) fn spend_on_search(&mut self, steps: usize) -> Option<()> {
+        self.search_steps = self.search_steps.saturating_add(steps as u64);
         self.spend(steps)
-            .filter(|()| self.searched <= self.factor * MAX_SEARCH_STEPS)
+            .filter(|()| self.search_steps <= self.factor * MAX_SEARCH_STEPS)
     }
 
     pub(super) fn is_spent(&self) -> bool {

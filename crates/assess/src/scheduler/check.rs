@@ -1,6 +1,9 @@
 //! The restart check: runs the scheduler on every failure that the plan must tolerate.
 //!
-//! Bounds and symmetry come first. Only the failures that they leave open are simulated.
+//! Failures are enumerated by size. Bounds and symmetry come first, and only the failures that they
+//! leave open are simulated.
+//!
+//! Invariant: the check passes only if every failure is covered by a proof or a simulation.
 
 use std::cell::LazyCell;
 
@@ -15,7 +18,8 @@ use super::symmetry::Symmetry;
 use crate::cluster::{AfterFailure, Cluster, FailureOrder, HostIndex, Placement};
 use crate::survival::Sets;
 
-/// Once a failure has gone wrong, a worse one is looked for only within this many steps.
+/// After the first unsuccessful recovery, the check looks for a worse one only up to this many
+/// steps.
 const MAX_STEPS_FOR_WORST: u64 = 100_000;
 
 /// Whether the platform's scheduler restarts every VM.
@@ -30,7 +34,7 @@ pub enum RestartState {
     Unconfirmed,
 }
 
-/// What a [`RestartCheck`] is based on, from the best case to the worst.
+/// The basis of a [`RestartCheck`], ordered from the best case to the worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Evidence {
@@ -44,9 +48,9 @@ pub enum Evidence {
     NotModeled,
     /// The step budget did not cover every failure.
     OverBudget,
-    /// A failure goes wrong in some orders, or in some readings of the plan.
+    /// A recovery fails in some start orders, or under some interpretations of the plan.
     PossibleFailure,
-    /// The simulation of a failure goes wrong.
+    /// A simulated recovery fails.
     SimulatedFailure,
 }
 
@@ -56,9 +60,9 @@ pub enum Evidence {
 pub struct RestartCheck {
     /// The state of the check.
     pub state: RestartState,
-    /// What it is based on.
+    /// The basis of that state.
     pub evidence: Evidence,
-    /// The worst failure that was found to go wrong.
+    /// The worst unsuccessful recovery that was found.
     pub finding: Option<Prediction>,
     /// The hosts that failed before those of `finding`, if failures follow one another.
     pub earlier: Vec<HostIndex>,
@@ -103,7 +107,8 @@ impl Simulator {
         }
     }
 
-    /// What the platform does to this placement with all hosts up. `None`: the plan does not show it.
+    /// The changes that the platform makes to this placement with all hosts up. `None` if the plan
+    /// does not determine them.
     pub fn immediate_effect(&self, cluster: &Cluster, placement: &Placement) -> Option<Prediction> {
         self.pacemaker.as_ref()?;
         let engine = Engine::new(Layout::new(self, cluster, placement, placement));
@@ -111,17 +116,18 @@ impl Simulator {
         (effect.is_exact || !effect.displaced.is_empty()).then_some(effect)
     }
 
-    /// Whether this failure goes wrong in only some versions of a platform whose version is unknown.
+    /// Whether the recovery from this failure depends on the platform's version, and that version
+    /// is unknown.
     pub(crate) fn depends_on_version(
         &self,
         cluster: &Cluster,
         placement: &Placement,
         failed: &[HostIndex],
     ) -> bool {
-        let succeeds = |counts: bool| {
-            let mut known = self.clone();
-            known.counts_unmanaged = Some(counts);
-            known.predict(cluster, placement, failed).succeeds()
+        let succeeds = |counts_unmanaged: bool| {
+            let mut simulator = self.clone();
+            simulator.counts_unmanaged = Some(counts_unmanaged);
+            simulator.predict(cluster, placement, failed).succeeds()
         };
         self.counts_unmanaged.is_none() && succeeds(true) != succeeds(false)
     }
@@ -138,11 +144,16 @@ impl Simulator {
         )
     }
 
-    /// Checks every failure of up to this many hosts, fault domains or sites, and stops at the first
-    /// one that goes wrong.
-    pub fn check_up_to(&self, cluster: &Cluster, placement: &Placement, most: u32) -> RestartCheck {
+    /// Checks every failure of up to this many hosts, fault domains or sites, and stops at the
+    /// first unsuccessful recovery.
+    pub fn check_up_to(
+        &self,
+        cluster: &Cluster,
+        placement: &Placement,
+        max_failures: u32,
+    ) -> RestartCheck {
         Budget::for_trial(self.has_long_budget, |budget| {
-            self.check_within(cluster, placement, most, 0, budget)
+            self.check_within(cluster, placement, max_failures, 0, budget)
         })
     }
 
@@ -175,6 +186,8 @@ impl Simulator {
                 .any(|vm| vm.sheddable && vm.unit.is_some())
     }
 
+    /// Runs the check on a given budget. After a finding, it looks for a worse one until
+    /// `steps_for_worst` steps are used.
     fn check_within(
         &self,
         cluster: &Cluster,
@@ -184,7 +197,7 @@ impl Simulator {
         budget: &mut Budget,
     ) -> RestartCheck {
         let failures = cluster.failure_units.len().min(failures as usize);
-        let mut run = Run {
+        let mut run = CheckRun {
             budget,
             steps_for_worst,
             evidence: Evidence::NothingToRestart,
@@ -193,7 +206,7 @@ impl Simulator {
         };
         if failures > 0 && cluster.must_restart_any() {
             let engine = Engine::new(Layout::new(self, cluster, placement, placement));
-            run.all_failures(&engine, failures);
+            run.check_all_failures(&engine, failures);
         }
         // Moves or shutdowns after a failure, which the plan permits, may free capacity that no scheduler finds.
         let is_final = cluster.after_failure == AfterFailure::RestartOnly
@@ -217,7 +230,7 @@ impl Simulator {
 }
 
 /// The progress of one check.
-struct Run<'a> {
+struct CheckRun<'a> {
     budget: &'a mut Budget,
     steps_for_worst: u64,
     evidence: Evidence,
@@ -225,24 +238,24 @@ struct Run<'a> {
     earlier: Vec<HostIndex>,
 }
 
-impl Run<'_> {
+impl CheckRun<'_> {
     /// A scheduler that survives a failure may fail on a smaller one, so every size is simulated.
-    fn all_failures(&mut self, engine: &Engine, failures: usize) {
+    fn check_all_failures(&mut self, engine: &Engine, failures: usize) {
         let cluster = engine.layout.cluster;
         self.evidence = Evidence::Guarantee;
         if engine.is_covered_by_guarantee() && guarantee::holds_for_all(&engine.layout, failures) {
             return;
         }
-        let is_unknown = engine.is_unknown_scheduler();
-        if !is_unknown {
+        let is_unknown_scheduler = engine.is_unknown_scheduler();
+        if !is_unknown_scheduler {
             self.evidence = Evidence::Simulation;
         }
         let is_sequence = cluster.failure_order == FailureOrder::OneAfterAnother;
         for size in 1..=failures {
-            if is_sequence && size > 1 && !is_unknown {
-                self.sequences(engine, engine.layout.placement, &[], size);
+            if is_sequence && size > 1 && !is_unknown_scheduler {
+                self.check_sequences(engine, engine.layout.placement, &[], size);
             } else {
-                self.sets(engine, size, is_sequence && size > 1, size == failures);
+                self.check_sets(engine, size, is_sequence && size > 1, size == failures);
             }
             if self.finding.is_some() || self.budget.is_spent() {
                 return;
@@ -250,47 +263,52 @@ impl Run<'_> {
         }
     }
 
-    /// Judges every failure of `size` units. `is_last`: no larger failures follow.
-    fn sets(&mut self, engine: &Engine, size: usize, is_sequence: bool, is_last: bool) {
-        let (layout, is_unknown) = (&engine.layout, engine.is_unknown_scheduler());
+    /// Judges every failure of `size` failure units. If `is_last`, no larger failures follow, so
+    /// the budget may be extended to finish.
+    fn check_sets(&mut self, engine: &Engine, size: usize, is_sequence: bool, is_last: bool) {
+        let (layout, is_unknown_scheduler) = (&engine.layout, engine.is_unknown_scheduler());
         let units = &layout.cluster.failure_units;
-        let widths = units.iter().map(|unit| unit.hosts.len() as i64);
-        let bound = engine.bound(sum_of_largest(widths.collect(), size) as usize);
+        let unit_sizes = units.iter().map(|unit| unit.hosts.len() as i64);
+        let bound = engine.bound(sum_of_largest(unit_sizes.collect(), size) as usize);
         if bound.as_ref().is_some_and(Bound::clears_all)
-            && (!is_unknown || guarantee::holds_for_all(layout, size))
+            && (!is_unknown_scheduler || guarantee::holds_for_all(layout, size))
         {
             return;
         }
-        let mut symmetry = is_unknown.then(|| Symmetry::new(layout)).flatten();
-        let sets = Sets::of(units, size);
+        let mut symmetry = is_unknown_scheduler
+            .then(|| Symmetry::new(layout))
+            .flatten();
+        let sets = Sets::new(units, size);
         let (total, used_before) = (sets.total(), self.budget.used);
-        for (failed, done) in sets.zip(1_u64..) {
-            // Symmetry stands in for the guarantee only, and not for Pacemaker's simulations.
-            let is_known = symmetry
+        for (failed, checked_count) in sets.zip(1_u64..) {
+            // Symmetry replaces only the guarantee. The bound must still cover Pacemaker's
+            // simulations.
+            let is_cleared = symmetry
                 .as_ref()
                 .zip(bound.as_ref())
-                .is_some_and(|(known, bound)| known.clears(&failed) && bound.clears(&failed));
-            let judged = if is_known {
+                .is_some_and(|(symmetry, bound)| symmetry.clears(&failed) && bound.clears(&failed));
+            let judgment = if is_cleared {
                 Judgment::proved(self.budget, layout.cluster.hosts.len())
             } else {
                 engine.judge_with(bound.as_ref(), &failed, is_sequence, self.budget)
             };
-            if let (Judgment::Succeeds, Some(symmetry)) = (&judged, &mut symmetry) {
+            if let (Judgment::Succeeds, Some(symmetry)) = (&judgment, &mut symmetry) {
                 symmetry.add_success(&failed);
             }
-            self.record(judged, &[]);
-            if self.is_done(is_unknown) {
+            self.record(judgment, &[]);
+            if self.is_done(is_unknown_scheduler) {
                 return;
             }
             if is_last && self.evidence <= Evidence::Simulation {
-                let average = (self.budget.used - used_before) / done;
-                self.budget.extend_for(average.saturating_mul(total - done));
+                let average = (self.budget.used - used_before) / checked_count;
+                self.budget
+                    .extend_for(average.saturating_mul(total - checked_count));
             }
         }
     }
 
     /// Simulates every sequence of `length` further failures after those of `earlier`.
-    fn sequences(
+    fn check_sequences(
         &mut self,
         engine: &Engine,
         original: &Placement,
@@ -298,28 +316,28 @@ impl Run<'_> {
         length: usize,
     ) {
         let (simulator, cluster) = (engine.layout.simulator, engine.layout.cluster);
-        let widest = cluster
+        let largest_unit = cluster
             .failure_units
             .iter()
             .map(|unit| unit.hosts.len())
             .max();
-        let bound = widest
+        let bound = largest_unit
             .filter(|_| length == 1)
-            .and_then(|width| engine.bound(earlier.len() + width));
+            .and_then(|unit_size| engine.bound(earlier.len() + unit_size));
         for unit in &cluster.failure_units {
             if unit.hosts.iter().any(|host| earlier.contains(host)) {
                 continue;
             }
             let failed = [earlier, &unit.hosts].concat();
             if length == 1 {
-                let judged = engine.judge_with(bound.as_ref(), &failed, false, self.budget);
-                self.record(judged, earlier);
+                let judgment = engine.judge_with(bound.as_ref(), &failed, false, self.budget);
+                self.record(judgment, earlier);
             } else if let Some(prediction) = engine.predict(&failed, self.budget)
                 && self.budget.spend(4 * cluster.vms.len()).is_some()
             {
                 let after = prediction.placement(&engine.layout);
                 let next = Engine::new(Layout::new(simulator, cluster, &after, original));
-                self.sequences(&next, original, &failed, length - 1);
+                self.check_sequences(&next, original, &failed, length - 1);
             } else {
                 self.record(Judgment::OverBudget, earlier);
             }
@@ -329,6 +347,7 @@ impl Run<'_> {
         }
     }
 
+    /// Keeps a judgment if it is the worst so far.
     fn record(&mut self, judgment: Judgment, earlier: &[HostIndex]) {
         let (evidence, prediction) = match judgment {
             Judgment::Succeeds => return,
@@ -345,10 +364,10 @@ impl Run<'_> {
     }
 
     /// A possible failure ends the check only if no certain one can follow, or none is wanted.
-    fn is_done(&self, is_unknown: bool) -> bool {
+    fn is_done(&self, is_unknown_scheduler: bool) -> bool {
         let is_settled = match self.evidence {
             Evidence::SimulatedFailure => true,
-            Evidence::PossibleFailure => is_unknown || self.steps_for_worst == 0,
+            Evidence::PossibleFailure => is_unknown_scheduler || self.steps_for_worst == 0,
             _ => false,
         };
         self.budget.is_spent() || (is_settled && self.budget.used > self.steps_for_worst)

@@ -1,8 +1,10 @@
 //! Runs a plan's scheduler on one failure.
 //!
 //! A plan does not specify everything that a scheduler uses, such as the direction of a colocation
-//! or the CPU load of a guest. Each reading of these facts is one model, and a failure is safe only
-//! if it is safe in all of them. The first model is the one that is shown.
+//! or the CPU load of a guest. Each interpretation of these facts is one *model*. The first model
+//! is the one that is shown.
+//!
+//! Invariant: a recovery counts as successful only if it succeeds in every model.
 
 use super::bound::Bound;
 use super::budget::Budget;
@@ -30,22 +32,24 @@ const SAMPLED_DIRECTIONS: [u64; 8] = [
     !0x0f0f_0f0f_0f0f_0f0f,
 ];
 
-enum Model {
+/// A scheduler with one interpretation of the facts that the plan omits.
+enum SchedulerModel {
     Pacemaker(Settings),
     /// The same once Pacemaker has made the moves that are due without any failure.
     SettledPacemaker(Settings),
     Proxmox(Manager),
     Xapi,
     FewestGroups(Order),
+    /// An unknown scheduler, which may use any order and any host.
     Any,
 }
 
 /// The result of all models for one failure.
 pub(super) enum Judgment {
     Succeeds,
-    /// It goes wrong in every model.
+    /// The recovery fails in every model.
     Fails(Box<Prediction>),
-    /// It goes wrong in some models, or in some orders.
+    /// The recovery fails in some models, or in some orders.
     MayFail(Box<Prediction>),
     /// It succeeds, but the simulation may differ from the platform.
     NotModeled,
@@ -61,11 +65,14 @@ impl Judgment {
     }
 }
 
+/// The scheduler models for one placement.
 pub(super) struct Engine<'a> {
     pub(super) layout: Layout<'a>,
+    /// Pacemaker's cluster information base. `None` on other platforms.
     cib: Option<Cib<'a>>,
+    /// The same after the moves that are due without a failure, if there are any.
     settled: Option<Cib<'a>>,
-    models: Vec<Model>,
+    models: Vec<SchedulerModel>,
 }
 
 impl<'a> Engine<'a> {
@@ -114,7 +121,7 @@ impl<'a> Engine<'a> {
             for ranks_preferences in rankings() {
                 for strategy in strategies {
                     models.extend(directions.iter().map(|reversed| {
-                        Model::Pacemaker(Settings {
+                        SchedulerModel::Pacemaker(Settings {
                             strategy: *strategy,
                             reversed: *reversed,
                             ranks_preferences,
@@ -127,14 +134,15 @@ impl<'a> Engine<'a> {
         let proxmox = |scores: &[Score]| {
             let mut models = Vec::new();
             for ranks in rankings() {
-                let known = layout.simulator.counts_unmanaged;
+                let counts_unmanaged = layout.simulator.counts_unmanaged;
                 // The dynamic mode is newer than the counting of guests outside HA.
-                let known = known.or(scores.contains(&Score::Measured).then_some(true));
-                for counts in known.map_or(vec![true, false], |counts| vec![counts]) {
+                let counts_unmanaged =
+                    counts_unmanaged.or(scores.contains(&Score::Measured).then_some(true));
+                for counts in counts_unmanaged.map_or(vec![true, false], |counts| vec![counts]) {
                     let managers = scores
                         .iter()
-                        .map(|by| Manager::new(layout, *by, ranks, counts));
-                    models.extend(managers.map(Model::Proxmox));
+                        .map(|score| Manager::new(layout, *score, ranks, counts));
+                    models.extend(managers.map(SchedulerModel::Proxmox));
                 }
             }
             models
@@ -147,69 +155,76 @@ impl<'a> Engine<'a> {
             Scheduler::ProxmoxBasic => proxmox(&[Score::Guests]),
             Scheduler::ProxmoxStatic => proxmox(&[Score::Configured]),
             Scheduler::ProxmoxDynamic => proxmox(&[Score::Measured, Score::Configured]),
-            Scheduler::Xapi => vec![Model::Xapi],
+            Scheduler::Xapi => vec![SchedulerModel::Xapi],
             Scheduler::FewestGroups if !layout.omits_preferences => {
-                Vec::from([Order::Plan, Order::SmallestFirst].map(Model::FewestGroups))
+                Vec::from([Order::Plan, Order::SmallestFirst].map(SchedulerModel::FewestGroups))
             }
             // The guarantee assumes that running VMs stay, which Pacemaker does not promise.
             _ if cib.as_ref().is_some_and(Cib::may_displace) => {
                 let strategies = [Strategy::Balanced, Strategy::Utilization, Strategy::Minimal];
                 let mut models = pacemaker(&strategies);
-                models.insert(0, Model::Any);
+                models.insert(0, SchedulerModel::Any);
                 models
             }
-            _ => vec![Model::Any],
+            _ => vec![SchedulerModel::Any],
         };
         let mut settled = None;
-        if let (Some(cib), Some(&Model::Pacemaker(settings))) = (&cib, models.first()) {
+        if let (Some(cib), Some(&SchedulerModel::Pacemaker(settings))) = (&cib, models.first()) {
             settled = pacemaker::settle(layout, cib, settings);
-            models.extend(settled.iter().map(|_| Model::SettledPacemaker(settings)));
+            models.extend(
+                settled
+                    .iter()
+                    .map(|_| SchedulerModel::SettledPacemaker(settings)),
+            );
         }
         (self.cib, self.settled, self.models) = (cib, settled, models);
     }
 
     /// Whether the guarantee, if it holds, covers this scheduler.
     pub(super) fn is_covered_by_guarantee(&self) -> bool {
-        let (cib, rooms) = (self.cib.as_ref(), &self.layout.hard);
+        let (cib, capacity) = (self.cib.as_ref(), &self.layout.hard);
         // Pacemaker also moves or stops the running VMs that do not fit their node.
-        let is_overfull = rooms
+        let is_overfull = capacity
             .open_hosts()
-            .any(|host| !Size::ZERO.fits(rooms.free(host)));
+            .any(|host| !Size::ZERO.fits(capacity.on_host(host)));
         self.layout.simulator.checks_capacity()
             && !cib.is_some_and(|cib| cib.may_displace() || cib.is_approximate || is_overfull)
     }
 
     pub(super) fn is_unknown_scheduler(&self) -> bool {
-        matches!(self.models.first(), Some(Model::Any))
+        matches!(self.models.first(), Some(SchedulerModel::Any))
     }
 
-    /// The failures of up to `width` hosts that succeed in every simulated model. The guarantee for an unknown
-    /// scheduler is not among these. `None`: no bound applies.
-    pub(super) fn bound(&self, width: usize) -> Option<Bound> {
+    /// A bound for failures of up to `max_failed` hosts that holds in every simulated model, or
+    /// `None` if none applies. It does not cover the guarantee for an unknown scheduler.
+    pub(super) fn bound(&self, max_failed: usize) -> Option<Bound> {
         let conditions = match self.models.last()? {
-            // One argument covers all readings, and all strategies that check capacity.
-            Model::Pacemaker(settings) => pacemaker::bound::conditions(
+            // One argument covers all interpretations, and all strategies that check capacity.
+            SchedulerModel::Pacemaker(settings) => pacemaker::bound::conditions(
                 &self.layout,
                 self.cib.as_ref()?,
                 settings.strategy,
-                width,
+                max_failed,
             )?,
-            Model::Any => Vec::new(),
+            SchedulerModel::Any => Vec::new(),
             _ => {
-                let each = self.models.iter().map(|model| match model {
-                    Model::Proxmox(manager) => manager.condition(&self.layout, width),
+                let conditions = self.models.iter().map(|model| match model {
+                    SchedulerModel::Proxmox(manager) => manager.condition(&self.layout, max_failed),
                     _ => None,
                 });
-                each.collect::<Option<_>>()?
+                conditions.collect::<Option<_>>()?
             }
         };
-        Some(Bound { width, conditions })
+        Some(Bound {
+            max_failed,
+            conditions,
+        })
     }
 
-    /// The outcome in the first model. `None`: over budget.
+    /// The outcome in the first model. `None` if the budget runs out.
     pub(super) fn predict(&self, failed: &[HostIndex], budget: &mut Budget) -> Option<Prediction> {
         let model = self.models.first()?;
-        if let Model::Any = model
+        if let SchedulerModel::Any = model
             && let Guarantee::Broken(order) = guarantee::decide(&self.layout, failed, false, budget)
         {
             return Some(*order);
@@ -217,16 +232,21 @@ impl<'a> Engine<'a> {
         self.run(model, failed, budget)
     }
 
-    /// The outcome in one model. `None`: over budget.
-    fn run(&self, model: &Model, failed: &[HostIndex], budget: &mut Budget) -> Option<Prediction> {
+    /// The outcome in one model. `None` if the budget runs out.
+    fn run(
+        &self,
+        model: &SchedulerModel,
+        failed: &[HostIndex],
+        budget: &mut Budget,
+    ) -> Option<Prediction> {
         let layout = &self.layout;
-        let lost: usize = failed.iter().map(|host| layout.batches[*host].len()).sum();
-        budget.spend((lost + 1) * layout.cluster.hosts.len())?;
+        let restart_count: usize = failed.iter().map(|host| layout.batches[*host].len()).sum();
+        budget.spend((restart_count + 1) * layout.cluster.hosts.len())?;
         let prediction = match model {
-            Model::Pacemaker(settings) => {
+            SchedulerModel::Pacemaker(settings) => {
                 return pacemaker::simulate(layout, self.cib.as_ref()?, failed, *settings, budget);
             }
-            Model::SettledPacemaker(settings) => {
+            SchedulerModel::SettledPacemaker(settings) => {
                 return pacemaker::simulate(
                     layout,
                     self.settled.as_ref()?,
@@ -235,15 +255,16 @@ impl<'a> Engine<'a> {
                     budget,
                 );
             }
-            Model::Proxmox(manager) => manager.simulate(layout, failed),
-            Model::Xapi => xapi::simulate(layout, failed),
-            Model::FewestGroups(order) => fewest_groups::simulate(layout, failed, *order),
-            Model::Any => guarantee::example(layout, failed),
+            SchedulerModel::Proxmox(manager) => manager.simulate(layout, failed),
+            SchedulerModel::Xapi => xapi::simulate(layout, failed),
+            SchedulerModel::FewestGroups(order) => fewest_groups::simulate(layout, failed, *order),
+            SchedulerModel::Any => guarantee::example(layout, failed),
         };
         Some(prediction)
     }
 
-    /// Runs every model. `is_sequence`: the guarantee must hold if the hosts fail one after another.
+    /// Runs every model. With `is_sequential`, the guarantee must hold if the hosts fail one after
+    /// another.
     pub(super) fn judge(
         &self,
         failed: &[HostIndex],
@@ -252,14 +273,14 @@ impl<'a> Engine<'a> {
     ) -> Judgment {
         if matches!(
             self.models.first(),
-            Some(Model::Xapi | Model::FewestGroups(_))
+            Some(SchedulerModel::Xapi | SchedulerModel::FewestGroups(_))
         ) && guarantee::holds_by_sums(&self.layout, failed)
         {
-            let lost: usize = failed
+            let restart_count: usize = failed
                 .iter()
                 .map(|host| self.layout.batches[*host].len())
                 .sum();
-            return Judgment::proved(budget, self.layout.cluster.hosts.len() + lost);
+            return Judgment::proved(budget, self.layout.cluster.hosts.len() + restart_count);
         }
         self.judge_by(&self.models, failed, is_sequence, budget)
     }
@@ -275,15 +296,16 @@ impl<'a> Engine<'a> {
         if !bound.is_some_and(|bound| bound.clears(failed)) {
             self.judge(failed, is_sequence, budget)
         } else if self.is_unknown_scheduler() {
-            self.judge_by(&[Model::Any], failed, is_sequence, budget)
+            self.judge_by(&[SchedulerModel::Any], failed, is_sequence, budget)
         } else {
             Judgment::proved(budget, self.layout.cluster.hosts.len())
         }
     }
 
+    /// Runs these models, and combines their results.
     fn judge_by(
         &self,
-        models: &[Model],
+        models: &[SchedulerModel],
         failed: &[HostIndex],
         is_sequence: bool,
         budget: &mut Budget,
@@ -292,8 +314,10 @@ impl<'a> Engine<'a> {
         let (mut some_succeed, mut is_exact) = (false, true);
         for model in models {
             let guarantee = match model {
-                Model::Any => Some(guarantee::decide(&self.layout, failed, is_sequence, budget)),
-                Model::Xapi => xapi::decide_best_effort(&self.layout, failed, budget),
+                SchedulerModel::Any => {
+                    Some(guarantee::decide(&self.layout, failed, is_sequence, budget))
+                }
+                SchedulerModel::Xapi => xapi::decide_best_effort(&self.layout, failed, budget),
                 _ => None,
             };
             if let Some(guarantee) = guarantee {

@@ -1,14 +1,18 @@
 //! The placement that is assumed for a plan without a current one.
 //!
-//! VMs are taken from the largest to the smallest, and each goes to the host with the lowest share of its memory
-//! in use. Rules and preferred hosts take precedence.
+//! The method is worst-fit decreasing. VMs are taken from the largest to the smallest, and each
+//! goes to the host with the lowest share of its memory in use. Rules and preferred hosts take
+//! precedence.
+//!
+//! Invariant: a result respects capacity and hard rules, but is not checked against failures.
 
 use std::collections::BTreeSet;
 
 use crate::base::sorting::sort_by_key;
-use crate::cluster::{Cluster, Dimension, HostIndex, Placement, Rooms, UnitIndex};
+use crate::cluster::{Cluster, Dimension, FreeCapacity, HostIndex, Placement, UnitIndex};
 
-/// Spreads all VMs evenly by memory. `None`: one does not fit in this way.
+/// Spreads all VMs evenly by memory, ignoring soft rules if necessary. Returns `None` if a VM does
+/// not fit.
 pub fn even_spread(cluster: &Cluster) -> Option<Placement> {
     spread(cluster, true)
         .or_else(|| (!cluster.exclusion_is_hard).then(|| spread(cluster, false))?)
@@ -18,13 +22,14 @@ fn spread(cluster: &Cluster, keeps_soft_rules: bool) -> Option<Placement> {
     let mut units: Vec<UnitIndex> = cluster.unit_indices().collect();
     sort_by_key(&mut units, |unit| {
         let claim = &cluster.kind_of(*unit).running;
-        let is_free = claim.allowed.is_none() && cluster.unit(*unit).preferred.is_empty();
-        (is_free, -claim.demand[Dimension::Memory])
+        let is_unconstrained = claim.allowed.is_none() && cluster.unit(*unit).preferred.is_empty();
+        (is_unconstrained, -claim.demand[Dimension::Memory])
     });
-    let mut free = Rooms::empty(cluster, keeps_soft_rules);
-    let load = |free: &Rooms, host: HostIndex| {
+    let mut free = FreeCapacity::empty(cluster, keeps_soft_rules);
+    // Hosts sort by their used share in fixed point, then by descending capacity.
+    let load = |free: &FreeCapacity, host: HostIndex| {
         let capacity = cluster.host(host).capacity[Dimension::Memory].max(1);
-        let used = capacity - free.free(host)[Dimension::Memory];
+        let used = capacity - free.on_host(host)[Dimension::Memory];
         (
             (i128::from(used) << 32) / i128::from(capacity),
             -capacity,

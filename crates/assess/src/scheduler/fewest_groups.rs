@@ -4,7 +4,7 @@
 //! Source: Microsoft, "Understanding Hyper-V Virtual Machine (VM) Failover Policies". The order of
 //! the VMs is not documented.
 
-use super::greedy::{HostRule, Restarting};
+use super::greedy::{HostRule, Recovery};
 use super::layout::Layout;
 use super::prediction::Prediction;
 use crate::base::sorting::sort_by_key;
@@ -19,10 +19,10 @@ pub(super) enum Order {
 }
 
 pub(super) fn simulate(layout: &Layout, failed: &[HostIndex], order: Order) -> Prediction {
-    let mut queue = layout.lost(failed);
+    let mut queue = layout.restart_batches(failed);
     sort_by_key(&mut queue, |batch| {
         let size = (order == Order::SmallestFirst).then(|| batch.memory());
         (batch.priority, size)
     });
-    Restarting::new(layout, failed).finish(&queue, HostRule::FewestVms)
+    Recovery::new(layout, failed).finish(&queue, HostRule::FewestVms)
 }

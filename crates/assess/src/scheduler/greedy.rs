@@ -2,7 +2,7 @@
 
 use super::layout::{Layout, RestartBatch};
 use super::prediction::{Prediction, VmHost};
-use crate::cluster::{Claim, Dimension, HostIndex, Rooms};
+use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex};
 
 /// How a scheduler chooses among the hosts with enough capacity. Ties go to the first host.
 #[derive(Debug, Clone, Copy)]
@@ -13,23 +13,28 @@ pub(super) enum HostRule {
 
 /// The state of the surviving hosts while VMs restart.
 #[derive(Clone)]
-pub(super) struct Restarting<'a> {
+pub(super) struct Recovery<'a> {
     layout: &'a Layout<'a>,
     failed: &'a [HostIndex],
-    pub(super) hard: Rooms<'a>,
-    soft: Option<Rooms<'a>>,
-    counts: Vec<u32>,
+    /// Free capacity under the hard rules.
+    pub(super) hard: FreeCapacity<'a>,
+    /// Free capacity under all rules. `None` if there are no soft rules.
+    soft: Option<FreeCapacity<'a>>,
+    vm_counts: Vec<u32>,
     decisions: Vec<VmHost>,
 }
 
-impl<'a> Restarting<'a> {
-    pub(super) fn new(layout: &'a Layout<'a>, failed: &'a [HostIndex]) -> Restarting<'a> {
-        Restarting {
+impl<'a> Recovery<'a> {
+    pub(super) fn new(layout: &'a Layout<'a>, failed: &'a [HostIndex]) -> Recovery<'a> {
+        Recovery {
             layout,
             failed,
-            hard: layout.hard.after_loss_of(failed),
-            soft: layout.soft.as_ref().map(|soft| soft.after_loss_of(failed)),
-            counts: layout.counts.clone(),
+            hard: layout.hard.after_failure_of(failed),
+            soft: layout
+                .soft
+                .as_ref()
+                .map(|soft| soft.after_failure_of(failed)),
+            vm_counts: layout.vm_counts.clone(),
             decisions: Vec::new(),
         }
     }
@@ -42,7 +47,7 @@ impl<'a> Restarting<'a> {
     /// Whether a batch would violate a soft rule on a host.
     pub(super) fn breaks_soft_rule(&self, batch: &RestartBatch, host: HostIndex) -> bool {
         let soft = self.soft.as_ref();
-        soft.is_some_and(|soft| soft.meets_excluded(&batch.claim, host))
+        soft.is_some_and(|soft| soft.has_conflict(&batch.claim, host))
     }
 
     /// The first preferred host that can take a batch.
@@ -57,12 +62,12 @@ impl<'a> Restarting<'a> {
         for vm in self.layout.members(batch.unit) {
             self.decisions.push((vm, host));
             if let Some(host) = host {
-                self.counts[host] += 1;
+                self.vm_counts[host] += 1;
             }
         }
         if let Some(host) = host {
-            for rooms in std::iter::once(&mut self.hard).chain(&mut self.soft) {
-                rooms.put(&batch.claim, host, 1);
+            for free in std::iter::once(&mut self.hard).chain(&mut self.soft) {
+                free.put(&batch.claim, host, 1);
             }
         }
     }
@@ -74,8 +79,8 @@ impl<'a> Restarting<'a> {
             let fitting = hosts.filter(|host| self.hard.accepts(&batch.claim, *host));
             fitting.min_by_key(|host| {
                 let cost = match rule {
-                    HostRule::MostFreeMemory => -self.hard.free(*host)[Dimension::Memory],
-                    HostRule::FewestVms => i64::from(self.counts[*host]),
+                    HostRule::MostFreeMemory => -self.hard.on_host(*host)[Dimension::Memory],
+                    HostRule::FewestVms => i64::from(self.vm_counts[*host]),
                 };
                 (self.breaks_soft_rule(batch, *host), cost)
             })

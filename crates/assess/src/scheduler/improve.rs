@@ -1,4 +1,9 @@
-//! Local search for a placement on which the scheduler gets fewer single failures wrong.
+//! Local search for a placement on which the scheduler recovers from every single failure.
+//!
+//! The method is first-improvement hill climbing over moves and swaps.
+//!
+//! Invariant: each accepted change lowers the number of unsuccessful recoveries, or else the
+//! missing memory.
 
 use super::budget::Budget;
 use super::engine::{Engine, Judgment};
@@ -9,20 +14,21 @@ use crate::cluster::{Cluster, Dimension, HostIndex, Placement, Size, UnitIndex};
 
 /// The search runs in every assessment of a plan without current hosts, so it is short.
 const MAX_STEPS: u64 = 300_000;
-/// The most swaps that are tried for one improvement.
+/// The maximum number of swaps that are tried for one improvement.
 const MAX_SWAPS: usize = 200;
 
-/// The failures that go wrong.
+/// The single failures from which the scheduler does not recover.
 #[derive(Default)]
 struct Faults {
     count: usize,
     /// The memory that is missing, in KiB, summed over these failures.
-    missing: i64,
+    missing_kib: i64,
     /// The hosts that fail in the first of them, and those that it overcommits.
     hosts: Vec<HostIndex>,
 }
 
-/// Moves and swaps VMs without rules until no single failure goes wrong. `None`: that was not reached.
+/// Moves and swaps VMs without rules until every recovery succeeds. Returns `None` if the search
+/// does not get there.
 pub(super) fn improve(
     simulator: &Simulator,
     cluster: &Cluster,
@@ -37,9 +43,9 @@ pub(super) fn improve(
             for (unit, host) in change.into_iter().flatten() {
                 changed.0[unit] = Some(host);
             }
-            let left = evaluate(simulator, cluster, &changed, faults.count, &mut budget)?;
-            if (left.count, left.missing) < (faults.count, faults.missing) {
-                (placement, faults) = (changed, left);
+            let new_faults = evaluate(simulator, cluster, &changed, faults.count, &mut budget)?;
+            if (new_faults.count, new_faults.missing_kib) < (faults.count, faults.missing_kib) {
+                (placement, faults) = (changed, new_faults);
                 continue 'improved;
             }
         }
@@ -48,12 +54,13 @@ pub(super) fn improve(
     Some(placement)
 }
 
-/// Simulates single failures until more than `most` go wrong. `None`: over budget.
+/// Simulates single failures until more than `max_faults` recoveries fail. Returns `None` if the
+/// budget runs out or a recovery is not modeled.
 fn evaluate(
     simulator: &Simulator,
     cluster: &Cluster,
     placement: &Placement,
-    most: usize,
+    max_faults: usize,
     budget: &mut Budget,
 ) -> Option<Faults> {
     budget.spend(4 * cluster.vms.len())?;
@@ -67,17 +74,22 @@ fn evaluate(
             Judgment::NotModeled | Judgment::OverBudget => return None,
         };
         let overcommitted = prediction.overcommitted.iter();
-        let lack = prediction.shortfall.iter();
+        let shortfall = prediction.shortfall.iter();
         faults.count += 1;
-        faults.missing += overcommitted.clone().map(|one| one.excess_kib).sum::<i64>();
-        faults.missing += lack
-            .map(|lack| lack.needed - lack.most_free.unwrap_or(0))
+        faults.missing_kib += overcommitted
+            .clone()
+            .map(|overcommit| overcommit.excess_kib)
+            .sum::<i64>();
+        faults.missing_kib += shortfall
+            .map(|shortfall| shortfall.needed - shortfall.most_free.unwrap_or(0))
             .sum::<i64>();
         if faults.hosts.is_empty() {
             faults.hosts.extend(&unit.hosts);
-            faults.hosts.extend(overcommitted.map(|one| one.host));
+            faults
+                .hosts
+                .extend(overcommitted.map(|overcommit| overcommit.host));
         }
-        if faults.count > most {
+        if faults.count > max_faults {
             break;
         }
     }
@@ -87,7 +99,8 @@ fn evaluate(
 /// A move, and for a swap the move in the other direction.
 type Change = [Option<(UnitIndex, HostIndex)>; 2];
 
-/// The moves away from these hosts that fit, then the swaps, with one unit of each kind on a host.
+/// The feasible moves off the `sources`, followed by the swaps. Only one unit of each kind per host
+/// is considered.
 fn changes(cluster: &Cluster, placement: &Placement, sources: &[HostIndex]) -> Vec<Change> {
     let demand = |unit: UnitIndex| cluster.kind_of(unit).running.demand;
     let mut free: Vec<Size> = cluster.hosts.iter().map(|host| host.capacity).collect();
@@ -103,20 +116,20 @@ fn changes(cluster: &Cluster, placement: &Placement, sources: &[HostIndex]) -> V
         }
     }
     let kind = |(unit, host): &(UnitIndex, HostIndex)| (cluster.unit(*unit).kind, *host);
-    sort_by_key(&mut movable, |one| {
-        (-demand(one.0)[Dimension::Memory], kind(one))
+    sort_by_key(&mut movable, |entry| {
+        (-demand(entry.0)[Dimension::Memory], kind(entry))
     });
-    movable.dedup_by_key(|one| kind(one));
+    movable.dedup_by_key(|entry| kind(entry));
     let fits_instead = |unit: UnitIndex, (other, host): (UnitIndex, HostIndex)| {
-        let mut room = free[host];
-        room += demand(other);
-        demand(unit).fits(&room)
+        let mut available = free[host];
+        available += demand(other);
+        demand(unit).fits(&available)
     };
     let (mut moves, mut swaps) = (Vec::new(), Vec::new());
     for (unit, from) in movable
         .iter()
         .copied()
-        .filter(|one| sources.contains(&one.1))
+        .filter(|entry| sources.contains(&entry.1))
     {
         let hosts = cluster.hosts_in_service();
         let targets = hosts.filter(|to| *to != from && demand(unit).fits(&free[*to]));

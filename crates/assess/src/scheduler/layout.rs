@@ -2,14 +2,15 @@
 
 use super::simulator::Simulator;
 use crate::cluster::{
-    Claim, Cluster, Dimension, HostIndex, Placement, Priority, Rooms, Size, UnitIndex, Vm, VmIndex,
+    Claim, Cluster, Dimension, FreeCapacity, HostIndex, Placement, Priority, Size, UnitIndex, Vm,
+    VmIndex,
 };
 
 /// The VMs of one unit that restart together.
 #[derive(Debug, Clone)]
 pub(super) struct RestartBatch<'a> {
     pub(super) unit: UnitIndex,
-    /// What they need on their restart host.
+    /// Their demand and constraints on the restart host.
     pub(super) claim: Claim,
     pub(super) priority: Priority,
     /// Whether they must restart. Otherwise the policy lets them stay down.
@@ -36,18 +37,18 @@ pub(super) struct Layout<'a> {
     /// The placement before any earlier failure.
     pub(super) original: &'a Placement,
     /// Free capacity under the hard rules. VMs that the platform would shut down take none.
-    pub(super) hard: Rooms<'a>,
-    /// The same under all rules. `None`: every rule is hard.
-    pub(super) soft: Option<Rooms<'a>>,
-    /// What the VMs that may be shut down use on each host.
+    pub(super) hard: FreeCapacity<'a>,
+    /// Free capacity under all rules. `None` if every rule is hard.
+    pub(super) soft: Option<FreeCapacity<'a>>,
+    /// The demand on each host of the VMs that may be shut down.
     pub(super) sheddable: Vec<Size>,
     /// The number of VMs on each host.
-    pub(super) counts: Vec<u32>,
-    /// What restarts when each host fails, in the order of the plan.
+    pub(super) vm_counts: Vec<u32>,
+    /// The batches that restart when each host fails, in plan order.
     pub(super) batches: Vec<Vec<RestartBatch<'a>>>,
     /// Whether some preferred owners are left out, because the order in which they are tried is unknown.
     pub(super) omits_preferences: bool,
-    /// The restart preferences that are being tried, by VM. Empty: there are none.
+    /// The restart preferences that are being tried, by VM. Empty if there are none.
     pins: Vec<&'a [HostIndex]>,
 }
 
@@ -58,19 +59,19 @@ impl<'a> Layout<'a> {
         placement: &'a Placement,
         original: &'a Placement,
     ) -> Layout<'a> {
-        let hosts = cluster.hosts.len();
+        let host_count = cluster.hosts.len();
         let has_soft_rules = !cluster.exclusion_is_hard && !cluster.exclusion_groups.is_empty();
         let mut layout = Layout {
             simulator,
             cluster,
             placement,
             original,
-            hard: Rooms::empty(cluster, cluster.exclusion_is_hard),
-            soft: has_soft_rules.then(|| Rooms::empty(cluster, true)),
-            sheddable: vec![Size::ZERO; hosts],
-            counts: vec![0; hosts],
-            batches: (0..hosts)
-                .map(|_| Vec::with_capacity(cluster.units.len().div_ceil(hosts)))
+            hard: FreeCapacity::empty(cluster, cluster.exclusion_is_hard),
+            soft: has_soft_rules.then(|| FreeCapacity::empty(cluster, true)),
+            sheddable: vec![Size::ZERO; host_count],
+            vm_counts: vec![0; host_count],
+            batches: (0..host_count)
+                .map(|_| Vec::with_capacity(cluster.units.len().div_ceil(host_count)))
                 .collect(),
             omits_preferences: false,
             pins: Vec::new(),
@@ -81,7 +82,7 @@ impl<'a> Layout<'a> {
                 unreservable.demand[Dimension::Memory] = cluster.host(host).capacity
                     [Dimension::Memory]
                     - simulator.nodes[host].reservable;
-                layout.put(&unreservable, host);
+                layout.consume(&unreservable, host);
             }
         }
         for unit in cluster.unit_indices() {
@@ -92,27 +93,28 @@ impl<'a> Layout<'a> {
         layout
     }
 
-    fn put(&mut self, claim: &Claim, host: HostIndex) {
-        for rooms in std::iter::once(&mut self.hard).chain(&mut self.soft) {
-            rooms.put(claim, host, 1);
+    fn consume(&mut self, claim: &Claim, host: HostIndex) {
+        for free in std::iter::once(&mut self.hard).chain(&mut self.soft) {
+            free.put(claim, host, 1);
         }
     }
 
+    /// Accounts for a unit on its host, and records its restart batch if any of its VMs restart.
     fn add(&mut self, unit: UnitIndex, host: HostIndex) {
         let (cluster, kind) = (self.cluster, self.cluster.kind_of(unit));
-        let (mut kept, mut lost) = (Size::ZERO, Size::ZERO);
+        let (mut retained_demand, mut restart_demand) = (Size::ZERO, Size::ZERO);
         let mut priority: Option<Priority> = None;
         for index in &cluster.unit(unit).vms {
             let vm = &cluster.vms[*index];
-            self.counts[host] += 1;
+            self.vm_counts[host] += 1;
             let running = self.running_demand(*index);
             if vm.sheddable && self.simulator.preempts {
                 self.sheddable[host] += running;
             } else {
-                kept += running;
+                retained_demand += running;
             }
             if is_in_batch(vm, kind.restarts) {
-                lost += self.restart_demand(*index);
+                restart_demand += self.restart_demand(*index);
                 priority = Some(priority.map_or(vm.priority, |other| other.min(vm.priority)));
             }
         }
@@ -121,11 +123,14 @@ impl<'a> Layout<'a> {
             demand,
             ..rules.clone()
         };
-        self.put(&with_demand(kept, &kind.kept), host);
+        self.consume(&with_demand(retained_demand, &kind.kept), host);
         if let Some(priority) = priority {
             self.batches[host].push(RestartBatch {
                 unit,
-                claim: with_demand(lost, cluster.restarted_claim(cluster.unit(unit).kind)),
+                claim: with_demand(
+                    restart_demand,
+                    cluster.restarted_claim(cluster.unit(unit).kind),
+                ),
                 priority,
                 is_required: kind.restarts,
                 preferred,
@@ -157,7 +162,8 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// Gives a VM without preferred hosts its present host and a restart host, or with an empty list takes them away.
+    /// Sets trial preferences for a VM without preferred hosts. `hosts` is its current host
+    /// followed by a restart host, or empty to remove them.
     pub(super) fn pin(&mut self, vm: VmIndex, hosts: &'a [HostIndex]) {
         self.pins.resize(self.cluster.vms.len(), &[]);
         self.pins[vm] = hosts;
@@ -177,7 +183,8 @@ impl<'a> Layout<'a> {
         self.placement.host_of(self.cluster.vms[vm].unit?)
     }
 
-    /// What a VM uses now. One that restarted after an earlier failure keeps what it started with.
+    /// The current demand of a VM. One that restarted after an earlier failure keeps its restart
+    /// demand.
     #[inline(always)]
     pub(super) fn running_demand(&self, index: VmIndex) -> Size {
         let vm = &self.cluster.vms[index];
@@ -185,17 +192,17 @@ impl<'a> Layout<'a> {
         if vm.unit.is_some_and(has_moved) {
             self.restart_demand(index)
         } else {
-            self.admitted(index, vm.claim.demand)
+            self.admission_demand(index, vm.claim.demand)
         }
     }
 
-    /// What a VM needs to restart.
+    /// The demand of a VM when it restarts.
     pub(super) fn restart_demand(&self, vm: VmIndex) -> Size {
-        self.admitted(vm, self.cluster.vms[vm].to_restart)
+        self.admission_demand(vm, self.cluster.vms[vm].to_restart)
     }
 
     /// The part of a demand that the platform checks.
-    fn admitted(&self, vm: VmIndex, mut demand: Size) -> Size {
+    fn admission_demand(&self, vm: VmIndex, mut demand: Size) -> Size {
         if self.simulator.admits_by_reservation {
             demand[Dimension::Memory] = self.simulator.guest(&self.cluster.vms[vm]).reserved;
             demand[Dimension::Vcpus] = 0;
@@ -203,16 +210,16 @@ impl<'a> Layout<'a> {
         demand
     }
 
-    /// What restarts when these hosts fail, in the order of the plan.
-    pub(super) fn lost(&self, failed: &[HostIndex]) -> Vec<&RestartBatch<'a>> {
-        let mut lost: Vec<&RestartBatch> = Vec::new();
+    /// The batches that restart when these hosts fail, in plan order.
+    pub(super) fn restart_batches(&self, failed: &[HostIndex]) -> Vec<&RestartBatch<'a>> {
+        let mut batches: Vec<&RestartBatch> = Vec::new();
         for host in failed {
-            lost.extend(&self.batches[*host]);
+            batches.extend(&self.batches[*host]);
         }
         if failed.len() > 1 {
-            crate::base::sorting::sort_by_key(&mut lost, |batch| batch.unit);
+            crate::base::sorting::sort_by_key(&mut batches, |batch| batch.unit);
         }
-        lost
+        batches
     }
 
     /// The VMs of a unit that the platform tries to restart.

@@ -3,6 +3,10 @@
 //! The solver proves that a restart plan exists. A real cluster takes VMs one at a time and picks
 //! each host by a simple rule. Known rules are simulated, one file each. For unknown rules,
 //! `guarantee` decides whether every order succeeds.
+//!
+//! The recovery from a failure *succeeds* if no host is overcommitted and no VM is *stranded*, that
+//! is, left down although it must run. A bound *clears* a failure if it proves success without a
+//! simulation.
 
 mod balance_bound;
 mod bound;

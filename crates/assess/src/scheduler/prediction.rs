@@ -13,15 +13,16 @@ pub struct Prediction {
     pub kind: PredictionKind,
     /// Whether the simulation models everything that decides this outcome.
     pub is_exact: bool,
-    /// The VMs of those hosts in start order, each with its new host. `None`: it stays down.
+    /// The VMs of those hosts in start order, each with its new host, or `None` if it stays down.
     pub restarts: Vec<(VmIndex, Option<HostIndex>)>,
-    /// Running VMs of surviving hosts that the scheduler moves. `None`: it stops them.
+    /// Running VMs of surviving hosts that the scheduler moves, each with its new host, or `None`
+    /// if it is stopped.
     pub displaced: Vec<(VmIndex, Option<HostIndex>)>,
     /// Hosts that receive more than the plan's memory limit, the worst first.
     pub overcommitted: Vec<Overcommit>,
     /// VMs that must run and do not, the largest first.
     pub stranded: Vec<VmIndex>,
-    /// What the first of them lacks.
+    /// The resource shortfall of the first stranded VM.
     pub shortfall: Option<Stranded>,
     /// Running VMs of surviving hosts that are stopped and booted again, each with its host afterward.
     pub rebooted: Vec<(VmIndex, HostIndex)>,
@@ -29,7 +30,7 @@ pub struct Prediction {
     pub misplaced: Vec<(VmIndex, HostIndex)>,
     /// Pairs of a VM and another one that must have started before it.
     pub waits: Vec<(VmIndex, VmIndex)>,
-    /// Whether it succeeds or goes wrong however ties are broken, even if the hosts may differ.
+    /// Whether success is independent of how ties are broken, even if the chosen hosts are not.
     pub(super) holds_for_all_ties: bool,
 }
 
@@ -57,7 +58,7 @@ pub struct Overcommit {
     pub excess_kib: i64,
 }
 
-/// What a VM that stays down lacks once all others have started.
+/// The resource shortfall of a VM that stays down, once all others have started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Stranded {
@@ -65,7 +66,8 @@ pub struct Stranded {
     pub dimension: Dimension,
     /// How much of it the VM needs.
     pub needed: i64,
-    /// The most that a permitted host has free. `None`: rules, and not capacity, keep it down.
+    /// The largest amount that is free on a permitted host. `None` if rules, and not capacity, keep
+    /// it down.
     pub most_free: Option<i64>,
 }
 
@@ -76,13 +78,17 @@ impl Prediction {
     /// Evaluates the decisions of a scheduler. They may include running VMs that it displaces.
     pub(super) fn new(layout: &Layout, failed: &[HostIndex], decisions: Vec<VmHost>) -> Self {
         let cluster = layout.cluster;
-        let has_failed = |vm: VmIndex| layout.host_of(vm).is_some_and(|at| failed.contains(&at));
+        let has_failed = |vm: VmIndex| {
+            layout
+                .host_of(vm)
+                .is_some_and(|host| failed.contains(&host))
+        };
         // Only Pacemaker decides on running VMs.
         let is_displacing =
             layout.simulator.is_pacemaker && !decisions.iter().all(|(vm, _)| has_failed(*vm));
-        let is_lost = |vm: VmIndex| !is_displacing || has_failed(vm);
+        let needs_restart = |vm: VmIndex| !is_displacing || has_failed(vm);
         let demand = |vm: VmIndex| {
-            if is_lost(vm) {
+            if needs_restart(vm) {
                 layout.restart_demand(vm)
             } else {
                 layout.running_demand(vm)
@@ -90,13 +96,13 @@ impl Prediction {
         };
         let required = || decisions.iter().filter(|(vm, _)| cluster.vms[*vm].restarts);
         let hosts = cluster.host_indices();
-        let mut free: Vec<Size> = hosts.map(|host| *layout.hard.free(host)).collect();
-        for (vm, _) in required().filter(|(vm, _)| !is_lost(*vm)) {
+        let mut free: Vec<Size> = hosts.map(|host| *layout.hard.on_host(host)).collect();
+        for (vm, _) in required().filter(|(vm, _)| !needs_restart(*vm)) {
             if let Some(home) = layout.host_of(*vm) {
                 free[home] += demand(*vm);
             }
         }
-        let mut first_too_many: Vec<Option<VmIndex>> = vec![None; free.len()];
+        let mut first_overflow: Vec<Option<VmIndex>> = vec![None; free.len()];
         let mut stranded = Vec::new();
         for (vm, host) in required() {
             let Some(host) = *host else {
@@ -105,39 +111,41 @@ impl Prediction {
             };
             free[host] -= demand(*vm);
             if free[host][Dimension::Memory] < 0 {
-                first_too_many[host].get_or_insert(*vm);
+                first_overflow[host].get_or_insert(*vm);
             }
         }
         let overcommit = |host: HostIndex| {
             Some(Overcommit {
                 host,
-                vm: first_too_many[host]?,
+                vm: first_overflow[host]?,
                 excess_kib: -free[host][Dimension::Memory],
             })
         };
         let mut overcommitted: Vec<Overcommit> =
             cluster.host_indices().filter_map(overcommit).collect();
-        crate::base::sorting::sort_by_key(&mut overcommitted, |one| -one.excess_kib);
+        crate::base::sorting::sort_by_key(&mut overcommitted, |overcommit| -overcommit.excess_kib);
         crate::base::sorting::sort_by_key(&mut stranded, |vm| -demand(*vm)[Dimension::Memory]);
         let shortfall = stranded.first().map(|vm| {
-            let mut rooms = layout.hard.after_loss_of(failed);
+            let mut final_state = layout.hard.after_failure_of(failed);
             let mut needed = Size::ZERO;
             for (other, host) in required() {
                 match host {
-                    Some(host) => rooms.put(&cluster.vms[*other].claim, *host, 1),
+                    Some(host) => final_state.put(&cluster.vms[*other].claim, *host, 1),
                     None if cluster.vms[*other].unit == cluster.vms[*vm].unit => {
                         needed += demand(*other);
                     }
                     None => {}
                 }
             }
-            let permitted = |host: &HostIndex| rooms.is_legal(&cluster.vms[*vm].claim, *host);
+            let permitted = |host: &HostIndex| final_state.is_legal(&cluster.vms[*vm].claim, *host);
             let hosts = cluster.host_indices().filter(permitted);
             Stranded::new(needed, &hosts.map(|host| free[host]).collect::<Vec<_>>())
         });
         let mut restarts = decisions;
         let displaced = if is_displacing {
-            restarts.extract_if(.., |(vm, _)| !is_lost(*vm)).collect()
+            restarts
+                .extract_if(.., |(vm, _)| !needs_restart(*vm))
+                .collect()
         } else {
             Vec::new()
         };
@@ -162,7 +170,7 @@ impl Prediction {
         self.stranded.is_empty() && self.overcommitted.is_empty()
     }
 
-    /// The host without its disks to which the scheduler sends a VM.
+    /// The host to which the scheduler sends a VM, if that host lacks the VM's disks.
     #[doc(hidden)]
     pub fn wrong_host(&self, vm: VmIndex) -> Option<HostIndex> {
         self.misplaced
@@ -174,16 +182,18 @@ impl Prediction {
     /// The running VMs that are stopped and booted again without changing their host.
     #[doc(hidden)]
     pub fn rebooted_in_place(&self) -> impl Iterator<Item = (VmIndex, Option<HostIndex>)> {
-        let all = self.rebooted.iter().map(|(vm, host)| (*vm, Some(*host)));
-        all.filter(|one| !self.displaced.contains(one))
+        let rebooted = self.rebooted.iter().map(|(vm, host)| (*vm, Some(*host)));
+        rebooted.filter(|entry| !self.displaced.contains(entry))
     }
 
     /// Orders outcomes: VMs that stay down are worse than any overcommitment.
     pub(super) fn severity(&self) -> (usize, i64, i64) {
         (
             self.stranded.len(),
-            self.shortfall.map_or(0, |lack| lack.needed),
-            self.overcommitted.first().map_or(0, |one| one.excess_kib),
+            self.shortfall.map_or(0, |shortfall| shortfall.needed),
+            self.overcommitted
+                .first()
+                .map_or(0, |overcommit| overcommit.excess_kib),
         )
     }
 

@@ -1,8 +1,12 @@
 //! Restart preferences: a restart host for as few VMs as needed, so that the platform's scheduler
 //! succeeds after any single host failure.
 //!
-//! For each failure that goes wrong, VMs are pinned to their hosts in Headroom's own restart plan,
-//! the largest first, until the simulation succeeds. Pins that are not needed are then removed.
+//! A *pin* is a trial preference. For each unsuccessful recovery, VMs are greedily pinned to their
+//! hosts in Headroom's own restart plan, the largest first, until the simulation succeeds. Pins
+//! that are not needed are then removed.
+//!
+//! Invariant: every host whose recovery is not confirmed with the final pins is reported as
+//! unresolved. The number of pins need not be minimal.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,7 +44,7 @@ pub struct Preference {
 pub struct Preferences {
     /// The preferences, in the order of the plan's VMs.
     pub list: Vec<Preference>,
-    /// The hosts whose failure is still not confirmed to succeed.
+    /// The hosts for whose failure a successful recovery is still not confirmed.
     pub unresolved: Vec<HostIndex>,
     /// The rules that keep VMs on the hosts that have their disks. The preferences rely on them.
     pub restrictions: Vec<Restriction>,
@@ -81,14 +85,14 @@ pub fn restart_preferences(
     for rule in &restrictions {
         simulator.guests[rule.vm].rule_hosts = Some(rule.hosts.clone());
     }
-    let from = |home| {
+    let pairs_from = |home| {
         cluster
             .host_indices()
             .map(|restart| [home, restart])
             .collect()
     };
-    let pairs: Vec<_> = cluster.host_indices().map(from).collect();
-    let mut search = Search {
+    let pairs: Vec<_> = cluster.host_indices().map(pairs_from).collect();
+    let mut search = PinSearch {
         engine: Engine::new(Layout::new(&simulator, cluster, placement, placement)),
         cluster,
         pairs: &pairs,
@@ -106,13 +110,18 @@ pub fn restart_preferences(
     let mut list: Vec<Preference> = Vec::new();
     // A Pacemaker preference changes the order of resources, and so may affect another failure.
     for _ in 0..3 {
-        let before = list.len();
+        let previous_count = list.len();
         for host in &unresolved {
             if list.iter().any(|pin| pin.home == *host) || search.succeeds(*host) {
                 continue;
             }
-            let outcome =
-                FailureOutcome::of(cluster, placement, &[*host], ClusterHealth::FIRM, effort);
+            let outcome = FailureOutcome::simulate(
+                cluster,
+                placement,
+                &[*host],
+                ClusterHealth::HEALTHY,
+                effort,
+            );
             let pins = outcome.restarted().map(|(vm, restart)| Preference {
                 vm,
                 home: *host,
@@ -121,7 +130,7 @@ pub fn restart_preferences(
             let pins = pins.filter(|pin| can_pin(plan, cluster, pin.vm)).collect();
             list.extend(search.resolve(*host, pins));
         }
-        if list.len() == before {
+        if list.len() == previous_count {
             break;
         }
         unresolved = search.failing_hosts();
@@ -149,16 +158,17 @@ fn can_pin(plan: &Plan, cluster: &Cluster, index: VmIndex) -> bool {
 }
 
 /// The engine with the pins that are being tried.
-struct Search<'a> {
+struct PinSearch<'a> {
     engine: Engine<'a>,
     cluster: &'a Cluster,
-    /// Every list of preferred hosts that a pin can have, by its two hosts.
+    /// `pairs[home][restart]` is `[home, restart]`. The engine borrows these as lists of preferred
+    /// hosts.
     pairs: &'a [Vec<[HostIndex; 2]>],
     steps: u64,
 }
 
-impl Search<'_> {
-    fn set(&mut self, pins: &[Preference], is_pinned: bool) {
+impl PinSearch<'_> {
+    fn set_pinned(&mut self, pins: &[Preference], is_pinned: bool) {
         let pairs = self.pairs;
         self.engine.pin(pins.iter().map(|pin| {
             let hosts: &[HostIndex] = &pairs[pin.home.position()][pin.restart];
@@ -173,6 +183,7 @@ impl Search<'_> {
         matches!(judgment, Judgment::Succeeds)
     }
 
+    /// The hosts for whose failure a successful recovery is not confirmed with the current pins.
     fn failing_hosts(&self) -> Vec<HostIndex> {
         let (engine, bound) = (&self.engine, self.engine.bound(1));
         let mut budget = Budget::new(engine.layout.simulator.has_long_budget);
@@ -184,28 +195,29 @@ impl Search<'_> {
         hosts
     }
 
-    /// Whether the failure succeeds with these pins. They stay set if it does.
+    /// Whether the recovery from the failure of `host` succeeds with these pins. They stay set if
+    /// it does.
     fn try_pins(&mut self, host: HostIndex, pins: &[Preference]) -> bool {
-        self.set(pins, true);
+        self.set_pinned(pins, true);
         let succeeds = self.succeeds(host);
         if !succeeds {
-            self.set(pins, false);
+            self.set_pinned(pins, false);
         }
         succeeds
     }
 
-    /// Sets and returns the pins that resolve one failure. Empty: none were found.
+    /// Sets and returns the pins that resolve one failure. The result is empty if none were found.
     fn resolve(&mut self, host: HostIndex, mut pins: Vec<Preference>) -> Vec<Preference> {
         let vms = &self.cluster.vms;
         sort_by_key(&mut pins, |pin| -vms[pin.vm].to_restart[Dimension::Memory]);
         let targets: Vec<HostIndex> = self.cluster.hosts_in_service().collect();
         // Small clusters only: one pin outside Headroom's plan is often enough there.
-        let singles = if targets.len() <= 16 {
+        let single_pin_count = if targets.len() <= 16 {
             MAX_SINGLE_PINS
         } else {
             0
         };
-        for pin in pins.iter().take(singles) {
+        for pin in pins.iter().take(single_pin_count) {
             for restart in targets.iter().copied().filter(|to| *to != host) {
                 let single = [Preference { restart, ..*pin }];
                 if self.steps < MAX_STEPS && self.try_pins(host, &single) {
@@ -213,6 +225,7 @@ impl Search<'_> {
                 }
             }
         }
+        // Double the number of pins until the recovery succeeds.
         let mut length = 1;
         while !self.try_pins(host, &pins[..length.min(pins.len())]) {
             if length >= pins.len() {
@@ -221,20 +234,21 @@ impl Search<'_> {
             length *= 2;
         }
         pins.truncate(length);
+        // Remove pins one at a time until all the remaining ones are needed.
         loop {
-            let before = pins.len();
-            for at in (0..before).rev() {
+            let previous_count = pins.len();
+            for index in (0..previous_count).rev() {
                 if self.steps >= MAX_STEPS {
                     return pins;
                 }
-                self.set(&pins[at..=at], false);
+                self.set_pinned(&pins[index..=index], false);
                 if self.succeeds(host) {
-                    pins.remove(at);
+                    pins.remove(index);
                 } else {
-                    self.set(&pins[at..=at], true);
+                    self.set_pinned(&pins[index..=index], true);
                 }
             }
-            if pins.len() == before {
+            if pins.len() == previous_count {
                 return pins;
             }
         }
@@ -247,7 +261,7 @@ pub fn with_preferences(plan: &Plan, cluster: &Cluster, preferences: &[Preferenc
     with_owners(plan, cluster, preferences, &[])
 }
 
-/// The new owners of one VM. `None`: they stay as they are.
+/// The new owners of one VM. A field of `None` leaves them unchanged.
 #[derive(Default)]
 struct Owners {
     preferred: Option<Vec<String>>,
@@ -271,24 +285,28 @@ fn with_owners(
     }
     let mut changed = plan.clone();
     changed.vms.clear();
-    for (at, group) in plan.vms.iter().enumerate() {
-        if owners.range((at, 0)..(at + 1, 0)).next().is_none() {
+    for (group_index, group) in plan.vms.iter().enumerate() {
+        if owners
+            .range((group_index, 0)..(group_index + 1, 0))
+            .next()
+            .is_none()
+        {
             changed.vms.push(group.clone());
             continue;
         }
         let name = |member: u32| member_name(&group.name, group.count, member);
         changed.vms.extend((0..group.count).map(|member| {
-            let own = |text: Option<&str>| text.map(str::to_owned).into_iter().collect();
-            let new = owners.remove(&(at, member)).unwrap_or_default();
+            let to_list = |text: Option<&str>| text.map(str::to_owned).into_iter().collect();
+            let new_owners = owners.remove(&(group_index, member)).unwrap_or_default();
             VmGroup {
                 name: name(member),
                 count: 1,
-                current_hosts: own(group.current_host(member)),
-                ids: own(group.id(member)),
-                preferred_owners: new
+                current_hosts: to_list(group.current_host(member)),
+                ids: to_list(group.id(member)),
+                preferred_owners: new_owners
                     .preferred
                     .unwrap_or_else(|| group.preferred_owners.clone()),
-                possible_owners: new
+                possible_owners: new_owners
                     .possible
                     .unwrap_or_else(|| group.possible_owners.clone()),
                 ..group.clone()

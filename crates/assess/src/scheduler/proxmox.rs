@@ -10,16 +10,16 @@ mod usage;
 
 use std::collections::BTreeMap;
 
-use super::balance_bound::Losses;
+use super::balance_bound::BalanceBound;
 use super::bound::Condition;
 use super::layout::Layout;
 use super::prediction::Prediction;
-use crate::cluster::{Dimension, HostIndex, Rooms, VmIndex};
+use crate::cluster::{Dimension, FreeCapacity, HostIndex, VmIndex};
 use crate::model::FailureUnit;
 use rules::Rules;
 use usage::{Loads, Usage};
 
-/// What the score of a node is based on.
+/// The quantity by which nodes are scored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Score {
     /// The number of running guests: `basic`.
@@ -78,17 +78,19 @@ impl Manager {
         }
     }
 
-    /// The condition under which a failure of up to `width` hosts succeeds. `None`: none is known.
-    pub(super) fn condition(&self, layout: &Layout, width: usize) -> Option<Condition> {
+    /// The condition that proves the recovery from a failure of up to `max_failed` hosts. `None` if
+    /// no bound applies.
+    pub(super) fn condition(&self, layout: &Layout, max_failed: usize) -> Option<Condition> {
         let cluster = layout.cluster;
-        // A rule closes the nodes of its members, and those of their affinity groups.
-        let mut closed = vec![0; cluster.exclusion_groups.len()];
+        // An anti-affinity rule excludes the nodes of its members, and those of their affinity
+        // groups.
+        let mut excluded_counts = vec![0; cluster.exclusion_groups.len()];
         for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
             for rule in &vm.claim.exclusions {
-                closed[*rule as usize] += self.rules.group(layout, &index).len();
+                excluded_counts[*rule as usize] += self.rules.group(layout, &index).len();
             }
         }
-        let blocked = |vm: VmIndex| {
+        let blocked_hosts = |vm: VmIndex| {
             rules::may_use_any_node(layout, vm).then_some(())?;
             let rules = cluster.vms[vm]
                 .claim
@@ -98,21 +100,22 @@ impl Manager {
             rules
                 .map(|rule| {
                     (cluster.exclusion_groups[rule].by == FailureUnit::Host)
-                        .then(|| closed[rule] - 1)
+                        .then(|| excluded_counts[rule] - 1)
                 })
                 .sum()
         };
-        let losses = Losses::new(layout, width, &self.services, &blocked);
+        let balance = BalanceBound::new(layout, max_failed, &self.services, &blocked_hosts);
         let guests = |host: HostIndex| i64::from(self.usage[host].guests);
         match self.score {
-            Score::Guests => losses.by_count(&|host, other| guests(other) - guests(host)),
-            Score::Configured | Score::Measured => bound::by_shares(layout, &self.usage, &losses),
+            Score::Guests => balance.by_count(&|host, other| guests(other) - guests(host)),
+            Score::Configured | Score::Measured => bound::by_shares(layout, &self.usage, &balance),
         }
     }
 
+    /// Recovers the services of the failed nodes, one at a time.
     pub(super) fn simulate(&self, layout: &Layout, failed: &[HostIndex]) -> Prediction {
         let (cluster, simulator) = (layout.cluster, layout.simulator);
-        // Each entry is a service's rank, followed by its index.
+        // Each entry has a service's rank in its high 32 bits, and its VM index in the low bits.
         let mut queue: Vec<i64> = Vec::new();
         for host in failed {
             queue.extend(self.services[*host].iter().map(|vm| {
@@ -121,8 +124,11 @@ impl Manager {
             }));
         }
         queue.sort_unstable();
-        let mut hard = layout.hard.after_loss_of(failed);
-        let mut soft = layout.soft.as_ref().map(|soft| soft.after_loss_of(failed));
+        let mut hard = layout.hard.after_failure_of(failed);
+        let mut soft = layout
+            .soft
+            .as_ref()
+            .map(|soft| soft.after_failure_of(failed));
         let online: Vec<HostIndex> = hard.open_hosts().collect();
         let mut loads = self.loads(layout, &online);
         let mut recovered: BTreeMap<VmIndex, HostIndex> = BTreeMap::new();
@@ -132,7 +138,9 @@ impl Manager {
             let vm = &cluster.vms[index];
             let guest = simulator.guest(vm);
             if vm.claim.exclusions.is_empty() && rules::may_use_any_node(layout, index) {
-                let chosen = loads.assign(guest, 0..online.len()).map(|at| online[at]);
+                let chosen = loads
+                    .assign(guest, 0..online.len())
+                    .map(|index| online[index]);
                 decisions.extend(vm.unit.map(|_| (index, chosen)));
                 continue;
             }
@@ -148,18 +156,18 @@ impl Manager {
             self.rules.apply(layout, index, &node_of, &mut nodes);
             // A start without a free GPU fails, and the manager relocates the VM.
             let gpus = vm.claim.demand[Dimension::GpuParts];
-            nodes.retain(|host| gpus == 0 || gpus <= hard.free(*host)[Dimension::GpuParts]);
+            nodes.retain(|host| gpus == 0 || gpus <= hard.on_host(*host)[Dimension::GpuParts]);
             if let Some(soft) = &soft
                 && nodes
                     .iter()
-                    .any(|host| !soft.meets_excluded(&vm.claim, *host))
+                    .any(|host| !soft.has_conflict(&vm.claim, *host))
             {
-                nodes.retain(|host| !soft.meets_excluded(&vm.claim, *host));
+                nodes.retain(|host| !soft.has_conflict(&vm.claim, *host));
             }
             let positions = nodes
                 .iter()
                 .filter_map(|host| online.binary_search(host).ok());
-            let chosen = loads.assign(guest, positions).map(|at| online[at]);
+            let chosen = loads.assign(guest, positions).map(|index| online[index]);
             if let Some(host) = chosen {
                 // The manager then migrates guests to reunite the group, which is not simulated.
                 let partners = self.rules.group(layout, &index).iter();
@@ -174,8 +182,8 @@ impl Manager {
             // Relocation after a failed start needs the disks too, so the guest stays down.
             let started = chosen.filter(|host| rules::can_run(layout, &hard, index, *host));
             if let Some(host) = started {
-                for rooms in std::iter::once(&mut hard).chain(&mut soft) {
-                    rooms.put(&vm.claim, host, 1);
+                for free in std::iter::once(&mut hard).chain(&mut soft) {
+                    free.put(&vm.claim, host, 1);
                 }
             } else {
                 misplaced.extend(chosen.map(|host| (index, host)));
@@ -194,7 +202,7 @@ impl Manager {
     fn candidates(
         &self,
         layout: &Layout,
-        rooms: &Rooms,
+        free: &FreeCapacity,
         online: &[HostIndex],
         vm: VmIndex,
     ) -> Vec<HostIndex> {
@@ -203,7 +211,7 @@ impl Manager {
         for member in self.rules.group(layout, &vm) {
             let guest = &layout.cluster.vms[*member];
             if guest.claim.allowed.is_some() || layout.simulator.guest(guest).rule_hosts.is_some() {
-                permitted.retain(|host| rules::permits(layout, rooms, *member, *host));
+                permitted.retain(|host| rules::permits(layout, free, *member, *host));
             }
             if preferred.is_empty() {
                 preferred.extend(layout.preferred(*member));

@@ -55,12 +55,12 @@ pub(crate) fn find(
                 continue;
             };
             running.push((index, home));
-            for limit in [&group.copies_on, &group.storage_hosts]
+            for disk_hosts in [&group.copies_on, &group.storage_hosts]
                 .into_iter()
-                .filter(|limit| !limit.is_empty())
+                .filter(|disk_hosts| !disk_hosts.is_empty())
             {
                 hosts.retain(|host| {
-                    Some(*host) == vm.home.or(vm.leaves) || limit.contains(&names[*host])
+                    Some(*host) == vm.home.or(vm.leaves) || disk_hosts.contains(&names[*host])
                 });
             }
         }

@@ -3,16 +3,16 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::pacemaker::imported::Imported;
+use super::pacemaker::imported::ImportedConfig;
 use crate::base::sorting::sort_by_key;
-use crate::cluster::sizing::{host_room, restart_memory, vm_overhead};
+use crate::cluster::sizing::{memory_breakdown, restart_memory, vm_overhead};
 use crate::cluster::{Cluster, HostIndex, PlanRules, Vm};
 use crate::model::platform::MoveTool;
 use crate::model::{
     FailureUnit, PlacementRule, Plan, PlatformId, Power, RuleKind, Scheduler, SearchBudget,
     VmGroup, VmMemory,
 };
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::units::Memory;
 
 /// The scheduler that applies to a plan.
@@ -27,7 +27,10 @@ pub struct Effective {
 /// The plan's scheduler, or else the default of its platform.
 pub fn effective(plan: &Plan) -> Effective {
     let offered = plan.schedulers();
-    let stated = plan.policy.scheduler.filter(|one| offered.contains(one));
+    let stated = plan
+        .policy
+        .scheduler
+        .filter(|scheduler| offered.contains(scheduler));
     let default = offered.first().copied().unwrap_or(Scheduler::Any);
     Effective {
         scheduler: stated.unwrap_or(default),
@@ -53,18 +56,19 @@ pub struct Simulator {
     pub admits_by_reservation: bool,
     /// Whether an unknown scheduler is known to start higher priorities first.
     pub(super) orders_by_priority: bool,
-    /// Whether the platform stops running VMs of a lower priority to make room.
+    /// Whether the platform stops running VMs of a lower priority to free capacity.
     pub(super) preempts: bool,
     pub(super) honors_preferences: bool,
     /// Whether a VM may go to the preferred owner after its host instead of the first (Microsoft KB 299631).
     pub(super) may_rotate_preferences: bool,
-    /// Whether Proxmox VE counts guests outside HA. `None`: its version is unknown, and there are some.
+    /// Whether Proxmox VE counts guests outside HA. `None` if there are such guests and its version
+    /// is unknown.
     pub(super) counts_unmanaged: Option<bool>,
     pub(crate) is_pacemaker: bool,
     /// Whether the plan's search budget is `long`.
     pub(super) has_long_budget: bool,
     /// The imported Pacemaker configuration.
-    pub(super) pacemaker: Option<Arc<Imported>>,
+    pub(super) pacemaker: Option<Arc<ImportedConfig>>,
     /// Whether some VMs must share a fault domain or a site.
     pub(super) has_site_affinity: bool,
     /// One entry for each VM group, or for each VM if `first_members` is set.
@@ -73,11 +77,11 @@ pub struct Simulator {
     first_members: Option<Vec<usize>>,
     /// One entry for each host.
     pub(super) nodes: Vec<Node>,
-    /// Each VM's position in Proxmox VE's order of service ids. Empty: the order of the plan.
+    /// Each VM's position in Proxmox VE's order of service ids. Empty if plan order applies.
     pub(super) id_ranks: Vec<u32>,
 }
 
-/// What schedulers know about the VMs of one group. Memory is in KiB.
+/// The scheduler inputs for the VMs of one group. Memory is in KiB.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Guest {
     pub(super) vcpus: u32,
@@ -86,13 +90,14 @@ pub(super) struct Guest {
     /// Reservation plus overhead. Only set where VMs are admitted by reservation.
     pub(super) reserved: i64,
     pub(super) preferred: Vec<HostIndex>,
-    /// Its possible owners, if disks or devices limit it further. Empty: no rule limits it.
+    /// Its possible owners, if disks or devices limit it further. An empty list means that no rule
+    /// limits it.
     pub(super) rule_hosts: Option<Vec<HostIndex>>,
     /// Its merged affinity rule. Only set for Proxmox VE.
     pub(super) affinity_group: Option<usize>,
 }
 
-/// What schedulers know about one host. Memory is in KiB.
+/// The scheduler inputs for one host. Memory is in KiB.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Node {
     /// Its position among the host names sorted as text, which breaks ties.
@@ -110,7 +115,7 @@ fn kib(memory: Memory) -> i64 {
 impl Simulator {
     /// Collects the facts of a plan that has no errors.
     pub fn new(plan: &Plan, cluster: &Cluster) -> Simulator {
-        let policy = PolicyInForce::of(plan);
+        let policy = EffectivePolicy::from_plan(plan);
         let tool = plan.platform_facts().move_tool;
         let admits_by_reservation = tool == MoveTool::PowerCli;
         let is_pacemaker = plan.schedulers().contains(&Scheduler::PacemakerDefault);
@@ -119,12 +124,12 @@ impl Simulator {
             names.map(|host| (cluster.host_name(host), host)).collect();
         let node = |group: usize| {
             let host = &plan.hosts[group];
-            let room = host_room(plan, &policy, host);
+            let capacity = memory_breakdown(plan, &policy, host);
             Node {
                 name_rank: 0,
                 cpus: host.threads.unwrap_or(host.cores).max(1),
                 installed: kib(host.memory).max(1),
-                reservable: kib(room.installed.minus(room.reserve)),
+                reservable: kib(capacity.installed.minus(capacity.reserve)),
             }
         };
         let mut nodes: Vec<Node> = cluster.hosts.iter().map(|host| node(host.group)).collect();
@@ -132,7 +137,7 @@ impl Simulator {
             nodes[*host].name_rank = rank;
         }
         let affinity = match plan.platform {
-            PlatformId::Proxmox => PlanRules::of(plan).merged_affinity(FailureUnit::Host),
+            PlatformId::Proxmox => PlanRules::from_plan(plan).merged_affinity(FailureUnit::Host),
             _ => Vec::new(),
         };
         let indices = |hosts: &[String]| {
@@ -171,9 +176,9 @@ impl Simulator {
                 && (is_pacemaker || plan.platform != PlatformId::KvmPacemaker),
             is_pacemaker,
             has_long_budget: policy.search_budget.value == SearchBudget::Long,
-            may_rotate_preferences: plan.platform.is_of_windows(),
+            may_rotate_preferences: plan.platform.is_windows(),
             counts_unmanaged: counts_unmanaged(plan),
-            pacemaker: Imported::new(plan, cluster, &names).map(Arc::new),
+            pacemaker: ImportedConfig::new(plan, cluster, &names).map(Arc::new),
             has_site_affinity: is_pacemaker && has_site_affinity(plan),
             guests: plan.vms.iter().enumerate().map(guest).collect(),
             first_members: None,
@@ -257,12 +262,12 @@ impl Simulator {
 }
 
 fn counts_unmanaged(plan: &Plan) -> Option<bool> {
-    let matters = plan.platform == PlatformId::Proxmox
+    let has_unmanaged_guests = plan.platform == PlatformId::Proxmox
         && plan
             .vms
             .iter()
             .any(|vm| vm.power == Power::Running && !vm.restarts());
-    if matters {
+    if has_unmanaged_guests {
         plan.effective_version()?.counts_unmanaged_guests()
     } else {
         Some(true)
@@ -270,10 +275,11 @@ fn counts_unmanaged(plan: &Plan) -> Option<bool> {
 }
 
 fn has_site_affinity(plan: &Plan) -> bool {
-    let is_wide =
+    let is_site_rule =
         |rule: &PlacementRule| rule.kind == RuleKind::Affinity && rule.by != FailureUnit::Host;
-    let has_wide = |vm: &VmGroup| vm.affinity.is_some() && vm.affinity_by != FailureUnit::Host;
-    plan.rules.iter().any(is_wide) || plan.vms.iter().any(has_wide)
+    let has_site_group =
+        |vm: &VmGroup| vm.affinity.is_some() && vm.affinity_by != FailureUnit::Host;
+    plan.rules.iter().any(is_site_rule) || plan.vms.iter().any(has_site_group)
 }
 
 /// Proxmox VE sorts service ids as text: `ct:` before `vm:`, and `vm:1000` before `vm:101`. VMs

@@ -1,9 +1,11 @@
 //! A sufficient test that other VMs cannot take all the capacity that one VM could use.
 //!
-//! To block a host, the other VMs must put a certain amount of one resource there. As a share of
-//! their total of that resource, the cheapest such amount is the host's cost. Each resource pays
-//! for at most 1, so the VM is safe if the costs add up to more than the number of resources that
-//! can block any host.
+//! To block a host, the other VMs must use a certain amount of one resource there. The host's
+//! *cost* is the smallest such amount, as a share of their total demand for that resource. The
+//! shares of each resource add up to at most 1. The VM is therefore safe if the costs add up to
+//! more than the number of resources that can block any host.
+//!
+//! Invariant: a pass proves that the VM finds a host in every order. A failed test proves nothing.
 
 use crate::cluster::{Dimension, Size};
 
@@ -14,10 +16,11 @@ pub(super) struct Rivals {
     /// A common divisor of their demands in each dimension. 0 counts as 1.
     pub(super) divisor: Size,
     /// How many hosts they can block at no cost, by anti-affinity or by failing.
-    pub(super) free_blocks: usize,
+    pub(super) blocked_hosts: usize,
 }
 
 impl Rivals {
+    /// Adds one VM, and updates the greatest common divisors by Euclid's algorithm.
     pub(super) fn add(&mut self, demand: Size) {
         self.total += demand;
         for (divisor, mut other) in self.divisor.0.iter_mut().zip(demand.0) {
@@ -29,7 +32,7 @@ impl Rivals {
 }
 
 /// A cost of 1, in fixed point. Costs are rounded down, which only makes the test stricter.
-const WHOLE: i128 = 1 << 60;
+const FIXED_POINT_ONE: i128 = 1 << 60;
 
 /// Whether some host certainly keeps enough for `demand`. `free` is the free capacity of each host
 /// that the VM may use.
@@ -43,27 +46,31 @@ pub(super) fn keeps_a_host<'a>(
     let mut unblockable = 0;
     for free in free.filter(|free| demand.fits(free)) {
         let mut cheapest: Option<i128> = None;
-        for (at, dimension) in Dimension::ALL.into_iter().enumerate() {
+        for (index, dimension) in Dimension::ALL.into_iter().enumerate() {
             let (slack, total) = (free[dimension] - demand[dimension], rivals.total[dimension]);
             if slack < total {
                 let divisor = rivals.divisor[dimension].max(1);
                 let amount = (slack / divisor + 1) * divisor;
-                let cost = i128::from(amount) * WHOLE / i128::from(total);
+                let cost = i128::from(amount) * FIXED_POINT_ONE / i128::from(total);
                 cheapest = Some(cheapest.map_or(cost, |other| other.min(cost)));
-                can_block[at] = true;
+                can_block[index] = true;
             }
         }
         match cheapest {
             Some(cost) => costs.push(cost),
-            None if unblockable == rivals.free_blocks => return true,
+            None if unblockable == rivals.blocked_hosts => return true,
             None => unblockable += 1,
         }
     }
-    let dropped = rivals.free_blocks - unblockable;
+    // In the worst case, the hosts that are blocked at no cost are the most expensive ones.
+    let dropped = rivals.blocked_hosts - unblockable;
     if dropped > 0 {
         crate::base::sorting::sort_by(&mut costs, Ord::cmp);
         costs.truncate(costs.len().saturating_sub(dropped));
     }
-    let resources = can_block.into_iter().filter(|can| *can).count();
-    costs.into_iter().sum::<i128>() > WHOLE * resources as i128
+    let resources = can_block
+        .into_iter()
+        .filter(|is_blocking| *is_blocking)
+        .count();
+    costs.into_iter().sum::<i128>() > FIXED_POINT_ONE * resources as i128
 }

@@ -11,23 +11,24 @@ use crate::base::Interner;
 use crate::base::sorting::sort_by;
 use crate::cluster::HostIndex;
 
-/// The classes of interchangeable hosts, and the failures that are known to succeed.
+/// The classes of interchangeable hosts, and the failures whose recovery is known to succeed.
 pub(super) struct Symmetry {
-    /// The class of each host. `None`: one of its VMs has a rule or a preference.
+    /// The class of each host. `None` if one of its VMs has a rule or a preference.
     classes: Vec<Option<usize>>,
+    /// The sorted classes of the failed hosts, for each successful recovery.
     successes: BTreeSet<Vec<usize>>,
 }
 
 impl Symmetry {
-    /// `None`: no two hosts are interchangeable.
+    /// Returns `None` if no two hosts are interchangeable.
     pub(super) fn new(layout: &Layout) -> Option<Symmetry> {
-        let mut known = Interner::default();
+        let mut signatures = Interner::default();
         let describe = |batch: &RestartBatch| {
             let claim = &batch.claim;
-            let is_free = claim.allowed.is_none()
+            let is_unconstrained = claim.allowed.is_none()
                 && claim.exclusions.is_empty()
                 && batch.preferred.is_empty();
-            is_free.then_some((claim.demand, batch.priority as u8, batch.is_required))
+            is_unconstrained.then_some((claim.demand, batch.priority as u8, batch.is_required))
         };
         let class = |host: HostIndex| {
             let mut vms: Vec<_> = layout.batches[host]
@@ -36,13 +37,13 @@ impl Symmetry {
                 .collect::<Option<_>>()?;
             sort_by(&mut vms, Ord::cmp);
             Some(
-                known
-                    .insert_full((layout.hard.is_open(host), *layout.hard.free(host), vms))
+                signatures
+                    .insert_full((layout.hard.is_open(host), *layout.hard.on_host(host), vms))
                     .0,
             )
         };
         let classes: Vec<_> = layout.cluster.host_indices().map(class).collect();
-        (known.len() < classes.iter().flatten().count()).then_some(Symmetry {
+        (signatures.len() < classes.iter().flatten().count()).then_some(Symmetry {
             classes,
             successes: BTreeSet::new(),
         })
@@ -57,7 +58,7 @@ impl Symmetry {
         Some(key)
     }
 
-    /// Whether an equivalent failure has succeeded.
+    /// Whether the recovery from an equivalent failure has succeeded.
     pub(super) fn clears(&self, failed: &[HostIndex]) -> bool {
         self.key(failed)
             .is_some_and(|key| self.successes.contains(&key))

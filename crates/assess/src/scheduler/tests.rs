@@ -16,6 +16,7 @@ use crate::model::{
 use crate::survival::Sets;
 use crate::units::{CpuRatio, Memory};
 
+/// One GiB in KiB.
 const GIB: i64 = 1 << 20;
 
 fn pick<T: Copy>(random: &mut Random, options: &[T]) -> T {
@@ -26,13 +27,13 @@ fn pick<T: Copy>(random: &mut Random, options: &[T]) -> T {
 fn add_configuration(random: &mut Random, plan: &mut Plan) {
     let mut configuration = stored::Configuration::default();
     configuration.memory_attribute = "memory".to_owned();
-    let attributes = pick(random, &[1, 2]);
+    let attribute_count = pick(random, &[1, 2]);
     let amounts = |memory: Memory, cpus: u32| {
-        let all = [
+        let utilization = [
             ("memory".to_owned(), (memory.kib() / 1024) as u32),
             ("cpu".to_owned(), cpus),
         ];
-        all.into_iter().take(attributes).collect()
+        utilization.into_iter().take(attribute_count).collect()
     };
     for host in &plan.hosts {
         let (mut node, mut fence) = (stored::Node::default(), stored::Resource::default());
@@ -76,76 +77,82 @@ fn random_plan(random: &mut Random, platform: PlatformId, scheduler: Scheduler) 
         .chance(25)
         .then(|| CpuRatio::from_thousandths(pick(random, &[1000, 2000, 4000])));
     plan.policy.shed = random.chance(15).then_some(Shed::Low);
-    let hosts = 3 + random.below(10);
+    let host_count = 3 + random.below(10);
+    // Scramble the names, so that their order differs from the order of the hosts.
     let name = |host: u64| format!("h{}", host * 7 % 13);
     let [
-        priorities,
-        owners,
-        preferences,
-        affinity,
-        uneven,
-        mixed,
-        idle,
-    ] = [50, 25, 25, 10, 50, 30, 20].map(|share| random.chance(share));
-    let (largest, ruled, group_size) = (
+        has_priorities,
+        has_owners,
+        has_preferences,
+        has_affinity,
+        is_uneven,
+        has_mixed_hosts,
+        has_idle_vms,
+    ] = [50, 25, 25, 10, 50, 30, 20].map(|percent| random.chance(percent));
+    let (max_gib, anti_affinity_percent, group_size) = (
         pick(random, &[1, 2, 4, 16]),
         pick(random, &[0, 20, 90]),
         pick(random, &[2, 2, 3, 5]),
     );
-    let (mut used, mut group, mut taken) = (vec![0; hosts as usize], 0, Vec::new());
-    for number in 0..hosts * (1 + random.below(7)) {
-        let home = if uneven {
-            random.below(hosts)
+    let (mut used_gib, mut group, mut group_hosts) = (vec![0; host_count as usize], 0, Vec::new());
+    for number in 0..host_count * (1 + random.below(7)) {
+        let home = if is_uneven {
+            random.below(host_count)
         } else {
-            number % hosts
+            number % host_count
         };
-        let gib = 1 + random.below(largest);
+        let gib = 1 + random.below(max_gib);
         let mut vm = VmGroup::new(
             &format!("vm{number}"),
             Memory::from_gib(gib),
-            2 + random.below(largest.min(3)) as u32,
+            2 + random.below(max_gib.min(3)) as u32,
         );
-        used[home as usize] += gib;
+        used_gib[home as usize] += gib;
         vm.current_hosts = vec![name(home)];
         vm.memory_in_use = Some(Memory::from_gib(1 + random.below(gib)));
-        if priorities {
+        if has_priorities {
             vm.priority = pick(random, &[Priority::High, Priority::Medium, Priority::Low]);
         }
-        if idle && random.chance(15) {
+        if has_idle_vms && random.chance(15) {
             vm.power = Power::Stopped;
-        } else if idle && random.chance(15) {
+        } else if has_idle_vms && random.chance(15) {
             vm.priority = Priority::NoAutoStart;
         }
-        if random.chance(ruled) && (!taken.contains(&home) || random.chance(3)) {
+        if random.chance(anti_affinity_percent)
+            && (!group_hosts.contains(&home) || random.chance(3))
+        {
             vm.anti_affinity = Some(format!("apart{group}"));
-            taken.push(home);
-            if taken.len() == group_size {
-                (group, taken) = (group + 1, Vec::new());
+            group_hosts.push(home);
+            if group_hosts.len() == group_size {
+                (group, group_hosts) = (group + 1, Vec::new());
             }
         }
         let is_eligible = vm.anti_affinity.is_none() || random.chance(5);
-        if is_eligible && owners && random.chance(15) {
-            vm.possible_owners = (0..hosts)
+        if is_eligible && has_owners && random.chance(15) {
+            vm.possible_owners = (0..host_count)
                 .filter(|host| *host == home || random.chance(70))
                 .map(name)
                 .collect();
-        } else if is_eligible && preferences && random.chance(25) {
-            vm.preferred_owners = (0..hosts).filter(|_| random.chance(25)).map(name).collect();
-        } else if is_eligible && preferences && random.chance(25) {
+        } else if is_eligible && has_preferences && random.chance(25) {
+            vm.preferred_owners = (0..host_count)
+                .filter(|_| random.chance(25))
+                .map(name)
+                .collect();
+        } else if is_eligible && has_preferences && random.chance(25) {
             vm.preferred_owners = vec![
                 name(home),
-                name((home + 1 + random.below(hosts - 1)) % hosts),
+                name((home + 1 + random.below(host_count - 1)) % host_count),
             ];
-        } else if is_eligible && affinity && random.chance(40) {
+        } else if is_eligible && has_affinity && random.chance(40) {
             vm.affinity = Some(format!("together{home}"));
         }
         plan.vms.push(vm);
     }
-    let fullest = used.iter().copied().max().unwrap();
-    for (host, used) in (0..).zip(used) {
-        let (gib, cores) = if mixed {
+    let fullest = used_gib.iter().copied().max().unwrap();
+    for (host, used_gib) in (0..).zip(used_gib) {
+        let (gib, cores) = if has_mixed_hosts {
             (
-                used + 1 + random.below(3 * largest),
+                used_gib + 1 + random.below(3 * max_gib),
                 pick(random, &[16, 24]),
             )
         } else {
@@ -155,12 +162,13 @@ fn random_plan(random: &mut Random, platform: PlatformId, scheduler: Scheduler) 
         host.reserve = Some(Memory::ZERO);
         plan.hosts.push(host);
     }
-    if platform == PlatformId::KvmPacemaker && hosts < 7 && random.chance(25) {
+    if platform == PlatformId::KvmPacemaker && host_count < 7 && random.chance(25) {
         add_configuration(random, &mut plan);
     }
     plan
 }
 
+/// A random cluster with its current placement and its scheduler.
 struct Case {
     cluster: Cluster,
     placement: Placement,
@@ -168,7 +176,7 @@ struct Case {
 }
 
 impl Case {
-    /// `None`: the random rules contradict each other.
+    /// Returns `None` if the random rules contradict each other.
     fn new(random: &mut Random, platform: PlatformId, schedulers: &[Scheduler]) -> Option<Case> {
         let scheduler = pick(random, schedulers);
         let plan = random_plan(random, platform, scheduler);
@@ -197,7 +205,7 @@ impl Case {
     }
 
     fn random_failure(&self, random: &mut Random) -> Vec<HostIndex> {
-        let mut sets = Sets::of(&self.cluster.failure_units, pick(random, &[1, 1, 2, 3]));
+        let mut sets = Sets::new(&self.cluster.failure_units, pick(random, &[1, 1, 2, 3]));
         sets.nth(random.below(sets.total()) as usize).unwrap()
     }
 }
@@ -210,7 +218,8 @@ fn random_settings(random: &mut Random, strategy: Strategy) -> Settings {
     }
 }
 
-/// Adds memory until the bound clears a failure, and tests that failure there, where the bound is tightest.
+/// Adds memory until the bound first proves a recovery, where it is tightest, and asserts that the
+/// simulation agrees.
 fn test_bound(
     platform: PlatformId,
     schedulers: &[Scheduler],
@@ -223,11 +232,11 @@ fn test_bound(
         let Some(mut case) = Case::new(random, platform, schedulers) else {
             continue;
         };
-        let mut open: Vec<_> = (0..4).map(|_| case.random_failure(random)).collect();
+        let mut uncleared: Vec<_> = (0..4).map(|_| case.random_failure(random)).collect();
         case.add_memory(-GIB / 2);
         for round in 0..24 {
             let engine = Engine::new(case.layout());
-            open.retain(|failed| {
+            uncleared.retain(|failed| {
                 let Some(bound) = engine.bound(failed.len()) else {
                     return true;
                 };
@@ -240,7 +249,7 @@ fn test_bound(
                 cleared += u32::from(clears);
                 !clears
             });
-            if open.is_empty() {
+            if uncleared.is_empty() {
                 break;
             }
             case.add_memory(GIB / 2 * (1 + round / 4));
@@ -257,7 +266,7 @@ fn all_models_succeed(engine: &Engine, failed: &[HostIndex], _: &mut Random) -> 
 }
 
 #[test]
-fn the_capacity_bound_clears_only_what_pacemaker_recovers() {
+fn capacity_bound_is_sound_for_pacemaker() {
     test_bound(
         PlatformId::KvmPacemaker,
         &[Scheduler::PacemakerBalanced],
@@ -282,7 +291,7 @@ fn the_capacity_bound_clears_only_what_pacemaker_recovers() {
 }
 
 #[test]
-fn the_count_bound_clears_only_what_succeeds() {
+fn count_bound_is_sound() {
     test_bound(
         PlatformId::KvmPacemaker,
         &[Scheduler::PacemakerDefault],
@@ -296,7 +305,7 @@ fn the_count_bound_clears_only_what_succeeds() {
 }
 
 #[test]
-fn the_share_bound_clears_only_what_succeeds() {
+fn share_bound_is_sound() {
     test_bound(
         PlatformId::Proxmox,
         &[Scheduler::ProxmoxStatic, Scheduler::ProxmoxDynamic],
@@ -342,7 +351,7 @@ fn shortcuts_change_no_pacemaker_prediction() {
 }
 
 #[test]
-fn symmetry_clears_only_failures_that_no_order_gets_wrong() {
+fn symmetry_reduction_is_sound() {
     let mut cleared = 0;
     for seed in cases(1000) {
         let random = &mut Random::new(seed << 1);

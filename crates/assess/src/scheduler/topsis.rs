@@ -1,15 +1,18 @@
 //! The node scores of Proxmox VE's `static` and `dynamic` modes.
 //!
 //! Each node is an alternative with four costs: the root mean square and the maximum of the CPU
-//! share and of the memory share of all nodes, if the VM starts there. TOPSIS ranks the
-//! alternatives by their distances to the best and the worst costs.
+//! share and of the memory share of all nodes, if the VM starts there. TOPSIS (Technique for Order
+//! of Preference by Similarity to Ideal Solution) ranks the alternatives by their distances to the
+//! best and the worst costs.
+//!
+//! Invariant: a candidate is skipped only if its score is more than [`TOLERANCE`] below the best.
 
 const MEAN_WEIGHTS: Pair = [1.0, 5.0];
 const PEAK_WEIGHTS: Pair = [2.0, 10.0];
 /// A score is computed in full only if it may come this close to the best one.
 const TOLERANCE: f64 = 1e-9;
 
-/// An amount of CPUs and one of memory. Whole numbers below 2⁵³ add up exactly.
+/// A CPU value and a memory value. Whole numbers below 2⁵³ add up exactly.
 pub(super) type Pair = [f64; 2];
 
 /// One online node.
@@ -30,7 +33,7 @@ pub(super) struct Alternative {
 
 impl Alternative {
     pub(super) fn new(size: Pair, used: Pair, name_rank: u32) -> Alternative {
-        let share = both(|at| used[at] / size[at]);
+        let share = pair_from_fn(|resource| used[resource] / size[resource]);
         Alternative {
             size,
             used,
@@ -44,12 +47,17 @@ impl Alternative {
     }
 
     pub(super) fn add(&mut self, vm: Pair) {
-        *self = Alternative::new(self.size, both(|at| self.used[at] + vm[at]), self.name_rank);
+        *self = Alternative::new(
+            self.size,
+            pair_from_fn(|resource| self.used[resource] + vm[resource]),
+            self.name_rank,
+        );
     }
 }
 
 /// The statistics of the mean costs, or of the peak costs, of all nodes.
 struct Criteria {
+    /// The sum of the squared costs.
     norm: Pair,
     best: Pair,
     worst: Pair,
@@ -64,59 +72,69 @@ impl Criteria {
 
     #[inline(always)]
     fn include(&mut self, cost: Pair) {
-        self.norm = both(|at| self.norm[at] + cost[at] * cost[at]);
-        self.best = both(|at| {
-            if cost[at] < self.best[at] {
-                cost[at]
+        self.norm = pair_from_fn(|resource| self.norm[resource] + cost[resource] * cost[resource]);
+        self.best = pair_from_fn(|resource| {
+            if cost[resource] < self.best[resource] {
+                cost[resource]
             } else {
-                self.best[at]
+                self.best[resource]
             }
         });
-        self.worst = both(|at| larger(self.worst[at], cost[at]));
+        self.worst = pair_from_fn(|resource| fast_max(self.worst[resource], cost[resource]));
     }
 }
 
-/// The candidate with the highest score, and then the first name. Candidates are positions in `nodes`.
+/// The candidate with the highest score. Ties go to the first name. Candidates are positions in
+/// `nodes`.
 pub(super) fn best(
     nodes: &mut [Alternative],
     vm: Pair,
     candidates: impl Iterator<Item = usize> + Clone,
 ) -> Option<usize> {
     let (means, peaks) = update_costs(nodes, vm);
-    let mean_scale = both(|at| MEAN_WEIGHTS[at] * MEAN_WEIGHTS[at] / means.norm[at]);
-    let peak_scale = both(|at| PEAK_WEIGHTS[at] * PEAK_WEIGHTS[at] / peaks.norm[at]);
+    let mean_scale = pair_from_fn(|resource| {
+        MEAN_WEIGHTS[resource] * MEAN_WEIGHTS[resource] / means.norm[resource]
+    });
+    let peak_scale = pair_from_fn(|resource| {
+        PEAK_WEIGHTS[resource] * PEAK_WEIGHTS[resource] / peaks.norm[resource]
+    });
     let squared_distances = |node: &Alternative| {
-        let term = |scale: Pair, cost: Pair, all: &Criteria, at: usize| {
-            let gaps = [cost[at] - all.best[at], cost[at] - all.worst[at]];
-            both(|to| scale[at] * gaps[to] * gaps[to])
+        let term = |scale: Pair, cost: Pair, criteria: &Criteria, resource: usize| {
+            let gaps = [
+                cost[resource] - criteria.best[resource],
+                cost[resource] - criteria.worst[resource],
+            ];
+            pair_from_fn(|ideal| scale[resource] * gaps[ideal] * gaps[ideal])
         };
-        let mean = |at| term(mean_scale, node.mean_cost, &means, at);
-        let peak = |at| term(peak_scale, node.peak_cost, &peaks, at);
+        let mean = |resource| term(mean_scale, node.mean_cost, &means, resource);
+        let peak = |resource| term(peak_scale, node.peak_cost, &peaks, resource);
         let terms = [mean(0), peak(0), mean(1), peak(1)];
-        both(|to| terms[0][to] + terms[1][to] + terms[2][to] + terms[3][to])
+        pair_from_fn(|ideal| terms[0][ideal] + terms[1][ideal] + terms[2][ideal] + terms[3][ideal])
     };
-    let mut lowest = f64::INFINITY;
-    for at in candidates.clone() {
-        let [to_best, to_worst] = squared_distances(&nodes[at]);
+    let mut min_ratio = f64::INFINITY;
+    for index in candidates.clone() {
+        let [to_best, to_worst] = squared_distances(&nodes[index]);
         let ratio = to_best / to_worst;
-        (nodes[at].distances, nodes[at].ratio) = ([to_best, to_worst], ratio);
-        lowest = if ratio < lowest { ratio } else { lowest };
+        (nodes[index].distances, nodes[index].ratio) = ([to_best, to_worst], ratio);
+        min_ratio = if ratio < min_ratio { ratio } else { min_ratio };
     }
-    let root = 1.0 / larger(1.0 / (1.0 + lowest.sqrt()) - TOLERANCE, 0.0) - 1.0;
-    let (mut winner, mut highest, mut first_name) = (None, -1.0, 0);
-    for at in candidates {
-        if nodes[at].ratio > root * root {
+    // The score is 1 / (1 + √ratio). Invert that to find the cutoff for scores within the tolerance
+    // of the best.
+    let max_distance_ratio = 1.0 / fast_max(1.0 / (1.0 + min_ratio.sqrt()) - TOLERANCE, 0.0) - 1.0;
+    let (mut winner, mut best_score, mut best_name_rank) = (None, -1.0, 0);
+    for index in candidates {
+        if nodes[index].ratio > max_distance_ratio * max_distance_ratio {
             continue;
         }
-        let [to_best, to_worst] = nodes[at].distances;
+        let [to_best, to_worst] = nodes[index].distances;
         let (to_best, to_worst) = (to_best.sqrt(), to_worst.sqrt());
         let score = if to_worst > 0.0 {
             to_worst / (to_best + to_worst)
         } else {
             0.0
         };
-        if score > highest || (score >= highest && nodes[at].name_rank < first_name) {
-            (winner, highest, first_name) = (Some(at), score, nodes[at].name_rank);
+        if score > best_score || (score >= best_score && nodes[index].name_rank < best_name_rank) {
+            (winner, best_score, best_name_rank) = (Some(index), score, nodes[index].name_rank);
         }
     }
     winner
@@ -124,21 +142,27 @@ pub(super) fn best(
 
 /// Sets the costs of starting a VM on each node, and returns the statistics of the means and the peaks.
 fn update_costs(nodes: &mut [Alternative], vm: Pair) -> (Criteria, Criteria) {
-    let (mut squares, mut highest) = ([0.0; 2], [0.0; 2]);
+    let (mut squares, mut peak_share) = ([0.0; 2], [0.0; 2]);
     for node in nodes.iter() {
-        squares = both(|at| squares[at] + node.share[at] * node.share[at]);
-        highest = both(|at| larger(highest[at], node.share[at]));
+        squares = pair_from_fn(|resource| {
+            squares[resource] + node.share[resource] * node.share[resource]
+        });
+        peak_share = pair_from_fn(|resource| fast_max(peak_share[resource], node.share[resource]));
     }
     let per_node = 1.0 / nodes.len() as f64;
     let (mut means, mut peaks) = (Criteria::EMPTY, Criteria::EMPTY);
     for node in nodes {
         let (before, after) = (
             node.share,
-            both(|at| (node.used[at] + vm[at]) / node.size[at]),
+            pair_from_fn(|resource| (node.used[resource] + vm[resource]) / node.size[resource]),
         );
-        let sum = both(|at| squares[at] + (after[at] * after[at] - before[at] * before[at]));
-        node.mean_cost = both(|at| 1.0 + (sum[at] * per_node).sqrt());
-        node.peak_cost = both(|at| 1.0 + larger(highest[at], after[at]));
+        let sum = pair_from_fn(|resource| {
+            squares[resource]
+                + (after[resource] * after[resource] - before[resource] * before[resource])
+        });
+        node.mean_cost = pair_from_fn(|resource| 1.0 + (sum[resource] * per_node).sqrt());
+        node.peak_cost =
+            pair_from_fn(|resource| 1.0 + fast_max(peak_share[resource], after[resource]));
         means.include(node.mean_cost);
         peaks.include(node.peak_cost);
     }
@@ -146,12 +170,12 @@ fn update_costs(nodes: &mut [Alternative], vm: Pair) -> (Criteria, Criteria) {
 }
 
 #[inline(always)]
-fn both(value: impl Fn(usize) -> f64) -> Pair {
+fn pair_from_fn(value: impl Fn(usize) -> f64) -> Pair {
     [value(0), value(1)]
 }
 
 /// The maximum of two numbers that are not NaN, which is faster than `f64::max`.
 #[inline(always)]
-fn larger(one: f64, other: f64) -> f64 {
-    if other > one { other } else { one }
+fn fast_max(a: f64, b: f64) -> f64 {
+    if b > a { b } else { a }
 }

@@ -5,7 +5,7 @@
 //! Source: xen-api, `ocaml/xapi/xapi_ha_vm_failover.ml` and `binpack.ml`.
 
 use super::budget::Budget;
-use super::greedy::{HostRule, Restarting};
+use super::greedy::{HostRule, Recovery};
 use super::guarantee::{self, Guarantee};
 use super::layout::{Layout, RestartBatch};
 use super::prediction::Prediction;
@@ -22,14 +22,14 @@ fn is_best_effort(batch: &RestartBatch) -> bool {
 fn start_protected<'a>(
     layout: &'a Layout<'a>,
     failed: &'a [HostIndex],
-) -> (Restarting<'a>, Vec<&'a RestartBatch<'a>>) {
-    let mut queue = layout.lost(failed);
+) -> (Recovery<'a>, Vec<&'a RestartBatch<'a>>) {
+    let mut queue = layout.restart_batches(failed);
     sort_by_key(&mut queue, |batch| -batch.memory());
     let (mut protected, others): (Vec<_>, Vec<_>) = queue
         .into_iter()
         .partition(|batch| batch.is_required && !is_best_effort(batch));
     let start = |queue: &[&RestartBatch]| {
-        let mut state = Restarting::new(layout, failed);
+        let mut state = Recovery::new(layout, failed);
         queue.iter().for_each(|batch| state.start_by(batch, RULE));
         state
     };
@@ -46,14 +46,17 @@ pub(super) fn simulate(layout: &Layout, failed: &[HostIndex]) -> Prediction {
     state.finish(&others, RULE)
 }
 
-/// Whether the best-effort VMs restart in every order. `None`: their order does not decide the outcome.
+/// Decides whether the best-effort VMs restart in every order. Returns `None` if their order does
+/// not affect the outcome.
 pub(super) fn decide_best_effort(
     layout: &Layout,
     failed: &[HostIndex],
     budget: &mut Budget,
 ) -> Option<Guarantee> {
-    let lost = failed.iter().flat_map(|host| &layout.batches[*host]);
-    lost.filter(|batch| batch.is_required && is_best_effort(batch))
+    let batches = failed.iter().flat_map(|host| &layout.batches[*host]);
+    // The order matters only with at least two best-effort VMs.
+    batches
+        .filter(|batch| batch.is_required && is_best_effort(batch))
         .nth(1)?;
     let (state, others) = start_protected(layout, failed);
     state

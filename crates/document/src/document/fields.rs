@@ -5,39 +5,40 @@
 //! definition. A file is written with the oldest version that has all its fields, and is rejected if it uses fields
 //! newer than its version.
 //!
-//! The comments on these types are the descriptions in the published schemas. Those of released versions must not
-//! change.
+//! The doc comments on these types are the descriptions in the published schemas. Those of released
+//! versions must not change. In them, "Left out" introduces a field's default, and "not told" means
+//! not specified.
 
 #[cfg(feature = "schema")]
 mod constraints;
 mod costs;
 mod import_note;
+mod keywords;
 mod network;
 mod readiness;
 mod rule;
 mod service;
 mod storage;
-mod words;
 
 use serde::{Deserialize, Serialize};
 
 pub use costs::Costs;
 pub use import_note::ImportNote;
-pub use network::Network;
-pub use readiness::Readiness;
-pub use rule::PlacementRule;
-pub use service::Service;
-pub use storage::{Disk, Pool, Storage};
-pub use words::{
+pub use keywords::{
     AfterFailure, ClusterManager, DynamicMemoryCount, FailureOrder, FailureUnit, MemoryBasis,
     Method, Pattern, PortRole, Power, Priority, Profile, Protection, QuorumRule, Resiliency,
     Scheduler, SearchBudget, SharedDisk, Shed, State, StorageKind, Takeover, Team, Transport,
     VmOverheadRule, Witness, WitnessPlace,
 };
+pub use network::Network;
+pub use readiness::Readiness;
+pub use rule::PlacementRule;
+pub use service::Service;
+pub use storage::{Disk, Pool, Storage};
 
 use super::number::{DiskMib, Gigabytes, Megabytes, Mhz, Mib, PercentNumber, Ratio, Whole};
 
-/// What the `format` field of every plan document says.
+/// The value of the `format` field in every plan file.
 pub const FORMAT: &str = "headroom-plan";
 
 /// The whole document.
@@ -466,14 +467,17 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
+/// The default size of a host or VM group.
 fn one() -> Whole {
     Whole(1)
 }
 
+/// The default of `highlyAvailable`.
 fn yes() -> bool {
     true
 }
 
+/// The default CPU clock of a host.
 fn usual_clock() -> Mhz {
     super::number::Scaled(2_500)
 }

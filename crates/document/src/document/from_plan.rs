@@ -1,12 +1,12 @@
 //! Writes a plan as a plan file, in the order in which its settings are defined.
 //!
-//! Unspecified values, and those that every new group has, are omitted.
+//! Unspecified values, and those that equal the defaults of a new group, are omitted.
 
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 
 use super::fields::FORMAT;
-use super::number::scaled;
+use super::number::serialize_scaled;
 use crate::model::pacemaker::Configuration;
 use crate::model::{
     Disk, HostGroup, ImportNote, PlacementRule, Plan, Pool, PortRole, Ports, Service, VmGroup,
@@ -36,15 +36,17 @@ enum Entry<'a> {
     Roles(&'a [PortRole]),
 }
 
+/// Values with their dotted paths, such as `policy.tolerate`.
 type Entries<'a> = Vec<(&'static str, Entry<'a>)>;
 
-/// An object, as the entries that share a path prefix, and the length of that prefix.
+/// A JSON object, given as the entries that share a path prefix and the length of that prefix.
+/// Adjacent entries with the same next path segment become a nested object.
 struct Object<'a>(&'a [(&'static str, Entry<'a>)], usize);
 
 impl Serialize for Document<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let plan = self.0;
-        let version = newest(plan).map_or(1, |(_, version)| version);
+        let version = newest_field(plan).map_or(1, |(_, version)| version);
         let mut entries = vec![
             ("format", Entry::Text(FORMAT)),
             (
@@ -65,7 +67,7 @@ impl Serialize for Document<'_> {
             ("importNotes", Entry::ImportNotes(&plan.import_notes)),
         ];
         entries.retain(|(_, entry)| !entry.is_empty());
-        entries.extend(settings(plan, &Plan::plain()));
+        entries.extend(setting_entries(plan, &Plan::plain()));
         let pacemaker = plan.pacemaker.as_deref().map(Entry::Pacemaker);
         entries.extend(pacemaker.map(|entry| ("pacemaker", entry)));
         Object(&entries, 0).serialize(serializer)
@@ -73,45 +75,60 @@ impl Serialize for Document<'_> {
 }
 
 /// The path of the field that needs the newest file version, and that version. `None` if version 1 is enough.
-pub(super) fn newest(plan: &Plan) -> Option<(&'static str, u32)> {
-    fn newer<Of: HasSettings>(all: &[Of]) -> impl Iterator<Item = (&'static str, u32)> {
-        let plain = Of::plain();
-        let may_be = |field: &&Field<Of>| {
-            let mut options = field.kind.words().iter();
+pub(super) fn newest_field(plan: &Plan) -> Option<(&'static str, u32)> {
+    /// The path and required version of each field in use that may need a version above 1.
+    fn field_versions<T: HasSettings>(owners: &[T]) -> impl Iterator<Item = (&'static str, u32)> {
+        let defaults = T::plain();
+        let may_need_newer_version = |field: &&Field<T>| {
+            let mut options = field.kind.options().iter();
             field.since > 1 || options.any(|option| option.since > 1)
         };
-        Of::fields().filter(may_be).filter_map(move |field| {
-            let said = all.iter().filter_map(|of| entry(field, of, &plain));
-            let versions = said.map(|(_, entry)| match entry {
-                Entry::Value(kind, Value::Number(at)) => field.since.max(kind.word(at).since),
-                _ => field.since,
-            });
-            versions.max().map(|version| (field.path, version))
-        })
+        T::fields()
+            .filter(may_need_newer_version)
+            .filter_map(move |field| {
+                let specified = owners
+                    .iter()
+                    .filter_map(|owner| entry(field, owner, &defaults));
+                let versions = specified.map(|(_, entry)| match entry {
+                    Entry::Value(kind, Value::Number(index)) => {
+                        field.since.max(kind.option(index).since)
+                    }
+                    _ => field.since,
+                });
+                versions.max().map(|version| (field.path, version))
+            })
     }
-    let all = std::iter::once(("platform", plan.platform_facts().since));
-    let all = all.chain(newer(std::slice::from_ref(plan)));
-    let all = all.chain(newer(&plan.hosts)).chain(newer(&plan.vms));
-    let all = all.chain(newer(&plan.pools)).chain(newer(&plan.services));
-    let all = all
-        .chain(newer(&plan.rules))
-        .chain(newer(&plan.import_notes))
+    let versions = std::iter::once(("platform", plan.platform_facts().since));
+    let versions = versions.chain(field_versions(std::slice::from_ref(plan)));
+    let versions = versions
+        .chain(field_versions(&plan.hosts))
+        .chain(field_versions(&plan.vms));
+    let versions = versions
+        .chain(field_versions(&plan.pools))
+        .chain(field_versions(&plan.services));
+    let versions = versions
+        .chain(field_versions(&plan.rules))
+        .chain(field_versions(&plan.import_notes))
         .chain(plan.effective_version().map(|_| ("platformVersion", 4)))
         .chain(plan.pacemaker.iter().map(|_| ("pacemaker", 4)));
-    all.reduce(|first, other| if other.1 > first.1 { other } else { first })
+    versions
+        .reduce(|newest, other| if other.1 > newest.1 { other } else { newest })
         .filter(|(_, version)| *version > 1)
 }
 
-/// The entries for the settings of a plan or group. Values equal to those of `plain` are omitted.
-fn settings<'a, Of: HasSettings>(of: &'a Of, plain: &Of) -> Entries<'a> {
-    Of::fields()
-        .filter_map(|field| entry(field, of, plain))
+/// The entries for the settings of a plan or group. Values equal to those of `defaults` are
+/// omitted.
+fn setting_entries<'a, T: HasSettings>(owner: &'a T, defaults: &T) -> Entries<'a> {
+    T::fields()
+        .filter_map(|field| entry(field, owner, defaults))
         .collect()
 }
 
-fn entry<'a, Of>(field: &Field<Of>, of: &'a Of, plain: &Of) -> Option<(&'static str, Entry<'a>)> {
-    let value = field.entered(of)?;
-    if !field.is_required && field.entered(plain) == Some(value) {
+/// The path and value of one setting. `None` if it is unspecified, or optional and equal to its
+/// default.
+fn entry<'a, T>(field: &Field<T>, owner: &'a T, defaults: &T) -> Option<(&'static str, Entry<'a>)> {
+    let value = field.entered(owner)?;
+    if !field.is_required && field.entered(defaults) == Some(value) {
         return None;
     }
     Some(match (field.path, value) {
@@ -124,7 +141,7 @@ fn entry<'a, Of>(field: &Field<Of>, of: &'a Of, plain: &Of) -> Option<(&'static 
     })
 }
 
-/// The object of a group, or of something else in a list.
+/// An array element, such as a host group or a disk. Like [`Object`], but owns its entries.
 struct Group<'a>(Entries<'a>, usize);
 
 impl Serialize for Group<'_> {
@@ -133,7 +150,7 @@ impl Serialize for Group<'_> {
     }
 }
 
-/// The object of a disk.
+/// The JSON object for a disk.
 fn disk(disk: &Disk) -> Group<'_> {
     let space = |space: DiskSpace| Entry::Value(Kind::Drive, Value::Number(space.bytes()));
     let pool = Some(Entry::Text(&disk.pool)).filter(|pool| !pool.is_empty());
@@ -142,19 +159,20 @@ fn disk(disk: &Disk) -> Group<'_> {
         ("provisionedGigabytes", Some(space(disk.size))),
         ("usedGigabytes", disk.used.map(space)),
     ];
-    let said = entries.into_iter();
+    let candidates = entries.into_iter();
     Group(
-        said.filter_map(|(name, entry)| Some((name, entry?)))
+        candidates
+            .filter_map(|(name, entry)| Some((name, entry?)))
             .collect(),
         0,
     )
 }
 
-/// The object of some network ports.
+/// The JSON object for a group of network ports.
 fn ports(ports: &Ports) -> Group<'_> {
     let speed =
         |speed: BitRate| Entry::Value(Kind::BitRate, Value::Number(speed.bits_per_second()));
-    let yes = |is_so: bool| is_so.then_some(Entry::Value(Kind::YesNo, Value::Number(1)));
+    let flag = |is_set: bool| is_set.then_some(Entry::Value(Kind::YesNo, Value::Number(1)));
     let roles = Some(Entry::Roles(&ports.roles)).filter(|_| !ports.roles.is_empty());
     let count = Entry::Value(Kind::Whole, Value::Number(ports.count.into()));
     let entries = [
@@ -162,35 +180,38 @@ fn ports(ports: &Ports) -> Group<'_> {
         ("count", Some(count)),
         ("gigabitsPerSecond", ports.speed.map(speed)),
         ("team", ports.team.map(|team| Entry::Text(team.word().key))),
-        ("rdma", yes(ports.has_rdma)),
-        ("srIov", yes(ports.has_sr_iov)),
+        ("rdma", flag(ports.has_rdma)),
+        ("srIov", flag(ports.has_sr_iov)),
     ];
-    let said = entries.into_iter();
+    let candidates = entries.into_iter();
     Group(
-        said.filter_map(|(name, entry)| Some((name, entry?)))
+        candidates
+            .filter_map(|(name, entry)| Some((name, entry?)))
             .collect(),
         0,
     )
 }
 
-/// The objects of groups.
-fn groups<S: Serializer, Of: HasSettings>(groups: &[Of], serializer: S) -> Result<S::Ok, S::Error> {
-    let plain = Of::plain();
-    let groups = groups.iter().map(|group| settings(group, &plain));
-    serializer.collect_seq(groups.map(|entries| Group(entries, Of::PREFIX.len())))
+/// Serializes groups as an array of objects.
+fn groups<S: Serializer, T: HasSettings>(groups: &[T], serializer: S) -> Result<S::Ok, S::Error> {
+    let defaults = T::plain();
+    let groups = groups.iter().map(|group| setting_entries(group, &defaults));
+    serializer.collect_seq(groups.map(|entries| Group(entries, T::PREFIX.len())))
 }
 
 impl Serialize for Object<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Object(entries, begin) = *self;
-        let rest = |path: &'static str| path.get(begin..).unwrap_or_default();
-        let name = |path| rest(path).split('.').next().unwrap_or_default();
+        let Object(entries, prefix_len) = *self;
+        let relative_path = |path: &'static str| path.get(prefix_len..).unwrap_or_default();
+        let first_segment = |path| relative_path(path).split('.').next().unwrap_or_default();
         let mut map = serializer.serialize_map(None)?;
-        for inside in entries.chunk_by(|one, other| name(one.0) == name(other.0)) {
-            let name = name(inside[0].0);
-            match inside {
-                [(path, entry)] if rest(path) == name => map.serialize_entry(name, entry)?,
-                _ => map.serialize_entry(name, &Object(inside, begin + name.len() + 1))?,
+        for members in entries.chunk_by(|a, b| first_segment(a.0) == first_segment(b.0)) {
+            let name = first_segment(members[0].0);
+            match members {
+                [(path, entry)] if relative_path(path) == name => {
+                    map.serialize_entry(name, entry)?
+                }
+                _ => map.serialize_entry(name, &Object(members, prefix_len + name.len() + 1))?,
             }
         }
         map.end()
@@ -222,14 +243,20 @@ impl Serialize for Entry<'_> {
             }
             Entry::Value(_, Value::Names(names)) => serializer.collect_seq(names),
             Entry::Value(_, Value::Disks(disks)) => serializer.collect_seq(disks.iter().map(disk)),
-            Entry::Value(_, Value::Ports(all)) => serializer.collect_seq(all.iter().map(ports)),
+            Entry::Value(_, Value::Ports(port_groups)) => {
+                serializer.collect_seq(port_groups.iter().map(ports))
+            }
             Entry::Roles(roles) => serializer.collect_seq(roles.iter().map(|role| role.word().key)),
             Entry::Value(_, Value::None) => serializer.serialize_none(),
-            Entry::Value(Kind::YesNo, Value::Number(yes)) => serializer.serialize_bool(yes == 1),
-            Entry::Value(kind @ Kind::Choice(_), Value::Number(place)) => {
-                serializer.serialize_str(kind.word(place).key)
+            Entry::Value(Kind::YesNo, Value::Number(value)) => {
+                serializer.serialize_bool(value == 1)
             }
-            Entry::Value(kind, Value::Number(amount)) => scaled(amount, kind.scale(), serializer),
+            Entry::Value(kind @ Kind::Choice(_), Value::Number(index)) => {
+                serializer.serialize_str(kind.option(index).key)
+            }
+            Entry::Value(kind, Value::Number(amount)) => {
+                serialize_scaled(amount, kind.scale(), serializer)
+            }
             Entry::FaultDomain(name) => serializer.collect_map([("faultDomain", name)]),
             Entry::Hosts(hosts) => groups(hosts, serializer),
             Entry::Vms(vms) => groups(vms, serializer),

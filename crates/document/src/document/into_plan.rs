@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde_json::Value as Json;
 
 use super::fields;
-use super::number::smallest;
+use super::number::to_base_units;
 use crate::base::problem::{Place, Problem};
 use crate::code;
 use crate::model::{
@@ -18,32 +18,38 @@ use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
 use crate::settings::fields::Field;
 use crate::settings::value::{Kind, Value};
-use crate::units::{BitRate, DiskSpace, shown};
+use crate::units::{BitRate, DiskSpace, excerpt};
 
-/// The plan that a document of the newest version describes.
-pub(super) fn plan(mut document: fields::Document) -> Result<Plan, Problem> {
+/// Converts a parsed plan file of any version into a plan.
+pub(super) fn build_plan(mut document: fields::Document) -> Result<Plan, Problem> {
     let mut plan = Plan::empty(&document.name, platform(&document.platform)?);
     if let Some(key) = &document.platform_version {
         plan.platform_version = Some(platform_version(plan.platform, key)?);
     }
     let hosts = std::mem::take(&mut document.hosts).into_iter();
-    plan.hosts = hosts.map(|host| read(host, HostGroup::plain())).collect();
+    plan.hosts = hosts
+        .map(|host| apply_settings(host, HostGroup::plain()))
+        .collect();
     for (index, vm) in std::mem::take(&mut document.vms).into_iter().enumerate() {
         check_memory(index, &vm)?;
-        plan.vms.push(read(vm, VmGroup::plain()));
+        plan.vms.push(apply_settings(vm, VmGroup::plain()));
     }
     let pools = std::mem::take(&mut document.pools).into_iter();
-    plan.pools = pools.map(|pool| read(pool, Pool::plain())).collect();
+    plan.pools = pools
+        .map(|pool| apply_settings(pool, Pool::plain()))
+        .collect();
     let services = std::mem::take(&mut document.services).into_iter();
     plan.services = services
-        .map(|service| read(service, Service::plain()))
+        .map(|service| apply_settings(service, Service::plain()))
         .collect();
     let rules = std::mem::take(&mut document.rules).into_iter();
     plan.rules = rules
-        .map(|rule| read(rule, PlacementRule::plain()))
+        .map(|rule| apply_settings(rule, PlacementRule::plain()))
         .collect();
     let notes = std::mem::take(&mut document.import_notes).into_iter();
-    plan.import_notes = notes.map(|note| read(note, ImportNote::plain())).collect();
+    plan.import_notes = notes
+        .map(|note| apply_settings(note, ImportNote::plain()))
+        .collect();
     let pacemaker = document.pacemaker.take().map(super::pacemaker::read);
     plan.pacemaker = pacemaker.transpose()?.map(Box::new);
     let by_formula = document.policy.vm_overhead.is_some();
@@ -56,18 +62,18 @@ pub(super) fn plan(mut document: fields::Document) -> Result<Plan, Problem> {
         ));
     }
     plan.policy.vm_overhead = by_formula.then_some(VmOverhead::Formula);
-    Ok(read(document, plan))
+    Ok(apply_settings(document, plan))
 }
 
 /// The platform with this key.
 pub fn platform(key: &str) -> Result<PlatformId, Problem> {
     PlatformId::from_key(key).ok_or_else(|| {
-        let known: Vec<&str> = PlatformId::all().map(|id| id.facts().key).collect();
+        let valid_keys: Vec<&str> = PlatformId::all().map(|id| id.facts().key).collect();
         Problem::error(
             code::UNKNOWN_PLATFORM,
             Place::Field("platform"),
-            format!("The platform “{}” is unknown.", shown(key)),
-            &format!("Use one of: {}.", known.join(", ")),
+            format!("The platform “{}” is unknown.", excerpt(key)),
+            &format!("Use one of: {}.", valid_keys.join(", ")),
         )
     })
 }
@@ -77,15 +83,15 @@ fn platform_version(platform: PlatformId, key: &str) -> Result<PlatformVersion, 
         .versions()
         .find(|version| version.key() == key)
         .ok_or_else(|| {
-            let known: Vec<&str> = platform.versions().map(PlatformVersion::key).collect();
-            let action = match known.as_slice() {
+            let valid_keys: Vec<&str> = platform.versions().map(PlatformVersion::key).collect();
+            let action = match valid_keys.as_slice() {
                 [] => "Remove “platformVersion”.".to_owned(),
-                _ => format!("Remove it, or use one of: {}.", known.join(", ")),
+                _ => format!("Remove it, or use one of: {}.", valid_keys.join(", ")),
             };
             let cause = format!(
                 "The platform “{}” has no version “{}”.",
                 platform.facts().key,
-                shown(key)
+                excerpt(key)
             );
             Problem::error(
                 code::UNKNOWN_PLATFORM,
@@ -96,9 +102,10 @@ fn platform_version(platform: PlatformId, key: &str) -> Result<PlatformVersion, 
         })
 }
 
+/// Checks that a VM group has exactly one of fixed and dynamic memory.
 fn check_memory(index: usize, group: &fields::Vm) -> Result<(), Problem> {
-    let has_both = group.memory_mib.is_some();
-    if has_both != group.dynamic_memory.is_some() {
+    let has_fixed_memory = group.memory_mib.is_some();
+    if has_fixed_memory != group.dynamic_memory.is_some() {
         return Ok(());
     }
     Err(Problem::error(
@@ -106,8 +113,8 @@ fn check_memory(index: usize, group: &fields::Vm) -> Result<(), Problem> {
         Place::Vm(index, "vms[].memoryMib"),
         format!(
             "The VM “{}” has {}.",
-            shown(&group.name),
-            if has_both {
+            excerpt(&group.name),
+            if has_fixed_memory {
                 "both “memoryMib” and “dynamicMemory”"
             } else {
                 "neither “memoryMib” nor “dynamicMemory”"
@@ -117,87 +124,92 @@ fn check_memory(index: usize, group: &fields::Vm) -> Result<(), Problem> {
     ))
 }
 
-/// Applies every setting in a document, or in one group's part of it.
-fn read<Of: HasSettings>(part: impl Serialize, mut of: Of) -> Of {
+/// Copies the settings in `part`, which is a document or one of its groups, into `target`.
+fn apply_settings<T: HasSettings>(part: impl Serialize, mut target: T) -> T {
     // Values that came from JSON always serialize.
     let part = serde_json::to_value(part).unwrap_or_default();
-    for field in Of::fields() {
-        let path = field.path.strip_prefix(Of::PREFIX).unwrap_or(field.path);
-        let found = path.split('.').try_fold(&part, |part, name| part.get(name));
-        if let Some(found) = found {
-            enter(field, found, &mut of);
+    for field in T::fields() {
+        let path = field.path.strip_prefix(T::PREFIX).unwrap_or(field.path);
+        let json = path.split('.').try_fold(&part, |part, name| part.get(name));
+        if let Some(json) = json {
+            apply_field(field, json, &mut target);
         }
     }
-    of
+    target
 }
 
-fn enter<Of>(field: &Field<Of>, found: &Json, of: &mut Of) {
+/// Converts a JSON value to the field's type, and sets the field in `target`.
+fn apply_field<T>(field: &Field<T>, json: &Json, target: &mut T) {
+    // `Value` borrows its lists, so they must outlive the match.
     let names: Vec<String>;
     let disks: Vec<Disk>;
     let ports: Vec<Ports>;
-    let value = match found {
+    let value = match json {
         Json::Null => return,
-        Json::Bool(is_so) => Value::Number((*is_so).into()),
-        Json::Number(number) => Value::Number(smallest(number, field.kind.scale())),
+        Json::Bool(is_set) => Value::Number((*is_set).into()),
+        Json::Number(number) => Value::Number(to_base_units(number, field.kind.scale())),
         Json::String(text) => match field.kind {
-            Kind::Choice(words) => {
-                let place = words.iter().position(|word| word.key == text);
-                place.map_or(Value::None, |place| Value::Number(place as u64))
+            Kind::Choice(keywords) => {
+                let index = keywords.iter().position(|keyword| keyword.key == text);
+                index.map_or(Value::None, |index| Value::Number(index as u64))
             }
-            // The location is `elsewhere`.
+            // The string is the field's keyword for no value, such as the location `elsewhere`.
             _ if !field.none[0].is_empty() => Value::None,
             _ => Value::Text(text),
         },
-        Json::Array(all) if field.kind == Kind::Disks => {
-            disks = all.iter().map(disk).collect();
+        Json::Array(items) if field.kind == Kind::Disks => {
+            disks = items.iter().map(read_disk).collect();
             Value::Disks(&disks)
         }
-        Json::Array(all) if field.kind == Kind::Ports => {
-            ports = all.iter().map(some_ports).collect();
+        Json::Array(items) if field.kind == Kind::Ports => {
+            ports = items.iter().map(read_ports).collect();
             Value::Ports(&ports)
         }
-        Json::Array(all) => {
-            let all = all.iter().filter_map(Json::as_str);
-            names = all.map(str::to_owned).collect();
+        Json::Array(items) => {
+            let items = items.iter().filter_map(Json::as_str);
+            names = items.map(str::to_owned).collect();
             Value::Names(&names)
         }
-        // The location is a fault domain.
-        Json::Object(place) => {
-            let name = place.values().find_map(Json::as_str);
+        // The only setting that is an object is a location, `{"faultDomain": name}`.
+        Json::Object(location) => {
+            let name = location.values().find_map(Json::as_str);
             Value::Text(name.unwrap_or_default())
         }
     };
-    field.enter(of, Some(value));
+    field.enter(target, Some(value));
 }
 
-fn some_ports(found: &Json) -> Ports {
-    let amount = |name: &str, kind: Kind| match found.get(name) {
-        Some(Json::Number(number)) => Some(smallest(number, kind.scale())),
+fn read_ports(json: &Json) -> Ports {
+    let amount = |name: &str, kind: Kind| match json.get(name) {
+        Some(Json::Number(number)) => Some(to_base_units(number, kind.scale())),
         _ => None,
     };
-    let is_so = |name: &str| found.get(name) == Some(&Json::Bool(true));
-    let roles = found.get("roles").and_then(Json::as_array).into_iter();
+    let is_set = |name: &str| json.get(name) == Some(&Json::Bool(true));
+    let roles = json.get("roles").and_then(Json::as_array).into_iter();
     let roles = roles.flatten().filter_map(Json::as_str);
-    let team = found.get("team").and_then(Json::as_str);
+    let team = json.get("team").and_then(Json::as_str);
     let count = amount("count", Kind::Whole).unwrap_or_default();
     Ports {
         roles: roles.filter_map(Choice::of_key).collect(),
         count: u32::try_from(count).unwrap_or(u32::MAX),
         speed: amount("gigabitsPerSecond", Kind::BitRate).map(BitRate::from_bits_per_second),
         team: team.and_then(Choice::of_key),
-        has_rdma: is_so("rdma"),
-        has_sr_iov: is_so("srIov"),
+        has_rdma: is_set("rdma"),
+        has_sr_iov: is_set("srIov"),
     }
 }
 
-fn disk(found: &Json) -> Disk {
+fn read_disk(json: &Json) -> Disk {
     let space = |name: &str| {
-        let Json::Number(number) = found.get(name)? else {
+        let Json::Number(number) = json.get(name)? else {
             return None;
         };
-        Some(DiskSpace::from_bytes(smallest(number, Kind::Drive.scale())))
+        Some(DiskSpace::from_bytes(to_base_units(
+            number,
+            Kind::Drive.scale(),
+        )))
     };
-    let pool = found.get("pool").and_then(Json::as_str);
+    let pool = json.get("pool").and_then(Json::as_str);
     Disk {
         pool: pool.unwrap_or_default().to_owned(),
         size: space("provisionedGigabytes").unwrap_or_default(),

@@ -16,11 +16,11 @@
 //! ```
 
 #[doc(hidden)]
-pub mod doubled;
-mod field_at;
+pub mod duplicate_keys;
+mod error_path;
 mod fields;
 mod from_plan;
-mod head;
+mod header;
 mod into_plan;
 mod number;
 mod pacemaker;
@@ -30,11 +30,11 @@ mod schema;
 use std::fmt;
 
 pub use fields::FORMAT;
-use head::{Said, head};
+use header::{HeaderValue, read_header};
 pub use into_plan::platform;
 #[cfg(feature = "schema")]
 #[doc(hidden)]
-pub use schema::bound;
+pub use schema::add_integer_bounds;
 #[cfg(feature = "schema")]
 pub use schema::schema;
 use serde::Serialize;
@@ -44,28 +44,28 @@ use super::{code, limits};
 use crate::base::problem::{Place, Problem};
 use crate::model::Plan;
 use crate::settings;
-use crate::units::shown;
+use crate::units::excerpt;
 
 /// The newest version. [`encode`] writes the oldest one that has all fields of a plan.
 pub const VERSION: u32 = 4;
 
 /// Writes a plan file, indented and with the fields in a fixed order.
 pub fn encode(plan: &Plan) -> String {
-    // Writing to a string fails only for maps with keys that are not strings: there are none.
+    // Serialization fails only for maps with non-string keys, and a plan has none.
     serde_json::to_string_pretty(&from_plan::Document(plan)).unwrap_or_default() + "\n"
 }
 
-/// The same document without any white space, for links and storage.
+/// Writes a plan file without whitespace, for links and storage.
 pub fn encode_compact(plan: &Plan) -> String {
     serde_json::to_string(&from_plan::Document(plan)).unwrap_or_default()
 }
 
-/// The same document for any other serializer, such as the one that makes JavaScript objects.
+/// Exposes the plan file to any serializer, such as one that builds JavaScript objects.
 pub fn serializable(plan: &Plan) -> impl Serialize {
     from_plan::Document(plan)
 }
 
-/// The same document as a JSON value.
+/// The plan file as a JSON value.
 pub fn to_value(plan: &Plan) -> Value {
     serde_json::to_value(from_plan::Document(plan)).unwrap_or_default()
 }
@@ -92,67 +92,73 @@ pub fn decode(text: &str) -> Result<Plan, Problem> {
             "Open a plan file, or paste a link.",
         ));
     }
-    match recognise(text)? {
+    match detect_version(text)? {
         newer if newer > u64::from(VERSION) => Err(newer_version(newer)),
         version => read(text, version as u32),
     }
 }
 
 /// Whether a JSON object has a `format` string, as every plan file does.
-pub fn names_its_format(text: &str) -> bool {
-    let (head, _) = head(text.trim_start_matches('\u{feff}'));
-    head.formats
+pub fn has_format_field(text: &str) -> bool {
+    let (header, _) = read_header(text.trim_start_matches('\u{feff}'));
+    header
+        .formats
         .iter()
-        .any(|format| matches!(format, Said::Text(_)))
+        .any(|format| matches!(format, HeaderValue::Text(_)))
 }
 
 /// Checks that the text is a plan file, and returns its version.
-fn recognise(text: &str) -> Result<u64, Problem> {
+fn detect_version(text: &str) -> Result<u64, Problem> {
     if !text.trim_start().starts_with('{') {
-        return Err(foreign("it does not start with “{”"));
+        return Err(not_a_plan_file("it does not start with “{”"));
     }
-    let (head, damage) = head(text);
-    let is_ours = |format: &Said| *format == Said::Text(fields::FORMAT.to_owned());
-    let found = head.formats.first();
-    match (found, &damage) {
-        _ if head.formats.iter().any(is_ours) => {}
+    let (header, syntax_error) = read_header(text);
+    let is_plan_format =
+        |format: &HeaderValue| *format == HeaderValue::Text(fields::FORMAT.to_owned());
+    let first_format = header.formats.first();
+    match (first_format, &syntax_error) {
+        _ if header.formats.iter().any(is_plan_format) => {}
         (_, Some(error)) => return Err(unreadable(error)),
-        (Some(Said::Text(other)), None) => {
-            return Err(foreign(&format!("its “format” is “{}”", shown(other))));
+        (Some(HeaderValue::Text(other)), None) => {
+            return Err(not_a_plan_file(&format!(
+                "its “format” is “{}”",
+                excerpt(other)
+            )));
         }
-        (Some(other), None) => return Err(foreign(&format!("its “format” is {other}"))),
-        (None, None) => return Err(foreign("it has no “format” field")),
+        (Some(other), None) => return Err(not_a_plan_file(&format!("its “format” is {other}"))),
+        (None, None) => return Err(not_a_plan_file("it has no “format” field")),
     }
-    if let Some(error) = damage {
+    if let Some(error) = syntax_error {
         return Err(unreadable(&error));
     }
-    for (field, times) in [("format", &head.formats), ("version", &head.versions)] {
-        if times.len() > 1 {
-            return Err(stands_twice(field));
+    for (field, occurrences) in [("format", &header.formats), ("version", &header.versions)] {
+        if occurrences.len() > 1 {
+            return Err(duplicate_field(field));
         }
     }
-    let Some(said) = head.versions.first() else {
-        return Err(foreign("its “version” is missing"));
+    let Some(value) = header.versions.first() else {
+        return Err(not_a_plan_file("its “version” is missing"));
     };
-    match said.whole() {
+    match value.as_u64() {
         Some(version @ 1..) => Ok(version),
-        _ => Err(no_version(said)),
+        _ => Err(invalid_version(value)),
     }
 }
 
 /// Reads the plan, and rejects fields that are newer than the file's version.
 fn read(text: &str, version: u32) -> Result<Plan, Problem> {
-    check_texts(text)?;
-    let document =
-        serde_json::from_str(text).map_err(|error| match doubled::doubled_key(text) {
-            Some(key) => stands_twice(&shown(&key)),
-            None => match field_at::field_at(text, &error) {
-                Some(path) => wrong_value(&path, &error),
+    check_string_lengths(text)?;
+    let document = serde_json::from_str(text).map_err(|error| {
+        match duplicate_keys::find_duplicate_key(text) {
+            Some(key) => duplicate_field(&excerpt(&key)),
+            None => match error_path::invalid_field_path(text, &error) {
+                Some(path) => invalid_value(&path, &error),
                 None => unreadable(&error),
             },
-        })?;
-    let plan = into_plan::plan(document)?;
-    match from_plan::newest(&plan) {
+        }
+    })?;
+    let plan = into_plan::build_plan(document)?;
+    match from_plan::newest_field(&plan) {
         Some((path, needed)) if needed > version => Err(Problem::error(
             code::UNREADABLE_DOCUMENT,
             Place::Text,
@@ -164,15 +170,15 @@ fn read(text: &str, version: u32) -> Result<Plan, Problem> {
 }
 
 /// Rejects strings that are far longer than any name.
-fn check_texts(text: &str) -> Result<(), Problem> {
-    let (mut since, mut is_escaped) = (None, false);
-    for (at, byte) in text.bytes().enumerate() {
-        match (byte, since) {
+fn check_string_lengths(text: &str) -> Result<(), Problem> {
+    let (mut string_start, mut is_escaped) = (None, false);
+    for (offset, byte) in text.bytes().enumerate() {
+        match (byte, string_start) {
             _ if is_escaped => is_escaped = false,
             (b'\\', Some(_)) => is_escaped = true,
-            (b'"', None) => since = Some(at),
-            (b'"', Some(_)) => since = None,
-            (_, Some(start)) if at - start > limits::DOCUMENT_TEXT_BYTES => {
+            (b'"', None) => string_start = Some(offset),
+            (b'"', Some(_)) => string_start = None,
+            (_, Some(start)) if offset - start > limits::DOCUMENT_TEXT_BYTES => {
                 return Err(Problem::error(
                     code::TOO_LARGE,
                     Place::Text,
@@ -189,13 +195,13 @@ fn check_texts(text: &str) -> Result<(), Problem> {
     Ok(())
 }
 
-fn wrong_value(path: &str, error: &serde_json::Error) -> Problem {
+fn invalid_value(path: &str, error: &serde_json::Error) -> Problem {
     let mut message = error.to_string();
-    if field_at::is_no_word(error) {
+    if error_path::is_non_string_keyword(error) {
         message = message.replacen("value", "a quoted keyword", 1);
     }
     let field = match settings::label(path) {
-        "" => format!("“{}”", shown(path)),
+        "" => format!("“{}”", excerpt(path)),
         label => format!("“{path}” ({label})"),
     };
     Problem {
@@ -213,18 +219,18 @@ fn unreadable(error: impl fmt::Display) -> Problem {
     )
 }
 
-fn no_version(said: &Said) -> Problem {
+fn invalid_version(value: &HeaderValue) -> Problem {
     Problem::error(
         code::UNREADABLE_DOCUMENT,
         Place::Text,
         format!(
-            "The plan file's “version” is {said}, but it must be a whole number of at least 1."
+            "The plan file's “version” is {value}, but it must be a whole number of at least 1."
         ),
         "Change the file to \"version\": 1.",
     )
 }
 
-fn stands_twice(field: &str) -> Problem {
+fn duplicate_field(field: &str) -> Problem {
     Problem::error(
         code::UNREADABLE_DOCUMENT,
         Place::Text,
@@ -233,21 +239,21 @@ fn stands_twice(field: &str) -> Problem {
     )
 }
 
-fn foreign(found: &str) -> Problem {
+fn not_a_plan_file(reason: &str) -> Problem {
     Problem::error(
         code::FOREIGN_JSON,
         Place::Text,
-        format!("This is not a plan file, because {found}."),
+        format!("This is not a plan file, because {reason}."),
         "Open a file saved by Headroom, which has \"format\": \"headroom-plan\" and a \"version\".",
     )
 }
 
-fn newer_version(found: u64) -> Problem {
+fn newer_version(version: u64) -> Problem {
     Problem::error(
         code::NEWER_DOCUMENT,
         Place::Text,
         format!(
-            "The plan file has version {found}, but this release of Headroom reads only up to version {VERSION}."
+            "The plan file has version {version}, but this release of Headroom reads only up to version {VERSION}."
         ),
         "Reload the web app or update the CLI, then open the file again.",
     )

@@ -1,15 +1,15 @@
 //! Reads and writes the quantities in a plan file.
 //!
-//! A quantity is a plain number in the unit that ends the field's name. Internally it is a whole number of its
-//! smallest unit, such as KiB or hundredths of a percent. Files have decimals only where needed, and reading rounds
-//! to the smallest unit, so a round trip is lossless.
+//! A quantity is a plain number in the unit that ends the field's name. Internally it is an integer
+//! number of *base units*, such as KiB or hundredths of a percent. Files have decimals only where
+//! needed, and reading rounds to the base unit, so a round trip is lossless.
 
 use std::fmt;
 
 use serde::de::{Error, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-/// A quantity in its smallest unit; a document shows it in units of `UNIT` smallest ones.
+/// A quantity in base units. A plan file contains it divided by `UNIT`.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
 pub struct Scaled<const UNIT: u64>(pub u64);
 
@@ -32,12 +32,12 @@ pub type Megabytes = Scaled<1_000_000>;
 
 impl<const UNIT: u64> Serialize for Scaled<UNIT> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        scaled(self.0, UNIT, serializer)
+        serialize_scaled(self.0, UNIT, serializer)
     }
 }
 
-/// Writes an amount of smallest units in units of `unit` smallest ones.
-pub(super) fn scaled<S: Serializer>(
+/// Writes `amount / unit`, as an integer if the division is exact.
+pub(super) fn serialize_scaled<S: Serializer>(
     amount: u64,
     unit: u64,
     serializer: S,
@@ -49,21 +49,21 @@ pub(super) fn scaled<S: Serializer>(
     }
 }
 
-/// The smallest units of a number that [`scaled`] has written.
-pub(super) fn smallest(number: &serde_json::Number, unit: u64) -> u64 {
+/// The inverse of [`serialize_scaled`]. Returns `u64::MAX` for a number that is out of range.
+pub(super) fn to_base_units(number: &serde_json::Number, unit: u64) -> u64 {
     let number = match (number.as_u64(), number.as_f64()) {
-        (Some(whole), _) => Number::Whole(whole),
+        (Some(integer), _) => Number::Whole(integer),
         (None, decimal) => Number::Decimal(decimal.unwrap_or_default()),
     };
-    number.scaled(unit).unwrap_or(u64::MAX)
+    number.into_base_units(unit).unwrap_or(u64::MAX)
 }
 
 impl<'de, const UNIT: u64> Deserialize<'de> for Scaled<UNIT> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let number = deserializer.deserialize_any(NumberVisitor)?;
-        let written = number.to_string();
-        let refusal = || D::Error::custom(format!("{written} is negative or too large"));
-        number.scaled(UNIT).map(Scaled).ok_or_else(refusal)
+        let text = number.to_string();
+        let error = || D::Error::custom(format!("{text} is negative or too large"));
+        number.into_base_units(UNIT).map(Scaled).ok_or_else(error)
     }
 }
 
@@ -83,39 +83,40 @@ impl fmt::Display for Number {
 }
 
 impl Number {
-    /// In smallest units; `None` if negative or too large.
-    fn scaled(self, unit: u64) -> Option<u64> {
+    /// Multiplies by `unit` and rounds. `None` if the number is negative or too large.
+    fn into_base_units(self, unit: u64) -> Option<u64> {
         match self {
             Number::Whole(value) => value.checked_mul(unit),
             Number::Decimal(value) => {
-                let smallest = (value * unit as f64 + 0.5).floor();
+                let rounded = (value * unit as f64 + 0.5).floor();
                 // Also false for NaN.
-                (value >= 0.0 && smallest < 9.0e18).then_some(smallest as u64)
+                (value >= 0.0 && rounded < 9.0e18).then_some(rounded as u64)
             }
         }
     }
 }
 
-/// A whole number, however it is written: 3.0 is 3, as JSON Schema has it.
+/// A non-negative integer. As in JSON Schema, `3.0` is accepted as 3.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Default)]
 pub struct Whole(pub u32);
 
 impl<'de> Deserialize<'de> for Whole {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let number = deserializer.deserialize_any(NumberVisitor)?;
-        let written = number.to_string();
-        let whole = match number {
+        let text = number.to_string();
+        let integer = match number {
             Number::Whole(value) => u32::try_from(value).ok(),
             Number::Decimal(value) => {
-                let is_whole = value.fract() == 0.0 && (0.0..=f64::from(u32::MAX)).contains(&value);
-                is_whole.then_some(value as u32)
+                let is_integer =
+                    value.fract() == 0.0 && (0.0..=f64::from(u32::MAX)).contains(&value);
+                is_integer.then_some(value as u32)
             }
         };
-        let refusal = || {
-            let most = u32::MAX;
-            D::Error::custom(format!("{written} is not a whole number from 0 to {most}"))
+        let error = || {
+            let max = u32::MAX;
+            D::Error::custom(format!("{text} is not a whole number from 0 to {max}"))
         };
-        whole.map(Whole).ok_or_else(refusal)
+        integer.map(Whole).ok_or_else(error)
     }
 }
 

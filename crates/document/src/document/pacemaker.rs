@@ -12,6 +12,7 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
+/// Converts each element of a vector.
 fn each<A: Into<B>, B>(items: Vec<A>) -> Vec<B> {
     items.into_iter().map(Into::into).collect()
 }
@@ -194,6 +195,7 @@ impl From<PacemakerResourceKind> for model::ResourceKind {
     }
 }
 
+/// Converts the stored form to the model, and checks its size limits.
 pub(super) fn read(stored: Pacemaker) -> Result<model::Configuration, Problem> {
     let configuration = model::Configuration::from(stored);
     if configuration.is_within_limits() {

@@ -46,36 +46,41 @@ pub fn schema(version: u32) -> Value {
     schema["$id"] = format!("urn:headroom:schema:plan:{version}").into();
     schema["title"] = format!("Headroom plan, version {version}").into();
     schema["properties"]["version"]["const"] = version.into();
-    bound(&mut schema);
-    as_of(version, &mut schema);
+    add_integer_bounds(&mut schema);
+    restrict_to_version(version, &mut schema);
     drop_unused_definitions(&mut schema);
     schema
 }
 
-/// The markers of fields, and of the words of a choice, with the version that added them.
+/// Each marker with its version. On a field, the marker is `true` if that version added the field.
+/// On an enum, it lists the keywords that were added.
 const MARKERS: [(&str, u32); 3] = [("since2", 2), ("since3", 3), ("since4", 4)];
 
 /// Removes the markers, and everything that is newer than a version.
-fn as_of(version: u32, schema: &mut Value) {
+fn restrict_to_version(version: u32, schema: &mut Value) {
     match schema {
         Value::Object(fields) => {
             for (marker, since) in MARKERS {
-                let newer_words = fields.remove(marker);
+                let newer_keywords = fields.remove(marker);
                 if version >= since {
                     continue;
                 }
-                if let (Some(Value::Array(newer)), Some(Value::Array(words))) =
-                    (newer_words, fields.get_mut("enum"))
+                if let (Some(Value::Array(newer)), Some(Value::Array(keywords))) =
+                    (newer_keywords, fields.get_mut("enum"))
                 {
-                    words.retain(|word| !newer.contains(word));
+                    keywords.retain(|keyword| !newer.contains(keyword));
                 }
                 for properties in fields.values_mut().filter_map(Value::as_object_mut) {
                     properties.retain(|_, property| property.get(marker) != Some(&json!(true)));
                 }
             }
-            fields.values_mut().for_each(|part| as_of(version, part));
+            fields
+                .values_mut()
+                .for_each(|part| restrict_to_version(version, part));
         }
-        Value::Array(items) => items.iter_mut().for_each(|item| as_of(version, item)),
+        Value::Array(items) => items
+            .iter_mut()
+            .for_each(|item| restrict_to_version(version, item)),
         _ => {}
     }
 }
@@ -86,15 +91,16 @@ fn drop_unused_definitions(schema: &mut Value) {
     let Some(definitions) = schema.get_mut("$defs").and_then(Value::as_object_mut) else {
         return;
     };
-    let before = definitions.len();
+    let previous_len = definitions.len();
     definitions.retain(|name, _| text.contains(&format!("\"#/$defs/{name}\"")));
-    if definitions.len() < before {
+    if definitions.len() < previous_len {
         drop_unused_definitions(schema);
     }
 }
 
-/// Replaces the type names that schemars emits with explicit limits.
-pub fn bound(value: &mut Value) {
+/// Replaces the numeric `format` annotations that schemars emits with explicit limits for 32-bit
+/// integers.
+pub fn add_integer_bounds(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             // A property may also be named `format`.
@@ -107,9 +113,9 @@ pub fn bound(value: &mut Value) {
                     fields.insert("maximum".to_owned(), i32::MAX.into());
                 }
             }
-            fields.values_mut().for_each(bound);
+            fields.values_mut().for_each(add_integer_bounds);
         }
-        Value::Array(items) => items.iter_mut().for_each(bound),
+        Value::Array(items) => items.iter_mut().for_each(add_integer_bounds),
         _ => {}
     }
 }

@@ -8,37 +8,37 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::sorting::sort_by;
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
 use crate::model::pacemaker::{CPU_ATTRIBUTE, Configuration, MEMORY_ATTRIBUTES};
-use crate::model::{HostGroup, Plan, PlatformId, WitnessPlace, accepted, member_name};
+use crate::model::{HostGroup, Plan, PlatformId, WitnessPlace, member_name, parse_accepted_risk};
 use crate::settings::host::hosts_for_renaming;
 
-/// The plan with numbers for names, and without contacts or other free text. Its status and the states
-/// of its checks are those of the original.
+/// Returns the plan with numbered names such as `host1`, and without contacts or other free text.
+/// Its status and the states of its checks are those of the original.
 pub fn anonymized(plan: &Plan) -> Plan {
-    let mut new = plan.clone();
-    new.name.clear();
-    new.hosts = hosts_for_renaming(plan);
-    let hosts = rename_hosts(&mut new);
-    rename_vms(&mut new);
+    let mut result = plan.clone();
+    result.name.clear();
+    result.hosts = hosts_for_renaming(plan);
+    let hosts = rename_hosts(&mut result);
+    rename_vms(&mut result);
     let domains = plan
         .hosts
         .iter()
         .flat_map(|host| [&host.fault_domain, &host.site]);
-    let domains = Numbers::new("domain", domains.flatten());
+    let domains = NameMap::new("domain", domains.flatten());
     let pools = plan.pools.iter().map(|pool| &pool.name);
-    let pools = Numbers::new("pool", pools.chain(&plan.storage.name));
-    let of_vms = plan
+    let pools = NameMap::new("pool", pools.chain(&plan.storage.name));
+    let vm_rules = plan
         .vms
         .iter()
         .flat_map(|vm| vm.anti_affinity.iter().chain(&vm.affinity).chain(&vm.rules));
-    let rules = Numbers::new(
+    let rules = NameMap::new(
         "rule",
-        of_vms.chain(plan.rules.iter().map(|rule| &rule.name)),
+        vm_rules.chain(plan.rules.iter().map(|rule| &rule.name)),
     );
 
-    for host in &mut new.hosts {
+    for host in &mut result.hosts {
         domains.rename(host.fault_domain.iter_mut().chain(&mut host.site));
     }
-    for vm in &mut new.vms {
+    for vm in &mut result.vms {
         vm.contact = None;
         hosts.rename(vm.current_hosts.iter_mut().chain(&mut vm.copies_on));
         hosts.rename(
@@ -56,18 +56,19 @@ pub fn anonymized(plan: &Plan) -> Plan {
         pools.rename(vm.disks.iter_mut().map(|disk| &mut disk.pool));
         keep_numeric_ids(plan.platform, &mut vm.ids);
     }
-    rules.rename(new.rules.iter_mut().map(|rule| &mut rule.name));
-    pools.rename(new.storage.name.iter_mut());
-    for pool in &mut new.pools {
+    rules.rename(result.rules.iter_mut().map(|rule| &mut rule.name));
+    pools.rename(result.storage.name.iter_mut());
+    for pool in &mut result.pools {
         pools.rename([&mut pool.name].into_iter());
         hosts.rename(pool.hosts.iter_mut());
     }
-    let of_pools = new.pools.iter_mut().map(|pool| &mut pool.place);
-    for place in [&mut new.policy.witness_place, &mut new.storage.place]
+    let pool_locations = result.pools.iter_mut().map(|pool| &mut pool.place);
+    for location in [&mut result.policy.witness_place, &mut result.storage.place]
         .into_iter()
-        .chain(of_pools)
+        .chain(pool_locations)
     {
-        if let Some(WitnessPlace::FaultDomain(name)) = place {
+        if let Some(WitnessPlace::FaultDomain(name)) = location {
+            // A location names either a fault domain or a single host.
             let names = if domains.0.contains_key(name) {
                 &domains
             } else {
@@ -76,12 +77,16 @@ pub fn anonymized(plan: &Plan) -> Plan {
             names.rename([name].into_iter());
         }
     }
-    if let Some(configuration) = &mut new.pacemaker {
-        let mut resources = Numbers::new(
+    if let Some(configuration) = &mut result.pacemaker {
+        let mut resources = NameMap::new(
             "resource",
-            configuration.resources.iter().map(|one| &one.name),
+            configuration
+                .resources
+                .iter()
+                .map(|resource| &resource.name),
         );
-        for (old, new) in plan.vms.iter().zip(&new.vms) {
+        // A resource that runs a VM is named by the VM's id or name, and gets the VM's new name.
+        for (old, new) in plan.vms.iter().zip(&result.vms) {
             let names = old.ids.first().into_iter().chain([&old.name]);
             resources
                 .0
@@ -93,31 +98,31 @@ pub fn anonymized(plan: &Plan) -> Plan {
             configuration
                 .colocations
                 .iter_mut()
-                .flat_map(|one| &mut one.rule),
+                .flat_map(|colocation| &mut colocation.rule),
         );
         rename_attributes(configuration);
     }
-    remove_free_text(&mut new);
-    new
+    remove_free_text(&mut result);
+    result
 }
 
 /// Numbers the utilization attributes that administrators have named.
 fn rename_attributes(configuration: &mut Configuration) {
-    let mut names = Numbers::new("attribute", configuration.attributes().into_iter());
+    let mut names = NameMap::new("attribute", configuration.attributes().into_iter());
     let standard = MEMORY_ATTRIBUTES.into_iter().chain([CPU_ATTRIBUTE]);
     names
         .0
         .extend(standard.map(|name| (name.to_owned(), name.to_owned())));
     names.rename([&mut configuration.memory_attribute].into_iter());
-    let of_nodes = configuration
+    let node_amounts = configuration
         .nodes
         .iter_mut()
         .map(|node| &mut node.utilization);
-    let of_resources = configuration
+    let resource_amounts = configuration
         .resources
         .iter_mut()
-        .map(|one| &mut one.utilization);
-    for amounts in of_nodes.chain(of_resources) {
+        .map(|resource| &mut resource.utilization);
+    for amounts in node_amounts.chain(resource_amounts) {
         *amounts = amounts
             .iter()
             .map(|(name, amount)| (names.get(name), *amount))
@@ -134,13 +139,14 @@ pub(super) fn remove_free_text(plan: &mut Plan) {
         .readiness
         .accepted
         .iter()
-        .filter_map(|risk| accepted(risk));
+        .filter_map(|risk| parse_accepted_risk(risk));
     plan.readiness.accepted = risks
         .map(|(code, _)| format!("{code}: reason not shared"))
         .collect();
 }
 
-/// Proxmox VE restarts guests in the order of ids such as `vm:101`. Other ids may contain names.
+/// Clears the ids, which may contain names, unless they are numeric Proxmox VE ids such as
+/// `vm:101`. Those determine the restart order.
 fn keep_numeric_ids(platform: PlatformId, ids: &mut Vec<String>) {
     let is_numeric = |id: &String| {
         let number = id
@@ -155,20 +161,20 @@ fn keep_numeric_ids(platform: PlatformId, ids: &mut Vec<String>) {
 }
 
 /// The new name for each old one.
-struct Numbers(BTreeMap<String, String>);
+struct NameMap(BTreeMap<String, String>);
 
-impl Numbers {
+impl NameMap {
     /// Numbers the distinct names in their alphabetical order.
-    fn new<'a>(prefix: &str, names: impl Iterator<Item = &'a String>) -> Numbers {
+    fn new<'a>(prefix: &str, names: impl Iterator<Item = &'a String>) -> NameMap {
         let names: BTreeSet<&String> = names.collect();
-        let width = digits(names.len() as u64);
+        let width = digit_count(names.len() as u64);
         let numbered = (1..).zip(names);
         let numbered = numbered
             .map(|(number, name): (u32, _)| (name.clone(), format!("{prefix}{number:0width$}")));
-        Numbers(numbered.collect())
+        NameMap(numbered.collect())
     }
 
-    /// An empty name stays empty, and one that refers to nothing still refers to nothing.
+    /// Renames in place. Empty names stay empty, and dangling references become `unknown`.
     fn rename<'a>(&self, names: impl Iterator<Item = &'a mut String>) {
         for name in names.filter(|name| !name.is_empty()) {
             *name = self.get(name);
@@ -183,32 +189,36 @@ impl Numbers {
     }
 }
 
-fn digits(number: u64) -> usize {
+fn digit_count(number: u64) -> usize {
     number.checked_ilog10().unwrap_or(0) as usize + 1
 }
 
 /// Renames the hosts. A group whose members do not sort consecutively becomes single hosts.
-fn rename_hosts(plan: &mut Plan) -> Numbers {
-    // A larger plan is refused anyway, so its members are not listed.
-    let is_listable = plan.host_count() <= MAX_HOSTS;
+fn rename_hosts(plan: &mut Plan) -> NameMap {
+    // Validation rejects a larger plan anyway, so its groups are not expanded.
+    let is_within_limit = plan.host_count() <= MAX_HOSTS;
     let members = |group: &HostGroup| -> Vec<String> {
-        let listed = if is_listable { group.count.max(1) } else { 1 };
-        (0..listed)
+        let member_count = if is_within_limit {
+            group.count.max(1)
+        } else {
+            1
+        };
+        (0..member_count)
             .map(|member| member_name(&group.name, group.count, member))
             .collect()
     };
     let mut sorted: Vec<String> = plan.hosts.iter().flat_map(members).collect();
     sort_by(&mut sorted, Ord::cmp);
     sorted.dedup();
-    let width = digits(sorted.len() as u64);
+    let width = digit_count(sorted.len() as u64);
     let numbered = (1..).zip(sorted);
     let numbered = numbered.map(|(number, name): (u32, _)| (name, format!("host{number:0width$}")));
-    let numbers = Numbers(numbered.collect());
+    let name_map = NameMap(numbered.collect());
     for mut group in std::mem::take(&mut plan.hosts) {
         let mut names = members(&group);
-        numbers.rename(names.iter_mut());
+        name_map.rename(names.iter_mut());
         group.name = names.first().cloned().unwrap_or_default();
-        if !is_listable || members(&group) == names {
+        if !is_within_limit || members(&group) == names {
             plan.hosts.push(group);
         } else {
             let single = |name| HostGroup {
@@ -219,21 +229,21 @@ fn rename_hosts(plan: &mut Plan) -> Numbers {
             plan.hosts.extend(names.into_iter().map(single));
         }
     }
-    numbers
+    name_map
 }
 
 /// Numbers the VMs by position, and updates the services that name them.
 fn rename_vms(plan: &mut Plan) {
-    let old = plan.vms.clone();
-    let width = digits(plan.vm_count());
+    let old_vms = plan.vms.clone();
+    let width = digit_count(plan.vm_count());
     let mut next = 1u64;
     for vm in &mut plan.vms {
         vm.name = format!("vm{next:0width$}");
         next += u64::from(vm.count.max(1));
     }
-    let is_listable = plan.vm_count() <= MAX_VMS;
+    let is_within_limit = plan.vm_count() <= MAX_VMS;
     for (number, service) in (1u32..).zip(&mut plan.services) {
-        let groups = old.iter().zip(&plan.vms).filter(|_| is_listable);
+        let groups = old_vms.iter().zip(&plan.vms).filter(|_| is_within_limit);
         let members = groups.flat_map(|(old, new)| {
             let members = service.members(old).into_iter();
             members.map(|member| member_name(&new.name, new.count, member))

@@ -6,15 +6,15 @@
 
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
-use super::{bytes, damaged, pasted};
+use super::{damaged, framing, pasted};
 use crate::base::problem::Problem;
 use crate::limits;
 
 /// The payload's prefix: the inventory marker and the version.
 const VERSION: &str = "i1";
 
-/// Whether what follows the `#` of an address is an inventory, not a plan.
-pub fn is_one(fragment: &str) -> bool {
+/// Whether a URL fragment contains an inventory rather than a plan.
+pub fn is_inventory(fragment: &str) -> bool {
     fragment.starts_with(VERSION)
 }
 
@@ -24,32 +24,39 @@ pub fn decode(text: &str) -> Option<Result<Vec<u8>, Problem>> {
         return None;
     }
     let payloads = pasted::payloads(text);
-    let mut packed = payloads
+    let mut candidates = payloads
         .iter()
         .filter_map(|payload| payload.strip_prefix(VERSION));
-    let first = packed.next()?;
-    let read = unpacked(first);
-    Some(match read {
-        Err(problem) => packed.find_map(|other| unpacked(other).ok()).ok_or(problem),
-        read => read,
+    let first = candidates.next()?;
+    let result = decompress(first);
+    Some(match result {
+        Err(problem) => candidates
+            .find_map(|other| decompress(other).ok())
+            .ok_or(problem),
+        result => result,
     })
 }
 
-/// The payload of an inventory, as the lines in `docs/collect` write it.
+/// Encodes an inventory as a payload, in the same format as the commands in `docs/collect`.
 pub fn encode(text: &[u8]) -> String {
-    const LEVEL: u8 = 9;
-    let mut packed = vec![0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 255];
-    packed.extend(miniz_oxide::deflate::compress_to_vec(text, LEVEL));
-    packed.extend(bytes::crc32(text).to_le_bytes());
-    packed.extend((text.len() as u32).to_le_bytes());
-    format!("{VERSION}{}", bytes::characters_of(&packed))
+    const COMPRESSION_LEVEL: u8 = 9;
+    // A minimal gzip header: magic number, deflate, no flags, no timestamp, unknown OS.
+    let mut gzip = vec![0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 255];
+    gzip.extend(miniz_oxide::deflate::compress_to_vec(
+        text,
+        COMPRESSION_LEVEL,
+    ));
+    gzip.extend(framing::crc32(text).to_le_bytes());
+    gzip.extend((text.len() as u32).to_le_bytes());
+    format!("{VERSION}{}", framing::encode_base64(&gzip))
 }
 
-fn unpacked(characters: &str) -> Result<Vec<u8>, Problem> {
-    let packed = bytes::bytes_of(characters)?;
-    let body = body_of(&packed).ok_or_else(damaged)?;
-    // The deflated text ends by itself. Its checksum and its length follow, and then perhaps words that were
-    // copied along with the link.
+/// Decodes base64url and gzip, and verifies the gzip trailer.
+fn decompress(characters: &str) -> Result<Vec<u8>, Problem> {
+    let gzip = framing::decode_base64(characters)?;
+    let body = skip_gzip_header(&gzip).ok_or_else(damaged)?;
+    // A deflate stream marks its own end. The trailer (checksum and length) follows it, and then
+    // possibly text that was copied along with the link.
     let text =
         decompress_to_vec_with_limit(body, limits::IMPORT_BYTES).map_err(|error| {
             match error.status {
@@ -62,31 +69,32 @@ fn unpacked(characters: &str) -> Result<Vec<u8>, Problem> {
                 _ => damaged(),
             }
         })?;
-    let end = [bytes::crc32(&text), text.len() as u32]
+    let trailer = [framing::crc32(&text), text.len() as u32]
         .map(u32::to_le_bytes)
         .concat();
-    let is_whole = body.windows(end.len()).any(|part| part == end);
-    is_whole.then_some(text).ok_or_else(damaged)
+    let is_intact = body.windows(trailer.len()).any(|part| part == trailer);
+    is_intact.then_some(text).ok_or_else(damaged)
 }
 
-/// What follows the header of a gzip file (RFC 1952, section 2.3).
-fn body_of(packed: &[u8]) -> Option<&[u8]> {
-    const EXTRA: u8 = 4;
-    const TEXTS: [u8; 2] = [8, 16];
-    const CHECKSUM: u8 = 2;
-    let (header, mut rest) = packed.split_first_chunk::<10>()?;
+/// Returns the bytes after the gzip header (RFC 1952, section 2.3), or `None` if the header is
+/// invalid.
+fn skip_gzip_header(gzip: &[u8]) -> Option<&[u8]> {
+    const FEXTRA: u8 = 4;
+    const FNAME_AND_FCOMMENT: [u8; 2] = [8, 16];
+    const FHCRC: u8 = 2;
+    let (header, mut rest) = gzip.split_first_chunk::<10>()?;
     let [0x1f, 0x8b, 8, flags, ..] = *header else {
         return None;
     };
-    if flags & EXTRA != 0 {
+    if flags & FEXTRA != 0 {
         let (length, after) = rest.split_first_chunk::<2>()?;
         rest = after.get(usize::from(u16::from_le_bytes(*length))..)?;
     }
-    for _ in TEXTS.iter().filter(|&&text| flags & text != 0) {
+    for _ in FNAME_AND_FCOMMENT.iter().filter(|&&flag| flags & flag != 0) {
         let end = rest.iter().position(|&byte| byte == 0)?;
         rest = rest.get(end + 1..)?;
     }
-    if flags & CHECKSUM != 0 {
+    if flags & FHCRC != 0 {
         rest = rest.get(2..)?;
     }
     Some(rest)

@@ -9,13 +9,14 @@
 //! | `2` | `v2`: base64url of a header and a plan document of version 1, packed field by field |
 //! | `3` | likewise, with a plan document of version 2 |
 //! | `4` | likewise, with a plan document of version 3 |
+//! | `5` | likewise, with a plan document of version 4 |
 //!
 //! A payload that starts with `i1` is an [`inventory`] from a cluster's console.
 //!
 //! Every released version stays readable. `tests/links` has a link of each.
 
 mod anonymous;
-mod bytes;
+mod framing;
 pub mod inventory;
 mod pasted;
 mod short;
@@ -29,7 +30,7 @@ use super::{code, limits};
 use crate::base::problem::{Place, Problem};
 use crate::model::Plan;
 
-/// The payload for the fragment: letters, digits, `-` and `_` only.
+/// Encodes a plan as a URL fragment payload, which contains only letters, digits, `-` and `_`.
 pub fn encode(plan: &Plan) -> String {
     v2::encode(plan)
 }
@@ -38,7 +39,7 @@ pub fn encode(plan: &Plan) -> String {
 /// line breaks, percent-encoding or a mail scanner's wrapper around it.
 ///
 /// ```
-/// use headroom::format::link;
+/// use headroom::format::convert_link;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
 /// // Three hosts of 64 GiB, twelve VMs of 8 GiB.
@@ -55,28 +56,28 @@ pub fn decode(text: &str) -> Result<Plan, Problem> {
             limits::LINK_BYTES
         )));
     }
-    let mut first = None;
+    let mut first_error = None;
     for payload in pasted::payloads(text) {
-        match open(&payload) {
+        match decode_payload(&payload) {
             Ok(plan) => return Ok(plan),
-            Err(problem) => first = first.or(Some(problem)),
+            Err(problem) => first_error = first_error.or(Some(problem)),
         }
     }
-    Err(first.unwrap_or_else(not_a_link))
+    Err(first_error.unwrap_or_else(not_a_link))
 }
 
-/// The plan of a payload.
-fn open(payload: &str) -> Result<Plan, Problem> {
+/// Decodes a payload according to its version character.
+fn decode_payload(payload: &str) -> Result<Plan, Problem> {
     let mut characters = payload.chars();
     match characters.next() {
         Some(v1::VERSION) => v1::decode(characters.as_str()),
-        Some(v2::VERSION..=v2::VERSION_5) => v2::decode(characters.as_str()),
-        Some(version @ ('6'..='9' | 'A'..='Z')) => Err(newer(version)),
+        Some(v2::VERSION_2..=v2::VERSION_5) => v2::decode(characters.as_str()),
+        Some(version @ ('6'..='9' | 'A'..='Z')) => Err(newer_version(version)),
         _ => Err(not_a_link()),
     }
 }
 
-/// Whether a text is meant to be a link: an address, or a bare payload.
+/// Whether the text looks like a URL or a bare payload.
 pub fn looks_like_link(text: &str) -> bool {
     pasted::looks_like_link(text)
 }
@@ -90,17 +91,17 @@ fn not_a_link() -> Problem {
     )
 }
 
-fn truncated(expected: usize, found: usize) -> Problem {
+fn truncated(expected: usize, actual: usize) -> Problem {
     incomplete(format!(
-        "The link is incomplete. It has {found} of {expected} characters ({} missing).",
-        expected.saturating_sub(found)
+        "The link is incomplete. It has {actual} of {expected} characters ({} missing).",
+        expected.saturating_sub(actual)
     ))
 }
 
-/// The problem of a link that ends before the length of the whole is known.
-fn truncated_early(found: usize) -> Problem {
+/// The error for a truncated link whose full length is unknown.
+fn truncated_early(actual: usize) -> Problem {
     incomplete(format!(
-        "The link is incomplete. It ends after character {found}."
+        "The link is incomplete. It ends after character {actual}."
     ))
 }
 
@@ -122,7 +123,7 @@ fn damaged() -> Problem {
     )
 }
 
-fn newer(version: char) -> Problem {
+fn newer_version(version: char) -> Problem {
     Problem::error(
         code::NEWER_LINK,
         Place::Text,

@@ -1,8 +1,9 @@
 //! Extracts the payload of a link from pasted text.
 //!
-//! A pasted link may be broken into lines, quoted, in brackets, in Markdown, in a Windows shortcut (`URL=…`) or
-//! wrapped by a mail scanner. It may have `%23` or `=23` for `#`, and `+` and `/` for `-` and `_`. All possible
-//! readings are returned, the likeliest first, and the checksum identifies the right one.
+//! A pasted link may be broken into lines, quoted, in brackets, in Markdown, in a Windows shortcut
+//! (`URL=…`) or wrapped by a mail scanner. It may have `%23` or `=23` for `#`, and `+` and `/` for
+//! `-` and `_`. All candidate payloads are returned, the most likely first, and the checksum
+//! identifies the right one.
 //!
 //! | scanner | where the real address is |
 //! |---|---|
@@ -11,106 +12,107 @@
 //! | Proofpoint, version 3 | between `__` and `__;`, with `*` for `#` |
 //! | Sophos | the query parameter `u`, in base64 |
 
-/// Times that percent-encoding is undone: wrappers encode what was encoded before.
-const ENCODINGS: usize = 3;
+/// Maximum number of nested wrappers or layers of percent-encoding that are removed.
+const MAX_ENCODING_LAYERS: usize = 3;
 
-/// Shortest bare payload that is taken for a link without any address around it.
-const BARE_LENGTH: usize = 20;
+/// Minimum length at which a payload without a URL is recognized as a link.
+const MIN_BARE_LENGTH: usize = 20;
 
 /// The first character of an inventory's payload, which no link to a plan starts with.
-const INVENTORY: char = 'i';
+const INVENTORY_MARKER: char = 'i';
 
-/// Most readings that are tried.
-const READINGS: usize = 24;
+/// The number of candidates at which the search for other links in the text stops.
+const MAX_CANDIDATES: usize = 24;
 
 /// The candidate payloads: whatever follows a `#`, or the text itself if it is a bare payload.
 pub(super) fn payloads(text: &str) -> Vec<String> {
-    let joined = joined(text);
-    let mut found = Vec::new();
+    let joined = join_lines(text);
+    let mut candidates = Vec::new();
     // One scanner may wrap the link of another.
-    let mut address = joined.clone();
-    for _ in 0..ENCODINGS {
+    let mut url = joined.clone();
+    for _ in 0..MAX_ENCODING_LAYERS {
         let inner = [
-            unwrapped(&address),
-            query_value(&address).map(percent_decoded),
+            unwrap_scanner_url(&url),
+            url_parameter(&url).map(percent_decoded),
         ];
         for inner in inner.iter().flatten() {
-            add(&mut found, fragment(inner));
+            push_unique(&mut candidates, payload_after_hash(inner));
         }
         match inner.into_iter().flatten().next() {
-            Some(inner) => address = inner,
+            Some(inner) => url = inner,
             None => break,
         }
     }
-    add(&mut found, fragment(&joined));
-    add(&mut found, bare(&joined));
-    // A title or another link may follow, or a line that is no part of the link.
-    let is_end = |c: char| c.is_whitespace() || matches!(c, '"' | ')' | '(' | '<' | '>');
-    for part in text.split(is_end).chain(joined.split(is_end)) {
-        if found.len() < READINGS && part.contains('#') {
-            add(&mut found, fragment(part));
+    push_unique(&mut candidates, payload_after_hash(&joined));
+    push_unique(&mut candidates, bare_payload(&joined));
+    // The link may be followed by a title, another link or unrelated text, so try each token
+    // separately.
+    let is_delimiter = |c: char| c.is_whitespace() || matches!(c, '"' | ')' | '(' | '<' | '>');
+    for part in text.split(is_delimiter).chain(joined.split(is_delimiter)) {
+        if candidates.len() < MAX_CANDIDATES && part.contains('#') {
+            push_unique(&mut candidates, payload_after_hash(part));
         }
     }
-    // Forms turn `+` into a space.
+    // Convert standard base64 to base64url. Form decoding may have turned `+` into a space.
     for text in [joined.as_str(), text.trim()] {
-        let with_other_signs = text.rsplit_once('#').map_or(text, |(_, after)| after);
-        if with_other_signs.contains(['+', '/', ' ']) {
-            let usual = with_other_signs.replace(['+', ' '], "-").replace('/', "_");
-            add(&mut found, bare_start(&usual));
+        let tail = text.rsplit_once('#').map_or(text, |(_, after)| after);
+        if tail.contains(['+', '/', ' ']) {
+            let url_safe = tail.replace(['+', ' '], "-").replace('/', "_");
+            push_unique(&mut candidates, leading_payload(&url_safe));
         }
     }
-    found
+    candidates
 }
 
-fn add(found: &mut Vec<String>, payload: Option<String>) {
-    if let Some(payload) = payload.filter(|payload| !found.contains(payload)) {
-        found.push(payload);
+fn push_unique(candidates: &mut Vec<String>, payload: Option<String>) {
+    if let Some(payload) = payload.filter(|payload| !candidates.contains(payload)) {
+        candidates.push(payload);
     }
 }
 
-/// The address inside a scanner's link that uses its own encoding.
-fn unwrapped(text: &str) -> Option<String> {
+/// Extracts the original URL from a Proofpoint or Sophos link.
+fn unwrap_scanner_url(text: &str) -> Option<String> {
     if let Some((_, after)) = text.split_once("/v3/__") {
-        let (address, _) = after.split_once("__;")?;
-        return Some(address.replace('*', "#"));
+        let (url, _) = after.split_once("__;")?;
+        return Some(url.replace('*', "#"));
     }
-    let start = ["?u=", "&u="].iter();
-    let start = start
-        .filter_map(|name| text.find(name).map(|at| at + name.len()))
+    let parameters = ["?u=", "&u="].iter();
+    let start = parameters
+        .filter_map(|name| text.find(name).map(|offset| offset + name.len()))
         .min()?;
     let value = text[start..].split('&').next()?;
     if text.contains("urldefense") {
         return Some(percent_decoded(&value.replace('_', "/").replace('-', "%")));
     }
     let value = percent_decoded(value).replace('+', "-").replace('/', "_");
-    super::bytes::text_of(value.trim_end_matches('='))
+    super::framing::decode_base64_text(value.trim_end_matches('='))
 }
 
-/// Whether the text is an address, or a bare payload.
+/// Whether the text looks like a URL or a bare payload.
 pub(super) fn looks_like_link(text: &str) -> bool {
     let text = text.trim_start_matches(is_wrapping);
     let text = text.trim_start();
     let begins_with_digit = |text: &str| {
-        let text = text.strip_prefix(INVENTORY).unwrap_or(text);
+        let text = text.strip_prefix(INVENTORY_MARKER).unwrap_or(text);
         text.starts_with(|c: char| c.is_ascii_digit())
     };
-    let is_address = ["http://", "https://", "file://"]
+    let is_url = ["http://", "https://", "file://"]
         .iter()
         .any(|start| text.starts_with(start))
         || text.strip_prefix('#').is_some_and(begins_with_digit);
-    is_address
+    is_url
         || begins_with_digit(text)
             && text.trim_end_matches(is_wrapping).chars().all(|c| {
-                is_payload(c) || c.is_whitespace()
+                is_payload_char(c) || c.is_whitespace()
             })
-            // Words and numbers are separated by spaces; only a line break splits a payload.
+            // Spaces indicate ordinary text, because only line breaks can split a payload.
             && !text.trim().contains([' ', '\t'])
-            && joined(text).len() >= BARE_LENGTH
+            && join_lines(text).len() >= MIN_BARE_LENGTH
 }
 
-/// The text on one line, without the marks around it and the `>` of a quoted mail.
-fn joined(text: &str) -> String {
-    // `=` at the end of a line says that the line goes on: quoted-printable.
+/// Joins the text into one line, and removes whitespace, surrounding punctuation and email quoting.
+fn join_lines(text: &str) -> String {
+    // A trailing `=` is a soft line break in quoted-printable encoding.
     let lines = text.lines().map(|line| {
         let line = line.trim().trim_start_matches(['>', ' ']);
         line.strip_suffix('=').unwrap_or(line)
@@ -121,9 +123,12 @@ fn joined(text: &str) -> String {
         .filter(|&c| !(c.is_whitespace() || is_invisible(c) || c == '\\'))
         .collect();
     let compact = compact.trim_matches(is_wrapping);
-    // The address of a scanner has its parameters quoted, and no `#`.
-    const QUOTED: [&str; 5] = ["=23", "?u=3D", "&u=3D", "?url=3D", "&url=3D"];
-    let is_quoted = QUOTED.iter().any(|part| compact.contains(part));
+    // Quoted-printable writes `#` as `=23` and `=` as `=3D`. A scanner's URL has no `#`, so its
+    // parameters are checked too.
+    const QUOTED_PRINTABLE_MARKERS: [&str; 5] = ["=23", "?u=3D", "&u=3D", "?url=3D", "&url=3D"];
+    let is_quoted = QUOTED_PRINTABLE_MARKERS
+        .iter()
+        .any(|part| compact.contains(part));
     if is_quoted && !compact.contains('#') {
         compact.replace("=23", "#").replace("=3D", "=")
     } else {
@@ -131,20 +136,20 @@ fn joined(text: &str) -> String {
     }
 }
 
-/// The address inside a mail scanner's one.
-fn query_value(text: &str) -> Option<&str> {
+/// The value of the `url` query parameter, in which Microsoft Safe Links stores the original URL.
+fn url_parameter(text: &str) -> Option<&str> {
     let start = ["?url=", "&url="]
         .iter()
-        .find_map(|name| text.find(name).map(|at| at + name.len()))?;
+        .find_map(|name| text.find(name).map(|offset| offset + name.len()))?;
     text[start..].split('&').next()
 }
 
 /// The payload after the `#`, however often the `#` was percent-encoded.
-fn fragment(text: &str) -> Option<String> {
+fn payload_after_hash(text: &str) -> Option<String> {
     let mut text = text.to_owned();
-    for _ in 0..=ENCODINGS {
+    for _ in 0..=MAX_ENCODING_LAYERS {
         if let Some((_, after)) = text.rsplit_once('#') {
-            return begins_with_payload(&percent_decoded(after));
+            return payload_in_fragment(&percent_decoded(after));
         }
         if !text.contains('%') {
             break;
@@ -154,27 +159,28 @@ fn fragment(text: &str) -> Option<String> {
     None
 }
 
-/// The payload in a fragment: its last part, as a page may put the name of a view before it.
-fn begins_with_payload(fragment: &str) -> Option<String> {
+/// The payload in a fragment. It is the last segment, because the name of a view may precede it.
+fn payload_in_fragment(fragment: &str) -> Option<String> {
     let first_parameter = fragment.split(['&', '?', ':']).next()?;
     let last = first_parameter
         .rsplit(['/', '='])
         .find(|part| !part.is_empty())?;
-    bare_start(last)
+    leading_payload(last)
 }
 
-fn bare_start(text: &str) -> Option<String> {
-    let payload: String = text.chars().take_while(|&c| is_payload(c)).collect();
+/// The longest prefix of payload characters, or `None` if it is empty.
+fn leading_payload(text: &str) -> Option<String> {
+    let payload: String = text.chars().take_while(|&c| is_payload_char(c)).collect();
     (!payload.is_empty()).then_some(payload)
 }
 
-/// A text that is a payload and nothing else.
-fn bare(text: &str) -> Option<String> {
-    let is_bare = !text.is_empty() && text.chars().all(is_payload);
+/// Returns the text if it consists entirely of payload characters.
+fn bare_payload(text: &str) -> Option<String> {
+    let is_bare = !text.is_empty() && text.chars().all(is_payload_char);
     is_bare.then(|| text.to_owned())
 }
 
-/// Undoes one layer of percent-encoding; what is not encoded stays as it is.
+/// Removes one layer of percent-encoding. Invalid escapes are left unchanged.
 fn percent_decoded(text: &str) -> String {
     let mut bytes = Vec::with_capacity(text.len());
     let mut rest = text.as_bytes();
@@ -201,11 +207,12 @@ fn hex(digit: u8) -> Option<u8> {
     char::from(digit).to_digit(16).map(|value| value as u8)
 }
 
-fn is_payload(c: char) -> bool {
+fn is_payload_char(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '-' | '_')
 }
 
-/// Zero-width characters, soft hyphens and marks of direction that web pages and mail programs insert.
+/// Zero-width characters, soft hyphens and bidirectional marks, which web pages and mail clients
+/// insert.
 fn is_invisible(c: char) -> bool {
     matches!(
         c,
@@ -217,7 +224,7 @@ fn is_invisible(c: char) -> bool {
     )
 }
 
-/// Marks that surround a pasted link, or end its sentence.
+/// Whether a character can surround a pasted link or end its sentence.
 fn is_wrapping(c: char) -> bool {
     c.is_whitespace()
         || is_invisible(c)

@@ -13,18 +13,20 @@ use crate::model::{
 };
 use crate::settings::host::hosts_for_renaming;
 
-/// Most hosts of a group whose names are looked up; no cluster has more.
-const MAX_LOOKED_UP: u32 = 1_000;
+/// Maximum number of hosts per group whose old names are mapped to new ones. No valid cluster has
+/// more.
+const MAX_RENAMED_HOSTS: u32 = 1_000;
 
-/// The plan with identical hosts and VMs grouped, and numbers for names.
+/// Returns the plan with identical hosts and VMs grouped, and with numbered names such as `host1`.
 pub fn without_names(plan: &Plan) -> Plan {
-    let (hosts, new_names, mut domains) = grouped_hosts(&hosts_for_renaming(plan));
-    let (mut rules, mut missing) = (Names::of("rule"), Names::of("missing"));
+    let (hosts, new_names, mut domains) = group_hosts(&hosts_for_renaming(plan));
+    let (mut rules, mut unknown_hosts) =
+        (NameGenerator::new("rule"), NameGenerator::new("missing"));
     let (mut storage, mut pools) = (plan.storage.clone(), plan.pools.clone());
-    let mut pool_names = Names::of("pool");
+    let mut pool_names = NameGenerator::new("pool");
     let names = storage.name.iter_mut();
     for name in names.chain(pools.iter_mut().map(|pool| &mut pool.name)) {
-        *name = pool_names.number(std::mem::take(name));
+        *name = pool_names.rename(std::mem::take(name));
     }
     let mut groups = Groups::default();
     for vm in &plan.vms {
@@ -41,43 +43,48 @@ pub fn without_names(plan: &Plan) -> Plan {
             .chain(&mut vm.copies_on)
             .chain(&mut vm.storage_hosts)
         {
-            rename(owner, &new_names, &mut missing);
+            rename_host(owner, &new_names, &mut unknown_hosts);
         }
         let disks = vm.disks.iter_mut().filter(|disk| !disk.pool.is_empty());
         for disk in disks {
-            disk.pool = pool_names.number(std::mem::take(&mut disk.pool));
+            disk.pool = pool_names.rename(std::mem::take(&mut disk.pool));
         }
-        vm.anti_affinity = vm.anti_affinity.map(|name| rules.number(name));
-        vm.affinity = vm.affinity.map(|name| rules.number(name));
+        vm.anti_affinity = vm.anti_affinity.map(|name| rules.rename(name));
+        vm.affinity = vm.affinity.map(|name| rules.rename(name));
         for name in &mut vm.rules {
-            *name = rules.number(std::mem::take(name));
+            *name = rules.rename(std::mem::take(name));
         }
         let count = std::mem::take(&mut vm.count);
         groups.add(vm, count);
     }
-    let named = |(at, (group, count)): (usize, (VmGroup, u32))| VmGroup {
-        name: group_name(at, count),
+    let name_group = |(index, (group, count)): (usize, (VmGroup, u32))| VmGroup {
+        name: group_name(index, count),
         count,
         ..group
     };
     let mut policy = plan.policy.clone();
     for host in pools.iter_mut().flat_map(|pool| &mut pool.hosts) {
-        rename(host, &new_names, &mut missing);
+        rename_host(host, &new_names, &mut unknown_hosts);
     }
-    let places = [&mut policy.witness_place, &mut storage.place];
-    let of_pools = pools.iter_mut().map(|pool| &mut pool.place);
-    for place in places.into_iter().chain(of_pools) {
-        if let Some(WitnessPlace::FaultDomain(name)) = place {
+    let locations = [&mut policy.witness_place, &mut storage.place];
+    let pool_locations = pools.iter_mut().map(|pool| &mut pool.place);
+    for location in locations.into_iter().chain(pool_locations) {
+        if let Some(WitnessPlace::FaultDomain(name)) = location {
             let is_domain = plan.hosts.iter().any(|group| group.is_in(name));
             let host = new_names.get(name).filter(|_| !is_domain).cloned();
-            *name = host.unwrap_or_else(|| domains.number(std::mem::take(name)));
+            *name = host.unwrap_or_else(|| domains.rename(std::mem::take(name)));
         }
     }
-    let mut short = Plan {
+    let mut reduced = Plan {
         name: String::new(),
         hosts,
         policy,
-        vms: groups.members.into_iter().enumerate().map(named).collect(),
+        vms: groups
+            .entries
+            .into_iter()
+            .enumerate()
+            .map(name_group)
+            .collect(),
         storage,
         pools,
         services: Vec::new(),
@@ -87,123 +94,130 @@ pub fn without_names(plan: &Plan) -> Plan {
     // Loads per VM would keep identical VMs from forming a group, so only their total remains.
     let has_vm_loads = plan.vms.iter().any(|vm| vm.cpu_load.is_some());
     if let Some(load) = plan.running_cpu_load().filter(|_| has_vm_loads) {
-        short.set_cpu_load(load, plan.policy.cpu_load_is_peak == Some(true));
+        reduced.set_cpu_load(load, plan.policy.cpu_load_is_peak == Some(true));
     }
-    for rule in &mut short.rules {
-        rule.name = rules.number(std::mem::take(&mut rule.name));
+    for rule in &mut reduced.rules {
+        rule.name = rules.rename(std::mem::take(&mut rule.name));
     }
     if plan.pacemaker_configuration().is_some() {
         // The Pacemaker configuration refers to single VMs, and the restart check depends on it.
         let note = ImportNote::new(CheckKind::Restart, NoteResult::NotExported, "");
-        short.import_notes.push(note);
+        reduced.import_notes.push(note);
     }
-    remove_free_text(&mut short);
-    short
+    remove_free_text(&mut reduced);
+    reduced
 }
 
 /// Renames a host. An unknown host stays unknown.
-fn rename(host: &mut String, new_names: &BTreeMap<String, String>, missing: &mut Names) {
+fn rename_host(
+    host: &mut String,
+    new_names: &BTreeMap<String, String>,
+    unknown_hosts: &mut NameGenerator,
+) {
     let new = new_names.get(host).cloned();
-    *host = new.unwrap_or_else(|| missing.number(std::mem::take(host)));
+    *host = new.unwrap_or_else(|| unknown_hosts.rename(std::mem::take(host)));
 }
 
-/// The name of a VM group, such that members of a group of several have names of their own.
-fn group_name(at: usize, count: u32) -> String {
+/// The name of a VM group. A group of several VMs ends in `-`, so that its members' numbers do not
+/// collide with those of other groups.
+fn group_name(index: usize, count: u32) -> String {
     match count {
-        0 | 1 => format!("group{}", at + 1),
-        _ => format!("group{}-", at + 1),
+        0 | 1 => format!("group{}", index + 1),
+        _ => format!("group{}-", index + 1),
     }
 }
 
-/// Hosts in groups, `host1` and so on, the new name of each old one, and those of the fault
-/// domains.
-fn grouped_hosts(hosts: &[HostGroup]) -> (Vec<HostGroup>, BTreeMap<String, String>, Names) {
-    let mut domains = Names::of("domain");
+/// Groups identical hosts and names them `host1`, `host2` and so on. Returns the groups, a map from
+/// old to new host names, and the names of the fault domains.
+fn group_hosts(hosts: &[HostGroup]) -> (Vec<HostGroup>, BTreeMap<String, String>, NameGenerator) {
+    let mut domains = NameGenerator::new("domain");
     let mut groups = Groups::default();
-    let mut places = Vec::new();
+    let mut positions = Vec::new();
     for host in hosts {
-        let mut alike = host.clone();
-        alike.name.clear();
-        alike.count = 0;
-        alike.fault_domain = alike.fault_domain.map(|name| domains.number(name));
-        alike.site = alike.site.map(|name| domains.number(name));
-        places.push(groups.add(alike, host.count));
+        let mut template = host.clone();
+        template.name.clear();
+        template.count = 0;
+        template.fault_domain = template.fault_domain.map(|name| domains.rename(name));
+        template.site = template.site.map(|name| domains.rename(name));
+        positions.push(groups.add(template, host.count));
     }
     let mut next = 1u64;
-    let mut named = Vec::new();
-    for (group, count) in groups.members {
+    let mut named_groups = Vec::new();
+    for (group, count) in groups.entries {
         let name = format!("host{next}");
         next += u64::from(count);
-        named.push(HostGroup {
+        named_groups.push(HostGroup {
             name,
             count,
             ..group
         });
     }
     let mut new_names = BTreeMap::new();
-    for (host, (group, first)) in hosts.iter().zip(places) {
-        let Some(group) = named.get(group) else {
+    for (host, (group, first_member)) in hosts.iter().zip(positions) {
+        let Some(group) = named_groups.get(group) else {
             continue;
         };
-        for index in 0..host.count.min(MAX_LOOKED_UP) {
+        for index in 0..host.count.min(MAX_RENAMED_HOSTS) {
             let old = member_name(&host.name, host.count, index);
-            let new = member_name(&group.name, group.count, first.saturating_add(index));
+            let new = member_name(&group.name, group.count, first_member.saturating_add(index));
             new_names.insert(old, new);
         }
     }
-    (named, new_names, domains)
+    (named_groups, new_names, domains)
 }
 
 /// Distinct items, each with its count.
 struct Groups<T> {
-    members: Vec<(T, u32)>,
-    places: BTreeMap<String, usize>,
+    entries: Vec<(T, u32)>,
+    /// The index in `entries` for each item's `Debug` output.
+    index_by_key: BTreeMap<String, usize>,
 }
 
 impl<T> Default for Groups<T> {
     fn default() -> Self {
         Groups {
-            members: Vec::new(),
-            places: BTreeMap::new(),
+            entries: Vec::new(),
+            index_by_key: BTreeMap::new(),
         }
     }
 }
 
 impl<T: Debug> Groups<T> {
-    /// Adds members to the group of a kind; returns its place, and how many members it had before.
-    fn add(&mut self, kind: T, added: u32) -> (usize, u32) {
-        let shown = format!("{kind:?}");
-        let known = self.places.get(&shown).copied();
-        if let Some(place) = known
-            && let Some((_, count)) = self.members.get_mut(place)
+    /// Adds `added` copies of `item`. Returns the index of its group and the group's previous
+    /// count. Starts a new group if the count would overflow.
+    fn add(&mut self, item: T, added: u32) -> (usize, u32) {
+        let key = format!("{item:?}");
+        let existing = self.index_by_key.get(&key).copied();
+        if let Some(index) = existing
+            && let Some((_, count)) = self.entries.get_mut(index)
             && let Some(sum) = count.checked_add(added)
         {
-            return (place, std::mem::replace(count, sum));
+            return (index, std::mem::replace(count, sum));
         }
-        let place = self.members.len();
-        self.members.push((kind, added));
-        self.places.insert(shown, place);
-        (place, 0)
+        let index = self.entries.len();
+        self.entries.push((item, added));
+        self.index_by_key.insert(key, index);
+        (index, 0)
     }
 }
 
-/// Numbers for names, in the order in which they come.
-struct Names {
-    kind: &'static str,
+/// Replaces names with a prefix and a number, in order of first appearance.
+struct NameGenerator {
+    prefix: &'static str,
     numbers: BTreeMap<String, usize>,
 }
 
-impl Names {
-    fn of(kind: &'static str) -> Names {
-        Names {
-            kind,
+impl NameGenerator {
+    fn new(prefix: &'static str) -> NameGenerator {
+        NameGenerator {
+            prefix,
             numbers: BTreeMap::new(),
         }
     }
 
-    fn number(&mut self, name: String) -> String {
+    fn rename(&mut self, name: String) -> String {
         let next = self.numbers.len() + 1;
         let number = *self.numbers.entry(name).or_insert(next);
-        format!("{}{number}", self.kind)
+        format!("{}{number}", self.prefix)
     }
 }

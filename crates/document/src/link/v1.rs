@@ -14,7 +14,7 @@
 
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
-use super::bytes::{self, Payload};
+use super::framing::{self, Payload};
 use super::{damaged, oversized};
 use crate::base::problem::Problem;
 use crate::model::Plan;
@@ -27,7 +27,7 @@ const CHECKSUM_BYTES: usize = 4;
 
 /// Reads the characters after the version.
 pub(super) fn decode(characters: &str) -> Result<Plan, Problem> {
-    let Payload { lengths, packed } = bytes::open::<CHECKSUM_BYTES, 2>(characters)?;
+    let Payload { lengths, packed } = framing::decode_frame::<CHECKSUM_BYTES, 2>(characters)?;
     let text = String::from_utf8(inflate(&packed, lengths[0])?).map_err(|_| damaged())?;
     document::decode(&text)
 }
@@ -39,7 +39,7 @@ fn inflate(packed: &[u8], length: usize) -> Result<Vec<u8>, Problem> {
             limits::DOCUMENT_BYTES
         )));
     }
-    // The stream must yield exactly the length that the header promises.
+    // The stream must yield exactly the length that the header declares.
     let text = decompress_to_vec_with_limit(packed, length).map_err(|_| damaged())?;
     if text.len() == length {
         Ok(text)
@@ -56,20 +56,20 @@ mod tests {
     use crate::code;
 
     #[test]
-    fn a_stream_that_unpacks_to_more_than_it_promises_is_refused() {
+    fn rejects_a_stream_longer_than_its_declared_length() {
         let bomb = vec![b' '; 1 << 20];
         let packed = compress_to_vec(&bomb, 10);
         assert!(inflate(&packed, 1 << 20).is_ok());
-        let refused = inflate(&packed, 1000).map_err(|problem| problem.code.0);
-        assert_eq!(refused, Err(code::DAMAGED_LINK));
+        let result = inflate(&packed, 1000).map_err(|problem| problem.code.0);
+        assert_eq!(result, Err(code::DAMAGED_LINK));
     }
 
     #[test]
-    fn a_link_that_unpacks_to_more_than_the_limit_says_so() {
+    fn rejects_a_declared_length_above_the_limit() {
         let packed = compress_to_vec(b"{}", 10);
         let lengths = [limits::DOCUMENT_BYTES + 1, packed.len()];
-        let link = bytes::seal::<CHECKSUM_BYTES>(VERSION, &lengths, &packed);
-        let refused = decode(&link[1..]).map_err(|problem| problem.code.0);
-        assert_eq!(refused, Err(code::OVERSIZED_LINK));
+        let link = framing::encode_frame::<CHECKSUM_BYTES>(VERSION, &lengths, &packed);
+        let result = decode(&link[1..]).map_err(|problem| problem.code.0);
+        assert_eq!(result, Err(code::OVERSIZED_LINK));
     }
 }

@@ -10,14 +10,14 @@
 //!
 //! The length shows how much of a truncated link is missing. The plan file inside has its own version.
 
-use super::bytes::{self, Payload};
+use super::framing::{self, Payload};
 use super::{damaged, oversized};
 use crate::base::problem::Problem;
 use crate::model::Plan;
 use crate::{document, link_codec};
 
 /// First character of a payload with a document of version 1.
-pub(super) const VERSION: char = '2';
+pub(super) const VERSION_2: char = '2';
 /// First character of a payload with a document of version 2.
 pub(super) const VERSION_3: char = '3';
 /// First character of a payload with a document of version 3.
@@ -27,30 +27,30 @@ pub(super) const VERSION_5: char = '5';
 
 const CHECKSUM_BYTES: usize = 3;
 /// The field that links omit, because its value is implied.
-const IMPLIED: &str = "format";
+const IMPLIED_FIELD: &str = "format";
 
 pub(super) fn encode(plan: &Plan) -> String {
     let mut document = document::to_value(plan);
     if let Some(fields) = document.as_object_mut() {
-        fields.remove(IMPLIED);
+        fields.remove(IMPLIED_FIELD);
     }
     let version = match document["version"].as_u64() {
-        Some(1) => VERSION,
+        Some(1) => VERSION_2,
         Some(2) => VERSION_3,
         Some(3) => VERSION_4,
         _ => VERSION_5,
     };
     let packed = link_codec::pack(&document);
-    bytes::seal::<CHECKSUM_BYTES>(version, &[packed.len()], &packed)
+    framing::encode_frame::<CHECKSUM_BYTES>(version, &[packed.len()], &packed)
 }
 
 /// Reads the characters after the version.
 pub(super) fn decode(characters: &str) -> Result<Plan, Problem> {
-    let Payload { packed, .. } = bytes::open::<CHECKSUM_BYTES, 1>(characters)?;
+    let Payload { packed, .. } = framing::decode_frame::<CHECKSUM_BYTES, 1>(characters)?;
     let mut document = link_codec::unpack(&packed).ok_or_else(|| {
         oversized("The link unpacks to more than the size limit for a plan.".to_owned())
     })?;
     let fields = document.as_object_mut().ok_or_else(damaged)?;
-    fields.insert(IMPLIED.to_owned(), document::FORMAT.into());
+    fields.insert(IMPLIED_FIELD.to_owned(), document::FORMAT.into());
     document::from_value(document)
 }

@@ -1,10 +1,10 @@
 //! The field names that links encode by index.
 //!
-//! A field is coded as the distance from the one before it in this list, so the list has the
-//! order of the document. It belongs to every link that was ever made: never change a line,
-//! add new ones at the end. A field that is not listed is spelled out.
+//! A field is coded as its distance from the previous field in this list, so the list follows the
+//! order of the plan file. Every existing link depends on these indices. Never change or reorder
+//! entries, and add new ones at the end. An unlisted field is coded as a string.
 
-/// The names, at places that never change.
+/// The field names. Their indices must never change.
 pub const KEYS: &[&str] = &[
     "format",
     "version",
@@ -19,7 +19,7 @@ pub const KEYS: &[&str] = &[
     "secondProbe",
     "growthPercentPerMonth",
     "operations",
-    // A host, a VM.
+    // Hosts and VMs.
     "count",
     "memoryMib",
     "dynamicMemory",
@@ -92,7 +92,7 @@ pub const KEYS: &[&str] = &[
     "writeMegabytesPerSecond",
     "readMegabytesPerSecond",
     "driveLetterPerVm",
-    // How the cluster is run.
+    // Operations.
     "patchesPerYear",
     "patchMinutes",
     "hostsAtOnce",

@@ -1,13 +1,19 @@
 //! Compresses a plan file column by column, with adaptive arithmetic coding.
 //!
-//! The values of one field across a list of objects form a column. Each column codes its value types first
-//! ([`mod@numbers`]), then its numbers, strings ([`mod@texts`]), lists and object fields. Each column model predicts
-//! bit probabilities for the range coder ([`mod@range`]), and may use earlier columns as context.
+//! The values of one field across a list of objects form a *column*. Each column codes its value
+//! types first ([`mod@numbers`]), then its numbers, strings ([`mod@texts`]), lists and object
+//! fields. Each column model predicts bit probabilities for the range coder ([`mod@range`]). It may
+//! use an earlier column as a *context*, which means that it keeps separate statistics for each
+//! value of that column.
+//!
+//! To *code* is to encode or decode, depending on the [`Coder`]. The `code_*` methods read their
+//! buffer when encoding, and overwrite it when decoding.
 //!
 //! Only the list of field names ([`keys`]) is specific to plans, so new fields need no change here. The output is a
 //! third to a half of the size that general-purpose compressors reach.
 //!
-//! [`unpack`] terminates for any input, and limits what it allocates.
+//! Invariant: the encoder and the decoder update their models identically, so any change to a model
+//! breaks existing links. [`unpack`] terminates for any input, and limits what it allocates.
 
 mod decimal;
 mod keys;
@@ -22,53 +28,54 @@ use std::sync::LazyLock;
 
 use serde_json::{Map, Value};
 
-use decimal::{Decimal, MAX_DECIMALS, decimal, number};
+use decimal::{Decimal, MAX_DECIMALS, from_decimal, to_decimal};
 use keys::KEYS;
-use numbers::{Amount, Context, Numbers};
-use range::{Coder, Expected, Reader, Unheard, Writer};
-use texts::{Texts, only};
+use numbers::{Context, IntegerModel, NumberColumnModel};
+use range::{BitModel, Coder, Decoder, Encoder, Trainer};
+use texts::{TextColumnModel, select_rows};
 
 /// A typical plan that primes the models. Every existing link depends on it, so it must never change.
-const TYPICAL: &str = include_str!("typical.json");
-/// Most bytes that unpacked values take: 20,000 VMs with eight fields each.
+const TRAINING_PLAN: &str = include_str!("typical.json");
+/// Memory limit for decoded values, in bytes. It allows 20,000 VMs with eight fields each.
 const MAX_BYTES: usize = 28 << 20;
-/// About what a value takes.
+/// Approximate memory of one value.
 const VALUE_BYTES: usize = 40;
-/// About what an object takes beyond its values.
+/// Approximate memory of an object, excluding its values.
 const OBJECT_BYTES: usize = 640;
-/// About what a text takes beyond its letters while its column is read.
+/// Approximate memory of a string while its column is decoded, excluding its characters.
 const TEXT_BYTES: usize = 100;
-/// Most values of a column, which takes several times as much while it is read.
+/// Maximum number of values in a column. Decoding a column temporarily needs several times its
+/// final memory.
 const MAX_ROWS: usize = 150_000;
-/// Most bytes of texts that are unpacked.
-const MAX_TEXT: usize = 8 << 20;
-/// Lists and objects inside one another; a plan document has four.
-const DEEPEST: usize = 12;
-/// Most fields of an object.
+/// Maximum total size of the decoded strings.
+const MAX_TEXT_BYTES: usize = 8 << 20;
+/// Maximum nesting depth of lists and objects. A plan file has a depth of four.
+const MAX_DEPTH: usize = 12;
+/// Maximum number of fields in an object.
 const MAX_KEYS: usize = 256;
-/// Bytes of the longest name of a field.
-const LONGEST_KEY: usize = 64;
+/// Maximum length of a field name.
+const MAX_KEY_BYTES: usize = 64;
 
-/// Packs a document.
+/// Compresses a JSON document.
 pub fn pack(document: &Value) -> Vec<u8> {
-    let mut writer = Writer::new();
-    Packing::begin(usize::MAX).write(&mut writer, &[Some(document)], &[]);
-    writer.finish()
+    let mut encoder = Encoder::new();
+    Codec::new(usize::MAX).write(&mut encoder, &[Some(document)], &[]);
+    encoder.finish()
 }
 
-/// Unpacks a document; `None`: it is larger than any plan.
+/// Decompresses a document. Returns `None` if it exceeds the size limits or contains no value.
 pub fn unpack(bytes: &[u8]) -> Option<Value> {
-    let mut packing = Packing::begin(MAX_TEXT);
-    let (mut values, _) = packing.read(&mut Reader::new(bytes), 1, &[], 0)?;
-    if packing.texts.is_full() {
+    let mut codec = Codec::new(MAX_TEXT_BYTES);
+    let (mut values, _) = codec.read(&mut Decoder::new(bytes), 1, &[], 0)?;
+    if codec.texts.is_exhausted() {
         return None;
     }
     values.pop()?
 }
 
-/// What a value is.
+/// The type of a JSON value. The discriminants are part of the link format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Kind {
+enum ValueKind {
     Absent,
     Null,
     False,
@@ -77,59 +84,62 @@ enum Kind {
     Text,
     List,
     Object,
-    /// A number with a sign, or with more digits than a column of numbers holds.
-    Spelt,
+    /// A number that is negative or has too many digits for a numeric column, and is coded as a
+    /// string.
+    NumberAsText,
 }
 
-const KINDS: [Kind; 9] = [
-    Kind::Absent,
-    Kind::Null,
-    Kind::False,
-    Kind::True,
-    Kind::Number,
-    Kind::Text,
-    Kind::List,
-    Kind::Object,
-    Kind::Spelt,
+const KINDS: [ValueKind; 9] = [
+    ValueKind::Absent,
+    ValueKind::Null,
+    ValueKind::False,
+    ValueKind::True,
+    ValueKind::Number,
+    ValueKind::Text,
+    ValueKind::List,
+    ValueKind::Object,
+    ValueKind::NumberAsText,
 ];
 
-/// What is known from the columns before.
+/// The adaptive models, which all columns of a document share.
 #[derive(Clone)]
-struct Packing {
-    texts: Texts,
-    numbers: Numbers,
-    places: Amount,
-    fields: Amount,
-    kinds: [Expected; 16],
-    is_mixed: Expected,
-    /// What the values that were read take.
-    bytes: usize,
+struct Codec {
+    texts: TextColumnModel,
+    numbers: NumberColumnModel,
+    decimal_places: IntegerModel,
+    field_count: IntegerModel,
+    /// The model for the kind of a column whose values all have the same kind.
+    kinds: [BitModel; 16],
+    /// The model for whether a column has values of different kinds.
+    is_mixed: BitModel,
+    /// The estimated memory of the values decoded so far.
+    allocated_bytes: usize,
 }
 
-impl Packing {
-    /// The initial models. `room` is the byte limit for strings.
-    fn begin(room: usize) -> Packing {
-        // Learned once, for a program that opens many links.
-        static LEARNED: LazyLock<Packing> = LazyLock::new(Packing::learned);
-        let mut packing = LEARNED.clone();
-        packing.texts.limit(room);
-        packing
+impl Codec {
+    /// Returns the trained initial models, with a limit on the total size of strings.
+    fn new(max_text_bytes: usize) -> Codec {
+        // Train only once, because a program may open many links.
+        static TRAINED: LazyLock<Codec> = LazyLock::new(Codec::train);
+        let mut codec = TRAINED.clone();
+        codec.texts.set_budget(max_text_bytes);
+        codec
     }
 
-    /// Trains the models on the typical plan.
-    fn learned() -> Packing {
-        let mut packing = Packing {
-            texts: Texts::new(),
-            numbers: Numbers::new(),
-            places: Amount::new(),
-            fields: Amount::new(),
-            kinds: [Expected::UNKNOWN; 16],
-            is_mixed: Expected::UNKNOWN,
-            bytes: 0,
+    /// Trains the models on [`TRAINING_PLAN`].
+    fn train() -> Codec {
+        let mut codec = Codec {
+            texts: TextColumnModel::new(),
+            numbers: NumberColumnModel::new(),
+            decimal_places: IntegerModel::new(),
+            field_count: IntegerModel::new(),
+            kinds: [BitModel::UNTRAINED; 16],
+            is_mixed: BitModel::UNTRAINED,
+            allocated_bytes: 0,
         };
-        let typical: Value = serde_json::from_str(TYPICAL).unwrap_or_default();
-        packing.write(&mut Unheard, &[Some(&typical)], &[]);
-        packing
+        let plan: Value = serde_json::from_str(TRAINING_PLAN).unwrap_or_default();
+        codec.write(&mut Trainer, &[Some(&plan)], &[]);
+        codec
     }
 
     /// Writes a column, and returns it as a context for later columns.
@@ -139,104 +149,112 @@ impl Packing {
         rows: &[Option<&Value>],
         contexts: &[Context],
     ) -> Context {
-        let mut kinds: Vec<u64> = rows.iter().map(|value| Kind::of(*value) as u64).collect();
+        let mut kinds: Vec<u64> = rows
+            .iter()
+            .map(|value| ValueKind::from_value(*value) as u64)
+            .collect();
         self.code_kinds(coder, &mut kinds, contexts);
-        let mut common: Context = kinds.iter().map(|&kind| kind as u32).collect();
-        for part in parts(&kinds) {
-            let values: Vec<&Value> = part.rows.iter().filter_map(|&row| rows[row]).collect();
-            let contexts = only(contexts, &part.rows);
-            let symbols = match part.kind {
-                Kind::Number => {
+        let mut context: Context = kinds.iter().map(|&kind| kind as u32).collect();
+        for partition in partition_by_kind(&kinds) {
+            let values: Vec<&Value> = partition.rows.iter().filter_map(|&row| rows[row]).collect();
+            let contexts = select_rows(contexts, &partition.rows);
+            let symbols = match partition.kind {
+                ValueKind::Number => {
                     let mut numbers: Vec<Decimal> = values
                         .iter()
-                        .map(|v| decimal(Some(v)).unwrap_or_default())
+                        .map(|value| to_decimal(Some(value)).unwrap_or_default())
                         .collect();
                     self.code_numbers(coder, &mut numbers, &contexts)
                 }
-                Kind::Text | Kind::Spelt => {
-                    let mut texts: Vec<String> = values.iter().map(|value| spelt(value)).collect();
-                    self.texts.column(coder, &mut texts, &contexts)
+                ValueKind::Text | ValueKind::NumberAsText => {
+                    let mut texts: Vec<String> =
+                        values.iter().map(|value| to_text(value)).collect();
+                    self.texts.code_column(coder, &mut texts, &contexts)
                 }
-                Kind::List => self.write_lists(coder, &values, &contexts),
-                Kind::Object => self.write_objects(coder, &values, &contexts),
+                ValueKind::List => self.write_lists(coder, &values, &contexts),
+                ValueKind::Object => self.write_objects(coder, &values, &contexts),
                 _ => continue,
             };
-            note(&mut common, &part.rows, &symbols);
+            refine_context(&mut context, &partition.rows, &symbols);
         }
-        common
+        context
     }
 
-    /// Reads a column of `count` rows; `None`: it is too large.
+    /// Reads a column of `count` rows. Returns its values and its context for later columns, or
+    /// `None` if a limit is exceeded.
     fn read(
         &mut self,
-        coder: &mut Reader<'_>,
+        coder: &mut Decoder<'_>,
         count: usize,
         contexts: &[Context],
         depth: usize,
     ) -> Option<(Vec<Option<Value>>, Context)> {
-        self.take(count, VALUE_BYTES)?;
-        if depth > DEEPEST {
+        self.charge(count, VALUE_BYTES)?;
+        if depth > MAX_DEPTH {
             return None;
         }
         let mut kinds = vec![0; count];
         self.code_kinds(coder, &mut kinds, contexts);
-        let mut common: Context = kinds.iter().map(|&kind| kind as u32).collect();
+        let mut context: Context = kinds.iter().map(|&kind| kind as u32).collect();
         let mut column = vec![None; count];
-        for part in parts(&kinds) {
-            let contexts = only(contexts, &part.rows);
-            let count = part.rows.len();
-            let (values, symbols) = match part.kind {
-                Kind::Absent => continue,
-                Kind::Null => (vec![Value::Null; count], Context::new()),
-                Kind::False => (vec![Value::Bool(false); count], Context::new()),
-                Kind::True => (vec![Value::Bool(true); count], Context::new()),
-                Kind::Number => {
+        for partition in partition_by_kind(&kinds) {
+            let contexts = select_rows(contexts, &partition.rows);
+            let count = partition.rows.len();
+            let (values, symbols) = match partition.kind {
+                ValueKind::Absent => continue,
+                ValueKind::Null => (vec![Value::Null; count], Context::new()),
+                ValueKind::False => (vec![Value::Bool(false); count], Context::new()),
+                ValueKind::True => (vec![Value::Bool(true); count], Context::new()),
+                ValueKind::Number => {
                     let mut numbers = vec![Decimal::default(); count];
                     let symbols = self.code_numbers(coder, &mut numbers, &contexts);
-                    (numbers.into_iter().map(number).collect(), symbols)
+                    (numbers.into_iter().map(from_decimal).collect(), symbols)
                 }
-                Kind::Text | Kind::Spelt => {
-                    self.take(count, TEXT_BYTES)?;
+                ValueKind::Text | ValueKind::NumberAsText => {
+                    self.charge(count, TEXT_BYTES)?;
                     let mut texts = vec![String::new(); count];
-                    let symbols = self.texts.column(coder, &mut texts, &contexts);
+                    let symbols = self.texts.code_column(coder, &mut texts, &contexts);
                     (
                         texts
                             .into_iter()
-                            .map(|text| part.kind.of_text(text))
+                            .map(|text| partition.kind.parse_text(text))
                             .collect(),
                         symbols,
                     )
                 }
-                Kind::List => self.read_lists(coder, count, &contexts, depth)?,
-                Kind::Object => self.read_objects(coder, count, &contexts, depth)?,
+                ValueKind::List => self.read_lists(coder, count, &contexts, depth)?,
+                ValueKind::Object => self.read_objects(coder, count, &contexts, depth)?,
             };
-            note(&mut common, &part.rows, &symbols);
-            for (&row, value) in part.rows.iter().zip(values) {
+            refine_context(&mut context, &partition.rows, &symbols);
+            for (&row, value) in partition.rows.iter().zip(values) {
                 column[row] = Some(value);
             }
         }
-        Some((column, common))
+        Some((column, context))
     }
 
-    /// Counts the memory of `count` values of `each` bytes; `None`: it is too much.
-    fn take(&mut self, count: usize, each: usize) -> Option<()> {
-        self.bytes = self.bytes.saturating_add(count.saturating_mul(each));
-        (self.bytes <= MAX_BYTES).then_some(())
+    /// Charges `count` values against the memory limit. Returns `None` if the limit is exceeded.
+    fn charge(&mut self, count: usize, bytes_each: usize) -> Option<()> {
+        self.allocated_bytes = self
+            .allocated_bytes
+            .saturating_add(count.saturating_mul(bytes_each));
+        (self.allocated_bytes <= MAX_BYTES).then_some(())
     }
 
-    /// Codes what the values of a column are.
+    /// Codes the [`ValueKind`] of each row, or just one if all are equal.
     fn code_kinds<C: Coder>(&mut self, coder: &mut C, kinds: &mut [u64], contexts: &[Context]) {
         let first = kinds.first().copied().unwrap_or(0);
         let is_mixed = kinds.iter().any(|&kind| kind != first);
         if kinds.len() > 1 && coder.bit(&mut self.is_mixed, is_mixed) {
-            self.numbers.column(coder, kinds, contexts);
+            self.numbers.code_column(coder, kinds, contexts);
         } else {
             let kind = coder.symbol(&mut self.kinds, first as usize, 4);
             kinds.fill(kind as u64);
         }
     }
 
-    /// Codes numbers, all with as many decimal places as the longest one.
+    /// Codes numbers as integers, scaled to the largest number of decimal places. The returned
+    /// context has each value's rank among the distinct values.
     fn code_numbers<C: Coder>(
         &mut self,
         coder: &mut C,
@@ -245,20 +263,22 @@ impl Packing {
     ) -> Context {
         let places = decimals.iter().map(|number| number.1).max().unwrap_or(0);
         let places = self
-            .places
+            .decimal_places
             .count(coder, places as usize, MAX_DECIMALS as usize) as u32;
-        let scaled =
-            |&(digits, own): &Decimal| digits.saturating_mul(10u64.pow(places.saturating_sub(own)));
+        let scaled = |&(digits, own_places): &Decimal| {
+            digits.saturating_mul(10u64.pow(places.saturating_sub(own_places)))
+        };
         let mut values: Vec<u64> = decimals.iter().map(scaled).collect();
-        self.numbers.column(coder, &mut values, contexts);
+        self.numbers.code_column(coder, &mut values, contexts);
         for (number, &value) in decimals.iter_mut().zip(&values) {
             *number = (value, places);
         }
-        let list = numbers::different(&values);
-        let place = |value| list.binary_search(value).unwrap_or(0) as u32;
-        values.iter().map(place).collect()
+        let dictionary = numbers::build_dictionary(&values);
+        let index_of = |value| dictionary.binary_search(value).unwrap_or(0) as u32;
+        values.iter().map(index_of).collect()
     }
 
+    /// Writes the lengths of the lists, and then all their items as one column.
     fn write_lists<C: Coder>(
         &mut self,
         coder: &mut C,
@@ -267,26 +287,30 @@ impl Packing {
     ) -> Context {
         let lists: Vec<&Vec<Value>> = lists.iter().filter_map(|list| list.as_array()).collect();
         let mut lengths: Vec<u64> = lists.iter().map(|list| list.len() as u64).collect();
-        self.numbers.column(coder, &mut lengths, contexts);
+        self.numbers.code_column(coder, &mut lengths, contexts);
         let items: Vec<Option<&Value>> = lists
             .iter()
             .flat_map(|list| list.iter().map(Some))
             .collect();
         if !items.is_empty() {
-            self.write(coder, &items, &only(contexts, &owners(&lengths)));
+            self.write(
+                coder,
+                &items,
+                &select_rows(contexts, &parent_rows(&lengths)),
+            );
         }
         Context::new()
     }
 
     fn read_lists(
         &mut self,
-        coder: &mut Reader<'_>,
+        coder: &mut Decoder<'_>,
         count: usize,
         contexts: &[Context],
         depth: usize,
     ) -> Option<(Vec<Value>, Context)> {
         let mut lengths = vec![0; count];
-        self.numbers.column(coder, &mut lengths, contexts);
+        self.numbers.code_column(coder, &mut lengths, contexts);
         let total = lengths
             .iter()
             .fold(0, |sum: u64, &length| sum.saturating_add(length));
@@ -295,15 +319,17 @@ impl Packing {
         }
         let mut items = Vec::new();
         if total > 0 {
-            let contexts = only(contexts, &owners(&lengths));
+            let contexts = select_rows(contexts, &parent_rows(&lengths));
             items = self.read(coder, total as usize, &contexts, depth + 1)?.0;
         }
-        // An item is never absent in what was written.
+        // Only damaged input has absent items. They become `null`.
         let mut items = items.into_iter().map(Option::unwrap_or_default);
         let list = |&length: &u64| Value::Array(items.by_ref().take(length as usize).collect());
         Some((lengths.iter().map(list).collect(), Context::new()))
     }
 
+    /// Writes the field names, and then a column for each field. Each column is a context for the
+    /// later ones.
     fn write_objects<C: Coder>(
         &mut self,
         coder: &mut C,
@@ -314,36 +340,36 @@ impl Packing {
             .iter()
             .filter_map(|object| object.as_object())
             .collect();
-        let mut keys = keys_of(&objects);
+        let mut keys = sorted_keys(&objects);
         self.code_keys(coder, &mut keys);
         let mut contexts = contexts.to_vec();
         for key in &keys {
             let column: Vec<Option<&Value>> =
                 objects.iter().map(|object| object.get(key)).collect();
-            let common = self.write(coder, &column, &contexts);
-            add(&mut contexts, common);
+            let context = self.write(coder, &column, &contexts);
+            push_context(&mut contexts, context);
         }
         Context::new()
     }
 
     fn read_objects(
         &mut self,
-        coder: &mut Reader<'_>,
+        coder: &mut Decoder<'_>,
         count: usize,
         contexts: &[Context],
         depth: usize,
     ) -> Option<(Vec<Value>, Context)> {
         let mut keys = Vec::new();
         self.code_keys(coder, &mut keys);
-        if keys.iter().any(|key| key.len() > LONGEST_KEY) {
+        if keys.iter().any(|key| key.len() > MAX_KEY_BYTES) {
             return None;
         }
-        self.take(count, OBJECT_BYTES)?;
+        self.charge(count, OBJECT_BYTES)?;
         let mut objects = vec![Map::new(); count];
         let mut contexts = contexts.to_vec();
         for key in keys {
-            let (column, common) = self.read(coder, count, &contexts, depth + 1)?;
-            add(&mut contexts, common);
+            let (column, context) = self.read(coder, count, &contexts, depth + 1)?;
+            push_context(&mut contexts, context);
             for (object, value) in objects.iter_mut().zip(column) {
                 if let Some(value) = value {
                     object.insert(key.clone(), value);
@@ -356,21 +382,22 @@ impl Packing {
         ))
     }
 
-    /// Codes the fields that objects have, in the order of [`KEYS`], others last.
+    /// Codes field names, which must be in the order of [`sorted_keys`], as differences between
+    /// their indices in [`KEYS`].
     fn code_keys<C: Coder>(&mut self, coder: &mut C, keys: &mut Vec<String>) {
-        let count = self.fields.count(coder, keys.len(), MAX_KEYS);
+        let count = self.field_count.count(coder, keys.len(), MAX_KEYS);
         keys.resize(count, String::new());
-        let mut distances = Amount::new();
+        let mut distances = IntegerModel::new();
         let mut next = 0;
         for key in keys {
-            let place = KEYS.iter().position(|known| known == key);
-            // 0 is a field that is not listed.
-            let distance = place.map_or(0, |place| (place + 1).saturating_sub(next));
+            let index = KEYS.iter().position(|listed| listed == key);
+            // A distance of 0 marks an unlisted field, whose name follows as a string.
+            let distance = index.map_or(0, |index| (index + 1).saturating_sub(next));
             match distances.count(coder, distance, KEYS.len()) {
                 0 => {
-                    let mut spelt = [std::mem::take(key)];
-                    self.texts.column(coder, &mut spelt, &[]);
-                    let [text] = spelt;
+                    let mut literal = [std::mem::take(key)];
+                    self.texts.code_column(coder, &mut literal, &[]);
+                    let [text] = literal;
                     *key = text;
                 }
                 distance => {
@@ -382,92 +409,93 @@ impl Packing {
     }
 }
 
-impl Kind {
-    fn of(value: Option<&Value>) -> Kind {
+impl ValueKind {
+    fn from_value(value: Option<&Value>) -> ValueKind {
         match value {
-            None => Kind::Absent,
-            Some(Value::Null) => Kind::Null,
-            Some(Value::Bool(false)) => Kind::False,
-            Some(Value::Bool(true)) => Kind::True,
-            Some(Value::Number(_)) if decimal(value).is_some() => Kind::Number,
-            Some(Value::Number(_)) => Kind::Spelt,
-            Some(Value::String(_)) => Kind::Text,
-            Some(Value::Array(_)) => Kind::List,
-            Some(Value::Object(_)) => Kind::Object,
+            None => ValueKind::Absent,
+            Some(Value::Null) => ValueKind::Null,
+            Some(Value::Bool(false)) => ValueKind::False,
+            Some(Value::Bool(true)) => ValueKind::True,
+            Some(Value::Number(_)) if to_decimal(value).is_some() => ValueKind::Number,
+            Some(Value::Number(_)) => ValueKind::NumberAsText,
+            Some(Value::String(_)) => ValueKind::Text,
+            Some(Value::Array(_)) => ValueKind::List,
+            Some(Value::Object(_)) => ValueKind::Object,
         }
     }
 
-    /// The value that is written as this text.
-    fn of_text(self, text: String) -> Value {
+    /// The inverse of [`to_text`] for a value of this kind.
+    fn parse_text(self, text: String) -> Value {
         match self {
-            Kind::Spelt => text.parse().map_or(Value::Null, Value::Number),
+            ValueKind::NumberAsText => text.parse().map_or(Value::Null, Value::Number),
             _ => Value::String(text),
         }
     }
 }
 
-/// A text, or a number as one.
-fn spelt(value: &Value) -> String {
+/// The content of a string, or the JSON notation of a number.
+fn to_text(value: &Value) -> String {
     value
         .as_str()
         .map_or_else(|| value.to_string(), str::to_owned)
 }
 
-/// The rows of one kind.
-struct Part {
-    kind: Kind,
+/// The indices of the rows of a column that have the same kind.
+struct Partition {
+    kind: ValueKind,
     rows: Vec<usize>,
 }
 
-/// The rows of a column by kind.
-fn parts(kinds: &[u64]) -> Vec<Part> {
-    let rows_of = |kind: Kind| {
+/// Groups the rows of a column by kind, omitting empty groups.
+fn partition_by_kind(kinds: &[u64]) -> Vec<Partition> {
+    let rows_of = |kind: ValueKind| {
         let rows = kinds
             .iter()
             .enumerate()
-            .filter(|(_, is)| **is == kind as u64);
-        Part {
+            .filter(|(_, row_kind)| **row_kind == kind as u64);
+        Partition {
             kind,
             rows: rows.map(|(row, _)| row).collect(),
         }
     };
-    let mut parts: Vec<Part> = KINDS.into_iter().map(rows_of).collect();
-    parts.retain(|part| !part.rows.is_empty());
-    parts
+    let mut partitions: Vec<Partition> = KINDS.into_iter().map(rows_of).collect();
+    partitions.retain(|partition| !partition.rows.is_empty());
+    partitions
 }
 
-/// Notes what these rows have in common, beyond their kind.
-fn note(common: &mut Context, rows: &[usize], symbols: &Context) {
+/// Replaces the context symbols of `rows`, which are initially their kinds, with `symbols`. An
+/// offset keeps the two sets distinct.
+fn refine_context(context: &mut Context, rows: &[usize], symbols: &Context) {
     for (&row, symbol) in rows.iter().zip(symbols) {
-        if let Some(common) = common.get_mut(row) {
-            *common = symbol.saturating_add(KINDS.len() as u32);
+        if let Some(slot) = context.get_mut(row) {
+            *slot = symbol.saturating_add(KINDS.len() as u32);
         }
     }
 }
 
-/// A constant column is useless as a context.
-fn add(contexts: &mut Vec<Context>, common: Context) {
-    if common.iter().any(|symbol| Some(symbol) != common.first()) {
-        contexts.push(common);
+/// Appends a context unless it is constant, in which case it would predict nothing.
+fn push_context(contexts: &mut Vec<Context>, context: Context) {
+    if context.iter().any(|symbol| Some(symbol) != context.first()) {
+        contexts.push(context);
     }
 }
 
-/// The list that each item is in.
-fn owners(lengths: &[u64]) -> Vec<usize> {
+/// For each item of the concatenated lists, the row of the list that contains it.
+fn parent_rows(lengths: &[u64]) -> Vec<usize> {
     let lists = lengths.iter().enumerate();
     lists
-        .flat_map(|(at, &length)| std::iter::repeat_n(at, length as usize))
+        .flat_map(|(row, &length)| std::iter::repeat_n(row, length as usize))
         .collect()
 }
 
-/// The fields of these objects, in the order of [`KEYS`], others last.
-fn keys_of(objects: &[&Map<String, Value>]) -> Vec<String> {
-    let all: BTreeSet<&String> = objects.iter().flat_map(|object| object.keys()).collect();
-    let mut keys: Vec<String> = all.into_iter().cloned().collect();
-    // A stable sort: those that are not listed keep their order.
+/// The distinct field names of these objects, in the order of [`KEYS`], with unlisted names last.
+fn sorted_keys(objects: &[&Map<String, Value>]) -> Vec<String> {
+    let distinct: BTreeSet<&String> = objects.iter().flat_map(|object| object.keys()).collect();
+    let mut keys: Vec<String> = distinct.into_iter().cloned().collect();
+    // The sort is stable, so unlisted names stay in alphabetical order.
     sort_by_key(&mut keys, |key| {
         KEYS.iter()
-            .position(|known| known == key)
+            .position(|listed| listed == key)
             .unwrap_or(KEYS.len())
     });
     keys

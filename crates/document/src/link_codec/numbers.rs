@@ -8,322 +8,379 @@
 //! - predicting from earlier rows with the same context. A context is another column of
 //!   the same rows, coded before this one, or the row before.
 //!
-//! Counters, a few distinct sizes, sizes that follow from a role, and runs of equal values thus cost almost nothing.
+//! Counters, a few distinct sizes, sizes that follow from a role, and runs of equal values thus
+//! cost almost nothing.
+//!
+//! Invariant: every coding is lossless, and the choice is stored in the stream. The cost estimate
+//! affects only the size.
 
-use super::range::{Coder, Estimate, Expected};
+use super::range::{BitModel, Coder, CostEstimator};
 use crate::base::sorting::{sort_by, sort_by_key};
 
-/// An already coded column as small numbers, for use as a context.
+/// One small symbol for each row of an already coded column. The symbol selects the model for the
+/// same row of a later column.
 pub type Context = Vec<u32>;
 
-/// Contexts from this value up share one model.
-const CONTEXTS: usize = 64;
-/// The most distinct values in a dictionary.
-const LISTED: usize = 1 << 10;
-/// Rows on which ways are tried.
-const TRIED: usize = 256;
+/// Maximum number of models per column. Larger context symbols share the last model.
+const MAX_CONTEXTS: usize = 64;
+/// Maximum number of distinct values in a dictionary.
+const MAX_DICTIONARY_LEN: usize = 1 << 10;
+/// The number of leading rows on which the codings are compared.
+const SAMPLE_ROWS: usize = 256;
 /// How many bits after the leading one are modeled. The rest are written raw.
-const LEADING: u32 = 3;
+const MODELED_BITS: u32 = 3;
 
-/// A model of amounts that predicts their bit length and leading bits.
+/// An adaptive model for integers, which predicts their bit length and leading bits.
 #[derive(Clone)]
-pub struct Amount {
-    length: [Expected; 128],
-    leading: [Expected; 64 << LEADING],
+pub struct IntegerModel {
+    /// A bit tree for the bit length.
+    length: [BitModel; 128],
+    /// For each bit length, a bit tree for the bits after the leading one.
+    leading: [BitModel; 64 << MODELED_BITS],
 }
 
-impl Amount {
-    /// The model of amounts before any was coded.
-    pub fn new() -> Amount {
-        Amount {
-            length: [Expected::UNKNOWN; 128],
-            leading: [Expected::UNKNOWN; 64 << LEADING],
+impl IntegerModel {
+    /// Creates an untrained model.
+    pub fn new() -> IntegerModel {
+        IntegerModel {
+            length: [BitModel::UNTRAINED; 128],
+            leading: [BitModel::UNTRAINED; 64 << MODELED_BITS],
         }
     }
 
-    /// Codes an amount.
-    pub fn code(&mut self, coder: &mut impl Coder, amount: u64) -> u64 {
-        let length = (u64::BITS - amount.leading_zeros()) as usize;
+    /// Codes an integer and returns it. A decoder ignores `value`.
+    pub fn code(&mut self, coder: &mut impl Coder, value: u64) -> u64 {
+        let length = (u64::BITS - value.leading_zeros()) as usize;
         let length = coder.symbol(&mut self.length, length, 7);
-        // 127 can be read, and 64 is the most that is written.
-        let Some(below) = length.checked_sub(1).map(|below| below.min(63)) else {
+        // Valid lengths are at most 64, but damaged input can yield up to 127.
+        let Some(tail_bits) = length.checked_sub(1).map(|tail_bits| tail_bits.min(63)) else {
             return 0;
         };
-        let (leading, rest) = split_bits(below as u32);
-        let tree = self.leading.get_mut(below << LEADING..).unwrap_or_default();
-        let first = (amount >> rest) & ((1 << leading) - 1);
-        let first = coder.symbol(tree, first as usize, leading) as u64;
-        (1 << leading | first) << rest | coder.raw(amount, rest)
+        let (modeled_bits, raw_bits) = split_bits(tail_bits as u32);
+        let tree = self
+            .leading
+            .get_mut(tail_bits << MODELED_BITS..)
+            .unwrap_or_default();
+        let prefix = (value >> raw_bits) & ((1 << modeled_bits) - 1);
+        let prefix = coder.symbol(tree, prefix as usize, modeled_bits) as u64;
+        (1 << modeled_bits | prefix) << raw_bits | coder.raw(value, raw_bits)
     }
 
-    /// Codes a number of things, of which there are at most `most`.
-    pub fn count(&mut self, coder: &mut impl Coder, count: usize, most: usize) -> usize {
+    /// Codes a count, and clamps the result to `max` to guard against damaged input.
+    pub fn count(&mut self, coder: &mut impl Coder, count: usize, max: usize) -> usize {
         let count = self.code(coder, count as u64);
-        usize::try_from(count).unwrap_or(most).min(most)
+        usize::try_from(count).unwrap_or(max).min(max)
     }
 }
 
-/// Divides a number of bits into those that are expected and those that are taken as they are.
+/// Splits a number of bits into `(modeled, raw)`.
 fn split_bits(bits: u32) -> (u32, u32) {
-    let leading = bits.min(LEADING);
-    (leading, bits - leading)
+    let modeled = bits.min(MODELED_BITS);
+    (modeled, bits - modeled)
 }
 
-/// What is known about columns of numbers so far.
+/// The adaptive models for the parameters of integer columns. The models for the values themselves
+/// are reset for each column.
 #[derive(Clone)]
-pub struct Numbers {
-    least: Amount,
-    unit: Amount,
-    most: Amount,
-    lengths: Amount,
-    steps: Amount,
-    values: [Expected; 8],
-    context: Amount,
+pub struct NumberColumnModel {
+    min: IntegerModel,
+    divisor: IntegerModel,
+    max: IntegerModel,
+    dictionary_len: IntegerModel,
+    dictionary_gaps: IntegerModel,
+    transform: [BitModel; 8],
+    context: IntegerModel,
 }
 
 /// How the values of a column are coded.
 #[derive(Debug, Clone, Copy)]
 struct Coding {
-    values: Values,
-    /// 0: none; 1: the row before; from 2 on: another column.
+    transform: Transform,
+    /// The context to predict from: 0 for none, 1 for the previous row, and `2 + i` for context
+    /// column `i`.
     context: usize,
 }
 
-/// What is coded for each value.
+/// The representation in which each value is coded.
 #[derive(Debug, Clone, Copy, PartialEq)]
-enum Values {
-    /// The value's place in the list of different values.
-    Listed,
-    /// The value.
-    Plain,
-    /// The difference from the row before.
-    RowBefore,
+enum Transform {
+    /// The index into the sorted distinct values.
+    Dictionary,
+    /// The value itself.
+    Identity,
+    /// The difference from the previous row.
+    Delta,
     /// The difference from the last row with the same context.
-    SameContext,
-    /// The value, each up to the largest as likely as another.
-    Even,
+    ContextDelta,
+    /// The value itself, with a uniform distribution from 0 to the column's maximum.
+    Uniform,
 }
 
-const VALUES: [Values; 5] = [
-    Values::Listed,
-    Values::Plain,
-    Values::RowBefore,
-    Values::SameContext,
-    Values::Even,
+/// All transforms. Their indices are part of the link format.
+const TRANSFORMS: [Transform; 5] = [
+    Transform::Dictionary,
+    Transform::Identity,
+    Transform::Delta,
+    Transform::ContextDelta,
+    Transform::Uniform,
 ];
 
-impl Numbers {
-    /// The models of numbers before any was coded.
-    pub fn new() -> Numbers {
-        Numbers {
-            least: Amount::new(),
-            unit: Amount::new(),
-            most: Amount::new(),
-            lengths: Amount::new(),
-            steps: Amount::new(),
-            values: [Expected::UNKNOWN; 8],
-            context: Amount::new(),
+impl NumberColumnModel {
+    /// Creates untrained models.
+    pub fn new() -> NumberColumnModel {
+        NumberColumnModel {
+            min: IntegerModel::new(),
+            divisor: IntegerModel::new(),
+            max: IntegerModel::new(),
+            dictionary_len: IntegerModel::new(),
+            dictionary_gaps: IntegerModel::new(),
+            transform: [BitModel::UNTRAINED; 8],
+            context: IntegerModel::new(),
         }
     }
 
-    /// Codes a column. To be read, it is as long as it was, whatever its values.
-    pub fn column<C: Coder>(&mut self, coder: &mut C, values: &mut [u64], contexts: &[Context]) {
-        let least = values.iter().copied().min().unwrap_or(0);
-        let least = self.least.code(coder, least);
-        let above = |value: u64| value.saturating_sub(least);
-        let unit = match values.len() {
+    /// Codes a column in place. For decoding, `values` must have the column's length, and its
+    /// content is ignored.
+    pub fn code_column<C: Coder>(
+        &mut self,
+        coder: &mut C,
+        values: &mut [u64],
+        contexts: &[Context],
+    ) {
+        let min = values.iter().copied().min().unwrap_or(0);
+        let min = self.min.code(coder, min);
+        let offset = |value: u64| value.saturating_sub(min);
+        // A divisor of 0 means that all values equal the minimum.
+        let divisor = match values.len() {
             0 | 1 => 0,
             _ => {
-                let differences = values.iter().map(|&value| above(value));
-                self.unit.code(coder, differences.fold(0, divisor))
+                let differences = values.iter().map(|&value| offset(value));
+                self.divisor.code(coder, differences.fold(0, gcd))
             }
         };
         for value in values.iter_mut() {
-            *value = above(*value).checked_div(unit).unwrap_or(0);
+            *value = offset(*value).checked_div(divisor).unwrap_or(0);
         }
-        if unit > 0 {
-            self.in_units(coder, values, contexts);
+        if divisor > 0 {
+            self.code_normalized(coder, values, contexts);
         }
         for value in values {
-            *value = value.saturating_mul(unit).saturating_add(least);
+            *value = value.saturating_mul(divisor).saturating_add(min);
         }
     }
 
-    /// Codes values of which the least is 0 and which have no common divisor.
-    fn in_units<C: Coder>(&mut self, coder: &mut C, values: &mut [u64], contexts: &[Context]) {
-        let (mut list, mut way) = (Vec::new(), Coding::PLAIN);
-        if !coder.reads() {
-            list = different(values);
-            way = best_way(values, &list, contexts);
+    /// Chooses and stores a coding, then codes values whose minimum is 0 and whose greatest common
+    /// divisor is 1.
+    fn code_normalized<C: Coder>(
+        &mut self,
+        coder: &mut C,
+        values: &mut [u64],
+        contexts: &[Context],
+    ) {
+        let (mut dictionary, mut coding) = (Vec::new(), Coding::PLAIN);
+        if !coder.is_decoder() {
+            dictionary = build_dictionary(values);
+            coding = cheapest_coding(values, &dictionary, contexts);
         }
-        let number = VALUES.iter().position(|&values| values == way.values);
-        let number = coder.symbol(&mut self.values, number.unwrap_or(0), 3);
-        let way = Coding {
-            values: VALUES.get(number).copied().unwrap_or(Values::Plain),
-            context: self.context.count(coder, way.context, contexts.len() + 1),
+        let transform_index = TRANSFORMS
+            .iter()
+            .position(|&transform| transform == coding.transform);
+        let transform_index = coder.symbol(&mut self.transform, transform_index.unwrap_or(0), 3);
+        let coding = Coding {
+            transform: TRANSFORMS
+                .get(transform_index)
+                .copied()
+                .unwrap_or(Transform::Identity),
+            context: self
+                .context
+                .count(coder, coding.context, contexts.len() + 1),
         };
-        self.code(coder, way, &mut list, values, contexts);
+        self.code(coder, coding, &mut dictionary, values, contexts);
     }
 
     fn code<C: Coder>(
         &mut self,
         coder: &mut C,
-        way: Coding,
-        list: &mut Vec<u64>,
+        coding: Coding,
+        dictionary: &mut Vec<u64>,
         values: &mut [u64],
         contexts: &[Context],
     ) {
-        match way.values {
-            Values::Listed => {
-                self.code_list(coder, list);
-                code_places(coder, way, list, values, contexts);
+        match coding.transform {
+            Transform::Dictionary => {
+                self.code_dictionary(coder, dictionary);
+                code_indices(coder, coding, dictionary, values, contexts);
             }
-            Values::Even => code_evenly(coder, &mut self.most, values),
-            _ => code_amounts(coder, way, values, contexts),
+            Transform::Uniform => code_uniform(coder, &mut self.max, values),
+            _ => code_integers(coder, coding, values, contexts),
         }
     }
 
-    /// Codes sorted values, of which the first is 0, by their differences.
-    fn code_list<C: Coder>(&mut self, coder: &mut C, list: &mut Vec<u64>) {
-        let length = self.lengths.count(coder, list.len(), LISTED);
-        list.resize(length, 0);
-        let mut before = 0u64;
-        for value in list.iter_mut().skip(1) {
-            let step = self.steps.code(coder, value.wrapping_sub(before));
-            before = before.saturating_add(step);
-            *value = before;
+    /// Codes a sorted dictionary that starts with 0 as the gaps between its entries.
+    fn code_dictionary<C: Coder>(&mut self, coder: &mut C, dictionary: &mut Vec<u64>) {
+        let length = self
+            .dictionary_len
+            .count(coder, dictionary.len(), MAX_DICTIONARY_LEN);
+        dictionary.resize(length, 0);
+        let mut previous = 0u64;
+        for value in dictionary.iter_mut().skip(1) {
+            let gap = self
+                .dictionary_gaps
+                .code(coder, value.wrapping_sub(previous));
+            previous = previous.saturating_add(gap);
+            *value = previous;
         }
     }
 }
 
-/// The different values, sorted; none if there are too many.
-pub fn different(values: &[u64]) -> Vec<u64> {
-    let mut list = values.to_vec();
-    sort_by(&mut list, Ord::cmp);
-    list.dedup();
-    if list.len() > LISTED {
+/// The sorted distinct values. Empty if there are more than [`MAX_DICTIONARY_LEN`].
+pub fn build_dictionary(values: &[u64]) -> Vec<u64> {
+    let mut dictionary = values.to_vec();
+    sort_by(&mut dictionary, Ord::cmp);
+    dictionary.dedup();
+    if dictionary.len() > MAX_DICTIONARY_LEN {
         Vec::new()
     } else {
-        list
+        dictionary
     }
 }
 
-/// The cheapest coding on the first rows. It chooses the transform first, then the context.
-fn best_way(values: &[u64], list: &[u64], contexts: &[Context]) -> Coding {
-    let first = &values[..values.len().min(TRIED)];
-    let with_cost = |way: Coding| (cost(way, first, list, contexts), way);
-    let mut ways: Vec<(u64, Coding)> = (0..=2)
-        .flat_map(|context| VALUES.map(|values| Coding { values, context }))
-        .filter(|way| makes_sense(*way, list, contexts))
+/// Finds a cheap coding for the first rows. All transforms are tried with the first three contexts,
+/// and the two best are then tried with the remaining contexts.
+fn cheapest_coding(values: &[u64], dictionary: &[u64], contexts: &[Context]) -> Coding {
+    let sample = &values[..values.len().min(SAMPLE_ROWS)];
+    let with_cost = |coding: Coding| (cost(coding, sample, dictionary, contexts), coding);
+    let mut candidates: Vec<(u64, Coding)> = (0..=2)
+        .flat_map(|context| TRANSFORMS.map(|transform| Coding { transform, context }))
+        .filter(|coding| is_applicable(*coding, dictionary, contexts))
         .map(with_cost)
         .collect();
-    sort_by_key(&mut ways, |(cost, _)| *cost);
-    let kinds: Vec<Values> = ways.iter().take(2).map(|(_, way)| way.values).collect();
-    let more = (3..contexts.len() + 2)
-        .flat_map(|context| kinds.iter().map(move |&values| Coding { values, context }))
-        .filter(|way| makes_sense(*way, list, contexts))
+    sort_by_key(&mut candidates, |(cost, _)| *cost);
+    let best_transforms: Vec<Transform> = candidates
+        .iter()
+        .take(2)
+        .map(|(_, coding)| coding.transform)
+        .collect();
+    let other_contexts = (3..contexts.len() + 2)
+        .flat_map(|context| {
+            best_transforms
+                .iter()
+                .map(move |&transform| Coding { transform, context })
+        })
+        .filter(|coding| is_applicable(*coding, dictionary, contexts))
         .map(with_cost);
-    let best = ways
+    let best = candidates
         .first()
         .copied()
         .into_iter()
-        .chain(more)
+        .chain(other_contexts)
         .min_by_key(|(cost, _)| *cost);
-    best.map_or(Coding::PLAIN, |(_, way)| way)
+    best.map_or(Coding::PLAIN, |(_, coding)| coding)
 }
 
-/// The approximate cost of a coding. For a dictionary, only its length counts.
-fn cost(way: Coding, first: &[u64], list: &[u64], contexts: &[Context]) -> u64 {
-    let mut estimate = Estimate::default();
-    let mut first = first.to_vec();
-    match way.values {
-        Values::Listed => {
-            estimate.cost += list.len() as u64 * (4 << 8);
-            code_places(&mut estimate, way, list, &mut first, contexts);
+/// The approximate cost of a coding, in 256ths of a bit. A dictionary is assumed to cost 4 bits per
+/// entry.
+fn cost(coding: Coding, sample: &[u64], dictionary: &[u64], contexts: &[Context]) -> u64 {
+    let mut estimate = CostEstimator::default();
+    let mut sample = sample.to_vec();
+    match coding.transform {
+        Transform::Dictionary => {
+            estimate.cost += dictionary.len() as u64 * (4 << 8);
+            code_indices(&mut estimate, coding, dictionary, &mut sample, contexts);
         }
-        Values::Even => code_evenly(&mut estimate, &mut Amount::new(), &mut first),
-        _ => code_amounts(&mut estimate, way, &mut first, contexts),
+        Transform::Uniform => code_uniform(&mut estimate, &mut IntegerModel::new(), &mut sample),
+        _ => code_integers(&mut estimate, coding, &mut sample, contexts),
     }
     estimate.cost
 }
 
-fn makes_sense(way: Coding, list: &[u64], contexts: &[Context]) -> bool {
-    let is_there = way.context < contexts.len() + 2;
-    is_there
-        && match way.values {
-            Values::Listed => !list.is_empty(),
-            Values::Plain => way.context != 1,
-            Values::RowBefore => true,
-            Values::SameContext => way.context > 1,
-            Values::Even => way.context == 0,
+/// Whether the coding's context exists and is useful with its transform.
+fn is_applicable(coding: Coding, dictionary: &[u64], contexts: &[Context]) -> bool {
+    let context_exists = coding.context < contexts.len() + 2;
+    context_exists
+        && match coding.transform {
+            Transform::Dictionary => !dictionary.is_empty(),
+            Transform::Identity => coding.context != 1,
+            Transform::Delta => true,
+            Transform::ContextDelta => coding.context > 1,
+            Transform::Uniform => coding.context == 0,
         }
 }
 
-fn code_places<C: Coder>(
+/// Codes each value as a dictionary index, with a separate bit tree for each context symbol.
+fn code_indices<C: Coder>(
     coder: &mut C,
-    way: Coding,
-    list: &[u64],
+    coding: Coding,
+    dictionary: &[u64],
     values: &mut [u64],
     contexts: &[Context],
 ) {
-    let bits = bits(list.len());
-    let mut trees = vec![Vec::new(); CONTEXTS];
-    let mut before = 0;
+    let bits = index_bits(dictionary.len());
+    let mut trees = vec![Vec::new(); MAX_CONTEXTS];
+    let mut previous = 0;
     for (row, value) in values.iter_mut().enumerate() {
-        let Some(tree) = trees.get_mut(way.context_of(row, before, contexts)) else {
+        let Some(tree) = trees.get_mut(coding.context_of(row, previous, contexts)) else {
             continue;
         };
         if tree.is_empty() {
-            tree.resize(1 << bits, Expected::UNKNOWN);
+            tree.resize(1 << bits, BitModel::UNTRAINED);
         }
-        let place = list.binary_search(value).unwrap_or(0);
-        let place = coder.symbol(tree, place, bits);
-        before = place as u64;
-        *value = list.get(place).copied().unwrap_or(0);
+        let index = dictionary.binary_search(value).unwrap_or(0);
+        let index = coder.symbol(tree, index, bits);
+        previous = index as u64;
+        *value = dictionary.get(index).copied().unwrap_or(0);
     }
 }
 
-fn code_amounts<C: Coder>(coder: &mut C, way: Coding, values: &mut [u64], contexts: &[Context]) {
-    // What is expected in a context, and the last value in it.
-    let mut known: Vec<Option<(Box<Amount>, u64)>> = vec![None; CONTEXTS];
-    let mut before = 0;
+/// Codes the values or their differences, with a separate model for each context symbol.
+fn code_integers<C: Coder>(
+    coder: &mut C,
+    coding: Coding,
+    values: &mut [u64],
+    contexts: &[Context],
+) {
+    // The model and the last value for each context symbol, allocated on first use.
+    let mut models: Vec<Option<(Box<IntegerModel>, u64)>> = vec![None; MAX_CONTEXTS];
+    let mut previous = 0;
     for (row, value) in values.iter_mut().enumerate() {
-        let Some(slot) = known.get_mut(way.context_of(row, before, contexts)) else {
+        let Some(slot) = models.get_mut(coding.context_of(row, previous, contexts)) else {
             continue;
         };
-        let (amount, last) = slot.get_or_insert_with(|| (Box::new(Amount::new()), 0));
-        let from = match way.values {
-            Values::RowBefore => before,
-            Values::SameContext => *last,
-            Values::Plain | Values::Listed | Values::Even => {
-                *value = amount.code(coder, *value);
+        let (model, last) = slot.get_or_insert_with(|| (Box::new(IntegerModel::new()), 0));
+        let base = match coding.transform {
+            Transform::Delta => previous,
+            Transform::ContextDelta => *last,
+            Transform::Identity | Transform::Dictionary | Transform::Uniform => {
+                *value = model.code(coder, *value);
                 continue;
             }
         };
-        let difference = amount.code(coder, folded(value.wrapping_sub(from).cast_signed()));
-        *value = from.wrapping_add(unfolded(difference).cast_unsigned());
-        (before, *last) = (*value, *value);
+        let difference = model.code(coder, zigzag(value.wrapping_sub(base).cast_signed()));
+        *value = base.wrapping_add(unzigzag(difference).cast_unsigned());
+        (previous, *last) = (*value, *value);
     }
 }
 
-/// Codes values of which none up to the largest is more likely than another.
-fn code_evenly<C: Coder>(coder: &mut C, most: &mut Amount, values: &mut [u64]) {
-    let most = most.code(coder, values.iter().copied().max().unwrap_or(0));
+/// Codes the maximum, and then each value with a uniform distribution up to it.
+fn code_uniform<C: Coder>(coder: &mut C, max_model: &mut IntegerModel, values: &mut [u64]) {
+    let max = max_model.code(coder, values.iter().copied().max().unwrap_or(0));
     for value in values {
-        *value = coder.even(*value, most);
+        *value = coder.uniform(*value, max);
     }
 }
 
 impl Coding {
     const PLAIN: Coding = Coding {
-        values: Values::Plain,
+        transform: Transform::Identity,
         context: 0,
     };
 
-    fn context_of(self, row: usize, before: u64, contexts: &[Context]) -> usize {
+    /// The index of the model for `row`. `previous` is the previous row's value or dictionary
+    /// index.
+    fn context_of(self, row: usize, previous: u64, contexts: &[Context]) -> usize {
         let symbol = match self.context {
             0 => 0,
-            1 => usize::try_from(before).unwrap_or(CONTEXTS),
+            1 => usize::try_from(previous).unwrap_or(MAX_CONTEXTS),
             column => {
                 let context = contexts.get(column - 2);
                 context
@@ -332,26 +389,26 @@ impl Coding {
                     .unwrap_or(0) as usize
             }
         };
-        symbol.min(CONTEXTS - 1)
+        symbol.min(MAX_CONTEXTS - 1)
     }
 }
 
-/// Bits of a number below `count`.
-fn bits(count: usize) -> u32 {
+/// The number of bits needed for an index below `count`.
+fn index_bits(count: usize) -> u32 {
     usize::BITS - count.saturating_sub(1).leading_zeros()
 }
 
 /// Zigzag encoding: 0, −1, 1, −2, …
-fn folded(difference: i64) -> u64 {
+fn zigzag(difference: i64) -> u64 {
     (difference << 1 ^ difference >> 63).cast_unsigned()
 }
 
-fn unfolded(number: u64) -> i64 {
+fn unzigzag(number: u64) -> i64 {
     (number >> 1).cast_signed() ^ -(number & 1).cast_signed()
 }
 
 /// The greatest common divisor.
-fn divisor(mut a: u64, mut b: u64) -> u64 {
+fn gcd(mut a: u64, mut b: u64) -> u64 {
     while b > 0 {
         (a, b) = (b, a % b);
     }

@@ -1,108 +1,115 @@
-//! Splits names into a shared pattern of letters and the numbers that differ.
+//! Splits names into a shared template and the numbers that differ.
+//!
+//! For example, `web-01` and `web-02` share a template of `web-` and a two-digit placeholder.
+//!
+//! Invariant: [`Pattern::render`] restores the original string exactly.
 
 use std::collections::BTreeSet;
 
-/// Stands for a number in the letters of a pattern; a digit after it says the least width.
-const NUMBER: char = '\u{1}';
-/// Stands before a character that is only itself.
-const ITSELF: char = '\u{2}';
-/// Stands, after the mark before it, for the character that would end the letters.
-const ZERO: char = 'z';
-/// Numbers in a text; further digits are letters.
+/// Marks a number in a template. The next character is a digit that gives its minimum width.
+const PLACEHOLDER: char = '\u{1}';
+/// Marks the next character of a template as a literal.
+const ESCAPE: char = '\u{2}';
+/// Represents NUL after [`ESCAPE`], because a literal NUL would terminate the coded template.
+const ESCAPED_NUL: char = 'z';
+/// Maximum number of placeholders in a template. Any later digits are literals.
 const MAX_NUMBERS: usize = 16;
-/// Digits of the longest number.
-const DIGITS: usize = 9;
+/// Maximum number of digits in one number.
+const MAX_DIGITS: usize = 9;
 
-/// A text as letters and numbers.
+/// A string, split into a template and numbers.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Pattern {
-    /// The letters, with a mark for each number.
-    pub letters: String,
+    /// The literal text, with a placeholder for each number.
+    pub template: String,
     /// The numbers, in order.
     pub numbers: Vec<u64>,
 }
 
-/// The patterns of texts: as few as possible, and those that are known rather than others.
+/// Splits each string, reusing templates where possible. `is_known` reports whether a template has
+/// already been coded.
 ///
-/// `10` may be a number of any width up to two; it has two where `09` is among the texts.
-pub fn of_all(texts: &[String], is_known: impl Fn(&str) -> bool) -> Vec<Pattern> {
+/// The width of a number can be ambiguous. For example, `10` gets a width of two if that lets it
+/// share a template with `09`.
+pub fn split_all(texts: &[String], is_known: impl Fn(&str) -> bool) -> Vec<Pattern> {
     let mut patterns: Vec<Pattern> = texts.iter().map(|text| split(text, false)).collect();
-    let narrow: BTreeSet<String> = patterns
+    let templates: BTreeSet<String> = patterns
         .iter()
-        .map(|narrow| narrow.letters.clone())
+        .map(|pattern| pattern.template.clone())
         .collect();
     for (pattern, text) in patterns.iter_mut().zip(texts) {
-        let wide = split(text, true);
-        if narrow.contains(&wide.letters) || is_known(&wide.letters) {
-            *pattern = wide;
+        let padded = split(text, true);
+        if templates.contains(&padded.template) || is_known(&padded.template) {
+            *pattern = padded;
         }
     }
     patterns
 }
 
-/// How many numbers there are in these letters.
-pub fn numbers_in(letters: &str) -> usize {
-    let mut letters = letters.chars();
+/// The number of placeholders in a template.
+pub fn placeholder_count(template: &str) -> usize {
+    let mut chars = template.chars();
     let mut count = 0;
-    while let Some(letter) = letters.next() {
-        count += usize::from(letter == NUMBER);
-        if letter == ITSELF {
-            letters.next();
+    while let Some(c) = chars.next() {
+        count += usize::from(c == PLACEHOLDER);
+        if c == ESCAPE {
+            chars.next();
         }
     }
     count.min(MAX_NUMBERS)
 }
 
 impl Pattern {
-    /// The text.
-    pub fn joined(&self) -> String {
+    /// Substitutes the numbers into the template.
+    pub fn render(&self) -> String {
         let mut text = String::new();
         let mut numbers = self.numbers.iter();
-        let mut letters = self.letters.chars();
-        while let Some(letter) = letters.next() {
-            match letter {
-                NUMBER => {
-                    let width = letters.next().and_then(|width| width.to_digit(10));
+        let mut chars = self.template.chars();
+        while let Some(c) = chars.next() {
+            match c {
+                PLACEHOLDER => {
+                    let width = chars.next().and_then(|width| width.to_digit(10));
                     let width = width.unwrap_or(1) as usize;
                     let number = numbers.next().copied().unwrap_or(0);
                     text.push_str(&format!("{number:0width$}"));
                 }
-                ITSELF => match letters.next() {
-                    Some(ZERO) => text.push('\0'),
-                    letter => text.extend(letter),
+                ESCAPE => match chars.next() {
+                    Some(ESCAPED_NUL) => text.push('\0'),
+                    c => text.extend(c),
                 },
-                letter => text.push(letter),
+                c => text.push(c),
             }
         }
         text
     }
 }
 
-/// Splits a text; a number is as wide as it is if it begins with 0, or if all should be.
-fn split(text: &str, all_wide: bool) -> Pattern {
-    let (mut letters, mut numbers) = (String::new(), Vec::new());
+/// Splits one string. A placeholder records its number's width if the number starts with 0 or
+/// `pad_all` is set. Otherwise its width is 1.
+fn split(text: &str, pad_all: bool) -> Pattern {
+    let (mut template, mut numbers) = (String::new(), Vec::new());
     let mut rest = text;
-    while let Some(letter) = rest.chars().next() {
+    while let Some(c) = rest.chars().next() {
         let digits = digits_at_start(rest);
         match digits.parse() {
-            Ok(number) if digits.len() <= DIGITS && numbers.len() < MAX_NUMBERS => {
-                let is_wide = all_wide || digits.starts_with('0');
-                let width = if is_wide { digits.len() } else { 1 };
-                letters.extend([NUMBER, char::from(b'0' + width as u8)]);
+            Ok(number) if digits.len() <= MAX_DIGITS && numbers.len() < MAX_NUMBERS => {
+                let is_padded = pad_all || digits.starts_with('0');
+                let width = if is_padded { digits.len() } else { 1 };
+                template.extend([PLACEHOLDER, char::from(b'0' + width as u8)]);
                 numbers.push(number);
                 rest = &rest[digits.len()..];
             }
             _ => {
-                match letter {
-                    '\0' => letters.extend([ITSELF, ZERO]),
-                    NUMBER | ITSELF | '0'..='9' => letters.extend([ITSELF, letter]),
-                    _ => letters.push(letter),
+                match c {
+                    '\0' => template.extend([ESCAPE, ESCAPED_NUL]),
+                    PLACEHOLDER | ESCAPE | '0'..='9' => template.extend([ESCAPE, c]),
+                    _ => template.push(c),
                 }
-                rest = &rest[letter.len_utf8()..];
+                rest = &rest[c.len_utf8()..];
             }
         }
     }
-    Pattern { letters, numbers }
+    Pattern { template, numbers }
 }
 
 fn digits_at_start(text: &str) -> &str {
@@ -116,28 +123,30 @@ fn digits_at_start(text: &str) -> &str {
 mod tests {
     use super::*;
 
+    /// Asserts that the strings round-trip and use `template_count` distinct templates.
     #[track_caller]
-    fn check(texts: &[&str], patterns: usize) {
+    fn check(texts: &[&str], template_count: usize) {
         let texts: Vec<String> = texts.iter().map(|&text| text.to_owned()).collect();
-        let found = of_all(&texts, |_| false);
-        let joined: Vec<String> = found.iter().map(Pattern::joined).collect();
-        assert_eq!(joined, texts);
-        let letters: BTreeSet<&String> = found.iter().map(|pattern| &pattern.letters).collect();
-        assert_eq!(letters.len(), patterns, "{letters:?}");
-        for pattern in &found {
-            assert_eq!(numbers_in(&pattern.letters), pattern.numbers.len());
+        let patterns = split_all(&texts, |_| false);
+        let rendered: Vec<String> = patterns.iter().map(Pattern::render).collect();
+        assert_eq!(rendered, texts);
+        let templates: BTreeSet<&String> =
+            patterns.iter().map(|pattern| &pattern.template).collect();
+        assert_eq!(templates.len(), template_count, "{templates:?}");
+        for pattern in &patterns {
+            assert_eq!(placeholder_count(&pattern.template), pattern.numbers.len());
         }
     }
 
     #[test]
-    fn names_that_count_have_one_pattern() {
+    fn numbered_names_share_a_template() {
         check(&["esx08.dc1", "esx09.dc1", "esx10.dc1"], 1);
         check(&["vm9", "vm10", "vm100"], 1);
         check(&["web-01", "db-01"], 2);
     }
 
     #[test]
-    fn any_text_comes_back() {
+    fn unusual_strings_round_trip() {
         check(
             &[
                 "",

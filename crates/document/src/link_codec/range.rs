@@ -1,65 +1,70 @@
 //! A binary arithmetic coder with adaptive probabilities.
 //!
-//! A number in 0..2^32 is narrowed by each bit in proportion to how probable that bit was;
-//! its leading bytes are written as soon as they are known. A bit that comes as expected costs
-//! almost nothing. The probabilities are integers and are learned from the bits before, the
-//! same way by writer and reader.
+//! Each bit narrows an interval within 0..2^32 in proportion to the bit's probability. Leading
+//! bytes are written as soon as both ends of the interval agree on them. A well-predicted bit costs
+//! almost nothing.
 //!
-//! Writing, reading and estimating share one code path. A [`Coder`] is given each bit and returns the actual one. A
-//! writer returns its input, and a reader ignores it and returns the bit that it read.
+//! Encoding, decoding and cost estimation share one code path. A [`Coder`] is given each bit and
+//! returns the actual one. An encoder returns its input, and a decoder ignores it and returns the
+//! bit that it read.
+//!
+//! Invariant: probabilities are integers that depend only on earlier bits, so the encoder and the
+//! decoder compute the same intervals on every platform.
 //!
 //! Source: Witten, Neal and Cleary, Arithmetic Coding for Data Compression (CACM 1987), in the
 //! carryless binary form; estimates of probabilities after Krichevsky and Trofimov.
 
-/// Something that bits pass through.
+/// An encoder, decoder or cost estimator. Each coding method returns the value that was written or
+/// read.
 pub trait Coder {
-    /// Codes a bit that is 1 with a probability of `one` in 65,536, and returns it.
-    fn coded(&mut self, one: u32, bit: bool) -> bool;
+    /// Codes a bit that is 1 with probability `p_one / 65,536`.
+    fn code_bit(&mut self, p_one: u32, bit: bool) -> bool;
 
-    /// Whether the coder reads: it ignores the bits that it is given.
-    fn reads(&self) -> bool {
+    /// Whether this is a decoder, which ignores the values passed to it.
+    fn is_decoder(&self) -> bool {
         false
     }
 
-    /// Codes a bit, and learns from it.
-    fn bit(&mut self, expected: &mut Expected, bit: bool) -> bool {
-        let bit = self.coded(u32::from(expected.one), bit);
-        expected.learn(bit);
+    /// Codes a bit with the model's probability, and updates the model.
+    fn bit(&mut self, model: &mut BitModel, bit: bool) -> bool {
+        let bit = self.code_bit(u32::from(model.p_one), bit);
+        model.update(bit);
         bit
     }
 
-    /// Codes the lowest `bits` bits of a number, each value as likely as another.
+    /// Codes the lowest `bits` bits of `value` without compression.
     fn raw(&mut self, value: u64, bits: u32) -> u64 {
-        (0..bits).rev().fold(0, |known, at| {
-            known << 1 | u64::from(self.coded(1 << 15, value >> at & 1 == 1))
+        (0..bits).rev().fold(0, |result, position| {
+            result << 1 | u64::from(self.code_bit(1 << 15, value >> position & 1 == 1))
         })
     }
 
-    /// Codes a number from 0 to `most`, each as likely as another.
-    fn even(&mut self, value: u64, most: u64) -> u64 {
-        let mut known = 0;
-        for at in (0..u64::BITS - most.leading_zeros()).rev() {
-            // How many numbers there are with a 0 here, and with a 1.
-            let (zeros, left) = (1 << at, (most - known).saturating_add(1));
-            let ones = left.saturating_sub(zeros).min(zeros);
-            // Shares of large numbers need no more than 40 bits of them.
-            let small = (at + 1).saturating_sub(40);
-            let one = ((ones >> small) << 16) / ((zeros >> small) + (ones >> small));
-            if ones > 0 && self.coded(one.max(1) as u32, (value >> at) & 1 == 1) {
-                known += zeros;
+    /// Codes a number that is uniformly distributed in `0..=max`.
+    fn uniform(&mut self, value: u64, max: u64) -> u64 {
+        let mut result = 0;
+        for position in (0..u64::BITS - max.leading_zeros()).rev() {
+            // Count the remaining candidates that have a 0 and a 1 at this position.
+            let (zeros, remaining) = (1 << position, (max - result).saturating_add(1));
+            let ones = remaining.saturating_sub(zeros).min(zeros);
+            // Reduce the counts to 40 bits, so that scaling by 65,536 cannot overflow.
+            let shift = (position + 1).saturating_sub(40);
+            let p_one = ((ones >> shift) << 16) / ((zeros >> shift) + (ones >> shift));
+            if ones > 0 && self.code_bit(p_one.max(1) as u32, (value >> position) & 1 == 1) {
+                result += zeros;
             }
         }
-        known
+        result
     }
 
-    /// Codes one of `2^bits` symbols by a tree of expectations, of which there are as many.
-    fn symbol(&mut self, tree: &mut [Expected], value: usize, bits: u32) -> usize {
+    /// Codes a symbol of `bits` bits, highest first. `tree` is a binary tree of `2^bits` models in
+    /// heap order, with one for each prefix.
+    fn symbol(&mut self, tree: &mut [BitModel], value: usize, bits: u32) -> usize {
         let mut node = 1;
-        for at in (0..bits).rev() {
-            let bit = value >> at & 1 == 1;
+        for position in (0..bits).rev() {
+            let bit = value >> position & 1 == 1;
             let bit = match tree.get_mut(node) {
-                Some(expected) => self.bit(expected, bit),
-                None => self.coded(1 << 15, bit),
+                Some(model) => self.bit(model, bit),
+                None => self.code_bit(1 << 15, bit),
             };
             node = node << 1 | usize::from(bit);
         }
@@ -67,53 +72,58 @@ pub trait Coder {
     }
 }
 
-/// How probable it is that the next bit of a kind is 1.
+/// An adaptive estimate of the probability that the next bit is 1.
 #[derive(Debug, Clone, Copy)]
-pub struct Expected {
+pub struct BitModel {
     /// The probability of a 1, in 65,536ths.
-    one: u16,
-    /// Bits learned from, up to [`MEMORY`].
+    p_one: u16,
+    /// The number of bits observed, capped at [`MAX_HISTORY`].
     seen: u16,
 }
 
-/// Most bits that are remembered: beyond them, old ones are forgotten as new ones come.
-const MEMORY: u16 = 1000;
-/// The most extreme probability, in 65,536ths.
-const LEAST: i32 = 24;
+/// The number of observations after which the estimate becomes an exponential moving average.
+const MAX_HISTORY: u16 = 1000;
+/// The lowest probability of either bit value, in 65,536ths.
+const MIN_PROBABILITY: i32 = 24;
 
-impl Expected {
-    /// Even odds: no bit has been seen.
-    pub const UNKNOWN: Expected = Expected {
-        one: 1 << 15,
+impl BitModel {
+    /// The initial model, in which both bit values are equally likely.
+    pub const UNTRAINED: BitModel = BitModel {
+        p_one: 1 << 15,
         seen: 0,
     };
 
-    /// Whether anything was learned.
-    pub fn is_known(self) -> bool {
+    /// Whether the model has observed any bit.
+    pub fn is_trained(self) -> bool {
         self.seen > 0
     }
 
-    fn learn(&mut self, bit: bool) {
-        let target = if bit { 65_536 - LEAST } else { LEAST };
-        let one = i32::from(self.one);
-        // (ones + 1/2) / (bits + 1), bit by bit.
-        let one = one + (target - one) * 2 / (2 * i32::from(self.seen) + 3);
-        self.one = one as u16;
-        self.seen = (self.seen + 1).min(MEMORY);
+    fn update(&mut self, bit: bool) {
+        let target = if bit {
+            65_536 - MIN_PROBABILITY
+        } else {
+            MIN_PROBABILITY
+        };
+        let p_one = i32::from(self.p_one);
+        // Move toward the observed bit by 1 / (seen + 1.5), an incremental estimator in the style
+        // of Krichevsky and Trofimov.
+        let p_one = p_one + (target - p_one) * 2 / (2 * i32::from(self.seen) + 3);
+        self.p_one = p_one as u16;
+        self.seen = (self.seen + 1).min(MAX_HISTORY);
     }
 }
 
-/// Writes bits.
-pub struct Writer {
+/// Encodes bits into bytes. The current interval is `low..=high`.
+pub struct Encoder {
     low: u32,
     high: u32,
     bytes: Vec<u8>,
 }
 
-impl Writer {
-    /// Nothing is written yet.
-    pub fn new() -> Writer {
-        Writer {
+impl Encoder {
+    /// Creates an encoder with empty output.
+    pub fn new() -> Encoder {
+        Encoder {
             low: 0,
             high: u32::MAX,
             bytes: Vec::new(),
@@ -122,16 +132,17 @@ impl Writer {
 
     /// The shortest byte string that encodes the bits.
     pub fn finish(mut self) -> Vec<u8> {
-        for bytes in 0..=4u32 {
-            let step = 1u64 << (32 - 8 * bytes);
-            let number = u64::from(self.low).next_multiple_of(step);
-            if number <= u64::from(self.high) {
-                let last = (number as u32).to_be_bytes();
-                self.bytes.extend_from_slice(&last[..bytes as usize]);
+        // Find the value in the final interval that needs the fewest bytes.
+        for byte_count in 0..=4u32 {
+            let step = 1u64 << (32 - 8 * byte_count);
+            let code = u64::from(self.low).next_multiple_of(step);
+            if code <= u64::from(self.high) {
+                let last = (code as u32).to_be_bytes();
+                self.bytes.extend_from_slice(&last[..byte_count as usize]);
                 break;
             }
         }
-        // What is missing is read as zeros.
+        // The decoder pads its input with zeros, so trailing zeros are redundant.
         while self.bytes.last() == Some(&0) {
             self.bytes.pop();
         }
@@ -139,9 +150,9 @@ impl Writer {
     }
 }
 
-impl Coder for Writer {
-    fn coded(&mut self, one: u32, bit: bool) -> bool {
-        narrow(&mut self.low, &mut self.high, one, |_| bit);
+impl Coder for Encoder {
+    fn code_bit(&mut self, p_one: u32, bit: bool) -> bool {
+        narrow(&mut self.low, &mut self.high, p_one, |_| bit);
         while (self.low ^ self.high) >> 24 == 0 {
             self.bytes.push((self.high >> 24) as u8);
             self.low <<= 8;
@@ -151,27 +162,28 @@ impl Coder for Writer {
     }
 }
 
-/// Reads bits; after the end it reads zeros.
-pub struct Reader<'a> {
+/// Decodes bits. The input is treated as if it were followed by zero bytes.
+pub struct Decoder<'a> {
     low: u32,
     high: u32,
-    number: u32,
+    /// The current four bytes of input, which lie within `low..=high`.
+    code: u32,
     rest: &'a [u8],
 }
 
-impl<'a> Reader<'a> {
-    /// Reads what a writer has finished.
-    pub fn new(bytes: &'a [u8]) -> Reader<'a> {
-        let mut reader = Reader {
+impl<'a> Decoder<'a> {
+    /// Creates a decoder for the output of [`Encoder::finish`].
+    pub fn new(bytes: &'a [u8]) -> Decoder<'a> {
+        let mut decoder = Decoder {
             low: 0,
             high: u32::MAX,
-            number: 0,
+            code: 0,
             rest: bytes,
         };
         for _ in 0..4 {
-            reader.take_byte();
+            decoder.take_byte();
         }
-        reader
+        decoder
     }
 
     fn take_byte(&mut self) {
@@ -182,18 +194,18 @@ impl<'a> Reader<'a> {
             }
             None => 0,
         };
-        self.number = self.number << 8 | u32::from(byte);
+        self.code = self.code << 8 | u32::from(byte);
     }
 }
 
-impl Coder for Reader<'_> {
-    fn reads(&self) -> bool {
+impl Coder for Decoder<'_> {
+    fn is_decoder(&self) -> bool {
         true
     }
 
-    fn coded(&mut self, one: u32, _: bool) -> bool {
-        let number = self.number;
-        let bit = narrow(&mut self.low, &mut self.high, one, |split| number <= split);
+    fn code_bit(&mut self, p_one: u32, _: bool) -> bool {
+        let code = self.code;
+        let bit = narrow(&mut self.low, &mut self.high, p_one, |split| code <= split);
         while (self.low ^ self.high) >> 24 == 0 {
             self.low <<= 8;
             self.high = self.high << 8 | 255;
@@ -204,41 +216,43 @@ impl Coder for Reader<'_> {
 }
 
 /// A coder that discards its bits, for training the models.
-pub struct Unheard;
+pub struct Trainer;
 
-impl Coder for Unheard {
-    fn coded(&mut self, _: u32, bit: bool) -> bool {
+impl Coder for Trainer {
+    fn code_bit(&mut self, _: u32, bit: bool) -> bool {
         bit
     }
 }
 
-/// Estimates what writing would take.
+/// A coder that estimates the encoded size without producing output.
 #[derive(Default)]
-pub struct Estimate {
-    /// What writing would take, in 256ths of a bit.
+pub struct CostEstimator {
+    /// The estimated size, in 256ths of a bit.
     pub cost: u64,
 }
 
-impl Coder for Estimate {
-    fn coded(&mut self, one: u32, bit: bool) -> bool {
-        self.cost += cost(if bit { one } else { 65_536 - one });
+impl Coder for CostEstimator {
+    fn code_bit(&mut self, p_one: u32, bit: bool) -> bool {
+        self.cost += bit_cost(if bit { p_one } else { 65_536 - p_one });
         bit
     }
 }
 
-/// −log₂ of a share of 65,536, in 256ths; log₂(1 + x) is taken as x + 0.34·x·(1 − x).
-fn cost(share: u32) -> u64 {
-    let whole = share.max(1).ilog2();
-    let fraction = (u64::from(share) << 8 >> whole) - 256;
-    let curve = (88 * fraction * (256 - fraction)) >> 16;
-    u64::from(16 - whole) * 256 - fraction - curve
+/// Computes −log₂(`probability` / 65,536) in 256ths of a bit, approximating log₂(1 + x) as x +
+/// 0.34·x·(1 − x).
+fn bit_cost(probability: u32) -> u64 {
+    let exponent = probability.max(1).ilog2();
+    let fraction = (u64::from(probability) << 8 >> exponent) - 256;
+    let correction = (88 * fraction * (256 - fraction)) >> 16;
+    u64::from(16 - exponent) * 256 - fraction - correction
 }
 
-/// Splits the interval in the proportion of the two bits, and keeps the part of the one that is.
-fn narrow(low: &mut u32, high: &mut u32, one: u32, bit: impl FnOnce(u32) -> bool) -> bool {
+/// Splits the interval according to `p_one`, and keeps the lower part for a 1 or the upper part for
+/// a 0. `choose_bit` receives the split point and supplies the bit, which is returned.
+fn narrow(low: &mut u32, high: &mut u32, p_one: u32, choose_bit: impl FnOnce(u32) -> bool) -> bool {
     let range = u64::from(*high - *low);
-    let split = *low + ((range * u64::from(one)) >> 16) as u32;
-    let bit = bit(split);
+    let split = *low + ((range * u64::from(p_one)) >> 16) as u32;
+    let bit = choose_bit(split);
     if bit {
         *high = split;
     } else {

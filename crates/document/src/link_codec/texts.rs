@@ -1,216 +1,246 @@
-//! Codes a column of strings as patterns and numbers.
+//! Codes a column of strings as templates and numbers.
 //!
-//! Names such as `web-01` and `web-02` split into a pattern (`web-` and a two-digit number) and columns of numbers.
-//! Patterns are listed once per plan, and each byte is predicted from up to three preceding ones by a model primed
-//! with typical names. A column with repeated strings is coded as a dictionary and indices.
+//! Names such as `web-01` and `web-02` split into a template (`web-` and a two-digit number) and
+//! columns of numbers. Each template is coded once per plan by a hashed context model, which
+//! predicts a byte from up to three preceding ones and is primed with typical names. A column with
+//! repeated strings is coded as a dictionary and indices.
+//!
+//! Invariant: the total size of the decoded strings never exceeds the budget, even for damaged
+//! input.
 
 use std::collections::BTreeMap;
 
-use super::numbers::{Amount, Context, Numbers};
+use super::numbers::{Context, IntegerModel, NumberColumnModel};
 use super::pattern::{self, Pattern};
-use super::range::{Coder, Expected, Unheard};
+use super::range::{BitModel, Coder, Trainer};
 use crate::base::sorting::sort_by;
 
-/// Slots for what is expected after some bytes; more than that share them.
-const SLOTS_BITS: u32 = 16;
-/// A byte is expected from none, one, two and three bytes before it.
+/// The hash table of byte models has `2^HASH_BITS` slots. Colliding contexts share a slot.
+const HASH_BITS: u32 = 16;
+/// The number of context orders. A byte is predicted from 0, 1, 2 or 3 preceding bytes.
 const ORDERS: usize = 4;
 
-/// Copied bytes that take as long as reading one letter.
-const LETTER: usize = 32;
-/// Patterns of this many bytes are refused; names have 200 letters.
-const LONGEST: usize = 1 << 12;
+/// The budget charged for decoding one template byte, which takes about as long as copying this
+/// many bytes.
+const TEMPLATE_BYTE_COST: usize = 32;
+/// Templates of this length are rejected. Names have at most 200 characters.
+const MAX_TEMPLATE_BYTES: usize = 1 << 12;
 
-/// What is known about the texts of a plan so far.
+/// The adaptive models and the templates that all string columns of a plan share.
 #[derive(Clone)]
-pub struct Texts {
-    patterns: Vec<String>,
-    places: BTreeMap<String, u64>,
-    bytes: Vec<Expected>,
-    is_recurring: Expected,
-    lengths: Amount,
-    new_patterns: Amount,
-    numbers: Numbers,
-    /// Bytes that texts may still take when they are read.
-    room: usize,
+pub struct TextColumnModel {
+    templates: Vec<String>,
+    /// The index of each template in `templates`. Only meaningful when encoding.
+    template_indices: BTreeMap<String, u64>,
+    /// A hash table of bit models, indexed by [`slot_index`].
+    byte_models: Vec<BitModel>,
+    uses_dictionary: BitModel,
+    dictionary_len: IntegerModel,
+    new_template_count: IntegerModel,
+    numbers: NumberColumnModel,
+    /// The number of bytes that decoded strings may still use.
+    budget: usize,
 }
 
-impl Texts {
-    /// The model of texts before any was coded.
-    pub fn new() -> Texts {
-        Texts {
-            patterns: Vec::new(),
-            places: BTreeMap::new(),
-            bytes: vec![Expected::UNKNOWN; 1 << SLOTS_BITS],
-            is_recurring: Expected::UNKNOWN,
-            lengths: Amount::new(),
-            new_patterns: Amount::new(),
-            numbers: Numbers::new(),
-            room: usize::MAX,
+impl TextColumnModel {
+    /// Creates an untrained model with an unlimited budget.
+    pub fn new() -> TextColumnModel {
+        TextColumnModel {
+            templates: Vec::new(),
+            template_indices: BTreeMap::new(),
+            byte_models: vec![BitModel::UNTRAINED; 1 << HASH_BITS],
+            uses_dictionary: BitModel::UNTRAINED,
+            dictionary_len: IntegerModel::new(),
+            new_template_count: IntegerModel::new(),
+            numbers: NumberColumnModel::new(),
+            budget: usize::MAX,
         }
     }
 
-    /// Limits the bytes that texts may take from now on.
-    pub fn limit(&mut self, room: usize) {
-        self.room = room;
+    /// Limits the total size of the strings that are coded from now on, in bytes.
+    pub fn set_budget(&mut self, budget: usize) {
+        self.budget = budget;
     }
 
-    /// Whether texts took more than they may.
-    pub fn is_full(&self) -> bool {
-        self.room == 0
+    /// Whether the budget has run out, in which case the decoded strings are incomplete.
+    pub fn is_exhausted(&self) -> bool {
+        self.budget == 0
     }
 
-    /// Codes a column, and says what its rows have in common.
-    pub fn column<C: Coder>(
+    /// Codes a column in place. Returns each row's dictionary or template index, as a context for
+    /// later columns.
+    pub fn code_column<C: Coder>(
         &mut self,
         coder: &mut C,
         texts: &mut [String],
         contexts: &[Context],
     ) -> Context {
-        let mut list = if coder.reads() {
+        let mut dictionary = if coder.is_decoder() {
             Vec::new()
         } else {
-            different(texts)
+            build_dictionary(texts)
         };
-        let recurring = texts.len() > 1 && {
-            let recurring = list.len() * 4 <= texts.len() * 3;
-            coder.bit(&mut self.is_recurring, recurring)
+        // Use a dictionary if at most three quarters of the strings are distinct.
+        let uses_dictionary = texts.len() > 1 && {
+            let uses_dictionary = dictionary.len() * 4 <= texts.len() * 3;
+            coder.bit(&mut self.uses_dictionary, uses_dictionary)
         };
-        if !recurring {
-            return self.patterned(coder, texts, contexts);
+        if !uses_dictionary {
+            return self.code_patterns(coder, texts, contexts);
         }
-        let length = self.lengths.count(coder, list.len(), texts.len());
-        let mut places: Vec<u64> = texts.iter().map(|text| place(&list, text)).collect();
-        list.resize(length, String::new());
-        self.patterned(coder, &mut list, &[]);
-        self.numbers.column(coder, &mut places, contexts);
-        for (text, &place) in texts.iter_mut().zip(&places) {
-            *text = self.taken(list.get(place as usize));
+        let length = self
+            .dictionary_len
+            .count(coder, dictionary.len(), texts.len());
+        let mut indices: Vec<u64> = texts
+            .iter()
+            .map(|text| dictionary_index(&dictionary, text))
+            .collect();
+        dictionary.resize(length, String::new());
+        self.code_patterns(coder, &mut dictionary, &[]);
+        self.numbers.code_column(coder, &mut indices, contexts);
+        for (text, &index) in texts.iter_mut().zip(&indices) {
+            *text = self.copy_within_budget(dictionary.get(index as usize));
         }
-        symbols(&places)
+        to_context(&indices)
     }
 
-    /// A text of a list once more, if there is room.
-    fn taken(&mut self, text: Option<&String>) -> String {
+    /// Copies a string and charges it to the budget. Returns an empty string if the budget runs
+    /// out.
+    fn copy_within_budget(&mut self, text: Option<&String>) -> String {
         let text = text.map_or("", String::as_str);
-        self.room = self.room.saturating_sub(text.len());
-        if self.room == 0 {
+        self.budget = self.budget.saturating_sub(text.len());
+        if self.budget == 0 {
             String::new()
         } else {
             text.to_owned()
         }
     }
 
-    /// Codes a column as patterns and numbers.
-    fn patterned<C: Coder>(
+    /// Codes the new templates, each row's template index, and then the numbers. Returns the
+    /// template indices as a context.
+    fn code_patterns<C: Coder>(
         &mut self,
         coder: &mut C,
         texts: &mut [String],
         contexts: &[Context],
     ) -> Context {
-        let parts = pattern::of_all(texts, |known| self.places.contains_key(known));
-        self.new_patterns(coder, &parts);
-        let number = |part: &Pattern| self.places.get(&part.letters).copied().unwrap_or(0);
-        let mut kinds: Vec<u64> = parts.iter().map(number).collect();
-        self.numbers.column(coder, &mut kinds, contexts);
-        let kinds = symbols(&kinds);
-        let letters = |&kind: &u32| {
-            self.patterns
-                .get(kind as usize)
+        let patterns = pattern::split_all(texts, |template| {
+            self.template_indices.contains_key(template)
+        });
+        self.code_new_templates(coder, &patterns);
+        let template_index = |pattern: &Pattern| {
+            self.template_indices
+                .get(&pattern.template)
+                .copied()
+                .unwrap_or(0)
+        };
+        let mut indices: Vec<u64> = patterns.iter().map(template_index).collect();
+        self.numbers.code_column(coder, &mut indices, contexts);
+        let indices = to_context(&indices);
+        let template_at = |&index: &u32| {
+            self.templates
+                .get(index as usize)
                 .cloned()
                 .unwrap_or_default()
         };
-        let patterns: Vec<String> = kinds.iter().map(letters).collect();
-        let all: Vec<Context> = std::iter::once(&kinds).chain(contexts).cloned().collect();
-        let found = self.code_numbers(coder, &patterns, &parts, &all);
-        for ((text, letters), numbers) in texts.iter_mut().zip(patterns).zip(found) {
-            let whole = Pattern { letters, numbers }.joined();
-            *text = self.taken(Some(&whole));
+        let templates: Vec<String> = indices.iter().map(template_at).collect();
+        let all_contexts: Vec<Context> =
+            std::iter::once(&indices).chain(contexts).cloned().collect();
+        let numbers_by_row = self.code_numbers(coder, &templates, &patterns, &all_contexts);
+        for ((text, template), numbers) in texts.iter_mut().zip(templates).zip(numbers_by_row) {
+            let rendered = Pattern { template, numbers }.render();
+            *text = self.copy_within_budget(Some(&rendered));
         }
-        kinds
+        indices
     }
 
-    /// Codes the patterns that were not listed yet.
-    fn new_patterns<C: Coder>(&mut self, coder: &mut C, parts: &[Pattern]) {
-        let mut new: Vec<String> = Vec::new();
-        for part in parts {
-            let next = (self.patterns.len() + new.len()) as u64;
-            if !self.places.contains_key(&part.letters) {
-                self.places.insert(part.letters.clone(), next);
-                new.push(part.letters.clone());
+    /// Codes the templates that have not occurred before, and registers them.
+    fn code_new_templates<C: Coder>(&mut self, coder: &mut C, patterns: &[Pattern]) {
+        let mut new_templates: Vec<String> = Vec::new();
+        for pattern in patterns {
+            let next = (self.templates.len() + new_templates.len()) as u64;
+            if !self.template_indices.contains_key(&pattern.template) {
+                self.template_indices.insert(pattern.template.clone(), next);
+                new_templates.push(pattern.template.clone());
             }
         }
-        let count = self.new_patterns.count(coder, new.len(), parts.len());
-        new.resize(count, String::new());
-        for letters in new {
-            let letters = self.code_letters(coder, &letters);
-            self.patterns.push(letters);
+        let count = self
+            .new_template_count
+            .count(coder, new_templates.len(), patterns.len());
+        new_templates.resize(count, String::new());
+        for template in new_templates {
+            let template = self.code_template(coder, &template);
+            self.templates.push(template);
         }
     }
 
-    /// Codes the last numbers of all texts, then those before them, and so on.
+    /// Codes the last number of every string as one column, then the second to last, and so on.
+    /// Returns the numbers of each row.
     fn code_numbers<C: Coder>(
         &mut self,
         coder: &mut C,
-        patterns: &[String],
-        parts: &[Pattern],
+        templates: &[String],
+        patterns: &[Pattern],
         contexts: &[Context],
     ) -> Vec<Vec<u64>> {
-        let counts: Vec<usize> = patterns
+        let counts: Vec<usize> = templates
             .iter()
-            .map(|letters| pattern::numbers_in(letters))
+            .map(|template| pattern::placeholder_count(template))
             .collect();
-        let mut found: Vec<Vec<u64>> = counts.iter().map(|&count| vec![0; count]).collect();
+        let mut numbers_by_row: Vec<Vec<u64>> =
+            counts.iter().map(|&count| vec![0; count]).collect();
         for from_end in 1..=counts.iter().copied().max().unwrap_or(0) {
             let rows: Vec<usize> = (0..counts.len())
                 .filter(|&row| counts[row] >= from_end)
                 .collect();
-            let value = |&row: &usize| parts[row].numbers.iter().nth_back(from_end - 1).copied();
+            let value = |&row: &usize| patterns[row].numbers.iter().nth_back(from_end - 1).copied();
             let mut values: Vec<u64> = rows.iter().map(|row| value(row).unwrap_or(0)).collect();
             self.numbers
-                .column(coder, &mut values, &only(contexts, &rows));
-            self.room = self.room.saturating_sub(rows.len());
+                .code_column(coder, &mut values, &select_rows(contexts, &rows));
+            self.budget = self.budget.saturating_sub(rows.len());
             for (&row, value) in rows.iter().zip(values) {
-                found[row][counts[row] - from_end] = value;
+                numbers_by_row[row][counts[row] - from_end] = value;
             }
         }
-        found
+        numbers_by_row
     }
 
-    /// Codes the letters of a pattern.
-    fn code_letters<C: Coder>(&mut self, coder: &mut C, letters: &str) -> String {
+    /// Codes a template as NUL-terminated bytes.
+    fn code_template<C: Coder>(&mut self, coder: &mut C, template: &str) -> String {
         let mut bytes: Vec<u8> = Vec::new();
-        let mut given = letters.bytes();
-        while self.room > 0 {
-            match self.code_byte(coder, &bytes, given.next().unwrap_or(0)) {
+        let mut input = template.bytes();
+        while self.budget > 0 {
+            match self.code_byte(coder, &bytes, input.next().unwrap_or(0)) {
                 0 => break,
                 byte => bytes.push(byte),
             }
-            // Damage has no end.
-            self.room = match bytes.len() {
-                LONGEST => 0,
-                _ => self.room.saturating_sub(LETTER),
+            // Damaged input may never yield the terminator.
+            self.budget = match bytes.len() {
+                MAX_TEMPLATE_BYTES => 0,
+                _ => self.budget.saturating_sub(TEMPLATE_BYTE_COST),
             };
         }
         String::from_utf8_lossy(&bytes).into_owned()
     }
 
-    /// Codes a byte as it is expected after the longest row of bytes that was seen before.
-    fn code_byte<C: Coder>(&mut self, coder: &mut C, before: &[u8], byte: u8) -> u8 {
-        let hashes = hashes(before);
+    /// Codes a byte. Each bit is predicted by the longest context that has occurred before, and
+    /// updates the models of all orders.
+    fn code_byte<C: Coder>(&mut self, coder: &mut C, history: &[u8], byte: u8) -> u8 {
+        let hashes = context_hashes(history);
         let mut node = 1;
-        for at in (0..8).rev() {
-            let slots = hashes.map(|hash| slot(hash, node));
-            let longest = slots
+        for position in (0..8).rev() {
+            let slots = hashes.map(|hash| slot_index(hash, node));
+            let highest_order = slots
                 .iter()
                 .rev()
-                .find(|&&slot| self.bytes[slot].is_known());
-            let mut expected = self.bytes[*longest.unwrap_or(&slots[0])];
-            let bit = coder.bit(&mut expected, (byte >> at) & 1 == 1);
+                .find(|&&slot| self.byte_models[slot].is_trained());
+            let mut model = self.byte_models[*highest_order.unwrap_or(&slots[0])];
+            let bit = coder.bit(&mut model, (byte >> position) & 1 == 1);
             for slot in slots {
-                // Twice: what follows in a name once mostly follows there again.
-                Unheard.bit(&mut self.bytes[slot], bit);
-                Unheard.bit(&mut self.bytes[slot], bit);
+                // Update twice to adapt faster, because a sequence that occurs in one name usually
+                // recurs.
+                Trainer.bit(&mut self.byte_models[slot], bit);
+                Trainer.bit(&mut self.byte_models[slot], bit);
             }
             node = node << 1 | u32::from(bit);
         }
@@ -218,53 +248,55 @@ impl Texts {
     }
 }
 
-/// The contexts of these rows.
-pub fn only(contexts: &[Context], rows: &[usize]) -> Vec<Context> {
-    let of_rows = |context: &Context| {
+/// Restricts each context to the given rows.
+pub fn select_rows(contexts: &[Context], rows: &[usize]) -> Vec<Context> {
+    let select = |context: &Context| {
         let symbol = |&row: &usize| context.get(row).copied().unwrap_or(0);
         rows.iter().map(symbol).collect()
     };
-    contexts.iter().map(of_rows).collect()
+    contexts.iter().map(select).collect()
 }
 
-/// The different texts: the shorter before the longer, so that numbers are in their order.
-fn different(texts: &[String]) -> Vec<String> {
-    let mut list = texts.to_vec();
-    sort_by(&mut list, |one, other| key(one).cmp(&key(other)));
-    list.dedup();
-    list
+/// The distinct strings, sorted by length first so that `vm9` precedes `vm10`.
+fn build_dictionary(texts: &[String]) -> Vec<String> {
+    let mut dictionary = texts.to_vec();
+    sort_by(&mut dictionary, |a, b| sort_key(a).cmp(&sort_key(b)));
+    dictionary.dedup();
+    dictionary
 }
 
-fn place(list: &[String], text: &str) -> u64 {
-    list.binary_search_by(|listed| key(listed).cmp(&key(text)))
+fn dictionary_index(dictionary: &[String], text: &str) -> u64 {
+    dictionary
+        .binary_search_by(|entry| sort_key(entry).cmp(&sort_key(text)))
         .unwrap_or(0) as u64
 }
 
-fn key(text: &str) -> (usize, &str) {
+fn sort_key(text: &str) -> (usize, &str) {
     (text.len(), text)
 }
 
-fn symbols(numbers: &[u64]) -> Context {
+fn to_context(numbers: &[u64]) -> Context {
     let symbol = |&number: &u64| u32::try_from(number).unwrap_or(u32::MAX);
     numbers.iter().map(symbol).collect()
 }
 
-/// A number for the last bytes, one for each order.
-fn hashes(before: &[u8]) -> [u32; ORDERS] {
+/// Hashes the last 0, 1, 2 and 3 bytes of `history`.
+fn context_hashes(history: &[u8]) -> [u32; ORDERS] {
     let mut hash = 0u32;
-    let mut last = before.iter().rev();
+    let mut recent = history.iter().rev();
     std::array::from_fn(|order| {
-        let of_order = hash.wrapping_add(order as u32);
-        let byte = last.next().copied().unwrap_or(0);
+        let order_hash = hash.wrapping_add(order as u32);
+        let byte = recent.next().copied().unwrap_or(0);
         hash = hash
             .wrapping_add(u32::from(byte) + 1)
             .wrapping_mul(0x2f0b_4c47);
-        of_order.wrapping_mul(0x85eb_ca6b)
+        order_hash.wrapping_mul(0x85eb_ca6b)
     })
 }
 
-/// The slot of the bits of a byte that are known, after bytes of this hash.
-fn slot(hash: u32, node: u32) -> usize {
+/// The hash table index for a context. `node` is a leading 1 followed by the bits of the current
+/// byte that are already coded.
+fn slot_index(hash: u32, node: u32) -> usize {
     let mixed = (hash ^ node.wrapping_mul(0xc2b2_ae35)).wrapping_mul(0x9e37_79b1);
-    (mixed >> (u32::BITS - SLOTS_BITS)) as usize
+    (mixed >> (u32::BITS - HASH_BITS)) as usize
 }

@@ -2,15 +2,18 @@
 
 use crate::assemble::selection::Selection;
 use crate::base::problem::{Place, Problem};
-use crate::cells::cpu_load::total;
+use crate::cells::cpu_load::total_load;
 use crate::facts::Origin;
 use crate::model::{CheckKind, HostState, NoteResult, Plan};
 use crate::problems::Problems;
-use crate::report::listed;
+use crate::report::list_names;
 use headroom_document::code;
 
-/// The plan must have its VMs. An import that replaces all hosts and VMs also drops an earlier measurement.
-pub(super) fn enter(
+/// Sets the plan's total CPU load, and warns about hosts without a measurement.
+///
+/// The plan must already have its VMs. An import that replaces all hosts and VMs also drops an
+/// earlier measurement.
+pub(super) fn apply(
     plan: &mut Plan,
     selection: &Selection<'_>,
     replaces_all: bool,
@@ -23,7 +26,7 @@ pub(super) fn enter(
         plan.policy.cpu_load_is_peak = None;
     }
     let hosts = selection.hosts.iter().map(|(row, _)| row);
-    let Some((load, is_peak)) = total(
+    let Some((load, is_peak)) = total_load(
         hosts
             .clone()
             .filter_map(|row| Some((&row.host, row.cpu_load?))),
@@ -37,7 +40,7 @@ pub(super) fn enter(
     if !names.is_empty() {
         let cause = format!(
             "The CPU load of these hosts is missing or unreadable, so the total may be too low: {}.",
-            listed(&names)
+            list_names(&names)
         );
         let problem = Problem::warning(
             code::LOST_MEANING,

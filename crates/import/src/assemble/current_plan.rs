@@ -7,25 +7,28 @@ use crate::inventory::Inventory;
 use crate::model::Plan;
 use crate::options::{HostsFrom, Options};
 
-/// What of a plan is the user's own; `None`: it is an example as it was.
-pub fn own_part(plan: &Plan, examples: &[Plan]) -> Option<Plan> {
-    let mut own = plan.clone();
+/// Returns `plan` without its hosts or its VMs if they are those of an example. Returns `None` if
+/// the whole plan is an unmodified example.
+pub fn without_example_data(plan: &Plan, examples: &[Plan]) -> Option<Plan> {
+    let mut user_plan = plan.clone();
     for example in examples {
         if plan == example {
             return None;
         }
-        if own.hosts == example.hosts {
-            own.hosts.clear();
+        if user_plan.hosts == example.hosts {
+            user_plan.hosts.clear();
         }
-        if own.vms == example.vms {
-            own.vms.clear();
+        if user_plan.vms == example.vms {
+            user_plan.vms.clear();
         }
     }
-    Some(own)
+    Some(user_plan)
 }
 
-/// Whether the current plan's hosts are kept: the user chose so, or no table describes hosts and the
-/// VMs name no new ones.
+/// Whether the current plan's hosts are kept, which requires that no table describes hosts.
+///
+/// The user's choice applies first. By default, they are kept if the inventory refers to no host,
+/// or to at least one of them.
 pub(crate) fn keeps_hosts(
     inventory: &Inventory,
     options: &Options,
@@ -34,13 +37,16 @@ pub(crate) fn keeps_hosts(
     let Some(plan) = current.filter(|plan| !plan.hosts.is_empty()) else {
         return false;
     };
-    if !inventory.hosts.iter().all(|host| host.is_only_named) {
+    if !inventory.hosts.iter().all(|host| host.is_name_only) {
         return false;
     }
-    let names = HostNames::of(plan.hosts.iter().map(|host| (host, None)));
-    let mut named = inventory.hosts.iter().map(|record| &record.host.name);
+    let current_names = HostNames::new(plan.hosts.iter().map(|host| (host, None)));
+    let mut referenced_names = inventory.hosts.iter().map(|record| &record.host.name);
     match options.hosts {
-        Some(from) => from == HostsFrom::Present,
-        None => inventory.hosts.is_empty() || named.any(|name| names.find(name, None).is_some()),
+        Some(source) => source == HostsFrom::Present,
+        None => {
+            inventory.hosts.is_empty()
+                || referenced_names.any(|name| current_names.find(name, None).is_some())
+        }
     }
 }

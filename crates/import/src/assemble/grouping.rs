@@ -10,89 +10,100 @@ use crate::model::bounds::MAX_VMS;
 use crate::model::{Plan, VmGroup, VmMemory};
 use crate::units::{DiskSpace, Megahertz, Memory};
 
-/// VMs in groups of those that are alike, in the order of their first members.
-pub(crate) fn grouped(vms: Vec<VmGroup>) -> Vec<VmGroup> {
-    let mut kinds: Interner<VmGroup> = Interner::default();
-    let mut groups: Vec<Group> = Vec::new();
+/// Merges identical VMs into groups, in the order of their first members.
+pub(crate) fn group_identical(vms: Vec<VmGroup>) -> Vec<VmGroup> {
+    let mut keys: Interner<VmGroup> = Interner::default();
+    let mut groups: Vec<GroupBuilder> = Vec::new();
     for vm in vms {
-        let (number, is_new) = kinds.insert_full(what_it_needs(&vm));
+        let (index, is_new) = keys.insert_full(grouping_key(&vm));
         if is_new {
-            groups.push(Group::default());
+            groups.push(GroupBuilder::default());
         }
-        if let Some(group) = groups.get_mut(number) {
+        if let Some(group) = groups.get_mut(index) {
             group.add(vm);
         }
     }
-    let mut names = BTreeMap::new();
+    let mut name_counts = BTreeMap::new();
     groups
         .into_iter()
-        .filter_map(|group| group.finish(&mut names))
+        .filter_map(|group| group.finish(&mut name_counts))
         .collect()
 }
 
+/// Accumulates the members of one group. Memory and disk values are sums over all members.
 #[derive(Default)]
-struct Group {
+struct GroupBuilder {
+    /// The first member, which supplies the settings that all members share.
     first: Option<VmGroup>,
     count: u32,
     hosts: Vec<String>,
     ids: Vec<String>,
-    in_use: Memory,
-    has_in_use: bool,
+    memory_in_use: Memory,
+    has_memory_in_use: bool,
     disk: Option<DiskSpace>,
     disk_used: Option<DiskSpace>,
     /// The CPU load in MHz of the members that have one, and their number.
     cpu_load: (u64, u64),
 }
 
-impl Group {
+impl GroupBuilder {
     fn add(&mut self, vm: VmGroup) {
         self.count = self.count.saturating_add(vm.count);
         // A larger plan is refused anyway, so its placement is not needed.
         if u64::from(self.count) <= MAX_VMS {
-            self.hosts.extend(hosts_of(&vm));
-            let ids = (0..vm.count).map(|index| vm.id(index).filter(|id| orders_restarts(id)));
+            self.hosts.extend(member_hosts(&vm));
+            let ids = (0..vm.count).map(|index| vm.id(index).filter(|id| is_proxmox_id(id)));
             self.ids
                 .extend(ids.map(|id| id.unwrap_or_default().to_owned()));
         } else {
             self.ids.clear();
             self.hosts.clear();
         }
-        self.has_in_use |= vm.memory_in_use.is_some();
-        let in_use = vm.memory_in_use.unwrap_or(size(&vm));
-        self.in_use = self.in_use.plus(in_use.times(vm.count.into()));
+        self.has_memory_in_use |= vm.memory_in_use.is_some();
+        let memory_in_use = vm.memory_in_use.unwrap_or(memory_size(&vm));
+        self.memory_in_use = self
+            .memory_in_use
+            .plus(memory_in_use.times(vm.count.into()));
         let count = u64::from(vm.count);
-        let add = |all: &mut Option<DiskSpace>, space: Option<DiskSpace>| {
-            let before = all.unwrap_or_default();
-            *all = space.map(|space| before.plus(space.times(count))).or(*all);
+        let add_space = |total: &mut Option<DiskSpace>, space: Option<DiskSpace>| {
+            let before = total.unwrap_or_default();
+            *total = space
+                .map(|space| before.plus(space.times(count)))
+                .or(*total);
         };
-        add(&mut self.disk, vm.disk);
-        add(&mut self.disk_used, vm.disk_used.or(vm.disk));
+        add_space(&mut self.disk, vm.disk);
+        add_space(&mut self.disk_used, vm.disk_used.or(vm.disk));
         if let Some(load) = vm.cpu_load {
-            let (sum, measured) = self.cpu_load;
+            let (sum, measured_count) = self.cpu_load;
             self.cpu_load = (
                 sum.saturating_add(load.times(count).mhz()),
-                measured + count,
+                measured_count + count,
             );
         }
         self.first.get_or_insert(vm);
     }
 
-    /// The group, with the average of what its members use.
-    fn finish(mut self, names: &mut BTreeMap<String, u32>) -> Option<VmGroup> {
+    /// Builds the group, with the average usage of its members. Returns `None` if it has no
+    /// members.
+    fn finish(mut self, name_counts: &mut BTreeMap<String, u32>) -> Option<VmGroup> {
         let mut vm = self.first?;
-        vm.name = name(&vm, self.count, names);
-        vm.memory_in_use = self
-            .has_in_use
-            .then(|| Memory::from_kib(self.in_use.kib().div_ceil(u64::from(self.count.max(1)))));
+        vm.name = group_name(&vm, self.count, name_counts);
+        vm.memory_in_use = self.has_memory_in_use.then(|| {
+            Memory::from_kib(
+                self.memory_in_use
+                    .kib()
+                    .div_ceil(u64::from(self.count.max(1))),
+            )
+        });
         let count = u64::from(self.count.max(1));
-        let each = |all: DiskSpace| DiskSpace::from_bytes(all.bytes().div_ceil(count));
-        let (load, measured) = self.cpu_load;
-        vm.cpu_load = (measured > 0).then(|| Megahertz::new(load.div_ceil(measured)));
-        vm.disk = self.disk.map(each);
+        let average = |total: DiskSpace| DiskSpace::from_bytes(total.bytes().div_ceil(count));
+        let (load, measured_count) = self.cpu_load;
+        vm.cpu_load = (measured_count > 0).then(|| Megahertz::new(load.div_ceil(measured_count)));
+        vm.disk = self.disk.map(average);
         vm.disk_used = self
             .disk_used
             .filter(|_| self.disk_used != self.disk)
-            .map(each);
+            .map(average);
         if self.hosts.iter().all(String::is_empty) {
             self.hosts.clear();
         }
@@ -108,12 +119,12 @@ impl Group {
 }
 
 /// Whether an id is that of a Proxmox VE guest, which decides the restart order and reveals no name.
-fn orders_restarts(id: &str) -> bool {
+fn is_proxmox_id(id: &str) -> bool {
     id.starts_with("vm:") || id.starts_with("ct:")
 }
 
-/// All that matters about a VM: equal for VMs that are alike.
-fn what_it_needs(vm: &VmGroup) -> VmGroup {
+/// The VM without its identity, placement, disk size and usage. VMs with equal keys form a group.
+fn grouping_key(vm: &VmGroup) -> VmGroup {
     VmGroup {
         name: String::new(),
         count: 1,
@@ -128,7 +139,7 @@ fn what_it_needs(vm: &VmGroup) -> VmGroup {
     }
 }
 
-fn size(vm: &VmGroup) -> Memory {
+fn memory_size(vm: &VmGroup) -> Memory {
     match vm.memory {
         VmMemory::Static(memory) => memory,
         VmMemory::Dynamic {
@@ -137,12 +148,13 @@ fn size(vm: &VmGroup) -> Memory {
     }
 }
 
-/// `4 vCPU, 16 GiB #`: members get numbers after it.
-fn name(vm: &VmGroup, count: u32, names: &mut BTreeMap<String, u32>) -> String {
-    let size = format!("{} vCPU, {}", vm.vcpus, size(vm));
-    let kinds = names.entry(size.clone()).or_default();
-    *kinds += 1;
-    let name = match *kinds {
+/// Names a group after its size, as in `4 vCPU, 16 GiB #`. Member numbers follow the `#`.
+/// `name_counts` keeps the names of groups with the same size distinct.
+fn group_name(vm: &VmGroup, count: u32, name_counts: &mut BTreeMap<String, u32>) -> String {
+    let size = format!("{} vCPU, {}", vm.vcpus, memory_size(vm));
+    let occurrences = name_counts.entry(size.clone()).or_default();
+    *occurrences += 1;
+    let name = match *occurrences {
         1 => size,
         number => format!("{size} ({number})"),
     };
@@ -152,8 +164,8 @@ fn name(vm: &VmGroup, count: u32, names: &mut BTreeMap<String, u32>) -> String {
     }
 }
 
-/// Replaces every name by a number.
-pub(crate) fn renamed(plan: &mut Plan) {
+/// Replaces names with numbered placeholders, such as `host1`.
+pub(crate) fn anonymize(plan: &mut Plan) {
     if plan.pacemaker.is_some() {
         // Pacemaker breaks ties by name, and this renaming keeps their order.
         *plan = headroom_document::link::anonymized(plan);
@@ -165,13 +177,13 @@ pub(crate) fn renamed(plan: &mut Plan) {
     let mut groups = Aliases::new("group");
     plan.name = "Imported cluster".to_owned();
     for host in &mut plan.hosts {
-        host.name = hosts.of_members(&host.name, host.count);
+        host.name = hosts.alias_group(&host.name, host.count);
         if let Some(domain) = &mut host.fault_domain {
-            *domain = domains.of(domain);
+            *domain = domains.alias(domain);
         }
     }
     for (number, vm) in (1..).zip(&mut plan.vms) {
-        // A group's name says its size and nothing else.
+        // A generated group name reveals only the VM size, so it can stay.
         if vm.count == 1 || !vm.name.ends_with('#') {
             vm.name = match vm.count {
                 1 => format!("vm{number}"),
@@ -179,64 +191,64 @@ pub(crate) fn renamed(plan: &mut Plan) {
             };
         }
         vm.contact = None;
-        if !vm.ids.iter().all(|id| id.is_empty() || orders_restarts(id)) {
+        if !vm.ids.iter().all(|id| id.is_empty() || is_proxmox_id(id)) {
             vm.ids.clear();
         }
-        let owners = [
+        let host_lists = [
             &mut vm.current_hosts,
             &mut vm.possible_owners,
             &mut vm.preferred_owners,
             &mut vm.copies_on,
             &mut vm.storage_hosts,
         ];
-        for host in owners.into_iter().flatten() {
+        for host in host_lists.into_iter().flatten() {
             if !host.is_empty() {
-                *host = hosts.of(host);
+                *host = hosts.alias(host);
             }
         }
         let rules = [&mut vm.anti_affinity, &mut vm.affinity];
         for rule in rules.into_iter().flatten().chain(&mut vm.rules) {
-            *rule = groups.of(rule);
+            *rule = groups.alias(rule);
         }
     }
     for rule in &mut plan.rules {
-        rule.name = groups.of(&rule.name);
+        rule.name = groups.alias(&rule.name);
     }
     for note in &mut plan.import_notes {
         note.text = None;
     }
 }
 
-/// Names and what stands for them.
+/// Assigns numbered aliases to names, in order of first use.
 struct Aliases {
-    stem: &'static str,
-    known: Interner<String>,
+    prefix: &'static str,
+    originals: Interner<String>,
 }
 
 impl Aliases {
-    fn new(stem: &'static str) -> Aliases {
+    fn new(prefix: &'static str) -> Aliases {
         Aliases {
-            stem,
-            known: Interner::default(),
+            prefix,
+            originals: Interner::default(),
         }
     }
 
-    fn of(&mut self, name: &str) -> String {
-        let (number, _) = self.known.insert_full(name.to_owned());
-        format!("{}{}", self.stem, number + 1)
+    fn alias(&mut self, name: &str) -> String {
+        let (number, _) = self.originals.insert_full(name.to_owned());
+        format!("{}{}", self.prefix, number + 1)
     }
 
-    /// The alias of a group of hosts: its members follow it, as they did before.
-    fn of_members(&mut self, name: &str, count: u32) -> String {
-        let first = self.of(&crate::model::member_name(name, count, 0));
+    /// Assigns consecutive aliases to the members of a host group, and returns the first.
+    fn alias_group(&mut self, name: &str, count: u32) -> String {
+        let first = self.alias(&crate::model::member_name(name, count, 0));
         for index in 1..count.min(1_000) {
-            self.of(&crate::model::member_name(name, count, index));
+            self.alias(&crate::model::member_name(name, count, index));
         }
         first
     }
 }
 
-/// The VMs of a group, each with its host.
-pub(crate) fn hosts_of(vm: &VmGroup) -> impl Iterator<Item = String> {
+/// The current host of each member of a group, or an empty string if it is unknown.
+pub(crate) fn member_hosts(vm: &VmGroup) -> impl Iterator<Item = String> {
     (0..vm.count).map(|index| vm.current_host(index).unwrap_or_default().to_owned())
 }

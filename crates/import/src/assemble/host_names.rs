@@ -8,74 +8,79 @@ use std::collections::BTreeMap;
 use crate::inventory::{HostRecord, short_name};
 use crate::model::{HostGroup, member_name};
 
-/// Names that hosts go by, and the name of each in the plan.
+/// Maps each alias of a host (full name, short name or id) to its name in the plan.
 #[derive(Default)]
 pub(crate) struct HostNames {
-    /// The name in the plan; empty: several hosts go by this name.
-    names: BTreeMap<String, String>,
+    /// The value is empty if several hosts share the alias.
+    by_alias: BTreeMap<String, String>,
 }
 
 impl HostNames {
-    /// The names of the plan's hosts, with the record that each is from.
-    pub(crate) fn of<'a>(
+    /// Indexes the plan's hosts. An imported host comes with its record and its cluster index.
+    pub(crate) fn new<'a>(
         hosts: impl Iterator<Item = (&'a HostGroup, Option<(&'a HostRecord, u32)>)>,
     ) -> HostNames {
         const MAX_MEMBERS: u32 = 1_000;
-        let mut known = HostNames::default();
-        let mut short: Vec<(String, String)> = Vec::new();
+        let mut resolver = HostNames::default();
+        let mut short_aliases: Vec<(String, String)> = Vec::new();
         for (host, record) in hosts {
-            let listed = record.map_or(&host.name, |(record, _)| &record.host.name);
+            let original_name = record.map_or(&host.name, |(record, _)| &record.host.name);
             for index in 0..host.count.min(MAX_MEMBERS) {
                 let name = member_name(&host.name, host.count, index);
-                let called = member_name(listed, host.count, index);
-                short.push((short_name(&called), name.clone()));
+                let alias = member_name(original_name, host.count, index);
+                short_aliases.push((short_name(&alias), name.clone()));
                 if let Some((_, cluster)) = record {
-                    known.add(in_cluster(&called, cluster), &name);
-                    if short_name(&called) != called {
-                        known.add(in_cluster(&short_name(&called), cluster), &name);
+                    resolver.add(scoped_key(&alias, cluster), &name);
+                    if short_name(&alias) != alias {
+                        resolver.add(scoped_key(&short_name(&alias), cluster), &name);
                     }
                 }
                 if let Some((record, cluster)) = record.filter(|(record, _)| !record.id.is_empty())
                 {
-                    known.add(in_cluster(&record.id, cluster), &name);
-                    known.add(record.id.clone(), &name);
+                    resolver.add(scoped_key(&record.id, cluster), &name);
+                    resolver.add(record.id.clone(), &name);
                 }
-                known.add(called, &name);
+                resolver.add(alias, &name);
             }
         }
-        for (short, name) in short {
-            known.add(short, &name);
+        for (alias, name) in short_aliases {
+            resolver.add(alias, &name);
         }
-        known
+        resolver
     }
 
-    /// Registers a name. A name that two hosts share resolves to neither.
-    fn add(&mut self, called: String, name: &str) {
-        let known = self.names.entry(called).or_insert_with(|| name.to_owned());
-        if known != name {
-            known.clear();
+    /// Registers an alias. An alias that two hosts share resolves to neither.
+    fn add(&mut self, alias: String, name: &str) {
+        let existing = self
+            .by_alias
+            .entry(alias)
+            .or_insert_with(|| name.to_owned());
+        if existing != name {
+            existing.clear();
         }
     }
 
-    /// The plan's name of the host that a VM of the cluster at this place runs on.
+    /// Resolves `host` for a VM in the cluster with this index. Returns `None` if the name is
+    /// unknown or ambiguous.
     pub(crate) fn find(&self, host: &str, cluster: Option<u32>) -> Option<String> {
-        let of = |called: &str| self.names.get(called).filter(|name| !name.is_empty());
-        let of_own = |called: &str| of(&in_cluster(called, cluster?));
-        of_own(host)
-            .or_else(|| of_own(&short_name(host)))
-            .or_else(|| of(host))
-            .or_else(|| of(&short_name(host)))
+        let lookup = |alias: &str| self.by_alias.get(alias).filter(|name| !name.is_empty());
+        let lookup_in_cluster = |alias: &str| lookup(&scoped_key(alias, cluster?));
+        lookup_in_cluster(host)
+            .or_else(|| lookup_in_cluster(&short_name(host)))
+            .or_else(|| lookup(host))
+            .or_else(|| lookup(&short_name(host)))
             .cloned()
     }
 
-    /// Whether several hosts go by a name.
-    pub(crate) fn are_several(&self, host: &str) -> bool {
-        let called = [host.to_owned(), short_name(host)];
-        let mut found = called.iter().filter_map(|called| self.names.get(called));
-        found.any(String::is_empty)
+    /// Whether several hosts share this name.
+    pub(crate) fn is_ambiguous(&self, host: &str) -> bool {
+        let aliases = [host.to_owned(), short_name(host)];
+        let mut matches = aliases.iter().filter_map(|alias| self.by_alias.get(alias));
+        matches.any(String::is_empty)
     }
 }
 
-fn in_cluster(host: &str, cluster: u32) -> String {
+/// The lookup key for an alias within one cluster.
+fn scoped_key(host: &str, cluster: u32) -> String {
     format!("{cluster}\0{host}")
 }

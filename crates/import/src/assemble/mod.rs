@@ -2,11 +2,11 @@
 
 mod cpu_load;
 pub(crate) mod current_plan;
-pub(crate) mod each;
 pub(crate) mod grouping;
 pub(crate) mod host_names;
 pub(crate) mod host_sizes;
 pub(crate) mod notes;
+pub(crate) mod per_cluster;
 pub(crate) mod plan;
 mod platform;
 pub(crate) mod processors;

@@ -5,44 +5,47 @@ use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
 use crate::facts::{Finding, Origin};
 use crate::model::{CheckKind, ImportNote, NoteResult, Plan, Power};
-use crate::problems::{Half, Problems, unconfirmed_check};
-use crate::report::listed;
+use crate::problems::{PlanPart, Problems, unconfirmed_check};
+use crate::report::list_names;
 use headroom_document::code;
 
-/// The most notes for one check with one result.
-const MAX_ALIKE: usize = 5;
+/// The maximum number of notes with the same check, result and prefix.
+const MAX_SIMILAR_NOTES: usize = 5;
 
 /// Problems that fail no requirement, but after which the inventory is not known to be complete.
-const NOT_COMPLETE: [u16; 4] = [
+const INCOMPLETE_CODES: [u16; 4] = [
     code::NO_ROWS,
     code::UNLISTED_HOST,
     code::UNLISTED_NODE,
     code::LONGER_ROWS,
 ];
 
-/// How a note about the inventory begins. A later import of that half replaces the note.
-fn label(half: Half) -> &'static str {
+/// The prefix that ties a note to the hosts or the VMs. A later import of that half replaces the
+/// note.
+fn note_prefix(half: PlanPart) -> &'static str {
     match half {
-        Half::Hosts => "Host list: ",
-        Half::Vms => "VM list: ",
+        PlanPart::Hosts => "Host list: ",
+        PlanPart::Vms => "VM list: ",
     }
 }
 
-/// Removes the notes of an earlier import about the halves that this one replaces.
-pub(crate) fn remove_outdated(plan: &mut Plan, replaced: &[Half]) {
-    let is_whole = replaced.len() == 2;
+/// Removes the notes of an earlier import about the halves (hosts, VMs) that this import replaces.
+pub(crate) fn remove_outdated(plan: &mut Plan, replaced: &[PlanPart]) {
+    let replaces_all = replaced.len() == 2;
     plan.import_notes.retain(|note| {
         let text = note.text.as_deref().unwrap_or_default();
-        let mut halves = [Half::Hosts, Half::Vms].into_iter();
+        let mut halves = [PlanPart::Hosts, PlanPart::Vms].into_iter();
         let half = match note.check {
-            CheckKind::Rules | CheckKind::Storage | CheckKind::Ha => Some(Half::Vms),
-            CheckKind::Quorum => Some(Half::Hosts),
-            _ => halves.find(|&half| text.starts_with(label(half))),
+            CheckKind::Rules | CheckKind::Storage | CheckKind::Ha => Some(PlanPart::Vms),
+            CheckKind::Quorum => Some(PlanPart::Hosts),
+            _ => halves.find(|&half| text.starts_with(note_prefix(half))),
         };
         // This import determines again whether the inventory is complete.
-        let is_complete = *note == ImportNote::read(CheckKind::Inventory);
+        let is_completeness_note = *note == ImportNote::read(CheckKind::Inventory);
         note.is_platform_guess()
-            || !(is_whole || is_complete || half.is_some_and(|half| replaced.contains(&half)))
+            || !(replaces_all
+                || is_completeness_note
+                || half.is_some_and(|half| replaced.contains(&half)))
     });
 }
 
@@ -50,7 +53,7 @@ pub(crate) fn remove_outdated(plan: &mut Plan, replaced: &[Half]) {
 pub(crate) fn report_findings(selection: &Selection<'_>, problems: &mut Problems) {
     let hosts = selection.hosts.iter();
     let hosts = hosts.map(|(record, _)| (&record.host.name, &record.findings, false));
-    report(hosts, Half::Hosts, problems);
+    report_by_issue(hosts, PlanPart::Hosts, problems);
     let vms = selection.vms.iter();
     let vms = vms.map(|(record, _)| {
         (
@@ -59,36 +62,46 @@ pub(crate) fn report_findings(selection: &Selection<'_>, problems: &mut Problems
             record.vm.power == Power::Stopped,
         )
     });
-    report(vms, Half::Vms, problems);
+    report_by_issue(vms, PlanPart::Vms, problems);
 }
 
-/// Each record has its name, its findings and whether it is powered off.
-fn report<'a>(
+/// Groups findings into one warning per issue. Each record is a name, its findings and whether it
+/// is powered off.
+fn report_by_issue<'a>(
     records: impl Iterator<Item = (&'a String, &'a Vec<Finding>, bool)>,
-    half: Half,
+    half: PlanPart,
     problems: &mut Problems,
 ) {
     let mut issues: Vec<(_, Vec<String>)> = Vec::new();
     for (name, findings, is_stopped) in records {
         for (index, finding) in findings.iter().enumerate() {
-            let is_alike = |other: &&Finding| other.issue == finding.issue;
-            if findings.iter().take(index).any(|other| is_alike(&other)) {
+            let is_same_issue = |other: &&Finding| other.issue == finding.issue;
+            if findings
+                .iter()
+                .take(index)
+                .any(|other| is_same_issue(&other))
+            {
                 continue;
             }
-            let values = findings.iter().filter(is_alike).map(|one| &*one.value);
+            let values = findings
+                .iter()
+                .filter(is_same_issue)
+                .map(|other| &*other.value);
             let values: Vec<&str> = values.filter(|value| !value.is_empty()).collect();
-            let name = crate::units::shown(name);
+            let name = crate::units::excerpt(name);
             let subject = match values.as_slice() {
                 [] => name,
-                values => format!("{name} ({})", listed(values)),
+                values => format!("{name} ({})", list_names(values)),
             };
             let issue = finding.issue;
             let check = issue
                 .note
                 .map(|note| note.0)
                 .or(unconfirmed_check(issue.code));
+            // Powered-off VMs are reported separately, because they affect a check only if the plan
+            // counts them.
             let key = (issue, check.filter(|_| is_stopped));
-            match issues.iter_mut().find(|(one, _)| *one == key) {
+            match issues.iter_mut().find(|(existing, _)| *existing == key) {
                 Some((_, subjects)) => subjects.push(subject),
                 None => issues.push((key, vec![subject])),
             }
@@ -104,18 +117,21 @@ fn report<'a>(
             None => problems.push_for(Origin::default(), problem, issue.note),
         }
     }
-    problems.attribute_to_half(mark, half);
+    problems.attribute_to_part(mark, half);
 }
 
-/// Adds a note for each problem that affects a check. `only` is the half that was imported alone.
-pub(crate) fn add(plan: &mut Plan, problems: &Problems, only: Option<Half>) {
+/// Adds a note for each problem that affects a check. `only_half` is set if only hosts or only VMs
+/// were imported.
+pub(crate) fn add(plan: &mut Plan, problems: &Problems, only_half: Option<PlanPart>) {
     for reported in problems.grouped() {
         let Some((check, result)) = reported.note else {
             continue;
         };
-        let half = reported.half.or(only);
-        let label = half.filter(|_| check == CheckKind::Inventory).map(label);
-        let text = format!("{}{}", label.unwrap_or_default(), reported.problem.cause);
+        let half = reported.part.or(only_half);
+        let prefix = half
+            .filter(|_| check == CheckKind::Inventory)
+            .map(note_prefix);
+        let text = format!("{}{}", prefix.unwrap_or_default(), reported.problem.cause);
         plan.import_notes.push(ImportNote {
             code: Some(reported.problem.code.0.into()),
             ..ImportNote::new(check, result, text)
@@ -124,32 +140,33 @@ pub(crate) fn add(plan: &mut Plan, problems: &Problems, only: Option<Half>) {
     if problems.has(code::HA_IS_OFF) {
         plan.policy.ha_enabled = Some(false);
     }
-    if !NOT_COMPLETE.iter().any(|&code| problems.has(code)) {
+    if !INCOMPLETE_CODES.iter().any(|&code| problems.has(code)) {
         let complete = ImportNote::read(CheckKind::Inventory);
         plan.import_notes.push(complete);
     }
-    plan.import_notes = without_repeats(&plan.import_notes);
+    plan.import_notes = deduplicate(&plan.import_notes);
 }
 
 /// Drops repeated notes, and `Read` where another note contradicts it.
-fn without_repeats(notes: &[ImportNote]) -> Vec<ImportNote> {
-    let label_of = |note: &ImportNote| {
+fn deduplicate(notes: &[ImportNote]) -> Vec<ImportNote> {
+    let prefix_matches = |note: &ImportNote| {
         let text = note.text.as_deref().unwrap_or_default();
-        [Half::Hosts, Half::Vms].map(|half| text.starts_with(label(half)))
+        [PlanPart::Hosts, PlanPart::Vms].map(|half| text.starts_with(note_prefix(half)))
     };
-    let mut kept: Vec<ImportNote> = Vec::new();
+    let mut retained: Vec<ImportNote> = Vec::new();
     for note in notes {
         let is_worse = |other: &ImportNote| other.check == note.check && other.result > note.result;
-        let is_alike = |other: &&ImportNote| {
+        let is_similar = |other: &&ImportNote| {
             (other.check, other.result) == (note.check, note.result)
-                && label_of(other) == label_of(note)
+                && prefix_matches(other) == prefix_matches(note)
         };
         let is_contradicted =
             note.result == NoteResult::Read && note.code.is_none() && notes.iter().any(is_worse);
-        let is_full = kept.iter().filter(is_alike).count() >= MAX_ALIKE && note.text.is_some();
-        if !(is_contradicted || is_full || kept.contains(note)) {
-            kept.push(note.clone());
+        let is_full =
+            retained.iter().filter(is_similar).count() >= MAX_SIMILAR_NOTES && note.text.is_some();
+        if !(is_contradicted || is_full || retained.contains(note)) {
+            retained.push(note.clone());
         }
     }
-    kept
+    retained
 }

@@ -7,28 +7,28 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::assemble::cpu_load;
 use crate::assemble::current_plan::keeps_hosts;
-use crate::assemble::grouping::{grouped, renamed};
+use crate::assemble::grouping::{anonymize, group_identical};
 use crate::assemble::host_names::HostNames;
 use crate::assemble::host_sizes;
-use crate::assemble::platform::Evidence;
+use crate::assemble::platform::PlatformEvidence;
 use crate::assemble::processors;
 use crate::assemble::selection::Selection;
-use crate::assemble::target::{keep_rows, kept};
+use crate::assemble::target::{merge_current_rows, retained_rows};
 use crate::assemble::{notes, rules};
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
-use crate::cells::names::Names;
+use crate::cells::names::UniqueNames;
 use crate::checks::row_states;
 use crate::facts::Origin;
-use crate::inventory::{Inventory, Standing, VmRecord, short_name};
+use crate::inventory::{Inventory, VmRecord, VmRole, short_name};
 use crate::model::{CheckKind, HostGroup, NoteResult, Plan, PlatformId, Power, VmMemory};
 use crate::options::Options;
-use crate::problems::{Half, Problems};
-use crate::report::{Kind, Opened, listed, refusal};
+use crate::problems::{PlanPart, Problems};
+use crate::report::{Kind, Opened, list_names, refusal};
 use crate::transforms::physical::limit_vcpus;
 use headroom_document::code;
 
-/// The plan of an inventory. A half that it does not have is that of `current`.
+/// Builds the plan for an inventory. If it has no hosts or no VMs, those come from `current`.
 pub(crate) fn assemble(
     inventory: &Inventory,
     options: &Options,
@@ -37,13 +37,13 @@ pub(crate) fn assemble(
     assemble_with(inventory, options, current, true)
 }
 
-/// Like [`assemble`]. Without `lists_common`, problems of all clusters affect the plan's notes but
-/// are not returned.
+/// Like [`assemble`]. Unless `include_common_problems` is set, problems that concern all clusters
+/// affect the plan's notes but are not returned.
 pub(crate) fn assemble_with(
     inventory: &Inventory,
     options: &Options,
     current: Option<&Plan>,
-    lists_common: bool,
+    include_common_problems: bool,
 ) -> Result<Opened, Problem> {
     if let Some(refusal) = inventory.problems.refusal() {
         return Err(refusal.clone());
@@ -55,109 +55,122 @@ pub(crate) fn assemble_with(
     ) {
         return Err(refusal.clone());
     }
-    let selection = Selection::of(inventory, options)?;
-    let part = inventory.ganeti_part(&selection.names());
-    let mut problems = inventory.problems.of_clusters(&selection.indexes);
-    let own_problems = problems.mark();
-    for problem in part.iter().flat_map(|part| &part.problems) {
+    let selection = Selection::new(inventory, options)?;
+    let ganeti_part = inventory.ganeti_settings(&selection.cluster_names());
+    let mut problems = inventory.problems.for_clusters(&selection.cluster_indexes);
+    let assembly_mark = problems.mark();
+    for problem in ganeti_part
+        .iter()
+        .flat_map(|ganeti_part| &ganeti_part.problems)
+    {
         problems.push(problem.clone());
     }
     if selection.hosts.is_empty() && selection.vms.is_empty() {
-        return Err(nothing_chosen());
+        return Err(empty_selection_error());
     }
     selection.warn_about_clusters(inventory, &mut problems);
-    let are_present = keeps_hosts(inventory, options, current);
-    let present = current.filter(|_| options.keeps_present);
-    let mut plan = match part {
-        Some(part) => part.plan,
-        None => Evidence::new(inventory, &selection, options).base_plan(
+    let keep_hosts = keeps_hosts(inventory, options, current);
+    // Set if the import is merged into the current plan instead of replacing its rows.
+    let merge_target = current.filter(|_| options.keeps_present);
+    let mut plan = match ganeti_part {
+        Some(ganeti_part) => ganeti_part.plan,
+        None => PlatformEvidence::new(inventory, &selection, options).base_plan(
             current,
-            are_present,
+            keep_hosts,
             inventory.vms.is_empty(),
             &mut problems,
         ),
     };
     plan.platform = options.platform.unwrap_or(plan.platform);
-    if inventory.has_peaks && present.is_none() {
+    if inventory.has_peaks && merge_target.is_none() {
         limit_vcpus(&mut plan, &mut problems);
     }
     plan.policy.witness = selection.witness(inventory).or(plan.policy.witness);
-    if let (false, [only]) = (inventory.is_ganeti(), selection.named().as_slice())
-        && (current.is_none() || !are_present && present.is_none())
+    if let (false, [cluster]) = (inventory.is_ganeti(), selection.named_clusters().as_slice())
+        && (current.is_none() || !keep_hosts && merge_target.is_none())
     {
-        plan.name = only.label.clone();
+        plan.name = cluster.label.clone();
     }
     if !options.name.is_empty() {
         plan.name.clone_from(&options.name);
     }
+    // Drop the notes and rules that belong to replaced hosts or VMs.
     let halves = [
-        (Half::Hosts, !are_present),
-        (Half::Vms, !inventory.vms.is_empty()),
+        (PlanPart::Hosts, !keep_hosts),
+        (PlanPart::Vms, !inventory.vms.is_empty()),
     ];
     let imported = halves.into_iter().filter(|(_, is_imported)| *is_imported);
-    let imported: Vec<Half> = imported.map(|(half, _)| half).collect();
-    let replaced = if present.is_some() {
+    let imported: Vec<PlanPart> = imported.map(|(half, _)| half).collect();
+    let replaced = if merge_target.is_some() {
         &[][..]
     } else {
         &imported
     };
     notes::remove_outdated(&mut plan, replaced);
-    if replaced.contains(&Half::Vms) {
+    if replaced.contains(&PlanPart::Vms) {
         plan.rules.clear();
         plan.pacemaker = None;
     }
-    // What this import says about HA wins. A complete import inherits nothing.
+    // The HA setting of this import takes precedence. An import of both hosts and VMs does not
+    // inherit the previous one.
     let was_ha_enabled = plan.policy.ha_enabled.take().filter(|_| replaced.len() < 2);
     let mark = problems.mark();
-    let names = if are_present {
-        HostNames::of(plan.hosts.iter().map(|host| (host, None)))
+    let host_names = if keep_hosts {
+        HostNames::new(plan.hosts.iter().map(|host| (host, None)))
     } else {
-        put_hosts(&mut plan, &selection, options, present, &mut problems)
+        set_hosts(&mut plan, &selection, options, merge_target, &mut problems)
     };
-    // Ganeti says it of its nodes.
-    if !are_present && !inventory.is_ganeti() {
-        row_states::offline(&plan.hosts, &mut problems);
+    // The Ganeti reader reports offline nodes itself.
+    if !keep_hosts && !inventory.is_ganeti() {
+        row_states::report_offline_hosts(&plan.hosts, &mut problems);
     }
-    problems.attribute_to_half(mark, Half::Hosts);
+    problems.attribute_to_part(mark, PlanPart::Hosts);
     let mark = problems.mark();
-    put_vms(&mut plan, inventory, &selection, options, &mut problems);
-    problems.attribute_to_half(mark, Half::Vms);
+    set_vms(&mut plan, inventory, &selection, options, &mut problems);
+    problems.attribute_to_part(mark, PlanPart::Vms);
     notes::report_findings(&selection, &mut problems);
     // An unrecognized table may contain the missing VMs.
-    if let (true, Some(refusal)) = (plan.vms.is_empty(), &inventory.undescribed) {
+    if let (true, Some(refusal)) = (plan.vms.is_empty(), &inventory.no_vms_error) {
         return Err(refusal.clone());
     }
     let hosts = inventory.hosts.iter();
-    let elsewhere = LazyCell::new(|| hosts.map(|record| short_name(&record.host.name)).collect());
-    let elsewhere = |host: &str| BTreeSet::contains(&elsewhere, &short_name(host));
-    join(&mut plan, &names, &selection, &elsewhere, &mut problems);
-    cpu_load::enter(&mut plan, &selection, replaced.len() == 2, &mut problems);
+    let all_host_names =
+        LazyCell::new(|| hosts.map(|record| short_name(&record.host.name)).collect());
+    let is_in_inventory = |host: &str| BTreeSet::contains(&all_host_names, &short_name(host));
+    resolve_host_names(
+        &mut plan,
+        &host_names,
+        &selection,
+        &is_in_inventory,
+        &mut problems,
+    );
+    cpu_load::apply(&mut plan, &selection, replaced.len() == 2, &mut problems);
     let facts = inventory.facts.iter();
-    for fact in facts.filter(|fact| fact.scope.includes_any(&selection.indexes)) {
+    for fact in facts.filter(|fact| fact.scope.includes_any(&selection.cluster_indexes)) {
         (fact.edit)(&mut plan);
     }
-    // A configuration describes one cluster.
+    // A Pacemaker configuration describes only one cluster.
     plan.pacemaker.take_if(|_| selection.clusters.len() > 1);
     rules::add(&mut plan, &selection);
     report_ha(&plan, inventory, &selection, &mut problems);
     plan.policy.ha_enabled = plan.policy.ha_enabled.or(was_ha_enabled);
     if !inventory.is_ganeti() {
-        let only = match kind(inventory) {
-            Kind::HostList => Some(Half::Hosts),
-            Kind::VmList => Some(Half::Vms),
+        let only_half = match import_kind(inventory) {
+            Kind::HostList => Some(PlanPart::Hosts),
+            Kind::VmList => Some(PlanPart::Vms),
             _ => None,
         };
-        notes::add(&mut plan, &problems, only);
+        notes::add(&mut plan, &problems, only_half);
     }
-    if !lists_common {
-        problems.remove_common(own_problems);
+    if !include_common_problems {
+        problems.remove_common(assembly_mark);
     }
-    let is_part = !are_present && plan.hosts.len() < inventory.hosts.len();
-    if let Some(present) = present {
-        keep_rows(&mut plan, present);
+    let is_host_subset = !keep_hosts && plan.hosts.len() < inventory.hosts.len();
+    if let Some(merge_target) = merge_target {
+        merge_current_rows(&mut plan, merge_target);
     }
-    if !inventory.is_ganeti() || is_part {
-        forget_owners(&mut plan);
+    if !inventory.is_ganeti() || is_host_subset {
+        clear_unrestricted_owners(&mut plan);
     }
     if options.grouped && plan.pacemaker.is_some() {
         problems.warn_input(
@@ -167,15 +180,15 @@ pub(crate) fn assemble_with(
             "To hide their names, replace the names with numbers.",
         );
     } else if options.grouped {
-        plan.vms = grouped(std::mem::take(&mut plan.vms));
+        plan.vms = group_identical(std::mem::take(&mut plan.vms));
     }
     if options.new_names {
-        renamed(&mut plan);
+        anonymize(&mut plan);
     }
     Ok(Opened {
         plan,
         problems: problems.into_list(),
-        kind: kind(inventory),
+        kind: import_kind(inventory),
     })
 }
 
@@ -207,9 +220,9 @@ fn report_ha(
     }
 }
 
-fn kind(inventory: &Inventory) -> Kind {
-    let no_list_has_hosts = inventory.hosts.iter().all(|host| host.is_only_named);
-    match (no_list_has_hosts, inventory.vms.is_empty()) {
+fn import_kind(inventory: &Inventory) -> Kind {
+    let no_host_table = inventory.hosts.iter().all(|host| host.is_name_only);
+    match (no_host_table, inventory.vms.is_empty()) {
         _ if inventory.is_ganeti() => Kind::Ganeti,
         (false, false) => Kind::HostAndVmLists,
         (false, true) => Kind::HostList,
@@ -217,50 +230,52 @@ fn kind(inventory: &Inventory) -> Kind {
     }
 }
 
-/// Puts the hosts into the plan; answers what VMs may call them.
-fn put_hosts(
+/// Replaces the plan's hosts with the selected ones. Returns the resolver for the host names in VM
+/// rows.
+fn set_hosts(
     plan: &mut Plan,
     selection: &Selection<'_>,
     options: &Options,
-    present: Option<&Plan>,
+    merge_target: Option<&Plan>,
     problems: &mut Problems,
 ) -> HostNames {
-    let mut unique = Names::default();
+    let mut names = UniqueNames::default();
     plan.hosts = Vec::new();
     for (record, _) in &selection.hosts {
-        let name = unique.unique(record.host.name.clone(), record.line, problems);
+        let name = names.register_or_warn(record.host.name.clone(), record.line, problems);
         plan.hosts.push(HostGroup {
             name,
             ..record.host.clone()
         });
     }
-    host_sizes::enter(&mut plan.hosts, options, problems);
+    host_sizes::apply(&mut plan.hosts, options, problems);
     let records = selection.hosts.iter().map(|(record, _)| *record);
-    processors::enter(plan, records);
-    let assumed = selection
+    processors::apply_compatibility(plan, records);
+    let with_assumed_cores = selection
         .hosts
         .iter()
         .filter(|(host, _)| host.cores_assumed);
-    match assumed.count() {
+    match with_assumed_cores.count() {
         0 => {}
-        number => problems.warn_input(
+        count => problems.warn_input(
             code::ASSUMED_CORES,
             format!(
                 "{} {} only a logical processor count, which is used as the core count.",
-                counted(number as u64, "host", "hosts"),
-                if number == 1 { "has" } else { "have" },
+                counted(count as u64, "host", "hosts"),
+                if count == 1 { "has" } else { "have" },
             ),
             "If the hosts use hyper-threading, enter half that number as cores.",
         ),
     }
-    let present = present.map_or(&[][..], |plan| &plan.hosts);
-    let others = kept(present, &plan.hosts, |host| &host.name);
+    let existing_hosts = merge_target.map_or(&[][..], |plan| &plan.hosts);
+    let retained_hosts = retained_rows(existing_hosts, &plan.hosts, |host| &host.name);
     let records = selection.hosts.iter().copied().map(Some);
-    let listed = plan.hosts.iter().zip(records);
-    HostNames::of(listed.chain(others.into_iter().map(|host| (host, None))))
+    let imported_hosts = plan.hosts.iter().zip(records);
+    HostNames::new(imported_hosts.chain(retained_hosts.into_iter().map(|host| (host, None))))
 }
 
-fn put_vms(
+/// Replaces the plan's VMs with the selected ones, unless the inventory has no VMs.
+fn set_vms(
     plan: &mut Plan,
     inventory: &Inventory,
     selection: &Selection<'_>,
@@ -271,21 +286,21 @@ fn put_vms(
         return;
     }
     warn_about_omissions(selection, problems);
-    row_states::second_copies(selection.second_copies as u64, problems);
+    row_states::report_ft_secondaries(selection.skipped_secondaries as u64, problems);
     let is_ha_known = selection
         .vms
         .iter()
         .any(|(record, _)| record.ha_state == Some(true));
-    let is_protection_known = selection.knows_protection();
-    let mut names = Names::default();
+    let is_protection_known = selection.has_protected_vms();
+    let mut names = UniqueNames::default();
     plan.vms = Vec::new();
     for (record, _) in &selection.vms {
         let mut vm = record.vm.clone();
-        vm.name = names.unique(vm.name, record.line, problems);
-        if record.standing == Standing::Template {
+        vm.name = names.register_or_warn(vm.name, record.line, problems);
+        if record.role == VmRole::Template {
             vm.power = Power::Stopped;
         }
-        // Where the cluster's own list says what it looks after, it looks after nothing else.
+        // If the export marks some VMs as managed by HA, the others are not highly available.
         vm.highly_available &= !is_ha_known || record.ha_state == Some(true);
         vm.highly_available &= !is_protection_known || record.is_protected != Some(false);
         if let (true, Some(used)) = (options.used_memory, vm.memory_in_use) {
@@ -305,36 +320,39 @@ fn put_vms(
     warn_about_assumptions(selection, options, problems);
 }
 
-/// Where a tool says that HA looks after no VM at all, nothing would restart and nothing could fail to:
-/// then the question is what would happen if it did. VMs that only some lack are named; those that HA does not
-/// protect at this moment are elsewhere.
+/// Treats all running VMs as highly available if none is, because the assessment would otherwise
+/// have nothing to restart.
+///
+/// If only some VMs are without HA, warns about those instead. VMs that vSphere HA currently leaves
+/// unprotected get a separate warning.
 fn assume_ha(
     plan: &mut Plan,
     selection: &Selection<'_>,
     is_ha_known: bool,
     problems: &mut Problems,
 ) {
-    let is_said = |record: &VmRecord| {
+    let needs_restart = |record: &VmRecord| {
         let vm = &record.vm;
         vm.power == Power::Running
             && !record.is_bound_by_design()
-            && record.standing != Standing::Template
+            && record.role != VmRole::Template
     };
-    let is_protection_known = selection.knows_protection();
+    let is_protection_known = selection.has_protected_vms();
     let vms = plan.vms.iter_mut().zip(&selection.vms);
-    let running = vms.filter(|(_, (record, _))| is_said(record));
-    let (with, mut without): (Vec<_>, Vec<_>) = running.partition(|(vm, _)| vm.highly_available);
-    if is_ha_known || is_protection_known || !with.is_empty() {
-        let is_specified =
+    let running = vms.filter(|(_, (record, _))| needs_restart(record));
+    let (with_ha, mut without_ha): (Vec<_>, Vec<_>) =
+        running.partition(|(vm, _)| vm.highly_available);
+    if is_ha_known || is_protection_known || !with_ha.is_empty() {
+        let is_unprotected =
             |record: &VmRecord| is_protection_known && record.is_protected == Some(false);
-        without.retain(|(_, (record, _))| !is_specified(record));
-        let names: Vec<&str> = without.iter().map(|(vm, _)| vm.name.as_str()).collect();
-        return row_states::without_ha(&names, problems);
+        without_ha.retain(|(_, (record, _))| !is_unprotected(record));
+        let names: Vec<&str> = without_ha.iter().map(|(vm, _)| vm.name.as_str()).collect();
+        return row_states::report_vms_without_ha(&names, problems);
     }
-    if without.is_empty() {
+    if without_ha.is_empty() {
         return;
     }
-    for (vm, _) in without {
+    for (vm, _) in without_ha {
         vm.highly_available = true;
     }
     problems.warn_input(
@@ -345,33 +363,33 @@ fn assume_ha(
 }
 
 fn warn_about_omissions(selection: &Selection<'_>, problems: &mut Problems) {
-    let left_out = [
+    let omissions = [
         (
-            selection.templates,
+            selection.skipped_templates,
             "row is a template or placeholder and is",
             "rows are templates or placeholders and are",
         ),
         (
-            selection.stopped,
+            selection.skipped_stopped,
             "VM is stopped and is",
             "VMs are stopped and are",
         ),
     ];
-    for (number, one, many) in left_out.into_iter().filter(|(number, ..)| *number > 0) {
+    for (count, singular, plural) in omissions.into_iter().filter(|(count, ..)| *count > 0) {
         problems.warn_input(
             code::LEFT_OUT_ROWS,
-            format!("{} left out.", counted(number as u64, one, many)),
+            format!("{} left out.", counted(count as u64, singular, plural)),
             "Include them if they run now or will run later.",
         );
     }
 }
 
 fn warn_about_assumptions(selection: &Selection<'_>, options: &Options, problems: &mut Problems) {
-    let without = |is: fn(&VmRecord) -> bool| {
+    let count_where = |predicate: fn(&VmRecord) -> bool| {
         let records = selection.vms.iter();
-        records.filter(|(record, _)| is(record)).count()
+        records.filter(|(record, _)| predicate(record)).count()
     };
-    let without_vcpus = without(|record| !record.has_vcpus);
+    let without_vcpus = count_where(|record| !record.has_vcpus);
     if without_vcpus > 0 {
         problems.warn_input(
             code::EMPTY_CELL,
@@ -386,48 +404,52 @@ fn warn_about_assumptions(selection: &Selection<'_>, options: &Options, problems
             "Fill in the vCPUs column and import again.",
         );
     }
-    let unknown = without(|record| record.vm.memory_in_use.is_none());
-    if options.used_memory && unknown > 0 {
+    let without_usage = count_where(|record| record.vm.memory_in_use.is_none());
+    if options.used_memory && without_usage > 0 {
         problems.warn_input(
             code::EMPTY_CELL,
             format!(
-                "Used memory is missing for {unknown} of the VMs, so their provisioned memory is \
+                "Used memory is missing for {without_usage} of the VMs, so their provisioned memory is \
              counted."
             ),
             "Choose provisioned memory for all VMs, or export again while the VMs are running.",
         );
     }
     let vms: Vec<&VmRecord> = selection.vms.iter().map(|(record, _)| *record).collect();
-    row_states::held(&vms, problems);
-    row_states::protection(&vms, selection.knows_protection(), problems);
+    row_states::report_special_states(&vms, problems);
+    row_states::report_unprotected_vms(&vms, selection.has_protected_vms(), problems);
 }
 
-/// Gives VMs the plan's names of their hosts. A VM on a host that is not in the plan stays, but
-/// where it runs is unknown then. `elsewhere` are the hosts of all clusters.
-fn join(
+/// Replaces the host references of VMs with the hosts' names in the plan, and warns about
+/// unresolved ones.
+///
+/// A VM on a host that is not in the plan is kept, without a current host. `is_in_inventory` tests
+/// whether any cluster has the host.
+fn resolve_host_names(
     plan: &mut Plan,
-    names: &HostNames,
+    host_names: &HostNames,
     selection: &Selection<'_>,
-    elsewhere: &dyn Fn(&str) -> bool,
+    is_in_inventory: &dyn Fn(&str) -> bool,
     problems: &mut Problems,
 ) {
     if plan.hosts.is_empty() {
         return;
     }
-    let mut missing: BTreeMap<String, (u32, usize)> = BTreeMap::new();
+    // For each unresolved host name: the number of VMs on it, and the line of the first one.
+    let mut unresolved: BTreeMap<String, (u32, usize)> = BTreeMap::new();
     // The current plan's hosts may be meant to replace those that the VMs name.
-    let has_host_table = selection.hosts.iter().any(|(host, _)| !host.is_only_named);
-    let mut in_use = BTreeSet::new();
-    for (place, vm) in plan.vms.iter_mut().enumerate() {
-        let record = selection.vms.get(place);
+    let has_host_table = selection.hosts.iter().any(|(host, _)| !host.is_name_only);
+    let mut hosts_with_running_vms = BTreeSet::new();
+    for (index, vm) in plan.vms.iter_mut().enumerate() {
+        let record = selection.vms.get(index);
         let line = record.map_or(0, |(record, _)| record.line);
         let cluster = record.map(|(_, cluster)| *cluster);
-        let known = |host: &str| names.find(host, cluster);
+        let resolve = |host: &str| host_names.find(host, cluster);
         for host in vm.current_hosts.iter_mut().filter(|host| !host.is_empty()) {
-            *host = known(host).unwrap_or_else(|| {
-                missing.entry(host.clone()).or_insert((0, line)).0 += 1;
+            *host = resolve(host).unwrap_or_else(|| {
+                unresolved.entry(host.clone()).or_insert((0, line)).0 += 1;
                 if has_host_table && record.is_some() && vm.power == Power::Running {
-                    in_use.insert(host.clone());
+                    hosts_with_running_vms.insert(host.clone());
                 }
                 String::new()
             });
@@ -436,16 +458,16 @@ fn join(
             vm.current_hosts.clear();
             vm.share_access();
         }
-        rename(&mut vm.possible_owners, &known);
-        rename(&mut vm.preferred_owners, &known);
-        rename(&mut vm.copies_on, &known);
-        rename(&mut vm.storage_hosts, &known);
+        resolve_all(&mut vm.possible_owners, &resolve);
+        resolve_all(&mut vm.preferred_owners, &resolve);
+        resolve_all(&mut vm.copies_on, &resolve);
+        resolve_all(&mut vm.storage_hosts, &resolve);
     }
     let mut by_reason: BTreeMap<&str, Vec<(String, u32, usize)>> = BTreeMap::new();
-    for (host, (number, line)) in missing {
-        let reason = if names.are_several(&host) {
+    for (host, (count, line)) in unresolved {
+        let reason = if host_names.is_ambiguous(&host) {
             "listed more than once"
-        } else if elsewhere(&host) {
+        } else if is_in_inventory(&host) {
             "listed in another cluster"
         } else {
             "not listed"
@@ -453,10 +475,10 @@ fn join(
         by_reason
             .entry(reason)
             .or_default()
-            .push((host, number, line));
+            .push((host, count, line));
     }
     for (reason, hosts) in by_reason {
-        let vms = hosts.iter().map(|(_, number, _)| u64::from(*number)).sum();
+        let vm_count = hosts.iter().map(|(_, count, _)| u64::from(*count)).sum();
         let line = hosts
             .iter()
             .map(|(.., line)| *line)
@@ -468,13 +490,13 @@ fn join(
             Place::Row(line),
             format!(
                 "{} on {} {reason}: {}{}.",
-                counted(vms, "VM runs", "VMs run"),
+                counted(vm_count, "VM runs", "VMs run"),
                 if names.len() == 1 {
                     "a host that is"
                 } else {
                     "hosts that are"
                 },
-                listed(&names),
+                list_names(&names),
                 match line {
                     0 => String::new(),
                     line => format!(", first in row {line}"),
@@ -483,20 +505,22 @@ fn join(
             "These VMs have no current host in the plan. Add the hosts to the host table, or \
              include them in the preview.",
         );
-        let is_shortfall = names.iter().any(|name| in_use.contains(*name));
+        let is_incomplete = names
+            .iter()
+            .any(|name| hosts_with_running_vms.contains(*name));
         let mark = problems.mark();
         problems.push_for(
             Origin::default(),
             problem,
-            is_shortfall.then_some((CheckKind::Inventory, NoteResult::Unread)),
+            is_incomplete.then_some((CheckKind::Inventory, NoteResult::Unread)),
         );
-        problems.attribute_to_half(mark, Half::Hosts);
+        problems.attribute_to_part(mark, PlanPart::Hosts);
     }
 }
 
 /// Clears owner lists that contain every host, because they restrict nothing. By default, a failover
 /// cluster resource lists all nodes, and a Ganeti instance its whole node group.
-fn forget_owners(plan: &mut Plan) {
+fn clear_unrestricted_owners(plan: &mut Plan) {
     let hosts: BTreeSet<&str> = plan.hosts.iter().map(|host| host.name.as_str()).collect();
     for vm in &mut plan.vms {
         let owners: BTreeSet<&str> = vm.possible_owners.iter().map(String::as_str).collect();
@@ -506,16 +530,16 @@ fn forget_owners(plan: &mut Plan) {
     }
 }
 
-/// Owners that are known by another name; others stay, so that they are seen to be missing.
-fn rename(owners: &mut [String], known: &dyn Fn(&str) -> Option<String>) {
+/// Resolves each host name. Unknown names are unchanged, so that they show up as missing hosts.
+fn resolve_all(owners: &mut [String], resolve: &dyn Fn(&str) -> Option<String>) {
     for owner in owners {
-        if let Some(name) = known(owner) {
+        if let Some(name) = resolve(owner) {
             *owner = name;
         }
     }
 }
 
-fn nothing_chosen() -> Problem {
+fn empty_selection_error() -> Problem {
     refusal(
         code::NOTHING_CHOSEN,
         "There is nothing to import, because all VMs are left out.".to_owned(),

@@ -10,46 +10,50 @@ use crate::problems::Problems;
 use headroom_document::code;
 
 /// The evidence about a cluster's platform.
-pub(super) struct Evidence {
+pub(super) struct PlatformEvidence {
     /// The platform that the user chose, or that the inventory names with its version.
     named: Option<PlatformId>,
-    of_format: Option<PlatformId>,
+    /// The platform whose tools write the export format.
+    from_format: Option<PlatformId>,
+    /// The best guess, from the export format or from a product name without a version.
     likely: Option<PlatformId>,
     /// The version that all hosts name.
     version: Option<PlatformVersion>,
 }
 
-impl Evidence {
+impl PlatformEvidence {
     pub(super) fn new(
         inventory: &Inventory,
         selection: &Selection<'_>,
         options: &Options,
-    ) -> Evidence {
+    ) -> PlatformEvidence {
         // During an upgrade, the oldest version applies.
-        let of_hosts = |of: fn(&HostPlatform) -> Option<PlatformId>| {
-            let mut all = selection
+        let common_platform = |field: fn(&HostPlatform) -> Option<PlatformId>| {
+            let mut platforms = selection
                 .hosts
                 .iter()
-                .filter_map(|(host, _)| of(&host.platform));
-            let oldest = all.clone().min_by_key(|id| id.facts().key)?;
-            all.all(|id| are_related(id, oldest)).then_some(oldest)
+                .filter_map(|(host, _)| field(&host.platform));
+            let oldest = platforms.clone().min_by_key(|id| id.facts().key)?;
+            platforms
+                .all(|id| is_same_family(id, oldest))
+                .then_some(oldest)
         };
-        let of_format = of_hosts(|host| host.of_format).or(inventory.platform);
-        let likely = of_format
-            .or(of_hosts(|host| host.likely))
+        let from_format = common_platform(|host| host.from_format).or(inventory.platform);
+        let likely = from_format
+            .or(common_platform(|host| host.likely))
             .or(inventory.likely_platform);
-        let fits = |named: &PlatformId| likely.is_none_or(|id| are_related(id, *named));
-        let named = of_hosts(|host| host.named).or(inventory.named_platform);
+        let is_consistent = |named: &PlatformId| likely.is_none_or(|id| is_same_family(id, *named));
+        let named = common_platform(|host| host.named).or(inventory.named_platform);
         let mut versions = selection
             .hosts
             .iter()
             .map(|(host, _)| host.platform.version);
-        Evidence {
+        PlatformEvidence {
             version: versions.next().flatten().filter(|&first| {
                 options.platform.is_none() && versions.all(|other| other == Some(first))
             }),
-            named: options.platform.or(named.filter(fits)),
-            of_format,
+            named: options.platform.or(named.filter(is_consistent)),
+            from_format,
             likely,
         }
     }
@@ -63,19 +67,21 @@ impl Evidence {
         problems: &mut Problems,
     ) -> Plan {
         let mut plan = match (current, self.named.or(self.likely)) {
-            (Some(plan), Some(platform)) if !are_related(plan.platform, platform) => {
-                let mut new = Plan::empty("Imported cluster", platform);
+            (Some(plan), Some(platform)) if !is_same_family(plan.platform, platform) => {
+                let mut new_plan = Plan::empty("Imported cluster", platform);
                 if keeps_hosts {
-                    new.hosts = plan.hosts.clone();
+                    new_plan.hosts = plan.hosts.clone();
                 }
                 if keeps_vms {
-                    new.vms = plan.vms.clone();
+                    new_plan.vms = plan.vms.clone();
                 }
-                new.rules = plan.rules.clone();
-                new.import_notes = plan.import_notes.clone();
-                new.import_notes.retain(|note| !note.is_platform_guess());
-                new.policy.ha_enabled = plan.policy.ha_enabled;
-                new
+                new_plan.rules = plan.rules.clone();
+                new_plan.import_notes = plan.import_notes.clone();
+                new_plan
+                    .import_notes
+                    .retain(|note| !note.is_platform_guess());
+                new_plan.policy.ha_enabled = plan.policy.ha_enabled;
+                new_plan
             }
             (Some(plan), _) => {
                 let mut plan = plan.clone();
@@ -108,8 +114,9 @@ impl Evidence {
             ),
             "Choose your platform.",
         );
-        // A tool's format identifies a platform that has only one entry.
-        if self.of_format.is_none() || facts.key.ends_with(|c: char| c.is_ascii_digit()) {
+        // A tool's format identifies an unversioned platform exactly. Any other choice is recorded
+        // as a guess.
+        if self.from_format.is_none() || facts.key.ends_with(|c: char| c.is_ascii_digit()) {
             plan.import_notes.push(ImportNote {
                 code: Some(code::ASSUMED_PLATFORM.into()),
                 ..ImportNote::read(CheckKind::Inventory)
@@ -118,8 +125,8 @@ impl Evidence {
     }
 }
 
-/// Whether two platforms are versions of one, as their keys begin.
-fn are_related(one: PlatformId, other: PlatformId) -> bool {
+/// Whether two platforms are versions of the same product, judged by the prefix of their keys.
+fn is_same_family(a: PlatformId, b: PlatformId) -> bool {
     let family = |id: PlatformId| {
         let key = id.facts().key;
         let key = if id == PlatformId::AzureLocal {
@@ -131,5 +138,5 @@ fn are_related(one: PlatformId, other: PlatformId) -> bool {
             .get(..4)
             .unwrap_or(key)
     };
-    family(one) == family(other)
+    family(a) == family(b)
 }

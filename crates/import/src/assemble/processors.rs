@@ -2,42 +2,54 @@
 
 use std::collections::BTreeSet;
 
-use crate::cells::list::Entry;
+use crate::cells::mapped_table::Entry;
 use crate::cells::states;
 use crate::headers::columns::Column;
 use crate::inventory::HostRecord;
 use crate::model::Plan;
-use crate::settings::processors::{processors, serves, vendor};
+use crate::settings::processors::{is_in_service, processors, vendor};
 
 /// The generation or the model of a host's processors, if the row names one.
-pub(crate) fn of(entry: &Entry<'_>) -> Option<String> {
-    let mut named = entry.texts(Column::Processor);
-    let named = named.find(|name| vendor(name).is_some())?;
-    Some(of_one(named).to_owned())
+pub(crate) fn read_model(entry: &Entry<'_>) -> Option<String> {
+    let mut cells = entry.texts(Column::Processor);
+    let model = cells.find(|name| vendor(name).is_some())?;
+    Some(strip_count(model).to_owned())
 }
 
-/// “2 x Xeon 6248” is about two of a kind.
-fn of_one(name: &str) -> &str {
-    let behind = name.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');
-    match behind.split_once(' ') {
-        Some(("x" | "×" | "*", one)) if behind.len() < name.len() => one,
+/// Removes a leading socket count, so that “2 x Xeon 6248” becomes “Xeon 6248”.
+fn strip_count(name: &str) -> &str {
+    let after_count = name.trim_start_matches(|c: char| c.is_ascii_digit() || c == ' ');
+    match after_count.split_once(' ') {
+        Some(("x" | "×" | "*", model)) if after_count.len() < name.len() => model,
         _ => name,
     }
 }
 
-/// Whether VMs see a common generation instead of the host's own (EVC); `None`: the list does not say it.
-pub(crate) fn are_hidden(entry: &Entry<'_>) -> Option<bool> {
-    let seen = entry.text(Column::SeenProcessor);
-    let is_some = seen.is_some_and(|seen| !states::says_none(seen) && !states::is_off(seen));
-    entry.has_column(Column::SeenProcessor).then_some(is_some)
+/// Whether VMs see a common CPU generation instead of the host's own (VMware EVC). Returns `None`
+/// if the table has no such column.
+pub(crate) fn read_evc_enabled(entry: &Entry<'_>) -> Option<bool> {
+    let evc_mode = entry.text(Column::SeenProcessor);
+    let is_enabled =
+        evc_mode.is_some_and(|evc_mode| !states::means_none(evc_mode) && !states::is_off(evc_mode));
+    entry
+        .has_column(Column::SeenProcessor)
+        .then_some(is_enabled)
 }
 
-/// Says in the plan whether VMs see what the processors differ in, where they differ and all hosts say the same.
-pub(crate) fn enter<'a>(plan: &mut Plan, records: impl Iterator<Item = &'a HostRecord>) {
-    let records = records.filter(|record| serves(&record.host));
-    let told: BTreeSet<Option<bool>> = records.map(|record| record.hides_processor).collect();
-    let same = told.first().copied().flatten().filter(|_| told.len() == 1);
-    if processors(plan).len() > 1 && same.is_some() {
-        plan.policy.processor_compatibility = same;
+/// Sets the plan's CPU compatibility mode if the CPU models differ and all hosts in service report
+/// the same setting.
+pub(crate) fn apply_compatibility<'a>(
+    plan: &mut Plan,
+    records: impl Iterator<Item = &'a HostRecord>,
+) {
+    let records = records.filter(|record| is_in_service(&record.host));
+    let settings: BTreeSet<Option<bool>> = records.map(|record| record.evc_enabled).collect();
+    let common_setting = settings
+        .first()
+        .copied()
+        .flatten()
+        .filter(|_| settings.len() == 1);
+    if processors(plan).len() > 1 && common_setting.is_some() {
+        plan.policy.processor_compatibility = common_setting;
     }
 }

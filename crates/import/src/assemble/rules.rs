@@ -4,67 +4,69 @@ use std::collections::BTreeSet;
 
 use crate::assemble::selection::Selection;
 use crate::base::Interner;
-use crate::cells::names::Names;
+use crate::cells::names::UniqueNames;
 use crate::model::{FailureUnit, PlacementRule, Plan, RuleKind, VmGroup};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 
 /// Adds the rules of the selected VMs, which are the plan's VMs in the same order.
 ///
 /// A rule goes into the `affinity` or `anti_affinity` field if that expresses it exactly and is free
 /// in all of its VMs.
 pub(crate) fn add(plan: &mut Plan, selection: &Selection<'_>) {
-    let is_hard = PolicyInForce::of(plan).anti_affinity_is_hard.value;
+    let anti_affinity_is_hard = EffectivePolicy::from_plan(plan).anti_affinity_is_hard.value;
     let mut keys = Interner::default();
+    // Each distinct rule, with the indexes of its VMs.
     let mut rules: Vec<(&PlacementRule, Vec<usize>)> = Vec::new();
     for (index, (record, cluster)) in selection.vms.iter().enumerate() {
         for rule in &record.rules {
             let key = (cluster, &rule.name, rule.kind, rule.hard, rule.by as u8);
-            let (number, is_new) = keys.insert_full(key);
+            let (rule_index, is_new) = keys.insert_full(key);
             if is_new {
                 rules.push((rule, Vec::new()));
             }
-            if let Some((_, members)) = rules.get_mut(number)
+            if let Some((_, members)) = rules.get_mut(rule_index)
                 && members.last() != Some(&index)
             {
                 members.push(index);
             }
         }
     }
-    let mut names = Names::default();
+    let mut names = UniqueNames::default();
     for rule in &plan.rules {
-        names.another(rule.name.clone());
+        names.register(rule.name.clone());
     }
-    // VMs that name a group in their own row keep it to themselves.
+    // Reserve the group names from the VMs' own rows, so that no rule merges with such a group.
     let groups = plan
         .vms
         .iter()
         .flat_map(|vm| [&vm.affinity, &vm.anti_affinity]);
     for group in groups.flatten().collect::<BTreeSet<_>>() {
-        names.another(group.clone());
+        names.register(group.clone());
     }
     for (rule, members) in rules {
-        let name = names.another(rule.name.clone());
+        let name = names.register(rule.name.clone());
         // vSphere HA restarts VMs without regard to "keep together", which only DRS enforces.
         let is_drs_only =
             rule.kind == RuleKind::Affinity && plan.platform.facts().key.starts_with("vsphere");
         let hard = rule.hard.or(is_drs_only.then_some(false));
-        let usual = rule.kind == RuleKind::Affinity || is_hard;
-        let is_free = |&index: &usize| {
+        let hard_by_default = rule.kind == RuleKind::Affinity || anti_affinity_is_hard;
+        let is_field_unused = |&index: &usize| {
             let vm = plan.vms.get_mut(index);
-            vm.is_some_and(|vm| field(vm, rule.kind).0.is_none())
+            vm.is_some_and(|vm| group_fields(vm, rule.kind).0.is_none())
         };
-        let fits = hard.is_none_or(|hard| hard == usual) && members.iter().all(is_free);
+        let fits_vm_field =
+            hard.is_none_or(|hard| hard == hard_by_default) && members.iter().all(is_field_unused);
         for index in members {
             match plan.vms.get_mut(index) {
-                Some(vm) if fits => {
-                    let (group, by) = field(vm, rule.kind);
-                    (*group, *by) = (Some(name.clone()), rule.by);
+                Some(vm) if fits_vm_field => {
+                    let (group, unit) = group_fields(vm, rule.kind);
+                    (*group, *unit) = (Some(name.clone()), rule.by);
                 }
                 Some(vm) => vm.rules.push(name.clone()),
                 None => {}
             }
         }
-        if !fits {
+        if !fits_vm_field {
             plan.rules.push(PlacementRule {
                 name,
                 hard,
@@ -74,7 +76,8 @@ pub(crate) fn add(plan: &mut Plan, selection: &Selection<'_>) {
     }
 }
 
-fn field(vm: &mut VmGroup, kind: RuleKind) -> (&mut Option<String>, &mut FailureUnit) {
+/// The VM's group name and failure unit for this kind of rule.
+fn group_fields(vm: &mut VmGroup, kind: RuleKind) -> (&mut Option<String>, &mut FailureUnit) {
     match kind {
         RuleKind::Affinity => (&mut vm.affinity, &mut vm.affinity_by),
         RuleKind::AntiAffinity => (&mut vm.anti_affinity, &mut vm.anti_affinity_by),

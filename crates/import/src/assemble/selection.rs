@@ -2,83 +2,89 @@
 
 use crate::base::problem::Problem;
 use crate::clusters::cluster::Cluster;
-use crate::inventory::{ClusterRecord, HostRecord, Inventory, Standing, VmRecord};
+use crate::inventory::{ClusterRecord, HostRecord, Inventory, VmRecord, VmRole};
 use crate::model::Power;
-use crate::options::{Options, Wanted};
+use crate::options::{ClusterSelection, Options};
 use crate::problems::Problems;
-use crate::report::{listed, refusal};
-use crate::units::shown;
+use crate::report::{list_names, refusal};
+use crate::units::excerpt;
 use headroom_document::code;
 
-/// Records that were chosen.
+/// The records to import, and the number of VM rows that were skipped for each reason.
 pub(crate) struct Selection<'a> {
-    /// Each host with the place of its cluster.
+    /// Each host with the index of its cluster.
     pub(crate) hosts: Vec<(&'a HostRecord, u32)>,
+    /// Each VM with the index of its cluster.
     pub(crate) vms: Vec<(&'a VmRecord, u32)>,
     /// The clusters that they belong to.
     pub(crate) clusters: Vec<&'a Cluster>,
     /// The indexes of these clusters.
-    pub(crate) indexes: Vec<u32>,
-    pub(crate) templates: usize,
-    pub(crate) second_copies: usize,
-    pub(crate) stopped: usize,
+    pub(crate) cluster_indexes: Vec<u32>,
+    pub(crate) skipped_templates: usize,
+    /// The number of secondaries of fault-tolerant VMs.
+    pub(crate) skipped_secondaries: usize,
+    pub(crate) skipped_stopped: usize,
 }
 
 impl<'a> Selection<'a> {
-    /// Nothing, if there are several clusters and none is chosen.
-    pub(crate) fn of(
+    /// Applies the options to the inventory. Fails if there are several clusters and none is
+    /// selected.
+    pub(crate) fn new(
         inventory: &'a Inventory,
         options: &Options,
     ) -> Result<Selection<'a>, Problem> {
         let clusters = &inventory.clusters;
-        let chosen = chosen(&clusters.all, &options.cluster)?;
-        let is_chosen = |cluster: &u32| chosen.is_none_or(|chosen| chosen == *cluster);
+        let selected = selected_index(&clusters.all, &options.cluster)?;
+        let is_selected = |cluster: &u32| selected.is_none_or(|selected| selected == *cluster);
         let hosts = inventory
             .hosts
             .iter()
-            .zip(clusters.of_hosts.iter().copied());
-        let vms = inventory.vms.iter().zip(clusters.of_vms.iter().copied());
-        let all = (0..).zip(&clusters.all);
+            .zip(clusters.host_clusters.iter().copied());
+        let vms = inventory
+            .vms
+            .iter()
+            .zip(clusters.vm_clusters.iter().copied());
+        let indexed_clusters = (0..).zip(&clusters.all);
         let mut selection = Selection {
-            hosts: hosts.filter(|(_, cluster)| is_chosen(cluster)).collect(),
+            hosts: hosts.filter(|(_, cluster)| is_selected(cluster)).collect(),
             vms: Vec::new(),
-            clusters: all
-                .filter(|(place, _)| is_chosen(place))
+            clusters: indexed_clusters
+                .filter(|(index, _)| is_selected(index))
                 .map(|(_, cluster)| cluster)
                 .collect(),
-            indexes: (0..clusters.all.len() as u32).filter(is_chosen).collect(),
-            templates: 0,
-            second_copies: 0,
-            stopped: 0,
+            cluster_indexes: (0..clusters.all.len() as u32).filter(is_selected).collect(),
+            skipped_templates: 0,
+            skipped_secondaries: 0,
+            skipped_stopped: 0,
         };
-        for (record, cluster) in vms.filter(|(_, cluster)| is_chosen(cluster)) {
+        for (record, cluster) in vms.filter(|(_, cluster)| is_selected(cluster)) {
             let is_stopped = record.vm.power == Power::Stopped;
-            match record.standing {
-                Standing::Template if !options.templates => selection.templates += 1,
-                Standing::SecondCopy => selection.second_copies += 1,
-                Standing::Vm if is_stopped && !options.stopped => selection.stopped += 1,
+            match record.role {
+                VmRole::Template if !options.templates => selection.skipped_templates += 1,
+                VmRole::FtSecondary => selection.skipped_secondaries += 1,
+                VmRole::Vm if is_stopped && !options.stopped => selection.skipped_stopped += 1,
                 _ => selection.vms.push((record, cluster)),
             }
         }
         Ok(selection)
     }
 
-    /// Whether HA protects some VMs: where it protects none, it is off or was never set up, and
-    /// that says nothing about single VMs.
-    pub(crate) fn knows_protection(&self) -> bool {
+    /// Whether HA protects at least one VM. Otherwise HA is off or was never set up, and the flags
+    /// of individual VMs are meaningless.
+    pub(crate) fn has_protected_vms(&self) -> bool {
         let mut vms = self.vms.iter();
         vms.any(|(record, _)| record.is_protected == Some(true))
     }
 
     /// The clusters that have a name.
-    pub(crate) fn named(&self) -> Vec<&'a Cluster> {
-        let mut named = self.clusters.clone();
-        named.retain(|cluster| !cluster.name.is_empty());
-        named
+    pub(crate) fn named_clusters(&self) -> Vec<&'a Cluster> {
+        let mut clusters = self.clusters.clone();
+        clusters.retain(|cluster| !cluster.name.is_empty());
+        clusters
     }
 
-    /// The names of its clusters, which several may share.
-    pub(crate) fn names(&self) -> Vec<&'a str> {
+    /// The names of the selected clusters, which need not be unique.
+    pub(crate) fn cluster_names(&self) -> Vec<&'a str> {
         let clusters = self.clusters.iter();
         clusters.map(|cluster| cluster.name.as_str()).collect()
     }
@@ -89,31 +95,37 @@ impl<'a> Selection<'a> {
         clusters.map(|cluster| cluster.label.as_str()).collect()
     }
 
+    /// Warns if several clusters are planned as one, and reports vCenter's own admission control
+    /// values.
     pub(crate) fn warn_about_clusters(&self, inventory: &Inventory, problems: &mut Problems) {
-        // Ganeti says it of its node groups, and keeps them apart.
+        // The Ganeti reader reports multiple node groups itself, and restricts each VM to its
+        // group.
         if self.clusters.len() > 1 && !inventory.is_ganeti() {
             problems.warn_input(
                 code::SEVERAL_CLUSTERS,
                 format!(
                     "These clusters are planned as one, although VMs restart only within their \
                      own cluster: {}.",
-                    listed(&self.labels())
+                    list_names(&self.labels())
                 ),
                 "Choose one cluster to assess it separately.",
             );
         }
-        let ours = self.named();
-        let is_ours = |one: &ClusterRecord| {
-            ours.is_empty() || ours.iter().any(|our| our.is_meant_by(&one.cluster))
+        let selected = self.named_clusters();
+        let is_selected = |record: &ClusterRecord| {
+            selected.is_empty()
+                || selected
+                    .iter()
+                    .any(|cluster| cluster.matches_reference(&record.cluster))
         };
-        let said = inventory.cluster_records.iter();
-        for cluster in said.filter(|one| !one.says.is_empty() && is_ours(one)) {
+        let records = inventory.cluster_records.iter();
+        for record in records.filter(|record| !record.summary.is_empty() && is_selected(record)) {
             problems.warn_input(
                 code::CLUSTER_SAYS,
                 format!(
                     "vCenter reports these values for cluster {}: {}.",
-                    shown(&cluster.cluster.name),
-                    cluster.says
+                    excerpt(&record.cluster.name),
+                    record.summary
                 ),
                 "Compare them with Headroom's result for vSphere's admission control rule.",
             );
@@ -121,31 +133,41 @@ impl<'a> Selection<'a> {
     }
 }
 
-/// The place of the cluster that is wanted; `None`: everything, since it is one or is to be.
-fn chosen(all: &[Cluster], wanted: &Wanted) -> Result<Option<u32>, Problem> {
-    let place = |key: &String| (0..).zip(all).find(|(_, one)| one.key == *key);
-    match wanted {
-        _ if all.len() < 2 => Ok(None),
-        Wanted::Together => Ok(None),
-        Wanted::One(key) if place(key).is_some() => Ok(place(key).map(|(place, _)| place)),
-        Wanted::One(_) | Wanted::Undecided => Err(several_clusters(all)),
+/// The index of the selected cluster. `None` selects everything, because there is only one cluster
+/// or all are planned together.
+fn selected_index(
+    clusters: &[Cluster],
+    selection: &ClusterSelection,
+) -> Result<Option<u32>, Problem> {
+    let find = |key: &String| (0..).zip(clusters).find(|(_, cluster)| cluster.key == *key);
+    match selection {
+        _ if clusters.len() < 2 => Ok(None),
+        ClusterSelection::Together => Ok(None),
+        ClusterSelection::One(key) if find(key).is_some() => Ok(find(key).map(|(index, _)| index)),
+        ClusterSelection::One(_) | ClusterSelection::Undecided => {
+            Err(multiple_clusters_error(clusters))
+        }
     }
 }
 
-/// Nothing is planned before one of several clusters is chosen.
-fn several_clusters(all: &[Cluster]) -> Problem {
-    const SHOWN: usize = 12;
-    let mut sentences: Vec<String> = all.iter().take(SHOWN).map(Cluster::sentence).collect();
-    let more = all.len().saturating_sub(SHOWN);
-    if more > 0 {
-        sentences.push(format!("and {more} more"));
+/// The error that asks the user to choose one of several clusters.
+fn multiple_clusters_error(clusters: &[Cluster]) -> Problem {
+    const MAX_SHOWN: usize = 12;
+    let mut summaries: Vec<String> = clusters
+        .iter()
+        .take(MAX_SHOWN)
+        .map(Cluster::summary)
+        .collect();
+    let omitted = clusters.len().saturating_sub(MAX_SHOWN);
+    if omitted > 0 {
+        summaries.push(format!("and {omitted} more"));
     }
     refusal(
         code::SEVERAL_CLUSTERS,
         format!(
             "VMs restart only within their own cluster, and the inventory has {} clusters ({}).",
-            all.len(),
-            sentences.join("; ")
+            clusters.len(),
+            summaries.join("; ")
         ),
         "Choose one cluster.",
     )

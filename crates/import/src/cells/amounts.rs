@@ -9,52 +9,54 @@ use crate::problems::Problems;
 use crate::units::{self, Megahertz, Memory};
 use headroom_document::code;
 
-/// No VM of today has less than 128 MiB.
-const LEAST_MIB: f64 = 128.0;
+/// The smallest plausible memory of a VM.
+const MIN_VM_MIB: f64 = 128.0;
 
-/// Half of the VMs of a list have less than 512 GiB, and no less than 512 MiB.
-const LEAST_VM_MIB: f64 = 512.0;
+/// The median VM is assumed to have at least 512 MiB, and less than 512 GiB.
+const MIN_VM_MEDIAN_MIB: f64 = 512.0;
 
-/// Half of the hosts of a list have less than 2 TiB, and no less than 2 GiB.
-const LEAST_HOST_MIB: f64 = 2048.0;
+/// The median host is assumed to have at least 2 GiB, and less than 2 TiB.
+const MIN_HOST_MEDIAN_MIB: f64 = 2048.0;
 
-/// As much as 16 TiB in MiB: a larger amount of one VM is in bytes.
-const LEAST_BYTES: f64 = 16_777_216.0;
+/// A median of this or more is in bytes, because in MiB it would be 16 TiB.
+const MIN_MEDIAN_BYTES: f64 = 16_777_216.0;
 
 /// The unit of memory or disk values: the header's unit, else the tool's default, if it is plausible.
 /// Otherwise it is inferred from the values, with a warning.
-pub(crate) fn unit_of(
+pub(crate) fn infer_unit(
     column: Column,
-    (written, usual): (&str, &str),
+    (header_unit, default_unit): (&str, &str),
     are_hosts: bool,
     amounts: &[f64],
     problems: &mut Problems,
 ) -> String {
-    let is_wrong =
-        |unit: &str| column.is_size() && !unit.is_empty() && are_changed(unit, are_hosts, amounts);
-    // One amount may be an odd one.
-    let may_doubt = !column.is_disk() && amounts.len() > 1;
-    if !(written.is_empty() || may_doubt && is_wrong(written)) {
-        return written.to_owned();
+    let is_wrong = |unit: &str| {
+        column.is_size() && !unit.is_empty() && is_implausible(unit, are_hosts, amounts)
+    };
+    // A single value may be an outlier, so it does not override the header.
+    let may_override = !column.is_disk() && amounts.len() > 1;
+    if !(header_unit.is_empty() || may_override && is_wrong(header_unit)) {
+        return header_unit.to_owned();
     }
-    let is_of_tool = !usual.is_empty();
+    let is_tool_export = !default_unit.is_empty();
     // Tools that count memory in MiB may count disks in GB.
-    let has_usual = is_of_tool && written.is_empty() && !(column.is_disk() && usual != "b");
-    if has_usual && !is_wrong(usual) {
-        return usual.to_owned();
+    let default_applies =
+        is_tool_export && header_unit.is_empty() && !(column.is_disk() && default_unit != "b");
+    if default_applies && !is_wrong(default_unit) {
+        return default_unit.to_owned();
     }
-    let Some(middle) = median(amounts) else {
+    let Some(median_amount) = median(amounts) else {
         return String::new();
     };
     let unit = if column.is_disk() {
-        unit_of_disks(middle)
+        guess_disk_unit(median_amount)
     } else {
-        unit(middle, are_hosts)
+        guess_memory_unit(median_amount, are_hosts)
     };
-    if !(column.is_disk() && is_of_tool) {
-        warn_about_assumed(column, written, amounts.len(), unit, problems);
+    if !(column.is_disk() && is_tool_export) {
+        warn_about_assumed_unit(column, header_unit, amounts.len(), unit, problems);
         if column.is_size() && !column.is_disk() {
-            warn_about_mixed(unit, amounts, problems);
+            warn_about_mixed_units(unit, amounts, problems);
         }
     }
     match unit {
@@ -63,49 +65,50 @@ pub(crate) fn unit_of(
     }
 }
 
-fn warn_about_assumed(
+fn warn_about_assumed_unit(
     column: Column,
-    written: &str,
-    number: usize,
+    header_unit: &str,
+    count: usize,
     unit: &str,
     problems: &mut Problems,
 ) {
-    let (what, title) = if column.is_disk() {
+    let (subject, example_header) = if column.is_disk() {
         ("disks", "Disk (GiB)")
     } else {
         ("memory", "Memory (GiB)")
     };
-    let cause = match written {
+    let cause = match header_unit {
         "" => {
-            format!("A column of {what} has no unit, so its {number} values were read as {unit}.")
+            format!("A column of {subject} has no unit, so its {count} values were read as {unit}.")
         }
-        written => format!(
-            "The header of a column of {what} specifies {}, which is implausible. Its {number} \
+        header_unit => format!(
+            "The header of a column of {subject} specifies {}, which is implausible. Its {count} \
              values were read as {unit}.",
-            written.to_uppercase()
+            header_unit.to_uppercase()
         ),
     };
-    let action = format!("Add the unit to the header, as in “{title}”.");
+    let action = format!("Add the unit to the header, as in “{example_header}”.");
     problems.warn_input(code::ASSUMED_UNIT, cause, &action);
 }
 
-/// Amounts that are too small for any VM beside others may be in a larger unit.
-fn warn_about_mixed(unit: &str, amounts: &[f64], problems: &mut Problems) {
-    // 128, 192 and 256 beside thousands are GB of large VMs rather than MB of tiny ones.
-    const FAR_BELOW: f64 = 16.0;
-    let middle = median(amounts).unwrap_or_default();
-    let least = (middle / FAR_BELOW).clamp(LEAST_MIB, LEAST_VM_MIB);
-    let small = amounts.iter().filter(|&&amount| {
-        amount > 0.0 && (amount < LEAST_MIB || amount <= least && least > LEAST_MIB)
+/// Warns about values in a MiB column that are so small that they may be in a larger unit.
+fn warn_about_mixed_units(unit: &str, amounts: &[f64], problems: &mut Problems) {
+    // Among values in the thousands, 128, 192 and 256 are more likely GB of large VMs than MB of
+    // tiny ones.
+    const OUTLIER_FACTOR: f64 = 16.0;
+    let median_amount = median(amounts).unwrap_or_default();
+    let threshold = (median_amount / OUTLIER_FACTOR).clamp(MIN_VM_MIB, MIN_VM_MEDIAN_MIB);
+    let outliers = amounts.iter().filter(|&&amount| {
+        amount > 0.0 && (amount < MIN_VM_MIB || amount <= threshold && threshold > MIN_VM_MIB)
     });
-    let small = small.count() as u64;
-    if unit == "MiB" && small > 0 {
+    let outlier_count = outliers.count() as u64;
+    if unit == "MiB" && outlier_count > 0 {
         problems.warn_input(
             code::UNREADABLE_CELL,
             format!(
                 "{} much smaller than the others and may be in a different unit.",
                 counted(
-                    small,
+                    outlier_count,
                     "memory value without a unit is",
                     "memory values without a unit are"
                 )
@@ -115,73 +118,79 @@ fn warn_about_mixed(unit: &str, amounts: &[f64], problems: &mut Problems) {
     }
 }
 
-/// The amount in the middle; nothing, where there is none.
+/// The upper median, or `None` if there are no values.
 fn median(amounts: &[f64]) -> Option<f64> {
     let mut amounts = amounts.to_vec();
     sort_by(&mut amounts, f64::total_cmp);
     amounts.get(amounts.len() / 2).copied()
 }
 
-/// The unit in which this amount is usual for a host, or for a VM.
-fn unit(usual: f64, of_host: bool) -> &'static str {
-    let least = if of_host {
-        LEAST_HOST_MIB
+/// The unit in which `median` is a typical memory size for a host or a VM.
+fn guess_memory_unit(median: f64, is_host: bool) -> &'static str {
+    let min_mib = if is_host {
+        MIN_HOST_MEDIAN_MIB
     } else {
-        LEAST_VM_MIB
+        MIN_VM_MEDIAN_MIB
     };
-    match usual {
-        usual if usual >= LEAST_BYTES => "bytes",
-        usual if usual >= least => "MiB",
+    match median {
+        median if median >= MIN_MEDIAN_BYTES => "bytes",
+        median if median >= min_mib => "MiB",
         _ => "GiB",
     }
 }
 
-/// The unit in which this amount is usual for the disks of a VM.
-fn unit_of_disks(usual: f64) -> &'static str {
-    /// As much as 8 TiB in GiB, and 8 GiB in MiB.
-    const LEAST_MIB: f64 = 8192.0;
-    match usual {
-        // 1 TiB in MiB, and 1 MiB in bytes.
-        usual if usual >= LEAST_BYTES * 16.0 => "bytes",
-        usual if usual >= LEAST_MIB => "MiB",
+/// The unit in which `median` is a typical disk size for a VM.
+fn guess_disk_unit(median: f64) -> &'static str {
+    /// This value means 8 GiB if it is in MiB, but 8 TiB if it is in GiB.
+    const MIN_MEDIAN_MIB: f64 = 8192.0;
+    match median {
+        // The threshold means 256 MiB if it is in bytes, but 256 TiB if it is in MiB.
+        median if median >= MIN_MEDIAN_BYTES * 16.0 => "bytes",
+        median if median >= MIN_MEDIAN_MIB => "MiB",
         _ => "GiB",
     }
 }
 
-/// Whether the values seem to have been converted from the stated unit: half of them would be too small
-/// for any VM, or all too large for any host.
-fn are_changed(unit: &str, are_hosts: bool, amounts: &[f64]) -> bool {
-    let mib = match unit {
+/// Whether the values are implausible in `unit`, because more than half would be too small for a
+/// host or VM, or all would be too large for any host.
+fn is_implausible(unit: &str, are_hosts: bool, amounts: &[f64]) -> bool {
+    let mib_per_unit = match unit {
         "b" => 1.0 / 1_048_576.0,
         "kib" | "kb" | "ko" => 1.0 / 1024.0,
         "mib" | "mb" | "mo" => 1.0,
         "tib" | "tb" | "to" => 1_048_576.0,
         _ => 1024.0,
     };
-    let least = if are_hosts { LEAST_HOST_MIB } else { LEAST_MIB };
-    let small = amounts.iter().filter(|&&amount| amount * mib < least);
-    let are_large = amounts
+    let min_mib = if are_hosts {
+        MIN_HOST_MEDIAN_MIB
+    } else {
+        MIN_VM_MIB
+    };
+    let too_small = amounts
         .iter()
-        .all(|&amount| amount * mib >= LEAST_BYTES * 4.0);
-    !amounts.is_empty() && (2 * small.count() > amounts.len() || are_large)
+        .filter(|&&amount| amount * mib_per_unit < min_mib);
+    let all_too_large = amounts
+        .iter()
+        .all(|&amount| amount * mib_per_unit >= MIN_MEDIAN_BYTES * 4.0);
+    !amounts.is_empty() && (2 * too_small.count() > amounts.len() || all_too_large)
 }
 
-/// `GB` by itself.
+/// Whether a cell is only a memory unit, such as `GB`.
 pub(crate) fn is_unit(cell: &str) -> bool {
     !cell.starts_with(|c: char| c.is_ascii_digit()) && read_memory(&format!("1 {cell}")).is_ok()
 }
 
-/// `67.2 GHz`, but not `32 CPUs @ 2294MHz`.
+/// Whether a cell is a frequency, such as `67.2 GHz` but not `32 CPUs @ 2294MHz`.
 pub(crate) fn is_clock(cell: &str) -> bool {
     cell.to_lowercase().ends_with("hz") && !cell.contains('@')
 }
 
-/// An amount of memory with its unit.
+/// Parses a memory size. The default unit is GiB.
 pub(crate) fn read_memory(text: &str) -> Result<Memory, String> {
     units::parse_memory(text, Memory::from_gib(1)).map_err(|error| error.to_string())
 }
 
-/// A clock frequency with its unit.
+/// Parses a clock frequency with its unit.
 pub(crate) fn read_megahertz(text: &str) -> Result<Megahertz, String> {
     units::parse_megahertz(text).map_err(|error| error.to_string())
 }

@@ -1,46 +1,44 @@
 //! Detects text which states that HA is off.
 
-use crate::cells::state_words::{State, named};
-use crate::cells::states::{remark, truth};
-use crate::headers::titles::{compact, folded};
+use crate::cells::state_words::{MachineState, exact_state};
+use crate::cells::states::{note_state, parse_bool};
+use crate::headers::column_header::{compact, folded};
 use crate::headers::vocabulary::is_one_of;
 use crate::model::HostState;
 
-/// Whether a line such as “HA status: disabled” says that nothing restarts.
-pub(crate) fn says_ha_is_off(line: &str) -> bool {
-    const HA: &str = "\
+/// Whether a line states that HA is off, as in “HA status: disabled”.
+pub(crate) fn mentions_ha_off(line: &str) -> bool {
+    const HA_TERMS: &str = "\
         ha failover highavailability hochverfugbarkeit hautedisponibilite altadisponibilidad altadisponibilita";
-    /// Words between that and the answer.
-    const NEAR: usize = 2;
+    /// The number of words after the HA term that are searched for its state.
+    const MAX_DISTANCE: usize = 2;
     let line = folded(line);
     let words = line.split(|c: char| !c.is_alphanumeric());
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-    let is_ha = |end: usize| {
-        let one = words.get(end).is_some_and(|word| is_one_of(word, HA));
-        let before = end
-            .checked_sub(1)
-            .and_then(|before| words.get(before..=end));
-        one || before.is_some_and(|two| is_one_of(&two.concat(), HA))
+    let ha_term_ends_at = |end: usize| {
+        let is_single_word = words.get(end).is_some_and(|word| is_one_of(word, HA_TERMS));
+        let pair = end.checked_sub(1).and_then(|start| words.get(start..=end));
+        is_single_word || pair.is_some_and(|pair| is_one_of(&pair.concat(), HA_TERMS))
     };
-    let is_off = |word: &&str| word.chars().all(char::is_alphabetic) && is_no(word);
-    let mut ends = (0..words.len()).filter(|end| is_ha(*end));
-    ends.any(|end| words.iter().skip(end + 1).take(NEAR).any(is_off))
+    let is_off = |word: &&str| word.chars().all(char::is_alphabetic) && means_off(word);
+    let mut ends = (0..words.len()).filter(|end| ha_term_ends_at(*end));
+    ends.any(|end| words.iter().skip(end + 1).take(MAX_DISTANCE).any(is_off))
 }
 
-/// Whether a word says that something is off.
-fn is_no(word: &str) -> bool {
+/// Whether a word means “no” or “disabled”.
+fn means_off(word: &str) -> bool {
     const OFF: &str =
         "off disabled stopped deaktiviert deactivated desactivee disattivato notconfigured";
-    truth(word) == Ok(false) || is_one_of(word, OFF)
+    parse_bool(word) == Ok(false) || is_one_of(word, OFF)
 }
 
-/// Whether a cell below “HA” says that it is off.
+/// Whether a cell of an “HA” column means that HA is off.
 pub(crate) fn is_ha_off(cell: &str) -> bool {
-    !cell.trim().is_empty() && is_no(&compact(cell))
+    !cell.trim().is_empty() && means_off(&compact(cell))
 }
 
-/// Whether HA restarts a VM, as a column says it.
-pub(crate) fn is_protected(cell: &str) -> Result<bool, String> {
+/// Parses a cell that specifies whether HA restarts a VM.
+pub(crate) fn parse_protected(cell: &str) -> Result<bool, String> {
     const YES: &str = "\
         protected managed geschutzt verwaltet protege protegee protegido protegida protetto protetta beschermd";
     const NO: &str = "\
@@ -50,19 +48,20 @@ pub(crate) fn is_protected(cell: &str) -> Result<bool, String> {
     match () {
         () if is_one_of(&word, YES) => Ok(true),
         () if is_one_of(&word, NO) => Ok(false),
-        // “OK”, “Started”.
-        () => truth(cell).or_else(|cause| match named(&word) {
-            Some(State::On) => Ok(true),
+        // Running states such as “OK” and “Started” also mean yes.
+        () => parse_bool(cell).or_else(|cause| match exact_state(&word) {
+            Some(MachineState::On) => Ok(true),
             _ => Err(cause),
         }),
     }
 }
 
-/// What the column “HA state” says of a host: whether it is reached. That HA is off says nothing of the host.
-pub(crate) fn ha_of_host(cell: &str) -> Result<HostState, String> {
+/// Derives a host's state from its “HA state” cell, which may show that it is unreachable. A host
+/// with HA turned off is still in service.
+pub(crate) fn parse_host_ha_state(cell: &str) -> Result<HostState, String> {
     if is_ha_off(cell) {
         Ok(HostState::InService)
     } else {
-        remark(cell)
+        note_state(cell)
     }
 }

@@ -3,21 +3,26 @@
 use crate::base::Lookup;
 use crate::base::problem::{Place, Problem};
 use crate::problems::Problems;
-use crate::units::shown;
+use crate::units::excerpt;
 use headroom_document::{code, limits};
 
-/// Names given so far, each with the number that its next namesake gets.
+/// The names in use, each with the numeric suffix for its next duplicate.
 #[derive(Default)]
-pub(crate) struct Names {
-    given: Lookup<String, u32>,
+pub(crate) struct UniqueNames {
+    next_suffix: Lookup<String, u32>,
 }
 
-impl Names {
+impl UniqueNames {
     /// Returns the name, or appends a number and warns if it is taken.
-    pub(crate) fn unique(&mut self, name: String, row: usize, problems: &mut Problems) -> String {
-        let name = shortened(name, row, problems);
-        let other = self.another(name.clone());
-        if other == name {
+    pub(crate) fn register_or_warn(
+        &mut self,
+        name: String,
+        row: usize,
+        problems: &mut Problems,
+    ) -> String {
+        let name = truncate(name, row, problems);
+        let unique_name = self.register(name.clone());
+        if unique_name == name {
             return name;
         }
         problems.warn(
@@ -25,33 +30,33 @@ impl Names {
             Place::Row(row),
             format!(
                 "The duplicate name {} was changed to “{}”.",
-                shown(&name),
-                shown(&other)
+                excerpt(&name),
+                excerpt(&unique_name)
             ),
             "Give each host and VM a unique name.",
         );
-        other
+        unique_name
     }
 
-    /// The name itself, or the name with a number if it is taken.
-    pub(crate) fn another(&mut self, name: String) -> String {
-        let Some(mut number) = self.given.get(&name).copied() else {
-            self.given.insert(name.clone(), 2);
+    /// Registers and returns the name, with a numeric suffix if it is taken.
+    pub(crate) fn register(&mut self, name: String) -> String {
+        let Some(mut number) = self.next_suffix.get(&name).copied() else {
+            self.next_suffix.insert(name.clone(), 2);
             return name;
         };
-        let mut other = format!("{name} ({number})");
-        while self.given.contains_key(&other) {
+        let mut unique_name = format!("{name} ({number})");
+        while self.next_suffix.contains_key(&unique_name) {
             number += 1;
-            other = format!("{name} ({number})");
+            unique_name = format!("{name} ({number})");
         }
-        self.given.insert(name, number + 1);
-        self.given.insert(other.clone(), 2);
-        other
+        self.next_suffix.insert(name, number + 1);
+        self.next_suffix.insert(unique_name.clone(), 2);
+        unique_name
     }
 }
 
-/// A name as long as a plan's may be: a VM counts, whatever it is called.
-fn shortened(name: String, row: usize, problems: &mut Problems) -> String {
+/// Truncates a name to the plan's limit, with a warning, so that its host or VM is still imported.
+fn truncate(name: String, row: usize, problems: &mut Problems) -> String {
     let length = name.chars().count();
     if length <= limits::NAME_CHARACTERS {
         return name;
@@ -61,7 +66,7 @@ fn shortened(name: String, row: usize, problems: &mut Problems) -> String {
         Place::Row(row),
         format!(
             "The name “{}” has {length} characters and was shortened to {}.",
-            shown(&name),
+            excerpt(&name),
             limits::NAME_CHARACTERS
         ),
         "Use a shorter name.",
@@ -69,15 +74,15 @@ fn shortened(name: String, row: usize, problems: &mut Problems) -> String {
     name.chars().take(limits::NAME_CHARACTERS).collect()
 }
 
-/// A name that is there.
-pub(crate) fn some_name(name: &str, row: usize) -> Result<String, Problem> {
+/// Returns the trimmed name, or an error if it is empty.
+pub(crate) fn non_empty_name(name: &str, row: usize) -> Result<String, Problem> {
     match name.trim() {
         "" => checked_name(name, row),
         name => Ok(name.to_owned()),
     }
 }
 
-/// A name that a plan can hold, or what is wrong with it.
+/// Returns the trimmed name, or an error if it is empty or too long for a plan.
 pub(crate) fn checked_name(name: &str, row: usize) -> Result<String, Problem> {
     let name = name.trim();
     let length = name.chars().count();
@@ -85,7 +90,7 @@ pub(crate) fn checked_name(name: &str, row: usize) -> Result<String, Problem> {
         0 => format!("Row {row}: the name is empty."),
         length if length > limits::NAME_CHARACTERS => format!(
             "The name “{}” has {length} characters, but the limit is {}.",
-            shown(name),
+            excerpt(name),
             limits::NAME_CHARACTERS
         ),
         _ => return Ok(name.to_owned()),

@@ -5,59 +5,61 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cells::list::Entry;
+use crate::cells::mapped_table::Entry;
 use crate::cells::values;
 use crate::headers::columns::{Column, VM_NAMES};
-use crate::headers::header::{Recognised, RowKind};
+use crate::headers::header_row::{Recognized, RowKind};
 use crate::layout::split::Table;
 
-/// Parts of titles of such columns.
-const TITLES: &str = "\
+/// Substrings that identify the header of a “Not with” column.
+const HEADER_PARTS: &str = "\
     notwith neverwith nottogetherwith apartfrom separatefrom awayfrom nichtmit niemit nichtzusammenmit getrenntvon \
     pasavec jamaisavec separede nocon nuncacon separadode separadade noncon maicon separatoda naocom nuncacom \
     nietmet nooitmet gescheidenvan";
 
 impl Table<'_> {
-    /// The column that says of each VM which others it is kept apart from, if these say the same.
-    pub(crate) fn place_of_vms_apart(&self) -> Option<usize> {
-        if self.is_of_tool() || self.recognised() != Recognised::As(RowKind::Vms) {
+    /// The index of the column that lists each VM's anti-affinity partners. Returns `None` unless
+    /// all partners list each other.
+    pub(crate) fn not_with_column(&self) -> Option<usize> {
+        if self.has_vendor_format() || self.recognized() != Recognized::As(RowKind::Vms) {
             return None;
         }
-        let name = self
+        let name_index = self
             .header
-            .place_of(VM_NAMES)
-            .or(self.header.place("name"))?;
-        let place = self
+            .find_phrase(VM_NAMES)
+            .or(self.header.find_key("name"))?;
+        let index = self
             .header
-            .titles()
-            .position(|title| title.has_part(TITLES));
-        place.filter(|place| {
+            .columns()
+            .position(|header| header.has_part(HEADER_PARTS));
+        index.filter(|index| {
             let rows = self.rows.iter();
             let groups = rows.map(|row| {
                 (
-                    row.cell(name).trim(),
-                    members(row.cell(name), row.cell(*place)),
+                    row.cell(name_index).trim(),
+                    group_members(row.cell(name_index), row.cell(*index)),
                 )
             });
             let groups: BTreeMap<&str, BTreeSet<String>> = groups.collect();
-            let is_whole = |group: &BTreeSet<String>| {
+            let is_mutual = |group: &BTreeSet<String>| {
                 let mut members = group.iter();
                 members.all(|member| groups.get(member.as_str()) == Some(group))
             };
-            groups.values().all(is_whole) && groups.values().any(|group| group.len() > 1)
+            groups.values().all(is_mutual) && groups.values().any(|group| group.len() > 1)
         })
     }
 }
 
-/// A VM with those that a cell names.
-fn members(vm: &str, others: &str) -> BTreeSet<String> {
-    let others = values::names(others).into_iter();
+/// The set of `vm` and the VMs that the cell `others` names.
+fn group_members(vm: &str, others: &str) -> BTreeSet<String> {
+    let others = values::split_names(others).into_iter();
     others.chain([vm.trim().to_owned()]).collect()
 }
 
-/// The group of a row's VM, by the names of all in it; `None`: it is in none.
-pub(crate) fn group(entry: &Entry<'_>) -> Option<String> {
-    let members = members(entry.text(Column::Name)?, entry.text(Column::NotWith)?);
+/// The anti-affinity group of a row's VM, named after all its members. Returns `None` if the VM has
+/// no partners.
+pub(crate) fn group_name(entry: &Entry<'_>) -> Option<String> {
+    let members = group_members(entry.text(Column::Name)?, entry.text(Column::NotWith)?);
     let members: Vec<String> = members.into_iter().collect();
     (members.len() > 1).then(|| members.join(", "))
 }

@@ -4,20 +4,20 @@ use crate::assemble::processors;
 use crate::base::problem::Problem;
 use crate::cells::amounts::{read_megahertz, read_memory};
 use crate::cells::ha;
-use crate::cells::list::Entry;
-use crate::cells::names::some_name;
+use crate::cells::host_notes;
+use crate::cells::mapped_table::Entry;
+use crate::cells::names::non_empty_name;
 use crate::cells::not_with;
-use crate::cells::remarks;
 use crate::cells::state_codes;
-use crate::cells::states::{self, Held};
+use crate::cells::states::{self, SpecialState};
 use crate::cells::values;
 use crate::clusters::cluster::ClusterName;
 use crate::facts::Origin;
+use crate::headers::column_header::{compact, folded};
 use crate::headers::columns::Column;
-use crate::headers::header::RowKind;
-use crate::headers::titles::{compact, folded};
+use crate::headers::header_row::RowKind;
 use crate::host_evidence::{HostPlatform, HostTotals};
-use crate::inventory::{ClusterRecord, HostRecord, Standing, VmRecord};
+use crate::inventory::{ClusterRecord, HostRecord, VmRecord, VmRole};
 use crate::model::{HostGroup, HostState, Power, Priority, VmGroup, VmMemory};
 use crate::problems::Problems;
 use crate::settings::storage_memory::is_controller;
@@ -25,29 +25,33 @@ use crate::transforms::vm_names::vm_id;
 use crate::units::{self, Megahertz, Memory};
 use crate::vendors::hyperv_witness;
 
-/// The host of a row.
-pub(crate) fn host(entry: &Entry<'_>, problems: &mut Problems) -> Result<HostRecord, Problem> {
-    let name = some_name(entry.text(Column::Name).unwrap_or_default(), entry.line())?;
+/// Parses a host row. An error means that the row must be skipped.
+pub(crate) fn parse_host(
+    entry: &Entry<'_>,
+    problems: &mut Problems,
+) -> Result<HostRecord, Problem> {
+    let name = non_empty_name(entry.text(Column::Name).unwrap_or_default(), entry.line())?;
     let state = host_state(entry, problems).unwrap_or_default();
-    // Nobody can ask a host that is offline how large it is, and some lists do not say it.
-    let may_lack = |columns: &[Column]| {
-        let is_said = columns.iter().any(|&column| entry.has_column(column));
-        state == HostState::Offline || !is_said
+    // A size may be missing if the host is offline and cannot be queried, or if the table has no
+    // column for it.
+    let may_be_missing = |columns: &[Column]| {
+        let has_column = columns.iter().any(|&column| entry.has_column(column));
+        state == HostState::Offline || !has_column
     };
-    let memory = match entry.some_memory(Column::Memory)? {
-        None if may_lack(&[Column::Memory]) => Memory::ZERO,
+    let memory = match entry.nonzero_memory(Column::Memory)? {
+        None if may_be_missing(&[Column::Memory]) => Memory::ZERO,
         memory => memory.ok_or_else(|| entry.missing("memory"))?,
     };
-    let percent = entry.read(Column::CpuPercent, values::count)?;
-    let threads = entry.read(Column::Threads, values::count)?;
+    let percent = entry.read(Column::CpuPercent, values::parse_count_cell)?;
+    let threads = entry.read(Column::Threads, values::parse_count_cell)?;
     let threads = threads.or(percent.map(|percent| percent / 100));
-    let counted = cores(entry, threads)?;
-    let threads = match (threads, counted) {
-        (None, Some(cores)) => threads_of(entry, cores)?,
+    let physical_cores = read_cores(entry, threads)?;
+    let threads = match (threads, physical_cores) {
+        (None, Some(cores)) => threads_from_cores(entry, cores)?,
         (threads, _) => threads,
     };
-    let cores = match counted.or(threads) {
-        None if may_lack(&[
+    let cores = match physical_cores.or(threads) {
+        None if may_be_missing(&[
             Column::Cores,
             Column::Cpus,
             Column::Threads,
@@ -65,27 +69,27 @@ pub(crate) fn host(entry: &Entry<'_>, problems: &mut Problems) -> Result<HostRec
         cluster.name.clone_from(&name);
     }
     let mut host = HostGroup::new(&name, memory, cores);
-    host.count = entry.number(problems);
+    host.count = entry.machine_count(problems);
     host.threads = threads;
-    host.clock = clock(entry, cores, problems).unwrap_or(host.clock);
+    host.clock = read_clock(entry, cores, problems).unwrap_or(host.clock);
     host.reserve = entry.optional_amount(Column::Reserve, read_memory, problems);
     host.fault_domain = entry
         .text(Column::FaultDomain)
         .and_then(|cell| fault_domain(cell).0);
     host.state = state;
-    host.processor = processors::of(entry);
+    host.processor = processors::read_model(entry);
     Ok(HostRecord {
         host,
         cluster,
         has_cluster_column: entry.has_column(Column::Cluster) || entry.has_column(Column::Parent),
-        is_of_tool: false,
-        id: entry.owned(Column::Id),
+        is_from_tool: false,
+        id: entry.text_or_empty(Column::Id),
         line: entry.line(),
-        list: 0,
-        cores_assumed: counted.is_none() && threads.is_some(),
-        is_only_named: false,
-        noted: remarks::of(entry),
-        hides_processor: processors::are_hidden(entry),
+        table_number: 0,
+        cores_assumed: physical_cores.is_none() && threads.is_some(),
+        is_name_only: false,
+        notes: host_notes::read(entry),
+        evc_enabled: processors::read_evc_enabled(entry),
         platform: HostPlatform::default(),
         totals: HostTotals::default(),
         cpu_load: None,
@@ -93,169 +97,177 @@ pub(crate) fn host(entry: &Entry<'_>, problems: &mut Problems) -> Result<HostRec
     })
 }
 
-/// The cluster that a row names, and where it is.
+/// The cluster that a row names, with its datacenter and vCenter.
 pub(crate) fn cluster_name(entry: &Entry<'_>) -> ClusterName {
-    // Hosts that stand alone are in this folder of their datacenter, whatever its language.
+    // In vSphere, standalone hosts are in this folder of their datacenter, in every locale.
     const FOLDER: &str = "host";
-    let is_alone = entry.text(Column::StandAlone).map(states::truth) == Some(Ok(true));
+    let is_standalone = entry.text(Column::StandAlone).map(states::parse_bool) == Some(Ok(true));
     let parent = entry
         .text(Column::Parent)
-        .filter(|name| *name != FOLDER && !is_alone);
+        .filter(|name| *name != FOLDER && !is_standalone);
     let name = entry.text(Column::Cluster).or(parent);
-    let name = name.filter(|name| !states::says_none(name));
+    let name = name.filter(|name| !states::means_none(name));
     ClusterName {
         name: name.unwrap_or_default().to_owned(),
-        datacenter: entry.owned(Column::Datacenter),
-        source: entry.owned(Column::Source),
+        datacenter: entry.text_or_empty(Column::Datacenter),
+        source: entry.text_or_empty(Column::Source),
     }
 }
 
 impl Entry<'_> {
-    /// What the row says about its cluster.
+    /// The cluster name, host and file by which the row's cluster is identified later.
     pub(crate) fn origin(&self) -> Origin {
-        let host = match self.list().kind {
+        let host = match self.table().kind {
             RowKind::Hosts | RowKind::HostFacts => Column::Name,
             _ => Column::CurrentHost,
         };
-        let cluster = match self.list().kind {
+        let cluster = match self.table().kind {
             RowKind::Clusters => ClusterName {
-                name: self.owned(Column::Name),
+                name: self.text_or_empty(Column::Name),
                 ..cluster_name(self)
             },
             _ => cluster_name(self),
         };
         Origin {
             cluster,
-            host: self.owned(host),
-            file: self.list().cluster.clone(),
+            host: self.text_or_empty(host),
+            file: self.table().cluster.clone(),
         }
     }
 }
 
-/// How a host is: the worst that its columns say. One that cannot be read may say worse, and is named.
+/// The worst state that any column or the host's name specifies, or `None` if there is none. An
+/// unreadable cell causes a warning, because it may mean a worse state.
 pub(crate) fn host_state(entry: &Entry<'_>, problems: &mut Problems) -> Option<HostState> {
-    type Read = fn(&str) -> Result<HostState, String>;
-    const COLUMNS: [(Column, Read); 13] = [
-        (Column::Maintenance, states::maintenance),
+    type Parser = fn(&str) -> Result<HostState, String>;
+    const COLUMNS: [(Column, Parser); 13] = [
+        (Column::Maintenance, states::maintenance_state),
         (Column::HostState, states::host_state),
         (Column::NodeState, state_codes::node_state),
         (Column::ConnectionState, state_codes::connection_state),
-        (Column::NebulaHost, state_codes::nebula_host),
+        (Column::NebulaHost, state_codes::opennebula_host_state),
         (Column::CommunicationState, state_codes::communication_state),
         (Column::Enabled, states::enabled_state),
         (Column::Live, states::live_state),
         (Column::NodeConditions, node_conditions),
-        (Column::SaidState, states::reported_state),
+        (Column::ReportedState, states::reported_state),
         (Column::OtherState, states::other_state),
-        (Column::Condition, states::condition),
-        (Column::HaState, ha::ha_of_host),
+        (Column::Condition, states::condition_state),
+        (Column::HaState, ha::parse_host_ha_state),
     ];
     let mut worst = None;
-    // “Maintenance” may be that of a contract, with the day on which it ends.
+    // A “Maintenance” column may contain the end date of a support contract.
     let is_date = |cell: &&str| cell.len() > 4 && cell.starts_with(|c: char| c.is_ascii_digit());
-    for (column, read) in COLUMNS {
+    for (column, parse) in COLUMNS {
         for cell in entry.texts(column).filter(|cell| !is_date(cell)) {
-            let state = entry.or_nothing(read(cell).map(Some), problems);
+            let state = entry.value_or_warn(parse(cell).map(Some), problems);
             worst = match (worst, state) {
-                (Some(known), Some(state)) => Some(states::worse(known, state)),
-                (known, state) => known.or(state),
+                (Some(previous), Some(state)) => Some(states::worse(previous, state)),
+                (previous, state) => previous.or(state),
             };
         }
     }
-    if entry.text(Column::OutSince).is_some() {
+    if entry.text(Column::OutOfServiceSince).is_some() {
         worst = Some(HostState::Offline);
     }
-    let beside = entry.text(Column::Name).and_then(beside_name);
-    match (worst, beside) {
-        (Some(known), Some(state)) => Some(states::worse(known, state)),
-        (known, state) => known.or(state),
+    let state_in_name = entry.text(Column::Name).and_then(state_from_name);
+    match (worst, state_in_name) {
+        (Some(previous), Some(state)) => Some(states::worse(previous, state)),
+        (previous, state) => previous.or(state),
     }
 }
 
-/// The number of cores, or what it follows from.
-fn cores(entry: &Entry<'_>, threads: Option<u32>) -> Result<Option<u32>, Problem> {
-    let read = |column| entry.read(column, values::count);
+/// The number of cores, read directly or derived from the sockets, CPUs or threads.
+fn read_cores(entry: &Entry<'_>, threads: Option<u32>) -> Result<Option<u32>, Problem> {
+    let read = |column| entry.read(column, values::parse_count_cell);
     if let Some(cores) = read(Column::Cores)? {
         return Ok(Some(cores));
     }
     let cpus = read(Column::Cpus)?;
     let sockets = read(Column::Sockets)?.or(cpus);
-    if let (Some(sockets), Some(each)) = (sockets, read(Column::CoresPerSocket)?) {
-        return Ok(Some(sockets.saturating_mul(each)));
+    if let (Some(sockets), Some(cores_per_socket)) = (sockets, read(Column::CoresPerSocket)?) {
+        return Ok(Some(sockets.saturating_mul(cores_per_socket)));
     }
     if cpus.is_some() {
         return Ok(cpus);
     }
-    let each = read(Column::ThreadsPerCore)?.filter(|&each| each > 0);
-    Ok(threads.zip(each).map(|(threads, each)| threads / each))
+    let threads_per_core =
+        read(Column::ThreadsPerCore)?.filter(|&threads_per_core| threads_per_core > 0);
+    Ok(threads
+        .zip(threads_per_core)
+        .map(|(threads, threads_per_core)| threads / threads_per_core))
 }
 
-fn threads_of(entry: &Entry<'_>, cores: u32) -> Result<Option<u32>, Problem> {
-    let each = entry.read(Column::ThreadsPerCore, values::count)?;
-    Ok(each.map(|each| cores.saturating_mul(each)))
+fn threads_from_cores(entry: &Entry<'_>, cores: u32) -> Result<Option<u32>, Problem> {
+    let threads_per_core = entry.read(Column::ThreadsPerCore, values::parse_count_cell)?;
+    Ok(threads_per_core.map(|threads_per_core| cores.saturating_mul(threads_per_core)))
 }
 
-/// The clock of a core. A list may have that of all cores together, whatever its title says.
-fn clock(entry: &Entry<'_>, cores: u32, problems: &mut Problems) -> Option<Megahertz> {
-    /// No core of today is faster.
-    const FASTEST: u64 = 10_000;
+/// The clock speed of one core. A table may contain the total of all cores, regardless of its
+/// header.
+fn read_clock(entry: &Entry<'_>, cores: u32, problems: &mut Problems) -> Option<Megahertz> {
+    /// No core is faster, so a larger value is a total.
+    const MAX_CORE_MHZ: u64 = 10_000;
     let mut read = |column| entry.optional_amount(column, read_megahertz, problems);
-    let (each, all) = match read(Column::Clock) {
-        Some(clock) if clock.mhz() > FASTEST => (None, Some(clock)),
+    let (per_core, total) = match read(Column::Clock) {
+        Some(clock) if clock.mhz() > MAX_CORE_MHZ => (None, Some(clock)),
         clock => (clock, read(Column::TotalClock)),
     };
-    let all = all.filter(|_| cores > 0);
-    each.or(all.map(|all| Megahertz::new(all.mhz() / u64::from(cores))))
+    let total = total.filter(|_| cores > 0);
+    per_core.or(total.map(|total| Megahertz::new(total.mhz() / u64::from(cores))))
 }
 
-/// The number of vCPUs, or what it follows from.
-fn vcpus(entry: &Entry<'_>) -> Result<Option<u32>, Problem> {
-    let read = |column| entry.read(column, values::count);
+/// The number of vCPUs, read directly or derived from the sockets, cores and threads.
+fn read_vcpus(entry: &Entry<'_>) -> Result<Option<u32>, Problem> {
+    let read = |column| entry.read(column, values::parse_count_cell);
     if let Some(vcpus) = read(Column::Vcpus)? {
         // Nutanix calls a socket a vCPU.
-        let per_vcpu = "numcorespervcpu, corespervcpu, numberofcorespervcpu";
+        let per_vcpu_keys = "numcorespervcpu, corespervcpu, numberofcorespervcpu";
         let cores = read(Column::CoresPerSocket).ok().flatten();
-        let cores = cores.filter(|&cores| cores > 0 && entry.field(per_vcpu).is_some());
+        let cores = cores.filter(|&cores| cores > 0 && entry.field(per_vcpu_keys).is_some());
         return Ok(Some(vcpus.saturating_mul(cores.unwrap_or(1))));
     }
     let sockets = read(Column::Sockets)?;
-    let each = read(Column::CoresPerSocket)?;
+    let cores_per_socket = read(Column::CoresPerSocket)?;
     let threads = read(Column::ThreadsPerCore)?.unwrap_or(1);
-    let is_said = sockets.is_some() || each.is_some();
-    let cores = sockets.unwrap_or(1).saturating_mul(each.unwrap_or(1));
-    Ok(is_said.then_some(cores.saturating_mul(threads)))
+    let is_specified = sockets.is_some() || cores_per_socket.is_some();
+    let cores = sockets
+        .unwrap_or(1)
+        .saturating_mul(cores_per_socket.unwrap_or(1));
+    Ok(is_specified.then_some(cores.saturating_mul(threads)))
 }
 
-/// The VM of a row.
-pub(crate) fn vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmRecord, Problem> {
-    let name = if !entry.has_column(Column::Name) && entry.list().header.lists_unnamed_vms() {
+/// Parses a VM row. An error means that the row must be skipped.
+pub(crate) fn parse_vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmRecord, Problem> {
+    let name = if !entry.has_column(Column::Name) && entry.table().header.lists_unnamed_vms() {
         format!("VM in row {}", entry.line())
     } else {
-        some_name(entry.text(Column::Name).unwrap_or_default(), entry.line())?
+        non_empty_name(entry.text(Column::Name).unwrap_or_default(), entry.line())?
     };
-    let vcpus = vcpus(entry)?;
+    let vcpus = read_vcpus(entry)?;
     let mut vm = VmGroup::new(&name, Memory::ZERO, vcpus.unwrap_or(1));
+    // A row may name a flavor instead of a memory size. Flavors are resolved later.
     let size_names = match entry.text(Column::Memory) {
         None => entry.texts(Column::SizeName).map(str::to_owned).collect(),
         Some(_) => Vec::new(),
     };
-    vm.memory = match memory(entry) {
+    vm.memory = match read_vm_memory(entry) {
         Err(_) if !size_names.is_empty() => VmMemory::Static(Memory::ZERO),
         memory => memory?,
     };
-    vm.count = entry.number(problems);
-    let (power, held) = state_codes::power(entry)?;
+    vm.count = entry.machine_count(problems);
+    let (power, special_state) = state_codes::read_power(entry)?;
     vm.power = power;
-    let is_said = entry.text(Column::Agent).map(states::truth) == Some(Ok(true));
-    let is_agent = is_said || is_agent(&name);
-    set_wishes(&mut vm, entry, problems);
+    let is_marked_agent = entry.text(Column::Agent).map(states::parse_bool) == Some(Ok(true));
+    let is_agent = is_marked_agent || is_agent_name(&name);
+    set_optional_fields(&mut vm, entry, problems);
     if is_agent {
         vm.highly_available = false;
         vm.host_bound = !vm.current_hosts.is_empty();
     }
-    // A VM that is off needs no protection, and vSphere may say so.
+    // vSphere may report a powered-off VM as unprotected only because it is off.
     let is_protected = match vm.power {
-        Power::Running => entry.optional(Column::Protected, ha::is_protected, problems),
+        Power::Running => entry.optional(Column::Protected, ha::parse_protected, problems),
         Power::Stopped => None,
     };
     Ok(VmRecord {
@@ -263,13 +275,17 @@ pub(crate) fn vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmRecord,
         cluster: cluster_name(entry),
         id: vm_id(entry),
         line: entry.line(),
-        list: 0,
-        is_of_tool: true,
-        standing: standing(entry),
-        held: if is_agent { Some(Held::Agent) } else { held },
+        table_number: 0,
+        is_from_tool: true,
+        role: vm_role(entry),
+        special_state: if is_agent {
+            Some(SpecialState::Agent)
+        } else {
+            special_state
+        },
         has_vcpus: vcpus.is_some(),
-        size_names,
-        ha_state: entry.text(Column::HaState).map(states::ha_state),
+        flavor_names: size_names,
+        ha_state: entry.text(Column::HaState).map(states::is_ha_managed),
         is_protected,
         datastore: entry
             .text(Column::Path)
@@ -282,31 +298,40 @@ pub(crate) fn vm(entry: &Entry<'_>, problems: &mut Problems) -> Result<VmRecord,
 
 /// The VM of a row that has a name and vCPUs, in a table without memory.
 pub(crate) fn vm_without_memory(entry: &Entry<'_>) -> Option<VmRecord> {
-    let mut vm = VmGroup::new(entry.text(Column::Name)?, Memory::ZERO, vcpus(entry).ok()??);
+    let mut vm = VmGroup::new(
+        entry.text(Column::Name)?,
+        Memory::ZERO,
+        read_vcpus(entry).ok()??,
+    );
     vm.current_hosts
         .extend(entry.text(Column::CurrentHost).map(str::to_owned));
     Some(VmRecord {
         cluster: cluster_name(entry),
         line: entry.line(),
-        list: entry.list().number,
+        table_number: entry.table().number,
         ..VmRecord::from(vm)
     })
 }
 
-/// Whether a VM is a part of its platform that lives and dies with its host: the agents of vSphere's
-/// cluster services, and the controllers of Nutanix' storage.
-fn is_agent(name: &str) -> bool {
+/// Whether a name is that of a platform agent, which is bound to its host: a vSphere Cluster
+/// Services VM or a Nutanix storage controller.
+fn is_agent_name(name: &str) -> bool {
     is_controller(name)
         || ["vCLS-", "vCLS ("]
             .iter()
-            .any(|start| name.starts_with(start))
+            .any(|prefix| name.starts_with(prefix))
 }
 
-/// What a row can do without: where the VM runs and may run, what it reserves, what it matters.
-fn set_wishes(vm: &mut VmGroup, entry: &Entry<'_>, problems: &mut Problems) {
-    let names = |column| entry.text(column).map(values::names).unwrap_or_default();
+/// Reads a VM's optional columns, such as its placement, rules, reservations, disks and priority.
+fn set_optional_fields(vm: &mut VmGroup, entry: &Entry<'_>, problems: &mut Problems) {
+    let names = |column| {
+        entry
+            .text(column)
+            .map(values::split_names)
+            .unwrap_or_default()
+    };
     vm.current_hosts = names(Column::CurrentHost);
-    // Xen Orchestra says of a VM that is halted that its pool contains it.
+    // For a halted VM, Xen Orchestra reports the pool instead of a host.
     let is_pool = vm.current_hosts.first().map(String::as_str) == entry.text(Column::Cluster);
     if is_pool && entry.has_column(Column::HaState) {
         vm.current_hosts.clear();
@@ -328,34 +353,35 @@ fn set_wishes(vm: &mut VmGroup, entry: &Entry<'_>, problems: &mut Problems) {
     vm.disk_used = disk(&[Column::DiskUsed]);
     let reserved = entry.optional_amount(Column::CpuReservation, read_megahertz, problems);
     vm.cpu_reservation = reserved.unwrap_or_default();
-    if !state_codes::is_priority_of_its_own(entry) {
-        let priority = entry.optional(Column::Priority, values::priority, problems);
+    if !state_codes::has_powercli_priority_code(entry) {
+        let priority = entry.optional(Column::Priority, values::parse_priority, problems);
         set_priority(vm, priority);
     }
-    if let Some(answer) = entry.optional(Column::HighlyAvailable, ha::is_protected, problems) {
-        vm.highly_available = answer;
+    if let Some(is_enabled) = entry.optional(Column::HighlyAvailable, ha::parse_protected, problems)
+    {
+        vm.highly_available = is_enabled;
     }
-    let is_bound = entry.optional(Column::HostBound, states::truth, problems);
+    let is_bound = entry.optional(Column::HostBound, states::parse_bool, problems);
     vm.host_bound = is_bound.unwrap_or_default();
     vm.restarts_to_move = entry
         .text(Column::Container)
         .is_some_and(values::is_container);
-    let rate = |text: &str| units::parse_byte_rate(text).map_err(|error| error.to_string());
-    vm.workload.dirty_rate = entry.optional_amount(Column::DirtyRate, rate, problems);
+    let parse_rate = |text: &str| units::parse_byte_rate(text).map_err(|error| error.to_string());
+    vm.workload.dirty_rate = entry.optional_amount(Column::DirtyRate, parse_rate, problems);
 }
 
-/// Fixed memory, or dynamic memory with its limits. What a stopped VM is assigned (nothing) says
-/// nothing about it: it needs what it starts with.
-fn memory(entry: &Entry<'_>) -> Result<VmMemory, Problem> {
-    let startup = entry.some_memory(Column::Startup)?;
-    let assigned = entry.some_memory(Column::Assigned)?;
-    // Only dynamic memory is another amount now than at the start.
+/// Reads static memory, or dynamic memory with its limits. A stopped VM has no assigned memory, so
+/// its startup memory applies.
+fn read_vm_memory(entry: &Entry<'_>) -> Result<VmMemory, Problem> {
+    let startup = entry.nonzero_memory(Column::Startup)?;
+    let assigned = entry.nonzero_memory(Column::Assigned)?;
+    // Only dynamic memory can differ from its startup value.
     let has_changed = startup.is_some() && assigned.is_some() && startup != assigned;
-    let is_dynamic = entry.read(Column::Dynamic, states::truth)?;
-    let minimum = entry.some_memory(Column::Minimum)?;
-    let maximum = entry.some_memory(Column::Maximum)?;
-    // Hyper-V says 1 TiB of VMs whose memory is fixed.
-    let has_limits = minimum < maximum && maximum.is_some_and(|most| most < Memory::from_gib(1024));
+    let is_dynamic = entry.read(Column::Dynamic, states::parse_bool)?;
+    let minimum = entry.nonzero_memory(Column::Minimum)?;
+    let maximum = entry.nonzero_memory(Column::Maximum)?;
+    // Hyper-V reports a maximum of 1 TiB for VMs with static memory.
+    let has_limits = minimum < maximum && maximum.is_some_and(|max| max < Memory::from_gib(1024));
     let may_grow = startup.is_some() && startup < maximum && has_limits;
     let minimum = minimum.or(startup.filter(|_| may_grow));
     let is_dynamic = is_dynamic.unwrap_or(has_changed || has_limits && minimum.is_some());
@@ -369,71 +395,73 @@ fn memory(entry: &Entry<'_>) -> Result<VmMemory, Problem> {
             assigned,
         });
     }
-    let fixed = entry.some_memory(Column::Memory)?;
+    let fixed = entry.nonzero_memory(Column::Memory)?;
     let fixed = fixed.or(startup.max(assigned));
     fixed
         .map(VmMemory::Static)
         .ok_or_else(|| entry.missing("memory"))
 }
 
-/// What a cell says about restarts; `Some(None)`: there are none.
-fn set_priority(vm: &mut VmGroup, said: Option<Option<Priority>>) {
-    match said {
+/// Applies a parsed priority cell. `None` means that it is empty, and `Some(None)` that restarts
+/// are disabled.
+fn set_priority(vm: &mut VmGroup, setting: Option<Option<Priority>>) {
+    match setting {
         Some(Some(priority)) => vm.priority = priority,
         Some(None) => vm.highly_available = false,
         None => {}
     }
 }
 
-/// PowerShell writes the type of a collection into CSV, not what is in it.
+/// The VM's anti-affinity group. Ignores `System.…`, which PowerShell writes to CSV in place of the
+/// items of a collection.
 fn anti_affinity(entry: &Entry<'_>) -> Option<String> {
     let Some(name) = entry.text(Column::AntiAffinity) else {
-        return not_with::group(entry);
+        return not_with::group_name(entry);
     };
     (!name.starts_with("System.")).then(|| name.to_owned())
 }
 
-/// Whether a row says of itself that it is no VM that runs.
-fn standing(entry: &Entry<'_>) -> Standing {
-    // `xe` lists the hosts' own systems among the VMs.
+/// Classifies a row as a VM, a template or the secondary of a fault-tolerant VM.
+fn vm_role(entry: &Entry<'_>) -> VmRole {
+    // `xe` lists each host's control domain among the VMs.
     let name = entry.text(Column::Name).unwrap_or_default();
     let mut is_template = name.starts_with("Control domain on host");
-    // Somebody may name the template from which a VM was made.
-    let mut marks = entry.texts(Column::Template);
-    is_template |= marks.any(|mark| {
+    // The column may also name the template that a VM was cloned from, so only known values count.
+    let mut cells = entry.texts(Column::Template);
+    is_template |= cells.any(|cell| {
         const KINDS: [&str; 3] = ["VM-template", "VM-snapshot", "VM-controller"];
-        states::truth(mark) == Ok(true) || KINDS.contains(&mark)
+        states::parse_bool(cell) == Ok(true) || KINDS.contains(&cell)
     });
-    let mut copies = entry.texts(Column::FaultToleranceRole);
+    let mut ft_roles = entry.texts(Column::FaultToleranceRole);
     match () {
-        () if is_template => Standing::Template,
-        () if copies.any(states::is_second_copy) => Standing::SecondCopy,
-        () => Standing::Vm,
+        () if is_template => VmRole::Template,
+        () if ft_roles.any(states::is_ft_secondary) => VmRole::FtSecondary,
+        () => VmRole::Vm,
     }
 }
 
-/// What a row of another table adds to a VM.
+/// Merges a row of another table into a VM's record.
 pub(crate) fn add_to_vm(record: &mut VmRecord, entry: &Entry<'_>) -> Result<(), Problem> {
-    if let Some(vcpus) = vcpus(entry)? {
+    if let Some(vcpus) = read_vcpus(entry)? {
         (record.vm.vcpus, record.has_vcpus) = (vcpus, true);
     }
-    if entry.has_column(Column::Template) && standing(entry) == Standing::Template {
-        record.standing = Standing::Template;
+    if entry.has_column(Column::Template) && vm_role(entry) == VmRole::Template {
+        record.role = VmRole::Template;
     }
     let vm = &mut record.vm;
-    if let Some(amount) = entry.some_memory(Column::Memory)? {
+    if let Some(amount) = entry.nonzero_memory(Column::Memory)? {
         vm.memory = VmMemory::Static(amount);
     }
-    if let Some(amount) = entry.some_memory(Column::MemoryReservation)? {
+    if let Some(amount) = entry.nonzero_memory(Column::MemoryReservation)? {
         vm.memory_reservation = amount;
     }
-    if let Some(amount) = entry.some_memory(Column::MemoryInUse)? {
+    if let Some(amount) = entry.nonzero_memory(Column::MemoryInUse)? {
         vm.memory_in_use = Some(amount);
     }
     if let Some(amount) = entry.megahertz(Column::CpuReservation)? {
         vm.cpu_reservation = amount;
     }
-    set_priority(vm, entry.read(Column::Priority, values::priority)?);
+    set_priority(vm, entry.read(Column::Priority, values::parse_priority)?);
     if let Some(name) = anti_affinity(entry) {
         vm.anti_affinity = Some(name);
     }
@@ -441,10 +469,10 @@ pub(crate) fn add_to_vm(record: &mut VmRecord, entry: &Entry<'_>) -> Result<(), 
         vm.current_hosts = vec![host.to_owned()];
     }
     if let Some(owners) = entry.text(Column::PreferredOwners) {
-        vm.preferred_owners = values::names(owners);
+        vm.preferred_owners = values::split_names(owners);
     }
     if let Some(owners) = entry.text(Column::PossibleOwners) {
-        vm.possible_owners = values::names(owners);
+        vm.possible_owners = values::split_names(owners);
     }
     if entry.text(Column::HaState).is_some() {
         record.ha_state = Some(true);
@@ -455,27 +483,30 @@ pub(crate) fn add_to_vm(record: &mut VmRecord, entry: &Entry<'_>) -> Result<(), 
     Ok(())
 }
 
-/// `Site:Bonn, Rack:R1, Chassis:` as `Get-ClusterNode` says it: the smallest that has a name, and
-/// whether there are others. Any other text is a name.
+/// Parses a fault domain from `Get-ClusterNode`, such as `Site:Bonn, Rack:R1, Chassis:`.
+///
+/// Returns the name of the innermost named level, and whether other levels have names too. Any
+/// other text is used as the name.
 fn fault_domain(cell: &str) -> (Option<String>, bool) {
-    let mut found = Vec::new();
+    let mut names = Vec::new();
     for level in ["chassis", "rack", "site"] {
         for part in cell.trim_matches(['{', '}']).split([',', ';']) {
-            let known = part.trim().split_once(':');
-            let known = known.filter(|(kind, _)| kind.trim().eq_ignore_ascii_case(level));
-            found.extend(known.map(|(_, name)| name.trim().to_owned()));
+            let pair = part.trim().split_once(':');
+            let pair = pair.filter(|(kind, _)| kind.trim().eq_ignore_ascii_case(level));
+            names.extend(pair.map(|(_, name)| name.trim().to_owned()));
         }
     }
-    if found.is_empty() {
+    if names.is_empty() {
         let is_name = !cell.starts_with("System.");
         return (is_name.then(|| cell.to_owned()), false);
     }
-    found.retain(|name| !name.is_empty());
-    let are_several = found.len() > 1;
-    (found.into_iter().next(), are_several)
+    names.retain(|name| !name.is_empty());
+    let has_multiple_levels = names.len() > 1;
+    (names.into_iter().next(), has_multiple_levels)
 }
 
-/// What a row of another table adds to a host; true: it is in several fault domains.
+/// Merges a row of another table into a host's record. Returns whether the row names several levels
+/// of fault domains.
 pub(crate) fn add_to_host(
     record: &mut HostRecord,
     entry: &Entry<'_>,
@@ -484,42 +515,46 @@ pub(crate) fn add_to_host(
     if let Some(state) = host_state(entry, problems) {
         record.host.state = states::worse(record.host.state, state);
     }
-    let noted = remarks::of(entry);
-    if !noted.text.is_empty() {
-        record.noted = noted;
+    let notes = host_notes::read(entry);
+    if !notes.text.is_empty() {
+        record.notes = notes;
     }
     if let Some(cluster) = entry.text(Column::Cluster) {
         record.cluster.name = cluster.to_owned();
     }
-    let (domain, are_several) = entry
+    let (domain, has_multiple_levels) = entry
         .text(Column::FaultDomain)
         .map_or((None, false), fault_domain);
     if domain.is_some() {
         record.host.fault_domain = domain;
     }
-    are_several
+    has_multiple_levels
 }
 
-/// What vCenter says about a cluster, in its own figures.
-pub(crate) fn cluster(entry: &Entry<'_>) -> Result<ClusterRecord, Problem> {
-    let witness = hyperv_witness::of(entry);
+/// Parses a cluster row, with its witness and the admission control values that vCenter reports.
+pub(crate) fn parse_cluster(entry: &Entry<'_>) -> Result<ClusterRecord, Problem> {
+    let witness = hyperv_witness::read_witness(entry);
     let name = match witness {
-        None => some_name(entry.text(Column::Name).unwrap_or_default(), entry.line())?,
-        Some(_) => entry.owned(Column::Name),
+        None => non_empty_name(entry.text(Column::Name).unwrap_or_default(), entry.line())?,
+        Some(_) => entry.text_or_empty(Column::Name),
     };
-    let mut says = Vec::new();
-    let is = |column| entry.text(column).and_then(|cell| states::truth(cell).ok());
-    if is(Column::AdmissionControl) == Some(false) {
-        says.push("admission control is off".to_owned());
+    let mut details = Vec::new();
+    let flag = |column| {
+        entry
+            .text(column)
+            .and_then(|cell| states::parse_bool(cell).ok())
+    };
+    if flag(Column::AdmissionControl) == Some(false) {
+        details.push("admission control is off".to_owned());
     }
-    let number = |column| entry.read(column, values::count);
+    let number = |column| entry.read(column, values::parse_count_cell);
     if let Some(level) = number(Column::FailoverLevel)? {
-        says.push(format!("failover level {level}"));
+        details.push(format!("failover level {level}"));
     }
     let total = number(Column::SlotsTotal)?;
     if let Some(total) = total {
         let mut slots = format!("{total} slots");
-        if let Some(memory) = entry.some_memory(Column::SlotMemory)? {
+        if let Some(memory) = entry.nonzero_memory(Column::SlotMemory)? {
             slots += &format!(" of {memory}");
         }
         if let Some(clock) = entry.megahertz(Column::SlotClock)? {
@@ -531,65 +566,66 @@ pub(crate) fn cluster(entry: &Entry<'_>) -> Result<ClusterRecord, Problem> {
         if let Some(free) = number(Column::SlotsFree)? {
             slots += &format!(", {free} available");
         }
-        says.push(slots);
+        details.push(slots);
     }
     Ok(ClusterRecord {
         cluster: ClusterName {
             name,
             ..cluster_name(entry)
         },
-        id: entry.owned(Column::Id),
-        says: says.join(", "),
+        id: entry.text_or_empty(Column::Id),
+        summary: details.join(", "),
         has_slots: total.is_some(),
         host_count: number(Column::HostCount).ok().flatten(),
         witness,
     })
 }
 
-/// What stands behind the name of a host: “h3 (offline)”, “h3 - OFFLINE”, “h3_decommissioned”.
-fn beside_name(name: &str) -> Option<HostState> {
-    let is_out = |state: &HostState| *state != HostState::InService;
+/// The state in the suffix of a host name, as in “h3 (offline)”, “h3 - OFFLINE” or
+/// “h3_decommissioned”.
+fn state_from_name(name: &str) -> Option<HostState> {
+    let is_out_of_service = |state: &HostState| *state != HostState::InService;
     let in_brackets = name
         .split_once(['(', '['])
-        .and_then(|(_, beside)| states::host_state_within(beside));
-    let behind = || {
-        let (_, beside) = name.split_once([' ', ':', '/', '_', '–'])?;
-        let word = compact(beside);
-        // Hosts are called after what they do as well: “backup standby”.
-        let says = states::is_out_of_service(&word) || states::is_off(&word);
-        says.then(|| states::host_state(&word).ok())?
+        .and_then(|(_, suffix)| states::find_host_state(suffix));
+    let after_separator = || {
+        let (_, suffix) = name.split_once([' ', ':', '/', '_', '–'])?;
+        let word = compact(suffix);
+        // A suffix may also describe the host's role, as in “backup standby”.
+        let is_unavailable = states::is_out_of_service(&word) || states::is_off(&word);
+        is_unavailable.then(|| states::host_state(&word).ok())?
     };
-    let is_later = || {
-        const LATER: &str =
+    let future_host = || {
+        const FUTURE_PREFIXES: &str =
             "ab 20|from 20|noch nicht|not yet|a partir de 20|desde 20|vanaf 20|pas encore";
-        let (_, beside) = name.split_once(['(', '['])?;
-        let beside = folded(beside);
-        let mut later = LATER.split('|');
-        later
-            .any(|start| beside.starts_with(start))
+        let (_, suffix) = name.split_once(['(', '['])?;
+        let suffix = folded(suffix);
+        let mut prefixes = FUTURE_PREFIXES.split('|');
+        prefixes
+            .any(|prefix| suffix.starts_with(prefix))
             .then_some(HostState::Maintenance)
     };
     in_brackets
-        .filter(is_out)
-        .or_else(is_later)
-        .or_else(|| behind().filter(is_out))
+        .filter(is_out_of_service)
+        .or_else(future_host)
+        .or_else(|| after_separator().filter(is_out_of_service))
 }
 
-/// What the conditions of a node of Kubernetes say, or its taints: whether it answers, and whether it
-/// takes VMs that do not ask for it.
+/// Derives a Kubernetes node's state from its conditions or taints. An unreachable node is offline,
+/// and one that requires a toleration is in maintenance.
 fn node_conditions(cell: &str) -> Result<HostState, String> {
-    let says = |is: fn(&str, &str) -> bool| {
+    let any_condition = |predicate: fn(&str, &str) -> bool| {
         let mut parts = cell.split(", ").filter_map(|part| part.rsplit_once(':'));
-        parts.any(|(what, how)| is(what, how))
+        parts.any(|(key, value)| predicate(key, value))
     };
-    let is_lost = |what: &str, how: &str| match what {
-        "Ready" => how != "True",
-        _ => what == "node.kubernetes.io/unreachable" || what == "node.kubernetes.io/not-ready",
+    let is_unreachable = |key: &str, value: &str| match key {
+        "Ready" => value != "True",
+        _ => key == "node.kubernetes.io/unreachable" || key == "node.kubernetes.io/not-ready",
     };
-    let takes_none = |_: &str, how: &str| matches!(how, "NoSchedule" | "NoExecute");
+    let is_unschedulable = |_: &str, value: &str| matches!(value, "NoSchedule" | "NoExecute");
     Ok(match () {
-        () if says(is_lost) => HostState::Offline,
-        () if says(takes_none) => HostState::Maintenance,
+        () if any_condition(is_unreachable) => HostState::Offline,
+        () if any_condition(is_unschedulable) => HostState::Maintenance,
         () => HostState::InService,
     })
 }
@@ -600,8 +636,8 @@ mod tests {
     use crate::model::HostState;
 
     #[test]
-    fn a_node_says_whether_it_answers_and_takes_vms() {
-        for (cell, expect) in [
+    fn derives_host_state_from_kubernetes_conditions_and_taints() {
+        for (cell, expected) in [
             ("MemoryPressure:False, Ready:True", HostState::InService),
             ("MemoryPressure:Unknown, Ready:Unknown", HostState::Offline),
             (
@@ -614,7 +650,7 @@ mod tests {
                 HostState::Offline,
             ),
         ] {
-            assert_eq!(node_conditions(cell), Ok(expect), "{cell}");
+            assert_eq!(node_conditions(cell), Ok(expected), "{cell}");
         }
     }
 }

@@ -1,58 +1,58 @@
 //! Decodes the states that tools export as numbers.
 
 use crate::base::problem::Problem;
-use crate::cells::list::Entry;
-use crate::cells::states::{self, Held, Run, host_state};
+use crate::cells::mapped_table::Entry;
+use crate::cells::states::{self, PowerStatus, SpecialState, host_state};
 use crate::headers::columns::Column;
 use crate::model::{HostState, Power};
 
-/// Whether the VM of a row runs, by whichever tool numbers its state.
-pub(crate) fn power(entry: &Entry<'_>) -> Result<Run, Problem> {
-    type Read = fn(&str) -> Result<Run, String>;
-    const COLUMNS: [(Column, Read); 4] = [
-        (Column::PowerCli, power_cli),
-        (Column::NebulaVm, nebula_vm),
-        (Column::PowerScvmm, power_scvmm),
-        (Column::Power, states::power),
+/// Reads a VM's power state from whichever tool's column the row has. The default is running.
+pub(crate) fn read_power(entry: &Entry<'_>) -> Result<PowerStatus, Problem> {
+    type Parser = fn(&str) -> Result<PowerStatus, String>;
+    const COLUMNS: [(Column, Parser); 4] = [
+        (Column::PowerCli, powercli_vm_state),
+        (Column::NebulaVm, opennebula_vm_state),
+        (Column::PowerScvmm, scvmm_vm_state),
+        (Column::Power, states::parse_power),
     ];
-    for (column, read) in COLUMNS {
-        if let Some(said) = entry.read(column, read)? {
-            return Ok(said);
+    for (column, parse) in COLUMNS {
+        if let Some(status) = entry.read(column, parse)? {
+            return Ok(status);
         }
     }
     Ok((Power::Running, None))
 }
 
-/// Whether a row of PowerCLI has its priority as a number, which is none of Hyper-V's, and says nothing here.
-pub(crate) fn is_priority_of_its_own(entry: &Entry<'_>) -> bool {
+/// Whether a PowerCLI row has a numeric priority. Such codes differ from Hyper-V's and are ignored.
+pub(crate) fn has_powercli_priority_code(entry: &Entry<'_>) -> bool {
     let is_number = |cell: &str| cell.chars().all(|c| c.is_ascii_digit());
     entry.has_column(Column::PowerCli) && entry.text(Column::Priority).is_some_and(is_number)
 }
 
-/// Whether a VM runs, as PowerCLI numbers it: 0 off, 1 on, 2 suspended.
-fn power_cli(cell: &str) -> Result<Run, String> {
+/// Decodes PowerCLI's VM state: 0 off, 1 on, 2 suspended.
+fn powercli_vm_state(cell: &str) -> Result<PowerStatus, String> {
     match cell {
         "0" | "2" => Ok((Power::Stopped, None)),
         "1" => Ok((Power::Running, None)),
-        name => states::power(name),
+        name => states::parse_power(name),
     }
 }
 
 /// Decodes SCVMM's VM state: 0 running, 1 off, 3 saved, 6 paused, 102 in the library. Transitional and
 /// failed states are unknown.
-fn power_scvmm(cell: &str) -> Result<Run, String> {
+fn scvmm_vm_state(cell: &str) -> Result<PowerStatus, String> {
     match cell {
         "0" | "2" | "4" | "5" | "11" | "81" | "200" => Ok((Power::Running, None)),
-        "6" => Ok((Power::Running, Some(Held::Paused))),
+        "6" => Ok((Power::Running, Some(SpecialState::Paused))),
         "1" | "3" | "10" | "102" => Ok((Power::Stopped, None)),
         number if number.chars().all(|c| c.is_ascii_digit()) => {
-            Ok((Power::Running, Some(Held::Unknown)))
+            Ok((Power::Running, Some(SpecialState::Unknown)))
         }
-        name => states::power(name),
+        name => states::parse_power(name),
     }
 }
 
-/// The state of a host as SCVMM numbers it: 2 responding, 3 not responding, 4 access denied, 8 maintenance.
+/// Decodes SCVMM's host state: 2 responding, 3 not responding, 4 access denied, 8 maintenance.
 pub(crate) fn communication_state(cell: &str) -> Result<HostState, String> {
     match cell {
         "3" | "4" => Ok(HostState::Offline),
@@ -62,7 +62,7 @@ pub(crate) fn communication_state(cell: &str) -> Result<HostState, String> {
     }
 }
 
-/// The state of a node as failover clusters number it: 0 up, 1 down, 2 paused, 3 joining.
+/// Decodes a failover cluster's node state: 0 up, 1 down, 2 paused, 3 joining.
 pub(crate) fn node_state(cell: &str) -> Result<HostState, String> {
     match cell {
         "1" | "-1" => Ok(HostState::Offline),
@@ -70,8 +70,7 @@ pub(crate) fn node_state(cell: &str) -> Result<HostState, String> {
     }
 }
 
-/// The state of a host as PowerCLI numbers it: 0 connected, 1 disconnected, 2 not responding,
-/// 3 maintenance.
+/// Decodes PowerCLI's host state: 0 connected, 1 disconnected, 2 not responding, 3 maintenance.
 pub(crate) fn connection_state(cell: &str) -> Result<HostState, String> {
     match cell {
         "1" | "2" => Ok(HostState::Offline),
@@ -79,9 +78,9 @@ pub(crate) fn connection_state(cell: &str) -> Result<HostState, String> {
     }
 }
 
-/// The state of a host as OpenNebula numbers it: 4 and 7 disabled, 3 and 5 in error, 8 offline; any other one is
-/// monitored.
-pub(crate) fn nebula_host(cell: &str) -> Result<HostState, String> {
+/// Decodes OpenNebula's host state: 4 and 7 disabled, 3 and 5 error, 8 offline. The other codes
+/// mean that the host is monitored.
+pub(crate) fn opennebula_host_state(cell: &str) -> Result<HostState, String> {
     match cell {
         "4" | "7" => Ok(HostState::Maintenance),
         "3" | "5" | "8" => Ok(HostState::Offline),
@@ -90,11 +89,12 @@ pub(crate) fn nebula_host(cell: &str) -> Result<HostState, String> {
     }
 }
 
-/// Whether a VM runs, as OpenNebula numbers it: 3 active; pending ones (0 to 2) are to be started.
-fn nebula_vm(cell: &str) -> Result<Run, String> {
+/// Decodes OpenNebula's VM state, where 3 is active. Pending VMs (0 to 2) count as running, because
+/// they will start.
+fn opennebula_vm_state(cell: &str) -> Result<PowerStatus, String> {
     match cell {
         "0" | "1" | "2" | "3" => Ok((Power::Running, None)),
         "4" | "5" | "6" | "7" | "8" | "9" => Ok((Power::Stopped, None)),
-        name => states::power(name),
+        name => states::parse_power(name),
     }
 }

@@ -1,31 +1,32 @@
 //! Multilingual word lists for VM and host states.
 //!
-//! Words are compared after folding (`titles::folded`), without punctuation and spaces.
+//! Words are compared in lowercase, without accents, punctuation and spaces
+//! (`column_header::compact`).
 
 use crate::headers::vocabulary::is_one_of;
 
-/// The state of a host or a VM in a list.
+/// The meaning of a state word for a host or a VM.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum State {
-    /// A host or a VM that runs.
+pub(crate) enum MachineState {
+    /// Running.
     On,
-    /// It has its memory, and does something else at this moment: it starts, stops, or moves.
-    Busy,
+    /// Starting, stopping or migrating. A VM in this state still occupies its memory.
+    Transitioning,
     Paused,
-    /// A host that takes no VMs.
+    /// A host that accepts no VMs.
     Maintenance,
     Off,
-    /// Nobody reaches it.
-    Lost,
-    /// It is out of order.
+    /// Disconnected or not responding.
+    Unreachable,
+    /// Out of order.
     Broken,
-    /// It is not there yet, or no longer.
+    /// Not yet installed, or already disposed of.
     Absent,
 }
 
-const STATES: &[(State, &str)] = &[
+const STATES: &[(MachineState, &str)] = &[
     (
-        State::On,
+        MachineState::On,
         "running runn on poweredon pwrdon vmrunning up started online responding disponible disponibile \
          disponivel verfugbar beschikbaar erreichbar joignable \
          active inservice connected available ok enabled normal live alive ready healthy \
@@ -44,7 +45,7 @@ const STATES: &[(State, &str)] = &[
          正在运行 已启动 开机 开启 实行中 実行中 稼働中 起動 オン",
     ),
     (
-        State::Busy,
+        MachineState::Transitioning,
         "starting stopping saving savingstate fastsaving pausing resuming restoring restoringstate \
          reset idle blocked inshutdown migrating migratingto migratingfrom undermigration \
          poweringup poweringdown poweringon poweringoff waitforlaunch rebooting reboot hardreboot \
@@ -53,12 +54,12 @@ const STATES: &[(State, &str)] = &[
          newnode rebalancing deallocating",
     ),
     (
-        State::Paused,
+        MachineState::Paused,
         "paused pmsuspended pause angehalten pausiert enpause enpausa pausado pausada inpausa \
          gepauzeerd wstrzymana приостановлена приостановлен 已暂停 暂停 一時停止",
     ),
     (
-        State::Maintenance,
+        MachineState::Maintenance,
         "maintenance inmaintenance maintenancemode inmaintenancemode enteringmaintenancemode \
          enteredmaintenancemode preparingformaintenance prepareformaintenance errorinmaintenance \
          drained draining joining disabled evacuated evacuating standby toberemoved oktoberemoved \
@@ -70,14 +71,14 @@ const STATES: &[(State, &str)] = &[
          manutenzione manutencao mantenimiento onderhoud обслуживание 维护 维护模式 メンテナンス",
     ),
     (
-        State::Broken,
+        MachineState::Broken,
         "defekt defect broken kaputt ausserbetrieb horsservice outoforder outofservice \
          fueradeservicio fuoriservizio foradeservico buitengebruik enpanne guasto averiado avariado \
          inreparatur reparatur repair awaria uszkodzony defective faulty rma ausgefallen gestort \
          enfallo avariato storing",
     ),
     (
-        State::Off,
+        MachineState::Off,
         "off poff poweredoff pwrdoff poweroff stopped saved fastsaved suspended down shutoff \
          shutdown crashed offline halted terminated deallocated stoppeddeallocated vmdeallocated \
          vmstopped turnedoff switchedoff notpoweredon savedstate hibernate hibernated \
@@ -94,7 +95,7 @@ const STATES: &[(State, &str)] = &[
          выключено остановлена остановлен 关机 已关机 已停止 停止 关闭 已关闭 停止中 オフ",
     ),
     (
-        State::Lost,
+        MachineState::Unreachable,
         "hafailoversource isolated networkisolated partitioned networkpartitioned agentunreachable \
          initializationerror disconnected hostfailed hypervisordown unavailable notresponding \
          nonresponsive nonoperational unreachable unknown dead failed lost notready \
@@ -108,7 +109,7 @@ const STATES: &[(State, &str)] = &[
          injoignable inalcanzable irraggiungibile",
     ),
     (
-        State::Absent,
+        MachineState::Absent,
         "planned staged inventory geplant geplante bestellt ordered onorder planifie prevu planificado \
          previsto \
          gepland planowany scrapped verschrottet sold verkauft disposed ausgemustert ersatzgerat \
@@ -121,60 +122,67 @@ pub(crate) const MAINTENANCE: &str = "\
     maint wartung mantenim manutenz manutenc onderhoud konserwac underhall vedligehold vedlikehold \
     udrzb huolto karbantart mentenan bakim обслужив 维护 メンテナンス";
 
-/// “Not” turns a word round.
-pub(crate) const NOT: &str = "not no nicht kein keine non pas nie niet nao";
+/// Words that negate the following word.
+pub(crate) const NEGATIONS: &str = "not no nicht kein keine non pas nie niet nao";
 
-/// What something does not have to be to run: a VM that is “not available” has not stopped.
-const WELL: &str = "\
+/// Words whose negation means unreachable rather than off. A VM that is “not available” may still
+/// be running.
+const HEALTH_WORDS: &str = "\
     responding available ready healthy normal connected operational verbunden bereit verfugbar erreichbar \
     connecte operationnel joignable disponible conectado conectada connesso disponibile disponivel verbonden \
     beschikbaar";
 
-/// The opposite of a state that a word names: “not active”, “nicht gestartet”.
-pub(crate) fn opposite(word: &str) -> Option<State> {
-    let mut turned = NOT.split(' ').filter_map(|not| word.strip_prefix(not));
-    // “Noon” is no state.
-    let of = turned.find(|rest| rest.len() > 2 && named(rest) == Some(State::On))?;
-    Some(if is_one_of(of, WELL) {
-        State::Lost
+/// The state that a negated word means, such as “not active” or “nicht gestartet”.
+pub(crate) fn negated_state(word: &str) -> Option<MachineState> {
+    let mut stems = NEGATIONS
+        .split(' ')
+        .filter_map(|negation| word.strip_prefix(negation));
+    // The minimum length keeps “noon” from being read as “no” and “on”.
+    let stem = stems.find(|rest| rest.len() > 2 && exact_state(rest) == Some(MachineState::On))?;
+    Some(if is_one_of(stem, HEALTH_WORDS) {
+        MachineState::Unreachable
     } else {
-        State::Off
+        MachineState::Off
     })
 }
 
-/// The state that a word of the table means.
-pub(crate) fn named(word: &str) -> Option<State> {
+/// Looks up a word in `STATES`.
+pub(crate) fn exact_state(word: &str) -> Option<MachineState> {
     let mut states = STATES.iter();
-    let found = states.find(|(_, words)| is_one_of(word, words));
-    found.map(|(state, _)| *state)
+    let matched = states.find(|(_, words)| is_one_of(word, words));
+    matched.map(|(state, _)| *state)
 }
 
-/// The state that a word means, as tools and people put it together.
-pub(crate) fn state_of(word: &str) -> Option<State> {
-    // Hyper-V has a state for trouble with the disks, which changes nothing else.
+/// The state that a word means, allowing for vendor affixes, negation and compounds of
+/// “maintenance”.
+pub(crate) fn state_of(word: &str) -> Option<MachineState> {
+    // Hyper-V appends “Critical” if the storage has a problem, which does not change the power
+    // state.
     let word = word.strip_suffix("critical").unwrap_or(word);
     // Azure writes “PowerState/running”.
     let word = word.strip_prefix("powerstate").unwrap_or(word);
-    named(word).or_else(|| opposite(word)).or_else(|| {
-        let before = MAINTENANCE
-            .split(' ')
-            .find_map(|part| word.split_once(part));
-        let before = before?.0.trim_end_matches("in");
-        Some(if is_one_of(before, NOT) {
-            State::On
-        } else {
-            State::Maintenance
+    exact_state(word)
+        .or_else(|| negated_state(word))
+        .or_else(|| {
+            let prefix = MAINTENANCE
+                .split(' ')
+                .find_map(|stem| word.split_once(stem));
+            let prefix = prefix?.0.trim_end_matches("in");
+            Some(if is_one_of(prefix, NEGATIONS) {
+                MachineState::On
+            } else {
+                MachineState::Maintenance
+            })
         })
-    })
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{STATES, State, state_of};
-    use crate::headers::titles::compact;
+    use super::{MachineState, STATES, state_of};
+    use crate::headers::column_header::compact;
 
     #[test]
-    fn every_word_of_the_table_is_found_and_stands_once() {
+    fn state_words_are_normalized_and_unique() {
         let mut seen = std::collections::BTreeSet::new();
         for word in STATES
             .iter()
@@ -186,17 +194,17 @@ mod tests {
     }
 
     #[test]
-    fn a_word_behind_not_means_the_opposite() {
-        for (word, expect) in [
-            ("nichtgestartet", Some(State::Off)),
-            ("notactive", Some(State::Off)),
-            ("nonattivo", Some(State::Off)),
-            ("notavailable", Some(State::Lost)),
-            ("nichtverfugbar", Some(State::Lost)),
-            ("notinmaintenance", Some(State::On)),
+    fn negation_inverts_the_state() {
+        for (word, expected) in [
+            ("nichtgestartet", Some(MachineState::Off)),
+            ("notactive", Some(MachineState::Off)),
+            ("nonattivo", Some(MachineState::Off)),
+            ("notavailable", Some(MachineState::Unreachable)),
+            ("nichtverfugbar", Some(MachineState::Unreachable)),
+            ("notinmaintenance", Some(MachineState::On)),
             ("noon", None),
         ] {
-            assert_eq!(state_of(word), expect, "{word}");
+            assert_eq!(state_of(word), expected, "{word}");
         }
     }
 }

@@ -2,11 +2,11 @@
 //!
 //! An unrecognized word never means stopped, so a VM in an unknown state needs capacity.
 
-use crate::cells::state_words::{NOT, State, named, opposite, state_of};
-use crate::headers::titles::{compact, folded};
+use crate::cells::state_words::{MachineState, NEGATIONS, exact_state, negated_state, state_of};
+use crate::headers::column_header::{compact, folded};
 use crate::headers::vocabulary::is_one_of;
 use crate::model::{HostState, Power};
-use crate::units::shown;
+use crate::units::excerpt;
 
 const YES: &str = "\
     t 真 kylla igen evet \
@@ -21,56 +21,61 @@ const NO: &str = "\
     inactivo inattivo inativo nieaktywny inactief aus ausgeschaltet desactive desactivado apagado \
     spento desligado";
 
-/// Nutanix writes `kEnteredMaintenanceMode`.
-fn without_constant_s_mark(cell: &str) -> &str {
+/// Removes the `k` from Nutanix constants such as `kEnteredMaintenanceMode`.
+fn strip_constant_prefix(cell: &str) -> &str {
     let name = cell.strip_prefix('k');
     name.filter(|name| name.starts_with(|c: char| c.is_ascii_uppercase()))
         .unwrap_or(cell)
 }
 
-fn state(cell: &str) -> Option<State> {
-    let whole = compact(without_constant_s_mark(cell.trim()));
-    // “Powered off (archive)” says it before it explains it.
-    let first = cell.split(['(', ',', ';', ':']).next();
-    let first = first.and_then(|cell| cell.split(" - ").next());
-    state_of(&whole).or_else(|| state_of(&compact(first?)))
+fn parse_state(cell: &str) -> Option<MachineState> {
+    let word = compact(strip_constant_prefix(cell.trim()));
+    // An explanation may follow the state, as in “Powered off (archive)”.
+    let first_clause = cell.split(['(', ',', ';', ':']).next();
+    let first_clause = first_clause.and_then(|cell| cell.split(" - ").next());
+    state_of(&word).or_else(|| state_of(&compact(first_clause?)))
 }
 
-/// The worst that up to three words beside each other say of a host: “old one, out of order”.
-pub(crate) fn host_state_within(cell: &str) -> Option<HostState> {
-    const LONGEST: usize = 3;
-    /// Shorter words mean too much.
-    const SHORTEST: usize = 4;
+/// The worst host state in any phrase of up to three words, as in “old one, out of order”. Phrases
+/// after a negation are skipped.
+pub(crate) fn find_host_state(cell: &str) -> Option<HostState> {
+    const MAX_PHRASE_WORDS: usize = 3;
+    /// Shorter phrases are too ambiguous.
+    const MIN_PHRASE_LEN: usize = 4;
     let folded = folded(cell);
     let words = folded.split(|c: char| !c.is_alphanumeric());
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-    let said = (1..=LONGEST).flat_map(|length| {
+    let phrases = (1..=MAX_PHRASE_WORDS).flat_map(|length| {
         let parts = words.windows(length).enumerate();
-        parts.filter(|(at, _)| {
-            let before = at.checked_sub(1).and_then(|before| words.get(before));
-            !before.is_some_and(|word| is_one_of(word, NOT))
+        parts.filter(|(start, _)| {
+            let previous = start
+                .checked_sub(1)
+                .and_then(|previous| words.get(previous));
+            !previous.is_some_and(|word| is_one_of(word, NEGATIONS))
         })
     });
-    let said = said.map(|(_, part)| part.concat());
-    let said = said.filter(|word| word.len() >= SHORTEST && state_of(word).is_some());
-    said.filter_map(|word| host_state(&word).ok()).reduce(worse)
+    let phrases = phrases.map(|(_, part)| part.concat());
+    let phrases = phrases.filter(|word| word.len() >= MIN_PHRASE_LEN && state_of(word).is_some());
+    phrases
+        .filter_map(|word| host_state(&word).ok())
+        .reduce(worse)
 }
 
 /// The worse of two states of a host.
-pub(crate) fn worse(one: HostState, other: HostState) -> HostState {
-    match (one, other) {
+pub(crate) fn worse(a: HostState, b: HostState) -> HostState {
+    match (a, b) {
         (HostState::Offline, _) | (_, HostState::Offline) => HostState::Offline,
         (HostState::Maintenance, _) | (_, HostState::Maintenance) => HostState::Maintenance,
         (HostState::InService, HostState::InService) => HostState::InService,
     }
 }
 
-fn unknown(cell: &str, wanted: &str) -> String {
-    format!("“{}” is not recognized. Use {wanted}.", shown(cell))
+fn unrecognized(cell: &str, expected: &str) -> String {
+    format!("“{}” is not recognized. Use {expected}.", excerpt(cell))
 }
 
-/// Whether a cell that names something says that there is none: “standalone”, in a column of clusters.
-pub(crate) fn says_none(cell: &str) -> bool {
+/// Whether a cell means “none” instead of a name, such as “standalone” in a cluster column.
+pub(crate) fn means_none(cell: &str) -> bool {
     const NONE: &str = "\
         none na null no nocluster notclustered standalone standalonehost single kein keine keiner \
         keins nein non nee nao ohne einzeln einzelhost einzelserver aucun aucune ninguno ninguna nessuno nessuna \
@@ -79,80 +84,82 @@ pub(crate) fn says_none(cell: &str) -> bool {
     word.is_empty() || is_one_of(&word, NONE)
 }
 
-/// Whether a cell is a mark that people put where something holds, and leave out elsewhere.
-pub(crate) fn is_tick(cell: &str) -> bool {
+/// Whether a cell is a check mark or an “x”.
+pub(crate) fn is_check_mark(cell: &str) -> bool {
     is_one_of(&folded(cell), "x ✓ ✔ ☑ ✅")
 }
 
-/// Yes or no.
-pub(crate) fn truth(cell: &str) -> Result<bool, String> {
+/// Parses yes or no, in many languages.
+pub(crate) fn parse_bool(cell: &str) -> Result<bool, String> {
     let word = folded(cell);
     match () {
         () if is_one_of(&word, YES) => Ok(true),
         () if is_one_of(&word, NO) => Ok(false),
-        () => Err(unknown(cell, "yes or no")),
+        () => Err(unrecognized(cell, "yes or no")),
     }
 }
 
-/// Why a VM counts as running although it is not, or its state is unknown.
+/// A VM state that the import reports, because the plan does not show it directly.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Held {
-    /// Its memory stays where it is.
+pub(crate) enum SpecialState {
+    /// The VM is paused and keeps its memory, so it counts as running.
     Paused,
-    /// Its host does not answer.
+    /// The VM's host does not respond. The VM counts as running.
     Unknown,
-    /// Its state is a word that is not known.
-    Unread,
-    /// It is a part of its platform, and runs on its host only.
+    /// The state word is not recognized. The VM counts as running.
+    Unrecognized,
+    /// The VM is a platform agent, which runs only on its own host.
     Agent,
 }
 
-/// Whether a VM runs, and why it counts as running if it does not.
-pub(crate) type Run = (Power, Option<Held>);
+/// A VM's power state, and the reason if it is only counted as running.
+pub(crate) type PowerStatus = (Power, Option<SpecialState>);
 
-/// Whether a VM runs. What has its memory on a host runs, whatever it does at this moment; numbers
-/// are those of Hyper-V.
-pub(crate) fn power(cell: &str) -> Result<Run, String> {
-    const RUNNING: Run = (Power::Running, None);
-    const STOPPED: Run = (Power::Stopped, None);
-    let number = match cell.trim() {
+/// Parses a VM's power state. Any VM that occupies memory on a host counts as running. Numbers are
+/// Hyper-V's state codes.
+pub(crate) fn parse_power(cell: &str) -> Result<PowerStatus, String> {
+    const RUNNING: PowerStatus = (Power::Running, None);
+    const STOPPED: PowerStatus = (Power::Stopped, None);
+    let from_code = match cell.trim() {
         "0" => Some(STOPPED),
         "1" | "2" | "4" | "10" | "11" | "32773" | "32776" | "32777" | "32780" => Some(RUNNING),
-        "9" => Some((Power::Running, Some(Held::Paused))),
+        "9" => Some((Power::Running, Some(SpecialState::Paused))),
         "3" | "6" | "32779" => Some(STOPPED),
         _ => None,
     };
-    let of_state = |state| match state {
-        State::On | State::Busy => RUNNING,
-        State::Paused => (Power::Running, Some(Held::Paused)),
-        State::Lost | State::Broken => (Power::Running, Some(Held::Unknown)),
-        State::Off | State::Absent => STOPPED,
-        // Who looks after a VM has not said that it is off.
-        State::Maintenance => (Power::Running, Some(Held::Unread)),
+    let from_state = |state| match state {
+        MachineState::On | MachineState::Transitioning => RUNNING,
+        MachineState::Paused => (Power::Running, Some(SpecialState::Paused)),
+        MachineState::Unreachable | MachineState::Broken => {
+            (Power::Running, Some(SpecialState::Unknown))
+        }
+        MachineState::Off | MachineState::Absent => STOPPED,
+        // A VM under maintenance is not necessarily off.
+        MachineState::Maintenance => (Power::Running, Some(SpecialState::Unrecognized)),
     };
     let word = compact(cell);
     let is_word = cell.trim().starts_with(char::is_alphabetic);
-    let answered = || truth(cell).ok().filter(|_| is_word);
-    let answered = || answered().map(|runs| if runs { RUNNING } else { STOPPED });
+    let from_bool = || parse_bool(cell).ok().filter(|_| is_word);
+    let from_bool = || from_bool().map(|runs| if runs { RUNNING } else { STOPPED });
     let in_use = || is_one_of(&word, IN_USE).then_some(RUNNING);
-    let is_disabled = is_one_of(&word, "disabled").then_some(STOPPED);
-    let found = number
-        .or(is_disabled)
-        .or_else(|| state(cell).map(of_state))
+    let from_disabled = is_one_of(&word, "disabled").then_some(STOPPED);
+    let status = from_code
+        .or(from_disabled)
+        .or_else(|| parse_state(cell).map(from_state))
         .or_else(in_use)
-        .or_else(answered);
-    found
-        .or(is_word.then_some((Power::Running, Some(Held::Unread))))
-        .ok_or_else(|| unknown(cell, "running or stopped"))
+        .or_else(from_bool);
+    status
+        .or(is_word.then_some((Power::Running, Some(SpecialState::Unrecognized))))
+        .ok_or_else(|| unrecognized(cell, "running or stopped"))
 }
 
-/// Whether a row is the second copy of a fault-tolerant VM: 1 is the first.
-pub(crate) fn is_second_copy(cell: &str) -> bool {
+/// Whether a cell marks the secondary of a fault-tolerant VM. Role 1 is the primary.
+pub(crate) fn is_ft_secondary(cell: &str) -> bool {
     matches!(compact(cell).as_str(), "2" | "secondary")
 }
 
-/// Whether a cluster looks after a VM: Proxmox' `hastate`, the restart priority of a XenServer pool.
-pub(crate) fn ha_state(cell: &str) -> bool {
+/// Whether HA manages a VM, according to Proxmox VE's `hastate` or XenServer's restart priority.
+pub(crate) fn is_ha_managed(cell: &str) -> bool {
     !matches!(
         compact(cell).as_str(),
         "" | "ignored" | "disabled" | "none" | "false"
@@ -162,44 +169,49 @@ pub(crate) fn ha_state(cell: &str) -> bool {
 /// Parses a host state or a yes/no maintenance flag. A host in maintenance is a cluster member that
 /// runs no VMs. An offline host is an unreachable member.
 pub(crate) fn host_state(cell: &str) -> Result<HostState, String> {
-    match state(cell) {
-        Some(State::On) => Ok(HostState::InService),
-        Some(State::Busy | State::Paused | State::Maintenance | State::Absent) => {
-            Ok(HostState::Maintenance)
+    match parse_state(cell) {
+        Some(MachineState::On) => Ok(HostState::InService),
+        Some(
+            MachineState::Transitioning
+            | MachineState::Paused
+            | MachineState::Maintenance
+            | MachineState::Absent,
+        ) => Ok(HostState::Maintenance),
+        Some(MachineState::Off | MachineState::Unreachable | MachineState::Broken) => {
+            Ok(HostState::Offline)
         }
-        Some(State::Off | State::Lost | State::Broken) => Ok(HostState::Offline),
-        // “T” may answer a question, but is no state.
+        // “T” and “F” are valid booleans, but not states.
         None if is_one_of(&folded(cell), "t f") => {
-            Err(unknown(cell, "in service, maintenance or offline"))
+            Err(unrecognized(cell, "in service, maintenance or offline"))
         }
-        None => maintenance(cell),
+        None => maintenance_state(cell),
     }
 }
 
-/// The answer to “in maintenance mode?”, where “on” and “enabled” mean yes; or a state.
-pub(crate) fn maintenance(cell: &str) -> Result<HostState, String> {
-    match (truth(cell), state(cell)) {
+/// Parses a maintenance mode flag, where “on” and “enabled” mean yes. Also accepts a state word.
+pub(crate) fn maintenance_state(cell: &str) -> Result<HostState, String> {
+    match (parse_bool(cell), parse_state(cell)) {
         (Ok(true), _) => Ok(HostState::Maintenance),
         (Ok(false), _) => Ok(HostState::InService),
-        (Err(_), None) if says_none(cell) => Ok(HostState::InService),
-        // Numbers of Windows: paused and joining, or drained and not.
+        (Err(_), None) if means_none(cell) => Ok(HostState::InService),
+        // Windows codes: a node that is paused or joining, or a drain that has completed or failed.
         (Err(_), None) if matches!(cell.trim(), "2" | "3") => Ok(HostState::Maintenance),
         (Err(_), Some(_)) => host_state(cell),
-        (Err(_), None) => Err(unknown(cell, "in service, maintenance or offline")),
+        (Err(_), None) => Err(unrecognized(cell, "in service, maintenance or offline")),
     }
 }
 
-/// The state of a host that takes VMs (`enabled`), or does not.
+/// Parses an `enabled` flag. A disabled host accepts no VMs and counts as in maintenance.
 pub(crate) fn enabled_state(cell: &str) -> Result<HostState, String> {
-    match truth(cell) {
+    match parse_bool(cell) {
         Ok(true) => Ok(HostState::InService),
         Ok(false) => Ok(HostState::Maintenance),
-        // CloudStack has more than two answers.
+        // CloudStack has more than two values.
         Err(_) => host_state(cell),
     }
 }
 
-/// Words of people about hosts that run, however they are otherwise.
+/// Informal words that imply a running machine, regardless of its health or purpose.
 const IN_USE: &str = "\
     degraded alert warning warnung green yellow good gut correcto inordnung na prod production \
     produktion produktiv productive enproduction enproduccion inproduzione emproducao inproductie \
@@ -208,133 +220,143 @@ const IN_USE: &str = "\
 /// Parses a host state in a generic table.
 pub(crate) fn reported_state(cell: &str) -> Result<HostState, String> {
     let word = compact(cell);
-    // Marks, too, say how something is: “❌”, but not “-”.
-    let is_bad_mark = word.is_empty() && truth(cell) == Ok(false) && cell != "-";
-    if is_bad_mark {
+    // A symbol such as “❌” marks a host as unavailable, but “-” does not.
+    let is_negative_symbol = word.is_empty() && parse_bool(cell) == Ok(false) && cell != "-";
+    if is_negative_symbol {
         return Ok(HostState::Maintenance);
     }
     if is_one_of(&word, IN_USE) || word.is_empty() {
         return Ok(HostState::InService);
     }
-    match (host_state(cell), host_state_within(cell)) {
-        (Ok(whole), Some(part)) => Ok(worse(whole, part)),
-        (Err(_), Some(part)) => Ok(part),
-        (whole, None) => whole,
+    match (host_state(cell), find_host_state(cell)) {
+        (Ok(cell_state), Some(phrase_state)) => Ok(worse(cell_state, phrase_state)),
+        (Err(_), Some(phrase_state)) => Ok(phrase_state),
+        (cell_state, None) => cell_state,
     }
 }
 
-/// What other things than hosts are, too: their services and devices.
-const OF_OTHERS: &str = "disabled degraded joining standby";
+/// States that may describe a host's services or devices rather than the host.
+const COMPONENT_STATES: &str = "disabled degraded joining standby";
 
-/// Whether a cell says that a host is out of service, whatever its title: other things are stopped or
-/// disabled, too.
+/// Whether a cell means that a host is out of service, regardless of its header. “Stopped” and
+/// “disabled” do not qualify, because they may describe something else.
 pub(crate) fn is_out_of_service(cell: &str) -> bool {
-    const GONE: &str = "decommissioned retired stillgelegt isolated wycofany";
+    const OFFLINE_TERMS: &str = "decommissioned retired stillgelegt isolated wycofany";
     let word = compact(cell);
     let is_out = matches!(
         state_of(&word),
-        Some(State::Maintenance | State::Broken | State::Absent)
+        Some(MachineState::Maintenance | MachineState::Broken | MachineState::Absent)
     );
-    is_out && !is_one_of(&word, OF_OTHERS) || is_one_of(&word, GONE)
+    is_out && !is_one_of(&word, COMPONENT_STATES) || is_one_of(&word, OFFLINE_TERMS)
 }
 
-/// Whether a text says at its beginning that a host is not there: “planned for Q3”, “scrapped”.
+/// Whether a text starts with a word for a planned or disposed host, as in “planned for Q3” or
+/// “scrapped”.
 pub(crate) fn is_absent(text: &str) -> bool {
-    const BEFORE: &str = "host server node is was ist already bereits the";
+    const FILLER_WORDS: &str = "host server node is was ist already bereits the";
     let text = folded(text);
     let words = text.split(|c: char| !c.is_alphanumeric());
-    let mut words = words.filter(|word| !(word.is_empty() || is_one_of(word, BEFORE)));
-    words.next().and_then(state_of) == Some(State::Absent)
+    let mut words = words.filter(|word| !(word.is_empty() || is_one_of(word, FILLER_WORDS)));
+    words.next().and_then(state_of) == Some(MachineState::Absent)
 }
 
-/// Words for the health of something, or for nothing that is known.
-const SAY_LITTLE: &str = "error unknown unassigned";
+/// Words for poor health or an unknown state, which do not imply that a host is down.
+const INCONCLUSIVE: &str = "error unknown unassigned";
 
-/// Whether any other word about a host says that it takes no VMs. Its health, for instance, does not.
+/// Parses an additional state column of a host. Numbers and health values leave the host in
+/// service.
 pub(crate) fn other_state(cell: &str) -> Result<HostState, String> {
     let word = compact(cell);
     let is_word = !word.is_empty() && word.chars().all(char::is_alphabetic);
-    if !is_word || is_one_of(&word, SAY_LITTLE) || is_one_of(&word, IN_USE) {
+    if !is_word || is_one_of(&word, INCONCLUSIVE) || is_one_of(&word, IN_USE) {
         return Ok(HostState::InService);
     }
-    match (state(cell), truth(cell)) {
+    match (parse_state(cell), parse_bool(cell)) {
         (Some(_), _) => host_state(cell),
         (None, Ok(true)) => Ok(HostState::InService),
         (None, Ok(false)) => Ok(HostState::Maintenance),
-        (None, Err(_)) => Err(unknown(cell, "in service, maintenance or offline")),
+        (None, Err(_)) => Err(unrecognized(cell, "in service, maintenance or offline")),
     }
 }
 
-/// Whether a remark is a state, or begins with one (“in maintenance since Monday”): not in passing.
-pub(crate) fn is_state(cell: &str) -> bool {
+/// Whether a note is a state or starts with one (“in maintenance since Monday”), rather than only
+/// mentioning it.
+pub(crate) fn starts_with_state(cell: &str) -> bool {
     let words: Vec<&str> = cell.split_whitespace().collect();
-    let begins = |length: usize| {
-        let first = words.get(..length).map(|words| compact(&words.concat()));
-        first.is_some_and(|first| named(&first).is_some())
+    let prefix_is_state = |length: usize| {
+        let prefix = words.get(..length).map(|words| compact(&words.concat()));
+        prefix.is_some_and(|prefix| exact_state(&prefix).is_some())
     };
-    words.len() <= 2 && state_of(&compact(cell)).is_some() || begins(2) || begins(3)
+    words.len() <= 2 && state_of(&compact(cell)).is_some()
+        || prefix_is_state(2)
+        || prefix_is_state(3)
 }
 
-/// Whether a remark says that all is well, or nothing at all.
-pub(crate) fn is_fine(cell: &str) -> bool {
+/// Whether a note is empty, a yes/no value, or a word for a running host.
+pub(crate) fn is_benign(cell: &str) -> bool {
     let word = compact(cell);
     word.is_empty()
-        || state_of(&word) == Some(State::On)
+        || state_of(&word) == Some(MachineState::On)
         || is_one_of(&word, IN_USE)
-        || truth(cell).is_ok()
+        || parse_bool(cell).is_ok()
 }
 
-/// What a remark says about a host, in passing (“in maintenance since Monday”) or by itself, such as its
-/// role: “Witness”, “Standby”.
-pub(crate) fn remark(cell: &str) -> Result<HostState, String> {
-    const OUT: &str = "maintenance|wartung|manutenzione|mantenimiento|onderhoud";
-    const GONE: &str = "out of order|out of service|decommissioned|broken|defect|not in use|do not use|\
+/// Derives a host's state from a note, which may be a phrase (“in maintenance since Monday”) or a
+/// role (“Witness”, “Standby”).
+pub(crate) fn note_state(cell: &str) -> Result<HostState, String> {
+    const MAINTENANCE_PHRASES: &str = "maintenance|wartung|manutenzione|mantenimiento|onderhoud";
+    const OFFLINE_TERMS: &str = "out of order|out of service|decommissioned|broken|defect|not in use|do not use|\
                         defekt|ausser betrieb|ausser dienst|hors service|not in cluster|not in the cluster|switched off|turned off|powered off|\
                         shut down|unreachable|not reachable|nicht erreichbar|injoignable|ausgeschaltet|abgeschaltet|apagado|spento| rma |\
                         abgebaut|ausgebaut|gestohlen|zuruckgegeben|kommt im|burnt out|being repaired|dado de baja|kapot|vadny|entsorgt|noch nicht geliefert|nicht in betrieb|aus dem cluster entfernt|removed from|unplugged|\
                         en reparation|vendu | roto |not yet delivered|not delivered|im lager|returned to";
-    /// What a contract says, what was, and what will be.
-    const OTHERS: &str = "contract|vertrag|contrat|support| was | were | will |replaced|repaired| fixed|\
+    /// Phrases which show that a note is about a contract, the past or the future.
+    const IRRELEVANT_PHRASES: &str = "contract|vertrag|contrat|support| was | were | will |replaced|repaired| fixed|\
                           ersetzt|repariert|getauscht|behoben| war | wird | wurde | etait | sera |remplace";
     let text = format!(
         " {} ",
         folded(cell).replace(|c: char| !c.is_alphanumeric(), " ")
     );
-    let has = |phrases: &str| phrases.split('|').any(|phrase| text.contains(phrase));
+    let contains_any = |phrases: &str| phrases.split('|').any(|phrase| text.contains(phrase));
     let word = compact(cell);
-    let is_state = state_of(&word).is_some() && !is_one_of(&word, SAY_LITTLE);
+    let is_state = state_of(&word).is_some() && !is_one_of(&word, INCONCLUSIVE);
     match () {
-        () if has(OTHERS) || state_of(&word) == Some(State::On) => Ok(HostState::InService),
-        () if has(GONE) => Ok(HostState::Offline),
-        () if has(OUT) => Ok(HostState::Maintenance),
+        () if contains_any(IRRELEVANT_PHRASES) || state_of(&word) == Some(MachineState::On) => {
+            Ok(HostState::InService)
+        }
+        () if contains_any(OFFLINE_TERMS) => Ok(HostState::Offline),
+        () if contains_any(MAINTENANCE_PHRASES) => Ok(HostState::Maintenance),
         () if is_state => host_state(cell),
         () => Ok(HostState::InService),
     }
 }
 
-/// What the state of something about a host says of the host itself: nothing, where that is off or stopped, such as
-/// its SNMP.
-pub(crate) fn condition(cell: &str) -> Result<HostState, String> {
+/// Derives a host's state from the status of one of its components. A stopped component, such as
+/// SNMP, leaves the host in service.
+pub(crate) fn condition_state(cell: &str) -> Result<HostState, String> {
     const STOPPED: &str = "\
         off stopped inactive deaktiviert inaktiv aus gestoppt inactif arrete desactive inactivo detenido \
         desactivado inattivo fermo disattivato inativo parado inactief gestopt nieaktywny";
     let word = compact(cell);
-    let is_not = opposite(&word) == Some(State::Off);
-    if is_not || is_one_of(&word, OF_OTHERS) || is_one_of(&word, STOPPED) {
+    let is_negated = negated_state(&word) == Some(MachineState::Off);
+    if is_negated || is_one_of(&word, COMPONENT_STATES) || is_one_of(&word, STOPPED) {
         Ok(HostState::InService)
     } else {
-        remark(cell)
+        note_state(cell)
     }
 }
 
 /// Whether a word means off or unreachable.
 pub(crate) fn is_off(word: &str) -> bool {
-    matches!(state_of(word), Some(State::Off | State::Lost))
+    matches!(
+        state_of(word),
+        Some(MachineState::Off | MachineState::Unreachable)
+    )
 }
 
-/// The state of a host that answers (`live`), or does not.
+/// Parses a `live` flag. A host that does not respond is offline.
 pub(crate) fn live_state(cell: &str) -> Result<HostState, String> {
-    match truth(cell) {
+    match parse_bool(cell) {
         Ok(true) => Ok(HostState::InService),
         Ok(false) => Ok(HostState::Offline),
         Err(_) => host_state(cell),
@@ -343,12 +365,12 @@ pub(crate) fn live_state(cell: &str) -> Result<HostState, String> {
 
 #[cfg(test)]
 mod tests {
-    use super::{host_state, power};
+    use super::{host_state, parse_power};
     use crate::model::{HostState, Power};
 
     #[test]
-    fn tools_have_words_of_their_own() {
-        for (word, expect) in [
+    fn parses_vendor_specific_and_localized_states() {
+        for (word, expected) in [
             ("ACTIVE", Power::Running),
             ("Halted", Power::Stopped),
             ("PowerOff", Power::Stopped),
@@ -359,9 +381,13 @@ mod tests {
             ("Выключена", Power::Stopped),
             ("CrashLoopBackOff", Power::Running),
         ] {
-            assert_eq!(power(word).map(|run| run.0), Ok(expect), "{word}");
+            assert_eq!(
+                parse_power(word).map(|status| status.0),
+                Ok(expected),
+                "{word}"
+            );
         }
-        for (word, expect) in [
+        for (word, expected) in [
             ("ENTERED_MAINTENANCE_MODE", HostState::Maintenance),
             ("Ready,SchedulingDisabled", HostState::Maintenance),
             ("non_operational", HostState::Offline),
@@ -369,7 +395,7 @@ mod tests {
             ("HA_FAILOVER_SOURCE", HostState::Offline),
             ("Up", HostState::InService),
         ] {
-            assert_eq!(host_state(word), Ok(expect), "{word}");
+            assert_eq!(host_state(word), Ok(expected), "{word}");
         }
     }
 }

@@ -1,316 +1,337 @@
-//! Reads each table by its format or its column titles, and turns its rows into records.
+//! Reads each table by its export format or its column headers, and turns its rows into records.
 
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use crate::base::problem::{Code, Problem, Severity};
 use crate::cells::cpu_load;
-use crate::cells::list::{Entry, List};
+use crate::cells::host_notes;
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::records;
-use crate::cells::remarks;
 use crate::cells::state_codes;
 use crate::cells::states;
 use crate::cells::totals::TotalColumns;
 use crate::checks::row_states;
-use crate::clusters::files::clusters_of_files;
+use crate::clusters::files::find_file_clusters;
 use crate::decode::paging::has_entries;
 use crate::decode::source::Layout;
+use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::Column;
-use crate::headers::guessed;
-use crate::headers::header::{Recognised, RowKind};
+use crate::headers::header_row::{Recognized, RowKind};
+use crate::headers::inference;
 use crate::headers::platform;
-use crate::headers::titles::Title;
 use crate::host_evidence::{CpuLoad, HostPlatform};
-use crate::inventory::{Asked, Inventory, TableRecord, VmRecord};
+use crate::inventory::{GenericMapping, Inventory, TableRecord, VmRecord};
 use crate::layout::sections;
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
-use crate::layout::split::{Table, rows_of};
+use crate::layout::split::{Table, rows_for_format};
 use crate::layout::totals;
 use crate::model::{CheckKind, Power};
 use crate::options::Options;
-use crate::problems::Half;
-use crate::progress::Steps;
-use crate::report::{left_out, listed, refusal};
+use crate::problems::PlanPart;
+use crate::progress::RowProgress;
+use crate::report::{into_warning, list_names, refusal};
 use crate::transforms::named_hosts;
 use crate::transforms::rules;
 use crate::vendors::{self, Format};
 use headroom_document::code;
 
 impl Inventory {
-    /// Reads every table. Returns the lists, for the transforms that join them.
+    /// Reads every table. Returns the mapped tables, for the transforms that join them.
     pub(crate) fn read_all<'a>(
         &mut self,
         tables: &'a [Table<'a>],
         options: &Options,
-        steps: &mut Steps<'_, '_>,
-    ) -> Vec<List<'a>> {
-        let unnamed = clusters_of_files(tables);
-        let mut lists = Vec::new();
+        steps: &mut RowProgress<'_, '_>,
+    ) -> Vec<MappedTable<'a>> {
+        let file_clusters = find_file_clusters(tables);
+        let mut mapped_tables = Vec::new();
         let mut sections = Vec::new();
         for table in tables {
-            let first = (self.hosts.len(), self.vms.len());
-            let told = (self.cluster_records.len(), lists.len());
+            let record_starts = (self.hosts.len(), self.vms.len());
+            let previous_counts = (self.cluster_records.len(), mapped_tables.len());
             let (mark, first_fact) = (self.problems.mark(), self.facts.len());
-            self.read(table, options, &mut lists, steps);
-            if let Some(name) = unnamed.name_of(table) {
-                self.put_into_cluster(first, &name);
-                self.call_clusters(told.0, &name);
-                let new = lists.iter_mut().skip(told.1);
-                new.for_each(|list| list.cluster.clone_from(&name));
+            self.read_table(table, options, &mut mapped_tables, steps);
+            // If the table's file is a separate cluster, assign everything just added to that
+            // cluster.
+            if let Some(name) = file_clusters.cluster_name(table) {
+                self.assign_cluster(record_starts, &name);
+                self.add_cluster_alias(previous_counts.0, &name);
+                let new_tables = mapped_tables.iter_mut().skip(previous_counts.1);
+                new_tables.for_each(|mapped| mapped.cluster.clone_from(&name));
                 self.problems.attribute_to_file(mark, &name);
-                let new = self.facts.iter_mut().skip(first_fact);
-                new.for_each(|fact| fact.origin.file.clone_from(&name));
+                let new_facts = self.facts.iter_mut().skip(first_fact);
+                new_facts.for_each(|fact| fact.origin.file.clone_from(&name));
             }
-            sections.push(sections::Read {
+            sections.push(sections::TableSpan {
                 file: table.source.file.clone(),
-                place: table.source.place(),
+                location: table.source.location(),
                 cluster: table.cluster.clone(),
                 caption: table.caption.clone(),
-                within: table.within.clone(),
+                subheadings: table.subheadings.clone(),
                 host: table.host.clone(),
-                hosts: first.0..self.hosts.len(),
-                vms: first.1..self.vms.len(),
+                hosts: record_starts.0..self.hosts.len(),
+                vms: record_starts.1..self.vms.len(),
             });
         }
-        self.separate_sections(&sections);
-        self.put_on_own_hosts(&sections);
+        self.infer_clusters(&sections);
+        self.infer_current_hosts(&sections);
         self.separate_files(&sections);
-        lists
+        mapped_tables
     }
 
-    fn read<'a>(
+    /// Reads a table once for each export format that it matches, or else as a generic table.
+    fn read_table<'a>(
         &mut self,
         table: &'a Table<'a>,
         options: &Options,
-        lists: &mut Vec<List<'a>>,
-        steps: &mut Steps<'_, '_>,
+        mapped_tables: &mut Vec<MappedTable<'a>>,
+        steps: &mut RowProgress<'_, '_>,
     ) {
         table.warn_about_longer_rows(&mut self.problems);
-        let formats = vendors::recognised(&table.header);
+        let formats = vendors::matching_formats(&table.header);
         if formats.is_empty() {
-            return self.read_unknown(table, options, lists, steps);
+            return self.read_generic_table(table, options, mapped_tables, steps);
         }
         let parts = formats
             .into_iter()
-            .map(|format| (format, rows_of(table, format)));
+            .map(|format| (format, rows_for_format(table, format)));
         let mut parts: Vec<_> = parts.collect();
-        // `/nodes` of Proxmox VE is no list of guests, though its titles are those of one with both.
+        // Proxmox VE's `/nodes` has no guests, although its headers match the format for both nodes
+        // and guests.
         if parts.iter().any(|(_, rows)| !rows.is_empty()) {
             parts.retain(|(_, rows)| !rows.is_empty());
         }
-        let read: usize = parts.iter().map(|(_, rows)| rows.len()).sum();
-        let others = table.rows.len().saturating_sub(read);
-        self.note_others(table.source.place(), others);
+        let matched_rows: usize = parts.iter().map(|(_, rows)| rows.len()).sum();
+        let unmatched_rows = table.rows.len().saturating_sub(matched_rows);
+        self.record_ignored_rows(table.source.location(), unmatched_rows);
         for (format, rows) in parts {
-            let (found, ignored) = table.header.keyed(format.rows, format.reads);
+            let (mapping, ignored) = table.header.map_by_keys(format.rows, format.reads);
             self.platform = self.platform.or(format.platform);
             self.tables.push(TableRecord {
-                place: table.source.place(),
-                what: format.name.to_owned(),
+                location: table.source.location(),
+                description: format.name.to_owned(),
                 rows: rows.len(),
                 ignored: ignored.into_iter().map(str::to_owned).collect(),
                 ..TableRecord::default()
             });
             let body = table.body(rows);
-            let mut list = List::new(
+            let mut mapped = MappedTable::new(
                 &table.header,
                 (format.rows, format.name),
-                found,
-                format.memory,
+                mapping,
+                format.memory_unit,
                 body,
                 &mut self.problems,
             );
-            list.number = self.tables.len();
-            let first = self.hosts.len();
-            self.take(&list, Some(format), steps);
-            lists.push(list);
-            let hosts = self.hosts.iter_mut().skip(first);
-            hosts.for_each(|host| host.is_of_tool = true);
+            mapped.number = self.tables.len();
+            let first_host = self.hosts.len();
+            self.read_rows(&mapped, Some(format), steps);
+            mapped_tables.push(mapped);
+            let hosts = self.hosts.iter_mut().skip(first_host);
+            hosts.for_each(|host| host.is_from_tool = true);
         }
     }
 
     /// Reads a table of no known format by its headers or the user's column mapping.
-    fn read_unknown<'a>(
+    fn read_generic_table<'a>(
         &mut self,
         table: &'a Table<'a>,
         options: &Options,
-        lists: &mut Vec<List<'a>>,
-        steps: &mut Steps<'_, '_>,
+        mapped_tables: &mut Vec<MappedTable<'a>>,
+        steps: &mut RowProgress<'_, '_>,
     ) {
         let fingerprint = table.header.fingerprint();
-        let choice = options.table(&fingerprint);
-        let recognised = table.recognised();
+        let choice = options.table_mapping(&fingerprint);
+        let recognized = table.recognized();
         let source = table.source;
         let is_metadata = source.layout == Layout::Records && !has_entries(&source.sheet);
-        if is_metadata && recognised == Recognised::No {
-            return self.note_others(source.place(), table.rows.len());
+        if is_metadata && recognized == Recognized::No {
+            return self.record_ignored_rows(source.location(), table.rows.len());
         }
-        let kind = match (choice, recognised) {
+        let kind = match (choice, recognized) {
             (Some(choice), _) => choice.kind,
-            (None, Recognised::As(kind)) => Some(kind),
+            (None, Recognized::As(kind)) => Some(kind),
             (None, _) => None,
         };
-        let (mut found, mut ignored) = guessed::columns(table, kind, choice);
-        let names_platform = |title: &str| platform::is_named_below(table, title);
-        ignored.retain(|title| !(table.is_read_elsewhere(title) || names_platform(title)));
+        let (mut mapping, mut ignored) = inference::map_columns(table, kind, choice);
+        let names_platform = |header: &str| platform::column_names_platform(table, header);
+        ignored.retain(|header| !(table.is_read_elsewhere(header) || names_platform(header)));
         if kind == Some(RowKind::Hosts) {
-            ignored.retain(|title| !cpu_load::is_column(&Title::new(title)));
+            ignored.retain(|header| !cpu_load::is_load_column(&ColumnHeader::new(header)));
         }
-        for (column, _) in found
+        for (column, _) in mapping
             .iter_mut()
             .filter(|(column, _)| *column == Column::HostState)
         {
-            *column = Column::SaidState;
+            *column = Column::ReportedState;
         }
         if kind == Some(RowKind::Hosts) && choice.is_none() {
-            let unclear = guessed::take_more_of_hosts(table, &mut found, &mut ignored);
-            self.unclear.extend(unclear);
-            self.unclear
-                .extend(guessed::question_answers(table, &found));
-            guessed::question_ha(table, &mut self.problems);
-            guessed::question_parts(table, &found, &mut self.problems);
-            guessed::question_totals(table, &found, &mut self.problems);
-            guessed::question_systems(table, &mut self.problems);
+            let ambiguous = inference::map_extra_host_columns(table, &mut mapping, &mut ignored);
+            self.ambiguous_columns.extend(ambiguous);
+            self.ambiguous_columns
+                .extend(inference::find_ambiguous_flag(table, &mapping));
+            inference::warn_if_ha_off(table, &mut self.problems);
+            inference::warn_about_possible_clusters(table, &mapping, &mut self.problems);
+            inference::warn_about_total_memory(table, &mapping, &mut self.problems);
+            inference::warn_about_non_hypervisors(table, &mut self.problems);
         }
         self.tables.push(TableRecord {
-            place: table.source.place(),
-            what: kind.map_or(String::new(), |kind| list_of(kind).to_owned()),
+            location: table.source.location(),
+            description: kind.map_or(String::new(), |kind| describe_kind(kind).to_owned()),
             rows: table.rows.len(),
-            ignored: ignored.iter().map(|title| (*title).to_owned()).collect(),
-            asked: Some(Asked {
+            ignored: ignored.iter().map(|header| (*header).to_owned()).collect(),
+            mapping: Some(GenericMapping {
                 fingerprint,
-                is_clear: matches!(recognised, Recognised::As(_)) || table.is_further,
+                is_recognized: matches!(recognized, Recognized::As(_)) || table.follows_table,
                 kind,
-                columns: guessed::asked(table, &found),
+                columns: inference::preview_columns(table, &mapping),
             }),
             ..TableRecord::default()
         });
+        // A table with an unknown row kind is skipped, with a warning unless the user chose that.
         let Some(kind) = kind else {
             if choice.is_none() {
-                self.undescribed = self.undescribed.take().or_else(|| table.may_be_vms());
-                let left_out = if table.may_hold_more_vms() {
-                    // What is proved without them is not proved of all.
+                self.no_vms_error = self
+                    .no_vms_error
+                    .take()
+                    .or_else(|| table.unrecognized_vms_error());
+                let warning = if table.may_list_more_vms() {
+                    // The skipped rows may be VMs, so the results may not cover the whole cluster.
                     Problem {
                         code: Code(code::INCOMPLETE),
-                        ..table.left_out()
+                        ..table.skipped_warning()
                     }
                 } else {
-                    table.left_out()
+                    table.skipped_warning()
                 };
-                note_skipped_ha_state(&table.header, &table.source.place(), &mut self.problems);
-                self.refuse(not_recognised(recognised, table), left_out);
+                note_skipped_ha_state(&table.header, &table.source.location(), &mut self.problems);
+                self.reject_table(unrecognized_table_error(recognized, table), warning);
             }
             return;
         };
         if !ignored.is_empty() {
             self.problems.warn_input(
                 code::IGNORED_COLUMNS,
-                format!("These columns are ignored: {}.", listed(&ignored)),
+                format!("These columns are ignored: {}.", list_names(&ignored)),
                 "If a column contains data that the plan needs, rename it.",
             );
         }
         let body = table.body(table.rows.clone());
-        let mut list = List::new(
+        let mut mapped = MappedTable::new(
             &table.header,
             (kind, ""),
-            found,
+            mapping,
             "",
             body,
             &mut self.problems,
         );
-        list.number = self.tables.len();
+        mapped.number = self.tables.len();
         let mark = self.problems.mark();
-        match lacks(&list, kind) {
-            Some(problem) if kind == RowKind::Hosts && says_states(&list) => {
+        match check_required_columns(&mapped, kind) {
+            Some(problem) if kind == RowKind::Hosts && has_only_host_states(&mapped) => {
                 self.refusal.get_or_insert(problem);
-                list.kind = RowKind::HostFacts;
-                return lists.push(list);
+                mapped.kind = RowKind::HostFacts;
+                return mapped_tables.push(mapped);
             }
             Some(problem) if problem.severity == Severity::Error => {
-                // Lists of disks or snapshots name VMs, too: that matters if no other list has them.
-                self.undescribed.get_or_insert_with(|| problem.clone());
-                self.refuse(problem.clone(), left_out(problem));
+                // Tables of disks or snapshots also name VMs, so this is an error only if no other
+                // table has VMs.
+                self.no_vms_error.get_or_insert_with(|| problem.clone());
+                self.reject_table(problem.clone(), into_warning(problem));
                 if kind == RowKind::Vms {
-                    let names = list.entries().filter_map(|entry| entry.text(Column::Name));
-                    self.without_memory.extend(names.map(str::to_owned));
+                    let names = mapped
+                        .entries()
+                        .filter_map(|entry| entry.text(Column::Name));
+                    self.vms_without_memory.extend(names.map(str::to_owned));
                     self.vcpu_rows.extend(
-                        list.entries()
+                        mapped
+                            .entries()
                             .filter_map(|entry| records::vm_without_memory(&entry)),
                     );
-                    self.problems.attribute_to_half(mark, Half::Vms);
+                    self.problems.attribute_to_part(mark, PlanPart::Vms);
                 }
                 return;
             }
             Some(problem) => {
                 self.problems.push(problem);
-                self.problems.attribute_to_half(mark, Half::Hosts);
+                self.problems.attribute_to_part(mark, PlanPart::Hosts);
             }
             None => {}
         }
-        let (first, first_vm) = (self.hosts.len(), self.vms.len());
-        let has_count = list.has(Column::Count);
-        self.take(&list, None, steps);
-        lists.push(list);
+        let (first_host, first_vm) = (self.hosts.len(), self.vms.len());
+        let has_count = mapped.has(Column::Count);
+        self.read_rows(&mapped, None, steps);
+        mapped_tables.push(mapped);
         let vms = self.vms.iter_mut().skip(first_vm);
-        vms.for_each(|vm| vm.is_of_tool = has_count);
-        self.fill_clusters_down((first, first_vm));
+        vms.for_each(|vm| vm.is_from_tool = has_count);
+        self.fill_clusters_down((first_host, first_vm));
         self.fill_hosts_down(first_vm);
     }
 
-    /// Turns the rows of a list of hosts, VMs or clusters into records.
-    fn take(&mut self, list: &List<'_>, format: Option<&Format>, steps: &mut Steps<'_, '_>) {
-        let rows = list.kind;
+    /// Turns the rows of a host, VM or cluster table into records. `format` is `None` for a generic
+    /// table.
+    fn read_rows(
+        &mut self,
+        mapped: &MappedTable<'_>,
+        format: Option<&Format>,
+        steps: &mut RowProgress<'_, '_>,
+    ) {
+        let kind = mapped.kind;
         let first_problem = self.problems.mark();
-        let before = self.hosts.len() + self.vms.len();
-        row_states::first_disks(list, &mut self.problems);
-        let totals = totals::rows(list, rows, &mut self.problems);
-        let mut unread: Option<Problem> = None;
-        let number = list.number;
+        let initial_count = self.hosts.len() + self.vms.len();
+        row_states::report_first_disk_only(mapped, &mut self.problems);
+        let summary_rows = totals::find_total_rows(mapped, kind, &mut self.problems);
+        let mut first_error: Option<Problem> = None;
+        let table_number = mapped.number;
         // A caption such as “Cluster North” precedes its hosts.
         let mut cluster = String::new();
-        let (first, mut absent) = (self.hosts.len(), Vec::new());
-        let mut struck_out = Vec::new();
-        let loads = list.header.places_where(cpu_load::is_column);
-        let total_columns = LazyCell::new(|| TotalColumns::new(list));
-        let products = LazyCell::new(|| {
-            list.header
-                .places_where(|title| platform::names_one(title, true))
+        let (first_host, mut absent_hosts) = (self.hosts.len(), Vec::new());
+        let mut struck_through = Vec::new();
+        let load_columns = mapped.header.indexes_where(cpu_load::is_load_column);
+        let total_columns = LazyCell::new(|| TotalColumns::new(mapped));
+        let product_columns = LazyCell::new(|| {
+            mapped
+                .header
+                .indexes_where(|header| platform::is_platform_column(header, true))
         });
-        for entry in list.entries() {
-            if let Some(named) = totals.get(&entry.line()) {
-                cluster.clone_from(named);
+        for entry in mapped.entries() {
+            if let Some(cluster_name) = summary_rows.get(&entry.line()) {
+                cluster.clone_from(cluster_name);
                 continue;
             }
             let mark = self.problems.mark();
-            let taken = match rows {
-                RowKind::Hosts => records::host(&entry, &mut self.problems).map(|mut host| {
-                    host.list = number;
-                    host.cpu_load = loads
-                        .iter()
-                        .find_map(|&place| CpuLoad::read(&entry, place, &host.host));
-                    host.totals = total_columns.read(&entry, host.host.memory);
-                    let of_format = format.and_then(|format| format.platform);
-                    host.platform = HostPlatform::new(
-                        of_format,
-                        products.iter().map(|&place| entry.cell(place)),
-                    );
-                    if host.cluster.name.is_empty() {
-                        host.cluster.name.clone_from(&cluster);
-                    }
-                    if remarks::is_absent(&entry) {
-                        absent.push(self.hosts.len());
-                    }
-                    if let Some(format) = format {
-                        (format.on_host)(&entry, &mut host);
-                    }
-                    self.hosts.push(host);
-                }),
-                RowKind::Vms if remarks::is_crossed_out(&entry) => {
-                    struck_out.push(entry.owned(Column::Name));
+            let result = match kind {
+                RowKind::Hosts => {
+                    records::parse_host(&entry, &mut self.problems).map(|mut host| {
+                        host.table_number = table_number;
+                        host.cpu_load = load_columns
+                            .iter()
+                            .find_map(|&index| CpuLoad::read(&entry, index, &host.host));
+                        host.totals = total_columns.read(&entry, host.host.memory);
+                        let format_platform = format.and_then(|format| format.platform);
+                        host.platform = HostPlatform::new(
+                            format_platform,
+                            product_columns.iter().map(|&index| entry.cell(index)),
+                        );
+                        if host.cluster.name.is_empty() {
+                            host.cluster.name.clone_from(&cluster);
+                        }
+                        if host_notes::is_absent(&entry) {
+                            absent_hosts.push(self.hosts.len());
+                        }
+                        if let Some(format) = format {
+                            (format.on_host)(&entry, &mut host);
+                        }
+                        self.hosts.push(host);
+                    })
+                }
+                RowKind::Vms if host_notes::is_struck_through(&entry) => {
+                    struck_through.push(entry.text_or_empty(Column::Name));
                     Ok(())
                 }
-                RowKind::Vms => records::vm(&entry, &mut self.problems).map(|mut vm| {
-                    vm.list = number;
+                RowKind::Vms => records::parse_vm(&entry, &mut self.problems).map(|mut vm| {
+                    vm.table_number = table_number;
                     if let Some(format) = format {
                         vm.vm.ids = platform_id(&vm);
                         (format.on_vm)(&entry, &mut vm);
@@ -320,24 +341,24 @@ impl Inventory {
                 }),
                 RowKind::Clusters => {
                     self.read_ha(&entry);
-                    records::cluster(&entry).map(|one| self.cluster_records.push(one))
+                    records::parse_cluster(&entry).map(|record| self.cluster_records.push(record))
                 }
                 _ => break,
             };
-            steps.row();
-            if let Err(problem) = taken {
-                if rows == RowKind::Hosts {
+            steps.advance();
+            if let Err(problem) = result {
+                if kind == RowKind::Hosts {
                     self.unread_hosts
-                        .extend(named_hosts::unread(&entry, &cluster));
+                        .extend(named_hosts::skipped_host_placeholder(&entry, &cluster));
                 }
-                unread.get_or_insert_with(|| problem.clone());
-                if rows == RowKind::Vms
-                    && matches!(state_codes::power(&entry), Ok((Power::Stopped, _)))
+                first_error.get_or_insert_with(|| problem.clone());
+                if kind == RowKind::Vms
+                    && matches!(state_codes::read_power(&entry), Ok((Power::Stopped, _)))
                 {
                     self.problems
-                        .push_about_stopped(left_out(problem), CheckKind::Inventory);
+                        .push_about_stopped(into_warning(problem), CheckKind::Inventory);
                 } else {
-                    self.problems.push(left_out(problem));
+                    self.problems.push(into_warning(problem));
                 }
             }
             self.problems.attribute_to_row(mark, || {
@@ -345,33 +366,33 @@ impl Inventory {
                 if origin.cluster.name.is_empty() {
                     origin.cluster.name.clone_from(&cluster);
                 }
-                (entry.owned(Column::Name), origin)
+                (entry.text_or_empty(Column::Name), origin)
             });
         }
-        self.leave_out_absent(first, &absent);
-        let struck_out: Vec<&str> = struck_out.iter().map(String::as_str).collect();
+        self.remove_planned_hosts(first_host, &absent_hosts);
+        let struck_through: Vec<&str> = struck_through.iter().map(String::as_str).collect();
         self.problems.warn_names(
             code::LEFT_OUT_ROWS,
-            &struck_out,
+            &struck_through,
             ("VM is", "VMs are"),
             "struck through and left out",
             "Remove the strikethrough to include a VM.",
         );
-        let half = match rows {
-            RowKind::Hosts => Half::Hosts,
-            RowKind::Vms => Half::Vms,
+        let half = match kind {
+            RowKind::Hosts => PlanPart::Hosts,
+            RowKind::Vms => PlanPart::Vms,
             _ => return,
         };
-        if self.hosts.len() + self.vms.len() == before {
-            self.refuse_rows(rows, unread);
+        if self.hosts.len() + self.vms.len() == initial_count {
+            self.refuse_rows(kind, first_error);
         }
-        self.problems.attribute_to_half(first_problem, half);
+        self.problems.attribute_to_part(first_problem, half);
     }
 
-    /// Records whether the row of a cluster says that HA is enabled.
+    /// Records the HA setting in a cluster's row.
     fn read_ha(&mut self, entry: &Entry<'_>) {
         if let Some(is_enabled) =
-            entry.optional(Column::HaEnabled, states::truth, &mut self.problems)
+            entry.optional(Column::HaEnabled, states::parse_bool, &mut self.problems)
         {
             // Without host monitoring, vSphere HA does not react to a host failure.
             let is_unmonitored = entry
@@ -389,11 +410,11 @@ impl Inventory {
         }
     }
 
-    /// Records an unreadable table. `alone` is the error if nothing else is imported, and `beside` the
-    /// warning otherwise.
-    pub(crate) fn refuse(&mut self, alone: Problem, beside: Problem) {
-        self.refusal.get_or_insert(alone);
-        self.problems.push(beside);
+    /// Records an unreadable table. `error` applies if nothing else is imported, and `warning`
+    /// otherwise.
+    pub(crate) fn reject_table(&mut self, error: Problem, warning: Problem) {
+        self.refusal.get_or_insert(error);
+        self.problems.push(warning);
     }
 }
 
@@ -404,67 +425,71 @@ fn platform_id(record: &VmRecord) -> Vec<String> {
     is_known.then(|| id.to_owned()).into_iter().collect()
 }
 
-pub(crate) fn list_of(kind: RowKind) -> &'static str {
+pub(crate) fn describe_kind(kind: RowKind) -> &'static str {
     match kind {
         RowKind::Hosts | RowKind::HostFacts => "a list of hosts",
         _ => "a list of VMs",
     }
 }
 
-/// Whether a list without sizes says of each host how it is: another one says how large it is.
-fn says_states(list: &List<'_>) -> bool {
+/// Whether a host table has states or clusters but no sizes, and so supplements another table.
+fn has_only_host_states(mapped: &MappedTable<'_>) -> bool {
     const STATES: [Column; 6] = [
         Column::Cluster,
-        Column::SaidState,
+        Column::ReportedState,
         Column::OtherState,
         Column::Maintenance,
         Column::Enabled,
         Column::Live,
     ];
     const SIZES: [Column; 4] = [Column::Memory, Column::Cores, Column::Cpus, Column::Threads];
-    let has = |columns: &[Column]| columns.iter().any(|&column| list.has(column));
-    let names = || list.entries().filter_map(|entry| entry.text(Column::Name));
-    // What hosts have many of, such as adapters, has states of its own.
-    let are_hosts = names().collect::<BTreeSet<_>>().len() == names().count();
-    has(&STATES) && !has(&SIZES) && are_hosts
+    let has = |columns: &[Column]| columns.iter().any(|&column| mapped.has(column));
+    let names = || {
+        mapped
+            .entries()
+            .filter_map(|entry| entry.text(Column::Name))
+    };
+    // Repeated names suggest components such as adapters, whose states are not those of the host.
+    let names_are_unique = names().collect::<BTreeSet<_>>().len() == names().count();
+    has(&STATES) && !has(&SIZES) && names_are_unique
 }
 
-/// What a list has no column for: without it there is nothing to be read, or the sizes of hosts
-/// are to be entered.
-fn lacks(list: &List<'_>, kind: RowKind) -> Option<Problem> {
-    let has = |column| list.has(column);
+/// Returns a problem if a size column is missing. It is only a warning if hosts have either memory
+/// or cores, because the user can enter the other value.
+fn check_required_columns(mapped: &MappedTable<'_>, kind: RowKind) -> Option<Problem> {
+    let has = |column| mapped.has(column);
     let has_any = |columns: &[Column]| columns.iter().any(|&column| has(column));
-    let memory = has_any(&[Column::Memory, Column::Assigned, Column::Startup]);
-    let cores = has_any(&[Column::Cores, Column::Cpus, Column::Threads])
+    let has_memory = has_any(&[Column::Memory, Column::Assigned, Column::Startup]);
+    let has_cores = has_any(&[Column::Cores, Column::Cpus, Column::Threads])
         || has(Column::Sockets) && has(Column::CoresPerSocket);
-    let (of, titles) = match kind {
-        RowKind::Hosts if memory && cores => return None,
-        RowKind::Hosts if memory => ("hosts", "cores, such as “Cores” or “# Cores”"),
-        RowKind::Hosts if cores => ("hosts", "memory, such as “Memory (GiB)” or “# Memory”"),
+    let (subject, missing) = match kind {
+        RowKind::Hosts if has_memory && has_cores => return None,
+        RowKind::Hosts if has_memory => ("hosts", "cores, such as “Cores” or “# Cores”"),
+        RowKind::Hosts if has_cores => ("hosts", "memory, such as “Memory (GiB)” or “# Memory”"),
         RowKind::Hosts => (
             "hosts",
             "memory or cores, such as “Memory (GiB)” and “Cores”",
         ),
-        _ if memory => return None,
+        _ if has_memory => return None,
         _ if has(Column::MemoryInUse) => ("VMs", "configured memory, such as “Memory (GiB)”"),
         _ => ("VMs", "memory, such as “Memory (GiB)”"),
     };
     let problem = refusal(
         code::MISSING_COLUMN,
         format!(
-            "{}The table of {of} has no column for {titles}.",
-            list.place()
+            "{}The table of {subject} has no column for {missing}.",
+            mapped.message_prefix()
         ),
         "Add the column, or rename the one that contains these values.",
     );
     match kind {
-        RowKind::Hosts if memory || cores => Some(left_out(problem)),
+        RowKind::Hosts if has_memory || has_cores => Some(into_warning(problem)),
         _ => Some(problem),
     }
 }
 
-fn not_recognised(recognised: Recognised, table: &Table<'_>) -> Problem {
-    if let Some((format, missing)) = vendors::nearly(&table.header) {
+fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Problem {
+    if let Some((format, missing)) = vendors::near_match(&table.header) {
         return refusal(
             code::MISSING_COLUMN,
             format!(
@@ -474,12 +499,12 @@ fn not_recognised(recognised: Recognised, table: &Table<'_>) -> Problem {
             "Add the column to the view or command, and export again.",
         );
     }
-    if recognised == Recognised::Ambiguous {
+    if recognized == Recognized::Ambiguous {
         return refusal(
             code::AMBIGUOUS_TABLE,
             "The header does not show whether the rows are hosts or VMs.".to_owned(),
             "Name the first column “Host” or “VM”.",
         );
     }
-    crate::unknown_table(&table.source.place())
+    crate::unknown_table_error(&table.source.location())
 }

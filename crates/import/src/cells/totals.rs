@@ -1,12 +1,13 @@
 //! Reads the totals that a host table reports about each host's VMs.
 
 use crate::cells::amounts::read_memory;
-use crate::cells::list::{Entry, List};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::values;
-use crate::headers::titles::Title;
+use crate::headers::column_header::ColumnHeader;
 use crate::host_evidence::HostTotals;
 use crate::units::Memory;
 
+/// Header keys for the number of VMs on a host.
 const VM_COUNTS: &str = "vms vmcount numvms numberofvms anzahlvms vmsonhost nbvms guestvmcount";
 /// RVTools counts all VMs here, and then only the running ones in `# VMs`.
 const ALL_VMS: &str = "vmstotal";
@@ -14,54 +15,57 @@ const ALL_VMS: &str = "vmstotal";
 const VM_MEMORY: &str = "vram";
 
 /// Whether a column of a host table has one of the totals.
-pub(crate) fn is_total(title: &Title) -> bool {
+pub(crate) fn is_total_column(header: &ColumnHeader) -> bool {
     [VM_COUNTS, ALL_VMS, VM_MEMORY]
         .iter()
-        .any(|keys| title.is_one_of(keys))
-        || is_usage(title)
+        .any(|keys| header.is_one_of(keys))
+        || is_memory_usage(header)
 }
 
-fn is_usage(title: &Title) -> bool {
-    title.has_part("usage used inuse belegt consum utili occup")
-        && title.has_part("memory ram speicher mem")
+fn is_memory_usage(header: &ColumnHeader) -> bool {
+    header.has_part("usage used inuse belegt consum utili occup")
+        && header.has_part("memory ram speicher mem")
 }
 
-/// The positions of the totals in a host table.
+/// The column indexes of the totals in a host table.
 pub(crate) struct TotalColumns<'a> {
     vms: Option<usize>,
     all_vms: Option<usize>,
     vm_memory: Option<usize>,
-    usage: Option<(usize, &'a Title)>,
+    usage: Option<(usize, &'a ColumnHeader)>,
 }
 
 impl<'a> TotalColumns<'a> {
-    pub(crate) fn new(list: &List<'a>) -> TotalColumns<'a> {
-        let header = list.header;
+    pub(crate) fn new(table: &MappedTable<'a>) -> TotalColumns<'a> {
+        let header = table.header;
         TotalColumns {
-            vms: header.titles().position(|title| title.is_one_of(VM_COUNTS)),
-            all_vms: header.place(ALL_VMS),
+            vms: header
+                .columns()
+                .position(|header| header.is_one_of(VM_COUNTS)),
+            all_vms: header.find_key(ALL_VMS),
             vm_memory: header
-                .place(VM_MEMORY)
-                .filter(|_| list.format.starts_with("RVTools")),
+                .find_key(VM_MEMORY)
+                .filter(|_| table.format.starts_with("RVTools")),
             usage: header
-                .titles()
+                .columns()
                 .enumerate()
-                .find(|(_, title)| is_usage(title)),
+                .find(|(_, header)| is_memory_usage(header)),
         }
     }
 
+    /// Reads the totals of one host, which has `installed` memory.
     pub(crate) fn read(&self, entry: &Entry<'_>, installed: Memory) -> HostTotals {
-        let number = |place: Option<usize>| {
-            place
-                .and_then(|place| entry.whole_number_in(entry.cell(place)))
+        let number = |index: Option<usize>| {
+            index
+                .and_then(|index| entry.parse_integer(entry.cell(index)))
                 .unwrap_or(0)
         };
         let used = self
             .usage
-            .and_then(|(place, title)| used_memory(entry.cell(place), title, installed));
+            .and_then(|(index, header)| used_memory(entry.cell(index), header, installed));
         HostTotals {
             vms: number(self.vms.or(self.all_vms)),
-            are_running: self.vms.is_some() && self.all_vms.is_some(),
+            running_only: self.vms.is_some() && self.all_vms.is_some(),
             vm_memory: Memory::from_mib(number(self.vm_memory).into()),
             used_memory: used.unwrap_or_default(),
         }
@@ -69,17 +73,17 @@ impl<'a> TotalColumns<'a> {
 }
 
 /// Reads a percentage, or an amount whose unit is known.
-fn used_memory(cell: &str, title: &Title, installed: Memory) -> Option<Memory> {
+fn used_memory(cell: &str, header: &ColumnHeader, installed: Memory) -> Option<Memory> {
     let cell = cell.replace(',', ".");
-    if title.raw.contains('%') || cell.ends_with('%') {
+    if header.raw.contains('%') || cell.ends_with('%') {
         let percent: f64 = cell.trim_end_matches(['%', ' ']).parse().ok()?;
         (percent <= 100.0)
             .then(|| Memory::from_kib((installed.kib() as f64 * percent / 100.0) as u64))
     } else if values::has_unit(&cell) {
         read_memory(&cell).ok()
     } else {
-        read_memory(&format!("{cell} {}", title.unit))
+        read_memory(&format!("{cell} {}", header.unit))
             .ok()
-            .filter(|_| !title.unit.is_empty())
+            .filter(|_| !header.unit.is_empty())
     }
 }

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::problem::{Place, Problem, Severity};
 use crate::base::words::counted;
-use crate::cells::list::List;
+use crate::cells::mapped_table::MappedTable;
 use crate::cells::values;
 use crate::facts::Origin;
 use crate::headers::columns::Column;
@@ -15,55 +15,64 @@ use crate::inventory::{Inventory, VmRecord};
 use crate::layout::split::Table;
 use crate::model::{HostState, VmMemory};
 use crate::problems::Problems;
-use crate::report::listed;
+use crate::report::list_names;
 use crate::units::{DiskSpace, Memory};
 use crate::vendors;
 use headroom_document::code;
 
 impl Inventory {
-    /// Gives VMs that only name their size its memory and vCPUs. Those whose size no list describes
-    /// are left out.
-    pub(crate) fn enter_sizes<'l, 'a: 'l>(&mut self, lists: impl Iterator<Item = &'l List<'a>>) {
-        let mut sizes: BTreeMap<String, (Memory, u32, Option<DiskSpace>)> = BTreeMap::new();
-        for entry in lists.flat_map(List::entries) {
-            let memory = entry.some_memory(Column::Memory).ok().flatten();
-            let vcpus = entry.read(Column::Vcpus, values::count).ok().flatten();
+    /// Sets the memory, vCPUs and disk of VMs that only name a flavor. Removes VMs whose flavor no
+    /// table defines.
+    pub(crate) fn resolve_flavors<'l, 'a: 'l>(
+        &mut self,
+        tables: impl Iterator<Item = &'l MappedTable<'a>>,
+    ) {
+        // (memory, vCPUs, disk) by flavor id and by flavor name.
+        let mut flavors: BTreeMap<String, (Memory, u32, Option<DiskSpace>)> = BTreeMap::new();
+        for entry in tables.flat_map(MappedTable::entries) {
+            let memory = entry.nonzero_memory(Column::Memory).ok().flatten();
+            let vcpus = entry
+                .read(Column::Vcpus, values::parse_count_cell)
+                .ok()
+                .flatten();
             let disk = entry.disk(Column::Disk, &mut self.problems);
-            for name in [Column::Id, Column::Name] {
-                if let (Some(name), Some((memory, vcpus))) = (entry.text(name), memory.zip(vcpus)) {
+            for column in [Column::Id, Column::Name] {
+                if let (Some(name), Some((memory, vcpus))) = (entry.text(column), memory.zip(vcpus))
+                {
                     let size = (memory, vcpus, disk);
-                    // Another cluster may have a size of the same name: the larger one counts.
-                    let known = sizes.entry(name.to_owned()).or_insert(size);
-                    *known = size.max(*known);
+                    // Another cluster may have a flavor with the same name. The larger one is used.
+                    let existing = flavors.entry(name.to_owned()).or_insert(size);
+                    *existing = size.max(*existing);
                 }
             }
         }
-        let mut unknown = BTreeSet::new();
+        let mut unknown_flavors = BTreeSet::new();
         let mut origins = Vec::new();
         self.vms.retain_mut(|record| {
-            if !lacks_size(record) {
+            if !needs_flavor(record) {
                 return true;
             }
-            let mut names = record.size_names.iter();
-            let size = names.find_map(|name| sizes.get(name));
+            let mut names = record.flavor_names.iter();
+            let size = names.find_map(|name| flavors.get(name));
             if let Some(&(memory, vcpus, disk)) = size {
                 record.vm.disk = disk;
                 record.vm.memory = VmMemory::Static(memory);
                 record.vm.vcpus = vcpus;
                 record.has_vcpus = true;
             } else {
-                unknown.extend(record.size_names.last().cloned());
+                unknown_flavors.extend(record.flavor_names.last().cloned());
                 origins.push(record.origin());
             }
             size.is_some()
         });
         if !origins.is_empty() {
-            let names: Vec<&str> = unknown.iter().map(String::as_str).collect();
-            self.warn_about_sizes(origins, &names);
+            let names: Vec<&str> = unknown_flavors.iter().map(String::as_str).collect();
+            self.report_unknown_flavors(origins, &names);
         }
     }
 
-    fn warn_about_sizes(&mut self, mut origins: Vec<Origin>, names: &[&str]) {
+    /// Warns in each affected cluster, or fails the import if no VM remains.
+    fn report_unknown_flavors(&mut self, mut origins: Vec<Origin>, names: &[&str]) {
         let problem = Problem::warning(
             code::INCOMPLETE,
             Place::Text,
@@ -74,7 +83,7 @@ impl Inventory {
                     "VM has only a flavor or instance type and is",
                     "VMs have only a flavor or instance type and are"
                 ),
-                listed(names)
+                list_names(names)
             ),
             "Also import the output of “openstack flavor list --all -f json” or “kubectl get \
              virtualmachineclusterinstancetypes,virtualmachineinstancetypes -A -o json”.",
@@ -93,28 +102,29 @@ impl Inventory {
         }
     }
 
-    /// Says that guests of other nodes are not known where there are fewer lists of them than nodes.
+    /// Warns if there are fewer per-node guest tables than online nodes.
     pub(crate) fn check_nodes_without_guests(&self, tables: &[Table<'_>], problems: &mut Problems) {
-        let of_a_node = tables.iter().filter(|table| {
-            let formats = vendors::recognised(&table.header);
+        let per_node_tables = tables.iter().filter(|table| {
+            let formats = vendors::matching_formats(&table.header);
             let mut formats = formats.iter();
             formats.any(|format| format.lists_one_node()) && !table.header.has_key("node")
         });
-        // VMs and containers are two lists, of which only that of containers has types.
+        // Each node has separate tables for VMs and containers. Only the latter has a `type`
+        // column.
         let (containers, vms): (Vec<_>, Vec<_>) =
-            of_a_node.partition(|table| table.header.has_key("type"));
-        let lists = vms.len().max(containers.len());
+            per_node_tables.partition(|table| table.header.has_key("type"));
+        let covered_nodes = vms.len().max(containers.len());
         let hosts = self.hosts.iter().map(|record| &record.host);
         let nodes = hosts
             .filter(|host| host.state != HostState::Offline)
             .count();
-        if lists == 0 || lists >= nodes {
+        if covered_nodes == 0 || covered_nodes >= nodes {
             return;
         }
         problems.warn_input(
             code::INCOMPLETE,
             format!(
-                "The cluster has {nodes} nodes, but the guest tables cover only {lists}. A \
+                "The cluster has {nodes} nodes, but the guest tables cover only {covered_nodes}. A \
                  guest table without a node column covers a single node."
             ),
             "Import the output of “pvesh get /cluster/resources --output-format json” instead.",
@@ -122,6 +132,6 @@ impl Inventory {
     }
 }
 
-fn lacks_size(record: &VmRecord) -> bool {
-    record.vm.memory == VmMemory::Static(Memory::ZERO) && !record.size_names.is_empty()
+fn needs_flavor(record: &VmRecord) -> bool {
+    record.vm.memory == VmMemory::Static(Memory::ZERO) && !record.flavor_names.is_empty()
 }

@@ -1,17 +1,17 @@
 //! Reports imported hosts and VMs in special states, such as offline, paused or unprotected.
 
 use crate::base::words::counted;
-use crate::cells::list::{Entry, List};
-use crate::cells::states::Held;
+use crate::cells::mapped_table::{Entry, MappedTable};
+use crate::cells::states::SpecialState;
 use crate::headers::columns::Column;
 use crate::inventory::VmRecord;
 use crate::model::{HostGroup, HostState};
 use crate::problems::Problems;
-use crate::report::listed;
+use crate::report::list_names;
 use headroom_document::code;
 
-/// Which hosts are offline.
-pub(crate) fn offline(hosts: &[HostGroup], problems: &mut Problems) {
+/// Warns about offline hosts.
+pub(crate) fn report_offline_hosts(hosts: &[HostGroup], problems: &mut Problems) {
     let offline = hosts.iter().filter(|host| host.state == HostState::Offline);
     let names: Vec<&str> = offline.map(|host| host.name.as_str()).collect();
     problems.warn_names(
@@ -24,15 +24,15 @@ pub(crate) fn offline(hosts: &[HostGroup], problems: &mut Problems) {
     );
 }
 
-/// Second copies of fault-tolerant VMs.
-pub(crate) fn second_copies(number: u64, problems: &mut Problems) {
-    if number > 0 {
+/// Warns that the secondaries of fault-tolerant VMs were skipped.
+pub(crate) fn report_ft_secondaries(count: u64, problems: &mut Problems) {
+    if count > 0 {
         problems.warn_input(
             code::INCOMPLETE,
             format!(
                 "{} left out, although a secondary needs as much memory as its primary.",
                 counted(
-                    number,
+                    count,
                     "row is the secondary of a fault-tolerant VM and is",
                     "rows are secondaries of fault-tolerant VMs and are"
                 )
@@ -45,42 +45,46 @@ pub(crate) fn second_copies(number: u64, problems: &mut Problems) {
 
 /// Reports platform agents, and VMs that count as running although they are paused or in an unknown
 /// state.
-pub(crate) fn held(vms: &[&VmRecord], problems: &mut Problems) {
+pub(crate) fn report_special_states(vms: &[&VmRecord], problems: &mut Problems) {
     let kinds = [
         (
-            Held::Paused,
+            SpecialState::Paused,
             "VM is paused, keeps its memory and counts as running",
             "VMs are paused, keep their memory and count as running",
         ),
         (
-            Held::Unknown,
+            SpecialState::Unknown,
             "VM has an unknown state or an unresponsive host, and counts as running",
             "VMs have an unknown state or an unresponsive host, and count as running",
         ),
         (
-            Held::Unread,
+            SpecialState::Unrecognized,
             "VM has an unrecognized state and counts as running",
             "VMs have an unrecognized state and count as running",
         ),
         (
-            Held::Agent,
+            SpecialState::Agent,
             "VM is a platform agent, which is bound to its host and does not restart elsewhere",
             "VMs are platform agents, which are bound to their hosts and do not restart elsewhere",
         ),
     ];
-    for (kind, one, many) in kinds {
-        let held = vms.iter().filter(|record| record.held == Some(kind));
-        let names: Vec<&str> = held.map(|record| record.vm.name.as_str()).collect();
+    for (kind, singular, plural) in kinds {
+        let matching = vms
+            .iter()
+            .filter(|record| record.special_state == Some(kind));
+        let names: Vec<&str> = matching.map(|record| record.vm.name.as_str()).collect();
         if !names.is_empty() {
             problems.warn_input(
                 code::LOST_MEANING,
                 format!(
                     "{}: {}.",
-                    counted(names.len() as u64, one, many),
-                    listed(&names)
+                    counted(names.len() as u64, singular, plural),
+                    list_names(&names)
                 ),
                 match kind {
-                    Held::Agent => "No action is needed, because the platform manages its agents.",
+                    SpecialState::Agent => {
+                        "No action is needed, because the platform manages its agents."
+                    }
                     _ => "Mark a VM as stopped if it does not need to restart.",
                 },
             );
@@ -88,23 +92,23 @@ pub(crate) fn held(vms: &[&VmRecord], problems: &mut Problems) {
     }
 }
 
-/// Guests of which only the first disk is known.
-pub(crate) fn first_disks(list: &List<'_>, problems: &mut Problems) {
-    let is_known = |entry: Entry<'_>| entry.decimal(Column::FirstDisk) > Some(0.0);
-    if list.entries().any(is_known) {
+/// Warns if a table lists only the first disk of each guest.
+pub(crate) fn report_first_disk_only(table: &MappedTable<'_>, problems: &mut Problems) {
+    let has_first_disk = |entry: Entry<'_>| entry.decimal(Column::FirstDisk) > Some(0.0);
+    if table.entries().any(has_first_disk) {
         problems.warn_input(
             code::LOST_MEANING,
             format!(
                 "{}Only the first disk of each guest is listed, so other disks are not counted.",
-                list.place()
+                table.message_prefix()
             ),
             "Enter the total disk sizes before you rely on the storage results.",
         );
     }
 }
 
-/// Which VMs HA does not look after, where it looks after some.
-pub(crate) fn without_ha(names: &[&str], problems: &mut Problems) {
+/// Warns about VMs without HA, in a cluster where others have it.
+pub(crate) fn report_vms_without_ha(names: &[&str], problems: &mut Problems) {
     problems.warn_names(
         code::ASSUMED_HA,
         names,
@@ -114,20 +118,24 @@ pub(crate) fn without_ha(names: &[&str], problems: &mut Problems) {
     );
 }
 
-/// Which VMs HA does not protect, where it protects some.
-pub(crate) fn protection(vms: &[&VmRecord], is_known: bool, problems: &mut Problems) {
+/// Warns about VMs that vSphere HA does not protect. If it protects none, warns that HA is off.
+pub(crate) fn report_unprotected_vms(
+    vms: &[&VmRecord],
+    any_protected: bool,
+    problems: &mut Problems,
+) {
     let vms = vms.iter();
     let unprotected = vms.filter(|record| record.is_protected == Some(false));
     let names: Vec<&str> = unprotected.map(|record| record.vm.name.as_str()).collect();
-    let number = names.len() as u64;
-    let (code, cause, action) = match (number, is_known) {
+    let count = names.len() as u64;
+    let (code, cause, action) = match (count, any_protected) {
         (0, _) => return,
         (_, true) => (
             code::ASSUMED_HA,
             format!(
                 "{} not currently protected by HA (DAS protection) and will not restart: {}.",
-                counted(number, "VM is", "VMs are"),
-                listed(&names)
+                counted(count, "VM is", "VMs are"),
+                list_names(&names)
             ),
             "Mark a VM as highly available if it must restart.",
         ),

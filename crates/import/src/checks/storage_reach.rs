@@ -5,138 +5,160 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cells::list::{Entry, List};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::states;
 use crate::cells::values;
 use crate::facts::LOCAL_DISKS;
+use crate::headers::column_header::folded;
 use crate::headers::columns::Column;
-use crate::headers::header::Recognised;
-use crate::headers::titles::folded;
+use crate::headers::header_row::Recognized;
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{Inventory, VmRecord};
 use crate::layout::split::Table;
 use crate::problems::Problems;
-use crate::report::listed;
+use crate::report::list_names;
 use crate::vendors;
 use headroom_document::code;
 
-/// What lists say of storage.
+/// A summary of the storage tables, which shows whether storage is local or shared.
 #[derive(Default)]
-struct Reach {
-    /// For each storage by its name, the vCenters that have one and whether a single host reaches it.
-    is_local: BTreeMap<String, Vec<(String, bool)>>,
-    /// The nodes whose own storage holds disks of VMs.
-    local_to: BTreeSet<String>,
-    /// Whether any storage that holds disks of VMs is shared.
+struct StorageAccess {
+    /// For each datastore name, its instances as (vCenter, whether only one host reaches it).
+    datastores: BTreeMap<String, Vec<(String, bool)>>,
+    /// The nodes that have local storage for VM disks.
+    nodes_with_local_storage: BTreeSet<String>,
+    /// Whether any storage for VM disks is shared.
     any_is_shared: bool,
 }
 
-impl Reach {
+impl StorageAccess {
     fn add(&mut self, entry: &Entry<'_>) {
         if let Some(hosts) = entry.text(Column::HostCount) {
-            let known = self.is_local.entry(entry.owned(Column::Name)).or_default();
-            known.push((entry.owned(Column::Source), values::count(hosts) == Ok(1)));
+            let instances = self
+                .datastores
+                .entry(entry.text_or_empty(Column::Name))
+                .or_default();
+            instances.push((
+                entry.text_or_empty(Column::Source),
+                values::parse_count_cell(hosts) == Ok(1),
+            ));
         }
         let content = entry.text(Column::Content);
-        let holds_disks =
+        let stores_disks =
             content.is_none_or(|content| content.contains("images") || content.contains("rootdir"));
-        match entry.text(Column::Shared).map(states::truth) {
-            Some(Ok(true)) if holds_disks => self.any_is_shared = true,
-            Some(Ok(false)) if holds_disks => {
-                self.local_to.insert(entry.owned(Column::CurrentHost));
+        match entry.text(Column::Shared).map(states::parse_bool) {
+            Some(Ok(true)) if stores_disks => self.any_is_shared = true,
+            Some(Ok(false)) if stores_disks => {
+                self.nodes_with_local_storage
+                    .insert(entry.text_or_empty(Column::CurrentHost));
             }
             _ => {}
         }
     }
 
-    /// Whether there is storage, and each is reached by one host.
-    fn are_local(&self) -> bool {
-        let mut known = self.is_local.values().flatten();
-        let has_shared = self.any_is_shared || known.any(|(_, is_local)| !is_local);
-        !has_shared && self.is_local.len().max(self.local_to.len()) > 1
+    /// Whether there are several datastores or nodes with storage, and none is shared.
+    fn all_local(&self) -> bool {
+        let mut instances = self.datastores.values().flatten();
+        let has_shared = self.any_is_shared || instances.any(|(_, is_local)| !is_local);
+        !has_shared
+            && self
+                .datastores
+                .len()
+                .max(self.nodes_with_local_storage.len())
+                > 1
     }
 
-    fn binds(&self, vm: &VmRecord) -> bool {
-        let storage = self.is_local.get(&vm.datastore);
-        // Two datacenters may have a storage of the same name, and a list may not name its vCenter.
+    /// Whether the VM is on a datastore that only one host reaches. Ignores VMs that are bound to
+    /// their host by design.
+    fn binds_to_host(&self, vm: &VmRecord) -> bool {
+        let storage = self.datastores.get(&vm.datastore);
+        // Datastore names can repeat across datacenters, and a table may omit its vCenter.
         let source = &vm.cluster.source;
-        let is_of = |named: &String| named == source || named.is_empty() || source.is_empty();
-        let mut own = storage
+        let matches_source =
+            |vcenter: &String| vcenter == source || vcenter.is_empty() || source.is_empty();
+        let mut candidates = storage
             .into_iter()
             .flatten()
-            .filter(|(named, _)| is_of(named))
+            .filter(|(vcenter, _)| matches_source(vcenter))
             .peekable();
-        !vm.is_bound_by_design() && own.peek().is_some() && own.all(|(_, is_local)| *is_local)
+        !vm.is_bound_by_design()
+            && candidates.peek().is_some()
+            && candidates.all(|(_, is_local)| *is_local)
     }
 }
 
-/// Whether a cell says that disks are local: “lokal”, “h1-local”, “local-lvm”.
-pub(crate) fn says_local(cell: &str) -> bool {
+/// Whether a cell names local storage, such as “lokal”, “h1-local” or “local-lvm”.
+pub(crate) fn indicates_local(cell: &str) -> bool {
     const LOCAL: &str = "local lokal lokale lokaler locale locaux das";
     const SHARED: &str = "san nas nfs iscsi shared ceph vsan replicated repliziert";
     let text = folded(cell);
     let mut words = text.split(|c: char| !c.is_alphanumeric());
-    let shared = words.clone().any(|word| is_one_of(word, SHARED));
-    words.any(|word| is_one_of(word, LOCAL)) && !shared
+    let is_shared = words.clone().any(|word| is_one_of(word, SHARED));
+    words.any(|word| is_one_of(word, LOCAL)) && !is_shared
 }
 
-/// The cells of a list that say so, under titles about storage; and paths beside those of shared volumes.
-fn local_disks<'t>(table: &'t Table<'_>) -> Vec<&'t str> {
-    const TITLES: &str =
+/// The cells of storage columns that indicate local disks. A Windows path counts if other paths in
+/// its column are on Cluster Shared Volumes and it is not.
+fn local_disk_cells<'t>(table: &'t Table<'_>) -> Vec<&'t str> {
+    const STORAGE_HEADERS: &str =
         "datastore storage speicherort ablage lun volume pfad path stockage almacenamiento";
     const SHARED: &str = "clusterstorage";
-    let places = table
+    let indexes = table
         .header
-        .places_where(|title| title.unit.is_empty() && title.has_part(TITLES));
-    let cells = |place: usize| table.rows.iter().map(move |row| row.cell(place).trim());
+        .indexes_where(|header| header.unit.is_empty() && header.has_part(STORAGE_HEADERS));
+    let cells = |index: usize| table.rows.iter().map(move |row| row.cell(index).trim());
     let is_shared = |cell: &str| cell.to_lowercase().contains(SHARED);
-    let local = places.into_iter().flat_map(|place| {
-        let has_shared = cells(place).any(is_shared);
-        cells(place).filter(move |cell| {
+    let local = indexes.into_iter().flat_map(|index| {
+        let has_shared = cells(index).any(is_shared);
+        cells(index).filter(move |cell| {
             let is_path = cell.get(1..3) == Some(":\\");
-            says_local(cell) || has_shared && is_path && !is_shared(cell)
+            indicates_local(cell) || has_shared && is_path && !is_shared(cell)
         })
     });
     local.collect()
 }
 
 impl Inventory {
-    /// Reports columns that say of VMs or of hosts that their disks are local.
+    /// Warns if a column of a generic table marks disks as local.
     pub(crate) fn check_local_disks(&self, tables: &[Table<'_>], problems: &mut Problems) {
-        let lists = tables.iter().filter(|table| {
-            let is_list = matches!(table.recognised(), Recognised::As(_));
-            is_list && vendors::recognised(&table.header).is_empty()
+        let generic_tables = tables.iter().filter(|table| {
+            let is_recognized = matches!(table.recognized(), Recognized::As(_));
+            is_recognized && vendors::matching_formats(&table.header).is_empty()
         });
-        let found: BTreeSet<&str> = lists.flat_map(local_disks).collect();
-        let found: Vec<&str> = found.into_iter().collect();
-        if !found.is_empty() && !self.vms.is_empty() {
+        let cells: BTreeSet<&str> = generic_tables.flat_map(local_disk_cells).collect();
+        let cells: Vec<&str> = cells.into_iter().collect();
+        if !cells.is_empty() && !self.vms.is_empty() {
             problems.warn_input(
                 code::LOCAL_STORAGE,
                 format!(
                     "A column marks disks as local ({}). VMs with local disks cannot restart \
                      on another host, but are counted as if they could.",
-                    listed(&found)
+                    list_names(&cells)
                 ),
                 LOCAL_DISKS.action,
             );
         }
     }
 
-    /// Reports VMs whose disks a single host reaches.
+    /// Flags VMs whose disks only one host can reach, and binds them to that host.
     pub(crate) fn flag_local_storage<'l, 'a: 'l>(
         &mut self,
-        lists: impl Iterator<Item = &'l List<'a>>,
+        tables: impl Iterator<Item = &'l MappedTable<'a>>,
     ) {
-        let mut reach = Reach::default();
-        for entry in lists.flat_map(List::entries) {
-            reach.add(&entry);
+        let mut access = StorageAccess::default();
+        for entry in tables.flat_map(MappedTable::entries) {
+            access.add(&entry);
         }
         let mut any_is_bound = false;
-        for record in self.vms.iter_mut().filter(|record| reach.binds(record)) {
+        for record in self
+            .vms
+            .iter_mut()
+            .filter(|record| access.binds_to_host(record))
+        {
             any_is_bound = true;
-            record.bind(&LOCAL_DISKS, &record.datastore.clone());
+            record.bind_to_host(&LOCAL_DISKS, &record.datastore.clone());
         }
-        let all_are_local = reach.are_local() && !self.vms.is_empty() && self.hosts.len() > 1;
+        let all_are_local = access.all_local() && !self.vms.is_empty() && self.hosts.len() > 1;
         if !any_is_bound && all_are_local {
             self.problems.warn_input(
                 code::LOCAL_STORAGE,

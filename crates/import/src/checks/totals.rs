@@ -2,21 +2,22 @@
 
 use crate::base::problem::{Place, Problem};
 use crate::base::words::{are, vms};
-use crate::cells::states::Held;
+use crate::cells::states::SpecialState;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::model::{PlatformId, Power};
-use crate::problems::{Half, Problems};
+use crate::problems::{PlanPart, Problems};
 use crate::units::Memory;
 use headroom_document::code;
 
 /// An assumption: one VM in this many may start or stop while an export runs.
-const DRIFT: u64 = 100;
-/// The most vCLS agents of a vSphere cluster. Hosts count them even if the exporting user cannot see them.
+const DRIFT_DIVISOR: u64 = 100;
+/// The maximum number of vCLS agents in a vSphere cluster. Hosts count them even if the exporting
+/// user cannot see them.
 const MAX_HIDDEN_AGENTS: u64 = 3;
 
 /// The rows of one cluster.
 #[derive(Default, Clone)]
-struct Members<'a> {
+struct ClusterMembers<'a> {
     hosts: Vec<&'a HostRecord>,
     vms: Vec<&'a VmRecord>,
 }
@@ -24,19 +25,19 @@ struct Members<'a> {
 impl Inventory {
     /// Reports each cluster that lists fewer hosts or VMs than its totals show.
     pub(crate) fn check_totals(&self, problems: &mut Problems) {
-        let mut members = vec![Members::default(); self.clusters.all.len()];
-        for (host, &index) in self.hosts.iter().zip(&self.clusters.of_hosts) {
+        let mut members = vec![ClusterMembers::default(); self.clusters.all.len()];
+        for (host, &index) in self.hosts.iter().zip(&self.clusters.host_clusters) {
             if let Some(members) = members.get_mut(index as usize) {
                 members.hosts.push(host);
             }
         }
-        for (vm, &index) in self.vms.iter().zip(&self.clusters.of_vms) {
+        for (vm, &index) in self.vms.iter().zip(&self.clusters.vm_clusters) {
             if let Some(members) = members.get_mut(index as usize) {
                 members.vms.push(vm);
             }
         }
         for (cluster, members) in self.clusters.all.iter().zip(&members) {
-            let Some(first) = members.hosts.first() else {
+            let Some(first_host) = members.hosts.first() else {
                 continue;
             };
             let mut report = |half, cause: Option<String>| {
@@ -45,28 +46,27 @@ impl Inventory {
                 let action =
                     "Export again without filters, as a user who can see the whole cluster.";
                 problems.push_for(
-                    first.origin(),
+                    first_host.origin(),
                     Problem::warning(code::INCOMPLETE, Place::Text, cause, action),
                     None,
                 );
-                problems.attribute_to_half(mark, half);
+                problems.attribute_to_part(mark, half);
             };
             // Clusters of different datacenters can match the same records.
-            let records = self
-                .cluster_records
-                .iter()
-                .filter(|one| one.host_count.is_some() && cluster.is_meant_by(&one.cluster));
+            let records = self.cluster_records.iter().filter(|record| {
+                record.host_count.is_some() && cluster.matches_reference(&record.cluster)
+            });
             report(
-                Half::Hosts,
+                PlanPart::Hosts,
                 records
-                    .filter_map(|one| one.host_count)
+                    .filter_map(|record| record.host_count)
                     .min()
                     .and_then(|count| members.missing_hosts(count)),
             );
             // A host table can be imported by itself.
             if !self.vms.is_empty() {
                 report(
-                    Half::Vms,
+                    PlanPart::Vms,
                     members.missing_vms().or_else(|| members.missing_memory()),
                 );
             }
@@ -74,7 +74,8 @@ impl Inventory {
     }
 }
 
-impl Members<'_> {
+impl ClusterMembers<'_> {
+    /// Returns a message if fewer than `reported` hosts are listed.
     fn missing_hosts(&self, reported: u32) -> Option<String> {
         let listed: u64 = self.hosts.iter().map(|row| u64::from(row.host.count)).sum();
         (listed < reported.into()).then(|| {
@@ -85,26 +86,31 @@ impl Members<'_> {
         })
     }
 
+    /// Returns a message if the hosts report more VMs than are listed, allowing for drift and
+    /// hidden agents.
     fn missing_vms(&self) -> Option<String> {
         let reported: u64 = self.hosts.iter().map(|row| u64::from(row.totals.vms)).sum();
-        let are_running = self.hosts.iter().all(|row| row.totals.are_running);
+        let running_only = self.hosts.iter().all(|row| row.totals.running_only);
         let counted = self
             .vms
             .iter()
-            .filter(|row| !are_running || row.vm.power == Power::Running);
+            .filter(|row| !running_only || row.vm.power == Power::Running);
         let listed: u64 = counted.map(|row| u64::from(row.vm.count)).sum();
         let may_hide_agents = listed > 0
             && self
                 .hosts
                 .iter()
-                .all(|row| row.platform.of_format == Some(PlatformId::Vsphere8))
-            && self.vms.iter().all(|row| row.held != Some(Held::Agent));
+                .all(|row| row.platform.from_format == Some(PlatformId::Vsphere8))
+            && self
+                .vms
+                .iter()
+                .all(|row| row.special_state != Some(SpecialState::Agent));
         let agents = if may_hide_agents {
             MAX_HIDDEN_AGENTS.min(self.hosts.len() as u64)
         } else {
             0
         };
-        (reported > listed + agents + listed / DRIFT).then(|| {
+        (reported > listed + agents + listed / DRIFT_DIVISOR).then(|| {
             format!(
                 "The host table reports {}, but {listed} {} listed.",
                 vms(reported),
@@ -113,11 +119,13 @@ impl Members<'_> {
         })
     }
 
+    /// Returns a message if the hosts report more assigned or used memory than the listed VMs can
+    /// explain.
     fn missing_memory(&self) -> Option<String> {
-        let sum = |of: fn(&HostRecord) -> Memory| {
+        let sum = |field: fn(&HostRecord) -> Memory| {
             self.hosts
                 .iter()
-                .map(|row| of(row))
+                .map(|row| field(row))
                 .fold(Memory::ZERO, Memory::plus)
         };
         let sizes = self
@@ -130,12 +138,12 @@ impl Members<'_> {
             sum(|row| row.totals.used_memory),
         );
         // The gibibyte covers hidden agents.
-        let allowance = Memory::from_kib(listed.kib() / DRIFT).plus(Memory::from_gib(1));
-        // Hypervisors use some memory, and keep more for their storage.
-        let of_hosts = Memory::from_kib(sum(|row| row.host.memory).kib() / 4);
+        let allowance = Memory::from_kib(listed.kib() / DRIFT_DIVISOR).plus(Memory::from_gib(1));
+        // Allow a quarter of the hosts' memory for the hypervisor and its storage services.
+        let host_overhead = Memory::from_kib(sum(|row| row.host.memory).kib() / 4);
         let reported = if assigned > listed.plus(allowance) {
             format!("{assigned} of VM memory")
-        } else if used > listed.times(2).plus(of_hosts) {
+        } else if used > listed.times(2).plus(host_overhead) {
             format!("{used} of memory in use")
         } else {
             return None;

@@ -6,39 +6,39 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns;
-use crate::headers::header::{Recognised, RowKind};
-use crate::headers::titles::Title;
+use crate::headers::header_row::{Recognized, RowKind};
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{Inventory, short_name};
 use crate::layout::split::Table;
 use crate::problems::Problems;
-use crate::report::listed;
+use crate::report::list_names;
 use crate::vendors;
 use headroom_document::code;
 
 impl Inventory {
-    /// Reports such columns, where none is called a cluster.
+    /// Warns about zone columns in generic host and VM tables.
     pub(crate) fn check_zones(&self, tables: &[Table<'_>], problems: &mut Problems) {
-        let of = |kind| {
-            let lists = tables
+        let generic_tables = |kind| {
+            let matching = tables
                 .iter()
-                .filter(move |table| table.recognised() == Recognised::As(kind));
-            lists.filter(|table| vendors::recognised(&table.header).is_empty())
+                .filter(move |table| table.recognized() == Recognized::As(kind));
+            matching.filter(|table| vendors::matching_formats(&table.header).is_empty())
         };
-        let pairs =
-            of(RowKind::Hosts).flat_map(|hosts| of(RowKind::Vms).map(move |vms| (hosts, vms)));
-        let found: BTreeSet<&str> = pairs
-            .flat_map(|(hosts, vms)| divided_alike(hosts, vms))
+        let pairs = generic_tables(RowKind::Hosts)
+            .flat_map(|hosts| generic_tables(RowKind::Vms).map(move |vms| (hosts, vms)));
+        let headers: BTreeSet<&str> = pairs
+            .flat_map(|(hosts, vms)| zone_headers(hosts, vms))
             .collect();
-        let found: Vec<&str> = found.into_iter().collect();
-        if !found.is_empty() {
+        let headers: Vec<&str> = headers.into_iter().collect();
+        if !headers.is_empty() {
             problems.warn_input(
                 code::UNCLEAR_CLUSTERS,
                 format!(
                     "A column divides the hosts and their VMs into zones that VMs may be \
                      unable to leave: {}. All hosts are counted as one cluster.",
-                    listed(&found)
+                    list_names(&headers)
                 ),
                 "If each zone is a cluster, rename the column to “Cluster”. Otherwise, enter \
                  the possible owners of the VMs.",
@@ -47,44 +47,59 @@ impl Inventory {
     }
 }
 
-/// The titles that both lists have, and under which each VM has what its host has.
-fn divided_alike<'t>(hosts: &'t Table<'_>, vms: &'t Table<'_>) -> Vec<&'t str> {
-    /// Where a host stands says nothing about where its VMs may go.
-    const OTHERS: &str =
+/// The headers that both tables share, under which the hosts differ and each VM has the value of
+/// its host.
+fn zone_headers<'t>(hosts: &'t Table<'_>, vms: &'t Table<'_>) -> Vec<&'t str> {
+    /// Columns that do not imply zones. For example, a host's location does not restrict where its
+    /// VMs may run.
+    const EXCLUDED: &str =
         "cluster site standort rack chassis datacenter rechenzentrum host state status os location";
-    let name = hosts.header.place_of(columns::HOST_NAMES);
-    let runs_on = vms
+    let name_column = hosts.header.find_phrase(columns::HOST_NAMES);
+    let host_column = vms
         .header
-        .place_of("host, current host, on, host on, host name");
-    let (Some(name), Some(runs_on)) = (name, runs_on) else {
+        .find_phrase("host, current host, on, host on, host name");
+    let (Some(name_column), Some(host_column)) = (name_column, host_column) else {
         return Vec::new();
     };
-    let may_divide = |title: &Title| title.unit.is_empty() && !is_one_of(&title.key, OTHERS);
-    let places = hosts.header.places_where(may_divide).into_iter();
-    let shared = places.filter_map(|place| {
-        let title = hosts.header.titles().nth(place)?;
-        Some((place, vms.header.place(&title.key)?, title.raw.as_str()))
+    let may_be_zone =
+        |header: &ColumnHeader| header.unit.is_empty() && !is_one_of(&header.key, EXCLUDED);
+    let indexes = hosts.header.indexes_where(may_be_zone).into_iter();
+    let shared_columns = indexes.filter_map(|index| {
+        let header = hosts.header.columns().nth(index)?;
+        Some((
+            index,
+            vms.header.find_key(&header.key)?,
+            header.raw.as_str(),
+        ))
     });
-    let is_divided = |&(of_host, of_vm, _): &(usize, usize, &str)| {
+    let is_zone = |&(host_zone_column, vm_zone_column, _): &(usize, usize, &str)| {
         let rows = hosts.rows.iter();
-        let parts = rows.map(|row| (short_name(row.cell(name)), row.cell(of_host).trim()));
-        let parts: BTreeMap<String, &str> = parts.collect();
-        let names: BTreeSet<&str> = parts
+        let zone_by_host = rows.map(|row| {
+            (
+                short_name(row.cell(name_column)),
+                row.cell(host_zone_column).trim(),
+            )
+        });
+        let zone_by_host: BTreeMap<String, &str> = zone_by_host.collect();
+        let zones: BTreeSet<&str> = zone_by_host
             .values()
             .copied()
-            .filter(|part| !part.is_empty())
+            .filter(|zone| !zone.is_empty())
             .collect();
         let rows = vms.rows.iter();
-        let mut known = rows.filter_map(|row| {
+        let mut zone_pairs = rows.filter_map(|row| {
             Some((
-                parts.get(&short_name(row.cell(runs_on)))?,
-                row.cell(of_vm).trim(),
+                zone_by_host.get(&short_name(row.cell(host_column)))?,
+                row.cell(vm_zone_column).trim(),
             ))
         });
-        of_host != name
-            && names.len() > 1
-            && known.clone().count() > 1
-            && known.all(|(host, vm)| *host == vm)
+        host_zone_column != name_column
+            && zones.len() > 1
+            && zone_pairs.clone().count() > 1
+            && zone_pairs.all(|(host_zone, vm_zone)| *host_zone == vm_zone)
     };
-    shared.filter(is_divided).map(|(.., title)| title).collect()
+    shared_columns
+        .filter(is_zone)
+        .map(|(.., header)| header)
+        .collect()
 }

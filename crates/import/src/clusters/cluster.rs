@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::base::words::{counted, vms};
 use crate::model::Plan;
-use crate::units::shown;
+use crate::units::excerpt;
 
 /// A cluster as one row names it. Empty parts are not specified.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -23,8 +23,8 @@ impl ClusterName {
         }
     }
 
-    /// What differs only in case is one.
-    pub(crate) fn folded(&self) -> ClusterName {
+    /// The name with all parts trimmed and lowercased, for comparison.
+    pub(crate) fn normalized(&self) -> ClusterName {
         ClusterName {
             name: self.name.trim().to_lowercase(),
             datacenter: self.datacenter.trim().to_lowercase(),
@@ -33,18 +33,14 @@ impl ClusterName {
     }
 
     /// This name with its datacenter or its source left out.
-    pub(crate) fn without(&self, datacenter: bool, source: bool) -> ClusterName {
-        let kept = |text: &String, is_left_out| {
-            if is_left_out {
-                String::new()
-            } else {
-                text.clone()
-            }
+    pub(crate) fn without(&self, omit_datacenter: bool, omit_source: bool) -> ClusterName {
+        let copy_unless = |text: &String, omit| {
+            if omit { String::new() } else { text.clone() }
         };
         ClusterName {
             name: self.name.clone(),
-            datacenter: kept(&self.datacenter, datacenter),
-            source: kept(&self.source, source),
+            datacenter: copy_unless(&self.datacenter, omit_datacenter),
+            source: copy_unless(&self.source, omit_source),
         }
     }
 }
@@ -64,49 +60,49 @@ pub enum ClusterKind {
     Unnamed,
 }
 
-/// A cluster of an inventory, to be chosen.
+/// A cluster of an inventory, which the user can select for import.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Cluster {
     /// A unique label: the name, with the datacenter and vCenter if another cluster has the same name.
     pub label: String,
-    /// Whether it is a cluster or a host that stands alone.
+    /// Whether this is a named cluster, a standalone host, or the rows without a cluster.
     pub kind: ClusterKind,
-    /// The cluster's name, or that of the host that stands alone; empty: none.
+    /// The name of the cluster or standalone host; empty if there is none.
     pub name: String,
     /// The datacenter; empty if not specified.
     pub datacenter: String,
-    /// The vCenter, or else the cluster's number or its file; empty: unknown.
+    /// The vCenter, or else the cluster's id or file; empty if unknown.
     pub source: String,
-    /// How many hosts the cluster has.
+    /// The number of hosts.
     pub hosts: u64,
-    /// How many VMs the cluster has, stopped ones included, templates not.
+    /// The number of VMs, including stopped VMs but not templates.
     pub vms: u64,
-    /// A fingerprint of the cluster's name: it stays as long as the name does.
+    /// A stable hash of the kind, name, datacenter and source.
     pub key: String,
 }
 
 impl Cluster {
-    pub(crate) fn new(kind: ClusterKind, said: &ClusterName) -> Cluster {
-        let folded = said.folded();
+    pub(crate) fn new(kind: ClusterKind, reference: &ClusterName) -> Cluster {
+        let normalized = reference.normalized();
         Cluster {
             label: String::new(),
             kind,
-            name: said.name.clone(),
-            datacenter: said.datacenter.clone(),
-            source: said.source.clone(),
+            name: reference.name.clone(),
+            datacenter: reference.datacenter.clone(),
+            source: reference.source.clone(),
             hosts: 0,
             vms: 0,
             key: fingerprint(&[
                 &(kind as u8).to_string(),
-                &folded.name,
-                &folded.datacenter,
-                &folded.source,
+                &normalized.name,
+                &normalized.datacenter,
+                &normalized.source,
             ]),
         }
     }
 
-    /// The only one, which is a whole plan.
-    pub(crate) fn of_plan(plan: &Plan) -> Cluster {
+    /// Describes a whole plan as a single cluster.
+    pub(crate) fn from_plan(plan: &Plan) -> Cluster {
         Cluster {
             label: plan.name.clone(),
             hosts: plan.host_count(),
@@ -115,14 +111,14 @@ impl Cluster {
         }
     }
 
-    /// The cluster's name with its datacenter (`more` is 1) and its vCenter (2) in front.
-    pub(crate) fn called(&self, more: usize) -> String {
+    /// The name alone (`depth` 0), prefixed with its datacenter (1), or also with its vCenter (2).
+    pub(crate) fn qualified_name(&self, depth: usize) -> String {
         let parts = [&self.source, &self.datacenter];
-        let parts = parts.into_iter().skip(2usize.saturating_sub(more));
-        let mut words: Vec<&str> = parts.map(String::as_str).collect();
-        words.retain(|word| !word.is_empty());
-        words.push(&self.name);
-        let name = words.join("/");
+        let parts = parts.into_iter().skip(2usize.saturating_sub(depth));
+        let mut segments: Vec<&str> = parts.map(String::as_str).collect();
+        segments.retain(|segment| !segment.is_empty());
+        segments.push(&self.name);
+        let name = segments.join("/");
         match self.kind {
             ClusterKind::Named => name,
             ClusterKind::StandAlone => format!("host {name}"),
@@ -130,39 +126,40 @@ impl Cluster {
         }
     }
 
-    /// The cluster's label within a sentence.
-    pub fn words(&self) -> String {
-        shown(&self.label)
+    /// The label, formatted for use in a message.
+    pub fn display_label(&self) -> String {
+        excerpt(&self.label)
     }
 
-    /// The cluster's label with what is in it.
-    pub fn sentence(&self) -> String {
+    /// The label with the host and VM counts.
+    pub fn summary(&self) -> String {
         format!(
             "{}: {}, {}",
-            self.words(),
+            self.display_label(),
             counted(self.hosts, "host", "hosts"),
             vms(self.vms)
         )
     }
 
-    /// Whether a row may be about this one.
-    pub(crate) fn is_meant_by(&self, said: &ClusterName) -> bool {
-        let said = said.folded();
-        let fits = |said: &String, own: &str| {
-            said.is_empty() || own.is_empty() || *said == own.trim().to_lowercase()
+    /// Whether a row's cluster name may refer to this cluster. An empty datacenter or source
+    /// matches any.
+    pub(crate) fn matches_reference(&self, reference: &ClusterName) -> bool {
+        let reference = reference.normalized();
+        let matches = |expected: &String, actual: &str| {
+            expected.is_empty() || actual.is_empty() || *expected == actual.trim().to_lowercase()
         };
         self.kind == ClusterKind::Named
-            && said.name == self.name.trim().to_lowercase()
-            && fits(&said.datacenter, &self.datacenter)
-            && fits(&said.source, &self.source)
+            && reference.name == self.name.trim().to_lowercase()
+            && matches(&reference.datacenter, &self.datacenter)
+            && matches(&reference.source, &self.source)
     }
 
     /// Whether a name that the user entered refers to this cluster.
-    pub fn is_called(&self, name: &str) -> bool {
+    pub fn matches_name(&self, name: &str) -> bool {
         let name = name.trim().to_lowercase();
-        let is = |called: &str| called.to_lowercase() == name;
-        let is_named = self.kind != ClusterKind::Unnamed && is(&self.name);
-        is_named || is(&self.label) || (0..3).any(|more| is(&self.called(more)))
+        let matches = |candidate: &str| candidate.to_lowercase() == name;
+        let is_named = self.kind != ClusterKind::Unnamed && matches(&self.name);
+        is_named || matches(&self.label) || (0..3).any(|depth| matches(&self.qualified_name(depth)))
     }
 }
 
@@ -178,10 +175,11 @@ fn fingerprint(texts: &[&str]) -> String {
 /// The clusters of an inventory.
 #[derive(Debug, Default)]
 pub(crate) struct Clusters {
-    /// The clusters in the order of their names, hosts that stand alone last.
+    /// The clusters sorted by kind and name, so that standalone hosts follow the named clusters.
     pub(crate) all: Vec<Cluster>,
-    /// The place of each host's cluster, in the order of the records.
-    pub(crate) of_hosts: Vec<u32>,
-    /// The place of each VM's cluster; beyond all places for a cluster with nothing but templates.
-    pub(crate) of_vms: Vec<u32>,
+    /// The index in `all` of each host record's cluster.
+    pub(crate) host_clusters: Vec<u32>,
+    /// The index in `all` of each VM record's cluster. It is `u32::MAX` if the cluster was dropped
+    /// for having only templates or stopped VMs.
+    pub(crate) vm_clusters: Vec<u32>,
 }

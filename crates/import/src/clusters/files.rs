@@ -8,75 +8,73 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::clusters::cluster::ClusterName;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
-use crate::layout::sections::Read;
-use crate::layout::split::{Table, rows_of};
+use crate::layout::sections::TableSpan;
+use crate::layout::split::{Table, rows_for_format};
 use crate::model::Power;
-use crate::report::listed;
+use crate::report::list_names;
 use crate::vendors;
 use headroom_document::code;
 
-/// Names of clusters that follow from the files in which they are listed.
-pub(crate) struct ClustersOfFiles {
-    /// Tables that list a whole cluster, each with the first table that has the same rows.
+/// The tables and files that each describe one whole cluster.
+pub(crate) struct FileClusters {
+    /// Maps the location of each table that lists a whole cluster to that of the first table with
+    /// the same rows.
     tables: BTreeMap<String, String>,
-    /// The number of different ones.
-    distinct: usize,
-    /// Files in which a table lists the nodes of the cluster that the others are about.
+    /// The number of such tables, not counting copies.
+    distinct_tables: usize,
+    /// Files with a table of cluster nodes. Their other tables belong to the same cluster.
     files: BTreeSet<String>,
 }
 
-/// Looks for tables that list all of a cluster.
-pub(crate) fn clusters_of_files(tables: &[Table<'_>]) -> ClustersOfFiles {
-    let lists_nodes = |rows: RowKind| {
+/// Finds the tables whose format lists exactly one whole cluster.
+pub(crate) fn find_file_clusters(tables: &[Table<'_>]) -> FileClusters {
+    let cluster_tables = |kind: RowKind| {
         tables.iter().filter(move |table| {
-            let formats = vendors::recognised(&table.header);
-            let mut whole = formats.iter().filter(|format| format.is_whole_cluster());
-            whole.any(|format| format.rows == rows && !rows_of(table, format).is_empty())
+            let formats = vendors::matching_formats(&table.header);
+            let mut cluster_formats = formats.iter().filter(|format| format.is_whole_cluster());
+            cluster_formats
+                .any(|format| format.rows == kind && !rows_for_format(table, format).is_empty())
         })
     };
     let mut originals: Vec<&Table<'_>> = Vec::new();
     let mut names = BTreeMap::new();
-    for table in lists_nodes(RowKind::Hosts) {
+    for table in cluster_tables(RowKind::Hosts) {
         let original = originals
             .iter()
             .copied()
-            .find(|known| is_copy(known, table));
+            .find(|original| is_copy(original, table));
         names.insert(
-            table.source.place(),
-            original.unwrap_or(table).source.place(),
+            table.source.location(),
+            original.unwrap_or(table).source.location(),
         );
         originals.extend(original.is_none().then_some(table));
     }
-    ClustersOfFiles {
-        distinct: names.values().collect::<BTreeSet<_>>().len(),
+    FileClusters {
+        distinct_tables: names.values().collect::<BTreeSet<_>>().len(),
         tables: names,
-        files: lists_nodes(RowKind::HostFacts)
+        files: cluster_tables(RowKind::HostFacts)
             .map(|table| table.source.file.clone())
             .collect(),
     }
 }
 
 /// Whether the sheets of two tables have the same cells.
-fn is_copy(one: &Table<'_>, other: &Table<'_>) -> bool {
-    let (one, other) = (&one.source.sheet, &other.source.sheet);
-    one.row_count() == other.row_count()
-        && one
-            .rows()
-            .zip(other.rows())
-            .all(|(one, other)| one.cells().eq(other.cells()))
+fn is_copy(a: &Table<'_>, b: &Table<'_>) -> bool {
+    let (a, b) = (&a.source.sheet, &b.source.sheet);
+    a.row_count() == b.row_count() && a.rows().zip(b.rows()).all(|(a, b)| a.cells().eq(b.cells()))
 }
 
-impl ClustersOfFiles {
-    /// The cluster that the rows of a table are in; `None`: there is no more than one, or the
-    /// table does not belong to any.
-    pub(crate) fn name_of(&self, table: &Table<'_>) -> Option<String> {
-        if self.distinct + self.files.len() < 2 {
+impl FileClusters {
+    /// The cluster name for a table's rows. Returns `None` if there are fewer than two such
+    /// clusters, or the table belongs to none.
+    pub(crate) fn cluster_name(&self, table: &Table<'_>) -> Option<String> {
+        if self.distinct_tables + self.files.len() < 2 {
             return None;
         }
-        let (place, file) = (table.source.place(), &table.source.file);
-        if let Some(original) = self.tables.get(&place) {
+        let (location, file) = (table.source.location(), &table.source.file);
+        if let Some(original) = self.tables.get(&location) {
             Some(original.clone())
         } else {
             self.files.contains(file).then(|| file.clone())
@@ -85,79 +83,87 @@ impl ClustersOfFiles {
 }
 
 impl Inventory {
-    /// Clusters of one name in several files are several if each file lists hosts of its own and where its VMs
-    /// run on them.
-    pub(crate) fn separate_files(&mut self, tables: &[Read]) {
-        let shared = self.names_in_several_files(tables);
-        let files = shared.iter().flat_map(|(_, files)| files);
+    /// Separates clusters that have the same name in several files, if each file lists its own
+    /// hosts and the VMs on them.
+    pub(crate) fn separate_files(&mut self, tables: &[TableSpan]) {
+        let shared_names = self.names_in_several_files(tables);
+        let files = shared_names.iter().flat_map(|(_, files)| files);
         let files: BTreeSet<&str> = files.copied().collect();
-        let apart = tables.iter().filter(|table| files.contains(&*table.file));
-        for table in apart {
+        let affected_tables = tables.iter().filter(|table| files.contains(&*table.file));
+        for table in affected_tables {
             let hosts = self.hosts.get_mut(table.hosts.clone());
             let hosts = hosts.unwrap_or_default().iter_mut();
             let vms = self.vms.get_mut(table.vms.clone());
             let vms = vms.unwrap_or_default().iter_mut();
-            let said = hosts.map(|host| &mut host.cluster);
-            let said = said.chain(vms.map(|vm| &mut vm.cluster));
-            said.filter(|said| said.source.is_empty())
-                .for_each(|said| said.source.clone_from(&table.file));
+            let clusters = hosts.map(|host| &mut host.cluster);
+            let clusters = clusters.chain(vms.map(|vm| &mut vm.cluster));
+            clusters
+                .filter(|cluster| cluster.source.is_empty())
+                .for_each(|cluster| cluster.source.clone_from(&table.file));
         }
-        let names: Vec<&str> = shared.iter().map(|(name, _)| name.as_str()).collect();
+        let names: Vec<&str> = shared_names.iter().map(|(name, _)| name.as_str()).collect();
         if !names.is_empty() {
             self.problems.warn_input(
                 code::SEVERAL_CLUSTERS,
                 format!(
                     "Several files contain a cluster with the same name ({}) but different \
                      hosts and VMs. They are imported as separate clusters.",
-                    listed(&names)
+                    list_names(&names)
                 ),
                 "If they are one cluster, put its hosts into one table.",
             );
         }
     }
 
-    /// Names of clusters that several files have, with these files.
-    fn names_in_several_files<'t>(&self, tables: &'t [Read]) -> Vec<(String, BTreeSet<&'t str>)> {
+    /// The cluster names to separate, each with the files that use it.
+    fn names_in_several_files<'t>(
+        &self,
+        tables: &'t [TableSpan],
+    ) -> Vec<(String, BTreeSet<&'t str>)> {
         let files: BTreeSet<&str> = tables.iter().map(|table| &*table.file).collect();
         if files.len() < 2 {
             return Vec::new();
         }
-        let files_of = self.files_of_hosts(tables);
-        let files_of = |name: &String| files_of.get(&short_name(name));
-        let is_whole = |file: &str| {
+        let files_by_host = self.files_by_host(tables);
+        let host_files = |name: &String| files_by_host.get(&short_name(name));
+        let is_self_contained = |file: &str| {
             let vms = tables.iter().filter(|table| table.file == file);
             let vms = vms.flat_map(|table| self.vms.get(table.vms.clone()).unwrap_or_default());
             let hosts = vms.flat_map(|vm| &vm.vm.current_hosts);
-            let mut hosts = hosts.filter_map(files_of).peekable();
+            let mut hosts = hosts.filter_map(host_files).peekable();
             hosts.peek().is_some() && hosts.all(|files| files.contains(file))
         };
-        let whole = files.into_iter().filter(|file| is_whole(file));
-        let whole: BTreeSet<&str> = whole.collect();
-        let is_own = |host: &&HostRecord| {
+        let self_contained = files.into_iter().filter(|file| is_self_contained(file));
+        let self_contained: BTreeSet<&str> = self_contained.collect();
+        let is_in_one_file = |host: &&HostRecord| {
             let is_named = !host.cluster.name.is_empty() && host.cluster.source.is_empty();
-            is_named && files_of(&host.host.name).is_some_and(|files| files.len() == 1)
+            is_named && host_files(&host.host.name).is_some_and(|files| files.len() == 1)
         };
+        // For each cluster: its name as written, its files and its host count.
         let mut clusters: BTreeMap<ClusterName, (String, BTreeSet<&str>, u64)> = BTreeMap::new();
-        for table in tables.iter().filter(|table| whole.contains(&*table.file)) {
+        for table in tables
+            .iter()
+            .filter(|table| self_contained.contains(&*table.file))
+        {
             let hosts = self.hosts.get(table.hosts.clone()).unwrap_or_default();
-            for host in hosts.iter().filter(is_own) {
-                let named = || (host.cluster.name.clone(), BTreeSet::new(), 0);
-                let cluster = clusters.entry(host.cluster.folded());
-                let (_, files, number) = cluster.or_insert_with(named);
+            for host in hosts.iter().filter(is_in_one_file) {
+                let new_entry = || (host.cluster.name.clone(), BTreeSet::new(), 0);
+                let cluster = clusters.entry(host.cluster.normalized());
+                let (_, files, host_count) = cluster.or_insert_with(new_entry);
                 files.insert(&table.file);
-                *number += u64::from(host.host.count);
+                *host_count += u64::from(host.host.count);
             }
         }
-        // Hosts that are read one by one are one cluster.
-        let several = clusters.into_values().filter(|(_, files, number)| {
-            let files = files.len() as u64;
-            files > 1 && *number > files
+        // With one file per host, the hosts were exported individually and form one cluster.
+        let to_separate = clusters.into_values().filter(|(_, files, host_count)| {
+            let file_count = files.len() as u64;
+            file_count > 1 && *host_count > file_count
         });
-        several.map(|(name, files, _)| (name, files)).collect()
+        to_separate.map(|(name, files, _)| (name, files)).collect()
     }
 
-    /// The files that list each host, by what VMs call it.
-    fn files_of_hosts<'t>(&self, tables: &'t [Read]) -> BTreeMap<String, BTreeSet<&'t str>> {
+    /// The files that list each host, keyed by its short name and by its id.
+    fn files_by_host<'t>(&self, tables: &'t [TableSpan]) -> BTreeMap<String, BTreeSet<&'t str>> {
         let mut files: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
         for table in tables {
             let hosts = self.hosts.get(table.hosts.clone()).unwrap_or_default();
@@ -171,21 +177,21 @@ impl Inventory {
 
     /// Fills empty host cells from the row above. With merged cells, only a host's first VM has its
     /// name, so each name occurs once.
-    pub(crate) fn fill_hosts_down(&mut self, first: usize) {
-        let vms = self.vms.get_mut(first..).unwrap_or_default();
-        let named = vms.iter().filter_map(|vm| vm.vm.current_hosts.first());
-        let named: Vec<&String> = named.collect();
-        let names: BTreeSet<&&String> = named.iter().collect();
-        let begins = vms
+    pub(crate) fn fill_hosts_down(&mut self, first_vm: usize) {
+        let vms = self.vms.get_mut(first_vm..).unwrap_or_default();
+        let values = vms.iter().filter_map(|vm| vm.vm.current_hosts.first());
+        let values: Vec<&String> = values.collect();
+        let distinct: BTreeSet<&&String> = values.iter().collect();
+        let first_has_value = vms
             .first()
             .is_some_and(|vm| !vm.vm.current_hosts.is_empty());
-        // A VM that is stopped may run nowhere.
+        // A stopped VM may have no host.
         let is_gap = |vm: &VmRecord| {
             vm.vm.current_hosts.is_empty()
                 && vm.vm.power == Power::Running
                 && vm.cluster.name.is_empty()
         };
-        let are_merged = begins && names.len() > 1 && names.len() == named.len();
+        let are_merged = first_has_value && distinct.len() > 1 && distinct.len() == values.len();
         if !are_merged || !vms.iter().any(is_gap) {
             return;
         }
@@ -214,7 +220,7 @@ impl Inventory {
             .map(|host| (&mut host.cluster, &host.host.name));
         let vms = self.vms.get_mut(first_vm..).unwrap_or_default();
         let vms = vms.iter_mut().map(|vm| (&mut vm.cluster, &vm.vm.name));
-        let filled = [filled_down(hosts.collect()), filled_down(vms.collect())];
+        let filled = [fill_down(hosts.collect()), fill_down(vms.collect())];
         let filled: Vec<&str> = filled.iter().flatten().map(String::as_str).collect();
         if !filled.is_empty() {
             self.problems.warn_input(
@@ -222,35 +228,39 @@ impl Inventory {
                 format!(
                     "The cluster cell is empty for {}, so the cluster in the row above is \
                      assumed.",
-                    listed(&filled)
+                    list_names(&filled)
                 ),
                 "Fill in the cluster in each row.",
             );
         }
     }
 
-    /// Hosts and VMs that were read last are in this cluster, unless they say another.
-    pub(crate) fn put_into_cluster(&mut self, (hosts, vms): (usize, usize), name: &str) {
-        let hosts = self.hosts.iter_mut().skip(hosts);
-        let vms = self.vms.iter_mut().skip(vms);
-        let said = hosts.map(|host| &mut host.cluster);
-        for said in said.chain(vms.map(|vm| &mut vm.cluster)) {
-            if said.name.is_empty() {
-                *said = ClusterName::new(name);
+    /// Assigns the records from these indexes onward to the cluster `name`, unless they specify a
+    /// cluster.
+    pub(crate) fn assign_cluster(&mut self, (first_host, first_vm): (usize, usize), name: &str) {
+        let hosts = self.hosts.iter_mut().skip(first_host);
+        let vms = self.vms.iter_mut().skip(first_vm);
+        let clusters = hosts.map(|host| &mut host.cluster);
+        for cluster in clusters.chain(vms.map(|vm| &mut vm.cluster)) {
+            if cluster.name.is_empty() {
+                *cluster = ClusterName::new(name);
             }
         }
     }
 }
 
-/// Enters the cluster above where each name stands once, beside the first row of several; the names of those rows.
-fn filled_down(rows: Vec<(&mut ClusterName, &String)>) -> Vec<String> {
-    let named = rows.iter().map(|(cluster, _)| cluster.name.as_str());
-    let named: Vec<&str> = named.filter(|name| !name.is_empty()).collect();
-    let names: BTreeSet<&str> = named.iter().copied().collect();
-    let begins = rows
+/// Fills empty clusters from the row above if the cells look merged, with each name only in the
+/// first row of its block.
+///
+/// `rows` are (cluster, host or VM name). Returns the names of the rows that were filled.
+fn fill_down(rows: Vec<(&mut ClusterName, &String)>) -> Vec<String> {
+    let values = rows.iter().map(|(cluster, _)| cluster.name.as_str());
+    let values: Vec<&str> = values.filter(|name| !name.is_empty()).collect();
+    let distinct: BTreeSet<&str> = values.iter().copied().collect();
+    let first_has_value = rows
         .first()
         .is_some_and(|(cluster, _)| !cluster.name.is_empty());
-    let are_merged = begins && names.len() == named.len() && named.len() < rows.len();
+    let are_merged = first_has_value && distinct.len() == values.len() && values.len() < rows.len();
     let (mut above, mut filled) = (ClusterName::default(), Vec::new());
     for (cluster, name) in rows.into_iter().filter(|_| are_merged) {
         if cluster.name.is_empty() {

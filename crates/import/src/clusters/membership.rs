@@ -12,80 +12,93 @@
 //!    cluster that has hosts, if there is only one.
 //! 4. A table that names no cluster is one cluster, except in a tool's export with a cluster column,
 //!    where its hosts are standalone.
+//!
+//! Invariant: no host or VM is assigned to more than one cluster.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::{Interner, Lookup};
 use crate::clusters::cluster::{Cluster, ClusterKind, ClusterName, Clusters};
-use crate::inventory::{HostRecord, Inventory, Standing, VmRecord, short_name};
+use crate::inventory::{HostRecord, Inventory, VmRecord, VmRole, short_name};
 use crate::model::Power;
 use crate::problems::Problems;
-use crate::report::listed;
+use crate::report::list_names;
 use headroom_document::code;
 
 impl Clusters {
-    pub(crate) fn are_several(&self) -> bool {
+    pub(crate) fn has_multiple(&self) -> bool {
         self.all.len() > 1
     }
 }
 
 impl Inventory {
-    /// Hosts and VMs may say the number of their cluster, where a list of clusters has its name. Two of one
-    /// name stay apart.
-    pub(crate) fn call_clusters_by_name(&mut self) {
-        let told = || self.cluster_records.iter();
-        let is_only = |name: &str| told().filter(|one| one.cluster.name == name).count() == 1;
-        let named = told().filter(|one| !one.id.is_empty() && is_only(&one.cluster.name));
-        let names = named.map(|one| (one.id.clone(), one.cluster.name.clone()));
+    /// Replaces cluster ids in host and VM records with the names from a cluster table. Clusters
+    /// that share a name keep their ids, so that they remain distinct.
+    pub(crate) fn resolve_cluster_ids(&mut self) {
+        let records = || self.cluster_records.iter();
+        let is_unique = |name: &str| {
+            records()
+                .filter(|record| record.cluster.name == name)
+                .count()
+                == 1
+        };
+        let with_id =
+            records().filter(|record| !record.id.is_empty() && is_unique(&record.cluster.name));
+        let names = with_id.map(|record| (record.id.clone(), record.cluster.name.clone()));
         let names: BTreeMap<String, String> = names.collect();
-        let of_hosts = self.hosts.iter_mut().chain(&mut self.unread_hosts);
-        let of_hosts = of_hosts.map(|host| &mut host.cluster);
-        let of_vms = self.vms.iter_mut().map(|vm| &mut vm.cluster);
-        for cluster in of_hosts.chain(of_vms) {
+        let host_clusters = self.hosts.iter_mut().chain(&mut self.unread_hosts);
+        let host_clusters = host_clusters.map(|host| &mut host.cluster);
+        let vm_clusters = self.vms.iter_mut().map(|vm| &mut vm.cluster);
+        for cluster in host_clusters.chain(vm_clusters) {
             if let Some(name) = names.get(&cluster.name) {
                 cluster.name.clone_from(name);
             }
         }
     }
 
-    /// Guests may have clusters and pools of their own: where VMs of one host name different ones, or only
-    /// some name any, and no host does, they are not those of the hosts.
-    pub(crate) fn forget_clusters_of_guests(&mut self) {
-        let is_own = |host: &HostRecord| host.is_of_tool || !host.cluster.name.is_empty();
-        if self.hosts.is_empty() || self.hosts.iter().any(is_own) {
+    /// Clears the VMs' cluster names if they seem to name guest clusters or resource pools.
+    ///
+    /// That is assumed if no host names a cluster, and the VMs on some host disagree about theirs.
+    pub(crate) fn discard_guest_clusters(&mut self) {
+        let has_cluster_info =
+            |host: &HostRecord| host.is_from_tool || !host.cluster.name.is_empty();
+        if self.hosts.is_empty() || self.hosts.iter().any(has_cluster_info) {
             return;
         }
-        let mut named: BTreeMap<String, Fit<String>> = BTreeMap::new();
+        let mut cluster_by_host: BTreeMap<String, Match<String>> = BTreeMap::new();
         for vm in &self.vms {
             if let Some(host) = vm.vm.current_hosts.first() {
                 let name = vm.cluster.name.trim().to_lowercase();
-                let fit = named
+                let matched = cluster_by_host
                     .entry(short_name(host))
-                    .or_insert_with(|| Fit::One(name.clone()));
-                if *fit != Fit::One(name) {
-                    *fit = Fit::Several;
+                    .or_insert_with(|| Match::Unique(name.clone()));
+                if *matched != Match::Unique(name) {
+                    *matched = Match::Ambiguous;
                 }
             }
         }
-        if named.values().any(|fit| *fit == Fit::Several) {
+        if cluster_by_host
+            .values()
+            .any(|matched| *matched == Match::Ambiguous)
+        {
             let vms = self.vms.iter_mut();
             vms.for_each(|vm| vm.cluster.name.clear());
         }
     }
 
-    /// Where nothing names a cluster, hosts of several vCenters or datacenters are in as many clusters.
-    pub(crate) fn name_clusters_by_place(&mut self) {
+    /// If no row names a cluster, treats each of several datacenters, or else vCenters, as one.
+    pub(crate) fn name_clusters_by_location(&mut self) {
         let is_named = |name: &ClusterName| !name.name.trim().is_empty();
         let is_specified = |host: &HostRecord| host.has_cluster_column || is_named(&host.cluster);
         if self.hosts.iter().any(is_specified) || self.vms.iter().any(|vm| is_named(&vm.cluster)) {
             return;
         }
-        type NameOf = fn(&ClusterName) -> &String;
-        let parts: [(&str, NameOf); 2] = [
+        type PartGetter = fn(&ClusterName) -> &String;
+        let parts: [(&str, PartGetter); 2] = [
             ("datacenter", |name| &name.datacenter),
             ("vCenter", |name| &name.source),
         ];
-        let are_several = |(_, part): &(&str, NameOf)| {
+        let has_multiple_values = |(_, part): &(&str, PartGetter)| {
             let names = self
                 .hosts
                 .iter()
@@ -96,17 +109,17 @@ impl Inventory {
                 .len()
                 > 1
         };
-        let Some((what, part)) = parts.into_iter().find(are_several) else {
+        let Some((label, part)) = parts.into_iter().find(has_multiple_values) else {
             return;
         };
-        let of_hosts = self.hosts.iter_mut().map(|host| &mut host.cluster);
-        let of_vms = self.vms.iter_mut().map(|vm| &mut vm.cluster);
-        for cluster in of_hosts.chain(of_vms) {
+        let host_clusters = self.hosts.iter_mut().map(|host| &mut host.cluster);
+        let vm_clusters = self.vms.iter_mut().map(|vm| &mut vm.cluster);
+        for cluster in host_clusters.chain(vm_clusters) {
             cluster.name.clone_from(part(&cluster.clone()));
         }
         self.problems.warn_input(
             code::SEVERAL_CLUSTERS,
-            format!("There is no cluster column, so the hosts of each {what} are counted as one cluster."),
+            format!("There is no cluster column, so the hosts of each {label} are counted as one cluster."),
             "Add a “Cluster” column. For a stretched cluster, name the location column “Site”.",
         );
     }
@@ -114,38 +127,38 @@ impl Inventory {
     /// Warns about clusters with the same name in two datacenters. They are imported separately, but
     /// may be one stretched cluster.
     pub(crate) fn check_stretched_clusters(&self, problems: &mut Problems) {
-        let are_of_tool = self.hosts.iter().any(|host| host.is_of_tool) || self.platform.is_some();
-        let mut names: BTreeMap<String, u32> = BTreeMap::new();
+        let is_tool_export =
+            self.hosts.iter().any(|host| host.is_from_tool) || self.platform.is_some();
+        let mut counts: BTreeMap<String, u32> = BTreeMap::new();
         for cluster in self
             .clusters
             .all
             .iter()
-            .filter(|one| !one.datacenter.is_empty())
+            .filter(|cluster| !cluster.datacenter.is_empty())
         {
-            *names.entry(cluster.name.clone()).or_default() += 1;
+            *counts.entry(cluster.name.clone()).or_default() += 1;
         }
-        let same = names.iter().filter(|(_, times)| **times > 1);
-        let same: Vec<&str> = same.map(|(name, _)| name.as_str()).collect();
-        if !(are_of_tool || same.is_empty()) {
+        let duplicates = counts.iter().filter(|(_, count)| **count > 1);
+        let duplicates: Vec<&str> = duplicates.map(|(name, _)| name.as_str()).collect();
+        if !(is_tool_export || duplicates.is_empty()) {
             problems.warn_input(
                 code::SEVERAL_CLUSTERS,
                 format!(
                     "Several datacenters have a cluster with the same name ({}). They are \
                      imported as separate clusters.",
-                    listed(&same)
+                    list_names(&duplicates)
                 ),
                 "If they are one stretched cluster, rename the datacenter column to “Site”.",
             );
         }
     }
 
-    /// Stopped VMs that are in none of several clusters: nothing restarts them.
+    /// Warns about stopped VMs that are skipped because they belong to none of several clusters.
     pub(crate) fn check_vms_without_cluster(&self, problems: &mut Problems) {
-        let vms = self.vms.iter().zip(&self.clusters.of_vms);
-        let homeless =
-            vms.filter(|(vm, cluster)| **cluster == u32::MAX && vm.standing == Standing::Vm);
-        let names: Vec<&str> = homeless.map(|(vm, _)| vm.vm.name.as_str()).collect();
-        if self.clusters.are_several() {
+        let vms = self.vms.iter().zip(&self.clusters.vm_clusters);
+        let unassigned = vms.filter(|(vm, cluster)| **cluster == u32::MAX && vm.role == VmRole::Vm);
+        let names: Vec<&str> = unassigned.map(|(vm, _)| vm.vm.name.as_str()).collect();
+        if self.clusters.has_multiple() {
             problems.warn_names(
                 code::LEFT_OUT_ROWS,
                 &names,
@@ -156,340 +169,365 @@ impl Inventory {
         }
     }
 
-    /// Finds out which clusters there are.
+    /// Identifies the clusters and assigns the hosts and VMs to them.
     pub(crate) fn find_clusters(&self) -> Clusters {
-        let mut finder = Finder::new(&self.hosts, &self.vms);
-        let of_hosts = finder.hosts(&self.hosts, &self.vms);
-        let of_vms = finder.vms(&self.hosts, &of_hosts, &self.vms);
-        finder.finish(self, &of_hosts, &of_vms)
+        let mut finder = ClusterFinder::new(&self.hosts, &self.vms);
+        let host_clusters = finder.assign_hosts(&self.hosts, &self.vms);
+        let vm_clusters = finder.assign_vms(&self.hosts, &host_clusters, &self.vms);
+        finder.finish(self, &host_clusters, &vm_clusters)
     }
 }
 
-/// A key that fits one thing, or several.
+/// The value that a key resolves to, unless it has several.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Fit<T> {
-    One(T),
-    Several,
+enum Match<T> {
+    Unique(T),
+    Ambiguous,
 }
 
-/// Notes one thing more that a key fits.
-fn note<K: Ord, T: Copy + PartialEq>(fits: &mut BTreeMap<K, Fit<T>>, key: K, thing: T) {
-    let fit = fits.entry(key).or_insert(Fit::One(thing));
-    if *fit != Fit::One(thing) {
-        *fit = Fit::Several;
+/// Associates `value` with `key`. A second, different value makes the key ambiguous.
+fn record_match<K: Ord, T: Copy + PartialEq>(
+    matches: &mut BTreeMap<K, Match<T>>,
+    key: K,
+    value: T,
+) {
+    let matched = matches.entry(key).or_insert(Match::Unique(value));
+    if *matched != Match::Unique(value) {
+        *matched = Match::Ambiguous;
     }
 }
 
-/// Collects clusters as they come up.
-struct Finder {
-    found: Vec<Cluster>,
-    /// The place of each named cluster among those found.
-    named: Lookup<ClusterName, u32>,
-    /// The cluster that each partial name refers to; `Several` if it is ambiguous.
-    less_specific: BTreeMap<ClusterName, Fit<u32>>,
-    /// The place of each host that stands alone.
-    alone: BTreeMap<ClusterName, u32>,
-    /// The only cluster of hosts and VMs without one.
+/// Collects clusters in order of discovery. All `u32` values are indexes into `clusters`.
+struct ClusterFinder {
+    clusters: Vec<Cluster>,
+    /// The named clusters, by normalized name.
+    by_name: Lookup<ClusterName, u32>,
+    /// The cluster that each name refers to when its datacenter or source is omitted.
+    by_partial_name: BTreeMap<ClusterName, Match<u32>>,
+    /// The cluster of each standalone host.
+    standalone: BTreeMap<ClusterName, u32>,
+    /// The shared cluster of all hosts and VMs that specify none.
     unnamed: Option<u32>,
 }
 
-impl Finder {
-    /// With all clusters that rows name.
-    fn new(hosts: &[HostRecord], vms: &[VmRecord]) -> Finder {
-        let mut finder = Finder {
-            found: Vec::new(),
-            named: Lookup::default(),
-            less_specific: BTreeMap::new(),
-            alone: BTreeMap::new(),
+impl ClusterFinder {
+    /// Registers all clusters that the records name, starting with the most specific names.
+    fn new(hosts: &[HostRecord], vms: &[VmRecord]) -> ClusterFinder {
+        let mut finder = ClusterFinder {
+            clusters: Vec::new(),
+            by_name: Lookup::default(),
+            by_partial_name: BTreeMap::new(),
+            standalone: BTreeMap::new(),
             unnamed: None,
         };
-        let said = hosts.iter().map(|host| &host.cluster);
-        let said = said.chain(vms.iter().map(|vm| &vm.cluster));
+        let references = hosts.iter().map(|host| &host.cluster);
+        let references = references.chain(vms.iter().map(|vm| &vm.cluster));
         let mut names: BTreeMap<ClusterName, &ClusterName> = BTreeMap::new();
-        let said = said.filter(|said| !said.name.trim().is_empty());
-        for name in said.collect::<Interner<_>>() {
-            names.entry(name.folded()).or_insert(name);
+        let named = references.filter(|named| !named.name.trim().is_empty());
+        for name in named.collect::<Interner<_>>() {
+            names.entry(name.normalized()).or_insert(name);
         }
-        let told = |name: &ClusterName| {
+        let specificity = |name: &ClusterName| {
             usize::from(!name.datacenter.is_empty()) + usize::from(!name.source.is_empty())
         };
-        for parts in [2, 1, 0] {
-            for (folded, said) in names.iter().filter(|(name, _)| told(name) == parts) {
-                finder.add(folded, said);
+        for level in [2, 1, 0] {
+            for (normalized, name) in names.iter().filter(|(name, _)| specificity(name) == level) {
+                finder.add(normalized, name);
             }
         }
         finder
     }
 
     /// Adds a cluster, unless a more specific name already covers it.
-    fn add(&mut self, folded: &ClusterName, said: &ClusterName) {
-        if let Some(fit) = self.less_specific.get(folded) {
-            if let Fit::One(place) = *fit {
-                self.named.insert(folded.clone(), place);
+    fn add(&mut self, normalized: &ClusterName, name: &ClusterName) {
+        if let Some(matched) = self.by_partial_name.get(normalized) {
+            if let Match::Unique(index) = *matched {
+                self.by_name.insert(normalized.clone(), index);
             }
             return;
         }
-        let place = self.found.len() as u32;
-        self.found.push(Cluster::new(ClusterKind::Named, said));
-        self.named.insert(folded.clone(), place);
-        for (datacenter, source) in [(true, false), (false, true), (true, true)] {
-            let less = folded.without(datacenter, source);
-            if less != *folded {
-                note(&mut self.less_specific, less, place);
+        let index = self.clusters.len() as u32;
+        self.clusters.push(Cluster::new(ClusterKind::Named, name));
+        self.by_name.insert(normalized.clone(), index);
+        for (omit_datacenter, omit_source) in [(true, false), (false, true), (true, true)] {
+            let partial_name = normalized.without(omit_datacenter, omit_source);
+            if partial_name != *normalized {
+                record_match(&mut self.by_partial_name, partial_name, index);
             }
         }
     }
 
-    /// The cluster that a row names; `None`: none, or one of several.
-    fn named(&self, said: &ClusterName) -> Option<u32> {
-        self.named.get(&said.folded()).copied()
+    /// The cluster that a row names. Returns `None` if the name is empty or ambiguous.
+    fn find_named(&self, name: &ClusterName) -> Option<u32> {
+        self.by_name.get(&name.normalized()).copied()
     }
 
-    fn stands_alone(&mut self, host: &HostRecord) -> u32 {
-        let said = ClusterName {
+    fn standalone_cluster(&mut self, host: &HostRecord) -> u32 {
+        let name = ClusterName {
             name: host.host.name.clone(),
             ..host.cluster.clone()
         };
-        let place = self.found.len() as u32;
-        *self.alone.entry(said.folded()).or_insert_with(|| {
-            self.found
-                .push(Cluster::new(ClusterKind::StandAlone, &said));
-            place
+        let index = self.clusters.len() as u32;
+        *self.standalone.entry(name.normalized()).or_insert_with(|| {
+            self.clusters
+                .push(Cluster::new(ClusterKind::StandAlone, &name));
+            index
         })
     }
 
-    fn unnamed(&mut self) -> u32 {
-        let place = self.found.len() as u32;
+    fn unnamed_cluster(&mut self) -> u32 {
+        let index = self.clusters.len() as u32;
         *self.unnamed.get_or_insert_with(|| {
-            let none = ClusterName::default();
-            self.found.push(Cluster::new(ClusterKind::Unnamed, &none));
-            place
+            let empty_name = ClusterName::default();
+            self.clusters
+                .push(Cluster::new(ClusterKind::Unnamed, &empty_name));
+            index
         })
     }
 
-    /// The cluster of each host.
-    fn hosts(&mut self, hosts: &[HostRecord], vms: &[VmRecord]) -> Vec<u32> {
-        let mut of_vms: BTreeMap<String, Fit<u32>> = BTreeMap::new();
-        let said = vms.iter();
-        let said = said.map(|vm| (&vm.cluster, vm.vm.current_hosts.first()));
-        for (cluster, host) in said.collect::<Interner<_>>() {
-            if let (Some(cluster), Some(host)) = (self.named(cluster), host) {
-                note(&mut of_vms, short_name(host), cluster);
+    /// Returns the cluster index of each host.
+    fn assign_hosts(&mut self, hosts: &[HostRecord], vms: &[VmRecord]) -> Vec<u32> {
+        let mut cluster_by_host: BTreeMap<String, Match<u32>> = BTreeMap::new();
+        let references = vms.iter();
+        let references = references.map(|vm| (&vm.cluster, vm.vm.current_hosts.first()));
+        for (cluster, host) in references.collect::<Interner<_>>() {
+            if let (Some(cluster), Some(host)) = (self.find_named(cluster), host) {
+                record_match(&mut cluster_by_host, short_name(host), cluster);
             }
         }
         let is_named = |host: &HostRecord| !host.cluster.name.trim().is_empty();
         let some_are_named = hosts.iter().any(is_named);
-        let all_vms_name_one = !some_are_named && self.found.len() == 1;
-        let of_its_vms = |host: &HostRecord| match of_vms.get(&short_name(&host.host.name)) {
-            Some(Fit::One(cluster)) => Some(*cluster),
-            _ => None,
-        };
-        let is_alone = |host: &HostRecord| {
+        let vms_name_one_cluster = !some_are_named && self.clusters.len() == 1;
+        let cluster_from_vms =
+            |host: &HostRecord| match cluster_by_host.get(&short_name(&host.host.name)) {
+                Some(Match::Unique(cluster)) => Some(*cluster),
+                _ => None,
+            };
+        let is_standalone = |host: &HostRecord| {
             let is_blank = host.has_cluster_column && host.host.count == 1;
-            is_blank && (host.is_of_tool || some_are_named)
+            is_blank && (host.is_from_tool || some_are_named)
         };
-        let mut found = Vec::new();
+        let mut indexes = Vec::new();
         for host in hosts {
-            let known = self.named(&host.cluster).or_else(|| of_its_vms(host));
-            found.push(match known {
+            let resolved = self
+                .find_named(&host.cluster)
+                .or_else(|| cluster_from_vms(host));
+            indexes.push(match resolved {
                 Some(cluster) => cluster,
-                None if is_named(host) => self.ambiguous(&host.cluster),
-                None if is_alone(host) => self.stands_alone(host),
-                None if all_vms_name_one => 0,
-                None => self.unnamed(),
+                None if is_named(host) => self.add_ambiguous(&host.cluster),
+                None if is_standalone(host) => self.standalone_cluster(host),
+                None if vms_name_one_cluster => 0,
+                None => self.unnamed_cluster(),
             });
         }
-        found
+        indexes
     }
 
-    /// A cluster of its own for rows whose name fits several, and nothing says which.
-    fn ambiguous(&mut self, said: &ClusterName) -> u32 {
-        let place = self.found.len() as u32;
-        self.found.push(Cluster::new(ClusterKind::Named, said));
-        self.named.insert(said.folded(), place);
-        place
+    /// Adds a separate cluster for rows whose cluster name matches several.
+    fn add_ambiguous(&mut self, name: &ClusterName) -> u32 {
+        let index = self.clusters.len() as u32;
+        self.clusters.push(Cluster::new(ClusterKind::Named, name));
+        self.by_name.insert(name.normalized(), index);
+        index
     }
 
-    /// The cluster of each VM.
-    fn vms(&mut self, hosts: &[HostRecord], of_hosts: &[u32], vms: &[VmRecord]) -> Vec<u32> {
-        let places = HostPlaces::of(hosts, of_hosts);
-        let with_hosts: BTreeSet<u32> = of_hosts.iter().copied().collect();
-        let only = match with_hosts.len() {
+    /// Returns the cluster index of each VM.
+    fn assign_vms(
+        &mut self,
+        hosts: &[HostRecord],
+        host_clusters: &[u32],
+        vms: &[VmRecord],
+    ) -> Vec<u32> {
+        let host_index = HostClusterIndex::new(hosts, host_clusters);
+        let with_hosts: BTreeSet<u32> = host_clusters.iter().copied().collect();
+        let only_cluster = match with_hosts.len() {
             1 => with_hosts.first().copied(),
             _ => None,
         };
-        let same = self.same_clusters(&places, &with_hosts, vms);
-        let mut found = Vec::new();
+        let aliases = self.find_aliases(&host_index, &with_hosts, vms);
+        let mut indexes = Vec::new();
         for vm in vms {
-            let of_host = || places.find(vm);
+            let cluster_from_host = || host_index.find(vm);
             let cluster = if vm.cluster.name.trim().is_empty() {
-                of_host().or(only).unwrap_or_else(|| self.unnamed())
+                cluster_from_host()
+                    .or(only_cluster)
+                    .unwrap_or_else(|| self.unnamed_cluster())
             } else {
-                match self.named(&vm.cluster).or_else(of_host) {
-                    Some(cluster) => same.get(&cluster).copied().unwrap_or(cluster),
-                    None => self.ambiguous(&vm.cluster),
+                match self.find_named(&vm.cluster).or_else(cluster_from_host) {
+                    Some(cluster) => aliases.get(&cluster).copied().unwrap_or(cluster),
+                    None => self.add_ambiguous(&vm.cluster),
                 }
             };
-            found.push(cluster);
+            indexes.push(cluster);
         }
-        found
+        indexes
     }
 
-    /// Hosts may call their cluster by its number and VMs by its name, or the other way round: where
-    /// all hosts of a cluster's VMs are in one other cluster, and it has none itself, it is that one.
-    fn same_clusters(
+    /// Maps each cluster without hosts to the one cluster that has the hosts of all its VMs.
+    ///
+    /// This occurs if hosts refer to their cluster by id and VMs by name, or vice versa.
+    fn find_aliases(
         &mut self,
-        places: &HostPlaces,
+        host_index: &HostClusterIndex,
         with_hosts: &BTreeSet<u32>,
         vms: &[VmRecord],
     ) -> BTreeMap<u32, u32> {
-        let mut fits: BTreeMap<u32, Fit<u32>> = BTreeMap::new();
+        let mut matches: BTreeMap<u32, Match<u32>> = BTreeMap::new();
         for vm in vms {
-            let named = self.named(&vm.cluster);
+            let named = self.find_named(&vm.cluster);
             let without_hosts = named.filter(|cluster| !with_hosts.contains(cluster));
             if let Some(cluster) = without_hosts
-                && let Some(other) = places.find(vm)
+                && let Some(host_cluster) = host_index.find(vm)
             {
-                note(&mut fits, cluster, other);
+                record_match(&mut matches, cluster, host_cluster);
             }
         }
-        let mut same = BTreeMap::new();
-        for (cluster, fit) in fits {
-            if let Fit::One(other) = fit {
-                self.prefer_name(cluster, other);
-                same.insert(cluster, other);
+        let mut aliases = BTreeMap::new();
+        for (cluster, matched) in matches {
+            if let Match::Unique(host_cluster) = matched {
+                self.prefer_name(cluster, host_cluster);
+                aliases.insert(cluster, host_cluster);
             }
         }
-        same
+        aliases
     }
 
-    /// Of a cluster's number and its name people know the name.
+    /// Gives cluster `to` the name of its alias `from` if its own name is a UUID.
     fn prefer_name(&mut self, from: u32, to: u32) {
-        let is_number = |name: &str| name.len() == 36 && name.matches('-').count() == 4;
-        let name = self.found.get(from as usize).map(|one| one.name.clone());
-        if let (Some(name), Some(to)) = (name, self.found.get_mut(to as usize))
-            && is_number(&to.name)
+        let is_uuid = |name: &str| name.len() == 36 && name.matches('-').count() == 4;
+        let name = self
+            .clusters
+            .get(from as usize)
+            .map(|cluster| cluster.name.clone());
+        if let (Some(name), Some(to)) = (name, self.clusters.get_mut(to as usize))
+            && is_uuid(&to.name)
         {
             to.name = name;
         }
     }
 
-    /// Counts, orders and labels what was found.
-    fn finish(self, inventory: &Inventory, of_hosts: &[u32], of_vms: &[u32]) -> Clusters {
-        let mut found = self.found;
-        for (host, &cluster) in inventory.hosts.iter().zip(of_hosts) {
-            if let Some(cluster) = found.get_mut(cluster as usize) {
+    /// Counts the members of each cluster, then sorts and labels the clusters.
+    fn finish(self, inventory: &Inventory, host_clusters: &[u32], vm_clusters: &[u32]) -> Clusters {
+        let mut clusters = self.clusters;
+        for (host, &cluster) in inventory.hosts.iter().zip(host_clusters) {
+            if let Some(cluster) = clusters.get_mut(cluster as usize) {
                 cluster.hosts += u64::from(host.host.count);
             }
         }
-        for (record, &cluster) in inventory.vms.iter().zip(of_vms) {
-            if let (Some(cluster), Standing::Vm) =
-                (found.get_mut(cluster as usize), record.standing)
-            {
+        for (record, &cluster) in inventory.vms.iter().zip(vm_clusters) {
+            if let (Some(cluster), VmRole::Vm) = (clusters.get_mut(cluster as usize), record.role) {
                 cluster.vms += u64::from(record.vm.count);
             }
         }
-        let running = inventory.vms.iter().zip(of_vms);
+        let running = inventory.vms.iter().zip(vm_clusters);
         let running = running.filter(|(record, _)| record.vm.power == Power::Running);
-        let running: BTreeSet<u32> = running.map(|(_, &cluster)| cluster).collect();
-        let have_hosts = found.iter().any(|one| one.hosts > 0);
-        // One with nothing but templates, or VMs that are stopped and on no host, is not to be chosen.
+        let with_running_vms: BTreeSet<u32> = running.map(|(_, &cluster)| cluster).collect();
+        let have_hosts = clusters.iter().any(|cluster| cluster.hosts > 0);
+        // Drop clusters without hosts that have only templates or, if other clusters have hosts,
+        // only stopped VMs.
         let mut order: Vec<u32> = (0..)
-            .zip(&found)
-            .filter(|(place, one)| {
-                let is_idle = have_hosts && !running.contains(place);
-                one.hosts > 0 || one.vms > 0 && !is_idle
+            .zip(&clusters)
+            .filter(|(index, cluster)| {
+                let is_idle = have_hosts && !with_running_vms.contains(index);
+                cluster.hosts > 0 || cluster.vms > 0 && !is_idle
             })
-            .map(|(place, _)| place)
+            .map(|(index, _)| index)
             .collect();
-        order.sort_by_cached_key(|&place| {
-            let of = found.get(place as usize);
-            of.map(|of| {
+        order.sort_by_cached_key(|&index| {
+            let cluster = clusters.get(index as usize);
+            cluster.map(|cluster| {
                 (
-                    of.kind,
-                    of.name.clone(),
-                    of.datacenter.clone(),
-                    of.source.clone(),
+                    cluster.kind,
+                    cluster.name.clone(),
+                    cluster.datacenter.clone(),
+                    cluster.source.clone(),
                 )
             })
         });
-        let mut places = BTreeMap::new();
+        let mut new_indexes = BTreeMap::new();
         for (new, &old) in (0..).zip(&order) {
-            places.insert(old, new);
+            new_indexes.insert(old, new);
         }
-        let moved = |old: &u32| places.get(old).copied().unwrap_or(u32::MAX);
-        let all = order.iter().filter_map(|&old| found.get(old as usize));
+        let remap = |old: &u32| new_indexes.get(old).copied().unwrap_or(u32::MAX);
+        let sorted = order.iter().filter_map(|&old| clusters.get(old as usize));
         Clusters {
-            all: labelled(all.cloned().collect()),
-            of_hosts: of_hosts.iter().map(moved).collect(),
-            of_vms: of_vms.iter().map(moved).collect(),
+            all: assign_labels(sorted.cloned().collect()),
+            host_clusters: host_clusters.iter().map(remap).collect(),
+            vm_clusters: vm_clusters.iter().map(remap).collect(),
         }
     }
 }
 
-/// Gives each cluster the shortest name that no other one has.
-fn labelled(mut all: Vec<Cluster>) -> Vec<Cluster> {
-    for more in 0..3 {
-        let mut times: BTreeMap<String, u32> = BTreeMap::new();
-        for cluster in &all {
-            *times
-                .entry(cluster.called(more).to_lowercase())
+/// Labels each cluster with its shortest unique qualified name.
+fn assign_labels(mut clusters: Vec<Cluster>) -> Vec<Cluster> {
+    for depth in 0..3 {
+        let mut counts: BTreeMap<String, u32> = BTreeMap::new();
+        for cluster in &clusters {
+            *counts
+                .entry(cluster.qualified_name(depth).to_lowercase())
                 .or_default() += 1;
         }
-        for cluster in all.iter_mut().filter(|one| one.label.is_empty()) {
-            let called = cluster.called(more);
-            if more == 2 || times.get(&called.to_lowercase()) == Some(&1) {
-                cluster.label = called;
+        for cluster in clusters
+            .iter_mut()
+            .filter(|cluster| cluster.label.is_empty())
+        {
+            let label = cluster.qualified_name(depth);
+            if depth == 2 || counts.get(&label.to_lowercase()) == Some(&1) {
+                cluster.label = label;
             }
         }
     }
-    all
+    clusters
 }
 
-/// Where the hosts are, by what VMs may call them.
-struct HostPlaces {
-    places: BTreeMap<String, Fit<u32>>,
+/// The cluster of each host, keyed by a scope (see [`scope_keys`]) and its short name or id.
+struct HostClusterIndex {
+    clusters: BTreeMap<String, Match<u32>>,
 }
 
-impl HostPlaces {
-    fn of(hosts: &[HostRecord], of_hosts: &[u32]) -> HostPlaces {
-        let mut places = BTreeMap::new();
-        for (host, &cluster) in hosts.iter().zip(of_hosts) {
+impl HostClusterIndex {
+    fn new(hosts: &[HostRecord], host_clusters: &[u32]) -> HostClusterIndex {
+        let mut clusters = BTreeMap::new();
+        for (host, &cluster) in hosts.iter().zip(host_clusters) {
             let names = [short_name(&host.host.name), short_name(&host.id)];
             for name in names.iter().filter(|name| !name.is_empty()) {
-                for scope in scopes(&host.cluster) {
-                    note(&mut places, format!("{scope}\0{name}"), cluster);
+                for scope in scope_keys(&host.cluster) {
+                    record_match(&mut clusters, format!("{scope}\0{name}"), cluster);
                 }
             }
         }
-        HostPlaces { places }
+        HostClusterIndex { clusters }
     }
 
-    /// The cluster of a VM's host: the host that fits most of what its row says.
+    /// The cluster of a VM's host, looked up in the most specific scope that has it. Returns `None`
+    /// if it is unknown or ambiguous.
     fn find(&self, vm: &VmRecord) -> Option<u32> {
         let host = short_name(vm.vm.current_hosts.first()?);
-        let found = scopes(&vm.cluster)
+        let matched = scope_keys(&vm.cluster)
             .into_iter()
-            .find_map(|scope| self.places.get(&format!("{scope}\0{host}")));
-        match found {
-            Some(Fit::One(cluster)) => Some(*cluster),
+            .find_map(|scope| self.clusters.get(&format!("{scope}\0{host}")));
+        match matched {
+            Some(Match::Unique(cluster)) => Some(*cluster),
             _ => None,
         }
     }
 }
 
-/// What a row says about its cluster, from all of it to nothing.
-pub(crate) fn scopes(said: &ClusterName) -> Vec<String> {
-    let said = said.folded();
+/// Lookup keys for each subset of the cluster's name, datacenter and source, from all three to
+/// none.
+pub(crate) fn scope_keys(name: &ClusterName) -> Vec<String> {
+    let name = name.normalized();
     let mut scopes = Vec::new();
-    for (datacenter, source) in [(false, false), (true, false), (false, true), (true, true)] {
-        let part = said.without(datacenter, source);
+    for (omit_datacenter, omit_source) in
+        [(false, false), (true, false), (false, true), (true, true)]
+    {
+        let part = name.without(omit_datacenter, omit_source);
         scopes.push(format!(
             "{}\0{}\0{}",
             part.name, part.datacenter, part.source
         ));
     }
-    let (datacenter, source) = (&said.datacenter, &said.source);
+    let (datacenter, source) = (&name.datacenter, &name.source);
     scopes.push(format!("\0{datacenter}\0{source}"));
     scopes.push(format!("\0{datacenter}\0"));
     scopes.push(format!("\0\0{source}"));

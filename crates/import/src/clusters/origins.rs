@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use crate::base::Interner;
-use crate::cells::list::List;
+use crate::cells::mapped_table::MappedTable;
 use crate::clusters::cluster::{ClusterKind, ClusterName};
 use crate::facts::{Fact, Finding, Issue, Origin, Scope};
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
 use crate::model::{ImportNote, NoteResult, Plan};
 
@@ -36,7 +36,7 @@ impl VmRecord {
     }
 
     /// Reports a datastore or network that only the VM's host has, and keeps the VM there.
-    pub(crate) fn bind(&mut self, issue: &'static Issue, resource: &str) {
+    pub(crate) fn bind_to_host(&mut self, issue: &'static Issue, resource: &str) {
         self.flag(issue, resource);
         self.vm.bind_by_access();
     }
@@ -61,8 +61,8 @@ fn add_finding(findings: &mut Vec<Finding>, issue: &'static Issue, value: &str) 
 }
 
 impl Inventory {
-    /// Changes the plan of a cluster, once it has its hosts and VMs.
-    pub(crate) fn set(
+    /// Records an edit that is applied to a cluster's plan after its hosts and VMs are added.
+    pub(crate) fn add_fact(
         &mut self,
         origin: Origin,
         edit: impl Fn(&mut Plan) + Send + Sync + UnwindSafe + RefUnwindSafe + 'static,
@@ -85,19 +85,22 @@ impl Inventory {
         });
     }
 
-    /// The origins of the hosts or VMs of a list, without repeats.
-    pub(crate) fn origins_of(&self, list: &List<'_>) -> Vec<Origin> {
-        let vms = self.vms.iter().filter(|record| record.list == list.number);
+    /// The distinct origins of a table's hosts or VMs.
+    pub(crate) fn origins_of(&self, table: &MappedTable<'_>) -> Vec<Origin> {
+        let vms = self
+            .vms
+            .iter()
+            .filter(|record| record.table_number == table.number);
         let mut seen = Interner::default();
-        let first = vms.filter(|record| {
+        let distinct_vms = vms.filter(|record| {
             let key = (&record.cluster, record.vm.current_hosts.first());
             seen.insert_full(key).1
         });
-        let mut origins: Vec<Origin> = first.map(VmRecord::origin).collect();
+        let mut origins: Vec<Origin> = distinct_vms.map(VmRecord::origin).collect();
         let hosts = self
             .hosts
             .iter()
-            .filter(|record| record.list == list.number);
+            .filter(|record| record.table_number == table.number);
         origins.extend(hosts.map(HostRecord::origin));
         // A stopped VM may name neither a cluster nor a host.
         if origins.iter().any(|origin| *origin != Origin::default()) {
@@ -106,19 +109,19 @@ impl Inventory {
         origins
     }
 
-    /// Adds a note to each cluster that has VMs in a list.
-    pub(crate) fn note_list(&mut self, list: &List<'_>, note: &ImportNote) {
-        if list.kind != RowKind::Vms {
+    /// Adds a note to each cluster that has VMs in `table`.
+    pub(crate) fn add_note_for_table(&mut self, table: &MappedTable<'_>, note: &ImportNote) {
+        if table.kind != RowKind::Vms {
             return;
         }
-        for origin in self.origins_of(list) {
+        for origin in self.origins_of(table) {
             self.note(origin, note.clone());
         }
     }
 
     /// Records whether HA is enabled. If sources disagree, it is disabled.
     pub(crate) fn set_ha(&mut self, origin: Origin, is_enabled: bool) {
-        self.set(origin, move |plan| {
+        self.add_fact(origin, move |plan| {
             let enabled = &mut plan.policy.ha_enabled;
             *enabled = Some(is_enabled && *enabled != Some(false));
         });
@@ -130,89 +133,99 @@ impl Inventory {
             std::mem::take(&mut self.facts),
             std::mem::take(&mut self.problems),
         );
-        let mut resolver = Resolver::new(self);
+        let mut resolver = OriginResolver::new(self);
         for fact in &mut facts {
-            fact.scope = resolver.of_fact(&fact.origin);
+            fact.scope = resolver.fact_scope(&fact.origin);
         }
-        if self.clusters.are_several() {
+        if self.clusters.has_multiple() {
             problems.resolve(|origin| resolver.clusters(origin));
         }
         (self.facts, self.problems) = (facts, problems);
     }
 }
 
-struct Resolver<'a> {
+/// Resolves origins to cluster indexes.
+struct OriginResolver<'a> {
     inventory: &'a Inventory,
     /// The clusters of the hosts with each short name or id.
-    of_hosts: BTreeMap<String, Vec<u32>>,
-    of_names: BTreeMap<ClusterName, Vec<u32>>,
+    by_host: BTreeMap<String, Vec<u32>>,
+    /// Cached results of `clusters_named`.
+    name_cache: BTreeMap<ClusterName, Vec<u32>>,
 }
 
-impl<'a> Resolver<'a> {
-    fn new(inventory: &'a Inventory) -> Resolver<'a> {
-        let mut of_hosts: BTreeMap<String, Vec<u32>> = BTreeMap::new();
-        for (record, &cluster) in inventory.hosts.iter().zip(&inventory.clusters.of_hosts) {
+impl<'a> OriginResolver<'a> {
+    fn new(inventory: &'a Inventory) -> OriginResolver<'a> {
+        let mut by_host: BTreeMap<String, Vec<u32>> = BTreeMap::new();
+        for (record, &cluster) in inventory
+            .hosts
+            .iter()
+            .zip(&inventory.clusters.host_clusters)
+        {
             for name in [&record.host.name, &record.id] {
-                of_hosts.entry(short_name(name)).or_default().push(cluster);
+                by_host.entry(short_name(name)).or_default().push(cluster);
             }
         }
-        of_hosts.remove("");
-        Resolver {
+        by_host.remove("");
+        OriginResolver {
             inventory,
-            of_hosts,
-            of_names: BTreeMap::new(),
+            by_host,
+            name_cache: BTreeMap::new(),
         }
     }
 
     /// The clusters that a row may belong to; empty if that is unknown.
     fn clusters(&mut self, origin: &Origin) -> Vec<u32> {
-        let named = self.named(&origin.cluster);
-        let of_file = self.named(&ClusterName::new(&origin.file));
-        let of_host = self.of_hosts.get(&short_name(&origin.host)).cloned();
+        let by_name = self.clusters_named(&origin.cluster);
+        let by_file = self.clusters_named(&ClusterName::new(&origin.file));
+        let by_host = self.by_host.get(&short_name(&origin.host)).cloned();
         // Names and host names can repeat across clusters, so each clue narrows the one before.
-        let mut found: Vec<u32> = Vec::new();
-        for clue in [named, of_file, of_host.unwrap_or_default()] {
-            if found.is_empty() {
-                found = clue;
-            } else if found.iter().any(|one| clue.contains(one)) {
-                found.retain(|one| clue.contains(one));
+        let mut candidates: Vec<u32> = Vec::new();
+        for clue in [by_name, by_file, by_host.unwrap_or_default()] {
+            if candidates.is_empty() {
+                candidates = clue;
+            } else if candidates.iter().any(|index| clue.contains(index)) {
+                candidates.retain(|index| clue.contains(index));
             }
         }
-        found
+        candidates
     }
 
-    fn named(&mut self, name: &ClusterName) -> Vec<u32> {
+    /// The clusters that match a name or id.
+    fn clusters_named(&mut self, name: &ClusterName) -> Vec<u32> {
         if name.name.is_empty() {
             return Vec::new();
         }
         let inventory = self.inventory;
         let find = || {
             let mut records = inventory.cluster_records.iter();
-            let by_id = records.find(|one| one.id == name.name);
-            let all = (0..).zip(&inventory.clusters.all);
-            all.filter(|(_, one)| {
-                one.is_meant_by(name) || by_id.is_some_and(|id| one.is_meant_by(&id.cluster))
-            })
-            .map(|(index, _)| index)
-            .collect()
+            let by_id = records.find(|record| record.id == name.name);
+            let clusters = (0..).zip(&inventory.clusters.all);
+            clusters
+                .filter(|(_, cluster)| {
+                    cluster.matches_reference(name)
+                        || by_id.is_some_and(|record| cluster.matches_reference(&record.cluster))
+                })
+                .map(|(index, _)| index)
+                .collect()
         };
-        self.of_names
+        self.name_cache
             .entry(name.clone())
             .or_insert_with(find)
             .clone()
     }
 
-    /// A fact about a named cluster that has no rows concerns no other named cluster.
-    fn of_fact(&mut self, origin: &Origin) -> Scope {
-        let found = self.clusters(origin);
-        if !found.is_empty() {
-            return Scope::Clusters(found);
+    /// The clusters that a fact applies to. A fact about a named cluster without rows never applies
+    /// to another named cluster.
+    fn fact_scope(&mut self, origin: &Origin) -> Scope {
+        let candidates = self.clusters(origin);
+        if !candidates.is_empty() {
+            return Scope::Clusters(candidates);
         }
         if origin.cluster.name.is_empty() {
             return Scope::All;
         }
-        let all = (0..).zip(&self.inventory.clusters.all);
-        let unnamed = all.filter(|(_, one)| one.kind == ClusterKind::Unnamed);
+        let clusters = (0..).zip(&self.inventory.clusters.all);
+        let unnamed = clusters.filter(|(_, cluster)| cluster.kind == ClusterKind::Unnamed);
         Scope::Clusters(unnamed.map(|(index, _)| index).collect())
     }
 }

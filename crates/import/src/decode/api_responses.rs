@@ -5,28 +5,29 @@
 
 use serde_json::{Map, Value, json};
 
-/// The same answer as one list; `None`: it is another one.
-pub(crate) fn rows(text: &str) -> Option<String> {
-    const SIGNS: [&str; 2] = ["\"remote\"", "\"entity_results\""];
-    let may_be = text.starts_with(['{', '[']) && SIGNS.iter().any(|sign| text.contains(sign));
-    let tree: Value = may_be.then(|| serde_json::from_str(text).ok())??;
-    let mut rows = of_remotes(&tree);
-    rows.extend(of_groups(&tree));
-    // Of longer lists a group has one page.
-    let all = tree.get("filtered_entity_count");
-    (!rows.is_empty()).then(|| json!({ "totalCount": all, "data": rows }).to_string())
+/// Rewrites a response as JSON with one flat array of rows. Returns `None` for any other text.
+pub(crate) fn flatten(text: &str) -> Option<String> {
+    const MARKERS: [&str; 2] = ["\"remote\"", "\"entity_results\""];
+    let is_candidate =
+        text.starts_with(['{', '[']) && MARKERS.iter().any(|marker| text.contains(marker));
+    let tree: Value = is_candidate.then(|| serde_json::from_str(text).ok())??;
+    let mut rows = proxmox_remote_rows(&tree);
+    rows.extend(prism_group_rows(&tree));
+    // Keep the total, because the response may be one page of a longer list.
+    let total = tree.get("filtered_entity_count");
+    (!rows.is_empty()).then(|| json!({ "totalCount": total, "data": rows }).to_string())
 }
 
-fn list<'v>(value: &'v Value, field: &str) -> impl Iterator<Item = &'v Value> {
-    let list = value.get(field).and_then(Value::as_array);
-    list.into_iter().flatten()
+fn array_items<'v>(value: &'v Value, field: &str) -> impl Iterator<Item = &'v Value> {
+    let array = value.get(field).and_then(Value::as_array);
+    array.into_iter().flatten()
 }
 
-fn of_remotes(tree: &Value) -> Vec<Value> {
-    let all = tree.as_array().or_else(|| tree.get("data")?.as_array());
-    let rows = all.into_iter().flatten().flat_map(|remote| {
+fn proxmox_remote_rows(tree: &Value) -> Vec<Value> {
+    let remotes = tree.as_array().or_else(|| tree.get("data")?.as_array());
+    let rows = remotes.into_iter().flatten().flat_map(|remote| {
         let name = remote.get("remote");
-        let rows = list(remote, "resources").filter_map(Value::as_object);
+        let rows = array_items(remote, "resources").filter_map(Value::as_object);
         rows.filter_map(move |row| {
             let mut row = row.clone();
             row.insert("remote".to_owned(), name?.clone());
@@ -36,10 +37,11 @@ fn of_remotes(tree: &Value) -> Vec<Value> {
     rows.collect()
 }
 
-fn of_groups(tree: &Value) -> Vec<Value> {
-    let entities = list(tree, "group_results").flat_map(|group| list(group, "entity_results"));
+fn prism_group_rows(tree: &Value) -> Vec<Value> {
+    let entities =
+        array_items(tree, "group_results").flat_map(|group| array_items(group, "entity_results"));
     let rows = entities.map(|entity| {
-        let fields = list(entity, "data").filter_map(|field| {
+        let fields = array_items(entity, "data").filter_map(|field| {
             let value = field.pointer("/values/0/values/0")?;
             Some((field.get("name")?.as_str()?.to_owned(), value.clone()))
         });

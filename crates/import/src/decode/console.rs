@@ -10,22 +10,22 @@ use crate::report::refusal;
 use headroom_document::code;
 
 /// The cell separators of a table with drawn borders.
-const LINES: [char; 3] = ['│', '┃', '|'];
+const CELL_BORDERS: [char; 3] = ['│', '┃', '|'];
 
-/// The rows of a drawn table; `None`: there is none.
-pub(crate) fn drawn(text: &str) -> Option<Sheet> {
+/// Parses a table with drawn borders. Returns `None` if the text is not one.
+pub(crate) fn parse_bordered(text: &str) -> Option<Sheet> {
     let mut sheet = Sheet::default();
-    let is_line = |c: char| matches!(c, '|' | '+' | '\u{2500}'..='\u{257f}');
-    let is_drawn = |line: &&str| line.starts_with(is_line);
+    let is_border_char = |c: char| matches!(c, '|' | '+' | '\u{2500}'..='\u{257f}');
+    let is_table_line = |line: &&str| line.starts_with(is_border_char);
     let lines = || text.lines().map(str::trim);
-    let drawn = lines().filter(is_drawn).count();
-    let others = lines().filter(|line| !line.is_empty()).count() - drawn;
-    if drawn < 3 || others > drawn {
+    let table_lines = lines().filter(is_table_line).count();
+    let other_lines = lines().filter(|line| !line.is_empty()).count() - table_lines;
+    if table_lines < 3 || other_lines > table_lines {
         return None;
     }
     for (number, line) in (1..).zip(lines()) {
-        if !is_drawn(&line) {
-            // A heading of Markdown, or what a database says below its answer.
+        if !is_table_line(&line) {
+            // A Markdown heading, or the footer of a database client.
             let caption = line.trim_matches(['#', '*', ' ']);
             if !caption.is_empty() {
                 sheet.push(caption);
@@ -33,22 +33,26 @@ pub(crate) fn drawn(text: &str) -> Option<Sheet> {
             sheet.end_row(number);
             continue;
         }
-        let Some(mark) = line.chars().next().filter(|first| LINES.contains(first)) else {
+        let Some(delimiter) = line
+            .chars()
+            .next()
+            .filter(|first| CELL_BORDERS.contains(first))
+        else {
             continue;
         };
-        // Jira draws two lines between titles.
+        // Jira separates header cells with `||`.
         let line = if line.starts_with("||") {
             line.replace("||", "|")
         } else {
             line.to_owned()
         };
-        let cells = line.trim_matches(mark).split(mark);
+        let cells = line.trim_matches(delimiter).split(delimiter);
         let cells = cells.map(|cell| without_markup(cell.trim()));
         let is_border = |cell: &str| {
             cell.chars()
                 .all(|c| matches!(c, '-' | ':' | '=' | '─' | '═'))
         };
-        // Markdown draws a line of dashes below its titles.
+        // Skip the row of dashes below a Markdown header.
         if cells
             .clone()
             .all(|cell| !cell.is_empty() && is_border(cell))
@@ -62,7 +66,7 @@ pub(crate) fn drawn(text: &str) -> Option<Sheet> {
     (has_columns && sheet.row_count() > 1).then_some(sheet)
 }
 
-/// A cell of Markdown without what makes it bold, code or a link.
+/// Removes Markdown's bold, code and link markup from a cell.
 fn without_markup(cell: &str) -> &str {
     let cell = cell.trim_matches(['*', '`']);
     let link = cell
@@ -72,34 +76,39 @@ fn without_markup(cell: &str) -> &str {
         .map_or(cell, |(text, _)| text)
 }
 
-/// The same rows with lines between the cells, of a table as MediaWiki writes it; `None`: it is none.
+/// Converts a MediaWiki table to lines of `|`-separated cells. Returns `None` for any other text.
 ///
-/// Each row begins with `|-`, titles with `!` and cells with `|`, one or several to a line.
-pub(crate) fn from_wiki(text: &str) -> Option<String> {
-    let mut drawn = String::new();
+/// In MediaWiki, rows start with `|-`, headers with `!` and cells with `|`. A line may have several
+/// cells.
+pub(crate) fn convert_mediawiki(text: &str) -> Option<String> {
+    let mut output = String::new();
     let mut row: Vec<&str> = Vec::new();
     if !text.trim_start().starts_with("{|") {
         return None;
     }
     for line in text.lines().map(str::trim) {
-        let is_end = ["{|", "|}", "|-"].iter().any(|mark| line.starts_with(mark));
+        let is_end = ["{|", "|}", "|-"]
+            .iter()
+            .any(|delimiter| line.starts_with(delimiter));
         if is_end && !row.is_empty() {
-            drawn += &format!("| {} |\n", row.join(" | "));
+            output += &format!("| {} |\n", row.join(" | "));
             row.clear();
         }
         match line.chars().next() {
             _ if is_end => {}
             Some('!') => row.extend(line[1..].split("!!").map(str::trim)),
             Some('|') => row.extend(line[1..].split("||").map(str::trim)),
-            _ => drawn += &format!("{line}\n"),
+            _ => output += &format!("{line}\n"),
         }
     }
-    Some(drawn)
+    Some(output)
 }
 
-/// The command whose output can be read, and the lists of consoles that lack what it says: each with
-/// words of its first lines.
-const LISTS: [(&str, &str); 12] = [
+/// Console listings that cannot be imported, as (command to use instead, listings).
+///
+/// Listings are separated by `; `. Each has the form `name = keyword, keyword`, and matches if all
+/// keywords occur in the first lines.
+const UNSUPPORTED_LISTINGS: [(&str, &str); 12] = [
     (
         "pvesh get /cluster/resources --output-format json",
         "qm list = VMID, NAME, STATUS, MEM(MB); pct list = VMID, Status, Lock, Name; \
@@ -160,23 +169,29 @@ const LISTS: [(&str, &str); 12] = [
     ),
 ];
 
-/// Which command writes what a list of a console lacks; `None`: no such list is known.
-pub(crate) fn advice(text: &str) -> Option<Problem> {
-    const LINES: usize = 4;
-    let first: Vec<&str> = text
+/// The error for a known console listing, which names the command to use instead. Returns `None`
+/// for any other text.
+pub(crate) fn unsupported_listing_error(text: &str) -> Option<Problem> {
+    const MAX_LINES: usize = 4;
+    let head: Vec<&str> = text
         .lines()
         .filter(|line| !line.trim().is_empty())
-        .take(LINES)
+        .take(MAX_LINES)
         .collect();
-    let first = first.join("\n");
-    let (command, what) = LISTS.iter().find_map(|(command, lists)| {
-        let mut lists = lists.split("; ").filter_map(|list| list.split_once(" = "));
-        let found = lists.find(|(_, words)| words.split(", ").all(|word| first.contains(word)));
-        found.map(|(what, _)| (command, what))
-    })?;
+    let head = head.join("\n");
+    let (command, name) = UNSUPPORTED_LISTINGS
+        .iter()
+        .find_map(|(command, listings)| {
+            let mut listings = listings
+                .split("; ")
+                .filter_map(|listing| listing.split_once(" = "));
+            let matched = listings
+                .find(|(_, keywords)| keywords.split(", ").all(|keyword| head.contains(keyword)));
+            matched.map(|(name, _)| (command, name))
+        })?;
     Some(refusal(
         code::UNKNOWN_KIND,
-        format!("This looks like the console output of {what}, which cannot be imported."),
+        format!("This looks like the console output of {name}, which cannot be imported."),
         &format!("Import the output of this command instead: {command}"),
     ))
 }

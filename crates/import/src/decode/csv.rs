@@ -1,46 +1,47 @@
 //! Parses delimited text into rows of cells, following RFC 4180.
 //!
-//! The separator is a comma, semicolon or tab, whichever is most frequent in the first line. A quoted
-//! cell may contain separators, line ends, and `""` for a quote.
+//! The separator is a comma, semicolon, tab or `|`, whichever is most frequent in the first line. A
+//! quoted cell may contain separators, line ends, and `""` for a quote.
 
 use crate::base::problem::{Place, Problem};
 use crate::decode::sheet::Sheet;
 use crate::report::refusal;
 use headroom_document::{code, limits};
 
-/// The rows of a text, blank ones included, and the separator of their cells.
+/// Parses delimited text. Returns its rows, including blank ones, and the detected separator.
 pub fn read(text: &str) -> Result<(Sheet, char), Problem> {
-    read_reporting(text, separator(text), &mut |_| {})
+    read_with_progress(text, detect_separator(text), &mut |_| {})
 }
 
-/// Parses a text with a known separator. After each row, `tell` receives the number of bytes read.
-pub(crate) fn read_reporting(
+/// Parses a text with a known separator. After each row, `on_progress` receives the number of bytes
+/// read.
+pub(crate) fn read_with_progress(
     text: &str,
     separator: char,
-    tell: &mut dyn FnMut(u64),
+    on_progress: &mut dyn FnMut(u64),
 ) -> Result<(Sheet, char), Problem> {
-    read_noting(text, separator, tell, &mut None).map(|sheet| (sheet, separator))
+    read_with_warning(text, separator, on_progress, &mut None).map(|sheet| (sheet, separator))
 }
 
-/// Reads like [`read_reporting`]; `note` becomes a warning if text stands behind a quoted cell.
-pub(crate) fn read_noting(
+/// Like [`read_with_progress`], but sets `warning` if text follows the closing quote of a cell.
+pub(crate) fn read_with_warning(
     text: &str,
     separator: char,
-    tell: &mut dyn FnMut(u64),
-    note: &mut Option<Problem>,
+    on_progress: &mut dyn FnMut(u64),
+    warning: &mut Option<Problem>,
 ) -> Result<Sheet, Problem> {
     let text = text.trim_start_matches('\u{feff}');
-    let mut reader = Reader::new(separator);
+    let mut reader = CsvReader::new(separator);
     let mut characters = text.char_indices().peekable();
     let mut rows = 0;
-    while let Some((at, character)) = characters.next() {
+    while let Some((offset, character)) = characters.next() {
         let next = characters.peek().map(|&(_, next)| next);
-        if reader.takes_two(character, next) {
+        if reader.consume(character, next) {
             characters.next();
         }
         if reader.sheet.row_count() > rows {
             rows = reader.sheet.row_count();
-            tell(at as u64);
+            on_progress(offset as u64);
         }
         if rows > limits::ROWS {
             return Err(too_many_rows());
@@ -49,28 +50,28 @@ pub(crate) fn read_noting(
             return Err(too_many_columns());
         }
     }
-    *note = reader.note();
+    *warning = reader.warning();
     reader.finish()
 }
 
-/// The lines of a text, those as one over which a quoted cell goes.
+/// Splits a text into lines, ignoring line breaks inside quoted cells.
 pub(crate) fn lines(text: &str) -> impl Iterator<Item = &str> {
-    /// A quote that does not end so soon is a mark of inches, for instance.
-    const LONGEST: usize = 2_000;
+    /// A quote that is not closed within this many characters is literal, such as an inch mark.
+    const MAX_QUOTED_LINE: usize = 2_000;
     let mut rest = text;
     std::iter::from_fn(move || {
-        let first = rest.lines().next()?;
+        let first_line = rest.lines().next()?;
         let mut is_quoted = false;
-        let mut characters = rest.char_indices().take(LONGEST);
+        let mut characters = rest.char_indices().take(MAX_QUOTED_LINE);
         let end = characters.find(|(_, character)| {
             is_quoted ^= *character == '"';
             *character == '\n' && !is_quoted
         });
-        let is_whole = !is_quoted && rest.len() <= LONGEST;
+        let is_last_line = !is_quoted && rest.len() <= MAX_QUOTED_LINE;
         let end = match end {
-            Some((at, _)) => at,
-            None if is_whole => rest.len(),
-            None => first.len(),
+            Some((offset, _)) => offset,
+            None if is_last_line => rest.len(),
+            None => first_line.len(),
         };
         let (line, after) = rest.split_at(end.min(rest.len()));
         let next = after.strip_prefix("\r\n").or(after.strip_prefix('\n'));
@@ -79,65 +80,68 @@ pub(crate) fn lines(text: &str) -> impl Iterator<Item = &str> {
     })
 }
 
-/// What the first line that is not blank has most of, outside quotes; tab before the others.
-pub(crate) fn separator(text: &str) -> char {
-    let first = lines(text).find(|line| !line.trim().is_empty());
+/// The most frequent separator outside quotes in the first non-blank line. A tab wins ties, and the
+/// default is a comma.
+pub(crate) fn detect_separator(text: &str) -> char {
+    let first_line = lines(text).find(|line| !line.trim().is_empty());
     let mut quoted = false;
     let mut counts = [('\t', 0usize), (';', 0), (',', 0), ('|', 0)];
-    for character in first.unwrap_or_default().chars() {
+    for character in first_line.unwrap_or_default().chars() {
         quoted ^= character == '"';
         for (separator, count) in &mut counts {
             *count += usize::from(!quoted && character == *separator);
         }
     }
-    let most = counts.iter().map(|&(_, count)| count).max();
+    let max_count = counts.iter().map(|&(_, count)| count).max();
     counts
         .iter()
-        .find(|&&(_, count)| Some(count) == most && count > 0)
+        .find(|&&(_, count)| Some(count) == max_count && count > 0)
         .map_or(',', |&(separator, _)| separator)
 }
 
-/// What has been read so far.
-struct Reader {
+/// A state machine that parses one character at a time.
+struct CsvReader {
     separator: char,
     sheet: Sheet,
-    /// Within quotes, and on which line they began.
-    quoted_since: Option<usize>,
-    /// The cell began with a quote that has ended.
+    /// The line of the opening quote while inside a quoted cell, otherwise `None`.
+    open_quote_line: Option<usize>,
+    /// Whether the current cell's closing quote has been read.
     was_quoted: bool,
-    /// The line on which that quote stood.
-    quoted_from: usize,
-    /// Where text first stood behind a quoted cell; and where such a cell had swallowed rows.
-    after_quote: Option<usize>,
-    swallowed: Option<usize>,
+    /// The line of the most recent opening quote.
+    last_quote_line: usize,
+    /// The first line on which text followed a closing quote.
+    trailing_text_line: Option<usize>,
+    /// The starting line of the first multi-line cell with text after its closing quote. Its real
+    /// closing quote is probably missing.
+    runaway_quote_line: Option<usize>,
     line: usize,
-    row_began: usize,
+    row_start_line: usize,
 }
 
-impl Reader {
-    fn new(separator: char) -> Reader {
-        Reader {
+impl CsvReader {
+    fn new(separator: char) -> CsvReader {
+        CsvReader {
             separator,
             sheet: Sheet::default(),
-            quoted_since: None,
+            open_quote_line: None,
             was_quoted: false,
-            quoted_from: 1,
-            after_quote: None,
-            swallowed: None,
+            last_quote_line: 1,
+            trailing_text_line: None,
+            runaway_quote_line: None,
             line: 1,
-            row_began: 1,
+            row_start_line: 1,
         }
     }
 
-    /// Takes a character; true if it took the one after it as well.
-    fn takes_two(&mut self, character: char, next: Option<char>) -> bool {
-        if self.quoted_since.is_some() {
-            return self.take_quoted(character, next);
+    /// Consumes `character`. Returns whether `next` was consumed too.
+    fn consume(&mut self, character: char, next: Option<char>) -> bool {
+        if self.open_quote_line.is_some() {
+            return self.consume_quoted(character, next);
         }
         match character {
             '"' if self.sheet.cell_is_empty() && !self.was_quoted => {
-                self.quoted_since = Some(self.line);
-                self.quoted_from = self.line;
+                self.open_quote_line = Some(self.line);
+                self.last_quote_line = self.line;
             }
             '\r' | '\n' => {
                 self.end_row();
@@ -145,39 +149,41 @@ impl Reader {
             }
             character if character == self.separator => self.end_cell(),
             character => {
-                self.note_after_quote(character);
+                self.check_text_after_quote(character);
                 self.sheet.push_character(character);
             }
         }
         false
     }
 
-    fn take_quoted(&mut self, character: char, next: Option<char>) -> bool {
-        let is_doubled = character == '"' && next == Some('"');
-        if character == '"' && !is_doubled {
-            self.quoted_since = None;
+    /// Like `consume`, inside a quoted cell.
+    fn consume_quoted(&mut self, character: char, next: Option<char>) -> bool {
+        let is_escaped_quote = character == '"' && next == Some('"');
+        if character == '"' && !is_escaped_quote {
+            self.open_quote_line = None;
             self.was_quoted = true;
             return false;
         }
         self.line += usize::from(character == '\n');
         self.sheet.push_character(character);
-        is_doubled
+        is_escaped_quote
     }
 
-    /// A quote within a cell that does not begin with it ends the cell too early, or too late.
-    fn note_after_quote(&mut self, character: char) {
+    /// Records text after a closing quote, which means that an unescaped or missing quote ended the
+    /// cell too early or too late.
+    fn check_text_after_quote(&mut self, character: char) {
         if !self.was_quoted || character.is_whitespace() {
             return;
         }
-        if self.quoted_from < self.line {
-            self.swallowed.get_or_insert(self.quoted_from)
+        if self.last_quote_line < self.line {
+            self.runaway_quote_line.get_or_insert(self.last_quote_line)
         } else {
-            self.after_quote.get_or_insert(self.line)
+            self.trailing_text_line.get_or_insert(self.line)
         };
     }
 
-    fn note(&self) -> Option<Problem> {
-        let line = self.after_quote?;
+    fn warning(&self) -> Option<Problem> {
+        let line = self.trailing_text_line?;
         Some(Problem::warning(
             code::OPEN_QUOTE,
             Place::Row(line),
@@ -196,13 +202,13 @@ impl Reader {
 
     fn end_row(&mut self) {
         self.end_cell();
-        self.sheet.end_row(self.row_began);
+        self.sheet.end_row(self.row_start_line);
         self.line += 1;
-        self.row_began = self.line;
+        self.row_start_line = self.line;
     }
 
     fn finish(mut self) -> Result<Sheet, Problem> {
-        if let Some(line) = self.quoted_since.or(self.swallowed) {
+        if let Some(line) = self.open_quote_line.or(self.runaway_quote_line) {
             return Err(Problem::error(
                 code::OPEN_QUOTE,
                 Place::Row(line),

@@ -14,42 +14,47 @@ use crate::base::problem::Problem;
 use crate::decode::csv;
 use crate::decode::json_cells;
 use crate::decode::nested;
-use crate::decode::record_table::{Exceeded, Table};
+use crate::decode::record_table::{ExceededLimit, RecordTable};
 use crate::decode::sheet::Sheet;
 use crate::layout::captions;
 use crate::report::refusal;
 use headroom_document::{code, limits};
 
-/// Objects deeper than this are not looked into: those of Kubernetes need six levels.
-const DEEPEST: usize = 7;
+/// Objects nested deeper than this are skipped. Kubernetes objects need six levels.
+const MAX_DEPTH: usize = 7;
 
-/// The tables of a text.
+/// The tables in a JSON text.
 #[derive(Debug, Default)]
-pub(crate) struct Tables {
-    /// Lists of objects.
-    pub(crate) lists: Vec<Sheet>,
-    /// Objects by themselves: a VM, or what a tool says about its answer.
+pub(crate) struct JsonTables {
+    /// One sheet for each array or map of objects.
+    pub(crate) arrays: Vec<Sheet>,
+    /// One sheet for each standalone object, such as a single VM or the metadata of a response.
     pub(crate) objects: Vec<Sheet>,
 }
 
-/// The tables of a text; otherwise it is not JSON, or has too much of something.
-pub(crate) fn tables(text: &str) -> Result<Tables, Problem> {
+/// Extracts all tables. Fails if the text is not JSON or exceeds a size limit.
+///
+/// If rows contain arrays of hosts or VMs, these are hoisted out and the text is parsed again.
+pub(crate) fn extract_tables(text: &str) -> Result<JsonTables, Problem> {
     let text = text.trim_start_matches('\u{feff}');
-    let found = read(text)?;
-    let mut titles = found.lists.iter().filter_map(|list| list.rows().next());
-    let are_nested = titles.any(|row| row.cells().any(|title| title.ends_with(nested::MARK)));
-    match are_nested.then(|| nested::apart(text)).flatten() {
+    let tables = read(text)?;
+    let mut headers = tables.arrays.iter().filter_map(|sheet| sheet.rows().next());
+    let are_nested = headers.any(|row| {
+        row.cells()
+            .any(|header| header.ends_with(nested::ARRAY_MARKER))
+    });
+    match are_nested.then(|| nested::hoist_arrays(text)).flatten() {
         Some(text) => read(&text),
-        None => Ok(found),
+        None => Ok(tables),
     }
 }
 
-fn read(text: &str) -> Result<Tables, Problem> {
-    let abort = Abort::default();
+fn read(text: &str) -> Result<JsonTables, Problem> {
+    let abort = AbortReason::default();
     parse(text, &abort).map_err(|error| match abort.0.get() {
-        Some(Exceeded::Rows) => csv::too_many_rows(),
-        Some(Exceeded::Columns) => csv::too_many_columns(),
-        Some(Exceeded::Bytes) => crate::too_large(limits::SHEETS_BYTES),
+        Some(ExceededLimit::Rows) => csv::too_many_rows(),
+        Some(ExceededLimit::Columns) => csv::too_many_columns(),
+        Some(ExceededLimit::Bytes) => crate::too_large_error(limits::SHEETS_BYTES),
         None => refusal(
             code::UNKNOWN_KIND,
             format!("This looks like damaged or incomplete JSON: {error}."),
@@ -58,175 +63,187 @@ fn read(text: &str) -> Result<Tables, Problem> {
     })
 }
 
-fn parse(text: &str, abort: &Abort) -> serde_json::Result<Tables> {
-    let mut from = serde_json::Deserializer::from_str(text);
-    let mut reader = Reader::default();
-    let mut top = Object::default();
-    Seed(Member {
-        reader: &mut reader,
-        into: &mut top,
+fn parse(text: &str, abort: &AbortReason) -> serde_json::Result<JsonTables> {
+    let mut deserializer = serde_json::Deserializer::from_str(text);
+    let mut state = ParseState::default();
+    let mut root = Object::default();
+    Seed(MemberSink {
+        state: &mut state,
+        parent: &mut root,
         name: "",
         depth: 0,
         abort,
     })
-    .deserialize(&mut from)?;
-    top.put_into(&mut reader.found)
-        .map_err(|limit| abort.because::<serde_json::Error>(limit))?;
-    from.end()?;
-    Ok(reader.found)
+    .deserialize(&mut deserializer)?;
+    root.collect_tables(&mut state.tables)
+        .map_err(|limit| abort.error::<serde_json::Error>(limit))?;
+    deserializer.end()?;
+    Ok(state.tables)
 }
 
 /// Records which limit stopped the parser, because a serde error can carry only text.
 #[derive(Default)]
-struct Abort(Cell<Option<Exceeded>>);
+struct AbortReason(Cell<Option<ExceededLimit>>);
 
-impl Abort {
-    fn because<E: Error>(&self, limit: Exceeded) -> E {
+impl AbortReason {
+    fn error<E: Error>(&self, limit: ExceededLimit) -> E {
         self.0.set(Some(limit));
         E::custom("limit exceeded")
     }
 }
 
-/// What has been read so far.
+/// The tables extracted so far.
 #[derive(Default)]
-struct Reader {
-    found: Tables,
-    /// How many cells and objects there are outside of lists.
-    others: usize,
+struct ParseState {
+    tables: JsonTables,
+    /// The number of items outside table rows.
+    standalone_count: usize,
 }
 
-impl Reader {
-    /// A text with more of them than that is none that a tool writes.
-    fn check_room<E: Error>(&mut self, abort: &Abort) -> Result<(), E> {
-        self.others += 1;
-        if self.found.lists.len() + self.others <= limits::COLUMNS {
+impl ParseState {
+    /// Counts an item outside table rows. Fails past a limit that no real export reaches.
+    fn count_item<E: Error>(&mut self, abort: &AbortReason) -> Result<(), E> {
+        self.standalone_count += 1;
+        if self.tables.arrays.len() + self.standalone_count <= limits::COLUMNS {
             Ok(())
         } else {
-            Err(abort.because(Exceeded::Columns))
+            Err(abort.error(ExceededLimit::Columns))
         }
     }
 }
 
-/// An object that is in no list.
+/// An object that is not an element of an array.
 #[derive(Default)]
 struct Object {
     name: String,
-    /// Its own fields that are no objects.
+    /// Its scalar fields, as (key, text).
     cells: Vec<(String, String)>,
+    /// The fields that are objects themselves.
     objects: Vec<Object>,
 }
 
 impl Object {
-    /// An object with fields of its own is a row; one without is nothing but a container.
-    fn put_into(mut self, found: &mut Tables) -> Result<(), Exceeded> {
+    /// Converts the object to tables. One with scalar fields is a single row, a map of similar
+    /// objects has one row per entry, and any other is only a container.
+    fn collect_tables(mut self, tables: &mut JsonTables) -> Result<(), ExceededLimit> {
         if !self.cells.is_empty() {
-            let is_list = |object: &mut Object| object.is_named_list();
-            let lists: Vec<Object> = self.objects.extract_if(.., is_list).collect();
-            lists
-                .into_iter()
-                .try_for_each(|list| list.put_into(found))?;
+            let is_table = |object: &mut Object| object.is_machine_map();
+            let maps: Vec<Object> = self.objects.extract_if(.., is_table).collect();
+            maps.into_iter()
+                .try_for_each(|map| map.collect_tables(tables))?;
         }
-        if self.cells.is_empty() && !(self.are_alike() || self.is_named_list()) {
+        if self.cells.is_empty() && !(self.has_uniform_children() || self.is_machine_map()) {
             let mut objects = self.objects.into_iter();
-            return objects.try_for_each(|object| object.put_into(found));
+            return objects.try_for_each(|object| object.collect_tables(tables));
         }
-        let mut table = Table::default();
+        let mut table = RecordTable::default();
         if self.cells.is_empty() {
             for object in self.objects {
                 let mut row = vec![("name".to_owned(), object.name.clone())];
                 object.flatten("", &mut row);
                 table.add(row.into_iter())?;
             }
-            found.lists.push(table.finish(&self.name));
+            tables.arrays.push(table.finish(&self.name));
             return Ok(());
         }
         let (name, mut row) = (self.name.clone(), Vec::new());
         self.flatten("", &mut row);
-        // What goes by its id is no list that the id names.
-        let is_id = row.iter().any(|(at, text)| at == "id" && *text == name);
+        // If the object's key is its own id, the key is not a table name.
+        let is_id = row.iter().any(|(key, text)| key == "id" && *text == name);
         table.add(row.into_iter())?;
         let sheet = table.finish(if is_id { "" } else { &name });
-        found.objects.push(sheet);
+        tables.objects.push(sheet);
         Ok(())
     }
 
-    /// Whether it is called “hosts” or “vms”, and has nothing but objects with memory.
-    fn is_named_list(&self) -> bool {
-        let has_size =
-            |object: &Object| object.cells.iter().any(|(title, _)| nested::is_size(title));
-        captions::kind_of(&self.name).is_some()
+    /// Whether the object has a name such as “hosts” or “vms”, and contains only objects with a
+    /// memory field.
+    fn is_machine_map(&self) -> bool {
+        let has_size = |object: &Object| {
+            object
+                .cells
+                .iter()
+                .any(|(key, _)| nested::is_memory_field(key))
+        };
+        captions::parse_row_kind(&self.name).is_some()
             && self.cells.is_empty()
             && !self.objects.is_empty()
             && self.objects.iter().all(has_size)
     }
 
-    /// Whether its fields are objects with the same fields: rows that go by the names of the fields.
-    fn are_alike(&self) -> bool {
-        const LEAST: usize = 2;
-        let titles = |object: &Object| -> Vec<String> {
-            let cells = object.cells.iter().map(|(title, _)| title.clone());
+    /// Whether there are several child objects that share at least two thirds of their fields with
+    /// the first, and so are rows keyed by name.
+    fn has_uniform_children(&self) -> bool {
+        const MIN_SIMILAR: usize = 2;
+        let field_names = |object: &Object| -> Vec<String> {
+            let cells = object.cells.iter().map(|(key, _)| key.clone());
             cells
-                .chain(object.objects.iter().map(|one| one.name.clone()))
+                .chain(object.objects.iter().map(|child| child.name.clone()))
                 .collect()
         };
-        let Some(first) = self.objects.first().map(titles) else {
+        let Some(first_keys) = self.objects.first().map(field_names) else {
             return false;
         };
-        let is_alike = |object: &Object| {
-            let others = titles(object);
-            let shared = others.iter().filter(|title| first.contains(title)).count();
-            shared >= LEAST && 3 * shared >= 2 * first.len().max(others.len())
+        let is_similar = |object: &Object| {
+            let keys = field_names(object);
+            let shared = keys.iter().filter(|key| first_keys.contains(key)).count();
+            shared >= MIN_SIMILAR && 3 * shared >= 2 * first_keys.len().max(keys.len())
         };
-        self.objects.len() >= LEAST && self.objects.iter().all(is_alike)
+        self.objects.len() >= MIN_SIMILAR && self.objects.iter().all(is_similar)
     }
 
-    fn flatten(self, path: &str, into: &mut Vec<(String, String)>) {
-        let of = |name: &str| match (path, name) {
+    /// Appends all nested scalar fields to `cells`, as (dotted path, text).
+    fn flatten(self, path: &str, cells: &mut Vec<(String, String)>) {
+        let join_path = |name: &str| match (path, name) {
             (path, "") => path.to_owned(),
             ("", name) => name.to_owned(),
             (path, name) => format!("{path}.{name}"),
         };
-        into.extend(self.cells.into_iter().map(|(name, text)| (of(&name), text)));
+        cells.extend(
+            self.cells
+                .into_iter()
+                .map(|(name, text)| (join_path(&name), text)),
+        );
         for object in self.objects {
-            let path = of(&object.name);
-            object.flatten(&path, into);
+            let path = join_path(&object.name);
+            object.flatten(&path, cells);
         }
     }
 }
 
-/// Takes a value of any kind: a list, an object, or anything else as its text.
-trait Take<'de>: Sized {
-    fn list<A: SeqAccess<'de>>(self, list: A) -> Result<(), A::Error>;
-    fn fields<A: MapAccess<'de>>(self, fields: A) -> Result<(), A::Error>;
+/// Receives one JSON value: an array, an object, or a scalar as text.
+trait ValueSink<'de>: Sized {
+    fn array<A: SeqAccess<'de>>(self, array: A) -> Result<(), A::Error>;
+    fn object<A: MapAccess<'de>>(self, object: A) -> Result<(), A::Error>;
     fn text<E: Error>(self, text: &str) -> Result<(), E>;
-    /// The field that the value is of.
+    /// The name of the field that contains the value.
     fn name(&self) -> &str;
 }
 
-/// Reads the value that something takes.
+/// Adapts a [`ValueSink`] to serde's `DeserializeSeed` and `Visitor`.
 struct Seed<T>(T);
 
-impl<'de, T: Take<'de>> DeserializeSeed<'de> for Seed<T> {
+impl<'de, T: ValueSink<'de>> DeserializeSeed<'de> for Seed<T> {
     type Value = ();
 
-    fn deserialize<D: Deserializer<'de>>(self, from: D) -> Result<(), D::Error> {
-        from.deserialize_any(self)
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<(), D::Error> {
+        deserializer.deserialize_any(self)
     }
 }
 
-impl<'de, T: Take<'de>> Visitor<'de> for Seed<T> {
+impl<'de, T: ValueSink<'de>> Visitor<'de> for Seed<T> {
     type Value = ();
 
     fn expecting(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str("a value")
     }
 
-    fn visit_seq<A: SeqAccess<'de>>(self, list: A) -> Result<(), A::Error> {
-        self.0.list(list)
+    fn visit_seq<A: SeqAccess<'de>>(self, items: A) -> Result<(), A::Error> {
+        self.0.array(items)
     }
 
     fn visit_map<A: MapAccess<'de>>(self, fields: A) -> Result<(), A::Error> {
-        self.0.fields(fields)
+        self.0.object(fields)
     }
 
     fn visit_str<E: Error>(self, text: &str) -> Result<(), E> {
@@ -250,7 +267,7 @@ impl<'de, T: Take<'de>> Visitor<'de> for Seed<T> {
     }
 
     fn visit_unit<E: Error>(self) -> Result<(), E> {
-        if json_cells::says_none(self.0.name()) {
+        if json_cells::null_means_none(self.0.name()) {
             self.0.text(json_cells::NONE)
         } else {
             Ok(())
@@ -258,58 +275,59 @@ impl<'de, T: Take<'de>> Visitor<'de> for Seed<T> {
     }
 }
 
-/// The value at the top, or of a field of an object that is in no list.
-struct Member<'a> {
-    reader: &'a mut Reader,
-    into: &'a mut Object,
+/// Receives the root value, or a field of an object outside any array.
+struct MemberSink<'a> {
+    state: &'a mut ParseState,
+    parent: &'a mut Object,
     name: &'a str,
     depth: usize,
-    abort: &'a Abort,
+    abort: &'a AbortReason,
 }
 
-impl<'de> Take<'de> for Member<'_> {
-    fn list<A: SeqAccess<'de>>(self, mut list: A) -> Result<(), A::Error> {
-        let mut table = Table::default();
+impl<'de> ValueSink<'de> for MemberSink<'_> {
+    /// An array of objects becomes a table, and an array of scalars becomes one cell.
+    fn array<A: SeqAccess<'de>>(self, mut items: A) -> Result<(), A::Error> {
+        let mut table = RecordTable::default();
         let mut cells = Vec::new();
         let mut texts = Vec::new();
-        while list
-            .next_element_seed(Seed(Cells {
+        while items
+            .next_element_seed(Seed(RowSink {
                 path: String::new(),
                 depth: 0,
-                into: &mut cells,
+                cells: &mut cells,
                 abort: self.abort,
             }))?
             .is_some()
         {
             if table.row_count() >= limits::ROWS {
-                return Err(self.abort.because(Exceeded::Rows));
+                return Err(self.abort.error(ExceededLimit::Rows));
             }
             let is_object = cells
                 .iter()
                 .all(|(path, _): &(String, String)| !path.is_empty());
             if is_object && !cells.is_empty() {
                 let added = table.add(cells.drain(..));
-                added.map_err(|limit| self.abort.because::<A::Error>(limit))?;
+                added.map_err(|limit| self.abort.error::<A::Error>(limit))?;
             }
-            let left = cells.drain(..).take(limits::COLUMNS - texts.len());
-            texts.extend(left.map(|(_, text)| text));
+            let scalars = cells.drain(..).take(limits::COLUMNS - texts.len());
+            texts.extend(scalars.map(|(_, text)| text));
         }
         if table.row_count() == 0 && self.depth > 0 && !texts.is_empty() {
             return self.text(&texts.join(", "));
         }
         if table.row_count() > 0 {
-            self.reader.check_room(self.abort)?;
+            self.state.count_item(self.abort)?;
             let name = match self.name {
-                "" => &self.into.name,
+                "" => &self.parent.name,
                 name => name,
             };
-            self.reader.found.lists.push(table.finish(name));
+            self.state.tables.arrays.push(table.finish(name));
         }
         Ok(())
     }
 
-    fn fields<A: MapAccess<'de>>(self, mut fields: A) -> Result<(), A::Error> {
-        if self.depth > DEEPEST {
+    fn object<A: MapAccess<'de>>(self, mut fields: A) -> Result<(), A::Error> {
+        if self.depth > MAX_DEPTH {
             while fields.next_entry::<IgnoredAny, IgnoredAny>()?.is_some() {}
             return Ok(());
         }
@@ -318,29 +336,29 @@ impl<'de> Take<'de> for Member<'_> {
             ..Object::default()
         };
         while let Some(name) = fields.next_key::<String>()? {
-            // Windows PowerShell may write a list or an enum as an object with this field.
-            let is_itself = self.depth > 0 && name.eq_ignore_ascii_case("value");
-            fields.next_value_seed(Seed(Member {
-                reader: &mut *self.reader,
-                into: &mut object,
-                name: if is_itself { "" } else { &name },
+            // Windows PowerShell may wrap an array or an enum in an object with this field.
+            let is_wrapper_value = self.depth > 0 && name.eq_ignore_ascii_case("value");
+            fields.next_value_seed(Seed(MemberSink {
+                state: &mut *self.state,
+                parent: &mut object,
+                name: if is_wrapper_value { "" } else { &name },
                 depth: self.depth + 1,
                 abort: self.abort,
             }))?;
         }
         if self.depth == 0 {
-            *self.into = object;
+            *self.parent = object;
         } else if !object.cells.is_empty() || !object.objects.is_empty() {
-            self.reader.check_room(self.abort)?;
-            self.into.objects.push(object);
+            self.state.count_item(self.abort)?;
+            self.parent.objects.push(object);
         }
         Ok(())
     }
 
     fn text<E: Error>(self, text: &str) -> Result<(), E> {
-        self.reader.check_room(self.abort)?;
+        self.state.count_item(self.abort)?;
         let cell = (self.name.to_owned(), text.to_owned());
-        self.into.cells.push(cell);
+        self.parent.cells.push(cell);
         Ok(())
     }
 
@@ -349,53 +367,54 @@ impl<'de> Take<'de> for Member<'_> {
     }
 }
 
-/// The cells of one object, each with its path.
-struct Cells<'a> {
+/// Flattens an array element into the cells of one row, as (dotted path, text).
+struct RowSink<'a> {
     path: String,
     depth: usize,
-    into: &'a mut Vec<(String, String)>,
-    abort: &'a Abort,
+    cells: &'a mut Vec<(String, String)>,
+    abort: &'a AbortReason,
 }
 
-impl<'de> Take<'de> for Cells<'_> {
-    fn fields<A: MapAccess<'de>>(self, fields: A) -> Result<(), A::Error> {
-        if self.path.is_empty() && self.depth == DEEPEST {
-            json_cells::summarise(fields, self.into)
+impl<'de> ValueSink<'de> for RowSink<'_> {
+    fn object<A: MapAccess<'de>>(self, fields: A) -> Result<(), A::Error> {
+        // An empty path at the maximum depth marks an element of an array within the row.
+        if self.path.is_empty() && self.depth == MAX_DEPTH {
+            json_cells::summarize(fields, self.cells)
         } else {
-            flatten(fields, &self.path, self.depth, self.into, self.abort)
+            flatten(fields, &self.path, self.depth, self.cells, self.abort)
         }
     }
 
-    /// Texts of a list become one cell; of an object in it that is what it is and how it is.
-    fn list<A: SeqAccess<'de>>(self, mut list: A) -> Result<(), A::Error> {
+    /// Joins the elements into one cell. Objects are reduced to a short summary.
+    fn array<A: SeqAccess<'de>>(self, mut items: A) -> Result<(), A::Error> {
         let mut joined = Vec::new();
         let mut texts: Vec<(String, String)> = Vec::new();
-        let mut mark = "";
-        while list
-            .next_element_seed(Seed(Cells {
+        let mut suffix = "";
+        while items
+            .next_element_seed(Seed(RowSink {
                 path: String::new(),
-                depth: DEEPEST,
-                into: &mut texts,
+                depth: MAX_DEPTH,
+                cells: &mut texts,
                 abort: self.abort,
             }))?
             .is_some()
         {
             for (path, text) in texts.drain(..) {
-                if path == nested::MARK {
-                    mark = nested::MARK
+                if path == nested::ARRAY_MARKER {
+                    suffix = nested::ARRAY_MARKER
                 } else {
                     joined.push(text)
                 }
             }
         }
-        if !(joined.is_empty() && mark.is_empty()) {
-            self.into.push((self.path + mark, joined.join(", ")));
+        if !(joined.is_empty() && suffix.is_empty()) {
+            self.cells.push((self.path + suffix, joined.join(", ")));
         }
         Ok(())
     }
 
     fn text<E: Error>(self, text: &str) -> Result<(), E> {
-        self.into.push((self.path, text.to_owned()));
+        self.cells.push((self.path, text.to_owned()));
         Ok(())
     }
 
@@ -404,33 +423,34 @@ impl<'de> Take<'de> for Cells<'_> {
     }
 }
 
+/// Appends an object's fields to `cells`, with `path` as the prefix of their names.
 fn flatten<'de, A: MapAccess<'de>>(
     mut fields: A,
     path: &str,
     depth: usize,
-    into: &mut Vec<(String, String)>,
-    abort: &Abort,
+    cells: &mut Vec<(String, String)>,
+    abort: &AbortReason,
 ) -> Result<(), A::Error> {
-    if depth >= DEEPEST {
+    if depth >= MAX_DEPTH {
         while fields.next_entry::<IgnoredAny, IgnoredAny>()?.is_some() {}
-        // It is seen to be there, like any column that is not read.
+        // Add an empty cell, so that the field appears among the ignored columns.
         if !path.is_empty() {
-            into.push((path.to_owned(), String::new()));
+            cells.push((path.to_owned(), String::new()));
         }
         return Ok(());
     }
     while let Some(name) = fields.next_key::<String>()? {
-        if into.len() >= limits::COLUMNS {
-            return Err(abort.because(Exceeded::Columns));
+        if cells.len() >= limits::COLUMNS {
+            return Err(abort.error(ExceededLimit::Columns));
         }
         let path = match path {
             "" => name,
             path => format!("{path}.{name}"),
         };
-        fields.next_value_seed(Seed(Cells {
+        fields.next_value_seed(Seed(RowSink {
             path,
             depth: depth + 1,
-            into,
+            cells,
             abort,
         }))?;
     }
@@ -439,15 +459,16 @@ fn flatten<'de, A: MapAccess<'de>>(
 
 #[cfg(test)]
 mod tests {
-    use super::tables;
+    use super::extract_tables;
 
+    /// Asserts the tables of `text`, as (name, rows with `|` between the cells).
     #[track_caller]
-    fn check(text: &str, expect: &[(&str, &[&str])]) {
-        let found = tables(text).unwrap_or_default();
-        let shown: Vec<(String, Vec<String>)> = found
-            .lists
+    fn check(text: &str, expected: &[(&str, &[&str])]) {
+        let tables = extract_tables(text).unwrap_or_default();
+        let actual: Vec<(String, Vec<String>)> = tables
+            .arrays
             .iter()
-            .chain(&found.objects)
+            .chain(&tables.objects)
             .map(|sheet| {
                 let rows = sheet
                     .rows()
@@ -455,18 +476,18 @@ mod tests {
                 (sheet.name.clone(), rows.collect())
             })
             .collect();
-        let expect: Vec<(String, Vec<String>)> = expect
+        let expected: Vec<(String, Vec<String>)> = expected
             .iter()
             .map(|(name, rows)| {
                 let rows = rows.iter().map(|row| (*row).to_owned());
                 ((*name).to_owned(), rows.collect())
             })
             .collect();
-        assert_eq!(shown, expect, "{text}");
+        assert_eq!(actual, expected, "{text}");
     }
 
     #[test]
-    fn lists_and_single_objects_become_tables() {
+    fn arrays_and_single_objects_become_tables() {
         check(
             r#"[{"a":1,"b":"x"},{"b":"y","c":true}]"#,
             &[("", &["a|b|c", "1|x", "|y|true"])],
@@ -492,7 +513,7 @@ mod tests {
             r#"{"n":"x","State":{"value":2,"Value":"On"}}"#,
             &[("", &["n|State", "x|On"])],
         );
-        // Deeper than is looked into: there it is, but not what is in it.
+        // Beyond the maximum depth, the column appears without its content.
         check(
             r#"[{"n":1,"a":{"b":{"c":{"d":{"e":{"f":{"g":{"h":1}}}}}}}}]"#,
             &[("", &["n|a.b.c.d.e.f.g", "1|"])],

@@ -6,8 +6,8 @@ use serde_json::Value;
 
 use crate::decode::nested;
 
-/// Fields that say what an object is, and how it is, in the order of the cell.
-const TOLD: [&str; 11] = [
+/// The fields that make up an object's summary, in output order.
+const SUMMARY_FIELDS: [&str; 11] = [
     "type",
     "key",
     "status",
@@ -21,64 +21,66 @@ const TOLD: [&str; 11] = [
     "topologyKey",
 ];
 
-/// What stands for a field without a value, where that means something.
+/// The cell text for a `null` that is meaningful.
 pub(crate) const NONE: &str = "none";
 
 /// Whether an empty field means “none”, as for a failover cluster without a witness. Other empty fields
 /// may simply not have been requested.
-pub(crate) fn says_none(field: &str) -> bool {
+pub(crate) fn null_means_none(field: &str) -> bool {
     field.eq_ignore_ascii_case("QuorumResource")
 }
 
-/// What an object in a list of a row is, and how it is: `Ready:True`, `dedicated:NoSchedule`,
-/// `host anti-affinity:databases`, `app=db:kubernetes.io/hostname`, an id.
-pub(crate) fn summarise<'de, A: MapAccess<'de>>(
+/// Summarizes an object in a row's array as one cell, such as `Ready:True`, `dedicated:NoSchedule`,
+/// `host anti-affinity:databases`, `app=db:kubernetes.io/hostname` or an id.
+///
+/// If the object has a memory field, also adds a marker, because it may be a nested host or VM.
+pub(crate) fn summarize<'de, A: MapAccess<'de>>(
     mut fields: A,
-    into: &mut Vec<(String, String)>,
+    cells: &mut Vec<(String, String)>,
 ) -> Result<(), A::Error> {
-    let mut told = TOLD.map(|_| String::new());
-    let mut called = String::new();
+    let mut parts = SUMMARY_FIELDS.map(|_| String::new());
+    let mut object_name = String::new();
     while let Some(name) = fields.next_key::<String>()? {
         if name == "hostDisk" || name == "podAffinityTerm" {
-            if let Some(first) = told.first_mut() {
+            if let Some(first) = parts.first_mut() {
                 *first = kubernetes_part(&name, &fields.next_value()?);
             }
             continue;
         }
         let is_selector = name == "labelSelector" || name.starts_with("match");
-        let place = TOLD.iter().position(|told| *told == name);
-        let into = match place.and_then(|place| told.get_mut(place)) {
-            None if name.eq_ignore_ascii_case("name") => &mut called,
+        let index = SUMMARY_FIELDS.iter().position(|field| *field == name);
+        let slot = match index.and_then(|index| parts.get_mut(index)) {
+            None if name.eq_ignore_ascii_case("name") => &mut object_name,
             None => {
-                if nested::is_size(&name) {
-                    into.push((nested::MARK.to_owned(), String::new()));
+                if nested::is_memory_field(&name) {
+                    cells.push((nested::ARRAY_MARKER.to_owned(), String::new()));
                 }
                 fields.next_value::<IgnoredAny>()?;
                 continue;
             }
-            Some(told) => told,
+            Some(part) => part,
         };
         let value = fields.next_value::<Value>()?;
-        *into = match value {
+        *slot = match value {
             Value::String(text) => text,
             Value::Bool(_) | Value::Number(_) => value.to_string(),
-            _ if is_selector => selector(&value),
+            _ if is_selector => format_selector(&value),
             _ => String::new(),
         };
     }
-    // People know a group of CloudStack by its name.
-    if let [kind, _, _, _, id, ..] = &mut told
-        && !(kind.is_empty() || called.is_empty())
+    // Prefer the name of a CloudStack group to its id.
+    if let [kind, _, _, _, id, ..] = &mut parts
+        && !(kind.is_empty() || object_name.is_empty())
     {
-        id.clone_from(&called);
+        id.clone_from(&object_name);
     }
-    let mut told: Vec<String> = told.into_iter().filter(|text| !text.is_empty()).collect();
-    // PowerShell names a member by nothing else.
-    if told.is_empty() && !called.is_empty() {
-        told.push(called);
+    let mut parts: Vec<String> = parts.into_iter().filter(|text| !text.is_empty()).collect();
+    // PowerShell identifies a member only by its name.
+    if parts.is_empty() && !object_name.is_empty() {
+        parts.push(object_name);
     }
-    if !told.is_empty() {
-        into.push((String::new(), told.join(":")));
+    if !parts.is_empty() {
+        cells.push((String::new(), parts.join(":")));
     }
     Ok(())
 }
@@ -87,22 +89,22 @@ pub(crate) fn summarise<'de, A: MapAccess<'de>>(
 fn kubernetes_part(name: &str, value: &Value) -> String {
     let topology = value.get("topologyKey").and_then(Value::as_str);
     match (value.get("labelSelector"), topology) {
-        (Some(labels), Some(topology)) => format!("{}:{topology}", selector(labels)),
+        (Some(labels), Some(topology)) => format!("{}:{topology}", format_selector(labels)),
         _ if value.get("shared") == Some(&Value::Bool(true)) => String::new(),
         _ => name.to_owned(),
     }
 }
 
-/// Which labels Kubernetes looks for, as `app=db&tier=a|b`: all of them, each with one of its values.
-/// `?` stands for what cannot be said like that.
-fn selector(value: &Value) -> String {
+/// Formats a Kubernetes label selector as `app=db&tier=a|b`, where `&` means “and” and `|` “or”. An
+/// unsupported expression becomes `?`.
+fn format_selector(value: &Value) -> String {
     let text = |value: &Value| value.as_str().unwrap_or("?").to_owned();
     let mut parts = Vec::new();
     if let Some(labels) = value.get("matchLabels").and_then(Value::as_object) {
         parts.extend(
             labels
                 .iter()
-                .map(|(key, one)| format!("{key}={}", text(one))),
+                .map(|(key, label)| format!("{key}={}", text(label))),
         );
     }
     let expressions = value.get("matchExpressions").unwrap_or(value).as_array();

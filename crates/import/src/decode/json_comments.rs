@@ -1,37 +1,37 @@
 //! Finds comments in a text that is otherwise JSON, which allows none.
 
 use crate::base::problem::{Place, Problem};
-use crate::units::shown;
+use crate::units::excerpt;
 use headroom_document::code;
 
 /// The error for the first comment, if the text is a JSON object or list apart from its comments.
-pub(crate) fn refusal(text: &str) -> Option<Problem> {
-    let mut first = None;
+pub(crate) fn comment_error(text: &str) -> Option<Problem> {
+    let mut first_comment = None;
     let mut json = String::new();
     let mut rest = text.trim();
     if !rest.starts_with(['{', '[', '/', '#']) {
         return None;
     }
     while let Some(start) = rest.find(['"', '/', '#']) {
-        let (before, from) = rest.split_at(start);
+        let (before, tail) = rest.split_at(start);
         json += before;
-        let length = if from.starts_with('"') {
-            let length = string_length(from)?;
-            json += from.get(..length)?;
+        let length = if tail.starts_with('"') {
+            let length = string_length(tail)?;
+            json += tail.get(..length)?;
             length
         } else {
-            first.get_or_insert(from);
-            comment_length(from)?
+            first_comment.get_or_insert(tail);
+            comment_length(tail)?
         };
-        rest = from.get(length..)?;
+        rest = tail.get(length..)?;
     }
-    let comment = first?;
+    let comment = first_comment?;
     json += rest;
     let is_json = json.trim_start().starts_with(['{', '['])
         && serde_json::from_str::<serde::de::IgnoredAny>(&json).is_ok();
     let before = text.get(..text.trim_end().len() - comment.len())?;
     let line = before.replace("\r\n", "\n").split(['\n', '\r']).count();
-    let comment = shown(comment.split(['\n', '\r']).next()?.trim_end());
+    let comment = excerpt(comment.split(['\n', '\r']).next()?.trim_end());
     is_json.then(|| {
         Problem::error(
             code::UNKNOWN_KIND,

@@ -6,14 +6,14 @@
 
 use crate::base::problem::Problem;
 use crate::decode::csv;
-use crate::decode::record_table::Table;
+use crate::decode::record_table::RecordTable;
 use crate::decode::sheet::Sheet;
-use crate::headers::header::Header;
-use crate::vendors::{is_known, recognised};
+use crate::headers::header_row::HeaderRow;
+use crate::vendors::{is_known, matching_formats};
 use headroom_document::limits;
 
-/// The fields of `virsh nodeinfo`; it says no name, so a row before may (`Name:`).
-const NODE: [&str; 9] = [
+/// The fields of `virsh nodeinfo`. It prints no name, but a `Name:` line may precede it.
+const NODE_FIELDS: [&str; 9] = [
     "Name",
     "CPU model",
     "CPU(s)",
@@ -26,7 +26,7 @@ const NODE: [&str; 9] = [
 ];
 
 /// The fields of `virsh dominfo` that are read, and the host above it.
-const DOMAIN: [&str; 7] = [
+const DOMAIN_FIELDS: [&str; 7] = [
     "Name",
     "UUID",
     "State",
@@ -36,101 +36,104 @@ const DOMAIN: [&str; 7] = [
     HOST,
 ];
 
-/// Not a field: domains run on the host whose `virsh nodeinfo` is above them.
+/// A synthetic column. A domain runs on the host of the preceding `virsh nodeinfo`.
 const HOST: &str = "Host";
 
-/// A row that is being collected.
+/// The node or domain that is being parsed.
 #[derive(Default)]
-struct Record<'a> {
+struct VirshRecord<'a> {
     fields: Vec<(&'a str, &'a str)>,
     line: usize,
-    /// What hosts without a name are called: as their file, or `host` in a text that was pasted.
-    unnamed: &'a str,
-    /// The last host; empty: none yet.
+    /// The default host name. It is empty for pasted text, whose hosts are named `host1`, `host2`
+    /// and so on.
+    file_stem: &'a str,
+    /// The most recent host; empty before the first one.
     host: String,
 }
 
-/// The tables of a text; `None`: it has no such lines. `file` is the name of its file.
-pub(crate) fn sheets(file: &str, text: &str) -> Result<Option<Vec<Sheet>>, Problem> {
-    let known = |line: &str| {
+/// Parses labeled lines into sheets. Returns `None` if the text is not in this form. `file` is the
+/// file name.
+pub(crate) fn parse(file: &str, text: &str) -> Result<Option<Vec<Sheet>>, Problem> {
+    let is_virsh_line = |line: &str| {
         ["Memory size:", "Max memory:"]
             .iter()
             .any(|label| line.trim_start().starts_with(label))
     };
-    if !text.lines().take(60).any(known) {
-        let found = records(text);
-        return Ok((!found.is_empty()).then_some(found));
+    if !text.lines().take(60).any(is_virsh_line) {
+        let sheets = parse_generic_records(text);
+        return Ok((!sheets.is_empty()).then_some(sheets));
     }
-    let mut nodes = table("virsh nodeinfo", &NODE);
-    let mut domains = table("virsh dominfo", &DOMAIN);
-    let mut record = Record {
-        unnamed: file.rsplit_once('.').map_or(file, |(stem, _)| stem),
-        ..Record::default()
+    let mut nodes = sheet_with_headers("virsh nodeinfo", &NODE_FIELDS);
+    let mut domains = sheet_with_headers("virsh dominfo", &DOMAIN_FIELDS);
+    let mut record = VirshRecord {
+        file_stem: file.rsplit_once('.').map_or(file, |(stem, _)| stem),
+        ..VirshRecord::default()
     };
     for (number, line) in (1..).zip(text.lines()) {
         let field = line.split_once(':');
         let Some((label, value)) = field.map(|(label, value)| (label.trim(), value.trim())) else {
             continue;
         };
-        if label == HOST || !NODE.contains(&label) && !DOMAIN.contains(&label) {
+        if label == HOST || !NODE_FIELDS.contains(&label) && !DOMAIN_FIELDS.contains(&label) {
             continue;
         }
-        if record.fields.iter().any(|(known, _)| *known == label) {
-            record.end(&mut nodes, &mut domains);
+        if record.fields.iter().any(|(existing, _)| *existing == label) {
+            record.flush(&mut nodes, &mut domains);
         }
         if record.fields.is_empty() {
             record.line = number;
         }
         record.fields.push((label, value));
         if matches!(label, "Memory size" | "Used memory") {
-            record.end(&mut nodes, &mut domains);
+            record.flush(&mut nodes, &mut domains);
         }
         if nodes.row_count() + domains.row_count() > limits::ROWS {
             return Err(csv::too_many_rows());
         }
     }
-    record.end(&mut nodes, &mut domains);
-    let found = [nodes, domains].into_iter();
-    Ok(Some(found.filter(|sheet| sheet.row_count() > 1).collect()))
+    record.flush(&mut nodes, &mut domains);
+    let sheets = [nodes, domains].into_iter();
+    Ok(Some(sheets.filter(|sheet| sheet.row_count() > 1).collect()))
 }
 
-fn table(name: &str, titles: &[&str]) -> Sheet {
+fn sheet_with_headers(name: &str, headers: &[&str]) -> Sheet {
     let mut sheet = Sheet::new(name);
-    titles.iter().for_each(|title| sheet.push(title));
+    headers.iter().for_each(|header| sheet.push(header));
     sheet.end_row(0);
     sheet
 }
 
-impl Record<'_> {
-    /// A node has a size of memory, a domain has the most that it may have.
-    fn end(&mut self, nodes: &mut Sheet, domains: &mut Sheet) {
+impl VirshRecord<'_> {
+    /// Appends the record to `nodes` if it has a “Memory size”, or to `domains` if it has a “Max
+    /// memory”, and clears it.
+    fn flush(&mut self, nodes: &mut Sheet, domains: &mut Sheet) {
         let value = |label: &str| {
             let mut fields = self.fields.iter();
             fields
-                .find(|(known, _)| *known == label)
+                .find(|(existing, _)| *existing == label)
                 .map(|field| field.1)
         };
-        let (sheet, titles): (_, &[&str]) = match (value("Memory size"), value("Max memory")) {
-            (Some(_), _) => (nodes, &NODE),
-            (_, Some(_)) => (domains, &DOMAIN),
+        let (sheet, headers): (_, &[&str]) = match (value("Memory size"), value("Max memory")) {
+            (Some(_), _) => (nodes, &NODE_FIELDS),
+            (_, Some(_)) => (domains, &DOMAIN_FIELDS),
             _ => {
                 self.fields.clear();
                 return;
             }
         };
-        if titles == NODE {
-            let unnamed = match (self.unnamed, sheet.row_count()) {
+        if headers == NODE_FIELDS {
+            let default_name = match (self.file_stem, sheet.row_count()) {
                 ("", number) => format!("host{number}"),
                 (file, 1) => file.to_owned(),
                 (file, number) => format!("{file}-{number}"),
             };
-            self.host = value("Name").map_or(unnamed, str::to_owned);
+            self.host = value("Name").map_or(default_name, str::to_owned);
         }
-        for title in titles {
-            sheet.push(match *title {
-                "Name" if titles == NODE => &self.host,
+        for header in headers {
+            sheet.push(match *header {
+                "Name" if headers == NODE_FIELDS => &self.host,
                 HOST => &self.host,
-                title => value(title).unwrap_or_default(),
+                header => value(header).unwrap_or_default(),
             });
         }
         sheet.end_row(self.line);
@@ -138,91 +141,102 @@ impl Record<'_> {
     }
 }
 
-/// Records of any fields that hosts or VMs have with their memory: a blank line or a label that was
-/// there begins another one.
-fn records(text: &str) -> Vec<Sheet> {
-    let mut kinds = Kinds::default();
+/// Parses records with arbitrary fields, and returns the tables that are recognized as inventory. A
+/// blank line or a repeated label starts a new record.
+fn parse_generic_records(text: &str) -> Vec<Sheet> {
+    let mut grouped = RecordTables::default();
     let mut record: Vec<(String, String)> = Vec::new();
-    let (mut fields, mut others) = (0, 0);
+    let (mut field_lines, mut other_lines) = (0, 0);
     for line in text.lines() {
         let field = line
             .split_once(':')
-            .and_then(|(label, value)| Some((self::label(label)?, value)));
-        let is_known = |label: &str| record.iter().any(|(known, _)| known == label);
+            .and_then(|(label, value)| Some((self::parse_label(label)?, value)));
+        let is_repeated = |label: &str| record.iter().any(|(existing, _)| existing == label);
         let is_end = match &field {
-            Some((label, _)) => is_known(label),
+            Some((label, _)) => is_repeated(label),
             None => line.trim().is_empty(),
         };
         if is_end {
-            kinds.add(std::mem::take(&mut record));
+            grouped.add(std::mem::take(&mut record));
         }
         match field {
             Some((label, value)) => {
-                fields += 1;
+                field_lines += 1;
                 add_field(&mut record, label, value.trim());
             }
-            None => others += usize::from(!line.trim().is_empty()),
+            None => other_lines += usize::from(!line.trim().is_empty()),
         }
-        // A list, a message, or whatever else has a colon now and then.
-        if others > 2 * fields + 2 {
+        // Stop early for a table or prose that only has an occasional colon.
+        if other_lines > 2 * field_lines + 2 {
             return Vec::new();
         }
     }
-    kinds.add(record);
-    if others > fields || kinds.is_too_much {
+    grouped.add(record);
+    if other_lines > field_lines || grouped.exceeds_limit {
         return Vec::new();
     }
-    let sheets = kinds.tables.into_iter().map(|(_, table)| table.finish(""));
-    let is_list = |sheet: &Sheet| {
-        let header = sheet.rows().next().map(|row| Header::new(&row));
+    let sheets = grouped
+        .tables
+        .into_iter()
+        .map(|(_, table)| table.finish(""));
+    let is_inventory_table = |sheet: &Sheet| {
+        let header = sheet.rows().next().map(|row| HeaderRow::new(&row));
         header.is_some_and(|header| {
-            is_known(&header) && (header.has_memory() || !recognised(&header).is_empty())
+            is_known(&header) && (header.has_memory() || !matching_formats(&header).is_empty())
         })
     };
-    sheets.filter(is_list).collect()
+    sheets.filter(is_inventory_table).collect()
 }
 
-/// Records with most labels in common are of one kind: hosts, and VMs below them.
+/// Groups records that share most labels into tables, such as one for hosts and one for VMs.
 #[derive(Default)]
-struct Kinds {
-    /// The labels of the first record, and the table of all.
-    tables: Vec<(Vec<String>, Table)>,
+struct RecordTables {
+    /// Each table, with the labels of its first record.
+    tables: Vec<(Vec<String>, RecordTable)>,
     rows: usize,
-    is_too_much: bool,
+    exceeds_limit: bool,
 }
 
-impl Kinds {
+impl RecordTables {
     fn add(&mut self, record: Vec<(String, String)>) {
-        const MAX_KINDS: usize = 16;
-        if record.is_empty() || self.is_too_much {
+        const MAX_TABLES: usize = 16;
+        if record.is_empty() || self.exceeds_limit {
             return;
         }
         let labels: Vec<String> = record.iter().map(|(label, _)| label.clone()).collect();
-        let is_alike = |known: &[String]| {
-            let shared = labels.iter().filter(|label| known.contains(label)).count();
-            // “Host: h1” begins another kind of record than “VM: a”.
-            let is_begun_alike = known.first() == labels.first();
-            let parts = if is_begun_alike { 2 } else { 1 };
-            parts * shared > labels.len().min(known.len())
+        let is_similar = |table_labels: &[String]| {
+            let shared = labels
+                .iter()
+                .filter(|label| table_labels.contains(label))
+                .count();
+            // Records with different first labels, such as “Host: h1” and “VM: a”, never share a
+            // table.
+            let same_first_label = table_labels.first() == labels.first();
+            let factor = if same_first_label { 2 } else { 1 };
+            factor * shared > labels.len().min(table_labels.len())
         };
-        let place = self.tables.iter().position(|(known, _)| is_alike(known));
-        let place = place.unwrap_or(self.tables.len());
-        if place == self.tables.len() {
-            self.tables.push((labels, Table::default()));
+        let index = self
+            .tables
+            .iter()
+            .position(|(table_labels, _)| is_similar(table_labels));
+        let index = index.unwrap_or(self.tables.len());
+        if index == self.tables.len() {
+            self.tables.push((labels, RecordTable::default()));
         }
         let added = self
             .tables
-            .get_mut(place)
+            .get_mut(index)
             .map(|(_, table)| table.add(record.into_iter()));
         self.rows += 1;
-        let is_full = self.rows > limits::ROWS || self.tables.len() > MAX_KINDS;
-        self.is_too_much = is_full || matches!(added, Some(Err(_)));
+        let is_full = self.rows > limits::ROWS || self.tables.len() > MAX_TABLES;
+        self.exceeds_limit = is_full || matches!(added, Some(Err(_)));
     }
 }
 
-/// A label without what `xe` says about who may write the field: `name-label ( RW)`.
-fn label(text: &str) -> Option<String> {
-    const LONGEST: usize = 60;
+/// Parses a label, removing the access mode that `xe` appends, as in `name-label ( RW)`. Returns
+/// `None` if the text cannot be a label.
+fn parse_label(text: &str) -> Option<String> {
+    const MAX_LEN: usize = 60;
     let text = text.trim();
     let label = match text.split_once('(') {
         Some((label, access)) if access.trim_end().ends_with("RW)") || access.ends_with("RO)") => {
@@ -230,11 +244,11 @@ fn label(text: &str) -> Option<String> {
         }
         _ => text,
     };
-    let is_label = !label.is_empty() && label.len() <= LONGEST && !label.contains([',', ';', '\t']);
+    let is_label = !label.is_empty() && label.len() <= MAX_LEN && !label.contains([',', ';', '\t']);
     is_label.then(|| label.to_owned())
 }
 
-/// `cpu_info: cpu_count: 32; socket_count: 2` is a field for each.
+/// Adds a field. A map such as `cpu_info: cpu_count: 32; socket_count: 2` adds one field per entry.
 fn add_field(record: &mut Vec<(String, String)>, label: String, value: &str) {
     let parts = value.split(';').map(|part| part.split_once(':'));
     let parts: Option<Vec<(&str, &str)>> = parts.collect();
@@ -253,7 +267,7 @@ fn add_field(record: &mut Vec<(String, String)>, label: String, value: &str) {
     }
 }
 
-/// `ncli` says an amount twice: `251.3 GiB (269,832,101,888 bytes)`.
+/// Removes the byte count that `ncli` appends, as in `251.3 GiB (269,832,101,888 bytes)`.
 fn without_bytes(value: &str) -> &str {
     match value.split_once(" (") {
         Some((amount, rest)) if rest.ends_with(" bytes)") => amount,

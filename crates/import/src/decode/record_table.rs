@@ -6,36 +6,36 @@ use headroom_document::limits;
 
 /// The size limit that an input exceeds.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Exceeded {
+pub(crate) enum ExceededLimit {
     Rows,
     Columns,
     Bytes,
 }
 
-/// Rows with the columns that have come up so far.
+/// The rows added so far, with their columns in order of first appearance.
 #[derive(Default)]
-pub(crate) struct Table {
+pub(crate) struct RecordTable {
     columns: Interner<String>,
     body: Sheet,
 }
 
-impl Table {
-    /// Adds a row; otherwise it says of what there is too much.
+impl RecordTable {
+    /// Adds a row of (header, text) pairs. Fails if a size limit is exceeded.
     pub(crate) fn add(
         &mut self,
         cells: impl Iterator<Item = (String, String)>,
-    ) -> Result<(), Exceeded> {
+    ) -> Result<(), ExceededLimit> {
         let mut row: Vec<Option<String>> = Vec::new();
         for (path, text) in cells {
-            let (number, _) = self.columns.insert_full(path);
-            let place = number;
-            if place >= limits::COLUMNS {
-                return Err(Exceeded::Columns);
+            let (column, _) = self.columns.insert_full(path);
+            let index = column;
+            if index >= limits::COLUMNS {
+                return Err(ExceededLimit::Columns);
             }
-            if row.len() <= place {
-                row.resize(place + 1, None);
+            if row.len() <= index {
+                row.resize(index + 1, None);
             }
-            if let Some(cell) = row.get_mut(place) {
+            if let Some(cell) = row.get_mut(index) {
                 *cell = Some(text);
             }
         }
@@ -44,24 +44,24 @@ impl Table {
         }
         self.body.end_row(self.body.row_count() + 1);
         if self.body.size() > limits::SHEETS_BYTES {
-            Err(Exceeded::Bytes)
+            Err(ExceededLimit::Bytes)
         } else {
             Ok(())
         }
     }
 
-    /// How many rows there are.
+    /// The number of data rows.
     pub(crate) fn row_count(&self) -> usize {
         self.body.row_count()
     }
 
-    /// The rows below their titles.
+    /// Returns the sheet, with the headers as its first row.
     pub(crate) fn finish(mut self, name: &str) -> Sheet {
-        for title in &self.columns {
-            self.body.push(title);
+        for header in &self.columns {
+            self.body.push(header);
         }
         self.body.end_row(0);
-        self.body.last_row_first();
+        self.body.move_last_row_to_front();
         self.body.name = name.to_owned();
         self.body
     }

@@ -7,23 +7,23 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-/// A table of texts.
+/// A grid of text cells.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sheet {
-    /// The sheet's name in its file; empty: none.
+    /// The sheet's name in its file; empty if it has none.
     pub name: String,
-    /// Whether at most its titles are here: nothing that is known, and left out.
+    /// Whether the sheet was skipped as unrecognized, and so contains at most its header row.
     pub is_unread: bool,
-    /// Every cell, one after another.
+    /// The concatenated text of all cells.
     text: String,
-    /// Where each cell ends in the text.
+    /// The end offset of each cell in `text`.
     ends: Vec<u32>,
     rows: Vec<Span>,
-    /// The cell with which the row that has begun begins.
+    /// The index of the first cell of the row being built.
     begun: u32,
 }
 
-/// Where a row is.
+/// A row's line number and the indexes of its cells, `first..last`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 struct Span {
     line: u32,
@@ -47,23 +47,23 @@ impl Sheet {
         }
     }
 
-    /// Adds a cell to the row that has begun.
+    /// Adds a cell to the current row.
     pub fn push(&mut self, cell: &str) {
         self.text.push_str(cell);
         self.ends.push(self.text.len() as u32);
     }
 
-    /// Adds a character to the cell that has begun.
+    /// Appends a character to the current cell, which the next `push` completes.
     pub(crate) fn push_character(&mut self, character: char) {
         self.text.push(character);
     }
 
-    /// Whether the cell that has begun has no characters yet.
+    /// Whether the current cell has no characters yet.
     pub(crate) fn cell_is_empty(&self) -> bool {
         self.ends.last().copied().unwrap_or(0) as usize == self.text.len()
     }
 
-    /// How many cells the row that has begun has.
+    /// The number of completed cells in the current row.
     pub fn cells_in_row(&self) -> usize {
         self.ends.len() - self.begun as usize
     }
@@ -79,8 +79,8 @@ impl Sheet {
         self.begun = last;
     }
 
-    /// Puts the row that ended last before all others.
-    pub(crate) fn last_row_first(&mut self) {
+    /// Moves the last row to the front, for a header that was added after the data.
+    pub(crate) fn move_last_row_to_front(&mut self) {
         self.rows.rotate_right(1);
     }
 
@@ -89,12 +89,12 @@ impl Sheet {
         self.rows.iter().map(|&span| Row { sheet: self, span })
     }
 
-    /// How many rows the sheet has.
+    /// The number of rows.
     pub fn row_count(&self) -> usize {
         self.rows.len()
     }
 
-    /// How many bytes the sheet's cells take.
+    /// The memory that the cells use, in bytes.
     pub fn size(&self) -> usize {
         self.text.len() + 4 * self.ends.len()
     }
@@ -106,10 +106,10 @@ impl<'a> Row<'a> {
         self.span.line as usize
     }
 
-    /// The cell at a place, from 0; beyond the last one: nothing.
-    pub fn cell(&self, place: usize) -> &'a str {
-        match (self.span.first as usize).checked_add(place) {
-            Some(at) if at < self.span.last as usize => self.sheet.cell(at),
+    /// The cell at a zero-based column index, or `""` past the end of the row.
+    pub fn cell(&self, column: usize) -> &'a str {
+        match (self.span.first as usize).checked_add(column) {
+            Some(index) if index < self.span.last as usize => self.sheet.cell(index),
             _ => "",
         }
     }
@@ -118,43 +118,43 @@ impl<'a> Row<'a> {
     pub fn cells(&self) -> impl Iterator<Item = &'a str> + use<'a> {
         let sheet = self.sheet;
         let cells = self.span.first as usize..self.span.last as usize;
-        cells.map(|at| sheet.cell(at))
+        cells.map(|index| sheet.cell(index))
     }
 
-    /// Some of the row's columns, as a row by themselves.
-    pub(crate) fn part(&self, columns: &Range<usize>) -> Row<'a> {
-        let cells = self.span.last - self.span.first;
-        let at = |place: usize| self.span.first + (place.min(cells as usize) as u32);
+    /// A view of the row that has only these columns.
+    pub(crate) fn slice(&self, columns: &Range<usize>) -> Row<'a> {
+        let cell_count = self.span.last - self.span.first;
+        let cell_index = |column: usize| self.span.first + (column.min(cell_count as usize) as u32);
         Row {
             sheet: self.sheet,
             span: Span {
                 line: self.span.line,
-                first: at(columns.start),
-                last: at(columns.end),
+                first: cell_index(columns.start),
+                last: cell_index(columns.end),
             },
         }
     }
 
-    /// Whether the row only draws a line.
-    pub(crate) fn is_line(&self) -> bool {
+    /// Whether every non-empty cell is a drawn line, such as `---`.
+    pub(crate) fn is_horizontal_rule(&self) -> bool {
         let mut cells = self.cells().map(str::trim).filter(|cell| !cell.is_empty());
-        let is_mark = |c: char| matches!(c, '-' | '=' | '_' | '─');
-        cells.all(|cell| cell.len() > 2 && cell.chars().all(is_mark))
+        let is_rule_char = |c: char| matches!(c, '-' | '=' | '_' | '─');
+        cells.all(|cell| cell.len() > 2 && cell.chars().all(is_rule_char))
     }
 
-    /// Whether there is nothing in the row.
+    /// Whether all cells are empty or whitespace.
     pub fn is_blank(&self) -> bool {
         self.cells().all(|cell| cell.trim().is_empty())
     }
 }
 
 impl Sheet {
-    fn cell(&self, at: usize) -> &str {
-        let start = match at {
+    fn cell(&self, index: usize) -> &str {
+        let start = match index {
             0 => 0,
-            at => self.ends.get(at - 1).copied().unwrap_or(0),
+            index => self.ends.get(index - 1).copied().unwrap_or(0),
         };
-        let end = self.ends.get(at).copied().unwrap_or(start);
+        let end = self.ends.get(index).copied().unwrap_or(start);
         self.text
             .get(start as usize..end as usize)
             .unwrap_or_default()

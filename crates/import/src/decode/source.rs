@@ -1,8 +1,8 @@
 //! Detects the type of each input file and decodes it into sheets or a complete plan.
 
 use crate::base::problem::Problem;
-use crate::cells::names::Names;
-use crate::cells::values::{Decimal, has_no_amount};
+use crate::cells::names::UniqueNames;
+use crate::cells::values::{DecimalSeparator, has_no_amount};
 use crate::decode::api_responses;
 use crate::decode::console;
 use crate::decode::csv;
@@ -13,39 +13,39 @@ use crate::decode::nested;
 use crate::decode::paging::Page;
 use crate::decode::sheet::{Row, Sheet};
 use crate::decode::text;
-use crate::headers::header::{Header, Recognised};
+use crate::headers::header_row::{HeaderRow, Recognized};
 use crate::layout::samples;
 use crate::layout::transposed;
 use crate::progress::Progress;
-use crate::report::{Kind, Opened, left_out, refusal};
-use crate::units::shown;
-use crate::vendors::collected::{self, Collected};
+use crate::report::{Kind, Opened, into_warning, refusal};
+use crate::units::excerpt;
+use crate::vendors::collected::{self, CollectedCluster};
 use crate::vendors::is_known;
 use crate::vendors::{ganeti, proxmox_config};
 use headroom_document::{code, document, limits, link};
 
-/// A file, or something pasted.
+/// An input file or a pasted text.
 #[derive(Debug, Clone)]
 pub struct File {
-    /// The file's name; empty: the text was pasted.
+    /// The file name; empty for pasted text.
     pub name: String,
-    /// What is in the file.
+    /// The file's content.
     pub content: Content,
 }
 
-/// What is in a file.
+/// The content of an input file.
 #[derive(Debug, Clone)]
 pub enum Content {
-    /// Bytes of any kind but a workbook.
+    /// The raw bytes of any file other than a workbook.
     Bytes(Vec<u8>),
     /// The sheets of a workbook.
     Sheets(Vec<Sheet>),
-    /// What could not be read: this is why.
+    /// The error that prevented the file from being read.
     Refused(Problem),
 }
 
 impl Content {
-    /// In bytes.
+    /// The number of bytes that still need decoding.
     fn size(&self) -> u64 {
         match self {
             Content::Bytes(bytes) => bytes.len() as u64,
@@ -54,104 +54,112 @@ impl Content {
     }
 }
 
-/// What files hold.
+/// The result of decoding the input files.
 #[derive(Debug)]
-pub enum Gathered {
+pub enum DecodedInput {
     /// A plan document or a link.
     Plan(Box<Opened>),
-    /// Tables, or a cluster of Ganeti.
+    /// Inventory data, from which a plan has yet to be built.
     Sources(Sources),
 }
 
-/// Tables of files, not read yet.
+/// The decoded inventory files, before their tables are interpreted.
 #[derive(Debug, Default)]
 pub struct Sources {
     pub(crate) sheets: Vec<Source>,
-    /// A cluster of Ganeti, which can be opened: the name of its file, and the text.
+    /// A valid Ganeti cluster, as (file name, text).
     pub(crate) ganeti: Option<(String, String)>,
     /// Clusters from collectors and CIBs, each with the name of its file.
-    pub(crate) collected: Vec<(String, Collected)>,
+    pub(crate) collected: Vec<(String, CollectedCluster)>,
     pub(crate) problems: Vec<Problem>,
-    /// Files that say that there is more than they hold.
+    /// The files that are one page of a longer API response.
     pub(crate) pages: Vec<Page>,
 }
 
-/// A sheet and where it is from.
+/// A sheet with its file name and formatting.
 #[derive(Debug)]
 pub(crate) struct Source {
     pub(crate) file: String,
     pub(crate) sheet: Sheet,
-    /// What separates the sheet's cells.
+    /// The cell separator.
     pub(crate) separator: char,
-    /// How its numbers are written.
-    pub(crate) decimal: Decimal,
+    /// The decimal separator.
+    pub(crate) decimal: DecimalSeparator,
     pub(crate) layout: Layout,
 }
 
-/// What a sheet was, which says where lists can begin and end in it.
+/// The origin of a sheet, which determines how its tables are delimited.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Layout {
-    /// Lines of text: blank ones are rows.
+    /// Lines of text. Blank lines are kept as rows.
     Text,
-    /// A sheet of a workbook: blank rows are only seen as gaps between the numbers of rows.
+    /// A workbook sheet. Blank rows appear only as gaps in the row numbers.
     Workbook,
-    /// Records with fields, such as objects of JSON: one list.
+    /// Records with fields, such as JSON objects. They always form one table.
     Records,
 }
 
 impl Source {
-    /// File and sheet in words; empty: the only text.
-    pub(crate) fn place(&self) -> String {
-        /// What interfaces call the list of an answer.
-        const AROUND: [&str; 5] = ["data", "result", "results", "items", "value"];
-        let is_around = self.layout == Layout::Records
+    /// The file and sheet names, for messages; empty if there are none.
+    pub(crate) fn location(&self) -> String {
+        /// Generic keys for the array in an API response, which are not worth showing.
+        const ENVELOPE_KEYS: [&str; 5] = ["data", "result", "results", "items", "value"];
+        let is_envelope = self.layout == Layout::Records
             && !self.file.is_empty()
-            && AROUND.contains(&self.sheet.name.as_str());
-        let sheet = if is_around {
+            && ENVELOPE_KEYS.contains(&self.sheet.name.as_str());
+        let sheet = if is_envelope {
             ""
         } else {
             self.sheet.name.as_str()
         };
         match (self.file.as_str(), sheet) {
-            (file, "") => shown(file),
-            ("", sheet) => shown(sheet),
-            (file, sheet) => format!("{}, {}", shown(file), shown(sheet)),
+            (file, "") => excerpt(file),
+            ("", sheet) => excerpt(sheet),
+            (file, sheet) => format!("{}, {}", excerpt(file), excerpt(sheet)),
         }
     }
 }
 
-/// Finds out what files hold. Several may only be tables.
-pub fn gather(files: Vec<File>) -> Result<Gathered, Problem> {
-    gather_telling(files, &mut Progress::new(&mut |_| {}))
+/// Detects the type of each file and decodes it. A complete plan cannot be combined with other
+/// files.
+pub fn decode_files(files: Vec<File>) -> Result<DecodedInput, Problem> {
+    decode_files_with_progress(files, &mut Progress::new(&mut |_| {}))
 }
 
-/// Finds out what files hold; `progress` hears how far it is.
-pub fn gather_telling(files: Vec<File>, progress: &mut Progress<'_>) -> Result<Gathered, Problem> {
-    let all: u64 = files.iter().map(|file| file.content.size()).sum();
-    if let [only] = files.as_slice()
-        && let Content::Bytes(bytes) = &only.content
+/// Like [`decode_files`], but reports progress.
+pub fn decode_files_with_progress(
+    files: Vec<File>,
+    progress: &mut Progress<'_>,
+) -> Result<DecodedInput, Problem> {
+    let total_bytes: u64 = files.iter().map(|file| file.content.size()).sum();
+    if let [file] = files.as_slice()
+        && let Content::Bytes(bytes) = &file.content
     {
-        return gather_one(&only.name, bytes, &mut |done| progress.at(done, all));
+        return decode_file(&file.name, bytes, &mut |done| {
+            progress.report(done, total_bytes)
+        });
     }
     let mut sources = Sources::default();
-    let mut before = 0;
-    let mut names = Names::default();
+    let mut bytes_done = 0;
+    let mut names = UniqueNames::default();
     for mut file in files {
-        // Two folders may have files of one name; their clusters go by it.
+        // Files from different folders may share a name. Make it unique, because clusters are named
+        // after their files.
         if !file.name.is_empty() {
-            file.name = names.another(file.name);
+            file.name = names.register(file.name);
         }
         let size = file.content.size();
-        let mut tell = |done| progress.at(before + done, all);
-        let gathered = match file.content {
+        let mut on_progress = |done| progress.report(bytes_done + done, total_bytes);
+        let input = match file.content {
             Content::Sheets(sheets) => from_workbook(&file.name, sheets),
             Content::Bytes(bytes) => {
-                let gathered = gather_one(&file.name, &bytes, &mut tell);
-                match gathered.map_err(|problem| of_file(&file.name, problem)) {
-                    Ok(gathered) => gathered,
-                    // What a tool writes beside its lists need not be known.
-                    Err(problem) if is_other_json(&bytes, &problem) => {
-                        sources.problems.push(left_out(problem));
+                let input = decode_file(&file.name, &bytes, &mut on_progress);
+                match input.map_err(|problem| with_file_name(&file.name, problem)) {
+                    Ok(input) => input,
+                    // Tools may write other JSON files along with their tables. Skip those with a
+                    // warning.
+                    Err(problem) if is_unrecognized_json(&bytes, &problem) => {
+                        sources.problems.push(into_warning(problem));
                         continue;
                     }
                     Err(problem) => return Err(problem),
@@ -159,96 +167,101 @@ pub fn gather_telling(files: Vec<File>, progress: &mut Progress<'_>) -> Result<G
             }
             Content::Refused(problem) => return Err(problem),
         };
-        before += size;
-        match gathered {
-            Gathered::Sources(more) => sources.take(more)?,
-            Gathered::Plan(_) => return Err(plan_among_others(&file.name)),
+        bytes_done += size;
+        match input {
+            DecodedInput::Sources(other) => sources.merge(other)?,
+            DecodedInput::Plan(_) => return Err(plan_with_other_files_error(&file.name)),
         }
     }
     sources.check_size()?;
-    Ok(Gathered::Sources(sources))
+    Ok(DecodedInput::Sources(sources))
 }
 
-/// What is wrong with one of several files.
-fn of_file(name: &str, problem: Problem) -> Problem {
+/// Prefixes a problem with the name of its file.
+fn with_file_name(name: &str, problem: Problem) -> Problem {
     let cause = match name {
         "" => problem.cause,
-        name => format!("{}: {}", shown(name), problem.cause),
+        name => format!("{}: {}", excerpt(name), problem.cause),
     };
     Problem { cause, ..problem }
 }
 
-/// Whether a file is sound JSON that is about nothing known.
-fn is_other_json(bytes: &[u8], problem: &Problem) -> bool {
+/// Whether a file is valid JSON that failed only because its content is not recognized.
+fn is_unrecognized_json(bytes: &[u8], problem: &Problem) -> bool {
     let is_unknown = [code::UNKNOWN_KIND, code::FOREIGN_JSON].contains(&problem.code.0);
     is_unknown && serde_json::from_slice::<serde::de::IgnoredAny>(bytes).is_ok()
 }
 
 impl Sources {
-    fn take(&mut self, more: Sources) -> Result<(), Problem> {
-        self.sheets.extend(more.sheets);
-        self.problems.extend(more.problems);
-        self.pages.extend(more.pages);
-        self.collected.extend(more.collected);
-        if self.ganeti.is_some() && more.ganeti.is_some() {
-            return Err(two_ganeti_clusters());
+    fn merge(&mut self, other: Sources) -> Result<(), Problem> {
+        self.sheets.extend(other.sheets);
+        self.problems.extend(other.problems);
+        self.pages.extend(other.pages);
+        self.collected.extend(other.collected);
+        if self.ganeti.is_some() && other.ganeti.is_some() {
+            return Err(multiple_ganeti_error());
         }
-        self.ganeti = self.ganeti.take().or(more.ganeti);
+        self.ganeti = self.ganeti.take().or(other.ganeti);
         Ok(())
     }
 
     fn check_size(&self) -> Result<(), Problem> {
         let size: usize = self.sheets.iter().map(|source| source.sheet.size()).sum();
         if size > limits::SHEETS_BYTES {
-            Err(crate::too_large(limits::SHEETS_BYTES))
+            Err(crate::too_large_error(limits::SHEETS_BYTES))
         } else {
             Ok(())
         }
     }
 }
 
-fn from_workbook(file: &str, sheets: Vec<Sheet>) -> Gathered {
+fn from_workbook(file: &str, sheets: Vec<Sheet>) -> DecodedInput {
     let sources = sheets.into_iter().map(|sheet| Source {
         file: file.to_owned(),
-        sheet: samples::by_server(transposed::upright(sheet)),
+        sheet: samples::summarize_by_server(transposed::normalize_orientation(sheet)),
         separator: ',',
-        decimal: Decimal::Point,
+        decimal: DecimalSeparator::Point,
         layout: Layout::Workbook,
     });
-    Gathered::Sources(Sources {
+    DecodedInput::Sources(Sources {
         sheets: sources.collect(),
         ..Sources::default()
     })
 }
 
-fn gather_one(name: &str, bytes: &[u8], tell: &mut dyn FnMut(u64)) -> Result<Gathered, Problem> {
+fn decode_file(
+    name: &str,
+    bytes: &[u8],
+    on_progress: &mut dyn FnMut(u64),
+) -> Result<DecodedInput, Problem> {
     if bytes.len() > limits::IMPORT_BYTES {
-        return Err(crate::too_large(limits::IMPORT_BYTES));
+        return Err(crate::too_large_error(limits::IMPORT_BYTES));
     }
-    if let Some(what) = crate::known_binary(bytes) {
-        return Err(crate::unknown_kind(what));
+    if let Some(description) = crate::describe_binary(bytes) {
+        return Err(crate::unknown_format_error(description));
     }
     let decoded = text::decode_text(bytes)?;
-    let mut gathered = gather_text(name, &decoded.text, tell)?;
+    let mut input = decode_str(name, &decoded.text, on_progress)?;
     if let Some(problem) = decoded.problem {
-        match &mut gathered {
-            Gathered::Plan(opened) => opened.problems.insert(0, problem),
-            Gathered::Sources(sources) => sources.problems.insert(0, problem),
+        match &mut input {
+            DecodedInput::Plan(opened) => opened.problems.insert(0, problem),
+            DecodedInput::Sources(sources) => sources.problems.insert(0, problem),
         }
     }
-    Ok(gathered)
+    Ok(input)
 }
 
-/// Detects and decodes the content of a text. `tell` receives the number of bytes read of a long table.
-pub(crate) fn gather_text(
+/// Detects and decodes the content of a text. For delimited text, `on_progress` receives the number
+/// of bytes read.
+pub(crate) fn decode_str(
     name: &str,
     text: &str,
-    tell: &mut dyn FnMut(u64),
-) -> Result<Gathered, Problem> {
-    let text = text::without_fence(text.trim_start_matches('\u{feff}'));
+    on_progress: &mut dyn FnMut(u64),
+) -> Result<DecodedInput, Problem> {
+    let text = text::strip_code_fence(text.trim_start_matches('\u{feff}'));
     let trimmed = text.trim();
     if let Some(sheet) = proxmox_config::read_empty(name, text) {
-        return Ok(tables(name, vec![sheet], ',', Layout::Records));
+        return Ok(from_sheets(name, vec![sheet], ',', Layout::Records));
     }
     if trimmed.is_empty() {
         return Err(refusal(
@@ -258,184 +271,197 @@ pub(crate) fn gather_text(
         ));
     }
     if text.len() > limits::IMPORT_BYTES {
-        return Err(crate::too_large(limits::IMPORT_BYTES));
+        return Err(crate::too_large_error(limits::IMPORT_BYTES));
     }
     if collected::detect(text) {
         let clusters = collected::read(text)?.into_iter();
-        return Ok(Gathered::Sources(Sources {
+        return Ok(DecodedInput::Sources(Sources {
             collected: clusters.map(|cluster| (name.to_owned(), cluster)).collect(),
             ..Sources::default()
         }));
     }
     if proxmox_config::detect(text) {
         let sheet = proxmox_config::read(text)?;
-        return Ok(tables(name, vec![sheet], ',', Layout::Records));
+        return Ok(from_sheets(name, vec![sheet], ',', Layout::Records));
     }
     if trimmed.starts_with(['/', '#'])
-        && let Some(problem) = json_comments::refusal(text)
+        && let Some(problem) = json_comments::comment_error(text)
     {
         return Err(problem);
     }
-    if let Some(drawn) = console::from_wiki(text) {
-        return gather_text(name, &drawn, tell);
+    if let Some(converted) = console::convert_mediawiki(text) {
+        return decode_str(name, &converted, on_progress);
     }
-    if let Some(joined) = nested::of_lines(trimmed).or_else(|| api_responses::rows(trimmed)) {
-        return gather_json(name, &joined);
+    if let Some(joined) =
+        nested::join_json_lines(trimmed).or_else(|| api_responses::flatten(trimmed))
+    {
+        return decode_json(name, &joined);
     }
     if trimmed.starts_with(['{', '[']) {
-        // `[My plan](https://…)` is Markdown, and `[InternetShortcut]` a file of Windows.
-        return gather_json(name, text).or_else(|problem| {
-            let is_section = text::is_section(trimmed);
-            gather_link(name, text, tell).map_err(|_| {
+        // Links can also start with a bracket: `[My plan](https://…)` in Markdown, or
+        // `[InternetShortcut]` in a Windows URL file.
+        return decode_json(name, text).or_else(|problem| {
+            let is_section = text::starts_with_ini_section(trimmed);
+            decode_link(name, text, on_progress).map_err(|_| {
                 if is_section {
-                    crate::unknown_kind("an INI-style configuration file")
+                    crate::unknown_format_error("an INI-style configuration file")
                 } else {
-                    json_comments::refusal(text).unwrap_or(problem)
+                    json_comments::comment_error(text).unwrap_or(problem)
                 }
             })
         });
     }
     if link::looks_like_link(text) {
-        return gather_link(name, text, tell);
+        return decode_link(name, text, on_progress);
     }
-    if ganeti::looks_like(text) {
+    if ganeti::detect(text) {
         return ganeti::open(text).map(|_| {
-            Gathered::Sources(Sources {
+            DecodedInput::Sources(Sources {
                 ganeti: Some((name.to_owned(), text.to_owned())),
                 ..Sources::default()
             })
         });
     }
-    // YAML is labelled lines, too, but with objects in objects.
-    let starts = ["apiVersion:", "+--", "Cluster information"];
-    if starts.iter().any(|start| trimmed.starts_with(start))
-        && let Some(problem) = console::advice(text)
+    // Reject known listings first. YAML, for example, would pass for labeled lines despite its
+    // nesting.
+    let prefixes = ["apiVersion:", "+--", "Cluster information"];
+    if prefixes.iter().any(|prefix| trimmed.starts_with(prefix))
+        && let Some(problem) = console::unsupported_listing_error(text)
     {
         return Err(problem);
     }
-    if let Some(sheets) = labeled::sheets(name, text)? {
-        return Ok(tables(name, sheets, ',', Layout::Records));
+    if let Some(sheets) = labeled::parse(name, text)? {
+        return Ok(from_sheets(name, sheets, ',', Layout::Records));
     }
-    if let Some(sheet) = console::drawn(text) {
-        return Ok(tables(name, vec![sheet], ',', Layout::Text));
+    if let Some(sheet) = console::parse_bordered(text) {
+        return Ok(from_sheets(name, vec![sheet], ',', Layout::Text));
     }
-    gather_list(name, text, tell)
+    decode_delimited(name, text, on_progress)
 }
 
-/// The plan or the inventory in a link.
-fn gather_link(name: &str, text: &str, tell: &mut dyn FnMut(u64)) -> Result<Gathered, Problem> {
+/// Decodes the plan or the inventory in a link.
+fn decode_link(
+    name: &str,
+    text: &str,
+    on_progress: &mut dyn FnMut(u64),
+) -> Result<DecodedInput, Problem> {
     let Some(inventory) = link::inventory::decode(text) else {
         return plan(link::decode(text), Kind::Link);
     };
     let inventory = inventory?;
-    // A link within a link would have no end.
+    // Reject nested links, which could recurse without limit.
     let is_link = std::str::from_utf8(&inventory).is_ok_and(link::looks_like_link);
     if is_link {
-        Err(crate::unknown_kind("a link within a link"))
+        Err(crate::unknown_format_error("a link within a link"))
     } else {
-        gather_one(name, &inventory, tell)
+        decode_file(name, &inventory, on_progress)
     }
 }
 
-/// A plan document, or tables of another tool.
-fn gather_json(name: &str, text: &str) -> Result<Gathered, Problem> {
+/// Decodes JSON as a plan document, or else as the tables of another tool.
+fn decode_json(name: &str, text: &str) -> Result<DecodedInput, Problem> {
     let is_object = text.trim_start().starts_with('{');
-    if is_object && document::names_its_format(text) {
+    if is_object && document::has_format_field(text) {
         return plan(document::decode(text), Kind::Document);
     }
-    let found = match json::tables(text) {
-        Ok(found) => found,
-        // What a document lacks, its own reader says best.
+    let tables = match json::extract_tables(text) {
+        Ok(tables) => tables,
+        // Fall through to the document decoder, which has the more precise error.
         Err(problem) if is_object && problem.code.0 == code::UNKNOWN_KIND => {
-            json::Tables::default()
+            json::JsonTables::default()
         }
         Err(problem) => return Err(problem),
     };
-    let header = |sheet: &Sheet| sheet.rows().next().map(|row| Header::new(&row));
+    let header = |sheet: &Sheet| sheet.rows().next().map(|row| HeaderRow::new(&row));
     let is_known = |sheet: &Sheet| header(sheet).is_some_and(|header| is_known(&header));
-    // Nobody else knows what the columns of a list are: that can be said in the preview.
-    let has_columns = |sheet: &Sheet| header(sheet).is_some_and(|header| header.title_count() > 1);
-    let page = Page::of(name, &found);
-    let mut sheets = found.lists;
+    // Keep arrays with unrecognized columns, because the user can map them in the preview.
+    let has_columns =
+        |sheet: &Sheet| header(sheet).is_some_and(|header| header.non_empty_count() > 1);
+    let page = Page::detect(name, &tables);
+    let mut sheets = tables.arrays;
     sheets.retain(has_columns);
-    sheets.extend(found.objects.into_iter().filter(is_known));
+    sheets.extend(tables.objects.into_iter().filter(is_known));
     if !sheets.is_empty() {
-        if let Some(key) = document::doubled::doubled_key(text) {
-            return Err(stands_twice(&key));
+        if let Some(key) = document::duplicate_keys::find_duplicate_key(text) {
+            return Err(duplicate_key_error(&key));
         }
-        let mut found = tables(name, sheets, ',', Layout::Records);
-        if let Gathered::Sources(sources) = &mut found {
+        let mut input = from_sheets(name, sheets, ',', Layout::Records);
+        if let DecodedInput::Sources(sources) = &mut input {
             sources.pages.extend(page);
         }
-        return Ok(found);
+        return Ok(input);
     }
     if is_object {
         plan(document::decode(text), Kind::Document)
     } else {
-        Err(crate::unknown_kind("a JSON list"))
+        Err(crate::unknown_format_error("a JSON list"))
     }
 }
 
 /// The error for a duplicate key, whose value is ambiguous.
-fn stands_twice(key: &str) -> Problem {
+fn duplicate_key_error(key: &str) -> Problem {
     refusal(
         code::UNKNOWN_KIND,
         format!(
             "The inventory cannot be read, because the key {} occurs more than once in one \
              object.",
-            shown(key)
+            excerpt(key)
         ),
         "Remove the duplicate key.",
     )
 }
 
-/// A separated text, or a link within a message.
-fn gather_list(name: &str, text: &str, tell: &mut dyn FnMut(u64)) -> Result<Gathered, Problem> {
-    // A header is read by itself: what is too wide is not of an unknown kind.
-    let first = csv::lines(text).find(|line| !line.trim().is_empty());
-    if let Some(Err(problem)) = first.map(csv::read)
+/// Decodes delimited text, or a link within a message.
+fn decode_delimited(
+    name: &str,
+    text: &str,
+    on_progress: &mut dyn FnMut(u64),
+) -> Result<DecodedInput, Problem> {
+    // Parse the first line alone, so that too many columns are not reported as an unknown format.
+    let first_line = csv::lines(text).find(|line| !line.trim().is_empty());
+    if let Some(Err(problem)) = first_line.map(csv::read)
         && problem.code.0 == code::TOO_MANY_ROWS
     {
         return Err(problem);
     }
-    let header = list_header(text);
+    let header = find_header_line(text);
     if header.is_none()
-        && let Ok(found) = gather_link(name, text, tell)
+        && let Ok(input) = decode_link(name, text, on_progress)
     {
-        return Ok(found);
+        return Ok(input);
     }
     if header.is_none()
-        && let Some(listed) = console::advice(text)
+        && let Some(problem) = console::unsupported_listing_error(text)
     {
-        return Err(listed);
+        return Err(problem);
     }
-    let unknown = || crate::unknown_kind(crate::kind_of_text(text.trim()));
-    let Some(first) = first else {
-        return Err(unknown());
+    let unknown_format = || crate::unknown_format_error(crate::describe_text(text.trim()));
+    let Some(first_line) = first_line else {
+        return Err(unknown_format());
     };
-    if header.is_none() && line_header(first).is_none_or(|header| header.raw().count() < 2) {
-        return Err(unknown());
+    if header.is_none() && parse_header(first_line).is_none_or(|header| header.raw().count() < 2) {
+        return Err(unknown_format());
     }
-    let separator = csv::separator(header.unwrap_or(first));
-    let mut after_quote = None;
-    match csv::read_noting(text, separator, tell, &mut after_quote) {
+    let separator = csv::detect_separator(header.unwrap_or(first_line));
+    let mut quote_warning = None;
+    match csv::read_with_warning(text, separator, on_progress, &mut quote_warning) {
         Ok(mut sheet) => {
             if header.is_none() {
-                add_titles(&mut sheet);
+                add_generic_headers(&mut sheet);
             }
-            let mut found = tables(name, vec![sheet], separator, Layout::Text);
-            if let Gathered::Sources(sources) = &mut found {
-                sources.problems.extend(after_quote);
+            let mut input = from_sheets(name, vec![sheet], separator, Layout::Text);
+            if let DecodedInput::Sources(sources) = &mut input {
+                sources.problems.extend(quote_warning);
             }
-            Ok(found)
+            Ok(input)
         }
         Err(problem) if header.is_some() => Err(problem),
-        Err(_) => Err(unknown()),
+        Err(_) => Err(unknown_format()),
     }
 }
 
 /// Adds generic headers to a table whose first row is data.
-fn add_titles(sheet: &mut Sheet) {
+fn add_generic_headers(sheet: &mut Sheet) {
     let is_blank = |row: &Row<'_>| row.cells().all(|cell| cell.trim().is_empty());
     let first = sheet.rows().find(|row| !is_blank(row));
     let Some(first) = first.filter(|first| !has_no_amount(first)) else {
@@ -444,54 +470,54 @@ fn add_titles(sheet: &mut Sheet) {
     let (line, cells) = (first.line(), first.cells().count());
     (1..=cells).for_each(|number| sheet.push(&format!("Column {number}")));
     sheet.end_row(line);
-    sheet.last_row_first();
+    sheet.move_last_row_to_front();
 }
 
-/// The first line that is the header of a list: the first one, or below a caption.
-fn list_header(text: &str) -> Option<&str> {
-    const MAX_ABOVE: usize = 20;
+/// Finds the first line that looks like a table's header row. Captions may precede it.
+fn find_header_line(text: &str) -> Option<&str> {
+    const MAX_LINES: usize = 20;
     let lines = csv::lines(text).filter(|line| !line.trim().is_empty());
-    let mut lines = lines.take(MAX_ABOVE).enumerate();
-    let found = lines.find(|(above, line)| {
-        let header = line_header(line).filter(may_be_list);
-        // A word by itself, in a message for instance, is no header.
-        header.is_some_and(|header| *above == 0 || header.title_count() > 1)
+    let mut lines = lines.take(MAX_LINES).enumerate();
+    let matched = lines.find(|(index, line)| {
+        let header = parse_header(line).filter(may_be_inventory);
+        // Below the first line, a single word is not a header. It may be part of a message.
+        header.is_some_and(|header| *index == 0 || header.non_empty_count() > 1)
     });
-    found.map(|(_, line)| line)
+    matched.map(|(_, line)| line)
 }
 
-fn line_header(line: &str) -> Option<Header> {
+fn parse_header(line: &str) -> Option<HeaderRow> {
     let (sheet, _) = csv::read(line).ok()?;
-    Some(Header::new(&sheet.rows().next()?))
+    Some(HeaderRow::new(&sheet.rows().next()?))
 }
 
-fn may_be_list(header: &Header) -> bool {
-    is_known(header) || header.recognised() == Recognised::Ambiguous
+fn may_be_inventory(header: &HeaderRow) -> bool {
+    is_known(header) || header.recognize() == Recognized::Ambiguous
 }
 
-fn tables(name: &str, sheets: Vec<Sheet>, separator: char, layout: Layout) -> Gathered {
+fn from_sheets(name: &str, sheets: Vec<Sheet>, separator: char, layout: Layout) -> DecodedInput {
     let sources = sheets.into_iter().map(|sheet| Source {
         file: name.to_owned(),
         decimal: match layout {
-            Layout::Text => Decimal::of(separator, &sheet),
-            _ => Decimal::Point,
+            Layout::Text => DecimalSeparator::detect(separator, &sheet),
+            _ => DecimalSeparator::Point,
         },
         sheet: match layout {
             Layout::Records => sheet,
-            _ => samples::by_server(transposed::upright(sheet)),
+            _ => samples::summarize_by_server(transposed::normalize_orientation(sheet)),
         },
         separator,
         layout,
     });
-    Gathered::Sources(Sources {
+    DecodedInput::Sources(Sources {
         sheets: sources.collect(),
         ..Sources::default()
     })
 }
 
-fn plan(plan: Result<crate::model::Plan, Problem>, kind: Kind) -> Result<Gathered, Problem> {
+fn plan(plan: Result<crate::model::Plan, Problem>, kind: Kind) -> Result<DecodedInput, Problem> {
     plan.map(|plan| {
-        Gathered::Plan(Box::new(Opened {
+        DecodedInput::Plan(Box::new(Opened {
             plan,
             problems: Vec::new(),
             kind,
@@ -499,7 +525,7 @@ fn plan(plan: Result<crate::model::Plan, Problem>, kind: Kind) -> Result<Gathere
     })
 }
 
-fn two_ganeti_clusters() -> Problem {
+fn multiple_ganeti_error() -> Problem {
     refusal(
         code::UNKNOWN_KIND,
         "Two of the files are separate Ganeti clusters.".to_owned(),
@@ -507,12 +533,12 @@ fn two_ganeti_clusters() -> Problem {
     )
 }
 
-fn plan_among_others(name: &str) -> Problem {
+fn plan_with_other_files_error(name: &str) -> Problem {
     refusal(
         code::UNKNOWN_KIND,
         format!(
             "{} is a complete plan and cannot be combined with other files.",
-            shown(name)
+            excerpt(name)
         ),
         "Open it separately.",
     )

@@ -7,16 +7,16 @@ use crate::base::problem::{Place, Problem};
 use crate::report::refusal;
 use headroom_document::code;
 
-/// A text, and what was assumed about its encoding.
+/// A decoded text, with a warning if its encoding was guessed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DecodedText {
     /// The characters, without a byte order mark.
     pub text: String,
-    /// The encoding was assumed.
+    /// The warning that the encoding was guessed.
     pub problem: Option<Problem>,
 }
 
-/// The text of a file.
+/// Decodes the bytes of a text file. Fails for binary data.
 pub fn decode_text(bytes: &[u8]) -> Result<DecodedText, Problem> {
     match bytes {
         [0xef, 0xbb, 0xbf, rest @ ..] => utf8_or_windows(rest),
@@ -30,7 +30,7 @@ pub fn decode_text(bytes: &[u8]) -> Result<DecodedText, Problem> {
 
 fn utf8_or_windows(bytes: &[u8]) -> Result<DecodedText, Problem> {
     if bytes.contains(&0) {
-        return Err(not_text());
+        return Err(not_text_error());
     }
     if let Ok(text) = std::str::from_utf8(bytes) {
         return Ok(DecodedText {
@@ -49,20 +49,20 @@ fn utf8_or_windows(bytes: &[u8]) -> Result<DecodedText, Problem> {
     })
 }
 
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<DecodedText, Problem> {
+fn utf16(bytes: &[u8], to_code_unit: fn([u8; 2]) -> u16) -> Result<DecodedText, Problem> {
     let (pairs, rest) = bytes.as_chunks::<2>();
-    let units = pairs.iter().map(|&pair| unit(pair));
+    let units = pairs.iter().map(|&pair| to_code_unit(pair));
     let text: Result<String, _> = char::decode_utf16(units).collect();
     match text {
         Ok(text) if rest.is_empty() && !text.contains('\0') => Ok(DecodedText {
             text,
             problem: None,
         }),
-        _ => Err(not_text()),
+        _ => Err(not_text_error()),
     }
 }
 
-fn not_text() -> Problem {
+fn not_text_error() -> Problem {
     refusal(
         code::CHARACTER_ENCODING,
         "The file is not text.".to_owned(),
@@ -84,7 +84,7 @@ fn windows_1252(byte: u8) -> char {
 }
 
 /// Whether a text begins with a line such as `[hypervisors]`.
-pub(crate) fn is_section(text: &str) -> bool {
+pub(crate) fn starts_with_ini_section(text: &str) -> bool {
     let first = text.lines().next().unwrap_or_default().trim();
     let name = first
         .strip_prefix('[')
@@ -96,8 +96,8 @@ pub(crate) fn is_section(text: &str) -> bool {
     text.lines().count() > 1 && name.is_some_and(|name| !name.is_empty() && is_name(name))
 }
 
-/// The content of a Markdown code fence.
-pub(crate) fn without_fence(text: &str) -> &str {
+/// Removes a Markdown code fence around the text, if there is one.
+pub(crate) fn strip_code_fence(text: &str) -> &str {
     const FENCE: &str = "```";
     let inner = text.trim().strip_prefix(FENCE);
     let inner = inner.and_then(|inner| inner.strip_suffix(FENCE)?.split_once('\n'));

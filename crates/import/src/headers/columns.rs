@@ -1,11 +1,14 @@
 //! Maps header words to column meanings.
 //!
-//! The words are those that `titles` extracts from a header, in any order. Tool-specific headers are
-//! defined with the tool's format.
+//! The words are those that `column_header` extracts from a header, in any order. Tool-specific
+//! headers are defined with the tool's format.
 
 use Column::*;
 
-/// What a column holds.
+/// The meaning of a column.
+///
+/// The names of the variants that export formats use appear in the generated
+/// `docs/import-formats.md`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Column {
     Name,
@@ -15,14 +18,15 @@ pub(crate) enum Column {
     /// The parent of a host: its cluster, or a folder.
     Parent,
     Datacenter,
-    /// The vCenter that a row was read from, or the number of its cluster.
+    /// The vCenter that a row was exported from, or the id of its cluster.
     Source,
     Cores,
-    /// CPUs of a host: its sockets, where the cores of each are known, and its cores otherwise.
+    /// A host's CPUs, which are sockets if the cores per socket are known, and cores otherwise.
     Cpus,
     Threads,
-    /// The generation of a host's processors, or their model; and the one that VMs see instead, if any.
+    /// A host's CPU generation or model.
     Processor,
+    /// The CPU generation that VMs see instead (the EVC mode).
     SeenProcessor,
     Clock,
     Reserve,
@@ -30,40 +34,43 @@ pub(crate) enum Column {
     HostState,
     /// Whether a host is in maintenance mode.
     Maintenance,
-    /// The state of a node as failover clusters number it.
+    /// A failover cluster's node state code.
     NodeState,
-    /// The state of a host as PowerCLI numbers it.
+    /// PowerCLI's host state code.
     ConnectionState,
-    /// The state of a host as SCVMM numbers it.
+    /// SCVMM's host state code.
     CommunicationState,
-    /// Whether a host answers.
+    /// Whether a host responds.
     Live,
     /// The state of a host in a generic table.
-    SaidState,
-    /// A remark about a host, which may say that it is out of service.
-    Remark,
-    /// How something about a host is, which may say that it is out of service.
+    ReportedState,
+    /// A free-text note, which may mark a host as out of service.
+    Note,
+    /// The status of a component or aspect of a host, which may mark it as out of service.
     Condition,
-    /// The day since when a host is out of service.
-    OutSince,
-    /// Whatever else may say that a host is out of service.
+    /// The date on which a host went out of service.
+    OutOfServiceSince,
+    /// An additional state column, which may mark a host as out of service.
     OtherState,
-    /// The conditions of a node of Kubernetes, and its taints.
+    /// The conditions or taints of a Kubernetes node.
     NodeConditions,
-    /// Whether a host is in no cluster, whatever its folder is called.
+    /// Whether a host is in no cluster, regardless of its parent folder.
     StandAlone,
-    /// The state of a host and that of a VM, as OpenNebula numbers them.
+    /// OpenNebula's host state code.
     NebulaHost,
+    /// OpenNebula's VM state code.
     NebulaVm,
-    /// Hundredths of the threads of a host.
+    /// A host's CPU capacity in percent, at 100 per thread.
     CpuPercent,
-    /// Where the disks of a VM are: `[datastore1] web/web.vmx`.
+    /// The path of a VM's files, such as `[datastore1] web/web.vmx`.
     Path,
-    /// How many hosts reach a storage, or whether more than one does; and what it holds.
+    /// The number of hosts that reach a datastore, or that belong to a cluster.
     HostCount,
+    /// Whether a datastore is shared between hosts.
     Shared,
+    /// The content types of a datastore, such as `images`.
     Content,
-    /// What a cloud calls the size of a VM, which another table describes.
+    /// A VM's flavor or instance type, which another table defines.
     SizeName,
     /// The part of a VM's reference that distinguishes VMs with the same name.
     Namespace,
@@ -74,71 +81,76 @@ pub(crate) enum Column {
     Priority,
     HighlyAvailable,
     AntiAffinity,
-    /// The other VMs that a VM is kept apart from.
+    /// The other VMs that must not share a host with this VM.
     NotWith,
     Affinity,
     Power,
     MemoryInUse,
-    /// What the disks of a VM may grow to, and what they hold now.
+    /// A VM's provisioned disk space.
     Disk,
     DiskUsed,
-    /// The size of a VM's first disk, where a tool says nothing about others.
+    /// The size of a VM's first disk, from a tool that omits the others.
     FirstDisk,
     MemoryReservation,
     CpuReservation,
     PossibleOwners,
     PreferredOwners,
     HostBound,
-    /// What kind of guest it is: a VM or a container.
+    /// The guest type: VM or container.
     Container,
     Template,
-    /// Whom to ask about a VM.
+    /// The person responsible for a VM.
     Contact,
     DirtyRate,
     /// The unit of the amounts in the same row.
     Unit,
-    /// What other tables call the same VM or host.
+    /// The id by which other tables refer to the VM or host.
     Id,
     /// Clock of all cores together.
     TotalClock,
     ThreadsPerCore,
     Sockets,
     CoresPerSocket,
-    /// Dynamic memory: in force or not, and its amounts.
+    /// Whether dynamic memory is enabled. The next four variants are its sizes.
     Dynamic,
     Startup,
     Minimum,
     Maximum,
     Assigned,
-    /// Power states as PowerCLI and as SCVMM number them.
+    /// PowerCLI's power state code.
     PowerCli,
+    /// SCVMM's power state code.
     PowerScvmm,
-    /// Whether the cluster looks after a VM: a state, empty where it does not.
+    /// The HA state, which is empty for a VM that HA does not manage.
     HaState,
-    /// What a group of a failover cluster is: a VM, or one of its disks.
+    /// The type of a failover cluster group, such as a VM or a disk.
     GroupKind,
-    /// Whether vSphere HA protects a VM at this moment.
+    /// Whether vSphere HA currently protects a VM.
     Protected,
-    /// Whether a VM is a part of its platform, which stays with its host.
+    /// Whether a VM is a platform agent, which is bound to its host.
     Agent,
-    /// Which of the two copies of a fault-tolerant VM it is.
+    /// Whether a fault-tolerant VM is the primary or the secondary.
     FaultToleranceRole,
-    /// In force: a rule of DRS; what it says, about which VMs and hosts. Or a host that takes VMs.
+    /// Whether a rule is active, or whether a host accepts VMs.
     Enabled,
+    /// Whether a DRS rule specifies affinity rather than anti-affinity.
     KeepTogether,
     RuleType,
+    /// The members of a rule or group.
     Members,
     RuleHosts,
-    /// The group of hosts that a rule names, and whether its VMs may run on no others.
+    /// The host group that a rule names.
     HostGroup,
+    /// Whether a rule's VMs may run only on its hosts.
     Strict,
     /// How many members of an anti-affinity group may share a host.
     MostPerHost,
     /// Whether a rule is off.
     Disabled,
-    /// What votes beside the nodes.
+    /// A cluster's quorum witness.
     Witness,
-    /// What vCenter says about a cluster.
+    /// Whether HA is enabled for a cluster. The following variants are vCenter's admission control
+    /// values.
     HaEnabled,
     AdmissionControl,
     FailoverLevel,
@@ -152,15 +164,15 @@ pub(crate) enum Column {
 }
 
 impl Column {
-    /// Whether only lists of hosts have it.
-    pub(crate) fn is_of_hosts(self) -> bool {
+    /// Whether only host tables have this column.
+    pub(crate) fn is_host_only(self) -> bool {
         matches!(
             self,
             Column::Cores | Column::Cpus | Column::Threads | Column::HostState | Column::OtherState
         )
     }
 
-    /// Whether it says how large a host or a VM is, or its disks.
+    /// Whether the column is the memory or disk size of a host or VM.
     pub(crate) fn is_size(self) -> bool {
         matches!(self, Column::Memory | Column::Startup | Column::Assigned) || self.is_disk()
     }
@@ -169,7 +181,7 @@ impl Column {
         matches!(self, Column::Disk | Column::DiskUsed | Column::FirstDisk)
     }
 
-    /// Whether it holds bytes or their multiples.
+    /// Whether the values are in bytes or a multiple of bytes, which includes disk sizes.
     pub(crate) fn is_memory(self) -> bool {
         self.is_size()
             || matches!(
@@ -183,8 +195,8 @@ impl Column {
             )
     }
 
-    /// Whether it holds amounts, with a unit or without.
-    pub(crate) fn is_number(self) -> bool {
+    /// Whether the values are sizes, frequencies or rates, whose unit may be omitted.
+    pub(crate) fn is_quantity(self) -> bool {
         self.is_memory()
             || matches!(
                 self,
@@ -192,8 +204,8 @@ impl Column {
             )
     }
 
-    /// Whether it holds answers to a question.
-    pub(crate) fn is_answer(self) -> bool {
+    /// Whether the values are yes or no.
+    pub(crate) fn is_boolean(self) -> bool {
         matches!(
             self,
             Column::Enabled
@@ -205,9 +217,9 @@ impl Column {
         )
     }
 
-    /// Whether it holds numbers of any kind.
-    pub(crate) fn is_figure(self) -> bool {
-        self.is_number()
+    /// Whether the values are numbers, including counts.
+    pub(crate) fn is_numeric(self) -> bool {
+        self.is_quantity()
             || matches!(
                 self,
                 Column::Count
@@ -223,22 +235,24 @@ impl Column {
     }
 }
 
-/// Columns, each with its titles in the order of preference: the words of a title that people chose
-/// ([`titles`](crate::headers::titles)), or the key of a tool's own.
-pub(crate) type Columns = &'static [(Column, &'static str)];
+/// Column meanings, each with its comma-separated headers in order of preference.
+///
+/// A header is a phrase of [normalized words](crate::headers::column_header) for a generic table,
+/// or a key for a tool's format.
+pub(crate) type ColumnPatterns = &'static [(Column, &'static str)];
 
-/// The parts of a text such as `memory, host memory`.
-pub(crate) fn listed(titles: &str) -> impl Iterator<Item = &str> {
-    titles.split([',']).map(str::trim_ascii)
+/// Splits a comma-separated text such as `memory, host memory`.
+pub(crate) fn split_commas(text: &str) -> impl Iterator<Item = &str> {
+    text.split([',']).map(str::trim_ascii)
 }
 
-/// A host's name in its own list, and where a VM runs in a list of VMs.
+/// Headers for the name in a host table, or for the current host in a VM table.
 pub(crate) const HOST_NAMES: &str = "host, host name, server host";
 pub(crate) const VM_NAMES: &str = "vm, vm name, server vm";
 /// Headers for a host name or a VM name, depending on the other headers.
 pub(crate) const SERVER_NAMES: &str = "server, server name";
 
-pub(crate) const HOST_COLUMNS: Columns = &[
+pub(crate) const HOST_COLUMNS: ColumnPatterns = &[
     (Name, "host, host name, server host, name"),
     (Count, "count, host count"),
     (
@@ -282,7 +296,7 @@ pub(crate) const HOST_COLUMNS: Columns = &[
     (SeenProcessor, "evc"),
 ];
 
-pub(crate) const VM_COLUMNS: Columns = &[
+pub(crate) const VM_COLUMNS: ColumnPatterns = &[
     (Name, "vm, vm name, server vm, name"),
     (Count, "count, vm count"),
     (
@@ -345,10 +359,11 @@ pub(crate) const VM_COLUMNS: Columns = &[
     (Unit, "unit"),
 ];
 
-/// Columns that only lists of VMs, or only lists of hosts have, beside their names.
+/// Headers other than the name that identify a VM table.
 pub(crate) const ONLY_VMS: &str = "\
     vcpu, priority, priority restart, ha, ha priority, ha priority restart, apart, power state, \
     current host, on";
+/// Headers other than the name that identify a host table.
 pub(crate) const ONLY_HOSTS: &str =
     "core, thread, clock, cpu clock, maintenance, rack, faultdomain, socket, vm count";
 

@@ -1,96 +1,117 @@
 //! Recognizes additional columns that users add to a tool's export or to their own table.
 
 use crate::cells::state_words::MAINTENANCE;
-use crate::headers::columns::{Column, Columns, HOST_COLUMNS};
-use crate::headers::header::{Header, RowKind};
-use crate::headers::titles::Title;
+use crate::headers::column_header::ColumnHeader;
+use crate::headers::columns::{Column, ColumnPatterns, HOST_COLUMNS};
+use crate::headers::header_row::{HeaderRow, RowKind};
 
-impl Header {
-    /// The columns of a tool's list, by their keys, with those that people have added to it; and the
-    /// titles of others.
-    pub(crate) fn keyed(
+impl HeaderRow {
+    /// Maps the columns of a tool's export by their keys, along with any that the user added.
+    /// Returns the (meaning, index) pairs and the ignored headers.
+    pub(crate) fn map_by_keys(
         &self,
-        rows: RowKind,
-        columns: Columns,
+        kind: RowKind,
+        columns: ColumnPatterns,
     ) -> (Vec<(Column, usize)>, Vec<&str>) {
-        let (mut found, mut ignored) = self.found(columns, Title::has_key);
-        let added = match rows {
-            RowKind::Hosts | RowKind::HostFacts => self.other_states(&found),
-            RowKind::Vms => self.added(&found),
+        let (mut mapping, mut ignored) = self.map_columns(columns, ColumnHeader::has_key);
+        let extra = match kind {
+            RowKind::Hosts | RowKind::HostFacts => self.extra_state_columns(&mapping),
+            RowKind::Vms => self.extra_vm_columns(&mapping),
             _ => Vec::new(),
         };
-        ignored.retain(|raw| !added.iter().any(|(_, at)| self.raw().nth(*at) == Some(raw)));
-        found.extend(added);
-        (found, ignored)
+        ignored.retain(|raw| {
+            !extra
+                .iter()
+                .any(|(_, index)| self.raw().nth(*index) == Some(raw))
+        });
+        mapping.extend(extra);
+        (mapping, ignored)
     }
 
-    /// What people say of the VMs of a tool's list in columns of their own.
-    fn added(&self, found: &[(Column, usize)]) -> Vec<(Column, usize)> {
-        let of_power = [
+    /// The columns that the user added to a tool's VM table, for meanings that are not in
+    /// `mapping`.
+    fn extra_vm_columns(&self, mapping: &[(Column, usize)]) -> Vec<(Column, usize)> {
+        let power_columns = [
             Column::Power,
             Column::PowerCli,
             Column::PowerScvmm,
             Column::NebulaVm,
         ];
-        let is_same = |one: Column, other: Column| {
-            one == other || of_power.contains(&one) && of_power.contains(&other)
+        let is_same = |a: Column, b: Column| {
+            a == b || power_columns.contains(&a) && power_columns.contains(&b)
         };
-        let is_known = |column| found.iter().any(|(known, _)| is_same(*known, column));
-        let is_read = |place| found.iter().any(|(_, read)| *read == place);
-        let added = ADDED.iter().filter(|(column, _)| !is_known(*column));
-        let places = added.flat_map(|&(column, phrases)| {
-            let places = self.places_saying(phrases).into_iter();
-            places.map(move |place| (column, place))
+        let is_mapped = |column| mapping.iter().any(|(mapped, _)| is_same(*mapped, column));
+        let is_read = |index| mapping.iter().any(|(_, mapped)| *mapped == index);
+        let candidates = EXTRA_VM_COLUMNS
+            .iter()
+            .filter(|(column, _)| !is_mapped(*column));
+        let indexes = candidates.flat_map(|&(column, phrases)| {
+            let indexes = self.indexes_matching(phrases).into_iter();
+            indexes.map(move |index| (column, index))
         });
-        places.filter(|(_, place)| !is_read(*place)).collect()
+        indexes.filter(|(_, index)| !is_read(*index)).collect()
     }
 
-    /// Columns beside those found that may say that a host is out of service, whatever its tool calls
-    /// them: lists are put together by hand, and tools have more than one word for it.
-    pub(crate) fn other_states(&self, found: &[(Column, usize)]) -> Vec<(Column, usize)> {
+    /// The columns outside `mapping` that may mark a host as out of service. Exports are often
+    /// edited by hand, and tools use several names for the state.
+    pub(crate) fn extra_state_columns(&self, mapping: &[(Column, usize)]) -> Vec<(Column, usize)> {
         // “Available (GB)” is memory.
-        let titles = self.titles().enumerate();
-        let titles = titles.filter(|(_, title)| title.unit.is_empty());
-        let said = titles.filter_map(|(place, title)| {
-            let known = STATES.iter().find(|(_, keys)| title.is_one_of(keys));
-            known.map(|(column, _)| (*column, place))
+        let headers = self.columns().enumerate();
+        let headers = headers.filter(|(_, header)| header.unit.is_empty());
+        let states = headers.filter_map(|(index, header)| {
+            let matched = STATE_COLUMNS
+                .iter()
+                .find(|(_, keys)| header.is_one_of(keys));
+            matched.map(|(column, _)| (*column, index))
         });
         let by_words = HOST_COLUMNS.iter();
         let by_words = by_words.filter(|(column, _)| *column == Column::Maintenance);
-        let by_words = self.places_of(by_words, Title::says);
-        let mut said: Vec<(Column, usize)> = said.chain(by_words).collect();
-        let others = self.places_where(|title| {
-            title.unit.is_empty() && title.has_part(STATE_PARTS) && !title.has_part(NOT_OF_HOSTS)
+        let by_words = self.match_columns(by_words, ColumnHeader::matches);
+        let mut states: Vec<(Column, usize)> = states.chain(by_words).collect();
+        let status_columns = self.indexes_where(|header| {
+            header.unit.is_empty()
+                && header.has_part(STATE_PARTS)
+                && !header.has_part(UNRELATED_PARTS)
         });
-        let is_known = |place: &usize| said.iter().any(|(_, known)| known == place);
-        let others: Vec<usize> = others
+        let is_matched = |index: &usize| states.iter().any(|(_, mapped)| mapped == index);
+        let status_columns: Vec<usize> = status_columns
             .into_iter()
-            .filter(|place| !is_known(place))
+            .filter(|index| !is_matched(index))
             .collect();
-        // “vCenter maintenance state”: “active” says that there is some.
-        let column = |place| match self.titles().nth(place) {
-            Some(title) if title.has_part(MAINTENANCE) => Column::Maintenance,
+        // Under “vCenter maintenance state”, the value “active” means in maintenance.
+        let column = |index| match self.columns().nth(index) {
+            Some(header) if header.has_part(MAINTENANCE) => Column::Maintenance,
             _ => Column::Condition,
         };
-        said.extend(others.into_iter().map(|place| (column(place), place)));
-        let since = self.places_where(|title| title.has_part(OUT) && title.has_part(SINCE));
-        said.retain(|(_, place)| !since.contains(place));
-        said.extend(since.into_iter().map(|place| (Column::OutSince, place)));
-        said.retain(|(_, place)| !found.iter().any(|(_, read)| read == place));
-        said
+        states.extend(
+            status_columns
+                .into_iter()
+                .map(|index| (column(index), index)),
+        );
+        let date_columns = self.indexes_where(|header| {
+            header.has_part(OUT_OF_SERVICE_PARTS) && header.has_part(SINCE_PARTS)
+        });
+        states.retain(|(_, index)| !date_columns.contains(index));
+        states.extend(
+            date_columns
+                .into_iter()
+                .map(|index| (Column::OutOfServiceSince, index)),
+        );
+        states.retain(|(_, index)| !mapping.iter().any(|(_, mapped)| mapped == index));
+        states
     }
 
     /// The columns with notes on hosts.
-    pub(crate) fn remarks(&self) -> impl Iterator<Item = (Column, usize)> {
-        let places = self
-            .places_where(|title| title.is_one_of(REMARKS))
+    pub(crate) fn note_columns(&self) -> impl Iterator<Item = (Column, usize)> {
+        let indexes = self
+            .indexes_where(|header| header.is_one_of(NOTE_KEYS))
             .into_iter();
-        places.map(|place| (Column::Remark, place))
+        indexes.map(|index| (Column::Note, index))
     }
 }
 
-/// What people add to a tool's list of VMs, in their own words.
-const ADDED: Columns = &[
+/// Columns that users commonly add to a tool's VM table.
+const EXTRA_VM_COLUMNS: ColumnPatterns = &[
     (Column::CurrentHost, "host, current host, on, host on"),
     (Column::HighlyAvailable, "ha, enabled ha"),
     (Column::AntiAffinity, "apart"),
@@ -107,9 +128,9 @@ const ADDED: Columns = &[
     ),
 ];
 
-/// How a host is, as tools and people call the column; or a question about it, whose “yes” means what
-/// its [`Column`] says.
-const STATES: Columns = &[
+/// Space-separated header keys for host states. For a yes/no column, the [`Column`] determines what
+/// “yes” means.
+const STATE_COLUMNS: ColumnPatterns = &[
     (
         Column::OtherState,
         "state status hoststate hoststatus nodestate nodestatus clusternodestate clusternodestatus \
@@ -134,34 +155,35 @@ const STATES: Columns = &[
         "online responding reachable up connected alive pingable powered poweredon",
     ),
     (
-        Column::Remark,
+        Column::Note,
         "role roles rolle hostrole noderole environment umgebung purpose zweck function funktion usage \
          verwendung ping heartbeat corosync",
     ),
     (Column::Condition, "monitoring agent"),
-    (Column::HaState, HA),
+    (Column::HaState, HA_KEYS),
 ];
 
-/// What says of hosts whether HA is on, or how it sees them.
-pub(crate) const HA: &str = "\
+/// Header keys for whether HA is enabled on a host, or for the host's state according to HA.
+pub(crate) const HA_KEYS: &str = "\
     ha haenabled haactive haaktiv haaktiviert haactif haattivo haactivo hastate hastatus hazustand etatha \
     statoha estadoha vsphereha clusterha hostha haconfigured highavailability hochverfugbarkeit \
     hautedisponibilite altadisponibilidad altadisponibilita";
 
-/// Beginnings of titles with the day since when a host is out of service.
-const OUT: &str = "outofservice decommissioned retired ausserbetrieb stillgelegt horsservice fueradeservicio defekt";
-const SINCE: &str = "since on date seit am datum depuis desde";
+/// A header with one of these substrings and one of `SINCE_PARTS` is the date on which a host went
+/// out of service.
+const OUT_OF_SERVICE_PARTS: &str = "outofservice decommissioned retired ausserbetrieb stillgelegt horsservice fueradeservicio defekt";
+const SINCE_PARTS: &str = "since on date seit am datum depuis desde";
 
-/// How people and tools call a state, beside whatever it is a state of: “vCenter status”, “État de connexion”.
+/// Substrings that mean “state” in headers such as “vCenter status” and “État de connexion”.
 const STATE_PARTS: &str = "status state etat estado stato zustand toestand tilstand";
-/// What has a state of its own, and says nothing of its host.
-const NOT_OF_HOSTS: &str = "\
+/// Substrings for things whose state does not affect whether the host is in service.
+const UNRELATED_PARTS: &str = "\
     warrant garant support backup disk platte licen lizenz storage tool patch update cert bios firmware raid \
     drs evc sync encrypt tpm snapshot guest vm contract vertrag replic monitor order bestell payment ntp ssh \
     statement static estate cstate spm powerstates sleepstate firewall alarm alert vsan antivir selinux";
 
 /// Headers of note columns.
-const REMARKS: &str = "\
+const NOTE_KEYS: &str = "\
     remark remarks note notes comment comments info bemerkung bemerkungen notiz notizen hinweis hinweise \
     kommentar anmerkung anmerkungen remarque remarques commentaire nota notas comentario comentarios \
     observaciones opmerking uwagi";

@@ -1,10 +1,10 @@
-//! Stage 3: decides what each column holds, and whether the rows are hosts or VMs.
+//! Stage 3: determines the meaning of each column, and whether the rows are hosts or VMs.
 
+pub(crate) mod column_header;
 pub(crate) mod columns;
 pub(crate) mod extra_columns;
-pub(crate) mod guessed;
-pub(crate) mod header;
+pub(crate) mod header_row;
+pub(crate) mod inference;
 pub(crate) mod platform;
-pub(crate) mod titles;
 pub(crate) mod unread_columns;
 pub(crate) mod vocabulary;

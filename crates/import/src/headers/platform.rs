@@ -5,52 +5,57 @@
 
 use std::collections::BTreeSet;
 
-use crate::headers::header::{Recognised, RowKind};
-use crate::headers::titles::{Title, compact, folded};
+use crate::headers::column_header::{ColumnHeader, compact, folded};
+use crate::headers::header_row::{Recognized, RowKind};
 use crate::headers::vocabulary::is_one_of;
 use crate::host_evidence::HostPlatform;
 use crate::layout::split::Table;
 use crate::model::{PlatformId, PlatformVersion};
 
-/// Titles of columns that name what runs on a host, or its version alone.
-const TITLES: &str =
+/// Substrings of headers for a host's hypervisor product or its version.
+const HEADER_PARTS: &str =
     "hypervisor platform plattform version product produkt operatingsystem betriebssystem";
 
 /// Parts of “hypervisor”, “hyperviseur”, “hipervisor”, “ipervisore”.
 pub(crate) const HYPERVISOR: &str = "hypervis ipervis";
 
-/// Whether a column names what runs on hosts.
-pub(crate) fn names_one(title: &Title, are_hosts: bool) -> bool {
-    title.has_part(HYPERVISOR) || are_hosts && title.has_part(TITLES)
+/// Whether a column may name the hypervisor. Generic headers such as “Version” count only in host
+/// tables.
+pub(crate) fn is_platform_column(header: &ColumnHeader, are_hosts: bool) -> bool {
+    header.has_part(HYPERVISOR) || are_hosts && header.has_part(HEADER_PARTS)
 }
 
 impl HostPlatform {
+    /// Derives a host's platform from its export format and the `cells` of its platform columns.
     pub(crate) fn new<'a>(
-        of_format: Option<PlatformId>,
+        from_format: Option<PlatformId>,
         cells: impl Iterator<Item = &'a str> + Clone,
     ) -> HostPlatform {
         let likely = cells
             .clone()
             .filter(|cell| is_product(cell))
-            .find_map(of_maker);
-        let is_vsphere = of_format == Some(PlatformId::Vsphere8);
+            .find_map(from_vendor_name);
+        let is_vsphere = from_format == Some(PlatformId::Vsphere8);
         let bare_version = || {
             cells
                 .clone()
                 .filter(|_| is_vsphere)
-                .find_map(|cell| in_text(&format!("esxi {cell}")))
+                .find_map(|cell| from_product_version(&format!("esxi {cell}")))
         };
-        let named = cells.clone().find_map(in_text).or_else(bare_version);
+        let named = cells
+            .clone()
+            .find_map(from_product_version)
+            .or_else(bare_version);
         // Tools for other platforms imitate the layout of RVTools.
         let is_imitation = is_vsphere
             && named
                 .or(likely)
                 .is_some_and(|id| !id.facts().key.starts_with("vsphere"));
         HostPlatform {
-            of_format: if is_imitation {
+            from_format: if is_imitation {
                 named.or(likely)
             } else {
-                of_format
+                from_format
             },
             named,
             version: cells.clone().find_map(|cell| {
@@ -63,76 +68,83 @@ impl HostPlatform {
         }
     }
 
-    /// Fills in what another row of the same host shows.
+    /// Fills in missing values from another row of the same host.
     pub(crate) fn merge(&mut self, other: HostPlatform) {
-        self.of_format = self.of_format.or(other.of_format);
+        self.from_format = self.from_format.or(other.from_format);
         self.named = self.named.or(other.named);
         self.version = self.version.or(other.version);
         self.likely = self.likely.or(other.likely);
     }
 }
 
-/// The platform that the lists name; and if they name none with its version, that whose usual version is likely.
-/// `None`: none, or several.
-pub(crate) fn named(
+/// Detects the platform from all tables, as (exact, likely).
+///
+/// The likely platform is the default version of a product that is named without one. Both are
+/// `None` if the tables name no platform or several.
+pub(crate) fn detect(
     tables: &[Table<'_>],
-    by_format: Option<PlatformId>,
+    from_format: Option<PlatformId>,
 ) -> (Option<PlatformId>, Option<PlatformId>) {
-    let is_vsphere = by_format.is_some_and(|id| id.facts().key.starts_with("vsphere"));
-    let (mut found, mut likely) = (BTreeSet::new(), BTreeSet::new());
+    let is_vsphere = from_format.is_some_and(|id| id.facts().key.starts_with("vsphere"));
+    let (mut versioned, mut likely) = (BTreeSet::new(), BTreeSet::new());
     for table in tables {
         let captions = [table.caption.as_str(), &table.source.sheet.name];
-        found.extend(captions.into_iter().filter_map(in_text));
-        likely.extend(captions.into_iter().filter_map(of_maker));
-        let of_hosts = table
+        versioned.extend(captions.into_iter().filter_map(from_product_version));
+        likely.extend(captions.into_iter().filter_map(from_vendor_name));
+        let host_columns = table
             .header
-            .places_saying("host, host name, current host, current host name, host on");
-        let titles = of_hosts
+            .indexes_matching("host, host name, current host, current host name, host on");
+        let headers = host_columns
             .iter()
-            .filter_map(|&place| table.header.raw().nth(place));
-        likely.extend(titles.filter_map(of_maker));
-        let formats = crate::vendors::recognised(&table.header);
+            .filter_map(|&index| table.header.raw().nth(index));
+        likely.extend(headers.filter_map(from_vendor_name));
+        let formats = crate::vendors::matching_formats(&table.header);
         let are_hosts = match formats.first() {
             Some(format) => format.rows == RowKind::Hosts,
-            None => table.recognised() == Recognised::As(RowKind::Hosts),
+            None => table.recognized() == Recognized::As(RowKind::Hosts),
         };
-        let places = table
+        let indexes = table
             .header
-            .places_where(|title| names_one(title, are_hosts));
+            .indexes_where(|header| is_platform_column(header, are_hosts));
         for row in &table.rows {
-            let cells = places.iter().map(|&place| row.cell(place));
-            likely.extend(cells.filter(|cell| is_product(cell)).filter_map(of_maker));
-            let cells = places.iter().map(|&place| (place, row.cell(place).trim()));
-            found.extend(cells.filter_map(|(place, cell)| {
-                let title = table.header.raw().nth(place).unwrap_or_default();
-                let is_of_esxi = is_vsphere || title.to_lowercase().contains("esxi");
-                // PowerCLI says “7.0.3” of a host.
-                if is_of_esxi && cell.starts_with(|c: char| c.is_ascii_digit()) {
-                    in_text(&format!("esxi {cell}"))
+            let cells = indexes.iter().map(|&index| row.cell(index));
+            likely.extend(
+                cells
+                    .filter(|cell| is_product(cell))
+                    .filter_map(from_vendor_name),
+            );
+            let cells = indexes.iter().map(|&index| (index, row.cell(index).trim()));
+            versioned.extend(cells.filter_map(|(index, cell)| {
+                let header = table.header.raw().nth(index).unwrap_or_default();
+                let is_esxi = is_vsphere || header.to_lowercase().contains("esxi");
+                // PowerCLI reports only the version, such as “7.0.3”.
+                if is_esxi && cell.starts_with(|c: char| c.is_ascii_digit()) {
+                    from_product_version(&format!("esxi {cell}"))
                 } else {
-                    in_text(cell)
+                    from_product_version(cell)
                 }
             }));
         }
     }
-    let only = |found: &BTreeSet<PlatformId>| found.first().filter(|_| found.len() == 1).copied();
-    match only(&likely).filter(|_| found.is_empty()) {
+    let single = |platforms: &BTreeSet<PlatformId>| {
+        platforms.first().filter(|_| platforms.len() == 1).copied()
+    };
+    match single(&likely).filter(|_| versioned.is_empty()) {
         Some(platform) if has_versions(platform) => (None, Some(platform)),
-        None => (only(&found), None),
+        None => (single(&versioned), None),
         platform => (platform, None),
     }
 }
 
-/// Whether there are several versions of a platform, as its key says (`vsphere-8`), or several things that restart its
-/// VMs.
+/// Whether a product name leaves a choice of versions (`vsphere-8`) or, for KVM, of HA managers.
 fn has_versions(platform: PlatformId) -> bool {
     let key = platform.facts().key;
     key.ends_with(|c: char| c.is_ascii_digit()) || key.starts_with("kvm")
 }
 
-/// The platform that a text names by its maker or product, in its usual version.
-fn of_maker(text: &str) -> Option<PlatformId> {
-    const MAKERS: [(&str, &str); 13] = [
+/// The default version of the platform whose vendor or product a text names.
+fn from_vendor_name(text: &str) -> Option<PlatformId> {
+    const VENDORS: [(&str, &str); 13] = [
         ("proxmox", "proxmox-ve"),
         ("pve", "proxmox-ve"),
         ("xcpng", "xcp-ng"),
@@ -148,20 +160,20 @@ fn of_maker(text: &str) -> Option<PlatformId> {
         ("qemu", "kvm-pacemaker"),
     ];
     let text = compact(text).replace("hypervisor", "");
-    let maker = MAKERS.iter().find(|(name, _)| text.contains(name));
-    PlatformId::from_key(maker?.1)
+    let vendor = VENDORS.iter().find(|(name, _)| text.contains(name));
+    PlatformId::from_key(vendor?.1)
 }
 
-/// Whether the hosts of a list run hypervisors of different makers, which are never one cluster.
-pub(crate) fn are_several(table: &Table<'_>) -> bool {
-    let places = table
+/// Whether a table's hosts run hypervisors from different vendors, and so cannot be one cluster.
+pub(crate) fn has_mixed_vendors(table: &Table<'_>) -> bool {
+    let indexes = table
         .header
-        .places_where(|title| title.key == "os" || title.has_part(TITLES));
+        .indexes_where(|header| header.key == "os" || header.has_part(HEADER_PARTS));
     let cells = table
         .rows
         .iter()
-        .flat_map(|row| places.iter().map(|&place| row.cell(place)));
-    const MAKERS: [&str; 6] = [
+        .flat_map(|row| indexes.iter().map(|&index| row.cell(index)));
+    const VENDORS: [&str; 6] = [
         "hyper-v|windows server|azure",
         "esx|vsphere|vmware",
         "proxmox",
@@ -169,27 +181,30 @@ pub(crate) fn are_several(table: &Table<'_>) -> bool {
         "nutanix|ahv",
         "kvm|libvirt",
     ];
-    let makers = cells.filter_map(|cell| {
+    let vendors = cells.filter_map(|cell| {
         let cell = folded(cell);
-        MAKERS
+        VENDORS
             .iter()
             .position(|names| names.split('|').any(|name| cell.contains(name)))
     });
-    makers.collect::<BTreeSet<_>>().len() > 1
+    vendors.collect::<BTreeSet<_>>().len() > 1
 }
 
-/// Whether a column with this title names a platform.
-pub(crate) fn is_named_below(table: &Table<'_>, title: &str) -> bool {
-    let places = table.header.places_where(|one| one.raw == title);
+/// Whether any cell under this header names a platform.
+pub(crate) fn column_names_platform(table: &Table<'_>, header: &str) -> bool {
+    let indexes = table
+        .header
+        .indexes_where(|candidate| candidate.raw == header);
     let mut cells = table
         .rows
         .iter()
-        .flat_map(|row| places.iter().map(|&place| row.cell(place)));
-    cells.any(|cell| in_text(cell).is_some() || is_product(cell))
+        .flat_map(|row| indexes.iter().map(|&index| row.cell(index)));
+    cells.any(|cell| from_product_version(cell).is_some() || is_product(cell))
 }
 
-/// The platform that a text names with its version, where it has several.
-fn in_text(text: &str) -> Option<PlatformId> {
+/// The platform that a text names. For a product with several supported versions, the text must
+/// include one.
+fn from_product_version(text: &str) -> Option<PlatformId> {
     const PRODUCTS: [(&str, &str); 18] = [
         ("pve-manager", "proxmox-ve"),
         ("proxmox", "proxmox-ve"),
@@ -210,7 +225,7 @@ fn in_text(text: &str) -> Option<PlatformId> {
         ("libvirt", "kvm-pacemaker"),
         ("qemu/kvm", "kvm-pacemaker"),
     ];
-    // “Hyper-V 2019” is that of Windows Server 2019.
+    // “Hyper-V 2019” means Windows Server 2019.
     let text = folded(text).replace("hyper-v ", "server ");
     let product = PRODUCTS.iter().find(|(name, _)| text.contains(name));
     let vsphere = || {
@@ -226,7 +241,8 @@ fn in_text(text: &str) -> Option<PlatformId> {
     PlatformId::from_key(&key)
 }
 
-/// “VMware ESXi 8.0.2”, “KVM”, but not “esxi01”.
+/// Whether a cell is a product name such as “VMware ESXi 8.0.2” or “KVM”, rather than a host name
+/// such as “esxi01”.
 pub(crate) fn is_product(cell: &str) -> bool {
     const PRODUCTS: &str = "\
         vmware esxi vsphere hyperv microsofthyperv windowsserver kvm qemu proxmox xcpng xenserver \
@@ -244,11 +260,11 @@ pub(crate) fn is_product(cell: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{in_text, of_maker};
+    use super::{from_product_version, from_vendor_name};
 
     #[test]
-    fn a_product_is_told_with_its_version() {
-        for (text, expect) in [
+    fn detects_platform_from_product_and_version() {
+        for (text, expected) in [
             ("Proxmox VE 8.2", Some("proxmox-ve")),
             ("VMware ESXi 7.0.3 build-20328353", Some("vsphere-7")),
             (
@@ -259,17 +275,17 @@ mod tests {
             ("VMware ESXi", None),
             ("Ubuntu 24.04", None),
         ] {
-            let found = in_text(text).map(|id| id.facts().key);
-            assert_eq!(found, expect, "{text}");
+            let actual = from_product_version(text).map(|id| id.facts().key);
+            assert_eq!(actual, expected, "{text}");
         }
-        for (text, expect) in [
+        for (text, expected) in [
             ("VMware ESXi", Some("vsphere-8")),
             ("esxi_hostname", Some("vsphere-8")),
             ("Hypervisor", None),
             ("PVE 8.2.4", Some("proxmox-ve")),
         ] {
-            let found = of_maker(text).map(|id| id.facts().key);
-            assert_eq!(found, expect, "{text}");
+            let actual = from_vendor_name(text).map(|id| id.facts().key);
+            assert_eq!(actual, expected, "{text}");
         }
     }
 }

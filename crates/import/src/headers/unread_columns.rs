@@ -1,41 +1,42 @@
-//! Flags hosts and VMs by columns that affect the result although a plan cannot hold their values.
+//! Flags hosts and VMs by columns that affect the result although a plan cannot store their values.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
-use crate::cells::list::{Entry, List};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::{Issue, Origin};
+use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::Column;
-use crate::headers::header::{Recognised, RowKind};
-use crate::headers::titles::{Title, compact};
+use crate::headers::header_row::{Recognized, RowKind};
 use crate::headers::vocabulary::is_one_of;
-use crate::inventory::{Inventory, Places};
+use crate::inventory::{Inventory, VmLookup};
 use crate::layout::split::Table;
 use crate::model::{CheckKind, NoteResult};
 use crate::problems::Problems;
 use crate::vendors;
 use headroom_document::code;
 
-/// A column that matters.
-struct Meaning {
-    /// Its titles, as formats compare them: several that say parts of one thing.
-    titles: &'static str,
-    matters: fn(&str) -> bool,
+/// A column that is not imported, and the warning for its significant values.
+struct ColumnWarning {
+    /// Space-separated header keys. For `RULES`, they are matched as substrings.
+    keys: &'static str,
+    /// Whether a cell's value triggers the warning.
+    applies: fn(&str) -> bool,
     /// Whether the warning shows the cells.
-    has_names: bool,
+    shows_values: bool,
     issue: Issue,
 }
 
 const DRS_RULES: &str = "clusterrules clusterrulenames";
 
-/// Devices that a VM takes with it nowhere.
+/// Header keys for host devices, which cannot move with a VM.
 const DEVICES: &str = "\
     usbpassthrough usbdongle usb usbdevice usbdevices dongle passthrough pcipassthrough passthroughdevices pcidevices gpu \
     vgpu sriov gpulist gpusassigned attachedpcis vgpus spectemplatespecdomaindevicesgpus \
     spectemplatespecdomaindeviceshostdevices devicenode";
 
-/// Parts of titles that speak of rules, in whatever words.
+/// Substrings of headers that indicate placement rules.
 const RULES: &str = "\
     affinit afinidad drsgroup drsvmgroup drsgruppe groupedrs grupodrs gruppodrs keeptogether keepwith keepapart mustrun mustnot shouldrun notwith notonsame pinned \
     pinto drsrule harule hostrule placementrule vmrule constraint samehost differenthost fixedhost \
@@ -47,11 +48,11 @@ const PHYSICAL: (&str, &str) = (
     "rows describe physical servers, which are counted as VMs",
 );
 
-const MEANINGS: &[Meaning] = &[
-    Meaning {
-        titles: DRS_RULES,
-        matters: says_something,
-        has_names: true,
+const WARNINGS: &[ColumnWarning] = &[
+    ColumnWarning {
+        keys: DRS_RULES,
+        applies: has_value,
+        shows_values: true,
         issue: Issue {
             code: code::RULE_NOT_TAKEN,
             note: None,
@@ -62,10 +63,10 @@ const MEANINGS: &[Meaning] = &[
             action: "Import the output of Get-DrsRule and Get-DrsVMHostRule too, or enter the rules.",
         },
     },
-    Meaning {
-        titles: RULES,
-        matters: |cell| says_something(cell) && !is_no(cell),
-        has_names: true,
+    ColumnWarning {
+        keys: RULES,
+        applies: |cell| has_value(cell) && !is_no(cell),
+        shows_values: true,
         issue: Issue {
             code: code::RULE_NOT_TAKEN,
             note: None,
@@ -76,10 +77,10 @@ const MEANINGS: &[Meaning] = &[
             action: "Enter each rule as affinity, anti-affinity, possible owners or preferred owners.",
         },
     },
-    Meaning {
-        titles: "sharedstorage sharedstorages gemeinsamerspeicher stockagepartage",
-        matters: is_no,
-        has_names: false,
+    ColumnWarning {
+        keys: "sharedstorage sharedstorages gemeinsamerspeicher stockagepartage",
+        applies: is_no,
+        shows_values: false,
         issue: Issue {
             code: code::RULE_NOT_TAKEN,
             note: Some((CheckKind::Storage, NoteResult::Unread)),
@@ -92,10 +93,10 @@ const MEANINGS: &[Meaning] = &[
             action: "Mark these VMs as bound to their hosts.",
         },
     },
-    Meaning {
-        titles: "latencysensitivity latencysensitivitylevel",
-        matters: |cell| cell.eq_ignore_ascii_case("high"),
-        has_names: false,
+    ColumnWarning {
+        keys: "latencysensitivity latencysensitivitylevel",
+        applies: |cell| cell.eq_ignore_ascii_case("high"),
+        shows_values: false,
         issue: Issue {
             code: code::LOST_MEANING,
             note: None,
@@ -108,10 +109,10 @@ const MEANINGS: &[Meaning] = &[
             action: "Enter the CPU and memory reservations.",
         },
     },
-    Meaning {
-        titles: "connectionstate",
-        matters: |cell| is_one(cell, "orphaned inaccessible invalid disconnected"),
-        has_names: true,
+    ColumnWarning {
+        keys: "connectionstate",
+        applies: |cell| is_keyword(cell, "orphaned inaccessible invalid disconnected"),
+        shows_values: true,
         issue: Issue {
             code: code::LOST_MEANING,
             note: None,
@@ -122,13 +123,13 @@ const MEANINGS: &[Meaning] = &[
             action: "Remove VMs that no longer exist from the table.",
         },
     },
-    Meaning {
-        titles: "limit memorylimit memlimit cpulimit",
-        matters: |cell| {
+    ColumnWarning {
+        keys: "limit memorylimit memlimit cpulimit",
+        applies: |cell| {
             let is_number = cell.starts_with(|c: char| c.is_ascii_digit());
             is_number && cell.contains(|c| matches!(c, '1'..='9'))
         },
-        has_names: false,
+        shows_values: false,
         issue: Issue {
             code: code::LOST_MEANING,
             note: None,
@@ -139,10 +140,10 @@ const MEANINGS: &[Meaning] = &[
             action: "To apply a memory limit, enter it as the VM's memory.",
         },
     },
-    Meaning {
-        titles: "inquarantinemode vhostinquarantinemode",
-        matters: is_yes,
-        has_names: false,
+    ColumnWarning {
+        keys: "inquarantinemode vhostinquarantinemode",
+        applies: is_yes,
+        shows_values: false,
         issue: Issue {
             code: code::LOST_MEANING,
             note: None,
@@ -153,10 +154,10 @@ const MEANINGS: &[Meaning] = &[
             action: "To exclude a host, set its state to maintenance in the plan.",
         },
     },
-    Meaning {
-        titles: "isvirtual",
-        matters: is_no,
-        has_names: false,
+    ColumnWarning {
+        keys: "isvirtual",
+        applies: is_no,
+        shows_values: false,
         issue: Issue {
             code: code::LOST_MEANING,
             note: None,
@@ -164,10 +165,10 @@ const MEANINGS: &[Meaning] = &[
             action: "Remove servers that will not become VMs from the table.",
         },
     },
-    Meaning {
-        titles: "isphysical",
-        matters: is_yes,
-        has_names: false,
+    ColumnWarning {
+        keys: "isphysical",
+        applies: is_yes,
+        shows_values: false,
         issue: Issue {
             code: code::LOST_MEANING,
             note: None,
@@ -175,10 +176,10 @@ const MEANINGS: &[Meaning] = &[
             action: "Remove servers that will not become VMs from the table.",
         },
     },
-    Meaning {
-        titles: "nodeweight",
-        matters: |cell| cell == "0",
-        has_names: false,
+    ColumnWarning {
+        keys: "nodeweight",
+        applies: |cell| cell == "0",
+        shows_values: false,
         issue: Issue {
             code: code::LOST_MEANING,
             note: None,
@@ -189,10 +190,10 @@ const MEANINGS: &[Meaning] = &[
             action: "Check quorum by hand without these votes.",
         },
     },
-    Meaning {
-        titles: "replicationmode",
-        matters: |cell| is_one(cell, "replica testreplica extendedreplica 2 3 4"),
-        has_names: false,
+    ColumnWarning {
+        keys: "replicationmode",
+        applies: |cell| is_keyword(cell, "replica testreplica extendedreplica 2 3 4"),
+        shows_values: false,
         issue: Issue {
             code: code::LOST_MEANING,
             note: None,
@@ -203,10 +204,10 @@ const MEANINGS: &[Meaning] = &[
             action: "Leave out stopped VMs if the replicas will not be started here.",
         },
     },
-    Meaning {
-        titles: DEVICES,
-        matters: |cell| says_something(cell) && !is_no(cell),
-        has_names: false,
+    ColumnWarning {
+        keys: DEVICES,
+        applies: |cell| has_value(cell) && !is_no(cell),
+        shows_values: false,
         issue: Issue {
             code: code::RULE_NOT_TAKEN,
             note: None,
@@ -217,10 +218,10 @@ const MEANINGS: &[Meaning] = &[
             action: "Enter the possible owners of each VM, or mark it as bound to its host.",
         },
     },
-    Meaning {
-        titles: "dynamicmemory dynamicmemoryenabled balloon ballooning",
-        matters: is_yes,
-        has_names: false,
+    ColumnWarning {
+        keys: "dynamicmemory dynamicmemoryenabled balloon ballooning",
+        applies: is_yes,
+        shows_values: false,
         issue: Issue {
             code: code::LOST_MEANING,
             note: None,
@@ -234,158 +235,171 @@ const MEANINGS: &[Meaning] = &[
     },
 ];
 
-/// Flags each host or VM that has such a value. DRS rules that another table describes are skipped.
-pub(crate) fn flag(inventory: &mut Inventory, tables: &[Table<'_>], lists: &[List<'_>]) {
-    let rule_lists = lists.iter().filter(|list| list.kind == RowKind::Rules);
-    let described = rule_lists.flat_map(List::entries);
-    let described: BTreeSet<String> = described.map(|rule| rule.owned(Column::Name)).collect();
-    let mut vms = None;
+/// Flags each host or VM with a value that `WARNINGS` covers. DRS rules that another table
+/// describes are skipped.
+pub(crate) fn flag(
+    inventory: &mut Inventory,
+    tables: &[Table<'_>],
+    mapped_tables: &[MappedTable<'_>],
+) {
+    let rule_tables = mapped_tables
+        .iter()
+        .filter(|mapped| mapped.kind == RowKind::Rules);
+    let described_rules = rule_tables.flat_map(MappedTable::entries);
+    let described_rules: BTreeSet<String> = described_rules
+        .map(|rule| rule.text_or_empty(Column::Name))
+        .collect();
+    let mut vm_index = None;
     let lists_devices = |table: &Table<'_>| {
-        lists
-            .iter()
-            .any(|list| list.kind == RowKind::Devices && std::ptr::eq(list.header, &table.header))
+        mapped_tables.iter().any(|mapped| {
+            mapped.kind == RowKind::Devices && std::ptr::eq(mapped.header, &table.header)
+        })
     };
-    for (table, meaning) in tables
+    for (table, warning) in tables
         .iter()
         .filter(|table| !lists_devices(table))
-        .flat_map(|table| MEANINGS.iter().map(move |one| (table, one)))
+        .flat_map(|table| WARNINGS.iter().map(move |warning| (table, warning)))
     {
-        let is_drs = meaning.titles == DRS_RULES;
-        let has_names = is_drs && table.header.has_key("clusterrulenames");
-        let places = table.unread_places(|title| {
-            if has_names {
-                title.key == "clusterrulenames"
+        let is_drs = warning.keys == DRS_RULES;
+        let has_rule_names = is_drs && table.header.has_key("clusterrulenames");
+        let indexes = table.unread_columns(|header| {
+            if has_rule_names {
+                header.key == "clusterrulenames"
             } else {
-                meaning.is_of(title)
+                warning.matches(header)
             }
         });
-        let is_rule = meaning.issue.code == code::RULE_NOT_TAKEN;
-        if places.is_empty()
+        let is_rule = warning.issue.code == code::RULE_NOT_TAKEN;
+        if indexes.is_empty()
             || is_rule && lists_hosts(table)
-            || is_drs && !has_names && !described.is_empty()
+            || is_drs && !has_rule_names && !described_rules.is_empty()
         {
             continue;
         }
         let is_described = |cell: &str| {
-            described.contains(cell) || cell.split(',').all(|name| described.contains(name.trim()))
+            described_rules.contains(cell)
+                || cell
+                    .split(',')
+                    .all(|name| described_rules.contains(name.trim()))
         };
-        let mut found: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
+        let mut values_by_line: BTreeMap<usize, Vec<&str>> = BTreeMap::new();
         for row in &table.rows {
-            let cells = places.iter().map(|&place| row.cell(place).trim());
+            let cells = indexes.iter().map(|&index| row.cell(index).trim());
             for cell in
-                cells.filter(|cell| (meaning.matters)(cell) && !(is_drs && is_described(cell)))
+                cells.filter(|cell| (warning.applies)(cell) && !(is_drs && is_described(cell)))
             {
-                found
+                values_by_line
                     .entry(row.line())
                     .or_default()
-                    .push(if meaning.has_names { cell } else { "" });
+                    .push(if warning.shows_values { cell } else { "" });
             }
         }
-        let own = lists
+        let matching_tables = mapped_tables
             .iter()
-            .filter(|list| std::ptr::eq(list.header, &table.header));
-        for entry in own.flat_map(List::entries) {
-            let Some(values) = found.remove(&entry.line()) else {
+            .filter(|mapped| std::ptr::eq(mapped.header, &table.header));
+        for entry in matching_tables.flat_map(MappedTable::entries) {
+            let Some(values) = values_by_line.remove(&entry.line()) else {
                 continue;
             };
             // A stopped VM whose row was left out has been reported already.
             let is_off = entry
                 .text(Column::Power)
-                .is_some_and(|cell| is_one(cell, "poweredoff off stopped"));
-            if !flag_row(inventory, &mut vms, &entry, &meaning.issue, &values) && !is_off {
-                let cause = format!("{}: 1 {}.", entry.place(), meaning.issue.text.0);
+                .is_some_and(|cell| is_keyword(cell, "poweredoff off stopped"));
+            if !flag_row(inventory, &mut vm_index, &entry, &warning.issue, &values) && !is_off {
+                let cause = format!("{}: 1 {}.", entry.location(), warning.issue.text.0);
                 let problems = &mut inventory.problems;
                 let mark = problems.mark();
-                meaning.warn(Place::Row(entry.line()), cause, problems);
-                problems.attribute_to_row(mark, || (entry.owned(Column::Name), entry.origin()));
+                warning.warn(Place::Row(entry.line()), cause, problems);
+                problems
+                    .attribute_to_row(mark, || (entry.text_or_empty(Column::Name), entry.origin()));
             }
         }
         // The cluster of the remaining rows is unknown.
-        if let Some(line) = found.keys().next() {
-            let (one, many) = meaning.issue.text;
-            let text = counted(found.len() as u64, one, many);
-            let cause = format!("{}{text}, first in row {line}.", table.name());
-            meaning.warn(Place::Text, cause, &mut inventory.problems);
+        if let Some(line) = values_by_line.keys().next() {
+            let (singular, plural) = warning.issue.text;
+            let text = counted(values_by_line.len() as u64, singular, plural);
+            let cause = format!("{}{text}, first in row {line}.", table.message_prefix());
+            warning.warn(Place::Text, cause, &mut inventory.problems);
         }
     }
 }
 
-/// Flags the host or VM of a row. Returns whether it was found.
+/// Flags the host or VM of a row. Returns whether it was found. `vm_index` is built on first use.
 fn flag_row(
     inventory: &mut Inventory,
-    vms: &mut Option<Places>,
+    vm_index: &mut Option<VmLookup>,
     entry: &Entry<'_>,
     issue: &'static Issue,
     values: &[&str],
 ) -> bool {
-    if matches!(entry.list().kind, RowKind::Hosts | RowKind::HostFacts) {
-        let (name, list) = (entry.owned(Column::Name), entry.list());
+    if matches!(entry.table().kind, RowKind::Hosts | RowKind::HostFacts) {
+        let (name, mapped) = (entry.text_or_empty(Column::Name), entry.table());
         let mut hosts = inventory.hosts.iter_mut();
-        let host = hosts.find(|one| match list.kind {
-            RowKind::Hosts => (one.list, one.line) == (list.number, entry.line()),
-            _ => one.host.name.eq_ignore_ascii_case(&name),
+        let host = hosts.find(|record| match mapped.kind {
+            RowKind::Hosts => (record.table_number, record.line) == (mapped.number, entry.line()),
+            _ => record.host.name.eq_ignore_ascii_case(&name),
         });
         return host
             .map(|host| values.iter().for_each(|value| host.flag(issue, value)))
             .is_some();
     }
-    let place = entry.find_vm(vms.get_or_insert_with(|| inventory.places_of_vms()));
-    let vm = place.and_then(|place| inventory.vms.get_mut(place as usize));
+    let index = entry.find_vm(vm_index.get_or_insert_with(|| inventory.index_vms()));
+    let vm = index.and_then(|index| inventory.vms.get_mut(index as usize));
     vm.map(|vm| values.iter().for_each(|value| vm.flag(issue, value)))
         .is_some()
 }
 
 /// Whether the rows are hosts. Their devices do not restrict placement.
 fn lists_hosts(table: &Table<'_>) -> bool {
-    let formats = vendors::recognised(&table.header);
+    let formats = vendors::matching_formats(&table.header);
     if formats.is_empty() {
-        table.recognised() == Recognised::As(RowKind::Hosts)
+        table.recognized() == Recognized::As(RowKind::Hosts)
     } else {
         formats.iter().all(|format| format.rows == RowKind::Hosts)
     }
 }
 
-/// Whether a text speaks of rules about where VMs run.
-pub(crate) fn speaks_of_rules(text: &str) -> bool {
-    const OTHERS: &str = "rule regel regla regle regola apart together";
+/// Whether a text mentions placement rules.
+pub(crate) fn mentions_rules(text: &str) -> bool {
+    const GENERIC_PARTS: &str = "rule regel regla regle regola apart together";
     let text = compact(text);
-    let mut parts = RULES.split_whitespace().chain(OTHERS.split(' '));
+    let mut parts = RULES.split_whitespace().chain(GENERIC_PARTS.split(' '));
     parts.any(|part| text.contains(part))
 }
 
-/// Whether a column matters, whether it is read or not.
-pub(crate) fn has(title: &Title) -> bool {
-    MEANINGS.iter().any(|meaning| meaning.is_of(title))
+/// Whether a header matches any entry of `WARNINGS`.
+pub(crate) fn is_flagged_column(header: &ColumnHeader) -> bool {
+    WARNINGS.iter().any(|warning| warning.matches(header))
 }
 
-impl Meaning {
+impl ColumnWarning {
     fn warn(&self, place: Place, cause: String, problems: &mut Problems) {
         let problem = Problem::warning(self.issue.code, place, cause, self.issue.action);
         problems.push_for(Origin::default(), problem, self.issue.note);
     }
 
-    fn is_of(&self, title: &Title) -> bool {
-        if self.titles == RULES {
-            // Fields within others are those of tools, whose rules are read.
-            !title.raw.contains('.') && title.has_part(RULES)
+    fn matches(&self, header: &ColumnHeader) -> bool {
+        if self.keys == RULES {
+            // Nested fields come from tool exports, whose rules are imported.
+            !header.raw.contains('.') && header.has_part(RULES)
         } else {
-            title.is_one_of(self.titles)
+            header.is_one_of(self.keys)
         }
     }
 }
 
-fn says_something(cell: &str) -> bool {
-    !(crate::cells::states::says_none(cell) || is_one(cell, "- [] {}"))
+fn has_value(cell: &str) -> bool {
+    !(crate::cells::states::means_none(cell) || is_keyword(cell, "- [] {}"))
 }
 
 fn is_yes(cell: &str) -> bool {
-    crate::cells::states::truth(cell) == Ok(true)
+    crate::cells::states::parse_bool(cell) == Ok(true)
 }
 
 fn is_no(cell: &str) -> bool {
-    crate::cells::states::truth(cell) == Ok(false)
+    crate::cells::states::parse_bool(cell) == Ok(false)
 }
 
-fn is_one(cell: &str, words: &str) -> bool {
-    is_one_of(&cell.to_lowercase(), words)
+fn is_keyword(cell: &str, keywords: &str) -> bool {
+    is_one_of(&cell.to_lowercase(), keywords)
 }

@@ -1,34 +1,41 @@
 //! The multilingual vocabulary of column headers.
 
-/// Whether a word is one of those in a text.
+/// Whether `word` is one of the space-separated `words`.
 pub(crate) fn is_one_of(word: &str, words: &str) -> bool {
     // Each cell is looked up in many word lists and is in few, so searching is faster than splitting.
     !word.is_empty()
         && contains(words, word)
-        && words.split_ascii_whitespace().any(|known| known == word)
+        && words
+            .split_ascii_whitespace()
+            .any(|candidate| candidate == word)
 }
 
-/// Whether a text contains one of these words.
+/// Whether `text` contains one of the space-separated `parts`.
 pub(crate) fn has_part(text: &str, parts: &str) -> bool {
     let mut parts = parts.split_ascii_whitespace();
     parts.any(|part| contains(text, part))
 }
 
-/// What `str::contains` says. In short texts that compares the whole part at every place, which took a fifth of the
-/// time of reading a small list.
+/// Equivalent to `str::contains`, but faster for short texts. For those, the standard method
+/// compares the whole needle at every offset, which costs a fifth of the time to import a small
+/// table.
 #[inline]
 pub(crate) fn contains(text: &str, part: &str) -> bool {
-    const SHORT: usize = 48;
-    let (bytes, wanted) = (text.as_bytes(), part.as_bytes());
-    if wanted.is_empty() || bytes.len() > wanted.len() + SHORT {
+    const MAX_SCAN_LEN: usize = 48;
+    let (bytes, needle) = (text.as_bytes(), part.as_bytes());
+    if needle.is_empty() || bytes.len() > needle.len() + MAX_SCAN_LEN {
         return text.contains(part);
     }
-    let mut places = bytes.windows(wanted.len());
-    places.any(|at| at.first() == wanted.first() && at.last() == wanted.last() && at == wanted)
+    let mut windows = bytes.windows(needle.len());
+    windows.any(|window| {
+        window.first() == needle.first() && window.last() == needle.last() && window == needle
+    })
 }
 
-/// What the words of titles mean: the word of the tables of columns, and how tools and people
-/// write it, folded and without spaces. Those that say nothing there stand first.
+/// The vocabulary, as entries of the form `canonical words: spelling spelling …;`.
+///
+/// The canonical words are those used in `columns`. Spellings are lowercase, without accents and
+/// spaces. The entry without a canonical word lists filler words, which are ignored.
 pub(crate) const WORDS: &str = "
     unit: unit units einheit einheiten unite unites unidad unita eenheid jednostka;
     : be/ total ht size capacity physical usable physische physischer antal installed installiert

@@ -1,46 +1,46 @@
 //! Interprets the caption above a table, which may name its cluster or the type of its rows.
 
-use crate::headers::header::{Header, RowKind};
-use crate::headers::titles::folded;
+use crate::headers::column_header::folded;
+use crate::headers::header_row::{HeaderRow, RowKind};
 use crate::headers::vocabulary::is_one_of;
 
-/// The only cell of a line.
-pub(crate) fn only(header: &Header) -> Option<&str> {
-    let mut titles = header.raw().filter(|title| !title.is_empty());
-    match (titles.next(), titles.next()) {
+/// The text of a row that has exactly one non-empty cell.
+pub(crate) fn single_cell(row: &HeaderRow) -> Option<&str> {
+    let mut cells = row.raw().filter(|cell| !cell.is_empty());
+    match (cells.next(), cells.next()) {
         (Some(line), None) => Some(line),
         _ => None,
     }
 }
 
-/// The cluster that a line above a list names; `None`: it names none.
-pub(crate) fn cluster(header: &Header) -> Option<String> {
-    cluster_of(only(header)?)
+/// The cluster that a caption row names, if any.
+pub(crate) fn cluster(row: &HeaderRow) -> Option<String> {
+    parse_cluster_name(single_cell(row)?)
 }
 
 /// The name in a text such as “Cluster Prod” or “Cluster: Prod”.
-pub(crate) fn cluster_of(line: &str) -> Option<String> {
-    /// “Cluster hosts”, for instance.
-    const NO_NAMES: &str = "\
+pub(crate) fn parse_cluster_name(line: &str) -> Option<String> {
+    /// Words after “Cluster” that are not a name, as in “Cluster hosts”.
+    const NON_NAME_WORDS: &str = "\
         host node vm virtual guest server member overview summary inventory resource capacity \
         report configuration";
     let (first, name) = line.trim().split_once([' ', ':'])?;
     let name = name.trim_matches([' ', ':', '"', '\'']);
     let is_cluster =
         ["cluster", "pool", "failovercluster"].contains(&first.to_lowercase().as_str());
-    let is_name = !NO_NAMES
+    let is_name = !NON_NAME_WORDS
         .split(' ')
         .any(|word| folded(name).starts_with(word));
     (is_cluster && is_name && !name.is_empty()).then(|| name.to_owned())
 }
 
-/// What the rows below a line such as “Virtual machines” are.
-pub(crate) fn kind(header: &Header) -> Option<RowKind> {
-    kind_of(only(header)?)
+/// The row kind that a caption row such as “Virtual machines” indicates.
+pub(crate) fn row_kind(row: &HeaderRow) -> Option<RowKind> {
+    parse_row_kind(single_cell(row)?)
 }
 
-/// What is listed under a name: that of a sheet, or of a field of JSON.
-pub(crate) fn kind_of(line: &str) -> Option<RowKind> {
+/// The row kind that a caption, sheet name or JSON key indicates.
+pub(crate) fn parse_row_kind(line: &str) -> Option<RowKind> {
     const VMS: &str = "\
         vm vms virtualmachine virtualmachines instances virtual guest guests virtuelle virtuelles \
         virtuales virtuali virtuele gaste wirtualne";
@@ -56,35 +56,40 @@ pub(crate) fn kind_of(line: &str) -> Option<RowKind> {
     })
 }
 
-/// Whether a line or the name of a sheet says that what is listed below it is not there yet, or no longer.
-pub(crate) fn is_planned(line: &str) -> bool {
+/// Whether a caption or sheet name marks its machines as planned or retired.
+pub(crate) fn is_planned_or_retired(line: &str) -> bool {
     const WORDS: &str = "\
         planned future proposed target geplant geplante soll zukunftig prevu prevus planificado \
         previsto gepland planowane decommissioned retired scrapped stillgelegt ausgemustert \
         verschrottet dismesso wycofane";
-    /// Beginnings of words about what is bought, or lies in store.
-    const PARTS: &str =
+    /// Prefixes of words for purchases and spare parts.
+    const PREFIXES: &str =
         "bestell beschaff angebot ersatzteil commande achat pedido compra ordine acquist zakup";
     const PHRASES: &str = "to buy|on order|purchase|quote|in stock|spare part|im lager|en stock|wish list|wunschliste";
     let line = folded(line);
     let mut words = line.split(|c: char| !c.is_alphanumeric());
-    let begins = |word: &str| PARTS.split(' ').any(|part| word.starts_with(part));
-    words.any(|word| is_one_of(word, WORDS) || begins(word))
+    let has_prefix = |word: &str| PREFIXES.split(' ').any(|prefix| word.starts_with(prefix));
+    words.any(|word| is_one_of(word, WORDS) || has_prefix(word))
         || PHRASES.split('|').any(|phrase| line.contains(phrase))
 }
 
-/// The host in a line such as “VMs on hv01”; empty: none.
-pub(crate) fn host(header: &Header) -> String {
-    let is_of_vms = kind(header) == Some(RowKind::Vms);
-    let line = only(header).filter(|_| is_of_vms).unwrap_or_default();
-    let parts = [" on ", " auf ", " sur ", " en ", " su ", " op ", ": "];
-    let name = parts.iter().find_map(|part| line.split_once(part));
+/// The host in a caption such as “VMs on hv01”; empty if there is none.
+pub(crate) fn host(row: &HeaderRow) -> String {
+    let is_vm_caption = row_kind(row) == Some(RowKind::Vms);
+    let line = single_cell(row)
+        .filter(|_| is_vm_caption)
+        .unwrap_or_default();
+    let separators = [" on ", " auf ", " sur ", " en ", " su ", " op ", ": "];
+    let name = separators
+        .iter()
+        .find_map(|separator| line.split_once(separator));
     name.map_or(String::new(), |(_, name)| name.trim().to_owned())
 }
 
 /// Whether a caption such as “Remarks” starts a block that belongs to no table.
-pub(crate) fn is_aside(header: &Header) -> bool {
-    const ASIDE: &str = "remark note comment legend bemerkung anmerkung hinweis remarque nota uwag";
-    let line = only(header).map(folded).unwrap_or_default();
-    ASIDE.split(' ').any(|word| line.starts_with(word))
+pub(crate) fn starts_notes(row: &HeaderRow) -> bool {
+    const NOTE_WORDS: &str =
+        "remark note comment legend bemerkung anmerkung hinweis remarque nota uwag";
+    let line = single_cell(row).map(folded).unwrap_or_default();
+    NOTE_WORDS.split(' ').any(|word| line.starts_with(word))
 }

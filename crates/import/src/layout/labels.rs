@@ -5,14 +5,14 @@ use std::sync::LazyLock;
 use crate::base::Lookup;
 use crate::headers::vocabulary::is_one_of;
 
-/// What a row of totals may hold, and the words for it.
+/// The kind of value in a summary row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Statistic {
     Sum,
     Average,
-    Least,
-    Most,
-    /// What a cluster has left or keeps free: “N+1”, “Failover capacity”.
+    Minimum,
+    Maximum,
+    /// Capacity that a cluster keeps free, such as “N+1” or “Failover capacity”.
     Reserve,
 }
 
@@ -29,127 +29,128 @@ const STATISTICS: &[(Statistic, &str)] = &[
         Statistic::Average,
         "average averages avg mean durchschnitt mittelwert moyenne gemiddelde ø",
     ),
-    (Statistic::Least, "min minimum"),
-    (Statistic::Most, "max maximum"),
+    (Statistic::Minimum, "min minimum"),
+    (Statistic::Maximum, "max maximum"),
 ];
 
-/// Words for statistics that are names, too: by themselves they say too little.
-const NAMES: &str = "mean min max minimum maximum";
+/// Words for statistics that can also be machine names, and so are not conclusive.
+const POSSIBLE_NAMES: &str = "mean min max minimum maximum";
 
-/// Words beside them that say nothing else.
-const BESIDE: &str = "\
+/// Words that can accompany a statistic without turning the label into a machine name.
+const FILLER_WORDS: &str = "\
     grand sub overall all of for the per in host hosts node nodes server servers vm vms guest \
     guests cluster memory ram capacity physical installed running powered on ha with n cpu cpus \
     vcpu vcpus core cores gib gb mib mb ohne without reserve netto brutto net gross inkl incl inclusive einschliesslich der aller control policy slot slots général general générale \
     generale geral complessivo końcowa koncowa общий celkový celkovy";
 
-/// Words for what a cluster keeps free for failures.
+/// Words for failover capacity.
 const RESERVE: &str = "\
     failover reserve spare headroom puffer buffer n+1 n+2 n-1 n-2 ausfallreserve ha-reserve \
     admission reservekapazitat";
 
-/// What a word says of a row.
+/// The word lists that a word belongs to.
 #[derive(Debug, Clone, Copy, Default)]
-struct Word {
+struct WordInfo {
     statistic: Option<Statistic>,
-    is_name: bool,
-    is_beside: bool,
+    may_be_name: bool,
+    is_filler: bool,
     is_reserve: bool,
 }
 
-/// Every word that says something. Each name of a list is looked up, so the lists are gone through once.
-static WORDS: LazyLock<Lookup<&str, Word>> = LazyLock::new(|| {
-    let mut words: Lookup<&str, Word> = Lookup::default();
-    let mut mark = |list: &'static str, mark: &dyn Fn(&mut Word)| {
+/// An index of all word lists. It is built once, because the name of every row is looked up.
+static WORDS: LazyLock<Lookup<&str, WordInfo>> = LazyLock::new(|| {
+    let mut words: Lookup<&str, WordInfo> = Lookup::default();
+    let mut mark = |list: &'static str, mark: &dyn Fn(&mut WordInfo)| {
         list.split_ascii_whitespace()
             .for_each(|word| mark(words.entry(word).or_default()));
     };
     for (statistic, list) in STATISTICS {
         mark(list, &|word| word.statistic = Some(*statistic));
     }
-    mark(NAMES, &|word| word.is_name = true);
-    mark(BESIDE, &|word| word.is_beside = true);
+    mark(POSSIBLE_NAMES, &|word| word.may_be_name = true);
+    mark(FILLER_WORDS, &|word| word.is_filler = true);
     mark(RESERVE, &|word| word.is_reserve = true);
     words
 });
 
-fn known(word: &str) -> Word {
+fn lookup(word: &str) -> WordInfo {
     WORDS.get(word).copied().unwrap_or_default()
 }
 
-/// What a name says of its row.
+/// A row name that suggests a summary row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Label {
+pub(crate) struct SummaryLabel {
     pub(crate) statistic: Statistic,
-    /// Whether the name says nothing else; otherwise it may be a VM's or host's name all the same.
-    pub(crate) is_plain: bool,
-    /// Whether there is a number in it.
+    /// Whether the name can only be a label. Otherwise, it may still be the name of a host or VM.
+    pub(crate) is_unambiguous: bool,
+    /// Whether the name contains a digit.
     pub(crate) has_number: bool,
 }
 
-/// Of a row that holds totals if its figures say so.
-pub(crate) const UNNAMED: Label = Label {
+/// The label for a row that counts as a total only if its values add up.
+pub(crate) const UNNAMED: SummaryLabel = SummaryLabel {
     statistic: Statistic::Sum,
-    is_plain: false,
+    is_unambiguous: false,
     has_number: false,
 };
 
-/// What hosts are parts of.
+/// Words for groups of hosts.
 const GROUPS: &str = "cluster pool rack site standort datacenter rechenzentrum group gruppe farm";
 
-/// Whether a name says what a cluster keeps free for failures, and nothing else.
+/// Whether a name consists only of words for failover capacity and filler words.
 fn is_reserve(name: &str) -> bool {
     let words = || {
         let words = name.split_whitespace();
-        // Spreadsheets of people say “- HA reserve” and “= available”.
+        // Skip the symbols in labels such as “- HA reserve” and “= available”.
         let words = words.filter(|word| word.contains(char::is_alphanumeric));
-        words.map(|word| known(word.trim_matches(['(', ')', ':'])))
+        words.map(|word| lookup(word.trim_matches(['(', ')', ':'])))
     };
-    // People call a host so that has nothing to do.
+    // “spare” alone is a common name for an idle host.
     name != "spare"
         && words().any(|word| word.is_reserve)
-        && words().all(|word| word.is_reserve || word.is_beside)
+        && words().all(|word| word.is_reserve || word.is_filler)
 }
 
-/// What a name says of its row; `None`: it is a name.
-pub(crate) fn label(name: &str) -> Option<Label> {
+/// Parses a row name as a summary label. Returns `None` for an ordinary machine name.
+pub(crate) fn parse_label(name: &str) -> Option<SummaryLabel> {
     let lower = name.trim().to_lowercase();
     if is_reserve(&lower) {
-        return Some(Label {
+        return Some(SummaryLabel {
             statistic: Statistic::Reserve,
-            is_plain: true,
+            is_unambiguous: true,
             has_number: false,
         });
     }
     let is_letter = |c: char| c.is_alphanumeric() || c == '∑';
     let words = lower.split(|c| !is_letter(c));
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-    let says = |word: &str| known(word).statistic;
+    let statistic_of = |word: &str| lookup(word).statistic;
     let is_number = |word: &str| word.chars().all(|c| c.is_ascii_digit());
-    let is_counted = |words: &[&str]| match words {
-        [number, things @ ..] => {
+    let is_count = |words: &[&str]| match words {
+        [number, nouns @ ..] => {
             is_number(number)
-                && !things.is_empty()
-                && things.iter().all(|word| known(word).is_beside)
+                && !nouns.is_empty()
+                && nouns.iter().all(|word| lookup(word).is_filler)
         }
         [] => false,
     };
-    // “2 hosts”, “Prod (total)”, “Cluster Prod total”.
-    let at_end = || says(words.last()?).filter(|_| words.len() > 1);
-    let begins = says(words.first()?)
+    // The statistic usually comes first or last, as in “Prod (total)” or “Cluster Prod total”. A
+    // count such as “2 hosts” is a sum.
+    let at_end = || statistic_of(words.last()?).filter(|_| words.len() > 1);
+    let at_edge = statistic_of(words.first()?)
         .or_else(at_end)
-        .or_else(|| is_counted(&words).then_some(Statistic::Sum));
-    let statistic = begins.or_else(|| words.iter().find_map(|word| says(word)))?;
-    // Nobody calls a host or a VM “Subtotal Finance”.
-    let is_part = ["subtotal", "subtotals", "zwischensumme"].contains(words.first()?);
-    let says_no_more = |word: &&str| {
-        let known = known(word);
-        !known.is_name && (is_number(word) || known.statistic.is_some() || known.is_beside)
+        .or_else(|| is_count(&words).then_some(Statistic::Sum));
+    let statistic = at_edge.or_else(|| words.iter().find_map(|word| statistic_of(word)))?;
+    // “Subtotal Finance” is never the name of a host or VM.
+    let is_subtotal = ["subtotal", "subtotals", "zwischensumme"].contains(words.first()?);
+    let is_label_word = |word: &&str| {
+        let info = lookup(word);
+        !info.may_be_name && (is_number(word) || info.statistic.is_some() || info.is_filler)
     };
-    let is_plain = is_part || words.iter().all(says_no_more);
-    (is_plain || begins.is_some()).then_some(Label {
+    let is_unambiguous = is_subtotal || words.iter().all(is_label_word);
+    (is_unambiguous || at_edge.is_some()).then_some(SummaryLabel {
         statistic,
-        is_plain,
+        is_unambiguous,
         has_number: lower.contains(|c: char| c.is_ascii_digit()),
     })
 }
@@ -163,18 +164,18 @@ pub(crate) fn is_group(name: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{Statistic, label};
+    use super::{Statistic, parse_label};
 
     #[track_caller]
-    fn check(names: &[&str], expect: Option<(Statistic, bool)>) {
+    fn check(names: &[&str], expected: Option<(Statistic, bool)>) {
         for name in names {
-            let found = label(name).map(|label| (label.statistic, label.is_plain));
-            assert_eq!(found, expect, "{name}");
+            let actual = parse_label(name).map(|label| (label.statistic, label.is_unambiguous));
+            assert_eq!(actual, expected, "{name}");
         }
     }
 
     #[test]
-    fn a_name_says_totals_and_nothing_else_or_may_be_a_name_or_is_one() {
+    fn distinguishes_summary_labels_from_machine_names() {
         check(
             &[
                 "Total",
@@ -192,7 +193,7 @@ mod tests {
             &["sum-server01", "total recall", "my total"],
             Some((Statistic::Sum, false)),
         );
-        check(&["Max"], Some((Statistic::Most, false)));
+        check(&["Max"], Some((Statistic::Maximum, false)));
         check(&["web1", "subtotaler", "", "host"], None);
     }
 }

@@ -1,4 +1,4 @@
-//! Splits a table that mixes hosts and VMs.
+//! Decides whether each table lists hosts or VMs, and splits tables that mix both.
 //!
 //! For tables with a type column, see [`row_kinds`](crate::layout::row_kinds).
 
@@ -7,87 +7,96 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::Interner;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
-use crate::cells::states::truth;
+use crate::cells::states::parse_bool;
 use crate::cells::values::is_amount;
 use crate::decode::sheet::Row;
+use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::{Column, VM_NAMES};
-use crate::headers::header::{Recognised, RowKind};
+use crate::headers::header_row::{Recognized, RowKind};
 use crate::headers::platform;
-use crate::headers::titles::Title;
-use crate::layout::row_kinds::apart;
+use crate::layout::row_kinds::split_by_row_kind;
 use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::vendors;
 use headroom_document::code;
 
-/// Each list with what its rows are, as far as anything says so: a line above it, a column, or the other
-/// lists.
-pub(crate) fn settled<'a>(mut tables: Vec<Table<'a>>, problems: &mut Problems) -> Vec<Table<'a>> {
+/// Determines the row kind of each table from its caption, its columns and the other tables. Skips
+/// tables of devices and of planned machines, and splits mixed tables.
+pub(crate) fn classify_tables<'a>(
+    mut tables: Vec<Table<'a>>,
+    problems: &mut Problems,
+) -> Vec<Table<'a>> {
     for table in &mut tables {
-        if let Some(place) = table.place_of_products() {
-            table.header = table.header.without(place);
+        if let Some(index) = table.product_column() {
+            table.header = table.header.ignoring_column(index);
         }
-        if let Some(place) = table.place_of_names() {
-            table.header.name_by(place, "vm");
+        if let Some(index) = table.spanish_name_column() {
+            table.header.set_meaning(index, "vm");
         }
-        if let Some(place) = table.place_of_vms_apart() {
-            table.header.name_by(place, "notwith");
+        if let Some(index) = table.not_with_column() {
+            table.header.set_meaning(index, "notwith");
         }
     }
-    leave_out_absent(&mut tables, problems);
-    leave_out_things_of_hosts(&mut tables, problems);
+    skip_planned_tables(&mut tables, problems);
+    skip_device_tables(&mut tables, problems);
     let has_hosts = tables.iter().any(Table::certainly_lists_hosts);
-    let named: BTreeSet<String> = tables.iter().flat_map(Table::hosts_of_vms).collect();
-    let are_listed = [RowKind::Hosts, RowKind::Vms].map(|kind| tables.iter().any(lists(kind)));
+    let referenced_hosts: BTreeSet<String> = tables.iter().flat_map(Table::hosts_of_vms).collect();
+    let has_table_of_kind =
+        [RowKind::Hosts, RowKind::Vms].map(|kind| tables.iter().any(has_row_kind(kind)));
     let tables = tables.into_iter();
-    let tables = tables.map(|table| table.settled(has_hosts, are_listed, &named));
+    let tables =
+        tables.map(|table| table.classify(has_hosts, has_table_of_kind, &referenced_hosts));
     tables
-        .flat_map(|table| apart(table, problems))
-        .flat_map(with_hosts)
+        .flat_map(|table| split_by_row_kind(table, problems))
+        .flat_map(split_off_hosts)
         .collect()
 }
 
-fn lists(kind: RowKind) -> impl Fn(&Table<'_>) -> bool {
-    move |table| table.recognised() == Recognised::As(kind)
+fn has_row_kind(kind: RowKind) -> impl Fn(&Table<'_>) -> bool {
+    move |table| table.recognized() == Recognized::As(kind)
 }
 
-/// Leaves out tables of planned hosts and their VMs, which neither provide nor need capacity today.
-/// Anything that is running is kept.
-fn leave_out_absent(tables: &mut Vec<Table<'_>>, problems: &mut Problems) {
+/// Skips tables of planned or retired hosts or VMs if there is also a table of current ones. A VM
+/// table that has power states or current hosts is always kept.
+fn skip_planned_tables(tables: &mut Vec<Table<'_>>, problems: &mut Problems) {
     for kind in [RowKind::Hosts, RowKind::Vms] {
-        let is_listed = lists(kind);
+        let is_of_kind = has_row_kind(kind);
         if tables
             .iter()
-            .any(|table| is_listed(table) && !table.is_planned)
+            .any(|table| is_of_kind(table) && !table.is_planned)
         {
-            let absent = tables.extract_if(.., |table| {
-                let runs = table.header.says_what_runs() || !table.hosts_of_vms().is_empty();
-                table.is_planned && is_listed(table) && !(kind == RowKind::Vms && runs)
+            let planned = tables.extract_if(.., |table| {
+                let has_runtime_state =
+                    table.header.has_power_state() || !table.hosts_of_vms().is_empty();
+                table.is_planned
+                    && is_of_kind(table)
+                    && !(kind == RowKind::Vms && has_runtime_state)
             });
-            absent.for_each(|table| problems.push(table.not_there(kind)));
+            planned.for_each(|table| problems.push(table.planned_table_warning(kind)));
         }
     }
 }
 
-/// Switches have memory, too, and a host that they are connected to.
-fn leave_out_things_of_hosts(tables: &mut Vec<Table<'_>>, problems: &mut Problems) {
-    let are_hosts = lists(RowKind::Hosts);
-    let lacks_cores =
-        |table: &Table<'_>| !table.is_of_tool() && table.header.lists_things_of_hosts();
+/// Skips tables of devices if there is a real host table. A table of switches resembles a host
+/// table, because it has columns for memory and for the connected host.
+fn skip_device_tables(tables: &mut Vec<Table<'_>>, problems: &mut Problems) {
+    let is_host_table = has_row_kind(RowKind::Hosts);
+    let lists_devices =
+        |table: &Table<'_>| !table.has_vendor_format() && table.header.lists_host_components();
     if tables
         .iter()
-        .any(|table| are_hosts(table) && !lacks_cores(table))
+        .any(|table| is_host_table(table) && !lists_devices(table))
     {
-        let others = tables.extract_if(.., |table| are_hosts(table) && lacks_cores(table));
-        others.for_each(|table| problems.push(table.left_out()));
+        let device_tables =
+            tables.extract_if(.., |table| is_host_table(table) && lists_devices(table));
+        device_tables.for_each(|table| problems.push(table.skipped_warning()));
     }
 }
 
 impl Table<'_> {
-    /// The warning that a list of planned or retired hosts or VMs was left out beside that of the present
-    /// ones.
-    fn not_there(&self, kind: RowKind) -> Problem {
-        let things = match kind {
+    /// The warning for a skipped table of planned or retired hosts or VMs.
+    fn planned_table_warning(&self, kind: RowKind) -> Problem {
+        let noun = match kind {
             RowKind::Hosts => "hosts",
             _ => "VMs",
         };
@@ -95,8 +104,8 @@ impl Table<'_> {
             code::UNREAD_LIST,
             Place::Row(self.line),
             format!(
-                "{}The table at row {} lists planned or retired {things} and is left out ({}).",
-                self.name(),
+                "{}The table at row {} lists planned or retired {noun} and is left out ({}).",
+                self.message_prefix(),
                 self.line,
                 counted(self.rows.len() as u64, "row", "rows")
             ),
@@ -104,177 +113,204 @@ impl Table<'_> {
         )
     }
 
-    /// “Nombre de VM” is a number in French, and a name in Spanish.
-    fn place_of_names(&self) -> Option<usize> {
-        let is_either = |title: &Title| title.key.starts_with("nombrede") && title.says("vm count");
-        let are_names = |place: &usize| {
-            let cells = self.rows.iter().map(|row| row.cell(*place).trim());
+    /// Finds a “Nombre de VM” column that contains names. The header means “VM count” in French but
+    /// “VM name” in Spanish.
+    fn spanish_name_column(&self) -> Option<usize> {
+        let is_name_or_count = |header: &ColumnHeader| {
+            header.key.starts_with("nombrede") && header.matches("vm count")
+        };
+        let contains_names = |index: &usize| {
+            let cells = self.rows.iter().map(|row| row.cell(*index).trim());
             let mut cells = cells.filter(|cell| !cell.is_empty()).peekable();
             cells.peek().is_some() && !cells.any(is_amount)
         };
         self.header
-            .places_where(is_either)
+            .indexes_where(is_name_or_count)
             .into_iter()
-            .find(are_names)
+            .find(contains_names)
     }
 
-    /// The hosts on which the VMs of this list run, in lower case.
+    /// The lowercase names of the hosts on which this table's VMs run.
     pub(crate) fn hosts_of_vms(&self) -> BTreeSet<String> {
-        let formats = vendors::recognised(&self.header);
-        let found = match formats.iter().find(|format| format.rows == RowKind::Vms) {
-            Some(format) => self.header.keyed(format.rows, format.reads).0,
-            None if formats.is_empty() && lists(RowKind::Vms)(self) => {
-                self.header.columns(RowKind::Vms).0
+        let formats = vendors::matching_formats(&self.header);
+        let columns = match formats.iter().find(|format| format.rows == RowKind::Vms) {
+            Some(format) => self.header.map_by_keys(format.rows, format.reads).0,
+            None if formats.is_empty() && has_row_kind(RowKind::Vms)(self) => {
+                self.header.map_by_words(RowKind::Vms).0
             }
             None => Vec::new(),
         };
-        let places = found
+        let indices = columns
             .into_iter()
             .filter(|(column, _)| *column == Column::CurrentHost);
-        let places: Vec<usize> = places.map(|(_, place)| place).collect();
+        let indices: Vec<usize> = indices.map(|(_, index)| index).collect();
         let cells = self
             .rows
             .iter()
-            .flat_map(|row| places.iter().map(|&place| row.cell(place)));
+            .flat_map(|row| indices.iter().map(|&index| row.cell(index)));
         let cells = cells.collect::<Interner<_>>().into_iter();
         let names = cells.map(|cell| cell.trim().to_lowercase());
         names.filter(|name| !name.is_empty()).collect()
     }
 
-    /// What its rows are called, in lower case.
-    fn names(&self) -> impl Iterator<Item = String> + '_ {
-        let place = self.header.place_of("name");
+    /// The lowercase name of each row.
+    fn row_names(&self) -> impl Iterator<Item = String> + '_ {
+        let index = self.header.find_phrase("name");
         let cells = self
             .rows
             .iter()
-            .filter_map(move |row| Some(row.cell(place?).trim()));
+            .filter_map(move |row| Some(row.cell(index?).trim()));
         cells.map(str::to_lowercase)
     }
 
-    pub(crate) fn is_of_tool(&self) -> bool {
-        !vendors::recognised(&self.header).is_empty()
+    pub(crate) fn has_vendor_format(&self) -> bool {
+        !vendors::matching_formats(&self.header).is_empty()
     }
 
-    /// Whether more than the word “server” says that the rows are hosts.
+    /// Whether there is stronger evidence that the rows are hosts than the ambiguous header
+    /// “server”.
     pub(crate) fn certainly_lists_hosts(&self) -> bool {
-        let formats = vendors::recognised(&self.header);
+        let formats = vendors::matching_formats(&self.header);
         if formats.is_empty() {
-            lists(RowKind::Hosts)(self) && !self.header.may_be_vms()
+            has_row_kind(RowKind::Hosts)(self) && !self.header.may_be_vms()
         } else {
             formats.iter().any(|format| format.rows == RowKind::Hosts)
         }
     }
 
-    /// The list with what its rows are, beside others; `are_listed`: whether there are lists of hosts, and of
-    /// VMs.
-    fn settled(mut self, has_hosts: bool, are_listed: [bool; 2], named: &BTreeSet<String>) -> Self {
-        if self.is_of_tool() {
-            self.rows_are = None;
+    /// Resolves an ambiguous row kind with evidence from the other tables.
+    ///
+    /// - `has_hosts`: whether any table certainly lists hosts.
+    /// - `has_table_of_kind`: whether any table is recognized as `[hosts, VMs]`.
+    /// - `referenced_hosts`: the lowercase names of the hosts on which VMs run.
+    fn classify(
+        mut self,
+        has_hosts: bool,
+        has_table_of_kind: [bool; 2],
+        referenced_hosts: &BTreeSet<String>,
+    ) -> Self {
+        if self.has_vendor_format() {
+            self.row_kind = None;
             return self;
         }
-        // VMs of another list run on its rows.
-        if self.recognised() == Recognised::Ambiguous
-            && self.names().any(|name| named.contains(&name))
+        // The rows are hosts if VMs in another table run on them.
+        if self.recognized() == Recognized::Ambiguous
+            && self
+                .row_names()
+                .any(|name| referenced_hosts.contains(&name))
         {
-            self.header = self.header.meaning(RowKind::Hosts);
-            self.rows_are = Some(RowKind::Hosts);
+            self.header = self.header.with_row_kind(RowKind::Hosts);
+            self.row_kind = Some(RowKind::Hosts);
             return self;
         }
-        // A summary by department has the headers of a VM table, but comes in addition to one.
-        let [hosts, vms] = are_listed;
-        let is_first = |kind| !(if kind == RowKind::Vms { vms } else { hosts });
-        if self.recognised() == Recognised::No
-            && let Some((header, kind)) = self.header.named_by_first()
-            && is_first(kind)
+        // Use the first column as the name only if no other table has this row kind. Otherwise this
+        // may be a summary by department, which has the same headers as a VM table.
+        let [has_host_table, has_vm_table] = has_table_of_kind;
+        let is_only_table = |kind| {
+            !(if kind == RowKind::Vms {
+                has_vm_table
+            } else {
+                has_host_table
+            })
+        };
+        if self.recognized() == Recognized::No
+            && let Some((header, kind)) = self.header.with_first_column_as_name()
+            && is_only_table(kind)
         {
-            (self.header, self.rows_are) = (header, Some(kind));
+            (self.header, self.row_kind) = (header, Some(kind));
             return self;
         }
-        let is_unsure =
-            self.header.recognised() == Recognised::Ambiguous || self.header.may_be_vms();
-        // Servers beside a list of hosts run on these.
-        let beside_hosts = (has_hosts && is_unsure).then_some(RowKind::Vms);
-        let said = self.rows_are.take().or(beside_hosts);
-        if let Some(kind) = said.filter(|_| is_unsure) {
-            self.header = self.header.meaning(kind);
-            self.rows_are = Some(kind);
+        let is_ambiguous =
+            self.header.recognize() == Recognized::Ambiguous || self.header.may_be_vms();
+        // If another table lists the hosts, “servers” are VMs.
+        let inferred_kind = (has_hosts && is_ambiguous).then_some(RowKind::Vms);
+        let row_kind = self.row_kind.take().or(inferred_kind);
+        if let Some(kind) = row_kind.filter(|_| is_ambiguous) {
+            self.header = self.header.with_row_kind(kind);
+            self.row_kind = Some(kind);
         }
         self
     }
 }
 
 impl Table<'_> {
-    /// The column that says what runs on a host, such as “VMware ESXi 8.0.2”, or whether something is one, not which
-    /// host it is.
-    fn place_of_products(&self) -> Option<usize> {
-        let cells = |place: usize| self.rows.iter().map(move |row| row.cell(place).trim());
-        let are_products = |place: &usize| {
-            let mut cells = cells(*place).filter(|cell| !cell.is_empty()).peekable();
+    /// Finds a host column that contains product names (“VMware ESXi 8.0.2”) or yes/no values
+    /// instead of host names.
+    fn product_column(&self) -> Option<usize> {
+        let cells = |index: usize| self.rows.iter().map(move |row| row.cell(index).trim());
+        let contains_products = |index: &usize| {
+            let mut cells = cells(*index).filter(|cell| !cell.is_empty()).peekable();
             cells.peek().is_some()
-                && cells
-                    .all(|cell| platform::is_product(cell) || cell.len() > 1 && truth(cell).is_ok())
+                && cells.all(|cell| {
+                    platform::is_product(cell) || cell.len() > 1 && parse_bool(cell).is_ok()
+                })
         };
-        // “VMware ESXi 8” on each host is no name; a “server” is one here.
-        let names_vms = |title| Title::new(title).says(VM_NAMES);
-        let are_alike = |place: &usize| {
-            let title = self.header.titles().nth(*place);
-            let is_it = title.is_some_and(|title| title.has_part(platform::HYPERVISOR));
-            let first = cells(*place).next().unwrap_or_default();
-            let letters = first.replace(|c: char| c.is_ascii_digit(), "");
-            let is_list = self.rows.len() > 1 && !self.header.raw().any(names_vms);
-            is_it
-                && is_list
-                && platform::is_product(&letters)
-                && cells(*place).all(|cell| cell == first)
+        // A hypervisor column with “VMware ESXi 8” in every row is a product column, unless another
+        // header explicitly denotes VM names. “Server” does not count as such a header.
+        let names_vms = |header| ColumnHeader::new(header).matches(VM_NAMES);
+        let repeats_one_product = |index: &usize| {
+            let header = self.header.columns().nth(*index);
+            let is_hypervisor_column =
+                header.is_some_and(|header| header.has_part(platform::HYPERVISOR));
+            let first = cells(*index).next().unwrap_or_default();
+            let without_digits = first.replace(|c: char| c.is_ascii_digit(), "");
+            let may_list_hosts = self.rows.len() > 1 && !self.header.raw().any(names_vms);
+            is_hypervisor_column
+                && may_list_hosts
+                && platform::is_product(&without_digits)
+                && cells(*index).all(|cell| cell == first)
         };
-        let places = self
+        let indices = self
             .header
-            .places_where(|title| title.says("host, host type"));
-        let mut places = places.into_iter();
-        places.find(|place| are_products(place) || are_alike(place))
+            .indexes_where(|header| header.matches("host, host type"));
+        let mut indices = indices.into_iter();
+        indices.find(|index| contains_products(index) || repeats_one_product(index))
     }
 }
 
 /// Splits a table whose rows contain a VM and its host's size into a VM table and a table of distinct
 /// hosts.
-fn with_hosts(table: Table<'_>) -> Vec<Table<'_>> {
-    let header = table.header.of_hosts_beside();
-    let is_list = !table.is_of_tool() && lists(RowKind::Vms)(&table);
-    let Some((header, place)) = header.filter(|_| is_list) else {
+fn split_off_hosts(table: Table<'_>) -> Vec<Table<'_>> {
+    let host_header = table.header.embedded_host_headers();
+    let is_generic_vm_table = !table.has_vendor_format() && has_row_kind(RowKind::Vms)(&table);
+    let Some((host_header, name_column)) = host_header.filter(|_| is_generic_vm_table) else {
         return vec![table];
     };
-    // vSphere's “Host CPU”, in MHz, is what a VM takes of its host.
-    let is_taken = |cell: &str| cell.trim().to_lowercase().ends_with("hz");
+    // vSphere's “Host CPU”, in MHz, is the VM's CPU usage and not the host's size.
+    let is_cpu_usage = |cell: &str| cell.trim().to_lowercase().ends_with("hz");
     if table.rows.iter().any(|row| {
-        row.part(&(0..header.raw().count()))
+        row.slice(&(0..host_header.raw().count()))
             .cells()
-            .zip(header.raw())
-            .any(|(cell, title)| !title.is_empty() && is_taken(cell))
+            .zip(host_header.raw())
+            .any(|(cell, header)| !header.is_empty() && is_cpu_usage(cell))
     }) {
         return vec![table];
     }
-    let mut first: BTreeMap<String, Row<'_>> = BTreeMap::new();
-    let mut rows = Vec::new();
+    let mut first_row_by_host: BTreeMap<String, Row<'_>> = BTreeMap::new();
+    let mut host_rows = Vec::new();
     for row in &table.rows {
-        let name = row.cell(place).trim().to_lowercase();
-        let titles = header.raw().enumerate();
-        let mut said = titles.filter(|(_, title)| !title.is_empty());
-        match first.get(&name) {
+        let name = row.cell(name_column).trim().to_lowercase();
+        let headers = host_header.raw().enumerate();
+        let mut host_columns = headers.filter(|(_, header)| !header.is_empty());
+        match first_row_by_host.get(&name) {
             _ if name.is_empty() => {}
             None => {
-                first.insert(name, *row);
-                rows.push(*row);
+                first_row_by_host.insert(name, *row);
+                host_rows.push(*row);
             }
-            // What differs from VM to VM is what it takes of its host.
-            Some(known) if said.any(|(at, _)| known.cell(at).trim() != row.cell(at).trim()) => {
+            // Values that differ between the VMs of one host are usage, not host size.
+            Some(first_row)
+                if host_columns
+                    .any(|(index, _)| first_row.cell(index).trim() != row.cell(index).trim()) =>
+            {
                 return vec![table];
             }
             Some(_) => {}
         }
     }
-    let mut vms = table.part(RowKind::Vms, table.header.clone(), table.rows.clone());
-    vms.rows_are = table.rows_are;
-    let of_hosts = header.raw().filter(|title| !title.is_empty());
-    vms.read_elsewhere.extend(of_hosts.map(str::to_owned));
-    vec![table.part(RowKind::Hosts, header, rows), vms]
+    let mut vms = table.with_rows(RowKind::Vms, table.header.clone(), table.rows.clone());
+    vms.row_kind = table.row_kind;
+    let host_headers = host_header.raw().filter(|header| !header.is_empty());
+    vms.read_elsewhere.extend(host_headers.map(str::to_owned));
+    vec![table.with_rows(RowKind::Hosts, host_header, host_rows), vms]
 }

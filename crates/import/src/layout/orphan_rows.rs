@@ -6,16 +6,16 @@ use crate::base::words::counted;
 use crate::cells::ha;
 use crate::decode::source::Source;
 use crate::problems::Problems;
-use crate::units::shown;
+use crate::units::excerpt;
 use headroom_document::code;
 
-/// A row that belongs to no list, and what it says.
+/// A row that belongs to no table, with an excerpt of its text for the warning.
 pub(crate) struct OrphanRow {
     pub(crate) line: usize,
-    pub(crate) says: String,
+    pub(crate) excerpt: String,
 }
 
-/// A line beside a list may say that nothing restarts: “HA status: disabled”.
+/// Warns if an orphan row reports that HA is off, as in “HA status: disabled”.
 fn warn_if_ha_is_off(source: &Source, orphan_rows: &[OrphanRow], problems: &mut Problems) {
     let is_orphan = |line| {
         orphan_rows
@@ -23,22 +23,22 @@ fn warn_if_ha_is_off(source: &Source, orphan_rows: &[OrphanRow], problems: &mut 
             .is_ok()
     };
     let mut lines = source.sheet.rows().filter(|row| is_orphan(row.line()));
-    let off = lines.find_map(|row| {
+    let ha_off_line = lines.find_map(|row| {
         let cells: Vec<&str> = row
             .cells()
             .map(str::trim)
             .filter(|cell| !cell.is_empty())
             .collect();
         let line = cells.join(" ");
-        ha::says_ha_is_off(&line).then_some(line)
+        ha::mentions_ha_off(&line).then_some(line)
     });
-    if let Some(line) = off {
+    if let Some(line) = ha_off_line {
         problems.warn_input(
             code::HA_IS_OFF,
             format!(
                 "A line reports that HA is off (“{}”), so no VM restarts after a host failure. \
                  Capacity is calculated as if HA were on.",
-                shown(&line)
+                excerpt(&line)
             ),
             "Enable HA.",
         );
@@ -50,29 +50,29 @@ pub(crate) fn warn_about_orphan_rows(
     mut orphan_rows: Vec<OrphanRow>,
     problems: &mut Problems,
 ) {
-    const SHOWN: usize = 5;
+    const MAX_SHOWN: usize = 5;
     if orphan_rows.is_empty() {
         return;
     }
     sort_by_key(&mut orphan_rows, |orphan| orphan.line);
     warn_if_ha_is_off(source, &orphan_rows, problems);
-    let named = orphan_rows.iter().take(SHOWN);
-    let mut named = named
-        .map(|orphan| format!("row {} ({})", orphan.line, orphan.says))
+    let descriptions = orphan_rows.iter().take(MAX_SHOWN);
+    let mut descriptions = descriptions
+        .map(|orphan| format!("row {} ({})", orphan.line, orphan.excerpt))
         .collect::<Vec<_>>()
         .join(", ");
-    if orphan_rows.len() > SHOWN {
-        named += &format!(" and {} more", orphan_rows.len() - SHOWN);
+    if orphan_rows.len() > MAX_SHOWN {
+        descriptions += &format!(" and {} more", orphan_rows.len() - MAX_SHOWN);
     }
-    let place = match source.place().as_str() {
+    let location = match source.location().as_str() {
         "" => String::new(),
-        place => format!("{place}: "),
+        location => format!("{location}: "),
     };
     problems.warn(
         code::LEFT_OUT_ROWS,
         Place::Row(orphan_rows.first().map_or(0, |orphan| orphan.line)),
         format!(
-            "{place}{}: {named}.",
+            "{location}{}: {descriptions}.",
             counted(
                 orphan_rows.len() as u64,
                 "row is neither a host nor a VM and is ignored",

@@ -6,23 +6,24 @@
 use std::collections::BTreeSet;
 
 use crate::base::Interner;
-use crate::cells::list::List;
+use crate::cells::mapped_table::MappedTable;
 use crate::facts::Issue;
 use crate::headers::columns::Column;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::model::{HostGroup, member_name};
 use headroom_document::code;
 
-/// Most that one name stands for: anything else is a coincidence.
-const MAX: u32 = 1_000;
+/// The maximum number of machines that one name expands to. A larger number is assumed to be part
+/// of the name.
+const MAX_EXPANSION: u32 = 1_000;
 
-/// What a name stands for.
+/// The machines that a name denotes, if there are several.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Several {
-    /// Each by its name.
+pub(crate) enum NamePattern {
+    /// The individual names.
     Names(Vec<String>),
-    /// How many there are of a kind.
-    Number(u32),
+    /// A number of identical machines.
+    Count(u32),
 }
 
 const POSSIBLE_RANGE: Issue = Issue {
@@ -36,92 +37,117 @@ const POSSIBLE_RANGE: Issue = Issue {
 };
 
 impl Inventory {
-    /// Expands or flags such names in the user's own lists, unless these have a Count column. A host
-    /// that VMs name exactly is one host, whatever its name or a column of numbers says.
-    pub(crate) fn handle_ranges(&mut self, all_lists: &[List<'_>], expand: bool) {
-        let with_counts = all_lists.iter().filter(|list| list.has(Column::Count));
-        let with_counts: BTreeSet<usize> = with_counts.map(|list| list.number).collect();
-        let named = self.vms.iter().flat_map(|vm| &vm.vm.current_hosts);
-        let named = named.collect::<Interner<_>>().into_iter();
-        let named: BTreeSet<String> = named.map(|host| host.trim().to_lowercase()).collect();
-        let is_named = |host: &HostGroup| named.contains(&host.name.trim().to_lowercase());
-        // What holds for one row of a list holds for all.
-        let is_single = |record: &&HostRecord| {
+    /// Expands or flags name patterns in generic (non-vendor) tables, except in host tables with a
+    /// Count column. A host that VMs reference by its exact name is a single host, regardless of
+    /// its name pattern or count.
+    pub(crate) fn handle_ranges(&mut self, tables: &[MappedTable<'_>], expand: bool) {
+        let tables_with_counts = tables.iter().filter(|table| table.has(Column::Count));
+        let tables_with_counts: BTreeSet<usize> =
+            tables_with_counts.map(|table| table.number).collect();
+        let referenced_hosts = self.vms.iter().flat_map(|vm| &vm.vm.current_hosts);
+        let referenced_hosts = referenced_hosts.collect::<Interner<_>>().into_iter();
+        let referenced_hosts: BTreeSet<String> = referenced_hosts
+            .map(|host| host.trim().to_lowercase())
+            .collect();
+        let is_referenced =
+            |host: &HostGroup| referenced_hosts.contains(&host.name.trim().to_lowercase());
+        // If one row looks like several hosts but is referenced as one, every row of its table is a
+        // single host.
+        let proves_single_hosts = |record: &&HostRecord| {
             let host = &record.host;
-            let is_own = !record.is_of_tool && is_named(host);
-            let is_numbered = member_name(&host.name, host.count, 0) == host.name;
-            is_own && (!is_numbered || several(&host.name).is_some())
+            let is_referenced_generic = !record.is_from_tool && is_referenced(host);
+            let keeps_name = member_name(&host.name, host.count, 0) == host.name;
+            is_referenced_generic && (!keeps_name || parse_pattern(&host.name).is_some())
         };
-        let lists = self
+        let single_host_tables = self
             .hosts
             .iter()
-            .filter(is_single)
-            .map(|record| record.list);
-        let lists: BTreeSet<usize> = lists.collect();
+            .filter(proves_single_hosts)
+            .map(|record| record.table_number);
+        let single_host_tables: BTreeSet<usize> = single_host_tables.collect();
         let hosts = self
             .hosts
             .iter_mut()
-            .filter(|record| lists.contains(&record.list));
+            .filter(|record| single_host_tables.contains(&record.table_number));
         hosts.for_each(|record| record.host.count = 1);
-        let of_hosts = |record: &HostRecord| {
-            let is_exact = lists.contains(&record.list) || with_counts.contains(&record.list);
-            (!record.is_of_tool && !is_exact).then(|| several(&record.host.name))?
+        let host_pattern = |record: &HostRecord| {
+            let is_exact = single_host_tables.contains(&record.table_number)
+                || tables_with_counts.contains(&record.table_number);
+            (!record.is_from_tool && !is_exact).then(|| parse_pattern(&record.host.name))?
         };
-        let own = self.vms.iter().filter(|record| !record.is_of_tool);
-        let own: BTreeSet<usize> = own.map(|record| record.list).collect();
-        let mut with_power = BTreeSet::new();
-        for list in all_lists.iter().filter(|list| own.contains(&list.number)) {
-            let rows = list
+        let generic_vms = self.vms.iter().filter(|record| !record.is_from_tool);
+        let generic_vm_tables: BTreeSet<usize> =
+            generic_vms.map(|record| record.table_number).collect();
+        let mut rows_with_power = BTreeSet::new();
+        for table in tables
+            .iter()
+            .filter(|table| generic_vm_tables.contains(&table.number))
+        {
+            let rows = table
                 .entries()
                 .filter(|row| row.text(Column::Power).is_some());
-            with_power.extend(rows.map(|row| (list.number, row.line())));
+            rows_with_power.extend(rows.map(|row| (table.number, row.line())));
         }
-        let of_vms = |record: &VmRecord| {
+        let vm_pattern = |record: &VmRecord| {
             let name = record.vm.name.trim();
             // A row with its own host and power state is one machine, unless its name is an explicit count.
-            let is_one = record.is_of_tool
+            let is_single_vm = record.is_from_tool
                 || record.vm.current_hosts.len() == 1
-                    && with_power.contains(&(record.list, record.line))
-                    && in_brackets(name).is_none()
-                    && times(name).is_none();
-            (!is_one).then(|| several_vms(&record.vm.name))?
+                    && rows_with_power.contains(&(record.table_number, record.line))
+                    && parse_bracket_range(name).is_none()
+                    && parse_multiplier(name).is_none();
+            (!is_single_vm).then(|| parse_vm_pattern(&record.vm.name))?
         };
-        let (hosts, vms) = (
-            spread(&mut self.hosts, of_host, of_hosts, HostRecord::flag, expand),
-            spread(&mut self.vms, of_vm, of_vms, VmRecord::flag, expand),
+        let (host_matches, vm_matches) = (
+            expand_or_flag(
+                &mut self.hosts,
+                host_name_and_count,
+                host_pattern,
+                HostRecord::flag,
+                expand,
+            ),
+            expand_or_flag(
+                &mut self.vms,
+                vm_name_and_count,
+                vm_pattern,
+                VmRecord::flag,
+                expand,
+            ),
         );
-        self.possible_ranges = hosts + vms;
+        self.possible_ranges = host_matches + vm_matches;
     }
 }
 
-fn of_host(record: &mut HostRecord) -> (&mut String, &mut u32) {
+fn host_name_and_count(record: &mut HostRecord) -> (&mut String, &mut u32) {
     (&mut record.host.name, &mut record.host.count)
 }
 
-fn of_vm(record: &mut VmRecord) -> (&mut String, &mut u32) {
+fn vm_name_and_count(record: &mut VmRecord) -> (&mut String, &mut u32) {
     (&mut record.vm.name, &mut record.vm.count)
 }
 
 /// Expands or flags each record that may stand for several. Returns how many such records there were.
-fn spread<T: Clone>(
+fn expand_or_flag<T: Clone>(
     records: &mut Vec<T>,
-    parts: fn(&mut T) -> (&mut String, &mut u32),
-    several: impl Fn(&T) -> Option<Several>,
+    name_and_count: fn(&mut T) -> (&mut String, &mut u32),
+    pattern_of: impl Fn(&T) -> Option<NamePattern>,
     flag: fn(&mut T, &'static Issue, &str),
     expand: bool,
 ) -> usize {
-    let first = records.iter().position(|record| several(record).is_some());
-    let mut found = 0;
-    for mut record in records.split_off(first.unwrap_or(records.len())) {
-        let several = several(&record);
-        found += usize::from(several.is_some());
-        match several {
+    let first_match = records
+        .iter()
+        .position(|record| pattern_of(record).is_some());
+    let mut match_count = 0;
+    for mut record in records.split_off(first_match.unwrap_or(records.len())) {
+        let pattern = pattern_of(&record);
+        match_count += usize::from(pattern.is_some());
+        match pattern {
             None => {}
             Some(_) if !expand => flag(&mut record, &POSSIBLE_RANGE, ""),
-            Some(Several::Number(number)) => *parts(&mut record).1 = number,
-            Some(Several::Names(names)) => {
+            Some(NamePattern::Count(count)) => *name_and_count(&mut record).1 = count,
+            Some(NamePattern::Names(names)) => {
                 for name in names {
-                    *parts(&mut record).0 = name;
+                    *name_and_count(&mut record).0 = name;
                     records.push(record.clone());
                 }
                 continue;
@@ -129,161 +155,175 @@ fn spread<T: Clone>(
         }
         records.push(record);
     }
-    found
+    match_count
 }
 
-/// What a name stands for; `None`: one thing.
-pub(crate) fn several(name: &str) -> Option<Several> {
+/// Parses a range or a multiplier in a name. Returns `None` for the name of a single machine.
+pub(crate) fn parse_pattern(name: &str) -> Option<NamePattern> {
     let name = name.trim();
-    let names = in_brackets(name).or_else(|| between(name));
-    let number = || times(name).map(Several::Number);
-    names.map(Several::Names).or_else(number)
+    let names = parse_bracket_range(name).or_else(|| parse_full_range(name));
+    let count = || parse_multiplier(name).map(NamePattern::Count);
+    names.map(NamePattern::Names).or_else(count)
 }
 
-/// The same for VMs, with more patterns: "web1, web2", "web1-5", "web x5".
-fn several_vms(name: &str) -> Option<Several> {
-    let found = several(name).or_else(|| listed(name).map(Several::Names));
-    found
+/// Like [`parse_pattern`], with additional patterns for VMs: "web1, web2", "web1-5", "web x5".
+fn parse_vm_pattern(name: &str) -> Option<NamePattern> {
+    let pattern = parse_pattern(name).or_else(|| parse_name_list(name).map(NamePattern::Names));
+    pattern
         .or_else(|| {
-            counted(name)
-                .or_else(|| shortened(name))
-                .map(Several::Names)
+            parse_dotted_range(name)
+                .or_else(|| parse_short_range(name))
+                .map(NamePattern::Names)
         })
-        .or_else(|| pieces(name).map(Several::Number))
+        .or_else(|| parse_count_suffix(name).map(NamePattern::Count))
 }
 
-/// `web1, web2, web3`, `web1 + web2`, `web1/2/3`: names that are alike, or the numbers of further ones.
-fn listed(name: &str) -> Option<Vec<String>> {
-    let marks = [',', '+', '&', '/', '\\'];
-    if !name.contains(marks) && !name.contains(' ') {
+/// Parses names with a common stem: `web1, web2, web3`, `web1 + web2` or `web1/2/3`.
+fn parse_name_list(name: &str) -> Option<Vec<String>> {
+    let separators = [',', '+', '&', '/', '\\'];
+    if !name.contains(separators) && !name.contains(' ') {
         return None;
     }
     let name = name.replace(" und ", "+").replace(" and ", "+");
-    let mark = marks.into_iter().find(|mark| name.contains(*mark))?;
-    let names = name.split(mark).map(str::trim);
-    let (stem, _) = apart(names.clone().next()?);
+    let separator = separators
+        .into_iter()
+        .find(|separator| name.contains(*separator))?;
+    let names = name.split(separator).map(str::trim);
+    let (stem, _) = split_trailing_number(names.clone().next()?);
     let is_digits = |part: &str| !part.is_empty() && part.chars().all(|c| c.is_ascii_digit());
-    let each = names.map(|part| match apart(part) {
-        (own, number) if own == stem && !number.is_empty() => Some(part.to_owned()),
+    let expanded = names.map(|part| match split_trailing_number(part) {
+        (part_stem, number) if part_stem == stem && !number.is_empty() => Some(part.to_owned()),
         _ if is_digits(part) => Some(format!("{stem}{part}")),
         _ => None,
     });
-    let each: Vec<String> = each.collect::<Option<_>>()?;
-    (each.len() > 1 && stem.len() > 1).then_some(each)
+    let expanded: Vec<String> = expanded.collect::<Option<_>>()?;
+    (expanded.len() > 1 && stem.len() > 1).then_some(expanded)
 }
 
-/// `web01-05` and `web1-5`, but not `app-1-2`, `srv2019-01`, `centos7-64` or `win11-204`.
-fn shortened(name: &str) -> Option<Vec<String>> {
+/// Parses `web01-05` and `web1-5`, but not `app-1-2`, `srv2019-01`, `centos7-64` or `win11-204`.
+fn parse_short_range(name: &str) -> Option<Vec<String>> {
     let (first, last) = name.rsplit_once('-')?;
-    let (stem, first) = apart(first);
-    let is_last = !last.is_empty() && last.chars().all(|c| c.is_ascii_digit());
+    let (stem, first) = split_trailing_number(first);
+    let ends_with_number = !last.is_empty() && last.chars().all(|c| c.is_ascii_digit());
     let is_series = stem.ends_with(char::is_alphabetic) && stem.len() > 1 && first.len() <= 2;
-    let is_start =
+    let is_plausible_start =
         first == "1" && last.len() <= 2 || first.starts_with('0') && first.len() == last.len();
-    (is_last && is_series && is_start)
-        .then(|| numbered(first, last, |number| format!("{stem}{number}")))?
+    (ends_with_number && is_series && is_plausible_start)
+        .then(|| expand_range(first, last, |number| format!("{stem}{number}")))?
 }
 
-/// `VDI 1..40`.
-fn counted(name: &str) -> Option<Vec<String>> {
+/// Parses `VDI 1..40`.
+fn parse_dotted_range(name: &str) -> Option<Vec<String>> {
     let (first, last) = name.split_once("..")?;
-    let (stem, first) = apart(first);
+    let (stem, first) = split_trailing_number(first);
     let stem = if name.starts_with(&format!("{stem} ")) {
         format!("{stem} ")
     } else {
         stem.to_owned()
     };
-    numbered(first, last, |number| format!("{stem}{number}"))
+    expand_range(first, last, |number| format!("{stem}{number}"))
 }
 
-/// `web x5`, `web (5 pcs)`.
-fn pieces(name: &str) -> Option<u32> {
-    const PIECES: [&str; 5] = ["stuck", "stk", "pcs", "pieces", "x"];
-    /// How a processor works.
-    const BITS: [u32; 3] = [32, 64, 86];
-    let behind = name
+/// Parses `web x5` and `web (5 pcs)`.
+fn parse_count_suffix(name: &str) -> Option<u32> {
+    const COUNT_UNITS: [&str; 5] = ["stuck", "stk", "pcs", "pieces", "x"];
+    /// `x32`, `x64` and `x86` are CPU architectures, not counts.
+    const ARCHITECTURES: [u32; 3] = [32, 64, 86];
+    let after_x = name
         .rsplit_once(' ')
         .and_then(|(_, last)| last.strip_prefix(['x', '×']));
-    let inner = || {
+    let in_parentheses = || {
         let (_, inner) = name.strip_suffix(')')?.rsplit_once('(')?;
-        let inner = crate::headers::titles::folded(inner);
+        let inner = crate::headers::column_header::folded(inner);
         let unit = inner.trim_start_matches(|c: char| c.is_ascii_digit());
         let number = &inner[..inner.len() - unit.len()];
-        let is_unit = PIECES.contains(&unit.trim().trim_end_matches('.'));
+        let is_unit = COUNT_UNITS.contains(&unit.trim().trim_end_matches('.'));
         is_unit.then(|| number.parse().ok())?
     };
-    let number: Option<u32> = behind.and_then(|number| number.parse().ok()).or_else(inner);
-    number.filter(|number| (2..=MAX).contains(number) && !BITS.contains(number))
+    let number: Option<u32> = after_x
+        .and_then(|number| number.parse().ok())
+        .or_else(in_parentheses);
+    number.filter(|number| (2..=MAX_EXPANSION).contains(number) && !ARCHITECTURES.contains(number))
 }
 
-/// `db[1-4]`.
-fn in_brackets(name: &str) -> Option<Vec<String>> {
-    let (before, rest) = name.split_once('[')?;
-    let (numbers, after) = rest.split_once(']')?;
+/// Parses `db[1-4]`.
+fn parse_bracket_range(name: &str) -> Option<Vec<String>> {
+    let (prefix, rest) = name.split_once('[')?;
+    let (numbers, suffix) = rest.split_once(']')?;
     let (first, last) = numbers.split_once(['-', '.'])?;
     let last = last.trim_start_matches('.');
-    numbered(first, last, |number| format!("{before}{number}{after}"))
+    expand_range(first, last, |number| format!("{prefix}{number}{suffix}"))
 }
 
-/// `web01 - web10`, `web01 to web10`, `web01..web10`.
-fn between(name: &str) -> Option<Vec<String>> {
-    const TO: [&str; 7] = [" - ", " – ", "..", " to ", " bis ", " à ", "-"];
-    TO.iter().filter(|to| name.contains(*to)).find_map(|to| {
-        let (first, last) = name.split_once(to)?;
-        let ((stem, first), (other, last)) = (apart(first), apart(last));
-        let is_series = stem.len() > 1 && stem == other;
-        is_series.then(|| numbered(first, last, |number| format!("{stem}{number}")))?
-    })
+/// Parses `web01 - web10`, `web01 to web10` and `web01..web10`.
+fn parse_full_range(name: &str) -> Option<Vec<String>> {
+    const SEPARATORS: [&str; 7] = [" - ", " – ", "..", " to ", " bis ", " à ", "-"];
+    SEPARATORS
+        .iter()
+        .filter(|separator| name.contains(*separator))
+        .find_map(|separator| {
+            let (first, last) = name.split_once(separator)?;
+            let ((stem, first), (last_stem, last)) =
+                (split_trailing_number(first), split_trailing_number(last));
+            let is_series = stem.len() > 1 && stem == last_stem;
+            is_series.then(|| expand_range(first, last, |number| format!("{stem}{number}")))?
+        })
 }
 
-/// A name and the number at its end.
-fn apart(name: &str) -> (&str, &str) {
+/// Splits a name into its stem and its trailing digits.
+fn split_trailing_number(name: &str) -> (&str, &str) {
     let name = name.trim();
     name.split_at(name.trim_end_matches(|c: char| c.is_ascii_digit()).len())
 }
 
-/// The numbers from the first to the last one, as long as the first one is.
-fn numbered(first: &str, last: &str, name: impl Fn(String) -> String) -> Option<Vec<String>> {
+/// Builds a name for each number in `first..=last`, zero-padded to the width of `first`.
+fn expand_range(
+    first: &str,
+    last: &str,
+    make_name: impl Fn(String) -> String,
+) -> Option<Vec<String>> {
     let width = first.trim().len();
     let (first, last): (u32, u32) = (first.trim().parse().ok()?, last.trim().parse().ok()?);
-    let is_some = first < last && last - first < MAX;
-    is_some.then(|| {
+    let is_valid = first < last && last - first < MAX_EXPANSION;
+    is_valid.then(|| {
         let numbers = first..=last;
         numbers
-            .map(|number| name(format!("{number:0width$}")))
+            .map(|number| make_name(format!("{number:0width$}")))
             .collect()
     })
 }
 
-/// `10x Terminal server`, `Web server (12x)`; but “(x64)” is how a processor works.
-fn times(name: &str) -> Option<u32> {
-    let first = name.split(' ').next()?;
+/// Parses `10x Terminal server` and `Web server (12x)`, but not the architecture in “(x64)”.
+fn parse_multiplier(name: &str) -> Option<u32> {
+    let first_word = name.split(' ').next()?;
     let inner = name
         .strip_suffix(')')
         .and_then(|name| name.rsplit_once('('));
     let inner = inner.map(|(_, inner)| inner.trim());
-    let behind = |text: &str| text.strip_suffix(['x', '×'])?.trim().parse().ok();
-    let is_more = first.len() < name.len();
-    let number: Option<u32> = behind(first).filter(|_| is_more).or_else(|| behind(inner?));
-    number.filter(|number| (2..=MAX).contains(number))
+    let count_before_x = |text: &str| text.strip_suffix(['x', '×'])?.trim().parse().ok();
+    let has_more_words = first_word.len() < name.len();
+    let number: Option<u32> = count_before_x(first_word)
+        .filter(|_| has_more_words)
+        .or_else(|| count_before_x(inner?));
+    number.filter(|number| (2..=MAX_EXPANSION).contains(number))
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Several, several, several_vms};
+    use super::{NamePattern, parse_pattern, parse_vm_pattern};
 
     #[test]
-    fn a_name_may_stand_for_several() {
+    fn parses_ranges_and_counts_in_names() {
         let names = |names: &[&str]| {
             let names = names.iter().map(|name| (*name).to_owned());
-            Some(Several::Names(names.collect()))
+            Some(NamePattern::Names(names.collect()))
         };
-        for (name, expect) in [
+        for (name, expected) in [
             ("web09 - web11", names(&["web09", "web10", "web11"])),
             ("esx1-esx2", names(&["esx1", "esx2"])),
             ("db[1-2].lab", names(&["db1.lab", "db2.lab"])),
-            ("Web server (12x)", Some(Several::Number(12))),
-            ("10x Terminal server", Some(Several::Number(10))),
+            ("Web server (12x)", Some(NamePattern::Count(12))),
+            ("10x Terminal server", Some(NamePattern::Count(10))),
             ("web-01", None),
             ("app-1-2", None),
             ("2024-2025", None),
@@ -292,16 +332,16 @@ mod tests {
             ("ubuntu (x64)", None),
             ("db2-db1", None),
         ] {
-            assert_eq!(several(name), expect, "{name}");
+            assert_eq!(parse_pattern(name), expected, "{name}");
         }
-        for (name, expect) in [
+        for (name, expected) in [
             ("web1, web2, web3", names(&["web1", "web2", "web3"])),
             ("web1 + web2", names(&["web1", "web2"])),
             ("web1/2/3", names(&["web1", "web2", "web3"])),
             ("web01-03", names(&["web01", "web02", "web03"])),
             ("VDI 1..3", names(&["VDI 1", "VDI 2", "VDI 3"])),
-            ("web x5", Some(Several::Number(5))),
-            ("web (5 Stück)", Some(Several::Number(5))),
+            ("web x5", Some(NamePattern::Count(5))),
+            ("web (5 Stück)", Some(NamePattern::Count(5))),
             ("srv2019-01", None),
             ("centos7-64", None),
             ("win11-204", None),
@@ -309,7 +349,7 @@ mod tests {
             ("mail, old", None),
             ("win x64", None),
         ] {
-            assert_eq!(several_vms(name), expect, "{name}");
+            assert_eq!(parse_vm_pattern(name), expected, "{name}");
         }
     }
 }

@@ -3,62 +3,62 @@
 //! The evidence is a type column (“Type”, “Role”), a yes/no column (“Virtual”), or a virtual hardware
 //! model.
 
-use crate::cells::states::truth;
+use crate::cells::states::parse_bool;
 use crate::decode::sheet::Row;
-use crate::headers::header::{Recognised, RowKind};
-use crate::headers::titles::{Title, compact};
+use crate::headers::column_header::{ColumnHeader, compact};
+use crate::headers::header_row::{Recognized, RowKind};
 use crate::headers::vocabulary::is_one_of;
 use crate::layout::split::Table;
 use crate::problems::Problems;
 use headroom_document::code;
 
-/// What a row says that it is.
+/// The classification of a row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Is {
+enum RowLabel {
     /// A host of VMs.
     Hypervisor,
-    /// A machine that one can touch: a host, where no row says more.
+    /// A physical machine. It counts as a host unless some row is labeled as a hypervisor.
     Physical,
     Vm,
     /// A heading above the cluster's hosts.
     Cluster,
-    /// A switch, a template.
+    /// Neither a host nor a VM, such as a switch or a template.
     Other,
 }
 
-const WORDS: [(Is, &str); 5] = [
+const LABEL_KEYWORDS: [(RowLabel, &str); 5] = [
     (
-        Is::Hypervisor,
+        RowLabel::Hypervisor,
         "host hypervisor hypervisorhost virtualizationhost virtualhost virtuellerhost vmhost esx esxi \
          esxihost esxserver virtualisierung virtualization virtualisation hyperv hypervhost hypervisorserver node knoten hyperviseur hote hipervisor anfitrion",
     ),
     (
-        Is::Physical,
+        RowLabel::Physical,
         "physical physicalserver physicalhost server hardware baremetal blech physisch physique fisico fysiek fizyczny",
     ),
     (
-        Is::Vm,
+        RowLabel::Vm,
         "vm virtual virtualmachine virtualserver guest virtuell virtuellemaschine virtuel virtuale \
          virtueel wirtualny wirtualna",
     ),
-    (Is::Cluster, "cluster failovercluster"),
+    (RowLabel::Cluster, "cluster failovercluster"),
     (
-        Is::Other,
+        RowLabel::Other,
         "template vorlage plantilla storage nas san switch router firewall network ups printer \
          datacenter resourcepool rack",
     ),
 ];
 
-/// Titles of columns with such words, beside “Type”.
-const ROLES: &str = "\
+/// Headers other than “Type” whose columns may contain [`LABEL_KEYWORDS`].
+const ROLE_HEADERS: &str = "\
     role roles rolle hostrole noderole purpose zweck function funktion usage verwendung category \
     kategorie class klasse";
 
-/// Titles of the question whether a machine is virtual.
-const QUESTIONS: &str = "virtual isvirtual virtuell virtualized virtualised isvm";
+/// Headers of yes/no columns that specify whether a machine is virtual.
+const IS_VIRTUAL_HEADERS: &str = "virtual isvirtual virtuell virtualized virtualised isvm";
 
-/// Beginnings of the models of VMs.
-const MODELS: [&str; 7] = [
+/// Prefixes of the hardware models that VMs report.
+const VM_MODEL_PREFIXES: [&str; 7] = [
     "vmware",
     "virtualmachine",
     "kvm",
@@ -68,139 +68,161 @@ const MODELS: [&str; 7] = [
     "ahv",
 ];
 
-/// What a cell says of its row.
-type Read = fn(&str) -> Option<Is>;
+/// Derives a row's label from one cell.
+type LabelParser = fn(&str) -> Option<RowLabel>;
 
-/// A column that says what each row is, and how it says it.
-struct Kinds {
-    place: usize,
-    read: Read,
+/// A column that classifies the rows, with the parser for its cells.
+struct LabelColumn {
+    index: usize,
+    parse: LabelParser,
 }
 
-impl Kinds {
-    fn of(table: &Table<'_>) -> Option<Kinds> {
-        type IsIt = fn(&Title) -> bool;
-        const WAYS: [(IsIt, Read); 3] = [
+impl LabelColumn {
+    fn find(table: &Table<'_>) -> Option<LabelColumn> {
+        type HeaderFilter = fn(&ColumnHeader) -> bool;
+        const STRATEGIES: [(HeaderFilter, LabelParser); 3] = [
             (
-                |title| title.says("type, host type, server type") || title.is_one_of(ROLES),
-                by_word,
+                |header| {
+                    header.matches("type, host type, server type") || header.is_one_of(ROLE_HEADERS)
+                },
+                label_from_keyword,
             ),
-            (|title| title.is_one_of(QUESTIONS), by_answer),
-            (|title| title.says("model, host model"), by_model),
+            (
+                |header| header.is_one_of(IS_VIRTUAL_HEADERS),
+                label_from_yes_no,
+            ),
+            (
+                |header| header.matches("model, host model"),
+                label_from_model,
+            ),
         ];
-        WAYS.into_iter().find_map(|(is_it, read)| {
-            let places = table.header.places_where(is_it).into_iter();
-            let mut kinds = places.map(|place| Kinds { place, read });
-            kinds.find(|kinds| kinds.distinguishes_rows(table))
+        STRATEGIES.into_iter().find_map(|(matches_header, parse)| {
+            let indices = table.header.indexes_where(matches_header).into_iter();
+            let mut candidates = indices.map(|index| LabelColumn { index, parse });
+            candidates.find(|column| column.distinguishes_rows(table))
         })
     }
 
-    fn says(&self, row: &Row<'_>) -> Option<Is> {
-        (self.read)(row.cell(self.place).trim())
+    fn label(&self, row: &Row<'_>) -> Option<RowLabel> {
+        (self.parse)(row.cell(self.index).trim())
     }
 
     /// Whether some rows are hosts, and others are something else.
     fn distinguishes_rows(&self, table: &Table<'_>) -> bool {
-        let has = |is| table.rows.iter().any(|row| self.says(row) == Some(is));
-        let has_hosts = has(Is::Hypervisor) || has(Is::Physical);
-        match table.recognised() {
-            // Lists of VMs say of each whether it is a container, for instance.
-            Recognised::As(RowKind::Vms) => has(Is::Vm) && has_hosts,
-            // “Backup server”, beside hypervisors.
-            Recognised::As(RowKind::Hosts) => has(Is::Vm) || has(Is::Hypervisor),
-            _ => has(Is::Vm),
+        let has = |label| table.rows.iter().any(|row| self.label(row) == Some(label));
+        let has_hosts = has(RowLabel::Hypervisor) || has(RowLabel::Physical);
+        match table.recognized() {
+            // In a VM table, the type column may only distinguish VMs from containers.
+            Recognized::As(RowKind::Vms) => has(RowLabel::Vm) && has_hosts,
+            // A host table may list a “Backup server” among the hypervisors.
+            Recognized::As(RowKind::Hosts) => has(RowLabel::Vm) || has(RowLabel::Hypervisor),
+            _ => has(RowLabel::Vm),
         }
     }
 }
 
-fn by_word(cell: &str) -> Option<Is> {
-    let word = compact(cell);
-    let found = WORDS.iter().find(|(_, words)| is_one_of(&word, words));
-    found.map(|(is, _)| *is)
+fn label_from_keyword(cell: &str) -> Option<RowLabel> {
+    let keyword = compact(cell);
+    let entry = LABEL_KEYWORDS
+        .iter()
+        .find(|(_, keywords)| is_one_of(&keyword, keywords));
+    entry.map(|(label, _)| *label)
 }
 
-fn by_answer(cell: &str) -> Option<Is> {
-    let is_virtual = truth(cell).ok()?;
-    Some(if is_virtual { Is::Vm } else { Is::Hypervisor })
+fn label_from_yes_no(cell: &str) -> Option<RowLabel> {
+    let is_virtual = parse_bool(cell).ok()?;
+    Some(if is_virtual {
+        RowLabel::Vm
+    } else {
+        RowLabel::Hypervisor
+    })
 }
 
-fn by_model(cell: &str) -> Option<Is> {
+fn label_from_model(cell: &str) -> Option<RowLabel> {
     let model = compact(cell);
-    let is_vm = MODELS.iter().any(|start| model.starts_with(start));
+    let is_vm = VM_MODEL_PREFIXES
+        .iter()
+        .any(|prefix| model.starts_with(prefix));
     is_vm
-        .then_some(Is::Vm)
-        .or((!model.is_empty()).then_some(Is::Physical))
+        .then_some(RowLabel::Vm)
+        .or((!model.is_empty()).then_some(RowLabel::Physical))
 }
 
 /// Splits a table with a type column into hosts, by cluster, and VMs. Other rows are left out with a
 /// warning. A table without such a column is returned unchanged.
-pub(crate) fn apart<'a>(table: Table<'a>, problems: &mut Problems) -> Vec<Table<'a>> {
-    let kinds = if table.is_of_tool() {
+pub(crate) fn split_by_row_kind<'a>(table: Table<'a>, problems: &mut Problems) -> Vec<Table<'a>> {
+    let column = if table.has_vendor_format() {
         None
     } else {
-        Kinds::of(&table)
+        LabelColumn::find(&table)
     };
-    let Some(kinds) = kinds else {
+    let Some(column) = column else {
         return vec![table];
     };
-    let says = |is| table.rows.iter().any(|row| kinds.says(row) == Some(is));
-    let (are_hosts_named, has_vms) = (says(Is::Hypervisor), says(Is::Vm));
+    let has_label = |label| {
+        table
+            .rows
+            .iter()
+            .any(|row| column.label(row) == Some(label))
+    };
+    let (has_hypervisors, has_vms) = (has_label(RowLabel::Hypervisor), has_label(RowLabel::Vm));
+    // The host rows under each cluster heading. The first group has no heading.
     let mut hosts: Vec<(String, Vec<Row<'a>>)> = vec![(String::new(), Vec::new())];
-    let (mut vms, mut others) = (Vec::new(), Vec::new());
+    let (mut vms, mut skipped) = (Vec::new(), Vec::new());
     for row in &table.rows {
-        let is_blank = row.cell(kinds.place).trim().is_empty();
-        match kinds.says(row) {
-            Some(Is::Cluster) => hosts.push((kinds.name(row).to_owned(), Vec::new())),
-            Some(Is::Vm) => vms.push(*row),
-            Some(Is::Other) => others.push(kinds.name(row)),
-            Some(Is::Physical) if are_hosts_named => others.push(kinds.name(row)),
-            Some(Is::Hypervisor | Is::Physical) => {
+        let is_blank = row.cell(column.index).trim().is_empty();
+        match column.label(row) {
+            Some(RowLabel::Cluster) => hosts.push((column.row_name(row).to_owned(), Vec::new())),
+            Some(RowLabel::Vm) => vms.push(*row),
+            Some(RowLabel::Other) => skipped.push(column.row_name(row)),
+            Some(RowLabel::Physical) if has_hypervisors => skipped.push(column.row_name(row)),
+            Some(RowLabel::Hypervisor | RowLabel::Physical) => {
                 hosts
                     .last_mut()
                     .into_iter()
                     .for_each(|(_, rows)| rows.push(*row));
             }
-            // Such as an appliance, which runs on a host.
+            // An unknown type, such as an appliance, is assumed to run on a host.
             None if has_vms => vms.push(*row),
             None if is_blank => hosts
                 .last_mut()
                 .into_iter()
                 .for_each(|(_, rows)| rows.push(*row)),
-            None => others.push(kinds.name(row)),
+            None => skipped.push(column.row_name(row)),
         }
     }
     problems.warn_names(
         code::LEFT_OUT_ROWS,
-        &others,
+        &skipped,
         ("row is", "rows are"),
         "marked as neither a host nor a VM and left out",
         "To include a row, set its type to “Host” or “VM”.",
     );
-    let part = |kind, rows: Vec<Row<'a>>| {
-        let mut part = table.part(kind, table.header.meaning(kind), rows);
-        let told = table.header.raw().nth(kinds.place).map(str::to_owned);
-        part.read_elsewhere.extend(told);
+    let make_part = |kind, rows: Vec<Row<'a>>| {
+        let mut part = table.with_rows(kind, table.header.with_row_kind(kind), rows);
+        let label_header = table.header.raw().nth(column.index).map(str::to_owned);
+        part.read_elsewhere.extend(label_header);
         part
     };
     let hosts = hosts.into_iter().map(|(cluster, rows)| {
-        let mut part = part(RowKind::Hosts, rows);
+        let mut part = make_part(RowKind::Hosts, rows);
         if !cluster.is_empty() {
             part.cluster = cluster;
         }
         part
     });
     let hosts: Vec<Table<'a>> = hosts.collect();
-    let parts = hosts.into_iter().chain([part(RowKind::Vms, vms)]);
+    let parts = hosts.into_iter().chain([make_part(RowKind::Vms, vms)]);
     parts.filter(|part| !part.rows.is_empty()).collect()
 }
 
-impl Kinds {
-    /// The first cell that says something else.
-    fn name<'a>(&self, row: &Row<'a>) -> &'a str {
+impl LabelColumn {
+    /// The first non-empty cell outside the label column.
+    fn row_name<'a>(&self, row: &Row<'a>) -> &'a str {
         let cells = row
             .cells()
             .enumerate()
-            .filter(|(place, _)| *place != self.place);
+            .filter(|(index, _)| *index != self.index);
         let mut cells = cells.map(|(_, cell)| cell.trim());
         cells.find(|cell| !cell.is_empty()).unwrap_or_default()
     }

@@ -6,15 +6,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::decode::sheet::{Row, Sheet};
+use crate::headers::column_header::{compact, folded};
 use crate::headers::columns::Column;
-use crate::headers::header::{Header, Recognised, RowKind};
-use crate::headers::titles::{compact, folded};
+use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 use crate::units::read_decimal;
 
-/// With this a log of performance counters begins.
-const LOG: &str = "(PDH-CSV";
-/// Titles of columns that say when a row was measured.
-const WHEN: [&str; 12] = [
+/// The start of the first header in a performance counter log.
+const COUNTER_LOG_PREFIX: &str = "(PDH-CSV";
+/// Headers of timestamp columns.
+const TIMESTAMP_HEADERS: [&str; 12] = [
     "time",
     "timestamp",
     "date",
@@ -28,113 +28,129 @@ const WHEN: [&str; 12] = [
     "fecha",
     "ora",
 ];
-/// Parts of titles about processors, memory, and what is free of it.
+/// Header fragments that denote CPU usage.
 pub(crate) const CPU: &str = "cpu proc";
+/// Header fragments that denote memory.
 pub(crate) const MEMORY: &str = "mem ram speicher geheugen";
+/// Header fragments that denote a free amount.
 pub(crate) const FREE: &str = "free avail frei verfugbar libre disponib";
-/// Words of titles that say what was in use.
+/// Header fragments that denote a used amount.
 const USED: &str = "used usage util load last benutz belegt genutzt";
 
-/// The list with a row for each server; any other sheet as it is.
-pub(crate) fn by_server(sheet: Sheet) -> Sheet {
-    let summed = of_counters(&sheet).or_else(|| of_moments(&sheet));
-    summed.unwrap_or(sheet)
+/// Reduces a time series to one row per server. Any other sheet is returned unchanged.
+pub(crate) fn summarize_by_server(sheet: Sheet) -> Sheet {
+    let summary = summarize_counter_log(&sheet).or_else(|| summarize_timestamped_rows(&sheet));
+    summary.unwrap_or(sheet)
 }
 
-/// What was measured of a server in one column.
+/// The samples of one metric for one server.
 #[derive(Debug, Default)]
-struct Measured<'a> {
-    title: String,
-    /// Whether little is much: of memory that is free the least counts.
+struct Series<'a> {
+    column_header: String,
+    /// Whether the samples are free amounts, so that the lowest value marks peak usage.
     is_free: bool,
-    /// What every number has behind it, where the cells do not say it: “%”.
+    /// A suffix for the summary values, such as “%”, if the cells lack it.
     unit: &'static str,
+    /// Each sample's value and original text.
     samples: Vec<(f64, &'a str)>,
 }
 
-impl<'a> Measured<'a> {
-    fn take(&mut self, cell: &'a str) {
+impl<'a> Series<'a> {
+    fn add_sample(&mut self, cell: &'a str) {
         let number = cell.trim().trim_end_matches('%').trim().replace(',', ".");
         if let Some(number) = read_decimal(&number) {
             self.samples.push((number.to_f64(), cell.trim()));
         }
     }
 
-    /// What was not exceeded for 95 % of the time, and the peak, as they were written.
-    fn most(&mut self) -> [&'a str; 2] {
-        self.samples.sort_by(|one, other| {
+    /// Returns the original text of the samples at the 95th percentile (nearest rank) and at peak
+    /// usage.
+    fn p95_and_peak(&mut self) -> [&'a str; 2] {
+        self.samples.sort_by(|a, b| {
             if self.is_free {
-                other.0.total_cmp(&one.0)
+                b.0.total_cmp(&a.0)
             } else {
-                one.0.total_cmp(&other.0)
+                a.0.total_cmp(&b.0)
             }
         });
-        let place = (self.samples.len() * 95).div_ceil(100).saturating_sub(1);
+        let p95_index = (self.samples.len() * 95).div_ceil(100).saturating_sub(1);
         let cell = |sample: Option<&(f64, &'a str)>| sample.map_or("", |(_, cell)| *cell);
-        [cell(self.samples.get(place)), cell(self.samples.last())]
+        [cell(self.samples.get(p95_index)), cell(self.samples.last())]
     }
 }
 
-/// A server with what was measured, and cells that are the same in each row.
+/// A server's metrics, and the cells that do not change over time.
 #[derive(Debug, Default)]
 struct Server<'a> {
     name: &'a str,
-    same: Vec<&'a str>,
-    measured: Vec<Measured<'a>>,
+    constant_cells: Vec<&'a str>,
+    series: Vec<Series<'a>>,
 }
 
-/// The list of these servers, of which all have the same columns.
-fn list(name: &str, same: &[&str], mut servers: Vec<Server<'_>>) -> Option<Sheet> {
-    let mut list = Sheet::new(name);
-    same.iter().for_each(|title| list.push(title));
-    for measured in &servers.first()?.measured {
-        list.push(&format!("p95 {}", measured.title));
-        list.push(&format!("peak {}", measured.title));
+/// Builds a sheet with one row per server. All servers must have the same metrics.
+fn summary_sheet(
+    name: &str,
+    constant_headers: &[&str],
+    mut servers: Vec<Server<'_>>,
+) -> Option<Sheet> {
+    let mut sheet = Sheet::new(name);
+    constant_headers
+        .iter()
+        .for_each(|column_header| sheet.push(column_header));
+    for series in &servers.first()?.series {
+        sheet.push(&format!("p95 {}", series.column_header));
+        sheet.push(&format!("peak {}", series.column_header));
     }
-    list.end_row(1);
+    sheet.end_row(1);
     for (server, line) in servers.iter_mut().zip(2..) {
-        server.same.iter().for_each(|cell| list.push(cell));
-        for measured in &mut server.measured {
-            let unit = measured.unit;
-            let most = measured.most().map(|cell| format!("{cell}{unit}"));
-            most.iter().for_each(|cell| list.push(cell));
+        server
+            .constant_cells
+            .iter()
+            .for_each(|cell| sheet.push(cell));
+        for series in &mut server.series {
+            let unit = series.unit;
+            let statistics = series.p95_and_peak().map(|cell| format!("{cell}{unit}"));
+            statistics.iter().for_each(|cell| sheet.push(cell));
         }
-        list.end_row(line);
+        sheet.end_row(line);
     }
-    Some(list)
+    Some(sheet)
 }
 
-/// A counter in the title of a column: `\\SERVER\Memory\Available MBytes`.
+/// A counter path in a column header, such as `\\SERVER\Memory\Available MBytes`.
 struct Counter<'a> {
     server: &'a str,
-    /// Its place among the columns of a server: processors, free memory.
-    place: usize,
+    /// The index into the server's series: 0 for CPU usage, 1 for free memory.
+    series_index: usize,
     unit: &'static str,
 }
 
 impl<'a> Counter<'a> {
-    fn of(title: &'a str) -> Option<Counter<'a>> {
-        let (server, path) = title.trim().strip_prefix("\\\\")?.split_once('\\')?;
+    fn parse(column_header: &'a str) -> Option<Counter<'a>> {
+        let (server, path) = column_header
+            .trim()
+            .strip_prefix("\\\\")?
+            .split_once('\\')?;
         let (object, counter) = path.rsplit_once('\\')?;
         let (object, counter) = (folded(object), folded(counter));
-        let is_time = ["processor time", "prozessorzeit"];
-        let is_free = ["available", "verfugbar"];
+        let cpu_keywords = ["processor time", "prozessorzeit"];
+        let free_keywords = ["available", "verfugbar"];
         let has = |words: &[&str]| words.iter().any(|word| counter.contains(word));
-        let (place, unit) = match () {
-            () if object.contains("(_total)") && has(&is_time) => (0, "%"),
-            () if !object.contains('(') && has(&is_free) => (1, unit(&counter)?),
+        let (series_index, unit) = match () {
+            () if object.contains("(_total)") && has(&cpu_keywords) => (0, "%"),
+            () if !object.contains('(') && has(&free_keywords) => (1, counter_unit(&counter)?),
             () => return None,
         };
         Some(Counter {
             server,
-            place,
+            series_index,
             unit,
         })
     }
 }
 
 /// The unit with which the name of a counter ends.
-fn unit(counter: &str) -> Option<&'static str> {
+fn counter_unit(counter: &str) -> Option<&'static str> {
     const UNITS: [(&str, &str); 5] = [
         ("mbytes", "MiB"),
         ("mb", "MiB"),
@@ -142,93 +158,104 @@ fn unit(counter: &str) -> Option<&'static str> {
         ("kb", "KiB"),
         ("bytes", "bytes"),
     ];
-    let found = UNITS.iter().find(|(end, _)| counter.ends_with(end));
-    found.map(|(_, unit)| *unit)
+    let entry = UNITS.iter().find(|(suffix, _)| counter.ends_with(suffix));
+    entry.map(|(_, unit)| *unit)
 }
 
-/// A log of performance counters.
-fn of_counters(sheet: &Sheet) -> Option<Sheet> {
+/// Summarizes a performance counter log. Returns `None` for any other sheet.
+fn summarize_counter_log(sheet: &Sheet) -> Option<Sheet> {
     let mut rows = sheet.rows().filter(|row| !row.is_blank());
-    // Titles may have been put before a log.
+    // Another header row may precede the log's own.
     let header = rows
         .by_ref()
         .take(2)
-        .find(|row| row.cell(0).trim().starts_with(LOG))?;
+        .find(|row| row.cell(0).trim().starts_with(COUNTER_LOG_PREFIX))?;
     let mut servers: Vec<Server<'_>> = Vec::new();
-    let mut places = Vec::new();
-    for (place, title) in header.cells().enumerate().skip(1) {
-        let Some(counter) = Counter::of(title) else {
+    let mut counter_columns = Vec::new();
+    for (index, column_header) in header.cells().enumerate().skip(1) {
+        let Some(counter) = Counter::parse(column_header) else {
             continue;
         };
-        let is_it = |server: &Server<'_>| server.name.eq_ignore_ascii_case(counter.server);
-        let at = servers.iter().position(is_it).unwrap_or_else(|| {
-            let measured = ["CPU %", "memory free (MiB)"].map(|title| Measured {
-                title: title.to_owned(),
-                is_free: title.contains("free"),
-                unit: if title.contains('%') { "%" } else { "" },
+        let is_same_server = |server: &Server<'_>| server.name.eq_ignore_ascii_case(counter.server);
+        let server_index = servers.iter().position(is_same_server).unwrap_or_else(|| {
+            let series = ["CPU %", "memory free (MiB)"].map(|column_header| Series {
+                column_header: column_header.to_owned(),
+                is_free: column_header.contains("free"),
+                unit: if column_header.contains('%') { "%" } else { "" },
                 samples: Vec::new(),
             });
             servers.push(Server {
                 name: counter.server,
-                same: vec![counter.server],
-                measured: measured.into(),
+                constant_cells: vec![counter.server],
+                series: series.into(),
             });
             servers.len() - 1
         });
-        if counter.place == 1 {
-            servers[at].measured[1].title = format!("memory free ({})", counter.unit);
+        if counter.series_index == 1 {
+            servers[server_index].series[1].column_header =
+                format!("memory free ({})", counter.unit);
         }
-        places.push((place, at, counter.place));
+        counter_columns.push((index, server_index, counter.series_index));
     }
     for row in rows {
-        for (place, server, measured) in &places {
-            servers[*server].measured[*measured].take(row.cell(*place));
+        for (index, server_index, series_index) in &counter_columns {
+            servers[*server_index].series[*series_index].add_sample(row.cell(*index));
         }
     }
-    list(&sheet.name, &["Server"], servers)
+    summary_sheet(&sheet.name, &["Server"], servers)
 }
 
-/// A list in which rows of one server differ in the time at which they were measured.
-fn of_moments(sheet: &Sheet) -> Option<Sheet> {
+/// Summarizes a table with one row per server and timestamp. Returns `None` for any other sheet.
+fn summarize_timestamped_rows(sheet: &Sheet) -> Option<Sheet> {
     let mut rows = sheet.rows().filter(|row| !row.is_blank());
-    let first = rows.next()?;
-    let when = first.cells().enumerate();
-    let when = when.filter(|(_, title)| WHEN.contains(&compact(title).as_str()));
-    let when: Vec<usize> = when.map(|(place, _)| place).collect();
-    let header = (!when.is_empty()).then(|| Header::new(&first))?;
-    if header.recognised() != Recognised::As(RowKind::Hosts) {
+    let header_row = rows.next()?;
+    let time_columns = header_row.cells().enumerate();
+    let time_columns = time_columns
+        .filter(|(_, column_header)| TIMESTAMP_HEADERS.contains(&compact(column_header).as_str()));
+    let time_columns: Vec<usize> = time_columns.map(|(index, _)| index).collect();
+    let header = (!time_columns.is_empty()).then(|| HeaderRow::new(&header_row))?;
+    if header.recognize() != Recognized::As(RowKind::Hosts) {
         return None;
     }
-    let (columns, _) = header.columns(RowKind::Hosts);
+    let (columns, _) = header.map_by_words(RowKind::Hosts);
     let mut names = columns.iter().filter(|(column, _)| *column == Column::Name);
-    let name = names.next()?.1;
-    let measured = header.places_where(|title| {
-        let is_used = title.raw.contains('%') || title.has_part(USED) || title.has_part(FREE);
-        is_used && (title.has_part(CPU) || title.has_part(MEMORY))
+    let name_column = names.next()?.1;
+    let usage_columns = header.indexes_where(|column_header| {
+        let is_used = column_header.raw.contains('%')
+            || column_header.has_part(USED)
+            || column_header.has_part(FREE);
+        is_used && (column_header.has_part(CPU) || column_header.has_part(MEMORY))
     });
-    let titles: Vec<&str> = header.raw().collect();
-    let same = (0..titles.len()).filter(|place| !when.contains(place) && !measured.contains(place));
-    let same: Vec<usize> = same.collect();
+    let headers: Vec<&str> = header.raw().collect();
+    let constant_columns = (0..headers.len())
+        .filter(|index| !time_columns.contains(index) && !usage_columns.contains(index));
+    let constant_columns: Vec<usize> = constant_columns.collect();
     let rows: Vec<Row<'_>> = rows.collect();
-    let distinct: BTreeSet<&str> = rows.iter().map(|row| row.cell(name).trim()).collect();
-    if measured.is_empty() || distinct.len() >= rows.len() {
+    let distinct_names: BTreeSet<&str> = rows
+        .iter()
+        .map(|row| row.cell(name_column).trim())
+        .collect();
+    if usage_columns.is_empty() || distinct_names.len() >= rows.len() {
         return None;
     }
     let mut servers: Vec<Server<'_>> = Vec::new();
-    let mut places = BTreeMap::new();
+    let mut server_indices = BTreeMap::new();
     for row in &rows {
-        let called = row.cell(name).trim();
-        let at = *places.entry(called).or_insert_with(|| {
+        let server_name = row.cell(name_column).trim();
+        let server_index = *server_indices.entry(server_name).or_insert_with(|| {
             servers.push(Server {
-                name: called,
-                same: same.iter().map(|place| row.cell(*place)).collect(),
-                measured: measured
+                name: server_name,
+                constant_cells: constant_columns
                     .iter()
-                    .map(|place| Measured {
-                        title: titles[*place].to_owned(),
+                    .map(|index| row.cell(*index))
+                    .collect(),
+                series: usage_columns
+                    .iter()
+                    .map(|index| Series {
+                        column_header: headers[*index].to_owned(),
                         is_free: header
-                            .places_where(|title| title.has_part(FREE))
-                            .contains(place),
+                            .indexes_where(|column_header| column_header.has_part(FREE))
+                            .contains(index),
                         unit: "",
                         samples: Vec::new(),
                     })
@@ -236,10 +263,13 @@ fn of_moments(sheet: &Sheet) -> Option<Sheet> {
             });
             servers.len() - 1
         });
-        for (of, place) in servers[at].measured.iter_mut().zip(&measured) {
-            of.take(row.cell(*place));
+        for (series, index) in servers[server_index].series.iter_mut().zip(&usage_columns) {
+            series.add_sample(row.cell(*index));
         }
     }
-    let same: Vec<&str> = same.iter().map(|place| titles[*place]).collect();
-    list(&sheet.name, &same, servers)
+    let constant_headers: Vec<&str> = constant_columns
+        .iter()
+        .map(|index| headers[*index])
+        .collect();
+    summary_sheet(&sheet.name, &constant_headers, servers)
 }

@@ -1,38 +1,39 @@
 //! Assigns tables to clusters when their rows name no cluster.
 //!
-//! A cluster is a run of host and VM tables in its own file or sheet, or below a line with its name.
-//! Hosts that are exported one at a time, each with its own VMs, still form one cluster.
+//! A *section* is a run of host and VM tables in its own file or sheet, or below a caption with a
+//! cluster name. Each section may be a cluster. Hosts that are exported one at a time, each with
+//! its own VMs, still form one cluster.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use crate::headers::titles::folded;
+use crate::headers::column_header::folded;
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{HostRecord, Inventory, short_name};
 use crate::layout::captions;
 use crate::model::HostState;
-use crate::report::listed;
+use crate::report::list_names;
 use headroom_document::code;
 
-/// What was read of one table.
+/// The context of one table, and the ranges of inventory records that were read from it.
 #[derive(Clone)]
-pub(crate) struct Read {
+pub(crate) struct TableSpan {
     pub(crate) file: String,
     /// File and sheet.
-    pub(crate) place: String,
-    /// The cluster that a line above the table names; empty: none.
+    pub(crate) location: String,
+    /// The cluster named in a caption above the table, or empty.
     pub(crate) cluster: String,
-    /// The line above the table; empty: none.
+    /// The line above the table, or empty.
     pub(crate) caption: String,
-    /// Lines between its rows, and where they are.
-    pub(crate) within: Vec<(usize, String)>,
-    /// The host that a line above the table names; empty: none.
+    /// The line number and text of each subheading between the rows.
+    pub(crate) subheadings: Vec<(usize, String)>,
+    /// The host named in the caption, or empty.
     pub(crate) host: String,
     pub(crate) hosts: Range<usize>,
     pub(crate) vms: Range<usize>,
 }
 
-/// Tables about one cluster.
+/// A candidate cluster, with the inventory indices of its hosts and VMs.
 #[derive(Default)]
 struct Section {
     name: String,
@@ -41,73 +42,78 @@ struct Section {
 }
 
 impl Inventory {
-    /// VMs without a host run on the one that the line above names, or on the only one that their own file
-    /// lists, where other files list others.
-    pub(crate) fn put_on_own_hosts(&mut self, tables: &[Read]) {
+    /// Assigns VMs without a host to the host named in their table's caption. Failing that, if
+    /// there are several files, assigns them to the only host in their file.
+    pub(crate) fn infer_current_hosts(&mut self, tables: &[TableSpan]) {
         for table in tables.iter().filter(|table| !table.host.is_empty()) {
-            let is_it = |host: &HostRecord| short_name(&host.host.name) == short_name(&table.host);
-            if self.hosts.iter().any(is_it) {
-                self.put_on(&table.host, table.vms.clone());
+            let is_caption_host =
+                |host: &HostRecord| short_name(&host.host.name) == short_name(&table.host);
+            if self.hosts.iter().any(is_caption_host) {
+                self.set_missing_host(&table.host, table.vms.clone());
             }
         }
-        let mut hosts: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        let mut hosts_by_file: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
         for table in tables {
-            hosts
+            hosts_by_file
                 .entry(&table.file)
                 .or_default()
                 .extend(table.hosts.clone());
         }
-        if hosts.len() < 2 {
+        if hosts_by_file.len() < 2 {
             return;
         }
         for table in tables {
-            let own = hosts.get(table.file.as_str()).map(Vec::as_slice);
-            let Some(host) = own.and_then(|own| match own {
+            let file_hosts = hosts_by_file.get(table.file.as_str()).map(Vec::as_slice);
+            let Some(host) = file_hosts.and_then(|file_hosts| match file_hosts {
                 [only] => self.hosts.get(*only).filter(|host| host.host.count == 1),
                 _ => None,
             }) else {
                 continue;
             };
             let name = host.host.name.clone();
-            self.put_on(&name, table.vms.clone());
+            self.set_missing_host(&name, table.vms.clone());
         }
     }
 
-    fn put_on(&mut self, host: &str, vms: Range<usize>) {
+    fn set_missing_host(&mut self, host: &str, vms: Range<usize>) {
         let vms = self.vms.get_mut(vms).unwrap_or_default().iter_mut();
         for vm in vms.filter(|vm| vm.vm.current_hosts.is_empty()) {
             vm.vm.current_hosts = vec![host.to_owned()];
         }
     }
 
-    /// Puts what was read into the clusters that the order of the tables shows, if it shows several.
-    pub(crate) fn separate_sections(&mut self, tables: &[Read]) {
-        let tables = tables.iter().flat_map(|table| self.parts_of(table));
-        let tables: Vec<Read> = tables
+    /// Assigns records to clusters if the captions or the order of the tables indicate several.
+    /// Otherwise warns about ambiguous host tables.
+    pub(crate) fn infer_clusters(&mut self, tables: &[TableSpan]) {
+        let tables = tables
+            .iter()
+            .flat_map(|table| self.split_at_subheadings(table));
+        let tables: Vec<TableSpan> = tables
             .filter(|table| !table.hosts.is_empty() || !table.vms.is_empty())
             .collect();
-        let sections = by_caption(&tables)
+        let sections = sections_by_caption(&tables)
             .filter(|sections| self.are_clusters(sections, 1))
             .or_else(|| {
-                let sections = by_order(&tables);
-                let is_clear = self.are_clusters(&sections, 2) && !self.are_mixed(&sections);
-                is_clear.then_some(sections)
+                let sections = sections_by_order(&tables);
+                let is_unambiguous =
+                    self.are_clusters(&sections, 2) && !self.has_cross_section_vms(&sections);
+                is_unambiguous.then_some(sections)
             });
         if sections.is_none() {
-            self.question_lists(&tables);
-            self.question_idle_lists(&tables);
+            self.warn_about_possible_clusters(&tables);
+            self.warn_about_idle_host_tables(&tables);
         }
         for section in sections.unwrap_or_default() {
-            for &at in &section.hosts {
-                if let Some(host) = self.hosts.get_mut(at) {
+            for &index in &section.hosts {
+                if let Some(host) = self.hosts.get_mut(index) {
                     host.cluster.name.clone_from(&section.name);
                 }
             }
             // A VM is in the cluster of its host, wherever it is listed.
-            for &at in &section.vms {
+            for &index in &section.vms {
                 if let Some(vm) = self
                     .vms
-                    .get_mut(at)
+                    .get_mut(index)
                     .filter(|vm| vm.vm.current_hosts.is_empty())
                 {
                     vm.cluster.name.clone_from(&section.name);
@@ -116,55 +122,62 @@ impl Inventory {
         }
     }
 
-    /// A list of hosts with lines between its rows is one for each line.
-    fn parts_of(&self, table: &Read) -> Vec<Read> {
+    /// Splits a host table at each subheading.
+    fn split_at_subheadings(&self, table: &TableSpan) -> Vec<TableSpan> {
         let hosts = self.hosts.get(table.hosts.clone()).unwrap_or_default();
-        if hosts.is_empty() || table.within.is_empty() {
+        if hosts.is_empty() || table.subheadings.is_empty() {
             return vec![table.clone()];
         }
-        let place = |line: usize| hosts.iter().take_while(|host| host.line < line).count();
-        let starts = table.within.iter().map(|(line, _)| place(*line));
+        let hosts_before = |line: usize| hosts.iter().take_while(|host| host.line < line).count();
+        let starts = table
+            .subheadings
+            .iter()
+            .map(|(line, _)| hosts_before(*line));
         let starts: Vec<usize> = std::iter::once(0).chain(starts).collect();
         let ends = starts.iter().skip(1).copied().chain([hosts.len()]);
-        let lines = table.within.iter().map(|(_, line)| Read {
-            cluster: captions::cluster_of(line).unwrap_or_default(),
-            caption: line.clone(),
+        let later_parts = table.subheadings.iter().map(|(_, subheading)| TableSpan {
+            cluster: captions::parse_cluster_name(subheading).unwrap_or_default(),
+            caption: subheading.clone(),
             ..table.clone()
         });
-        let parts = std::iter::once(table.clone()).chain(lines);
+        let parts = std::iter::once(table.clone()).chain(later_parts);
         let parts = parts
             .zip(starts.iter().zip(ends))
-            .map(|(part, (start, end))| Read {
+            .map(|(part, (start, end))| TableSpan {
                 hosts: table.hosts.start + start..table.hosts.start + end,
                 ..part
             });
         parts.collect()
     }
 
-    /// Several lists of hosts may be several clusters, which survive less than one.
-    fn question_lists(&mut self, tables: &[Read]) {
-        let lists = tables.iter().filter(|table| !table.hosts.is_empty());
-        let lists = lists.map(|table| Section {
+    /// Warns if several host tables may be separate clusters, which would tolerate fewer failures
+    /// than one combined cluster.
+    fn warn_about_possible_clusters(&mut self, tables: &[TableSpan]) {
+        let sections = tables.iter().filter(|table| !table.hosts.is_empty());
+        let sections = sections.map(|table| Section {
             name: match table.caption.as_str() {
-                "" => table.place.clone(),
-                line => line.to_owned(),
+                "" => table.location.clone(),
+                caption => caption.to_owned(),
             },
             hosts: table.hosts.clone().collect(),
             vms: Vec::new(),
         });
-        let lists: Vec<Section> = lists.collect();
-        let names_none = self.vms.iter().all(|vm| vm.cluster.name.is_empty());
-        // Hosts that are read one by one are one cluster.
-        let is_list = lists.iter().any(|list| list.hosts.len() > 1);
-        if is_list && names_none && self.are_clusters(&lists, 1) {
-            let names: Vec<&str> = lists.iter().map(|list| list.name.as_str()).collect();
+        let sections: Vec<Section> = sections.collect();
+        let vms_have_no_cluster = self.vms.iter().all(|vm| vm.cluster.name.is_empty());
+        // Hosts that are exported one per table form one cluster.
+        let has_multi_host_table = sections.iter().any(|section| section.hosts.len() > 1);
+        if has_multi_host_table && vms_have_no_cluster && self.are_clusters(&sections, 1) {
+            let names: Vec<&str> = sections
+                .iter()
+                .map(|section| section.name.as_str())
+                .collect();
             self.problems.warn_input(
                 code::UNCLEAR_CLUSTERS,
                 format!(
                     "There are {} host tables, which may be separate clusters: {}. They are \
                      counted as one cluster.",
                     names.len(),
-                    listed(&names)
+                    list_names(&names)
                 ),
                 "Add a “Cluster” column to the hosts, because VMs restart only within their \
                  own cluster.",
@@ -172,93 +185,102 @@ impl Inventory {
         }
     }
 
-    /// Hosts in a list of their own on which nothing runs, beside others that run all VMs, may not be there yet, or
-    /// no longer, whatever the line above them says.
-    fn question_idle_lists(&mut self, tables: &[Read]) {
-        let running = self.hosts_of(self.vms.iter());
-        let all = || tables.iter().filter(|table| !table.hosts.is_empty());
-        // A file of its own may be the list of one host.
-        let is_sheet = |table: &Read| {
-            all().any(|other| other.file == table.file && other.place != table.place)
+    /// Warns about a host table on whose hosts no VM runs. These hosts may be planned or retired,
+    /// regardless of the caption.
+    fn warn_about_idle_host_tables(&mut self, tables: &[TableSpan]) {
+        let busy_hosts = self.current_hosts_of(self.vms.iter());
+        let host_tables = || tables.iter().filter(|table| !table.hosts.is_empty());
+        // A separate file is not suspicious, because it may be the export of a single host.
+        let is_separate_sheet = |table: &TableSpan| {
+            host_tables().any(|other| other.file == table.file && other.location != table.location)
         };
-        let name = |table: &Read| match table.caption.as_str() {
-            "" if is_sheet(table) => table.place.clone(),
-            line => line.to_owned(),
+        let name = |table: &TableSpan| match table.caption.as_str() {
+            "" if is_separate_sheet(table) => table.location.clone(),
+            caption => caption.to_owned(),
         };
-        let lists = all().filter(|table| !name(table).is_empty());
-        let hosts = |table: &Read| {
+        let named_tables = host_tables().filter(|table| !name(table).is_empty());
+        let hosts = |table: &TableSpan| {
             self.hosts
                 .get(table.hosts.clone())
                 .unwrap_or_default()
                 .iter()
         };
-        let is_idle = |table: &&Read| {
+        let is_idle = |table: &&TableSpan| {
             hosts(table).all(|host| {
                 let is_single = host.host.count == 1 && host.host.state == HostState::InService;
-                is_single && !running.contains(&short_name(&host.host.name))
+                is_single && !busy_hosts.contains(&short_name(&host.host.name))
             })
         };
-        let idle: Vec<String> = lists.filter(is_idle).map(name).collect();
-        if !idle.is_empty() && !running.is_empty() && all().count() > idle.len() {
-            let lists = listed(&idle.iter().map(String::as_str).collect::<Vec<&str>>());
+        let idle: Vec<String> = named_tables.filter(is_idle).map(name).collect();
+        if !idle.is_empty() && !busy_hosts.is_empty() && host_tables().count() > idle.len() {
+            let table_names = list_names(&idle.iter().map(String::as_str).collect::<Vec<&str>>());
             self.problems.warn_input(
                 code::DOUBTFUL_HOST,
                 format!(
-                    "The hosts under {lists} run no VMs and may not be in service, but are counted."
+                    "The hosts under {table_names} run no VMs and may not be in service, but are counted."
                 ),
                 "Remove them if they are not installed yet, or add a State column for the hosts.",
             );
         }
     }
 
-    /// Whether these are several clusters: no row names one, and each has hosts of its own, `least` at
-    /// least.
-    fn are_clusters(&self, sections: &[Section], least: u64) -> bool {
+    /// Whether the sections can be separate clusters. No row may name a cluster, each section needs
+    /// at least `min_hosts` hosts, and no host may be in two sections.
+    fn are_clusters(&self, sections: &[Section], min_hosts: u64) -> bool {
         let are_unnamed = sections.iter().all(|section| {
-            let hosts = section.hosts.iter().filter_map(|&at| self.hosts.get(at));
+            let hosts = section
+                .hosts
+                .iter()
+                .filter_map(|&index| self.hosts.get(index));
             let hosts: Vec<&HostRecord> = hosts.collect();
-            let number: u64 = hosts.iter().map(|host| u64::from(host.host.count)).sum();
+            let host_count: u64 = hosts.iter().map(|host| u64::from(host.host.count)).sum();
             let is_unnamed =
                 |host: &&HostRecord| host.cluster.name.is_empty() && !host.has_cluster_column;
-            let mut vms = section.vms.iter().filter_map(|&at| self.vms.get(at));
-            number >= least
+            let mut vms = section.vms.iter().filter_map(|&index| self.vms.get(index));
+            host_count >= min_hosts
                 && hosts.iter().all(is_unnamed)
                 && vms.all(|vm| vm.cluster.name.is_empty())
         });
         let names = self.names_of_hosts(sections);
         let total: usize = names.iter().map(BTreeSet::len).sum();
-        let different: BTreeSet<&String> = names.iter().flatten().collect();
+        let distinct: BTreeSet<&String> = names.iter().flatten().collect();
         sections.len() > 1
-            && !sections.iter().any(Section::is_part)
+            && !sections.iter().any(Section::is_cluster_subdivision)
             && are_unnamed
-            && different.len() == total
+            && distinct.len() == total
     }
 
     /// Whether a VM runs on a host of another section than its own.
-    fn are_mixed(&self, sections: &[Section]) -> bool {
+    fn has_cross_section_vms(&self, sections: &[Section]) -> bool {
         let names = self.names_of_hosts(sections);
-        let is_elsewhere = |section: &Section, own: &BTreeSet<String>| {
-            let vms = section.vms.iter().filter_map(|&at| self.vms.get(at));
-            let mut on = vms
+        let is_elsewhere = |section: &Section, section_hosts: &BTreeSet<String>| {
+            let vms = section.vms.iter().filter_map(|&index| self.vms.get(index));
+            let mut current_hosts = vms
                 .flat_map(|vm| &vm.vm.current_hosts)
                 .map(|host| short_name(host));
-            on.any(|host| !own.contains(&host) && names.iter().any(|names| names.contains(&host)))
+            current_hosts.any(|host| {
+                !section_hosts.contains(&host) && names.iter().any(|names| names.contains(&host))
+            })
         };
         let mut sections = sections.iter().zip(&names);
-        sections.any(|(section, own)| is_elsewhere(section, own))
+        sections.any(|(section, section_hosts)| is_elsewhere(section, section_hosts))
     }
 
     fn names_of_hosts(&self, sections: &[Section]) -> Vec<BTreeSet<String>> {
         let names = |section: &Section| {
-            let hosts = section.hosts.iter().filter_map(|&at| self.hosts.get(at));
+            let hosts = section
+                .hosts
+                .iter()
+                .filter_map(|&index| self.hosts.get(index));
             hosts.map(|host| short_name(&host.host.name)).collect()
         };
         sections.iter().map(names).collect()
     }
 }
 
-/// Tables below lines that name clusters; `None`: there are no such lines.
-fn by_caption(tables: &[Read]) -> Option<Vec<Section>> {
+/// Groups tables by the cluster in their caption. Returns `None` if a host table has no such
+/// caption.
+fn sections_by_caption(tables: &[TableSpan]) -> Option<Vec<Section>> {
     let mut sections: Vec<Section> = Vec::new();
     for table in tables {
         match (table.cluster.is_empty(), table.hosts.is_empty()) {
@@ -266,50 +288,53 @@ fn by_caption(tables: &[Read]) -> Option<Vec<Section>> {
             (true, false) => return None,
             (false, _) => {}
         }
-        let known = sections
+        let existing = sections
             .iter()
             .position(|section| section.name == table.cluster);
-        let at = known.unwrap_or_else(|| {
+        let index = existing.unwrap_or_else(|| {
             sections.push(Section {
                 name: table.cluster.clone(),
                 ..Section::default()
             });
             sections.len() - 1
         });
-        sections.get_mut(at)?.take(table);
+        sections.get_mut(index)?.add_table(table);
     }
     Some(sections)
 }
 
-/// A section begins with the kind of table with which the first one began, once there are hosts and VMs
-/// in the one before.
-fn by_order(tables: &[Read]) -> Vec<Section> {
+/// Groups tables by their order. Once a section has both hosts and VMs, the next table with the
+/// same row kind as the very first table starts a new section.
+fn sections_by_order(tables: &[TableSpan]) -> Vec<Section> {
     let hosts_first = tables.first().is_some_and(|table| !table.hosts.is_empty());
     let mut sections: Vec<Section> = Vec::new();
     for table in tables {
-        let begins = if hosts_first {
+        let may_start_section = if hosts_first {
             !table.hosts.is_empty()
         } else {
             !table.vms.is_empty()
         };
-        let is_whole = |section: &Section| !section.hosts.is_empty() && !section.vms.is_empty();
-        if sections.last().is_none_or(|last| begins && is_whole(last)) {
-            let others = sections
+        let is_complete = |section: &Section| !section.hosts.is_empty() && !section.vms.is_empty();
+        if sections
+            .last()
+            .is_none_or(|last| may_start_section && is_complete(last))
+        {
+            let same_name_count = sections
                 .iter()
-                .filter(|section| section.name == table.place)
+                .filter(|section| section.name == table.location)
                 .count();
-            let is_taken = others > 0 || table.place.is_empty();
+            let needs_generated_name = same_name_count > 0 || table.location.is_empty();
             sections.push(Section {
-                name: if is_taken {
+                name: if needs_generated_name {
                     format!("List {}", sections.len() + 1)
                 } else {
-                    table.place.clone()
+                    table.location.clone()
                 },
                 ..Section::default()
             });
         }
         if let Some(last) = sections.last_mut() {
-            last.take(table);
+            last.add_table(table);
         }
     }
     // If any section has no VMs, all hosts are assumed to be one cluster.
@@ -321,14 +346,14 @@ fn by_order(tables: &[Read]) -> Vec<Section> {
 }
 
 impl Section {
-    /// Whether its name is that of a part of a cluster, such as a rack.
-    fn is_part(&self) -> bool {
+    /// Whether the section's name denotes a part of a cluster, such as a rack.
+    fn is_cluster_subdivision(&self) -> bool {
         let name = folded(&self.name);
         let mut words = name.split(|c: char| !c.is_alphabetic());
         words.any(|word| is_one_of(word, "rack part schrank teil baie chassis enclosure row"))
     }
 
-    fn take(&mut self, table: &Read) {
+    fn add_table(&mut self, table: &TableSpan) {
         self.hosts.extend(table.hosts.clone());
         self.vms.extend(table.vms.clone());
     }

@@ -6,21 +6,24 @@ use std::ops::Range;
 
 use crate::cells::values::has_no_amount;
 use crate::decode::sheet::Sheet;
-use crate::headers::header::Header;
+use crate::headers::header_row::HeaderRow;
 use crate::vendors::is_known;
 
 /// All columns of a sheet.
-pub(crate) const ALL: Range<usize> = 0..usize::MAX;
+pub(crate) const ALL_COLUMNS: Range<usize> = 0..usize::MAX;
 
-/// The columns of each list, all of them together where there is only one.
-pub(crate) fn columns(sheet: &Sheet) -> Vec<Range<usize>> {
+/// The column range of each table. A single table spans all columns.
+pub(crate) fn column_ranges(sheet: &Sheet) -> Vec<Range<usize>> {
     /// The header is near the top, below any captions.
-    const LOOKED_AT: usize = 30;
-    let rows = sheet.rows().filter(|row| !row.is_blank()).take(LOOKED_AT);
-    let titles = rows.filter(has_no_amount);
-    let mut starts = titles.map(|row| {
-        starts(&row.cells().collect::<Vec<_>>(), |columns| {
-            let header = Header::new(&row.part(columns));
+    const MAX_SCANNED_ROWS: usize = 30;
+    let rows = sheet
+        .rows()
+        .filter(|row| !row.is_blank())
+        .take(MAX_SCANNED_ROWS);
+    let header_rows = rows.filter(has_no_amount);
+    let mut starts = header_rows.map(|row| {
+        table_starts(&row.cells().collect::<Vec<_>>(), |columns| {
+            let header = HeaderRow::new(&row.slice(columns));
             is_known(&header) && header.has_size()
         })
     });
@@ -34,27 +37,28 @@ pub(crate) fn columns(sheet: &Sheet) -> Vec<Range<usize>> {
         .collect();
     match columns.first_mut() {
         Some(first) => first.start = 0,
-        None => columns.push(ALL),
+        None => columns.push(ALL_COLUMNS),
     }
     columns
 }
 
-/// Where the lists begin among titles that empty cells keep apart; nowhere if no cell does.
-fn starts(titles: &[&str], is_list: impl Fn(&Range<usize>) -> bool) -> Vec<usize> {
-    let is_blank = |place: usize| {
-        titles
-            .get(place)
-            .is_none_or(|title| title.trim().is_empty())
+/// The first column of each run of non-empty headers that `is_table` accepts. Empty if there are
+/// fewer than two runs.
+fn table_starts(headers: &[&str], is_table: impl Fn(&Range<usize>) -> bool) -> Vec<usize> {
+    let is_blank = |index: usize| {
+        headers
+            .get(index)
+            .is_none_or(|column_header| column_header.trim().is_empty())
     };
     let mut runs = Vec::new();
     let mut start = 0;
-    for place in (0..=titles.len()).filter(|place| is_blank(*place)) {
-        runs.extend((start < place).then_some(start..place));
-        start = place + 1;
+    for index in (0..=headers.len()).filter(|index| is_blank(*index)) {
+        runs.extend((start < index).then_some(start..index));
+        start = index + 1;
     }
     if runs.len() < 2 {
         return Vec::new();
     }
-    runs.retain(is_list);
+    runs.retain(is_table);
     runs.into_iter().map(|run| run.start).collect()
 }

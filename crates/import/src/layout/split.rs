@@ -8,68 +8,69 @@ use std::ops::Range;
 
 use crate::base::problem::{Place, Problem, Severity};
 use crate::base::words::counted;
-use crate::cells::list::Body;
+use crate::cells::mapped_table::TableBody;
 use crate::cells::values::has_no_amount;
 use crate::decode::csv;
 use crate::decode::sheet::Row;
 use crate::decode::source::{Layout, Source};
-use crate::headers::columns::listed;
-use crate::headers::header::{Header, Recognised, RowKind};
-use crate::headers::titles::{Title, is_unit};
+use crate::headers::column_header::{ColumnHeader, is_unit};
+use crate::headers::columns::split_commas;
+use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 use crate::layout::captions;
 use crate::layout::orphan_rows::{OrphanRow, warn_about_orphan_rows};
 use crate::layout::side_by_side;
 use crate::problems::Problems;
-use crate::units::shown;
+use crate::units::excerpt;
 use crate::vendors;
 use crate::vendors::{Format, is_known};
 use headroom_document::code;
 
-/// A list with its header and the rows below it.
+/// A header and the rows below it. During splitting, a caption or note is also a `Table`, with its
+/// text as the header.
 pub(crate) struct Table<'a> {
     pub(crate) source: &'a Source,
-    pub(crate) header: Header,
+    pub(crate) header: HeaderRow,
     pub(crate) rows: Vec<Row<'a>>,
     /// The number of the header's row.
     pub(crate) line: usize,
-    /// Whether another list of the sheet is above it.
-    pub(crate) is_further: bool,
-    /// What the rows are, where a column says it.
-    pub(crate) rows_are: Option<RowKind>,
-    /// The cluster that a line above names; empty: none.
+    /// Whether another table precedes this one in the sheet.
+    pub(crate) follows_table: bool,
+    /// The row kind, if a caption, a type column or the other tables determine it.
+    pub(crate) row_kind: Option<RowKind>,
+    /// The cluster named in a caption above the table, or empty.
     pub(crate) cluster: String,
-    /// The line above it; empty: none.
+    /// The line above the table, or empty.
     pub(crate) caption: String,
-    /// Lines between its rows, such as the name of a department, and where they are.
-    pub(crate) within: Vec<(usize, String)>,
-    /// The host that the line above says the VMs run on; empty: none.
+    /// The line number and text of each subheading between the rows, such as a department name.
+    pub(crate) subheadings: Vec<(usize, String)>,
+    /// The host on which the VMs run according to the caption, or empty.
     pub(crate) host: String,
-    /// Whether what it lists is not there yet, or no longer.
+    /// Whether the caption or sheet name marks the rows as planned or retired.
     pub(crate) is_planned: bool,
     /// Headers of columns that another table of the same rows reads, or that distinguish the tables.
     pub(crate) read_elsewhere: Vec<String>,
 }
 
 /// Returns the tables of a sheet and reports its orphan rows.
-pub(crate) fn tables<'a>(source: &'a Source, problems: &mut Problems) -> Vec<Table<'a>> {
+pub(crate) fn find_tables<'a>(source: &'a Source, problems: &mut Problems) -> Vec<Table<'a>> {
     let mut orphan_rows: Vec<OrphanRow> = Vec::new();
-    let columns = match source.layout {
-        Layout::Records => vec![side_by_side::ALL],
-        _ => side_by_side::columns(&source.sheet),
+    let column_ranges = match source.layout {
+        Layout::Records => vec![side_by_side::ALL_COLUMNS],
+        _ => side_by_side::column_ranges(&source.sheet),
     };
-    let mut lists = Vec::new();
-    for columns in columns {
-        let tables = tables_in(source, &columns, &mut orphan_rows);
-        let (found, remarks): (Vec<_>, Vec<_>) =
-            tables.into_iter().partition(|table| !table.is_remark());
-        refuse_other_separator(source, &remarks, problems);
-        orphan_rows.extend(remarks.iter().flat_map(Table::orphan_rows));
-        lists.extend(found);
+    let mut all_tables = Vec::new();
+    for columns in column_ranges {
+        let blocks = tables_in(source, &columns, &mut orphan_rows);
+        let (tables, notes): (Vec<_>, Vec<_>) =
+            blocks.into_iter().partition(|table| !table.is_note());
+        refuse_other_separator(source, &notes, problems);
+        orphan_rows.extend(notes.iter().flat_map(Table::orphan_rows));
+        all_tables.extend(tables);
     }
     warn_about_orphan_rows(source, orphan_rows, problems);
-    let further = lists.iter_mut().skip(1);
-    further.for_each(|table| table.is_further = true);
-    lists
+    let later_tables = all_tables.iter_mut().skip(1);
+    later_tables.for_each(|table| table.follows_table = true);
+    all_tables
 }
 
 /// Splits a range of a sheet's columns vertically into tables and notes.
@@ -79,61 +80,68 @@ fn tables_in<'a>(
     orphan_rows: &mut Vec<OrphanRow>,
 ) -> Vec<Table<'a>> {
     let mut tables: Vec<Table> = Vec::new();
-    let (mut after_blank, mut before) = (true, 0);
+    let (mut after_blank, mut previous_line) = (true, 0);
+    // Context from the sheet name or the latest caption, which applies to the next table.
     let (mut cluster, mut caption) = (String::new(), String::new());
-    let (mut kind, mut host) = (captions::kind_of(&source.sheet.name), String::new());
-    let mut is_planned = captions::is_planned(&source.sheet.name);
-    for row in source.sheet.rows().map(|row| row.part(columns)) {
-        if row.is_blank() || row.is_line() {
+    let (mut kind, mut host) = (captions::parse_row_kind(&source.sheet.name), String::new());
+    let mut is_planned = captions::is_planned_or_retired(&source.sheet.name);
+    for row in source.sheet.rows().map(|row| row.slice(columns)) {
+        if row.is_blank() || row.is_horizontal_rule() {
             after_blank = true;
             continue;
         }
-        // Of a workbook only rows with something in them are kept.
-        let is_gap = source.layout == Layout::Workbook && row.line() > before + 1;
-        let is_apart = after_blank || is_gap;
-        (after_blank, before) = (false, row.line());
-        match (Role::of(&row, is_apart, tables.last()), tables.last_mut()) {
-            (Role::Entry, Some(last)) if !is_apart && last.has_titles_in(&row) => {
+        // Workbooks omit empty rows, so these appear as gaps in the line numbers.
+        let skips_lines = source.layout == Layout::Workbook && row.line() > previous_line + 1;
+        let is_after_gap = after_blank || skips_lines;
+        (after_blank, previous_line) = (false, row.line());
+        match (
+            RowRole::classify(&row, is_after_gap, tables.last()),
+            tables.last_mut(),
+        ) {
+            (RowRole::Data, Some(last)) if !is_after_gap && last.header_continues_in(&row) => {
                 last.header = last.header.with_row_below(&row);
             }
-            (Role::Entry, Some(last)) if last.may_be_within() && !has_no_amount(&row) => {
-                // A line between the rows of one list, such as the name of a department.
+            (RowRole::Data, Some(last)) if last.may_be_subheading() && !has_no_amount(&row) => {
+                // The previous line may be a subheading, such as a department name. If so, this row
+                // continues an earlier table.
                 match tables
                     .iter_mut()
                     .rev()
                     .find(|table| table.has_rows_like(&row))
                 {
-                    Some(list) => list.rows.push(row),
+                    Some(table) => table.rows.push(row),
                     None => tables
                         .last_mut()
                         .into_iter()
                         .for_each(|last| last.rows.push(row)),
                 }
             }
-            (Role::Entry, Some(last)) => last.rows.push(row),
-            (Role::TitlesAgain, Some(_)) => orphan_rows.push(OrphanRow {
+            (RowRole::Data, Some(last)) => last.rows.push(row),
+            (RowRole::RepeatedHeader, Some(_)) => orphan_rows.push(OrphanRow {
                 line: row.line(),
-                says: "the titles again".to_owned(),
+                excerpt: "the titles again".to_owned(),
             }),
-            (Role::Titles(header), _) => {
+            (RowRole::Header(header), _) => {
+                // Consume the pending caption context. This row may itself be the next caption.
                 cluster = captions::cluster(&header).unwrap_or(cluster);
-                let below = kind.take();
-                kind = captions::kind(&header);
-                let runs_on = std::mem::replace(&mut host, captions::host(&header));
-                let line = captions::only(&header);
-                is_planned = line.map_or(is_planned, captions::is_planned);
-                let above = std::mem::replace(&mut caption, line.unwrap_or_default().to_owned());
+                let caption_kind = kind.take();
+                kind = captions::row_kind(&header);
+                let caption_host = std::mem::replace(&mut host, captions::host(&header));
+                let caption_text = captions::single_cell(&header);
+                is_planned = caption_text.map_or(is_planned, captions::is_planned_or_retired);
+                let previous_caption =
+                    std::mem::replace(&mut caption, caption_text.unwrap_or_default().to_owned());
                 tables.push(Table {
                     source,
                     header,
                     rows: Vec::new(),
                     line: row.line(),
-                    is_further: false,
-                    rows_are: below,
+                    follows_table: false,
+                    row_kind: caption_kind,
                     cluster: cluster.clone(),
-                    caption: above,
-                    within: Vec::new(),
-                    host: runs_on,
+                    caption: previous_caption,
+                    subheadings: Vec::new(),
+                    host: caption_host,
                     is_planned,
                     read_elsewhere: Vec::new(),
                 });
@@ -142,73 +150,83 @@ fn tables_in<'a>(
         }
     }
     for table in &mut tables {
-        orphan_rows.extend(table.without_asides());
+        orphan_rows.extend(table.extract_subheadings());
     }
     tables
 }
 
-/// What a row is to the list above it.
-enum Role {
-    Entry,
-    Titles(Header),
-    /// A long list repeats its titles on each page.
-    TitlesAgain,
+/// How a row relates to the table above it.
+enum RowRole {
+    Data,
+    /// The start of a new table, caption or note.
+    Header(HeaderRow),
+    /// A long table may repeat its header on each page.
+    RepeatedHeader,
 }
 
-impl Role {
-    fn of(row: &Row<'_>, is_apart: bool, above: Option<&Table<'_>>) -> Role {
-        let Some(above) = above else {
-            return Role::Titles(Header::new(row));
+impl RowRole {
+    fn classify(row: &Row<'_>, is_after_gap: bool, table_above: Option<&Table<'_>>) -> RowRole {
+        let Some(table_above) = table_above else {
+            return RowRole::Header(HeaderRow::new(row));
         };
-        if above.source.layout == Layout::Records || !has_no_amount(row) {
-            return Role::Entry;
+        if table_above.source.layout == Layout::Records || !has_no_amount(row) {
+            return RowRole::Data;
         }
-        let may_begin = is_apart || above.is_caption();
+        let may_start_table = is_after_gap || table_above.is_caption();
         // Rows about devices have no numbers, and parsing each as a header is slow.
         let is_value = |cell: &str| {
             matches!(cell, "True" | "False" | "true" | "false") || cell.ends_with(".vmdk")
         };
-        if !may_begin && row.cells().any(is_value) {
-            return Role::Entry;
+        if !may_start_table && row.cells().any(is_value) {
+            return RowRole::Data;
         }
-        let header = Header::new(row);
+        let header = HeaderRow::new(row);
         match () {
-            () if header.fingerprint() == above.header.fingerprint() => Role::TitlesAgain,
-            () if is_unmistakable(&header) => Role::Titles(header),
-            () if may_begin && is_known(&header) => Role::Titles(header),
-            () if may_begin && above.rows_have_amounts() => Role::Titles(header),
-            () => Role::Entry,
+            () if header.fingerprint() == table_above.header.fingerprint() => {
+                RowRole::RepeatedHeader
+            }
+            () if is_certain_header(&header) => RowRole::Header(header),
+            () if may_start_table && is_known(&header) => RowRole::Header(header),
+            () if may_start_table && table_above.rows_have_amounts() => RowRole::Header(header),
+            () => RowRole::Data,
         }
     }
 }
 
-/// Whether a row is a header wherever it stands: one word, such as a VM's name, is not enough.
-fn is_unmistakable(header: &Header) -> bool {
-    let is_list = matches!(header.recognised(), Recognised::As(_)) && header.has_memory();
-    is_list || !vendors::recognised(header).is_empty()
+/// Whether a row is a header regardless of its position. A single keyword is not enough, because it
+/// could be a VM's name.
+fn is_certain_header(header: &HeaderRow) -> bool {
+    let is_generic_table = matches!(header.recognize(), Recognized::As(_)) && header.has_memory();
+    is_generic_table || !vendors::matching_formats(header).is_empty()
 }
 
 impl<'a> Table<'a> {
-    /// Takes out lines between the rows, such as the name of a department: a single cell, and below it a row
-    /// with amounts.
-    fn without_asides(&mut self) -> Vec<OrphanRow> {
-        if self.header.title_count() < 3 || !self.header.has_memory() || !self.rows_have_amounts() {
+    /// Removes subheadings, such as department names, and returns them as orphan rows. A subheading
+    /// is a single text cell that is followed by a row with amounts.
+    fn extract_subheadings(&mut self) -> Vec<OrphanRow> {
+        if self.header.non_empty_count() < 3
+            || !self.header.has_memory()
+            || !self.rows_have_amounts()
+        {
             return Vec::new();
         }
-        let text = |row: &Row<'a>| {
+        let only_cell = |row: &Row<'a>| {
             let mut cells = row.cells().map(str::trim).filter(|cell| !cell.is_empty());
             cells.next().filter(|_| cells.next().is_none())
         };
-        let next = self.rows.iter().skip(1).map(|row| !has_no_amount(row));
-        let next: Vec<bool> = next.chain([false]).collect();
+        let next_has_amounts = self.rows.iter().skip(1).map(|row| !has_no_amount(row));
+        let next_has_amounts: Vec<bool> = next_has_amounts.chain([false]).collect();
         let (mut orphan_rows, mut rows) = (Vec::new(), Vec::new());
-        for (row, is_followed) in std::mem::take(&mut self.rows).into_iter().zip(next) {
-            match text(&row).filter(|_| is_followed && has_no_amount(&row)) {
-                Some(says) => {
-                    self.within.push((row.line(), says.to_owned()));
+        for (row, precedes_data) in std::mem::take(&mut self.rows)
+            .into_iter()
+            .zip(next_has_amounts)
+        {
+            match only_cell(&row).filter(|_| precedes_data && has_no_amount(&row)) {
+                Some(subheading) => {
+                    self.subheadings.push((row.line(), subheading.to_owned()));
                     orphan_rows.push(OrphanRow {
                         line: row.line(),
-                        says: shown(says),
+                        excerpt: excerpt(subheading),
                     });
                 }
                 None => rows.push(row),
@@ -218,74 +236,78 @@ impl<'a> Table<'a> {
         orphan_rows
     }
 
-    /// Whether the row below the titles goes on with them: it has no name and no number.
-    fn has_titles_in(&self, row: &Row<'_>) -> bool {
-        let first = self.header.raw().position(|title| !title.is_empty());
+    /// Whether `row` is the second line of a two-line header. Such a line has no name and no
+    /// numbers.
+    fn header_continues_in(&self, row: &Row<'_>) -> bool {
+        let first = self.header.raw().position(|header| !header.is_empty());
         let filled = row.cells().filter(|cell| !cell.trim().is_empty()).count();
         self.rows.is_empty()
             && self.source.layout != Layout::Records
-            && self.header.title_count() > 2
+            && self.header.non_empty_count() > 2
             && (filled > 1 || row.cells().any(is_unit))
             && has_no_amount(row)
             && first.is_some_and(|first| row.cell(first).trim().is_empty())
             // A workbook keeps only the columns of a format that are read, so its first may be empty.
-            && (row.cells().any(is_unit) || vendors::recognised(&self.header).is_empty())
+            && (row.cells().any(is_unit) || vendors::matching_formats(&self.header).is_empty())
     }
 
-    /// Whether this may be a line between the rows of one list.
-    fn may_be_within(&self) -> bool {
-        self.is_caption() && !captions::is_aside(&self.header)
+    /// Whether this may be a subheading between the rows of another table.
+    fn may_be_subheading(&self) -> bool {
+        self.is_caption() && !captions::starts_notes(&self.header)
     }
 
-    /// Whether a row has as many cells as the rows of this list.
+    /// Whether `row` has as many non-empty cells as this table's last row, give or take one.
     fn has_rows_like(&self, row: &Row<'_>) -> bool {
         let filled = |row: &Row<'_>| row.cells().filter(|cell| !cell.trim().is_empty()).count();
-        let number = filled(row);
-        number > 1
+        let cell_count = filled(row);
+        cell_count > 1
             && self
                 .rows
                 .last()
-                .is_some_and(|last| filled(last).abs_diff(number) <= 1)
+                .is_some_and(|last| filled(last).abs_diff(cell_count) <= 1)
     }
 
-    /// A line above a list, such as its name.
+    /// Whether this is only a single line of text, such as the name of the next table.
     fn is_caption(&self) -> bool {
-        self.rows.is_empty() && self.header.title_count() < 2 && !is_known(&self.header)
+        self.rows.is_empty() && self.header.non_empty_count() < 2 && !is_known(&self.header)
     }
 
-    /// What the rows are: what a column says of them, or the titles.
-    pub(crate) fn recognised(&self) -> Recognised {
-        match (self.rows_are, self.header.recognised()) {
-            (Some(kind), Recognised::As(_) | Recognised::Ambiguous) => Recognised::As(kind),
-            (_, recognised) => recognised,
+    /// The row kind that the header indicates. `row_kind` overrides it unless the header is
+    /// unrecognized.
+    pub(crate) fn recognized(&self) -> Recognized {
+        match (self.row_kind, self.header.recognize()) {
+            (Some(kind), Recognized::As(_) | Recognized::Ambiguous) => Recognized::As(kind),
+            (_, recognized) => recognized,
         }
     }
 
-    /// Whether the table is no list at all.
-    fn is_remark(&self) -> bool {
-        let has_columns = self.header.title_count() > 1 && !self.rows.is_empty();
+    /// Whether this is a caption or free text rather than a real table.
+    fn is_note(&self) -> bool {
+        let has_columns = self.header.non_empty_count() > 1 && !self.rows.is_empty();
         !has_columns && !is_known(&self.header)
     }
 
     /// The error for an unrecognized table that may contain the VMs.
-    pub(crate) fn may_be_vms(&self) -> Option<Problem> {
+    pub(crate) fn unrecognized_vms_error(&self) -> Option<Problem> {
         let has_amounts = self.rows.iter().any(|row| !has_no_amount(row));
-        let left_out = self.left_out();
+        let warning = self.skipped_warning();
         has_amounts.then(|| Problem {
             severity: Severity::Error,
-            cause: format!("No VMs were found. {}", left_out.cause),
-            ..left_out
+            cause: format!("No VMs were found. {}", warning.cause),
+            ..warning
         })
     }
 
-    /// Whether its rows have vCPUs and memory, each for itself: appliances, desktops, whatever they are called.
-    pub(crate) fn may_hold_more_vms(&self) -> bool {
+    /// Whether each row has the vCPUs and memory of a single VM, even if it is called an appliance
+    /// or a desktop.
+    pub(crate) fn may_list_more_vms(&self) -> bool {
         self.header.has_memory() && self.header.lists_single_vms()
     }
 
-    /// Rules and facts may be words only.
+    /// Whether data rows are expected to contain numbers. Tables of rules and of supplementary
+    /// facts may contain only text.
     fn rows_have_amounts(&self) -> bool {
-        let formats = vendors::recognised(&self.header);
+        let formats = vendors::matching_formats(&self.header);
         formats.iter().all(|format| {
             matches!(
                 format.rows,
@@ -295,27 +317,31 @@ impl<'a> Table<'a> {
     }
 
     fn orphan_rows(&self) -> impl Iterator<Item = OrphanRow> {
-        let first = self.header.raw().find(|title| !title.is_empty());
+        let first = self.header.raw().find(|header| !header.is_empty());
         let head = OrphanRow {
             line: self.line,
-            says: shown(first.unwrap_or_default()),
+            excerpt: excerpt(first.unwrap_or_default()),
         };
         let rows = self.rows.iter().map(|row| {
             let mut cells = row.cells().map(str::trim);
             let first = cells.find(|cell| !cell.is_empty());
             OrphanRow {
                 line: row.line(),
-                says: shown(first.unwrap_or_default()),
+                excerpt: excerpt(first.unwrap_or_default()),
             }
         });
         std::iter::once(head).chain(rows)
     }
 
-    /// `a,1,5,2` below three titles: a decimal comma, perhaps, and all that follows is shifted.
+    /// Warns about rows with more cells than the header. `a,1,5,2` below three headers may contain
+    /// a decimal comma, which shifts all later cells.
     pub(crate) fn warn_about_longer_rows(&self, problems: &mut Problems) {
-        let titles = self.header.raw().count();
-        let is_longer =
-            |row: &&Row<'_>| row.cells().skip(titles).any(|cell| !cell.trim().is_empty());
+        let column_count = self.header.raw().count();
+        let is_longer = |row: &&Row<'_>| {
+            row.cells()
+                .skip(column_count)
+                .any(|cell| !cell.trim().is_empty())
+        };
         let mut longer = self.rows.iter().filter(is_longer);
         let Some(first) = longer.next() else {
             return;
@@ -333,18 +359,23 @@ impl<'a> Table<'a> {
         );
     }
 
-    /// The same list with other rows, of which it is known what they are.
-    pub(crate) fn part(&self, kind: RowKind, header: Header, rows: Vec<Row<'a>>) -> Table<'a> {
+    /// Returns a table with the same context, but the given row kind, header and rows.
+    pub(crate) fn with_rows(
+        &self,
+        kind: RowKind,
+        header: HeaderRow,
+        rows: Vec<Row<'a>>,
+    ) -> Table<'a> {
         Table {
             source: self.source,
             header,
             rows,
             line: self.line,
-            is_further: self.is_further,
-            rows_are: Some(kind),
+            follows_table: self.follows_table,
+            row_kind: Some(kind),
             cluster: self.cluster.clone(),
             caption: self.caption.clone(),
-            within: self.within.clone(),
+            subheadings: self.subheadings.clone(),
             host: self.host.clone(),
             is_planned: self.is_planned,
             read_elsewhere: self.read_elsewhere.clone(),
@@ -352,19 +383,21 @@ impl<'a> Table<'a> {
     }
 
     /// Whether another table reads this column, or it is empty.
-    pub(crate) fn is_read_elsewhere(&self, title: &str) -> bool {
-        let is_it = |read: &String| read == title;
-        let places = self.header.places_where(|one| one.raw == title);
-        let is_empty = |place: &usize| {
+    pub(crate) fn is_read_elsewhere(&self, header: &str) -> bool {
+        let is_same_header = |read_header: &String| read_header == header;
+        let indices = self
+            .header
+            .indexes_where(|candidate| candidate.raw == header);
+        let is_empty = |index: &usize| {
             self.rows
                 .iter()
-                .all(|row| row.cell(*place).trim().is_empty())
+                .all(|row| row.cell(*index).trim().is_empty())
         };
-        self.read_elsewhere.iter().any(is_it) || places.iter().all(is_empty)
+        self.read_elsewhere.iter().any(is_same_header) || indices.iter().all(is_empty)
     }
 
-    pub(crate) fn body(&self, rows: Vec<Row<'a>>) -> Body<'a> {
-        Body {
+    pub(crate) fn body(&self, rows: Vec<Row<'a>>) -> TableBody<'a> {
+        TableBody {
             sheet: &self.source.sheet.name,
             rows,
             separator: self.source.separator,
@@ -372,40 +405,43 @@ impl<'a> Table<'a> {
         }
     }
 
-    /// The places of columns with such titles that are not read.
-    pub(crate) fn unread_places(&self, is: impl Fn(&Title) -> bool) -> Vec<usize> {
-        let mut places = self.header.places_where(is);
-        if places.is_empty() {
-            return places;
+    /// The indices of the columns that match `matches_header` and are not imported.
+    pub(crate) fn unread_columns(
+        &self,
+        matches_header: impl Fn(&ColumnHeader) -> bool,
+    ) -> Vec<usize> {
+        let mut indices = self.header.indexes_where(matches_header);
+        if indices.is_empty() {
+            return indices;
         }
-        let formats = vendors::recognised(&self.header);
-        let mut read: Vec<usize> = Vec::new();
+        let formats = vendors::matching_formats(&self.header);
+        let mut read_columns: Vec<usize> = Vec::new();
         for format in &formats {
-            let (found, _) = self.header.keyed(format.rows, format.reads);
-            read.extend(found.into_iter().map(|(_, place)| place));
+            let (columns, _) = self.header.map_by_keys(format.rows, format.reads);
+            read_columns.extend(columns.into_iter().map(|(_, index)| index));
         }
-        if let (true, Recognised::As(kind)) = (formats.is_empty(), self.recognised()) {
-            let (found, _) = self.header.columns(kind);
-            read.extend(found.into_iter().map(|(_, place)| place));
+        if let (true, Recognized::As(kind)) = (formats.is_empty(), self.recognized()) {
+            let (columns, _) = self.header.map_by_words(kind);
+            read_columns.extend(columns.into_iter().map(|(_, index)| index));
         }
-        places.retain(|place| !read.contains(place));
-        places
+        indices.retain(|index| !read_columns.contains(index));
+        indices
     }
 
-    /// File and sheet, at the start of a sentence.
-    pub(crate) fn name(&self) -> String {
-        match self.source.place().as_str() {
+    /// The file and sheet as a message prefix, or empty if they have no name.
+    pub(crate) fn message_prefix(&self) -> String {
+        match self.source.location().as_str() {
             "" => String::new(),
-            place => format!("{place}: "),
+            location => format!("{location}: "),
         }
     }
 
-    /// The warning that this table was left out beside others, with its titles.
-    pub(crate) fn left_out(&self) -> Problem {
-        const SHOWN: usize = 6;
-        let titles = self.header.raw().filter(|title| !title.is_empty());
-        let titles: Vec<String> = titles.take(SHOWN).map(shown).collect();
-        let sheet = self.name();
+    /// The warning that this table was skipped, which quotes its first headers.
+    pub(crate) fn skipped_warning(&self) -> Problem {
+        const MAX_SHOWN: usize = 6;
+        let headers = self.header.raw().filter(|header| !header.is_empty());
+        let headers: Vec<String> = headers.take(MAX_SHOWN).map(excerpt).collect();
+        let sheet = self.message_prefix();
         Problem::warning(
             code::UNREAD_LIST,
             Place::Row(self.line),
@@ -413,7 +449,7 @@ impl<'a> Table<'a> {
                 "{sheet}The table at row {} (headers {}) lists neither hosts nor VMs with their \
                  memory, and is left out ({}).",
                 self.line,
-                titles.join(", "),
+                headers.join(", "),
                 counted(self.rows.len() as u64, "row", "rows")
             ),
             "If the plan needs this table, map its columns in the preview or rename them.",
@@ -421,23 +457,25 @@ impl<'a> Table<'a> {
     }
 }
 
-/// A row of titles and one of figures in one cell each, which are a list once they are separated by
-/// another character than the list above: hosts or VMs that cannot be read.
-fn refuse_other_separator(source: &Source, remarks: &[Table<'_>], problems: &mut Problems) {
-    let heads = remarks.iter().map(|table| {
-        let title = table.header.raw().next().unwrap_or_default();
-        (table.line, title)
+/// Fails the import if two consecutive notes are really a header and a data row with a different
+/// separator. Their hosts or VMs would otherwise be missing.
+fn refuse_other_separator(source: &Source, notes: &[Table<'_>], problems: &mut Problems) {
+    let first_cells = notes.iter().map(|table| {
+        let header = table.header.raw().next().unwrap_or_default();
+        (table.line, header)
     });
-    let heads: Vec<(usize, &str)> = heads.collect();
-    let others = [',', ';', '\t'].into_iter();
-    let others: Vec<char> = others.filter(|&one| one != source.separator).collect();
-    let pairs = heads.iter().zip(heads.iter().skip(1));
-    let mut followed = pairs.filter(|((line, _), (next, _))| line + 1 == *next);
-    let found = followed.find(|((_, titles), (_, cells))| {
-        let mut others = others.iter();
-        others.any(|&separator| is_list_by(separator, titles, cells))
+    let first_cells: Vec<(usize, &str)> = first_cells.collect();
+    let separators = [',', ';', '\t'].into_iter();
+    let separators: Vec<char> = separators
+        .filter(|&separator| separator != source.separator)
+        .collect();
+    let pairs = first_cells.iter().zip(first_cells.iter().skip(1));
+    let mut adjacent = pairs.filter(|((line, _), (next, _))| line + 1 == *next);
+    let table_start = adjacent.find(|((_, headers), (_, cells))| {
+        let mut separators = separators.iter();
+        separators.any(|&separator| is_table_with_separator(separator, headers, cells))
     });
-    if let Some(((line, _), _)) = found {
+    if let Some(((line, _), _)) = table_start {
         problems.refuse(Problem::error(
             code::NO_ROWS,
             Place::Row(*line),
@@ -450,25 +488,26 @@ fn refuse_other_separator(source: &Source, remarks: &[Table<'_>], problems: &mut
     }
 }
 
-/// Whether a row is a list's titles, and the next one has figures, with this separator.
-fn is_list_by(separator: char, titles: &str, cells: &str) -> bool {
-    let row = |text: &str| csv::read_reporting(text, separator, &mut |_| {}).ok();
-    let (Some((titles, _)), Some((cells, _))) = (row(titles), row(cells)) else {
+/// Whether `separator` splits two lines into a header and a row with numbers.
+fn is_table_with_separator(separator: char, headers: &str, cells: &str) -> bool {
+    let parse = |text: &str| csv::read_with_progress(text, separator, &mut |_| {}).ok();
+    let (Some((headers, _)), Some((cells, _))) = (parse(headers), parse(cells)) else {
         return false;
     };
-    let header = titles.rows().next().map(|row| Header::new(&row));
-    header.is_some_and(|header| is_unmistakable(&header))
+    let header = headers.rows().next().map(|row| HeaderRow::new(&row));
+    header.is_some_and(|header| is_certain_header(&header))
         && cells.rows().any(|row| !has_no_amount(&row))
 }
 
-pub(crate) fn rows_of<'a>(table: &Table<'a>, format: &Format) -> Vec<Row<'a>> {
+/// The rows that pass the format's row filter, or all rows if no filter applies.
+pub(crate) fn rows_for_format<'a>(table: &Table<'a>, format: &Format) -> Vec<Row<'a>> {
     let rows = table.rows.iter().copied();
-    let place = format
-        .only()
-        .map(|(key, kinds)| (table.header.place(key), kinds));
-    let Some((Some(place), kinds)) = place else {
+    let row_filter = format
+        .row_filter()
+        .map(|(key, kinds)| (table.header.find_key(key), kinds));
+    let Some((Some(index), kinds)) = row_filter else {
         return rows.collect();
     };
-    rows.filter(|row| listed(kinds).any(|kind| kind == row.cell(place).trim()))
+    rows.filter(|row| split_commas(kinds).any(|kind| kind == row.cell(index).trim()))
         .collect()
 }

@@ -5,284 +5,326 @@
 //! | Only a word for a total (“Total”, “Summe”, “Average of hosts”) | its values are the sums or averages, or it lacks the descriptive cells that other rows have |
 //! | Starts with such a word (“Max”, “sum-web”), or is empty | its values match, it has no descriptive cells, and no host or VM follows |
 //!
-//! Any other row is a host or a VM. These are flagged: a row named like a total whose values do not
-//! match, a last host that is exactly the sum of those above, and a VM without a host below the grand total.
+//! Any other row is a host or a VM. Three cases are flagged: a row named like a total whose values
+//! do not match, a last host that is exactly the sum of those above, and a VM without a host below
+//! the grand total.
+//!
+//! A row has an *identity* if it has a descriptive cell other than its name, such as a host or a
+//! state. A row has a *label* if its name suggests a total. Rows without a label are *data rows*.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::Interner;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
-use crate::cells::list::{Entry, List};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::headers::columns::Column;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::layout::captions;
-use crate::layout::labels::{Label, Statistic, UNNAMED, is_group, label};
+use crate::layout::labels::{Statistic, SummaryLabel, UNNAMED, is_group, parse_label};
 use crate::problems::Problems;
-use crate::report::listed;
-use crate::units::shown;
+use crate::report::list_names;
+use crate::units::excerpt;
 use headroom_document::code;
 
-/// The figures of a row; `None`: not filled in.
+/// The numeric cells of a row, with memory in KiB. `None` means that a cell has no value.
 #[derive(Debug, Clone, Copy)]
-struct Figures {
+struct RowValues {
     memory: Option<f64>,
     cpus: Option<f64>,
     count: f64,
 }
 
-/// What a list has, row by row.
-struct Rows<'a> {
+/// The rows of a table, as parallel vectors.
+struct LabeledRows<'a> {
     entries: Vec<Entry<'a>>,
-    labels: Vec<Option<Label>>,
-    figures: Vec<Figures>,
-    /// Whether something beside its name says what a row is about.
+    labels: Vec<Option<SummaryLabel>>,
+    /// Empty for a VM table in which no row has a label.
+    values: Vec<RowValues>,
+    /// Whether each row has a descriptive cell other than its name.
     has_identity: Vec<bool>,
 }
 
-/// Finds the total rows, and reports them and the ambiguous rows. Each has its row number, and a
-/// cluster name if it is the heading of that cluster's hosts.
-pub(crate) fn rows(
-    list: &List<'_>,
+/// Finds the total rows, and warns about them and about ambiguous rows. Maps the line number of
+/// each total to the name of the cluster that it heads, or to an empty string.
+pub(crate) fn find_total_rows(
+    table: &MappedTable<'_>,
     kind: RowKind,
     problems: &mut Problems,
 ) -> BTreeMap<usize, String> {
-    let mut found = BTreeMap::new();
+    let mut totals = BTreeMap::new();
     if !matches!(kind, RowKind::Hosts | RowKind::Vms) {
-        return found;
+        return totals;
     }
-    let mut rows = Rows::of(list, kind);
-    let groups = match kind {
-        RowKind::Hosts => rows.take_groups(),
+    let mut rows = LabeledRows::new(table, kind);
+    let group_headings = match kind {
+        RowKind::Hosts => rows.mark_group_headings(),
         _ => BTreeSet::new(),
     };
-    let doubt = match kind {
-        RowKind::Hosts => rows.question_last(list),
+    let last_row_warning = match kind {
+        RowKind::Hosts => rows.check_last_row(table),
         _ => None,
     };
-    let (mut named, mut doubtful) = (Vec::new(), Vec::new());
-    let mut is_below = false;
-    for (at, entry) in rows.entries.iter().enumerate() {
+    let (mut skipped, mut ambiguous) = (Vec::new(), Vec::new());
+    let mut is_below_total = false;
+    for (index, entry) in rows.entries.iter().enumerate() {
         let name = entry.text(Column::Name).unwrap_or_default();
-        let place = || {
+        let describe_row = || {
             (
                 entry.line(),
-                format!("row {} ({})", entry.line(), shown(name)),
+                format!("row {} ({})", entry.line(), excerpt(name)),
             )
         };
-        let label = rows.labels.get(at).copied().flatten();
+        let label = rows.labels.get(index).copied().flatten();
+        // Rows that are kept `continue`. A total yields the cluster that it heads, if any.
         let cluster = match label {
-            _ if groups.contains(&at) => captions::cluster_of(name).unwrap_or_default(),
-            // Below the total of all hosts stand further figures of the cluster, whatever they are called.
-            _ if is_below && kind == RowKind::Hosts && !rows.has_identity(at) => String::new(),
-            None if is_below && !rows.has_identity(at) && rows.have_identities() => {
-                if !rows.holds_any_statistic(at) {
-                    doubtful.push(place());
+            _ if group_headings.contains(&index) => {
+                captions::parse_cluster_name(name).unwrap_or_default()
+            }
+            // Below the grand total of the hosts, rows without an identity are cluster statistics,
+            // regardless of their names.
+            _ if is_below_total && kind == RowKind::Hosts && !rows.has_identity(index) => {
+                String::new()
+            }
+            None if is_below_total
+                && !rows.has_identity(index)
+                && rows.any_data_row_has_identity() =>
+            {
+                if !rows.matches_any_statistic(index) {
+                    ambiguous.push(describe_row());
                     continue;
                 }
                 String::new()
             }
-            Some(label) if rows.holds_totals(at, label, kind) => {
-                is_below |= rows.is_grand_total(at, name);
+            Some(label) if rows.is_total_row(index, label, kind) => {
+                is_below_total |= rows.is_grand_total(index, name);
                 String::new()
             }
-            Some(label) if label.is_plain => {
-                doubtful.push(place());
+            Some(label) if label.is_unambiguous => {
+                ambiguous.push(describe_row());
                 continue;
             }
             _ => continue,
         };
-        found.insert(entry.line(), cluster);
-        named.push(place());
+        totals.insert(entry.line(), cluster);
+        skipped.push(describe_row());
     }
     // Rows that are left out need no further warning.
-    if let Some(doubt) =
-        doubt.filter(|doubt| !matches!(doubt.place, Place::Row(line) if found.contains_key(&line)))
+    if let Some(warning) = last_row_warning
+        .filter(|warning| !matches!(warning.place, Place::Row(line) if totals.contains_key(&line)))
     {
-        problems.push(doubt);
+        problems.push(warning);
     }
     if kind == RowKind::Hosts {
-        rows.question_strangers(list, &found, problems);
+        rows.warn_about_trailing_rows(table, &totals, problems);
     }
-    report(list, kind, &named, &doubtful, problems);
-    found
+    report(table, kind, &skipped, &ambiguous, problems);
+    totals
 }
 
-impl<'a> Rows<'a> {
-    fn of(list: &'a List<'_>, kind: RowKind) -> Rows<'a> {
-        let cpus: &[Column] = match kind {
+impl<'a> LabeledRows<'a> {
+    fn new(table: &'a MappedTable<'_>, kind: RowKind) -> LabeledRows<'a> {
+        let cpu_columns: &[Column] = match kind {
             RowKind::Hosts => &[Column::Cores, Column::Threads],
             _ => &[Column::Vcpus],
         };
-        let entries: Vec<Entry> = list.entries().collect();
-        let identities = list.identities();
-        // Below the VMs of a host may stand their sums, by its name.
+        let entries: Vec<Entry> = table.entries().collect();
+        let identity_columns = table.attribute_columns();
+        // In a VM table, a row named after a host may be the subtotal of that host's VMs.
         let hosts = entries
             .iter()
             .filter_map(|entry| entry.text(Column::CurrentHost));
         let hosts: Interner<&str> = hosts.filter(|_| kind == RowKind::Vms).collect();
-        let label_of = |entry: &Entry<'_>| {
+        let label_for = |entry: &Entry<'_>| {
             let name = entry.text(Column::Name);
             let is_host = name.is_some_and(|name| hosts.contains(name));
-            label_of(entry).or(is_host.then_some(UNNAMED))
+            row_label(entry).or(is_host.then_some(UNNAMED))
         };
-        let labels: Vec<Option<Label>> = entries.iter().map(label_of).collect();
-        // Of VMs only a row with a label is compared with others.
-        let are_compared = kind == RowKind::Hosts || labels.iter().any(Option::is_some);
-        let figures = entries.iter().filter(|_| are_compared).map(|entry| {
+        let labels: Vec<Option<SummaryLabel>> = entries.iter().map(label_for).collect();
+        // Without any label, a VM table has no totals to verify.
+        let needs_values = kind == RowKind::Hosts || labels.iter().any(Option::is_some);
+        let values = entries.iter().filter(|_| needs_values).map(|entry| {
             let columns = [Column::Memory, Column::Assigned, Column::Startup];
             let mut memory = columns.into_iter();
-            let memory = memory.find_map(|column| entry.some_memory(column).ok().flatten());
-            Figures {
+            let memory = memory.find_map(|column| entry.nonzero_memory(column).ok().flatten());
+            RowValues {
                 memory: memory.map(|memory| memory.kib() as f64),
-                cpus: cpus.iter().find_map(|column| entry.decimal(*column)),
+                cpus: cpu_columns.iter().find_map(|column| entry.decimal(*column)),
                 count: entry.decimal(Column::Count).unwrap_or(1.0),
             }
         });
-        Rows {
+        LabeledRows {
             labels,
-            figures: figures.collect(),
+            values: values.collect(),
             has_identity: entries
                 .iter()
-                .map(|entry| entry.has_any(&identities))
+                .map(|entry| entry.has_any(&identity_columns))
                 .collect(),
             entries,
         }
     }
 
-    /// Rows such as “Cluster North” that are the sums of the hosts below them, up to the next one.
-    fn take_groups(&mut self) -> BTreeSet<usize> {
+    /// Labels headings such as “Cluster North” that contain the sums of the hosts below them, up to
+    /// the next heading. Returns their indices.
+    fn mark_group_headings(&mut self) -> BTreeSet<usize> {
         let is_group = |entry: &Entry<'_>| entry.text(Column::Name).is_some_and(is_group);
         let entries = self.entries.iter().enumerate();
-        let named: Vec<usize> = entries
+        let candidates: Vec<usize> = entries
             .filter(|(_, entry)| is_group(entry))
-            .map(|(at, _)| at)
+            .map(|(index, _)| index)
             .collect();
-        let ends = named.iter().skip(1).copied().chain([self.entries.len()]);
-        let mut found = BTreeSet::new();
-        for (&at, end) in named.iter().zip(ends) {
-            let below = self.labels.iter().zip(&self.figures);
-            let below = below.take(end).skip(at + 1);
-            let below = below.take_while(|(label, _)| label.is_none());
-            let below: Vec<&Figures> = below.map(|(_, figures)| figures).collect();
-            let own = self.figures.get(at).copied();
-            let is_sum = own.is_some_and(|own| {
-                let has_any = own.memory.is_some() || own.cpus.is_some();
+        let ends = candidates
+            .iter()
+            .skip(1)
+            .copied()
+            .chain([self.entries.len()]);
+        let mut headings = BTreeSet::new();
+        for (&index, end) in candidates.iter().zip(ends) {
+            let rows_below = self.labels.iter().zip(&self.values);
+            let rows_below = rows_below.take(end).skip(index + 1);
+            let rows_below = rows_below.take_while(|(label, _)| label.is_none());
+            let rows_below: Vec<&RowValues> = rows_below.map(|(_, values)| values).collect();
+            let candidate = self.values.get(index).copied();
+            let is_sum = candidate.is_some_and(|candidate| {
+                let has_any = candidate.memory.is_some() || candidate.cpus.is_some();
                 has_any
-                    && is_of(own.memory, Statistic::Sum, &below, |row| row.memory)
-                    && is_of(own.cpus, Statistic::Sum, &below, |row| row.cpus)
+                    && matches_statistic(candidate.memory, Statistic::Sum, &rows_below, |row| {
+                        row.memory
+                    })
+                    && matches_statistic(candidate.cpus, Statistic::Sum, &rows_below, |row| {
+                        row.cpus
+                    })
             });
             if is_sum {
-                found.insert(at);
+                headings.insert(index);
             }
         }
-        for &at in &found {
-            if let Some(label) = self.labels.get_mut(at) {
+        for &index in &headings {
+            if let Some(label) = self.labels.get_mut(index) {
                 *label = Some(UNNAMED);
             }
         }
-        found
+        headings
     }
 
-    /// Whether a row is the sum of all before it, and not of a part of a longer list.
-    fn is_grand_total(&self, at: usize, name: &str) -> bool {
+    /// Whether a row is the total of all rows above it, rather than a subtotal.
+    fn is_grand_total(&self, index: usize, name: &str) -> bool {
         let name = name.to_lowercase();
-        let is_part = ["sub", "zwischen"].iter().any(|part| name.contains(part));
-        let memory = |at: usize| self.figures.get(at).and_then(|figures| figures.memory);
-        let before = self.labels.iter().take(at).enumerate();
-        let hosts = before.filter(|(_, label)| label.is_none());
-        let sum: f64 = hosts.filter_map(|(at, _)| memory(at)).sum();
-        let after = self.labels.iter().enumerate().skip(at + 1);
-        let mut further = after.filter(|(_, label)| label.is_some());
+        let is_subtotal = ["sub", "zwischen"]
+            .iter()
+            .any(|marker| name.contains(marker));
+        let memory = |index: usize| self.values.get(index).and_then(|values| values.memory);
+        let rows_above = self.labels.iter().take(index).enumerate();
+        let data_rows = rows_above.filter(|(_, label)| label.is_none());
+        let sum: f64 = data_rows.filter_map(|(index, _)| memory(index)).sum();
+        let after = self.labels.iter().enumerate().skip(index + 1);
+        let mut later_totals = after.filter(|(_, label)| label.is_some());
         // A total may precede the rows that it sums.
-        let is_sum = sum > 0.0 && memory(at).is_some_and(|own| own >= sum * 0.98);
-        !is_part && is_sum && !further.any(|(later, _)| memory(later) > memory(at))
+        let is_sum = sum > 0.0 && memory(index).is_some_and(|candidate| candidate >= sum * 0.98);
+        !is_subtotal && is_sum && !later_totals.any(|(later, _)| memory(later) > memory(index))
     }
 
-    fn has_identity(&self, at: usize) -> bool {
-        self.has_identity.get(at) == Some(&true)
+    fn has_identity(&self, index: usize) -> bool {
+        self.has_identity.get(index) == Some(&true)
     }
 
-    /// Whether something beside their names says what some hosts or VMs are about.
-    fn have_identities(&self) -> bool {
+    fn any_data_row_has_identity(&self) -> bool {
         let mut rows = self.labels.iter().zip(&self.has_identity);
-        rows.any(|(label, has)| label.is_none() && *has)
+        rows.any(|(label, has_identity)| label.is_none() && *has_identity)
     }
 
-    /// Whether a row whose name does not say it has the sum, the average or the most of the rows before.
-    fn holds_any_statistic(&self, at: usize) -> bool {
-        let before = self.labels.iter().zip(&self.figures).take(at);
-        let before = before.filter(|(label, _)| label.is_none());
-        let before: Vec<&Figures> = before.map(|(_, figures)| figures).collect();
-        let kinds = [
+    /// Whether an unlabeled row contains the sum, average, minimum or maximum of the data rows
+    /// above it.
+    fn matches_any_statistic(&self, index: usize) -> bool {
+        let rows_above = self.labels.iter().zip(&self.values).take(index);
+        let rows_above = rows_above.filter(|(label, _)| label.is_none());
+        let rows_above: Vec<&RowValues> = rows_above.map(|(_, values)| values).collect();
+        let statistics = [
             Statistic::Sum,
             Statistic::Average,
-            Statistic::Least,
-            Statistic::Most,
+            Statistic::Minimum,
+            Statistic::Maximum,
         ];
-        self.figures.get(at).is_some_and(|own| {
-            kinds.into_iter().any(|kind| {
-                is_of(own.memory, kind, &before, |row| row.memory)
-                    && is_of(own.cpus, kind, &before, |row| row.cpus)
+        self.values.get(index).is_some_and(|candidate| {
+            statistics.into_iter().any(|statistic| {
+                matches_statistic(candidate.memory, statistic, &rows_above, |row| row.memory)
+                    && matches_statistic(candidate.cpus, statistic, &rows_above, |row| row.cpus)
             })
         })
     }
 
-    fn holds_totals(&self, at: usize, label: Label, kind: RowKind) -> bool {
-        let has_identity = self.has_identity(at);
-        let others_have = self.have_identities();
-        let Some(own) = self.figures.get(at) else {
+    /// Whether a labeled row really is a total, by the rules in the module documentation.
+    fn is_total_row(&self, index: usize, label: SummaryLabel, kind: RowKind) -> bool {
+        let has_identity = self.has_identity(index);
+        let others_have_identity = self.any_data_row_has_identity();
+        let Some(candidate) = self.values.get(index) else {
             return false;
         };
-        if own.memory.is_none() && own.cpus.is_none() {
-            return label.is_plain;
+        if candidate.memory.is_none() && candidate.cpus.is_none() {
+            return label.is_unambiguous;
         }
         if label.statistic == Statistic::Reserve {
-            // A VM that is left out by mistake would be missing.
+            // Never skip a VM with such a name, because a mistake would understate demand.
             return kind == RowKind::Hosts && !has_identity;
         }
-        let is_statistic = |least| self.is_statistic(at, own, label.statistic, least);
-        if !label.is_plain {
+        let is_statistic =
+            |min_rows| self.is_statistic(index, candidate, label.statistic, min_rows);
+        if !label.is_unambiguous {
             let is_sum = label.statistic == Statistic::Sum;
-            let may_be = is_sum && (kind == RowKind::Hosts || others_have) || self.is_last(at);
-            // Of VMs whose hosts are listed one without is hardly the only one of its size.
-            let is_alone = kind == RowKind::Vms && others_have;
-            let least = if is_alone { 1 } else { 2 };
-            return !has_identity && may_be && is_statistic(least);
+            let is_plausible = is_sum && (kind == RowKind::Hosts || others_have_identity)
+                || self.only_totals_follow(index);
+            // If other VMs have a host and this row has none, matching a single row is enough.
+            let one_row_suffices = kind == RowKind::Vms && others_have_identity;
+            let min_rows = if one_row_suffices { 1 } else { 2 };
+            return !has_identity && is_plausible && is_statistic(min_rows);
         }
         if has_identity {
             // “total-1” on a host is a VM.
             return !label.has_number && is_statistic(2);
         }
-        others_have || is_statistic(if self.is_last(at) { 1 } else { 2 })
+        others_have_identity || is_statistic(if self.only_totals_follow(index) { 1 } else { 2 })
     }
 
-    /// A last row with exactly the memory and the cores of all rows before may be their total,
-    /// whatever its name is: no host is as large as three others in both.
-    fn question_last(&mut self, list: &List<'_>) -> Option<Problem> {
+    /// Checks whether the last host row is a total, regardless of its name.
+    ///
+    /// It is labeled as a total if it has no identity and its memory and cores are exactly the sums
+    /// of at least three rows, which is implausible for a real host. Weaker evidence returns a
+    /// warning.
+    fn check_last_row(&mut self, table: &MappedTable<'_>) -> Option<Problem> {
         let entry = self.entries.last()?;
-        let (own, before) = self.figures.split_last()?;
-        let is_sum = |of: fn(&Figures) -> Option<f64>| {
-            let values = || before.iter().map(|row| (of(row).unwrap_or(0.0), row.count));
+        let (candidate, rows_above) = self.values.split_last()?;
+        let is_sum = |value_of: fn(&RowValues) -> Option<f64>| {
+            let values = || {
+                rows_above
+                    .iter()
+                    .map(|row| (value_of(row).unwrap_or(0.0), row.count))
+            };
             let sum: f64 = values().map(|(value, _)| value).sum();
             let weighted: f64 = values().map(|(value, count)| value * count).sum();
-            of(own).is_some_and(|own| own > 0.0 && (own == sum || own == weighted))
+            value_of(candidate).is_some_and(|candidate| {
+                candidate > 0.0 && (candidate == sum || candidate == weighted)
+            })
         };
         let name = entry.text(Column::Name).unwrap_or_default();
         // A row without a name is a total already.
         let is_nameless = entry.text(Column::Name).is_none();
-        let is_named = is_nameless || self.labels.iter().flatten().any(|label| label.is_plain);
+        let has_explicit_total = is_nameless
+            || self
+                .labels
+                .iter()
+                .flatten()
+                .any(|label| label.is_unambiguous);
         let is_total = is_sum(|row| row.memory) && is_sum(|row| row.cpus);
-        let is_rest = !is_total && self.is_all_but_one(name);
-        if is_named || before.len() < 2 || !(is_total || is_rest) {
+        let is_remainder = !is_total && self.is_capacity_after_failure(name);
+        if has_explicit_total || rows_above.len() < 2 || !(is_total || is_remainder) {
             return None;
         }
-        if is_total && before.len() > 2 && self.has_identity.last() == Some(&false) {
+        if is_total && rows_above.len() > 2 && self.has_identity.last() == Some(&false) {
             self.labels.pop();
             self.labels.push(Some(UNNAMED));
             return None;
         }
-        let of = if is_total {
+        let summed_rows = if is_total {
             "all rows"
         } else {
             "all rows but one"
@@ -292,10 +334,10 @@ impl<'a> Rows<'a> {
             Place::Row(entry.line()),
             format!(
                 "{}Row {} ({}) may be a total, because its memory and cores equal the sum of \
-                 {of} above it. It is counted as a host.",
-                list.place(),
+                 {summed_rows} above it. It is counted as a host.",
+                table.message_prefix(),
                 entry.line(),
-                shown(name)
+                excerpt(name)
             ),
             "Remove the row if it is a total.",
         ))
@@ -303,10 +345,10 @@ impl<'a> Rows<'a> {
 
     /// Warns about rows below the numbered hosts that may be summaries, such as “Left after one failure”
     /// or “Threshold”. Such rows are unnumbered and have no descriptive cells.
-    fn question_strangers(
+    fn warn_about_trailing_rows(
         &self,
-        list: &List<'_>,
-        left_out: &BTreeMap<usize, String>,
+        table: &MappedTable<'_>,
+        totals: &BTreeMap<usize, String>,
         problems: &mut Problems,
     ) {
         let is_numbered = |entry: &Entry<'_>| {
@@ -317,180 +359,209 @@ impl<'a> Rows<'a> {
                 || first.contains(char::is_alphabetic)
                     && first.contains(|c: char| c.is_ascii_digit())
         };
-        let hosts = self.entries.iter().take_while(|entry| is_numbered(entry));
-        let hosts = hosts.count();
+        let numbered = self.entries.iter().take_while(|entry| is_numbered(entry));
+        let numbered_count = numbered.count();
         let rows = self
             .entries
             .iter()
             .zip(&self.labels)
             .zip(&self.has_identity);
-        let below = rows.skip(hosts);
-        let is_stranger =
-            |((entry, label), has_identity): &((&Entry<'_>, &Option<Label>), &bool)| {
-                let is_counted = !left_out.contains_key(&entry.line());
+        let rows_below = rows.skip(numbered_count);
+        let is_suspect =
+            |((entry, label), has_identity): &((&Entry<'_>, &Option<SummaryLabel>), &bool)| {
+                let is_counted = !totals.contains_key(&entry.line());
                 label.is_none() && !**has_identity && !is_numbered(entry) && is_counted
             };
-        let strangers = below.clone().filter(is_stranger);
-        let names: Vec<&str> = strangers
+        let suspects = rows_below.clone().filter(is_suspect);
+        let names: Vec<&str> = suspects
             .filter_map(|((entry, _), _)| entry.text(Column::Name))
             .collect();
-        let are_last = below.clone().all(|((entry, _), _)| !is_numbered(entry));
-        if hosts > 1 && are_last && !names.is_empty() {
+        let are_last = rows_below
+            .clone()
+            .all(|((entry, _), _)| !is_numbered(entry));
+        if numbered_count > 1 && are_last && !names.is_empty() {
             problems.warn_input(
                 code::DOUBTFUL_HOST,
                 format!(
                     "{}{} the numbered hosts without matching their names: {}. Each such row \
                      is counted as a host.",
-                    list.place(),
+                    table.message_prefix(),
                     counted(names.len() as u64, "row follows", "rows follow"),
-                    listed(&names)
+                    list_names(&names)
                 ),
                 "Remove rows that are not hosts, or add a State column for the hosts.",
             );
         }
     }
 
-    /// Whether the last row has what remains of at least three others after the loss of one, and a name
-    /// that is not like theirs.
-    fn is_all_but_one(&self, name: &str) -> bool {
-        const LEAST: usize = 3;
-        let shape = |name: &str| {
+    /// Whether the last row equals the capacity of at least three hosts above it after one fails,
+    /// and does not follow their naming scheme.
+    fn is_capacity_after_failure(&self, name: &str) -> bool {
+        const MIN_HOSTS: usize = 3;
+        let stem = |name: &str| {
             let letters = name.chars().filter(|c| !c.is_ascii_digit());
             letters.collect::<String>().to_lowercase()
         };
-        let Some((own, before)) = self.figures.split_last() else {
+        let Some((candidate, rows_above)) = self.values.split_last() else {
             return false;
         };
-        let known = self.entries.iter().take(before.len());
-        let mut known = known.filter_map(|entry| entry.text(Column::Name));
-        let sum = |of: fn(&Figures) -> Option<f64>| before.iter().filter_map(of).sum::<f64>();
-        let is_rest = |of: fn(&Figures) -> Option<f64>, lost: &Figures| {
-            own_is(of(own), of(lost).map(|lost| sum(of) - lost))
+        let host_names = self.entries.iter().take(rows_above.len());
+        let mut host_names = host_names.filter_map(|entry| entry.text(Column::Name));
+        let sum = |value_of: fn(&RowValues) -> Option<f64>| {
+            rows_above.iter().filter_map(value_of).sum::<f64>()
         };
-        before.len() >= LEAST
-            && !known.any(|known| shape(known) == shape(name))
-            && before
-                .iter()
-                .any(|lost| is_rest(|row| row.memory, lost) && is_rest(|row| row.cpus, lost))
+        let is_remainder = |value_of: fn(&RowValues) -> Option<f64>, failed: &RowValues| {
+            are_present_and_equal(
+                value_of(candidate),
+                value_of(failed).map(|failed| sum(value_of) - failed),
+            )
+        };
+        rows_above.len() >= MIN_HOSTS
+            && !host_names.any(|host_name| stem(host_name) == stem(name))
+            && rows_above.iter().any(|failed| {
+                is_remainder(|row| row.memory, failed) && is_remainder(|row| row.cpus, failed)
+            })
     }
 
-    /// Whether only totals follow.
-    fn is_last(&self, at: usize) -> bool {
-        self.labels.iter().skip(at).all(Option::is_some)
+    /// Whether this row and all later ones have labels.
+    fn only_totals_follow(&self, index: usize) -> bool {
+        self.labels.iter().skip(index).all(Option::is_some)
     }
 
-    /// Whether the figures are this statistic of at least `least` rows: of those since the totals
-    /// before, of all before, or of all.
-    fn is_statistic(&self, at: usize, own: &Figures, statistic: Statistic, least: usize) -> bool {
-        let before = self.labels.get(..at).unwrap_or_default();
-        let last = before.iter().rposition(Option::is_some);
-        let since = last.map_or(0, |last| last + 1);
-        let scopes = [since..at, 0..at, 0..self.labels.len()];
+    /// Whether `candidate` is this statistic of at least `min_rows` data rows. Tries the rows since
+    /// the previous total, all rows above, and the whole table.
+    fn is_statistic(
+        &self,
+        index: usize,
+        candidate: &RowValues,
+        statistic: Statistic,
+        min_rows: usize,
+    ) -> bool {
+        let rows_above = self.labels.get(..index).unwrap_or_default();
+        let previous_total = rows_above.iter().rposition(Option::is_some);
+        let group_start = previous_total.map_or(0, |previous_total| previous_total + 1);
+        let scopes = [group_start..index, 0..index, 0..self.labels.len()];
         scopes.into_iter().any(|scope| {
-            let rows = self.labels.iter().zip(&self.figures);
+            let rows = self.labels.iter().zip(&self.values);
             let rows = rows.skip(scope.start).take(scope.len());
-            let rows: Vec<&Figures> = rows
+            let rows: Vec<&RowValues> = rows
                 .filter(|(label, _)| label.is_none())
-                .map(|(_, figures)| figures)
+                .map(|(_, values)| values)
                 .collect();
-            rows.len() >= least
-                && is_of(own.memory, statistic, &rows, |row| row.memory)
-                && is_of(own.cpus, statistic, &rows, |row| row.cpus)
+            rows.len() >= min_rows
+                && matches_statistic(candidate.memory, statistic, &rows, |row| row.memory)
+                && matches_statistic(candidate.cpus, statistic, &rows, |row| row.cpus)
         })
     }
 }
 
-/// Whether both are filled in and the same.
-fn own_is(own: Option<f64>, other: Option<f64>) -> bool {
-    own.is_some() && own == other
+fn are_present_and_equal(candidate: Option<f64>, other: Option<f64>) -> bool {
+    candidate.is_some() && candidate == other
 }
 
-/// Whether a figure is what it says of a column, each row counted once or as often as it stands
-/// for. A cell without a figure contradicts nothing.
-fn is_of(
-    figure: Option<f64>,
+/// Whether `total` is this statistic of a column, either unweighted or weighted by each row's
+/// count. A missing value always matches.
+fn matches_statistic(
+    total: Option<f64>,
     statistic: Statistic,
-    rows: &[&Figures],
-    of: impl Fn(&Figures) -> Option<f64>,
+    rows: &[&RowValues],
+    value_of: impl Fn(&RowValues) -> Option<f64>,
 ) -> bool {
     /// Totals may be rounded.
     const TOLERANCE: f64 = 0.02;
-    let Some(figure) = figure else {
+    let Some(total) = total else {
         return true;
     };
-    let filled = || rows.iter().filter_map(|row| Some((of(row)?, row.count)));
-    let number = filled().count() as f64;
+    let filled = || {
+        rows.iter()
+            .filter_map(|row| Some((value_of(row)?, row.count)))
+    };
+    let row_count = filled().count() as f64;
     let sum: f64 = filled().map(|(value, _)| value).sum();
     let weighted: f64 = filled().map(|(value, count)| value * count).sum();
     let weight: f64 = filled().map(|(_, count)| count).sum();
     let values = filled().map(|(value, _)| value);
-    let known = match statistic {
+    let expected = match statistic {
         Statistic::Sum | Statistic::Reserve => [sum, weighted],
-        Statistic::Average => [sum / number, weighted / weight],
-        Statistic::Least => [values.fold(f64::MAX, f64::min); 2],
-        Statistic::Most => [values.fold(0.0, f64::max); 2],
+        Statistic::Average => [sum / row_count, weighted / weight],
+        Statistic::Minimum => [values.fold(f64::MAX, f64::min); 2],
+        Statistic::Maximum => [values.fold(0.0, f64::max); 2],
     };
-    let is_near = |value: &f64| (figure - value).abs() <= TOLERANCE * value.abs();
-    number > 0.0 && known.iter().any(is_near)
+    let is_near = |value: &f64| (total - value).abs() <= TOLERANCE * value.abs();
+    row_count > 0.0 && expected.iter().any(is_near)
 }
 
-/// What the name of a row says of it, or its first cell: “Total:” may stand where others have their
-/// cluster.
-fn label_of(entry: &Entry<'_>) -> Option<Label> {
+/// The label in a row's name or else in its first cell, since “Total:” may be in the cluster
+/// column.
+fn row_label(entry: &Entry<'_>) -> Option<SummaryLabel> {
     let name = entry.text(Column::Name);
-    let first = || entry.first().and_then(label).filter(|label| label.is_plain);
+    let first = || {
+        entry
+            .first_non_empty()
+            .and_then(parse_label)
+            .filter(|label| label.is_unambiguous)
+    };
     let unnamed = name.is_none().then_some(UNNAMED);
-    name.and_then(label).or_else(first).or(unnamed)
+    name.and_then(parse_label).or_else(first).or(unnamed)
 }
 
-type Named = [(usize, String)];
+/// The line number and description of each row in a warning.
+type RowDescriptions = [(usize, String)];
 
 fn report(
-    list: &List<'_>,
+    table: &MappedTable<'_>,
     kind: RowKind,
-    named: &Named,
-    doubtful: &Named,
+    skipped: &RowDescriptions,
+    ambiguous: &RowDescriptions,
     problems: &mut Problems,
 ) {
-    const SHOWN: usize = 5;
-    let told = |rows: &Named| {
-        let shown = rows.iter().take(SHOWN).map(|(_, place)| place.as_str());
+    const MAX_SHOWN: usize = 5;
+    let summarize = |rows: &RowDescriptions| {
+        let shown = rows
+            .iter()
+            .take(MAX_SHOWN)
+            .map(|(_, description)| description.as_str());
         let shown = shown.collect::<Vec<_>>().join(", ");
-        match rows.len().saturating_sub(SHOWN) {
+        match rows.len().saturating_sub(MAX_SHOWN) {
             0 => shown,
             more => format!("{shown} and {more} more"),
         }
     };
-    let place = list.place();
-    if let Some((line, _)) = named.first() {
+    let prefix = table.message_prefix();
+    if let Some((line, _)) = skipped.first() {
         problems.warn(
             code::LEFT_OUT_ROWS,
             Place::Row(*line),
             format!(
-                "{place}{} left out: {}.",
-                counted(named.len() as u64, "row of totals is", "rows of totals are"),
-                told(named)
+                "{prefix}{} left out: {}.",
+                counted(
+                    skipped.len() as u64,
+                    "row of totals is",
+                    "rows of totals are"
+                ),
+                summarize(skipped)
             ),
             "If a row is a host or a VM, rename it.",
         );
     }
-    if let Some((line, _)) = doubtful.first() {
+    if let Some((line, _)) = ambiguous.first() {
         problems.warn(
-            // A VM that counts too much does no harm, a host does.
+            // Counting a total as a VM errs on the safe side, but counting it as a host overstates
+            // capacity.
             match kind {
                 RowKind::Hosts => code::DOUBTFUL_HOST,
                 _ => code::DOUBTFUL_TOTAL,
             },
             Place::Row(*line),
             format!(
-                "{place}{} like a total, but the values do not match the other rows: {}. Each \
+                "{prefix}{} like a total, but the values do not match the other rows: {}. Each \
                  such row is counted.",
                 counted(
-                    doubtful.len() as u64,
+                    ambiguous.len() as u64,
                     "row is named or placed",
                     "rows are named or placed"
                 ),
-                told(doubtful)
+                summarize(ambiguous)
             ),
             "Remove the row if it is a total.",
         );

@@ -2,85 +2,89 @@
 //! first column.
 
 use crate::decode::sheet::{Row, Sheet};
-use crate::headers::header::{Header, Recognised, RowKind};
+use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 
-/// Longer lists have their titles above them.
-const MAX_TITLES: usize = 40;
+/// A block with more rows than this is assumed to have its headers on top.
+const MAX_HEADERS: usize = 40;
 
-/// The sheet with such lists turned upright.
-pub(crate) fn upright(sheet: Sheet) -> Sheet {
-    let turned = if sheet.is_unread {
+/// Returns the sheet with one host or VM per row in every table.
+pub(crate) fn normalize_orientation(sheet: Sheet) -> Sheet {
+    let transposed = if sheet.is_unread {
         None
     } else {
-        with_turned(&sheet)
+        transpose_blocks(&sheet)
     };
-    turned.unwrap_or(sheet)
+    transposed.unwrap_or(sheet)
 }
 
-/// The sheet with its turned lists as rows; `None`: it has none.
-fn with_turned(sheet: &Sheet) -> Option<Sheet> {
+/// Splits a sheet at blank rows and transposes the blocks that need it. Returns `None` if none
+/// does.
+fn transpose_blocks(sheet: &Sheet) -> Option<Sheet> {
     let mut blocks: Vec<Vec<Row<'_>>> = vec![Vec::new()];
-    let mut before = 0;
+    let mut previous_line = 0;
     for row in sheet.rows() {
-        // Of a workbook only rows with something in them are kept.
-        let is_apart = row.is_blank() || row.line() > before + 1;
-        before = row.line();
+        // Workbooks omit empty rows, so these appear as gaps in the line numbers.
+        let is_after_gap = row.is_blank() || row.line() > previous_line + 1;
+        previous_line = row.line();
         match blocks.last_mut() {
-            Some(last) if !is_apart => last.push(row),
+            Some(last) if !is_after_gap => last.push(row),
             _ => blocks.push(vec![row]),
         }
     }
-    let turned: Vec<Option<Sheet>> = blocks.iter().map(|block| turned(block)).collect();
-    if turned.iter().all(Option::is_none) {
+    let transposed: Vec<Option<Sheet>> =
+        blocks.iter().map(|block| transpose_block(block)).collect();
+    if transposed.iter().all(Option::is_none) {
         return None;
     }
-    let mut upright = Sheet::new(&sheet.name);
-    for (block, turned) in blocks.iter().zip(&turned) {
-        let own = block.iter().copied();
-        let rows: Vec<Row<'_>> = match turned {
-            Some(turned) => turned.rows().collect(),
-            None => own.collect(),
+    let mut normalized = Sheet::new(&sheet.name);
+    for (block, transposed) in blocks.iter().zip(&transposed) {
+        let original = block.iter().copied();
+        let rows: Vec<Row<'_>> = match transposed {
+            Some(transposed) => transposed.rows().collect(),
+            None => original.collect(),
         };
         for row in rows {
-            row.cells().for_each(|cell| upright.push(cell));
-            upright.end_row(row.line());
+            row.cells().for_each(|cell| normalized.push(cell));
+            normalized.end_row(row.line());
         }
     }
-    Some(upright)
+    Some(normalized)
 }
 
-/// The same cells with rows for columns; `None`: the rows are as they should be.
-fn turned(block: &[Row<'_>]) -> Option<Sheet> {
-    // A blank row may be the first one.
+/// Swaps rows and columns, and adds a blank row before and after. Returns `None` if the block
+/// already has a header row, or if the result is not a host or VM table.
+fn transpose_block(block: &[Row<'_>]) -> Option<Sheet> {
+    // Skip the blank row that starts the block.
     let block = match block {
         [first, rest @ ..] if first.is_blank() => rest,
         block => block,
     };
     let first = block.first()?;
-    let is_list = |header: &Header| header.recognised() != Recognised::No && header.has_size();
-    if !(2..=MAX_TITLES).contains(&block.len()) || is_list(&Header::new(first)) {
+    let is_table_header =
+        |header: &HeaderRow| header.recognize() != Recognized::No && header.has_size();
+    if !(2..=MAX_HEADERS).contains(&block.len()) || is_table_header(&HeaderRow::new(first)) {
         return None;
     }
-    let columns = block.iter().map(|row| row.cells().count()).max()?;
-    for name in ["", "Host", "VM"] {
-        let mut turned = Sheet::default();
-        turned.end_row(first.line().saturating_sub(1));
-        for place in 0..columns {
-            let mut cells = block.iter().map(|row| row.cell(place).trim()).peekable();
-            // The corner is empty where the names speak for themselves.
-            if place == 0 && cells.peek() == Some(&"") {
-                turned.push(name);
+    let column_count = block.iter().map(|row| row.cells().count()).max()?;
+    for corner_header in ["", "Host", "VM"] {
+        let mut transposed = Sheet::default();
+        transposed.end_row(first.line().saturating_sub(1));
+        for column in 0..column_count {
+            let mut cells = block.iter().map(|row| row.cell(column).trim()).peekable();
+            // The top-left cell may be empty. Try each candidate header for the name column.
+            if column == 0 && cells.peek() == Some(&"") {
+                transposed.push(corner_header);
                 cells.next();
             }
-            cells.for_each(|cell| turned.push(cell));
-            turned.end_row(first.line() + place);
+            cells.for_each(|cell| transposed.push(cell));
+            transposed.end_row(first.line() + column);
         }
-        turned.end_row(first.line() + columns);
-        let header = Header::new(&turned.rows().nth(1)?);
-        let kind = header.recognised();
-        let is_known = matches!(kind, Recognised::As(RowKind::Hosts | RowKind::Vms));
-        if is_known && is_list(&header) && columns > 1 {
-            return Some(turned);
+        transposed.end_row(first.line() + column_count);
+        let header = HeaderRow::new(&transposed.rows().nth(1)?);
+        let kind = header.recognize();
+        let is_known = matches!(kind, Recognized::As(RowKind::Hosts | RowKind::Vms));
+        if is_known && is_table_header(&header) && column_count > 1 {
+            return Some(transposed);
         }
     }
     None

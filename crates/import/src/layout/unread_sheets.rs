@@ -5,103 +5,112 @@ use std::collections::BTreeSet;
 use crate::base::problem::{Place, Problem, Severity};
 use crate::decode::sheet::Row;
 use crate::decode::source::{Source, Sources};
+use crate::headers::column_header::compact;
 use crate::headers::columns::Column;
-use crate::headers::header::{Header, RowKind};
-use crate::headers::titles::compact;
+use crate::headers::header_row::{HeaderRow, RowKind};
 use crate::headers::vocabulary::is_one_of;
 use crate::inventory::{Inventory, TableRecord};
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
 use crate::problems::Problems;
-use crate::report::{left_out, refusal};
+use crate::report::{into_warning, refusal};
 use crate::vendors;
 use headroom_document::code;
 
-/// Titles of RVTools' sheets about disks, adapters, switches, licences and the like: each row names a host or a VM, and
-/// is none.
-const OF_PARTS: &str = "\
+/// Headers of RVTools sheets about components such as disks, adapters, switches and licenses. Their
+/// rows refer to hosts or VMs but do not define them.
+const COMPONENT_HEADERS: &str = "\
     wwn, wakeon, macchanges, subnetmask, hostmembers, path1state, diskkey, niclabel, startsconnected, devicenode, \
     quiesced, toolsversion, apitype, resourcepoolname, costunit, internalsortcolumn, messagetype, rvtoolsmajorversion";
 
-const NO_PART: &str = "no host or VM columns with memory";
+const NO_RELEVANT_COLUMNS: &str = "no host or VM columns with memory";
 
 impl Source {
-    /// Whether nothing is read of it: only its titles were unpacked, or all of it is about parts of hosts and VMs.
+    /// Whether the sheet is skipped, because only its headers were decoded or it lists only
+    /// components.
     pub(crate) fn is_unread(&self) -> bool {
         let mut rows = self.sheet.rows();
-        let is_about_parts = rows.next().is_some_and(|row| is_about_parts(&row));
-        // People join files to one.
-        let is_title = |cell: &str| cell.eq_ignore_ascii_case("VI SDK Server");
-        self.sheet.is_unread || is_about_parts && !rows.any(|row| row.cells().any(is_title))
+        let lists_components = rows.next().is_some_and(|row| lists_components(&row));
+        // Concatenated files have more header rows, which may start a relevant table.
+        let is_rvtools_header = |cell: &str| cell.eq_ignore_ascii_case("VI SDK Server");
+        self.sheet.is_unread
+            || lists_components && !rows.any(|row| row.cells().any(is_rvtools_header))
     }
 }
 
-fn is_about_parts(titles: &Row<'_>) -> bool {
-    let is_of_rvtools = |title| is_one_of(&compact(title), "visdkserver rvtoolsversion");
-    titles.cells().any(is_of_rvtools) && {
-        let header = Header::new(titles);
-        header.has_key(OF_PARTS) && vendors::recognised(&header).is_empty()
+fn lists_components(headers: &Row<'_>) -> bool {
+    let is_rvtools_header = |header| is_one_of(&compact(header), "visdkserver rvtoolsversion");
+    headers.cells().any(is_rvtools_header) && {
+        let header = HeaderRow::new(headers);
+        header.has_key(COMPONENT_HEADERS) && vendors::matching_formats(&header).is_empty()
     }
 }
 
 impl Inventory {
-    /// A list of which no row was read; `first` is what is wrong with the first, if it has any.
-    pub(crate) fn refuse_rows(&mut self, rows: RowKind, first: Option<Problem>) {
-        if let (RowKind::Vms, Some(first)) = (rows, first) {
-            self.problems.refuse(none_read(first));
+    /// Reports a table without readable rows. `first_problem` is the error in its first row, if it
+    /// has rows.
+    pub(crate) fn refuse_rows(&mut self, kind: RowKind, first_problem: Option<Problem>) {
+        if let (RowKind::Vms, Some(first_problem)) = (kind, first_problem) {
+            self.problems.refuse(no_readable_vms_error(first_problem));
         }
-        self.refuse(no_rows(rows), left_out(no_rows(rows)));
+        self.reject_table(no_rows_error(kind), into_warning(no_rows_error(kind)));
     }
 
-    /// Notes rows of a list that are about other things than its hosts and VMs, such as storage.
-    pub(crate) fn note_others(&mut self, place: String, rows: usize) {
+    /// Records how many rows of a table describe something other than hosts and VMs, such as
+    /// storage.
+    pub(crate) fn record_ignored_rows(&mut self, place: String, rows: usize) {
         if rows > 0 {
             self.tables.push(TableRecord {
-                place,
-                why_not: "no hosts or VMs",
+                location: place,
+                skip_reason: "no hosts or VMs",
                 rows,
                 ..TableRecord::default()
             });
         }
     }
 
-    /// Names the sheets of which only the titles were read: one by one where they lack little.
+    /// Records the skipped sheets. Each sheet that lacks just one column gets its own warning, and
+    /// the rest share one.
     pub(crate) fn record_unread_sheets(&mut self, sources: &Sources) {
-        let mut others = Vec::new();
+        let mut unrelated_sheets = Vec::new();
         let unread = sources.sheets.iter();
         for source in unread.filter(|source| source.is_unread()) {
-            if let Some(titles) = source.sheet.rows().next() {
-                note_skipped_ha_state(&Header::new(&titles), &source.place(), &mut self.problems);
+            if let Some(headers) = source.sheet.rows().next() {
+                note_skipped_ha_state(
+                    &HeaderRow::new(&headers),
+                    &source.location(),
+                    &mut self.problems,
+                );
             }
-            let lacking = lacking(source);
+            let near_match = find_near_match(source);
             self.tables.push(TableRecord {
-                place: source.place(),
-                why_not: match lacking {
+                location: source.location(),
+                skip_reason: match near_match {
                     Some(_) => "a column is missing",
-                    None => NO_PART,
+                    None => NO_RELEVANT_COLUMNS,
                 },
                 ..TableRecord::default()
             });
-            match lacking {
-                None => others.push(match source.sheet.name.as_str() {
+            match near_match {
+                None => unrelated_sheets.push(match source.sheet.name.as_str() {
                     "" => source.file.as_str(),
                     name => name,
                 }),
-                Some(lacking) => {
-                    let said = says_lacking(source, lacking);
-                    if said.code.0 == code::INCOMPLETE {
+                Some(near_match) => {
+                    let warning = missing_column_warning(source, near_match);
+                    if warning.code.0 == code::INCOMPLETE {
                         let refusal = Problem {
                             severity: Severity::Error,
-                            ..said.clone()
+                            ..warning.clone()
                         };
-                        self.undescribed.get_or_insert(refusal);
+                        self.no_vms_error.get_or_insert(refusal);
                     }
-                    self.problems.push(said);
+                    self.problems.push(warning);
                 }
             }
         }
         self.problems.warn_names(
             code::UNREAD_LIST,
-            &others,
+            &unrelated_sheets,
             ("sheet is", "sheets are"),
             "left out, because no hosts or VMs with memory were found there",
             "No action is needed unless these sheets contain hosts or VMs.",
@@ -110,12 +119,13 @@ impl Inventory {
 }
 
 impl Inventory {
-    /// Hosts that are planned or gone, beside others that are there; `first` is the first of their list.
-    pub(crate) fn leave_out_absent(&mut self, first: usize, absent: &[usize]) {
-        if absent.is_empty() || absent.len() == self.hosts.len() - first {
+    /// Removes the planned or retired hosts at the ascending indices `planned`, unless their table
+    /// has no others. `table_start` is the index of that table's first host.
+    pub(crate) fn remove_planned_hosts(&mut self, table_start: usize, planned: &[usize]) {
+        if planned.is_empty() || planned.len() == self.hosts.len() - table_start {
             return;
         }
-        let names = absent.iter().filter_map(|&at| self.hosts.get(at));
+        let names = planned.iter().filter_map(|&index| self.hosts.get(index));
         let names: Vec<&str> = names.map(|host| host.host.name.as_str()).collect();
         self.problems.warn_names(
             code::LEFT_OUT_ROWS,
@@ -124,20 +134,20 @@ impl Inventory {
             "marked as planned or retired and left out",
             "Remove the note if the host is in service.",
         );
-        for &at in absent.iter().rev() {
-            self.hosts.remove(at);
+        for &index in planned.iter().rev() {
+            self.hosts.remove(index);
         }
     }
 
-    /// VMs that are only in a list without memory are missing; lists of disks or snapshots name VMs that
-    /// another list has.
+    /// Warns about VMs that appear only in a table without memory. Tables of disks or snapshots
+    /// cause no warning, because another table lists their VMs.
     pub(crate) fn check_vms_without_memory(&self, problems: &mut Problems) {
-        let known = self.vms.iter().map(|record| record.vm.name.to_lowercase());
-        let known: BTreeSet<String> = known.collect();
-        let names: BTreeSet<&str> = self.without_memory.iter().map(String::as_str).collect();
-        let is_missing = |name: &&str| !known.contains(&name.to_lowercase());
+        let imported = self.vms.iter().map(|record| record.vm.name.to_lowercase());
+        let imported: BTreeSet<String> = imported.collect();
+        let names: BTreeSet<&str> = self.vms_without_memory.iter().map(String::as_str).collect();
+        let is_missing = |name: &&str| !imported.contains(&name.to_lowercase());
         let missing: Vec<&str> = names.into_iter().filter(is_missing).collect();
-        if !known.is_empty() {
+        if !imported.is_empty() {
             problems.warn_names(
                 code::INCOMPLETE,
                 &missing,
@@ -149,60 +159,61 @@ impl Inventory {
     }
 }
 
-fn says_lacking(source: &Source, (of, what, column): Lacking) -> Problem {
+fn missing_column_warning(source: &Source, (kind, format_name, column): NearMatch) -> Problem {
     Problem::warning(
-        match of {
+        match kind {
             RowKind::Vms => code::INCOMPLETE,
             _ => code::UNREAD_LIST,
         },
         Place::Text,
         format!(
-            "{} was not imported. It looks like {what}, but has no column “{column}”.",
-            source.place()
+            "{} was not imported. It looks like {format_name}, but has no column “{column}”.",
+            source.location()
         ),
         "Export it again with this column, or rename the matching column.",
     )
 }
 
-/// What a sheet nearly lists and is, and the column that it lacks.
-type Lacking = (RowKind, &'static str, &'static str);
+/// A format that a sheet almost matches, as (row kind, format name, missing column).
+type NearMatch = (RowKind, &'static str, &'static str);
 
-fn lacking(source: &Source) -> Option<Lacking> {
-    let titles = source.sheet.rows().next()?;
-    let header = Header::new(&titles);
-    let has = |column| {
-        let (found, _) = header.columns(RowKind::Vms);
-        found.iter().any(|(known, _)| *known == column)
+fn find_near_match(source: &Source) -> Option<NearMatch> {
+    let headers = source.sheet.rows().next()?;
+    let header = HeaderRow::new(&headers);
+    let has_column = |column| {
+        let (columns, _) = header.map_by_words(RowKind::Vms);
+        columns.iter().any(|(candidate, _)| *candidate == column)
     };
-    let are_vms = header.recognised() == crate::headers::header::Recognised::As(RowKind::Vms);
-    match vendors::nearly(&header) {
-        _ if is_about_parts(&titles) => None,
+    let are_vms = header.recognize() == crate::headers::header_row::Recognized::As(RowKind::Vms);
+    match vendors::near_match(&header) {
+        _ if lists_components(&headers) => None,
         Some((format, missing)) => Some((format.rows, format.name, missing)),
-        None if are_vms && has(Column::Vcpus) => {
+        None if are_vms && has_column(Column::Vcpus) => {
             Some((RowKind::Vms, "a list of VMs", "Memory (GiB)"))
         }
         None => None,
     }
 }
 
-fn no_rows(rows: RowKind) -> Problem {
-    let of = match rows {
+fn no_rows_error(kind: RowKind) -> Problem {
+    let noun = match kind {
         RowKind::Hosts => "hosts",
         _ => "VMs",
     };
     refusal(
         code::NO_ROWS,
-        format!("The table of {of} has no readable rows."),
+        format!("The table of {noun} has no readable rows."),
         "Give each row a name and a memory size, such as 16 GiB.",
     )
 }
 
-/// A list of VMs without one that can be read: its hosts alone would survive anything.
-fn none_read(first: Problem) -> Problem {
-    let none = no_rows(RowKind::Vms);
+/// The error for a VM table without readable rows. Importing only the hosts would make the cluster
+/// look safe.
+fn no_readable_vms_error(first_problem: Problem) -> Problem {
+    let error = no_rows_error(RowKind::Vms);
     Problem {
-        cause: format!("{} {}", none.cause, first.cause),
-        place: first.place,
-        ..none
+        cause: format!("{} {}", error.cause, first_problem.cause),
+        place: first_problem.place,
+        ..error
     }
 }

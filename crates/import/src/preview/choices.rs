@@ -7,91 +7,91 @@ use crate::inventory::{HostRecord, Inventory};
 use crate::model::{HostGroup, HostState, Plan};
 use crate::options::{HostsFrom, Options};
 use crate::preview::form::{Choice, Input};
-use crate::report::listed;
+use crate::report::list_names;
 
-/// Inputs about hosts; none where nothing is open.
-pub(crate) fn hosts(
+/// The form inputs for hosts. Empty if there is nothing to choose or enter.
+pub(crate) fn host_inputs(
     inventory: &Inventory,
     options: &Options,
     current: Option<&Plan>,
 ) -> Vec<Input> {
-    let are_present = keeps_hosts(inventory, options, current);
+    let keeps_current_hosts = keeps_hosts(inventory, options, current);
     let mut inputs = Vec::new();
-    let values = origins(inventory, current);
+    let values = host_sources(inventory, current);
     if values.len() > 1 {
-        let are_named = !has_lists(inventory) && !inventory.hosts.is_empty();
-        let usual = if are_present {
+        let are_only_referenced = !has_host_table(inventory) && !inventory.hosts.is_empty();
+        let default_source = if keeps_current_hosts {
             HostsFrom::Present
-        } else if are_named {
+        } else if are_only_referenced {
             HostsFrom::Named
         } else {
             HostsFrom::Lists
         };
-        let chosen = key(options.hosts.unwrap_or(usual)).to_owned();
+        let chosen = form_value(options.hosts.unwrap_or(default_source)).to_owned();
         inputs.push(Input {
             name: "hosts".to_owned(),
             label: "Hosts to import".to_owned(),
             choice: Choice::One(values, chosen),
         });
     }
-    if !are_present {
-        inputs.extend(entered_sizes(inventory, options));
+    if !keeps_current_hosts {
+        inputs.extend(size_inputs(inventory, options));
     }
     inputs
 }
 
-/// What is entered once for all hosts that lack it.
-fn entered_sizes(inventory: &Inventory, options: &Options) -> Vec<Input> {
+/// Inputs for the memory and cores of all hosts that lack these values.
+fn size_inputs(inventory: &Inventory, options: &Options) -> Vec<Input> {
     let hosts = inventory.hosts.iter().map(|record| record.host.clone());
-    let (memory, cores) = host_sizes::unknown(&hosts.collect::<Vec<HostGroup>>());
-    let of = |number| {
-        counted(
-            number,
-            "host without this value",
-            "hosts without this value",
-        )
-    };
+    let (without_memory, without_cores) =
+        host_sizes::count_unknown(&hosts.collect::<Vec<HostGroup>>());
+    let describe_hosts =
+        |count| counted(count, "host without this value", "hosts without this value");
+    // (hosts without the value, field name, label, example, entered text)
     let inputs = [
         (
-            memory,
+            without_memory,
             "host-memory",
             "Memory",
             "512 GiB",
             &options.host_memory,
         ),
         (
-            cores,
+            without_cores,
             "host-cores",
             "Number of cores",
             "32",
             &options.host_cores,
         ),
     ];
-    let asked = inputs.into_iter().filter(|(number, ..)| *number > 0);
-    asked
-        .map(|(number, name, what, example, entered)| Input {
+    let needed = inputs.into_iter().filter(|(count, ..)| *count > 0);
+    needed
+        .map(|(count, name, quantity, example, entered)| Input {
             name: name.to_owned(),
-            label: format!("{what} per host, for {} (such as {example})", of(number)),
+            label: format!(
+                "{quantity} per host, for {} (such as {example})",
+                describe_hosts(count)
+            ),
             choice: Choice::Text(entered.clone()),
         })
         .collect()
 }
 
-/// Where the hosts may be from.
-fn origins(inventory: &Inventory, current: Option<&Plan>) -> Vec<(String, String)> {
-    let value = |from: HostsFrom, words: String| (key(from).to_owned(), words);
-    let names = only_named(inventory);
-    let number = counted(names.len() as u64, "host", "hosts");
+/// The available sources of hosts, as (form value, label).
+fn host_sources(inventory: &Inventory, current: Option<&Plan>) -> Vec<(String, String)> {
+    let value = |source: HostsFrom, label: String| (form_value(source).to_owned(), label);
+    let names = optional_hosts(inventory);
+    let count = counted(names.len() as u64, "host", "hosts");
     let mut values = Vec::new();
-    if has_lists(inventory) {
+    if has_host_table(inventory) {
         if !names.is_empty() {
-            let more = format!(
-                "also {number} named only by VMs or the cluster: {}",
-                listed(&names)
+            let referenced_label = format!(
+                "also {count} named only by VMs or the cluster: {}",
+                list_names(&names)
             );
-            let lists = "those in the host tables".to_owned();
-            values.push(value(HostsFrom::Lists, lists));
-            values.push(value(HostsFrom::Named, more));
+            let tables_label = "those in the host tables".to_owned();
+            values.push(value(HostsFrom::Lists, tables_label));
+            values.push(value(HostsFrom::Named, referenced_label));
         }
         return values;
     }
@@ -100,7 +100,7 @@ fn origins(inventory: &Inventory, current: Option<&Plan>) -> Vec<(String, String
     } else {
         value(
             HostsFrom::Named,
-            format!("{number} named by the VMs: {}", listed(&names)),
+            format!("{count} named by the VMs: {}", list_names(&names)),
         )
     });
     if let Some(plan) = current.filter(|plan| !plan.hosts.is_empty()) {
@@ -115,24 +115,24 @@ fn origins(inventory: &Inventory, current: Option<&Plan>) -> Vec<(String, String
 
 /// The hosts that no table describes and that are imported only on request. With a host table, an
 /// offline node is always imported.
-fn only_named(inventory: &Inventory) -> Vec<&str> {
-    let has_lists = has_lists(inventory);
+fn optional_hosts(inventory: &Inventory) -> Vec<&str> {
+    let has_host_table = has_host_table(inventory);
     let is_on_request = |record: &&HostRecord| {
-        record.is_only_named && !(has_lists && record.host.state == HostState::Offline)
+        record.is_name_only && !(has_host_table && record.host.state == HostState::Offline)
     };
-    let taken = inventory.hosts.iter().filter(is_on_request);
-    let taken = taken.map(|record| record.host.name.as_str());
-    let others = inventory.unlisted_hosts.iter().map(String::as_str);
-    taken.chain(others).collect()
+    let included = inventory.hosts.iter().filter(is_on_request);
+    let included = included.map(|record| record.host.name.as_str());
+    let excluded = inventory.unlisted_hosts.iter().map(String::as_str);
+    included.chain(excluded).collect()
 }
 
-fn has_lists(inventory: &Inventory) -> bool {
-    let is_listed = |record: &HostRecord| !record.is_only_named;
+fn has_host_table(inventory: &Inventory) -> bool {
+    let is_listed = |record: &HostRecord| !record.is_name_only;
     inventory.hosts.iter().any(is_listed)
 }
 
-fn key(from: HostsFrom) -> &'static str {
-    match from {
+fn form_value(source: HostsFrom) -> &'static str {
+    match source {
         HostsFrom::Lists => "listed",
         HostsFrom::Named => "named",
         HostsFrom::Present => "present",

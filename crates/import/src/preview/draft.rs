@@ -4,29 +4,29 @@
 use crate::assemble::current_plan::keeps_hosts;
 use crate::assemble::host_sizes;
 use crate::assemble::plan::assemble;
-use crate::assemble::target::target;
+use crate::assemble::target::target_inputs;
 use crate::base::problem::Problem;
 use crate::base::words::{counted, list, vms};
 use crate::decode::source::Sources;
 use crate::headers::columns::CHOICES;
-use crate::headers::header::RowKind;
-use crate::inventory::{Asked, Inventory, Standing, TableRecord};
+use crate::headers::header_row::RowKind;
+use crate::inventory::{GenericMapping, Inventory, TableRecord, VmRole};
 use crate::model::{Plan, Power};
-use crate::options::{Options, Wanted};
-use crate::preview::choices::hosts;
-use crate::preview::form::{Choice, Controls, Input, texts};
+use crate::options::{ClusterSelection, Options};
+use crate::preview::choices::host_inputs;
+use crate::preview::form::{Choice, Controls, Input, owned_options};
 use crate::preview::slots::{self, ReportedSlots};
 use crate::progress::Progress;
 use crate::report::Opened;
-use crate::units::{Memory, shown};
+use crate::units::{Memory, excerpt};
 use headroom_model::presentation::blocks::{Block, Table, TextSection};
 
-/// An import as it would be.
+/// The result that an import would have, and the form that adjusts it.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Preview {
     /// The inputs with which the import can be changed.
     pub controls: Vec<Controls>,
-    /// What the plan of the import would hold.
+    /// A description of the resulting plan, with warnings and the tables found.
     pub outcome: TextSection,
     /// How many clusters there are.
     pub clusters: usize,
@@ -37,33 +37,34 @@ pub struct Preview {
 pub struct Draft {
     /// Everything but that comparison and the note.
     pub preview: Preview,
-    /// What must be read with the headline: the fix for an error, or the half of the plan that the inventory lacks.
+    /// A note for the headline. It gives the fix for an error, or explains that the inventory lacks
+    /// hosts or VMs.
     pub note: Option<String>,
-    /// What there is to compare, if the inventory reports slots.
+    /// The input for the slot comparison, if the inventory reports slots.
     pub slots: Option<ReportedSlots>,
 }
 
 impl Preview {
-    /// The inputs of the preview, all as they are at first.
-    pub fn offered(&self) -> Vec<Controls> {
-        let mut all = self.controls.clone();
-        for input in all.iter_mut().flat_map(|controls| &mut controls.inputs) {
+    /// The form controls with all selections and entered text cleared.
+    pub fn cleared_controls(&self) -> Vec<Controls> {
+        let mut groups = self.controls.clone();
+        for input in groups.iter_mut().flat_map(|controls| &mut controls.inputs) {
             match &mut input.choice {
-                Choice::Check(_, is) | Choice::Either(_, is) => *is = false,
+                Choice::Check(_, is_checked) | Choice::Either(_, is_checked) => *is_checked = false,
                 Choice::One(_, chosen) | Choice::Text(chosen) => chosen.clear(),
             }
         }
-        all
+        groups
     }
 }
 
-/// The most unrecognized tables for which a column mapping is offered.
-const MAX_ASKED: usize = 5;
+/// The maximum number of tables for which a column mapping is offered.
+const MAX_MAPPINGS: usize = 5;
 
-/// Most tables that are listed.
+/// The maximum number of tables that the preview lists.
 const MAX_TABLES: usize = 50;
 
-/// What would come of an import with these choices.
+/// Previews an import with these options.
 pub fn preview(sources: &Sources, options: &Options, current: Option<&Plan>) -> Draft {
     preview_with_progress(sources, options, current, &mut Progress::new(&mut |_| {}))
 }
@@ -75,32 +76,32 @@ pub fn preview_with_progress(
     current: Option<&Plan>,
     progress: &mut Progress<'_>,
 ) -> Draft {
-    let inventory = Inventory::of(sources, options, progress);
-    preview_of(&inventory, options, current)
+    let inventory = Inventory::from_sources(sources, options, progress);
+    preview_inventory(&inventory, options, current)
 }
 
-/// What would come of importing an inventory.
-pub(crate) fn preview_of(
+/// Previews the import of an inventory that is already parsed.
+pub(crate) fn preview_inventory(
     inventory: &Inventory,
     options: &Options,
     current: Option<&Plan>,
 ) -> Draft {
     let opened = assemble(inventory, options, current);
     let plan = opened.as_ref().ok().map(|opened| &opened.plan);
-    let mut controls = controls(inventory, options, current);
-    controls.push(Controls::open(
+    let mut controls = form_controls(inventory, options, current);
+    controls.push(Controls::expanded(
         "Plan",
-        target(inventory, options, current, plan),
+        target_inputs(inventory, options, current, plan),
     ));
     let note = match &opened {
-        Ok(opened) => kept(
+        Ok(opened) => partial_import_note(
             inventory,
             keeps_hosts(inventory, options, current),
             &opened.plan,
         ),
         Err(problem) => Some(problem.action.clone()),
     };
-    let (outcome, slots) = outcome(inventory, opened);
+    let (outcome, slots) = describe_outcome(inventory, opened);
     let preview = Preview {
         controls,
         outcome,
@@ -113,57 +114,69 @@ pub(crate) fn preview_of(
     }
 }
 
-/// What can be chosen; what makes no difference is not asked.
-fn controls(inventory: &Inventory, options: &Options, current: Option<&Plan>) -> Vec<Controls> {
-    let mut all = Vec::new();
-    if inventory.clusters.are_several() {
-        all.push(Controls::open(
+/// Builds the form, omitting inputs that would have no effect.
+fn form_controls(
+    inventory: &Inventory,
+    options: &Options,
+    current: Option<&Plan>,
+) -> Vec<Controls> {
+    let mut groups = Vec::new();
+    if inventory.clusters.has_multiple() {
+        groups.push(Controls::expanded(
             "Cluster",
-            clusters(inventory, &options.cluster),
+            cluster_inputs(inventory, &options.cluster),
         ));
     }
-    all.push(Controls::open("Import options", what(inventory, options)));
-    all.push(Controls::open("Hosts", hosts(inventory, options, current)));
+    groups.push(Controls::expanded(
+        "Import options",
+        option_inputs(inventory, options),
+    ));
+    groups.push(Controls::expanded(
+        "Hosts",
+        host_inputs(inventory, options, current),
+    ));
     let tables = inventory.tables.iter();
-    let asked = tables.filter_map(|table| Some(mapping(table, table.asked.as_ref()?)));
-    all.extend(asked.take(MAX_ASKED));
-    all.retain(|controls| !controls.inputs.is_empty());
-    all
+    let mappings =
+        tables.filter_map(|table| Some(mapping_controls(table, table.mapping.as_ref()?)));
+    groups.extend(mappings.take(MAX_MAPPINGS));
+    groups.retain(|controls| !controls.inputs.is_empty());
+    groups
 }
 
 /// An input for each cluster, and one for all clusters as if they were one.
-fn clusters(inventory: &Inventory, wanted: &Wanted) -> Vec<Input> {
-    let either = |label: String, key: &str, is_chosen: bool| Input {
+fn cluster_inputs(inventory: &Inventory, selection: &ClusterSelection) -> Vec<Input> {
+    let radio_button = |label: String, key: &str, is_chosen: bool| Input {
         name: "cluster".to_owned(),
         label,
         choice: Choice::Either(key.to_owned(), is_chosen),
     };
     let clusters = inventory.clusters.all.iter();
     let mut inputs: Vec<Input> = clusters
-        .map(|one| {
-            let is_chosen = *wanted == Wanted::One(one.key.clone());
-            either(one.sentence(), &one.key, is_chosen)
+        .map(|cluster| {
+            let is_chosen = *selection == ClusterSelection::One(cluster.key.clone());
+            radio_button(cluster.summary(), &cluster.key, is_chosen)
         })
         .collect();
-    let together = "All clusters, combined into one";
-    let is_chosen = *wanted == Wanted::Together;
-    inputs.push(either(together.to_owned(), "all", is_chosen));
+    let combined_label = "All clusters, combined into one";
+    let is_chosen = *selection == ClusterSelection::Together;
+    inputs.push(radio_button(combined_label.to_owned(), "all", is_chosen));
     inputs
 }
 
-fn what(inventory: &Inventory, options: &Options) -> Vec<Input> {
-    let is_template = |is| {
+/// Inputs for the general import options that apply to this inventory.
+fn option_inputs(inventory: &Inventory, options: &Options) -> Vec<Input> {
+    let filter_templates = |is_template| {
         inventory
             .vms
             .iter()
-            .filter(move |vm| (vm.standing == Standing::Template) == is)
+            .filter(move |vm| (vm.role == VmRole::Template) == is_template)
     };
-    let stopped = is_template(false)
+    let stopped = filter_templates(false)
         .filter(|record| record.vm.power == Power::Stopped)
         .count();
-    let templates = is_template(true).count();
+    let templates = filter_templates(true).count();
     let mut inputs = Vec::new();
-    let mut check = |name: &str, label: String, value| {
+    let mut add_checkbox = |name: &str, label: String, value| {
         inputs.push(Input {
             name: name.to_owned(),
             label,
@@ -171,7 +184,7 @@ fn what(inventory: &Inventory, options: &Options) -> Vec<Input> {
         });
     };
     if stopped > 0 {
-        check(
+        add_checkbox(
             "stopped",
             format!("Stopped VMs ({stopped})"),
             options.stopped,
@@ -179,12 +192,12 @@ fn what(inventory: &Inventory, options: &Options) -> Vec<Input> {
     }
     if templates > 0 {
         let label = format!("Templates and placeholders ({templates}), as stopped VMs");
-        check("templates", label, options.templates);
+        add_checkbox("templates", label, options.templates);
     }
     if inventory.possible_ranges > 0 {
         let rows = inventory.possible_ranges;
         let label = format!("Expand names such as db[1-4] into several machines ({rows})");
-        check("ranges", label, options.expand_ranges);
+        add_checkbox("ranges", label, options.expand_ranges);
     }
     if inventory
         .vms
@@ -195,7 +208,7 @@ fn what(inventory: &Inventory, options: &Options) -> Vec<Input> {
             ("all", "as provisioned"),
             ("used", "as used at the time of export"),
         ];
-        inputs.push(Input::one(
+        inputs.push(Input::binary_select(
             "memory",
             "VM memory",
             &values,
@@ -207,17 +220,22 @@ fn what(inventory: &Inventory, options: &Options) -> Vec<Input> {
             ("single", "listed individually"),
             ("grouped", "grouped by size, without names"),
         ];
-        inputs.push(Input::one("vms", "VMs", &values, options.grouped));
+        inputs.push(Input::binary_select("vms", "VMs", &values, options.grouped));
     }
     let values = [("kept", "unchanged"), ("new", "replaced by numbers")];
-    inputs.push(Input::one("names", "Names", &values, options.new_names));
+    inputs.push(Input::binary_select(
+        "names",
+        "Names",
+        &values,
+        options.new_names,
+    ));
     inputs
 }
 
-/// What the columns of a table of no known format hold.
-fn mapping(table: &TableRecord, asked: &Asked) -> Controls {
+/// Inputs that set the row kind and map the columns of a table of no known format.
+fn mapping_controls(table: &TableRecord, mapping: &GenericMapping) -> Controls {
     const MAX_COLUMNS: usize = 200;
-    let kind = match asked.kind {
+    let kind = match mapping.kind {
         Some(RowKind::Hosts) => "hosts",
         Some(_) => "vms",
         None => "none",
@@ -228,23 +246,25 @@ fn mapping(table: &TableRecord, asked: &Asked) -> Controls {
         ("none", "neither (skip this table)"),
     ];
     let mut inputs = vec![Input {
-        name: format!("table-{}", asked.fingerprint),
+        name: format!("table-{}", mapping.fingerprint),
         label: "Rows describe".to_owned(),
-        choice: Choice::One(texts(&kinds), kind.to_owned()),
+        choice: Choice::One(owned_options(&kinds), kind.to_owned()),
     }];
     let mut fields = vec![(String::new(), "ignored".to_owned())];
     fields.extend(
         CHOICES
             .iter()
-            .map(|&(_, key, title)| (key.to_owned(), title.to_owned())),
+            .map(|&(_, key, label)| (key.to_owned(), label.to_owned())),
     );
-    for (place, (title, column, first)) in asked.columns.iter().enumerate().take(MAX_COLUMNS) {
-        let key = CHOICES.iter().find(|(known, ..)| Some(*known) == *column);
+    for (index, (header, column, sample)) in mapping.columns.iter().enumerate().take(MAX_COLUMNS) {
+        let key = CHOICES
+            .iter()
+            .find(|(candidate, ..)| Some(*candidate) == *column);
         inputs.push(Input {
-            name: format!("column-{}-{place}", asked.fingerprint),
-            label: match first.as_str() {
-                "" => shown(title),
-                first => format!("{} (such as {})", shown(title), shown(first)),
+            name: format!("column-{}-{index}", mapping.fingerprint),
+            label: match sample.as_str() {
+                "" => excerpt(header),
+                sample => format!("{} (such as {})", excerpt(header), excerpt(sample)),
             },
             choice: Choice::One(
                 fields.clone(),
@@ -252,21 +272,21 @@ fn mapping(table: &TableRecord, asked: &Asked) -> Controls {
             ),
         });
     }
-    let columns = match asked.columns.len() {
-        all if all > MAX_COLUMNS => format!("the first {MAX_COLUMNS} of {all} columns"),
+    let columns = match mapping.columns.len() {
+        count if count > MAX_COLUMNS => format!("the first {MAX_COLUMNS} of {count} columns"),
         _ => "the columns".to_owned(),
     };
     Controls {
-        legend: match table.place.as_str() {
+        legend: match table.location.as_str() {
             "" => format!("Mapping of {columns}"),
             place => format!("Mapping of {columns} in {place}"),
         },
         inputs,
-        closed: asked.is_clear,
+        closed: mapping.is_recognized,
     }
 }
 
-fn outcome(
+fn describe_outcome(
     inventory: &Inventory,
     opened: Result<Opened, Problem>,
 ) -> (TextSection, Option<ReportedSlots>) {
@@ -278,26 +298,27 @@ fn outcome(
         }
     };
     if let Ok(opened) = &opened {
-        slots = slots::reported(inventory, &opened.plan, text.blocks.len());
-        remarks(&mut text.blocks, &opened.problems);
+        slots = slots::reported_slots(inventory, &opened.plan, text.blocks.len());
+        push_warnings(&mut text.blocks, &opened.problems);
     } else {
-        let mut rest = inventory.problems.clone().into_list();
-        rest.retain(|problem| {
+        let mut other_problems = inventory.problems.clone().into_list();
+        other_problems.retain(|problem| {
             opened
                 .as_ref()
                 .err()
-                .is_none_or(|why| why.cause != problem.cause)
+                .is_none_or(|error| error.cause != problem.cause)
         });
-        remarks(&mut text.blocks, &rest);
+        push_warnings(&mut text.blocks, &other_problems);
     }
-    text.blocks.push(Block::Table(found(inventory)));
-    text.blocks.extend(not_shown(inventory).map(Block::Note));
+    text.blocks.push(Block::Table(table_overview(inventory)));
+    text.blocks
+        .extend(truncation_note(inventory).map(Block::Note));
     let ignored: Vec<Vec<String>> = inventory
         .tables
         .iter()
         .filter(|table| !table.ignored.is_empty())
         .take(MAX_TABLES)
-        .map(|table| vec![table.name(), ignored(table)])
+        .map(|table| vec![table.name(), ignored_columns(table)])
         .collect();
     if !ignored.is_empty() {
         let table = Table::new("Ignored columns", ["Table", "Columns"], ignored);
@@ -309,42 +330,46 @@ fn outcome(
 }
 
 impl TableRecord {
-    /// The table's place in words; "Input" where there is only one.
+    /// The table's file and sheet, or "Input" if they have no name.
     fn name(&self) -> String {
-        match self.place.as_str() {
+        match self.location.as_str() {
             "" => "Input".to_owned(),
             place => place.to_owned(),
         }
     }
 }
 
-/// The half of the plan that stays, because the inventory has none.
-fn kept(inventory: &Inventory, are_hosts_present: bool, plan: &Plan) -> Option<String> {
+/// Explains the result if the inventory has only hosts or only VMs.
+fn partial_import_note(
+    inventory: &Inventory,
+    keeps_current_hosts: bool,
+    plan: &Plan,
+) -> Option<String> {
     if plan.hosts.is_empty() {
-        let none = "The plan will have no hosts, because the inventory contains none. Import a host table \
+        let note = "The plan will have no hosts, because the inventory contains none. Import a host table \
          together with it, or add hosts later.";
-        return Some(none.to_owned());
+        return Some(note.to_owned());
     }
-    let (half, other) = match (are_hosts_present, inventory.vms.is_empty()) {
+    let (retained, imported) = match (keeps_current_hosts, inventory.vms.is_empty()) {
         (true, _) => ("hosts", "VMs"),
         (_, true) if !plan.vms.is_empty() => ("VMs", "hosts"),
         _ => return None,
     };
     Some(format!(
-        "The current plan's {half} are kept, because the inventory contains only {other}. To \
-         replace both, import a table of {half} together with it."
+        "The current plan's {retained} are kept, because the inventory contains only {imported}. To \
+         replace both, import a table of {retained} together with it."
     ))
 }
 
-/// The titles of columns that are not read.
-fn ignored(table: &TableRecord) -> String {
-    const MAX: usize = 100;
-    let titles = table.ignored.iter().map(|title| shown(title));
-    list(titles, MAX)
+/// Lists the headers of the columns that are not imported.
+fn ignored_columns(table: &TableRecord) -> String {
+    const MAX_SHOWN: usize = 100;
+    let headers = table.ignored.iter().map(|header| excerpt(header));
+    list(headers, MAX_SHOWN)
 }
 
 fn headline(plan: &Plan) -> String {
-    let hosts: Memory = plan.hosts.iter().fold(Memory::ZERO, |sum, host| {
+    let host_memory: Memory = plan.hosts.iter().fold(Memory::ZERO, |sum, host| {
         sum.plus(host.memory.times(host.count.into()))
     });
     let running: u64 = plan
@@ -353,32 +378,37 @@ fn headline(plan: &Plan) -> String {
         .filter(|vm| vm.power == Power::Running)
         .map(|vm| u64::from(vm.count))
         .sum();
-    let number = plan.host_count();
-    let with = match host_sizes::unknown(&plan.hosts) {
-        _ if number == 0 => "no hosts".to_owned(),
+    let host_count = plan.host_count();
+    let hosts_text = match host_sizes::count_unknown(&plan.hosts) {
+        _ if host_count == 0 => "no hosts".to_owned(),
         (0, _) => format!(
-            "{} with {hosts} of memory",
-            counted(number, "host", "hosts")
+            "{} with {host_memory} of memory",
+            counted(host_count, "host", "hosts")
         ),
-        (all, _) if all == number => {
-            format!("{} with unknown memory", counted(number, "host", "hosts"))
+        (unknown, _) if unknown == host_count => {
+            format!(
+                "{} with unknown memory",
+                counted(host_count, "host", "hosts")
+            )
         }
-        (some, _) => format!("{number} hosts with {hosts} of memory (unknown for {some} of them)"),
+        (unknown, _) => format!(
+            "{host_count} hosts with {host_memory} of memory (unknown for {unknown} of them)"
+        ),
     };
     format!(
-        "The plan will have {with}, and {} ({running} running).",
+        "The plan will have {hosts_text}, and {} ({running} running).",
         vms(plan.vm_count()),
     )
 }
 
-/// What was assumed and left out: the first few in sight, row by row.
-fn remarks(blocks: &mut Vec<Block>, problems: &[Problem]) {
-    const IN_SIGHT: usize = 4;
+/// Appends a note for each problem, and collapses all but the first few.
+fn push_warnings(blocks: &mut Vec<Block>, problems: &[Problem]) {
+    const MAX_VISIBLE: usize = 4;
     let sentences: Vec<String> = problems
         .iter()
         .map(|problem| format!("{} {}", problem.cause, problem.action))
         .collect();
-    let (first, rest) = sentences.split_at(sentences.len().min(IN_SIGHT));
+    let (first, rest) = sentences.split_at(sentences.len().min(MAX_VISIBLE));
     blocks.extend(first.iter().cloned().map(Block::Note));
     if !rest.is_empty() {
         let notes = rest.iter().cloned().map(Block::Note).collect();
@@ -387,37 +417,37 @@ fn remarks(blocks: &mut Vec<Block>, problems: &[Problem]) {
     }
 }
 
-/// A sentence on the tables that are neither listed nor asked about; `None`: there are none.
-fn not_shown(inventory: &Inventory) -> Option<String> {
-    let asked = |table: &&TableRecord| table.asked.is_some();
-    let unlisted = inventory.tables.len().saturating_sub(MAX_TABLES);
-    let unasked = inventory.tables.iter().filter(asked).count();
-    let unasked = unasked.saturating_sub(MAX_ASKED);
-    (unlisted + unasked > 0).then(|| {
+/// A note that tables or column mappings exceed the preview's limits, if any do.
+fn truncation_note(inventory: &Inventory) -> Option<String> {
+    let has_mapping = |table: &&TableRecord| table.mapping.is_some();
+    let omitted_tables = inventory.tables.len().saturating_sub(MAX_TABLES);
+    let mapping_count = inventory.tables.iter().filter(has_mapping).count();
+    let omitted_mappings = mapping_count.saturating_sub(MAX_MAPPINGS);
+    (omitted_tables + omitted_mappings > 0).then(|| {
         format!(
-            "The preview omits {unlisted} more tables and the column mapping of {unasked} \
+            "The preview omits {omitted_tables} more tables and the column mapping of {omitted_mappings} \
              unrecognized tables. Import fewer tables at a time to see them all."
         )
     })
 }
 
-/// Every table that was found, and what it was taken for.
-fn found(inventory: &Inventory) -> Table {
+/// Lists each table that was found, and how it was interpreted.
+fn table_overview(inventory: &Inventory) -> Table {
     let rows: Vec<Vec<String>> = inventory
         .tables
         .iter()
         .take(MAX_TABLES)
         .map(|table| {
-            let (what, rows) = match (table.what.as_str(), table.why_not) {
+            let (read_as, rows) = match (table.description.as_str(), table.skip_reason) {
                 ("", "") => ("ignored".to_owned(), table.rows.to_string()),
-                ("", why_not) => {
+                ("", skip_reason) => {
                     let rows = Some(table.rows).filter(|&rows| rows > 0);
                     let rows = rows.map_or(String::new(), |rows| rows.to_string());
-                    (format!("ignored ({why_not})"), rows)
+                    (format!("ignored ({skip_reason})"), rows)
                 }
-                (what, _) => (what.to_owned(), table.rows.to_string()),
+                (read_as, _) => (read_as.to_owned(), table.rows.to_string()),
             };
-            vec![table.name(), what, rows]
+            vec![table.name(), read_as, rows]
         })
         .collect();
     Table::new("Tables found", ["Table", "Read as", "Rows"], rows)

@@ -2,19 +2,19 @@
 
 use serde::{Deserialize, Serialize};
 
-/// Inputs that belong together.
+/// A group of related inputs, like an HTML fieldset.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Controls {
-    /// What the inputs are about.
+    /// The group's heading.
     pub legend: String,
     /// The inputs.
     pub inputs: Vec<Input>,
-    /// Whether the inputs are shown only when they are asked for.
+    /// Whether the group is initially collapsed.
     pub closed: bool,
 }
 
 impl Controls {
-    pub(crate) fn open(legend: &str, inputs: Vec<Input>) -> Controls {
+    pub(crate) fn expanded(legend: &str, inputs: Vec<Input>) -> Controls {
         Controls {
             legend: legend.to_owned(),
             inputs,
@@ -30,37 +30,43 @@ pub struct Input {
     pub name: String,
     /// The visible label.
     pub label: String,
-    /// The kind of input: options, a box to tick or a text.
+    /// The input's type and current value.
     pub choice: Choice,
 }
 
 impl Input {
-    pub(crate) fn one(name: &str, label: &str, values: &[(&str, &str); 2], second: bool) -> Input {
-        let (value, _) = values[usize::from(second)];
+    /// A drop-down list with two options, each given as (value, label).
+    pub(crate) fn binary_select(
+        name: &str,
+        label: &str,
+        values: &[(&str, &str); 2],
+        is_second_selected: bool,
+    ) -> Input {
+        let (value, _) = values[usize::from(is_second_selected)];
         Input {
             name: name.to_owned(),
             label: label.to_owned(),
-            choice: Choice::One(texts(values), value.to_owned()),
+            choice: Choice::One(owned_options(values), value.to_owned()),
         }
     }
 }
 
-/// The kind of an input, with what is chosen.
+/// The type and current value of an input.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Choice {
-    /// A box to check: its value in the form, and whether it is checked.
+    /// A checkbox, with its form value and whether it is checked.
     Check(String, bool),
-    /// One of several inputs with the same name: its value, and whether it is the chosen one.
+    /// A radio button, with its form value and whether it is selected.
     Either(String, bool),
-    /// One of several: value and words of each, and the value that is chosen.
+    /// A drop-down list, with its (value, label) options and the selected value.
     One(Vec<(String, String)>, String),
-    /// A text; empty: nothing is entered.
+    /// A text field, with its content.
     Text(String),
 }
 
-pub(crate) fn texts(values: &[(&str, &str)]) -> Vec<(String, String)> {
+pub(crate) fn owned_options(values: &[(&str, &str)]) -> Vec<(String, String)> {
     let values = values.iter();
     values
-        .map(|(value, words)| ((*value).to_owned(), (*words).to_owned()))
+        .map(|(value, label)| ((*value).to_owned(), (*label).to_owned()))
         .collect()
 }

@@ -1,4 +1,4 @@
-//! Finds the vSphere HA slot figures that vCenter reports for the imported cluster.
+//! Finds the vSphere HA slot values that vCenter reports for the imported cluster.
 //!
 //! The preview shows them next to the result of the same rule on the plan. That comparison needs
 //! the solver, so the `headroom` crate makes it.
@@ -8,12 +8,12 @@ use serde::{Deserialize, Serialize};
 use crate::inventory::Inventory;
 use crate::model::Plan;
 
-/// The slot figures from PowerCLI's cluster object, with the plan to compare them with.
+/// The slot values from PowerCLI's cluster object, and the plan to compare them with.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct ReportedSlots {
     /// The name of the cluster in vCenter.
     pub cluster: String,
-    /// vCenter's figures, as text.
+    /// vCenter's slot values, as text.
     pub figures: String,
     /// The plan as it would be imported.
     pub plan: Plan,
@@ -22,7 +22,7 @@ pub struct ReportedSlots {
 }
 
 /// vCenter's slots for the plan's cluster, if the inventory has them.
-pub(crate) fn reported(
+pub(crate) fn reported_slots(
     inventory: &Inventory,
     plan: &Plan,
     position: usize,
@@ -30,15 +30,15 @@ pub(crate) fn reported(
     let records = inventory.cluster_records.iter();
     let records: Vec<_> = records.filter(|record| record.has_slots).collect();
     let record = match records.as_slice() {
-        [only] if !inventory.clusters.are_several() => only,
+        [only] if !inventory.clusters.has_multiple() => only,
         // A plan has its cluster's name, perhaps with its datacenter in front.
-        several => several
+        candidates => candidates
             .iter()
             .find(|record| plan.name.rsplit('/').next() == Some(record.cluster.name.as_str()))?,
     };
     (!plan.hosts.is_empty()).then(|| ReportedSlots {
         cluster: record.cluster.name.clone(),
-        figures: record.says.clone(),
+        figures: record.summary.clone(),
         plan: plan.clone(),
         position,
     })

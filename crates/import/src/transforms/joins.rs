@@ -1,20 +1,20 @@
-//! Joins further tables to the hosts and VMs that other tables list.
+//! Joins supplementary tables to the hosts and VMs in the inventory.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
-use crate::cells::list::{Entry, List};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::records;
 use crate::clusters::cluster::ClusterName;
 use crate::facts::{Issue, Origin};
 use crate::headers::columns::Column;
-use crate::inventory::{HostRecord, Inventory, Places, VmRecord, short_name};
+use crate::inventory::{HostRecord, Inventory, VmLookup, VmRecord, short_name};
 use crate::model::PlatformId;
-use crate::problems::Half;
-use crate::progress::Steps;
-use crate::report::{left_out, listed};
-use crate::transforms::vm_names::{of_cluster, of_source, place_of, vm_id};
+use crate::problems::PlanPart;
+use crate::progress::RowProgress;
+use crate::report::{into_warning, list_names};
+use crate::transforms::vm_names::{cluster_key, find_vm_index, source_key, vm_id};
 use headroom_document::code;
 
 const NONMEMBER: Issue = Issue {
@@ -29,48 +29,51 @@ const NONMEMBER: Issue = Issue {
 
 impl Entry<'_> {
     /// The index of the VM that the row is about.
-    pub(crate) fn find_vm(&self, places: &Places) -> Option<u32> {
+    pub(crate) fn find_vm(&self, vm_indices: &VmLookup) -> Option<u32> {
         let mut cluster = records::cluster_name(self);
         if cluster.name.is_empty() {
-            cluster.name.clone_from(&self.list().cluster);
+            cluster.name.clone_from(&self.table().cluster);
         }
         let name = self.text(Column::Name).unwrap_or_default();
         // A failover cluster prefixes the name of a VM's resource.
         let name = name.strip_prefix("Virtual Machine ").unwrap_or(name);
-        place_of(places, &cluster, &vm_id(self), name)
+        find_vm_index(vm_indices, &cluster, &vm_id(self), name)
     }
 }
 
 impl Inventory {
     pub(crate) fn join_vms<'l>(
         &mut self,
-        lists: impl Iterator<Item = &'l List<'l>>,
-        steps: &mut Steps<'_, '_>,
+        tables: impl Iterator<Item = &'l MappedTable<'l>>,
+        steps: &mut RowProgress<'_, '_>,
     ) {
-        let mut places = None;
-        for list in lists {
-            let places = places.get_or_insert_with(|| self.places_of_vms());
-            self.add_to_vms(list, places, steps);
+        let mut vm_indices = None;
+        for table in tables {
+            let vm_indices = vm_indices.get_or_insert_with(|| self.index_vms());
+            self.join_vm_table(table, vm_indices, steps);
         }
     }
 
     pub(crate) fn join_hosts<'l>(
         &mut self,
-        lists: impl Iterator<Item = &'l List<'l>>,
-        steps: &mut Steps<'_, '_>,
+        tables: impl Iterator<Item = &'l MappedTable<'l>>,
+        steps: &mut RowProgress<'_, '_>,
     ) {
-        lists.for_each(|list| self.add_to_hosts(list, steps));
+        tables.for_each(|table| self.join_host_table(table, steps));
     }
 
     /// In a report about Proxmox VE, a guest with an empty HA state is outside HA.
-    pub(crate) fn read_empty_ha_states<'l>(&mut self, lists: impl Iterator<Item = &'l List<'l>>) {
+    pub(crate) fn read_empty_ha_states<'l>(
+        &mut self,
+        tables: impl Iterator<Item = &'l MappedTable<'l>>,
+    ) {
         if self.named_platform == Some(PlatformId::Proxmox) {
             let reports =
-                lists.filter(|list| list.format.is_empty() && list.header.has_key("hastate"));
-            let outside = reports
-                .flat_map(List::entries)
+                tables.filter(|table| table.format.is_empty() && table.header.has_key("hastate"));
+            let unprotected = reports
+                .flat_map(MappedTable::entries)
                 .filter(|entry| entry.field("hastate").is_none());
-            self.edit_vms(outside, |_, record| record.vm.highly_available = false);
+            self.edit_vms(unprotected, |_, record| record.vm.highly_available = false);
         }
     }
 
@@ -80,79 +83,88 @@ impl Inventory {
         rows: impl Iterator<Item = Entry<'l>>,
         mut edit: impl FnMut(&Entry<'l>, &mut VmRecord),
     ) {
-        let mut places = None;
+        let mut vm_indices = None;
         for entry in rows {
-            let place = entry.find_vm(places.get_or_insert_with(|| self.places_of_vms()));
-            if let Some(record) = place.and_then(|place| self.vms.get_mut(place as usize)) {
+            let index = entry.find_vm(vm_indices.get_or_insert_with(|| self.index_vms()));
+            if let Some(record) = index.and_then(|index| self.vms.get_mut(index as usize)) {
                 edit(&entry, record);
             }
         }
     }
 
-    /// Adds a table's values to the VMs at these indices.
-    fn add_to_vms(&mut self, list: &List<'_>, places: &Places, steps: &mut Steps<'_, '_>) {
-        const GROUPS_OF_VMS: [&str; 2] = ["111", "VirtualMachine"];
-        let (mut others, mut types) = (0, 0_u64);
+    /// Adds each row's values to the matching VM, and reports rows without a match.
+    fn join_vm_table(
+        &mut self,
+        table: &MappedTable<'_>,
+        vm_indices: &VmLookup,
+        steps: &mut RowProgress<'_, '_>,
+    ) {
+        const VM_GROUP_TYPES: [&str; 2] = ["111", "VirtualMachine"];
+        let (mut non_vm_rows, mut type_name_cells) = (0, 0_u64);
         let mut unlisted: BTreeMap<ClusterName, Vec<String>> = BTreeMap::new();
-        for entry in list.entries() {
-            steps.row();
-            types += u64::from(entry.owned(Column::AntiAffinity).starts_with("System."));
-            let place = entry.find_vm(places);
-            let record = place.and_then(|place| self.vms.get_mut(place as usize));
-            // Groups of a cluster are disks, witnesses and much else beside VMs.
+        for entry in table.entries() {
+            steps.advance();
+            type_name_cells += u64::from(
+                entry
+                    .text_or_empty(Column::AntiAffinity)
+                    .starts_with("System."),
+            );
+            let index = entry.find_vm(vm_indices);
+            let record = index.and_then(|index| self.vms.get_mut(index as usize));
+            // Failover cluster groups also include disks, witnesses and other roles.
             let kind = entry.text(Column::GroupKind);
-            let is_vm = !list.has(Column::HaState)
-                || kind.is_some_and(|kind| GROUPS_OF_VMS.contains(&kind));
+            let is_vm = !table.has(Column::HaState)
+                || kind.is_some_and(|kind| VM_GROUP_TYPES.contains(&kind));
             match record {
                 None if is_vm => {
                     let names = unlisted.entry(records::cluster_name(&entry)).or_default();
-                    names.push(entry.owned(Column::Name));
+                    names.push(entry.text_or_empty(Column::Name));
                 }
-                None => others += 1,
+                None => non_vm_rows += 1,
                 Some(_) => {}
             }
             if let Some(record) = record
                 && let Err(problem) = records::add_to_vm(record, &entry)
             {
                 let mark = self.problems.mark();
-                self.problems.push(left_out(problem));
+                self.problems.push(into_warning(problem));
                 self.problems
                     .attribute_to_row(mark, || (record.vm.name.clone(), record.origin()));
-                self.problems.attribute_to_half(mark, Half::Vms);
+                self.problems.attribute_to_part(mark, PlanPart::Vms);
             }
         }
-        let place = list.place();
-        self.note_others(place.trim_end_matches(": ").to_owned(), others);
-        self.warn_about_facts(list, unlisted, types);
+        let location = table.message_prefix();
+        self.record_ignored_rows(location.trim_end_matches(": ").to_owned(), non_vm_rows);
+        self.warn_about_vm_join(table, unlisted, type_name_cells);
     }
 
-    fn warn_about_facts(
+    fn warn_about_vm_join(
         &mut self,
-        list: &List<'_>,
+        table: &MappedTable<'_>,
         unlisted: BTreeMap<ClusterName, Vec<String>>,
-        types: u64,
+        type_name_cells: u64,
     ) {
         for (cluster, names) in unlisted.into_iter().filter(|_| !self.vms.is_empty()) {
             let rows = counted(names.len() as u64, "row is", "rows are");
             let names: Vec<&str> = names.iter().map(String::as_str).collect();
             let cause = format!(
                 "{}{rows} skipped for lack of a match in the VM table: {}.",
-                list.place(),
-                listed(&names)
+                table.message_prefix(),
+                list_names(&names)
             );
             let action = "Also import the table that lists these VMs.";
             let problem = Problem::warning(code::LEFT_OUT_ROWS, Place::Text, cause, action);
             self.problems.push_for(
                 Origin {
                     cluster,
-                    ..list.origin()
+                    ..table.origin()
                 },
                 problem,
                 None,
             );
         }
-        if types > 0 {
-            let cells = counted(types, "cell contains", "cells contain");
+        if type_name_cells > 0 {
+            let cells = counted(type_name_cells, "cell contains", "cells contain");
             self.problems.warn_input(
                 code::UNREADABLE_CELL,
                 format!("{cells} a PowerShell type name (System.…) instead of a list of names."),
@@ -161,75 +173,83 @@ impl Inventory {
         }
     }
 
-    /// The place of each VM by its name, and by `id` and what other tables call it; by both with
-    /// its cluster, too, since another one may have the same.
-    pub(crate) fn places_of_vms(&self) -> Places {
-        let mut places = Places::default();
-        for (place, record) in (0..).zip(&self.vms) {
+    /// Indexes the VMs by name and by ID. Each key is also stored with its cluster, because names
+    /// and IDs can repeat across clusters.
+    pub(crate) fn index_vms(&self) -> VmLookup {
+        let mut vm_indices = VmLookup::default();
+        for (index, record) in (0..).zip(&self.vms) {
             let name = &record.vm.name;
-            places.entry(name.clone()).or_insert(place);
-            let in_cluster = of_cluster(&record.cluster, name);
-            places.entry(in_cluster).or_insert(place);
+            vm_indices.entry(name.clone()).or_insert(index);
+            let in_cluster = cluster_key(&record.cluster, name);
+            vm_indices.entry(in_cluster).or_insert(index);
             if !record.id.is_empty() {
                 let id = format!("id {}", record.id);
-                places.insert(of_cluster(&record.cluster, &id), place);
-                places.insert(id, place);
-                places.insert(of_source(&record.cluster, &record.id), place);
+                vm_indices.insert(cluster_key(&record.cluster, &id), index);
+                vm_indices.insert(id, index);
+                vm_indices.insert(source_key(&record.cluster, &record.id), index);
             }
         }
-        places
+        vm_indices
     }
 
-    fn add_to_hosts(&mut self, list: &List<'_>, steps: &mut Steps<'_, '_>) {
-        let mut places: BTreeMap<String, u32> = BTreeMap::new();
-        for (place, record) in (0..).zip(&self.hosts) {
-            places.entry(short_name(&record.host.name)).or_insert(place);
+    fn join_host_table(&mut self, table: &MappedTable<'_>, steps: &mut RowProgress<'_, '_>) {
+        let mut host_indices: BTreeMap<String, u32> = BTreeMap::new();
+        for (index, record) in (0..).zip(&self.hosts) {
+            host_indices
+                .entry(short_name(&record.host.name))
+                .or_insert(index);
         }
-        let (mut missing, mut several) = (Vec::new(), Vec::new());
-        for entry in list.entries() {
-            steps.row();
-            let name = entry.owned(Column::Name);
-            let place = places.get(&short_name(&name));
-            let Some(record) = place.and_then(|&place| self.hosts.get_mut(place as usize)) else {
-                // Racks and sites are listed beside the nodes in them.
-                if list.is_about_nodes() && !self.hosts.is_empty() {
+        let (mut missing, mut in_several_domains) = (Vec::new(), Vec::new());
+        for entry in table.entries() {
+            steps.advance();
+            let name = entry.text_or_empty(Column::Name);
+            let index = host_indices.get(&short_name(&name));
+            let Some(record) = index.and_then(|&index| self.hosts.get_mut(index as usize)) else {
+                // Fault domain tables also list racks and sites, which are not missing hosts.
+                if table.has_node_states() && !self.hosts.is_empty() {
                     missing.push(name);
                 }
                 continue;
             };
             let mark = self.problems.mark();
             if records::add_to_host(record, &entry, &mut self.problems) {
-                several.push(name);
+                in_several_domains.push(name);
             }
             self.problems
                 .attribute_to_row(mark, || (record.host.name.clone(), record.origin()));
-            self.problems.attribute_to_half(mark, Half::Hosts);
+            self.problems.attribute_to_part(mark, PlanPart::Hosts);
         }
-        self.warn_about_nodes(&missing, &several);
+        self.warn_about_nodes(&missing, &in_several_domains);
     }
 
-    /// A host that the nodes of its cluster do not have is no member of it.
+    /// Flags hosts that are missing from their cluster's node table.
     pub(crate) fn flag_nonmembers<'l, 'a: 'l>(
         &mut self,
-        lists: impl Iterator<Item = &'l List<'a>>,
+        tables: impl Iterator<Item = &'l MappedTable<'a>>,
     ) {
-        let nodes = lists.filter(|list| list.is_about_nodes());
-        let nodes = nodes.flat_map(List::entries);
-        let nodes = nodes.map(|entry| short_name(&entry.owned(Column::Name)));
+        let nodes = tables.filter(|table| table.has_node_states());
+        let nodes = nodes.flat_map(MappedTable::entries);
+        let nodes = nodes.map(|entry| short_name(&entry.text_or_empty(Column::Name)));
         let nodes: BTreeSet<String> = nodes.collect();
         let is_node = |host: &&HostRecord| nodes.contains(&short_name(&host.host.name));
         let members = self.hosts.iter().filter(is_node);
-        let clusters: BTreeSet<ClusterName> = members.map(|host| host.cluster.folded()).collect();
+        let clusters: BTreeSet<ClusterName> =
+            members.map(|host| host.cluster.normalized()).collect();
         for host in &mut self.hosts {
-            let is_beside_nodes = clusters.contains(&host.cluster.folded());
-            if !is_node(&&*host) && is_beside_nodes && host.host.count == 1 && !host.is_only_named {
+            let cluster_has_node_table = clusters.contains(&host.cluster.normalized());
+            if !is_node(&&*host)
+                && cluster_has_node_table
+                && host.host.count == 1
+                && !host.is_name_only
+            {
                 host.flag(&NONMEMBER, "");
             }
         }
     }
 
-    fn warn_about_nodes(&mut self, missing: &[String], several: &[String]) {
-        let names = |of: &[String]| listed(&of.iter().map(String::as_str).collect::<Vec<_>>());
+    fn warn_about_nodes(&mut self, missing: &[String], in_several_domains: &[String]) {
+        let names =
+            |hosts: &[String]| list_names(&hosts.iter().map(String::as_str).collect::<Vec<_>>());
         if !missing.is_empty() {
             self.problems.warn_input(
                 code::UNLISTED_NODE,
@@ -242,13 +262,13 @@ impl Inventory {
                  in the preview.",
             );
         }
-        if !several.is_empty() {
+        if !in_several_domains.is_empty() {
             self.problems.warn_input(
                 code::SEVERAL_DOMAINS,
                 format!(
                     "These hosts are in several fault domains: {}. The smallest is used, in \
                      the order chassis, rack, site.",
-                    names(several)
+                    names(in_several_domains)
                 ),
                 "To assess the failure of a larger fault domain, enter it for these hosts.",
             );

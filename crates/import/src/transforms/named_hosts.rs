@@ -6,10 +6,10 @@
 use std::collections::BTreeSet;
 
 use crate::base::Interner;
-use crate::cells::list::{Entry, List};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::records;
 use crate::clusters::cluster::ClusterName;
-use crate::clusters::membership::scopes;
+use crate::clusters::membership::scope_keys;
 use crate::headers::columns::Column;
 use crate::inventory::{HostRecord, Inventory, short_name};
 use crate::model::{HostGroup, HostState};
@@ -18,63 +18,65 @@ use crate::problems::Problems;
 use crate::units::Memory;
 use headroom_document::limits;
 
-/// A host that something names.
-struct NamedHost {
+/// A host that a VM or a node table refers to.
+struct ReferencedHost {
     name: String,
     cluster: ClusterName,
     is_offline: bool,
 }
 
 impl Inventory {
-    /// Finds out which clusters there are. VMs of a host whose row was left out are in its cluster all the same.
-    pub(crate) fn settle_clusters(&mut self) {
-        let known = self.hosts.len();
+    /// Identifies the clusters. Skipped hosts are included temporarily, so that their VMs still get
+    /// the right cluster.
+    pub(crate) fn resolve_clusters(&mut self) {
+        let host_count = self.hosts.len();
         let names = self.hosts.iter().map(|host| short_name(&host.host.name));
         let names: BTreeSet<String> = names.collect();
-        let unread = std::mem::take(&mut self.unread_hosts).into_iter();
-        let unread = unread.filter(|host| !names.contains(&short_name(&host.host.name)));
-        self.hosts.extend(unread);
+        let skipped = std::mem::take(&mut self.unread_hosts).into_iter();
+        let skipped = skipped.filter(|host| !names.contains(&short_name(&host.host.name)));
+        self.hosts.extend(skipped);
         self.clusters = self.find_clusters();
-        self.hosts.truncate(known);
-        self.clusters.of_hosts.truncate(known);
+        self.hosts.truncate(host_count);
+        self.clusters.host_clusters.truncate(host_count);
     }
 
-    /// Takes in hosts that are only named; `nodes` are lists about a cluster's nodes.
-    pub(crate) fn name_hosts<'l, 'a: 'l>(
+    /// Adds the hosts that only VMs or `node_tables` refer to.
+    pub(crate) fn add_referenced_hosts<'l, 'a: 'l>(
         &mut self,
-        nodes: impl Iterator<Item = &'l List<'a>>,
+        node_tables: impl Iterator<Item = &'l MappedTable<'a>>,
         options: &Options,
     ) {
-        let mut known = Known::of(&self.hosts);
-        let mut named = Vec::new();
-        for list in nodes.filter(|list| list.is_about_nodes()) {
-            for entry in list.entries() {
+        let mut known_hosts = KnownHosts::new(&self.hosts);
+        let mut referenced = Vec::new();
+        for table in node_tables.filter(|table| table.has_node_states()) {
+            for entry in table.entries() {
                 // Unreadable cells are reported when the table is joined to its hosts.
                 let state = records::host_state(&entry, &mut Problems::default());
-                known.meet(
-                    NamedHost {
-                        name: entry.owned(Column::Name),
+                known_hosts.add_if_new(
+                    ReferencedHost {
+                        name: entry.text_or_empty(Column::Name),
                         cluster: records::cluster_name(&entry),
                         is_offline: state == Some(HostState::Offline),
                     },
-                    &mut named,
+                    &mut referenced,
                 );
             }
         }
-        // A VM that says its cluster goes first: others name the same hosts.
-        let (with, without): (Vec<_>, Vec<_>) =
+        // Process VMs with a cluster first, so that a host gets its cluster even if other VMs omit
+        // it.
+        let (with_cluster, without_cluster): (Vec<_>, Vec<_>) =
             (self.vms.iter()).partition(|record| !record.cluster.name.is_empty());
-        let records = with.into_iter().chain(without);
-        let said = records.flat_map(|record| {
+        let records = with_cluster.into_iter().chain(without_cluster);
+        let references = records.flat_map(|record| {
             let hosts = record.vm.current_hosts.iter();
             hosts.map(|name| (name, &record.cluster))
         });
-        for (name, cluster) in said.collect::<Interner<_>>() {
-            known.meet(NamedHost::of_vm(name, cluster), &mut named);
+        for (name, cluster) in references.collect::<Interner<_>>() {
+            known_hosts.add_if_new(ReferencedHost::from_vm(name, cluster), &mut referenced);
         }
-        let are_wanted = self.hosts.is_empty() || options.hosts == Some(HostsFrom::Named);
-        for host in named {
-            if are_wanted || host.is_offline {
+        let add_all = self.hosts.is_empty() || options.hosts == Some(HostsFrom::Named);
+        for host in referenced {
+            if add_all || host.is_offline {
                 self.hosts.push(host.into())
             } else {
                 self.unlisted_hosts.push(host.name)
@@ -83,26 +85,30 @@ impl Inventory {
     }
 }
 
-/// A host whose row is left out, if it says its cluster, or a line above does: it counts as none.
-pub(crate) fn unread(entry: &Entry<'_>, above: &str) -> Option<HostRecord> {
+/// A record with count 0 that preserves the cluster of a skipped host row. Returns `None` if the
+/// row has no name, or if neither it nor the caption names a cluster.
+pub(crate) fn skipped_host_placeholder(
+    entry: &Entry<'_>,
+    caption_cluster: &str,
+) -> Option<HostRecord> {
     let mut cluster = records::cluster_name(entry);
     if cluster.name.is_empty() {
-        above.clone_into(&mut cluster.name);
+        caption_cluster.clone_into(&mut cluster.name);
     }
-    let none = HostGroup {
+    let placeholder = HostGroup {
         count: 0,
         ..HostGroup::new(entry.text(Column::Name)?, Memory::ZERO, 0)
     };
     (!cluster.name.is_empty()).then(|| HostRecord {
         cluster,
-        id: entry.owned(Column::Id),
-        ..HostRecord::from(none)
+        id: entry.text_or_empty(Column::Id),
+        ..HostRecord::from(placeholder)
     })
 }
 
-impl NamedHost {
-    fn of_vm(name: &str, cluster: &ClusterName) -> NamedHost {
-        NamedHost {
+impl ReferencedHost {
+    fn from_vm(name: &str, cluster: &ClusterName) -> ReferencedHost {
+        ReferencedHost {
             name: name.to_owned(),
             cluster: cluster.clone(),
             is_offline: false,
@@ -110,65 +116,67 @@ impl NamedHost {
     }
 }
 
-impl From<NamedHost> for HostRecord {
-    fn from(named: NamedHost) -> HostRecord {
+impl From<ReferencedHost> for HostRecord {
+    fn from(referenced: ReferencedHost) -> HostRecord {
         HostRecord {
-            cluster: named.cluster,
-            // Beside hosts that are in a cluster it stands alone if its VMs name none.
+            cluster: referenced.cluster,
+            // If its VMs name no cluster, the host is standalone rather than a member of the other
+            // hosts' cluster.
             has_cluster_column: true,
-            is_of_tool: false,
-            is_only_named: true,
-            ..HostRecord::from(HostGroup::new(named.name.trim(), Memory::ZERO, 0))
+            is_from_tool: false,
+            is_name_only: true,
+            ..HostRecord::from(HostGroup::new(referenced.name.trim(), Memory::ZERO, 0))
         }
     }
 }
 
-/// Names that hosts go by so far, each with the name of its cluster.
-struct Known {
-    /// Names with the whole name of their cluster.
-    whole: BTreeSet<String>,
-    /// Names with each part of the name of their cluster.
-    parts: BTreeSet<String>,
+/// The host names seen so far, as `scope\0name` keys. A scope is a fully or partly qualified
+/// cluster name.
+struct KnownHosts {
+    /// Keys with the most specific scope of each host.
+    by_full_scope: BTreeSet<String>,
+    /// Keys with every scope of each host.
+    by_any_scope: BTreeSet<String>,
 }
 
-impl Known {
-    fn of(hosts: &[HostRecord]) -> Known {
-        let mut known = Known {
-            whole: BTreeSet::new(),
-            parts: BTreeSet::new(),
+impl KnownHosts {
+    fn new(hosts: &[HostRecord]) -> KnownHosts {
+        let mut known_hosts = KnownHosts {
+            by_full_scope: BTreeSet::new(),
+            by_any_scope: BTreeSet::new(),
         };
         for record in hosts {
             for name in [&record.host.name, &record.id] {
-                known.add(&name.trim().to_lowercase(), &record.cluster);
+                known_hosts.add(&name.trim().to_lowercase(), &record.cluster);
             }
         }
-        known
+        known_hosts
     }
 
     fn add(&mut self, name: &str, cluster: &ClusterName) {
-        for called in [name.to_owned(), without_domain(name)] {
-            let mut scopes = scopes(cluster).into_iter();
-            let whole = scopes.next().unwrap_or_default();
-            self.parts.insert(format!("{whole}\0{called}"));
-            self.whole.insert(format!("{whole}\0{called}"));
-            self.parts
-                .extend(scopes.map(|scope| format!("{scope}\0{called}")));
+        for alias in [name.to_owned(), short_name_key(name)] {
+            let mut scopes = scope_keys(cluster).into_iter();
+            let full_scope = scopes.next().unwrap_or_default();
+            self.by_any_scope.insert(format!("{full_scope}\0{alias}"));
+            self.by_full_scope.insert(format!("{full_scope}\0{alias}"));
+            self.by_any_scope
+                .extend(scopes.map(|scope| format!("{scope}\0{alias}")));
         }
     }
 
     /// Whether a host in that cluster has this name. Unspecified parts of a cluster name match
     /// anything.
-    fn has(&self, called: &str, cluster: &ClusterName) -> bool {
-        let scopes = scopes(cluster);
-        let whole = scopes.first().map(|scope| format!("{scope}\0{called}"));
-        let mut parts = scopes.iter().map(|scope| format!("{scope}\0{called}"));
-        whole.is_some_and(|whole| self.parts.contains(&whole))
-            || parts.any(|part| self.whole.contains(&part))
+    fn contains(&self, alias: &str, cluster: &ClusterName) -> bool {
+        let scopes = scope_keys(cluster);
+        let full_key = scopes.first().map(|scope| format!("{scope}\0{alias}"));
+        let mut keys = scopes.iter().map(|scope| format!("{scope}\0{alias}"));
+        full_key.is_some_and(|full_key| self.by_any_scope.contains(&full_key))
+            || keys.any(|key| self.by_full_scope.contains(&key))
     }
 
-    /// Puts a host down unless it is known: by its whole name, or by the part without domain where
-    /// one of the two has no other.
-    fn meet(&mut self, host: NamedHost, named: &mut Vec<NamedHost>) {
+    /// Appends a host to `referenced` unless it is known. Names match if they are equal, or if one
+    /// has no domain and equals the other's short name.
+    fn add_if_new(&mut self, host: ReferencedHost, referenced: &mut Vec<ReferencedHost>) {
         let name = host.name.trim().to_lowercase();
         let length = name.chars().count();
         if length == 0 || length > limits::NAME_CHARACTERS {
@@ -176,18 +184,20 @@ impl Known {
         }
         let short = short_name(&name);
         let is_known = if short == name {
-            self.has(&name, &host.cluster) || self.has(&without_domain(&name), &host.cluster)
+            self.contains(&name, &host.cluster)
+                || self.contains(&short_name_key(&name), &host.cluster)
         } else {
-            self.has(&name, &host.cluster) || self.has(&short, &host.cluster)
+            self.contains(&name, &host.cluster) || self.contains(&short, &host.cluster)
         };
         if !is_known {
             self.add(&name, &host.cluster);
-            named.push(host);
+            referenced.push(host);
         }
     }
 }
 
-/// How a host is called by the part of its name without domain, whichever that is: not a name.
-fn without_domain(name: &str) -> String {
+/// The key for a host's short name in any domain. The trailing NUL distinguishes it from a real
+/// name.
+fn short_name_key(name: &str) -> String {
     format!("{}\0", short_name(name))
 }

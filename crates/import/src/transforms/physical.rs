@@ -9,97 +9,99 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::words::counted;
 use crate::cells::amounts;
 use crate::decode::sheet::Row;
+use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::Column;
-use crate::headers::header::{Header, Recognised, RowKind};
-use crate::headers::titles::Title;
+use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
 use crate::layout::samples::{CPU, FREE, MEMORY};
 use crate::layout::split::Table;
 use crate::model::{HostGroup, Numbering, Plan, VmGroup};
 use crate::problems::Problems;
-use crate::report::listed;
-use crate::units::{CpuRatio, Memory, read_decimal, shown};
+use crate::report::list_names;
+use crate::units::{CpuRatio, Memory, excerpt, read_decimal};
 use crate::vendors;
 use headroom_document::code;
 
-/// What a VM gets, of what its server used at most.
-const WITH_ROOM: f64 = 1.25;
-/// The assumed host size when none is specified.
-const HOST: (Memory, u32) = (Memory::from_gib(512), 32);
+/// The ratio of a VM's size to its server's peak usage.
+const SIZING_FACTOR: f64 = 1.25;
+/// The memory and cores assumed for hosts when none are specified.
+const DEFAULT_HOST: (Memory, u32) = (Memory::from_gib(512), 32);
 
-/// What was not exceeded most of the time says more than a peak, which may be that of one minute.
+/// Header fragments for percentiles. These take precedence over peaks, which may last only a
+/// minute.
 const PERCENTILE: &str = "p95 p99 95th 99th percentil perzentil";
 const PEAK: &str = "peak max spitze pointe pico picco hochst";
 const PHYSICAL: &str = "physical physisch physique fisic";
 const AVERAGE: &str = "avg average mean durchschnitt mittel moyenne promedio media gemiddeld";
 
-/// What servers used at most.
+/// The peak usage of a server. `None` means not measured.
 #[derive(Debug, Clone, Copy, Default)]
-struct Peak {
+struct PeakUsage {
     /// A share of its cores, from 0 to 1.
     cpu: Option<f64>,
-    memory: Option<Used>,
+    memory: Option<MemoryUsage>,
 }
 
 /// How much memory a server used.
 #[derive(Debug, Clone, Copy)]
-enum Used {
-    /// A share of what it has, from 0 to 1.
+enum MemoryUsage {
+    /// A share of the installed memory, from 0 to 1.
     Share(f64),
     Amount(Memory),
-    /// All memory of the server but this.
-    AllBut(Memory),
+    /// The amount that remained free.
+    Free(Memory),
 }
 
-impl Used {
-    /// The share of what is installed.
-    fn of(self, installed: Memory) -> f64 {
+impl MemoryUsage {
+    /// The used share of the installed memory, from 0 to 1.
+    fn share_of(self, installed: Memory) -> f64 {
         let share = |part: Memory| part.kib() as f64 / installed.kib().max(1) as f64;
         match self {
-            Used::Share(share) => share,
-            Used::Amount(used) => share(used).min(1.0),
-            Used::AllBut(free) => (1.0 - share(free)).max(0.0),
+            MemoryUsage::Share(share) => share,
+            MemoryUsage::Amount(used) => share(used).min(1.0),
+            MemoryUsage::Free(free) => (1.0 - share(free)).max(0.0),
         }
     }
 }
 
-impl Peak {
-    fn is_a_part(&self, server: &HostGroup) -> bool {
-        let memory = self.memory.map(|used| used.of(server.memory));
+impl PeakUsage {
+    fn is_below_capacity(&self, server: &HostGroup) -> bool {
+        let memory = self.memory.map(|used| used.share_of(server.memory));
         let shares = [self.cpu, memory].into_iter().flatten();
         shares.into_iter().any(|share| share < 1.0)
     }
 }
 
 impl Inventory {
-    /// Takes a list of physical servers for VMs that are to be, if there is nothing else.
-    pub(crate) fn take_physical_servers(&mut self, tables: &[Table<'_>]) {
-        let lists = || {
+    /// Converts servers with peak usage into VMs, if the inventory has no VMs.
+    pub(crate) fn virtualize_physical_servers(&mut self, tables: &[Table<'_>]) {
+        let server_tables = || {
             let hosts = tables
                 .iter()
-                .filter(|table| table.recognised() == Recognised::As(RowKind::Hosts));
-            hosts.filter(|table| vendors::recognised(&table.header).is_empty())
+                .filter(|table| table.recognized() == Recognized::As(RowKind::Hosts));
+            hosts.filter(|table| vendors::matching_formats(&table.header).is_empty())
         };
         if !self.vms.is_empty() || self.hosts.is_empty() {
             return;
         }
-        let mut peaks: BTreeMap<String, Peak> = lists().flat_map(peaks).collect();
-        let of = |server: &HostRecord| peaks.get(&short_name(&server.host.name)).copied();
+        let mut peaks: BTreeMap<String, PeakUsage> = server_tables().flat_map(read_peaks).collect();
+        let peak_of = |server: &HostRecord| peaks.get(&short_name(&server.host.name)).copied();
         // “Max. memory” may be the installed maximum, because real usage is not 100% everywhere.
-        let is_part =
-            |server: &HostRecord| of(server).is_some_and(|one| one.is_a_part(&server.host));
-        if !self.hosts.iter().any(is_part) {
+        let is_partly_used = |server: &HostRecord| {
+            peak_of(server).is_some_and(|peak| peak.is_below_capacity(&server.host))
+        };
+        if !self.hosts.iter().any(is_partly_used) {
             peaks.clear();
         }
-        let is_average = |title: &Title| {
-            title.has_part(AVERAGE) && (title.has_part(CPU) || title.has_part(MEMORY))
+        let is_average = |header: &ColumnHeader| {
+            header.has_part(AVERAGE) && (header.has_part(CPU) || header.has_part(MEMORY))
         };
         if peaks.is_empty() {
-            let is_physical = |title: &Title| title.has_part(PHYSICAL);
-            let has_title = |is: &dyn Fn(&Title) -> bool| {
-                lists().any(|table| !table.header.places_where(is).is_empty())
+            let is_physical = |header: &ColumnHeader| header.has_part(PHYSICAL);
+            let has_header = |matches_header: &dyn Fn(&ColumnHeader) -> bool| {
+                server_tables().any(|table| !table.header.indexes_where(matches_header).is_empty())
             };
-            if has_title(&is_average) {
+            if has_header(&is_average) {
                 self.problems.warn_input(
                     code::PHYSICAL_SERVERS,
                     "The table has only the average usage of the servers. VMs sized by \
@@ -108,7 +110,7 @@ impl Inventory {
                     "To size these servers as VMs, add their peak or 95th percentile usage in \
                      the columns “CPU peak %” and “Memory peak %”.",
                 );
-            } else if has_title(&is_physical) {
+            } else if has_header(&is_physical) {
                 self.problems.warn_input(
                     code::PHYSICAL_SERVERS,
                     "The table lists physical servers without usage data, so they are imported \
@@ -120,18 +122,19 @@ impl Inventory {
             }
             return;
         }
-        let read: BTreeSet<String> = lists().flat_map(columns_read).collect();
-        let read: Vec<&str> = read.iter().map(String::as_str).collect();
-        // They are no hosts, and what they use is read.
+        let usage_headers: BTreeSet<String> = server_tables().flat_map(peak_headers).collect();
+        let usage_headers: Vec<&str> = usage_headers.iter().map(String::as_str).collect();
+        // These warnings no longer apply, because the rows are not hosts and their usage columns
+        // are read.
         self.problems
-            .take_back(&[code::DOUBTFUL_HOST, code::IGNORED_COLUMNS]);
+            .withdraw(&[code::DOUBTFUL_HOST, code::IGNORED_COLUMNS]);
         let is_sized = |host: &HostGroup| host.memory > Memory::ZERO && host.cores > 0;
         let sized = self.hosts.iter().filter(|server| is_sized(&server.host));
         let sized: BTreeSet<String> = sized.map(|server| short_name(&server.host.name)).collect();
-        let are_servers = |table: &Table<'_>| table.recognised() == Recognised::As(RowKind::Hosts);
+        let are_servers = |table: &Table<'_>| table.recognized() == Recognized::As(RowKind::Hosts);
         if tables.iter().all(are_servers) && peaks.keys().all(|name| sized.contains(name)) {
-            // One list says what they used, another how large they are.
-            self.problems.take_back(&[code::MISSING_COLUMN]);
+            // The usage table needs no size columns, because another table has them.
+            self.problems.withdraw(&[code::MISSING_COLUMN]);
         }
         let (servers, others): (Vec<HostRecord>, Vec<HostRecord>) = std::mem::take(&mut self.hosts)
             .into_iter()
@@ -145,82 +148,91 @@ impl Inventory {
         self.vms = vms.collect();
         self.hosts = others;
         self.has_peaks = servers.iter().any(|server| peak(server).cpu.is_some());
-        let title = |of: usize| {
-            let mut titles = lists().filter_map(|table| {
-                let place = places(&table.header)[of]?;
-                table.header.raw().nth(place).map(str::to_owned)
+        let usage_header = |resource: usize| {
+            let mut headers = server_tables().filter_map(|table| {
+                let index = peak_columns(&table.header)[resource]?;
+                table.header.raw().nth(index).map(str::to_owned)
             });
-            titles.next()
+            headers.next()
         };
-        let without = |is_specified: fn(&Peak) -> bool| -> Vec<&str> {
-            let without = servers.iter().filter(|server| !is_specified(&peak(server)));
-            without.map(|server| server.host.name.as_str()).collect()
+        let servers_without = |is_specified: fn(&PeakUsage) -> bool| -> Vec<&str> {
+            let unmeasured = servers.iter().filter(|server| !is_specified(&peak(server)));
+            unmeasured.map(|server| server.host.name.as_str()).collect()
         };
-        let cores = without(|peak| peak.cpu.is_some());
-        let memory = without(|peak| peak.memory.is_some());
-        let hosts = if self.hosts.is_empty() {
+        let without_cpu_peak = servers_without(|peak| peak.cpu.is_some());
+        let without_memory_peak = servers_without(|peak| peak.memory.is_some());
+        let assumption = if self.hosts.is_empty() {
             let host = HostGroup {
                 count: 0,
-                ..HostGroup::new("host", HOST.0, HOST.1)
+                ..HostGroup::new("host", DEFAULT_HOST.0, DEFAULT_HOST.1)
             };
             self.hosts.push(HostRecord::from(host));
-            format!(" Hosts with {} and {} cores are assumed.", HOST.0, HOST.1)
+            format!(
+                " Hosts with {} and {} cores are assumed.",
+                DEFAULT_HOST.0, DEFAULT_HOST.1
+            )
         } else {
             String::new()
         };
         self.problems.warn_input(
             code::PHYSICAL_SERVERS,
             format!(
-                "{}, sized at peak CPU and memory usage ({}) plus 25%.{hosts}",
+                "{}, sized at peak CPU and memory usage ({}) plus 25%.{assumption}",
                 counted(
                     servers.len() as u64,
                     "physical server becomes a VM",
                     "physical servers become VMs"
                 ),
-                listed(&read)
+                list_names(&usage_headers)
             ),
             "Enter the size of your hosts to see how many are needed.",
         );
-        self.warn_about_missing_usage("cores", "CPU peak %", title(0), &cores);
-        self.warn_about_missing_usage("memory", "Memory peak %", title(1), &memory);
+        self.warn_about_missing_usage("cores", "CPU peak %", usage_header(0), &without_cpu_peak);
+        self.warn_about_missing_usage(
+            "memory",
+            "Memory peak %",
+            usage_header(1),
+            &without_memory_peak,
+        );
         self.warn_about_redundant_servers();
     }
 
-    /// Servers of which no number says what they used keep everything, which is more than they need.
+    /// Warns that servers without usage data keep their full size, which overstates their demand.
     fn warn_about_missing_usage(
         &mut self,
-        what: &str,
-        usual: &str,
-        title: Option<String>,
+        resource: &str,
+        default_header: &str,
+        header: Option<String>,
         servers: &[&str],
     ) {
-        let why = match &title {
-            Some(title) => format!("“{}” has no usable number", shown(title)),
+        let reason = match &header {
+            Some(header) => format!("“{}” has no usable number", excerpt(header)),
             None => "no column specifies the usage".to_owned(),
         };
         self.problems.warn_names(
             code::PHYSICAL_SERVERS,
             servers,
             ("server keeps", "servers keep"),
-            &format!("all {what}, because {why}"),
+            &format!("all {resource}, because {reason}"),
             &format!(
                 "Enter the peak or 95th percentile usage in the column “{}”.",
-                shown(title.as_deref().unwrap_or(usual))
+                excerpt(header.as_deref().unwrap_or(default_header))
             ),
         );
     }
 
-    /// Servers whose names differ in their numbers only stood in for each other on machines of their own.
+    /// Warns about servers whose names differ only by a number. They may be redundant and rely on
+    /// separate hardware.
     fn warn_about_redundant_servers(&mut self) {
-        let mut alike: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+        let mut by_stem: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
         for vm in &self.vms {
             let name = vm.vm.name.as_str();
-            let stem = Numbering::of(name).stem;
+            let stem = Numbering::from_name(name).stem;
             if stem.len() < name.len() {
-                alike.entry(stem).or_default().push(name);
+                by_stem.entry(stem).or_default().push(name);
             }
         }
-        let groups = alike.into_values().filter(|names| names.len() > 1);
+        let groups = by_stem.into_values().filter(|names| names.len() > 1);
         let names: Vec<&str> = groups.flatten().collect();
         if !names.is_empty() {
             self.problems.warn_input(
@@ -228,7 +240,7 @@ impl Inventory {
                 format!(
                     "These servers may be redundant pairs or groups, and could share a host as \
                      VMs: {}.",
-                    listed(&names)
+                    list_names(&names)
                 ),
                 "Add an anti-affinity rule for those that must not fail together.",
             );
@@ -236,7 +248,8 @@ impl Inventory {
     }
 }
 
-/// VMs that have as many vCPUs as their servers needed cores share no core, unless the plan says how many do.
+/// Disables CPU overcommit unless the plan specifies a ratio, because each vCPU represents a core
+/// that is needed at peak load.
 pub(crate) fn limit_vcpus(plan: &mut Plan, problems: &mut Problems) {
     if plan.policy.vcpus_per_core.is_some() {
         return;
@@ -250,13 +263,15 @@ pub(crate) fn limit_vcpus(plan: &mut Plan, problems: &mut Problems) {
 }
 
 /// The VM that a server becomes.
-fn as_vm(server: &HostGroup, peak: Peak) -> VmGroup {
-    let needed = |all: f64, share: Option<f64>| match share {
-        Some(share) => libm::ceil(all * share * WITH_ROOM).min(all).max(1.0),
-        None => all,
+fn as_vm(server: &HostGroup, peak: PeakUsage) -> VmGroup {
+    let needed = |installed: f64, share: Option<f64>| match share {
+        Some(share) => libm::ceil(installed * share * SIZING_FACTOR)
+            .min(installed)
+            .max(1.0),
+        None => installed,
     };
     let gib = Memory::from_gib(1).kib() as f64;
-    let used = peak.memory.map(|used| used.of(server.memory));
+    let used = peak.memory.map(|used| used.share_of(server.memory));
     let memory = needed(libm::ceil(server.memory.kib() as f64 / gib), used);
     VmGroup {
         count: server.count,
@@ -268,53 +283,57 @@ fn as_vm(server: &HostGroup, peak: Peak) -> VmGroup {
     }
 }
 
-/// The columns that say how many processors and how much memory servers used: percentiles before peaks.
-fn places(header: &Header) -> [Option<usize>; 2] {
-    [CPU, MEMORY].map(|of| {
+/// The indices of the `[CPU, memory]` usage columns. Percentiles take precedence over peaks.
+fn peak_columns(header: &HeaderRow) -> [Option<usize>; 2] {
+    [CPU, MEMORY].map(|resource| {
         let mut kinds = [PERCENTILE, PEAK].into_iter();
         kinds.find_map(|kind| {
-            let places = header.places_where(|title| title.has_part(of) && title.has_part(kind));
-            places.first().copied()
+            let indices =
+                header.indexes_where(|column| column.has_part(resource) && column.has_part(kind));
+            indices.first().copied()
         })
     })
 }
 
-/// The titles of these columns.
-fn columns_read(table: &Table<'_>) -> Vec<String> {
-    let places = places(&table.header).into_iter().flatten();
-    let titles = places.filter_map(|place| table.header.raw().nth(place));
-    titles.map(str::to_owned).collect()
+/// The headers of the [`peak_columns`].
+fn peak_headers(table: &Table<'_>) -> Vec<String> {
+    let indices = peak_columns(&table.header).into_iter().flatten();
+    let headers = indices.filter_map(|index| table.header.raw().nth(index));
+    headers.map(str::to_owned).collect()
 }
 
-/// What each server of a list used at most; nothing where no column says it.
-fn peaks(table: &Table<'_>) -> Vec<(String, Peak)> {
-    let [cpu, memory] =
-        places(&table.header).map(|place| place.map(|place| (place, has_percents(table, place))));
-    let (columns, _) = table.header.columns(RowKind::Hosts);
-    let of = |wanted| {
+/// The short name and peak usage of each server. Empty if the table has no name or usage column.
+fn read_peaks(table: &Table<'_>) -> Vec<(String, PeakUsage)> {
+    let [cpu, memory] = peak_columns(&table.header)
+        .map(|index| index.map(|index| (index, has_percents(table, index))));
+    let (columns, _) = table.header.map_by_words(RowKind::Hosts);
+    let column_index = |wanted| {
         columns
             .iter()
             .find(|(column, _)| *column == wanted)
-            .map(|(_, place)| *place)
+            .map(|(_, index)| *index)
     };
-    let (Some(name), true) = (of(Column::Name), cpu.or(memory).is_some()) else {
+    let (Some(name_column), true) = (column_index(Column::Name), cpu.or(memory).is_some()) else {
         return Vec::new();
     };
-    let is_free = table.header.places_where(|title| title.has_part(FREE));
+    let free_columns = table.header.indexes_where(|header| header.has_part(FREE));
     let rows = table.rows.iter().map(|row| {
-        let peak = Peak {
-            cpu: cpu.and_then(|(place, is_percent)| share(row.cell(place), is_percent)),
-            memory: memory.and_then(|(place, is_percent)| {
-                let share = || share(row.cell(place), is_percent);
-                match (amount(&table.header, row, place), is_free.contains(&place)) {
-                    (Some(amount), true) => Some(Used::AllBut(amount)),
-                    (Some(amount), false) => Some(Used::Amount(amount)),
-                    (None, true) => Some(Used::Share(1.0 - share()?)),
-                    (None, false) => share().map(Used::Share),
+        let peak = PeakUsage {
+            cpu: cpu.and_then(|(index, is_percent)| parse_share(row.cell(index), is_percent)),
+            memory: memory.and_then(|(index, is_percent)| {
+                let share = || parse_share(row.cell(index), is_percent);
+                match (
+                    parse_amount(&table.header, row, index),
+                    free_columns.contains(&index),
+                ) {
+                    (Some(amount), true) => Some(MemoryUsage::Free(amount)),
+                    (Some(amount), false) => Some(MemoryUsage::Amount(amount)),
+                    (None, true) => Some(MemoryUsage::Share(1.0 - share()?)),
+                    (None, false) => share().map(MemoryUsage::Share),
                 }
             }),
         };
-        (short_name(row.cell(name).trim()), peak)
+        (short_name(row.cell(name_column).trim()), peak)
     });
     rows.collect()
 }
@@ -322,34 +341,35 @@ fn peaks(table: &Table<'_>) -> Vec<(String, Peak)> {
 /// Whether a column contains percentages (`85 %`, `85`) rather than fractions (`0.85`, as workbooks
 /// store them). An idle server may use less than 1%, so the other rows and other columns with “%” in
 /// their headers are considered too.
-fn has_percents(table: &Table<'_>, place: usize) -> bool {
-    let with_sign = table.header.places_where(|title| {
-        title.raw.contains('%') && (title.has_part(CPU) || title.has_part(MEMORY))
+fn has_percents(table: &Table<'_>, index: usize) -> bool {
+    let percent_columns = table.header.indexes_where(|header| {
+        header.raw.contains('%') && (header.has_part(CPU) || header.has_part(MEMORY))
     });
-    let alike = if with_sign.contains(&place) {
-        with_sign
+    let related_columns = if percent_columns.contains(&index) {
+        percent_columns
     } else {
-        vec![place]
+        vec![index]
     };
     let cells = table.rows.iter();
-    let mut cells = cells.flat_map(|row| alike.iter().map(|place| row.cell(*place)));
-    cells.any(|cell| cell.contains('%') || number(cell).is_some_and(|number| number > 1.0))
+    let mut cells = cells.flat_map(|row| related_columns.iter().map(|index| row.cell(*index)));
+    cells.any(|cell| cell.contains('%') || parse_number(cell).is_some_and(|number| number > 1.0))
 }
 
-fn number(cell: &str) -> Option<f64> {
+fn parse_number(cell: &str) -> Option<f64> {
     let number = cell.trim().trim_end_matches('%').trim().replace(',', ".");
     Some(read_decimal(&number)?.to_f64())
 }
 
-/// What a cell says of the whole, from 0 to 1.
-fn share(cell: &str, is_percent: bool) -> Option<f64> {
-    let share = number(cell)? / if is_percent { 100.0 } else { 1.0 };
+/// Parses a percentage or a fraction into a share above 0 and at most 1.
+fn parse_share(cell: &str, is_percent: bool) -> Option<f64> {
+    let share = parse_number(cell)? / if is_percent { 100.0 } else { 1.0 };
     (share > 0.0 && share <= 1.0).then_some(share)
 }
 
-/// An amount of memory; `None`: the column has shares.
-fn amount(header: &Header, row: &Row<'_>, place: usize) -> Option<Memory> {
-    let (cell, unit) = (row.cell(place).trim(), header.unit(place));
+/// Parses an amount of memory. Returns `None` if it is invalid or has no unit, as in a column of
+/// shares.
+fn parse_amount(header: &HeaderRow, row: &Row<'_>, index: usize) -> Option<Memory> {
+    let (cell, unit) = (row.cell(index).trim(), header.unit(index));
     let has_unit = cell.ends_with(char::is_alphabetic);
     let text = if has_unit {
         cell.to_owned()

@@ -1,13 +1,13 @@
-//! Reads tables of placement rules, and puts each rule into the VMs that it names.
+//! Reads tables of placement rules, and applies each rule to its VMs.
 //!
-//! `Get-DrsRule` names its VMs by reference (`VirtualMachine-vm-42`) or by name. `Get-DrsVMHostRule`
-//! says `MustRunOn` or `ShouldRunOn`. Proxmox VE has HA rules (`vm:100`), and before version 9 groups
-//! of nodes. CloudStack lists the groups of each VM in its row.
+//! `Get-DrsRule` identifies VMs by reference (`VirtualMachine-vm-42`) or by name.
+//! `Get-DrsVMHostRule` specifies `MustRunOn` or `ShouldRunOn`. Proxmox VE has HA rules (`vm:100`),
+//! or node groups before version 9. CloudStack lists each VM's groups in its row.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::problem::{Place, Problem};
-use crate::cells::list::{Entry, List};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::states;
 use crate::cells::values;
 use crate::clusters::cluster::ClusterName;
@@ -16,14 +16,14 @@ use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord};
 use crate::model::{PlacementRule, RuleKind};
 use crate::problems::Problems;
-use crate::report::listed;
-use crate::transforms::vm_names::of_cluster;
-use crate::units::shown;
+use crate::report::list_names;
+use crate::transforms::vm_names::cluster_key;
+use crate::units::excerpt;
 use headroom_document::code;
 
-/// What a rule says about its VMs.
+/// The constraint that a rule imposes on its VMs.
 #[derive(Clone)]
-pub(crate) enum Says {
+pub(crate) enum RuleEffect {
     /// An affinity or anti-affinity rule, and whether it is hard. `None`: the platform's default.
     Rule(RuleKind, Option<bool>),
     MustRunOn(Vec<String>),
@@ -31,124 +31,131 @@ pub(crate) enum Says {
 }
 
 /// References that occur in several clusters, and are therefore ambiguous in a rule.
-fn doubled(vms: &[VmRecord]) -> BTreeSet<String> {
+fn ambiguous_ids(vms: &[VmRecord]) -> BTreeSet<String> {
     let mut seen = BTreeSet::new();
     let ids = vms.iter().map(|record| record.id.as_str());
-    let again = ids.filter(|id| !id.is_empty() && !seen.insert(*id));
-    again.map(|id| format!("id {id}")).collect()
+    let repeated = ids.filter(|id| !id.is_empty() && !seen.insert(*id));
+    repeated.map(|id| format!("id {id}")).collect()
 }
 
-/// Puts the rules of lists into the VMs that they name.
-pub(crate) fn add(inventory: &mut Inventory, lists: Vec<&List<'_>>) {
-    if lists.is_empty() {
+/// Applies the rules in these tables to the inventory's VMs.
+pub(crate) fn apply_tables(inventory: &mut Inventory, tables: Vec<&MappedTable<'_>>) {
+    if tables.is_empty() {
         return;
     }
-    let places = inventory.places_of_vms();
+    let vm_indices = inventory.index_vms();
     let (vms, problems) = (&mut inventory.vms, &mut inventory.problems);
-    let (rules, groups): (Vec<&List>, Vec<&List>) = lists.iter().partition(|list| says_what(list));
-    let groups = groups.into_iter().flat_map(List::entries);
-    let groups: Vec<(String, Says)> = groups
-        .map(|entry| (entry.owned(Column::Name), on_hosts(&entry)))
+    let (rules, groups): (Vec<&MappedTable>, Vec<&MappedTable>) =
+        tables.iter().partition(|table| is_rule_table(table));
+    let groups = groups.into_iter().flat_map(MappedTable::entries);
+    let groups: Vec<(String, RuleEffect)> = groups
+        .map(|entry| (entry.text_or_empty(Column::Name), host_affinity(&entry)))
         .collect();
-    let by_name: BTreeMap<&str, &Says> = groups
+    let by_name: BTreeMap<&str, &RuleEffect> = groups
         .iter()
         .rev()
-        .map(|(name, says)| (name.as_str(), says))
+        .map(|(name, effect)| (name.as_str(), effect))
         .collect();
     let has_members = !rules.is_empty();
-    let doubled = doubled(vms);
-    for entry in rules.into_iter().flat_map(List::entries) {
+    let ambiguous = ambiguous_ids(vms);
+    for entry in rules.into_iter().flat_map(MappedTable::entries) {
         // An id that several clusters have is known only if the rule's file is one of them.
-        let file = ClusterName::new(&entry.list().cluster);
-        let places = |called: &String| {
-            let anywhere = || places.get(called).filter(|_| !doubled.contains(called));
-            let in_file = places
-                .get(&of_cluster(&file, called))
+        let file = ClusterName::new(&entry.table().cluster);
+        let find_vm = |key: &String| {
+            let anywhere = || vm_indices.get(key).filter(|_| !ambiguous.contains(key));
+            let in_file = vm_indices
+                .get(&cluster_key(&file, key))
                 .filter(|_| !file.name.is_empty());
             in_file.or_else(anywhere).copied()
         };
-        let read = match entry.text(Column::HostGroup) {
+        let parsed = match entry.text(Column::HostGroup) {
             Some(name) => by_name
                 .get(name)
-                .map(|&says| Some(says.clone()))
+                .map(|&effect| Some(effect.clone()))
                 .ok_or_else(|| {
-                    not_taken(&entry, "the nodes of this Proxmox VE group are not listed")
+                    not_imported(&entry, "the nodes of this Proxmox VE group are not listed")
                 }),
-            None => rule(&entry),
+            None => parse_rule(&entry),
         };
-        match read {
-            Ok(Some(says)) => {
+        match parsed {
+            Ok(Some(effect)) => {
                 let members = entry.text(Column::Members).unwrap_or_default();
-                apply(&entry, members, &says, vms, &places, problems);
+                apply(&entry, members, &effect, vms, &find_vm, problems);
             }
             Ok(None) => {}
             Err(problem) => problems.push_for(entry.origin(), problem, None),
         }
     }
-    let binding = groups
+    let strict_groups = groups
         .iter()
-        .filter(|(_, says)| matches!(says, Says::MustRunOn(_)));
-    for (name, _) in binding.filter(|_| !has_members) {
-        problems.push(lost(0, name, "no table lists the guests of this group"));
+        .filter(|(_, effect)| matches!(effect, RuleEffect::MustRunOn(_)));
+    for (name, _) in strict_groups.filter(|_| !has_members) {
+        problems.push(rule_warning(
+            0,
+            name,
+            "no table lists the guests of this group",
+        ));
     }
 }
 
-/// Whether a list says what its rules are, and of which VMs; others say which nodes are in a group.
-fn says_what(list: &List<'_>) -> bool {
+/// Whether a table has rule types or member VMs. The other tables define node groups.
+fn is_rule_table(table: &MappedTable<'_>) -> bool {
     let columns = [Column::Members, Column::RuleType, Column::KeepTogether];
-    columns.iter().any(|&column| list.has(column))
+    columns.iter().any(|&column| table.has(column))
 }
 
-/// What a rule about hosts says that is strict or is not.
-fn on_hosts(entry: &Entry<'_>) -> Says {
-    let hosts = values::names(entry.text(Column::RuleHosts).unwrap_or_default());
+/// Reads the hosts of a rule or node group. They are required if it is strict, and otherwise
+/// preferred.
+fn host_affinity(entry: &Entry<'_>) -> RuleEffect {
+    let hosts = values::split_names(entry.text(Column::RuleHosts).unwrap_or_default());
     // `pve1:2` has a priority.
     let hosts = hosts.iter().map(|host| host.split(':').next());
     let hosts: Vec<String> = hosts.flatten().map(str::to_owned).collect();
-    match entry.text(Column::Strict).map(states::truth) {
-        Some(Ok(true)) => Says::MustRunOn(hosts),
-        _ => Says::ShouldRunOn(hosts),
+    match entry.text(Column::Strict).map(states::parse_bool) {
+        Some(Ok(true)) => RuleEffect::MustRunOn(hosts),
+        _ => RuleEffect::ShouldRunOn(hosts),
     }
 }
 
-/// What a rule says; nothing if it is off, or if it is none: resources of Proxmox VE need no group.
-fn rule(entry: &Entry<'_>) -> Result<Option<Says>, Problem> {
+/// Parses the rule in a row. Returns `None` if it is disabled or the row is not a rule, such as a
+/// Proxmox VE resource without a group.
+fn parse_rule(entry: &Entry<'_>) -> Result<Option<RuleEffect>, Problem> {
     let is_rule = entry.has_column(Column::KeepTogether) || entry.has_column(Column::RuleType);
-    let is_off = entry.read(Column::Enabled, states::truth)? == Some(false)
-        || entry.read(Column::Disabled, states::truth)? == Some(true);
+    let is_off = entry.read(Column::Enabled, states::parse_bool)? == Some(false)
+        || entry.read(Column::Disabled, states::parse_bool)? == Some(true);
     if !is_rule || is_off {
         return Ok(None);
     }
-    let hosts = entry.text(Column::RuleHosts).map(values::names);
-    let kind = entry.owned(Column::RuleType).to_ascii_lowercase();
-    let says = match (kind.as_str(), hosts) {
-        ("mustrunon", Some(hosts)) => Says::MustRunOn(hosts),
-        ("shouldrunon", Some(hosts)) => Says::ShouldRunOn(hosts),
-        ("node-affinity", Some(_)) => on_hosts(entry),
+    let hosts = entry.text(Column::RuleHosts).map(values::split_names);
+    let kind = entry.text_or_empty(Column::RuleType).to_ascii_lowercase();
+    let effect = match (kind.as_str(), hosts) {
+        ("mustrunon", Some(hosts)) => RuleEffect::MustRunOn(hosts),
+        ("shouldrunon", Some(hosts)) => RuleEffect::ShouldRunOn(hosts),
+        ("node-affinity", Some(_)) => host_affinity(entry),
         _ => {
-            let kind = entry.text(Column::KeepTogether).and_then(kind_of);
-            kind.ok_or_else(|| not_taken(entry, "this kind of rule is not supported"))?
+            let kind = entry.text(Column::KeepTogether).and_then(parse_affinity);
+            kind.ok_or_else(|| not_imported(entry, "this kind of rule is not supported"))?
         }
     };
     let members = entry.text(Column::Members).unwrap_or_default();
     if members.is_empty() || members.starts_with("System.") {
-        return Err(not_taken(entry, "its VMs are not named"));
+        return Err(not_imported(entry, "its VMs are not named"));
     }
-    Ok(Some(says))
+    Ok(Some(effect))
 }
 
-/// A rule by the words of Proxmox VE, govc and OpenStack, or by whether it keeps VMs together.
-fn kind_of(cell: &str) -> Option<Says> {
+/// Parses a rule type of Proxmox VE, govc or OpenStack, or a boolean "keep together" value.
+fn parse_affinity(cell: &str) -> Option<RuleEffect> {
     use RuleKind::{Affinity, AntiAffinity};
     Some(match cell {
-        "positive" | "affinity" => Says::Rule(Affinity, Some(true)),
-        "negative" | "anti-affinity" => Says::Rule(AntiAffinity, Some(true)),
-        "soft-affinity" => Says::Rule(Affinity, Some(false)),
-        "soft-anti-affinity" => Says::Rule(AntiAffinity, Some(false)),
-        "ClusterAffinityRuleSpec" => Says::Rule(Affinity, None),
-        "ClusterAntiAffinityRuleSpec" => Says::Rule(AntiAffinity, None),
-        cell if states::truth(cell).ok()? => Says::Rule(Affinity, None),
-        _ => Says::Rule(AntiAffinity, None),
+        "positive" | "affinity" => RuleEffect::Rule(Affinity, Some(true)),
+        "negative" | "anti-affinity" => RuleEffect::Rule(AntiAffinity, Some(true)),
+        "soft-affinity" => RuleEffect::Rule(Affinity, Some(false)),
+        "soft-anti-affinity" => RuleEffect::Rule(AntiAffinity, Some(false)),
+        "ClusterAffinityRuleSpec" => RuleEffect::Rule(Affinity, None),
+        "ClusterAntiAffinityRuleSpec" => RuleEffect::Rule(AntiAffinity, None),
+        cell if states::parse_bool(cell).ok()? => RuleEffect::Rule(Affinity, None),
+        _ => RuleEffect::Rule(AntiAffinity, None),
     })
 }
 
@@ -156,53 +163,60 @@ fn kind_of(cell: &str) -> Option<Says> {
 pub(crate) fn apply(
     entry: &Entry<'_>,
     members: &str,
-    says: &Says,
+    effect: &RuleEffect,
     vms: &mut [VmRecord],
-    places: &dyn Fn(&String) -> Option<u32>,
+    find_vm: &dyn Fn(&String) -> Option<u32>,
     problems: &mut Problems,
 ) {
-    let name = entry.owned(Column::Name);
-    let (mut found, mut missing) = (Vec::new(), Vec::new());
+    let name = entry.text_or_empty(Column::Name);
+    let (mut member_indices, mut missing) = (Vec::new(), Vec::new());
     let mut origin = entry.origin();
-    for member in values::names(members) {
-        let mut kinds = ["VirtualMachine-", "VirtualMachine:", "vm:", "ct:"].iter();
-        let id = kinds.find_map(|kind| member.strip_prefix(kind));
+    for member in values::split_names(members) {
+        let mut prefixes = ["VirtualMachine-", "VirtualMachine:", "vm:", "ct:"].iter();
+        let id = prefixes.find_map(|prefix| member.strip_prefix(prefix));
         let id = id.unwrap_or(&member);
-        let called = [
+        let keys = [
             format!("id {member}"),
             format!("id {id}"),
             format!("id qemu/{id}"),
             format!("id lxc/{id}"),
             member.clone(),
         ];
-        match called.iter().find_map(places) {
-            Some(place) => found.push(place as usize),
+        match keys.iter().find_map(find_vm) {
+            Some(index) => member_indices.push(index as usize),
             None => missing.push(member),
         }
     }
     // "At most n on a host" becomes n anti-affinity rules. VMs that share a host go into different ones.
-    let per_host = entry.optional(Column::MostPerHost, values::count, problems);
-    let parts = per_host.map_or(1, |most| most.max(1) as usize);
+    let per_host = entry.optional(Column::MostPerHost, values::parse_count_cell, problems);
+    let parts = per_host.map_or(1, |limit| limit.max(1) as usize);
     if parts > 1 {
-        let host = |place: &usize| vms.get(*place).map(|record| &record.vm.current_hosts);
-        crate::base::sorting::sort_by(&mut found, |one, other| host(one).cmp(&host(other)));
+        let host = |vm_index: &usize| vms.get(*vm_index).map(|record| &record.vm.current_hosts);
+        crate::base::sorting::sort_by(&mut member_indices, |a, b| host(a).cmp(&host(b)));
     }
-    for (index, &place) in found.iter().enumerate() {
-        let Some(record) = vms.get_mut(place) else {
+    for (index, &vm_index) in member_indices.iter().enumerate() {
+        let Some(record) = vms.get_mut(vm_index) else {
             continue;
         };
         origin = record.origin();
         if parts == 1 {
-            put(record, says, &name);
-        } else if found.len() > parts {
-            put(record, says, &format!("{name}, part {}", index % parts + 1));
-            record.flag(&SPLIT, &name);
+            apply_to_vm(record, effect, &name);
+        } else if member_indices.len() > parts {
+            apply_to_vm(
+                record,
+                effect,
+                &format!("{name}, part {}", index % parts + 1),
+            );
+            record.flag(&SPLIT_GROUP, &name);
         }
     }
     if !missing.is_empty() {
         let missing: Vec<&str> = missing.iter().map(String::as_str).collect();
-        let why = format!("it names VMs that are not listed ({})", listed(&missing));
-        problems.push_for(origin, not_taken(entry, &why), None);
+        let reason = format!(
+            "it names VMs that are not listed ({})",
+            list_names(&missing)
+        );
+        problems.push_for(origin, not_imported(entry, &reason), None);
     }
 }
 
@@ -217,7 +231,7 @@ pub(crate) const UNSUPPORTED: Issue = Issue {
     action: "Enter the rule as affinity, anti-affinity or possible owners.",
 };
 
-const SPLIT: Issue = Issue {
+const SPLIT_GROUP: Issue = Issue {
     code: code::LOST_MEANING,
     note: None,
     text: (
@@ -235,24 +249,30 @@ pub(crate) fn join_groups(record: &mut VmRecord, entry: &Entry<'_>) {
         let kind = kind.to_ascii_lowercase();
         let hard = Some(!kind.starts_with("non-strict "));
         match kind.trim_start_matches("non-strict ") {
-            "host anti-affinity" => put(record, &Says::Rule(RuleKind::AntiAffinity, hard), name),
-            "host affinity" => put(record, &Says::Rule(RuleKind::Affinity, hard), name),
+            "host anti-affinity" => apply_to_vm(
+                record,
+                &RuleEffect::Rule(RuleKind::AntiAffinity, hard),
+                name,
+            ),
+            "host affinity" => {
+                apply_to_vm(record, &RuleEffect::Rule(RuleKind::Affinity, hard), name)
+            }
             _ => record.flag(&UNSUPPORTED, name),
         }
     }
 }
 
 /// Applies a rule to a VM. Several lists of required hosts leave the hosts that are in all of them.
-pub(crate) fn put(record: &mut VmRecord, says: &Says, name: &str) {
+pub(crate) fn apply_to_vm(record: &mut VmRecord, effect: &RuleEffect, name: &str) {
     let vm = &mut record.vm;
-    match says {
-        &Says::Rule(kind, hard) => record.join_rule(PlacementRule {
+    match effect {
+        &RuleEffect::Rule(kind, hard) => record.join_rule(PlacementRule {
             name: name.to_owned(),
             kind,
             hard,
             ..PlacementRule::default()
         }),
-        Says::MustRunOn(hosts) => {
+        RuleEffect::MustRunOn(hosts) => {
             let mut allowed = hosts.clone();
             if !vm.possible_owners.is_empty() {
                 allowed.retain(|host| vm.possible_owners.contains(host));
@@ -263,7 +283,7 @@ pub(crate) fn put(record: &mut VmRecord, says: &Says, name: &str) {
                 vm.possible_owners = allowed;
             }
         }
-        Says::ShouldRunOn(hosts) => {
+        RuleEffect::ShouldRunOn(hosts) => {
             for host in hosts {
                 if !vm.preferred_owners.contains(host) {
                     vm.preferred_owners.push(host.clone());
@@ -274,17 +294,17 @@ pub(crate) fn put(record: &mut VmRecord, says: &Says, name: &str) {
 }
 
 /// The problem of a rule that is not imported, or only in part.
-pub(crate) fn not_taken(entry: &Entry<'_>, why: &str) -> Problem {
-    lost(entry.line(), &entry.owned(Column::Name), why)
+pub(crate) fn not_imported(entry: &Entry<'_>, reason: &str) -> Problem {
+    rule_warning(entry.line(), &entry.text_or_empty(Column::Name), reason)
 }
 
-fn lost(line: usize, name: &str, why: &str) -> Problem {
+fn rule_warning(line: usize, name: &str, reason: &str) -> Problem {
     Problem::warning(
         code::RULE_NOT_TAKEN,
         Place::Row(line),
         format!(
-            "The rule {} could not be imported completely: {why}.",
-            shown(name)
+            "The rule {} could not be imported completely: {reason}.",
+            excerpt(name)
         ),
         UNSUPPORTED.action,
     )

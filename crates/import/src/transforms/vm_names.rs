@@ -1,17 +1,17 @@
 //! Indexes VMs by cluster and by the names that other tables may use for them.
 
-use crate::cells::list::Entry;
+use crate::cells::mapped_table::Entry;
 use crate::clusters::cluster::ClusterName;
 use crate::headers::columns::Column;
-use crate::inventory::Places;
+use crate::inventory::VmLookup;
 
-/// A VM's reference with the vCenter that has given it.
-pub(crate) fn of_source(cluster: &ClusterName, id: &str) -> String {
+/// The lookup key for a VM's ID, qualified by the vCenter that assigned it.
+pub(crate) fn source_key(cluster: &ClusterName, id: &str) -> String {
     [&cluster.source, "\0id ", id].concat()
 }
 
-/// A VM's name with the name, the datacenter and the vCenter of its cluster.
-pub(crate) fn of_cluster(cluster: &ClusterName, name: &str) -> String {
+/// The lookup key for a VM's name or ID, qualified by vCenter, datacenter and cluster.
+pub(crate) fn cluster_key(cluster: &ClusterName, name: &str) -> String {
     let ClusterName {
         name: cluster,
         datacenter,
@@ -20,33 +20,33 @@ pub(crate) fn of_cluster(cluster: &ClusterName, name: &str) -> String {
     [source, datacenter, cluster, name].join("\0")
 }
 
-/// Where a VM is among all, by what it may go by, the surest first: another cluster may have the same names and
-/// references.
-pub(crate) fn place_of(
-    places: &Places,
+/// Finds a VM's index, trying the most specific key first. Names and IDs can repeat across
+/// clusters.
+pub(crate) fn find_vm_index(
+    vm_indices: &VmLookup,
     cluster: &ClusterName,
     id: &str,
     name: &str,
 ) -> Option<u32> {
     let reference = ["id ", id].concat();
-    let place = places
-        .get(&of_cluster(cluster, &reference))
-        .or_else(|| places.get(&of_source(cluster, id)))
-        .or_else(|| places.get(&reference))
-        .or_else(|| places.get(&of_cluster(cluster, name)))
-        .or_else(|| places.get(name));
-    place.copied()
+    let index = vm_indices
+        .get(&cluster_key(cluster, &reference))
+        .or_else(|| vm_indices.get(&source_key(cluster, id)))
+        .or_else(|| vm_indices.get(&reference))
+        .or_else(|| vm_indices.get(&cluster_key(cluster, name)))
+        .or_else(|| vm_indices.get(name));
+    index.copied()
 }
 
 /// The key by which other tables refer to a row's VM: its reference, or its qualified name.
 pub(crate) fn vm_id(entry: &Entry<'_>) -> String {
     match entry.text(Column::Namespace) {
-        Some(space) => format!("{space}/{}", entry.owned(Column::Name)),
-        // Proxmox VE numbers its guests, and calls them `qemu/100` beside its nodes.
+        Some(namespace) => format!("{namespace}/{}", entry.text_or_empty(Column::Name)),
+        // Proxmox VE prefixes guest IDs, as in `qemu/100`, in tables that also list nodes.
         None => {
-            let id = entry.owned(Column::Id);
-            let kinds = ["qemu/", "lxc/"];
-            let number = kinds.iter().find_map(|kind| id.strip_prefix(kind));
+            let id = entry.text_or_empty(Column::Id);
+            let prefixes = ["qemu/", "lxc/"];
+            let number = prefixes.iter().find_map(|prefix| id.strip_prefix(prefix));
             number.map_or(id.clone(), str::to_owned)
         }
     }

@@ -6,20 +6,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::duplicates::is_part_of;
-use crate::cells::list::List;
+use crate::cells::mapped_table::MappedTable;
 use crate::facts::Issue;
 use crate::headers::columns::Column;
-use crate::inventory::{Inventory, Standing, VmRecord, short_name};
+use crate::inventory::{Inventory, VmRecord, VmRole, short_name};
 use crate::model::{CheckKind, NoteResult, Power, VmGroup};
 use headroom_document::code;
 
-/// The most earlier rows of one name that a row is compared with. Further ones count as separate VMs.
+/// The maximum number of same-named VMs that a row is compared with. Any others count as separate
+/// VMs.
 const MAX_NAMESAKES: usize = 256;
 
 /// Memory sizes that differ by at most one part in this many are assumed to differ only by rounding.
 const ROUNDING: u64 = 100;
 
-const POWER: &[Column] = &[
+const POWER_COLUMNS: &[Column] = &[
     Column::Power,
     Column::PowerCli,
     Column::PowerScvmm,
@@ -38,36 +39,37 @@ const CONFLICT: Issue = Issue {
 
 /// Decides which rows describe the same VM.
 #[derive(Default)]
-struct Identity {
+struct VmMatcher {
     /// The short name of each host by its id.
     host_names: BTreeMap<String, String>,
     /// The VM names and the hosts in each table.
     names: BTreeMap<usize, BTreeSet<String>>,
     hosts: BTreeSet<(usize, String)>,
+    /// Cached results of `overlap`, by pair of table numbers.
     overlaps: BTreeMap<(usize, usize), bool>,
 }
 
-impl Identity {
-    fn new(inventory: &Inventory) -> Identity {
+impl VmMatcher {
+    fn new(inventory: &Inventory) -> VmMatcher {
         let by_id = inventory
             .hosts
             .iter()
             .map(|row| (row.id.clone(), short_name(&row.host.name)));
-        let mut identity = Identity {
+        let mut matcher = VmMatcher {
             host_names: by_id.collect(),
-            ..Identity::default()
+            ..VmMatcher::default()
         };
         for row in &inventory.vms {
-            identity
+            matcher
                 .names
-                .entry(row.list)
+                .entry(row.table_number)
                 .or_default()
                 .insert(row.vm.name.to_lowercase());
-            identity
+            matcher
                 .hosts
-                .extend(identity.host(row).map(|host| (row.list, host)));
+                .extend(matcher.host(row).map(|host| (row.table_number, host)));
         }
-        identity
+        matcher
     }
 
     fn host(&self, row: &VmRecord) -> Option<String> {
@@ -81,66 +83,74 @@ impl Identity {
     }
 
     /// Whether two rows of the same name in different tables are one VM.
-    fn is_same(&mut self, one: &VmRecord, other: &VmRecord) -> bool {
-        let is_one_cluster =
-            is_part_of(&one.cluster, &other.cluster) || is_part_of(&other.cluster, &one.cluster);
-        if !is_one_cluster
-            || one.vm.count != other.vm.count
-            || (one.standing == Standing::SecondCopy) != (other.standing == Standing::SecondCopy)
+    fn is_same(&mut self, left: &VmRecord, right: &VmRecord) -> bool {
+        let is_same_cluster =
+            is_part_of(&left.cluster, &right.cluster) || is_part_of(&right.cluster, &left.cluster);
+        if !is_same_cluster
+            || left.vm.count != right.vm.count
+            || (left.role == VmRole::FtSecondary) != (right.role == VmRole::FtSecondary)
         {
             return false;
         }
-        if !one.id.is_empty() && !other.id.is_empty() {
-            return one.id == other.id || !one.vm.ids.is_empty() && one.vm.ids == other.vm.ids;
+        if !left.id.is_empty() && !right.id.is_empty() {
+            return left.id == right.id || !left.vm.ids.is_empty() && left.vm.ids == right.vm.ids;
         }
-        match self.host(one).zip(self.host(other)) {
+        match self.host(left).zip(self.host(right)) {
             Some((first, second)) if first == second => true,
             Some((first, second)) => {
-                (self.hosts.contains(&(other.list, first))
-                    || self.hosts.contains(&(one.list, second)))
-                    && self.overlap(one.list, other.list)
+                // The VM may have migrated between two exports that cover the same hosts.
+                (self.hosts.contains(&(right.table_number, first))
+                    || self.hosts.contains(&(left.table_number, second)))
+                    && self.overlap(left.table_number, right.table_number)
             }
             None => {
                 // One common name is too little evidence if neither row has anything else.
-                let has_more = |row: &VmRecord| {
+                let has_other_evidence = |row: &VmRecord| {
                     !row.id.is_empty()
                         || !row.vm.current_hosts.is_empty()
                         || self
                             .names
-                            .get(&row.list)
+                            .get(&row.table_number)
                             .is_some_and(|names| names.len() > 1)
                 };
-                (has_more(one) || has_more(other)) && self.overlap(one.list, other.list)
+                (has_other_evidence(left) || has_other_evidence(right))
+                    && self.overlap(left.table_number, right.table_number)
             }
         }
     }
 
     /// Whether most names of the smaller table are also in the larger one.
-    fn overlap(&mut self, one: usize, other: usize) -> bool {
-        *self.overlaps.entry((one, other)).or_insert_with(|| {
-            let both = self.names.get(&one).zip(self.names.get(&other));
-            both.is_some_and(|(one, other)| {
-                2 * one.intersection(other).count() > one.len().min(other.len())
+    fn overlap(&mut self, left: usize, right: usize) -> bool {
+        *self.overlaps.entry((left, right)).or_insert_with(|| {
+            let both = self.names.get(&left).zip(self.names.get(&right));
+            both.is_some_and(|(left, right)| {
+                2 * left.intersection(right).count() > left.len().min(right.len())
             })
         })
     }
 }
 
 impl Inventory {
-    pub(super) fn merge_vm_tables(&mut self, lists: &[List<'_>]) {
-        if self.vms.windows(2).all(|pair| pair[0].list == pair[1].list) {
+    pub(super) fn merge_vm_tables(&mut self, mapped_tables: &[MappedTable<'_>]) {
+        if self
+            .vms
+            .windows(2)
+            .all(|pair| pair[0].table_number == pair[1].table_number)
+        {
             return;
         }
-        let lists: BTreeMap<usize, &List<'_>> =
-            lists.iter().map(|list| (list.number, list)).collect();
-        let have = |tables: &[usize], columns: &[Column]| {
-            let mut tables = tables.iter().filter_map(|number| lists.get(number));
-            tables.any(|list| columns.iter().any(|&column| list.has(column)))
+        let mapped_tables: BTreeMap<usize, &MappedTable<'_>> = mapped_tables
+            .iter()
+            .map(|table| (table.number, table))
+            .collect();
+        let have_column = |tables: &[usize], columns: &[Column]| {
+            let mut tables = tables.iter().filter_map(|number| mapped_tables.get(number));
+            tables.any(|table| columns.iter().any(|&column| table.has(column)))
         };
-        let mut identity = Identity::new(self);
+        let mut matcher = VmMatcher::new(self);
         let mut rows = std::mem::take(&mut self.vms);
         // A tool's row has the id and the details that other tables refer to, so it is the one that stays.
-        crate::base::sorting::sort_by_key(&mut rows, |row| (row.id.is_empty(), !row.is_of_tool));
+        crate::base::sorting::sort_by_key(&mut rows, |row| (row.id.is_empty(), !row.is_from_tool));
         // For each name, the index of each VM and the tables that list it.
         let mut namesakes: BTreeMap<String, Vec<(usize, Vec<usize>)>> = BTreeMap::new();
         for mut row in rows {
@@ -150,48 +160,56 @@ impl Inventory {
                     .iter_mut()
                     .take(MAX_NAMESAKES)
                     .filter_map(|(index, tables)| {
-                        let known = &self.vms[*index];
-                        let is_same = !tables.contains(&row.list) && identity.is_same(known, &row);
+                        let existing = &self.vms[*index];
+                        let is_same =
+                            !tables.contains(&row.table_number) && matcher.is_same(existing, &row);
                         is_same.then(|| {
                             (
-                                identity.host(known).zip(identity.host(&row)),
+                                matcher.host(existing).zip(matcher.host(&row)),
                                 *index,
                                 tables,
                             )
                         })
                     });
-            let differ = |hosts: &Option<(String, String)>| {
-                hosts.as_ref().is_some_and(|(one, other)| one != other)
+            let hosts_differ = |hosts: &Option<(String, String)>| {
+                hosts.as_ref().is_some_and(|(left, right)| left != right)
             };
-            let Some((hosts, index, tables)) = matching.min_by_key(|(hosts, ..)| differ(hosts))
+            let Some((hosts, index, tables)) =
+                matching.min_by_key(|(hosts, ..)| hosts_differ(hosts))
             else {
-                candidates.push((self.vms.len(), vec![row.list]));
+                candidates.push((self.vms.len(), vec![row.table_number]));
                 self.vms.push(row);
                 continue;
             };
-            let known = &mut self.vms[index];
-            let sources = [&*known, &row].map(|one| (one.list, one.vm.memory.assigned()));
-            // A default is no evidence.
-            match (have(tables, POWER), have(&[row.list], POWER)) {
-                (_, false) => row.vm.power = known.vm.power,
-                (false, true) => known.vm.power = row.vm.power,
+            let existing = &mut self.vms[index];
+            let sources =
+                [&*existing, &row].map(|record| (record.table_number, record.vm.memory.assigned()));
+            // A table without a power column has only the default state, so the other table wins.
+            match (
+                have_column(tables, POWER_COLUMNS),
+                have_column(&[row.table_number], POWER_COLUMNS),
+            ) {
+                (_, false) => row.vm.power = existing.vm.power,
+                (false, true) => existing.vm.power = row.vm.power,
                 (true, true) => {}
             }
-            let ha = &[Column::HighlyAvailable, Column::HaState, Column::Protected];
-            let is_ha_disputed = have(tables, ha)
-                && have(&[row.list], ha)
-                && is_protected(known) != is_protected(&row);
-            tables.push(row.list);
+            let ha_columns = &[Column::HighlyAvailable, Column::HaState, Column::Protected];
+            let is_ha_disputed = have_column(tables, ha_columns)
+                && have_column(&[row.table_number], ha_columns)
+                && is_protected(existing) != is_protected(&row);
+            tables.push(row.table_number);
             let is_disputed =
-                merge_rules(&mut known.vm, &row.vm) || is_ha_disputed || differ(&hosts);
+                merge_rules(&mut existing.vm, &row.vm) || is_ha_disputed || hosts_differ(&hosts);
             // Neither host is more credible, so the choice only has to be repeatable.
-            if known.vm.current_hosts.is_empty() || hosts.is_some_and(|(one, other)| other < one) {
-                known.vm.current_hosts = std::mem::take(&mut row.vm.current_hosts);
+            if existing.vm.current_hosts.is_empty()
+                || hosts.is_some_and(|(left, right)| right < left)
+            {
+                existing.vm.current_hosts = std::mem::take(&mut row.vm.current_hosts);
             }
-            let is_resized = merge_sizes(known, &row);
-            merge_details(known, row, is_ha_disputed);
-            for (list, memory) in sources.into_iter().filter(|_| is_disputed || is_resized) {
-                let mut source = self.source_of(list);
+            let is_resized = merge_sizes(existing, &row);
+            merge_details(existing, row, is_ha_disputed);
+            for (table, memory) in sources.into_iter().filter(|_| is_disputed || is_resized) {
+                let mut source = self.table_location(table);
                 if sources[0].1 != sources[1].1 {
                     source = format!("{memory} in {source}");
                 }
@@ -206,19 +224,19 @@ fn is_protected(row: &VmRecord) -> bool {
 }
 
 /// Keeps the larger demand, and returns whether the rows disagree.
-fn merge_sizes(known: &mut VmRecord, row: &VmRecord) -> bool {
-    let (vm, other) = (&mut known.vm, &row.vm);
-    let [own, listed] = [vm.memory, other.memory].map(|memory| memory.assigned().kib());
-    let differs = own.abs_diff(listed) > own.max(listed) / ROUNDING
+fn merge_sizes(existing: &mut VmRecord, row: &VmRecord) -> bool {
+    let (vm, other) = (&mut existing.vm, &row.vm);
+    let [existing_kib, other_kib] = [vm.memory, other.memory].map(|memory| memory.assigned().kib());
+    let differs = existing_kib.abs_diff(other_kib) > existing_kib.max(other_kib) / ROUNDING
         || vm.power != other.power
-        || known.has_vcpus && row.has_vcpus && vm.vcpus != other.vcpus;
+        || existing.has_vcpus && row.has_vcpus && vm.vcpus != other.vcpus;
     if other.memory.assigned() > vm.memory.assigned() {
         vm.memory = other.memory;
     }
     if other.power == Power::Running {
         vm.power = Power::Running;
     }
-    known.has_vcpus |= row.has_vcpus;
+    existing.has_vcpus |= row.has_vcpus;
     vm.vcpus = vm.vcpus.max(other.vcpus);
     vm.memory_in_use = vm.memory_in_use.max(other.memory_in_use);
     vm.memory_reservation = vm.memory_reservation.max(other.memory_reservation);
@@ -241,22 +259,22 @@ fn merge_rules(vm: &mut VmGroup, other: &VmGroup) -> bool {
         | fill(&mut vm.preferred_owners, &other.preferred_owners)
 }
 
-fn merge_details(known: &mut VmRecord, row: VmRecord, is_ha_disputed: bool) {
+fn merge_details(existing: &mut VmRecord, row: VmRecord, is_ha_disputed: bool) {
     // A VM that may be protected needs capacity.
-    known.vm.highly_available =
-        is_ha_disputed || known.vm.highly_available && row.vm.highly_available;
-    known.ha_state = known.ha_state.max(row.ha_state);
-    known.is_protected = known.is_protected.max(row.is_protected);
-    fill(&mut known.vm.contact, &row.vm.contact);
-    fill(&mut known.datastore, &row.datastore);
-    if !is_part_of(&row.cluster, &known.cluster) {
-        known.cluster = row.cluster;
+    existing.vm.highly_available =
+        is_ha_disputed || existing.vm.highly_available && row.vm.highly_available;
+    existing.ha_state = existing.ha_state.max(row.ha_state);
+    existing.is_protected = existing.is_protected.max(row.is_protected);
+    fill(&mut existing.vm.contact, &row.vm.contact);
+    fill(&mut existing.datastore, &row.datastore);
+    if !is_part_of(&row.cluster, &existing.cluster) {
+        existing.cluster = row.cluster;
     }
     for rule in row.rules {
-        known.join_rule(rule);
+        existing.join_rule(rule);
     }
     for finding in row.findings {
-        known.flag(finding.issue, &finding.value);
+        existing.flag(finding.issue, &finding.value);
     }
 }
 

@@ -5,21 +5,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Format, Vendor};
-use crate::cells::list::{Entry, List};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::Issue;
 use crate::facts::LOCAL_DISKS;
 use crate::headers::columns::Column::*;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::inventory::Inventory;
 use crate::model::{CheckKind, ClusterManager, ImportNote, PlatformId};
-use crate::transforms::rules::{self, Says};
+use crate::transforms::rules::{self, RuleEffect};
 use headroom_document::code;
 
 const HOSTS: &str = "hosts of CloudStack";
 const VMS: &str = "VMs of CloudStack";
 const OFFERINGS: &str = "service offerings of CloudStack";
 
-const KVM: Format = Format::of(PlatformId::KvmPacemaker);
+const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
 
 pub(super) const VENDOR: Vendor = Vendor {
     finish,
@@ -30,7 +30,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: HOSTS,
         rows: RowKind::Hosts,
-        needs: "name; cpunumber; memorytotal",
+        required: "name; cpunumber; memorytotal",
         reads: &[
             (Id, "id"),
             (Name, "name"),
@@ -48,14 +48,14 @@ const FORMATS: &[Format] = &[
                 record.flag(&TAG_RULE, entry.field("hosttags").unwrap_or_default());
             }
         },
-        memory: "b",
-        only: "type: Routing",
+        memory_unit: "b",
+        row_filter: "type: Routing",
         ..KVM
     },
     Format {
         name: VMS,
         rows: RowKind::Vms,
-        needs: "name; cpunumber; memory; haenable, serviceofferingid, serviceofferingname",
+        required: "name; cpunumber; memory; haenable, serviceofferingid, serviceofferingname",
         reads: &[
             (Id, "id"),
             (Name, "name, displayname"),
@@ -68,13 +68,13 @@ const FORMATS: &[Format] = &[
             (CurrentHost, "hostname, hostid"),
             (Datacenter, "zonename"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..KVM
     },
     Format {
         name: OFFERINGS,
         rows: RowKind::Sizes,
-        needs: "id; name; offerha, storagetype; cpunumber, iscustomized",
+        required: "id; name; offerha, storagetype; cpunumber, iscustomized",
         reads: &[
             (Id, "id"),
             (Name, "name"),
@@ -85,7 +85,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "clusters of CloudStack",
         rows: RowKind::Clusters,
-        needs: "id; name; allocationstate; hypervisortype",
+        required: "id; name; allocationstate; hypervisortype",
         reads: &[(Id, "id"), (Name, "name")],
         ..KVM
     },
@@ -111,37 +111,39 @@ const TAG_RULE: Issue = Issue {
     action: "Enter the possible owners of the VMs that the rule affects.",
 };
 
-fn tags(entry: &Entry<'_>) -> BTreeSet<String> {
+fn host_tags(entry: &Entry<'_>) -> BTreeSet<String> {
     let tags = entry.field("hosttags").unwrap_or_default().split(',');
     let tags = tags.map(|tag| tag.trim().to_lowercase());
     tags.filter(|tag| !tag.is_empty()).collect()
 }
 
 /// Restricts each VM to the hosts that have all tags of its service offering.
-fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
-    super::set_manager(inventory, lists, FORMATS, ClusterManager::CloudStack);
-    let offerings = super::rows(lists, OFFERINGS);
-    let offerings: BTreeMap<String, Entry<'_>> =
-        offerings.map(|one| (one.owned(Id), one)).collect();
+fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    super::set_manager(inventory, tables, FORMATS, ClusterManager::CloudStack);
+    let offerings = super::rows(tables, OFFERINGS);
+    let offerings: BTreeMap<String, Entry<'_>> = offerings
+        .map(|offering| (offering.text_or_empty(Id), offering))
+        .collect();
+    // The name and tags of each host, by cluster.
     let mut clusters: BTreeMap<String, Vec<(String, BTreeSet<String>)>> = BTreeMap::new();
     let mut cluster_of = BTreeMap::new();
-    for host in super::rows(lists, HOSTS) {
+    for host in super::rows(tables, HOSTS) {
         let cluster = host
             .field("clusterid, clustername")
             .unwrap_or_default()
             .to_owned();
-        cluster_of.extend([Id, Name].map(|column| (host.owned(column), cluster.clone())));
+        cluster_of.extend([Id, Name].map(|column| (host.text_or_empty(column), cluster.clone())));
         clusters
             .entry(cluster)
             .or_default()
-            .push((host.owned(Name), tags(&host)));
+            .push((host.text_or_empty(Name), host_tags(&host)));
     }
-    inventory.edit_vms(super::rows(lists, VMS), |entry, record| {
+    inventory.edit_vms(super::rows(tables, VMS), |entry, record| {
         let offering = entry
             .field("serviceofferingid")
             .and_then(|id| offerings.get(id));
-        if offering.and_then(|one| one.field("storagetype")) == Some("local") {
-            record.bind(&LOCAL_DISKS, "");
+        if offering.and_then(|offering| offering.field("storagetype")) == Some("local") {
+            record.bind_to_host(&LOCAL_DISKS, "");
         }
         let cluster = record
             .vm
@@ -152,13 +154,16 @@ fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
             return;
         };
         let name = entry.field("serviceofferingname").unwrap_or_default();
-        match offering.map(tags) {
-            Some(needed) if needed.is_empty() => {}
-            Some(needed) => {
-                let tagged = hosts.iter().filter(|(_, tags)| needed.is_subset(tags));
+        match offering.map(host_tags) {
+            Some(required_tags) if required_tags.is_empty() => {}
+            Some(required_tags) => {
+                let tagged = hosts
+                    .iter()
+                    .filter(|(_, tags)| required_tags.is_subset(tags));
                 let tagged = tagged.map(|(host, _)| host.clone()).collect();
-                rules::put(record, &Says::MustRunOn(tagged), name);
+                rules::apply_to_vm(record, &RuleEffect::MustRunOn(tagged), name);
             }
+            // An unknown offering matters only if the hosts have different tags.
             None if hosts
                 .windows(2)
                 .any(|pair| matches!(pair, [a, b] if a.1 != b.1)) =>
@@ -168,7 +173,7 @@ fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
             None => {}
         }
     });
-    for list in lists.iter().filter(|list| list.format == VMS) {
-        inventory.note_list(list, &ImportNote::read(CheckKind::Rules));
+    for table in tables.iter().filter(|table| table.format == VMS) {
+        inventory.add_note_for_table(table, &ImportNote::read(CheckKind::Rules));
     }
 }

@@ -4,31 +4,32 @@ use crate::base::problem::Problem;
 use crate::clusters::cluster::ClusterName;
 use crate::inventory::{HostRecord, Inventory, TableRecord, VmRecord};
 use crate::model::Plan;
-use crate::units::shown;
+use crate::units::excerpt;
 use crate::vendors::ganeti;
 
-/// What the node groups that are wanted say beside their nodes and instances.
-pub(crate) struct GanetiPart {
-    /// A plan without hosts and VMs: its name and policy.
+/// The settings and warnings of the selected node groups.
+pub(crate) struct GanetiSettings {
+    /// A plan with the name and policy, but no hosts or VMs.
     pub(crate) plan: Plan,
     pub(crate) problems: Vec<Problem>,
 }
 
 impl Inventory {
-    /// Whether a cluster of Ganeti is in it.
+    /// Whether the inventory contains a Ganeti cluster.
     pub(crate) fn is_ganeti(&self) -> bool {
         self.ganeti.is_some()
     }
 
-    /// Every node group of a cluster is there to be chosen.
-    pub(crate) fn take_ganeti(&mut self, file: &str, text: &str) {
-        // It could be opened when it was gathered.
-        let Ok(ganeti::Cluster { opened, groups }) = ganeti::open_groups(text, &|_| true) else {
+    /// Adds each node group as a selectable cluster.
+    pub(crate) fn add_ganeti(&mut self, file: &str, text: &str) {
+        // The text was already validated when it was decoded.
+        let Ok(ganeti::GanetiCluster { opened, groups }) = ganeti::open_groups(text, &|_| true)
+        else {
             return;
         };
         self.tables.push(TableRecord {
-            place: shown(file),
-            what: "a Ganeti cluster".to_owned(),
+            location: excerpt(file),
+            description: "a Ganeti cluster".to_owned(),
             rows: opened.plan.hosts.len() + opened.plan.vms.len(),
             ..TableRecord::default()
         });
@@ -44,17 +45,17 @@ impl Inventory {
         self.ganeti = Some(text.to_owned());
     }
 
-    /// Policy and remarks of the node groups that are wanted; nothing if it is not Ganeti's.
-    pub(crate) fn ganeti_part(&self, wanted: &[&str]) -> Option<GanetiPart> {
+    /// The settings of the selected node groups, or `None` if the inventory is not from Ganeti.
+    pub(crate) fn ganeti_settings(&self, selected: &[&str]) -> Option<GanetiSettings> {
         let text = self.ganeti.as_ref()?;
-        let is_wanted = |group: &str| wanted.contains(&group);
-        let part = ganeti::open_groups(text, &is_wanted).ok()?;
-        Some(GanetiPart {
-            problems: part.opened.problems,
+        let is_selected = |group: &str| selected.contains(&group);
+        let cluster = ganeti::open_groups(text, &is_selected).ok()?;
+        Some(GanetiSettings {
+            problems: cluster.opened.problems,
             plan: Plan {
                 hosts: Vec::new(),
                 vms: Vec::new(),
-                ..part.opened.plan
+                ..cluster.opened.plan
             },
         })
     }

@@ -1,10 +1,10 @@
-//! Notes what a check needs and a tool's own export cannot contain.
+//! Adds import notes for data that a check needs but a tool's native export cannot contain.
 
-use crate::cells::list::List;
+use crate::cells::mapped_table::MappedTable;
 use crate::inventory::Inventory;
 use crate::model::{CheckKind, ImportNote, NoteResult};
 
-/// A check, the formats that would supply what it needs, and what is missing without them.
+/// Missing data, as (affected check, formats that would supply it, description).
 pub(super) type Gap = (CheckKind, &'static [&'static str], &'static str);
 
 pub(super) const STORAGE: Gap = (
@@ -14,24 +14,30 @@ pub(super) const STORAGE: Gap = (
 );
 
 /// Adds a note for each gap to the clusters that have VMs in one of the formats.
-pub(super) fn note(
+pub(super) fn add_notes(
     inventory: &mut Inventory,
-    lists: &[List<'_>],
+    tables: &[MappedTable<'_>],
     formats: &[&str],
     gaps: &[Gap],
     collector: &str,
 ) {
-    for vms in lists.iter().filter(|list| formats.contains(&list.format)) {
+    for vm_table in tables
+        .iter()
+        .filter(|table| formats.contains(&table.format))
+    {
         for (check, sources, missing) in gaps {
-            let is_source = |list: &List<'_>| {
-                sources.contains(&list.format)
-                    && (list.cluster.is_empty() || list.cluster == vms.cluster)
+            let is_source = |table: &MappedTable<'_>| {
+                sources.contains(&table.format)
+                    && (table.cluster.is_empty() || table.cluster == vm_table.cluster)
             };
-            if !lists.iter().any(is_source) {
+            if !tables.iter().any(is_source) {
                 let text = format!(
                     "The export does not show {missing}. Collect the cluster with {collector}."
                 );
-                inventory.note_list(vms, &ImportNote::new(*check, NoteResult::NotExported, text));
+                inventory.add_note_for_table(
+                    vm_table,
+                    &ImportNote::new(*check, NoteResult::NotExported, text),
+                );
             }
         }
     }

@@ -3,10 +3,10 @@
 use super::gaps::{self, Gap};
 use super::{Format, Vendor};
 use crate::headers::columns::Column::*;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::model::{CheckKind, PlatformId};
 
-const VSPHERE: Format = Format::of(PlatformId::Vsphere8);
+const VSPHERE: Format = Format::for_platform(PlatformId::Vsphere8);
 
 const GAPS: [Gap; 3] = [
     (
@@ -19,10 +19,10 @@ const GAPS: [Gap; 3] = [
 ];
 
 pub(super) const VENDOR: Vendor = Vendor {
-    finish: |inventory, lists| {
-        gaps::note(
+    finish: |inventory, tables| {
+        gaps::add_notes(
             inventory,
-            lists,
+            tables,
             &["VMs of govc", "govc vm.info"],
             &GAPS,
             "vsphere-govc.sh",
@@ -35,7 +35,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "rules of govc",
         rows: RowKind::Rules,
-        needs: "name; enabled; type; vm",
+        required: "name; enabled; type; vm",
         reads: &[
             (Name, "name"),
             (Enabled, "enabled"),
@@ -47,7 +47,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "VMs of govc",
         rows: RowKind::Vms,
-        needs: "summaryconfigname; summaryconfigmemorysize",
+        required: "summaryconfigname; summaryconfigmemorysize",
         reads: &[
             (Id, "selfvalue, summaryvmvalue"),
             (Name, "summaryconfigname"),
@@ -63,13 +63,13 @@ const FORMATS: &[Format] = &[
             (CurrentHost, "summaryruntimehostvalue"),
             (Source, "selfserverguid"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..VSPHERE
     },
     Format {
         name: "govc vm.info",
         rows: RowKind::Vms,
-        needs: "name; path; guestname; memory; cpu; powerstate",
+        required: "name; path; guestname; memory; cpu; powerstate",
         reads: &[
             (Name, "name"),
             (Memory, "memory"),
@@ -77,13 +77,13 @@ const FORMATS: &[Format] = &[
             (Power, "powerstate"),
             (CurrentHost, "host"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..VSPHERE
     },
     Format {
         name: "hosts of govc",
         rows: RowKind::Hosts,
-        needs: "summaryconfigname, name; summaryhardwarememorysize",
+        required: "summaryconfigname, name; summaryhardwarememorysize",
         reads: &[
             (Id, "selfvalue, summaryhostvalue"),
             (Name, "summaryconfigname, name"),
@@ -101,7 +101,7 @@ const FORMATS: &[Format] = &[
             (Cluster, "parentvalue"),
             (Source, "selfserverguid"),
         ],
-        memory: "b",
+        memory_unit: "b",
         ..VSPHERE
     },
 ];

@@ -8,10 +8,10 @@ use super::gaps::{self, Gap};
 use super::{Format, Vendor};
 use crate::cells::states;
 use crate::headers::columns::Column::*;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::model::{CheckKind, PlatformId};
 
-const HYPER_V: Format = Format::of(PlatformId::HyperV2022);
+const HYPER_V: Format = Format::for_platform(PlatformId::HyperV2022);
 
 const GAPS: [Gap; 3] = [
     (
@@ -28,10 +28,10 @@ const GAPS: [Gap; 3] = [
 ];
 
 pub(super) const VENDOR: Vendor = Vendor {
-    finish: |inventory, lists| {
-        gaps::note(
+    finish: |inventory, tables| {
+        gaps::add_notes(
             inventory,
-            lists,
+            tables,
             &["Get-VM of Hyper-V"],
             &GAPS,
             "hyper-v.ps1",
@@ -42,18 +42,18 @@ pub(super) const VENDOR: Vendor = Vendor {
 };
 
 const FORMATS: &[Format] = &[
-    // Before the VMs, whose titles checkpoints have as well.
+    // This must precede the VM format, because checkpoints have the same headers as VMs.
     Format {
         name: "checkpoints of Hyper-V",
         rows: RowKind::VmFacts,
-        needs: "vmname; snapshottype",
+        required: "vmname; snapshottype",
         reads: &[(Name, "vmname")],
         ..HYPER_V
     },
     Format {
         name: "Get-VM of Hyper-V",
         rows: RowKind::Vms,
-        needs: "name, vmname; processorcount; memoryassigned, memorystartup",
+        required: "name, vmname; processorcount; memoryassigned, memorystartup",
         reads: &[
             (Id, "vmid, id"),
             (Name, "name, vmname"),
@@ -76,31 +76,31 @@ const FORMATS: &[Format] = &[
         ],
         // A clustered VM is protected, whatever its cluster group is called.
         on_vm: |entry, record| {
-            if entry.field("isclustered").map(states::truth) == Some(Ok(true)) {
+            if entry.field("isclustered").map(states::parse_bool) == Some(Ok(true)) {
                 record.ha_state = Some(true);
             }
         },
-        memory: "b",
+        memory_unit: "b",
         ..HYPER_V
     },
     Format {
         name: "HyperVToolsX vMemory",
         rows: RowKind::VmFacts,
-        needs: "vmname, name; memorystartup, startup; memorymaximum, maximum",
-        never: "processorcount, cpucount, vcpu, vcpus, cpu, cpus, cores",
+        required: "vmname, name; memorystartup, startup; memorymaximum, maximum",
+        forbidden: "processorcount, cpucount, vcpu, vcpus, cpu, cpus, cores",
         reads: &[
             (Name, "vmname, name"),
             (Startup, "memorystartup, startup"),
             (Minimum, "memoryminimum, minimum"),
             (Maximum, "memorymaximum, maximum"),
         ],
-        memory: "b",
+        memory_unit: "b",
         ..HYPER_V
     },
     Format {
         name: "Get-VMHost of Hyper-V",
         rows: RowKind::Hosts,
-        needs: "name, computername, hostname; logicalprocessorcount; \
+        required: "name, computername, hostname; logicalprocessorcount; \
                 memorycapacity, totalmemory, totalmemorybytes",
         reads: &[
             (Name, "name, computername, hostname"),
@@ -109,13 +109,13 @@ const FORMATS: &[Format] = &[
             (Threads, "logicalprocessorcount"),
             (Cluster, "clustername, cluster"),
         ],
-        memory: "b",
+        memory_unit: "b",
         ..HYPER_V
     },
     Format {
         name: "Get-ClusterNode",
         rows: RowKind::HostFacts,
-        needs: "name, nodename; state; nodeweight, drainstatus",
+        required: "name, nodename; state; nodeweight, drainstatus",
         reads: &[
             (Name, "name, nodename"),
             (NodeState, "state"),
@@ -127,7 +127,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "Get-ClusterQuorum",
         rows: RowKind::Clusters,
-        needs: "quorumtype, cluster, clustername; quorumresource, quorumresourcename",
+        required: "quorumtype, cluster, clustername; quorumresource, quorumresourcename",
         reads: &[
             (Name, "clustername, cluster"),
             (
@@ -141,14 +141,14 @@ const FORMATS: &[Format] = &[
     Format {
         name: "Get-ClusterFaultDomain",
         rows: RowKind::HostFacts,
-        needs: "name; parentname; childrennames, location, type",
+        required: "name; parentname; childrennames, location, type",
         reads: &[(Name, "name"), (FaultDomain, "parentname")],
         ..HYPER_V
     },
     Format {
         name: "Get-ClusterGroup",
         rows: RowKind::VmFacts,
-        needs: "name; ownernode, ownernodename; state; priority, antiaffinityclassnames, grouptype",
+        required: "name; ownernode, ownernodename; state; priority, antiaffinityclassnames, grouptype",
         reads: &[
             (Name, "name"),
             (HaState, "name"),
@@ -165,19 +165,19 @@ const FORMATS: &[Format] = &[
     Format {
         name: "Get-ClusterResource",
         rows: RowKind::VmFacts,
-        needs: "name; resourcetype; ownergroup; state",
+        required: "name; resourcetype; ownergroup; state",
         reads: &[
             (Name, "ownergroup"),
             (CurrentHost, "ownernode"),
             (Cluster, "clustername, cluster"),
         ],
-        only: "resourcetype: Virtual Machine",
+        row_filter: "resourcetype: Virtual Machine",
         ..HYPER_V
     },
     Format {
         name: "Get-ClusterOwnerNode",
         rows: RowKind::VmFacts,
-        needs: "clusterobjectname, clusterobject; ownernodes",
+        required: "clusterobjectname, clusterobject; ownernodes",
         reads: &[
             (Name, "clusterobjectname, clusterobject"),
             (PossibleOwners, "ownernodes"),
@@ -187,7 +187,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "Live Optics Hypervisors",
         rows: RowKind::Hosts,
-        needs: "servername; cpucores; memory; guestvmcount",
+        required: "servername; cpucores; memory; guestvmcount",
         reads: &[
             (Name, "servername"),
             (Memory, "memory"),
@@ -195,13 +195,13 @@ const FORMATS: &[Format] = &[
             (Threads, "cputhreads"),
             (Cluster, "cluster"),
         ],
-        memory: "kib",
+        memory_unit: "kib",
         ..HYPER_V
     },
     Format {
         name: "Live Optics VMs of Hyper-V",
         rows: RowKind::Vms,
-        needs: "guestvmname; virtualcpu; provisionedmemory",
+        required: "guestvmname; virtualcpu; provisionedmemory",
         reads: &[
             (Name, "guestvmname"),
             (Memory, "provisionedmemory"),
@@ -214,7 +214,7 @@ const FORMATS: &[Format] = &[
             (Cluster, "cluster"),
             (CurrentHost, "hypervisor"),
         ],
-        memory: "b",
+        memory_unit: "b",
         ..HYPER_V
     },
 ];

@@ -1,118 +1,122 @@
 //! Turns the label selectors of KubeVirt VMs into placement rules.
 //!
-//! `nodeSelector` and `nodeAffinity` choose nodes, and `podAffinity` and `podAntiAffinity` choose other
-//! VMs. `json_cells` writes each term as `app=db&tier=a|b`, followed by its topology key.
+//! `nodeSelector` and `nodeAffinity` select nodes, and `podAffinity` and `podAntiAffinity` select
+//! other VMs. `json_cells` writes each term as `app=db&tier=a|b`, followed by its topology key. A
+//! `?` marks an unsupported expression.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::clusters::cluster::ClusterName;
-use crate::clusters::files::clusters_of_files;
+use crate::clusters::files::find_file_clusters;
 use crate::decode::sheet::Row;
-use crate::inventory::{Inventory, Places, VmRecord};
+use crate::inventory::{Inventory, VmLookup, VmRecord};
 use crate::layout::split::Table;
 use crate::model::RuleKind;
-use crate::transforms::rules::{Says, UNSUPPORTED, put};
-use crate::transforms::vm_names::place_of;
+use crate::transforms::rules::{RuleEffect, UNSUPPORTED, apply_to_vm};
+use crate::transforms::vm_names::find_vm_index;
 
-const HOST_NAME: &str = "kubernetes.io/hostname";
+const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
 type Labels = BTreeMap<String, String>;
 
-/// What the tables say about nodes and VMs, by their labels.
+/// The nodes and VMs in the tables, with their labels and selectors.
 #[derive(Default)]
-struct Found {
+struct KubernetesObjects {
     nodes: Vec<Node>,
     guests: Vec<Guest>,
 }
 
 struct Node {
     name: String,
-    /// Its cluster, where several files are one each; empty: not known.
+    /// The node's cluster if each file is a separate cluster, or else empty.
     cluster: String,
     labels: Labels,
 }
 
-/// A VM, or the instance of one that runs.
+/// A `VirtualMachine` or `VirtualMachineInstance`.
 struct Guest {
-    place: u32,
+    vm_index: u32,
     cluster: String,
     labels: Labels,
-    /// Labels that its node has, all of them.
-    selector: Labels,
-    /// Terms of which its node fits one.
-    nodes: Vec<String>,
-    apart: Vec<String>,
-    together: Vec<String>,
-    preferably_apart: Vec<String>,
+    /// Labels that its node must all have.
+    node_selector: Labels,
+    /// Terms of which its node must match at least one.
+    node_affinity: Vec<String>,
+    anti_affinity: Vec<String>,
+    affinity: Vec<String>,
+    soft_anti_affinity: Vec<String>,
 }
 
-/// Puts the rules of all tables into the VMs.
-pub(crate) fn add(inventory: &mut Inventory, tables: &[Table<'_>]) {
+/// Applies the selectors in all tables as placement rules, and flags VMs whose rules cannot be
+/// expressed.
+pub(crate) fn apply_selectors(inventory: &mut Inventory, tables: &[Table<'_>]) {
     if !tables.iter().any(lists_objects) {
         return;
     }
-    let places = &inventory.places_of_vms();
+    let vm_indices = &inventory.index_vms();
     let vms = &mut inventory.vms;
-    let mut found = Found::default();
-    let unnamed = clusters_of_files(tables);
+    let mut objects = KubernetesObjects::default();
+    let file_clusters = find_file_clusters(tables);
     for table in tables.iter().filter(|table| lists_objects(table)) {
-        let cluster = unnamed.name_of(table).unwrap_or_default();
-        found.take(table, &cluster, places);
+        let cluster = file_clusters.cluster_name(table).unwrap_or_default();
+        objects.add_table(table, &cluster, vm_indices);
     }
-    let mut lost = BTreeSet::new();
-    found.choose_nodes(vms, &mut lost);
-    let hard = |kind| Says::Rule(kind, Some(true));
-    found.group(
+    let mut unsupported = BTreeSet::new();
+    objects.apply_node_affinity(vms, &mut unsupported);
+    let hard = |kind| RuleEffect::Rule(kind, Some(true));
+    objects.apply_pod_terms(
         vms,
-        |guest| &guest.apart,
+        |guest| &guest.anti_affinity,
         hard(RuleKind::AntiAffinity),
-        &mut lost,
+        &mut unsupported,
     );
-    found.group(
+    objects.apply_pod_terms(
         vms,
-        |guest| &guest.together,
+        |guest| &guest.affinity,
         hard(RuleKind::Affinity),
-        &mut lost,
+        &mut unsupported,
     );
     // A preference that cannot be expressed changes no result.
-    let soft = Says::Rule(RuleKind::AntiAffinity, Some(false));
-    found.group(
+    let soft = RuleEffect::Rule(RuleKind::AntiAffinity, Some(false));
+    objects.apply_pod_terms(
         vms,
-        |guest| &guest.preferably_apart,
+        |guest| &guest.soft_anti_affinity,
         soft,
         &mut BTreeSet::new(),
     );
-    for place in lost {
-        if let Some(record) = vms.get_mut(place as usize) {
+    for vm_index in unsupported {
+        if let Some(record) = vms.get_mut(vm_index as usize) {
             record.flag(&UNSUPPORTED, "");
         }
     }
 }
 
-/// Whether a table may list objects of Kubernetes.
+/// Whether a table may list Kubernetes objects.
 fn lists_objects(table: &Table<'_>) -> bool {
     table.header.has_key("kind")
 }
 
-impl Found {
-    fn take(&mut self, table: &Table<'_>, cluster: &str, places: &Places) {
-        let of_vms = Columns::of(
+impl KubernetesObjects {
+    fn add_table(&mut self, table: &Table<'_>, cluster: &str, vm_indices: &VmLookup) {
+        let vm_columns = SelectorColumns::new(
             table,
             "spec.template.spec.",
             "spec.template.metadata.labels.",
         );
-        let of_instances = Columns::of(table, "spec.", "metadata.labels.");
+        let instance_columns = SelectorColumns::new(table, "spec.", "metadata.labels.");
         let cell = |row: &Row<'_>, key: &str| {
-            let place = table.header.place(key);
-            place.map_or("", |place| row.cell(place).trim()).to_owned()
+            let column = table.header.find_key(key);
+            column
+                .map_or("", |column| row.cell(column).trim())
+                .to_owned()
         };
         for row in &table.rows {
             let name = cell(row, "metadataname");
             let columns = match cell(row, "kind").as_str() {
                 "Node" => {
-                    let mut labels = labels(row, &of_instances.labels);
+                    let mut labels = read_labels(row, &instance_columns.labels);
                     labels.insert("metadata.name".to_owned(), name.clone());
                     self.nodes.push(Node {
                         name,
@@ -121,169 +125,196 @@ impl Found {
                     });
                     continue;
                 }
-                "VirtualMachine" => &of_vms,
-                "VirtualMachineInstance" => &of_instances,
+                "VirtualMachine" => &vm_columns,
+                "VirtualMachineInstance" => &instance_columns,
                 _ => continue,
             };
             let id = format!("{}/{name}", cell(row, "metadatanamespace"));
-            if let Some(place) = place_of(places, &ClusterName::new(cluster), &id, &name) {
-                self.guests.push(columns.guest(row, place, cluster));
+            if let Some(vm_index) =
+                find_vm_index(vm_indices, &ClusterName::new(cluster), &id, &name)
+            {
+                self.guests.push(columns.read_guest(row, vm_index, cluster));
             }
         }
     }
 
-    /// Which nodes have what a VM asks for.
-    fn choose_nodes(&self, vms: &mut [VmRecord], lost: &mut BTreeSet<u32>) {
-        let asking = self.guests.iter();
-        for guest in asking.filter(|one| !one.selector.is_empty() || !one.nodes.is_empty()) {
-            let fitting = self.nodes.iter().filter(|node| {
-                let mut asked = guest.selector.iter();
-                let mut terms = guest.nodes.iter();
-                may_be_one(&node.cluster, &guest.cluster)
-                    && asked.all(|(label, value)| node.labels.get(label) == Some(value))
-                    && (guest.nodes.is_empty() || terms.any(|term| fits(term, &node.labels)))
+    /// Restricts each VM to the nodes that match its selectors. Adds it to `unsupported` if none
+    /// matches or a term cannot be evaluated.
+    fn apply_node_affinity(&self, vms: &mut [VmRecord], unsupported: &mut BTreeSet<u32>) {
+        let guests = self.guests.iter();
+        for guest in guests
+            .filter(|guest| !guest.node_selector.is_empty() || !guest.node_affinity.is_empty())
+        {
+            let matching = self.nodes.iter().filter(|node| {
+                let mut required_labels = guest.node_selector.iter();
+                let mut terms = guest.node_affinity.iter();
+                may_be_same_cluster(&node.cluster, &guest.cluster)
+                    && required_labels.all(|(label, value)| node.labels.get(label) == Some(value))
+                    && (guest.node_affinity.is_empty()
+                        || terms.any(|term| matches_term(term, &node.labels)))
             });
-            let mut hosts: Vec<String> = fitting.map(|node| node.name.clone()).collect();
-            // Where no list has the nodes, this label is their name.
+            let mut hosts: Vec<String> = matching.map(|node| node.name.clone()).collect();
+            // Without a node table, the hostname label still identifies the node.
             if self.nodes.is_empty() {
-                hosts.extend(guest.selector.get(HOST_NAME).cloned());
+                hosts.extend(guest.node_selector.get(HOSTNAME_LABEL).cloned());
             }
-            let is_clear = !hosts.is_empty() && !guest.nodes.iter().any(|term| term.contains('?'));
-            if !is_clear {
-                lost.insert(guest.place);
-            } else if let Some(record) = vms.get_mut(guest.place as usize) {
-                put(record, &Says::MustRunOn(hosts), "node affinity");
+            let is_supported =
+                !hosts.is_empty() && !guest.node_affinity.iter().any(|term| term.contains('?'));
+            if !is_supported {
+                unsupported.insert(guest.vm_index);
+            } else if let Some(record) = vms.get_mut(guest.vm_index as usize) {
+                apply_to_vm(record, &RuleEffect::MustRunOn(hosts), "node affinity");
             }
         }
     }
 
-    /// Each term makes a group of the VMs that have it and those that it is about.
-    fn group(
+    /// Creates one rule per term, for the VMs that declare the term and those that it selects.
+    ///
+    /// Rules are symmetric and per host. The declaring VMs are therefore added to `unsupported` if
+    /// the term does not select them all or has another topology key.
+    fn apply_pod_terms(
         &self,
         vms: &mut [VmRecord],
         terms: fn(&Guest) -> &Vec<String>,
-        says: Says,
-        lost: &mut BTreeSet<u32>,
+        effect: RuleEffect,
+        unsupported: &mut BTreeSet<u32>,
     ) {
-        let mut having: BTreeMap<(&str, &str), Vec<&Guest>> = BTreeMap::new();
+        let mut guests_by_term: BTreeMap<(&str, &str), Vec<&Guest>> = BTreeMap::new();
         for guest in &self.guests {
             for term in terms(guest) {
                 let key = (guest.cluster.as_str(), term.as_str());
-                having.entry(key).or_default().push(guest);
+                guests_by_term.entry(key).or_default().push(guest);
             }
         }
-        let known = if having.is_empty() {
+        let guests_by_label = if guests_by_term.is_empty() {
             return;
         } else {
             self.by_label()
         };
-        for ((cluster, term), having) in having {
-            let (selector, at) = term.rsplit_once(':').unwrap_or(("?", term));
-            let is_itself =
-                |guest: &&Guest| guest.labels.is_empty() || fits(selector, &guest.labels);
-            let is_clear = at == HOST_NAME && having.iter().all(is_itself);
-            let mut members: BTreeSet<u32> = having.iter().map(|guest| guest.place).collect();
-            if !is_clear {
-                lost.extend(&members);
+        for ((cluster, term), declaring) in guests_by_term {
+            let (selector, topology_key) = term.rsplit_once(':').unwrap_or(("?", term));
+            let selects_itself =
+                |guest: &&Guest| guest.labels.is_empty() || matches_term(selector, &guest.labels);
+            let is_supported =
+                topology_key == HOSTNAME_LABEL && declaring.iter().all(selects_itself);
+            let mut members: BTreeSet<u32> = declaring.iter().map(|guest| guest.vm_index).collect();
+            if !is_supported {
+                unsupported.extend(&members);
             }
-            if !having.iter().all(is_itself) {
+            if !declaring.iter().all(selects_itself) {
                 continue;
             }
-            let first = selector.split('&').next().unwrap_or_default();
-            let about = alternatives(first).filter_map(|label| known.get(&label));
-            let about = about.flatten().filter(|guest| {
-                may_be_one(&guest.cluster, cluster) && fits(selector, &guest.labels)
+            let first_requirement = selector.split('&').next().unwrap_or_default();
+            let selected =
+                alternatives(first_requirement).filter_map(|label| guests_by_label.get(&label));
+            let selected = selected.flatten().filter(|guest| {
+                may_be_same_cluster(&guest.cluster, cluster)
+                    && matches_term(selector, &guest.labels)
             });
-            members.extend(about.map(|guest| guest.place));
-            for place in members.iter().filter(|_| members.len() > 1) {
-                if let Some(record) = vms.get_mut(*place as usize) {
-                    put(record, &says, selector);
+            members.extend(selected.map(|guest| guest.vm_index));
+            for vm_index in members.iter().filter(|_| members.len() > 1) {
+                if let Some(record) = vms.get_mut(*vm_index as usize) {
+                    apply_to_vm(record, &effect, selector);
                 }
             }
         }
     }
 
-    /// The VMs that have a label with a value.
+    /// Indexes the guests by (label, value).
     fn by_label(&self) -> BTreeMap<(&str, &str), Vec<&Guest>> {
-        let mut known: BTreeMap<(&str, &str), Vec<&Guest>> = BTreeMap::new();
+        let mut guests_by_label: BTreeMap<(&str, &str), Vec<&Guest>> = BTreeMap::new();
         for guest in &self.guests {
             for (label, value) in &guest.labels {
-                known.entry((label, value)).or_default().push(guest);
+                guests_by_label
+                    .entry((label, value))
+                    .or_default()
+                    .push(guest);
             }
         }
-        known
+        guests_by_label
     }
 }
 
-/// Where a table says what is asked of nodes and other VMs.
-struct Columns<'t> {
+/// The label and selector columns of a table, each as (column index, header without its path
+/// prefix).
+struct SelectorColumns<'t> {
     labels: Vec<(usize, &'t str)>,
-    selector: Vec<(usize, &'t str)>,
-    nodes: Vec<(usize, &'t str)>,
-    apart: Vec<(usize, &'t str)>,
-    together: Vec<(usize, &'t str)>,
-    preferably_apart: Vec<(usize, &'t str)>,
+    node_selector: Vec<(usize, &'t str)>,
+    node_affinity: Vec<(usize, &'t str)>,
+    anti_affinity: Vec<(usize, &'t str)>,
+    affinity: Vec<(usize, &'t str)>,
+    soft_anti_affinity: Vec<(usize, &'t str)>,
 }
 
-impl<'t> Columns<'t> {
-    fn of(table: &'t Table<'_>, spec: &str, labels: &str) -> Columns<'t> {
-        let below = |path: &str| -> Vec<(usize, &'t str)> {
-            let titles = table.header.raw().enumerate();
-            let below = titles.map(|(place, title)| Some((place, title.strip_prefix(path)?)));
-            below.flatten().collect()
+impl<'t> SelectorColumns<'t> {
+    fn new(table: &'t Table<'_>, spec_path: &str, labels_path: &str) -> SelectorColumns<'t> {
+        let columns_under = |path: &str| -> Vec<(usize, &'t str)> {
+            let headers = table.header.raw().enumerate();
+            let columns =
+                headers.map(|(column, header)| Some((column, header.strip_prefix(path)?)));
+            columns.flatten().collect()
         };
-        let required = |kind: &str| below(&format!("{spec}affinity.{kind}.{REQUIRED}"));
-        Columns {
-            labels: below(labels),
-            selector: below(&format!("{spec}nodeSelector.")),
-            nodes: required("nodeAffinity"),
-            apart: required("podAntiAffinity"),
-            together: required("podAffinity"),
-            preferably_apart: below(&format!("{spec}affinity.podAntiAffinity.{PREFERRED}")),
+        let required =
+            |kind: &str| columns_under(&format!("{spec_path}affinity.{kind}.{REQUIRED}"));
+        SelectorColumns {
+            labels: columns_under(labels_path),
+            node_selector: columns_under(&format!("{spec_path}nodeSelector.")),
+            node_affinity: required("nodeAffinity"),
+            anti_affinity: required("podAntiAffinity"),
+            affinity: required("podAffinity"),
+            soft_anti_affinity: columns_under(&format!(
+                "{spec_path}affinity.podAntiAffinity.{PREFERRED}"
+            )),
         }
     }
 
-    fn guest(&self, row: &Row<'_>, place: u32, cluster: &str) -> Guest {
+    fn read_guest(&self, row: &Row<'_>, vm_index: u32, cluster: &str) -> Guest {
         let terms = |columns: &[(usize, &str)]| {
-            let terms = columns.iter().flat_map(|&(at, _)| row.cell(at).split(", "));
+            let terms = columns
+                .iter()
+                .flat_map(|&(index, _)| row.cell(index).split(", "));
             let terms = terms.filter(|term| !term.is_empty());
             terms.map(str::to_owned).collect()
         };
         Guest {
-            place,
+            vm_index,
             cluster: cluster.to_owned(),
-            labels: labels(row, &self.labels),
-            selector: labels(row, &self.selector),
-            nodes: terms(&self.nodes),
-            apart: terms(&self.apart),
-            together: terms(&self.together),
-            preferably_apart: terms(&self.preferably_apart),
+            labels: read_labels(row, &self.labels),
+            node_selector: read_labels(row, &self.node_selector),
+            node_affinity: terms(&self.node_affinity),
+            anti_affinity: terms(&self.anti_affinity),
+            affinity: terms(&self.affinity),
+            soft_anti_affinity: terms(&self.soft_anti_affinity),
         }
     }
 }
 
-/// Whether two things may be in one cluster.
-fn may_be_one(one: &str, other: &str) -> bool {
-    one == other || one.is_empty() || other.is_empty()
+/// Whether two cluster names are equal, or either is unknown.
+fn may_be_same_cluster(left: &str, right: &str) -> bool {
+    left == right || left.is_empty() || right.is_empty()
 }
 
-fn labels(row: &Row<'_>, columns: &[(usize, &str)]) -> Labels {
-    let cells = columns.iter().map(|&(at, label)| (label, row.cell(at)));
+fn read_labels(row: &Row<'_>, columns: &[(usize, &str)]) -> Labels {
+    let cells = columns
+        .iter()
+        .map(|&(index, label)| (label, row.cell(index)));
     let cells = cells.filter(|(_, cell)| !cell.is_empty());
     cells
         .map(|(label, cell)| (label.to_owned(), cell.to_owned()))
         .collect()
 }
 
-/// A label with each of the values that it may have: `tier=a|b`.
-fn alternatives(part: &str) -> impl Iterator<Item = (&str, &str)> {
-    let (label, values) = part.split_once('=').unwrap_or((part, "?"));
+/// Expands a requirement such as `tier=a|b` to its (label, value) pairs.
+fn alternatives(requirement: &str) -> impl Iterator<Item = (&str, &str)> {
+    let (label, values) = requirement.split_once('=').unwrap_or((requirement, "?"));
     values.split('|').map(move |value| (label, value))
 }
 
-/// Whether something has all labels of a term. Terms about nodes have parts for labels and for names.
-fn fits(term: &str, labels: &Labels) -> bool {
-    let has = |(label, value): (&str, &str)| labels.get(label).is_some_and(|one| one == value);
-    let mut parts = term.split(['&', ':']);
-    parts.all(|part| alternatives(part).any(has))
+/// Whether `labels` meet every requirement of a term. In a node term, `:` separates the label
+/// requirements from the name requirements.
+fn matches_term(term: &str, labels: &Labels) -> bool {
+    let has_label =
+        |(label, value): (&str, &str)| labels.get(label).is_some_and(|actual| actual == value);
+    let mut requirements = term.split(['&', ':']);
+    requirements.all(|requirement| alternatives(requirement).any(has_label))
 }

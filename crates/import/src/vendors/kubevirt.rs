@@ -10,16 +10,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Format, Vendor};
 use crate::base::problem::{Place, Problem};
 use crate::cells::amounts::read_memory;
-use crate::cells::list::{Entry, List};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::{records, states, values};
 use crate::facts::{Issue, Origin};
 use crate::headers::columns::Column::*;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::model::{
     CheckKind, ClusterManager, HostState, ImportNote, NoteResult, PlatformId, VmOverhead,
 };
-use crate::problems::Half;
+use crate::problems::PlanPart;
 use crate::transforms::vm_names::vm_id;
 use crate::units;
 use headroom_document::code;
@@ -32,7 +32,7 @@ const NODES: &str = "nodes of Kubernetes";
 const SCHEDULABLE: &str = "metadatalabelskubevirtio/schedulable";
 const OWNERS: &str = "metadataownerreferences";
 
-const KVM: Format = Format::of(PlatformId::KvmPacemaker);
+const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
 
 pub(super) const VENDOR: Vendor = Vendor {
     finish,
@@ -43,7 +43,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: VMS,
         rows: RowKind::Vms,
-        needs: "metadataname; spectemplatespecdomainmemoryguest, \
+        required: "metadataname; spectemplatespecdomainmemoryguest, \
                 spectemplatespecdomainresourcesrequestsmemory, \
                 spectemplatespecdomainresourceslimitsmemory, specinstancetypename",
         reads: &[
@@ -66,14 +66,14 @@ const FORMATS: &[Format] = &[
                  spectemplatespecdomainmemoryhugepagespagesize",
             ),
         ],
-        memory: "b",
-        only: "kind: VirtualMachine",
+        memory_unit: "b",
+        row_filter: "kind: VirtualMachine",
         ..KVM
     },
     Format {
         name: INSTANCES_OF_VMS,
         rows: RowKind::VmFacts,
-        needs: "metadataname; spectemplatespecdomainmemoryguest, \
+        required: "metadataname; spectemplatespecdomainmemoryguest, \
                 spectemplatespecdomainresourcesrequestsmemory, \
                 spectemplatespecdomainresourceslimitsmemory, specinstancetypename; statusnodename",
         reads: &[
@@ -95,14 +95,14 @@ const FORMATS: &[Format] = &[
                  specdomainmemoryhugepagespagesize",
             ),
         ],
-        memory: "b",
-        only: "kind: VirtualMachineInstance",
+        memory_unit: "b",
+        row_filter: "kind: VirtualMachineInstance",
         ..KVM
     },
     Format {
         name: INSTANCES,
         rows: RowKind::Vms,
-        needs: "metadataname; specdomainmemoryguest, specdomainresourcesrequestsmemory, \
+        required: "metadataname; specdomainmemoryguest, specdomainresourcesrequestsmemory, \
                 specdomainresourceslimitsmemory",
         reads: &[
             (Namespace, "metadatanamespace"),
@@ -123,27 +123,27 @@ const FORMATS: &[Format] = &[
                  specdomainmemoryhugepagespagesize",
             ),
         ],
-        memory: "b",
-        only: "kind: VirtualMachineInstance",
+        memory_unit: "b",
+        row_filter: "kind: VirtualMachineInstance",
         ..KVM
     },
     Format {
         name: "instance types of KubeVirt",
         rows: RowKind::Sizes,
-        needs: "metadataname; specmemoryguest; speccpuguest",
+        required: "metadataname; specmemoryguest; speccpuguest",
         reads: &[
             (Name, "metadataname"),
             (Memory, "specmemoryguest"),
             (Vcpus, "speccpuguest"),
         ],
-        memory: "b",
-        only: "kind: VirtualMachineClusterInstancetype, VirtualMachineInstancetype",
+        memory_unit: "b",
+        row_filter: "kind: VirtualMachineClusterInstancetype, VirtualMachineInstancetype",
         ..KVM
     },
     Format {
         name: NODES,
         rows: RowKind::Hosts,
-        needs: "metadataname; statuscapacitymemory; statuscapacitycpu",
+        required: "metadataname; statuscapacitymemory; statuscapacitycpu",
         reads: &[
             (Name, "metadataname"),
             (Memory, "statuscapacitymemory"),
@@ -156,8 +156,8 @@ const FORMATS: &[Format] = &[
             ),
         ],
         on_host: read_node,
-        memory: "b",
-        only: "kind: Node",
+        memory_unit: "b",
+        row_filter: "kind: Node",
         ..KVM
     },
 ];
@@ -203,7 +203,7 @@ const MIXED_PAGES: Issue = Issue {
 };
 
 /// A Kubernetes quantity of memory. Without a suffix it is in bytes.
-fn quantity(cell: &str) -> Option<units::Memory> {
+fn parse_quantity(cell: &str) -> Option<units::Memory> {
     let unit = if values::has_unit(cell) { "" } else { "b" };
     read_memory(&format!("{cell}{unit}")).ok()
 }
@@ -212,68 +212,75 @@ fn quantity(cell: &str) -> Option<units::Memory> {
 fn read_node(entry: &Entry<'_>, record: &mut HostRecord) {
     let host = &mut record.host;
     // VM pods select nodes by this label, so a node without it takes none if others have it.
-    if entry.list().header.has_key(SCHEDULABLE) && entry.field(SCHEDULABLE) != Some("true") {
+    if entry.table().header.has_key(SCHEDULABLE) && entry.field(SCHEDULABLE) != Some("true") {
         host.state = states::worse(host.state, HostState::Maintenance);
     }
     if let Some(cell) = entry.field("statusallocatablememory") {
-        match quantity(cell) {
-            Some(allocatable) => host.reserve = Some(less(host.memory, allocatable)),
+        match parse_quantity(cell) {
+            Some(allocatable) => host.reserve = Some(saturating_sub(host.memory, allocatable)),
             None => record.flag(&UNREADABLE_AMOUNT, cell),
         }
     }
     requests::withhold_from_node(entry, &mut record.host);
 }
 
-fn less(amount: units::Memory, other: units::Memory) -> units::Memory {
+fn saturating_sub(amount: units::Memory, other: units::Memory) -> units::Memory {
     units::Memory::from_kib(amount.kib().saturating_sub(other.kib()))
 }
 
 /// The rows of instances, whether or not their file also has VMs.
-fn instances<'l>(lists: &'l [List<'_>]) -> impl Iterator<Item = Entry<'l>> {
-    super::rows(lists, INSTANCES_OF_VMS).chain(super::rows(lists, INSTANCES))
+fn instances<'l>(tables: &'l [MappedTable<'_>]) -> impl Iterator<Item = Entry<'l>> {
+    super::rows(tables, INSTANCES_OF_VMS).chain(super::rows(tables, INSTANCES))
 }
 
 /// Adds the instances that have no VirtualMachine. They take memory like any VM.
-pub(crate) fn add_bare_instances(inventory: &mut Inventory, lists: &[List<'_>]) {
-    let key = |entry: &Entry<'_>| (entry.list().cluster.clone(), vm_id(entry));
-    let known = super::rows(lists, VMS).chain(super::rows(lists, INSTANCES));
-    let mut known: BTreeSet<_> = known.map(|entry| key(&entry)).collect();
-    for entry in super::rows(lists, INSTANCES_OF_VMS).filter(|entry| known.insert(key(entry))) {
+pub(crate) fn add_bare_instances(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    let key = |entry: &Entry<'_>| (entry.table().cluster.clone(), vm_id(entry));
+    let seen = super::rows(tables, VMS).chain(super::rows(tables, INSTANCES));
+    let mut seen: BTreeSet<_> = seen.map(|entry| key(&entry)).collect();
+    for entry in super::rows(tables, INSTANCES_OF_VMS).filter(|entry| seen.insert(key(entry))) {
         let mark = inventory.problems.mark();
-        match records::vm(&entry, &mut inventory.problems) {
+        match records::parse_vm(&entry, &mut inventory.problems) {
             Ok(mut record) => {
-                record.cluster.name.clone_from(&entry.list().cluster);
-                record.list = entry.list().number;
+                record.cluster.name.clone_from(&entry.table().cluster);
+                record.table_number = entry.table().number;
                 record.vm.ids = vec![record.id.clone()];
                 inventory.vms.push(record);
             }
-            Err(problem) => inventory.problems.push(crate::report::left_out(problem)),
+            Err(problem) => inventory
+                .problems
+                .push(crate::report::into_warning(problem)),
         }
         inventory
             .problems
-            .attribute_to_row(mark, || (entry.owned(Name), entry.origin()));
-        inventory.problems.attribute_to_half(mark, Half::Vms);
+            .attribute_to_row(mark, || (entry.text_or_empty(Name), entry.origin()));
+        inventory.problems.attribute_to_part(mark, PlanPart::Vms);
     }
 }
 
-fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
-    super::set_manager(inventory, lists, FORMATS, ClusterManager::KubeVirt);
-    let vms: BTreeSet<String> = super::rows(lists, VMS).map(|entry| vm_id(&entry)).collect();
-    inventory.edit_vms(instances(lists), |entry, record| {
+fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    super::set_manager(inventory, tables, FORMATS, ClusterManager::KubeVirt);
+    let vms: BTreeSet<String> = super::rows(tables, VMS)
+        .map(|entry| vm_id(&entry))
+        .collect();
+    inventory.edit_vms(instances(tables), |entry, record| {
         // Only an owner, such as a VirtualMachine or a replica set, starts an instance again.
-        let shows_owners = !vms.is_empty() || entry.list().header.has_key(OWNERS);
+        let shows_owners = !vms.is_empty() || entry.table().header.has_key(OWNERS);
         if shows_owners && !vms.contains(&record.id) && entry.field(OWNERS).is_none() {
             record.vm.highly_available = false;
         }
     });
-    inventory.edit_vms(super::rows(lists, VMS).chain(instances(lists)), read_guest);
-    apply_huge_pages(inventory, lists);
-    requests::apply(inventory, lists);
-    for list in lists
+    inventory.edit_vms(
+        super::rows(tables, VMS).chain(instances(tables)),
+        read_guest,
+    );
+    apply_huge_pages(inventory, tables);
+    requests::apply(inventory, tables);
+    for table in tables
         .iter()
-        .filter(|list| [VMS, INSTANCES].contains(&list.format))
+        .filter(|table| [VMS, INSTANCES].contains(&table.format))
     {
-        inventory.note_list(list, &ImportNote::read(CheckKind::Rules));
+        inventory.add_note_for_table(table, &ImportNote::read(CheckKind::Rules));
         let problem = Problem::warning(
             code::ASSUMED_HA,
             Place::Text,
@@ -282,24 +289,24 @@ fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
                 .to_owned(),
             "Check that the cluster has node remediation.",
         );
-        inventory.problems.push_for(list.origin(), problem, None);
+        inventory.problems.push_for(table.origin(), problem, None);
     }
 }
 
-/// Reads what keeps a VM or an instance from restarting or migrating.
+/// Reads the settings that prevent a VM or an instance from restarting or migrating.
 fn read_guest(entry: &Entry<'_>, record: &mut VmRecord) {
     let vm = &mut record.vm;
     let parts = |keys| entry.field(keys).unwrap_or_default().split(", ");
     if matches!(entry.field("specrunstrategy"), Some("Once" | "Manual")) {
         vm.highly_available = false;
     }
-    if parts("spectemplatespecvolumes, specvolumes").any(|one| one.starts_with("hostDisk:")) {
+    if parts("spectemplatespecvolumes, specvolumes").any(|volume| volume.starts_with("hostDisk:")) {
         let should_restart = std::mem::take(&mut vm.highly_available);
         vm.host_bound = !vm.current_hosts.is_empty();
         if should_restart {
             record.flag(&HOST_DISK, "");
         }
-    } else if parts("statusconditions").any(|one| one == "LiveMigratable:False") {
+    } else if parts("statusconditions").any(|condition| condition == "LiveMigratable:False") {
         vm.restarts_to_move = true;
         if vm.highly_available {
             record.flag(&NOT_MIGRATABLE, "");
@@ -307,53 +314,59 @@ fn read_guest(entry: &Entry<'_>, record: &mut VmRecord) {
     }
 }
 
-/// Gives each node the kinds of memory that the VMs of its cluster use.
+/// Limits each node's capacity to the memory pools that the VMs of its cluster use.
 ///
 /// Ordinary memory and each size of huge pages are separate pools, and a plan has one. That is exact
 /// only if all VMs use the same pool.
-fn apply_huge_pages(inventory: &mut Inventory, lists: &[List<'_>]) {
+fn apply_huge_pages(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     const PAGE_SIZE: &str =
         "spectemplatespecdomainmemoryhugepagespagesize, specdomainmemoryhugepagespagesize";
-    // For each cluster, the page size of each VM. An instance overrides its VM.
+    // For each cluster, the page size of each VM, which is empty for ordinary memory. An instance
+    // overrides its VM.
     let mut sizes: BTreeMap<&str, BTreeMap<String, &str>> = BTreeMap::new();
-    for entry in super::rows(lists, VMS).chain(instances(lists)) {
-        let of_cluster = sizes.entry(&entry.list().cluster).or_default();
-        of_cluster.insert(vm_id(&entry), entry.field(PAGE_SIZE).unwrap_or_default());
+    for entry in super::rows(tables, VMS).chain(instances(tables)) {
+        let vm_page_sizes = sizes.entry(&entry.table().cluster).or_default();
+        vm_page_sizes.insert(vm_id(&entry), entry.field(PAGE_SIZE).unwrap_or_default());
     }
-    for (cluster, of_vms) in sizes {
-        let used: BTreeSet<&str> = of_vms.values().copied().collect();
-        if used.iter().all(|size| size.is_empty()) {
+    for (cluster, vm_page_sizes) in sizes {
+        let used_sizes: BTreeSet<&str> = vm_page_sizes.values().copied().collect();
+        if used_sizes.iter().all(|size| size.is_empty()) {
             continue;
         }
-        let is_here = |name: &str| cluster.is_empty() || name == cluster;
-        let nodes = super::rows(lists, NODES).filter(|entry| is_here(&entry.list().cluster));
+        let is_in_cluster = |name: &str| cluster.is_empty() || name == cluster;
+        let nodes =
+            super::rows(tables, NODES).filter(|entry| is_in_cluster(&entry.table().cluster));
         let nodes: BTreeMap<String, Entry<'_>> =
-            nodes.map(|node| (node.owned(Name), node)).collect();
+            nodes.map(|node| (node.text_or_empty(Name), node)).collect();
         for record in inventory
             .hosts
             .iter_mut()
-            .filter(|one| is_here(&one.cluster.name))
+            .filter(|record| is_in_cluster(&record.cluster.name))
         {
             let Some(node) = nodes.get(&record.host.name) else {
                 continue;
             };
             let pools = node
-                .fields_below("status.allocatable.")
+                .fields_with_prefix("status.allocatable.")
                 .filter(|(pool, _)| match *pool {
-                    "memory" => used.contains(""),
+                    "memory" => used_sizes.contains(""),
                     pool => pool
                         .strip_prefix("hugepages-")
-                        .is_some_and(|size| used.contains(size)),
+                        .is_some_and(|size| used_sizes.contains(size)),
                 });
-            let of_pods = requests::of_other_pods(node)
-                .filter(|_| used.contains(""))
+            let pod_memory = requests::other_pods_memory(node)
+                .filter(|_| used_sizes.contains(""))
                 .unwrap_or_default();
-            let usable = pools.filter_map(|(_, cell)| quantity(cell));
+            let usable = pools.filter_map(|(_, cell)| parse_quantity(cell));
             if node.field("statusallocatablememory").is_some() {
-                record.host.reserve = Some(usable.fold(record.host.memory, less).plus(of_pods));
+                record.host.reserve = Some(
+                    usable
+                        .fold(record.host.memory, saturating_sub)
+                        .plus(pod_memory),
+                );
             }
         }
-        let is_exact = used.len() == 1
+        let is_exact = used_sizes.len() == 1
             && nodes
                 .values()
                 .any(|node| node.field("statusallocatablememory").is_some());
@@ -363,16 +376,19 @@ fn apply_huge_pages(inventory: &mut Inventory, lists: &[List<'_>]) {
                 file: cluster.to_owned(),
                 ..Origin::default()
             };
-            inventory.set(origin, |plan| {
+            inventory.add_fact(origin, |plan| {
                 plan.policy.vm_overhead = Some(VmOverhead::Fixed(units::Memory::ZERO))
             });
         }
         for record in inventory
             .vms
             .iter_mut()
-            .filter(|one| !is_exact && is_here(&one.cluster.name))
+            .filter(|record| !is_exact && is_in_cluster(&record.cluster.name))
         {
-            if let Some(size) = of_vms.get(&record.id).filter(|size| !size.is_empty()) {
+            if let Some(size) = vm_page_sizes
+                .get(&record.id)
+                .filter(|size| !size.is_empty())
+            {
                 record.flag(&MIXED_PAGES, size);
             }
         }

@@ -1,4 +1,4 @@
-//! Stage 5: the export formats of each tool: column headers, fields and units.
+//! Stage 5: defines the column headers, fields and units of each tool's export formats.
 //!
 //! Headers are compared without case, spaces, punctuation and unit, so that `Memory Assigned (GB)`,
 //! `MemoryAssigned` and `memory_assigned` match. A nested JSON field has its path as its
@@ -15,11 +15,11 @@ mod hyperv;
 pub(crate) mod hyperv_witness;
 pub(crate) mod kubernetes;
 pub(crate) mod kubevirt;
+mod misc_tools;
 pub(crate) mod nutanix;
 pub(crate) mod nutanix_collector;
 mod opennebula;
 mod openstack;
-mod others;
 mod ovirt;
 mod powercli;
 mod proxmox;
@@ -33,29 +33,30 @@ mod xen;
 use std::sync::LazyLock;
 
 use crate::base::Lookup;
-use crate::cells::list::{Entry, List};
-use crate::headers::columns::{Column, Columns, listed};
-use crate::headers::header::{Header, Recognised, RowKind};
+use crate::cells::mapped_table::{Entry, MappedTable};
+use crate::headers::columns::{Column, ColumnPatterns, split_commas};
+use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::model::{CheckKind, ClusterManager, ImportNote, NoteResult, PlatformId, QuorumRule};
 
-/// A table that a tool writes. In its texts commas part titles of which one is enough.
+/// A table format that a tool exports. In its header lists, commas separate alternatives.
 #[derive(Debug)]
 pub(crate) struct Format {
-    /// What people call it.
+    /// The display name, which also identifies the format.
     pub(crate) name: &'static str,
     pub(crate) rows: RowKind,
-    /// Titles that it has: `name; memory, ram`.
-    pub(crate) needs: &'static str,
-    /// Titles that it never has: `vcpu, cpu`; empty: none are known.
-    pub(crate) never: &'static str,
-    /// Columns with their titles: `(Memory, "memory, ram")`.
-    pub(crate) reads: Columns,
-    /// The unit of memory where the title has none; empty: assumed from the amounts.
-    pub(crate) memory: &'static str,
+    /// The required headers, separated by semicolons, as in `name; memory, ram`.
+    pub(crate) required: &'static str,
+    /// Headers that rule out this format, as in `vcpu, cpu`. May be empty.
+    pub(crate) forbidden: &'static str,
+    /// The columns to read and their headers, as in `(Memory, "memory, ram")`.
+    pub(crate) reads: ColumnPatterns,
+    /// The unit for memory headers without one. If empty, it is inferred from the values.
+    pub(crate) memory_unit: &'static str,
     pub(crate) platform: Option<PlatformId>,
-    /// Only rows with one of these values in this column, if the table has it: `type: qemu, lxc`.
-    only: &'static str,
+    /// A column and its accepted values, as in `type: qemu, lxc`. All rows are read if this is
+    /// empty or the table lacks the column.
+    row_filter: &'static str,
     /// Completes the record of each VM, after the columns of `reads` are read.
     pub(crate) on_vm: fn(&Entry<'_>, &mut VmRecord),
     /// The same for each host.
@@ -67,11 +68,12 @@ struct Vendor {
     /// Its heading in the manual.
     name: &'static str,
     formats: &'static [Format],
-    /// Runs if the input has one of the formats, after all tables are joined and before the clusters
-    /// are identified. It gets the lists of all vendors.
-    finish: fn(&mut Inventory, &[List<'_>]),
-    /// What to import besides, if its VM lists cannot contain placement rules. Its clusters then get
-    /// a note about rules: `Read` with a table of rules, and `NotExported` without one.
+    /// Runs if the input has one of the formats, after all tables are joined and before the
+    /// clusters are identified. It receives the tables of all vendors.
+    finish: fn(&mut Inventory, &[MappedTable<'_>]),
+    /// The additional export to recommend if the VM tables cannot contain placement rules. If set,
+    /// the clusters get a note about rules, which is `Read` with a rule table and `NotExported`
+    /// without one.
     rules_source: &'static str,
 }
 
@@ -85,20 +87,20 @@ impl Vendor {
         }
     }
 
-    fn wrote(&self, list: &List<'_>) -> bool {
-        is_of(list, self.formats)
+    fn exported(&self, table: &MappedTable<'_>) -> bool {
+        has_format(table, self.formats)
     }
 
-    fn note_rules(&self, inventory: &mut Inventory, lists: &[List<'_>]) {
-        let of = |kind| {
-            lists
+    fn note_rules(&self, inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+        let tables_of_kind = |kind| {
+            tables
                 .iter()
-                .filter(move |list| list.kind == kind && self.wrote(list))
+                .filter(move |table| table.kind == kind && self.exported(table))
         };
-        for vms in of(RowKind::Vms) {
-            let is_beside =
-                |rules: &List<'_>| rules.cluster.is_empty() || rules.cluster == vms.cluster;
-            let note = if of(RowKind::Rules).any(is_beside) {
+        for vms in tables_of_kind(RowKind::Vms) {
+            let covers_cluster =
+                |rules: &MappedTable<'_>| rules.cluster.is_empty() || rules.cluster == vms.cluster;
+            let note = if tables_of_kind(RowKind::Rules).any(covers_cluster) {
                 ImportNote::read(CheckKind::Rules)
             } else {
                 let text = format!(
@@ -107,42 +109,43 @@ impl Vendor {
                 );
                 ImportNote::new(CheckKind::Rules, NoteResult::NotExported, text)
             };
-            inventory.note_list(vms, &note);
+            inventory.add_note_for_table(vms, &note);
         }
     }
 }
 
-/// Runs the code of each vendor that has a list in the input.
-pub(crate) fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
+/// Runs the post-processing of each vendor that has a table in the input.
+pub(crate) fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     for vendor in VENDORS {
-        if lists.iter().any(|list| vendor.wrote(list)) {
-            (vendor.finish)(inventory, lists);
+        if tables.iter().any(|table| vendor.exported(table)) {
+            (vendor.finish)(inventory, tables);
             if !vendor.rules_source.is_empty() {
-                vendor.note_rules(inventory, lists);
+                vendor.note_rules(inventory, tables);
             }
         }
     }
 }
 
-/// Notes for each cluster with VMs in some formats that they cannot contain placement rules.
-fn note_no_rules(inventory: &mut Inventory, lists: &[List<'_>], formats: &[Format]) {
+/// Adds a note that placement rules were not exported to each cluster with a table in one of
+/// `formats`.
+fn note_no_rules(inventory: &mut Inventory, tables: &[MappedTable<'_>], formats: &[Format]) {
     let text = "This export cannot contain all placement rules. Add those that the cluster has.";
     let note = ImportNote::new(CheckKind::Rules, NoteResult::NotExported, text);
-    for list in lists.iter().filter(|list| is_of(list, formats)) {
-        inventory.note_list(list, &note);
+    for table in tables.iter().filter(|table| has_format(table, formats)) {
+        inventory.add_note_for_table(table, &note);
     }
 }
 
 /// Records which management server restarts and moves the VMs of some formats. Its hosts need no quorum.
 fn set_manager(
     inventory: &mut Inventory,
-    lists: &[List<'_>],
+    tables: &[MappedTable<'_>],
     formats: &[Format],
     manager: ClusterManager,
 ) {
-    for list in lists.iter().filter(|list| is_of(list, formats)) {
-        for origin in inventory.origins_of(list) {
-            inventory.set(origin, move |plan| {
+    for table in tables.iter().filter(|table| has_format(table, formats)) {
+        for origin in inventory.origins_of(table) {
+            inventory.add_fact(origin, move |plan| {
                 if plan.platform == PlatformId::KvmPacemaker {
                     plan.policy.manager = Some(manager);
                 }
@@ -152,33 +155,33 @@ fn set_manager(
     }
 }
 
-fn is_of(list: &List<'_>, formats: &[Format]) -> bool {
-    formats.iter().any(|format| format.name == list.format)
+fn has_format(table: &MappedTable<'_>, formats: &[Format]) -> bool {
+    formats.iter().any(|format| format.name == table.format)
 }
 
-/// The rows of all lists of one format.
-fn rows<'l>(lists: &'l [List<'_>], format: &str) -> impl Iterator<Item = Entry<'l>> {
-    let lists = lists.iter().filter(move |list| list.format == format);
-    lists.flat_map(|list| list.entries())
+/// The rows of all tables of one format.
+fn rows<'l>(tables: &'l [MappedTable<'_>], format: &str) -> impl Iterator<Item = Entry<'l>> {
+    let tables = tables.iter().filter(move |table| table.format == format);
+    tables.flat_map(|table| table.entries())
 }
 
 impl Format {
-    /// What formats have in common that no platform writes.
+    /// Default values for a format that belongs to no particular platform.
     const ANY: Format = Format {
         name: "",
         rows: RowKind::Vms,
-        needs: "",
-        never: "",
+        required: "",
+        forbidden: "",
         reads: &[],
-        memory: "",
+        memory_unit: "",
         platform: None,
-        only: "",
+        row_filter: "",
         on_vm: |_, _| {},
         on_host: |_, _| {},
     };
 
-    /// What the formats of a platform have in common.
-    const fn of(platform: PlatformId) -> Format {
+    /// Default values for the formats of a platform.
+    const fn for_platform(platform: PlatformId) -> Format {
         Format {
             platform: Some(platform),
             ..Format::ANY
@@ -186,31 +189,32 @@ impl Format {
     }
 
     /// The required headers, each with its alternatives.
-    fn needed(&self) -> impl Iterator<Item = &'static str> {
-        self.needs.split([';']).map(str::trim_ascii)
+    fn required_headers(&self) -> impl Iterator<Item = &'static str> {
+        self.required.split([';']).map(str::trim_ascii)
     }
 
     /// The column that selects the rows of this format, and the values that it must have.
-    pub(crate) fn only(&self) -> Option<(&'static str, &'static str)> {
-        self.only.split_once(':')
+    pub(crate) fn row_filter(&self) -> Option<(&'static str, &'static str)> {
+        self.row_filter.split_once(':')
     }
 
-    /// Whether a table of it lists all hosts that a cluster has, with or without a word about
-    /// which cluster: those of Proxmox VE, of a pool or a region, and `Get-ClusterNode`.
+    /// Whether a table in this format lists all hosts of one cluster, even if it does not name the
+    /// cluster. This applies to Proxmox VE, Xen pools, OpenStack regions and `Get-ClusterNode`.
     pub(crate) fn is_whole_cluster(&self) -> bool {
         let mut columns = self.reads.iter();
         let names_clusters = columns.any(|(column, _)| *column == Column::Cluster);
         let lists_all = ["xe host-list", "hypervisors of OpenStack"].contains(&self.name);
         let has_votes = self
-            .needed()
-            .flat_map(listed)
-            .any(|title| title == "nodeweight");
-        !self.only.is_empty() && !names_clusters || lists_all || has_votes
+            .required_headers()
+            .flat_map(split_commas)
+            .any(|header| header == "nodeweight");
+        !self.row_filter.is_empty() && !names_clusters || lists_all || has_votes
     }
 
-    /// Whether a table of it lists the guests of one node, unless it names nodes.
+    /// Whether a table in this format lists the guests of a single node, unless it has a node
+    /// column.
     pub(crate) fn lists_one_node(&self) -> bool {
-        self.needs == proxmox::GUESTS_OF_A_NODE
+        self.required == proxmox::NODE_GUEST_HEADERS
     }
 }
 
@@ -231,123 +235,139 @@ const VENDORS: &[Vendor] = &[
     cloudstack::VENDOR,
     opennebula::VENDOR,
     proxmox::VENDOR,
-    others::VENDOR,
+    misc_tools::VENDOR,
     assessments::VENDOR,
 ];
 
-fn all() -> impl Iterator<Item = &'static Format> {
+fn all_formats() -> impl Iterator<Item = &'static Format> {
     VENDORS.iter().flat_map(|vendor| vendor.formats)
 }
 
-/// The format that a table would be if it had one more column, and the title of that.
-pub(crate) fn nearly(header: &Header) -> Option<(&'static Format, &'static str)> {
-    const LEAST: usize = 3;
-    all().find_map(|format| {
-        let mut missing = format.needed().filter(|titles| !header.has_key(titles));
-        let first = listed(missing.next()?).next()?;
-        let is_near = format.needed().count() > LEAST && missing.next().is_none();
+/// Finds a format for which exactly one required header is missing, and returns it with that
+/// header.
+pub(crate) fn near_match(header: &HeaderRow) -> Option<(&'static Format, &'static str)> {
+    const MIN_MATCHING_HEADERS: usize = 3;
+    all_formats().find_map(|format| {
+        let mut missing = format
+            .required_headers()
+            .filter(|headers| !header.has_key(headers));
+        let first = split_commas(missing.next()?).next()?;
+        let is_near =
+            format.required_headers().count() > MIN_MATCHING_HEADERS && missing.next().is_none();
         is_near.then_some((format, first))
     })
 }
 
-/// What a format needs, taken apart.
+/// The parsed required headers of a format.
 #[derive(Clone)]
-struct Needs {
-    /// The place of the format among all.
+struct FormatSignature {
+    /// The format's position in [`all_formats`]. Lower ranks take precedence.
     rank: usize,
     format: &'static Format,
-    /// Of each list one key is enough.
+    /// The alternative keys for each required header.
     keys: Vec<Vec<&'static str>>,
 }
 
-impl Needs {
-    fn are_met(&self, header: &Header) -> bool {
-        let has_one = |keys: &Vec<&str>| keys.iter().any(|key| header.place(key).is_some());
-        let never = self.format.never;
-        self.keys.iter().all(has_one) && (never.is_empty() || !header.has_key(never))
+impl FormatSignature {
+    fn matches(&self, header: &HeaderRow) -> bool {
+        let has_any = |keys: &Vec<&str>| keys.iter().any(|key| header.find_key(key).is_some());
+        let forbidden = self.format.forbidden;
+        self.keys.iter().all(has_any) && (forbidden.is_empty() || !header.has_key(forbidden))
 // A user's table of hosts or VMs may also name their devices.
 && !(self.format.rows == RowKind::Devices && header.has_memory())
     }
 }
 
-/// The formats by the keys of the last title that they need, which few others have: every header is held against
-/// all formats, more than once.
-static BY_KEY: LazyLock<Lookup<&str, Vec<Needs>>> = LazyLock::new(|| {
-    let mut by_key: Lookup<&str, Vec<Needs>> = Lookup::default();
-    for (rank, format) in all().enumerate() {
-        let keys = format.needed().map(|one| listed(one).collect()).collect();
-        let needs = Needs { rank, format, keys };
-        for key in needs.keys.last().into_iter().flatten() {
-            by_key.entry(key).or_default().push(needs.clone());
+/// The formats, indexed by their last required header, which few other formats share. This avoids
+/// repeatedly comparing each header row with every format.
+static FORMATS_BY_KEY: LazyLock<Lookup<&str, Vec<FormatSignature>>> = LazyLock::new(|| {
+    let mut by_key: Lookup<&str, Vec<FormatSignature>> = Lookup::default();
+    for (rank, format) in all_formats().enumerate() {
+        let keys = format
+            .required_headers()
+            .map(|alternatives| split_commas(alternatives).collect())
+            .collect();
+        let signature = FormatSignature { rank, format, keys };
+        for key in signature.keys.last().into_iter().flatten() {
+            by_key.entry(key).or_default().push(signature.clone());
         }
     }
     by_key
 });
 
 /// The formats of a table: one, or one for each kind of its rows.
-pub(crate) fn recognised(header: &Header) -> Vec<&'static Format> {
+pub(crate) fn matching_formats(header: &HeaderRow) -> Vec<&'static Format> {
     let candidates = header
-        .titles()
-        .filter_map(|title| BY_KEY.get(title.key.as_str()));
-    let mut candidates: Vec<&Needs> = candidates.flatten().collect();
-    candidates.sort_unstable_by_key(|needs| needs.rank);
+        .columns()
+        .filter_map(|column| FORMATS_BY_KEY.get(column.key.as_str()));
+    let mut candidates: Vec<&FormatSignature> = candidates.flatten().collect();
+    candidates.sort_unstable_by_key(|signature| signature.rank);
     // A header may occur in thousands of columns.
-    candidates.dedup_by_key(|needs| needs.rank);
-    let mut fitting = candidates
+    candidates.dedup_by_key(|signature| signature.rank);
+    let mut matching = candidates
         .into_iter()
-        .filter(|needs| needs.are_met(header))
-        .map(|needs| needs.format);
-    let Some(first) = fitting.next() else {
+        .filter(|signature| signature.matches(header))
+        .map(|signature| signature.format);
+    let Some(first) = matching.next() else {
         return Vec::new();
     };
-    let mut found = vec![first];
-    if first.only().is_some() {
+    let mut formats = vec![first];
+    if first.row_filter().is_some() {
         // The first format for a kind of rows is the right one.
-        for format in fitting.filter(|format| format.only().is_some()) {
-            if !found.iter().any(|known| known.only == format.only) {
-                found.push(format);
+        for format in matching.filter(|format| format.row_filter().is_some()) {
+            if !formats
+                .iter()
+                .any(|existing| existing.row_filter == format.row_filter)
+            {
+                formats.push(format);
             }
         }
     }
-    found
+    formats
 }
 
-/// Whether it is clear what the rows below a header are.
-pub(crate) fn is_known(header: &Header) -> bool {
-    matches!(header.recognised(), Recognised::As(_)) || !recognised(header).is_empty()
+/// Whether a header identifies the row kind or a vendor format.
+pub(crate) fn is_known(header: &HeaderRow) -> bool {
+    matches!(header.recognize(), Recognized::As(_)) || !matching_formats(header).is_empty()
 }
 
 /// The tables of `docs/import-formats.md`: each format with its identifying headers and the
 /// columns that are read.
-pub fn described() -> String {
+pub fn formats_markdown() -> String {
     let mut text = String::new();
     for vendor in VENDORS {
         text += &format!("## {}\n\n", vendor.name);
         text += "| Format | Identified by | Columns read | Memory unit |\n|---|---|---|---|\n";
         for format in vendor.formats {
-            let needs = format.needed().map(|titles| code(titles, " or "));
-            let needs: Vec<String> = needs.collect();
-            let read = format.reads.iter();
-            let read =
-                read.map(|&(column, titles)| format!("{} ({})", words(column), code(titles, ", ")));
-            let read: Vec<String> = read.collect();
-            let unit = match format.memory {
+            let required = format
+                .required_headers()
+                .map(|headers| code_spans(headers, " or "));
+            let required: Vec<String> = required.collect();
+            let columns = format.reads.iter();
+            let columns = columns.map(|&(column, headers)| {
+                format!("{} ({})", column_label(column), code_spans(headers, ", "))
+            });
+            let columns: Vec<String> = columns.collect();
+            let unit = match format.memory_unit {
                 "b" => "bytes",
                 "kib" => "KiB",
                 "mib" => "MiB",
                 "gib" => "GiB",
                 _ => "–",
             };
-            let only = format.only().map_or(String::new(), |(key, values)| {
-                format!("; only rows whose `{key}` is {}", code(values, " or "))
+            let row_filter = format.row_filter().map_or(String::new(), |(key, values)| {
+                format!(
+                    "; only rows whose `{key}` is {}",
+                    code_spans(values, " or ")
+                )
             });
-            let never = match format.never {
+            let never = match format.forbidden {
                 "" => String::new(),
-                never => format!("; without {}", code(never, ", ")),
+                forbidden => format!("; without {}", code_spans(forbidden, ", ")),
             };
-            let (needs, read) = (needs.join("; "), read.join("; "));
+            let (required, columns) = (required.join("; "), columns.join("; "));
             text += &format!(
-                "| {} | {needs}{never}{only} | {read} | {unit} |\n",
+                "| {} | {required}{never}{row_filter} | {columns} | {unit} |\n",
                 format.name
             );
         }
@@ -356,13 +376,15 @@ pub fn described() -> String {
     text
 }
 
-fn code(titles: &str, between: &str) -> String {
-    let titles: Vec<String> = listed(titles).map(|title| format!("`{title}`")).collect();
-    titles.join(between)
+fn code_spans(headers: &str, separator: &str) -> String {
+    let headers: Vec<String> = split_commas(headers)
+        .map(|header| format!("`{header}`"))
+        .collect();
+    headers.join(separator)
 }
 
-/// What a column holds, in words: `MemoryInUse` is “memory in use”.
-fn words(column: Column) -> String {
+/// Converts a variant name such as `MemoryInUse` to “memory in use”.
+fn column_label(column: Column) -> String {
     let mut words = String::new();
     for letter in format!("{column:?}").chars() {
         if letter.is_uppercase() && !words.is_empty() {

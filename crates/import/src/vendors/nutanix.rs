@@ -6,11 +6,11 @@
 //! source.
 
 use super::{Format, Vendor};
-use crate::cells::list::List;
+use crate::cells::mapped_table::MappedTable;
 use crate::clusters::cluster::ClusterName;
 use crate::facts::Origin;
 use crate::headers::columns::Column::*;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::inventory::Inventory;
 use crate::model::{CheckKind, ImportNote, NoteResult, Plan, PlatformId, Protection, StorageKind};
 use crate::settings::storage_memory::is_controller;
@@ -24,7 +24,7 @@ const FACTOR: &str = "configredundancyfactor, statusresourcesconfigredundancyfac
 /// The node failures that the cluster tolerates now, in v4.
 const TOLERANCE: &str = "configfaulttolerancestatecurrentmaxfaulttolerance";
 
-const AHV: Format = Format::of(PlatformId::NutanixAhv);
+const AHV: Format = Format::for_platform(PlatformId::NutanixAhv);
 
 pub(super) const VENDOR: Vendor = Vendor {
     finish,
@@ -35,7 +35,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: CLUSTERS,
         rows: RowKind::Clusters,
-        needs: "name, statusname; extid, uuid, metadatauuid; \
+        required: "name, statusname; extid, uuid, metadatauuid; \
                 configredundancyfactor, statusresourcesconfigredundancyfactor, \
                 clusterredundancystatecurrentredundancyfactor, configclusterfunction, \
                 configfaulttolerancestatecurrentmaxfaulttolerance",
@@ -51,7 +51,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "VMs among the groups of Prism Central",
         rows: RowKind::Vms,
-        needs: "entityid; vmname; numvcpus; memorysize",
+        required: "entityid; vmname; numvcpus; memorysize",
         reads: &[
             (Id, "entityid"),
             (Name, "vmname"),
@@ -61,13 +61,13 @@ const FORMATS: &[Format] = &[
             (CurrentHost, "nodename"),
             (Cluster, "clustername"),
         ],
-        memory: "b",
+        memory_unit: "b",
         ..AHV
     },
     Format {
         name: "hosts of Nutanix Prism",
         rows: RowKind::Hosts,
-        needs: "name; numcpucores; memorycapacity",
+        required: "name; numcpucores; memorycapacity",
         reads: &[
             (Id, "uuid"),
             (Name, "name"),
@@ -81,13 +81,13 @@ const FORMATS: &[Format] = &[
             (Cluster, "clustername, clusteruuid"),
             (Source, "clusteruuid"),
         ],
-        memory: "b",
+        memory_unit: "b",
         ..AHV
     },
     Format {
         name: "VMs of Nutanix Prism",
         rows: RowKind::Vms,
-        needs: "name; numvcpus; memory; numcorespervcpu, hostuuid",
+        required: "name; numvcpus; memory; numcorespervcpu, hostuuid",
         reads: &[
             (Id, "uuid"),
             (Name, "name"),
@@ -102,26 +102,26 @@ const FORMATS: &[Format] = &[
             (Cluster, "clustername, clusteruuid"),
             (Source, "clusteruuid"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..AHV
     },
     Format {
         name: "Prism's table of hosts",
         rows: RowKind::Hosts,
-        needs: "hostname; cvmip, hypervisor; cpucapacity; memorycapacity",
+        required: "hostname; cvmip, hypervisor; cpucapacity; memorycapacity",
         reads: &[
             (Name, "hostname"),
             (Memory, "memorycapacity"),
             (TotalClock, "cpucapacity"),
             (Cluster, "cluster, clustername"),
         ],
-        memory: "gib",
+        memory_unit: "gib",
         ..AHV
     },
     Format {
         name: "Prism's table of VMs",
         rows: RowKind::Vms,
-        needs: "vmname; cores; memorycapacity; controllerreadiops, flashmode, backupandrecovery",
+        required: "vmname; cores; memorycapacity; controllerreadiops, flashmode, backupandrecovery",
         reads: &[
             (Name, "vmname"),
             (Memory, "memorycapacity"),
@@ -131,13 +131,13 @@ const FORMATS: &[Format] = &[
             (CurrentHost, "host"),
             (Cluster, "cluster, clustername"),
         ],
-        memory: "gib",
+        memory_unit: "gib",
         ..AHV
     },
     Format {
         name: "ncli host list",
         rows: RowKind::Hosts,
-        needs: "name; numberofcpucores; memory",
+        required: "name; numberofcpucores; memory",
         reads: &[
             (Id, "uuid"),
             (Name, "name"),
@@ -147,13 +147,13 @@ const FORMATS: &[Format] = &[
             (HostState, "hoststatus"),
             (Maintenance, "undermaintenancemode"),
         ],
-        memory: "gib",
+        memory_unit: "gib",
         ..AHV
     },
     Format {
         name: "ncli vm list",
         rows: RowKind::Vms,
-        needs: "name; memory; virtualcpus; hypervisorhostname, hypervisorhostuuid",
+        required: "name; memory; virtualcpus; hypervisorhostname, hypervisorhostuuid",
         reads: &[
             (Id, "uuid"),
             (Name, "name"),
@@ -161,13 +161,13 @@ const FORMATS: &[Format] = &[
             (Vcpus, "virtualcpus"),
             (CurrentHost, "hypervisorhostuuid, hypervisorhostname"),
         ],
-        memory: "gib",
+        memory_unit: "gib",
         ..AHV
     },
     Format {
         name: "hosts of Nutanix Prism v3",
         rows: RowKind::Hosts,
-        needs: "statusname, specname; statusresourcesmemorycapacity; statusresourcesnumcpucores",
+        required: "statusname, specname; statusresourcesmemorycapacity; statusresourcesnumcpucores",
         reads: &[
             (Id, "metadatauuid"),
             (Name, "statusname, specname"),
@@ -181,13 +181,13 @@ const FORMATS: &[Format] = &[
             ),
             (Source, "statusclusterreferenceuuid"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..AHV
     },
     Format {
         name: "VMs of Nutanix Prism v3",
         rows: RowKind::Vms,
-        needs: "statusname, specname; statusresourcesmemorysize, specresourcesmemorysize",
+        required: "statusname, specname; statusresourcesmemorysize, specresourcesmemorysize",
         reads: &[
             (Id, "metadatauuid"),
             (Name, "statusname, specname"),
@@ -211,13 +211,13 @@ const FORMATS: &[Format] = &[
             ),
             (Source, "statusclusterreferenceuuid"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..AHV
     },
     Format {
         name: "hosts of Nutanix Prism v4",
         rows: RowKind::Hosts,
-        needs: "hostname; memorysize; numberofcpucores",
+        required: "hostname; memorysize; numberofcpucores",
         reads: &[
             (Id, "extid"),
             (Name, "hostname"),
@@ -231,13 +231,13 @@ const FORMATS: &[Format] = &[
             (Cluster, "clustername, clusteruuid, clusterextid"),
             (Source, "clusteruuid, clusterextid"),
         ],
-        memory: "b",
+        memory_unit: "b",
         ..AHV
     },
     Format {
         name: "VMs of Nutanix Prism v4",
         rows: RowKind::Vms,
-        needs: "name; memorysize; numsockets; numcorespersocket",
+        required: "name; memorysize; numsockets; numcorespersocket",
         reads: &[
             (Id, "extid"),
             (Name, "name"),
@@ -251,25 +251,26 @@ const FORMATS: &[Format] = &[
             (Cluster, "clustername, clusterextid"),
             (Source, "clusterextid"),
         ],
-        memory: "b",
+        memory_unit: "b",
         ..AHV
     },
 ];
 
 /// Records the redundancy that each cluster has now.
-fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
-    super::note_no_rules(inventory, lists, FORMATS);
-    for entry in super::rows(lists, CLUSTERS) {
+fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    super::note_no_rules(inventory, tables, FORMATS);
+    for entry in super::rows(tables, CLUSTERS) {
         let functions = entry.field("configclusterfunction, statusresourcesconfigservicelist");
         let number = |keys| entry.field(keys)?.parse::<u32>().ok();
         let by_factor = number(FACTOR).map(|factor| factor.saturating_sub(1));
         let tolerated = by_factor.into_iter().chain(number(TOLERANCE)).min();
-        let is_prism_central = functions.is_some_and(|all| all.contains("PRISM_CENTRAL"));
+        let is_prism_central =
+            functions.is_some_and(|functions| functions.contains("PRISM_CENTRAL"));
         let Some(tolerated) = tolerated.filter(|_| !is_prism_central) else {
             continue;
         };
         let origin = Origin {
-            cluster: ClusterName::new(&entry.owned(Id)),
+            cluster: ClusterName::new(&entry.text_or_empty(Id)),
             ..Origin::default()
         };
         if tolerated == 0 {
@@ -277,7 +278,7 @@ fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
             let note = ImportNote::new(CheckKind::Storage, NoteResult::Failed, text);
             inventory.note(origin.clone(), note);
         }
-        inventory.set(origin, move |plan| {
+        inventory.add_fact(origin, move |plan| {
             plan.storage.kind = Some(StorageKind::Nutanix);
             plan.storage.protection = Some(match tolerated {
                 0 | 1 => Protection::TwoCopies,
@@ -287,19 +288,20 @@ fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
     }
 }
 
-/// Controller VMs show that a cluster has Nutanix storage, whatever its hypervisor.
+/// Sets Nutanix storage for each cluster that has controller VMs, regardless of its hypervisor.
 pub(crate) fn record_controllers(inventory: &mut Inventory) {
     let controllers = inventory
         .vms
         .iter()
-        .filter(|one| is_controller(&one.vm.name));
+        .filter(|record| is_controller(&record.vm.name));
     let origins: Vec<Origin> = controllers.map(|record| record.origin()).collect();
     for origin in origins {
-        inventory.set(origin, count_controllers_once);
+        inventory.add_fact(origin, count_controllers_once);
     }
 }
 
-/// The default host reserve includes a controller VM, so a host with a listed one gets less.
+/// Reserves only the hypervisor's memory on hosts whose controller VM is listed, because the
+/// default reserve already includes a controller.
 fn count_controllers_once(plan: &mut Plan) {
     plan.storage.kind.get_or_insert(StorageKind::Nutanix);
     let platform = plan.platform_facts();

@@ -6,7 +6,7 @@
 use super::{Format, Vendor};
 use crate::decode::source::{Source as Sheet, Sources};
 use crate::headers::columns::Column::*;
-use crate::headers::header::{Header, RowKind};
+use crate::headers::header_row::{HeaderRow, RowKind};
 
 const MEMORY: &str = "Nutanix Collector vMemory";
 
@@ -16,7 +16,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: MEMORY,
         rows: RowKind::Vms,
-        needs: "vmname; powerstate; size; peak; moid, uuid",
+        required: "vmname; powerstate; size; peak; moid, uuid",
         reads: &[
             (Id, "moid, uuid"),
             (Name, "vmname"),
@@ -24,14 +24,14 @@ const FORMATS: &[Format] = &[
             (Power, "powerstate"),
             (Cluster, "clustername"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..Format::ANY
     },
     Format {
         name: "Nutanix Collector vCPU",
         rows: RowKind::VmFacts,
-        needs: "vmname; powerstate; vcpus; peak; moid, uuid",
-        never: "memory, ram",
+        required: "vmname; powerstate; vcpus; peak; moid, uuid",
+        forbidden: "memory, ram",
         reads: &[
             (Id, "moid, uuid"),
             (Name, "vmname"),
@@ -43,8 +43,8 @@ const FORMATS: &[Format] = &[
     Format {
         name: "Nutanix Collector vInfo",
         rows: RowKind::VmFacts,
-        needs: "vmname; moid, uuid; hostmoid",
-        never: "memory, ram",
+        required: "vmname; moid, uuid; hostmoid",
+        forbidden: "memory, ram",
         reads: &[
             (Id, "moid, uuid"),
             (Name, "vmname"),
@@ -57,7 +57,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "Nutanix Collector vHosts",
         rows: RowKind::Hosts,
-        needs: "cpucores; memorysize; moid",
+        required: "cpucores; memorysize; moid",
         reads: &[
             (Id, "moid"),
             (Name, "hostname, host, name, hostip, moid"),
@@ -68,14 +68,14 @@ const FORMATS: &[Format] = &[
             (Maintenance, "maintenancemode"),
             (Cluster, "clustername, cluster"),
         ],
-        memory: "gib",
+        memory_unit: "gib",
         ..Format::ANY
     },
     Format {
         name: "Nutanix Collector vCluster",
         rows: RowKind::Clusters,
-        needs: "datacenter; clustername; moid",
-        never: "vmname, vm, hostname, host, name",
+        required: "datacenter; clustername; moid",
+        forbidden: "vmname, vm, hostname, host, name",
         reads: &[(Id, "moid"), (Name, "clustername")],
         ..Format::ANY
     },
@@ -83,9 +83,9 @@ const FORMATS: &[Format] = &[
 
 /// Whether a sheet is vmList, which repeats the VMs of vMemory without their ids and hosts.
 pub(crate) fn is_summary(sheet: &Sheet, sources: &Sources) -> bool {
-    let is_memory = |other: &Sheet| {
-        let header = other.sheet.rows().next().map(|row| Header::new(&row));
-        let formats = header.map(|header| super::recognised(&header));
+    let is_memory_sheet = |other: &Sheet| {
+        let header = other.sheet.rows().next().map(|row| HeaderRow::new(&row));
+        let formats = header.map(|header| super::matching_formats(&header));
         formats
             .into_iter()
             .flatten()
@@ -95,5 +95,5 @@ pub(crate) fn is_summary(sheet: &Sheet, sources: &Sources) -> bool {
         .sheets
         .iter()
         .filter(|other| other.file == sheet.file);
-    sheet.sheet.name.eq_ignore_ascii_case("vmList") && siblings.any(is_memory)
+    sheet.sheet.name.eq_ignore_ascii_case("vmList") && siblings.any(is_memory_sheet)
 }

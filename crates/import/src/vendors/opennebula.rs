@@ -4,15 +4,15 @@
 
 use super::{Format, Vendor};
 use crate::headers::columns::Column::*;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::model::{ClusterManager, PlatformId};
 
-const KVM: Format = Format::of(PlatformId::KvmPacemaker);
+const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
 
 pub(super) const VENDOR: Vendor = Vendor {
-    finish: |inventory, lists| {
-        super::set_manager(inventory, lists, FORMATS, ClusterManager::Other);
-        super::note_no_rules(inventory, lists, FORMATS);
+    finish: |inventory, tables| {
+        super::set_manager(inventory, tables, FORMATS, ClusterManager::Other);
+        super::note_no_rules(inventory, tables, FORMATS);
     },
     ..Vendor::new("OpenNebula", FORMATS)
 };
@@ -21,7 +21,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "hosts of OpenNebula",
         rows: RowKind::Hosts,
-        needs: "name; hostsharetotalmem, hostsharemaxmem; hostsharetotalcpu, hostsharemaxcpu",
+        required: "name; hostsharetotalmem, hostsharemaxmem; hostsharetotalcpu, hostsharemaxcpu",
         reads: &[
             (Id, "id"),
             (Name, "name"),
@@ -30,13 +30,13 @@ const FORMATS: &[Format] = &[
             (NebulaHost, "state"),
             (Cluster, "cluster, clusterid"),
         ],
-        memory: "kib",
+        memory_unit: "kib",
         ..KVM
     },
     Format {
         name: "VMs of OpenNebula",
         rows: RowKind::Vms,
-        needs: "name; templatememory; state",
+        required: "name; templatememory; state",
         reads: &[
             (Id, "id"),
             (Name, "name"),
@@ -45,7 +45,7 @@ const FORMATS: &[Format] = &[
             (NebulaVm, "state"),
             (CurrentHost, "historyrecordshistoryhostname"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..KVM
     },
 ];

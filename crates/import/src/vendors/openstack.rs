@@ -5,14 +5,14 @@
 
 use super::{Format, Vendor};
 use crate::headers::columns::Column::*;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::model::{ClusterManager, PlatformId};
 
-const KVM: Format = Format::of(PlatformId::KvmPacemaker);
+const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
 
 pub(super) const VENDOR: Vendor = Vendor {
-    finish: |inventory, lists| {
-        super::set_manager(inventory, lists, FORMATS, ClusterManager::OpenStack)
+    finish: |inventory, tables| {
+        super::set_manager(inventory, tables, FORMATS, ClusterManager::OpenStack)
     },
     rules_source: "the output of openstack server group list --all-projects --long -f json",
     ..Vendor::new("OpenStack", FORMATS)
@@ -22,7 +22,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "hypervisors of OpenStack",
         rows: RowKind::Hosts,
-        needs: "hypervisorhostname; vcpus; memory",
+        required: "hypervisorhostname; vcpus; memory",
         reads: &[
             (Id, "id"),
             (Name, "hypervisorhostname"),
@@ -31,21 +31,21 @@ const FORMATS: &[Format] = &[
             (HostState, "state"),
             (Enabled, "status"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..KVM
     },
     Format {
         name: "compute services of OpenStack",
         rows: RowKind::HostFacts,
-        needs: "binary; host; status; state",
+        required: "binary; host; status; state",
         reads: &[(Name, "host"), (Enabled, "status"), (Live, "state")],
-        only: "binary: nova-compute",
+        row_filter: "binary: nova-compute",
         ..KVM
     },
     Format {
         name: "servers of OpenStack",
         rows: RowKind::Vms,
-        needs: "name; flavorram; flavorvcpus",
+        required: "name; flavorram; flavorvcpus",
         reads: &[
             (Id, "id"),
             (Name, "name"),
@@ -58,13 +58,13 @@ const FORMATS: &[Format] = &[
                 "osextsrvattrhypervisorhostname, osextsrvattrhost, hypervisorhostname",
             ),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..KVM
     },
     Format {
         name: "servers of OpenStack by flavor",
         rows: RowKind::Vms,
-        needs: "name; status; flavorname, flavorid, flavor; \
+        required: "name; status; flavorname, flavorid, flavor; \
                 networks, imagename, image, imageid, osextsrvattrhost, tenantid",
         reads: &[
             (Id, "id"),
@@ -76,13 +76,13 @@ const FORMATS: &[Format] = &[
                 "osextsrvattrhypervisorhostname, osextsrvattrhost, host",
             ),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..KVM
     },
     Format {
         name: "server groups of OpenStack",
         rows: RowKind::Rules,
-        needs: "name; policy, policies; members",
+        required: "name; policy, policies; members",
         reads: &[
             (Name, "name"),
             (KeepTogether, "policy, policies"),
@@ -94,7 +94,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "flavors of OpenStack",
         rows: RowKind::Sizes,
-        needs: "name; ram; vcpus; \
+        required: "name; ram; vcpus; \
                 ispublic, ephemeral, rxtxfactor, osflavoraccessispublic, osflvextdataephemeral",
         reads: &[
             (Id, "id"),
@@ -103,7 +103,7 @@ const FORMATS: &[Format] = &[
             (Disk, "disk"),
             (Vcpus, "vcpus"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..KVM
     },
 ];

@@ -3,17 +3,17 @@
 //! Source: oVirt/ovirt-engine-api-model (`/api/hosts`, `/api/vms`, affinity groups).
 
 use super::{Format, Vendor};
-use crate::cells::list::{Entry, List};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::{states, values};
 use crate::headers::columns::Column::*;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::model::{self, ClusterManager, PlatformId, RuleKind};
-use crate::transforms::rules::{self, Says};
+use crate::transforms::rules::{self, RuleEffect};
 
 const GROUPS: &str = "affinity groups of oVirt";
 
-const KVM: Format = Format::of(PlatformId::KvmPacemaker);
+const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
 
 pub(super) const VENDOR: Vendor = Vendor {
     finish,
@@ -25,7 +25,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: GROUPS,
         rows: RowKind::Rules,
-        needs: "name; vmsvm, vmsruleenabled, hostsruleenabled; positive, vmsruleenabled, hostsruleenabled",
+        required: "name; vmsvm, vmsruleenabled, hostsruleenabled; positive, vmsruleenabled, hostsruleenabled",
         reads: &[
             (Name, "name"),
             (Cluster, "clustername, clusterid"),
@@ -41,7 +41,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "hosts of oVirt",
         rows: RowKind::Hosts,
-        needs: "name; memory; cputopologycores; cpuspeed, maxschedulingmemory, summarytotal",
+        required: "name; memory; cputopologycores; cpuspeed, maxschedulingmemory, summarytotal",
         reads: &[
             (Id, "id"),
             (Name, "name"),
@@ -53,13 +53,13 @@ const FORMATS: &[Format] = &[
             (HostState, "status"),
             (Cluster, "clustername, clusterid"),
         ],
-        memory: "b",
+        memory_unit: "b",
         ..KVM
     },
     Format {
         name: "VMs of oVirt",
         rows: RowKind::Vms,
-        needs: "name; memory; cputopologycores",
+        required: "name; memory; cputopologycores",
         reads: &[
             (Id, "id"),
             (Name, "name"),
@@ -75,13 +75,13 @@ const FORMATS: &[Format] = &[
             (Detail, "origin"),
         ],
         on_vm: read_vm,
-        memory: "b",
+        memory_unit: "b",
         ..KVM
     },
     Format {
         name: "clusters of oVirt",
         rows: RowKind::Clusters,
-        needs: "id; name; virtservice, threadsascores, ballooningenabled",
+        required: "id; name; virtservice, threadsascores, ballooningenabled",
         reads: &[(Id, "id"), (Name, "name")],
         ..KVM
     },
@@ -99,48 +99,48 @@ fn read_vm(entry: &Entry<'_>, record: &mut VmRecord) {
     }
 }
 
-fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
-    super::set_manager(inventory, lists, FORMATS, ClusterManager::Ovirt);
-    let places = inventory.places_of_vms();
-    let find = |called: &String| places.get(called).copied();
-    for entry in super::rows(lists, GROUPS) {
-        let found = [vm_rule(&entry), host_rule(&entry, &inventory.hosts)];
-        if found.iter().all(Option::is_none) {
+fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    super::set_manager(inventory, tables, FORMATS, ClusterManager::Ovirt);
+    let vm_indices = inventory.index_vms();
+    let find_vm = |key: &String| vm_indices.get(key).copied();
+    for entry in super::rows(tables, GROUPS) {
+        let effects = [vm_rule(&entry), host_rule(&entry, &inventory.hosts)];
+        if effects.iter().all(Option::is_none) {
             continue;
         }
         let members = entry.field("vmsvm").unwrap_or_default();
-        for says in found.iter().flatten() {
+        for effect in effects.iter().flatten() {
             rules::apply(
                 &entry,
                 members,
-                says,
+                effect,
                 &mut inventory.vms,
-                &find,
+                &find_vm,
                 &mut inventory.problems,
             );
         }
-        let why = if entry
+        let reason = if entry
             .field("vmlabelsaffinitylabel, hostlabelsaffinitylabel")
             .is_some()
         {
             "it selects VMs or hosts by label"
-        } else if !entry.list().header.has_key("vmsvm") {
+        } else if !entry.table().header.has_key("vmsvm") {
             "the export does not list its VMs"
         } else {
             continue;
         };
         inventory
             .problems
-            .push_for(entry.origin(), rules::not_taken(&entry, why), None);
+            .push_for(entry.origin(), rules::not_imported(&entry, reason), None);
     }
 }
 
 fn flag(entry: &Entry<'_>, keys: &str) -> Option<bool> {
-    states::truth(entry.field(keys)?).ok()
+    states::parse_bool(entry.field(keys)?).ok()
 }
 
 /// The rule among the VMs of a group. Before oVirt 4.1, `positive` and `enforcing` describe it.
-fn vm_rule(entry: &Entry<'_>) -> Option<Says> {
+fn vm_rule(entry: &Entry<'_>) -> Option<RuleEffect> {
     if flag(entry, "vmsruleenabled") == Some(false) {
         return None;
     }
@@ -149,33 +149,36 @@ fn vm_rule(entry: &Entry<'_>) -> Option<Says> {
     } else {
         RuleKind::AntiAffinity
     };
-    Some(Says::Rule(kind, flag(entry, "vmsruleenforcing, enforcing")))
+    Some(RuleEffect::Rule(
+        kind,
+        flag(entry, "vmsruleenforcing, enforcing"),
+    ))
 }
 
 /// The rule between the VMs of a group and its hosts.
-fn host_rule(entry: &Entry<'_>, hosts: &[HostRecord]) -> Option<Says> {
+fn host_rule(entry: &Entry<'_>, hosts: &[HostRecord]) -> Option<RuleEffect> {
     if !flag(entry, "hostsruleenabled")? {
         return None;
     }
-    let mut named = values::names(entry.field("hostshost").unwrap_or_default());
+    let mut host_ids = values::split_names(entry.field("hostshost").unwrap_or_default());
     let is_enforced = flag(entry, "hostsruleenforcing") != Some(false);
-    if named.is_empty() {
+    if host_ids.is_empty() {
         // Without hosts the rule has no effect, unless labels select them.
         return entry
             .field("hostlabelsaffinitylabel")
-            .map(|_| Says::ShouldRunOn(named));
+            .map(|_| RuleEffect::ShouldRunOn(host_ids));
     }
     if flag(entry, "hostsrulepositive") == Some(false) {
-        let is_named = |host: &&HostRecord| named.contains(&host.id);
+        let is_named = |host: &&HostRecord| host_ids.contains(&host.id);
         let cluster = hosts.iter().find(is_named).map(|host| &host.cluster);
         let others = hosts
             .iter()
             .filter(|host| Some(&host.cluster) == cluster && !is_named(host));
-        named = others.map(|host| host.id.clone()).collect();
+        host_ids = others.map(|host| host.id.clone()).collect();
     }
     Some(if is_enforced {
-        Says::MustRunOn(named)
+        RuleEffect::MustRunOn(host_ids)
     } else {
-        Says::ShouldRunOn(named)
+        RuleEffect::ShouldRunOn(host_ids)
     })
 }

@@ -6,15 +6,15 @@ use std::collections::BTreeMap;
 
 use super::gaps::{self, Gap};
 use super::{Format, Vendor, rows};
-use crate::cells::list::List;
+use crate::cells::mapped_table::MappedTable;
 use crate::cells::{states, values};
 use crate::headers::columns::Column::*;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::inventory::Inventory;
 use crate::model::{CheckKind, PlatformId};
 use crate::transforms::rules::UNSUPPORTED;
 
-const VSPHERE: Format = Format::of(PlatformId::Vsphere8);
+const VSPHERE: Format = Format::for_platform(PlatformId::Vsphere8);
 
 const GAPS: [Gap; 2] = [
     (
@@ -25,24 +25,26 @@ const GAPS: [Gap; 2] = [
     gaps::STORAGE,
 ];
 
-fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
-    gaps::note(
+fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    gaps::add_notes(
         inventory,
-        lists,
+        tables,
         &["Get-VM of PowerCLI"],
         &GAPS,
         "vsphere-powercli.ps1",
     );
-    flag_ambiguous_members(inventory, lists);
+    flag_ambiguous_members(inventory, tables);
 }
 
-/// A VM-to-host rule that names a VM may mean any VM with that name, so it applies to none of them.
-fn flag_ambiguous_members(inventory: &mut Inventory, lists: &[List<'_>]) {
+/// Drops and flags VM-to-host rules for VMs that share a name, because the rule could refer to any
+/// of them.
+fn flag_ambiguous_members(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    // Maps each member name to its rule and the number of VMs with that name.
     let mut rules = BTreeMap::new();
-    for entry in rows(lists, "Get-DrsVMHostRule of PowerCLI") {
-        if entry.text(Enabled).map(states::truth) != Some(Ok(false)) {
-            let members = values::names(&entry.owned(Members)).into_iter();
-            rules.extend(members.map(|member| (member, (entry.owned(Name), 0))));
+    for entry in rows(tables, "Get-DrsVMHostRule of PowerCLI") {
+        if entry.text(Enabled).map(states::parse_bool) != Some(Ok(false)) {
+            let members = values::split_names(&entry.text_or_empty(Members)).into_iter();
+            rules.extend(members.map(|member| (member, (entry.text_or_empty(Name), 0))));
         }
     }
     for record in &inventory.vms {
@@ -69,7 +71,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "a cluster of PowerCLI",
         rows: RowKind::Clusters,
-        needs: "name; hafailoverlevel",
+        required: "name; hafailoverlevel",
         reads: &[
             (Name, "name"),
             (HaEnabled, "haenabled"),
@@ -83,13 +85,13 @@ const FORMATS: &[Format] = &[
             (Datacenter, "datacenter"),
             (Source, "vcenter"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..VSPHERE
     },
     Format {
         name: "Get-VMHost of PowerCLI",
         rows: RowKind::Hosts,
-        needs: "name; numcpu; memorytotal",
+        required: "name; numcpu; memorytotal",
         reads: &[
             (Id, "id"),
             (Name, "name"),
@@ -104,13 +106,13 @@ const FORMATS: &[Format] = &[
             (Datacenter, "datacenter, datacentername"),
             (Source, "visdkserver, vcenter, vcenterserver, vcentername"),
         ],
-        memory: "gib",
+        memory_unit: "gib",
         ..VSPHERE
     },
     Format {
         name: "Get-VM of PowerCLI",
         rows: RowKind::Vms,
-        needs: "name; powerstate; numcpu; memory",
+        required: "name; powerstate; numcpu; memory",
         reads: &[
             (Id, "id"),
             (Name, "name"),
@@ -125,13 +127,13 @@ const FORMATS: &[Format] = &[
             (Datacenter, "datacenter, datacentername"),
             (Source, "visdkserver, vcenter, vcenterserver, vcentername"),
         ],
-        memory: "gib",
+        memory_unit: "gib",
         ..VSPHERE
     },
     Format {
         name: "Get-DrsRule of PowerCLI",
         rows: RowKind::Rules,
-        needs: "name; keeptogether; vms, vmids, vmid",
+        required: "name; keeptogether; vms, vmids, vmid",
         reads: &[
             (Name, "name"),
             (Enabled, "enabled"),
@@ -143,7 +145,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "Get-DrsVMHostRule of PowerCLI",
         rows: RowKind::Rules,
-        needs: "name; type; vms, vmgroupmember, vmgroup; \
+        required: "name; type; vms, vmgroupmember, vmgroup; \
                 hosts, vmhosts, vmhostgroupmember, vmhostgroup",
         reads: &[
             (Name, "name"),

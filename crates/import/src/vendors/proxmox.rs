@@ -6,23 +6,23 @@ use super::collected::proxmox::service_id;
 use super::proxmox_cluster::{self, GROUPS, GUESTS, MANAGED, NODES, RULES, STORAGE};
 use super::{Format, Vendor};
 use crate::cells::cpu_load::set_vm_share;
-use crate::cells::list::Entry;
+use crate::cells::mapped_table::Entry;
 use crate::headers::columns::Column::*;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::inventory::VmRecord;
 use crate::model::PlatformId;
 
-/// What a list of Proxmox' resources has.
-const RESOURCES: &str = "type; node; maxmem; maxcpu";
-const RESOURCES_OF_REMOTES: &str = "remote; type; node; maxmem; maxcpu";
+/// The required headers of a `/cluster/resources` table.
+const RESOURCE_HEADERS: &str = "type; node; maxmem; maxcpu";
+const REMOTE_RESOURCE_HEADERS: &str = "remote; type; node; maxmem; maxcpu";
 
-/// What a list of the guests of one node has.
-pub(super) const GUESTS_OF_A_NODE: &str =
+/// The required headers of a single node's guest table.
+pub(super) const NODE_GUEST_HEADERS: &str =
     "name, vmid; maxmem; cpus, maxcpu; vmid, node, maxdisk, netin";
 
 const PROXMOX: Format = Format {
     on_vm: set_id,
-    ..Format::of(PlatformId::Proxmox)
+    ..Format::for_platform(PlatformId::Proxmox)
 };
 
 /// Stores the id by which HA addresses a guest.
@@ -32,9 +32,9 @@ fn set_id(entry: &Entry<'_>, record: &mut VmRecord) {
     } else {
         "vm"
     };
-    let of_number = || Some(format!("{kind}:{}", entry.field("vmid")?));
+    let from_vmid = || Some(format!("{kind}:{}", entry.field("vmid")?));
     record.vm.ids = service_id(&record.id)
-        .or_else(of_number)
+        .or_else(from_vmid)
         .into_iter()
         .collect();
 }
@@ -49,7 +49,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "nodes of Proxmox Datacenter Manager",
         rows: RowKind::Hosts,
-        needs: RESOURCES_OF_REMOTES,
+        required: REMOTE_RESOURCE_HEADERS,
         reads: &[
             (Name, "node"),
             (Memory, "maxmem"),
@@ -57,14 +57,14 @@ const FORMATS: &[Format] = &[
             (HostState, "status"),
             (Cluster, "remote"),
         ],
-        memory: "b",
-        only: "type: pve-node",
+        memory_unit: "b",
+        row_filter: "type: pve-node",
         ..PROXMOX
     },
     Format {
         name: "guests of Proxmox Datacenter Manager",
         rows: RowKind::Vms,
-        needs: RESOURCES_OF_REMOTES,
+        required: REMOTE_RESOURCE_HEADERS,
         reads: &[
             (Id, "id"),
             (Name, "name, id"),
@@ -79,28 +79,28 @@ const FORMATS: &[Format] = &[
             (CurrentHost, "node"),
             (Cluster, "remote"),
         ],
-        memory: "b",
-        only: "type: pve-qemu, pve-lxc",
+        memory_unit: "b",
+        row_filter: "type: pve-qemu, pve-lxc",
         ..PROXMOX
     },
     Format {
         name: NODES,
         rows: RowKind::Hosts,
-        needs: RESOURCES,
+        required: RESOURCE_HEADERS,
         reads: &[
             (Name, "node"),
             (Memory, "maxmem"),
             (Threads, "maxcpu"),
             (HostState, "status, hastate"),
         ],
-        memory: "b",
-        only: "type: node",
+        memory_unit: "b",
+        row_filter: "type: node",
         ..PROXMOX
     },
     Format {
         name: GUESTS,
         rows: RowKind::Vms,
-        needs: RESOURCES,
+        required: RESOURCE_HEADERS,
         reads: &[
             (Id, "id"),
             (Name, "name, id"),
@@ -116,8 +116,8 @@ const FORMATS: &[Format] = &[
             (CurrentHost, "node"),
             (Detail, "cpu"),
         ],
-        memory: "b",
-        only: "type: qemu, lxc",
+        memory_unit: "b",
+        row_filter: "type: qemu, lxc",
         on_vm: |entry, record| {
             set_id(entry, record);
             let share = entry.field("cpu").and_then(|cell| cell.parse().ok());
@@ -128,20 +128,20 @@ const FORMATS: &[Format] = &[
     Format {
         name: STORAGE,
         rows: RowKind::Storage,
-        needs: "type; node; storage; shared",
+        required: "type; node; storage; shared",
         reads: &[
             (Name, "storage"),
             (CurrentHost, "node"),
             (Shared, "shared"),
             (Content, "content"),
         ],
-        only: "type: storage",
+        row_filter: "type: storage",
         ..PROXMOX
     },
     Format {
         name: "guests of a node of Proxmox VE",
         rows: RowKind::Vms,
-        needs: GUESTS_OF_A_NODE,
+        required: NODE_GUEST_HEADERS,
         reads: &[
             (Id, "vmid"),
             (Name, "name, vmid"),
@@ -156,29 +156,29 @@ const FORMATS: &[Format] = &[
             (HaState, "hastate"),
             (CurrentHost, "node"),
         ],
-        memory: "b",
+        memory_unit: "b",
         ..PROXMOX
     },
     Format {
         name: "status of a cluster of Proxmox VE",
         rows: RowKind::HostFacts,
-        needs: "name; nodeid; online",
+        required: "name; nodeid; online",
         reads: &[(Name, "name"), (Live, "online")],
-        only: "type: node",
+        row_filter: "type: node",
         ..PROXMOX
     },
     Format {
         name: "HA status of Proxmox VE",
         rows: RowKind::HostFacts,
-        needs: "id; node; status; timestamp",
+        required: "id; node; status; timestamp",
         reads: &[(Name, "node"), (Condition, "status")],
-        only: "type: lrm",
+        row_filter: "type: lrm",
         ..PROXMOX
     },
     Format {
         name: RULES,
         rows: RowKind::Rules,
-        needs: "rule; type; resources",
+        required: "rule; type; resources",
         reads: &[
             (Name, "rule"),
             (RuleType, "type"),
@@ -193,7 +193,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: GROUPS,
         rows: RowKind::Rules,
-        needs: "group; nodes; restricted, nofailback, type, digest",
+        required: "group; nodes; restricted, nofailback, type, digest",
         reads: &[
             (Name, "group"),
             (RuleHosts, "nodes"),
@@ -204,15 +204,15 @@ const FORMATS: &[Format] = &[
     Format {
         name: MANAGED,
         rows: RowKind::Rules,
-        needs: "sid; type, state",
+        required: "sid; type, state",
         reads: &[(Name, "group"), (HostGroup, "group"), (Members, "sid")],
         ..PROXMOX
     },
-    // What `qm config` says has no number: the list of all guests has it.
+    // `qm config` prints no VM ID, so it only supplements the table of all guests.
     Format {
         name: "qm config of Proxmox VE",
         rows: RowKind::VmFacts,
-        needs: "name; memory; cores; sockets; agent, balloon, boot, ostype, scsihw, vmgenid",
+        required: "name; memory; cores; sockets; agent, balloon, boot, ostype, scsihw, vmgenid",
         reads: &[(Name, "name")],
         ..PROXMOX
     },

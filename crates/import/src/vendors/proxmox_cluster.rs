@@ -5,9 +5,9 @@
 use serde_json::Value;
 
 use super::collected::fields::Fields;
-use super::collected::{Collected, proxmox, proxmox_storage};
-use crate::cells::list::{Entry, List};
-use crate::inventory::{Inventory, Standing};
+use super::collected::{CollectedCluster, proxmox, proxmox_storage};
+use crate::cells::mapped_table::{Entry, MappedTable};
+use crate::inventory::{Inventory, VmRole};
 use crate::model::{CheckKind, NoteResult, PlatformId};
 
 pub(super) const NODES: &str = "nodes of Proxmox VE";
@@ -17,34 +17,44 @@ pub(super) const RULES: &str = "HA rules of Proxmox VE";
 pub(super) const GROUPS: &str = "HA groups of Proxmox VE";
 pub(super) const MANAGED: &str = "HA resources of Proxmox VE";
 
-pub(super) fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
-    for guests in lists.iter().filter(|list| list.format == GUESTS) {
-        let own = lists
+pub(super) fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    for guests in tables.iter().filter(|table| table.format == GUESTS) {
+        let cluster_tables = tables
             .iter()
-            .filter(|list| list.cluster.is_empty() || list.cluster == guests.cluster);
-        complete(inventory, guests, &own.collect::<Vec<_>>());
+            .filter(|table| table.cluster.is_empty() || table.cluster == guests.cluster);
+        complete(inventory, guests, &cluster_tables.collect::<Vec<_>>());
     }
 }
 
-fn records(lists: &[&List<'_>], format: &str) -> Vec<Value> {
-    let lists = lists.iter().filter(|list| list.format == format);
+/// Converts the rows of one format to JSON objects, with the headers as keys.
+fn records(tables: &[&MappedTable<'_>], format: &str) -> Vec<Value> {
+    let tables = tables.iter().filter(|table| table.format == format);
     let record = |entry: Entry<'_>| {
         let fields = entry
-            .fields_below("")
-            .map(|(title, cell)| (title.to_owned(), Value::from(cell)));
+            .fields_with_prefix("")
+            .map(|(header, cell)| (header.to_owned(), Value::from(cell)));
         Value::Object(fields.collect())
     };
-    lists.flat_map(|list| list.entries()).map(record).collect()
+    tables
+        .flat_map(|table| table.entries())
+        .map(record)
+        .collect()
 }
 
-fn complete(inventory: &mut Inventory, guests: &List<'_>, lists: &[&List<'_>]) {
-    let mut cluster = Collected::new("", PlatformId::Proxmox);
-    let is_node = |number: usize| {
-        lists
+/// Builds a temporary collected cluster from the tables, applies HA states, rules and storage to
+/// it, and copies the results back to the inventory.
+fn complete(inventory: &mut Inventory, guests: &MappedTable<'_>, tables: &[&MappedTable<'_>]) {
+    let mut cluster = CollectedCluster::new("", PlatformId::Proxmox);
+    let is_node_table = |number: usize| {
+        tables
             .iter()
-            .any(|list| list.number == number && list.format == NODES)
+            .any(|table| table.number == number && table.format == NODES)
     };
-    for record in inventory.hosts.iter().filter(|record| is_node(record.list)) {
+    for record in inventory
+        .hosts
+        .iter()
+        .filter(|record| is_node_table(record.table_number))
+    {
         if cluster
             .add_host(&record.host.name, record.host.clone())
             .is_err()
@@ -52,14 +62,16 @@ fn complete(inventory: &mut Inventory, guests: &List<'_>, lists: &[&List<'_>]) {
             return;
         }
     }
-    let managed = records(lists, MANAGED);
-    let own = inventory.vms.iter_mut();
-    let mut own: Vec<_> = own
-        .filter(|record| record.list == guests.number && record.standing == Standing::Vm)
+    let managed = records(tables, MANAGED);
+    let guest_records = inventory.vms.iter_mut();
+    let mut guest_records: Vec<_> = guest_records
+        .filter(|record| record.table_number == guests.number && record.role == VmRole::Vm)
         .collect();
-    let is_ha_used = own.iter().any(|record| record.ha_state == Some(true));
+    let is_ha_used = guest_records
+        .iter()
+        .any(|record| record.ha_state == Some(true));
     let mut indices = Vec::new();
-    for record in &own {
+    for record in &guest_records {
         let mut vm = record.vm.clone();
         vm.highly_available &= !is_ha_used || record.ha_state == Some(true);
         vm.preferred_owners.clear();
@@ -69,16 +81,16 @@ fn complete(inventory: &mut Inventory, guests: &List<'_>, lists: &[&List<'_>]) {
     }
     proxmox::flag_ha_states(&mut cluster, &records(&[guests], GUESTS));
     if !cluster.plan.hosts.is_empty() {
-        for rule in records(lists, RULES)
+        for rule in records(tables, RULES)
             .iter()
             .filter(|rule| rule.text("type") == "node-affinity")
         {
             proxmox::add_rule(&mut cluster, rule);
         }
-        proxmox::apply_groups(&mut cluster, &managed, &records(lists, GROUPS));
-        proxmox_storage::infer(&mut cluster, &records(lists, STORAGE));
+        proxmox::apply_groups(&mut cluster, &managed, &records(tables, GROUPS));
+        proxmox_storage::infer(&mut cluster, &records(tables, STORAGE));
     }
-    for (record, index) in own.iter_mut().zip(indices) {
+    for (record, index) in guest_records.iter_mut().zip(indices) {
         if let Some(vm) = index.map(|index| &cluster.plan.vms[index]) {
             record.vm.power = vm.power;
             if !cluster.plan.hosts.is_empty() {
@@ -100,8 +112,8 @@ fn complete(inventory: &mut Inventory, guests: &List<'_>, lists: &[&List<'_>]) {
         return;
     };
     inventory.add_findings(&origin, &cluster);
-    if let Some(load) = proxmox::cpu_load(&cluster, &records(lists, NODES)) {
-        inventory.set(origin.clone(), move |plan| plan.set_cpu_load(load, false));
+    if let Some(load) = proxmox::cpu_load(&cluster, &records(tables, NODES)) {
+        inventory.add_fact(origin.clone(), move |plan| plan.set_cpu_load(load, false));
     }
     // `/cluster/resources` has an HA state for exactly the guests that HA manages.
     if is_ha_used || managed.is_empty() {

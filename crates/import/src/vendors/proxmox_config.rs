@@ -8,7 +8,7 @@ use crate::decode::csv::too_many_rows;
 use crate::decode::sheet::Sheet;
 use headroom_document::{code, limits};
 
-/// The most HA rules or groups of one cluster.
+/// The maximum number of HA rules or groups in one cluster.
 pub(crate) const MAX_RULES: usize = 10_000;
 
 pub(crate) fn too_many_rules() -> Problem {
@@ -38,13 +38,13 @@ const FILES: [(&[&str], &[&str]); 3] = [
     (&["vm", "ct"], &["sid", "type", "state", "group"]),
 ];
 
-fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
+fn content_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     let ending = if text.contains('\n') { '\n' } else { '\r' };
     let lines = (1..).zip(text.split(ending).map(str::trim_end));
     lines.filter(|(_, line)| !line.is_empty() && !line.trim_start().starts_with('#'))
 }
 
-fn header(line: &str) -> Option<(&str, &str)> {
+fn parse_section_header(line: &str) -> Option<(&str, &str)> {
     let (kind, id) = line.split_once(':')?;
     let id = id.trim();
     let is_valid = match kind {
@@ -55,7 +55,7 @@ fn header(line: &str) -> Option<(&str, &str)> {
 }
 
 /// An option's name and value. A flag may have no value.
-fn option(line: &str) -> Option<(&str, &str)> {
+fn parse_option(line: &str) -> Option<(&str, &str)> {
     let line = line.strip_prefix([' ', '\t'])?.trim_start();
     let (name, value) = line.split_once([' ', '\t']).unwrap_or((line, "1"));
     let is_name = name
@@ -65,19 +65,22 @@ fn option(line: &str) -> Option<(&str, &str)> {
 }
 
 /// The columns of a text's table, or `None` if the text is not one of these files.
-fn columns(text: &str) -> Option<&'static [&'static str]> {
-    let (first, _) = header(lines(text).next()?.1)?;
-    let (kinds, columns) = FILES.iter().find(|(kinds, _)| kinds.contains(&first))?;
+fn detect_columns(text: &str) -> Option<&'static [&'static str]> {
+    let (first_kind, _) = parse_section_header(content_lines(text).next()?.1)?;
+    let (kinds, columns) = FILES
+        .iter()
+        .find(|(kinds, _)| kinds.contains(&first_kind))?;
     let is_valid = |line: &str| {
-        option(line).is_some() || header(line).is_some_and(|(kind, _)| kinds.contains(&kind))
+        parse_option(line).is_some()
+            || parse_section_header(line).is_some_and(|(kind, _)| kinds.contains(&kind))
     };
-    lines(text)
+    content_lines(text)
         .all(|(_, line)| is_valid(line))
         .then_some(*columns)
 }
 
 pub(crate) fn detect(text: &str) -> bool {
-    columns(text).is_some()
+    detect_columns(text).is_some()
 }
 
 /// The table of a `rules.cfg` or `groups.cfg` without sections, which only its name identifies.
@@ -85,7 +88,7 @@ pub(crate) fn read_empty(name: &str, text: &str) -> Option<Sheet> {
     let file = ["rules.cfg", "groups.cfg"]
         .iter()
         .position(|file| name.ends_with(file))?;
-    lines(text)
+    content_lines(text)
         .next()
         .is_none()
         .then(|| empty_table(FILES[file].1))
@@ -93,20 +96,20 @@ pub(crate) fn read_empty(name: &str, text: &str) -> Option<Sheet> {
 
 fn empty_table(columns: &[&str]) -> Sheet {
     let mut sheet = Sheet::new("");
-    columns.iter().for_each(|title| sheet.push(title));
+    columns.iter().for_each(|header| sheet.push(header));
     sheet.end_row(0);
     sheet
 }
 
 /// Reads a text that [`detect`] accepts.
 pub(crate) fn read(text: &str) -> Result<Sheet, Problem> {
-    let columns = columns(text).unwrap_or_default();
+    let columns = detect_columns(text).unwrap_or_default();
     let mut sheet = empty_table(columns);
-    let mut lines = lines(text).peekable();
-    while let Some((number, line)) = lines.next() {
-        let (kind, id) = header(line).unwrap_or_default();
+    let mut lines = content_lines(text).peekable();
+    while let Some((line_number, line)) = lines.next() {
+        let (kind, id) = parse_section_header(line).unwrap_or_default();
         let mut values = vec![""; columns.len()];
-        while let Some((name, value)) = lines.peek().and_then(|(_, line)| option(line)) {
+        while let Some((name, value)) = lines.peek().and_then(|(_, line)| parse_option(line)) {
             if let Some(index) = columns.iter().position(|column| *column == name) {
                 values[index] = value;
             }
@@ -119,7 +122,7 @@ pub(crate) fn read(text: &str) -> Result<Sheet, Problem> {
         }
         sheet.push(kind);
         values.iter().skip(2).for_each(|value| sheet.push(value));
-        sheet.end_row(number);
+        sheet.end_row(line_number);
         if !matches!(kind, "vm" | "ct") && sheet.row_count() > MAX_RULES + 1 {
             return Err(too_many_rules());
         }

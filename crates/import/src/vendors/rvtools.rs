@@ -1,7 +1,7 @@
-//! RVTools, and Live Optics for VMware.
+//! Export formats of RVTools and of Live Optics for VMware.
 //!
-//! Sources: an export of RVTools 4.7 (titles since 3.0, and the older ones prefixed with the sheet
-//! name); wvcollenburg/sizer `app/liveoptics.py`.
+//! Sources: an export of RVTools 4.7 (column headers since 3.0, and the older ones prefixed with
+//! the sheet name); wvcollenburg/sizer `app/liveoptics.py`.
 
 mod access;
 mod network;
@@ -12,9 +12,9 @@ use std::collections::BTreeMap;
 
 use super::{Format, Vendor};
 use crate::cells::cpu_load;
-use crate::cells::list::List;
+use crate::cells::mapped_table::MappedTable;
 use crate::headers::columns::Column::{self, *};
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::host_evidence::CpuLoad;
 use crate::inventory::{Inventory, short_name};
 use crate::model::{CheckKind, ImportNote, PlatformId};
@@ -22,29 +22,31 @@ use crate::model::{CheckKind, ImportNote, PlatformId};
 const VMS: &str = "RVTools vInfo";
 const DATASTORES: &str = "RVTools vDatastore";
 const DISKS: &str = "RVTools vDisk";
-const DRIVES: &str = "RVTools vCD";
+const CD_DRIVES: &str = "RVTools vCD";
 const ADAPTERS: &str = "RVTools vNetwork";
 const PORT_GROUPS: &str = "RVTools vPort";
 const SWITCHES: &str = "RVTools dvSwitch";
-const PERFORMANCE: &str = "Live Optics ESX Performance";
+const HOST_PERFORMANCE: &str = "Live Optics ESX Performance";
 const VM_PERFORMANCE: &str = "Live Optics VM Performance";
 const VCPUS: &str = "RVTools vCPU";
 const NICS: &str = "RVTools vNIC";
 
+/// The column that identifies the vCenter server, with its possible headers.
 const VCENTER: (Column, &str) = (Source, "visdkserver, vcenter, vcenterserver, vcentername");
 
-const VSPHERE: Format = Format::of(PlatformId::Vsphere8);
+const VSPHERE: Format = Format::for_platform(PlatformId::Vsphere8);
 
 pub(super) const VENDOR: Vendor = Vendor {
     finish,
     ..Vendor::new("RVTools and Live Optics", FORMATS)
 };
 
+/// The recognized sheets. `finish` relies on the Live Optics formats coming last.
 const FORMATS: &[Format] = &[
     Format {
         name: VCPUS,
         rows: RowKind::VmFacts,
-        needs: "vm; sockets; coresp/s; reservation",
+        required: "vm; sockets; coresp/s; reservation",
         reads: &[
             (Id, "vmid"),
             (Name, "vm"),
@@ -59,7 +61,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "RVTools vMemory",
         rows: RowKind::VmFacts,
-        needs: "vm; size; overhead; consumed",
+        required: "vm; size; overhead; consumed",
         reads: &[
             (Id, "vmid"),
             (Name, "vm"),
@@ -69,13 +71,13 @@ const FORMATS: &[Format] = &[
             (Datacenter, "datacenter"),
             VCENTER,
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..VSPHERE
     },
     Format {
         name: VMS,
         rows: RowKind::Vms,
-        needs: "vm; powerstate; template, srmplaceholder, configstatus, vmuuid, visdkserver; cpus; memory",
+        required: "vm; powerstate; template, srmplaceholder, configstatus, vmuuid, visdkserver; cpus; memory",
         reads: &[
             (Id, "vmid"),
             (Name, "vm"),
@@ -94,13 +96,13 @@ const FORMATS: &[Format] = &[
             (CurrentHost, "host"),
             (Path, "path"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..VSPHERE
     },
     Format {
         name: "RVTools vUSB",
         rows: RowKind::VmFacts,
-        needs: "vm; devicenode; family; speed",
+        required: "vm; devicenode; family; speed",
         reads: &[
             (Id, "vmid"),
             (Name, "vm"),
@@ -113,7 +115,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: DISKS,
         rows: RowKind::Devices,
-        needs: "vm; path, diskpath; diskmode",
+        required: "vm; path, diskpath; diskmode",
         reads: &[
             (Id, "vmid"),
             (Name, "vm"),
@@ -126,9 +128,9 @@ const FORMATS: &[Format] = &[
         ..VSPHERE
     },
     Format {
-        name: DRIVES,
+        name: CD_DRIVES,
         rows: RowKind::Devices,
-        needs: "vm; startsconnected; devicetype",
+        required: "vm; startsconnected; devicetype",
         reads: &[
             (Id, "vmid"),
             (Name, "vm"),
@@ -143,7 +145,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: ADAPTERS,
         rows: RowKind::Devices,
-        needs: "vm; network; switch",
+        required: "vm; network; switch",
         reads: &[
             (Id, "vmid"),
             (Name, "vm"),
@@ -158,7 +160,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: PORT_GROUPS,
         rows: RowKind::Devices,
-        needs: "host; switch; portgroup",
+        required: "host; switch; portgroup",
         reads: &[
             (CurrentHost, "host"),
             VCENTER,
@@ -169,21 +171,21 @@ const FORMATS: &[Format] = &[
     Format {
         name: SWITCHES,
         rows: RowKind::Devices,
-        needs: "switch; hostmembers",
+        required: "switch; hostmembers",
         reads: &[(Name, "switch"), (Members, "hostmembers"), VCENTER],
         ..VSPHERE
     },
     Format {
         name: NICS,
         rows: RowKind::Devices,
-        needs: "host; speed; networkdevice",
+        required: "host; speed; networkdevice",
         reads: &[(CurrentHost, "host"), VCENTER, (Detail, "speed")],
         ..VSPHERE
     },
     Format {
         name: DATASTORES,
         rows: RowKind::Storage,
-        needs: "name; hosts; accessible; capacity",
+        required: "name; hosts; accessible; capacity",
         reads: &[
             (Name, "name"),
             (HostCount, "hosts"),
@@ -195,7 +197,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "RVTools vInfo, old titles",
         rows: RowKind::Vms,
-        needs: "vinfovmname; vinfomemory",
+        required: "vinfovmname; vinfomemory",
         reads: &[
             (Id, "vinfovmid"),
             (Name, "vinfovmname"),
@@ -213,13 +215,13 @@ const FORMATS: &[Format] = &[
             (Source, "vinfovisdkserver"),
             (CurrentHost, "vinfohost"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..VSPHERE
     },
     Format {
         name: "RVTools vHost",
         rows: RowKind::Hosts,
-        needs: "host; memory; cores; corespercpu",
+        required: "host; memory; cores; corespercpu",
         reads: &[
             (Name, "host"),
             (Memory, "memory"),
@@ -233,13 +235,13 @@ const FORMATS: &[Format] = &[
             (Datacenter, "datacenter"),
             VCENTER,
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..VSPHERE
     },
     Format {
         name: "RVTools vHost, old titles",
         rows: RowKind::Hosts,
-        needs: "vhostname; vhostmemorysize, vhostmemory",
+        required: "vhostname; vhostmemorysize, vhostmemory",
         reads: &[
             (Name, "vhostname"),
             (Memory, "vhostmemorysize, vhostmemory"),
@@ -260,7 +262,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "RVTools vCluster",
         rows: RowKind::Clusters,
-        needs: "name; numhosts; haenabled; failoverlevel",
+        required: "name; numhosts; haenabled; failoverlevel",
         reads: &[
             (Name, "name"),
             (HaEnabled, "haenabled"),
@@ -270,13 +272,13 @@ const FORMATS: &[Format] = &[
             (FailoverLevel, "failoverlevel"),
             VCENTER,
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..VSPHERE
     },
     Format {
         name: "Live Optics ESX Hosts",
         rows: RowKind::Hosts,
-        needs: "hostname; cpucores; memory; guestvmcount",
+        required: "hostname; cpucores; memory; guestvmcount",
         reads: &[
             (Name, "hostname"),
             (Memory, "memory"),
@@ -287,20 +289,20 @@ const FORMATS: &[Format] = &[
             (Datacenter, "datacenter"),
             VCENTER,
         ],
-        memory: "kib",
+        memory_unit: "kib",
         ..VSPHERE
     },
     Format {
-        name: PERFORMANCE,
+        name: HOST_PERFORMANCE,
         rows: RowKind::Devices,
-        needs: "host; averagecpu; peakcpu",
+        required: "host; averagecpu; peakcpu",
         reads: &[(Name, "host"), (Detail, "peakcpu")],
         ..Format::ANY
     },
     Format {
         name: VM_PERFORMANCE,
         rows: RowKind::Devices,
-        needs: "vmname; averagevcpu; peakvcpu",
+        required: "vmname; averagevcpu; peakvcpu",
         reads: &[
             (Name, "vmname"),
             (Cluster, "cluster"),
@@ -312,7 +314,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "Live Optics VMs",
         rows: RowKind::Vms,
-        needs: "vmname; virtualcpu; provisionedmemory",
+        required: "vmname; virtualcpu; provisionedmemory",
         reads: &[
             (Name, "vmname"),
             (Memory, "provisionedmemory"),
@@ -327,45 +329,50 @@ const FORMATS: &[Format] = &[
             VCENTER,
             (CurrentHost, "host"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..VSPHERE
     },
 ];
 
-fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
-    let live_optics = FORMATS
+/// Applies CPU loads, DRS rules, datastores and networks once all hosts and VMs have been read.
+fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    let first_live_optics = FORMATS
         .iter()
         .position(|format| format.name.starts_with("Live Optics"));
-    let (own, live_optics) = FORMATS.split_at(live_optics.unwrap_or_default());
-    super::note_no_rules(inventory, lists, live_optics);
+    let (rvtools_formats, live_optics_formats) =
+        FORMATS.split_at(first_live_optics.unwrap_or_default());
+    super::note_no_rules(inventory, tables, live_optics_formats);
     // The column names each VM's rules. Those that no other table describes are reported as unread.
-    for list in lists.iter().filter(|list| super::is_of(list, own)) {
-        if list.header.has_key("clusterrules, clusterrulenames") {
-            inventory.note_list(list, &ImportNote::read(CheckKind::Rules));
+    for table in tables
+        .iter()
+        .filter(|table| super::has_format(table, rvtools_formats))
+    {
+        if table.header.has_key("clusterrules, clusterrulenames") {
+            inventory.add_note_for_table(table, &ImportNote::read(CheckKind::Rules));
         }
     }
-    read_peaks(inventory, lists);
-    read_vm_loads(inventory, lists);
-    rules::rebuild(inventory, lists);
-    storage::apply(inventory, lists);
-    network::apply_port_groups(inventory, lists);
-    network::limit_link_speed(inventory, lists);
+    read_host_peaks(inventory, tables);
+    read_vm_loads(inventory, tables);
+    rules::rebuild(inventory, tables);
+    storage::apply(inventory, tables);
+    network::apply_port_groups(inventory, tables);
+    network::limit_link_speed(inventory, tables);
 }
 
 /// Gives each VM its CPU load. RVTools has a snapshot in MHz, and Live Optics a peak in GHz.
-fn read_vm_loads(inventory: &mut Inventory, lists: &[List<'_>]) {
-    for list in lists {
-        let (key, unit, mhz_per_unit) = match list.format {
+fn read_vm_loads(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    for table in tables {
+        let (key, unit, mhz_per_unit) = match table.format {
             VCPUS => ("overall", "", 1.0),
             VM_PERFORMANCE => ("peakvcpu", "ghz", 1000.0),
             _ => continue,
         };
-        for place in list
+        for column in table
             .header
-            .places_where(|title| title.key == key && title.unit == unit)
+            .indexes_where(|header| header.key == key && header.unit == unit)
         {
-            inventory.edit_vms(list.entries(), |entry, record| {
-                let load = entry.decimal_in(entry.cell(place));
+            inventory.edit_vms(table.entries(), |entry, record| {
+                let load = entry.parse_decimal(entry.cell(column));
                 cpu_load::set_vm_load(&mut record.vm, load.map(|load| load * mhz_per_unit));
             });
         }
@@ -373,24 +380,28 @@ fn read_vm_loads(inventory: &mut Inventory, lists: &[List<'_>]) {
 }
 
 /// Gives each host its peak CPU load from Live Optics.
-fn read_peaks(inventory: &mut Inventory, lists: &[List<'_>]) {
-    for list in lists.iter().filter(|list| list.format == PERFORMANCE) {
-        let places = list.header.places_where(cpu_load::is_column);
-        let mut rows: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for entry in list.entries() {
-            rows.entry(short_name(&entry.owned(Name)))
+fn read_host_peaks(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    for table in tables
+        .iter()
+        .filter(|table| table.format == HOST_PERFORMANCE)
+    {
+        let load_columns = table.header.indexes_where(cpu_load::is_load_column);
+        let mut rows_by_host: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for entry in table.entries() {
+            rows_by_host
+                .entry(short_name(&entry.text_or_empty(Name)))
                 .or_default()
                 .push(entry);
         }
         for record in &mut inventory.hosts {
-            for entry in rows
+            for entry in rows_by_host
                 .get(&short_name(&record.host.name))
                 .into_iter()
                 .flatten()
             {
-                let peak = places
+                let peak = load_columns
                     .iter()
-                    .find_map(|&place| CpuLoad::read(entry, place, &record.host));
+                    .find_map(|&column| CpuLoad::read(entry, column, &record.host));
                 record.cpu_load = record.cpu_load.max(peak);
             }
         }

@@ -1,13 +1,13 @@
-//! System Center Virtual Machine Manager.
+//! Export formats of System Center Virtual Machine Manager (SCVMM).
 //!
 //! Source: Microsoft's cmdlet reference.
 
 use super::{Format, Vendor};
 use crate::headers::columns::Column::*;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::model::PlatformId;
 
-const HYPER_V: Format = Format::of(PlatformId::HyperV2022);
+const HYPER_V: Format = Format::for_platform(PlatformId::HyperV2022);
 
 pub(super) const VENDOR: Vendor = Vendor::new("SCVMM", FORMATS);
 
@@ -15,7 +15,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "Get-SCVMHost of SCVMM",
         rows: RowKind::Hosts,
-        needs: "name, fqdn, fullyqualifieddomainname, computername; totalmemory; \
+        required: "name, fqdn, fullyqualifieddomainname, computername; totalmemory; \
                 corespercpu, hostcluster, memoryreserve; logicalcpucount, physicalcpucount",
         reads: &[
             (Name, "name, fqdn, fullyqualifieddomainname, computername"),
@@ -29,13 +29,13 @@ const FORMATS: &[Format] = &[
             (Maintenance, "maintenancehost"),
             (Cluster, "hostclustername, hostcluster"),
         ],
-        memory: "b",
+        memory_unit: "b",
         ..HYPER_V
     },
     Format {
         name: "Get-SCVirtualMachine of SCVMM",
         rows: RowKind::Vms,
-        needs: "name; cpucount; memory; \
+        required: "name; cpucount; memory; \
                 ishighlyavailable, virtualmachinestate, memoryassigned, vmhost, statusstring",
         reads: &[
             (Id, "vmid, id"),
@@ -54,7 +54,7 @@ const FORMATS: &[Format] = &[
             (AntiAffinity, "availabilitysetnames"),
             (CurrentHost, "hostname, vmhost, vmhostname"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..HYPER_V
     },
 ];

@@ -4,10 +4,10 @@
 
 use super::{Format, Vendor};
 use crate::headers::columns::Column::*;
-use crate::headers::header::RowKind;
+use crate::headers::header_row::RowKind;
 use crate::model::PlatformId;
 
-const VSPHERE: Format = Format::of(PlatformId::Vsphere8);
+const VSPHERE: Format = Format::for_platform(PlatformId::Vsphere8);
 
 pub(super) const VENDOR: Vendor = Vendor {
     rules_source: "the output of vsphere-powercli.ps1",
@@ -18,11 +18,11 @@ const FORMATS: &[Format] = &[
     Format {
         name: "vCenter's table of hosts",
         rows: RowKind::Hosts,
-        needs: "name, nom; state, zustand, etat; \
+        required: "name, nom; state, zustand, etat; \
                 consumedcpu, consumedmemory, verbrauchtecpu, verbrauchterarbeitsspeicher, \
                 cpuconsommee, memoireconsommee; \
                 hastate, uptime, hazustand, betriebszeit, etatha, tempsdactivite",
-        // Its “CPUs” are sockets, whose cores it does not say.
+        // The “CPUs” column is not read, because it counts sockets and the table has no core count.
         reads: &[
             (Name, "name, nom"),
             (Memory, "memorysize, arbeitsspeichergrosse, tailledememoire"),
@@ -31,13 +31,13 @@ const FORMATS: &[Format] = &[
             (Datacenter, "datacenter"),
             (Source, "visdkserver, vcenter, vcenterserver, vcentername"),
         ],
-        memory: "gib",
+        memory_unit: "gib",
         ..VSPHERE
     },
     Format {
         name: "vCenter's table of VMs",
         rows: RowKind::Vms,
-        needs: "name, nom; state, zustand, etat; \
+        required: "name, nom; state, zustand, etat; \
                 provisionedspace, usedspace, bereitgestellterspeicherplatz, \
                 belegterspeicherplatz, espaceprovisionne, espaceutilise; \
                 hostcpu, hostmem, hostarbeitsspeicher, cpudelhote, memoiredelhote; \
@@ -57,13 +57,13 @@ const FORMATS: &[Format] = &[
             (Datacenter, "datacenter"),
             (Source, "visdkserver, vcenter, vcenterserver, vcentername"),
         ],
-        memory: "gib",
+        memory_unit: "gib",
         ..VSPHERE
     },
     Format {
         name: "hosts of vCenter's REST interface",
         rows: RowKind::Hosts,
-        needs: "host; name; connectionstate; powerstate",
+        required: "host; name; connectionstate; powerstate",
         reads: &[
             (Id, "host"),
             (Name, "name"),
@@ -74,7 +74,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "VMs of vCenter's REST interface",
         rows: RowKind::Vms,
-        needs: "vm; name; powerstate; memorysize",
+        required: "vm; name; powerstate; memorysize",
         reads: &[
             (Id, "vm"),
             (Name, "name"),
@@ -82,7 +82,7 @@ const FORMATS: &[Format] = &[
             (Vcpus, "cpucount"),
             (Power, "powerstate"),
         ],
-        memory: "mib",
+        memory_unit: "mib",
         ..VSPHERE
     },
 ];

@@ -1,23 +1,24 @@
-//! Xen Orchestra's lists of objects, and the records of `xe` with all their fields.
+//! Export formats of XenServer and XCP-ng: Xen Orchestra's objects, and full `xe` records.
 //!
-//! Sources: the types of Xen Orchestra's REST interface (`/rest/v0/vms`, `/rest/v0/hosts`), the
-//! references of the `xe` command of XenServer and XCP-ng.
+//! Sources: the types of Xen Orchestra's REST API (`/rest/v0/vms`, `/rest/v0/hosts`), and the `xe`
+//! command references of XenServer and XCP-ng.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::gaps::{self, Gap};
 use super::{Format, Vendor, rows};
-use crate::cells::list::{Entry, List};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::headers::columns::Column::*;
-use crate::headers::header::RowKind;
-use crate::inventory::{Inventory, Standing};
+use crate::headers::header_row::RowKind;
+use crate::inventory::{Inventory, VmRole};
 use crate::model::{CheckKind, PlatformId};
 use crate::units;
 
-const XCP_NG: Format = Format::of(PlatformId::XcpNg);
+const XCP_NG: Format = Format::for_platform(PlatformId::XcpNg);
 
 const VM_FORMATS: [&str; 2] = ["VMs of Xen Orchestra", "xe vm-list"];
 
+/// The checks that host and VM records alone cannot confirm.
 const GAPS: [Gap; 2] = [
     (
         CheckKind::Ha,
@@ -32,21 +33,24 @@ pub(super) const VENDOR: Vendor = Vendor {
     ..Vendor::new("XenServer and XCP-ng", FORMATS)
 };
 
-fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
-    reserve_control_domains(inventory, lists);
-    gaps::note(inventory, lists, &VM_FORMATS, &GAPS, "xcp-ng.sh");
-    for list in lists
+/// Reserves memory for control domains, notes missing data, and marks HA as off in each pool that
+/// has no protected VM.
+fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    reserve_control_domains(inventory, tables);
+    gaps::add_notes(inventory, tables, &VM_FORMATS, &GAPS, "xcp-ng.sh");
+    for table in tables
         .iter()
-        .filter(|list| VM_FORMATS.contains(&list.format) && list.has(HaState))
+        .filter(|table| VM_FORMATS.contains(&table.format) && table.has(HaState))
     {
         let vms = inventory
             .vms
             .iter()
-            .filter(|record| record.list == list.number);
-        let protected = vms.filter(|record| record.ha_state == Some(true));
-        let protected: BTreeSet<_> = protected.map(|record| record.cluster.clone()).collect();
-        for origin in inventory.origins_of(list) {
-            if !protected.contains(&origin.cluster) {
+            .filter(|record| record.table_number == table.number);
+        let protected_vms = vms.filter(|record| record.ha_state == Some(true));
+        let protected_pools: BTreeSet<_> =
+            protected_vms.map(|record| record.cluster.clone()).collect();
+        for origin in inventory.origins_of(table) {
+            if !protected_pools.contains(&origin.cluster) {
                 inventory.set_ha(origin, false);
             }
         }
@@ -54,45 +58,58 @@ fn finish(inventory: &mut Inventory, lists: &[List<'_>]) {
 }
 
 /// Replaces each control domain by a reserve on its host, which includes the hypervisor's own overhead.
-fn reserve_control_domains(inventory: &mut Inventory, lists: &[List<'_>]) {
+fn reserve_control_domains(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     let overhead = |entry: &Entry<'_>| {
         let bytes = entry
             .field("memoryoverhead")
             .and_then(|bytes| bytes.parse().ok());
         units::Memory::from_bytes_up(bytes.unwrap_or(0))
     };
-    let mut domains = BTreeMap::new();
-    for entry in VM_FORMATS.iter().flat_map(|format| rows(lists, format)) {
-        let is_domain = entry.field("iscontroldomain") == Some("true")
+    let mut domain_overheads = BTreeMap::new();
+    for entry in VM_FORMATS.iter().flat_map(|format| rows(tables, format)) {
+        let is_control_domain = entry.field("iscontroldomain") == Some("true")
             || entry.field("type") == Some("VM-controller")
-            || entry.owned(Name).starts_with("Control domain on host");
-        if is_domain {
-            domains.insert((entry.owned(Name), entry.owned(Id)), overhead(&entry));
+            || entry
+                .text_or_empty(Name)
+                .starts_with("Control domain on host");
+        if is_control_domain {
+            domain_overheads.insert(
+                (entry.text_or_empty(Name), entry.text_or_empty(Id)),
+                overhead(&entry),
+            );
         }
     }
-    let of_hosts = rows(lists, "xe host-list").map(|entry| (entry.owned(Id), overhead(&entry)));
-    let of_hosts: BTreeMap<_, _> = of_hosts.collect();
+    let host_overheads =
+        rows(tables, "xe host-list").map(|entry| (entry.text_or_empty(Id), overhead(&entry)));
+    let host_overheads: BTreeMap<_, _> = host_overheads.collect();
     let hosts = &mut inventory.hosts;
     inventory.vms.retain(|record| {
-        if record.standing != Standing::Template {
+        // Control domains were classified as templates when their rows were read.
+        if record.role != VmRole::Template {
             return true;
         }
-        let Some(&own) = domains.get(&(record.vm.name.clone(), record.id.clone())) else {
-            return true;
-        };
-        let is_on = |name: &String| record.vm.current_hosts.contains(name);
-        let Some(host) = hosts
-            .iter_mut()
-            .find(|host| is_on(&host.id) || is_on(&host.host.name))
+        let Some(&domain_overhead) =
+            domain_overheads.get(&(record.vm.name.clone(), record.id.clone()))
         else {
             return true;
         };
-        let so_far = host
+        let runs_on = |name: &String| record.vm.current_hosts.contains(name);
+        let Some(host) = hosts
+            .iter_mut()
+            .find(|host| runs_on(&host.id) || runs_on(&host.host.name))
+        else {
+            return true;
+        };
+        let base_reserve = host
             .host
             .reserve
-            .or(of_hosts.get(&host.id).copied())
+            .or(host_overheads.get(&host.id).copied())
             .unwrap_or_default();
-        host.host.reserve = Some(so_far.plus(record.vm.memory.assigned()).plus(own));
+        host.host.reserve = Some(
+            base_reserve
+                .plus(record.vm.memory.assigned())
+                .plus(domain_overhead),
+        );
         false
     });
 }
@@ -101,7 +118,7 @@ const FORMATS: &[Format] = &[
     Format {
         name: "hosts of Xen Orchestra",
         rows: RowKind::Hosts,
-        needs: "namelabel; memorysize; cpuscores, cpuscpucount",
+        required: "namelabel; memorysize; cpuscores, cpuscpucount",
         reads: &[
             (Id, "id, uuid"),
             (Name, "namelabel"),
@@ -112,14 +129,14 @@ const FORMATS: &[Format] = &[
             (Processor, "cpusmodelname"),
             (Cluster, "poolnamelabel, pool, poolid"),
         ],
-        memory: "b",
-        only: "type: host",
+        memory_unit: "b",
+        row_filter: "type: host",
         ..XCP_NG
     },
     Format {
         name: "VMs of Xen Orchestra",
         rows: RowKind::Vms,
-        needs: "namelabel; memorysize; cpusnumber, cpusmax",
+        required: "namelabel; memorysize; cpusnumber, cpusmax",
         reads: &[
             (Id, "id, uuid"),
             (Name, "namelabel"),
@@ -132,26 +149,26 @@ const FORMATS: &[Format] = &[
             (PreferredOwners, "affinityhost"),
             (Cluster, "poolnamelabel, pool, poolid"),
         ],
-        memory: "b",
-        only: "type: VM, VM-template, VM-snapshot, VM-controller",
+        memory_unit: "b",
+        row_filter: "type: VM, VM-template, VM-snapshot, VM-controller",
         ..XCP_NG
     },
     Format {
         name: "pools of Xen Orchestra",
         rows: RowKind::Clusters,
-        needs: "namelabel; haenabled, master, autopoweron",
+        required: "namelabel; haenabled, master, autopoweron",
         reads: &[
             (Id, "id, uuid"),
             (Name, "namelabel"),
             (HaEnabled, "haenabled"),
         ],
-        only: "type: pool",
+        row_filter: "type: pool",
         ..XCP_NG
     },
     Format {
         name: "xe host-list",
         rows: RowKind::Hosts,
-        needs: "namelabel; memorytotal; cpuinfocpucount, hostname",
+        required: "namelabel; memorytotal; cpuinfocpucount, hostname",
         reads: &[
             (Id, "uuid"),
             (Name, "namelabel"),
@@ -161,13 +178,13 @@ const FORMATS: &[Format] = &[
             (Live, "hostmetricslive"),
             (Processor, "cpuinfomodelname"),
         ],
-        memory: "b",
+        memory_unit: "b",
         ..XCP_NG
     },
     Format {
         name: "xe vm-list",
         rows: RowKind::Vms,
-        needs: "namelabel; memorystaticmax; powerstate, vcpusmax",
+        required: "namelabel; memorystaticmax; powerstate, vcpusmax",
         reads: &[
             (Id, "uuid"),
             (Name, "namelabel"),
@@ -179,7 +196,7 @@ const FORMATS: &[Format] = &[
             (CurrentHost, "residenton"),
             (PreferredOwners, "affinity"),
         ],
-        memory: "b",
+        memory_unit: "b",
         ..XCP_NG
     },
 ];

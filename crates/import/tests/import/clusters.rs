@@ -1,15 +1,17 @@
 //! Cluster selection, and the resolution of host names in VM rows.
 
 use headroom::format::import::{
-    Choice, Each, Kind, Options, Preview, detect_and_open_text, open, open_each, preview,
+    Choice, ImportedClusters, Kind, Options, Preview, detect_and_open_text, open, open_each,
+    preview,
 };
 
 use test_support::inventories::{
-    TOGETHER, V_HOST, V_INFO, choosing, codes, lines, opened, sources,
+    MERGE_CLUSTERS, V_HOST, V_INFO, codes, form_for_cluster, open_with_form, plan_lines, sources,
 };
 use test_support::wording;
 
-/// Two groups, a third without nodes; `far` has a secondary that is in no group of its own.
+/// Two Ganeti node groups with nodes, and an empty third. The instance `later` is forthcoming (not
+/// yet created).
 const GANETI: &str = "one|u1|preferred||\ntwo|u2|last_resort||\nempty|u3|unallocable||\n\n\
      a|8192|0|6144|9000|9000|4|N|u1\n\
      b|8192|0|8192|9000|9000|4|N|u1\n\
@@ -19,9 +21,13 @@ const GANETI: &str = "one|u1|preferred||\ntwo|u2|last_resort||\nempty|u3|unalloc
      p|2048|9|1|running|Y|c||plain|\n\
      later|2048|9|1|running|Y|c||ext||1||Y\n\n";
 
-/// The clusters that one must be chosen of, and whether it is; all together is offered last.
-fn labels(shown: &Preview) -> Vec<(String, bool)> {
-    let clusters = shown.controls.iter().find(|one| one.legend == "Cluster");
+/// The preview's cluster choices as `(label, is selected)`. The last choice, which combines all
+/// clusters, is recorded in the snapshot instead.
+fn cluster_choices(import_preview: &Preview) -> Vec<(String, bool)> {
+    let clusters = import_preview
+        .controls
+        .iter()
+        .find(|group| group.legend == "Cluster");
     let inputs = clusters.map_or(&[][..], |clusters| &clusters.inputs);
     let labels = inputs.iter().map(|input| match &input.choice {
         Choice::Either(_, is_chosen) => (input.label.clone(), *is_chosen),
@@ -34,23 +40,23 @@ fn labels(shown: &Preview) -> Vec<(String, bool)> {
     labels
 }
 
-/// What a person can choose, nothing being chosen.
-fn offered(files: &[(&str, &str)]) -> Vec<String> {
-    let shown = preview(&sources(files).unwrap(), &Options::default(), None);
-    let labels = labels(&shown);
+/// The labels of the clusters that the preview offers. Asserts that none is preselected.
+fn offered_clusters(files: &[(&str, &str)]) -> Vec<String> {
+    let import_preview = preview(&sources(files).unwrap(), &Options::default(), None);
+    let labels = cluster_choices(&import_preview);
     assert!(labels.iter().all(|(_, is_chosen)| !is_chosen));
     labels.into_iter().map(|(label, _)| label).collect()
 }
 
-fn each(files: &[(&str, &str)]) -> Each {
+fn import_clusters(files: &[(&str, &str)]) -> ImportedClusters {
     open_each(&sources(files).unwrap(), &Options::default()).unwrap()
 }
 
-/// The plan of each cluster: what it is called, and its lines.
+/// Each cluster's label and the text summary of its plan.
 fn plans(files: &[(&str, &str)]) -> Vec<(String, String)> {
-    let clusters = each(files).clusters.into_iter();
+    let clusters = import_clusters(files).clusters.into_iter();
     clusters
-        .map(|one| (one.cluster.label, lines(&one.opened.unwrap().plan)))
+        .map(|entry| (entry.cluster.label, plan_lines(&entry.opened.unwrap().plan)))
         .collect()
 }
 
@@ -59,89 +65,95 @@ fn node_groups_of_ganeti_are_clusters() {
     let _wording = wording::snapshot!();
     let files = [("cluster.data", GANETI)];
     let sources = sources(&files).unwrap();
-    let (one, two) = ("one: 2 hosts, 2 VMs", "two: 1 host, 1 VM");
-    assert_eq!(offered(&files), [one, two]);
-    let undecided = open(&sources, &Options::default(), None).unwrap_err();
-    assert_eq!(undecided.code.to_string(), "E3410");
-    let whole = opened(&files, TOGETHER);
-    assert_eq!(codes(&whole), ["E3313", "E3308", "E3314"]);
-    wording::record(&whole.plan.name);
-    assert_eq!(whole.plan.vms[1].possible_owners, ["a", "b"]);
+    let (first_label, second_label) = ("one: 2 hosts, 2 VMs", "two: 1 host, 1 VM");
+    assert_eq!(offered_clusters(&files), [first_label, second_label]);
+    let error = open(&sources, &Options::default(), None).unwrap_err();
+    assert_eq!(error.code.to_string(), "E3410");
+    let combined = open_with_form(&files, MERGE_CLUSTERS);
+    assert_eq!(codes(&combined), ["E3313", "E3308", "E3314"]);
+    wording::record(&combined.plan.name);
+    assert_eq!(combined.plan.vms[1].possible_owners, ["a", "b"]);
 
-    let form = choosing(&files, "one", "stopped=on");
-    let first = opened(&files, &form);
+    let form = form_for_cluster(&files, "one", "stopped=on");
+    let first = open_with_form(&files, &form);
     assert_eq!(
-        lines(&first.plan),
+        plan_lines(&first.plan),
         "a 8 GiB 4 cores 2.5 GHz\nb 8 GiB 4 cores 2.5 GHz\nd 1 GiB 1 vCPU on a\ne 1 GiB 1 vCPU on a\n"
     );
-    assert_eq!(codes(&first), [""; 0], "what is said is about the group");
+    assert_eq!(codes(&first), [""; 0], "only this group's problems apply");
     wording::record(&first.plan.name);
     assert!(first.plan.vms[1].possible_owners.is_empty());
-    let shown = preview(&sources, &Options::from_form(&form), None);
-    let chosen = [(one.to_owned(), true), (two.to_owned(), false)];
-    assert_eq!(labels(&shown), chosen);
+    let import_preview = preview(&sources, &Options::from_form(&form), None);
+    let chosen = [
+        (first_label.to_owned(), true),
+        (second_label.to_owned(), false),
+    ];
+    assert_eq!(cluster_choices(&import_preview), chosen);
 
-    let second = opened(&files, &choosing(&files, "two", "stopped=on"));
+    let second = open_with_form(&files, &form_for_cluster(&files, "two", "stopped=on"));
     assert_eq!(
-        lines(&second.plan),
+        plan_lines(&second.plan),
         "c 8 GiB 4 cores 2.5 GHz\np 2 GiB 1 vCPU on c\n"
     );
     assert_eq!(codes(&second), ["E3308", "E3314"]);
-    let of_each = each(&files).clusters.into_iter();
-    let of_each: Vec<_> = of_each.map(|one| one.opened.unwrap()).collect();
-    assert_eq!(of_each, [first, second]);
+    let per_cluster = import_clusters(&files).clusters.into_iter();
+    let per_cluster: Vec<_> = per_cluster.map(|entry| entry.opened.unwrap()).collect();
+    assert_eq!(per_cluster, [first, second]);
 }
 
 #[test]
 fn two_ganeti_clusters_are_not_joined() {
     let _wording = wording::snapshot!();
-    let refused = sources(&[("a", GANETI), ("b", GANETI)]).unwrap_err();
-    assert_eq!(refused.code.0, 3201);
-    wording::record(&refused.cause);
+    let error = sources(&[("a", GANETI), ("b", GANETI)]).unwrap_err();
+    assert_eq!(error.code.0, 3201);
+    wording::record(&error.cause);
 }
 
-fn resources(node: &str, vm: &str) -> String {
+fn proxmox_resources(node: &str, vm: &str) -> String {
     format!(
         r#"[{{"type":"node","node":"{node}","maxmem":68719476736,"maxcpu":16,"status":"online"}},
         {{"type":"qemu","id":"qemu/100","node":"{node}","name":"{vm}","maxmem":4294967296,"maxcpu":2,"status":"running","hastate":"started"}}]"#
     )
 }
 
-/// `/cluster/resources` does not say which cluster it is.
+/// The output of `/cluster/resources` does not include the cluster name.
 #[test]
 fn each_file_of_proxmox_is_a_cluster_when_there_are_several() {
     let _wording = wording::snapshot!();
-    let (a, b) = (resources("pve1", "x"), resources("pve1", "y"));
+    let (a, b) = (
+        proxmox_resources("pve1", "x"),
+        proxmox_resources("pve1", "y"),
+    );
     let files = [("berlin.json", a.as_str()), ("bonn.json", b.as_str())];
     assert_eq!(
-        offered(&files),
+        offered_clusters(&files),
         ["berlin.json: 1 host, 1 VM", "bonn.json: 1 host, 1 VM"]
     );
-    let both = opened(&files, TOGETHER);
+    let both = open_with_form(&files, MERGE_CLUSTERS);
     assert_eq!(
-        lines(&both.plan).lines().skip(2).collect::<Vec<_>>(),
+        plan_lines(&both.plan).lines().skip(2).collect::<Vec<_>>(),
         ["x 4 GiB 2 vCPU on pve1", "y 4 GiB 2 vCPU on pve1 (2)"]
     );
     assert_eq!(codes(&both), ["E3410", "E3205", "E3416"]);
-    let second = opened(&files, &choosing(&files, "bonn.json", ""));
-    assert!(lines(&second.plan).ends_with("y 4 GiB 2 vCPU on pve1\n"));
-    // Files of one name are from different folders.
-    let same = [("export.json", a.as_str()), ("export.json", b.as_str())];
+    let second = open_with_form(&files, &form_for_cluster(&files, "bonn.json", ""));
+    assert!(plan_lines(&second.plan).ends_with("y 4 GiB 2 vCPU on pve1\n"));
+    // Files with the same name come from different folders, so they stay separate.
+    let same_name = [("export.json", a.as_str()), ("export.json", b.as_str())];
     assert_eq!(
-        offered(&same),
+        offered_clusters(&same_name),
         ["export.json: 1 host, 1 VM", "export.json (2): 1 host, 1 VM"]
     );
     // Nodes in one file and guests in another are one cluster.
     let nodes =
         r#"[{"type":"node","node":"pve1","maxmem":68719476736,"maxcpu":16,"status":"online"}]"#;
     let guests = r#"[{"type":"qemu","node":"pve1","name":"x","maxmem":4294967296,"maxcpu":2,"status":"running"}]"#;
-    let one = opened(&[("n.json", nodes), ("g.json", guests)], "");
-    assert!(lines(&one.plan).ends_with("x 4 GiB 2 vCPU on pve1\n"));
-    assert!(!codes(&one).contains(&"E3410".to_owned()));
+    let single_cluster = open_with_form(&[("n.json", nodes), ("g.json", guests)], "");
+    assert!(plan_lines(&single_cluster.plan).ends_with("x 4 GiB 2 vCPU on pve1\n"));
+    assert!(!codes(&single_cluster).contains(&"E3410".to_owned()));
 }
 
 #[test]
-fn hosts_of_govc_are_in_the_cluster_that_they_refer_to() {
+fn groups_govc_hosts_by_parent_reference() {
     let _wording = wording::snapshot!();
     let host = |name: &str, parent: &str| {
         format!(
@@ -154,15 +166,15 @@ fn hosts_of_govc_are_in_the_cluster_that_they_refer_to() {
         host("esx2", "domain-c9")
     );
     assert_eq!(
-        offered(&[("h", &hosts)]),
+        offered_clusters(&[("h", &hosts)]),
         ["domain-c8: 1 host, 0 VMs", "domain-c9: 1 host, 0 VMs"]
     );
 }
 
 #[test]
-fn clusters_of_rvtools_are_those_of_its_rows() {
+fn reads_rvtools_clusters_from_cluster_column() {
     let _wording = wording::snapshot!();
-    let names = offered(&[("i", V_INFO), ("h", V_HOST)]);
+    let names = offered_clusters(&[("i", V_INFO), ("h", V_HOST)]);
     assert_eq!(names, ["C1: 2 hosts, 3 VMs", "C2: 1 host, 1 VM"]);
 }
 
@@ -172,8 +184,8 @@ fn a_vm_runs_on_the_host_of_its_own_cluster() {
     let hosts = "Host,Memory (GiB),Cores,Cluster\nn1,64,8,A\nn2,64,8,A\nn1,64,8,B\n";
     let vms = "VM,Memory (GiB),vCPUs,Host,Cluster\na,1,1,n1,A\nb,1,1,n1,B\nc,1,1,N1.example.org,B\nd,1,1,n1,\ne,1,1,n2,B\n";
     let files = [("h", hosts), ("v", vms)];
-    let opened = opened(&files, TOGETHER);
-    let vms = lines(&opened.plan);
+    let opened = open_with_form(&files, MERGE_CLUSTERS);
+    let vms = plan_lines(&opened.plan);
     let vms: Vec<&str> = vms.lines().skip(3).collect();
     assert_eq!(
         vms,
@@ -185,42 +197,45 @@ fn a_vm_runs_on_the_host_of_its_own_cluster() {
             "e 1 GiB 1 vCPU on n2",
         ]
     );
-    let said = opened
+    let problem = opened
         .problems
         .iter()
-        .find(|one| one.code.0 == 3413)
+        .find(|problem| problem.code.0 == 3413)
         .unwrap();
-    wording::check(&said.cause, &["n1", "5"]);
+    wording::check(&problem.cause, &["n1", "5"]);
 }
 
-/// Hosts and VMs of two lists in one text.
-fn lists(hosts: &str, vms: &str) -> String {
+/// Joins a host table and a VM table with a blank line.
+fn join_tables(hosts: &str, vms: &str) -> String {
     format!("{hosts}\n{vms}")
 }
 
 #[test]
-fn several_clusters_are_never_one_plan_unless_that_is_asked_for() {
+fn combines_clusters_only_on_request() {
     let _wording = wording::snapshot!();
-    let text = lists(
+    let text = join_tables(
         "Host,Memory (GiB),Cores,Cluster\na1,64,8,A\na2,64,8,A\nb1,64,8,B\n",
         "VM,Memory (GiB),vCPUs,Host,Cluster\nv,4,2,a1,A\nw,4,2,b1,B\n",
     );
-    let refused = detect_and_open_text(&text, None).unwrap_err();
-    assert_eq!(refused.code.to_string(), "E3410");
-    wording::check(&refused.cause, &["2"]);
+    let error = detect_and_open_text(&text, None).unwrap_err();
+    assert_eq!(error.code.to_string(), "E3410");
+    wording::check(&error.cause, &["2"]);
     let files = [("list.csv", text.as_str())];
-    let shown = preview(&sources(&files).unwrap(), &Options::default(), None);
-    let headline = shown.outcome.headline;
+    let import_preview = preview(&sources(&files).unwrap(), &Options::default(), None);
+    let headline = import_preview.outcome.headline;
     wording::check(&headline, &["2"]);
-    // A key of another inventory chooses nothing.
-    let other = Options::from_form("form=1&cluster=0123456789abcdef");
-    let refused = open(&sources(&files).unwrap(), &other, None).unwrap_err();
-    assert_eq!(refused.code.to_string(), "E3410");
-    let together = opened(&files, TOGETHER);
-    assert_eq!(codes(&together), ["E3410"]);
-    let said = together.problems.iter().find(|one| one.code.0 == 3410);
-    wording::check(&said.unwrap().cause, &["A", "B"]);
-    assert_eq!(together.plan.hosts.len(), 3);
+    // A cluster key from another inventory selects nothing.
+    let unknown_key = Options::from_form("form=1&cluster=0123456789abcdef");
+    let error = open(&sources(&files).unwrap(), &unknown_key, None).unwrap_err();
+    assert_eq!(error.code.to_string(), "E3410");
+    let combined = open_with_form(&files, MERGE_CLUSTERS);
+    assert_eq!(codes(&combined), ["E3410"]);
+    let problem = combined
+        .problems
+        .iter()
+        .find(|problem| problem.code.0 == 3410);
+    wording::check(&problem.unwrap().cause, &["A", "B"]);
+    assert_eq!(combined.plan.hosts.len(), 3);
     let expected = [
         (
             "A",
@@ -231,13 +246,18 @@ fn several_clusters_are_never_one_plan_unless_that_is_asked_for() {
     let expected = expected.map(|(name, text)| (name.to_owned(), text.to_owned()));
     assert_eq!(plans(&files), expected);
     assert_eq!(
-        each(&files).clusters[0].opened.as_ref().unwrap().plan.name,
+        import_clusters(&files).clusters[0]
+            .opened
+            .as_ref()
+            .unwrap()
+            .plan
+            .name,
         "A"
     );
 }
 
 #[test]
-fn clusters_of_one_name_in_two_datacenters_are_two() {
+fn separates_same_name_clusters_by_datacenter() {
     let hosts = "Host,Datacenter,Cluster,Cores per CPU,# Cores,# Memory,VI SDK Server\n\
          h1,Bonn,Prod,8,16,65536,vc1\nh2,Bonn,Prod,8,16,65536,vc1\n\
          h1,Kiel,prod,8,16,65536,vc1\nh1,Kiel,Prod,8,16,65536,vc2\n";
@@ -260,10 +280,10 @@ fn clusters_of_one_name_in_two_datacenters_are_two() {
             host("h1") + "web 4 GiB 2 vCPU on h1, uses 1 GiB\n",
         ),
     ];
-    let mut found = plans(&files);
-    found.sort();
-    assert_eq!(found, expected.map(|(name, text)| (name.to_owned(), text)));
-    // The same things in the same places twice are one.
+    let mut actual = plans(&files);
+    actual.sort();
+    assert_eq!(actual, expected.map(|(name, text)| (name.to_owned(), text)));
+    // Duplicate files do not add clusters.
     let twice = [
         ("h", hosts),
         ("v", vms),
@@ -272,27 +292,27 @@ fn clusters_of_one_name_in_two_datacenters_are_two() {
         ("w", vms),
     ];
     assert_eq!(plans(&twice).len(), 3);
-    let clusters = each(&files).clusters;
-    let called = |name: &str| {
+    let clusters = import_clusters(&files).clusters;
+    let count_named = |name: &str| {
         clusters
             .iter()
-            .filter(|one| one.cluster.is_called(name))
+            .filter(|entry| entry.cluster.matches_name(name))
             .count()
     };
-    assert_eq!(called("Prod"), 3);
-    assert_eq!(called("kiel/prod"), 2);
-    assert_eq!(called("vc2/Kiel/Prod"), 1);
-    assert_eq!(called("Kiel"), 0);
+    assert_eq!(count_named("Prod"), 3);
+    assert_eq!(count_named("kiel/prod"), 2);
+    assert_eq!(count_named("vc2/Kiel/Prod"), 1);
+    assert_eq!(count_named("Kiel"), 0);
 }
 
-/// A list of VMs may say less about a cluster than the list of its hosts.
+/// A VM table may omit parts of a cluster's name, such as the datacenter, that the host table has.
 #[test]
-fn a_row_that_tells_less_is_about_the_cluster_that_fits() {
+fn resolves_partially_qualified_cluster_names() {
     let _wording = wording::snapshot!();
     let hosts = "Host,Memory (GiB),Cores,Cluster,Datacenter\n\
          a1,64,8,A,x\nb1,64,8,B,x\nb2,64,8,B,y\n";
     let vms = "VM,Memory (GiB),vCPUs,Host,Cluster\nv,4,2,a1,A\nw,4,2,b2,B\nu,4,2,,B\n";
-    let names = offered(&[("h", hosts), ("v", vms)]);
+    let names = offered_clusters(&[("h", hosts), ("v", vms)]);
     assert_eq!(
         names,
         [
@@ -302,17 +322,17 @@ fn a_row_that_tells_less_is_about_the_cluster_that_fits() {
             "y/B: 1 host, 1 VM"
         ]
     );
-    // Only the VMs say it.
+    // Only the VM table has a cluster column.
     let hosts = "Host,Memory (GiB),Cores\na1,64,8\nb1,64,8\nb2,64,8\n";
     let vms = "VM,Memory (GiB),vCPUs,Host,Cluster\nv,4,2,a1,A\nw,4,2,b1,B\nu,4,2,b2,B\n";
-    let names = offered(&[("h", hosts), ("v", vms)]);
+    let names = offered_clusters(&[("h", hosts), ("v", vms)]);
     assert_eq!(names, ["A: 1 host, 1 VM", "B: 2 hosts, 2 VMs"]);
-    let one = "VM,Memory (GiB),vCPUs,Host,Cluster\nv,4,2,a1,A\n";
-    assert_eq!(plans(&[("h", hosts), ("v", one)]).len(), 1);
+    let single_vm = "VM,Memory (GiB),vCPUs,Host,Cluster\nv,4,2,a1,A\n";
+    assert_eq!(plans(&[("h", hosts), ("v", single_vm)]).len(), 1);
 }
 
 #[test]
-fn hosts_that_stand_alone_are_clusters_of_one_host() {
+fn standalone_hosts_become_single_host_clusters() {
     let _wording = wording::snapshot!();
     let hosts = "Host,Cluster,Cores per CPU,# Cores,# Memory\n\
          h1,C,8,16,65536\nh2,C,8,16,65536\nlab1,,8,16,65536\nlab2,,8,16,65536\n";
@@ -320,7 +340,7 @@ fn hosts_that_stand_alone_are_clusters_of_one_host() {
          a,poweredOn,False,2,4096,C,h1\nb,poweredOn,False,2,4096,,lab1\n\
          lost,poweredOn,False,2,4096,,gone\n";
     let files = [("h", hosts), ("v", vms)];
-    let clusters = offered(&files);
+    let clusters = offered_clusters(&files);
     assert_eq!(clusters.len(), 4);
     for (label, values) in
         clusters
@@ -329,29 +349,32 @@ fn hosts_that_stand_alone_are_clusters_of_one_host() {
     {
         wording::check(label, &values);
     }
-    // A tool that has the column and leaves it empty says the same of all.
-    let alone = "Host,Cluster,Cores per CPU,# Cores,# Memory\nx,,8,16,65536\ny,,8,16,65536\n";
-    assert_eq!(offered(&[("h", alone)]).len(), 2);
-    // The parent of such a host is no cluster, but the folder of all hosts.
+    // In a tool's export, an empty cluster column means that all hosts are standalone.
+    let standalone = "Host,Cluster,Cores per CPU,# Cores,# Memory\nx,,8,16,65536\ny,,8,16,65536\n";
+    assert_eq!(offered_clusters(&[("h", standalone)]).len(), 2);
+    // The parent of a standalone host is the folder `host`, which is not a cluster.
     let folder = r#"[{"Name":"x","NumCpu":16,"MemoryTotalGB":256,"ParentName":"host"},{"Name":"y","NumCpu":16,"MemoryTotalGB":256,"ParentName":"host"}]"#;
     assert_eq!(
-        offered(&[("h", folder)]),
+        offered_clusters(&[("h", folder)]),
         ["host x: 1 host, 0 VMs", "host y: 1 host, 0 VMs"]
     );
-    // In a list kept by hand a column that is never filled in says nothing.
-    let by_hand = "Host,Memory (GiB),Cores,Cluster\nx,64,8,\ny,64,8,\n";
-    assert_eq!(opened(&[("h", by_hand)], "").plan.hosts.len(), 2);
+    // In a manually maintained table, an empty cluster column is ignored.
+    let manual_table = "Host,Memory (GiB),Cores,Cluster\nx,64,8,\ny,64,8,\n";
+    assert_eq!(
+        open_with_form(&[("h", manual_table)], "").plan.hosts.len(),
+        2
+    );
 }
 
 #[test]
-fn a_vm_without_a_known_place_is_in_the_only_cluster_that_has_hosts() {
+fn vm_on_unknown_host_joins_the_only_cluster() {
     let hosts = "Host,Memory (GiB),Cores,Cluster\nh1,64,8,C\n";
     let vms = "VM,Memory (GiB),vCPUs,Host\na,4,2,h1\nb,4,2,gone\n";
-    let opened = opened(&[("h", hosts), ("v", vms)], "");
+    let opened = open_with_form(&[("h", hosts), ("v", vms)], "");
     assert_eq!((opened.plan.vms.len(), opened.plan.name.as_str()), (2, "C"));
 }
 
-/// What the cmdlets of one failover cluster say is in one file.
+/// Each file contains the cmdlet output of one failover cluster.
 #[test]
 fn files_of_several_failover_clusters_are_several_clusters() {
     let _wording = wording::snapshot!();
@@ -365,23 +388,23 @@ fn files_of_several_failover_clusters_are_several_clusters() {
     let (a, b) = (file("n1", "x"), file("n2", "y"));
     let files = [("one.json", a.as_str()), ("two.json", b.as_str())];
     assert_eq!(
-        offered(&files),
+        offered_clusters(&files),
         ["one.json: 1 host, 1 VM", "two.json: 1 host, 1 VM"]
     );
-    assert_eq!(opened(&files[..1], "").kind, Kind::HostAndVmLists);
-    // Where nodes say their cluster, they need no file.
+    assert_eq!(open_with_form(&files[..1], "").kind, Kind::HostAndVmLists);
+    // Nodes with a `Cluster` field are separated even within one file.
     let named = r#"{"Get-VMHost":[{"Name":"n1","LogicalProcessorCount":8,"MemoryCapacity":68719476736},
         {"Name":"n2","LogicalProcessorCount":8,"MemoryCapacity":68719476736}],
         "Get-ClusterNode":[{"Name":"n1","State":0,"NodeWeight":1,"Cluster":"K1"},{"Name":"n2","State":0,"NodeWeight":1,"Cluster":"K2"}]}"#;
     assert_eq!(
-        offered(&[("all.json", named)]),
+        offered_clusters(&[("all.json", named)]),
         ["K1: 1 host, 0 VMs", "K2: 1 host, 0 VMs"]
     );
 }
 
-/// Titles of lists of every tool that names clusters.
+/// Covers the column headers of every tool that exports cluster names.
 #[test]
-fn every_tool_s_clusters_are_kept_apart() {
+fn separates_clusters_in_every_export_format() {
     let check = |hosts: &str, vms: &str| {
         let files = [("h", hosts), ("v", vms)];
         let plans = plans(&files);
@@ -417,7 +440,7 @@ fn every_tool_s_clusters_are_kept_apart() {
     );
 }
 
-/// The same references are given by every vCenter.
+/// Object references such as `host-9` are unique only within one vCenter.
 #[test]
 fn hosts_of_two_vcenters_are_not_confused() {
     let file = |server: &str, cluster: &str, vm: &str| {
@@ -436,9 +459,9 @@ fn hosts_of_two_vcenters_are_not_confused() {
     assert_eq!(plans, expected.map(|(name, text)| (name.to_owned(), text)));
 }
 
-/// Hosts of Xen Orchestra say the number of their pool; the pool says its name.
+/// Xen Orchestra hosts have only their pool's ID. The name is in the pool object.
 #[test]
-fn a_list_of_clusters_says_what_they_are_called() {
+fn takes_cluster_names_from_cluster_table() {
     let _wording = wording::snapshot!();
     let pool = |id: &str, name: &str| {
         format!(r#"{{"type":"pool","id":"{id}","name_label":"{name}","master":"x"}}"#)
@@ -456,11 +479,11 @@ fn a_list_of_clusters_says_what_they_are_called() {
             host("h2", "p2"),
         ];
         let text = format!("[{}]", rows.join(","));
-        let labels = offered(&[("x.json", &text)]).into_iter();
+        let labels = offered_clusters(&[("x.json", &text)]).into_iter();
         let names = labels.filter_map(|label| Some(label.split_once(':')?.0.to_owned()));
         names.collect::<Vec<_>>()
     };
     assert_eq!(names("Lab", "Prod"), ["Lab", "Prod"]);
-    // Two pools of one name are two clusters.
+    // Pools with the same name stay separate, and are labeled by ID.
     assert_eq!(names("Lab", "Lab"), ["p1", "p2"]);
 }

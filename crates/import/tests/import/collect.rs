@@ -1,6 +1,7 @@
-//! Runs the scripts and one-liners of `docs/collect` against stand-ins, and assesses what they print.
+//! Runs the scripts and one-liners of `docs/collect` against mock tools, and assesses their output.
 //!
-//! Each platform has a healthy cluster. A case edits its fixture, and names the check that must notice.
+//! Each platform has a fixture of a healthy cluster. A test case edits the fixture, and names the
+//! check that must detect the fault.
 
 #![cfg(all(unix, not(target_family = "wasm")))] // They run a shell.
 
@@ -25,7 +26,7 @@ use headroom::settings::Effort;
 
 const README: &str = include_str!("../../../../docs/collect/README.md");
 
-/// A text to replace in a fixture, its replacement, and the check with the state that it must then have.
+/// A fault to inject: `(text in the fixture, replacement, affected check, expected state)`.
 type Case = (&'static str, &'static str, CheckKind, CheckState);
 
 fn script(name: &str) -> String {
@@ -37,6 +38,7 @@ fn script(name: &str) -> String {
     .unwrap()
 }
 
+/// The README's one-line command that uses `tool` and prints an inventory link (`#i1…`).
 fn one_liner(tool: &str) -> &'static str {
     README
         .lines()
@@ -44,29 +46,32 @@ fn one_liner(tool: &str) -> &'static str {
         .unwrap()
 }
 
+/// Replaces every occurrence of `from`. Panics if there is none.
 #[track_caller]
-fn edited(fixture: &str, from: &str, to: &str) -> String {
+fn replace_text(fixture: &str, from: &str, to: &str) -> String {
     assert!(fixture.contains(from), "the fixture lacks {from}");
     fixture.replace(from, to)
 }
 
-/// A directory with a stand-in for a tool, and the files that it reads.
-struct StandIn {
+/// A directory with a shell script that mocks a platform's CLI, and the files that the mock reads.
+struct MockTool {
     directory: PathBuf,
     /// The files, each after a line `@@ PATH`.
     fixture: String,
 }
 
-impl StandIn {
-    /// The stand-in runs in the directory, and fails if its arguments contain `$FAIL`.
-    fn new(test: &str, tool: &str, code: &str, fixture: &str) -> StandIn {
+impl MockTool {
+    /// Installs the shell `code` as the program `tool`. It runs in the directory, and fails if its
+    /// arguments contain `$FAIL`.
+    fn new(test: &str, tool: &str, code: &str, fixture: &str) -> MockTool {
         let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("collect-{test}"));
         let _ = std::fs::remove_dir_all(&directory);
         std::fs::create_dir_all(&directory).unwrap();
         let fail =
             r#"case "$*" in *"${FAIL:-never}"*) echo 'connection refused' >&2; exit 1 ;; esac"#;
-        // A child writes the program, because a file that this process has open for writing cannot be run.
-        let written = Command::new("sh")
+        // A child process writes the program, because a file that this process has open for writing
+        // cannot be run.
+        let status = Command::new("sh")
             .args([
                 "-c",
                 r#"printf '#!/bin/sh\n%s\n%s\n' "$1" "$2" > "$3""#,
@@ -77,15 +82,16 @@ impl StandIn {
             ])
             .current_dir(&directory)
             .status();
-        assert!(written.unwrap().success());
+        assert!(status.unwrap().success());
         std::fs::set_permissions(directory.join(tool), PermissionsExt::from_mode(0o755)).unwrap();
-        StandIn {
+        MockTool {
             directory,
             fixture: fixture.to_owned(),
         }
     }
 
-    /// Whether the commands succeed, and what they print.
+    /// Writes the fixture's files and runs the commands. Returns whether they succeeded, and their
+    /// stdout.
     fn run(&self, commands: &str, fixture: &str, failing_call: &str) -> (bool, String) {
         let _ = std::fs::remove_dir_all(self.directory.join("files"));
         for file in fixture.split("\n@@ ").skip(1) {
@@ -118,12 +124,14 @@ impl StandIn {
         )
     }
 
+    /// Runs the commands on the fixture with these `(from, to)` edits, and imports the link that
+    /// they print.
     #[track_caller]
-    fn plan(&self, commands: &str, edits: &[(&str, &str)]) -> Plan {
+    fn collect_plan(&self, commands: &str, edits: &[(&str, &str)]) -> Plan {
         let fixture = edits
             .iter()
             .fold(self.fixture.clone(), |fixture, (from, to)| {
-                edited(&fixture, from, to)
+                replace_text(&fixture, from, to)
             });
         let (is_success, link) = self.run(commands, &fixture, "");
         assert!(is_success, "{edits:?}");
@@ -132,27 +140,33 @@ impl StandIn {
 
     /// Checks that the fixture is safe and no case is, and returns the fixture's plan.
     #[track_caller]
-    fn check(&self, commands: &str, cases: &[Case]) -> Plan {
-        let healthy = self.plan(commands, &[]);
-        expect_safe(&healthy);
+    fn check_cases(&self, commands: &str, cases: &[Case]) -> Plan {
+        let healthy = self.collect_plan(commands, &[]);
+        assert_safe(&healthy);
         for &(from, to, check, state) in cases {
-            expect(&self.plan(commands, &[(from, to)]), check, state, to);
+            assert_unsafe(
+                &self.collect_plan(commands, &[(from, to)]),
+                check,
+                state,
+                to,
+            );
         }
         healthy
     }
 
-    /// Checks that the link omits the secrets that these edits plant, and still gives the same plan.
+    /// Inserts each `(anchor, secret)` before its anchor in the fixture. Checks that the link omits
+    /// the secrets and still yields the same plan.
     #[track_caller]
     fn check_secrets(&self, commands: &str, edits: &[(&str, &str)]) {
         let fixture = edits
             .iter()
-            .fold(self.fixture.clone(), |fixture, (before, secret)| {
-                edited(&fixture, before, &format!("{secret}{before}"))
+            .fold(self.fixture.clone(), |fixture, (anchor, secret)| {
+                replace_text(&fixture, anchor, &format!("{secret}{anchor}"))
             });
         let (is_success, link) = self.run(commands, &fixture, "");
-        assert!(is_success && fixture.contains(MARKER));
-        expect_no_secret(&link);
-        assert_eq!(open(&link), self.plan(commands, &[]));
+        assert!(is_success && fixture.contains(SECRET));
+        assert_no_secret(&link);
+        assert_eq!(open(&link), self.collect_plan(commands, &[]));
     }
 
     /// Checks that the commands print no link if one of these calls fails.
@@ -168,11 +182,12 @@ impl StandIn {
     }
 }
 
-/// Stands for a password in a fixture.
-const MARKER: &str = "S3CRET";
+/// The placeholder for passwords in fixtures.
+const SECRET: &str = "S3CRET";
 
+/// Decodes a link's payload (gzip in base64url) and asserts that it does not contain `SECRET`.
 #[track_caller]
-fn expect_no_secret(link: &str) {
+fn assert_no_secret(link: &str) {
     let data = link
         .split_once("#i1")
         .unwrap()
@@ -191,7 +206,7 @@ fn expect_no_secret(link: &str) {
         .output()
         .unwrap();
     let text = String::from_utf8_lossy(&output.stdout);
-    assert!(output.status.success() && !text.contains(MARKER), "{text}");
+    assert!(output.status.success() && !text.contains(SECRET), "{text}");
 }
 
 #[track_caller]
@@ -209,13 +224,15 @@ fn summary(plan: &Plan) -> Summary {
 }
 
 #[track_caller]
-fn expect_safe(plan: &Plan) {
+fn assert_safe(plan: &Plan) {
     let summary = summary(plan);
     assert_eq!(summary.status, SummaryStatus::Safe, "{summary:#?}");
 }
 
+/// Asserts that `check` has this state, and that the summary does not claim that the cluster
+/// recovers.
 #[track_caller]
-fn expect(plan: &Plan, check: CheckKind, state: CheckState, case: &str) {
+fn assert_unsafe(plan: &Plan, check: CheckKind, state: CheckState, case: &str) {
     let summary = summary(plan);
     assert_eq!(summary.state(check), state, "{case}: {summary:#?}");
     assert!(!summary.status.recovers(), "{case}: {summary:#?}");
@@ -223,7 +240,7 @@ fn expect(plan: &Plan, check: CheckKind, state: CheckState, case: &str) {
 
 /// Checks that exactly these checks are unconfirmed, and none fails.
 #[track_caller]
-fn expect_unconfirmed(plan: &Plan, checks: &[CheckKind]) {
+fn assert_unconfirmed(plan: &Plan, checks: &[CheckKind]) {
     let summary = summary(plan);
     let concerns: Vec<CheckKind> = summary.concerns().map(|check| check.kind).collect();
     assert_eq!(

@@ -3,7 +3,7 @@
 use headroom::format::import::csv;
 
 #[test]
-fn of_equally_frequent_separators_the_tab_counts_first_and_the_comma_last() {
+fn separator_ties_prefer_tab_then_semicolon_then_comma() {
     for (header, expected) in [
         ("Host;Memory, GiB", ';'),
         ("Memory, GiB;Host", ';'),

@@ -2,22 +2,27 @@
 
 use headroom::units::DiskSpace;
 
-use test_support::inventories::{TOGETHER, codes, opened};
+use test_support::inventories::{MERGE_CLUSTERS, codes, open_with_form};
 
-/// Each VM with what its disks may grow to and what they hold, in MiB.
+/// Imports the files and compares each VM with `(name, provisioned MiB, used MiB)`.
 #[track_caller]
-fn check(files: &[&str], expect: &[(&str, u64, u64)]) {
+fn assert_disks(files: &[&str], expected: &[(&str, u64, u64)]) {
     let names = ["a", "b", "c"];
     let files: Vec<(&str, &str)> = names.into_iter().zip(files.iter().copied()).collect();
-    let opened = opened(&files, TOGETHER);
+    let opened = open_with_form(&files, MERGE_CLUSTERS);
     let mib = |space: Option<DiskSpace>| space.unwrap_or_default().bytes() >> 20;
-    let found = opened.plan.vms.iter();
-    let found = found.map(|vm| (vm.name.as_str(), mib(vm.disk), mib(vm.disk_used)));
-    assert_eq!(found.collect::<Vec<_>>(), expect, "{:#?}", opened.problems);
+    let vms = opened.plan.vms.iter();
+    let actual = vms.map(|vm| (vm.name.as_str(), mib(vm.disk), mib(vm.disk_used)));
+    assert_eq!(
+        actual.collect::<Vec<_>>(),
+        expected,
+        "{:#?}",
+        opened.problems
+    );
 }
 
 #[test]
-fn tools_say_how_large_disks_are() {
+fn reads_disk_sizes_from_tool_exports() {
     for text in [
         "VM,Powerstate,Template,CPUs,Memory,Provisioned MiB,In Use MiB\na,poweredOn,False,2,4096,\"102,400\",51200\n",
         "VM,Powerstate,Template,CPUs,Memory,Provisioned MB,In Use MB\na,poweredOn,False,2,4096,102400,51200\n",
@@ -25,9 +30,9 @@ fn tools_say_how_large_disks_are() {
         "VM Name,Power State,Virtual CPU,Provisioned Memory (MiB),Virtual Disk Size (MiB),Virtual Disk Used (MiB)\na,poweredOn,2,4096,102400,51200\n",
         "VM Name,Host,Cores,Memory Capacity,Storage,Flash Mode\na,n1,2,4 GiB,50 GiB / 100 GiB,No\n",
     ] {
-        check(&[text], &[("a", 102_400, 51_200)]);
+        assert_disks(&[text], &[("a", 102_400, 51_200)]);
     }
-    check(
+    assert_disks(
         &[
             "ID,Name,Status,Flavor Name,Flavor ID,Networks\ns1,a,ACTIVE,small,f1,n\n",
             "ID,Name,RAM,Disk,Ephemeral,VCPUs,Is Public\nf1,small,4096,20,0,2,True\n",
@@ -37,25 +42,28 @@ fn tools_say_how_large_disks_are() {
 }
 
 #[test]
-fn proxmox_says_it_of_the_first_disk_only() {
+fn warns_that_proxmox_reports_only_the_first_disk() {
     let text = r#"[{"vmid":1,"name":"a","status":"running","cpus":2,"maxmem":4294967296,"disk":0,"maxdisk":34359738368}]"#;
-    check(&[text], &[("a", 32_768, 0)]);
-    let said = codes(&opened(&[("a", text)], TOGETHER));
-    assert!(said.contains(&"E3425".to_owned()), "{said:?}");
+    assert_disks(&[text], &[("a", 32_768, 0)]);
+    let problem_codes = codes(&open_with_form(&[("a", text)], MERGE_CLUSTERS));
+    assert!(
+        problem_codes.contains(&"E3425".to_owned()),
+        "{problem_codes:?}"
+    );
 }
 
 #[test]
-fn lists_of_people_say_it_in_their_words() {
-    for titles in [
+fn reads_disk_sizes_from_generic_headers() {
+    for headers in [
         "Disk (GB);Used disk (GB)",
         "Festplatte (GB);Belegter Speicherplatz (GB)",
         "Provisioned GB;Used GB",
         "Disque (Go);Disque utilisé (Go)",
     ] {
-        let text = format!("VM;vCPU;RAM (GB);{titles}\na;2;4;100;50\n");
-        check(&[&text], &[("a", 102_400, 51_200)]);
+        let text = format!("VM;vCPU;RAM (GB);{headers}\na;2;4;100;50\n");
+        assert_disks(&[&text], &[("a", 102_400, 51_200)]);
     }
-    check(
+    assert_disks(
         &["VM;vCPU;RAM (GB);Disk\na;2;4;1,5 TB\nb;2;4;see below\n"],
         &[("a", 1_572_864, 0), ("b", 0, 0)],
     );

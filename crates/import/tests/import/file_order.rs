@@ -6,7 +6,7 @@ use proptest::prelude::*;
 use serde_json::json;
 use test_support::inventories::sources;
 
-use crate::facts::summary;
+use crate::import_notes::summary;
 
 /// Memory in GiB, the host's index, and whether the VM runs.
 type Vm = (u64, usize, bool);
@@ -15,53 +15,65 @@ fn table(header: &str, rows: impl Iterator<Item = String>) -> String {
     rows.fold(format!("{header}\n"), |text, row| text + &row + "\n")
 }
 
-/// The files of a cluster as plain tables, or from RVTools, the Proxmox VE API or the vSphere collector.
+/// Renders a cluster as generic tables (`format` 0), or as the output of RVTools (1), the Proxmox
+/// VE API (2) or the vSphere collector (3). `hosts` has each host's memory in GiB.
 fn export(format: usize, hosts: &[u64], vms: &[Vm]) -> Vec<String> {
     let (hosts, vms) = (hosts.iter().enumerate(), vms.iter().enumerate());
-    let power = |runs: &bool| if *runs { "poweredOn" } else { "poweredOff" };
+    let power = |is_running: &bool| {
+        if *is_running {
+            "poweredOn"
+        } else {
+            "poweredOff"
+        }
+    };
     match format {
         0 => vec![
             table(
                 "Host,Memory (GiB),Cores,Reserve (GiB)",
-                hosts.map(|(at, gib)| format!("h{at},{gib},16,12")),
+                hosts.map(|(index, gib)| format!("h{index},{gib},16,12")),
             ),
             table(
                 "VM,Memory (GiB),vCPUs,Host,Power",
-                vms.map(|(at, (gib, host, runs))| format!("v{at},{gib},2,h{host},{}", power(runs))),
+                vms.map(|(index, (gib, host, is_running))| {
+                    format!("v{index},{gib},2,h{host},{}", power(is_running))
+                }),
             ),
         ],
         1 => vec![
             table(
                 "Host,# Memory,# Cores,Cores per CPU,Cluster,Datacenter",
-                hosts.map(|(at, gib)| format!("h{at},{},16,8,lab,dc", gib << 10)),
+                hosts.map(|(index, gib)| format!("h{index},{},16,8,lab,dc", gib << 10)),
             ),
             table(
                 "VM,Memory,CPUs,Host,Powerstate,Template,VM ID,Cluster,Datacenter",
-                vms.map(|(at, (gib, host, runs))| {
+                vms.map(|(index, (gib, host, is_running))| {
                     format!(
-                        "v{at},{},2,h{host},{},False,vm-{at},lab,dc",
+                        "v{index},{},2,h{host},{},False,vm-{index},lab,dc",
                         gib << 10,
-                        power(runs)
+                        power(is_running)
                     )
                 }),
             ),
         ],
         2 => {
-            let hosts = hosts.map(|(at, gib)| json!({
-                    "id": format!("node/h{at}"), "type": "node", "node": format!("h{at}"), "status": "online",
+            let hosts = hosts.map(|(index, gib)| json!({
+                    "id": format!("node/h{index}"), "type": "node", "node": format!("h{index}"), "status": "online",
                     "maxmem": gib << 30, "maxcpu": 16,
                 }));
-            let vms = vms.map(|(at, (gib, host, runs))| json!({
-                    "id": format!("qemu/10{at}"), "type": "qemu", "name": format!("v{at}"), "node": format!("h{host}"),
-                    "status": if *runs { "running" } else { "stopped" }, "maxmem": gib << 30, "maxcpu": 2, "hastate": "started",
+            let vms = vms.map(|(index, (gib, host, is_running))| json!({
+                    "id": format!("qemu/10{index}"), "type": "qemu", "name": format!("v{index}"), "node": format!("h{host}"),
+                    "status": if *is_running { "running" } else { "stopped" }, "maxmem": gib << 30, "maxcpu": 2, "hastate": "started",
                 }));
             vec![json!(hosts.chain(vms).collect::<Vec<_>>()).to_string()]
         }
         _ => {
-            let ids: Vec<_> = hosts.clone().map(|(at, _)| format!("h{at}")).collect();
-            let hosts = hosts.map(|(at, gib)| json!({"id": ids[at], "cluster": "c", "state": "connected", "memory": gib << 30, "cores": 16}));
-            let vms = vms.map(|(at, (gib, host, runs))| json!({
-                    "id": format!("v{at}"), "host": ids[*host], "power": power(runs), "memoryMB": gib << 10, "vcpus": 2,
+            let ids: Vec<_> = hosts
+                .clone()
+                .map(|(index, _)| format!("h{index}"))
+                .collect();
+            let hosts = hosts.map(|(index, gib)| json!({"id": ids[index], "cluster": "c", "state": "connected", "memory": gib << 30, "cores": 16}));
+            let vms = vms.map(|(index, (gib, host, is_running))| json!({
+                    "id": format!("v{index}"), "host": ids[*host], "power": power(is_running), "memoryMB": gib << 10, "vcpus": 2,
                     "datastores": ["san"],
                 }));
             let inventory = json!({
@@ -77,17 +89,19 @@ fn export(format: usize, hosts: &[u64], vms: &[Vm]) -> Vec<String> {
 
 /// The status and the numbers of hosts and VMs of each cluster.
 fn results(files: &[String]) -> Vec<(SummaryStatus, u64, u64)> {
-    let names: Vec<_> = (0..files.len()).map(|at| format!("file{at}")).collect();
+    let names: Vec<_> = (0..files.len())
+        .map(|index| format!("file{index}"))
+        .collect();
     let files: Vec<_> = names
         .iter()
         .zip(files)
         .map(|(name, text)| (&**name, &**text))
         .collect();
-    let each = open_each(&sources(&files).unwrap(), &Options::default()).unwrap();
-    let plans = each
+    let imported = open_each(&sources(&files).unwrap(), &Options::default()).unwrap();
+    let plans = imported
         .clusters
         .into_iter()
-        .map(|one| one.opened.unwrap().plan);
+        .map(|cluster| cluster.opened.unwrap().plan);
     plans
         .map(|plan| (summary(&plan).status, plan.host_count(), plan.vm_count()))
         .collect()
@@ -95,33 +109,36 @@ fn results(files: &[String]) -> Vec<(SummaryStatus, u64, u64)> {
 
 proptest! {
     #[test]
-    fn known_facts_in_any_order_change_nothing(
+    fn redundant_files_in_any_order_change_nothing(
         format in 0..4_usize,
         hosts in prop::collection::vec(48..128_u64, 3..5),
         vms in prop::collection::vec((4..48_u64, 0..3_usize, prop::bool::weighted(0.8)), 2..8),
         extras in prop::collection::vec(0..6_usize, 0..4),
         order in Just((0..5).collect::<Vec<usize>>()).prop_shuffle(),
     ) {
-        let own = export(format, &hosts, &vms);
+        let original = export(format, &hosts, &vms);
         let (hosts, vms) = (hosts.iter().enumerate(), vms.iter().enumerate());
-        let known = [
-            own[0].clone(),
-            own[own.len() - 1].clone(),
-            table("Host,RAM (GiB),Cores", hosts.clone().rev().map(|(at, gib)| format!("H{at}.example.org,{gib},16"))),
-            table("Host,RAM (GiB),Cores,Cluster", hosts.map(|(at, gib)| format!("h{at},{gib},16,lab"))),
-            table("VM,RAM (GiB),vCPUs", vms.clone().rev().map(|(at, vm)| format!("V{at},{},2", vm.0))),
-            table("VM,RAM (GiB),Host", vms.skip(1).map(|(at, vm)| format!("v{at},{},h{}", vm.0, vm.1))),
+        let redundant_files = [
+            original[0].clone(),
+            original[original.len() - 1].clone(),
+            table("Host,RAM (GiB),Cores", hosts.clone().rev().map(|(index, gib)| format!("H{index}.example.org,{gib},16"))),
+            table("Host,RAM (GiB),Cores,Cluster", hosts.map(|(index, gib)| format!("h{index},{gib},16,lab"))),
+            table("VM,RAM (GiB),vCPUs", vms.clone().rev().map(|(index, vm)| format!("V{index},{},2", vm.0))),
+            table("VM,RAM (GiB),Host", vms.skip(1).map(|(index, vm)| format!("v{index},{},h{}", vm.0, vm.1))),
         ];
-        let all: Vec<_> = own.iter().chain(extras.iter().map(|&at| &known[at])).collect();
-        let shuffled: Vec<_> = order.iter().filter_map(|&at| all.get(at).copied().cloned()).collect();
-        prop_assert_eq!(results(&shuffled), results(&own));
+        let files: Vec<_> = original.iter().chain(extras.iter().map(|&index| &redundant_files[index])).collect();
+        let shuffled: Vec<_> = order.iter().filter_map(|&index| files.get(index).copied().cloned()).collect();
+        prop_assert_eq!(results(&shuffled), results(&original));
     }
 }
 
 #[test]
 fn tables_that_disagree_about_a_host_are_unconfirmed_in_either_order() {
-    let of = |host| export(0, &[128; 3], &[(8, host, true), (8, 1, true)]);
-    for files in [[of(0), of(1)], [of(1), of(0)]] {
+    let export_with_host = |host| export(0, &[128; 3], &[(8, host, true), (8, 1, true)]);
+    for files in [
+        [export_with_host(0), export_with_host(1)],
+        [export_with_host(1), export_with_host(0)],
+    ] {
         assert_eq!(
             results(&files.concat()),
             [(SummaryStatus::Unconfirmed, 3, 2)]
@@ -130,7 +147,10 @@ fn tables_that_disagree_about_a_host_are_unconfirmed_in_either_order() {
 }
 
 #[test]
-fn the_tables_of_different_hosts_keep_their_namesakes() {
-    let of = |host| export(0, &[128; 3], &[(8, host, true); 2]);
-    assert_eq!(results(&[of(0), of(1)].concat())[0].2, 4);
+fn per_host_tables_keep_vms_with_the_same_name() {
+    let export_with_host = |host| export(0, &[128; 3], &[(8, host, true); 2]);
+    assert_eq!(
+        results(&[export_with_host(0), export_with_host(1)].concat())[0].2,
+        4
+    );
 }

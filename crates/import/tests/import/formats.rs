@@ -2,18 +2,21 @@
 
 use headroom::model::PlatformId;
 
-use test_support::inventories::{TOGETHER, V_HOST, V_INFO, codes, lines, opened};
+use test_support::inventories::{
+    MERGE_CLUSTERS, V_HOST, V_INFO, codes, open_with_form, plan_lines,
+};
 
+/// Imports the files and checks the platform, the problem codes and the plan's text summary.
 #[track_caller]
-fn check(files: &[(&str, &str)], platform: PlatformId, problems: &[&str], expect: &str) {
-    // As if several clusters were one.
-    let opened = opened(files, TOGETHER);
-    let expect: String = expect
+fn assert_import(files: &[(&str, &str)], platform: PlatformId, problems: &[&str], expected: &str) {
+    // Combine all clusters into one plan.
+    let opened = open_with_form(files, MERGE_CLUSTERS);
+    let expected: String = expected
         .trim()
         .lines()
         .map(|line| format!("{}\n", line.trim()))
         .collect();
-    assert_eq!(lines(&opened.plan), expect, "{:#?}", opened.problems);
+    assert_eq!(plan_lines(&opened.plan), expected, "{:#?}", opened.problems);
     assert_eq!(codes(&opened), problems, "{:#?}", opened.problems);
     assert_eq!(opened.plan.platform, platform);
 }
@@ -26,7 +29,7 @@ fn rvtools_sheets_are_joined() {
          web,4096,40,4096,3000,1024,-1,vm-1\nold,2048,0,0,0,0,-1,vm-3\n";
     let v_cluster =
         "Name,NumHosts,HA enabled,Failover Level,AdmissionControlEnabled\nC1,2,True,1,True\n";
-    check(
+    assert_import(
         &[
             ("RVTools_tabvMemory.csv", v_memory),
             ("RVTools_tabvInfo.csv", V_INFO),
@@ -49,8 +52,8 @@ fn rvtools_sheets_are_joined() {
 }
 
 #[test]
-fn old_titles_of_rvtools_are_read() {
-    check(
+fn reads_legacy_rvtools_headers() {
+    assert_import(
         &[
             (
                 "i",
@@ -70,8 +73,8 @@ fn old_titles_of_rvtools_are_read() {
 }
 
 #[test]
-fn live_optics_of_both_kinds_is_read() {
-    check(
+fn reads_live_optics_for_vmware_and_hyper_v() {
+    assert_import(
         &[
             (
                 "h",
@@ -88,7 +91,7 @@ fn live_optics_of_both_kinds_is_read() {
         &[],
         "h 256 GiB 16 cores 32 threads 2.4 GHz\na 8 GiB 4 vCPU on h, uses 4 GiB\n",
     );
-    check(
+    assert_import(
         &[
             (
                 "h",
@@ -106,7 +109,7 @@ fn live_optics_of_both_kinds_is_read() {
     );
 }
 
-/// The four cmdlets as the line in the README collects them.
+/// The output of the four cmdlets that the README's one-liner collects.
 const HYPER_V: &str = r#"{
   "Get-VM": [
     {"Name":"web1","VMId":"1","State":2,"ProcessorCount":4,"MemoryAssigned":4294967296,"MemoryStartup":2147483648,
@@ -130,7 +133,7 @@ const HYPER_V: &str = r#"{
 
 #[test]
 fn the_cmdlets_of_hyper_v_are_read_from_one_file() {
-    check(
+    assert_import(
         &[("inventory.json", HYPER_V)],
         PlatformId::HyperV2022,
         &["E3416", "E3415"],
@@ -146,7 +149,7 @@ fn the_cmdlets_of_hyper_v_are_read_from_one_file() {
 }
 
 #[test]
-fn what_windows_powershell_writes_is_utf_16() {
+fn reads_utf16_output_of_windows_powershell() {
     let units = HYPER_V.encode_utf16().flat_map(u16::to_le_bytes);
     let bytes: Vec<u8> = [0xff, 0xfe].into_iter().chain(units).collect();
     let opened = headroom::format::import::detect_and_open(&bytes, None).unwrap();
@@ -154,8 +157,8 @@ fn what_windows_powershell_writes_is_utf_16() {
 }
 
 #[test]
-fn a_single_vm_is_an_object_and_csv_names_what_json_numbers() {
-    check(
+fn reads_single_vm_json_object_and_csv_state_names() {
+    assert_import(
         &[(
             "vm.json",
             r#"{"Name":"a","State":2,"ProcessorCount":2,"MemoryAssigned":1073741824,"MemoryStartup":1073741824,"ComputerName":"h"}"#,
@@ -164,7 +167,7 @@ fn a_single_vm_is_an_object_and_csv_names_what_json_numbers() {
         &["E3423"],
         "h 0 GiB 0 cores 2.5 GHz\na 1 GiB 2 vCPU on h\n",
     );
-    check(
+    assert_import(
         &[
             (
                 "v.csv",
@@ -182,8 +185,8 @@ fn a_single_vm_is_an_object_and_csv_names_what_json_numbers() {
 }
 
 #[test]
-fn hypervtoolsx_has_its_units_in_the_titles() {
-    check(
+fn reads_hypervtoolsx_units_from_headers() {
+    assert_import(
         &[
             (
                 "v",
@@ -215,7 +218,7 @@ fn proxmox_lists_nodes_and_guests_together() {
     };
     let hosts =
         "n1 64 GiB 16 cores 16 threads 2.5 GHz\nn2 64 GiB 16 cores 16 threads 2.5 GHz offline\n";
-    check(
+    assert_import(
         &[("r.json", &resources(r#","hastate":"started""#))],
         PlatformId::Proxmox,
         &["E3416", "E3426", "E3409"],
@@ -223,7 +226,7 @@ fn proxmox_lists_nodes_and_guests_together() {
             "{hosts}a 4 GiB 2 vCPU on n1, uses 1 GiB\nb 1 GiB 1 vCPU on n1, stopped, not HA\n"
         ),
     );
-    check(
+    assert_import(
         &[("r.json", &resources(""))],
         PlatformId::Proxmox,
         &["E3416", "E3426", "E3409", "E3431"],
@@ -240,7 +243,7 @@ fn vcenter_rest_govc_and_powercli_are_read() {
         r#"[{"vm":"vm-1","name":"a","power_state":"POWERED_ON","cpu_count":2,"memory_size_MiB":4096},{"vm":"vm-2","name":"b","power_state":"SUSPENDED","cpu_count":2,"memory_size_MiB":4096}]"#,
         r#"{"value":[{"vm":"vm-1","name":"a","power_state":"POWERED_ON","cpu_count":2,"memory_size_mib":4096},{"vm":"vm-2","name":"b","power_state":"POWERED_OFF","cpu_count":2,"memory_size_mib":4096}]}"#,
     ] {
-        check(
+        assert_import(
             &[("vm.json", text)],
             PlatformId::Vsphere8,
             &[],
@@ -249,34 +252,38 @@ fn vcenter_rest_govc_and_powercli_are_read() {
     }
     let govc = r#"{"virtualMachines":[{"self":{"type":"VirtualMachine","value":"vm-1"},"summary":{"config":{"name":"a","template":false,"memorySizeMB":4096,"numCpu":2,"cpuReservation":500,"memoryReservation":1024},"runtime":{"powerState":"poweredOn","host":{"type":"HostSystem","value":"host-9"}}}}]}"#;
     let hosts = r#"{"hostSystems":[{"self":{"type":"HostSystem","value":"host-9"},"name":"esx1","summary":{"hardware":{"memorySize":137438953472,"cpuMhz":2600,"numCpuCores":16,"numCpuThreads":32},"runtime":{"inMaintenanceMode":false}}}]}"#;
-    let capitalised = |text: &str| {
-        let mut upper = true;
+    let capitalize = |text: &str| {
+        let mut at_string_start = true;
         text.chars()
             .map(|c| {
-                let shown = if upper { c.to_ascii_uppercase() } else { c };
-                upper = c == '"';
-                shown
+                let output = if at_string_start {
+                    c.to_ascii_uppercase()
+                } else {
+                    c
+                };
+                at_string_start = c == '"';
+                output
             })
             .collect::<String>()
             .replace("POWEREDON", "poweredOn")
     };
-    let expect = "esx1 128 GiB 16 cores 32 threads 2.6 GHz\na 4 GiB 2 vCPU on esx1, reserves 1 GiB and 500 MHz\n";
-    check(
+    let expected = "esx1 128 GiB 16 cores 32 threads 2.6 GHz\na 4 GiB 2 vCPU on esx1, reserves 1 GiB and 500 MHz\n";
+    assert_import(
         &[("v", govc), ("h", hosts)],
         PlatformId::Vsphere8,
         &[],
-        expect,
+        expected,
     );
-    let old = capitalised(govc)
+    let legacy_govc = capitalize(govc)
         .replace("\"A\"", "\"a\"")
         .replace("\"Host-9\"", "\"host-9\"");
-    check(
-        &[("v", &old), ("h", hosts)],
+    assert_import(
+        &[("v", &legacy_govc), ("h", hosts)],
         PlatformId::Vsphere8,
         &[],
-        expect,
+        expected,
     );
-    check(
+    assert_import(
         &[
             (
                 "v",
@@ -299,7 +306,7 @@ fn vcenter_rest_govc_and_powercli_are_read() {
 
 #[test]
 fn listings_of_virsh_are_read() {
-    check(
+    assert_import(
         &[
             (
                 "n",
@@ -319,7 +326,7 @@ fn listings_of_virsh_are_read() {
 
 #[test]
 fn servers_for_azure_migrate_are_vms() {
-    check(
+    assert_import(
         &[(
             "a.csv",
             "*Server name,IP addresses,*Cores,*Memory (In MB),*OS name,OS version\nsrv,10.0.0.1,4,8192,Windows,2019\n",

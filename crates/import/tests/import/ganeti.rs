@@ -1,7 +1,12 @@
-//! Ganeti's text format: clusters built from their descriptions, and Ganeti's own files.
+//! Tests of the importer for the text format of Ganeti's htools.
 //!
-//! The clusters are those of the tests of Ganeti's htools, described in words: see the
-//! comments. What a file must mean was checked against hcheck 3.0.2.
+//! The clusters are rebuilt from descriptions of the htools test cases. The expected interpretation
+//! was verified with hcheck 3.0.2.
+//!
+//! A node line starts with `name|total memory|node memory|free memory|total disk|free
+//! disk|CPUs|role|group`. An instance line starts with
+//! `name|memory|disk|vCPUs|status|auto-balance|primary|secondary|disk template|tags`. Sizes are in
+//! MiB.
 
 mod hcheck;
 
@@ -11,12 +16,12 @@ use headroom::model::{HostState, Power, VmGroup};
 use headroom::units::{CpuRatio, Memory};
 use test_support::wording;
 
-/// One group, nodes and instances as given, no cluster tags.
-fn cluster(nodes: &[&str], instances: &[&str]) -> String {
-    tagged(nodes, instances, "")
+/// A cluster with one node group, these node and instance lines, and no cluster tags.
+fn cluster_text(nodes: &[&str], instances: &[&str]) -> String {
+    cluster_text_with_tags(nodes, instances, "")
 }
 
-fn tagged(nodes: &[&str], instances: &[&str], tags: &str) -> String {
+fn cluster_text_with_tags(nodes: &[&str], instances: &[&str], tags: &str) -> String {
     let policy =
         "|128,1,1024,1,1,1|128,1,1024,1,1,1;32768,8,1048576,16,8,12|plain,drbd,ext|4.0|32.0";
     format!(
@@ -43,7 +48,8 @@ fn vm<'a>(opened: &'a Opened, name: &str) -> &'a VmGroup {
     opened.plan.vms.iter().find(|vm| vm.name == name).unwrap()
 }
 
-/// Four nodes of 4096 with 1096 free each; three carry 3 × 1000, one carries 3000.
+/// Four nodes of 4096 MiB with 1096 MiB free each. Three run 3 instances of 1000 MiB, and one runs
+/// a single instance of 3000 MiB.
 fn shared_n1_failure() -> String {
     let nodes: Vec<String> = ["A", "B", "C", "D"]
         .map(|name| format!("node{name}|4096|0|1096|200|200|4|N|uuid-1|4"))
@@ -57,7 +63,7 @@ fn shared_n1_failure() -> String {
         }
     }
     instances.push("vmC|3000|0|3|running|Y|nodeC||ext||3".to_owned());
-    cluster(
+    cluster_text(
         &nodes.iter().map(String::as_str).collect::<Vec<_>>(),
         &instances.iter().map(String::as_str).collect::<Vec<_>>(),
     )
@@ -66,7 +72,7 @@ fn shared_n1_failure() -> String {
 /// Ganeti's test empty-cluster: a group, no nodes, no instances.
 #[test]
 fn an_empty_cluster_opens() {
-    let opened = open(&cluster(&[], &[]));
+    let opened = open(&cluster_text(&[], &[]));
     assert_eq!((opened.plan.host_count(), opened.plan.vm_count()), (0, 0));
     assert_eq!(codes(&opened.problems), [""; 0]);
 }
@@ -87,7 +93,8 @@ fn a_cluster_with_shared_storage_opens_without_problems() {
     assert_eq!(plan.policy.vcpus_per_core, Some(CpuRatio::new(4)));
 }
 
-/// Storage decides where an instance may restart; without it, so does the node group.
+/// The disk template limits where an instance may restart. With shared storage, the node group is
+/// the limit.
 #[test]
 fn possible_owners_follow_the_storage() {
     let node = |name: &str, group: &str| format!("{name}|8192|0|8192|9000|9000|4|N|{group}");
@@ -117,42 +124,50 @@ fn a_group_without_nodes_restricts_nothing() {
     assert!(opened.problems.is_empty());
 }
 
-/// Only running instances use memory; what then is missing is the node's own.
+/// Only running instances use memory. Any other memory that is not free counts as the node's
+/// reserve.
 #[test]
-fn memory_that_nobody_accounts_for_is_the_nodes_own() {
+fn unaccounted_memory_becomes_node_reserve() {
     let reserve = |node: &str, status: &str| {
         let instance = format!("i|3000|0|1|{status}|Y|a||ext||1");
-        let opened = open(&cluster(&[node], &[&instance]));
+        let opened = open(&cluster_text(&[node], &[&instance]));
         (
             opened.plan.hosts[0].reserve.unwrap(),
             codes(&opened.problems).join(" "),
         )
     };
     let mib = Memory::from_mib;
-    let tight = "a|4096|0|1096|200|200|4|N|uuid-1|1";
-    assert_eq!(reserve(tight, "running"), (mib(0), String::new()));
+    let fully_accounted = "a|4096|0|1096|200|200|4|N|uuid-1|1";
+    assert_eq!(reserve(fully_accounted, "running"), (mib(0), String::new()));
     assert_eq!(
-        reserve(tight, "ADMIN_down"),
+        reserve(fully_accounted, "ADMIN_down"),
         (mib(3000), "E3305".to_owned())
     );
-    // Up to 512 MiB hcheck says nothing; the memory is missing all the same.
-    let slack = "a|4096|84|500|200|200|4|N|uuid-1|1";
-    assert_eq!(reserve(slack, "running"), (mib(84 + 512), String::new()));
-    let more = "a|4097|84|500|200|200|4|N|uuid-1|1";
+    // hcheck does not warn about up to 512 MiB, but that memory is still unavailable.
+    let at_threshold = "a|4096|84|500|200|200|4|N|uuid-1|1";
     assert_eq!(
-        reserve(more, "running"),
+        reserve(at_threshold, "running"),
+        (mib(84 + 512), String::new())
+    );
+    let above_threshold = "a|4097|84|500|200|200|4|N|uuid-1|1";
+    assert_eq!(
+        reserve(above_threshold, "running"),
         (mib(84 + 513), "E3305".to_owned())
     );
-    // More free than there can be: the instances' sizes count.
-    let generous = "a|4096|96|4000|200|200|4|N|uuid-1|1";
-    assert_eq!(reserve(generous, "running"), (mib(96), "E3306".to_owned()));
+    // If the reported free memory is impossibly large, the instance sizes take precedence.
+    let excess_free = "a|4096|96|4000|200|200|4|N|uuid-1|1";
+    assert_eq!(
+        reserve(excess_free, "running"),
+        (mib(96), "E3306".to_owned())
+    );
 }
 
-/// A node with 1024 of memory and 95367 of disk, none of it free and no instance.
+/// node2 has 1024 MiB of memory and 95367 MiB of disk. None of it is free, although it has no
+/// instances.
 #[test]
 fn missing_resources_are_a_warning_that_names_the_node() {
     let _wording = wording::snapshot!();
-    let opened = open(&cluster(
+    let opened = open(&cluster_text(
         &[
             "node1|1024|0|1024|95367|95367|4|N|uuid-1|1",
             "node2|1024|0|0|95367|0|4|N|uuid-1|1",
@@ -178,7 +193,7 @@ fn stopped_instances_are_stopped_vms() {
         ("ERROR_down", Power::Stopped),
     ] {
         let instance = format!("i|100|0|1|{status}|Y|a||ext||1");
-        let opened = open(&cluster(
+        let opened = open(&cluster_text(
             &["a|4096|0|3996|200|200|4|N|uuid-1"],
             &[&instance],
         ));
@@ -188,7 +203,7 @@ fn stopped_instances_are_stopped_vms() {
 
 #[test]
 fn a_node_that_cannot_be_reached_is_offline() {
-    let opened = open(&cluster(
+    let opened = open(&cluster_text(
         &[
             "a|?|?|?|?|?|?|N|uuid-1|1",
             "b|4096|0|4096|200|200|4|Y|uuid-1|1",
@@ -206,7 +221,7 @@ fn a_node_that_cannot_be_reached_is_offline() {
 
 #[test]
 fn exclusion_tags_are_anti_affinity() {
-    let opened = open(&tagged(
+    let opened = open(&cluster_text_with_tags(
         &["a|4096|0|3596|200|200|4|N|uuid-1|1"],
         &[
             "dns1|100|0|1|running|Y|a||ext|service:dns,foo|1",
@@ -220,16 +235,17 @@ fn exclusion_tags_are_anti_affinity() {
     let tag = |name: &str| vm(&opened, name).anti_affinity.clone();
     assert_eq!(tag("dns1").as_deref(), Some("service:dns"));
     assert_eq!(tag("dns2"), None);
-    // Nobody else is in rack 1, but somebody else is a web server.
+    // No other instance has the tag `rack:1`, so the shared tag `service:web` is used.
     assert_eq!(tag("both").as_deref(), Some("service:web"));
     assert_eq!(tag("web").as_deref(), Some("rack:2"));
     assert_eq!(tag("three").as_deref(), Some("service:dns"));
     assert_eq!(codes(&opened.problems), ["E3310", "E3310"]);
 }
 
-/// A hypervisor is upgraded node by node: instances go from old nodes to old and new ones, and never back.
+/// During a rolling hypervisor upgrade, instances can move from old nodes to new ones, but not
+/// back.
 #[test]
-fn tags_of_nodes_restrict_where_instances_go() {
+fn migration_tags_restrict_possible_owners() {
     let node = |name: &str, tags: &str| format!("{name}|8192|0|8192|900|900|4|N|uuid-1|1|{tags}");
     let nodes = [
         node("old1", "hv:old,other:1"),
@@ -246,22 +262,22 @@ fn tags_of_nodes_restrict_where_instances_go() {
         "e|0|9|1|running|Y|old1|new|drbd||1",
     ];
     let upgrade = "htools:migration:hv\nhtools:allowmigration:hv:old::hv:new";
-    let opened = open(&tagged(&nodes, &instances, upgrade));
+    let opened = open(&cluster_text_with_tags(&nodes, &instances, upgrade));
     let owners = |name: &str| vm(&opened, name).possible_owners.clone();
     assert_eq!(owners("o"), ["old1", "old2", "new"]);
     assert_eq!(owners("n"), ["new"]);
     assert!(owners("b").is_empty());
     assert_eq!(owners("d"), ["new"]);
     assert_eq!(owners("e"), ["old1", "new"]);
-    // Without the cluster's tag the same tags of nodes mean nothing.
-    let free = open(&tagged(&nodes, &instances, "other"));
-    assert!(vm(&free, "n").possible_owners.is_empty());
+    // Node tags have no effect without the `htools:migration` cluster tag.
+    let unrestricted = open(&cluster_text_with_tags(&nodes, &instances, "other"));
+    assert!(vm(&unrestricted, "n").possible_owners.is_empty());
 }
 
 /// hcheck evacuates two nodes of 4 CPUs onto each other at a ratio of 1.
 #[test]
-fn the_vcpu_ratio_never_keeps_an_instance_down() {
-    let text = cluster(
+fn vcpu_ratio_never_blocks_a_restart() {
+    let text = cluster_text(
         &[
             "a|8192|0|7168|200|200|4|N|uuid-1|1",
             "b|8192|0|7168|200|200|4|N|uuid-1|1",
@@ -276,24 +292,24 @@ fn the_vcpu_ratio_never_keeps_an_instance_down() {
     assert_eq!(codes(&tight.problems), ["E3312"]);
     let ample = open(&text);
     assert_eq!(ample.plan.policy.vcpus_per_core, Some(CpuRatio::new(4)));
-    let unstated = open(text.split("|128").next().unwrap());
-    assert_eq!(unstated.plan.policy.vcpus_per_core, None);
+    let without_policy = open(text.split("|128").next().unwrap());
+    assert_eq!(without_policy.plan.policy.vcpus_per_core, None);
 }
 
 #[test]
-fn namesakes_get_a_number_and_a_warning() {
+fn duplicate_names_get_a_number_and_a_warning() {
     let line = "new|128|0|1|running|Y|a||ext||1";
-    let taken = "new (2)|128|0|1|running|Y|a||ext||1";
+    let numbered_line = "new (2)|128|0|1|running|Y|a||ext||1";
     let node = "a|4096|0|3584|200|200|4|N|uuid-1|1";
-    let opened = open(&cluster(&[node], &[line, taken, line, line]));
+    let opened = open(&cluster_text(&[node], &[line, numbered_line, line, line]));
     let names: Vec<&str> = opened.plan.vms.iter().map(|vm| vm.name.as_str()).collect();
     assert_eq!(names, ["new", "new (2)", "new (3)", "new (4)"]);
     assert_eq!(codes(&opened.problems), ["E3205", "E3205"]);
 }
 
 #[test]
-fn instances_that_do_not_count_in_ganeti_do_not_count_here() {
-    let opened = open(&cluster(
+fn skips_forthcoming_instances_and_warns_without_auto_balance() {
+    let opened = open(&cluster_text(
         &["a|4096|0|3996|200|200|4|N|uuid-1|1"],
         &[
             "i|100|0|1|running|N|a||ext||1",
@@ -305,37 +321,45 @@ fn instances_that_do_not_count_in_ganeti_do_not_count_here() {
     assert_eq!(codes(&opened.problems), ["E3311", "E3314"]);
 }
 
+/// Asserts that the import fails with this code at this row, and that the message contains
+/// `values`.
 #[track_caller]
-fn refused(nodes: &[&str], instances: &[&str], code: &str, row: usize, values: &[&str]) {
-    let problem = ganeti::open(&cluster(nodes, instances)).unwrap_err();
+fn assert_rejected(nodes: &[&str], instances: &[&str], code: &str, row: usize, values: &[&str]) {
+    let problem = ganeti::open(&cluster_text(nodes, instances)).unwrap_err();
     assert_eq!(problem.code.to_string(), code, "{problem}");
     assert_eq!(problem.place, Place::Row(row), "{problem}");
     wording::check(&problem.cause, values);
 }
 
 #[test]
-fn each_inconsistent_text_has_its_own_sentence() {
+fn each_inconsistency_has_a_specific_error() {
     let _wording = wording::snapshot!();
     let node = "a|4096|0|4096|200|200|4|N|uuid-1|1";
-    let lost = "new-0|128|1024|1|running|Y|no-such-node||plain|";
-    refused(&[node], &[lost], "E3302", 5, &["new-0", "no-such-node"]);
-    let secondary = "i|128|1024|1|running|Y|a|z|drbd|";
-    refused(&[node], &[secondary], "E3302", 5, &["z"]);
-    let same = "i|128|1024|1|running|Y|a|a|drbd|";
-    refused(&[node], &[same], "E3303", 5, &["i"]);
-    refused(&["a|1|0|1|1|1|4|N|u9"], &[], "E3304", 3, &["u9"]);
-    refused(&[node, node], &[], "E3205", 4, &["a"]);
-    refused(&["a|1|0|1|1|1|4|N"], &[], "E3301", 3, &["8"]);
-    refused(&["a|x|0|1|1|1|4|N|u"], &[], "E3301", 3, &["x"]);
-    refused(&["a|1|0|-5|1|1|4|N|u"], &[], "E3301", 3, &["-5"]);
-    refused(
+    let unknown_primary = "new-0|128|1024|1|running|Y|no-such-node||plain|";
+    assert_rejected(
+        &[node],
+        &[unknown_primary],
+        "E3302",
+        5,
+        &["new-0", "no-such-node"],
+    );
+    let unknown_secondary = "i|128|1024|1|running|Y|a|z|drbd|";
+    assert_rejected(&[node], &[unknown_secondary], "E3302", 5, &["z"]);
+    let same_node_twice = "i|128|1024|1|running|Y|a|a|drbd|";
+    assert_rejected(&[node], &[same_node_twice], "E3303", 5, &["i"]);
+    assert_rejected(&["a|1|0|1|1|1|4|N|u9"], &[], "E3304", 3, &["u9"]);
+    assert_rejected(&[node, node], &[], "E3205", 4, &["a"]);
+    assert_rejected(&["a|1|0|1|1|1|4|N"], &[], "E3301", 3, &["8"]);
+    assert_rejected(&["a|x|0|1|1|1|4|N|u"], &[], "E3301", 3, &["x"]);
+    assert_rejected(&["a|1|0|-5|1|1|4|N|u"], &[], "E3301", 3, &["-5"]);
+    assert_rejected(
         &[node],
         &["i|1|1|1|RUNNING|Y|a||ext|"],
         "E3301",
         5,
         &["RUNNING"],
     );
-    refused(
+    assert_rejected(
         &[node],
         &["i|1|1|1|running|Y|a||zfs|"],
         "E3301",
@@ -345,9 +369,9 @@ fn each_inconsistent_text_has_its_own_sentence() {
 }
 
 #[test]
-fn a_text_is_recognised_by_its_groups() {
-    assert!(ganeti::looks_like(&shared_n1_failure()));
-    assert!(ganeti::looks_like("g|u|last_resort|"));
-    assert!(!ganeti::looks_like(""));
-    assert!(!ganeti::looks_like("name|memory|preferred host"));
+fn detects_format_by_node_group_line() {
+    assert!(ganeti::detect(&shared_n1_failure()));
+    assert!(ganeti::detect("g|u|last_resort|"));
+    assert!(!ganeti::detect(""));
+    assert!(!ganeti::detect("name|memory|preferred host"));
 }

@@ -4,38 +4,39 @@ use headroom::format::import::{Opened, leaves_rows_out};
 use headroom::model::{HostState, Power, VmGroup, VmMemory};
 use headroom::units::Memory;
 
-use test_support::inventories::opened;
+use test_support::inventories::open_with_form;
 
-fn open(list: &str) -> Opened {
-    opened(&[("list.csv", list)], "stopped=1&templates=1")
+fn open(table: &str) -> Opened {
+    open_with_form(&[("list.csv", table)], "stopped=1&templates=1")
 }
 
-/// Three hosts with one more column each, and VMs on all of them.
-fn hosts(title: &str, cells: [&str; 3]) -> Opened {
-    let [one, two, three] = cells;
+/// Imports three hosts whose table has this extra column. Each host runs a VM.
+fn import_with_host_column(header: &str, cells: [&str; 3]) -> Opened {
+    let [first, second, third] = cells;
     open(&format!(
-        "Host;Cores;RAM (GB);{title}\nn1;16;64;{one}\nn2;16;64;{two}\nn3;16;64;{three}\n\n\
+        "Host;Cores;RAM (GB);{header}\nn1;16;64;{first}\nn2;16;64;{second}\nn3;16;64;{third}\n\n\
          VM;vCPU;RAM (GB);Host\nv1;2;8;n1\nv2;2;8;n2\nv3;2;8;n3\n"
     ))
 }
 
-/// Two VMs on two hosts with one more column each.
-fn vms(title: &str, cells: [&str; 2]) -> Vec<VmGroup> {
-    let [one, two] = cells;
-    let list = format!(
+/// Imports two VMs on two hosts, with this extra column in the VM table.
+fn vms_with_column(header: &str, cells: [&str; 2]) -> Vec<VmGroup> {
+    let [first, second] = cells;
+    let table = format!(
         "Host;Cores;RAM (GB)\nn1;16;64\nn2;16;64\n\n\
-         VM;vCPU;RAM (GB);Host;{title}\nv1;2;8;n1;{one}\nv2;2;8;n2;{two}\n"
+         VM;vCPU;RAM (GB);Host;{header}\nv1;2;8;n1;{first}\nv2;2;8;n2;{second}\n"
     );
-    open(&list).plan.vms
+    open(&table).plan.vms
 }
 
-fn is_questioned(opened: &Opened) -> bool {
+/// Whether the import reports missing or ambiguous data.
+fn is_flagged(opened: &Opened) -> bool {
     opened.problems.iter().any(leaves_rows_out)
 }
 
 #[test]
-fn a_column_about_maintenance_is_read_in_each_language() {
-    for (title, no, yes) in [
+fn reads_localized_maintenance_columns() {
+    for (header, no, yes) in [
         ("Mode maintenance", "Non", "Oui"),
         ("Mode de maintenance", "Désactivé", "Activé"),
         ("En maintenance", "non", "oui"),
@@ -49,35 +50,36 @@ fn a_column_about_maintenance_is_read_in_each_language() {
         ("Onderhoudsmodus", "nee", "ja"),
         ("vCenter maintenance status", "inactive", "active"),
     ] {
-        let opened = hosts(title, [no, no, yes]);
+        let opened = import_with_host_column(header, [no, no, yes]);
         let states = opened.plan.hosts.iter().map(|host| host.state);
-        let expect = [
+        let expected = [
             HostState::InService,
             HostState::InService,
             HostState::Maintenance,
         ];
-        assert_eq!(states.collect::<Vec<_>>(), expect, "{title}");
-        assert!(!is_questioned(&opened), "{title}: {:#?}", opened.problems);
+        assert_eq!(states.collect::<Vec<_>>(), expected, "{header}");
+        assert!(!is_flagged(&opened), "{header}: {:#?}", opened.problems);
     }
-    // Whatever else it may be called, it is not passed over where some hosts say yes.
-    assert!(is_questioned(&hosts(
+    // An unrecognized maintenance column is flagged if some hosts have "yes". Maintenance contracts
+    // and windows are not.
+    assert!(is_flagged(&import_with_host_column(
         "Maintenance flagged",
         ["no", "no", "yes"]
     )));
-    assert!(!is_questioned(&hosts(
+    assert!(!is_flagged(&import_with_host_column(
         "Wartungsvertrag",
         ["nein", "nein", "ja"]
     )));
-    assert!(!is_questioned(&hosts(
+    assert!(!is_flagged(&import_with_host_column(
         "Wartungsfenster",
         ["Sa 2-4", "So 2-4", ""]
     )));
 }
 
-/// What is off on a host leaves it in service.
+/// A disabled feature, such as SNMP, leaves its host in service.
 #[test]
-fn the_state_of_something_else_says_nothing_of_its_host() {
-    for (title, cells) in [
+fn unrelated_status_columns_do_not_affect_host_state() {
+    for (header, cells) in [
         ("Kdump status", ["disabled", "disabled", "enabled"]),
         ("SNMP state", ["disabled", "off", "off"]),
         ("IPMI status", ["disabled", "inactive", "active"]),
@@ -85,27 +87,27 @@ fn the_state_of_something_else_says_nothing_of_its_host() {
         ("État SNMP", ["désactivé", "arrêté", "actif"]),
         ("Bitlocker status", ["off", "stopped", "not running"]),
     ] {
-        let opened = hosts(title, cells);
+        let opened = import_with_host_column(header, cells);
         let mut hosts = opened.plan.hosts.iter();
         assert!(
             hosts.all(|host| host.state == HostState::InService),
-            "{title}"
+            "{header}"
         );
-        assert!(!is_questioned(&opened), "{title}: {:#?}", opened.problems);
+        assert!(!is_flagged(&opened), "{header}: {:#?}", opened.problems);
     }
-    for (title, cell) in [
+    for (header, cell) in [
         ("vCenter status", "disconnected"),
         ("Status", "disabled"),
         ("Corosync", "stopped"),
     ] {
-        let opened = hosts(title, ["ok", "ok", cell]);
-        assert_ne!(opened.plan.hosts[2].state, HostState::InService, "{title}");
+        let opened = import_with_host_column(header, ["ok", "ok", cell]);
+        assert_ne!(opened.plan.hosts[2].state, HostState::InService, "{header}");
     }
 }
 
 #[test]
-fn a_host_that_takes_no_vms_is_known_by_many_words() {
-    for (cell, expect) in [
+fn reads_localized_host_states() {
+    for (cell, expected) in [
         ("Keine Antwort", HostState::Offline),
         ("Pas de réponse", HostState::Offline),
         ("nicht verfügbar", HostState::Offline),
@@ -119,14 +121,14 @@ fn a_host_that_takes_no_vms_is_known_by_many_words() {
         ("verfügbar", HostState::InService),
         ("Responding", HostState::InService),
     ] {
-        let opened = hosts("Status", ["ok", "ok", cell]);
-        assert_eq!(opened.plan.hosts[2].state, expect, "{cell}");
-        assert!(!is_questioned(&opened), "{cell}: {:#?}", opened.problems);
+        let opened = import_with_host_column("Status", ["ok", "ok", cell]);
+        assert_eq!(opened.plan.hosts[2].state, expected, "{cell}");
+        assert!(!is_flagged(&opened), "{cell}: {:#?}", opened.problems);
     }
 }
 
 #[test]
-fn a_vm_that_is_off_is_known_by_many_words() {
+fn reads_localized_power_states() {
     for cell in [
         "nicht aktiv",
         "Nicht gestartet",
@@ -141,7 +143,7 @@ fn a_vm_that_is_off_is_known_by_many_words() {
         "PWRD OFF",
     ] {
         assert_eq!(
-            vms("Status", ["ok", cell])[1].power,
+            vms_with_column("Status", ["ok", cell])[1].power,
             Power::Stopped,
             "{cell}"
         );
@@ -153,7 +155,7 @@ fn a_vm_that_is_off_is_known_by_many_words() {
         "not available",
     ] {
         assert_eq!(
-            vms("Status", ["ok", cell])[1].power,
+            vms_with_column("Status", ["ok", cell])[1].power,
             Power::Running,
             "{cell}"
         );
@@ -161,8 +163,8 @@ fn a_vm_that_is_off_is_known_by_many_words() {
 }
 
 #[test]
-fn what_ha_protects_is_read_under_many_titles() {
-    for title in [
+fn reads_localized_ha_protection_headers() {
+    for header in [
         "HA-Schutz",
         "HA Protection",
         "HA geschützt",
@@ -180,19 +182,23 @@ fn what_ha_protects_is_read_under_many_titles() {
         "Ausfallsicher",
     ] {
         for (no, yes) in [("No", "Yes"), ("unprotected", "Protected"), ("off", "OK")] {
-            let are = vms(title, [no, yes]);
-            let are = are.iter().map(|vm| vm.highly_available);
-            assert_eq!(are.collect::<Vec<_>>(), [false, true], "{title}: {no}");
+            let vms = vms_with_column(header, [no, yes]);
+            let is_protected = vms.iter().map(|vm| vm.highly_available);
+            assert_eq!(
+                is_protected.collect::<Vec<_>>(),
+                [false, true],
+                "{header}: {no}"
+            );
         }
     }
-    // Of hosts it says whether HA reaches them, and makes no VMs of them.
-    let list = "Name,Cores,RAM (GB),vSphere HA\nn1,16,64,enabled\nn2,16,64,enabled\n";
-    assert_eq!(open(list).plan.hosts.len(), 2);
+    // An HA column in a host table does not turn the rows into VMs.
+    let table = "Name,Cores,RAM (GB),vSphere HA\nn1,16,64,enabled\nn2,16,64,enabled\n";
+    assert_eq!(open(table).plan.hosts.len(), 2);
 }
 
 #[test]
 fn rules_are_read_in_each_language() {
-    for title in [
+    for header in [
         "Anti-affinité",
         "Groupe d'anti-affinité",
         "Antiafinidad",
@@ -200,48 +206,50 @@ fn rules_are_read_in_each_language() {
         "Antiafinidade",
         "Anti-affiniteit",
     ] {
-        let vms = vms(title, ["AD", "AD"]);
+        let vms = vms_with_column(header, ["AD", "AD"]);
         assert!(
             vms.iter()
                 .all(|vm| vm.anti_affinity.as_deref() == Some("AD")),
-            "{title}"
+            "{header}"
         );
     }
-    // A host below “Pinned to” is the only one that a VM may run on.
-    let pinned = vms("Pinned to", ["", "n2"]);
+    // A host in the “Pinned to” column is the VM's only possible owner.
+    let pinned = vms_with_column("Pinned to", ["", "n2"]);
     assert!(pinned[0].possible_owners.is_empty());
     assert_eq!(pinned[1].possible_owners, ["n2"]);
-    assert!(vms("Pinned", ["no", "yes"])[1].host_bound);
-    let list = "VM,vCPU,RAM (GB),Host,DRS group\nv1,2,8,n1,apart\nv2,2,8,n2,apart\n";
-    assert!(is_questioned(&open(list)));
+    assert!(vms_with_column("Pinned", ["no", "yes"])[1].host_bound);
+    let table = "VM,vCPU,RAM (GB),Host,DRS group\nv1,2,8,n1,apart\nv2,2,8,n2,apart\n";
+    assert!(is_flagged(&open(table)));
 }
 
 #[test]
-fn vms_that_name_each_other_are_kept_apart() {
-    for title in [
+fn mutual_exclusions_become_anti_affinity_group() {
+    for header in [
         "Darf nicht zusammen mit",
         "Not with",
         "Pas avec",
         "Nicht mit",
     ] {
-        let vms = vms(title, ["v2", "v1"]);
-        assert!(vms[0].anti_affinity.is_some(), "{title}");
-        assert_eq!(vms[0].anti_affinity, vms[1].anti_affinity, "{title}");
+        let vms = vms_with_column(header, ["v2", "v1"]);
+        assert!(vms[0].anti_affinity.is_some(), "{header}");
+        assert_eq!(vms[0].anti_affinity, vms[1].anti_affinity, "{header}");
     }
-    // A plan cannot say that one is apart from two others that may be together.
-    let list = "VM,vCPU,RAM (GB),Host,Not with\nv1,2,8,n1,\"v2, v3\"\nv2,2,8,n2,v1\nv3,2,8,n2,v1\n";
-    let opened = open(list);
+    // One anti-affinity group cannot separate v1 from v2 and v3 while letting those two share a
+    // host.
+    let table =
+        "VM,vCPU,RAM (GB),Host,Not with\nv1,2,8,n1,\"v2, v3\"\nv2,2,8,n2,v1\nv3,2,8,n2,v1\n";
+    let opened = open(table);
     assert!(opened.plan.vms.iter().all(|vm| vm.anti_affinity.is_none()));
-    assert!(is_questioned(&opened));
+    assert!(is_flagged(&opened));
 }
 
 #[test]
-fn sizes_and_places_are_read_under_many_titles() {
+fn reads_localized_size_and_host_headers() {
     for cores in ["Cœurs physiques", "Núcleos físicos", "Core fisici"] {
-        let list = format!("Host;{cores};RAM (GB)\nn1;16;64\nn2;16;64\n");
-        assert_eq!(open(&list).plan.hosts[1].cores, 16, "{cores}");
+        let table = format!("Host;{cores};RAM (GB)\nn1;16;64\nn2;16;64\n");
+        assert_eq!(open(&table).plan.hosts[1].cores, 16, "{cores}");
     }
-    for (vcpus, memory, on) in [
+    for (vcpus, memory, host_header) in [
         ("CPU virtuelles", "Memory allocation (GB)", "Hyperviseur"),
         ("CPU virtuels", "RAM-Zuweisung (GB)", "Exécutée sur"),
         ("nCPU", "Mémoire physique (Go)", "Nœud propriétaire"),
@@ -249,37 +257,37 @@ fn sizes_and_places_are_read_under_many_titles() {
         ("vCPU", "RAM (GB)", "Besitzerknoten"),
         ("vCPU", "RAM (GB)", "runtimeHost"),
     ] {
-        let list = format!(
-            "Host;Cores;RAM (GB)\nn1;16;64\nn2;16;64\n\nVM;{vcpus};{memory};{on}\nv1;6;8;n2\n"
+        let table = format!(
+            "Host;Cores;RAM (GB)\nn1;16;64\nn2;16;64\n\nVM;{vcpus};{memory};{host_header}\nv1;6;8;n2\n"
         );
-        let vm = &open(&list).plan.vms[0];
-        let read = (vm.memory, vm.vcpus, vm.current_hosts.join("+"));
-        let expect = (VmMemory::Static(Memory::from_gib(8)), 6, "n2".to_owned());
-        assert_eq!(read, expect, "{vcpus}, {memory}, {on}");
+        let vm = &open(&table).plan.vms[0];
+        let actual = (vm.memory, vm.vcpus, vm.current_hosts.join("+"));
+        let expected = (VmMemory::Static(Memory::from_gib(8)), 6, "n2".to_owned());
+        assert_eq!(actual, expected, "{vcpus}, {memory}, {host_header}");
     }
 }
 
-/// A column may name what runs on hosts, or the hosts on which VMs run.
+/// A "Hypervisor" column can contain either product names or the hosts of VMs.
 #[test]
-fn a_hypervisor_is_a_product_or_a_host() {
-    for title in ["Hypervisor", "Hyperviseur", "Hipervisor"] {
+fn hypervisor_column_of_products_is_not_read_as_host_names() {
+    for header in ["Hypervisor", "Hyperviseur", "Hipervisor"] {
         for product in ["VMware ESXi 8", "Proxmox VE 8.2", "Hyper-V"] {
-            let list =
-                format!("Server;{title};Cores;RAM (GB)\nn1;{product};16;64\nn2;{product};16;64\n");
-            let hosts = open(&list).plan.hosts;
+            let table =
+                format!("Server;{header};Cores;RAM (GB)\nn1;{product};16;64\nn2;{product};16;64\n");
+            let hosts = open(&table).plan.hosts;
             let names = hosts.iter().map(|host| host.name.as_str());
             assert_eq!(
                 names.collect::<Vec<_>>(),
                 ["n1", "n2"],
-                "{title}: {product}"
+                "{header}: {product}"
             );
         }
     }
 }
 
-/// “Nombre de VM” is the name of a VM in Spanish, and how many there are in French.
+/// “Nombre de VM” means "VM name" in Spanish, but "number of VMs" in French.
 #[test]
-fn what_stands_below_a_title_tells_its_language() {
+fn cell_values_resolve_ambiguous_header() {
     let hosts = "Host;Cores;RAM (GB)\nn1;16;64\nn2;16;64\n\n";
     let spanish = open(&format!(
         "{hosts}Nombre de VM;vCPU;RAM (GB);Host\nweb;2;8;n1\ndb;2;8;n2\n"
@@ -292,7 +300,7 @@ fn what_stands_below_a_title_tells_its_language() {
 }
 
 #[test]
-fn a_container_is_one_in_each_language() {
+fn recognizes_localized_container_types() {
     for cell in [
         "Conteneur",
         "Contenedor LXC",
@@ -300,7 +308,7 @@ fn a_container_is_one_in_each_language() {
         "Contêiner",
         "LXD",
     ] {
-        let vms = vms("Type", ["VM", cell]);
+        let vms = vms_with_column("Type", ["VM", cell]);
         assert!(
             vms[1].restarts_to_move && !vms[0].restarts_to_move,
             "{cell}"

@@ -1,41 +1,43 @@
 //! Tests of the inventory importer.
+//!
+//! Problem codes such as E3410 are explained in `docs/problems.md`.
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
 
-mod answers;
-mod beside;
-mod choices;
+mod api_responses;
 mod clusters;
 mod collect;
+mod column_semantics;
+mod completeness;
 mod csv;
-mod described;
 mod disks;
-mod evidence;
-mod facts;
+mod duplicate_cluster_names;
 mod file_order;
+mod format_docs;
 mod formats;
+mod free_text;
 mod ganeti;
 mod handwritten;
-mod hostile;
-mod in_doubt;
-mod lacking;
+mod hidden_risks;
+mod import_notes;
 mod languages;
-mod left_out;
-mod list;
-mod meant;
+mod local_resources;
+mod malformed_input;
 mod merging;
-mod named;
-mod nothing_lost;
-mod one_name;
-mod overlooked;
-mod people;
-mod physical;
-mod reach;
+mod missing_data;
+mod multiple_files;
+mod options;
+mod pasted_tables;
+mod physical_servers;
+mod platform_rules;
+mod row_accounting;
 mod rules;
-mod rules_of_tools;
+mod rvtools_checks;
+mod skipped_rows;
+mod spreadsheet_layouts;
 mod states;
-mod told_apart;
-mod tools;
-mod unread;
+mod table_detection;
+mod tool_output;
+mod unlisted_hosts;
+mod unreadable_input;
 mod vendors;
-mod whole;

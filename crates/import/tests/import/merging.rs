@@ -6,13 +6,14 @@ use headroom::format::import::{Opened, Options, detect_and_open_text, preview};
 use headroom::model::{CheckKind, NoteResult, Plan};
 use headroom::settings::Effort;
 use headroom::units::Memory;
-use test_support::inventories::{opened, sources};
+use test_support::inventories::{open_with_form, sources};
 use test_support::samples::collected::COLLECTED;
 
 const HOSTS: &str = "Host,Memory (GiB),Cores\nN1.example.org,64,16\nn2,64,16\nn3,64,16\n";
 const VMS: &str = "VM,Memory (GiB),vCPUs\nVM1,8,2\nvm2,8,2\nvm3,8,2\n";
 
-/// Three nodes with a VM each. Sizes are GiB and CPUs, and 0 omits the attribute.
+/// A Pacemaker CIB of three nodes with a VM each. Sizes are `(GiB, CPUs)`, and 0 omits the
+/// attribute.
 fn cib(node: (u32, u32), vm: (u32, u32)) -> String {
     let utilization = |(gib, cpus): (u32, u32)| {
         let pairs = [("hv_memory", gib * 1024), ("cpu", cpus)].map(|(name, value)| match value {
@@ -21,22 +22,22 @@ fn cib(node: (u32, u32), vm: (u32, u32)) -> String {
         });
         format!("<utilization>{}</utilization>", pairs.concat())
     };
-    let each = |xml: &str| {
+    let for_each_node = |xml: &str| {
         ["1", "2", "3"]
             .map(|number| xml.replace('#', number))
             .concat()
     };
-    let nodes = each(&format!(
+    let nodes = for_each_node(&format!(
         r##"<node id="#" uname="n#">{}</node>"##,
         utilization(node)
     ));
-    let vms = each(&format!(
+    let vms = for_each_node(&format!(
         r#"<primitive id="vm#" class="ocf" type="VirtualDomain">{}
         <meta_attributes><nvpair name="allow-migrate" value="true"/></meta_attributes>
         <operations><op name="migrate_to" interval="0" timeout="300s"/></operations></primitive>"#,
         utilization(vm)
     ));
-    let status = each(
+    let status = for_each_node(
         r##"<node_state id="#" uname="n#" in_ccm="true" crmd="online" join="member"><lrm><lrm_resources>
         <lrm_resource id="vm#"><lrm_rsc_op operation="start" call-id="1" rc-code="0" op-status="0"/></lrm_resource>
         </lrm_resources></lrm></node_state>"##,
@@ -65,22 +66,22 @@ fn clusters_in_preview(files: &[(&str, &str)]) -> usize {
 
 /// Imports the files, and checks that every rotation and its reverse give the same plan.
 #[track_caller]
-fn merged(files: &[(&str, &str)]) -> Opened {
+fn import_in_any_order(files: &[(&str, &str)]) -> Opened {
     assert_eq!(clusters_in_preview(files), 1);
-    let first = opened(files, "");
+    let first = open_with_form(files, "");
     let mut files = files.to_vec();
     for _ in 0..files.len() {
         files.rotate_left(1);
         for _ in 0..2 {
             files.reverse();
-            assert_eq!(opened(&files, "").plan, first.plan);
+            assert_eq!(open_with_form(&files, "").plan, first.plan);
         }
     }
     first
 }
 
 #[track_caller]
-fn expect_warning(opened: &Opened, parts: &[&str]) {
+fn assert_warning(opened: &Opened, parts: &[&str]) {
     let mut causes = opened.problems.iter().map(|problem| &problem.cause);
     assert!(
         causes.any(|cause| parts.iter().all(|part| cause.contains(part))),
@@ -89,7 +90,7 @@ fn expect_warning(opened: &Opened, parts: &[&str]) {
     );
 }
 
-fn is_in_doubt(plan: &Plan, check: CheckKind) -> bool {
+fn has_unresolved_note(plan: &Plan, check: CheckKind) -> bool {
     plan.import_notes
         .iter()
         .any(|note| note.check == check && note.result != NoteResult::Read)
@@ -97,11 +98,15 @@ fn is_in_doubt(plan: &Plan, check: CheckKind) -> bool {
 
 #[test]
 fn repeated_facts_change_no_collected_plan() {
-    let full = cib((64, 16), (40, 2));
-    for text in COLLECTED.into_iter().chain([&*full]) {
-        let alone = opened(&[("a", text)], "").plan;
+    let full_cib = cib((64, 16), (40, 2));
+    for text in COLLECTED.into_iter().chain([&*full_cib]) {
+        let baseline = open_with_form(&[("a", text)], "").plan;
         let mut hosts = "Host,Memory (MiB)\n".to_owned();
-        for host in alone.hosts.iter().filter(|host| host.memory > Memory::ZERO) {
+        for host in baseline
+            .hosts
+            .iter()
+            .filter(|host| host.memory > Memory::ZERO)
+        {
             hosts += &format!(
                 "{}.example.org,{}\n",
                 host.name.to_uppercase(),
@@ -109,14 +114,14 @@ fn repeated_facts_change_no_collected_plan() {
             );
         }
         let mut vms = "VM,Memory (MiB),vCPUs,Host\n".to_owned();
-        for vm in &alone.vms {
+        for vm in &baseline.vms {
             let (mib, host) = (
                 vm.memory.assigned().kib() / 1024,
                 vm.current_host(0).unwrap_or_default(),
             );
             vms += &format!("{},{mib},{},{host}\n", vm.name, vm.vcpus);
         }
-        for more in [
+        for extra_files in [
             &[text][..],
             &[&hosts],
             &[&vms],
@@ -126,10 +131,14 @@ fn repeated_facts_change_no_collected_plan() {
             for name in ["a", ""] {
                 let files: Vec<_> = [text]
                     .iter()
-                    .chain(more)
+                    .chain(extra_files)
                     .map(|text| (name, *text))
                     .collect();
-                assert_eq!(merged(&files).plan, alone, "{more:?}");
+                assert_eq!(
+                    import_in_any_order(&files).plan,
+                    baseline,
+                    "{extra_files:?}"
+                );
             }
         }
     }
@@ -137,12 +146,13 @@ fn repeated_facts_change_no_collected_plan() {
 
 #[test]
 fn tables_supply_missing_sizes() {
-    let bare = cib((0, 0), (0, 0));
-    let counted = "VM,Count,Memory (GiB),vCPUs\nvm,3,8,2\n";
-    for vms in [VMS, counted] {
-        let found = merged(&[("cib", &bare), ("hosts", HOSTS), ("vms", vms)]);
-        assert_eq!(found.problems, []);
-        let plan = found.plan;
+    let cib_without_sizes = cib((0, 0), (0, 0));
+    let with_count = "VM,Count,Memory (GiB),vCPUs\nvm,3,8,2\n";
+    for vms in [VMS, with_count] {
+        let imported =
+            import_in_any_order(&[("cib", &cib_without_sizes), ("hosts", HOSTS), ("vms", vms)]);
+        assert_eq!(imported.problems, []);
+        let plan = imported.plan;
         assert_eq!((plan.hosts.len(), plan.vms.len()), (3, 3));
         let (host, vm) = (&plan.hosts[0], &plan.vms[0]);
         assert_eq!(
@@ -157,9 +167,15 @@ fn tables_supply_missing_sizes() {
         assert_eq!(vm.possible_owners, ["n1", "n2"]);
         assert_eq!(status(&plan), SummaryStatus::Safe);
     }
-    assert_eq!(detect_and_open_text(&bare, None).unwrap_err().code.0, 3403);
-    let partial = merged(&[
-        ("cib", &bare),
+    assert_eq!(
+        detect_and_open_text(&cib_without_sizes, None)
+            .unwrap_err()
+            .code
+            .0,
+        3403
+    );
+    let partial = import_in_any_order(&[
+        ("cib", &cib_without_sizes),
         ("hosts", HOSTS),
         ("vms", &VMS.replace("vm3,8,2\n", "")),
     ]);
@@ -169,25 +185,29 @@ fn tables_supply_missing_sizes() {
 #[test]
 fn tables_supply_cpus_alone() {
     let text = cib((64, 0), (8, 0));
-    assert!(is_in_doubt(&merged(&[("cib", &text)]).plan, CheckKind::Cpu));
-    let found = merged(&[
+    assert!(has_unresolved_note(
+        &import_in_any_order(&[("cib", &text)]).plan,
+        CheckKind::Cpu
+    ));
+    let imported = import_in_any_order(&[
         ("cib", &text),
         ("hosts", "Host,Cores\nn1,16\nn2,16\nn3,16\n"),
         ("vms", "VM,vCPUs\nvm1,4\nvm2,4\nvm3,4\n"),
     ]);
-    assert_eq!(found.problems, []);
+    assert_eq!(imported.problems, []);
     assert_eq!(
-        (found.plan.hosts[2].cores, found.plan.vms[2].vcpus),
+        (imported.plan.hosts[2].cores, imported.plan.vms[2].vcpus),
         (16, 4)
     );
-    assert!(!is_in_doubt(&found.plan, CheckKind::Cpu));
+    assert!(!has_unresolved_note(&imported.plan, CheckKind::Cpu));
 
-    let proxmox = merged(&[("pve", COLLECTED[0]), ("hosts", "Host,Cores\na,4\nb,4\n")]).plan;
+    let proxmox =
+        import_in_any_order(&[("pve", COLLECTED[0]), ("hosts", "Host,Cores\na,4\nb,4\n")]).plan;
     assert_eq!(
         (proxmox.hosts[0].cores, proxmox.hosts[0].threads),
         (4, Some(8))
     );
-    assert!(!is_in_doubt(&proxmox, CheckKind::Inventory));
+    assert!(!has_unresolved_note(&proxmox, CheckKind::Inventory));
 }
 
 #[test]
@@ -229,30 +249,32 @@ fn conflicts_name_both_files_and_never_improve_the_status() {
             Unconfirmed,
         ),
     ] {
-        let with = |gib| merged(&[("cib.xml", &cib((64, 16), (gib, 2))), ("table.csv", table)]);
-        let found = with(8);
-        expect_warning(&found, &["cib.xml", "table.csv", subject]);
-        assert_eq!(found.plan.hosts.len(), 3, "{table}");
-        assert_eq!(status(&found.plan), expected, "{table}");
-        assert_eq!(status(&with(40).plan), NotSafe, "{table}");
+        let import_with_vm_gib = |gib| {
+            import_in_any_order(&[("cib.xml", &cib((64, 16), (gib, 2))), ("table.csv", table)])
+        };
+        let imported = import_with_vm_gib(8);
+        assert_warning(&imported, &["cib.xml", "table.csv", subject]);
+        assert_eq!(imported.plan.hosts.len(), 3, "{table}");
+        assert_eq!(status(&imported.plan), expected, "{table}");
+        assert_eq!(status(&import_with_vm_gib(40).plan), NotSafe, "{table}");
     }
 }
 
 #[test]
 fn the_larger_of_two_supplied_vm_sizes_is_used() {
-    let found = merged(&[
+    let imported = import_in_any_order(&[
         ("cib", &cib((64, 16), (0, 0))),
         ("a.csv", VMS),
         ("b.csv", &VMS.replace(",8,", ",9,")),
     ]);
-    expect_warning(&found, &["9 GiB in b.csv", "8 GiB in a.csv"]);
-    assert_eq!(found.plan.vms[0].memory.assigned(), Memory::from_gib(9));
+    assert_warning(&imported, &["9 GiB in b.csv", "8 GiB in a.csv"]);
+    assert_eq!(imported.plan.vms[0].memory.assigned(), Memory::from_gib(9));
 }
 
 #[test]
 fn other_clusters_and_snapshots_add_no_capacity() {
     let text = cib((64, 16), (40, 2));
-    for (one, other) in [
+    for (first, second) in [
         (&*text, &*cib((64, 16), (8, 2))),
         (
             &text,
@@ -266,9 +288,9 @@ fn other_clusters_and_snapshots_add_no_capacity() {
     ] {
         for name in ["a", ""] {
             assert_eq!(
-                clusters_in_preview(&[(name, one), (name, other)]),
+                clusters_in_preview(&[(name, first), (name, second)]),
                 2,
-                "{other}"
+                "{second}"
             );
         }
     }
@@ -279,7 +301,7 @@ fn the_pacemaker_configuration_follows_its_hosts_and_vms() {
     let text = cib((64, 16), (8, 2));
     let files = [("cib", &*text), ("hosts", HOSTS)];
     for form in ["", "names=new", "vms=grouped&names=new"] {
-        let plan = opened(&files, form).plan;
+        let plan = open_with_form(&files, form).plan;
         let configuration = plan.pacemaker.as_ref().unwrap();
         assert!(
             configuration

@@ -2,14 +2,16 @@
 
 use headroom::model::{Plan, Priority, VmGroup};
 
-use test_support::inventories::{TOGETHER, V_HOST, V_INFO, codes, lines, opened};
+use test_support::inventories::{
+    MERGE_CLUSTERS, V_HOST, V_INFO, codes, open_with_form, plan_lines,
+};
 use test_support::wording;
 
 fn vm<'a>(plan: &'a Plan, name: &str) -> &'a VmGroup {
     plan.vms.iter().find(|vm| vm.name == name).unwrap()
 }
 
-fn domains(plan: &Plan) -> Vec<Option<&str>> {
+fn fault_domains(plan: &Plan) -> Vec<Option<&str>> {
     let hosts = plan.hosts.iter();
     hosts.map(|host| host.fault_domain.as_deref()).collect()
 }
@@ -26,31 +28,34 @@ fn nodes_are_in_the_smallest_fault_domain_that_has_a_name() {
         {"Name":"HV3","State":0,"NodeWeight":1,"FaultDomain":["Site:","Rack:","Chassis:"]},
         {"Name":"HV4","State":0,"NodeWeight":1,"FaultDomain":[]},
         {"Name":"HV5","State":1,"NodeWeight":1,"FaultDomain":["Rack:R2"]}]"#;
-    let found = opened(&[("h", HYPER_V_HOSTS), ("n", nodes)], "");
-    // A node that is down is there, whatever its size: it keeps its vote.
-    let expect = [Some("R1"), Some("Bonn"), None, Some("R2")];
-    assert_eq!(domains(&found.plan), expect);
-    assert_eq!(codes(&found), ["E3419", "E3420", "E3426"]);
-    wording::check(&found.problems[0].cause, &["HV4"]);
+    let imported = open_with_form(&[("h", HYPER_V_HOSTS), ("n", nodes)], "");
+    // HV5 is down and has no size, but stays in the plan because its vote counts toward quorum.
+    let expected = [Some("R1"), Some("Bonn"), None, Some("R2")];
+    assert_eq!(fault_domains(&imported.plan), expected);
+    assert_eq!(codes(&imported), ["E3419", "E3420", "E3426"]);
+    wording::check(&imported.problems[0].cause, &["HV4"]);
 }
 
 #[test]
 fn fault_domains_are_the_parents_of_nodes() {
-    let domains_of = "Name,Type,ParentName,ChildrenNames,Location\nhv1,Node,Rack A,,\nhv2,Node,Rack B,,\nRack A,Rack,Bonn,,Room 1\nhv3,Node,,,\n";
-    let found = opened(&[("h", HYPER_V_HOSTS), ("d", domains_of)], "");
-    assert_eq!(domains(&found.plan), [Some("Rack A"), Some("Rack B"), None]);
-    assert_eq!(codes(&found), [""; 0]);
+    let domain_table = "Name,Type,ParentName,ChildrenNames,Location\nhv1,Node,Rack A,,\nhv2,Node,Rack B,,\nRack A,Rack,Bonn,,Room 1\nhv3,Node,,,\n";
+    let imported = open_with_form(&[("h", HYPER_V_HOSTS), ("d", domain_table)], "");
+    assert_eq!(
+        fault_domains(&imported.plan),
+        [Some("Rack A"), Some("Rack B"), None]
+    );
+    assert_eq!(codes(&imported), [""; 0]);
 }
 
 #[test]
-fn groups_of_a_cluster_bring_owners_priority_and_anti_affinity() {
+fn reads_owners_priority_and_anti_affinity_from_cluster_groups() {
     let vms = r#"[{"Name":"a","ProcessorCount":2,"MemoryAssigned":4294967296,"MemoryStartup":4294967296,"State":2,"ComputerName":"hv1","IsClustered":true},
         {"Name":"b","ProcessorCount":2,"MemoryAssigned":4294967296,"MemoryStartup":4294967296,"State":2,"ComputerName":"hv1","IsClustered":true}]"#;
     let groups = r#"[{"Name":"a","OwnerNode":"hv2","State":0,"Priority":3000,"AntiAffinityClassNames":["dc"],"PreferredOwners":["HV2","HV1"],"PossibleOwners":["HV1","HV2"]},
         {"Name":"b","OwnerNode":"hv1","State":0,"Priority":0,"AntiAffinityClassNames":[],"PreferredOwners":[],"PossibleOwners":["hv1","hv2","hv3"]},
         {"Name":"Cluster Group","OwnerNode":"hv1","State":0,"Priority":1000,"AntiAffinityClassNames":[]}]"#;
-    let found = opened(&[("h", HYPER_V_HOSTS), ("v", vms), ("g", groups)], "");
-    let a = vm(&found.plan, "a");
+    let imported = open_with_form(&[("h", HYPER_V_HOSTS), ("v", vms), ("g", groups)], "");
+    let a = vm(&imported.plan, "a");
     assert_eq!(
         (a.priority, a.anti_affinity.as_deref()),
         (Priority::High, Some("dc"))
@@ -63,10 +68,13 @@ fn groups_of_a_cluster_bring_owners_priority_and_anti_affinity() {
             &["hv1".to_owned(), "hv2".to_owned()][..]
         )
     );
-    let b = vm(&found.plan, "b");
-    assert!(b.possible_owners.is_empty(), "all nodes are no choice");
+    let b = vm(&imported.plan, "b");
+    assert!(
+        b.possible_owners.is_empty(),
+        "allowing all nodes is not a restriction"
+    );
     assert_eq!(b.priority, Priority::NoAutoStart);
-    assert_eq!(codes(&found), [""; 0]);
+    assert_eq!(codes(&imported), [""; 0]);
 }
 
 const POWER_CLI: &str = r#"{"Get-VM":[
@@ -87,19 +95,19 @@ const POWER_CLI: &str = r#"{"Get-VM":[
     {"Name":"not there","Enabled":true,"Type":"MustNotRunOn","VMs":["b"],"Hosts":["esx2"]}]}"#;
 
 #[test]
-fn rules_of_drs_are_rules_of_the_plan() {
+fn imports_drs_rules() {
     let _wording = wording::snapshot!();
-    let found = opened(&[("i", POWER_CLI)], "");
+    let imported = open_with_form(&[("i", POWER_CLI)], "");
     let (a, b, c) = (
-        vm(&found.plan, "a"),
-        vm(&found.plan, "b"),
-        vm(&found.plan, "c"),
+        vm(&imported.plan, "a"),
+        vm(&imported.plan, "b"),
+        vm(&imported.plan, "c"),
     );
-    let apart = [a, b, c].map(|vm| vm.anti_affinity.as_deref());
-    assert_eq!(apart, [Some("apart"), Some("apart"), None]);
+    let anti_affinity = [a, b, c].map(|vm| vm.anti_affinity.as_deref());
+    assert_eq!(anti_affinity, [Some("apart"), Some("apart"), None]);
     assert!(b.rules == c.rules && b.rules.len() == 2 && a.rules.is_empty());
-    let hardness = |name| {
-        found
+    let is_hard = |name| {
+        imported
             .plan
             .rules
             .iter()
@@ -108,63 +116,83 @@ fn rules_of_drs_are_rules_of_the_plan() {
             .hard
     };
     assert_eq!(
-        (hardness("second"), hardness("together")),
+        (is_hard("second"), is_hard("together")),
         (None, Some(false))
     );
     assert_eq!(
         (&*a.possible_owners, &*c.preferred_owners),
         (&["esx1".to_owned()][..], &["esx2".to_owned()][..])
     );
-    assert_eq!(codes(&found), ["E3418", "E3418"]);
-    let causes: Vec<&str> = found
+    assert_eq!(codes(&imported), ["E3418", "E3418"]);
+    let causes: Vec<&str> = imported
         .problems
         .iter()
-        .filter(|one| one.code.0 == 3418)
-        .map(|one| one.cause.as_str())
+        .filter(|problem| problem.code.0 == 3418)
+        .map(|problem| problem.cause.as_str())
         .collect();
     wording::record(&causes.join("\n"));
 }
 
-/// `Export-Csv` writes the type of a list, RVTools has the short reference.
+/// `Export-Csv` writes an array's type name instead of its items. RVTools uses short VM IDs such as
+/// `vm-1`.
 #[test]
-fn rules_without_their_vms_are_said_and_short_references_are_found() {
+fn reports_rules_without_members_and_resolves_short_ids() {
     let rules = "Name,Enabled,KeepTogether,VMIds\nlost,True,False,System.String[]\nkept,True,True,vm-1;vm-2\n";
-    let found = opened(&[("i", V_INFO), ("h", V_HOST), ("r", rules)], TOGETHER);
-    assert!(lines(&found.plan).contains("web 4 GiB 2 vCPU on esx1, High"));
-    assert_eq!(vm(&found.plan, "web").rules, ["kept"]);
-    assert_eq!(vm(&found.plan, "db").rules, ["kept"]);
-    assert!(codes(&found).contains(&"E3418".to_owned()));
+    let imported = open_with_form(
+        &[("i", V_INFO), ("h", V_HOST), ("r", rules)],
+        MERGE_CLUSTERS,
+    );
+    assert!(plan_lines(&imported.plan).contains("web 4 GiB 2 vCPU on esx1, High"));
+    assert_eq!(vm(&imported.plan, "web").rules, ["kept"]);
+    assert_eq!(vm(&imported.plan, "db").rules, ["kept"]);
+    assert!(codes(&imported).contains(&"E3418".to_owned()));
 }
 
-/// People add columns to what a tool has written: those that are known are read, and rules are named.
+/// Users add columns to a tool's export. Recognized columns are imported, and other rule columns
+/// are reported.
 #[test]
-fn rules_in_columns_of_one_s_own_are_read_or_named() {
+fn custom_rule_columns_are_read_or_reported() {
     let _wording = wording::snapshot!();
-    let list = |title: &str, cells: [&str; 2]| {
+    let import_with_column = |header: &str, cells: [&str; 2]| {
         let [a, b] = cells;
         let vms = format!(
-            "VM,Powerstate,Template,CPUs,Memory,Cluster,Host,{title}\n\
+            "VM,Powerstate,Template,CPUs,Memory,Cluster,Host,{header}\n\
              a,poweredOn,False,2,4096,C,e1,{a}\nb,poweredOn,False,2,4096,C,e2,{b}\n"
         );
-        opened(&[("v", &vms)], TOGETHER)
+        open_with_form(&[("v", &vms)], MERGE_CLUSTERS)
     };
-    let apart = list("Anti-affinity", ["db", "db"]);
-    assert_eq!(vm(&apart.plan, "a").anti_affinity.as_deref(), Some("db"));
-    let bound = list("Must run on", ["e1", "e2"]);
-    assert_eq!(vm(&bound.plan, "b").possible_owners, ["e2"]);
-    assert!(vm(&list("Pinned to host", ["yes", "no"]).plan, "a").host_bound);
-    assert!(!vm(&list("HA protected", ["yes", "no"]).plan, "b").highly_available);
-    for title in [
+    let anti_affinity = import_with_column("Anti-affinity", ["db", "db"]);
+    assert_eq!(
+        vm(&anti_affinity.plan, "a").anti_affinity.as_deref(),
+        Some("db")
+    );
+    let restricted = import_with_column("Must run on", ["e1", "e2"]);
+    assert_eq!(vm(&restricted.plan, "b").possible_owners, ["e2"]);
+    assert!(
+        vm(
+            &import_with_column("Pinned to host", ["yes", "no"]).plan,
+            "a"
+        )
+        .host_bound
+    );
+    assert!(!vm(&import_with_column("HA protected", ["yes", "no"]).plan, "b").highly_available);
+    for header in [
         "Separate from",
         "Keep together with",
         "Must not run on",
         "DRS rules",
     ] {
-        let found = list(title, ["b", ""]);
-        let mut problems = found.problems.iter().filter(|one| one.code.0 == 3418);
+        let imported = import_with_column(header, ["b", ""]);
+        let mut problems = imported
+            .problems
+            .iter()
+            .filter(|problem| problem.code.0 == 3418);
         let cause = &problems.next().unwrap().cause;
         wording::check(cause, &["b"]);
     }
-    let none = list("Separate from", ["-", "no"]);
-    assert!(!codes(&none).contains(&"E3418".to_owned()), "{none:#?}");
+    let without_rule = import_with_column("Separate from", ["-", "no"]);
+    assert!(
+        !codes(&without_rule).contains(&"E3418".to_owned()),
+        "{without_rule:#?}"
+    );
 }

@@ -1,41 +1,42 @@
-//! Power states, host identity, and words for yes and no.
+//! Tests of power states, host states, duplicate hosts and boolean values.
 
 use headroom::format::import::{Opened, detect_and_open_text, leaves_rows_out};
 use headroom::model::HostState;
 
-use test_support::inventories::lines;
+use test_support::inventories::plan_lines;
 use test_support::wording;
 
 fn open(text: &str) -> Opened {
     detect_and_open_text(text, None).unwrap()
 }
 
+/// Asserts that a problem with this code mentions all `values`.
 #[track_caller]
-fn says(opened: &Opened, code: u16, values: &[&str]) {
+fn assert_problem(opened: &Opened, code: u16, values: &[&str]) {
     wording::check_problem(&opened.problems, code, values);
 }
 
 #[track_caller]
-fn says_nothing_of(opened: &Opened, code: u16) {
-    let said = opened.problems.iter().any(|problem| problem.code.0 == code);
-    assert!(!said, "{:#?}", opened.problems);
+fn assert_no_problem(opened: &Opened, code: u16) {
+    let is_reported = opened.problems.iter().any(|problem| problem.code.0 == code);
+    assert!(!is_reported, "{:#?}", opened.problems);
 }
 
 #[track_caller]
-fn shown(opened: &Opened, expect: &[&str]) {
-    let all = lines(&opened.plan);
-    let lines: Vec<&str> = all.lines().collect();
-    assert_eq!(lines, expect, "{:#?}", opened.problems);
+fn assert_summary(opened: &Opened, expected: &[&str]) {
+    let summary = plan_lines(&opened.plan);
+    let lines: Vec<&str> = summary.lines().collect();
+    assert_eq!(lines, expected, "{:#?}", opened.problems);
 }
 
-fn hyper_v(state: &str) -> Opened {
+fn import_hyper_v_vm(state: &str) -> Opened {
     open(&format!(
         r#"[{{"Name":"v","ProcessorCount":1,"MemoryStartup":1073741824,"State":{state}}}]"#
     ))
 }
 
 #[test]
-fn what_has_its_memory_on_a_host_runs() {
+fn states_that_occupy_memory_count_as_running() {
     let _wording = wording::snapshot!();
     let running = [
         "2",
@@ -55,9 +56,9 @@ fn what_has_its_memory_on_a_host_runs() {
         "\"FastSaving\"",
     ];
     for state in running {
-        let opened = hyper_v(state);
-        shown(&opened, &["v 1 GiB 1 vCPU"]);
-        says_nothing_of(&opened, 3425);
+        let opened = import_hyper_v_vm(state);
+        assert_summary(&opened, &["v 1 GiB 1 vCPU"]);
+        assert_no_problem(&opened, 3425);
     }
     for state in [
         "3",
@@ -67,17 +68,17 @@ fn what_has_its_memory_on_a_host_runs() {
         "\"SavedCritical\"",
         "\"FastSaved\"",
     ] {
-        shown(&hyper_v(state), &["v 1 GiB 1 vCPU, stopped"]);
+        assert_summary(&import_hyper_v_vm(state), &["v 1 GiB 1 vCPU, stopped"]);
     }
     for state in ["9", "\"Paused\"", "\"PausedCritical\""] {
-        let opened = hyper_v(state);
-        shown(&opened, &["v 1 GiB 1 vCPU"]);
-        says(&opened, 3425, &[]);
+        let opened = import_hyper_v_vm(state);
+        assert_summary(&opened, &["v 1 GiB 1 vCPU"]);
+        assert_problem(&opened, 3425, &[]);
     }
 }
 
 #[test]
-fn guests_of_a_node_that_does_not_answer_run_and_are_said_once() {
+fn guests_of_offline_node_count_as_running_with_one_warning() {
     let _wording = wording::snapshot!();
     let opened = open(
         r#"[{"type":"node","node":"k1","maxmem":68719476736,"maxcpu":8,"status":"online"},
@@ -88,41 +89,41 @@ fn guests_of_a_node_that_does_not_answer_run_and_are_said_once() {
     );
     let vms: Vec<&str> = opened.plan.vms.iter().map(|vm| vm.name.as_str()).collect();
     assert_eq!(vms, ["a", "b"]);
-    let all = lines(&opened.plan);
-    assert!(!all.contains("stopped"), "{all}");
-    says(&opened, 3425, &["2", "a", "b"]);
-    says(&opened, 3406, &[]);
+    let summary = plan_lines(&opened.plan);
+    assert!(!summary.contains("stopped"), "{summary}");
+    assert_problem(&opened, 3425, &["2", "a", "b"]);
+    assert_problem(&opened, 3406, &[]);
 }
 
 #[test]
-fn a_host_that_is_listed_twice_where_no_cluster_is_named_is_one() {
+fn merges_duplicate_hosts_without_cluster_column() {
     let _wording = wording::snapshot!();
     let hosts = "Host,Memory (GB),Cores\nk1,64,8\nk2,64,8\n";
-    let once = [
+    let expected = [
         "k1 64 GiB 8 cores 2.5 GHz",
         "k2 64 GiB 8 cores 2.5 GHz",
         "v 8 GiB 2 vCPU on k1",
     ];
-    let twice = open(&format!(
+    let duplicated = open(&format!(
         "{hosts}\nVM,Memory (GB),vCPUs,Host\nv,8,2,K1\n\n{hosts}"
     ));
-    shown(&twice, &once);
-    says(&twice, 3409, &["2"]);
-    says_nothing_of(&twice, 3413);
-    let domain = open(&format!(
+    assert_summary(&duplicated, &expected);
+    assert_problem(&duplicated, 3409, &["2"]);
+    assert_no_problem(&duplicated, 3413);
+    let with_domain = open(&format!(
         "{hosts}K2.example.net,64,8\n\nVM,Memory (GB),vCPUs,Host\nv,8,2,k1.example.net\n"
     ));
-    shown(&domain, &once);
+    assert_summary(&with_domain, &expected);
 }
 
 #[test]
-fn hosts_of_one_name_with_other_figures_or_other_domains_are_two() {
+fn keeps_same_name_hosts_with_different_sizes_or_domains() {
     let _wording = wording::snapshot!();
-    let others = open("Host,Memory (GB),Cores\nk1,64,8\nk1,128,8\n");
-    assert_eq!(others.plan.hosts.len(), 2);
-    says(&others, 3205, &["k1"]);
-    let domains = open("Host,Memory (GB),Cores\nk1.a.example,64,8\nk1.b.example,64,8\n");
-    assert_eq!(domains.plan.hosts.len(), 2);
+    let different_sizes = open("Host,Memory (GB),Cores\nk1,64,8\nk1,128,8\n");
+    assert_eq!(different_sizes.plan.hosts.len(), 2);
+    assert_problem(&different_sizes, 3205, &["k1"]);
+    let different_domains = open("Host,Memory (GB),Cores\nk1.a.example,64,8\nk1.b.example,64,8\n");
+    assert_eq!(different_domains.plan.hosts.len(), 2);
 }
 
 #[test]
@@ -139,7 +140,7 @@ fn yes_and_no_are_read_in_other_languages() {
              VM,Memory (GB),vCPUs,Template,Powerstate,DAS protection\n\
              v,8,2,{no},poweredOn,{yes}\nw,8,2,{no},poweredOn,{no}\nt,8,2,{yes},poweredOff,{no}\n"
         ));
-        shown(
+        assert_summary(
             &opened,
             &[
                 "k1 64 GiB 8 cores 2.5 GHz",
@@ -148,43 +149,44 @@ fn yes_and_no_are_read_in_other_languages() {
                 "w 8 GiB 2 vCPU, not HA",
             ],
         );
-        says_nothing_of(&opened, 3405);
+        assert_no_problem(&opened, 3405);
     }
-    // A template may be named from which a VM was made.
-    let made = open("VM,Memory (GB),vCPUs,Template\nv,8,2,W2019-Std\n");
-    says_nothing_of(&made, 3405);
+    // The "Template" column may instead name the template that the VM was cloned from.
+    let cloned = open("VM,Memory (GB),vCPUs,Template\nv,8,2,W2019-Std\n");
+    assert_no_problem(&cloned, 3405);
     let unknown = open("VM,Memory (GB),vCPUs,HA\nv,8,2,perhaps\n");
-    says(&unknown, 3405, &["perhaps"]);
+    assert_problem(&unknown, 3405, &["perhaps"]);
 }
 
 #[test]
-fn a_last_host_that_is_the_sum_of_the_others_is_questioned() {
+fn flags_last_host_equal_to_sum_of_others() {
     let _wording = wording::snapshot!();
     let opened = open("Host,Memory (GB),Cores\nk1,64,8\nk2,96,16\nrack,160,24\n");
     assert_eq!(opened.plan.hosts.len(), 3);
-    says(&opened, 3428, &["4"]);
-    for others in [
+    assert_problem(&opened, 3428, &["4"]);
+    for rows in [
         "k1,64,8\nrack,64,8\n",
         "k1,64,8\nk2,64,8\nk3,128,32\n",
         "k1,8,1\nk2,24,3\nk3,8,1\n",
     ] {
-        says_nothing_of(&open(&format!("Host,Memory (GB),Cores\n{others}")), 3428);
+        assert_no_problem(&open(&format!("Host,Memory (GB),Cores\n{rows}")), 3428);
     }
 }
 
-/// The state of the second host of a list with these further columns.
-fn state_of(titles: &str, cells: &str, usual: &str) -> (HostState, bool) {
+/// Imports two hosts with extra columns, where the second has `cells`. Returns that host's state,
+/// and whether the import is flagged as ambiguous.
+fn second_host_state(headers: &str, cells: &str, normal_cell: &str) -> (HostState, bool) {
     let opened = open(&format!(
-        "Host,Memory (GB),Cores,{titles}\nk1,64,8,{usual}\nk2,64,8,{cells}\n"
+        "Host,Memory (GB),Cores,{headers}\nk1,64,8,{normal_cell}\nk2,64,8,{cells}\n"
     ));
-    let is_in_doubt = opened.problems.iter().any(leaves_rows_out);
-    (opened.plan.hosts[1].state, is_in_doubt)
+    let is_flagged = opened.problems.iter().any(leaves_rows_out);
+    (opened.plan.hosts[1].state, is_flagged)
 }
 
-/// One column that is understood does not speak for another.
+/// A recognized value in one state column does not hide the value in another.
 #[test]
-fn each_column_about_a_host_counts_by_itself() {
-    for (cells, expect) in [
+fn evaluates_each_state_column_independently() {
+    for (cells, expected) in [
         ("OK,entered_maintenance", (HostState::Maintenance, false)),
         ("OK,Leaving maintenance", (HostState::Maintenance, false)),
         ("OK,quarantined", (HostState::Maintenance, false)),
@@ -195,16 +197,16 @@ fn each_column_about_a_host_counts_by_itself() {
         ("frobbed,Offline", (HostState::Offline, true)),
     ] {
         assert_eq!(
-            state_of("Status,Mode", cells, "OK,Normal"),
-            expect,
+            second_host_state("Status,Mode", cells, "OK,Normal"),
+            expected,
             "{cells}"
         );
     }
 }
 
 #[test]
-fn the_title_says_what_yes_means() {
-    for (title, usual, cell, expect) in [
+fn header_determines_meaning_of_boolean() {
+    for (header, normal_cell, cell, expected) in [
         ("Maintenance", "No", "active", HostState::Maintenance),
         ("Wartungsmodus", "Aus", "Ein", HostState::Maintenance),
         ("Wartungsmodus", "Inaktiv", "Aktiv", HostState::Maintenance),
@@ -221,42 +223,43 @@ fn the_title_says_what_yes_means() {
         ("Reachable", "yes", "no", HostState::Offline),
         ("Up", "yes", "no", HostState::Offline),
     ] {
-        let found = state_of(title, cell, usual);
-        assert_eq!(found, (expect, false), "{title}: {cell}");
+        let actual = second_host_state(header, cell, normal_cell);
+        assert_eq!(actual, (expected, false), "{header}: {cell}");
     }
 }
 
 #[test]
-fn answers_in_words_that_nobody_knows_are_asked_about() {
+fn flags_unrecognized_boolean_values() {
     let _wording = wording::snapshot!();
-    for [one, other] in [["oikea", "vaara"], ["v", ""]] {
-        let rows = format!("k1,64,8,{one}\nk2,64,8,{other}\nk3,64,8,{other}\n");
+    for [first_cell, other_cell] in [["oikea", "vaara"], ["v", ""]] {
+        let rows = format!("k1,64,8,{first_cell}\nk2,64,8,{other_cell}\nk3,64,8,{other_cell}\n");
         let opened = open(&format!("Host,Memory (GB),Cores,Maintenance\n{rows}"));
-        says(&opened, 3428, &["Maintenance"]);
-        says(&opened, 3404, &["Maintenance"]);
+        assert_problem(&opened, 3428, &["Maintenance"]);
+        assert_problem(&opened, 3404, &["Maintenance"]);
     }
-    // Who looks after a host says nothing of its state.
-    let firms = open("Host,Memory (GB),Cores,Wartung\nk1,64,8,Meier GmbH\nk2,64,8,Schulze AG\n");
-    says(&firms, 3404, &[]);
-    says_nothing_of(&firms, 3428);
-    // A letter is an answer, and no state.
-    let state = open("Host,Memory (GB),Cores,Status\nk1,64,8,OK\nk2,64,8,F\n");
-    says(&state, 3405, &["F"]);
+    // The name of a maintenance contractor is not a host state.
+    let contractors =
+        open("Host,Memory (GB),Cores,Wartung\nk1,64,8,Meier GmbH\nk2,64,8,Schulze AG\n");
+    assert_problem(&contractors, 3404, &[]);
+    assert_no_problem(&contractors, 3428);
+    // A single letter is valid as a boolean, but not as a state.
+    let letter_state = open("Host,Memory (GB),Cores,Status\nk1,64,8,OK\nk2,64,8,F\n");
+    assert_problem(&letter_state, 3405, &["F"]);
 }
 
 #[test]
-fn templates_are_known_by_a_letter() {
+fn reads_single_letter_template_flags() {
     let _wording = wording::snapshot!();
     let vms = "VM,Memory (GB),vCPUs,Template\nv,8,2,F\nw,8,2,T\n";
-    shown(&open(vms), &["v 8 GiB 2 vCPU"]);
-    let made = open("VM,Memory (GB),vCPUs,Template\nv,8,2,W2019-Std\n");
-    says(&made, 3404, &["Template"]);
+    assert_summary(&open(vms), &["v 8 GiB 2 vCPU"]);
+    let cloned = open("VM,Memory (GB),vCPUs,Template\nv,8,2,W2019-Std\n");
+    assert_problem(&cloned, 3404, &["Template"]);
 }
 
-/// People have many titles for what says that a host takes no VMs, and marks for its words.
+/// Spreadsheets mark unavailable hosts under many different headers, and sometimes with symbols.
 #[test]
-fn a_host_is_out_of_service_whatever_the_title_is() {
-    for (title, usual, cell, expect) in [
+fn detects_out_of_service_hosts_under_many_headers() {
+    for (header, normal_cell, cell, expected) in [
         ("Role", "Compute", "Witness", HostState::Maintenance),
         ("Purpose", "Compute", "Standby", HostState::Maintenance),
         (
@@ -278,30 +281,34 @@ fn a_host_is_out_of_service_whatever_the_title_is() {
         ("Stav", "v provozu", "Údržba", HostState::Maintenance),
         ("Support", "Basic", "Maintenance", HostState::InService),
     ] {
-        let found = state_of(title, cell, usual);
-        assert_eq!(found, (expect, false), "{title}: {cell}");
+        let actual = second_host_state(header, cell, normal_cell);
+        assert_eq!(actual, (expected, false), "{header}: {cell}");
     }
-    // Nobody knows what this “no” means; many have hosts of two kinds.
+    // “Cleared: no” is ambiguous, so it is flagged. “GPU: no” is not, because mixed hardware is
+    // common.
     assert_eq!(
-        state_of("Cleared", "no", "yes"),
+        second_host_state("Cleared", "no", "yes"),
         (HostState::InService, true)
     );
-    assert_eq!(state_of("GPU", "no", "yes"), (HostState::InService, false));
+    assert_eq!(
+        second_host_state("GPU", "no", "yes"),
+        (HostState::InService, false)
+    );
 }
 
 #[test]
-fn a_row_with_a_name_unlike_those_of_the_numbered_hosts_is_questioned() {
+fn flags_row_that_breaks_host_naming_pattern() {
     let _wording = wording::snapshot!();
     let hosts = "Host,Memory (GB),Cores\nk1,64,8\nk2,64,8\n";
     for name in ["Left after one failure", "Threshold 80 %", "1 host down"] {
         let opened = open(&format!("{hosts}{name},64,8\n"));
         assert_eq!(opened.plan.hosts.len(), 3);
-        says(&opened, 3428, &[name]);
+        assert_problem(&opened, 3428, &[name]);
     }
     for row in ["k3 (new),64,8", "spare,64,8", "Admission control,64,8"] {
-        says_nothing_of(&open(&format!("{hosts}{row}\n")), 3428);
+        assert_no_problem(&open(&format!("{hosts}{row}\n")), 3428);
     }
-    // Something else says that it is a host.
+    // The status cell confirms that "big" is a host.
     let hosts = "Host,Memory (GB),Cores,Status\nk1,64,8,OK\nk2,64,8,OK\nbig,64,8,OK\n";
-    says_nothing_of(&open(hosts), 3428);
+    assert_no_problem(&open(hosts), 3428);
 }

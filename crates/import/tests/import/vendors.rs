@@ -1,45 +1,53 @@
-//! Fields of single tools that affect a check.
+//! Tests of vendor-specific fields that affect a check.
 
 use headroom::assess::checks::SummaryStatus;
-use headroom::format::import::{Content, File, Opened, Options, csv, each_in, open_each};
+use headroom::format::import::{
+    Content, File, Opened, Options, csv, open_each, open_each_in_files,
+};
 use headroom::model::{
     CheckKind, ClusterManager, HostState, NoteResult, Priority, Protection, RuleKind,
 };
 use headroom::settings::host::host_reserve;
 use headroom::units::Memory;
-use test_support::inventories::{codes, lines, opened, sources};
+use test_support::inventories::{codes, open_with_form, plan_lines, sources};
 use test_support::samples::platforms::vendors::{
     ALL, CLOUDSTACK, COLLECTOR, KUBEVIRT, NUTANIX, OPENSTACK, OVIRT,
 };
 
-use crate::facts::{edited, named, results, summary};
+use crate::import_notes::{apply_edits, note_results, summary, with_file_names};
 
+/// Imports the files after applying these `(from, to)` edits.
 #[track_caller]
 fn import(files: &[&str], edits: &[(&str, &str)]) -> Opened {
-    opened(&named(&edited(files, edits)), "")
+    open_with_form(&with_file_names(&apply_edits(files, edits)), "")
 }
 
-fn reserves(found: &Opened) -> Vec<Option<Memory>> {
-    found.plan.hosts.iter().map(|host| host.reserve).collect()
+fn reserves(imported: &Opened) -> Vec<Option<Memory>> {
+    imported
+        .plan
+        .hosts
+        .iter()
+        .map(|host| host.reserve)
+        .collect()
 }
 
 #[test]
 fn line_endings_and_a_byte_order_mark_change_nothing() {
     for files in ALL {
-        let each = |mark: &str, end: &str| {
+        let import_encoded = |bom: &str, line_ending: &str| {
             let files = files
                 .iter()
-                .map(|text| mark.to_owned() + &text.replace('\n', end));
-            let sources = sources(&named(&files.collect::<Vec<_>>())).unwrap();
+                .map(|text| bom.to_owned() + &text.replace('\n', line_ending));
+            let sources = sources(&with_file_names(&files.collect::<Vec<_>>())).unwrap();
             open_each(&sources, &Options::default()).unwrap()
         };
-        assert_eq!(each("\u{feff}", "\r\n"), each("", "\n"));
-        assert_eq!(each("", "\r"), each("", "\n"));
+        assert_eq!(import_encoded("\u{feff}", "\r\n"), import_encoded("", "\n"));
+        assert_eq!(import_encoded("", "\r"), import_encoded("", "\n"));
     }
 }
 
 #[test]
-fn each_cloud_names_its_manager() {
+fn detects_cluster_manager() {
     let collected = KUBEVIRT.replace(
         r#""kind":"Node""#,
         r#""kind":"Node","otherPodRequests":{"memory":0,"cpu":0}"#,
@@ -52,7 +60,7 @@ fn each_cloud_names_its_manager() {
     ] {
         let plan = import(files, &[]).plan;
         assert_eq!(plan.policy.manager, Some(manager));
-        assert_eq!(results(&plan, CheckKind::Rules), [NoteResult::Read]);
+        assert_eq!(note_results(&plan, CheckKind::Rules), [NoteResult::Read]);
         assert!(plan.vms.iter().all(|vm| vm.id(0).is_some()));
         assert_eq!(
             summary(&plan).status,
@@ -63,34 +71,37 @@ fn each_cloud_names_its_manager() {
     }
     let without_groups = import(&OVIRT[..2], &[]).plan;
     assert_eq!(
-        results(&without_groups, CheckKind::Rules),
+        note_results(&without_groups, CheckKind::Rules),
         [NoteResult::NotExported]
     );
 }
 
 #[test]
-fn kubevirt_nodes_offer_what_is_allocatable() {
+fn kubevirt_node_capacity_is_allocatable_memory() {
     let gib = |gib| vec![Some(Memory::from_gib(gib)); 2];
     assert_eq!(reserves(&import(&[KUBEVIRT], &[])), gib(24));
-    let pages = r#""hugepages":{"pageSize":"1Gi"},"guest""#;
-    let all = import(&[KUBEVIRT], &[(r#""guest""#, pages)]);
+    let hugepages = r#""hugepages":{"pageSize":"1Gi"},"guest""#;
+    let all_hugepages = import(&[KUBEVIRT], &[(r#""guest""#, hugepages)]);
     assert_eq!(
-        (reserves(&all), results(&all.plan, CheckKind::Capacity)),
+        (
+            reserves(&all_hugepages),
+            note_results(&all_hugepages.plan, CheckKind::Capacity)
+        ),
         (gib(44), vec![NoteResult::NotExported])
     );
-    let some = import(
+    let some_hugepages = import(
         &[KUBEVIRT],
-        &[(r#""guest":"4Gi""#, &format!(r#"{pages}:"4Gi""#))],
+        &[(r#""guest":"4Gi""#, &format!(r#"{hugepages}:"4Gi""#))],
     );
-    assert_eq!(reserves(&some), gib(4));
+    assert_eq!(reserves(&some_hugepages), gib(4));
     assert_eq!(
-        results(&some.plan, CheckKind::Capacity),
+        note_results(&some_hugepages.plan, CheckKind::Capacity),
         [NoteResult::NotExported, NoteResult::Unread]
     );
 
     let label = r#""k2","labels":{"kubevirt.io/schedulable":"true"}"#;
-    for other in [&label.replace("true", "false"), r#""k2""#] {
-        let plan = import(&[KUBEVIRT], &[(label, other)]).plan;
+    for replacement in [&label.replace("true", "false"), r#""k2""#] {
+        let plan = import(&[KUBEVIRT], &[(label, replacement)]).plan;
         let states = [plan.hosts[0].state, plan.hosts[1].state];
         assert_eq!(states, [HostState::InService, HostState::Maintenance]);
     }
@@ -98,29 +109,29 @@ fn kubevirt_nodes_offer_what_is_allocatable() {
 
 #[test]
 fn kubevirt_vms_that_cannot_restart_or_migrate_are_marked() {
-    let blog = |edit| {
+    let blog_flags = |edit| {
         let plan = import(&[KUBEVIRT], &[edit]).plan;
         let vm = plan.vms.iter().find(|vm| vm.name == "blog").unwrap();
         (
             (vm.highly_available, vm.host_bound, vm.restarts_to_move),
-            results(&plan, CheckKind::Storage),
+            note_results(&plan, CheckKind::Storage),
         )
     };
     for strategy in ["Once", "Manual"] {
         assert_eq!(
-            blog(("RerunOnFailure", strategy)),
+            blog_flags(("RerunOnFailure", strategy)),
             ((false, false, false), vec![])
         );
     }
     assert_eq!(
-        blog(("containerDisk", "hostDisk")),
+        blog_flags(("containerDisk", "hostDisk")),
         ((false, true, false), vec![NoteResult::Unread])
     );
     let shared = (r#""containerDisk":{}"#, r#""hostDisk":{"shared":true}"#);
-    assert_eq!(blog(shared), ((true, false, false), vec![]));
-    let fixed = (r#""status":"True""#, r#""status":"False""#);
+    assert_eq!(blog_flags(shared), ((true, false, false), vec![]));
+    let not_migratable = (r#""status":"True""#, r#""status":"False""#);
     assert_eq!(
-        blog(fixed),
+        blog_flags(not_migratable),
         ((true, false, true), vec![NoteResult::NotExported])
     );
 }
@@ -133,13 +144,17 @@ fn a_kubevirt_instance_without_a_vm_takes_memory_and_does_not_restart() {
         &[(instance, &instance.replace(r#""a""#, r#""b""#))],
     )
     .plan;
-    let bare = plan
+    let bare_instance = plan
         .vms
         .iter()
         .find(|vm| vm.id(0) == Some("b/blog"))
         .unwrap();
     assert_eq!(
-        (plan.vms.len(), bare.highly_available, bare.current_host(0)),
+        (
+            plan.vms.len(),
+            bare_instance.highly_available,
+            bare_instance.current_host(0)
+        ),
         (3, false, Some("k2"))
     );
     assert!(plan.vms[1].highly_available && plan.vms[1].current_hosts.is_empty());
@@ -199,7 +214,10 @@ fn ovirt_has_rules_for_vms_and_for_hosts() {
         )],
     )
     .plan;
-    assert_eq!(results(&labels, CheckKind::Rules), [NoteResult::Unread]);
+    assert_eq!(
+        note_results(&labels, CheckKind::Rules),
+        [NoteResult::Unread]
+    );
 }
 
 #[test]
@@ -228,31 +246,44 @@ fn cloudstack_host_tags_are_possible_owners() {
     assert_eq!(plan.hosts.len(), 3);
     assert_eq!(plan.vms[0].possible_owners, ["s1", "s2"]);
     let unknown = import(&CLOUDSTACK[..2], &[]).plan;
-    assert_eq!(results(&unknown, CheckKind::Rules), [NoteResult::Unread]);
-    let alike = import(&CLOUDSTACK[..2], &[(r#":"ssd"}"#, r#":"gpu,ssd"}"#)]).plan;
-    assert_eq!(results(&alike, CheckKind::Rules), [NoteResult::Read]);
+    assert_eq!(
+        note_results(&unknown, CheckKind::Rules),
+        [NoteResult::Unread]
+    );
+    let identical_tags = import(&CLOUDSTACK[..2], &[(r#":"ssd"}"#, r#":"gpu,ssd"}"#)]).plan;
+    assert_eq!(
+        note_results(&identical_tags, CheckKind::Rules),
+        [NoteResult::Read]
+    );
     let local = import(&CLOUDSTACK, &[("shared", "local")]).plan;
-    assert_eq!(results(&local, CheckKind::Storage), [NoteResult::Unread]);
+    assert_eq!(
+        note_results(&local, CheckKind::Storage),
+        [NoteResult::Unread]
+    );
 }
 
 #[test]
-fn nutanix_redundancy_is_that_of_the_own_cluster() {
+fn reads_nutanix_redundancy_from_matching_cluster() {
     let tolerance = r#""currentMaxFaultTolerance":2"#;
-    let with = |now: &str| import(&NUTANIX, &[(tolerance, &tolerance.replace('2', now))]);
+    let import_with_tolerance =
+        |value: &str| import(&NUTANIX, &[(tolerance, &tolerance.replace('2', value))]);
     assert_eq!(
-        with("2").plan.storage.protection,
+        import_with_tolerance("2").plan.storage.protection,
         Some(Protection::ThreeCopies)
     );
     assert_eq!(
-        with("1").plan.storage.protection,
+        import_with_tolerance("1").plan.storage.protection,
         Some(Protection::TwoCopies)
     );
-    assert_eq!(results(&with("1").plan, CheckKind::Storage), []);
     assert_eq!(
-        results(&with("0").plan, CheckKind::Storage),
+        note_results(&import_with_tolerance("1").plan, CheckKind::Storage),
+        []
+    );
+    assert_eq!(
+        note_results(&import_with_tolerance("0").plan, CheckKind::Storage),
         [NoteResult::Failed]
     );
-    assert_eq!(codes(&with("2")), [""; 0]);
+    assert_eq!(codes(&import_with_tolerance("2")), [""; 0]);
 }
 
 #[test]
@@ -264,26 +295,29 @@ fn a_listed_controller_vm_is_counted_once() {
 
 #[test]
 fn a_nutanix_vcpu_can_have_several_cores() {
-    let list = "VM name,Num_vcpus,Num_cores_per_vcpu,Memory (GiB)\nshop,2,3,8\n";
-    assert_eq!(import(&[list], &[]).plan.vms[0].vcpus, 6);
+    let table = "VM name,Num_vcpus,Num_cores_per_vcpu,Memory (GiB)\nshop,2,3,8\n";
+    assert_eq!(import(&[table], &[]).plan.vms[0].vcpus, 6);
 }
 
 #[test]
-fn only_entries_of_the_same_kind_complete_a_page() {
+fn paginated_response_is_complete_only_with_all_pages() {
     let inventory =
-        |files: &[&str], edit| results(&import(files, &[edit]).plan, CheckKind::Inventory);
+        |files: &[&str], edit| note_results(&import(files, &[edit]).plan, CheckKind::Inventory);
     let total = (r#"Results":1"#, r#"Results":2"#);
     let [hosts, page, _] = NUTANIX;
-    let next = page.replace("v1", "v2").replace("shop", "blog");
+    let next_page = page.replace("v1", "v2").replace("shop", "blog");
     assert_eq!(inventory(&[hosts, page], total), [NoteResult::Unread]);
     assert!(inventory(&[hosts, page, page], total).contains(&NoteResult::Unread));
-    assert_eq!(inventory(&[hosts, page, &next], total), [NoteResult::Read]);
+    assert_eq!(
+        inventory(&[hosts, page, &next_page], total),
+        [NoteResult::Read]
+    );
     // Without a total, one of the pages must be the last.
     let open_ended = (r#""rel":"self""#, r#""rel":"next""#);
-    assert!(inventory(&[hosts, page, &next], open_ended).contains(&NoteResult::Unread));
-    let last = next.replace("self", "last");
+    assert!(inventory(&[hosts, page, &next_page], open_ended).contains(&NoteResult::Unread));
+    let last_page = next_page.replace("self", "last");
     assert_eq!(
-        inventory(&[hosts, page, &last], open_ended),
+        inventory(&[hosts, page, &last_page], open_ended),
         [NoteResult::Read]
     );
 }
@@ -314,21 +348,21 @@ fn a_trimmed_cluster_table_with_the_ha_state_is_never_safe() {
             name: "trimmed.xlsx".to_owned(),
             content: Content::Sheets(sheets.into()),
         };
-        let each = each_in(vec![file]).unwrap();
-        let from_files = opened(&[("a", vms), ("b", hosts), ("c", cluster)], "");
-        let from_one_file = opened(&[("a", &format!("{vms}\n{hosts}\n{cluster}"))], "");
-        for found in [
-            each.clusters[0].opened.as_ref().unwrap(),
+        let all_clusters = open_each_in_files(vec![file]).unwrap();
+        let from_files = open_with_form(&[("a", vms), ("b", hosts), ("c", cluster)], "");
+        let from_one_file = open_with_form(&[("a", &format!("{vms}\n{hosts}\n{cluster}"))], "");
+        for imported in [
+            all_clusters.clusters[0].opened.as_ref().unwrap(),
             &from_files,
             &from_one_file,
         ] {
             assert_eq!(
-                results(&found.plan, CheckKind::Ha),
+                note_results(&imported.plan, CheckKind::Ha),
                 [NoteResult::Unread],
                 "{cluster}"
             );
             assert_eq!(
-                summary(&found.plan).status,
+                summary(&imported.plan).status,
                 SummaryStatus::Unconfirmed,
                 "{cluster}"
             );
@@ -340,25 +374,25 @@ fn a_trimmed_cluster_table_with_the_ha_state_is_never_safe() {
 fn a_skipped_table_about_something_else_leaves_the_ha_check_alone() {
     let vms = "VM,Powerstate,CPUs,Memory,Cluster,Host\nweb,poweredOn,2,4096,Prod,h1\n";
     let hosts = "Host,Cluster,# Cores,# Memory\nh1,Prod,32,262144\nh2,Prod,32,262144\n";
-    for other in [
+    for unrelated_table in [
         "Name,Hardware status\nswitch1,ok\n",
         "Name,DAS status\nshelf1,ok\n",
         "Name,HA license key\nProd,none\n",
     ] {
-        let found = opened(&[("a", vms), ("b", hosts), ("c", other)], "");
-        let results = results(&found.plan, CheckKind::Ha);
-        assert!(!results.contains(&NoteResult::Unread), "{other}");
+        let imported = open_with_form(&[("a", vms), ("b", hosts), ("c", unrelated_table)], "");
+        let results = note_results(&imported.plan, CheckKind::Ha);
+        assert!(!results.contains(&NoteResult::Unread), "{unrelated_table}");
     }
 }
 
 #[test]
 fn the_sheets_of_nutanix_collector_are_joined() {
-    let summary =
+    let vm_list =
         "VM Name,Power State,vCPUs,Memory (MiB),Cluster Name\nshop,poweredOn,6,12288,North\n";
     let names = ["vCluster", "vHosts", "vInfo", "vCPU", "vMemory", "vmList"];
     let sheets = names
         .into_iter()
-        .zip(COLLECTOR.into_iter().chain([summary]));
+        .zip(COLLECTOR.into_iter().chain([vm_list]));
     let sheets = sheets.map(|(name, text)| {
         let (mut sheet, _) = csv::read(text).unwrap();
         sheet.name = name.to_owned();
@@ -368,26 +402,29 @@ fn the_sheets_of_nutanix_collector_are_joined() {
         name: "collector.xlsx".to_owned(),
         content: Content::Sheets(sheets.collect()),
     };
-    let each = each_in(vec![file]).unwrap();
-    assert_eq!((each.clusters.len(), &each.problems[..]), (1, &[][..]));
-    let plan = &each.clusters[0].opened.as_ref().unwrap().plan;
+    let all_clusters = open_each_in_files(vec![file]).unwrap();
+    assert_eq!(
+        (all_clusters.clusters.len(), &all_clusters.problems[..]),
+        (1, &[][..])
+    );
+    let plan = &all_clusters.clusters[0].opened.as_ref().unwrap().plan;
     assert_eq!(
         (&*plan.name, plan.platform.facts().key),
         ("North", "vsphere-8")
     );
     assert!(
-        lines(plan).ends_with("GHz\nshop 12 GiB 6 vCPU on e2\n"),
+        plan_lines(plan).ends_with("GHz\nshop 12 GiB 6 vCPU on e2\n"),
         "{}",
-        lines(plan)
+        plan_lines(plan)
     );
 }
 
-/// Shape: the properties of `Get-SCVirtualMachine` in Microsoft's cmdlet reference.
+/// The columns are properties of `Get-SCVirtualMachine` in Microsoft's cmdlet reference.
 #[test]
 fn scvmm_is_recognized_by_its_status_string() {
-    let list = "Name,Memory,CPUCount,StatusString\nshop,4096,2,Running\nold,2048,1,PowerOff\n";
+    let table = "Name,Memory,CPUCount,StatusString\nshop,4096,2,Running\nold,2048,1,PowerOff\n";
     assert_eq!(
-        lines(&import(&[list], &[]).plan),
+        plan_lines(&import(&[table], &[]).plan),
         "shop 4 GiB 2 vCPU\nold 2 GiB 1 vCPU, stopped\n"
     );
 }

@@ -17,9 +17,9 @@ pub struct Entry {
     pub topic: &'static str,
     /// The severities that the problem can have.
     pub severities: &'static [Severity],
-    /// What is wrong, in complete sentences.
+    /// A description of the fault, in complete sentences.
     pub cause: &'static str,
-    /// What to do, in complete sentences.
+    /// The recommended fix, in complete sentences.
     pub fix: &'static str,
     /// A page of the documentation with details, such as `import.md#limits`.
     pub see: Option<&'static str>,

@@ -8,15 +8,15 @@ use serde::{Deserialize, Serialize};
 /// The derivation of one number.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Explanation {
-    /// What is explained, as a noun: "Downtime by quick migration".
+    /// The quantity that is explained, such as "Downtime by quick migration".
     pub title: String,
     /// The number, with its unit.
     pub result: String,
-    /// The formula, in the field's words or symbols that the inputs name.
+    /// The formula, written in terms of the inputs' names.
     pub formula: String,
-    /// What went in.
+    /// The inputs of the formula.
     pub inputs: Vec<Input>,
-    /// Document and section of the formula, or what kind of argument proves it.
+    /// The document and section that the formula comes from, or the type of proof.
     pub source: String,
 }
 
@@ -28,7 +28,7 @@ pub const DEFAULT: &str = "default";
 pub struct Input {
     /// The input's name in the formula.
     pub name: String,
-    /// With its unit.
+    /// The value, with its unit.
     pub value: String,
     /// Where the value comes from: the plan, the platform's default and its source, or
     /// another calculation.

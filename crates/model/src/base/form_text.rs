@@ -1,59 +1,63 @@
 //! Parses form input for name lists and disks, and warns about ambiguous memory amounts.
 
 use crate::model::Disk;
-use crate::units::{DiskSpace, Memory, bare_memory, parse_disk_space, shown};
+use crate::units::{DiskSpace, Memory, bare_memory, excerpt, parse_disk_space};
 
 /// The owner of a memory amount, which determines the plausible range.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Holder {
-    /// A host's.
+pub enum MemoryOwner {
+    /// A host's installed memory.
     Host,
-    /// A VM's, or a part of a host's.
+    /// A VM's memory, or a part of a host's memory such as its reserve.
     Vm,
 }
 
-/// The amounts from which a bare number is probably meant as MiB.
-const UNUSUAL: [(Holder, Memory); 2] = [
-    (Holder::Host, Memory::from_gib(16 << 10)),
-    (Holder::Vm, Memory::from_gib(1 << 10)),
+/// The amounts at or above which a number without a unit was probably meant as MiB rather than GiB.
+const MIB_THRESHOLDS: [(MemoryOwner, Memory); 2] = [
+    (MemoryOwner::Host, Memory::from_gib(16 << 10)),
+    (MemoryOwner::Vm, Memory::from_gib(1 << 10)),
 ];
 
 /// A warning about ambiguous input in a memory field where a bare number means GiB.
-pub fn doubt_about_memory(text: &str, holder: Holder) -> Option<String> {
+pub fn ambiguous_memory_warning(text: &str, owner: MemoryOwner) -> Option<String> {
     let text = text.trim();
-    let entered = shown(text);
-    let unusual = UNUSUAL.iter().find(|(known, _)| *known == holder)?.1;
-    let bare = |unit| bare_memory(text, unit);
-    let read = bare(Memory::from_gib(1)).filter(|read| *read >= unusual);
-    if let (Some(read), Some(meant)) = (read, bare(Memory::from_mib(1))) {
+    let entered = excerpt(text);
+    let threshold = MIB_THRESHOLDS
+        .iter()
+        .find(|(candidate, _)| *candidate == owner)?
+        .1;
+    let parse_bare = |unit| bare_memory(text, unit);
+    let as_gib = parse_bare(Memory::from_gib(1)).filter(|as_gib| *as_gib >= threshold);
+    if let (Some(as_gib), Some(as_mib)) = (as_gib, parse_bare(Memory::from_mib(1))) {
         return Some(format!(
-            "“{entered}” is read as {read}. If you mean {meant}, enter {entered} MiB. Otherwise, enter {entered} GiB."
+            "“{entered}” is read as {as_gib}. If you mean {as_mib}, enter {entered} MiB. Otherwise, enter {entered} GiB."
         ));
     }
     // In many locales, a period before three digits separates thousands.
-    let (whole, rest) = text.split_once('.')?;
-    let part = rest.trim_end_matches(|c: char| !c.is_ascii_digit());
-    let is_thousand = |digits: &str| digits.bytes().all(|byte| byte.is_ascii_digit());
-    let is_grouped = (1..=3).contains(&whole.len()) && !whole.starts_with('0') && part.len() == 3;
-    (is_grouped && is_thousand(whole) && is_thousand(part)).then(|| {
-        let unit = match rest[part.len()..].trim() {
+    let (integer, rest) = text.split_once('.')?;
+    let fraction = rest.trim_end_matches(|c: char| !c.is_ascii_digit());
+    let is_digits = |digits: &str| digits.bytes().all(|byte| byte.is_ascii_digit());
+    let is_grouped =
+        (1..=3).contains(&integer.len()) && !integer.starts_with('0') && fraction.len() == 3;
+    (is_grouped && is_digits(integer) && is_digits(fraction)).then(|| {
+        let unit = match rest[fraction.len()..].trim() {
             "" => "GiB",
             unit => unit,
         };
-        format!("The period in “{entered}” is read as a decimal point. If it separates thousands, enter {whole}{part} {unit}.")
+        format!("The period in “{entered}” is read as a decimal point. If it separates thousands, enter {integer}{fraction} {unit}.")
     })
 }
 
-/// Names, separated by commas or semicolons.
+/// Parses names separated by commas, semicolons or line breaks, and skips empty ones.
 pub fn names(text: &str) -> Vec<String> {
-    places(text)
+    positional_names(text)
         .into_iter()
         .filter(|name| !name.is_empty())
         .collect()
 }
 
-/// Positional names. An empty one is unknown.
-pub fn places(text: &str) -> Vec<String> {
+/// Like [`names`], but keeps empty entries, which mark an unknown name at that position.
+pub fn positional_names(text: &str) -> Vec<String> {
     if text.trim_matches([',', ';', ' ']).is_empty() {
         return Vec::new();
     }
@@ -101,47 +105,48 @@ mod tests {
     use super::*;
 
     #[track_caller]
-    fn check(text: &str, holder: Holder, expect: Option<&str>) {
+    fn check(text: &str, owner: MemoryOwner, expected: Option<&str>) {
         assert_eq!(
-            doubt_about_memory(text, holder).as_deref(),
-            expect,
+            ambiguous_memory_warning(text, owner).as_deref(),
+            expected,
             "{text}"
         );
     }
 
     #[test]
-    fn a_bare_number_that_looks_like_mib_is_questioned() {
-        let question = "“131072” is read as 131,072 GiB. If you mean 128 GiB, enter 131072 MiB. Otherwise, enter 131072 GiB.";
-        check("131072", Holder::Host, Some(question));
-        check("131072", Holder::Vm, Some(question));
-        let question = "“4096” is read as 4,096 GiB. If you mean 4 GiB, enter 4096 MiB. Otherwise, enter 4096 GiB.";
-        check("4096", Holder::Vm, Some(question));
+    fn warns_about_bare_number_that_looks_like_mib() {
+        let warning = "“131072” is read as 131,072 GiB. If you mean 128 GiB, enter 131072 MiB. Otherwise, enter 131072 GiB.";
+        check("131072", MemoryOwner::Host, Some(warning));
+        check("131072", MemoryOwner::Vm, Some(warning));
+        let warning = "“4096” is read as 4,096 GiB. If you mean 4 GiB, enter 4096 MiB. Otherwise, enter 4096 GiB.";
+        check("4096", MemoryOwner::Vm, Some(warning));
         for text in ["4096", "131072 GiB", "128 TiB", "131072 MiB"] {
-            check(text, Holder::Host, None);
+            check(text, MemoryOwner::Host, None);
         }
         for text in ["512", "4096 GiB", "lots", ""] {
-            check(text, Holder::Vm, None);
+            check(text, MemoryOwner::Vm, None);
         }
     }
 
     #[test]
-    fn disks_are_read_as_they_are_shown() {
-        let shown =
-            |text: &str| disks(text).map(|all| all.iter().map(disk_text).collect::<Vec<_>>());
-        let two = ["40 GB", "Archive: disks: 500 GB of 1.5 TB"].map(str::to_owned);
-        let read = shown("40; Archive: disks : 500 of 1,5 TB;");
-        assert_eq!(read, Ok(two.to_vec()));
-        assert_eq!(shown(&two.join("; ")), Ok(two.to_vec()));
-        assert_eq!(shown(" "), Ok(Vec::new()));
-        assert!(shown("SSD").is_err_and(|cause| cause.contains("“SSD”")));
+    fn disks_round_trip_through_text() {
+        let round_trip =
+            |text: &str| disks(text).map(|parsed| parsed.iter().map(disk_text).collect::<Vec<_>>());
+        let expected = ["40 GB", "Archive: disks: 500 GB of 1.5 TB"].map(str::to_owned);
+        let parsed = round_trip("40; Archive: disks : 500 of 1,5 TB;");
+        assert_eq!(parsed, Ok(expected.to_vec()));
+        assert_eq!(round_trip(&expected.join("; ")), Ok(expected.to_vec()));
+        assert_eq!(round_trip(" "), Ok(Vec::new()));
+        assert!(round_trip("SSD").is_err_and(|cause| cause.contains("“SSD”")));
     }
 
     #[test]
-    fn a_point_before_three_digits_is_questioned() {
-        let question = "The period in “1.024 GiB” is read as a decimal point. If it separates thousands, enter 1024 GiB.";
-        check("1.024 GiB", Holder::Host, Some(question));
+    fn warns_about_period_before_three_digits() {
+        let warning = "The period in “1.024 GiB” is read as a decimal point. If it separates thousands, enter 1024 GiB.";
+        check("1.024 GiB", MemoryOwner::Host, Some(warning));
         assert!(
-            doubt_about_memory("1.024", Holder::Vm).is_some_and(|text| text.contains("1024 GiB"))
+            ambiguous_memory_warning("1.024", MemoryOwner::Vm)
+                .is_some_and(|text| text.contains("1024 GiB"))
         );
         for text in [
             "1.5 GiB",
@@ -150,7 +155,7 @@ mod tests {
             "1,024 GiB",
             "1.024,5 GiB",
         ] {
-            check(text, Holder::Host, None);
+            check(text, MemoryOwner::Host, None);
         }
     }
 }

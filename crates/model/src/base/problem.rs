@@ -11,9 +11,9 @@ pub struct Problem {
     pub severity: Severity,
     /// The field, row or host that has the problem.
     pub place: Place,
-    /// What is wrong, with the values found, in complete sentences.
+    /// A description of the fault with the offending values, in complete sentences.
     pub cause: String,
-    /// What to do, in complete sentences.
+    /// The recommended fix, in complete sentences.
     pub action: String,
 }
 
@@ -45,7 +45,7 @@ pub enum Place {
     Pool(usize, &'static str),
     /// A service, by position, and the path of the field: `services[].vms`.
     Service(usize, &'static str),
-    /// A row of an imported text, from 1.
+    /// A row of an imported table, numbered from 1.
     Row(usize),
     /// The text of a link or a file.
     Text,

@@ -11,12 +11,12 @@ pub enum Status {
     Tight,
     /// The target is not met.
     Broken,
-    /// Neither is proved.
+    /// It is not proved whether the target is met.
     Unknown,
 }
 
 impl Status {
-    /// The word beside the icon.
+    /// The label shown next to the icon.
     pub fn label(self) -> &'static str {
         match self {
             Status::Unknown => "Unconfirmed",
@@ -34,7 +34,7 @@ impl Status {
         }
     }
 
-    /// The path that is drawn in its icon, a disc of 16 by 16.
+    /// The SVG path of the symbol in the round 16 × 16 icon.
     pub fn icon_path(self) -> &'static str {
         match self {
             Status::Ok => "M4 8.5l3 3 5-6",
@@ -44,7 +44,7 @@ impl Status {
         }
     }
 
-    /// The status as a name for styles: `ok`, `tight`, `broken`, `unknown`.
+    /// The name used in style sheets: `ok`, `tight`, `broken` or `unknown`.
     pub fn key(self) -> &'static str {
         match self {
             Status::Ok => "ok",

@@ -3,8 +3,12 @@
 use crate::units::count;
 
 /// A count with its noun: `1 host`, `8,000 hosts`.
-pub fn counted(number: u64, one: &str, many: &str) -> String {
-    format!("{} {}", count(number), if number == 1 { one } else { many })
+pub fn counted(number: u64, singular: &str, plural: &str) -> String {
+    format!(
+        "{} {}",
+        count(number),
+        if number == 1 { singular } else { plural }
+    )
 }
 
 /// A number of VMs.
@@ -17,7 +21,7 @@ pub fn are(number: u64) -> &'static str {
     if number == 1 { "is" } else { "are" }
 }
 
-/// The verb with its ending: `1 VM restarts`, `2 VMs restart`.
+/// Conjugates a regular verb for a count: `1 VM restarts`, `2 VMs restart`.
 pub fn verb(number: u64, stem: &str) -> String {
     if number == 1 {
         format!("{stem}s")
@@ -26,33 +30,34 @@ pub fn verb(number: u64, stem: &str) -> String {
     }
 }
 
-/// A sentence with a capital at its beginning.
-pub fn capitalised(sentence: &str) -> String {
+/// Capitalizes the first letter, if it is ASCII.
+pub fn capitalized(sentence: &str) -> String {
     let mut letters = sentence.chars();
     let first = letters.next().map(|first| first.to_ascii_uppercase());
     first.into_iter().chain(letters).collect()
 }
 
-/// Names as a person lists them: `a`, `a and b`, `a, b and c`, `a, b and 5 more`.
-pub fn list(names: impl IntoIterator<Item: ToString>, most: usize) -> String {
+/// Joins names into an English list, abbreviated to `max_items`: `a`, `a and b`, `a, b and c`, `a,
+/// b and 5 more`.
+pub fn list(names: impl IntoIterator<Item: ToString>, max_items: usize) -> String {
     let names = names.into_iter().map(|name| name.to_string());
-    listed(names.collect(), most)
+    truncate_and_join(names.collect(), max_items)
 }
 
-fn listed(mut names: Vec<String>, most: usize) -> String {
-    if names.len() > most.max(1) {
-        let more = names.split_off(most.saturating_sub(1).max(1)).len();
-        names.push(format!("{} more", count(more as u64)));
+fn truncate_and_join(mut names: Vec<String>, max_items: usize) -> String {
+    if names.len() > max_items.max(1) {
+        let omitted = names.split_off(max_items.saturating_sub(1).max(1)).len();
+        names.push(format!("{} more", count(omitted as u64)));
     }
-    joined(&names, "and")
+    join_with(&names, "and")
 }
 
 /// Joins alternatives: `a`, `a or b`, `a, b or c`.
 pub fn alternatives(names: &[String]) -> String {
-    joined(names, "or")
+    join_with(names, "or")
 }
 
-fn joined(names: &[String], conjunction: &str) -> String {
+fn join_with(names: &[String], conjunction: &str) -> String {
     match names.split_last() {
         None => String::new(),
         Some((last, [])) => last.clone(),

@@ -1,8 +1,9 @@
 //! The measured CPU load of a cluster.
 //!
-//! The load is stored with the number of vCPUs that caused it. It therefore follows the VMs when hosts
-//! are replaced, and grows when VMs are added. The hosts' load is the total, and the VMs' own loads divide
-//! it. A VM without its own load has the average for its vCPUs.
+//! The load is stored with the number of vCPUs that caused it. It therefore follows the VMs when
+//! hosts are replaced, and grows when VMs are added. The load measured on the hosts is the total,
+//! which is distributed in proportion to the per-VM measurements. A VM without a measurement gets
+//! the average for its vCPUs.
 
 use super::{HostGroup, Plan, Power, VmGroup};
 use crate::units::Megahertz;
@@ -43,16 +44,18 @@ impl Plan {
     ) -> Option<Megahertz> {
         let (load, vcpus) = self.cpu_measurement()?;
         let sum = self.vm_load_sum(vcpus);
-        let (mut own_loads, mut other_vcpus) = (0_u128, 0_u128);
+        let (mut measured_vm_loads, mut unmeasured_vcpus) = (0_u128, 0_u128);
         for vm in vms {
             match sum.and(vm.cpu_load) {
-                Some(own) => own_loads += u128::from(vm.count) * u128::from(own.mhz()),
-                None => other_vcpus += u128::from(vm.count) * u128::from(vm.vcpus),
+                Some(vm_load) => {
+                    measured_vm_loads += u128::from(vm.count) * u128::from(vm_load.mhz())
+                }
+                None => unmeasured_vcpus += u128::from(vm.count) * u128::from(vm.vcpus),
             }
         }
-        let measured = load.saturating_mul(own_loads) / sum.unwrap_or(1);
-        let others = load.saturating_mul(other_vcpus).div_ceil(vcpus);
-        Some(megahertz(measured.saturating_add(others)))
+        let measured = load.saturating_mul(measured_vm_loads) / sum.unwrap_or(1);
+        let estimated = load.saturating_mul(unmeasured_vcpus).div_ceil(vcpus);
+        Some(megahertz(measured.saturating_add(estimated)))
     }
 
     /// The expected load of all running VMs. `None`: no load was measured.
@@ -71,16 +74,16 @@ impl Plan {
     /// The expected load of this many vCPUs. `None`: no load was measured.
     #[doc(hidden)]
     pub fn cpu_load_of(&self, vcpus: u64) -> Option<Megahertz> {
-        let (load, measured) = self.cpu_measurement()?;
-        let scaled = (load * u128::from(vcpus)).div_ceil(measured);
+        let (load, measured_vcpus) = self.cpu_measurement()?;
+        let scaled = (load * u128::from(vcpus)).div_ceil(measured_vcpus);
         Some(megahertz(scaled))
     }
 
     /// The most vCPUs whose expected load fits in a capacity. `None`: no load was measured.
     #[doc(hidden)]
     pub fn vcpus_within(&self, capacity: Megahertz) -> Option<u64> {
-        let (load, measured) = self.cpu_measurement()?;
-        let vcpus = (u128::from(capacity.mhz()) * measured).checked_div(load)?;
+        let (load, measured_vcpus) = self.cpu_measurement()?;
+        let vcpus = (u128::from(capacity.mhz()) * measured_vcpus).checked_div(load)?;
         Some(u64::try_from(vcpus).unwrap_or(u64::MAX))
     }
 
@@ -88,8 +91,8 @@ impl Plan {
     fn cpu_measurement(&self) -> Option<(u128, u128)> {
         let stated = self.policy.cpu_load_vcpus.filter(|vcpus| *vcpus > 0);
         let vcpus = stated.map_or_else(|| self.running_vcpus(), u64::from);
-        let of_vms = || self.vm_load_sum(vcpus.into()).map(megahertz);
-        let load = self.policy.cpu_load.or_else(of_vms)?;
+        let from_vm_loads = || self.vm_load_sum(vcpus.into()).map(megahertz);
+        let load = self.policy.cpu_load.or_else(from_vm_loads)?;
         (vcpus > 0).then_some((load.mhz().into(), vcpus.into()))
     }
 
@@ -100,8 +103,8 @@ impl Plan {
         }
         let (mut sum, mut vcpus) = (0_u128, 0_u128);
         for vm in self.vms.iter().filter(|vm| vm.power == Power::Running) {
-            if let Some(own) = vm.cpu_load {
-                sum += u128::from(vm.count) * u128::from(own.mhz());
+            if let Some(vm_load) = vm.cpu_load {
+                sum += u128::from(vm.count) * u128::from(vm_load.mhz());
                 vcpus += u128::from(vm.count) * u128::from(vm.vcpus);
             }
         }

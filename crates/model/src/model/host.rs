@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{FailureUnit, member_called};
+use super::{FailureUnit, member_index};
 use crate::units::{DiskSpace, Megahertz, Memory};
 
 /// One host, or several identical ones.
@@ -10,25 +10,25 @@ use crate::units::{DiskSpace, Megahertz, Memory};
 pub struct HostGroup {
     /// Name of the host, or of the first of the group (see [`super::member_name`]).
     pub name: String,
-    /// How many hosts: 1 for a single named one.
+    /// The number of hosts in the group.
     pub count: u32,
     /// Installed memory.
     pub memory: Memory,
     /// Physical cores, all sockets together.
     pub cores: u32,
-    /// Hardware threads, all sockets together; `None`: not known, one or two for each core.
+    /// Hardware threads across all sockets. If `None`, each core may have one or two.
     pub threads: Option<u32>,
     /// Clock of one core.
     pub clock: Megahertz,
-    /// Memory that the host itself needs; `None`: the platform's formula.
+    /// Memory reserved for the host itself. `None` selects the platform's formula.
     pub reserve: Option<Memory>,
-    /// Rack, chassis or site: what fails together.
+    /// The rack, chassis or other group of hosts that fail together.
     pub fault_domain: Option<String>,
     /// The site, which may contain several fault domains.
     pub site: Option<String>,
     /// Whether VMs may run there now.
     pub state: HostState,
-    /// Drives for data of the cluster's storage; `None`: as many as each host has.
+    /// The number of data drives for the cluster's storage. `None` selects the storage default.
     pub drives: Option<u32>,
     /// The size of one drive; `None`: the storage default.
     pub drive_size: Option<DiskSpace>,
@@ -48,7 +48,7 @@ pub enum HostState {
     /// Takes part in the cluster.
     #[default]
     InService,
-    /// Drained: runs nothing and receives nothing, but is up and votes.
+    /// Drained. The host runs and accepts no VMs, but is up and votes.
     Maintenance,
     /// Powered off or unreachable. With static votes, its vote is still expected. Its memory and cores are 0 if
     /// unknown.
@@ -56,7 +56,7 @@ pub enum HostState {
 }
 
 impl HostGroup {
-    /// One host of this size, in service, its reserve left to the platform.
+    /// Creates a single host in service, with the platform's default reserve.
     pub fn new(name: &str, memory: Memory, cores: u32) -> HostGroup {
         HostGroup {
             name: name.to_owned(),
@@ -88,13 +88,13 @@ impl HostGroup {
     }
 
     /// Whether the hosts are in a fault domain or a site with this name.
-    pub fn is_in(&self, place: &str) -> bool {
+    pub fn is_in(&self, location: &str) -> bool {
         let names = [&self.fault_domain, &self.site];
-        names.into_iter().flatten().any(|name| name == place)
+        names.into_iter().flatten().any(|name| name == location)
     }
 
-    /// Which of the hosts has this name, counted from 0.
+    /// The zero-based index within the group of the host with this name.
     pub fn member(&self, name: &str) -> Option<u32> {
-        member_called(&self.name, self.count, name)
+        member_index(&self.name, self.count, name)
     }
 }

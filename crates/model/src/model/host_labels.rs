@@ -1,4 +1,4 @@
-//! How text names hosts: in full, or without the DNS domain that they share.
+//! Display names of hosts, either in full or without their shared DNS domain.
 
 use super::{HostLabels, Plan};
 
@@ -33,13 +33,13 @@ impl Plan {
         });
         let qualified = parts.clone().filter(|(_, domain, _)| !domain.is_empty());
         let (_, shared, _) = qualified.clone().next()?;
-        let is_name = shared.contains(char::is_alphabetic) && !shared.contains(' ');
+        let is_dns_name = shared.contains(char::is_alphabetic) && !shared.contains(' ');
         let is_distinct = parts.clone().all(|(stem, domain, count)| match domain {
             "" => qualified.clone().all(|(other, ..)| other != stem),
             // The members of a group may be numbered in the domain.
             _ => domain == shared && (count <= 1 || !shared.contains(char::is_numeric)),
         });
-        (is_name && is_distinct).then_some(shared)
+        (is_dns_name && is_distinct).then_some(shared)
     }
 }
 

@@ -33,7 +33,7 @@ pub enum CheckKind {
     Inventory,
 }
 
-/// What an import found out about one check of one cluster.
+/// A finding of an import about one check of one cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct ImportNote {
     /// The check that the note affects.
@@ -80,7 +80,7 @@ impl ImportNote {
         self.code == Some(LOCAL_STORAGE)
     }
 
-    /// A note with a text.
+    /// Creates a note with a text and no problem code.
     pub fn new(check: CheckKind, result: NoteResult, text: impl Into<String>) -> ImportNote {
         ImportNote {
             text: Some(text.into()),
@@ -90,7 +90,7 @@ impl ImportNote {
         }
     }
 
-    /// A note that the input has everything that a check needs.
+    /// Creates a note that the input has everything that `check` needs.
     pub fn read(check: CheckKind) -> ImportNote {
         ImportNote {
             check,

@@ -1,4 +1,4 @@
-//! What depends on the manager of a KVM cluster.
+//! Failover timers and configuration that depend on the manager of a KVM cluster.
 
 use std::time::Duration;
 
@@ -6,7 +6,7 @@ use super::pacemaker::Configuration;
 use super::platform::{Fact, Failover, Heartbeats};
 use super::{ClusterManager, Plan, PlatformId};
 
-const NO_TIMERS: &str = "assumption: 5 min (range 1 to 15 min), because the timers of this cluster manager are not modeled";
+const ASSUMED_TIMERS_SOURCE: &str = "assumption: 5 min (range 1 to 15 min), because the timers of this cluster manager are not modeled";
 
 impl Plan {
     /// The manager of a KVM cluster that does not use Pacemaker.
@@ -24,39 +24,41 @@ impl Plan {
 
     /// The failover timers and limits for the plan's platform, cluster manager and number of hosts.
     pub fn failover(&self) -> Failover {
-        let platform = self.platform.failover().with_hosts(self.host_count());
+        let defaults = self.platform.failover().with_hosts(self.host_count());
         if let Some(configuration) = self.pacemaker_configuration() {
-            return with_imported_timers(platform, configuration);
+            return with_imported_timers(defaults, configuration);
         }
         if self.foreign_manager().is_none() {
-            return platform;
+            return defaults;
         }
         let heartbeats = Heartbeats {
             interval: None,
             silence: Duration::from_secs(300),
         };
         Failover {
-            heartbeats: Fact::unverified(heartbeats, NO_TIMERS),
-            decision: Fact::unverified(Duration::ZERO, NO_TIMERS),
-            fencing: Fact::unverified(Duration::ZERO, NO_TIMERS),
-            spread: Fact::unverified([240, 600].map(Duration::from_secs), NO_TIMERS),
-            ..platform
+            heartbeats: Fact::unverified(heartbeats, ASSUMED_TIMERS_SOURCE),
+            decision: Fact::unverified(Duration::ZERO, ASSUMED_TIMERS_SOURCE),
+            fencing: Fact::unverified(Duration::ZERO, ASSUMED_TIMERS_SOURCE),
+            spread: Fact::unverified([240, 600].map(Duration::from_secs), ASSUMED_TIMERS_SOURCE),
+            ..defaults
         }
     }
 }
 
+/// Overrides the default timers with the Corosync timeouts and fencing delay of an imported
+/// cluster.
 fn with_imported_timers(mut timers: Failover, configuration: &Configuration) -> Failover {
-    const COROSYNC: &str = "the cluster's corosync.conf";
+    const COROSYNC_SOURCE: &str = "the cluster's corosync.conf";
     let duration = |milliseconds: u32| Duration::from_millis(milliseconds.into());
     if let Some(token) = configuration.token_milliseconds {
         let heartbeats = Heartbeats {
             interval: None,
             silence: duration(token),
         };
-        timers.heartbeats = Fact::read(heartbeats, COROSYNC);
+        timers.heartbeats = Fact::verified(heartbeats, COROSYNC_SOURCE);
     }
     if let Some(consensus) = configuration.consensus_milliseconds {
-        timers.decision = Fact::read(duration(consensus), COROSYNC);
+        timers.decision = Fact::verified(duration(consensus), COROSYNC_SOURCE);
     }
     let delay = configuration.fencing_delay(|_| true);
     if !delay.is_zero() {

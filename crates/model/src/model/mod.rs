@@ -29,7 +29,7 @@ pub use costs::Costs;
 pub use host::{HostGroup, HostState};
 pub use import_note::{CheckKind, ImportNote, NoteResult};
 pub use label_style::HostLabels;
-pub use names::{Numbering, fresh_name, member_called, member_name};
+pub use names::{Numbering, fresh_name, member_index, member_name};
 pub use network::{MigrationMethod, MigrationNetwork, PortRole, Ports, Team, Transport};
 pub use operations::{Operations, Resiliency};
 pub use plan::{Plan, ProbeVm};
@@ -38,7 +38,7 @@ pub use policy::{
     AfterFailure, ClusterManager, DynamicMemoryCount, FailoverPolicy, FailureOrder, FailureUnit,
     MemoryBasis, QuorumRule, Scheduler, SearchBudget, Shed, VmOverhead, Witness, WitnessPlace,
 };
-pub use readiness::{Readiness, accepted};
+pub use readiness::{Readiness, parse_accepted_risk};
 pub use rule::{PlacementRule, RuleKind};
 pub use schedulers::schedulers_of;
 pub use service::{Service, SharedDisk, Takeover};

@@ -8,20 +8,21 @@
 pub fn member_name(name: &str, count: u32, index: u32) -> String {
     match count {
         0 | 1 => name.to_owned(),
-        _ => Numbering::of(name).name(u64::from(index)),
+        _ => Numbering::from_name(name).name(u64::from(index)),
     }
 }
 
-/// Which member of a group of `count` named `group` has this name, counted from 0.
-pub fn member_called(group: &str, count: u32, name: &str) -> Option<u32> {
+/// Returns the zero-based index of the member `name` in a group of `count` named `group`, or `None`
+/// if it is not a member. This is the inverse of [`member_name`].
+pub fn member_index(group: &str, count: u32, name: &str) -> Option<u32> {
     if count <= 1 {
         return (group == name).then_some(0);
     }
-    let numbering = Numbering::of(group);
+    let numbering = Numbering::from_name(group);
     let number: u64 = name.strip_prefix(numbering.stem)?.parse().ok()?;
-    let before = number.checked_sub(numbering.first)?;
-    let is_it = before < u64::from(count) && numbering.name(before) == name;
-    is_it.then_some(before as u32)
+    let index = number.checked_sub(numbering.first)?;
+    let is_member = index < u64::from(count) && numbering.name(index) == name;
+    is_member.then_some(index as u32)
 }
 
 /// The naming pattern of a group: a stem and an increasing number.
@@ -29,18 +30,19 @@ pub fn member_called(group: &str, count: u32, name: &str) -> Option<u32> {
 pub struct Numbering<'a> {
     /// The text before the number.
     pub stem: &'a str,
-    /// How many digits the number has at least.
+    /// The minimum number of digits. Shorter numbers are padded with zeros.
     pub width: usize,
     /// The number of the first member.
     pub first: u64,
 }
 
 impl<'a> Numbering<'a> {
-    /// Of a group with this name.
-    pub fn of(name: &'a str) -> Numbering<'a> {
+    /// Splits a group's name into its stem and trailing number. A name without a number counts from
+    /// 1.
+    pub fn from_name(name: &'a str) -> Numbering<'a> {
         let stem = name.trim_end_matches(|c: char| c.is_ascii_digit());
         let digits = &name[stem.len()..];
-        // More digits than a u64 holds are part of the name, not a number to count from.
+        // A digit sequence that could overflow a `u64` is treated as part of the stem.
         match digits.parse() {
             Ok(first) if digits.len() <= 18 => Numbering {
                 stem,
@@ -55,37 +57,38 @@ impl<'a> Numbering<'a> {
         }
     }
 
-    /// The name of the member that has `before` others before it.
-    pub fn name(&self, before: u64) -> String {
-        let number = self.first.saturating_add(before);
+    /// Returns the name of the member with this zero-based index.
+    pub fn name(&self, index: u64) -> String {
+        let number = self.first.saturating_add(index);
         format!("{}{number:0width$}", self.stem, width = self.width)
     }
 }
 
-/// A name like `like` for a group of `count`, no member of which has a name that is taken by
-/// these groups, each with its name and how many it has.
+/// Returns a name, numbered like `template`, for a new group of `count` whose member names are all
+/// unused. `taken` yields the name and size of each existing group.
 ///
-/// Members are not looked at one by one: those of a group are a range of numbers.
+/// Each group is treated as a range of numbers, so the cost does not depend on the group sizes.
 pub fn fresh_name<'a>(
     taken: impl Iterator<Item = (&'a str, u32)>,
-    like: &str,
+    template: &str,
     count: u32,
 ) -> String {
-    let wanted = Numbering::of(like);
+    let numbering = Numbering::from_name(template);
     let ranges: Vec<(u64, u64)> = taken
-        .filter_map(|(name, count)| wanted.numbers_of(name, count))
+        .filter_map(|(name, count)| numbering.occupied_range(name, count))
         .collect();
-    let number = free_number(ranges, wanted.first, count);
-    wanted.name(number - wanted.first)
+    let number = first_free_number(ranges, numbering.first, count);
+    numbering.name(number - numbering.first)
 }
 
-/// The first number from which on as many as `count` are in none of the ranges.
-fn free_number(mut ranges: Vec<(u64, u64)>, from: u64, count: u32) -> u64 {
+/// Returns the lowest number, at least `min_number`, that starts `count` consecutive numbers
+/// outside all the inclusive `ranges`.
+fn first_free_number(mut ranges: Vec<(u64, u64)>, min_number: u64, count: u32) -> u64 {
     ranges.sort_by_key(|(first, _)| *first);
-    let more = u64::from(count.max(1)) - 1;
-    let mut number = from;
+    let last_offset = u64::from(count.max(1)) - 1;
+    let mut number = min_number;
     for (first, last) in ranges {
-        if first > number.saturating_add(more) {
+        if first > number.saturating_add(last_offset) {
             break;
         }
         number = number.max(last.saturating_add(1));
@@ -94,21 +97,22 @@ fn free_number(mut ranges: Vec<(u64, u64)>, from: u64, count: u32) -> u64 {
 }
 
 impl Numbering<'_> {
-    /// The first and the last number with which this numbering writes names of a group's members.
-    fn numbers_of(&self, name: &str, count: u32) -> Option<(u64, u64)> {
-        let other = Numbering::of(name);
+    /// Returns the inclusive range of numbers for which this numbering collides with a member of
+    /// the group `name`, or `None` if it never does.
+    fn occupied_range(&self, name: &str, count: u32) -> Option<(u64, u64)> {
+        let other = Numbering::from_name(name);
         let is_numbered = other.width > 0 || count > 1;
         if other.stem != self.stem || count == 0 || !is_numbered {
             return None;
         }
         let last = other.first.saturating_add(u64::from(count) - 1);
         // Numbers of different widths look the same once they need no leading zeros.
-        let (width, widest) = (self.width.max(1), self.width.max(other.width).max(1));
-        let is_alike = other.width.max(1) == width;
-        let first = if is_alike {
+        let (width, max_width) = (self.width.max(1), self.width.max(other.width).max(1));
+        let has_same_width = other.width.max(1) == width;
+        let first = if has_same_width {
             other.first
         } else {
-            other.first.max(10u64.saturating_pow(widest as u32 - 1))
+            other.first.max(10u64.saturating_pow(max_width as u32 - 1))
         };
         (first <= last).then_some((first, last))
     }
@@ -119,12 +123,12 @@ mod tests {
     use super::*;
 
     #[track_caller]
-    fn check(taken: &[(&str, u32)], like: &str, count: u32, expect: &str) {
-        assert_eq!(fresh_name(taken.iter().copied(), like, count), expect);
+    fn check(taken: &[(&str, u32)], template: &str, count: u32, expected: &str) {
+        assert_eq!(fresh_name(taken.iter().copied(), template, count), expected);
     }
 
     #[test]
-    fn a_copy_counts_on_from_the_names_that_are_taken() {
+    fn fresh_name_skips_numbers_in_use() {
         check(&[("esx08", 1)], "esx08", 1, "esx09");
         check(&[("esx08", 4)], "esx08", 4, "esx12");
         check(&[("db", 1)], "db", 1, "db1");
@@ -137,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_of_another_width_are_other_names() {
+    fn differently_padded_numbers_do_not_collide() {
         check(&[("esx1", 9)], "esx01", 1, "esx01");
         check(&[("esx1", 10)], "esx01", 10, "esx11");
         check(&[("esx8", 3)], "esx09", 2, "esx11");
@@ -145,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn a_billion_members_are_one_range() {
+    fn handles_huge_groups_without_enumerating_members() {
         check(&[("vm1", 1_000_000_000)], "vm1", 1, "vm1000000001");
         check(
             &[("vm", u32::MAX), ("vm2", 7)],

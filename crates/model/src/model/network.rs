@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use crate::units::{BitRate, ByteRate, Percent};
 
-/// The network that live migrations use. `None`: the default.
+/// The network that live migrations use. A field that is `None` takes its default.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct MigrationNetwork {
     /// Speed of one link.
@@ -19,113 +19,114 @@ pub struct MigrationNetwork {
     pub share: Option<Percent>,
     /// Concurrent live migrations per host.
     pub concurrent: Option<u32>,
-    /// Network ports of each host for its VMs; `None`: not looked at.
+    /// The number of network ports per host for VM traffic. `None` disables the port check.
     pub vm_ports: Option<u32>,
     /// Whether frames carry a VLAN tag.
     pub vlan: Option<bool>,
     /// The migration transport.
     pub transport: Option<Transport>,
-    /// Connections of one migration: each uses one link.
+    /// The number of connections per migration. Each uses one link.
     pub streams: Option<u32>,
     /// The maximum throughput of one connection.
     pub stream_limit: Option<BitRate>,
-    /// The most that one migration may send while its VM runs.
+    /// The bandwidth limit of one migration while its VM is running.
     pub bandwidth_cap: Option<ByteRate>,
-    /// How many times smaller compression makes the pages: 200% is to half.
+    /// The compression ratio of pages. At 200%, they shrink to half their size.
     pub compression_ratio: Option<Percent>,
-    /// Memory that one connection compresses in a second.
+    /// The compression throughput of one connection.
     pub compression_speed: Option<ByteRate>,
-    /// How many times smaller pages become that are sent as changes from the third pass on.
+    /// The compression ratio of pages that are sent as deltas (XBZRLE), from the third pass on.
     pub delta_ratio: Option<Percent>,
-    /// How a running VM moves.
+    /// The live migration method.
     pub method: Option<MigrationMethod>,
-    /// The downtime for which the platform aims.
+    /// The platform's target for the maximum downtime.
     pub downtime_limit: Option<Duration>,
-    /// Whether the guest is slowed down when it changes memory too fast.
+    /// Whether a guest that dirties memory too fast is throttled (auto-converge).
     pub slows_guest: Option<bool>,
-    /// What the platform does before memory is copied.
+    /// The setup time before the memory copy starts.
     pub setup: Option<Duration>,
-    /// From the last byte of memory until the VM runs on the target.
+    /// The time from the end of the memory copy until the VM runs on the target.
     pub resume: Option<Duration>,
-    /// Until the network finds the VM on its new host.
+    /// The time until switches forward the VM's traffic to its new host.
     pub changeover: Option<Duration>,
-    /// The timer at whose ticks guests work; zero: they are always busy.
+    /// The guest's timer tick, which affects throttling. Zero means that the guest is always busy.
     pub guest_tick: Option<Duration>,
-    /// Nanoseconds that it takes to find an empty page.
+    /// The time to scan one zero page, in nanoseconds.
     pub empty_page: Option<u32>,
-    /// From one site to the other and back.
+    /// The round-trip time between sites.
     pub site_round_trip: Option<Duration>,
     /// Speed of the link between sites.
     pub site_speed: Option<BitRate>,
-    /// Network ports of each host, by what goes through them; empty: not specified.
+    /// The network ports of each host, grouped by role. Empty if not specified.
     pub ports: Vec<Ports>,
 }
 
 /// A set of identical host network ports with the same roles.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Ports {
-    /// What goes through them; empty: everything.
+    /// The kinds of traffic on these ports. Empty means all traffic.
     pub roles: Vec<PortRole>,
-    /// How many there are.
+    /// The number of ports.
     pub count: u32,
-    /// Speed of each.
+    /// The speed of each port, if specified.
     pub speed: Option<BitRate>,
-    /// How they are joined.
+    /// The teaming mode, if specified.
     pub team: Option<Team>,
-    /// Whether storage and migrations go past the processors (RDMA).
+    /// Whether storage and migration traffic bypasses the CPU (RDMA).
     pub has_rdma: bool,
-    /// Whether VMs go past the switch of the host (SR-IOV).
+    /// Whether VM traffic bypasses the host's virtual switch (SR-IOV).
     pub has_sr_iov: bool,
 }
 
-/// What goes through a network port of a host.
+/// A kind of traffic on a host's network port.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PortRole {
-    /// Administrators and their tools.
+    /// Management traffic.
     Management,
-    /// Heartbeats of the cluster.
+    /// Cluster heartbeats.
     Heartbeat,
-    /// VMs that move while they run.
+    /// Live migration traffic.
     Migration,
-    /// Disks of VMs.
+    /// Storage traffic for VM disks.
     Storage,
-    /// What VMs send and get.
+    /// The network traffic of VMs.
     Guests,
 }
 
-/// How network ports are joined.
+/// The NIC teaming mode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Team {
-    /// No team: each port stands for itself.
+    /// The ports are not teamed.
     None,
-    /// By the switch of Hyper-V itself (SET).
+    /// Hyper-V's Switch Embedded Teaming (SET).
     SwitchEmbedded,
-    /// By Windows, below whatever uses them (LBFO).
+    /// Windows NIC teaming (LBFO), below the virtual switch.
     Lbfo,
-    /// By another system.
+    /// A bond on another operating system.
     Bond,
 }
 
 impl Ports {
-    /// Whether this goes through them.
-    pub fn carry(&self, role: PortRole) -> bool {
+    /// Whether these ports are used for `role`.
+    pub fn has_role(&self, role: PortRole) -> bool {
         self.roles.is_empty() || self.roles.contains(&role)
     }
 }
 
 impl MigrationNetwork {
-    /// The ports through which this goes.
+    /// The ports that are used for `role`.
     pub fn ports_for(&self, role: PortRole) -> impl Iterator<Item = &Ports> {
-        self.ports.iter().filter(move |ports| ports.carry(role))
+        self.ports.iter().filter(move |ports| ports.has_role(role))
     }
 
-    /// Their count, and the lowest speed if all speeds are specified; `None`: no port has this role.
-    pub fn number_for(&self, role: PortRole) -> Option<(u32, Option<BitRate>)> {
+    /// Returns the number of ports for `role` and, if all their speeds are specified, the lowest
+    /// speed. Returns `None` if no port has this role.
+    pub fn count_and_speed_for(&self, role: PortRole) -> Option<(u32, Option<BitRate>)> {
         let ports = self.ports_for(role);
         let ports = ports.map(|ports| (ports.count, ports.speed));
-        ports.reduce(|(ports, slowest), (more, speed)| {
-            let both = slowest.zip(speed).map(|(one, other)| one.min(other));
-            (ports.saturating_add(more), both)
+        ports.reduce(|(total, slowest), (count, speed)| {
+            let min_speed = slowest.zip(speed).map(|(a, b)| a.min(b));
+            (total.saturating_add(count), min_speed)
         })
     }
 }
@@ -136,23 +137,23 @@ pub enum Transport {
     /// TCP connections.
     #[default]
     Tcp,
-    /// SMB shares over TCP, as Hyper-V can.
+    /// SMB over TCP, on Hyper-V.
     Smb,
-    /// Remote direct memory access over Converged Ethernet: no work for processors.
+    /// RDMA over Converged Ethernet, which puts no load on the CPU.
     Rdma,
-    /// TCP through SSH or TLS, as libvirt and Proxmox VE can: work for one processor.
+    /// TCP through SSH or TLS, on libvirt and Proxmox VE. Encryption runs on a single CPU core.
     Tunnel,
 }
 
-/// How a running VM moves.
+/// The method of migrating a running VM.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum MigrationMethod {
-    /// Memory first, in rounds, then the VM.
+    /// Copies memory in rounds while the VM runs on the source, then switches over.
     #[default]
     PreCopy,
-    /// The VM first, its memory afterwards.
+    /// Switches over first, then copies memory while the VM runs on the target.
     PostCopy,
-    /// All memory once, then the VM, then what has changed meanwhile.
+    /// Copies all memory once, switches over, then copies the pages dirtied in the meantime.
     PostCopyAfterPass,
     /// The VM is paused until all memory is copied.
     StopAndCopy,

@@ -16,17 +16,18 @@ pub const INFINITY: i32 = 1_000_000;
 pub const MEMORY_ATTRIBUTES: [&str; 5] = ["hv_memory", "host_memory", "memory", "ram", "mem"];
 /// The utilization attribute that holds CPUs.
 pub const CPU_ATTRIBUTE: &str = "cpu";
-/// The most nodes, and the most utilization attributes. Links limit the keys of an object.
+/// The maximum number of nodes, and of utilization attributes. The share link format limits the
+/// number of keys in an object.
 pub const MAX_NAMES: usize = 200;
 
 /// Adds two scores. Minus infinity outweighs infinity.
-pub fn add_scores(one: i32, other: i32) -> i32 {
-    if one.min(other) <= -INFINITY {
+pub fn add_scores(a: i32, b: i32) -> i32 {
+    if a.min(b) <= -INFINITY {
         -INFINITY
-    } else if one.max(other) >= INFINITY {
+    } else if a.max(b) >= INFINITY {
         INFINITY
     } else {
-        (one + other).clamp(-INFINITY, INFINITY)
+        (a + b).clamp(-INFINITY, INFINITY)
     }
 }
 
@@ -38,9 +39,9 @@ pub struct Configuration {
     pub memory_attribute: String,
     /// The default `resource-stickiness`, which applies to VMs that are added to the plan.
     pub stickiness: i32,
-    /// Corosync's effective token timeout. Left out: the default.
+    /// Corosync's effective token timeout, or `None` for the default.
     pub token_milliseconds: Option<u32>,
-    /// Corosync's effective consensus timeout. Left out: the default.
+    /// Corosync's effective consensus timeout, or `None` for the default.
     pub consensus_milliseconds: Option<u32>,
     /// The cluster's nodes.
     pub nodes: Vec<Node>,
@@ -62,11 +63,11 @@ pub struct Node {
     pub utilization: BTreeMap<String, u32>,
     /// The longest configured wait before it counts as fenced.
     pub fencing_delay_milliseconds: u32,
-    /// The only nodes that can fence it. Left out: any other node.
+    /// The only nodes that can fence it. Empty means any other node.
     pub fenced_by: Vec<String>,
 }
 
-/// What a Pacemaker resource is.
+/// The type of a Pacemaker resource.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum ResourceKind {
@@ -87,7 +88,7 @@ pub enum ResourceKind {
 pub struct Resource {
     /// Its id. For a VM, the VM's name or id in the plan.
     pub name: String,
-    /// What it is.
+    /// The resource type.
     pub kind: ResourceKind,
     /// Its position among the ids sorted as text, which orders colocations.
     pub rank: u32,
@@ -99,21 +100,21 @@ pub struct Resource {
     pub stickiness: i32,
     /// Whether its target role is Stopped.
     pub disabled: bool,
-    /// Whether Pacemaker leaves it as it is.
+    /// Whether it is unmanaged, so that Pacemaker neither starts nor stops it.
     pub unmanaged: bool,
     /// Whether `critical` is false, so that it does not affect where earlier members of its group run.
     pub noncritical: bool,
     /// The nodes that it ran on when the cluster was collected.
     pub hosts: Vec<String>,
-    /// What it needs by attribute. For a clone, what one instance needs.
+    /// Its demand by utilization attribute. For a clone, the demand of one instance.
     pub utilization: BTreeMap<String, u32>,
     /// Its score by node from location constraints, node health and failures. A missing node scores 0.
     pub scores: BTreeMap<String, i32>,
     /// The nodes that are not possible owners only because a resource that it needs cannot run there.
     pub indirect_bans: Vec<String>,
-    /// For a clone, the number of primitives in an instance. Left out: 1.
+    /// For a clone, the number of primitives in an instance. `None` means 1.
     pub primitives: Option<u32>,
-    /// For a clone, the meta-attribute `clone-max`. Left out: the number of nodes.
+    /// For a clone, the meta-attribute `clone-max`. `None` means the number of nodes.
     pub clone_max: Option<u32>,
     /// For a promotable clone, the meta-attribute `promoted-max`.
     pub promoted_max: u32,
@@ -131,13 +132,13 @@ pub struct Colocation {
     pub dependent: String,
     /// The resource that is placed first.
     pub primary: String,
-    /// Positive: together. Negative: apart. 1000000 is `INFINITY`.
+    /// Positive for affinity and negative for anti-affinity. 1000000 is `INFINITY`.
     pub score: i32,
     /// Whether only the promoted instances of the primary count.
     pub promoted: bool,
     /// Whether `influence` is false, so that the dependent does not affect a running primary.
     pub noncritical: bool,
-    /// The rule of the plan that stands for it. If the rule is changed, the rule applies instead.
+    /// The plan's rule that represents this colocation. If the rule is edited, it applies instead.
     pub rule: Option<String>,
 }
 
@@ -162,29 +163,30 @@ impl Configuration {
     pub fn vms(&self) -> impl Iterator<Item = &Resource> + Clone {
         self.resources
             .iter()
-            .filter(|one| one.kind == ResourceKind::Vm)
+            .filter(|resource| resource.kind == ResourceKind::Vm)
     }
 
     /// The clones without stickiness that other resources start after. Pacemaker may swap their instances between
     /// nodes, which restarts those resources.
     pub fn unstable_clones(&self) -> impl Iterator<Item = &Resource> {
-        self.resources.iter().filter(|one| {
-            let is_needed = |order: &Order| !order.optional && order.first == one.name;
-            one.kind == ResourceKind::Clone
-                && one.stickiness <= 0
+        self.resources.iter().filter(|resource| {
+            let is_needed = |order: &Order| !order.optional && order.first == resource.name;
+            resource.kind == ResourceKind::Clone
+                && resource.stickiness <= 0
                 && self.orders.iter().any(is_needed)
         })
     }
 
-    /// The plan's priority for each numeric priority of a VM.
+    /// Maps each numeric VM priority to a [`Priority`]. The highest of two or more values is high,
+    /// the lowest of three or more is low, and all others are medium.
     pub fn priority_levels(&self) -> BTreeMap<i32, Priority> {
-        let numbers: BTreeSet<i32> = self.vms().map(|vm| vm.priority).collect();
-        let level = |position: usize| match numbers.len() {
+        let priorities: BTreeSet<i32> = self.vms().map(|vm| vm.priority).collect();
+        let level = |position: usize| match priorities.len() {
             count @ 2.. if position + 1 == count => Priority::High,
             3.. if position == 0 => Priority::Low,
             _ => Priority::Medium,
         };
-        let numbered = numbers.iter().enumerate();
+        let numbered = priorities.iter().enumerate();
         numbered
             .map(|(position, number)| (*number, level(position)))
             .collect()
@@ -199,20 +201,20 @@ impl Configuration {
 
     /// The names of all utilization attributes.
     pub fn attributes(&self) -> BTreeSet<&String> {
-        let of_nodes = self.nodes.iter().map(|node| &node.utilization);
-        let of_resources = self.resources.iter().map(|one| &one.utilization);
-        of_nodes
-            .chain(of_resources)
+        let node_capacities = self.nodes.iter().map(|node| &node.utilization);
+        let resource_demands = self.resources.iter().map(|resource| &resource.utilization);
+        node_capacities
+            .chain(resource_demands)
             .flat_map(BTreeMap::keys)
             .collect()
     }
 
-    /// Whether it stays within [`MAX_NAMES`].
+    /// Whether the numbers of scored nodes and of attributes are both within [`MAX_NAMES`].
     pub fn is_within_limits(&self) -> bool {
         let scores = self
             .resources
             .iter()
-            .flat_map(|one| [&one.scores, &one.promotion_scores]);
+            .flat_map(|resource| [&resource.scores, &resource.promotion_scores]);
         let nodes: BTreeSet<&String> = scores.flat_map(BTreeMap::keys).collect();
         nodes.len().max(self.attributes().len()) <= MAX_NAMES
     }

@@ -12,45 +12,45 @@ use super::{
 };
 use crate::units::{Memory, Percent};
 
-/// A cluster, its VMs, and what is asked of it.
+/// A cluster with its hosts, VMs and availability requirements.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Plan {
-    /// What the user calls the plan.
+    /// The plan's display name.
     pub name: String,
     /// Hypervisor and version: the source of the defaults, the rules and the limits.
     pub platform: PlatformId,
-    /// Hosts, single or in groups of equals.
+    /// The hosts, in groups of identical ones.
     pub hosts: Vec<HostGroup>,
-    /// VMs, single or in groups of equals.
+    /// The VMs, in groups of identical ones.
     pub vms: Vec<VmGroup>,
-    /// What the cluster must survive, and how demand is counted.
+    /// The failures to tolerate, and the rules for counting demand.
     pub policy: FailoverPolicy,
     /// The network that live migrations use.
     pub network: MigrationNetwork,
     /// The storage that saved states are written to, and the first pool for disks.
     pub storage: SharedStorage,
-    /// Further pools for disks.
+    /// Additional storage pools.
     pub pools: Vec<Pool>,
     /// Applications and the VMs that run them.
     pub services: Vec<Service>,
-    /// How the cluster is run.
+    /// The settings for maintenance, failures and restarts.
     pub operations: Operations,
-    /// The size of VM that headroom is counted in; `None`: the most frequent size.
+    /// The probe VM, in whose size headroom is counted. `None` selects the most frequent size.
     pub probe: Option<ProbeVm>,
-    /// A second size of VM, to be added together with the first; `None`: the most frequent
-    /// one that is not the first.
+    /// A second VM size, to be added together with the first. `None` selects the most frequent size
+    /// other than the first.
     pub second_probe: Option<ProbeVm>,
-    /// By how much the number of VMs grows in a month; `None`: no growth is looked at.
+    /// The monthly growth of the number of VMs. `None` disables the growth forecast.
     pub growth_per_month: Option<Percent>,
     /// Answers to the readiness checks.
     pub readiness: Readiness,
-    /// What things cost.
+    /// Prices and other cost inputs.
     pub costs: Costs,
     /// Named affinity and anti-affinity rules.
     pub rules: Vec<PlacementRule>,
     /// Findings of the import that affect the verdict.
     pub import_notes: Vec<ImportNote>,
-    /// What else decides a failover in an imported Pacemaker cluster.
+    /// The additional configuration that affects failover in an imported Pacemaker cluster.
     pub pacemaker: Option<Box<super::pacemaker::Configuration>>,
     /// The version of the platform; `None`: not known, or implied by `platform`.
     pub platform_version: Option<PlatformVersion>,
@@ -70,11 +70,11 @@ pub struct ProbeVm {
 impl Plan {
     /// Whether a fault domain, site or host has this name.
     pub fn has_place(&self, name: &str) -> bool {
-        let is_there = |group: &HostGroup| group.is_in(name) || group.member(name).is_some();
-        self.hosts.iter().any(is_there)
+        let matches_name = |group: &HostGroup| group.is_in(name) || group.member(name).is_some();
+        self.hosts.iter().any(matches_name)
     }
 
-    /// A plan without hosts and VMs, every setting at the platform's default.
+    /// Creates a plan without hosts or VMs, with every setting at the platform's default.
     pub fn empty(name: &str, platform: PlatformId) -> Plan {
         Plan {
             name: name.to_owned(),
@@ -132,8 +132,8 @@ impl Plan {
             .map_or(self.platform.facts(), PlatformVersion::facts)
     }
 
-    /// A storage of the plan that its platform does not have.
-    pub fn foreign_storage(&self) -> Option<StorageKind> {
+    /// Returns the first storage type in the plan that its platform does not support.
+    pub fn unsupported_storage(&self) -> Option<StorageKind> {
         let facts = self.platform_facts();
         let mut kinds = self.storage_kinds();
         kinds.find(|kind| !facts.has_storage(*kind))
@@ -163,7 +163,7 @@ impl Plan {
         specified.or(implied).unwrap_or_default()
     }
 
-    /// The effective kind of each pool, the first one in front.
+    /// The effective kind of each pool, in the order of [`Plan::pool_index`].
     pub fn storage_kinds(&self) -> impl Iterator<Item = StorageKind> {
         let first = self.storage_kind();
         let others = self
@@ -173,13 +173,14 @@ impl Plan {
         std::iter::once(first).chain(others)
     }
 
-    /// Which pool a disk names, the first one being 0; `None`: there is none.
-    pub fn pool_of(&self, name: &str) -> Option<usize> {
+    /// Returns the index of the pool with this name. Index 0 is `storage`, which an empty name also
+    /// selects, and `pools` follow from 1.
+    pub fn pool_index(&self, name: &str) -> Option<usize> {
         if name.is_empty() || self.storage.name.as_deref() == Some(name) {
             return Some(0);
         }
-        let place = self.pools.iter().position(|pool| pool.name == name);
-        place.map(|place| place + 1)
+        let index = self.pools.iter().position(|pool| pool.name == name);
+        index.map(|index| index + 1)
     }
 
     /// The number of hosts, in service or not.
@@ -193,23 +194,23 @@ impl Plan {
         hosts.filter_map(|group| group.site.as_deref()).collect()
     }
 
-    /// The name of a host by its position among all.
+    /// Returns the name of the host at `index`, counting through all host groups.
     pub fn host_name(&self, index: u32) -> Option<String> {
-        let mut before = 0u32;
+        let mut group_start = 0u32;
         self.hosts.iter().find_map(|group| {
-            let member = index.checked_sub(before)?;
-            before = before.saturating_add(group.count);
+            let member = index.checked_sub(group_start)?;
+            group_start = group_start.saturating_add(group.count);
             (member < group.count).then(|| member_name(&group.name, group.count, member))
         })
     }
 
-    /// The position of the host with this name among all.
-    pub fn host_called(&self, name: &str) -> Option<u32> {
-        let mut before = 0u32;
+    /// Returns the index of the host with this name, counting through all host groups.
+    pub fn host_index(&self, name: &str) -> Option<u32> {
+        let mut group_start = 0u32;
         self.hosts.iter().find_map(|group| {
-            let found = group.member(name).map(|member| before + member);
-            before = before.saturating_add(group.count);
-            found
+            let index = group.member(name).map(|member| group_start + member);
+            group_start = group_start.saturating_add(group.count);
+            index
         })
     }
 

@@ -2,23 +2,23 @@
 //!
 //! Other code reads these facts instead of matching on the platform. `docs/extending.md` lists the exceptions.
 
-mod arrival;
 mod details;
 mod failover;
 mod overhead;
 mod sizes;
 mod table;
+mod transfer;
 mod version;
 
 use std::time::Duration;
 
-pub use arrival::Arrival;
 pub use details::Details;
 pub use failover::{Failover, Heartbeats, Isolation};
 #[doc(hidden)]
 pub use overhead::kubevirt as kubevirt_overhead;
 pub use sizes::{RunningVcpus, Sizes};
 pub use table::PlatformId;
+pub use transfer::TransferCommand;
 pub use version::PlatformVersion;
 
 use super::{MigrationMethod, QuorumRule, SharedDisk, StorageKind, Witness};
@@ -29,7 +29,7 @@ use crate::units::{BitRate, ByteRate, CpuRatio, Memory, Percent};
 pub struct Fact<T> {
     /// The value.
     pub value: T,
-    /// Document and section it was read in.
+    /// The document and section that the value comes from, or the assumption behind it.
     pub source: &'static str,
     /// Whether the value was verified in that document. Unverified values are labeled.
     pub verified: bool,
@@ -37,7 +37,7 @@ pub struct Fact<T> {
 
 impl<T> Fact<T> {
     /// A value verified in its source.
-    pub const fn read(value: T, source: &'static str) -> Self {
+    pub const fn verified(value: T, source: &'static str) -> Self {
         Fact {
             value,
             source,
@@ -64,12 +64,13 @@ impl<T> Fact<T> {
     }
 }
 
-/// The tool that moves a VM on a command line.
+/// The command-line tool that migrates VMs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MoveTool {
     /// `cluster.exe`, before failover clusters had cmdlets.
     ClusterExe,
-    /// The first cmdlets of failover clusters, which have no type of migration.
+    /// The failover cluster cmdlets of Windows Server 2008 R2, which have no migration type
+    /// parameter.
     FirstPowerShell,
     /// Cmdlets of failover clusters.
     PowerShell,
@@ -87,7 +88,7 @@ pub enum MoveTool {
     Ganeti,
 }
 
-/// What is known about one platform.
+/// The defaults, limits and capabilities of one platform.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Platform {
     /// The platform's identity.
@@ -100,7 +101,7 @@ pub struct Platform {
     pub family: &'static str,
     /// The plan file version that introduced it.
     pub since: u32,
-    /// What moves its VMs on a command line.
+    /// The command-line tool that migrates its VMs.
     pub move_tool: MoveTool,
     /// Memory that the host itself needs.
     pub host_reserve: Fact<HostReserve>,
@@ -137,22 +138,23 @@ pub struct Platform {
     /// Maximum hosts in a cluster.
     pub hosts_per_cluster: Fact<Option<u32>>,
     /// The host limits of other deployment types, if they differ.
-    pub other_kinds: Option<OtherKinds>,
+    pub other_kinds: Option<DeploymentHostLimits>,
     /// Maximum VMs on one host.
     pub vms_per_host: Fact<Option<u32>>,
     /// Maximum VMs in a cluster.
     pub vms_per_cluster: Fact<Option<u32>>,
     /// The minimum number of licensed cores.
     pub licensed_cores: Fact<LicensedCores>,
-    /// Drive letters for volumes of VMs; `None`: volumes have none.
+    /// The number of drive letters available for VM volumes. `None` if the platform has no drive
+    /// letters.
     pub drive_letters: Fact<Option<u32>>,
     /// Whether running VMs can move without stopping.
     pub live_migration: Fact<bool>,
-    /// When the last round of a live migration begins.
+    /// The conditions for starting the last round of a live migration.
     pub stop_rule: Fact<StopRule>,
-    /// How a live migration goes through memory.
+    /// The pre-copy algorithm.
     pub migration_loop: Fact<MigrationLoop>,
-    /// Connections of one live migration.
+    /// The number of connections per live migration.
     pub streams: Fact<Streams>,
     /// Whether a migration adds connections until its links are full.
     pub adds_streams: bool,
@@ -164,32 +166,33 @@ pub struct Platform {
     pub tunnel: Fact<Tunnel>,
     /// Concurrent live migrations per host.
     pub concurrent_migrations: Fact<u32>,
-    /// That number on links below 10 Gbit/s, if it is lower.
+    /// Concurrent live migrations per host on links below 10 Gbit/s, if that limit is lower.
     pub concurrent_on_slow_links: Option<u32>,
     /// The default bandwidth limit of one live migration.
     pub bandwidth_cap: Option<Fact<ByteRate>>,
     /// Share of the migration links that live migrations may use.
     pub migration_share: Fact<Percent>,
-    /// That share where memory goes over SMB, SMB Direct included.
+    /// Share of the links that live migrations may use over SMB, including SMB Direct.
     pub smb_share: Fact<Percent>,
     /// The default compression ratio.
     pub compression: Fact<Percent>,
     /// The default share of assigned memory that is sent.
     pub memory_in_use: Fact<Percent>,
-    /// That share for an idle guest, if the platform also sends free memory.
+    /// The share of assigned memory that is sent for an idle guest, if the platform also sends free
+    /// memory.
     pub idle_memory_sent: Option<Fact<Percent>>,
     /// The share of assigned memory that is sent, however little the guest uses.
     pub min_memory_sent: Option<Fact<Percent>>,
     /// The downtime for each TiB of memory, during which the last dirty pages are found.
     pub downtime_per_tib: Fact<Duration>,
-    /// What one host writes to the storage of VMs and reads from it.
+    /// The default storage throughput of one host, for both reads and writes.
     pub storage: Fact<ByteRate>,
     /// How the downtime limit rises if a migration does not converge.
-    pub limit_rises: Fact<Option<Rising>>,
+    pub limit_rises: Fact<Option<RisingLimit>>,
     /// The fixed overhead of a live migration.
-    pub live_fixed: Fact<LiveFixed>,
+    pub live_fixed: Fact<LiveOverhead>,
     /// The highest observed fixed overhead, including orchestration and a slow resume.
-    pub longest_fixed: Fact<LiveFixed>,
+    pub longest_fixed: Fact<LiveOverhead>,
     /// Which memory a saved state contains.
     pub saved_state: Fact<SavedState>,
     /// The fixed overhead of a quick migration, for pause, change of owner and resume.
@@ -198,22 +201,22 @@ pub struct Platform {
     pub failover: &'static Failover,
     /// The largest host and the largest VM that it supports.
     pub sizes: &'static Sizes,
-    /// What else is known about it.
+    /// Descriptive facts for platform comparisons.
     pub details: &'static Details,
 }
 
 /// The minimum number of licensed cores.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LicensedCores {
-    /// For each processor.
+    /// The minimum per CPU socket.
     pub each_processor: u32,
-    /// For an order.
+    /// The minimum per order.
     pub in_all: u32,
 }
 
 /// Host limits of the deployment types other than plain hyperconverged.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct OtherKinds {
+pub struct DeploymentHostLimits {
     /// Hyperconverged in two zones, each with a full copy.
     pub two_zones: u32,
     /// With a SAN.
@@ -238,7 +241,7 @@ pub enum HostReserve {
     ShareAtLeast {
         /// Percent of installed memory.
         percent: u64,
-        /// The least memory, where the share is smaller.
+        /// The minimum reserve, excluding storage services.
         least: Memory,
     },
 }
@@ -248,11 +251,11 @@ pub enum HostReserve {
 pub enum OverheadFormula {
     /// No overhead is known.
     None,
-    /// Hyper-V: one amount for the first GiB, another for each further one.
+    /// Hyper-V: one amount for the first GiB, and another for each additional one.
     FirstGibAndEachFurther {
         /// For the first GiB.
         first: Memory,
-        /// For each further GiB, begun or whole.
+        /// For each additional GiB or part of one.
         further: Memory,
     },
     /// vSphere 6.5: the documented table, interpolated between its entries.
@@ -261,16 +264,17 @@ pub enum OverheadFormula {
     XapiHvm,
 }
 
-/// How a pre-copy migration goes through memory.
+/// The algorithm by which a pre-copy migration iterates over memory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MigrationLoop {
     /// Textbook pre-copy. Each round sends the pages dirtied during the previous one.
     Rounds,
-    /// QEMU's loop, which collects changes as soon as what is pending fits.
+    /// QEMU's loop, which sends in time windows. It synchronizes the dirty bitmap as soon as the
+    /// pending memory fits the downtime limit.
     Windows,
 }
 
-/// Connections of one live migration. Each uses one link.
+/// The number of connections per live migration. Each uses one link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Streams {
     /// A fixed number of connections.
@@ -279,51 +283,52 @@ pub enum Streams {
     EachLink,
 }
 
-/// When a pre-copy migration stops the VM for its last round.
+/// The conditions under which a pre-copy migration pauses the VM for its last round.
 ///
-/// Any of the conditions that are present ends the rounds.
+/// Meeting any condition that is not `None` is enough.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct StopRule {
-    /// The rest can be sent in this time.
+    /// The remaining dirty memory can be sent within this downtime limit.
     pub remaining_fits: Option<Duration>,
     /// No more than this many pages of 4 KiB remain.
     pub remaining_pages: Option<u32>,
-    /// This number of rounds is over.
+    /// This many rounds are complete.
     pub rounds: Option<u32>,
     /// This multiple of the VM's memory has been sent.
     pub sent_times_memory: Option<u32>,
-    /// Whether the guest is slowed down until the rest fits.
+    /// Whether the guest is throttled until the remaining memory fits the downtime limit.
     pub slows_guest: bool,
 }
 
 /// A downtime limit that rises until the migration converges.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Rising {
-    /// The permitted downtimes after the first one.
-    pub steps: Steps,
+pub struct RisingLimit {
+    /// The limits that follow the initial one.
+    pub steps: LimitSteps,
     /// The condition for raising the limit.
-    pub each: Each,
+    pub each: RaiseCondition,
 }
 
-/// Permitted downtimes, one after another.
+/// The successive values of a rising downtime limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Steps {
-    /// These, in ms, and no more.
+pub enum LimitSteps {
+    /// A finite list of limits, in milliseconds.
     Listed(&'static [u64]),
-    /// Each twice as long as the one before, without end.
+    /// The limit doubles at each step, without an upper bound.
     Doubled,
 }
 
-/// The condition for raising the limit.
+/// The condition for raising the downtime limit by one step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Each {
+pub enum RaiseCondition {
     /// The migration stalls.
     Stall,
-    /// Time after the first pass.
+    /// This interval elapses. Counting starts after the first pass.
     Time(Duration),
-    /// This number of passes.
+    /// This many passes complete.
     Passes(u32),
-    /// Time for each GiB of memory, and the least number of GiB that is counted.
+    /// An interval proportional to the VM's memory elapses. The fields are the time per GiB and the
+    /// minimum number of GiB.
     ForGib(Duration, u64),
 }
 
@@ -338,26 +343,27 @@ pub struct Tunnel {
 
 /// The fixed overhead of a live migration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct LiveFixed {
-    /// Before the first byte of memory: connect, create the VM on the target.
+pub struct LiveOverhead {
+    /// The time before the memory copy, to connect and create the VM on the target.
     pub setup: Duration,
-    /// After the last byte of memory: device state, resume. The VM is paused.
+    /// The time after the memory copy, to transfer device state and resume. The VM is paused
+    /// meanwhile.
     pub resume: Duration,
 }
 
 /// Which memory a saved state contains.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SavedState {
-    /// All that is assigned to the VM.
+    /// All memory that is assigned to the VM.
     Assigned,
-    /// What the guest has touched.
+    /// Only the memory that the guest has touched.
     InUse,
 }
 
 impl Platform {
     /// The default reserve of a host with this much memory, whose storage services use `storage`.
     pub fn reserve_of(&self, installed: Memory, storage: Memory) -> Memory {
-        let reserve = self.host_reserve.value.of(installed, storage);
+        let reserve = self.host_reserve.value.for_host(installed, storage);
         self.max_host_reserve
             .map_or(reserve, |max| reserve.min(max.plus(storage)))
     }
@@ -372,13 +378,13 @@ impl Platform {
 
     /// Whether the platform supports this method. Only QEMU has post-copy, and Proxmox VE does not expose it.
     pub fn can_migrate_by(&self, method: MigrationMethod) -> bool {
-        let is_after = matches!(
+        let is_post_copy = matches!(
             method,
             MigrationMethod::PostCopy | MigrationMethod::PostCopyAfterPass
         );
-        let is_offered = self.migration_loop.value == MigrationLoop::Windows
+        let supports_post_copy = self.migration_loop.value == MigrationLoop::Windows
             && self.move_tool != MoveTool::Proxmox;
-        !is_after || is_offered
+        !is_post_copy || supports_post_copy
     }
 }
 
@@ -394,8 +400,8 @@ impl PlatformId {
         &table::PLATFORMS[self as usize]
     }
 
-    /// Whether its hosts run Windows, whose tools others do not have.
-    pub fn is_of_windows(self) -> bool {
+    /// Whether the hosts run Windows.
+    pub fn is_windows(self) -> bool {
         self <= PlatformId::AzureLocal
     }
 
@@ -419,31 +425,37 @@ impl PlatformId {
 
 impl HostReserve {
     /// The reserve of a host with this much memory, whose storage services use `storage`.
-    pub fn of(self, installed: Memory, storage: Memory) -> Memory {
-        let alone = match self {
+    pub fn for_host(self, installed: Memory, storage: Memory) -> Memory {
+        let hypervisor_reserve = match self {
             HostReserve::None => Memory::ZERO,
             HostReserve::Fixed(amount) => amount,
             HostReserve::BasePlusEachGib { base, each_gib } => {
                 base.plus(each_gib.times(installed.kib() >> 20))
             }
-            HostReserve::ShareAtLeast { percent, least } => {
+            HostReserve::ShareAtLeast {
+                percent,
+                least: min_reserve,
+            } => {
                 let share = (u128::from(installed.kib()) * u128::from(percent)).div_ceil(100);
                 let share = Memory::from_gib(share.div_ceil(1 << 20) as u64);
-                return share.max(least.plus(storage));
+                return share.max(min_reserve.plus(storage));
             }
         };
-        alone.plus(storage)
+        hypervisor_reserve.plus(storage)
     }
 }
 
 impl OverheadFormula {
     /// The overhead of a VM with this memory and number of vCPUs.
-    pub fn of(self, memory: Memory, vcpus: u32) -> Memory {
+    pub fn for_vm(self, memory: Memory, vcpus: u32) -> Memory {
         match self {
             OverheadFormula::None => Memory::ZERO,
-            OverheadFormula::FirstGibAndEachFurther { first, further } => {
+            OverheadFormula::FirstGibAndEachFurther {
+                first,
+                further: each_additional,
+            } => {
                 let gib = memory.kib().div_ceil(1 << 20).max(1);
-                first.plus(further.times(gib - 1))
+                first.plus(each_additional.times(gib - 1))
             }
             OverheadFormula::Vsphere65Table => overhead::vsphere_65(memory, vcpus),
             OverheadFormula::XapiHvm => overhead::xapi_hvm(memory, vcpus),

@@ -1,21 +1,22 @@
-//! What the cluster must survive, and how demand is counted.
+//! The failover policy: the failures to tolerate, and the rules for counting demand.
 
 use serde::{Deserialize, Serialize};
 
 use crate::units::{CpuRatio, Megahertz, Memory, Percent};
 
-/// What the cluster must survive, and how demand is counted. `None`: the platform's default.
+/// The failures to tolerate, and the rules for counting demand. A field that is `None` takes the
+/// platform's default.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct FailoverPolicy {
     /// The number of failures to tolerate.
     pub tolerate: Option<u32>,
-    /// Maximum vCPUs for each core; `None` and no platform default: not limited.
+    /// Maximum vCPUs per core. Unlimited if neither the plan nor the platform sets it.
     pub vcpus_per_core: Option<CpuRatio>,
     /// Share of each host's memory that stays free, beyond the host's own reserve.
     pub memory_reserve: Option<Percent>,
-    /// How much VM memory may be promised for each byte of host memory.
+    /// The permitted ratio of VM memory to host memory.
     pub memory_overcommit: Option<Percent>,
-    /// How dynamic memory counts.
+    /// The amount of a VM's dynamic memory that counts against capacity.
     pub dynamic_memory: Option<DynamicMemoryCount>,
     /// Memory that the hypervisor needs for each VM.
     pub vm_overhead: Option<VmOverhead>,
@@ -25,15 +26,15 @@ pub struct FailoverPolicy {
     pub anti_affinity_is_hard: Option<bool>,
     /// Maximum VMs on one host.
     pub vms_per_host: Option<u32>,
-    /// How the failures to tolerate follow one another.
+    /// Whether the failures are simultaneous or consecutive.
     pub failure_order: Option<FailureOrder>,
-    /// What may move after a failure.
+    /// Whether running VMs may move after a failure.
     pub after_failure: Option<AfterFailure>,
-    /// The failure unit.
+    /// Whether hosts, fault domains or sites fail.
     pub failure_unit: Option<FailureUnit>,
     /// Which VMs may stay down after a failure.
     pub shed: Option<Shed>,
-    /// How long proofs are searched for.
+    /// The step budget of the searches.
     pub search_budget: Option<SearchBudget>,
     /// The quorum rule.
     pub quorum: Option<QuorumRule>,
@@ -41,7 +42,8 @@ pub struct FailoverPolicy {
     pub witness: Option<Witness>,
     /// The location of the witness; `None`: not specified.
     pub witness_place: Option<WitnessPlace>,
-    /// Share of a host's memory that should be used at most, in addition to the hard limit.
+    /// The memory utilization target for each host, which is reported in addition to the hard
+    /// limit.
     pub target: Option<Percent>,
     /// Whether CPU compatibility mode (EVC, or a common CPU type) is on.
     pub processor_compatibility: Option<bool>,
@@ -67,7 +69,8 @@ pub struct FailoverPolicy {
     pub cpu_target: Option<Percent>,
     /// The cores of each host that its hypervisor and storage services need; `None`: none.
     pub reserved_cores: Option<u32>,
-    /// The most vCPUs per core of the whole cluster after the failures. Unlike `vcpus_per_core`, it limits no host.
+    /// The maximum average vCPUs per core of the cluster after the failures. Unlike
+    /// `vcpus_per_core`, it does not limit individual hosts.
     pub vcpu_target: Option<CpuRatio>,
 }
 
@@ -125,7 +128,7 @@ pub enum MemoryBasis {
     Consumed,
 }
 
-/// How the failures to tolerate follow one another.
+/// Whether the failures to tolerate are simultaneous or consecutive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum FailureOrder {
     /// Simultaneously: every VM of the failed hosts is restarted together.
@@ -135,17 +138,17 @@ pub enum FailureOrder {
     OneAfterAnother,
 }
 
-/// What may move after a failure.
+/// The VMs that may change host after a failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum AfterFailure {
-    /// Only the VMs of the failed hosts, which restart: what failover clustering does.
+    /// Only the VMs of the failed hosts, as in Windows failover clustering.
     #[default]
     RestartOnly,
     /// Also VMs on surviving hosts, to make capacity available. Only VMs that would restart are moved.
     Rearrange,
 }
 
-/// The failure unit, the smallest first.
+/// The scope of one failure, ordered from smallest to largest.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize,
 )]
@@ -160,7 +163,7 @@ pub enum FailureUnit {
     Site,
 }
 
-/// Which VMs may stay down after a failure, running ones being shut down if that makes capacity available.
+/// The VMs that may stay down after a failure, or be shut down to free capacity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum Shed {
     /// No VMs.
@@ -172,15 +175,15 @@ pub enum Shed {
     LowAndMedium,
 }
 
-/// How long proofs are searched for, in counted steps: the same everywhere.
+/// The search budget. It counts steps, not time, so results are the same on every machine.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum SearchBudget {
-    /// A quarter of the usual steps.
+    /// A quarter of the default steps.
     Short,
     /// A budget that takes seconds at most.
     #[default]
     Usual,
-    /// Sixteen times the usual steps.
+    /// Sixteen times the default steps.
     Long,
 }
 
@@ -189,13 +192,14 @@ pub enum SearchBudget {
 pub enum QuorumRule {
     /// The remaining hosts continue without a vote.
     NotNeeded,
-    /// More than half of the votes that there were at first.
+    /// More than half of the original votes.
     Majority,
     /// More than half of the votes, which are reassigned after each failure.
     Dynamic,
-    /// As `Dynamic`, and a majority of the hosts for a storage pool that lies on their disks.
+    /// Like `Dynamic`, but the storage pool on the hosts' drives also needs a majority of the
+    /// hosts.
     DynamicWithPool,
-    /// One disk alone: one host that reaches it is enough.
+    /// Only the quorum disk counts, so one host that reaches it is enough.
     DiskOnly,
 }
 
@@ -217,7 +221,7 @@ pub enum Witness {
 /// The location of a witness, which determines what it fails with.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum WitnessPlace {
-    /// In none of the fault domains: a third place.
+    /// Outside all fault domains, such as at a third site.
     Elsewhere,
     /// In the fault domain with this name.
     FaultDomain(String),
@@ -231,14 +235,14 @@ pub enum DynamicMemoryCount {
     Assigned,
     /// The memory that the VM needs to start.
     Startup,
-    /// The most it may ever use.
+    /// The VM's maximum memory.
     Maximum,
 }
 
 /// Memory that the hypervisor needs for each VM, beyond the VM's own.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum VmOverhead {
-    /// The memory by the platform's formula.
+    /// The amount given by the platform's formula.
     Formula,
     /// The same memory for each VM.
     Fixed(Memory),

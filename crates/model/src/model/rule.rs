@@ -14,7 +14,7 @@ pub struct PlacementRule {
     /// Whether the rule applies even if a VM must stay down for it. `None` means hard for affinity, and
     /// [`super::FailoverPolicy::anti_affinity_is_hard`] for anti-affinity.
     pub hard: Option<bool>,
-    /// What its VMs share, or must not share.
+    /// The rule's scope, which is the kind of location that its VMs must or must not share.
     pub by: FailureUnit,
 }
 

@@ -2,20 +2,20 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{VmGroup, member_called};
+use super::{VmGroup, member_index};
 
-/// An application that people use. `None`: the default.
+/// An application and the VMs that run it. A field that is `None` takes its default.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct Service {
-    /// What people call it.
+    /// The display name.
     pub name: String,
     /// The names of its VMs, or of groups of them.
     pub vms: Vec<String>,
-    /// How many of its nodes must run for it to answer.
+    /// The number of nodes that must run for the service to be available.
     pub needed: Option<u32>,
     /// The failover method for a VM that is down.
     pub takeover: Option<Takeover>,
-    /// Nodes outside of this cluster: in another cluster, or on physical servers.
+    /// The number of nodes in another cluster or on physical servers.
     pub elsewhere: Option<u32>,
     /// The disk that its nodes share.
     pub shared_disk: Option<SharedDisk>,
@@ -23,15 +23,15 @@ pub struct Service {
     pub is_monitored: Option<bool>,
     /// How often changes are sent to a replica, in seconds.
     pub replica_seconds: Option<u32>,
-    /// What an hour without it costs.
+    /// The cost of a one-hour outage, in the plan's currency.
     pub outage_hour: Option<u32>,
     /// Gigabytes (10^9 bytes) of its disks that change in an hour.
     pub changed_gigabytes: Option<u32>,
-    /// Those of its nodes outside of this cluster that are physical servers.
+    /// The number of physical servers among the `elsewhere` nodes.
     pub physical: Option<u32>,
     /// Whether a witness votes in its guest cluster.
     pub has_witness: Option<bool>,
-    /// Whether it keeps data of its own.
+    /// Whether the service is stateful.
     pub keeps_data: Option<bool>,
     /// Whether its application can run in a guest cluster.
     pub knows_clusters: Option<bool>,
@@ -40,14 +40,14 @@ pub struct Service {
 /// The failover method for a VM that is down.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum Takeover {
-    /// The cluster of hosts restarts the VM elsewhere, and moves it for patches.
+    /// The host cluster restarts the VM on another host, and migrates it during patching.
     #[default]
     HostCluster,
     /// Another node of a guest cluster takes over the application.
     GuestCluster,
-    /// A load balancer sends requests to the nodes that are left.
+    /// A load balancer sends requests to the remaining nodes.
     LoadBalancer,
-    /// Nothing: the VM waits for its host.
+    /// No failover. The VM stays down until its host returns.
     Nothing,
 }
 
@@ -74,15 +74,17 @@ pub enum SharedDisk {
 }
 
 impl Service {
-    /// Which members of a group belong to it, counted from 0. The name of a group, which is that of its first
-    /// member as well, stands for the whole group, unless other members are named beside it.
+    /// Returns the zero-based indices of the members of `group` that belong to this service.
+    ///
+    /// A group's name can also be the name of its first member. It selects the entire group, unless
+    /// the service lists other members too.
     pub fn members(&self, group: &VmGroup) -> Vec<u32> {
         if group.count <= 1 {
             // A fast path, because this runs for thousands of VMs.
             let is_named = group.count == 1 && self.vms.contains(&group.name);
             return if is_named { vec![0] } else { Vec::new() };
         }
-        let member = |name: &String| member_called(&group.name, group.count, name);
+        let member = |name: &String| member_index(&group.name, group.count, name);
         let mut members: Vec<u32> = self.vms.iter().filter_map(member).collect();
         members.sort_unstable();
         members.dedup();

@@ -7,23 +7,23 @@ use serde::{Deserialize, Serialize};
 use super::{FailureUnit, HostGroup, WitnessPlace};
 use crate::units::{ByteRate, DiskSpace, Percent};
 
-/// The storage under a cluster. `None`: the default.
+/// The cluster-wide storage settings and the first pool. A field that is `None` takes its default.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct SharedStorage {
-    /// What the first pool is called.
+    /// The name of the first pool.
     pub name: Option<String>,
     /// Sequential write throughput of one host.
     pub write: Option<ByteRate>,
     /// Sequential read throughput of one host.
     pub read: Option<ByteRate>,
-    /// Whether each VM has a volume with a drive letter of its own: no shared volumes, no
+    /// Whether each VM has a dedicated volume with a drive letter, instead of shared volumes or
     /// mount points.
     pub drive_letter_per_vm: Option<bool>,
     /// The storage type.
     pub kind: Option<StorageKind>,
     /// The data protection scheme.
     pub protection: Option<Protection>,
-    /// Drives for data in each host, those of a cache not among them.
+    /// The number of data drives per host, excluding cache drives.
     pub drives: Option<u32>,
     /// The size of one drive.
     pub drive_size: Option<DiskSpace>,
@@ -31,7 +31,7 @@ pub struct SharedStorage {
     pub raw: Option<DiskSpace>,
     /// The total capacity of a host's cache drives.
     pub cache: Option<DiskSpace>,
-    /// Space for disks of VMs on storage outside the hosts.
+    /// The usable capacity of external storage.
     pub usable: Option<DiskSpace>,
     /// Share of the space that may be used.
     pub fill: Option<Percent>,
@@ -39,7 +39,7 @@ pub struct SharedStorage {
     pub apart: Option<FailureUnit>,
     /// The location of external storage; `None`: not specified.
     pub place: Option<WitnessPlace>,
-    /// What all VMs together write.
+    /// The total write rate of all VMs.
     pub written: Option<ByteRate>,
     /// The seconds between two updates of replicated disks. Zero means synchronous replication.
     pub replication_seconds: Option<u32>,
@@ -49,22 +49,22 @@ pub struct SharedStorage {
     pub count_provisioned: Option<bool>,
 }
 
-/// A pool, a volume or a datastore other than the first. `None`: the default.
+/// A pool, volume or datastore other than the first. A field that is `None` takes its default.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct Pool {
-    /// What disks and sentences call it.
+    /// The name by which disks and reports refer to the pool.
     pub name: String,
-    /// What kind it is; `None`: the kind of the first pool.
+    /// The storage type. `None` selects that of the first pool.
     pub kind: Option<StorageKind>,
     /// The data protection scheme.
     pub protection: Option<Protection>,
-    /// Drives for its data in each host that holds it.
+    /// The number of data drives per member host.
     pub drives: Option<u32>,
     /// The size of one drive.
     pub drive_size: Option<DiskSpace>,
-    /// The hosts that hold it; empty: all.
+    /// The member hosts. Empty means all hosts.
     pub hosts: Vec<String>,
-    /// Space for disks of VMs on storage outside the hosts.
+    /// The usable capacity of external storage.
     pub usable: Option<DiskSpace>,
     /// Share of the space that may be used.
     pub fill: Option<Percent>,
@@ -77,16 +77,16 @@ pub struct Pool {
 /// Disks of a VM that are in one pool.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default, Serialize, Deserialize)]
 pub struct Disk {
-    /// The name of the pool; empty: the first one.
+    /// The name of the pool. Empty means the first pool.
     pub pool: String,
-    /// What they may grow to.
+    /// The provisioned size.
     pub size: DiskSpace,
-    /// What they hold now; `None`: all that they may.
+    /// The used space. `None` counts as the provisioned size.
     pub used: Option<DiskSpace>,
 }
 
 impl SharedStorage {
-    /// The first pool as one of several.
+    /// Returns the settings of the first pool as a [`Pool`].
     pub fn first_pool(&self) -> Pool {
         Pool {
             name: self.name.clone().unwrap_or_default(),
@@ -112,7 +112,8 @@ impl Pool {
     /// Whether a member of a host group, counted from 0, belongs to the pool. With `None`, whether any member does.
     pub fn is_on(&self, group: &HostGroup, member: Option<u32>) -> bool {
         let mut members = self.hosts.iter().filter_map(|name| group.member(name));
-        self.hosts.is_empty() || members.any(|one| member.is_none_or(|member| member == one))
+        self.hosts.is_empty()
+            || members.any(|pool_member| member.is_none_or(|member| member == pool_member))
     }
 }
 
@@ -126,9 +127,9 @@ pub enum StorageKind {
     External,
     /// Storage Spaces Direct, on the drives of the hosts.
     StorageSpacesDirect,
-    /// vSAN with its original architecture.
+    /// vSAN Original Storage Architecture (OSA).
     VsanOriginal,
-    /// vSAN with its express architecture.
+    /// vSAN Express Storage Architecture (ESA).
     VsanExpress,
     /// Ceph on the hosts of the cluster.
     Ceph,
@@ -147,18 +148,18 @@ pub enum Protection {
     ThreeCopies,
     /// Four copies, two in each of two fault domains.
     FourCopies,
-    /// Parity that replaces one lost piece.
+    /// Erasure coding that tolerates one missing fragment.
     SingleParity,
-    /// Parity that replaces two lost pieces.
+    /// Erasure coding that tolerates two missing fragments.
     DualParity,
-    /// Two servers with a mirror each, of which one mirrors the other.
+    /// A mirror across two servers, with another mirror inside each.
     NestedMirror,
-    /// Two servers with parity inside each, a part of it mirrored.
+    /// A mirror across two servers, with mirror-accelerated parity inside each.
     NestedParity,
 }
 
 impl StorageKind {
-    /// Whether the drives of the hosts hold the data.
+    /// Whether the data is stored on the hosts' drives.
     pub fn is_on_hosts(self) -> bool {
         !matches!(self, StorageKind::NotTold | StorageKind::External)
     }

@@ -12,11 +12,12 @@ use crate::units::{ByteRate, DiskSpace, Megahertz, Memory};
 pub struct VmGroup {
     /// Name of the VM, or of the first of the group (see [`super::member_name`]).
     pub name: String,
-    /// How many VMs: 1 for a single named one.
+    /// The number of VMs in the group.
     pub count: u32,
     /// Assigned memory.
     pub memory: VmMemory,
-    /// Memory in use: what a live migration has to send. `None`: a share of it, by platform and workload.
+    /// The memory in use, which a live migration must send. `None` selects a share of the assigned
+    /// memory that depends on the platform and workload.
     pub memory_in_use: Option<Memory>,
     /// Virtual CPUs.
     pub vcpus: u32,
@@ -30,38 +31,40 @@ pub struct VmGroup {
     pub power: Power,
     /// Restart priority.
     pub priority: Priority,
-    /// Where the VMs run now: nothing (unknown), one host for all, or one entry a VM.
+    /// The current hosts, either one for the entire group or one per VM. Empty if unknown.
     pub current_hosts: Vec<String>,
-    /// The only hosts that may run the VM; empty: all.
+    /// The only hosts that may run the VM. Empty means all hosts.
     pub possible_owners: Vec<String>,
     /// Hosts to be preferred, best first.
     pub preferred_owners: Vec<String>,
-    /// VMs with the same anti-affinity name must not share a host, or a larger place.
+    /// The anti-affinity group, whose VMs must not share a location.
     pub anti_affinity: Option<String>,
-    /// What they must not share: the same for all VMs with one anti-affinity name.
+    /// The kind of location for `anti_affinity`. It must be the same for all VMs of that group.
     pub anti_affinity_by: FailureUnit,
-    /// VMs with the same affinity name must share a host, or a larger place.
+    /// The affinity group, whose VMs must share a location.
     pub affinity: Option<String>,
-    /// What they must share: the same for all VMs with one affinity name. In a place that is larger than
-    /// a host they stay as long as one of its hosts is left; then all restart in the largest other one.
+    /// The kind of location for `affinity`. It must be the same for all VMs of that group. They
+    /// stay in their fault domain or site while one of its hosts survives, and otherwise all
+    /// restart in the largest remaining one.
     pub affinity_by: FailureUnit,
-    /// Cannot leave its host, because of a local disk or a passthrough device: it neither
-    /// moves nor restarts elsewhere.
+    /// Whether the VM can neither migrate nor restart elsewhere, because of a local disk or a
+    /// passthrough device.
     pub host_bound: bool,
-    /// Cannot move while it runs, like a container: it is shut down and started on the other host.
+    /// Whether a move shuts the VM down and starts it on the target host, as for a container.
     pub restarts_to_move: bool,
     /// The time after which the cluster manager aborts a live migration; `None`: not known.
     pub migration_timeout_seconds: Option<u32>,
-    /// How it changes its memory while it migrates, and how long it takes to start.
+    /// The memory write behavior and boot time.
     pub workload: Workload,
-    /// What its disks may grow to; `None`: not specified.
+    /// The provisioned size of its disks, if specified.
     pub disk: Option<DiskSpace>,
-    /// What its disks hold now; `None`: all that they may.
+    /// The used disk space. `None` counts as the provisioned size.
     pub disk_used: Option<DiskSpace>,
-    /// Its disks by pools, in place of the two above; empty: all are in the first pool.
+    /// The disks by pool, which override `disk` and `disk_used`. If empty, all disks are in the
+    /// first pool.
     pub disks: Vec<Disk>,
-    /// Other hosts that have a copy of its disks: it restarts only where one is. Empty: every
-    /// host reaches its disks.
+    /// The other hosts that have a replica of its disks. The VM restarts only on those. If empty,
+    /// every host reaches its disks, unless `local_disks` is set.
     pub copies_on: Vec<String>,
     /// Whether its disks are on its host's local storage. A migration copies them. Without
     /// `copies_on`, the VM cannot restart on another host.
@@ -76,8 +79,8 @@ pub struct VmGroup {
     pub rules: Vec<String>,
     /// The platform's id of each VM, such as `vm:101`. An empty list or entry is unknown.
     pub ids: Vec<String>,
-    /// The only hosts that reach the VM's storage and devices; empty: all. Unlike possible owners, this
-    /// is no rule, so a scheduler may not know it.
+    /// The only hosts that reach the VM's storage and devices. Empty means all hosts. Unlike
+    /// possible owners, this is not a rule, so a scheduler may ignore it.
     pub storage_hosts: Vec<String>,
     /// The measured CPU load of each VM; `None`: the cluster's average for its vCPUs.
     pub cpu_load: Option<Megahertz>,
@@ -102,7 +105,8 @@ pub enum VmMemory {
 }
 
 impl VmMemory {
-    /// What is assigned now: a running VM never has less than its minimum; unknown: what it starts with.
+    /// The currently assigned memory, or the startup memory if that is unknown. It is at least the
+    /// minimum.
     pub fn assigned(self) -> Memory {
         match self {
             VmMemory::Static(memory) => memory,
@@ -133,7 +137,7 @@ pub enum Power {
 pub enum Priority {
     /// Restarts before all other VMs.
     High,
-    /// The usual.
+    /// The default priority.
     #[default]
     Medium,
     /// Restarts after all other VMs.
@@ -142,7 +146,7 @@ pub enum Priority {
     NoAutoStart,
 }
 
-/// What a VM does with its memory, and how long it takes to start.
+/// The memory write behavior and boot time of a VM.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, Hash)]
 pub struct Workload {
     /// A named profile with typical values; the fields below override it.
@@ -153,18 +157,18 @@ pub struct Workload {
     pub working_set: Option<Memory>,
     /// The order of its writes.
     pub pattern: Option<WritePattern>,
-    /// Seconds from power-on until the application answers.
+    /// The time from power-on until the application responds, in seconds.
     pub boot_seconds: Option<u32>,
 }
 
 /// The order in which a guest writes to its working set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum WritePattern {
-    /// One page after another: the most distinct memory for its rate.
+    /// Pages are written in sequence, which dirties the most distinct pages for a given rate.
     Sequential,
-    /// Any page, each as likely as the others.
+    /// Pages are chosen uniformly at random.
     Random,
-    /// Few pages again and again, many rarely: databases.
+    /// A few hot pages receive most writes, as in databases.
     Skewed,
 }
 
@@ -267,31 +271,32 @@ impl VmGroup {
         }
     }
 
-    /// Whether this VM can run on no other host than the one it is on, so that it never moves.
+    /// Whether this VM can run only on its current host, so that it never moves.
     pub fn is_bound(&self) -> bool {
-        let is_there = |only: &String| self.current_hosts.iter().all(|host| host == only);
-        self.host_bound || matches!(&*self.usable_hosts(), [only] if is_there(only))
+        let runs_on = |only_host: &String| self.current_hosts.iter().all(|host| host == only_host);
+        self.host_bound || matches!(&*self.usable_hosts(), [only_host] if runs_on(only_host))
     }
 
-    /// The possible owners that reach the VM's storage; empty: all hosts. If none does, the storage decides.
+    /// The possible owners that reach the VM's storage, or `storage_hosts` if none does. Empty
+    /// means all hosts.
     #[doc(hidden)]
     pub fn usable_hosts(&self) -> Cow<'_, [String]> {
         if self.storage_hosts.is_empty() {
             return Cow::Borrowed(&self.possible_owners);
         }
-        let mut both = self.possible_owners.clone();
-        both.retain(|host| self.storage_hosts.contains(host));
-        if both.is_empty() {
+        let mut usable = self.possible_owners.clone();
+        usable.retain(|host| self.storage_hosts.contains(host));
+        if usable.is_empty() {
             Cow::Borrowed(&self.storage_hosts)
         } else {
-            Cow::Owned(both)
+            Cow::Owned(usable)
         }
     }
 
-    /// The name of its affinity group, if that must share no more than such a place.
-    pub fn together_by(&self, by: FailureUnit) -> Option<&str> {
+    /// The name of the VM's affinity group, if that group has this scope.
+    pub fn affinity_group_by(&self, scope: FailureUnit) -> Option<&str> {
         let name = self.affinity.as_deref();
-        name.filter(|_| self.affinity_by == by)
+        name.filter(|_| self.affinity_by == scope)
     }
 
     /// The platform's id of member `index`, if known.
@@ -303,8 +308,8 @@ impl VmGroup {
     /// The host that member `index` runs on now, if known.
     pub fn current_host(&self, index: u32) -> Option<&str> {
         let entry = match self.current_hosts.as_slice() {
-            [all] => Some(all),
-            each => each.get(index as usize),
+            [shared_host] => Some(shared_host),
+            hosts => hosts.get(index as usize),
         };
         entry.map(String::as_str).filter(|name| !name.is_empty())
     }

@@ -1,6 +1,7 @@
-//! The structure of a text answer: a headline and blocks of notes, tables, charts and collapsed details.
+//! The structure of a report section: a headline and blocks of notes, tables, charts and collapsed
+//! details.
 //!
-//! The web app and the CLI render all answers from this one structure.
+//! The web app and the CLI render all results from this one structure.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,16 +10,16 @@ use super::input::InputPlace;
 use crate::base::Status;
 use crate::model::Plan;
 
-/// An answer in words.
+/// A section of a report.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct TextSection {
-    /// What is proved, in a sentence or two.
+    /// The main result, in a sentence or two.
     pub headline: String,
-    /// Everything else, in this order.
+    /// The content below the headline, in display order.
     pub blocks: Vec<Block>,
 }
 
-/// A part of an answer.
+/// A part of a [`TextSection`].
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Block {
     /// A note: a sentence or two.
@@ -40,10 +41,10 @@ pub struct Details {
     pub blocks: Vec<Block>,
 }
 
-/// A table; the first cell of each row names it.
+/// A table. The first cell of each row is the row header.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct Table {
-    /// What the table shows.
+    /// The table's caption.
     pub caption: String,
     /// The column headers.
     pub heads: Vec<String>,
@@ -56,29 +57,29 @@ pub struct Table {
 pub struct Row {
     /// A cell for each column.
     pub cells: Vec<Cell>,
-    /// What is shown below the row, across all columns, when it is asked for.
+    /// Expandable details, shown below the row across all columns.
     pub details: Option<Details>,
-    /// The key under which [`super::explain::about`] has the row's derivations, or empty.
+    /// The key under which [`super::explain::for_key`] has the row's derivations, or empty.
     pub explained: String,
     /// The plan with the row's action applied, if it has one.
     pub changed: Option<Box<Plan>>,
-    /// The input that the row is about; `None`: there is none.
+    /// The plan input that the row refers to, if any.
     pub input: Option<InputPlace>,
 }
 
 /// A cell of a table.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct Cell {
-    /// The cell's text; with a tone the word that says the same.
+    /// The cell's text. If the cell has a `tone`, the text conveys the same status.
     pub text: String,
-    /// The range of the value; empty: it is exact.
+    /// The range of the value. Empty if the value is exact.
     pub between: String,
     /// The status of the value, shown as an icon and a color.
     pub tone: Option<Status>,
 }
 
 impl TextSection {
-    /// A sentence and notes.
+    /// Creates a section with a headline and notes.
     pub fn new(headline: String, notes: impl IntoIterator<Item = String>) -> TextSection {
         TextSection {
             headline,
@@ -88,7 +89,7 @@ impl TextSection {
 }
 
 impl Block {
-    /// Details of several blocks.
+    /// Creates a collapsed block that contains `blocks`.
     pub fn details(summary: impl Into<String>, blocks: Vec<Block>) -> Block {
         Block::Details(Details {
             summary: summary.into(),
@@ -98,15 +99,15 @@ impl Block {
 }
 
 impl Table {
-    /// A table whose rows are cells or plain texts.
+    /// Creates a table from rows of cells or strings.
     pub fn new<const COLUMNS: usize>(
         caption: impl Into<String>,
-        heads: [&str; COLUMNS],
+        headers: [&str; COLUMNS],
         rows: impl IntoIterator<Item: Into<Row>>,
     ) -> Table {
         Table {
             caption: caption.into(),
-            heads: heads.map(str::to_owned).to_vec(),
+            heads: headers.map(str::to_owned).to_vec(),
             rows: rows.into_iter().map(Into::into).collect(),
         }
     }
@@ -115,7 +116,7 @@ impl Table {
 impl Row {
     /// The texts of its cells.
     pub fn texts(&self) -> Vec<String> {
-        self.cells.iter().map(Cell::whole).collect()
+        self.cells.iter().map(Cell::full_text).collect()
     }
 }
 
@@ -138,8 +139,8 @@ impl From<Vec<String>> for Row {
 }
 
 impl Cell {
-    /// A word with its icon and color.
-    pub fn toned(text: impl Into<String>, tone: Status) -> Cell {
+    /// Creates a cell with a status icon and color.
+    pub fn with_status(text: impl Into<String>, tone: Status) -> Cell {
         Cell {
             tone: Some(tone),
             ..Cell::from(text)
@@ -147,10 +148,10 @@ impl Cell {
     }
 
     /// The full text of the cell on one line, with its range.
-    pub fn whole(&self) -> String {
+    pub fn full_text(&self) -> String {
         match self.between.as_str() {
             "" => self.text.clone(),
-            between => format!("{} ({between})", self.text),
+            range => format!("{} ({range})", self.text),
         }
     }
 }

@@ -1,30 +1,30 @@
 //! A renderer-independent chart, made of rows of marks between a name and a value.
 //!
-//! Horizontal positions run from 0 to [`FULL`], so a chart scales to any width. Vertical positions are pixels from
+//! Horizontal positions run from 0 to [`AXIS_LENGTH`], so a chart scales to any width. Vertical positions are pixels from
 //! the top of the row. The web app renders a drawing as elements, and [`crate::format::export`] writes it to a
 //! file.
 
 use serde::{Deserialize, Serialize};
 
-use super::{FULL, Tick};
+use super::{AXIS_LENGTH, Tick};
 
 /// Height of a bar, in pixels.
-pub const BAR: f64 = 16.0;
+pub const BAR_HEIGHT: f64 = 16.0;
 /// Distance between two rows, in pixels.
-pub const GAP: f64 = 10.0;
+pub const ROW_GAP: f64 = 10.0;
 /// The minimum width of a rectangle, so that very short spans stay visible.
-pub const LEAST: f64 = 2.0;
+pub const MIN_WIDTH: f64 = 2.0;
 
 /// A chart.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct Drawing {
-    /// What the chart shows.
+    /// The chart's title.
     pub title: String,
-    /// A one-sentence summary; empty: the surrounding answer has one.
+    /// A one-sentence summary. Empty if the surrounding section has one.
     pub caption: String,
-    /// Rows from above to below, the labels of the axis among them.
+    /// The rows from top to bottom, including the axis labels.
     pub rows: Vec<Row>,
-    /// What the tones of the marks mean, those that need a word.
+    /// A label for each tone that needs an explanation.
     pub legend: Vec<(Tone, String)>,
 }
 
@@ -39,7 +39,7 @@ pub struct Row {
     pub note: String,
     /// Height of the marks, in pixels.
     pub height: f64,
-    /// Marks, the lowest first: later ones cover earlier ones.
+    /// The marks in painting order. Later ones cover earlier ones.
     pub marks: Vec<Mark>,
 }
 
@@ -48,39 +48,40 @@ pub struct Row {
 pub struct Mark {
     /// The meaning of the mark, which determines its color.
     pub tone: Tone,
-    /// The form of the mark.
+    /// The mark's geometry.
     pub shape: Shape,
     /// The tooltip and accessible text of the mark, or empty. The row's name is added to it.
     pub title: String,
 }
 
-/// The form of a mark.
+/// The geometry of a mark.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Shape {
     /// A filled rectangle.
     Area {
         /// Left edge.
         x: f64,
-        /// Part of the width.
+        /// Width in axis units.
         width: f64,
         /// Upper edge.
         y: f64,
         /// Height in pixels.
         height: f64,
     },
-    /// Lines through points, all of one look.
+    /// Polylines of `(x, y)` points, all in the same style.
     Lines(Vec<Vec<(f64, f64)>>),
-    /// A small disc around a point.
+    /// A small disc centered on `(x, y)`.
     Dot(f64, f64),
-    /// Words.
+    /// A text label.
     Text {
         /// The horizontal position.
         x: f64,
         /// The baseline of the text.
         y: f64,
-        /// Pixels from `x` to the beginning of the words, or if negative to their end; 0: the words are centered.
+        /// The offset from `x` in pixels, to the start of the text if positive and to its end if
+        /// negative. Zero centers the text.
         aside: f64,
-        /// The words.
+        /// The label's text.
         text: String,
     },
 }
@@ -108,38 +109,38 @@ pub enum Tone {
     Divider,
     /// Work that takes time, such as the restart of VMs.
     Work,
-    /// Something moves from one place to another.
+    /// A migration or other transfer.
     Move,
-    /// Something waits.
+    /// Waiting time.
     Wait,
-    /// Something is proved to go well.
+    /// A proved success.
     Good,
-    /// Something is worse than it need be.
+    /// A warning, such as a tight result or a rule that is too strict.
     Strict,
-    /// Something is not proved.
+    /// An undecided result.
     Open,
-    /// Something fails.
+    /// A failure.
     Bad,
-    /// A place whose answer is not known yet.
+    /// A placeholder for a missing or pending result.
     Empty,
-    /// The lines behind the marks.
+    /// Grid lines.
     Grid,
-    /// A line among others.
+    /// An ordinary data line.
     Line,
-    /// The line of the plan itself.
+    /// A highlighted data line, such as the one for the current plan.
     Own,
-    /// A value of the plan itself.
+    /// A data point of the current plan.
     Point,
-    /// Words beside marks.
+    /// A label next to a mark.
     Label,
-    /// Words on a dark bar.
+    /// A label on a dark bar.
     Inside,
-    /// An invisible area in which several marks are read together.
+    /// An invisible area that gives several marks one tooltip.
     Together,
 }
 
 impl Tone {
-    /// The class of the tone in style sheets, and its color on white paper.
+    /// Returns the tone's CSS class and its color on a white background.
     pub fn style(self) -> (&'static str, &'static str) {
         match self {
             Tone::Huge => ("huge", "#2f4a70"),
@@ -171,18 +172,18 @@ impl Tone {
 
     /// The hatched tones, each with an SVG path in a 6-pixel square. Hatching keeps charts readable without color.
     pub const HATCHES: [(Tone, &str); 6] = {
-        const DOWN: &str = "M0 0L6 6M-1 5L1 7M5 -1L7 1";
+        const DIAGONAL: &str = "M0 0L6 6M-1 5L1 7M5 -1L7 1";
         [
             (Tone::Kept, "M0 6L6 0M-1 1L1 -1M5 7L7 5"),
-            (Tone::Restarted, DOWN),
-            (Tone::Move, DOWN),
+            (Tone::Restarted, DIAGONAL),
+            (Tone::Move, DIAGONAL),
             (Tone::Bad, "M0 0L6 6M0 6L6 0"),
             (Tone::Open, "M0 3H3"),
             (Tone::Strict, "M3 0V6"),
         ]
     };
 
-    /// How thick lines of the tone are, in pixels.
+    /// The stroke width of lines in this tone, in pixels.
     pub fn thickness(self) -> &'static str {
         match self {
             Tone::Own => "2.5",
@@ -194,10 +195,10 @@ impl Tone {
 
 impl Shape {
     /// The text anchor for a horizontal offset.
-    pub fn anchor(aside: f64) -> &'static str {
-        match aside {
+    pub fn anchor(offset: f64) -> &'static str {
+        match offset {
             0.0 => "middle",
-            aside if aside < 0.0 => "end",
+            offset if offset < 0.0 => "end",
             _ => "start",
         }
     }
@@ -205,16 +206,16 @@ impl Shape {
 
 impl Row {
     /// A row that is `height` pixels high.
-    pub fn new(name: impl Into<String>, figure: impl Into<String>, height: f64) -> Row {
+    pub fn new(name: impl Into<String>, value: impl Into<String>, height: f64) -> Row {
         Row {
             name: name.into(),
-            figure: figure.into(),
+            figure: value.into(),
             height,
             ..Row::default()
         }
     }
 
-    /// The labels of an axis that goes across.
+    /// Creates a row with the tick labels of a horizontal axis.
     pub fn axis(ticks: &[Tick]) -> Row {
         let mut row = Row::new("", "", 12.0);
         for tick in ticks {
@@ -225,16 +226,20 @@ impl Row {
 
     /// Adds a mark above the others.
     pub fn draw(&mut self, tone: Tone, shape: Shape) {
-        self.tell(tone, shape, String::new());
+        self.draw_with_tooltip(tone, shape, String::new());
     }
 
-    /// Adds a mark with a description, above the others.
-    pub fn tell(&mut self, tone: Tone, shape: Shape, title: String) {
-        self.marks.push(Mark { tone, shape, title });
+    /// Adds a mark with a tooltip, above the others.
+    pub fn draw_with_tooltip(&mut self, tone: Tone, shape: Shape, tooltip: String) {
+        self.marks.push(Mark {
+            tone,
+            shape,
+            title: tooltip,
+        });
     }
 
     /// Adds a bar as high as the row, if it has any width.
-    pub fn bar(&mut self, tone: Tone, x: f64, width: f64, title: String) {
+    pub fn bar(&mut self, tone: Tone, x: f64, width: f64, tooltip: String) {
         if width > 0.0 {
             let (y, height) = (0.0, self.height);
             let area = Shape::Area {
@@ -243,25 +248,33 @@ impl Row {
                 y,
                 height,
             };
-            self.tell(tone, area, title);
+            self.draw_with_tooltip(tone, area, tooltip);
         }
     }
 
-    /// Adds words at a point.
-    pub fn text(&mut self, tone: Tone, (x, y): (f64, f64), aside: f64, text: &str) {
+    /// Adds a label at a point. See [`Shape::Text`] for the meaning of `offset`.
+    pub fn text(&mut self, tone: Tone, (x, y): (f64, f64), offset: f64, text: &str) {
         let text = text.to_owned();
-        self.draw(tone, Shape::Text { x, y, aside, text });
+        self.draw(
+            tone,
+            Shape::Text {
+                x,
+                y,
+                aside: offset,
+                text,
+            },
+        );
     }
 
-    /// Adds a line down from each label of the axis, across the gaps to the next rows.
+    /// Adds a vertical grid line at each tick, extended into the gaps to the adjacent rows.
     pub fn grid(&mut self, ticks: &[Tick]) {
-        let (above, below) = (-GAP / 2.0, self.height + GAP / 2.0);
+        let (above, below) = (-ROW_GAP / 2.0, self.height + ROW_GAP / 2.0);
         let line = |tick: &Tick| vec![(tick.at, above), (tick.at, below)];
         self.draw(Tone::Grid, Shape::Lines(ticks.iter().map(line).collect()));
     }
 }
 
-/// What these tones mean, for [`Drawing::legend`].
+/// Builds a [`Drawing::legend`] from tones and their labels.
 pub fn legend<'a>(meanings: impl IntoIterator<Item = (Tone, &'a str)>) -> Vec<(Tone, String)> {
     let meanings = meanings.into_iter();
     meanings
@@ -269,20 +282,24 @@ pub fn legend<'a>(meanings: impl IntoIterator<Item = (Tone, &'a str)>) -> Vec<(T
         .collect()
 }
 
-/// The path of an SVG element through points.
-pub fn path(lines: &[Vec<(f64, f64)>], place: impl Fn(f64, f64) -> (f64, f64)) -> String {
+/// Builds SVG path data for polylines. `transform` maps each point to output coordinates.
+pub fn path(lines: &[Vec<(f64, f64)>], transform: impl Fn(f64, f64) -> (f64, f64)) -> String {
     let mut path = String::new();
     for line in lines {
-        for (number, (x, y)) in line.iter().enumerate() {
-            let (x, y) = place(*x, *y);
-            path.push(if number == 0 { 'M' } else { 'L' });
-            path += &format!("{} {}", super::at(x), super::at(y));
+        for (index, (x, y)) in line.iter().enumerate() {
+            let (x, y) = transform(*x, *y);
+            path.push(if index == 0 { 'M' } else { 'L' });
+            path += &format!(
+                "{} {}",
+                super::format_position(x),
+                super::format_position(y)
+            );
         }
     }
     path
 }
 
-/// The part of the width that a share is.
-pub fn part(number: f64, whole: f64) -> f64 {
-    number / whole.max(1e-9) * FULL
+/// Scales `value` to axis units, so that `total` spans the entire axis.
+pub fn scale_to_axis(value: f64, total: f64) -> f64 {
+    value / total.max(1e-9) * AXIS_LENGTH
 }

@@ -7,27 +7,27 @@ use crate::base::problem::Place;
 /// An input of the plan, by the path of its field in a document.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum InputPlace {
-    /// Of the plan itself.
+    /// A plan-wide setting.
     Setting(String),
-    /// Of a host group, by position.
+    /// A field of the host group at this index.
     Host(usize, String),
-    /// Of a VM group, by position.
+    /// A field of the VM group at this index.
     Vm(usize, String),
-    /// Of a pool other than the first, by position.
+    /// A field of the additional pool at this index.
     Pool(usize, String),
-    /// Of a service, by position.
+    /// A field of the service at this index.
     Service(usize, String),
 }
 
 impl InputPlace {
-    /// The input at a place; `None`: there is none.
-    pub fn at(place: &Place) -> Option<InputPlace> {
+    /// Returns the input at a problem's location, or `None` if that location is not a field.
+    pub fn from_place(place: &Place) -> Option<InputPlace> {
         match *place {
             Place::Field(path) => Some(InputPlace::Setting(path.to_owned())),
-            Place::Host(at, path) => Some(InputPlace::Host(at, path.to_owned())),
-            Place::Vm(at, path) => Some(InputPlace::Vm(at, path.to_owned())),
-            Place::Pool(at, path) => Some(InputPlace::Pool(at, path.to_owned())),
-            Place::Service(at, path) => Some(InputPlace::Service(at, path.to_owned())),
+            Place::Host(index, path) => Some(InputPlace::Host(index, path.to_owned())),
+            Place::Vm(index, path) => Some(InputPlace::Vm(index, path.to_owned())),
+            Place::Pool(index, path) => Some(InputPlace::Pool(index, path.to_owned())),
+            Place::Service(index, path) => Some(InputPlace::Service(index, path.to_owned())),
             Place::Plan | Place::Row(_) | Place::Text => None,
         }
     }

@@ -3,7 +3,7 @@
 pub mod blocks;
 pub mod drawing;
 pub mod input;
-pub mod reading;
+pub mod navigation;
 
 /// A labeled value on an axis.
 #[derive(Debug, Clone, PartialEq)]
@@ -14,23 +14,23 @@ pub struct Tick {
     pub label: String,
 }
 
-/// The length of an axis.
-pub const FULL: f64 = 1000.0;
+/// The length of an axis in chart coordinates.
+pub const AXIS_LENGTH: f64 = 1000.0;
 
-/// A position as text: one digit after the point, a pixel on the largest screens.
-pub fn at(position: f64) -> String {
+/// Formats a position with at most one decimal, which resolves a pixel on the largest screens.
+pub fn format_position(position: f64) -> String {
     crate::units::fixed(position, 1)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::at;
+    use super::format_position;
 
     #[test]
-    fn positions_are_plain_numbers() {
-        assert_eq!(at(1000.0), "1000");
-        assert_eq!(at(12.34), "12.3");
-        assert_eq!(at(-0.04), "0");
-        assert_eq!(at(-7.25), "-7.3");
+    fn formats_positions_with_at_most_one_decimal() {
+        assert_eq!(format_position(1000.0), "1000");
+        assert_eq!(format_position(12.34), "12.3");
+        assert_eq!(format_position(-0.04), "0");
+        assert_eq!(format_position(-7.25), "-7.3");
     }
 }

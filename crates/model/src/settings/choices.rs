@@ -3,7 +3,7 @@
 //! A new option needs a variant in the model and a line here, with the plan file version that introduced it. Forms
 //! list the options in this order.
 
-use super::value::{AsValue, Kind, Value, Word};
+use super::value::{AsValue, ChoiceOption, Kind, Value};
 use crate::model::{
     AfterFailure, CheckKind, ClusterManager, DynamicMemoryCount, FailureOrder, FailureUnit,
     HostState, MemoryBasis, MigrationMethod, NoteResult, PortRole, Power, Priority, Protection,
@@ -16,8 +16,8 @@ pub trait Choice: Copy + 'static {
     /// Every value, in the order in which forms offer them.
     const ALL: &'static [Self];
 
-    /// The words of this value.
-    fn word(self) -> Word;
+    /// The key, label and phrase of this value.
+    fn word(self) -> ChoiceOption;
 
     /// The value with this key.
     fn of_key(key: &str) -> Option<Self> {
@@ -26,19 +26,22 @@ pub trait Choice: Copy + 'static {
     }
 }
 
+/// Builds the key, label and phrase of an option. The plan file version defaults to 1.
 macro_rules! word {
     ($key:literal, $label:literal, $phrase:literal) => { word!($key, $label, $phrase, since 1) };
     ($key:literal, $label:literal, $phrase:literal, since $since:literal) => {
-        Word { key: $key, label: $label, phrase: $phrase, since: $since }
+        ChoiceOption { key: $key, label: $label, phrase: $phrase, since: $since }
     };
 }
 
+/// Implements [`Choice`] and [`AsValue`] for enums. Each line is `Variant: key, label, phrase`,
+/// optionally followed by `since` and a plan file version.
 macro_rules! choices {
     ($($type:ident { $($variant:ident: $key:literal, $label:literal, $phrase:literal $(, since $since:literal)?;)* })*) => {$(
         impl Choice for $type {
             const ALL: &'static [$type] = &[$($type::$variant),*];
 
-            fn word(self) -> Word {
+            fn word(self) -> ChoiceOption {
                 match self {
                     $($type::$variant => word!($key, $label, $phrase $(, since $since)?),)*
                 }
@@ -51,13 +54,13 @@ macro_rules! choices {
             ]);
 
             fn value(&self) -> Value<'_> {
-                let place = Self::ALL.iter().position(|option| option == self);
-                Value::Number(place.unwrap_or_default() as u64)
+                let index = Self::ALL.iter().position(|option| option == self);
+                Value::Number(index.unwrap_or_default() as u64)
             }
 
             fn read(value: Value<'_>) -> Option<Self> {
                 match value {
-                    Value::Number(place) => Self::ALL.get(usize::try_from(place).ok()?).copied(),
+                    Value::Number(index) => Self::ALL.get(usize::try_from(index).ok()?).copied(),
                     _ => None,
                 }
             }

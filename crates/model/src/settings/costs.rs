@@ -6,27 +6,28 @@ use crate::model::platform::Fact;
 use crate::model::{HostGroup, HostState, Plan};
 use crate::settings::Setting;
 
-const YEARS: Fact<u32> = Fact::unverified(5, "assumption: a host is replaced after five years");
-const PROCESSORS: Fact<u32> = Fact::unverified(2, "assumption: a host has two CPU sockets");
+const DEFAULT_LIFETIME_YEARS: Fact<u32> =
+    Fact::unverified(5, "assumption: a host is replaced after five years");
+const DEFAULT_SOCKETS: Fact<u32> = Fact::unverified(2, "assumption: a host has two CPU sockets");
 
 /// The effective cost settings. Prices have no default.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct CostsInForce {
+pub struct EffectiveCosts {
     /// Years until a host is replaced.
     pub years_of_use: Setting<u32>,
-    /// Processors of a host.
+    /// CPU sockets per host.
     pub processors: Setting<u32>,
     /// The average power of a host in watts, including cooling.
     pub host_watts: Setting<u32>,
 }
 
-impl CostsInForce {
-    /// The settings of this plan.
-    pub fn of(plan: &Plan) -> CostsInForce {
+impl EffectiveCosts {
+    /// Resolves the plan's cost settings against their defaults.
+    pub fn from_plan(plan: &Plan) -> EffectiveCosts {
         let costs = &plan.costs;
-        CostsInForce {
-            years_of_use: Setting::of(costs.years_of_use, YEARS),
-            processors: Setting::of(costs.processors, PROCESSORS),
+        EffectiveCosts {
+            years_of_use: Setting::new(costs.years_of_use, DEFAULT_LIFETIME_YEARS),
+            processors: Setting::new(costs.processors, DEFAULT_SOCKETS),
             host_watts: host_watts(plan, mean_cores(plan)),
         }
     }
@@ -34,7 +35,10 @@ impl CostsInForce {
 
 /// The cost of a one-hour cluster outage. It is the plan's value, or else the sum over the services that have one.
 pub fn outage_hour(plan: &Plan) -> Option<u32> {
-    let services = plan.services.iter().filter_map(|one| one.outage_hour);
+    let services = plan
+        .services
+        .iter()
+        .filter_map(|service| service.outage_hour);
     plan.costs
         .outage_hour
         .or_else(|| services.reduce(u32::saturating_add))
@@ -42,13 +46,13 @@ pub fn outage_hour(plan: &Plan) -> Option<u32> {
 
 /// The average power of a host with this many cores in watts, including cooling.
 pub fn host_watts(plan: &Plan, cores: u64) -> Setting<u32> {
-    Setting::of(plan.costs.host_watts, watts(cores))
+    Setting::new(plan.costs.host_watts, default_watts(cores))
 }
 
 /// The mean number of cores of a host in service.
 fn mean_cores(plan: &Plan) -> u64 {
-    let serving = |group: &&HostGroup| group.state == HostState::InService;
-    let groups = || plan.hosts.iter().filter(serving);
+    let is_in_service = |group: &&HostGroup| group.state == HostState::InService;
+    let groups = || plan.hosts.iter().filter(is_in_service);
     let hosts: u64 = groups().map(|group| u64::from(group.count)).sum();
     let cores = groups().map(|group| u64::from(group.count) * u64::from(group.cores));
     cores.sum::<u64>() / hosts.max(1)
@@ -57,62 +61,62 @@ fn mean_cores(plan: &Plan) -> u64 {
 /// The idle power of a host in watts, including cooling. Its ratio to the average power follows the measurements.
 pub fn idle_watts(plan: &Plan, cores: u64) -> u32 {
     let average = u64::from(host_watts(plan, cores).value);
-    let (idle, usual) = tenths(cores);
-    u32::try_from(average * idle / usual).unwrap_or(u32::MAX)
+    let (idle, typical) = power_in_deciwatts(cores);
+    u32::try_from(average * idle / typical).unwrap_or(u32::MAX)
 }
 
 /// The power at idle and at 30% load in tenths of a watt, without cooling. A core draws 1 W at idle and 4.7 W at
 /// full load, and a host at least 100 W.
-fn tenths(cores: u64) -> (u64, u64) {
+fn power_in_deciwatts(cores: u64) -> (u64, u64) {
     let idle = (10 * cores).max(1_000);
     let full = (47 * cores).max(idle);
     (idle, idle + (full - idle) * 3 / 10)
 }
 
 /// The power at 30% load, plus 40% for cooling.
-fn watts(cores: u64) -> Fact<u32> {
-    let (_, usual) = tenths(cores);
+fn default_watts(cores: u64) -> Fact<u32> {
+    let (_, typical) = power_in_deciwatts(cores);
     Fact::unverified(
-        u32::try_from(usual * 14 / 100).unwrap_or(u32::MAX),
+        u32::try_from(typical * 14 / 100).unwrap_or(u32::MAX),
         "SPECpower results of 2024 and 2025 at 30% load, with 40% for cooling",
     )
 }
 
-/// The settings of costs.
+/// The cost fields.
 pub static COSTS: &[Field<Plan>] = &[
     optional!(Plan, costs.currency: "costs.currency", "Currency")
-        .empty("not specified")
+        .placeholder("not specified")
         .help("All prices use this currency.")
         .since(2),
     optional!(Plan, costs.outage_hour: "costs.outageHour", "Cluster outage cost per hour")
-        .empty("not specified")
+        .placeholder("not specified")
         .help("The cost of an hour in which no VM runs.")
         .since(2),
-    unlisted!(CostsInForce, costs.years_of_use: "costs.yearsOfUse", "Host lifetime in years")
-        .least(1, code::ZERO_OPERATIONS_VALUE)
+    unlisted!(EffectiveCosts, costs.years_of_use: "costs.yearsOfUse", "Host lifetime in years")
+        .min(1, code::ZERO_OPERATIONS_VALUE)
         .since(2),
-    unlisted!(CostsInForce, costs.processors: "costs.processors", "CPU sockets per host")
-        .least(1, code::ZERO_OPERATIONS_VALUE)
+    unlisted!(EffectiveCosts, costs.processors: "costs.processors", "CPU sockets per host")
+        .min(1, code::ZERO_OPERATIONS_VALUE)
         .since(2),
     optional!(Plan, costs.core_year: "costs.coreYear", "Hypervisor per core and year")
-        .empty("not specified")
+        .placeholder("not specified")
         .help("License and support.")
         .since(2),
     optional!(Plan, costs.standard: "costs.standard16Cores", "Windows Standard, 16 cores")
-        .empty("not specified")
+        .placeholder("not specified")
         .since(2),
     optional!(Plan, costs.datacenter: "costs.datacenter16Cores", "Windows Datacenter, 16 cores")
-        .empty("not specified")
+        .placeholder("not specified")
         .since(2),
     optional!(Plan, costs.windows_vms: "costs.windowsVms", "VMs that run Windows Server")
-        .empty("all")
+        .placeholder("all")
         .since(2),
-    unlisted!(CostsInForce, costs.host_watts: "costs.hostWatts", "Host power in watts")
+    unlisted!(EffectiveCosts, costs.host_watts: "costs.hostWatts", "Host power in watts")
         .unit("W")
         .help("The average draw, including cooling.")
         .since(2),
     optional!(Plan, costs.megawatt_hour: "costs.megawattHour", "Electricity, 1,000 kWh")
-        .empty("not specified")
+        .placeholder("not specified")
         .since(2),
 ];
 
@@ -123,7 +127,7 @@ mod tests {
 
     /// 32 cores draw 100 W when idle and 150.4 W at full load: 115 W at 30%, and 40% more for cooling.
     #[test]
-    fn watts_follow_the_measured_systems() {
+    fn default_host_power_follows_linear_model() {
         let plan = Plan::empty("", PlatformId::Proxmox);
         let watts = [16, 32, 128].map(|cores| host_watts(&plan, cores).value);
         assert_eq!(watts, [140, 161, 378]);

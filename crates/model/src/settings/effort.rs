@@ -1,12 +1,13 @@
 //! Deterministic step budgets for the searches.
 
 use crate::model::{Plan, SearchBudget};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 
-/// The budget of an answer, in counted steps, so that results are the same on every machine.
+/// The work limits of the searches. They count steps, not time, so results are the same on every
+/// machine.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Effort {
-    /// Failure sets tested for each k.
+    /// Failure sets tested for each number of failures.
     pub sets: u64,
     /// Whether to sample failure sets when there are too many. Sampling can only find a failure.
     pub samples: bool,
@@ -16,11 +17,12 @@ pub struct Effort {
     pub tries: u32,
     /// Swaps tried to free capacity for one more VM.
     pub exchanges: u64,
-    /// Rounds of pattern generation when bounds and heuristics leave a case undecided.
+    /// Rounds of pattern generation when bounds and heuristics leave a case undecided. A pattern is
+    /// a combination of VMs that fits on one host.
     pub rounds: u32,
-    /// States that each search for patterns may list where its first search is cut short.
+    /// States that each pattern search may enumerate after its first attempt reaches its limit.
     pub states: u64,
-    /// Steps of the search for any placement at all, in small clusters.
+    /// Steps of the exhaustive search over all placements, in small clusters.
     pub joint_steps: u64,
     /// The number of failures to examine even if a smaller number already fails.
     pub failures: u32,
@@ -85,18 +87,22 @@ impl Effort {
 
     /// [`Effort::THOROUGH`], scaled by the plan's search budget.
     pub fn thorough(plan: &Plan) -> Effort {
-        let budget = PolicyInForce::of(plan).search_budget.value;
+        let budget = EffectivePolicy::from_plan(plan).search_budget.value;
         Effort::THOROUGH.for_budget(budget)
     }
 
     /// The budget to decide the target, and one more failure if that means at most pairs. It omits the headroom
     /// search. At 64 hosts, there are 2,016 pairs and 41,664 triples.
     pub fn to_decide(self, plan: &Plan) -> Effort {
-        const PAIRS: u64 = 4_000;
-        let beyond_pairs = PolicyInForce::of(plan).tolerate.value > 2;
-        let most = if beyond_pairs { u64::MAX } else { PAIRS };
+        const SETS_FOR_PAIRS: u64 = 4_000;
+        let beyond_pairs = EffectivePolicy::from_plan(plan).tolerate.value > 2;
+        let max_sets = if beyond_pairs {
+            u64::MAX
+        } else {
+            SETS_FOR_PAIRS
+        };
         Effort {
-            sets: self.sets.min(most),
+            sets: self.sets.min(max_sets),
             samples: self.samples && beyond_pairs,
             steps: self.steps,
             tries: 0,
@@ -110,7 +116,7 @@ impl Effort {
         (self.rounds / Effort::THOROUGH.rounds).max(1).isqrt() as usize
     }
 
-    /// The lesser of both, count by count.
+    /// Returns the field-by-field minimum of two budgets.
     pub fn at_most(self, other: Effort) -> Effort {
         Effort {
             sets: self.sets.min(other.sets),
@@ -134,13 +140,13 @@ impl Effort {
             SearchBudget::Usual => count,
             SearchBudget::Long => count.saturating_mul(16),
         };
-        let few = |count: u32| u32::try_from(scaled(u64::from(count))).unwrap_or(u32::MAX);
+        let scaled_u32 = |count: u32| u32::try_from(scaled(u64::from(count))).unwrap_or(u32::MAX);
         Effort {
             sets: scaled(self.sets),
             steps: scaled(self.steps),
-            tries: few(self.tries),
+            tries: scaled_u32(self.tries),
             exchanges: scaled(self.exchanges),
-            rounds: few(self.rounds),
+            rounds: scaled_u32(self.rounds),
             states: scaled(self.states),
             joint_steps: scaled(self.joint_steps),
             ..self
@@ -154,28 +160,28 @@ mod tests {
     use crate::model::SearchBudget;
 
     #[test]
-    fn the_lesser_of_two_efforts_exceeds_neither() {
-        let less = Effort::THOROUGH.at_most(Effort::INTERACTIVE);
-        assert_eq!(less, Effort::INTERACTIVE);
-        assert_eq!(Effort::INTERACTIVE.at_most(Effort::THOROUGH), less);
+    fn at_most_takes_fieldwise_minimum() {
+        let minimum = Effort::THOROUGH.at_most(Effort::INTERACTIVE);
+        assert_eq!(minimum, Effort::INTERACTIVE);
+        assert_eq!(Effort::INTERACTIVE.at_most(Effort::THOROUGH), minimum);
     }
 
     #[test]
-    fn a_budget_scales_every_count_of_work() {
-        let usual = Effort::THOROUGH;
-        assert_eq!(usual.for_budget(SearchBudget::Usual), usual);
-        let short = usual.for_budget(SearchBudget::Short);
+    fn search_budget_scales_every_work_limit() {
+        let normal = Effort::THOROUGH;
+        assert_eq!(normal.for_budget(SearchBudget::Usual), normal);
+        let short = normal.for_budget(SearchBudget::Short);
         assert_eq!(
             (short.sets, short.rounds),
-            (usual.sets / 4, usual.rounds / 4)
+            (normal.sets / 4, normal.rounds / 4)
         );
-        let long = usual.for_budget(SearchBudget::Long);
+        let long = normal.for_budget(SearchBudget::Long);
         assert_eq!(
             (long.states, long.tries),
-            (usual.states * 16, usual.tries * 16)
+            (normal.states * 16, normal.tries * 16)
         );
-        assert_eq!(long.failures, usual.failures);
-        let breadths = [short, usual, long].map(Effort::breadth);
+        assert_eq!(long.failures, normal.failures);
+        let breadths = [short, normal, long].map(Effort::breadth);
         assert_eq!(breadths, [1, 1, 4]);
     }
 }

@@ -6,39 +6,40 @@
 
 use super::value::{AsValue, Kind, NO_YES, Value};
 use super::{Origin, Setting};
-use crate::base::form_text::Holder;
+use crate::base::form_text::MemoryOwner;
 use crate::model::Plan;
 
-/// A setting of a plan, of a host group or of a VM group.
+/// The description of one setting. `Owner` is the model type that stores it, such as a plan, a host
+/// group or a VM group.
 #[derive(Debug, Clone, Copy)]
-pub struct Field<Of: 'static> {
+pub struct Field<Owner: 'static> {
     /// Its path in a plan document: `network.mtuBytes`, `vms[].workload.pattern`.
     pub path: &'static str,
     /// Its label in forms and problems.
     pub label: &'static str,
     /// Its help text, or empty.
     pub help: &'static str,
-    /// What its values mean.
+    /// The type and unit of its values.
     pub kind: Kind,
     /// The unit of a whole number in sentences. For memory, the unit of a bare number, if it is not GiB.
     pub unit: &'static str,
-    /// Its name in the report's list of settings; empty: not listed.
+    /// Its label in the report's list of settings. Empty if it is not listed.
     pub subject: &'static str,
-    /// Its section in the settings dialog; empty: not in the dialog.
+    /// Its section in the settings dialog. Empty if it is not in the dialog.
     pub part: &'static str,
     /// Whether the web app's main form has an input for it.
     pub is_on_page: bool,
-    /// The placeholder of an empty input; empty: a default is shown, or a value is required.
+    /// The placeholder of an empty input. Empty if a default is shown or a value is required.
     pub empty: &'static str,
-    /// What [`Value::None`] is called, in a form and in a sentence; empty: there is always an
-    /// amount.
+    /// The text for [`Value::None`], as `[in a form, in a sentence]`. Empty if the setting always
+    /// has a value.
     pub none: [&'static str; 2],
-    /// What `null` means in a report; empty: not limited.
+    /// The meaning of `null` in a report. Empty means "not limited".
     pub null: &'static str,
-    /// What no and yes are called in a sentence.
+    /// The phrases for `[false, true]` in a sentence.
     pub answers: [&'static str; 2],
-    /// Whose memory it is.
-    pub holder: Holder,
+    /// Whether a memory amount belongs to a host or a VM, for plausibility warnings.
+    pub holder: MemoryOwner,
     /// Whether a plan file always contains it, even with its initial value.
     pub is_required: bool,
     /// The plan file version that introduced it.
@@ -48,79 +49,82 @@ pub struct Field<Of: 'static> {
     /// The maximum, and the problem code for a higher value.
     pub most: Option<(u64, u16)>,
     /// The value for an empty input, where the model has no `Option`.
-    or: Option<u64>,
-    /// Rejects input, with a message for the user.
-    pub(super) refusal: fn(&Of, &str) -> Option<String>,
-    slot: Slot<Of>,
-    in_force: Option<InForce<Of>>,
+    empty_value: Option<u64>,
+    /// Checks form input, and returns a message for the user if it is invalid.
+    pub(super) validator: fn(&Owner, &str) -> Option<String>,
+    accessor: Accessor<Owner>,
+    /// `None` if the setting has no default.
+    effective_fn: Option<EffectiveValueFn<Owner>>,
 }
 
-/// Where the model keeps the values of a setting.
+/// The getter and setter of a setting in the model.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Slot<Of: 'static> {
+pub(super) struct Accessor<Owner: 'static> {
     pub kind: Kind,
-    /// The entered value; `None`: the default applies.
-    pub get: for<'a> fn(&'a Of) -> Option<Value<'a>>,
+    /// Returns the entered value, or `None` if the default applies.
+    pub get: for<'a> fn(&'a Owner) -> Option<Value<'a>>,
     /// Sets a value, or resets it to the default. Returns false for a value of the wrong type.
-    pub set: fn(&mut Of, Option<Value<'_>>) -> bool,
+    pub set: fn(&mut Owner, Option<Value<'_>>) -> bool,
 }
 
-type InForce<Of> = for<'a> fn(&'a Of, &Plan) -> Setting<Value<'a>>;
+/// Computes the effective value of a setting, which is the entered value or its default.
+type EffectiveValueFn<Owner> = for<'a> fn(&'a Owner, &Plan) -> Setting<Value<'a>>;
 
-/// The row of a value that may be missing, by its place in the model: `optional!(VmGroup, affinity:
+/// Builds the [`Field`] for an `Option` in the model, as in `optional!(VmGroup, affinity:
 /// "vms[].affinity", "Affinity group")`.
 macro_rules! optional {
-    ($of:ty, $($name:ident).+: $path:literal, $label:literal) => {{
+    ($owner:ty, $($name:ident).+: $path:literal, $label:literal) => {{
         use $crate::settings::{fields, value::AsValue};
-        fields::Field::new($path, $label, fields::Slot::<$of> {
-            kind: fields::kind_of(|of: &$of| &of.$($name).+),
-            get: |of| of.$($name).+.as_ref().map(AsValue::value),
-            set: |of, value| fields::put(&mut of.$($name).+, value),
+        fields::Field::new($path, $label, fields::Accessor::<$owner> {
+            kind: fields::kind_of(|owner: &$owner| &owner.$($name).+),
+            get: |owner| owner.$($name).+.as_ref().map(AsValue::value),
+            set: |owner, value| fields::set_optional(&mut owner.$($name).+, value),
         })
     }};
 }
 
-/// The row of a value that is always there.
+/// Builds the [`Field`] for a value that is not an `Option` in the model.
 macro_rules! always {
-    ($of:ty, $($name:ident).+: $path:literal, $label:literal) => {{
+    ($owner:ty, $($name:ident).+: $path:literal, $label:literal) => {{
         use $crate::settings::{fields, value::AsValue};
-        fields::Field::new($path, $label, fields::Slot::<$of> {
-            kind: fields::kind_of(|of: &$of| &of.$($name).+),
-            get: |of| Some(of.$($name).+.value()),
-            set: |of, value| fields::replace(&mut of.$($name).+, value),
+        fields::Field::new($path, $label, fields::Accessor::<$owner> {
+            kind: fields::kind_of(|owner: &$owner| &owner.$($name).+),
+            get: |owner| Some(owner.$($name).+.value()),
+            set: |owner, value| fields::set_required(&mut owner.$($name).+, value),
         })
     }};
 }
 
-/// The row of a setting of the plan that has a default, and that reports do not list.
+/// Builds the [`Field`] for a plan setting that has a default and is not listed in reports.
 macro_rules! unlisted {
-    ($in_force:ident, $part:ident.$name:ident: $path:literal, $label:literal) => {
+    ($effective:ident, $part:ident.$name:ident: $path:literal, $label:literal) => {
         $crate::settings::fields::optional!($crate::model::Plan, $part.$name: $path, $label)
-            .default(|plan, _| $in_force::of(plan).$name.shown())
+            .default(|plan, _| $effective::from_plan(plan).$name.into_value())
     };
 }
 
-/// The row of a plan setting that has a default and appears in reports. The effective value of
-/// `plan.policy.tolerate` is `PolicyInForce::of(plan).tolerate`.
+/// Builds the [`Field`] for a plan setting that has a default and is listed in reports. For
+/// example, the effective value of `plan.policy.tolerate` is
+/// `EffectivePolicy::from_plan(plan).tolerate`.
 macro_rules! setting {
-    (policy.$($row:tt)*) => { setting!(PolicyInForce, policy.$($row)*) };
-    (network.$($row:tt)*) => { setting!(NetworkInForce, network.$($row)*) };
-    (storage.$($row:tt)*) => { setting!(StorageInForce, storage.$($row)*) };
-    (operations.$($row:tt)*) => { setting!(OperationsInForce, operations.$($row)*) };
-    ($in_force:ident, $part:ident.$name:ident: $path:literal, $label:literal) => {
-        $crate::settings::fields::unlisted!($in_force, $part.$name: $path, $label).subject($label)
+    (policy.$($row:tt)*) => { setting!(EffectivePolicy, policy.$($row)*) };
+    (network.$($row:tt)*) => { setting!(EffectiveNetwork, network.$($row)*) };
+    (storage.$($row:tt)*) => { setting!(EffectiveStorage, storage.$($row)*) };
+    (operations.$($row:tt)*) => { setting!(EffectiveOperations, operations.$($row)*) };
+    ($effective:ident, $part:ident.$name:ident: $path:literal, $label:literal) => {
+        $crate::settings::fields::unlisted!($effective, $part.$name: $path, $label).report_label($label)
     };
 }
 
 pub(super) use {always, optional, setting, unlisted};
 
 /// Infers the kind from an accessor, which is never called.
-pub(super) const fn kind_of<Of, T: AsValue>(_: fn(&Of) -> &T) -> Kind {
+pub(super) const fn kind_of<Owner, T: AsValue>(_: fn(&Owner) -> &T) -> Kind {
     T::KIND
 }
 
 /// Sets or clears an optional value. Returns false for a value of the wrong type.
-pub(super) fn put<T: AsValue>(slot: &mut Option<T>, value: Option<Value<'_>>) -> bool {
+pub(super) fn set_optional<T: AsValue>(slot: &mut Option<T>, value: Option<Value<'_>>) -> bool {
     match value.map(T::read) {
         None => *slot = None,
         Some(Some(value)) => *slot = Some(value),
@@ -130,7 +134,7 @@ pub(super) fn put<T: AsValue>(slot: &mut Option<T>, value: Option<Value<'_>>) ->
 }
 
 /// Sets a required value. Returns false if it is missing or has the wrong type.
-pub(super) fn replace<T: AsValue>(slot: &mut T, value: Option<Value<'_>>) -> bool {
+pub(super) fn set_required<T: AsValue>(slot: &mut T, value: Option<Value<'_>>) -> bool {
     match value.and_then(T::read) {
         Some(value) => *slot = value,
         None => return false,
@@ -138,13 +142,17 @@ pub(super) fn replace<T: AsValue>(slot: &mut T, value: Option<Value<'_>>) -> boo
     true
 }
 
-impl<Of> Field<Of> {
-    pub(super) const fn new(path: &'static str, label: &'static str, slot: Slot<Of>) -> Field<Of> {
+impl<Owner> Field<Owner> {
+    pub(super) const fn new(
+        path: &'static str,
+        label: &'static str,
+        accessor: Accessor<Owner>,
+    ) -> Field<Owner> {
         Field {
             path,
             label,
             help: "",
-            kind: slot.kind,
+            kind: accessor.kind,
             unit: "",
             subject: "",
             part: "",
@@ -153,21 +161,21 @@ impl<Of> Field<Of> {
             none: [""; 2],
             null: "",
             answers: [NO_YES[0].phrase, NO_YES[1].phrase],
-            holder: Holder::Vm,
+            holder: MemoryOwner::Vm,
             is_required: false,
             since: 1,
             least: None,
             most: None,
-            or: None,
-            refusal: |_, _| None,
-            slot,
-            in_force: None,
+            empty_value: None,
+            validator: |_, _| None,
+            accessor,
+            effective_fn: None,
         }
     }
 
     /// Sets the function that computes the effective value.
-    pub(super) const fn default(mut self, in_force: InForce<Of>) -> Self {
-        self.in_force = Some(in_force);
+    pub(super) const fn default(mut self, effective_fn: EffectiveValueFn<Owner>) -> Self {
+        self.effective_fn = Some(effective_fn);
         self
     }
 
@@ -186,45 +194,45 @@ impl<Of> Field<Of> {
         self
     }
 
-    pub(super) const fn subject(mut self, subject: &'static str) -> Self {
-        self.subject = subject;
+    pub(super) const fn report_label(mut self, report_label: &'static str) -> Self {
+        self.subject = report_label;
         self
     }
 
     /// Moves the input from the main form to this section of the dialog.
-    pub(super) const fn part(mut self, part: &'static str) -> Self {
-        self.part = part;
+    pub(super) const fn section(mut self, section: &'static str) -> Self {
+        self.part = section;
         self.is_on_page = false;
         self
     }
 
     /// Shows the input in the main form as well as in the dialog.
-    pub(super) const fn on_page(mut self) -> Self {
+    pub(super) const fn in_main_form(mut self) -> Self {
         self.is_on_page = true;
         self
     }
 
-    pub(super) const fn empty(mut self, empty: &'static str) -> Self {
-        self.empty = empty;
+    pub(super) const fn placeholder(mut self, placeholder: &'static str) -> Self {
+        self.empty = placeholder;
         self
     }
 
-    pub(super) const fn none(mut self, form: &'static str, sentence: &'static str) -> Self {
+    pub(super) const fn none_labels(mut self, form: &'static str, sentence: &'static str) -> Self {
         self.none = [form, sentence];
         self
     }
 
-    pub(super) const fn null(mut self, null: &'static str) -> Self {
-        self.null = null;
+    pub(super) const fn null_meaning(mut self, null_meaning: &'static str) -> Self {
+        self.null = null_meaning;
         self
     }
 
-    pub(super) const fn answers(mut self, no: &'static str, yes: &'static str) -> Self {
+    pub(super) const fn bool_phrases(mut self, no: &'static str, yes: &'static str) -> Self {
         self.answers = [no, yes];
         self
     }
 
-    pub(super) const fn holder(mut self, holder: Holder) -> Self {
+    pub(super) const fn holder(mut self, holder: MemoryOwner) -> Self {
         self.holder = holder;
         self
     }
@@ -239,61 +247,61 @@ impl<Of> Field<Of> {
         self
     }
 
-    pub(super) const fn least(mut self, amount: u64, code: u16) -> Self {
+    pub(super) const fn min(mut self, amount: u64, code: u16) -> Self {
         self.least = Some((amount, code));
         self
     }
 
-    pub(super) const fn most(mut self, amount: u64, code: u16) -> Self {
+    pub(super) const fn max(mut self, amount: u64, code: u16) -> Self {
         self.most = Some((amount, code));
         self
     }
 
-    pub(super) const fn or(mut self, amount: u64) -> Self {
-        self.or = Some(amount);
+    pub(super) const fn empty_value(mut self, amount: u64) -> Self {
+        self.empty_value = Some(amount);
         self
     }
 
-    pub(super) const fn refusal(mut self, refusal: fn(&Of, &str) -> Option<String>) -> Self {
-        self.refusal = refusal;
+    pub(super) const fn validator(mut self, validator: fn(&Owner, &str) -> Option<String>) -> Self {
+        self.validator = validator;
         self
     }
 }
 
-impl<Of> Field<Of> {
-    /// The entered value; `None`: the default applies.
-    pub fn entered<'a>(&self, of: &'a Of) -> Option<Value<'a>> {
-        (self.slot.get)(of)
+impl<Owner> Field<Owner> {
+    /// Returns the entered value, or `None` if the default applies.
+    pub fn entered<'a>(&self, owner: &'a Owner) -> Option<Value<'a>> {
+        (self.accessor.get)(owner)
     }
 
     /// Sets a value, or resets it to the default. Returns false for a value of the wrong type.
-    pub fn enter(&self, of: &mut Of, value: Option<Value<'_>>) -> bool {
-        (self.slot.set)(of, value.or(self.or.map(Value::Number)))
+    pub fn enter(&self, owner: &mut Owner, value: Option<Value<'_>>) -> bool {
+        (self.accessor.set)(owner, value.or(self.empty_value.map(Value::Number)))
     }
 
     /// The effective value in a plan.
-    pub fn in_force<'a>(&self, of: &'a Of, plan: &Plan) -> Setting<Value<'a>> {
-        self.in_force.map_or_else(
+    pub fn effective<'a>(&self, owner: &'a Owner, plan: &Plan) -> Setting<Value<'a>> {
+        self.effective_fn.map_or_else(
             || Setting {
-                value: self.entered(of).unwrap_or(Value::None),
+                value: self.entered(owner).unwrap_or(Value::None),
                 origin: Origin::Pinned,
             },
-            |in_force| in_force(of, plan),
+            |effective_fn| effective_fn(owner, plan),
         )
     }
 
     /// Whether an empty input selects a default.
     pub fn has_default(&self) -> bool {
-        self.in_force.is_some()
+        self.effective_fn.is_some()
     }
 
-    /// The code of the problem with the amount that is entered.
-    pub fn problem(&self, of: &Of) -> Option<u16> {
-        let Some(Value::Number(amount)) = self.entered(of) else {
+    /// Returns the problem code if the entered amount is out of range.
+    pub fn problem(&self, owner: &Owner) -> Option<u16> {
+        let Some(Value::Number(amount)) = self.entered(owner) else {
             return None;
         };
-        let less = self.least.filter(|(least, _)| amount < *least);
-        let more = self.most.filter(|(most, _)| amount > *most);
-        less.or(more).map(|(_, code)| code)
+        let too_low = self.least.filter(|(min, _)| amount < *min);
+        let too_high = self.most.filter(|(max, _)| amount > *max);
+        too_low.or(too_high).map(|(_, code)| code)
     }
 }

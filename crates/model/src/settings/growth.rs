@@ -1,15 +1,15 @@
 //! The fields for the size of added VMs and the growth rate.
 
-use super::fields::{Field, Slot, optional, replace};
+use super::fields::{Accessor, Field, optional, set_required};
 use super::value::AsValue;
 use crate::base::code;
 use crate::model::{Plan, ProbeVm};
 use crate::units::Memory;
 
-/// One dimension of a probe VM. Clearing it removes the probe.
+/// Builds the accessor for one dimension of a probe VM. Clearing it removes the probe.
 macro_rules! size {
     ($probe:ident.$part:ident: $type:ty) => {
-        Slot {
+        Accessor {
             kind: <$type>::KIND,
             get: |plan| plan.$probe.as_ref().map(|size| size.$part.value()),
             set: |plan, value| {
@@ -17,17 +17,17 @@ macro_rules! size {
                     plan.$probe = None;
                     return true;
                 }
-                let nothing = ProbeVm {
+                let empty_probe = ProbeVm {
                     memory: Memory::ZERO,
                     vcpus: 0,
                 };
-                replace(&mut plan.$probe.get_or_insert(nothing).$part, value)
+                set_required(&mut plan.$probe.get_or_insert(empty_probe).$part, value)
             },
         }
     };
 }
 
-/// The settings of what is added to a plan.
+/// The fields for the probe VMs and the growth rate.
 pub static GROWTH: &[Field<Plan>] = &[
     Field::new(
         "probe.memoryMib",
@@ -50,5 +50,5 @@ pub static GROWTH: &[Field<Plan>] = &[
         size!(second_probe.vcpus: u32),
     ),
     optional!(Plan, growth_per_month: "growthPercentPerMonth", "Growth per month")
-        .most(10_000, code::INVALID_GROWTH),
+        .max(10_000, code::INVALID_GROWTH),
 ];

@@ -2,10 +2,10 @@
 
 use super::Setting;
 use super::fields::{Field, always, optional};
-use super::storage_memory::{lists_controller, storage_memory};
+use super::storage_memory::{has_controller_vms, storage_memory};
 use super::value::Kind;
 use crate::base::code;
-use crate::base::form_text::Holder;
+use crate::base::form_text::MemoryOwner;
 use crate::model::platform::Fact;
 use crate::model::{HostGroup, Plan};
 use crate::units::Memory;
@@ -15,44 +15,44 @@ pub static HOST: &[Field<HostGroup>] = &[
     always!(HostGroup, name: "hosts[].name", "Name").required(),
     always!(HostGroup, count: "hosts[].count", "Count"),
     always!(HostGroup, memory: "hosts[].memoryMib", "Memory")
-        .or(0)
-        .holder(Holder::Host)
-        .empty("unknown")
+        .empty_value(0)
+        .holder(MemoryOwner::Host)
+        .placeholder("unknown")
         .required(),
     always!(HostGroup, cores: "hosts[].cores", "Cores")
-        .or(0)
-        .empty("unknown")
+        .empty_value(0)
+        .placeholder("unknown")
         .required(),
-    optional!(HostGroup, threads: "hosts[].threads", "Threads").empty("one or two per core"),
+    optional!(HostGroup, threads: "hosts[].threads", "Threads").placeholder("one or two per core"),
     always!(HostGroup, clock: "hosts[].clockMhz", "Clock"),
     optional!(HostGroup, reserve: "hosts[].reserveMib", "Host reserve")
-        .default(|host, plan| host_reserve(plan, host).shown()),
-    optional!(HostGroup, fault_domain: "hosts[].faultDomain", "Fault domain").empty("none"),
+        .default(|host, plan| host_reserve(plan, host).into_value()),
+    optional!(HostGroup, fault_domain: "hosts[].faultDomain", "Fault domain").placeholder("none"),
     optional!(HostGroup, site: "hosts[].site", "Site")
-        .empty("none")
+        .placeholder("none")
         .since(2),
     always!(HostGroup, state: "hosts[].state", "State"),
     optional!(HostGroup, drives: "hosts[].drives", "Data drives")
-        .empty("storage default")
+        .placeholder("storage default")
         .since(2),
     optional!(HostGroup, drive_size: "hosts[].driveGigabytes", "Drive size")
         .kind(Kind::Drive)
-        .empty("storage default")
-        .least(1, code::INVALID_STORAGE_VALUE)
+        .placeholder("storage default")
+        .min(1, code::INVALID_STORAGE_VALUE)
         .since(2),
     optional!(HostGroup, price: "hosts[].price", "Price")
-        .empty("not specified")
+        .placeholder("not specified")
         .since(2),
     optional!(HostGroup, gpu_parts: "hosts[].gpuParts", "GPU partitions")
-        .empty("none")
+        .placeholder("none")
         .help("The partitions, vGPUs or whole GPUs available to VMs.")
         .since(2),
     optional!(HostGroup, processor: "hosts[].processor", "CPU model")
-        .empty("not specified")
+        .placeholder("not specified")
         .help("Vendor and generation, such as Intel Ice Lake.")
         .since(2),
     optional!(HostGroup, votes: "hosts[].votes", "Quorum votes")
-        .empty("1")
+        .placeholder("1")
         .help("Corosync's quorum_votes, on Proxmox VE and Pacemaker.")
         .since(3),
 ];
@@ -61,23 +61,28 @@ pub static HOST: &[Field<HostGroup>] = &[
 pub fn host_reserve(plan: &Plan, host: &HostGroup) -> Setting<Memory> {
     let platform = plan.platform_facts();
     let total = |storage: Memory| platform.reserve_of(host.memory, storage);
-    let alone = platform.host_reserve.with(total(Memory::ZERO));
-    let both = storage_memory(plan, host).map(|storage| Fact {
-        verified: storage.verified && alone.verified,
+    let hypervisor_only = platform.host_reserve.with(total(Memory::ZERO));
+    let with_storage = storage_memory(plan, host).map(|storage| Fact {
+        verified: storage.verified && hypervisor_only.verified,
         ..storage.with(total(storage.value))
     });
-    Setting::of(
+    Setting::new(
         host.reserve,
-        both.filter(|both| both.value > alone.value)
-            .unwrap_or(alone),
+        with_storage
+            .filter(|reserve| reserve.value > hypervisor_only.value)
+            .unwrap_or(hypervisor_only),
     )
 }
 
-/// The plan's hosts, with an explicit reserve wherever the default depends on the name of a VM.
+/// Returns the plan's hosts with an explicit reserve wherever the default depends on the name of a
+/// controller VM, so that renaming VMs does not change it.
 #[doc(hidden)]
 pub fn hosts_for_renaming(plan: &Plan) -> Vec<HostGroup> {
     let mut hosts = plan.hosts.clone();
-    for host in hosts.iter_mut().filter(|host| lists_controller(plan, host)) {
+    for host in hosts
+        .iter_mut()
+        .filter(|host| has_controller_vms(plan, host))
+    {
         host.reserve = Some(host_reserve(plan, host).value);
     }
     hosts

@@ -12,9 +12,9 @@ pub static IMPORT_NOTE: &[Field<ImportNote>] = &[
         .required()
         .since(3),
     optional!(ImportNote, code: "importNotes[].code", "Problem code")
-        .empty("none")
+        .placeholder("none")
         .since(3),
     optional!(ImportNote, text: "importNotes[].text", "Finding")
-        .empty("none")
+        .placeholder("none")
         .since(3),
 ];

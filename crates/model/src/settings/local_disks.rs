@@ -14,7 +14,7 @@ const UNKNOWN_SIZE: Fact<DiskSpace> = Fact::unverified(
 pub fn disk_data(vm: &VmGroup) -> Setting<DiskSpace> {
     let by_pool = vm.disks.iter().map(|disk| disk.used.unwrap_or(disk.size));
     let entered = by_pool.reduce(DiskSpace::plus).or(vm.disk_used).or(vm.disk);
-    Setting::of(entered, UNKNOWN_SIZE)
+    Setting::new(entered, UNKNOWN_SIZE)
 }
 
 /// The average rate at which a VM writes to its disks.
@@ -30,7 +30,7 @@ pub fn disk_write_rate(vm: &VmGroup) -> Setting<ByteRate> {
         ByteRate::from_bytes_per_second(kilobytes * 1_000),
         "assumption for this workload",
     );
-    Setting::of(vm.disk_write_rate, assumed)
+    Setting::new(vm.disk_write_rate, assumed)
 }
 
 /// The seconds between two updates of a replica. Zero means synchronous replication.
@@ -42,5 +42,5 @@ pub fn replication_seconds(plan: &Plan) -> Setting<u32> {
         ),
         _ => Fact::unverified(0, "assumption: synchronous replication, as with DRBD"),
     };
-    Setting::of(plan.storage.replication_seconds, default)
+    Setting::new(plan.storage.replication_seconds, default)
 }

@@ -46,7 +46,7 @@ pub trait HasSettings: Clone + 'static {
     /// Its settings, in the order of a document.
     fn fields() -> impl Iterator<Item = &'static Field<Self>>;
 
-    /// The value for which a plan file specifies nothing.
+    /// Returns the blank value, as if a plan file specified none of its fields.
     fn plain() -> Self;
 }
 
@@ -145,7 +145,7 @@ impl HasSettings for ImportNote {
 
 /// The label of the field at this path of a plan file, or an empty string.
 pub fn label(path: &str) -> &'static str {
-    let others = [
+    let sections = [
         ("platform", "Platform"),
         ("hosts", "Hosts"),
         ("vms", "VMs"),
@@ -154,27 +154,29 @@ pub fn label(path: &str) -> &'static str {
         ("rules", "Placement rules"),
         ("importNotes", "Import notes"),
     ];
-    fn all<Of: HasSettings>() -> impl Iterator<Item = (&'static str, &'static str)> {
-        Of::fields().map(|field| (field.path, field.label))
+    fn paths_and_labels<Owner: HasSettings>() -> impl Iterator<Item = (&'static str, &'static str)>
+    {
+        Owner::fields().map(|field| (field.path, field.label))
     }
-    let fields = all::<Plan>()
-        .chain(all::<HostGroup>())
-        .chain(all::<VmGroup>())
-        .chain(all::<Pool>())
-        .chain(all::<Service>())
-        .chain(all::<PlacementRule>())
-        .chain(all::<ImportNote>());
-    let mut all = others.into_iter().chain(fields);
-    all.find(|(known, _)| *known == path)
+    let fields = paths_and_labels::<Plan>()
+        .chain(paths_and_labels::<HostGroup>())
+        .chain(paths_and_labels::<VmGroup>())
+        .chain(paths_and_labels::<Pool>())
+        .chain(paths_and_labels::<Service>())
+        .chain(paths_and_labels::<PlacementRule>())
+        .chain(paths_and_labels::<ImportNote>());
+    let mut labels = sections.into_iter().chain(fields);
+    labels
+        .find(|(field_path, _)| *field_path == path)
         .map_or("", |(_, label)| label)
 }
 
-pub use costs::{COSTS, CostsInForce};
+pub use costs::{COSTS, EffectiveCosts};
 pub use effort::Effort;
-pub use network::{NETWORK, NetworkInForce};
-pub use operations::{OPERATIONS, OperationsInForce};
-pub use policy::{POLICY, PolicyInForce};
-pub use storage::{STORAGE, StorageInForce};
+pub use network::{EffectiveNetwork, NETWORK};
+pub use operations::{EffectiveOperations, OPERATIONS};
+pub use policy::{EffectivePolicy, POLICY};
+pub use storage::{EffectiveStorage, STORAGE};
 
 /// An effective value, with its origin.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -188,7 +190,7 @@ pub struct Setting<T> {
 /// The origin of an effective value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Origin {
-    /// The user entered it.
+    /// The plan specifies the value.
     Pinned,
     /// A default, with its source.
     Default {
@@ -200,9 +202,9 @@ pub enum Origin {
 }
 
 impl<T: Copy> Setting<T> {
-    /// The pinned value, or else the platform's fact.
-    pub fn of(pinned: Option<T>, default: Fact<T>) -> Setting<T> {
-        match pinned {
+    /// Uses the plan's value if it is specified, and otherwise `default`.
+    pub fn new(specified: Option<T>, default: Fact<T>) -> Setting<T> {
+        match specified {
             Some(value) => Setting {
                 value,
                 origin: Origin::Pinned,
@@ -212,9 +214,9 @@ impl<T: Copy> Setting<T> {
     }
 
     /// Maps the value and keeps the origin.
-    pub fn map<U>(self, change: impl FnOnce(T) -> U) -> Setting<U> {
+    pub fn map<U>(self, convert: impl FnOnce(T) -> U) -> Setting<U> {
         Setting {
-            value: change(self.value),
+            value: convert(self.value),
             origin: self.origin,
         }
     }

@@ -3,67 +3,73 @@
 //! An entry has the roles, count, speed, teaming mode and offloads, as in `management, heartbeat: 2 x 1 Gbit/s;
 //! guests: 4 x 25 Gbit/s switch-embedded sr-iov`. Ports without roles are used for all traffic.
 
-use super::NetworkInForce;
+use super::EffectiveNetwork;
 use super::choices::Choice;
 use super::value::{AsValue, Kind, Value};
 use crate::model::{Plan, PortRole, Ports, Team};
-use crate::units::{BitRate, count, parse_bit_rate, parse_count, shown};
+use crate::units::{BitRate, count, excerpt, parse_bit_rate, parse_count};
 
 const RDMA: &str = "rdma";
 const SR_IOV: &str = "sr-iov";
 
-/// The ports of a host for its VMs, and how many VMs they serve by a rule of thumb: four for each Gbit/s.
+/// A host's ports for VM traffic, and the number of VMs that they support by a rule of thumb of
+/// four per Gbit/s.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct GuestPorts {
-    /// How many there are.
+    /// The number of ports.
     pub ports: u32,
     /// Their total speed. `None` if any speed is unspecified; such ports count as 1 Gbit/s.
     pub speed: Option<BitRate>,
-    /// How many VMs they serve.
+    /// The number of VMs that they support.
     pub vms: u64,
 }
 
 impl GuestPorts {
     /// The VM ports of a plan, if it specifies their number. A port without a speed has that of the migration
     /// links.
-    pub fn of(plan: &Plan) -> Option<GuestPorts> {
-        const EACH_GIGABIT: u128 = 4;
-        let ports = NetworkInForce::of(plan).vm_ports.value?;
-        let groups: Vec<(u32, Option<BitRate>)> = match plan.network.number_for(PortRole::Guests) {
-            Some((number, _)) if number == ports => {
-                let named = plan.network.ports_for(PortRole::Guests);
-                named.map(|ports| (ports.count, ports.speed)).collect()
-            }
-            // The count differs from that of the listed ports, so the slowest speed is assumed.
-            specified => vec![(ports, specified.and_then(|(_, speed)| speed))],
-        };
-        let speed_of = |speed: Option<BitRate>| speed.or(plan.network.link_speed);
+    pub fn from_plan(plan: &Plan) -> Option<GuestPorts> {
+        const VMS_PER_GIGABIT: u128 = 4;
+        let ports = EffectiveNetwork::from_plan(plan).vm_ports.value?;
+        let groups: Vec<(u32, Option<BitRate>)> =
+            match plan.network.count_and_speed_for(PortRole::Guests) {
+                Some((number, _)) if number == ports => {
+                    let guest_ports = plan.network.ports_for(PortRole::Guests);
+                    guest_ports
+                        .map(|ports| (ports.count, ports.speed))
+                        .collect()
+                }
+                // The count differs from that of the listed ports, so the slowest speed is assumed.
+                specified => vec![(ports, specified.and_then(|(_, speed)| speed))],
+            };
+        let effective_speed = |speed: Option<BitRate>| speed.or(plan.network.link_speed);
         let bits = groups.iter().map(|(ports, speed)| {
-            let each = speed_of(*speed).unwrap_or(BitRate::from_gigabits(1));
-            u128::from(*ports) * u128::from(each.bits_per_second())
+            let port_speed = effective_speed(*speed).unwrap_or(BitRate::from_gigabits(1));
+            u128::from(*ports) * u128::from(port_speed.bits_per_second())
         });
         let bits: u128 = bits.sum();
-        let limited = |number: u128| u64::try_from(number).unwrap_or(u64::MAX);
-        let is_specified = groups.iter().all(|(_, speed)| speed_of(*speed).is_some());
+        let saturate = |number: u128| u64::try_from(number).unwrap_or(u64::MAX);
+        let is_specified = groups
+            .iter()
+            .all(|(_, speed)| effective_speed(*speed).is_some());
         Some(GuestPorts {
             ports,
-            speed: is_specified.then(|| BitRate::from_bits_per_second(limited(bits))),
-            vms: limited(EACH_GIGABIT * bits / 1_000_000_000),
+            speed: is_specified.then(|| BitRate::from_bits_per_second(saturate(bits))),
+            vms: saturate(VMS_PER_GIGABIT * bits / 1_000_000_000),
         })
     }
 
     /// The number of VMs that they serve, for a sentence: `8` or `200 at a total of 50 Gbit/s`.
-    pub fn serve(&self) -> String {
+    pub fn capacity_text(&self) -> String {
         let speed = self.speed.map(|speed| format!(" at a total of {speed}"));
         format!("{}{}", count(self.vms), speed.unwrap_or_default())
     }
 }
 
 /// The migration link speed, if the plan specifies it.
-pub fn told_link_speed(plan: &Plan) -> Option<BitRate> {
-    let of_ports = plan.network.number_for(PortRole::Migration);
-    let of_ports = of_ports.and_then(|(_, speed)| speed);
-    plan.network.link_speed.or(of_ports)
+pub fn specified_link_speed(plan: &Plan) -> Option<BitRate> {
+    let ports = plan.network.count_and_speed_for(PortRole::Migration);
+    let port_speed = ports.and_then(|(_, speed)| speed);
+    plan.network.link_speed.or(port_speed)
 }
 
 /// Formats ports for a form, omitting what is unspecified.
@@ -78,37 +84,42 @@ pub fn text(ports: &Ports) -> String {
         text += &format!(" x {}", speed.exact());
     }
     let team = ports.team.map(|team| team.word().key);
-    let words = [
+    let keywords = [
         team,
         ports.has_rdma.then_some(RDMA),
         ports.has_sr_iov.then_some(SR_IOV),
     ];
-    for word in words.into_iter().flatten() {
+    for keyword in keywords.into_iter().flatten() {
         text += " ";
-        text += word;
+        text += keyword;
     }
     text
 }
 
 /// Parses ports separated by semicolons. The error is a message for the user.
 pub fn read(text: &str) -> Result<Vec<Ports>, String> {
-    let all = text.split([';', '\n']).map(str::trim);
-    all.filter(|one| !one.is_empty()).map(some).collect()
+    let entries = text.split([';', '\n']).map(str::trim);
+    entries
+        .filter(|entry| !entry.is_empty())
+        .map(parse_entry)
+        .collect()
 }
 
-fn some(text: &str) -> Result<Ports, String> {
+/// Parses one entry of the form `[roles:] count [x speed] [keywords]`.
+fn parse_entry(text: &str) -> Result<Ports, String> {
     let (roles, mut rest) = text.rsplit_once(':').unwrap_or(("", text));
     let roles = roles.split(',').map(str::trim);
-    let roles = roles.filter(|role| !role.is_empty()).map(role);
+    let roles = roles.filter(|role| !role.is_empty()).map(parse_role);
     let mut ports = Ports {
         roles: roles.collect::<Result<_, _>>()?,
         ..Ports::default()
     };
+    // Strip the teaming and offload keywords from the end, leaving the count and speed.
     while let Some((before, last)) = rest.trim_end().rsplit_once(' ') {
         match last {
             RDMA => ports.has_rdma = true,
             SR_IOV => ports.has_sr_iov = true,
-            word => match Team::of_key(word) {
+            keyword => match Team::of_key(keyword) {
                 Some(team) => ports.team = Some(team),
                 None => break,
             },
@@ -126,13 +137,13 @@ fn some(text: &str) -> Result<Ports, String> {
     Ok(ports)
 }
 
-fn role(text: &str) -> Result<PortRole, String> {
+fn parse_role(text: &str) -> Result<PortRole, String> {
     PortRole::of_key(text).ok_or_else(|| {
-        let known: Vec<&str> = PortRole::ALL.iter().map(|role| role.word().key).collect();
+        let valid_keys: Vec<&str> = PortRole::ALL.iter().map(|role| role.word().key).collect();
         format!(
             "“{}” is not a port role. Use one of these: {}.",
-            shown(text),
-            known.join(", ")
+            excerpt(text),
+            valid_keys.join(", ")
         )
     })
 }
@@ -157,9 +168,10 @@ mod tests {
     use super::{read, text};
 
     #[test]
-    fn ports_are_read_as_they_are_shown() {
-        let shown = |entered: &str| read(entered).map(|all| all.iter().map(text).collect());
-        let all = [
+    fn ports_round_trip_through_text() {
+        let round_trip =
+            |entered: &str| read(entered).map(|entries| entries.iter().map(text).collect());
+        let canonical = [
             "management, heartbeat: 2 x 2.5 Gbit/s lbfo",
             "guests: 4 x 25 Gbit/s switch-embedded rdma sr-iov",
             "2",
@@ -168,17 +180,17 @@ mod tests {
         .map(str::to_owned)
         .to_vec();
         let entered = "management,heartbeat : 2 × 2,5 Gbit/s lbfo;guests: 4x25 Gbit/s switch-embedded sr-iov rdma; 2;3 none;";
-        assert_eq!(shown(entered), Ok(all.clone()));
-        assert_eq!(shown(&all.join("; ")), Ok(all));
-        assert_eq!(shown(" "), Ok(Vec::new()));
-        for wrong in [
+        assert_eq!(round_trip(entered), Ok(canonical.clone()));
+        assert_eq!(round_trip(&canonical.join("; ")), Ok(canonical));
+        assert_eq!(round_trip(" "), Ok(Vec::new()));
+        for invalid in [
             "office: 2",
             "guests: two",
             "guests: 2 x fast",
             "99999999999",
         ] {
-            let refused: Result<Vec<String>, String> = shown(wrong);
-            assert!(refused.is_err(), "{wrong}");
+            let result: Result<Vec<String>, String> = round_trip(invalid);
+            assert!(result.is_err(), "{invalid}");
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::units::Memory;
 
 /// An uncertain input of time estimates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Unsure {
+pub enum UncertainInput {
     /// The memory that is rewritten continually.
     WorkingSet,
     /// The rate at which memory changes.
@@ -19,44 +19,44 @@ pub enum Unsure {
     MemoryInUse,
     /// The time until a migrated VM runs on the target.
     Resume,
-    /// What one connection, or one migration, gets of the links.
+    /// The throughput that one connection or migration achieves on the links.
     Share,
-    /// How long an empty host is patched.
+    /// The time to patch a drained host.
     PatchTime,
-    /// How long a VM takes to boot.
+    /// The boot time of a VM.
     BootTime,
-    /// What the platform does before memory is copied.
+    /// The migration setup time, before the memory copy starts.
     Orchestration,
-    /// What a host reads from storage and writes to it.
+    /// The storage throughput of one host.
     Storage,
-    /// Hours between two failures of a host.
+    /// The mean time between failures of a host.
     Mtbf,
-    /// Patches in a year.
+    /// The number of patches per year.
     Patches,
     /// The failure detection time.
     Timers,
-    /// From the order to restart a VM to its power-on, and what it reads then.
+    /// The delay from a restart request to power-on, and the data read during the boot.
     StartUp,
-    /// Hours until a failed host is back.
+    /// The time to repair a host.
     Repair,
-    /// The failover of an application in a guest cluster.
+    /// The failover time of an application in a guest cluster.
     Application,
-    /// Until a load balancer notices a silent node.
+    /// The time until a load balancer detects an unresponsive node.
     LoadBalancer,
-    /// Until the network finds a VM that moved.
+    /// The time until switches forward traffic to a migrated VM.
     ChangeOver,
-    /// The timer at whose ticks guests work.
+    /// The guest's timer tick.
     Tick,
-    /// Finding that a page is zero.
+    /// The time to scan one zero page.
     ZeroPages,
-    /// How many times smaller compression makes pages.
+    /// The compression ratio of pages.
     Compression,
 }
 
 /// The evidence for a range.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Mark {
-    /// Its ends were measured by others, or by this project.
+pub enum PriorEvidence {
+    /// Its bounds were measured, by others or by this project.
     Measured,
     /// Its bounds are documented.
     Read,
@@ -67,8 +67,8 @@ pub enum Mark {
 /// The range of an input, relative to its likely value.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Prior {
-    /// Which input.
-    pub input: Unsure,
+    /// The input that this range describes.
+    pub input: UncertainInput,
     /// Whether the plan specifies its value.
     pub is_entered: bool,
     /// Whether a higher value shortens the times.
@@ -77,19 +77,20 @@ pub struct Prior {
     pub least: f64,
     /// The upper bound, as a factor of the likely value.
     pub most: f64,
-    /// The source of the two ends.
+    /// The source of the bounds.
     pub source: &'static str,
     /// The evidence for the bounds.
-    pub mark: Mark,
-    /// The field that gives the value itself; empty: there is none.
+    pub mark: PriorEvidence,
+    /// The path of the field that specifies the input. Empty if there is none.
     pub setting: &'static str,
 }
 
-/// The ranges of an input for a default and for an entered value.
-const fn both(
-    input: Unsure,
+/// Builds the assumed priors of an input, as `[for a default, for an entered value]`, from the
+/// `[min, max]` factors of each.
+const fn prior_pair(
+    input: UncertainInput,
     setting: &'static str,
-    [least, most]: [f64; 2],
+    [min_factor, max_factor]: [f64; 2],
     entered: [f64; 2],
 ) -> [Prior; 2] {
     let assumed = Prior {
@@ -97,12 +98,15 @@ const fn both(
         is_entered: false,
         more_is_better: matches!(
             input,
-            Unsure::Share | Unsure::Storage | Unsure::Mtbf | Unsure::Compression
+            UncertainInput::Share
+                | UncertainInput::Storage
+                | UncertainInput::Mtbf
+                | UncertainInput::Compression
         ),
-        least,
-        most,
+        least: min_factor,
+        most: max_factor,
         source: "assumption",
-        mark: Mark::Assumed,
+        mark: PriorEvidence::Assumed,
         setting,
     };
     let entered = Prior {
@@ -119,14 +123,15 @@ const fn both(
 const fn measured([assumed, entered]: [Prior; 2], source: &'static str) -> [Prior; 2] {
     let measured = Prior {
         source,
-        mark: Mark::Measured,
+        mark: PriorEvidence::Measured,
         ..assumed
     };
     [measured, entered]
 }
 
-const RATE: &str = "vms[].workload.dirtyRateMegabytesPerSecond";
-const SET: &str = "vms[].workload.workingSetMib";
+// Paths of the fields that specify each input.
+const DIRTY_RATE: &str = "vms[].workload.dirtyRateMegabytesPerSecond";
+const WORKING_SET: &str = "vms[].workload.workingSetMib";
 const IN_USE: &str = "vms[].memoryInUseMib";
 const STREAM: &str = "network.streamLimitGigabitsPerSecond";
 const BOOT: &str = "vms[].workload.bootSeconds";
@@ -147,105 +152,145 @@ const MTBF: &str = "operations.hostMtbfHours";
 const PATCH: &str = "operations.patchMinutes";
 
 /// The lowest default for memory in use. A freshly booted guest of any size has touched this much.
-pub const JUST_STARTED: Memory = Memory::from_mib(300);
+pub const FRESH_BOOT_MEMORY: Memory = Memory::from_mib(300);
 
-/// How many inputs there are.
-pub const INPUTS: usize = 21;
+/// The number of [`UncertainInput`] variants.
+pub const INPUT_COUNT: usize = 21;
 
-/// Every range, in the order of [`Unsure`]: first of a default, then of a value that is entered.
-pub static PRIORS: [[Prior; 2]; INPUTS] = [
+/// The priors in the order of [`UncertainInput`], each as `[for a default, for an entered value]`.
+pub static PRIORS: [[Prior; 2]; INPUT_COUNT] = [
     measured(
-        both(Unsure::WorkingSet, SET, [0.25, 6.0], [0.8, 1.25]),
+        prior_pair(
+            UncertainInput::WorkingSet,
+            WORKING_SET,
+            [0.25, 6.0],
+            [0.8, 1.25],
+        ),
         "up to a quarter of the memory in a Kubernetes worker (KubeVirt VEP 291)",
     ),
     measured(
-        both(Unsure::DirtyRate, RATE, [0.05, 6.0], [0.8, 1.25]),
+        prior_pair(
+            UncertainInput::DirtyRate,
+            DIRTY_RATE,
+            [0.05, 6.0],
+            [0.8, 1.25],
+        ),
         "near zero in idle guests, 13 to 93 MB/s in benchmarks (Jo, Cho, Egger, SoCC 2017), 81 MB/s in a Kubernetes worker (KubeVirt VEP 291)",
     ),
     measured(
-        both(Unsure::Rest, "", [0.1, 3.15], [1.0, 1.0]),
+        prior_pair(UncertainInput::Rest, "", [0.1, 3.15], [1.0, 1.0]),
         "fitted to published QEMU and Proxmox VE downtimes; 6 to 167% for guests that use less than half of their memory",
     ),
     // The default is that of a general workload; see `memory_in_use_prior`. An entered value that
     // comes from a log includes pages that were sent twice.
     measured(
-        both(Unsure::MemoryInUse, IN_USE, [0.5, 1.5], [0.8, 1.1]),
+        prior_pair(UncertainInput::MemoryInUse, IN_USE, [0.5, 1.5], [0.8, 1.1]),
         "4 to 27% of memory in idle guests, and up to 100% in busy ones (Proxmox task logs, QEMU documentation)",
     ),
-    both(Unsure::Resume, RESUME, [0.25, 2.5], [0.8, 1.25]),
+    prior_pair(UncertainInput::Resume, RESUME, [0.25, 2.5], [0.8, 1.25]),
     // The platform's facts bound a default.
     measured(
-        both(Unsure::Share, STREAM, [0.5, 2.0], [0.9, 1.1]),
+        prior_pair(UncertainInput::Share, STREAM, [0.5, 2.0], [0.9, 1.1]),
         "one connection on 10 GbE: 190 to 846 MB/s (OpenStack through libvirt, aidanfinn.com, Proxmox task logs)",
     ),
-    both(Unsure::PatchTime, PATCH, [0.5, 2.0], [0.8, 1.25]),
-    both(Unsure::BootTime, BOOT, [0.5, 2.0], [0.8, 1.25]),
+    prior_pair(UncertainInput::PatchTime, PATCH, [0.5, 2.0], [0.8, 1.25]),
+    prior_pair(UncertainInput::BootTime, BOOT, [0.5, 2.0], [0.8, 1.25]),
     // The platform's facts give the upper bound.
     measured(
-        both(Unsure::Orchestration, SETUP, [0.5, 2.0], [0.8, 1.25]),
+        prior_pair(
+            UncertainInput::Orchestration,
+            SETUP,
+            [0.5, 2.0],
+            [0.8, 1.25],
+        ),
         "4 to 13 s in Proxmox task logs, 7 s in OpenStack, 2.4 s in Hyper-V",
     ),
-    both(Unsure::Storage, STORAGE, [0.5, 1.5], [0.9, 1.0]),
-    both(Unsure::Mtbf, MTBF, [0.5, 2.0], [0.8, 1.25]),
-    both(Unsure::Patches, PATCHES, [0.5, 2.0], [1.0, 1.0]),
-    both(Unsure::Timers, DETECTION, [0.8, 1.25], [0.8, 1.25]),
-    both(Unsure::StartUp, BOOT_READ, [0.5, 2.0], [0.8, 1.25]),
-    both(Unsure::Repair, REPAIR, [0.5, 2.0], [0.8, 1.25]),
-    both(Unsure::Application, APPLICATION, [0.5, 2.0], [0.8, 1.25]),
-    both(Unsure::LoadBalancer, LOAD_BALANCER, [0.5, 3.0], [0.8, 1.25]),
+    prior_pair(UncertainInput::Storage, STORAGE, [0.5, 1.5], [0.9, 1.0]),
+    prior_pair(UncertainInput::Mtbf, MTBF, [0.5, 2.0], [0.8, 1.25]),
+    prior_pair(UncertainInput::Patches, PATCHES, [0.5, 2.0], [1.0, 1.0]),
+    prior_pair(UncertainInput::Timers, DETECTION, [0.8, 1.25], [0.8, 1.25]),
+    prior_pair(UncertainInput::StartUp, BOOT_READ, [0.5, 2.0], [0.8, 1.25]),
+    prior_pair(UncertainInput::Repair, REPAIR, [0.5, 2.0], [0.8, 1.25]),
+    prior_pair(
+        UncertainInput::Application,
+        APPLICATION,
+        [0.5, 2.0],
+        [0.8, 1.25],
+    ),
+    prior_pair(
+        UncertainInput::LoadBalancer,
+        LOAD_BALANCER,
+        [0.5, 3.0],
+        [0.8, 1.25],
+    ),
     // The default is zero, although OpenStack guests lost 1 to 7.5 s.
-    both(Unsure::ChangeOver, CHANGE_OVER, [1.0, 1.0], [0.8, 1.25]),
-    both(Unsure::Tick, TICK, [0.25, 2.5], [1.0, 1.0]),
+    prior_pair(
+        UncertainInput::ChangeOver,
+        CHANGE_OVER,
+        [1.0, 1.0],
+        [0.8, 1.25],
+    ),
+    prior_pair(UncertainInput::Tick, TICK, [0.25, 2.5], [1.0, 1.0]),
     measured(
-        both(Unsure::ZeroPages, EMPTY_PAGE, [1.0, 5.0], [0.8, 1.25]),
+        prior_pair(
+            UncertainInput::ZeroPages,
+            EMPTY_PAGE,
+            [1.0, 5.0],
+            [0.8, 1.25],
+        ),
         "0.2 µs per page with AVX2, up to 1 µs without",
     ),
     measured(
-        both(Unsure::Compression, COMPRESSION, [0.72, 2.85], [0.9, 1.1]),
+        prior_pair(
+            UncertainInput::Compression,
+            COMPRESSION,
+            [0.72, 2.85],
+            [0.9, 1.1],
+        ),
         "from no gain to 4:1 (60 s fell to 15 s in Microsoft's chart for Windows Server 2012 R2)",
     ),
 ];
 
-impl Unsure {
+impl UncertainInput {
     /// Its key in reports.
     pub fn key(self) -> &'static str {
-        self.words().0
+        self.key_and_phrase().0
     }
 
-    /// In a sentence.
+    /// Its name in a sentence.
     pub fn phrase(self) -> &'static str {
-        self.words().1
+        self.key_and_phrase().1
     }
 
-    fn words(self) -> (&'static str, &'static str) {
+    fn key_and_phrase(self) -> (&'static str, &'static str) {
         match self {
-            Unsure::WorkingSet => ("workingSet", "working set"),
-            Unsure::DirtyRate => ("dirtyRate", "dirty rate"),
-            Unsure::Rest => ("rest", "dirty memory at switchover"),
-            Unsure::MemoryInUse => ("memoryInUse", "memory in use"),
-            Unsure::Resume => ("resume", "resume time"),
-            Unsure::Share => ("share", "throughput per connection"),
-            Unsure::PatchTime => ("patchTime", "host patch time"),
-            Unsure::BootTime => ("bootTime", "boot time"),
-            Unsure::Orchestration => ("orchestration", "migration setup time"),
-            Unsure::Storage => ("storage", "storage throughput"),
-            Unsure::Mtbf => ("mtbf", "host MTBF"),
-            Unsure::Patches => ("patches", "number of patches per year"),
-            Unsure::Timers => ("timers", "failure detection time"),
-            Unsure::StartUp => ("startUp", "VM startup time and boot reads"),
-            Unsure::Repair => ("repair", "host repair time"),
-            Unsure::Application => ("application", "application failover time"),
-            Unsure::LoadBalancer => ("loadBalancer", "load balancer detection time"),
-            Unsure::ChangeOver => ("changeOver", "network switchover time"),
-            Unsure::Tick => ("guestTick", "guest timer tick"),
-            Unsure::ZeroPages => ("zeroPages", "zero page scan time"),
-            Unsure::Compression => ("compression", "compression ratio"),
+            UncertainInput::WorkingSet => ("workingSet", "working set"),
+            UncertainInput::DirtyRate => ("dirtyRate", "dirty rate"),
+            UncertainInput::Rest => ("rest", "dirty memory at switchover"),
+            UncertainInput::MemoryInUse => ("memoryInUse", "memory in use"),
+            UncertainInput::Resume => ("resume", "resume time"),
+            UncertainInput::Share => ("share", "throughput per connection"),
+            UncertainInput::PatchTime => ("patchTime", "host patch time"),
+            UncertainInput::BootTime => ("bootTime", "boot time"),
+            UncertainInput::Orchestration => ("orchestration", "migration setup time"),
+            UncertainInput::Storage => ("storage", "storage throughput"),
+            UncertainInput::Mtbf => ("mtbf", "host MTBF"),
+            UncertainInput::Patches => ("patches", "number of patches per year"),
+            UncertainInput::Timers => ("timers", "failure detection time"),
+            UncertainInput::StartUp => ("startUp", "VM startup time and boot reads"),
+            UncertainInput::Repair => ("repair", "host repair time"),
+            UncertainInput::Application => ("application", "application failover time"),
+            UncertainInput::LoadBalancer => ("loadBalancer", "load balancer detection time"),
+            UncertainInput::ChangeOver => ("changeOver", "network switchover time"),
+            UncertainInput::Tick => ("guestTick", "guest timer tick"),
+            UncertainInput::ZeroPages => ("zeroPages", "zero page scan time"),
+            UncertainInput::Compression => ("compression", "compression ratio"),
         }
     }
 }
 
 /// The range of an input.
-pub fn prior(input: Unsure, is_entered: bool) -> &'static Prior {
+pub fn prior(input: UncertainInput, is_entered: bool) -> &'static Prior {
     // A row for each variant, in the order of declaration: see the test.
     &PRIORS[input as usize][usize::from(is_entered)]
 }
@@ -254,7 +299,7 @@ pub fn prior(input: Unsure, is_entered: bool) -> &'static Prior {
 /// databases and caches keep most of their memory filled.
 pub fn memory_in_use_prior(workload: WorkloadProfile) -> Prior {
     use WorkloadProfile::{Cache, DatabaseRead, DatabaseWrite, FileServer, General, Idle};
-    let general = *prior(Unsure::MemoryInUse, false);
+    let general = *prior(UncertainInput::MemoryInUse, false);
     match workload {
         General | FileServer => general,
         Idle => Prior {
@@ -270,33 +315,33 @@ pub fn memory_in_use_prior(workload: WorkloadProfile) -> Prior {
 
 impl Prior {
     /// The factor at this quantile of the range. The median is 1, and each half is log-uniform.
-    pub fn factor(&self, share: f64) -> f64 {
-        let (end, way) = if share < 0.5 {
-            (self.least, 1.0 - 2.0 * share)
+    pub fn factor(&self, quantile: f64) -> f64 {
+        let (bound, exponent) = if quantile < 0.5 {
+            (self.least, 1.0 - 2.0 * quantile)
         } else {
-            (self.most, 2.0 * share - 1.0)
+            (self.most, 2.0 * quantile - 1.0)
         };
-        match end {
+        match bound {
             1.0 => 1.0,
-            end => libm::pow(end, way),
+            bound => libm::pow(bound, exponent),
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Mark, PRIORS};
+    use super::{PRIORS, PriorEvidence};
 
     #[test]
-    fn each_input_has_its_rows() {
-        for (at, rows) in PRIORS.iter().enumerate() {
+    fn priors_are_in_variant_order_and_contain_likely_value() {
+        for (index, rows) in PRIORS.iter().enumerate() {
             for (row, is_entered) in rows.iter().zip([false, true]) {
-                assert_eq!((row.input as usize, row.is_entered), (at, is_entered));
+                assert_eq!((row.input as usize, row.is_entered), (index, is_entered));
                 assert!(
                     row.least <= 1.0 && row.most >= 1.0 && row.least > 0.0,
                     "{row:?}"
                 );
-                assert!(row.mark == Mark::Assumed || !row.source.contains("assumption"));
+                assert!(row.mark == PriorEvidence::Assumed || !row.source.contains("assumption"));
             }
         }
     }

@@ -9,7 +9,7 @@ use crate::model::{HostGroup, HostState, Plan};
 
 /// Whether VMs can migrate live between all hosts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Alike {
+pub enum CpuCompatibility {
     /// The CPUs are identical, or compatibility mode is on.
     Yes,
     /// Only with compatibility mode, which the plan does not specify.
@@ -20,56 +20,58 @@ pub enum Alike {
 
 /// The distinct CPU models of the hosts in service.
 pub fn processors(plan: &Plan) -> Vec<&str> {
-    let hosts = plan.hosts.iter().filter(|host| serves(host));
+    let hosts = plan.hosts.iter().filter(|host| is_in_service(host));
     let specified = hosts.filter_map(|host| host.processor.as_deref());
-    let each: BTreeMap<String, &str> = specified.map(|name| (simple(name), name.trim())).collect();
-    each.into_values().collect()
+    let models: BTreeMap<String, &str> = specified
+        .map(|name| (normalize(name), name.trim()))
+        .collect();
+    models.into_values().collect()
 }
 
 /// Whether the CPUs of a plan's hosts are compatible.
-pub fn alike(plan: &Plan) -> Alike {
+pub fn cpu_compatibility(plan: &Plan) -> CpuCompatibility {
     match plan.policy.processor_compatibility {
-        _ if processors(plan).len() < 2 => Alike::Yes,
-        _ if of_other_vendor(plan).is_some() => Alike::No,
-        Some(true) => Alike::Yes,
-        Some(false) => Alike::No,
-        None => Alike::IfCompatible,
+        _ if processors(plan).len() < 2 => CpuCompatibility::Yes,
+        _ if first_vendor_mismatch(plan).is_some() => CpuCompatibility::No,
+        Some(true) => CpuCompatibility::Yes,
+        Some(false) => CpuCompatibility::No,
+        None => CpuCompatibility::IfCompatible,
     }
 }
 
-/// The first host group whose CPU vendor differs from that of the earlier groups. No compatibility mode bridges
-/// vendors.
-pub fn of_other_vendor(plan: &Plan) -> Option<usize> {
+/// Returns the index of the first host group whose CPU vendor differs from that of the earlier
+/// groups. No compatibility mode bridges vendors.
+pub fn first_vendor_mismatch(plan: &Plan) -> Option<usize> {
     let hosts = plan.hosts.iter().enumerate();
-    let hosts = hosts.filter(|(_, host)| serves(host));
-    let mut specified =
-        hosts.filter_map(|(at, host)| Some((at, vendor(host.processor.as_deref()?)?)));
-    let (_, first) = specified.next()?;
-    specified
+    let hosts = hosts.filter(|(_, host)| is_in_service(host));
+    let mut vendors =
+        hosts.filter_map(|(index, host)| Some((index, vendor(host.processor.as_deref()?)?)));
+    let (_, first) = vendors.next()?;
+    vendors
         .find(|(_, vendor)| *vendor != first)
-        .map(|(at, _)| at)
+        .map(|(index, _)| index)
 }
 
 /// The compatibility class of a host. VMs migrate live only within a class. `None` is compatible with every class.
 pub fn class(plan: &Plan, host: &HostGroup) -> Option<String> {
     let name = host.processor.as_deref()?;
     match plan.policy.processor_compatibility {
-        Some(false) => Some(simple(name)),
+        Some(false) => Some(normalize(name)),
         _ => vendor(name).map(str::to_owned),
     }
 }
 
 /// Whether a group has hosts in service.
-pub fn serves(host: &HostGroup) -> bool {
+pub fn is_in_service(host: &HostGroup) -> bool {
     host.state == HostState::InService && host.count > 0
 }
 
 /// Whether a group is in service and has no CPU model.
-pub fn has_open_processor(host: &HostGroup) -> bool {
-    serves(host) && host.processor.is_none()
+pub fn has_unspecified_cpu(host: &HostGroup) -> bool {
+    is_in_service(host) && host.processor.is_none()
 }
 
-fn simple(name: &str) -> String {
+fn normalize(name: &str) -> String {
     name.trim().to_lowercase()
 }
 
@@ -79,7 +81,8 @@ pub fn vendor(name: &str) -> Option<&'static str> {
         ("intel", &["intel", "xeon"]),
         ("amd", &["amd", "epyc", "opteron"]),
     ];
-    let name = simple(name);
-    let is_of = |(_, words): &&(&str, &[&str])| words.iter().any(|word| name.contains(word));
-    VENDORS.iter().find(is_of).map(|(vendor, _)| *vendor)
+    let name = normalize(name);
+    let matches_name =
+        |(_, keywords): &&(&str, &[&str])| keywords.iter().any(|keyword| name.contains(keyword));
+    VENDORS.iter().find(matches_name).map(|(vendor, _)| *vendor)
 }

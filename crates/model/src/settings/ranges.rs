@@ -10,25 +10,27 @@
 //! Event simulations, such as a maintenance window or a mass restart, are too slow for 32 samples. They run one
 //! good and one bad case instead. In these, all inputs deviate together, by an amount that approximates the sampled
 //! percentiles.
+//!
+//! Invariant: a range contains its likely time, and the same plan always gives the same range.
 
 use std::sync::LazyLock;
 use std::time::Duration;
 
-pub use super::priors::Unsure;
-use super::priors::{INPUTS, JUST_STARTED, PRIORS, memory_in_use_prior};
+pub use super::priors::UncertainInput;
+use super::priors::{FRESH_BOOT_MEMORY, INPUT_COUNT, PRIORS, memory_in_use_prior};
 use crate::model::WorkloadProfile;
 use crate::settings::Setting;
 use crate::units::{BitRate, ByteRate, Memory, Percent, seconds};
 
 /// The number of samples.
 pub const DRAWS: usize = 32;
-/// Of the sorted draws, how many lie below the 10th percentile.
-const TENTH: usize = DRAWS / 10;
+/// The number of samples below the 10th percentile, and above the 90th.
+const TAIL_SAMPLES: usize = DRAWS / 10;
 /// The quantile of each input in the good case of an event simulation.
-const GOOD: f64 = 0.2;
+const GOOD_QUANTILE: f64 = 0.2;
 
-/// The Sobol direction numbers, with a row for each variant of [`Unsure`].
-const DIRECTIONS: [[u8; 5]; INPUTS] = [
+/// The Sobol direction numbers, with a row for each variant of [`UncertainInput`].
+const DIRECTIONS: [[u8; 5]; INPUT_COUNT] = [
     [16, 8, 4, 2, 1],
     [16, 24, 20, 30, 17],
     [16, 24, 12, 18, 29],
@@ -57,95 +59,98 @@ const DIRECTIONS: [[u8; 5]; INPUTS] = [
 pub struct Range {
     /// The 10th percentile.
     pub low: Duration,
-    /// With the likely value of every input.
+    /// The time with every input at its likely value.
     pub likely: Duration,
-    /// The 90th percentile; `None`: more than 10% of the samples never finish.
+    /// The 90th percentile. `None` if more than 10% of the samples never finish.
     pub high: Option<Duration>,
 }
 
 /// One sample of all inputs, as a quantile of each range.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Case {
-    shares: [f64; INPUTS],
+    quantiles: [f64; INPUT_COUNT],
     /// The factor of each input, for a default and for an entered value.
-    factors: [[f64; 2]; INPUTS],
+    factors: [[f64; 2]; INPUT_COUNT],
 }
 
 /// The samples, shared by all estimates.
-static DRAWN: LazyLock<Vec<Case>> = LazyLock::new(|| (0..DRAWS).map(Case::draw).collect());
+static SAMPLES: LazyLock<Vec<Case>> = LazyLock::new(|| (0..DRAWS).map(Case::draw).collect());
 
 impl Case {
-    /// Every input has its likely value.
+    /// The case in which every input has its likely value.
     pub const LIKELY: Case = Case {
-        shares: [0.5; INPUTS],
-        factors: [[1.0; 2]; INPUTS],
+        quantiles: [0.5; INPUT_COUNT],
+        factors: [[1.0; 2]; INPUT_COUNT],
     };
 
-    /// The case with these shares.
-    fn of(shares: [f64; INPUTS]) -> Case {
+    /// Creates a case from the quantile of each input, and precomputes the factors.
+    fn from_quantiles(quantiles: [f64; INPUT_COUNT]) -> Case {
         let mut case = Case::LIKELY;
-        case.shares = shares;
-        for ((factors, priors), share) in case.factors.iter_mut().zip(&PRIORS).zip(shares) {
-            if share != 0.5 {
-                *factors = priors.each_ref().map(|prior| prior.factor(share));
+        case.quantiles = quantiles;
+        for ((factors, priors), quantile) in case.factors.iter_mut().zip(&PRIORS).zip(quantiles) {
+            if quantile != 0.5 {
+                *factors = priors.each_ref().map(|prior| prior.factor(quantile));
             }
         }
         case
     }
 
-    /// Every input has a value that is good for the times.
+    /// The optimistic case, in which every input deviates toward shorter times.
     pub fn good() -> Case {
-        Case::of(
-            PRIORS
-                .each_ref()
-                .map(|[row, _]| if row.more_is_better { 1.0 - GOOD } else { GOOD }),
-        )
+        Case::from_quantiles(PRIORS.each_ref().map(|[prior, _]| {
+            if prior.more_is_better {
+                1.0 - GOOD_QUANTILE
+            } else {
+                GOOD_QUANTILE
+            }
+        }))
     }
 
-    /// Every input has a value that is bad for the times.
+    /// The pessimistic case, in which every input deviates toward longer times.
     pub fn bad() -> Case {
         Case::good().opposite()
     }
 
-    /// The case in which each input is as far on the other side of its likely value.
+    /// The case with every quantile mirrored around the median.
     pub fn opposite(&self) -> Case {
-        Case::of(self.shares.map(|share| 1.0 - share))
+        Case::from_quantiles(self.quantiles.map(|quantile| 1.0 - quantile))
     }
 
-    /// The draw with this number, from 0 to [`DRAWS`].
-    pub fn draw(number: usize) -> Case {
-        Case::of(DIRECTIONS.map(|directions| {
+    /// Returns the Sobol point at `index`, which must be less than [`DRAWS`].
+    pub fn draw(index: usize) -> Case {
+        Case::from_quantiles(DIRECTIONS.map(|directions| {
+            // Each coordinate is the XOR of the direction numbers that the bits of `index` select.
             let bits = directions.iter().enumerate();
-            let chosen = bits.filter(|(bit, _)| number >> bit & 1 == 1);
-            let place = chosen.fold(0, |place, (_, direction)| place ^ direction);
-            (f64::from(place) + 0.5) / DRAWS as f64
+            let set_bits = bits.filter(|(bit, _)| index >> bit & 1 == 1);
+            let point = set_bits.fold(0, |point, (_, direction)| point ^ direction);
+            (f64::from(point) + 0.5) / DRAWS as f64
         }))
     }
 
-    /// All draws.
+    /// All samples.
     pub fn draws() -> impl Iterator<Item = &'static Case> {
-        DRAWN.iter()
+        SAMPLES.iter()
     }
 
-    /// One input at this place of its range, all others likely.
-    pub fn only(input: Unsure, share: f64) -> Case {
-        let mut shares = Case::LIKELY.shares;
-        shares[input as usize] = share;
-        Case::of(shares)
+    /// The case with `input` at this quantile and all other inputs at their likely values.
+    pub fn only(input: UncertainInput, quantile: f64) -> Case {
+        let mut quantiles = Case::LIKELY.quantiles;
+        quantiles[input as usize] = quantile;
+        Case::from_quantiles(quantiles)
     }
 
     /// The quantile of an input.
-    pub fn share(&self, input: Unsure) -> f64 {
-        self.shares[input as usize]
+    pub fn quantile(&self, input: UncertainInput) -> f64 {
+        self.quantiles[input as usize]
     }
 
     /// The factor of an input, relative to its likely value.
-    pub fn factor(&self, input: Unsure, is_entered: bool) -> f64 {
+    pub fn factor(&self, input: UncertainInput, is_entered: bool) -> f64 {
         self.factors[input as usize][usize::from(is_entered)]
     }
 
-    /// A time that is an input.
-    pub fn time(&self, input: Unsure, likely: Duration, is_entered: bool) -> Duration {
+    /// Scales a duration by this case's factor for `input`.
+    pub fn time(&self, input: UncertainInput, likely: Duration, is_entered: bool) -> Duration {
         match self.factor(input, is_entered) {
             1.0 => likely,
             factor => seconds(likely.as_secs_f64() * factor),
@@ -155,7 +160,7 @@ impl Case {
     /// The memory in use of a VM with a general workload.
     pub fn memory_in_use(&self, likely: Memory, is_entered: bool) -> Memory {
         if is_entered {
-            self.memory(Unsure::MemoryInUse, likely, true)
+            self.memory(UncertainInput::MemoryInUse, likely, true)
         } else {
             self.default_memory_in_use(likely, WorkloadProfile::General)
         }
@@ -163,20 +168,22 @@ impl Case {
 
     /// The memory in use where it is not entered. It is never less than that of a freshly booted guest.
     pub fn default_memory_in_use(&self, likely: Memory, workload: WorkloadProfile) -> Memory {
-        let factor = memory_in_use_prior(workload).factor(self.share(Unsure::MemoryInUse));
-        Memory::from_kib((likely.kib() as f64 * factor) as u64).max(JUST_STARTED.min(likely))
+        let factor =
+            memory_in_use_prior(workload).factor(self.quantile(UncertainInput::MemoryInUse));
+        Memory::from_kib((likely.kib() as f64 * factor) as u64).max(FRESH_BOOT_MEMORY.min(likely))
     }
 
-    /// An amount of memory that is an input.
-    pub fn memory(&self, input: Unsure, likely: Memory, is_entered: bool) -> Memory {
+    /// Scales an amount of memory by this case's factor for `input`.
+    pub fn memory(&self, input: UncertainInput, likely: Memory, is_entered: bool) -> Memory {
         match self.factor(input, is_entered) {
             1.0 => likely,
             factor => Memory::from_kib((likely.kib() as f64 * factor) as u64),
         }
     }
 
-    /// A throughput that is an input; what is not zero stays so.
-    pub fn rate(&self, input: Unsure, likely: ByteRate, is_entered: bool) -> ByteRate {
+    /// Scales a throughput by this case's factor for `input`. Rounding up keeps a positive rate
+    /// positive.
+    pub fn rate(&self, input: UncertainInput, likely: ByteRate, is_entered: bool) -> ByteRate {
         match self.factor(input, is_entered) {
             1.0 => likely,
             factor => {
@@ -186,28 +193,34 @@ impl Case {
         }
     }
 
-    /// The speed of a connection that is an input.
-    pub fn speed(&self, input: Unsure, likely: BitRate) -> BitRate {
+    /// Scales an entered connection speed by this case's factor for `input`.
+    pub fn speed(&self, input: UncertainInput, likely: BitRate) -> BitRate {
         let bits = likely.bits_per_second() as f64 * self.factor(input, true);
         BitRate::from_bits_per_second(bits as u64)
     }
 
-    /// An unspecified connection speed, between the lowest and the highest observed.
-    pub fn speed_between(&self, input: Unsure, likely: BitRate, ends: [BitRate; 2]) -> BitRate {
-        let beyond = 2.0 * self.share(input) - 1.0;
-        let end = if beyond < 0.0 {
-            ends[0].min(likely)
+    /// Samples an unspecified connection speed by geometric interpolation between `likely` and the
+    /// `[lowest, highest]` observed speed.
+    pub fn speed_between(
+        &self,
+        input: UncertainInput,
+        likely: BitRate,
+        bounds: [BitRate; 2],
+    ) -> BitRate {
+        let deviation = 2.0 * self.quantile(input) - 1.0;
+        let bound = if deviation < 0.0 {
+            bounds[0].min(likely)
         } else {
-            ends[1].max(likely)
+            bounds[1].max(likely)
         };
-        let [likely, end] = [likely, end].map(|speed| speed.bits_per_second() as f64);
-        let bits = likely * libm::pow(end / likely.max(1.0), beyond.abs());
+        let [likely, bound] = [likely, bound].map(|speed| speed.bits_per_second() as f64);
+        let bits = likely * libm::pow(bound / likely.max(1.0), deviation.abs());
         BitRate::from_bits_per_second(bits as u64)
     }
 
-    /// How many times smaller compression makes pages: never larger.
+    /// Scales a compression ratio, but not below 100%. Disabled compression stays disabled.
     pub fn ratio(&self, setting: Setting<Percent>) -> Percent {
-        let factor = self.factor(Unsure::Compression, !setting.is_default());
+        let factor = self.factor(UncertainInput::Compression, !setting.is_default());
         if setting.value > Percent::HUNDRED {
             let ratio = (setting.value.hundredths() as f64 * factor) as u64;
             Percent::from_hundredths(ratio).max(Percent::HUNDRED)
@@ -216,13 +229,17 @@ impl Case {
         }
     }
 
-    /// A throughput of the storage.
+    /// Scales a storage throughput.
     pub fn storage(&self, setting: Setting<ByteRate>) -> ByteRate {
-        self.rate(Unsure::Storage, setting.value, !setting.is_default())
+        self.rate(
+            UncertainInput::Storage,
+            setting.value,
+            !setting.is_default(),
+        )
     }
 
-    /// A number that is an input.
-    pub fn number(&self, input: Unsure, setting: Setting<u32>) -> f64 {
+    /// Scales a numeric setting by this case's factor for `input`.
+    pub fn number(&self, input: UncertainInput, setting: Setting<u32>) -> f64 {
         f64::from(setting.value) * self.factor(input, !setting.is_default())
     }
 }
@@ -237,15 +254,15 @@ impl Range {
         }
     }
 
-    /// The range of a time that is always finite.
-    pub fn of(time: impl Fn(&Case) -> Duration) -> Range {
+    /// Evaluates `time` for every sample, and returns the resulting range.
+    pub fn from_fn(time: impl Fn(&Case) -> Duration) -> Range {
         let draws = Case::draws().map(|case| Some(time(case)));
         Range::from_draws(time(&Case::LIKELY), draws)
     }
 
-    /// A time that is an input itself.
-    pub fn of_input(input: Unsure, likely: Duration, is_entered: bool) -> Range {
-        Range::of(|case| case.time(input, likely, is_entered))
+    /// The range of a duration that is itself an uncertain input.
+    pub fn for_input(input: UncertainInput, likely: Duration, is_entered: bool) -> Range {
+        Range::from_fn(|case| case.time(input, likely, is_entered))
     }
 
     /// A range from the likely time and the samples. A sample of `None` never finishes.
@@ -255,13 +272,18 @@ impl Range {
     ) -> Range {
         let draws = draws.into_iter();
         let draws = draws.map(|time| time.unwrap_or(Duration::MAX));
-        let mut all: Vec<Duration> = draws.chain([likely]).collect();
+        let mut times: Vec<Duration> = draws.chain([likely]).collect();
         // This runs for every VM, so it uses the faster standard sort.
-        all.sort_unstable();
-        let last = all.len() - 1;
-        let ended = |at: usize| all.get(at).copied().filter(|time| *time < Duration::MAX);
-        let low = ended(TENTH.min(last)).unwrap_or(likely);
-        Range::around(likely, low, ended(last.saturating_sub(TENTH)))
+        times.sort_unstable();
+        let last = times.len() - 1;
+        let finite_at = |index: usize| {
+            times
+                .get(index)
+                .copied()
+                .filter(|time| *time < Duration::MAX)
+        };
+        let low = finite_at(TAIL_SAMPLES.min(last)).unwrap_or(likely);
+        Range::around(likely, low, finite_at(last.saturating_sub(TAIL_SAMPLES)))
     }
 
     /// A range from a good and a bad case, widened to include the likely time. With shared resources, less work can
@@ -274,37 +296,31 @@ impl Range {
         }
     }
 
-    /// The sum of two times, one after the other.
+    /// The range of two consecutive durations, added bound by bound.
     pub fn plus(self, other: Range) -> Range {
         Range {
             low: self.low.saturating_add(other.low),
             likely: self.likely.saturating_add(other.likely),
-            high: self
-                .high
-                .zip(other.high)
-                .map(|(one, other)| one.saturating_add(other)),
+            high: self.high.zip(other.high).map(|(a, b)| a.saturating_add(b)),
         }
     }
 
-    /// The weighted mean of two ranges, with weight `part` for the other.
-    pub fn mixed(self, other: Range, part: f64) -> Range {
-        let mean = |one: Duration, other: Duration| one.mul_f64(1.0 - part) + other.mul_f64(part);
+    /// The weighted mean of two ranges. `weight`, from 0 to 1, applies to `other`.
+    pub fn mixed(self, other: Range, weight: f64) -> Range {
+        let mean = |a: Duration, b: Duration| a.mul_f64(1.0 - weight) + b.mul_f64(weight);
         Range {
             low: mean(self.low, other.low),
             likely: mean(self.likely, other.likely),
-            high: self
-                .high
-                .zip(other.high)
-                .map(|(one, other)| mean(one, other)),
+            high: self.high.zip(other.high).map(|(a, b)| mean(a, b)),
         }
     }
 
     /// Maps the low, likely and high times, each with its own case.
-    pub fn map(self, change: impl Fn(&Case, Duration) -> Duration) -> Range {
+    pub fn map(self, transform: impl Fn(&Case, Duration) -> Duration) -> Range {
         Range {
-            low: change(&Case::good(), self.low),
-            likely: change(&Case::LIKELY, self.likely),
-            high: self.high.map(|high| change(&Case::bad(), high)),
+            low: transform(&Case::good(), self.low),
+            likely: transform(&Case::LIKELY, self.likely),
+            high: self.high.map(|high| transform(&Case::bad(), high)),
         }
     }
 }

@@ -3,16 +3,16 @@
 use super::fields::{Field, always};
 use crate::model::Plan;
 
-/// The lists of codes.
+/// The readiness fields, each a list of check codes.
 pub static READINESS: &[Field<Plan>] = &[
     always!(Plan, readiness.met: "readiness.met", "In place")
-        .empty("none")
+        .placeholder("none")
         .since(2),
     always!(Plan, readiness.missing: "readiness.missing", "Known to be missing")
-        .empty("none")
+        .placeholder("none")
         .since(2),
     always!(Plan, readiness.accepted: "readiness.accepted", "Accepted as a risk")
-        .empty("none")
+        .placeholder("none")
         .help("Enter the code of the check, a colon and the reason.")
         .since(2),
 ];

@@ -12,7 +12,7 @@ pub static RULE: &[Field<PlacementRule>] = &[
         .required()
         .since(3),
     optional!(PlacementRule, hard: "rules[].hard", "Hard rule")
-        .empty("default")
+        .placeholder("default")
         .help("A hard rule applies even if a VM must stay down for it.")
         .since(3),
     always!(PlacementRule, by: "rules[].by", "Scope")

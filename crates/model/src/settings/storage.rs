@@ -3,8 +3,8 @@
 use super::Setting;
 use super::fields::{Field, optional, setting, unlisted};
 use super::local_disks::replication_seconds;
-use super::policy::{no_place, specified};
-use super::pool::PoolInForce;
+use super::policy::{specified, unknown_location_error};
+use super::pool::EffectivePool;
 use crate::base::code;
 use crate::model::Plan;
 use crate::model::platform::Fact;
@@ -12,116 +12,116 @@ use crate::units::ByteRate;
 
 const SHARED_VOLUMES: Fact<bool> =
     Fact::unverified(false, "shared volumes or mount points are assumed");
-const WRITTEN: Fact<ByteRate> = Fact::unverified(
+const DEFAULT_WRITE_RATE: Fact<ByteRate> = Fact::unverified(
     ByteRate::from_megabytes(20),
     "assumption: all VMs together write an average of 20 MB/s",
 );
 
 /// The storage with its defaults filled in.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct StorageInForce {
+pub struct EffectiveStorage {
     /// Sequential write throughput of one host.
     pub write: Setting<ByteRate>,
     /// Sequential read throughput of one host.
     pub read: Setting<ByteRate>,
     /// Whether each VM has a drive letter of its own.
     pub drive_letter_per_vm: Setting<bool>,
-    /// What all VMs together write.
+    /// The total write rate of all VMs.
     pub written: Setting<ByteRate>,
 }
 
-impl StorageInForce {
-    /// The settings of this plan.
-    pub fn of(plan: &Plan) -> StorageInForce {
+impl EffectiveStorage {
+    /// Resolves the plan's storage settings against their defaults.
+    pub fn from_plan(plan: &Plan) -> EffectiveStorage {
         let storage = &plan.storage;
         let throughput = plan.platform_facts().storage;
-        StorageInForce {
-            write: Setting::of(storage.write, throughput),
-            read: Setting::of(storage.read, throughput),
-            drive_letter_per_vm: Setting::of(storage.drive_letter_per_vm, SHARED_VOLUMES),
-            written: Setting::of(storage.written, WRITTEN),
+        EffectiveStorage {
+            write: Setting::new(storage.write, throughput),
+            read: Setting::new(storage.read, throughput),
+            drive_letter_per_vm: Setting::new(storage.drive_letter_per_vm, SHARED_VOLUMES),
+            written: Setting::new(storage.written, DEFAULT_WRITE_RATE),
         }
     }
 }
 
-/// The row of a setting that every pool has, for the first one.
-macro_rules! first {
+/// Builds the [`Field`] for a setting of the first pool.
+macro_rules! first_pool {
     ($name:ident: $path:literal, $label:literal) => {
         optional!(Plan, storage.$name: $path, $label)
-            .default(|plan, _| PoolInForce::of(plan, &plan.storage.first_pool()).$name.shown())
+            .default(|plan, _| EffectivePool::from_plan(plan, &plan.storage.first_pool()).$name.into_value())
     };
 }
 
 /// The settings of the storage.
 pub static STORAGE: &[Field<Plan>] = &[
     setting!(storage.write: "storage.writeMegabytesPerSecond", "Write throughput per host")
-        .subject("Storage write throughput per host")
-        .least(1, code::ZERO_BANDWIDTH),
+        .report_label("Storage write throughput per host")
+        .min(1, code::ZERO_BANDWIDTH),
     setting!(storage.read: "storage.readMegabytesPerSecond", "Read throughput per host")
-        .subject("Storage read throughput per host")
-        .least(1, code::ZERO_BANDWIDTH),
+        .report_label("Storage read throughput per host")
+        .min(1, code::ZERO_BANDWIDTH),
     setting!(storage.drive_letter_per_vm: "storage.driveLetterPerVm", "One drive letter per VM")
-        .subject("One drive letter per VM"),
+        .report_label("One drive letter per VM"),
     optional!(Plan, storage.name: "storage.name", "First pool name")
-        .empty("none")
+        .placeholder("none")
         .help("If there are several pools, VM disks refer to the first one by this name.")
         .since(2),
-    first!(kind: "storage.kind", "Storage type")
+    first_pool!(kind: "storage.kind", "Storage type")
         .help("Headroom needs it to check that data survives a failure and that there is enough space.")
         .since(2),
-    first!(protection: "storage.protection", "Data protection")
+    first_pool!(protection: "storage.protection", "Data protection")
         .since(2),
-    first!(drives: "storage.drivesPerHost", "Data drives per host")
-        .none("not specified", "not specified")
+    first_pool!(drives: "storage.drivesPerHost", "Data drives per host")
+        .none_labels("not specified", "not specified")
         .help("Do not count cache drives.")
-        .least(1, code::INVALID_STORAGE_VALUE)
-        .most(10_000, code::INVALID_STORAGE_VALUE)
+        .min(1, code::INVALID_STORAGE_VALUE)
+        .max(10_000, code::INVALID_STORAGE_VALUE)
         .since(2),
-    first!(drive_size: "storage.driveGigabytes", "Drive size")
+    first_pool!(drive_size: "storage.driveGigabytes", "Drive size")
         .kind(super::value::Kind::Drive)
-        .none("not specified", "not specified")
-        .least(1, code::INVALID_STORAGE_VALUE)
+        .none_labels("not specified", "not specified")
+        .min(1, code::INVALID_STORAGE_VALUE)
         .since(2),
     optional!(Plan, storage.raw: "storage.rawGigabytes", "Raw capacity per host")
         .help("The total of all data drives. Use it if you do not know their number and size.")
         .kind(super::value::Kind::Drive)
-        .empty("not specified")
-        .least(1, code::INVALID_STORAGE_VALUE)
+        .placeholder("not specified")
+        .min(1, code::INVALID_STORAGE_VALUE)
         .since(2),
     optional!(Plan, storage.cache: "storage.cacheGigabytes", "Cache per host")
         .help("Storage Spaces Direct uses 4 GiB of host memory per TB of cache.")
         .kind(super::value::Kind::Drive)
-        .empty("none")
+        .placeholder("none")
         .since(2),
-    first!(usable: "storage.usableGigabytes", "External storage capacity")
+    first_pool!(usable: "storage.usableGigabytes", "External storage capacity")
         .kind(super::value::Kind::Drive)
-        .none("not specified", "not specified")
-        .least(1, code::INVALID_STORAGE_VALUE)
+        .none_labels("not specified", "not specified")
+        .min(1, code::INVALID_STORAGE_VALUE)
         .since(2),
-    first!(fill: "storage.fillPercent", "Fill limit")
-        .least(1, code::INVALID_STORAGE_VALUE)
-        .most(10_000, code::INVALID_STORAGE_VALUE)
+    first_pool!(fill: "storage.fillPercent", "Fill limit")
+        .min(1, code::INVALID_STORAGE_VALUE)
+        .max(10_000, code::INVALID_STORAGE_VALUE)
         .since(2),
-    first!(apart: "storage.copiesApartBy", "Separate copies by")
+    first_pool!(apart: "storage.copiesApartBy", "Separate copies by")
         .since(2),
     optional!(Plan, storage.place: "storage.place", "External storage location")
         .default(|plan, _| specified(plan.storage.place.as_ref()))
         .help("The site, fault domain or host that it fails with. Enter “elsewhere” for an independent location.")
-        .none("elsewhere", "elsewhere")
-        .refusal(no_place)
+        .none_labels("elsewhere", "elsewhere")
+        .validator(unknown_location_error)
         .since(2),
-    unlisted!(StorageInForce, storage.written: "storage.writtenMegabytesPerSecond", "Total VM write rate")
+    unlisted!(EffectiveStorage, storage.written: "storage.writtenMegabytesPerSecond", "Total VM write rate")
         .help("Determines how long a returning host takes to resync. Redundancy is reduced until then.")
         .since(2),
     optional!(Plan, storage.replication_seconds: "storage.replicationSeconds", "Replication interval in seconds")
-        .default(|plan, _| replication_seconds(plan).shown())
+        .default(|plan, _| replication_seconds(plan).into_value())
         .help("For replicated local disks. A migration copies the changes since the last update. 0 means synchronous.")
         .since(3),
     optional!(Plan, storage.data_reduction: "storage.dataReductionPercent", "Data reduction")
-        .empty("none")
+        .placeholder("none")
         .help("The effect of deduplication and compression in all pools. Enter 200% for 2:1.")
-        .least(10_000, code::INVALID_STORAGE_VALUE)
-        .most(1_000_000, code::INVALID_STORAGE_VALUE)
+        .min(10_000, code::INVALID_STORAGE_VALUE)
+        .max(1_000_000, code::INVALID_STORAGE_VALUE)
         .since(4),
     optional!(Plan, storage.count_provisioned: "storage.countProvisioned", "Count provisioned space")
         .default(|plan, _| specified(plan.storage.count_provisioned.as_ref()))

@@ -15,12 +15,12 @@ pub const KINDS: [StorageKind; 5] = [
     StorageKind::Nutanix,
 ];
 
-const PER_OSD: Fact<Memory> = Fact::read(
+const PER_OSD: Fact<Memory> = Fact::verified(
     Memory::from_gib(8),
     "Proxmox VE administration guide, Ceph: 8 GiB per OSD",
 );
 
-const PER_CACHE_TERABYTE: Fact<Memory> = Fact::read(
+const PER_CACHE_TERABYTE: Fact<Memory> = Fact::verified(
     Memory::from_gib(4),
     "Microsoft, Storage Spaces Direct: 4 GB of memory per TB of cache",
 );
@@ -50,23 +50,24 @@ pub fn assumed(kind: StorageKind) -> Option<Fact<Memory>> {
     Some(Fact::unverified(Memory::from_gib(gib), source))
 }
 
-/// The memory of all storage services on a host; `None`: it runs none.
+/// The memory of all storage services on a host, or `None` if it runs none.
 pub(super) fn storage_memory(plan: &Plan, host: &HostGroup) -> Option<Fact<Memory>> {
-    let each = KINDS.into_iter();
-    each.filter_map(|kind| memory_of(plan, host, kind))
+    let kinds = KINDS.into_iter();
+    kinds
+        .filter_map(|kind| memory_for_kind(plan, host, kind))
         .reduce(sum)
 }
 
 /// The memory that is assumed for Ceph on this host, because the plan omits its number of OSDs.
 pub fn assumed_for_ceph(plan: &Plan, host: &HostGroup) -> Option<Memory> {
-    let is_omitted = drives(plan, host, StorageKind::Ceph).contains(&None);
-    let assumed = assumed_on(host, StorageKind::Ceph).filter(|_| is_omitted)?;
+    let is_omitted = drive_counts(plan, host, StorageKind::Ceph).contains(&None);
+    let assumed = assumed_for_host(host, StorageKind::Ceph).filter(|_| is_omitted)?;
     Some(assumed.value)
 }
 
 /// The memory of all pools of one kind on a host.
-fn memory_of(plan: &Plan, host: &HostGroup, kind: StorageKind) -> Option<Fact<Memory>> {
-    let drives = drives(plan, host, kind);
+fn memory_for_kind(plan: &Plan, host: &HostGroup, kind: StorageKind) -> Option<Fact<Memory>> {
+    let drives = drive_counts(plan, host, kind);
     if drives.iter().all(|drives| *drives == Some(0)) {
         return None;
     }
@@ -74,20 +75,20 @@ fn memory_of(plan: &Plan, host: &HostGroup, kind: StorageKind) -> Option<Fact<Me
         (StorageKind::Ceph, _) => {
             let osds: u64 = drives.iter().flatten().map(|osds| u64::from(*osds)).sum();
             let specified = PER_OSD.with(PER_OSD.value.times(osds));
-            let omitted = assumed_on(host, kind).filter(|_| drives.contains(&None));
+            let omitted = assumed_for_host(host, kind).filter(|_| drives.contains(&None));
             Some(omitted.map_or(specified, |omitted| sum(specified, omitted)))
         }
-        (StorageKind::StorageSpacesDirect, Some(cache)) => Some(for_cache(cache)),
+        (StorageKind::StorageSpacesDirect, Some(cache)) => Some(cache_memory(cache)),
         // The reserve of Azure Local already includes Storage Spaces Direct without a cache.
         (StorageKind::StorageSpacesDirect, None)
             if plan.platform_facts().implied_storage.is_some() =>
         {
             None
         }
-        (StorageKind::Nutanix, _) if lists_controller(plan, host) => None,
+        (StorageKind::Nutanix, _) if has_controller_vms(plan, host) => None,
         // The controller VM does not shrink with its host.
         (StorageKind::Nutanix, _) => assumed(kind),
-        _ => assumed_on(host, kind),
+        _ => assumed_for_host(host, kind),
     }
 }
 
@@ -98,46 +99,49 @@ pub fn is_controller(name: &str) -> bool {
 }
 
 /// Whether each host of a group has its controller among the plan's VMs, where it already counts.
-pub(super) fn lists_controller(plan: &Plan, host: &HostGroup) -> bool {
+pub(super) fn has_controller_vms(plan: &Plan, host: &HostGroup) -> bool {
     let running = plan
         .vms
         .iter()
         .filter(|vm| vm.count > 0 && vm.power == Power::Running);
-    let homes = running
+    let controller_hosts = running
         .filter(|vm| is_controller(&vm.name))
         .flat_map(|vm| &vm.current_hosts);
-    let members: BTreeSet<u32> = homes.filter_map(|name| host.member(name)).collect();
+    let members: BTreeSet<u32> = controller_hosts
+        .filter_map(|name| host.member(name))
+        .collect();
     !members.is_empty() && members.len() == host.count as usize
 }
 
 /// The assumed memory on this host. Small hosts have fewer drives, so it is at most a quarter of the host.
-fn assumed_on(host: &HostGroup, kind: StorageKind) -> Option<Fact<Memory>> {
+fn assumed_for_host(host: &HostGroup, kind: StorageKind) -> Option<Fact<Memory>> {
     let quarter = Memory::from_mib(host.memory.kib() / 1024 / 4);
     assumed(kind).map(|assumed| assumed.with(assumed.value.min(quarter)))
 }
 
 /// The number of drives that a host has for each pool of one kind; `None`: not specified.
-fn drives(plan: &Plan, host: &HostGroup, kind: StorageKind) -> Vec<Option<u32>> {
+fn drive_counts(plan: &Plan, host: &HostGroup, kind: StorageKind) -> Vec<Option<u32>> {
     let first = (plan.storage_kind() == kind).then_some(host.drives.or(plan.storage.drives));
     // A pool without drives of its own uses those of the first pool.
     let others = plan.pools.iter().zip(plan.storage_kinds().skip(1));
-    let others = others.filter(|(pool, own)| {
-        *own == kind && (pool.has_drives() || first.is_none()) && pool.is_on(host, None)
+    let others = others.filter(|(pool, pool_kind)| {
+        *pool_kind == kind && (pool.has_drives() || first.is_none()) && pool.is_on(host, None)
     });
     let others = others.map(|(pool, _)| pool.drives);
     first.into_iter().chain(others).collect()
 }
 
-fn for_cache(cache: DiskSpace) -> Fact<Memory> {
+/// The host memory that Storage Spaces Direct needs for a cache of this size.
+fn cache_memory(cache: DiskSpace) -> Fact<Memory> {
     let gigabytes = cache.bytes() / 1_000_000_000;
     let kib = PER_CACHE_TERABYTE.value.kib() * gigabytes / 1_000;
     PER_CACHE_TERABYTE.with(Memory::from_kib(kib))
 }
 
 /// Adds two amounts. The sum has the source of the second.
-fn sum(one: Fact<Memory>, other: Fact<Memory>) -> Fact<Memory> {
+fn sum(first: Fact<Memory>, second: Fact<Memory>) -> Fact<Memory> {
     Fact {
-        verified: one.verified && other.verified,
-        ..other.with(other.value.plus(one.value))
+        verified: first.verified && second.verified,
+        ..second.with(second.value.plus(first.value))
     }
 }

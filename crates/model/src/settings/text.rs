@@ -5,26 +5,30 @@ use std::time::Duration;
 use super::fields::Field;
 use super::ports;
 use super::value::{Kind, Value};
-use crate::base::form_text::{disk_text, disks, doubt_about_memory, names, places};
+use crate::base::form_text::{ambiguous_memory_warning, disk_text, disks, names, positional_names};
 use crate::units::{Memory, count, duration};
 
-impl<Of> Field<Of> {
-    /// A value as it is entered into a form: for an option its key.
+impl<Owner> Field<Owner> {
+    /// Formats a value as form input. An option is represented by its key.
     pub fn text(&self, value: Value<'_>) -> String {
         match value {
             Value::None => self.none[0].to_owned(),
             // A plan file has 0 for a required value that is unknown.
             Value::Number(0) if self.is_required && !self.empty.is_empty() => String::new(),
             Value::Number(amount) => self.kind.exact(amount),
-            // What is entered is trimmed, so what is shown is.
+            // Input is trimmed, so the displayed text is trimmed too.
             Value::Text(text) => text.trim().to_owned(),
             Value::Names(names) => names.join(", "),
             Value::Disks(disks) => disks.iter().map(disk_text).collect::<Vec<_>>().join("; "),
-            Value::Ports(all) => all.iter().map(ports::text).collect::<Vec<_>>().join("; "),
+            Value::Ports(groups) => groups
+                .iter()
+                .map(ports::text)
+                .collect::<Vec<_>>()
+                .join("; "),
         }
     }
 
-    /// A value in a sentence.
+    /// Formats a value for use in a sentence.
     pub fn phrase(&self, value: Value<'_>) -> String {
         let Value::Number(amount) = value else {
             return match value {
@@ -37,64 +41,69 @@ impl<Of> Field<Of> {
             Kind::Whole => format!("{} {}", count(amount), self.unit),
             Kind::Time => duration(Duration::from_millis(amount)),
             Kind::YesNo => self.answers[usize::from(amount == 1)].to_owned(),
-            Kind::Choice(_) => self.kind.word(amount).phrase.to_owned(),
+            Kind::Choice(_) => self.kind.option(amount).phrase.to_owned(),
             kind => kind.exact(amount),
         }
     }
 
-    /// A default as a form shows it. It need not be entered, so a share of memory is rounded.
+    /// Formats a default for display in a form. It is never parsed, so memory that is not a whole
+    /// number of MiB is rounded.
     pub fn default_text(&self, value: Value<'_>) -> String {
         match (self.kind, value) {
             (Kind::Memory, Value::Number(kib)) if kib % 1024 != 0 => {
                 Memory::from_kib(kib).to_string()
             }
-            (Kind::Choice(_) | Kind::YesNo, Value::Number(place)) => {
-                self.kind.word(place).label.to_owned()
+            (Kind::Choice(_) | Kind::YesNo, Value::Number(index)) => {
+                self.kind.option(index).label.to_owned()
             }
             (_, value) => self.text(value),
         }
     }
 
     /// A warning if the input is ambiguous.
-    pub fn doubt(&self, text: &str) -> Option<String> {
-        let is_bare_gib = self.kind == Kind::Memory && self.bare() == Memory::from_gib(1);
-        is_bare_gib.then(|| doubt_about_memory(text, self.holder))?
+    pub fn input_warning(&self, text: &str) -> Option<String> {
+        let defaults_to_gib =
+            self.kind == Kind::Memory && self.default_unit() == Memory::from_gib(1);
+        defaults_to_gib.then(|| ambiguous_memory_warning(text, self.holder))?
     }
 
     /// Applies form input. An empty text selects the default. The error is a message for the user.
-    pub fn read(&self, of: &mut Of, text: &str) -> Result<(), String> {
+    pub fn read(&self, owner: &mut Owner, text: &str) -> Result<(), String> {
         let text = text.trim();
         if !text.is_empty() {
-            if self.is_none(text) && self.enter(of, Some(Value::None)) {
+            if self.is_none_label(text) && self.enter(owner, Some(Value::None)) {
                 return Ok(());
             }
-            if let Some(refusal) = (self.refusal)(of, text) {
-                return Err(refusal);
+            if let Some(message) = (self.validator)(owner, text) {
+                return Err(message);
             }
         }
-        let is_taken = match self.kind {
-            Kind::Names => self.enter(of, Some(Value::Names(&names(text)))),
-            Kind::Places => self.enter(of, Some(Value::Names(&places(text)))),
-            Kind::Disks => self.enter(of, Some(Value::Disks(&disks(text)?))),
-            Kind::Ports => self.enter(of, Some(Value::Ports(&ports::read(text)?))),
+        let is_accepted = match self.kind {
+            Kind::Names => self.enter(owner, Some(Value::Names(&names(text)))),
+            Kind::Places => self.enter(owner, Some(Value::Names(&positional_names(text)))),
+            Kind::Disks => self.enter(owner, Some(Value::Disks(&disks(text)?))),
+            Kind::Ports => self.enter(owner, Some(Value::Ports(&ports::read(text)?))),
             Kind::Text => {
                 let entered = Some(Value::Text(text)).filter(|_| !text.is_empty());
                 // A required name may be empty here. Validation reports it.
-                self.enter(of, entered) || self.enter(of, Some(Value::Text(text)))
+                self.enter(owner, entered) || self.enter(owner, Some(Value::Text(text)))
             }
-            _ if text.is_empty() => self.enter(of, None),
-            kind => self.enter(of, Some(Value::Number(kind.parse(text, self.bare())?))),
+            _ if text.is_empty() => self.enter(owner, None),
+            kind => self.enter(
+                owner,
+                Some(Value::Number(kind.parse(text, self.default_unit())?)),
+            ),
         };
-        if is_taken {
+        if is_accepted {
             Ok(())
         } else {
             // The field is required, and the parser's error describes the expected input.
-            self.kind.parse(text, self.bare()).map(drop)
+            self.kind.parse(text, self.default_unit()).map(drop)
         }
     }
 
-    /// Whether a text is this field's word for [`Value::None`].
-    fn is_none(&self, text: &str) -> bool {
+    /// Whether `text` is this field's label for [`Value::None`].
+    fn is_none_label(&self, text: &str) -> bool {
         if self.kind == Kind::Text {
             text == self.none[0]
         } else {
@@ -103,7 +112,7 @@ impl<Of> Field<Of> {
     }
 
     /// The unit of memory that is entered as a bare number.
-    fn bare(&self) -> Memory {
+    fn default_unit(&self) -> Memory {
         match self.unit {
             "MiB" => Memory::from_mib(1),
             _ => Memory::from_gib(1),
@@ -115,12 +124,12 @@ impl<Of> Field<Of> {
         let phrase = |amount| self.phrase(Value::Number(amount));
         match (self.least, self.most) {
             (None | Some((0, _)), None) => "any amount".to_owned(),
-            (None | Some((0, _)), Some((most, _))) => format!("at most {}", phrase(most)),
+            (None | Some((0, _)), Some((max, _))) => format!("at most {}", phrase(max)),
             (Some((1, _)), None) => "more than 0".to_owned(),
-            (Some((1, _)), Some((most, _))) => format!("more than 0 and at most {}", phrase(most)),
-            (Some((least, _)), None) => format!("at least {}", phrase(least)),
-            (Some((least, _)), Some((most, _))) => {
-                format!("{} to {}", phrase(least), phrase(most))
+            (Some((1, _)), Some((max, _))) => format!("more than 0 and at most {}", phrase(max)),
+            (Some((min, _)), None) => format!("at least {}", phrase(min)),
+            (Some((min, _)), Some((max, _))) => {
+                format!("{} to {}", phrase(min), phrase(max))
             }
         }
     }
@@ -134,17 +143,17 @@ mod tests {
 
     /// Checks whether a text is accepted, and what the input then shows.
     #[track_caller]
-    fn check(path: &str, text: &str, is_taken: bool, shown: &str) {
+    fn check(path: &str, text: &str, is_accepted: bool, expected_text: &str) {
         let mut host = HostGroup::new("host", Memory::from_gib(64), 16);
         let field = HostGroup::fields().find(|field| field.path == path);
         let field = field.unwrap();
-        assert_eq!(field.read(&mut host, text).is_ok(), is_taken, "{path}");
+        assert_eq!(field.read(&mut host, text).is_ok(), is_accepted, "{path}");
         let value = field.entered(&host).unwrap();
-        assert_eq!(field.text(value), shown, "{path}");
+        assert_eq!(field.text(value), expected_text, "{path}");
     }
 
     #[test]
-    fn an_empty_text_is_taken_over_where_something_may_be_missing() {
+    fn empty_input_is_accepted_only_if_value_may_be_missing() {
         check("hosts[].name", " ", true, "");
         check("hosts[].memoryMib", "", true, "");
         check("hosts[].memoryMib", "1,5 TiB", true, "1536 GiB");

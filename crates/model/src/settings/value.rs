@@ -16,9 +16,9 @@ use crate::units::{
 /// A value of a setting, whatever its type in the model.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Value<'a> {
-    /// No value, such as no limit. The field has a word for it.
+    /// The explicit absence of a value, such as no limit. Each field has its own label for it.
     None,
-    /// An amount in the smallest unit of its kind, or the position of a word in its list.
+    /// An amount in the smallest unit of its kind, or the index of an option.
     Number(u64),
     /// A text.
     Text(&'a str),
@@ -30,10 +30,10 @@ pub enum Value<'a> {
     Ports(&'a [Ports]),
 }
 
-/// What a value means.
+/// The type and unit of a [`Value`].
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Kind {
-    /// A whole number of 32 bits.
+    /// An unsigned 32-bit integer.
     Whole,
     /// 1 for yes, 0 for no.
     YesNo,
@@ -49,19 +49,19 @@ pub enum Kind {
     BitRate,
     /// A throughput in bytes per second.
     ByteRate,
-    /// Disk space in bytes, in documents in MiB.
+    /// Disk space in bytes, and in MiB in plan files.
     Disk,
     /// Drive capacity in bytes, and in GB in plan files.
     Drive,
     /// A time in milliseconds.
     Time,
-    /// The position of a word in this list.
-    Choice(&'static [Word]),
+    /// The index of one of these options.
+    Choice(&'static [ChoiceOption]),
     /// A text.
     Text,
     /// Names, none of them empty.
     Names,
-    /// Positional names. An empty one is unknown.
+    /// One name per group member, by position. An empty name means unknown.
     Places,
     /// Disks with the pools that they are in.
     Disks,
@@ -71,26 +71,26 @@ pub enum Kind {
 
 /// An option of a choice.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Word {
+pub struct ChoiceOption {
     /// Its key in documents, reports and forms.
     pub key: &'static str,
-    /// What a form calls it.
+    /// Its label in forms.
     pub label: &'static str,
-    /// What a sentence calls it.
+    /// Its name in a sentence.
     pub phrase: &'static str,
     /// The plan file version that introduced it.
     pub since: u32,
 }
 
-/// The options of a question: no, yes.
-pub const NO_YES: &[Word] = &[
-    Word {
+/// The options of a Boolean setting.
+pub const NO_YES: &[ChoiceOption] = &[
+    ChoiceOption {
         key: "no",
         label: "No",
         phrase: "no",
         since: 1,
     },
-    Word {
+    ChoiceOption {
         key: "yes",
         label: "Yes",
         phrase: "yes",
@@ -99,21 +99,21 @@ pub const NO_YES: &[Word] = &[
 ];
 
 impl Kind {
-    /// The options of a choice or a question; empty: a text is entered.
-    pub fn words(self) -> &'static [Word] {
+    /// The options of a choice or Boolean setting. Empty for all other kinds.
+    pub fn options(self) -> &'static [ChoiceOption] {
         match self {
-            Kind::Choice(words) => words,
+            Kind::Choice(options) => options,
             Kind::YesNo => NO_YES,
             _ => &[],
         }
     }
 
-    /// The option at this position of the list.
-    pub fn word(self, place: u64) -> Word {
-        let word = usize::try_from(place)
+    /// Returns the option at `index`, or a blank option if it is out of range.
+    pub fn option(self, index: u64) -> ChoiceOption {
+        let option = usize::try_from(index)
             .ok()
-            .and_then(|at| self.words().get(at));
-        word.copied().unwrap_or(Word {
+            .and_then(|index| self.options().get(index));
+        option.copied().unwrap_or(ChoiceOption {
             key: "",
             label: "",
             phrase: "",
@@ -121,7 +121,7 @@ impl Kind {
         })
     }
 
-    /// How many smallest units are one unit of a document.
+    /// The number of internal units per plan file unit, such as 1024 KiB per MiB.
     pub fn scale(self) -> u64 {
         match self {
             Kind::Memory => 1024,
@@ -135,7 +135,8 @@ impl Kind {
         }
     }
 
-    /// An amount with its unit, as [`Kind::parse`] reads it; the key of an option.
+    /// Formats an amount with its unit, or an option as its key, so that [`Kind::parse`] restores
+    /// it exactly.
     pub fn exact(self, amount: u64) -> String {
         match self {
             Kind::Memory => Memory::from_kib(amount).exact(),
@@ -145,15 +146,15 @@ impl Kind {
             Kind::BitRate => BitRate::from_bits_per_second(amount).exact(),
             Kind::ByteRate => ByteRate::from_bytes_per_second(amount).exact(),
             Kind::Disk | Kind::Drive => DiskSpace::from_bytes(amount).exact(),
-            Kind::Choice(_) | Kind::YesNo => self.word(amount).key.to_owned(),
+            Kind::Choice(_) | Kind::YesNo => self.option(amount).key.to_owned(),
             _ => amount.to_string(),
         }
     }
 
-    /// Reads an amount, or the key of an option. Memory without a unit is in units of `bare`.
-    pub fn parse(self, text: &str, bare: Memory) -> Result<u64, String> {
+    /// Parses an amount, or the key of an option. Memory without a unit is in `default_unit`.
+    pub fn parse(self, text: &str, default_unit: Memory) -> Result<u64, String> {
         let amount: Result<u64, QuantityError> = match self {
-            Kind::Memory => parse_memory(text, bare).map(Memory::kib),
+            Kind::Memory => parse_memory(text, default_unit).map(Memory::kib),
             Kind::Share => parse_percent(text).map(Percent::hundredths),
             Kind::Ratio => parse_cpu_ratio(text).map(CpuRatio::thousandths),
             Kind::Clock => parse_megahertz(text).map(Megahertz::mhz),
@@ -164,34 +165,35 @@ impl Kind {
                 parse_disk_space(text, DiskSpace::from_gigabytes(1000)).map(DiskSpace::bytes)
             }
             Kind::Choice(_) | Kind::YesNo => {
-                let place = self.words().iter().position(|word| word.key == text);
-                let place = place.map(|place| place as u64);
-                return place.ok_or_else(|| "Choose one of the options.".to_owned());
+                let index = self.options().iter().position(|option| option.key == text);
+                let index = index.map(|index| index as u64);
+                return index.ok_or_else(|| "Choose one of the options.".to_owned());
             }
             _ => parse_count(text),
         };
         let amount = amount.map_err(|error| error.to_string())?;
-        let is_small = matches!(self, Kind::Whole | Kind::Time);
-        if is_small && amount > u64::from(u32::MAX) {
+        let is_32_bit = matches!(self, Kind::Whole | Kind::Time);
+        if is_32_bit && amount > u64::from(u32::MAX) {
             return Err(format!("{amount} is too large. Check the number."));
         }
         Ok(amount)
     }
 }
 
-/// A type of the model that settings have.
+/// A model type that converts to and from a [`Value`].
 pub trait AsValue: Sized {
-    /// What its values mean.
+    /// The kind of its values.
     const KIND: Kind;
 
     /// Converts to a [`Value`].
     fn value(&self) -> Value<'_>;
 
-    /// Converts from a [`Value`]; `None`: it does not fit the type.
+    /// Converts from a [`Value`]. Returns `None` if it does not fit the type.
     fn read(value: Value<'_>) -> Option<Self>;
 }
 
-/// Quantities: the functions that give and take their smallest units.
+/// Implements [`AsValue`] for quantities. Each line gives the type, its [`Kind`], and the
+/// conversions to and from its smallest unit.
 macro_rules! quantities {
     ($($type:ty: $kind:ident, $to:expr, $from:expr;)*) => {$(
         impl AsValue for $type {
@@ -272,7 +274,7 @@ impl AsValue for Vec<Disk> {
     }
 }
 
-/// An amount that may be none.
+/// `None` corresponds to [`Value::None`].
 impl<T: AsValue> AsValue for Option<T> {
     const KIND: Kind = T::KIND;
 
@@ -290,7 +292,7 @@ impl<T: AsValue> AsValue for Option<T> {
 
 impl<T: AsValue> Setting<T> {
     /// Converts to a [`Value`]. Texts are never computed, so the result is a number, an option or nothing.
-    pub fn shown(self) -> Setting<Value<'static>> {
+    pub fn into_value(self) -> Setting<Value<'static>> {
         Setting {
             value: match self.value.value() {
                 Value::Number(amount) => Value::Number(amount),

@@ -1,16 +1,16 @@
 //! The fields of a VM group.
 
-use super::fields::{Field, Slot, always, optional, put, replace};
+use super::fields::{Accessor, Field, always, optional, set_optional, set_required};
 use super::local_disks::disk_write_rate;
 use super::value::{AsValue, Kind, Value};
-use super::workload::{WorkloadInForce, memory_in_use};
+use super::workload::{EffectiveWorkload, memory_in_use};
 use crate::model::{VmGroup, VmMemory};
 use crate::units::Memory;
 
-const VMS: &str = "VMs";
+const VMS_SECTION: &str = "VMs";
 
-/// Memory that does not change.
-const FIXED: Slot<VmGroup> = Slot {
+/// The accessor for static memory.
+const STATIC_MEMORY: Accessor<VmGroup> = Accessor {
     kind: Kind::Memory,
     get: |vm| match vm.memory {
         VmMemory::Static(amount) => Some(Value::Number(amount.kib())),
@@ -25,38 +25,38 @@ const FIXED: Slot<VmGroup> = Slot {
     },
 };
 
-/// A part of dynamic memory; entering it makes the memory dynamic.
+/// Builds the accessor for one field of dynamic memory. Setting it makes the memory dynamic.
 macro_rules! dynamic {
     ($part:ident) => {
-        Slot::<VmGroup> {
+        Accessor::<VmGroup> {
             kind: Kind::Memory,
             get: |vm| match vm.memory {
                 VmMemory::Dynamic { $part, .. } => Some(Value::Number($part.kib())),
                 VmMemory::Static(_) => None,
             },
-            set: |vm, value| match made_dynamic(&mut vm.memory) {
-                VmMemory::Dynamic { $part, .. } => replace($part, value),
+            set: |vm, value| match make_dynamic(&mut vm.memory) {
+                VmMemory::Dynamic { $part, .. } => set_required($part, value),
                 VmMemory::Static(_) => false,
             },
         }
     };
 }
 
-/// The memory that is assigned to a VM now, where that is known.
-const ASSIGNED: Slot<VmGroup> = Slot {
+/// The accessor for the currently assigned amount of dynamic memory.
+const ASSIGNED_MEMORY: Accessor<VmGroup> = Accessor {
     kind: Kind::Memory,
     get: |vm| match vm.memory {
         VmMemory::Dynamic { assigned, .. } => assigned.map(|amount| Value::Number(amount.kib())),
         VmMemory::Static(_) => None,
     },
-    set: |vm, value| match made_dynamic(&mut vm.memory) {
-        VmMemory::Dynamic { assigned, .. } => put(assigned, value),
+    set: |vm, value| match make_dynamic(&mut vm.memory) {
+        VmMemory::Dynamic { assigned, .. } => set_optional(assigned, value),
         VmMemory::Static(_) => false,
     },
 };
 
 /// Converts static memory to dynamic memory whose startup, minimum and maximum equal that amount.
-fn made_dynamic(memory: &mut VmMemory) -> &mut VmMemory {
+fn make_dynamic(memory: &mut VmMemory) -> &mut VmMemory {
     if let VmMemory::Static(amount) = *memory {
         *memory = VmMemory::Dynamic {
             startup: amount,
@@ -72,7 +72,7 @@ fn made_dynamic(memory: &mut VmMemory) -> &mut VmMemory {
 pub static VM: &[Field<VmGroup>] = &[
     always!(VmGroup, name: "vms[].name", "Name").required(),
     always!(VmGroup, count: "vms[].count", "Count"),
-    Field::new("vms[].memoryMib", "Memory", FIXED).required(),
+    Field::new("vms[].memoryMib", "Memory", STATIC_MEMORY).required(),
     Field::new(
         "vms[].dynamicMemory.startupMib",
         "Startup memory",
@@ -83,39 +83,39 @@ pub static VM: &[Field<VmGroup>] = &[
         "Minimum",
         dynamic!(minimum),
     )
-    .or(0),
+    .empty_value(0),
     Field::new(
         "vms[].dynamicMemory.maximumMib",
         "Maximum",
         dynamic!(maximum),
     )
-    .or(0),
-    Field::new("vms[].dynamicMemory.assignedMib", "Assigned now", ASSIGNED),
+    .empty_value(0),
+    Field::new("vms[].dynamicMemory.assignedMib", "Assigned now", ASSIGNED_MEMORY),
     optional!(VmGroup, memory_in_use: "vms[].memoryInUseMib", "Memory in use")
-        .default(|vm, plan| memory_in_use(vm, plan.platform).shown())
-        .part(VMS)
-        .on_page()
+        .default(|vm, plan| memory_in_use(vm, plan.platform).into_value())
+        .section(VMS_SECTION)
+        .in_main_form()
         .help("The memory that a live migration must copy."),
     always!(VmGroup, vcpus: "vms[].vcpus", "vCPUs").required(),
-    always!(VmGroup, cpu_reservation: "vms[].cpuReservationMhz", "Reserved CPU").or(0),
-    always!(VmGroup, memory_reservation: "vms[].memoryReservationMib", "Reserved memory").or(0),
+    always!(VmGroup, cpu_reservation: "vms[].cpuReservationMhz", "Reserved CPU").empty_value(0),
+    always!(VmGroup, memory_reservation: "vms[].memoryReservationMib", "Reserved memory").empty_value(0),
     optional!(VmGroup, cpu_load: "vms[].cpuLoadMhz", "Measured CPU load")
-        .empty("cluster average")
+        .placeholder("cluster average")
         .since(4),
     always!(VmGroup, highly_available: "vms[].highlyAvailable", "Restart after a failure"),
     always!(VmGroup, power: "vms[].power", "State"),
     always!(VmGroup, priority: "vms[].priority", "Restart priority"),
     always!(VmGroup, current_hosts: "vms[].currentHosts", "Runs on")
-        .empty("unknown")
+        .placeholder("unknown")
         .kind(Kind::Places),
-    always!(VmGroup, possible_owners: "vms[].possibleOwners", "Possible owners").empty("every host"),
+    always!(VmGroup, possible_owners: "vms[].possibleOwners", "Possible owners").placeholder("every host"),
     always!(VmGroup, preferred_owners: "vms[].preferredOwners", "Preferred owners")
-        .empty("none"),
-    optional!(VmGroup, anti_affinity: "vms[].antiAffinity", "Anti-affinity group").empty("none"),
+        .placeholder("none"),
+    optional!(VmGroup, anti_affinity: "vms[].antiAffinity", "Anti-affinity group").placeholder("none"),
     always!(VmGroup, anti_affinity_by: "vms[].antiAffinityBy", "Anti-affinity scope")
         .help("No two VMs of the group may share this. Use the same scope for the whole group.")
         .since(2),
-    optional!(VmGroup, affinity: "vms[].affinity", "Affinity group").empty("none"),
+    optional!(VmGroup, affinity: "vms[].affinity", "Affinity group").placeholder("none"),
     always!(VmGroup, affinity_by: "vms[].affinityBy", "Affinity scope")
         .help("All VMs of the group share this. If their whole site or fault domain fails, they restart together in another.")
         .since(2),
@@ -128,70 +128,70 @@ pub static VM: &[Field<VmGroup>] = &[
         .help("To move, the guest is shut down and started on the other host, as containers are.")
         .since(2),
     always!(VmGroup, workload.profile: "vms[].workload.profile", "Workload")
-        .part(VMS)
-        .on_page()
+        .section(VMS_SECTION)
+        .in_main_form()
         .help("Sets the defaults of the other workload fields."),
     optional!(VmGroup, workload.dirty_rate: "vms[].workload.dirtyRateMegabytesPerSecond",
         "Dirty rate")
-    .default(|vm, plan| WorkloadInForce::of(vm, plan.platform).dirty_rate.shown())
-    .part(VMS)
-    .on_page()
+    .default(|vm, plan| EffectiveWorkload::from_group(vm, plan.platform).dirty_rate.into_value())
+    .section(VMS_SECTION)
+    .in_main_form()
     .help("The memory that changes per second. Repeated writes to a page count once."),
     optional!(VmGroup, workload.working_set: "vms[].workload.workingSetMib", "Working set")
-        .default(|vm, plan| WorkloadInForce::of(vm, plan.platform).working_set.shown())
-        .part(VMS)
-        .on_page()
+        .default(|vm, plan| EffectiveWorkload::from_group(vm, plan.platform).working_set.into_value())
+        .section(VMS_SECTION)
+        .in_main_form()
         .help("The memory that the guest rewrites continually."),
     optional!(VmGroup, workload.pattern: "vms[].workload.pattern", "Write pattern")
-        .default(|vm, plan| WorkloadInForce::of(vm, plan.platform).pattern.shown())
-        .part(VMS)
+        .default(|vm, plan| EffectiveWorkload::from_group(vm, plan.platform).pattern.into_value())
+        .section(VMS_SECTION)
         .help("The order in which the guest writes to its working set."),
     optional!(VmGroup, workload.boot_seconds: "vms[].workload.bootSeconds", "Boot time in seconds")
         .default(|vm, plan| {
-            WorkloadInForce::of(vm, plan.platform)
+            EffectiveWorkload::from_group(vm, plan.platform)
                 .boot
                 .map(|boot| Value::Number(boot.as_secs()))
         })
-        .part(VMS)
-        .on_page()
+        .section(VMS_SECTION)
+        .in_main_form()
         .help("The time from power-on until the application responds."),
     optional!(VmGroup, disk: "vms[].diskMib", "Disks")
-        .empty("unknown")
+        .placeholder("unknown")
         .since(2),
     optional!(VmGroup, disk_used: "vms[].diskUsedMib", "Used disk space")
-        .empty("full size")
+        .placeholder("full size")
         .since(2),
     always!(VmGroup, disks: "vms[].disks", "Disks by pool")
-        .empty("all in the first pool")
+        .placeholder("all in the first pool")
         .help("For example, “SSD: 100 GB; HDD: 200 GB of 2 TB”, where 200 GB is the used space. Replaces the two fields above.")
         .since(2),
     always!(VmGroup, copies_on: "vms[].copiesOn", "Replica hosts")
-        .empty("all hosts reach the disks")
+        .placeholder("all hosts reach the disks")
         .since(2),
     always!(VmGroup, storage_hosts: "vms[].storageHosts", "Hosts with its storage")
-        .empty("every host")
+        .placeholder("every host")
         .help("The VM runs only on these hosts. Without possible owners, Proxmox VE may still send it elsewhere.")
         .since(4),
     always!(VmGroup, local_disks: "vms[].localDisks", "Local disks")
         .help("A migration copies them. Without a replica, the VM cannot restart on another host.")
         .since(3),
     optional!(VmGroup, disk_write_rate: "vms[].diskWriteMegabytesPerSecond", "Disk write rate")
-        .default(|vm, _| disk_write_rate(vm).shown())
+        .default(|vm, _| disk_write_rate(vm).into_value())
         .help("Lengthens migrations with local or replicated disks.")
         .since(3),
     always!(VmGroup, gpu_parts: "vms[].gpuParts", "GPU partitions")
-        .or(0)
+        .empty_value(0)
         .help("The VM restarts only on a host with this many free partitions.")
         .since(2),
     optional!(VmGroup, contact: "vms[].contact", "Contact")
-        .empty("unknown")
+        .placeholder("unknown")
         .since(2),
     always!(VmGroup, rules: "vms[].rules", "Placement rules")
-        .empty("none")
+        .placeholder("none")
         .help("The names of the affinity and anti-affinity rules that apply to these VMs.")
         .since(3),
     always!(VmGroup, ids: "vms[].ids", "Platform IDs")
-        .empty("unknown")
+        .placeholder("unknown")
         .help("One for each VM, such as vm:101. Scripts and the restart order use them.")
         .kind(Kind::Places)
         .since(3),

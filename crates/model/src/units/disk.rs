@@ -8,7 +8,8 @@ use super::{Percent, count, fixed, significant};
 
 /// Disk space, in bytes.
 ///
-/// Drives are sold in TB (10^12 bytes), disks of VMs are made in GiB (2^30 bytes): both are exact.
+/// Drives are sized in TB (10^12 bytes) and VM disks in GiB (2^30 bytes). Bytes represent both
+/// exactly.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize,
 )]
@@ -40,7 +41,7 @@ impl DiskSpace {
         DiskSpace(self.0.saturating_add(other.0))
     }
 
-    /// The difference, or nothing.
+    /// The difference, or zero.
     pub const fn minus(self, other: DiskSpace) -> DiskSpace {
         DiskSpace(self.0.saturating_sub(other.0))
     }
@@ -52,26 +53,27 @@ impl DiskSpace {
 
     /// A share of this space, rounded down to a whole byte.
     pub const fn share(self, share: Percent) -> DiskSpace {
-        self.part(share.0, Percent::HUNDRED.0)
+        self.mul_div(share.0, Percent::HUNDRED.0)
     }
 
-    /// This space times `over` and divided by `under`, rounded down; saturates.
-    pub const fn part(self, over: u64, under: u64) -> DiskSpace {
-        let product = self.0 as u128 * over as u128;
-        let part = match under {
+    /// Multiplies by `numerator / denominator` and rounds down. Saturates on overflow or a zero
+    /// denominator.
+    pub const fn mul_div(self, numerator: u64, denominator: u64) -> DiskSpace {
+        let product = self.0 as u128 * numerator as u128;
+        let quotient = match denominator {
             0 => u128::MAX,
-            under => product / under as u128,
+            denominator => product / denominator as u128,
         };
-        if part > u64::MAX as u128 {
+        if quotient > u64::MAX as u128 {
             DiskSpace(u64::MAX)
         } else {
-            DiskSpace(part as u64)
+            DiskSpace(quotient as u64)
         }
     }
 }
 
 impl DiskSpace {
-    /// Amounts that a sentence compares: with as many figures as tell different ones apart.
+    /// Formats amounts for comparison, with enough digits that different amounts look different.
     ///
     /// ```
     /// use headroom::units::DiskSpace;
@@ -79,24 +81,24 @@ impl DiskSpace {
     /// assert_eq!(DiskSpace::compared(amounts), ["24.001 TB", "24 TB"]);
     /// ```
     pub fn compared<const N: usize>(amounts: [DiskSpace; N]) -> [String; N] {
-        let are_clear = |texts: &[String; N]| {
-            let mut pairs = (0..N).flat_map(|one| (0..one).map(move |other| (one, other)));
-            pairs.all(|(one, other)| texts[one] != texts[other] || amounts[one] == amounts[other])
+        let are_distinct = |texts: &[String; N]| {
+            let mut pairs = (0..N).flat_map(|i| (0..i).map(move |j| (i, j)));
+            pairs.all(|(i, j)| texts[i] != texts[j] || amounts[i] == amounts[j])
         };
-        let usual = amounts.map(|amount| amount.to_string());
-        let finer = (2..=6).map(|decimals| {
+        let default_texts = amounts.map(|amount| amount.to_string());
+        let finer_texts = (2..=6).map(|decimals| {
             amounts.map(|amount| {
-                let (unit, name) = amount.unit();
+                let (unit, name) = amount.display_unit();
                 format!("{} {name}", fixed(amount.0 as f64 / unit, decimals))
             })
         });
-        let mut texts = [usual].into_iter().chain(finer);
-        let found = texts.find(are_clear);
-        found.unwrap_or_else(|| amounts.map(|amount| format!("{} bytes", count(amount.0))))
+        let mut candidates = [default_texts].into_iter().chain(finer_texts);
+        let distinct = candidates.find(are_distinct);
+        distinct.unwrap_or_else(|| amounts.map(|amount| format!("{} bytes", count(amount.0))))
     }
 
-    /// The unit that people would use for it, in bytes.
-    fn unit(self) -> (f64, &'static str) {
+    /// Returns the size in bytes and the symbol of the decimal unit that suits this amount.
+    fn display_unit(self) -> (f64, &'static str) {
         match self.0 {
             bytes if bytes < 1_000_000_000 => (1e6, "MB"),
             bytes if bytes < 1_000_000_000_000 => (1e9, "GB"),
@@ -109,7 +111,7 @@ impl DiskSpace {
 impl fmt::Display for DiskSpace {
     /// Three significant figures, in powers of ten: `960 GB`, `3.84 TB`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (unit, name) = self.unit();
+        let (unit, name) = self.display_unit();
         write!(f, "{} {name}", significant(self.0 as f64 / unit))
     }
 }

@@ -5,22 +5,26 @@
 use super::{BitRate, ByteRate, CpuRatio, DiskSpace, Megahertz, Memory, Percent};
 
 impl Memory {
-    /// `512 GiB`, `1.5 GiB`, `100 MiB`: read back by [`super::parse_memory`].
+    /// Formats the amount so that [`super::parse_memory`] restores it: `512 GiB`, `1.5 GiB`, `100
+    /// MiB`.
     ///
-    /// What is no round number of GiB was entered in MiB, or as a decimal: of the texts that are
-    /// read as the same KiB the shortest one is taken, so that `1.024 GiB` stays what it is.
+    /// An amount that is not a round number of GiB was entered in MiB or as a decimal. It gets the
+    /// shortest text that parses to the same KiB, so `1.024 GiB` appears as it was entered.
     pub fn exact(self) -> String {
         const MIB: u64 = 1 << 10;
         const GIB: u64 = 1 << 20;
-        let has_gib = self.0 == 0 || self.0 >= GIB / 2;
-        if let Some(text) = decimal(self.0, GIB, 3).filter(|_| has_gib) {
+        let allows_gib = self.0 == 0 || self.0 >= GIB / 2;
+        if let Some(text) = exact_decimal(self.0, GIB, 3).filter(|_| allows_gib) {
             return text + " GiB";
         }
         let mut shortest = (self.0.to_string(), "KiB");
         for (text, unit) in [
-            (nearest(self.0, MIB), "MiB"),
-            (nearest(self.0, GIB).filter(|_| has_gib), "GiB"),
-            (decimal(self.0, MIB, 3), "MiB"),
+            (round_trip_decimal(self.0, MIB), "MiB"),
+            (
+                round_trip_decimal(self.0, GIB).filter(|_| allows_gib),
+                "GiB",
+            ),
+            (exact_decimal(self.0, MIB, 3), "MiB"),
         ] {
             if let Some(text) = text.filter(|text| text.len() <= shortest.0.len()) {
                 shortest = (text, unit);
@@ -31,7 +35,7 @@ impl Memory {
 }
 
 impl DiskSpace {
-    /// `3.84 TB`, `200 GiB`: the shortest text that [`super::parse_disk_space`] reads back.
+    /// Returns the shortest text that [`super::parse_disk_space`] restores: `3.84 TB`, `200 GiB`.
     pub fn exact(self) -> String {
         const UNITS: [(u64, &str); 6] = [
             (1_000_000_000_000, "TB"),
@@ -41,20 +45,23 @@ impl DiskSpace {
             (1 << 20, "MiB"),
             (1_000_000, "MB"),
         ];
-        let has_unit = |(unit, _): &&(u64, &str)| self.0 >= *unit || self.0 == 0;
-        let texts = UNITS.iter().filter(has_unit).filter_map(|(unit, name)| {
-            let number = decimal(self.0, *unit, 3)?;
-            Some(format!("{number} {name}"))
-        });
+        let reaches_unit = |(unit, _): &&(u64, &str)| self.0 >= *unit || self.0 == 0;
+        let texts = UNITS
+            .iter()
+            .filter(reaches_unit)
+            .filter_map(|(unit, name)| {
+                let number = exact_decimal(self.0, *unit, 3)?;
+                Some(format!("{number} {name}"))
+            });
         let shortest = texts.min_by_key(String::len);
         shortest.unwrap_or_else(|| format!("{} bytes", self.0))
     }
 }
 
 impl Megahertz {
-    /// `2.6 GHz`, `800 MHz`: read back by [`super::parse_megahertz`].
+    /// Formats the frequency so that [`super::parse_megahertz`] restores it: `2.6 GHz`, `800 MHz`.
     pub fn exact(self) -> String {
-        match decimal(self.0, 1000, 3) {
+        match exact_decimal(self.0, 1000, 3) {
             Some(text) if self.0 >= 1000 => text + " GHz",
             _ => format!("{} MHz", self.0),
         }
@@ -62,65 +69,72 @@ impl Megahertz {
 }
 
 impl BitRate {
-    /// `10 Gbit/s`, `100 Mbit/s`: read back by [`super::parse_bit_rate`].
+    /// Formats the rate so that [`super::parse_bit_rate`] restores it: `10 Gbit/s`, `100 Mbit/s`.
     pub fn exact(self) -> String {
         let (unit, name) = match self.0 {
             bits if bits >= 1_000_000_000 => (1_000_000_000, "Gbit/s"),
             _ => (1_000_000, "Mbit/s"),
         };
-        format!("{} {name}", decimal(self.0, unit, 9).unwrap_or_default())
+        format!(
+            "{} {name}",
+            exact_decimal(self.0, unit, 9).unwrap_or_default()
+        )
     }
 }
 
 impl ByteRate {
-    /// `400 MB/s`: read back by [`super::parse_byte_rate`].
+    /// Formats the rate so that [`super::parse_byte_rate`] restores it: `400 MB/s`.
     pub fn exact(self) -> String {
-        format!("{} MB/s", decimal(self.0, 1_000_000, 6).unwrap_or_default())
+        format!(
+            "{} MB/s",
+            exact_decimal(self.0, 1_000_000, 6).unwrap_or_default()
+        )
     }
 }
 
 impl Percent {
-    /// `12.5%`: read back by [`super::parse_percent`].
+    /// Formats the share so that [`super::parse_percent`] restores it: `12.5%`.
     pub fn exact(self) -> String {
-        format!("{}%", decimal(self.0, 100, 2).unwrap_or_default())
+        format!("{}%", exact_decimal(self.0, 100, 2).unwrap_or_default())
     }
 }
 
 impl CpuRatio {
-    /// `4:1`: read back by [`super::parse_cpu_ratio`].
+    /// Formats the ratio so that [`super::parse_cpu_ratio`] restores it: `4:1`.
     pub fn exact(self) -> String {
-        format!("{}:1", decimal(self.0, 1000, 3).unwrap_or_default())
+        format!("{}:1", exact_decimal(self.0, 1000, 3).unwrap_or_default())
     }
 }
 
-/// An amount as a decimal number of `unit`, if `digits` digits after the point say it exactly.
-fn decimal(amount: u64, unit: u64, digits: u32) -> Option<String> {
-    let (whole, mut rest) = (amount / unit, u128::from(amount % unit));
-    let mut text = whole.to_string();
+/// Formats `amount / unit` by long division. Returns `None` if it needs more than `digits`
+/// decimals.
+fn exact_decimal(amount: u64, unit: u64, digits: u32) -> Option<String> {
+    let (integer, mut remainder) = (amount / unit, u128::from(amount % unit));
+    let mut text = integer.to_string();
     for digit in 0..digits {
-        if rest == 0 {
+        if remainder == 0 {
             break;
         }
         if digit == 0 {
             text.push('.');
         }
-        rest *= 10;
-        text.push_str(&(rest / u128::from(unit)).to_string());
-        rest %= u128::from(unit);
+        remainder *= 10;
+        text.push_str(&(remainder / u128::from(unit)).to_string());
+        remainder %= u128::from(unit);
     }
-    (rest == 0).then_some(text)
+    (remainder == 0).then_some(text)
 }
 
-/// The fewest digits after the point with which an amount, as a number of `unit`, is read back as
-/// the same amount.
-fn nearest(amount: u64, unit: u64) -> Option<String> {
+/// Formats `amount / unit` with the fewest decimals that still round to `amount` when parsed.
+/// Returns `None` if six are not enough.
+fn round_trip_decimal(amount: u64, unit: u64) -> Option<String> {
     let (amount, unit) = (u128::from(amount), u128::from(unit));
     (1..=6).find_map(|digits| {
         let scale = 10u128.pow(digits);
         let scaled = (amount * scale + unit / 2) / unit;
-        let read = (scaled * unit + scale / 2) / scale;
-        let scaled = u64::try_from(scaled).ok().filter(|_| read == amount)?;
-        decimal(scaled, 10u64.pow(digits), digits)
+        let parsed = (scaled * unit + scale / 2) / scale;
+        let scaled = u64::try_from(scaled).ok().filter(|_| parsed == amount)?;
+        exact_decimal(scaled, 10u64.pow(digits), digits)
     })
 }
 
@@ -129,14 +143,14 @@ mod tests {
     use super::super::*;
 
     #[track_caller]
-    fn check_memory(kib: u64, expect: &str) {
+    fn check_memory(kib: u64, expected: &str) {
         let memory = Memory::from_kib(kib);
-        assert_eq!(memory.exact(), expect);
-        assert_eq!(parse_memory(expect, Memory::from_gib(1)), Ok(memory));
+        assert_eq!(memory.exact(), expected);
+        assert_eq!(parse_memory(expected, Memory::from_gib(1)), Ok(memory));
     }
 
     #[test]
-    fn memory_is_written_without_loss() {
+    fn memory_round_trips() {
         check_memory(0, "0 GiB");
         check_memory(512 << 20, "512 GiB");
         check_memory(3 << 19, "1.5 GiB");
@@ -151,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn disk_space_is_written_as_it_was_entered() {
+    fn disk_space_round_trips() {
         for text in [
             "3.84 TB", "960 GB", "200 GiB", "1.5 TiB", "0 TB", "1 TiB", "700 MiB", "7 bytes",
         ] {
@@ -161,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn rates_and_shares_are_written_without_loss() {
+    fn formats_rates_and_shares_exactly() {
         assert_eq!(BitRate::from_megabits(2_500).exact(), "2.5 Gbit/s");
         assert_eq!(BitRate::from_megabits(100).exact(), "100 Mbit/s");
         assert_eq!(

@@ -51,7 +51,7 @@ impl Memory {
         Memory(gib.saturating_mul(1 << 20))
     }
 
-    /// From bytes, rounded up to a whole KiB, so that a need is never understated.
+    /// From bytes, rounded up to a whole KiB, so that a demand is never understated.
     pub const fn from_bytes_up(bytes: u64) -> Self {
         Memory(bytes.div_ceil(1 << 10))
     }
@@ -234,7 +234,7 @@ impl fmt::Display for ByteRate {
 pub struct Percent(u64);
 
 impl Percent {
-    /// The whole.
+    /// 100%.
     pub const HUNDRED: Percent = Percent(10_000);
 
     /// From whole percent; saturates.
@@ -247,10 +247,11 @@ impl Percent {
         Percent(hundredths)
     }
 
-    /// The share that a part is of a whole, to the nearest hundredth of a percent.
-    pub const fn of(part: u64, whole: u64) -> Self {
-        let (part, whole) = (part as u128, if whole == 0 { 1 } else { whole as u128 });
-        Percent(((part * 20_000 + whole) / (whole * 2)) as u64)
+    /// Returns `part / total`, rounded to the nearest hundredth of a percent. A `total` of zero
+    /// counts as one.
+    pub const fn from_ratio(part: u64, total: u64) -> Self {
+        let (part, total) = (part as u128, if total == 0 { 1 } else { total as u128 });
+        Percent(((part * 20_000 + total) / (total * 2)) as u64)
     }
 
     /// The share in hundredths of a percent.
@@ -297,8 +298,8 @@ impl fmt::Display for CpuRatio {
     }
 }
 
-/// A number in words for people: at most three significant figures below 1000, no trailing
-/// zeros, thousands separated above.
+/// Formats a number for display, without trailing zeros. Below 1000 it has at most three
+/// significant digits, and above that it has thousands separators.
 pub fn significant(value: f64) -> String {
     if !value.is_finite() {
         return "–".to_owned();
@@ -314,34 +315,35 @@ pub fn significant(value: f64) -> String {
     let (sign, text) = text
         .strip_prefix('-')
         .map_or(("", text.as_str()), |rest| ("-", rest));
-    let (whole, part) = text.split_at(text.find('.').unwrap_or(text.len()));
-    format!("{sign}{}{part}", group_thousands(whole))
+    let (integer, fraction) = text.split_at(text.find('.').unwrap_or(text.len()));
+    format!("{sign}{}{fraction}", group_thousands(integer))
 }
 
-/// A number with at most `decimals` decimals (up to 6), without trailing zeros; a half is rounded
-/// away from zero, and what exceeds 10^18 is cut off there.
+/// Formats a number with at most `decimals` decimals (up to 6), without trailing zeros. Halves
+/// round up in magnitude, and the scaled value saturates at 10^18.
 ///
-/// Through integers: `{:.1}` rounds a half to the even digit, so that 0.25 becomes 0.2 and not 0.3.
+/// This uses integer arithmetic because `{:.1}` rounds half to even, which turns 0.25 into 0.2
+/// instead of 0.3.
 #[doc(hidden)]
 pub fn fixed(value: f64, decimals: usize) -> String {
     const POWERS: [u64; 7] = [1, 10, 100, 1_000, 10_000, 100_000, 1_000_000];
     let power = POWERS[decimals.min(6)];
     let scaled = (value.abs() * power as f64 + 0.5).floor().min(1e18) as u64;
-    let (whole, part) = (scaled / power, scaled % power);
-    let mut text = whole.to_string();
+    let (integer, fraction) = (scaled / power, scaled % power);
+    let mut text = integer.to_string();
     if value < 0.0 && scaled > 0 {
         text.insert(0, '-');
     }
-    if part > 0 {
+    if fraction > 0 {
         // The leading 1 keeps the zeros after the point.
-        let digits = (power + part).to_string();
+        let digits = (power + fraction).to_string();
         text.push('.');
         text.push_str(digits[1..].trim_end_matches('0'));
     }
     text
 }
 
-/// A whole number with separated thousands: `8,000`.
+/// Formats an integer with thousands separators: `8,000`.
 pub fn count(value: u64) -> String {
     group_thousands(&value.to_string())
 }
@@ -357,7 +359,7 @@ fn group_thousands(digits: &str) -> String {
     text
 }
 
-/// Memory for tables: GiB with every digit that a MiB needs.
+/// Formats memory for tables, in GiB with up to three decimals (about one MiB).
 pub fn exact_memory(memory: Memory) -> String {
     format!("{} GiB", exact_gib(memory))
 }
@@ -366,17 +368,17 @@ pub fn exact_memory(memory: Memory) -> String {
 #[doc(hidden)]
 pub fn exact_gib(memory: Memory) -> String {
     let thousandths = (memory.gib() * 1000.0 + 0.5).floor() as u64;
-    let (whole, rest) = (thousandths / 1000, thousandths % 1000);
-    match rest {
-        0 => count(whole),
-        rest => {
-            let digits = format!("{rest:03}");
-            format!("{}.{}", count(whole), digits.trim_end_matches('0'))
+    let (integer, fraction) = (thousandths / 1000, thousandths % 1000);
+    match fraction {
+        0 => count(integer),
+        fraction => {
+            let digits = format!("{fraction:03}");
+            format!("{}.{}", count(integer), digits.trim_end_matches('0'))
         }
     }
 }
 
-/// A duration in words: `85 ms`, `4.2 s`, `1 min 12 s`, `4 min`, `2 h 05 min`, `3 d 4 h`.
+/// Formats a duration: `85 ms`, `4.2 s`, `1 min 12 s`, `4 min`, `2 h 05 min`, `3 d 4 h`.
 ///
 /// ```
 /// use headroom::units::duration;
@@ -386,39 +388,42 @@ pub fn exact_gib(memory: Memory) -> String {
 /// ```
 pub fn duration(time: Duration) -> String {
     let seconds = time.as_secs_f64();
-    let whole = (seconds + 0.5).floor().min(u64::MAX as f64) as u64;
+    let rounded = (seconds + 0.5).floor().min(u64::MAX as f64) as u64;
     match seconds {
         s if s < 0.000_5 => "0 ms".to_owned(),
         s if s < 0.999_5 => format!("{} ms", significant((s * 1000.0).round())),
         s if s < 59.5 => format!("{} s", significant(s)),
-        _ if whole < 3600 && whole.is_multiple_of(60) => format!("{} min", whole / 60),
-        _ if whole < 3600 => format!("{} min {:02} s", whole / 60, whole % 60),
-        _ if whole < 86_400 && whole % 3600 < 60 => format!("{} h", whole / 3600),
-        _ if whole < 86_400 => format!("{} h {:02} min", whole / 3600, whole % 3600 / 60),
-        _ if whole % 86_400 < 3600 => format!("{} d", count(whole / 86_400)),
-        _ => format!("{} d {} h", count(whole / 86_400), whole % 86_400 / 3600),
+        _ if rounded < 3600 && rounded.is_multiple_of(60) => format!("{} min", rounded / 60),
+        _ if rounded < 3600 => format!("{} min {:02} s", rounded / 60, rounded % 60),
+        _ if rounded < 86_400 && rounded % 3600 < 60 => format!("{} h", rounded / 3600),
+        _ if rounded < 86_400 => format!("{} h {:02} min", rounded / 3600, rounded % 3600 / 60),
+        _ if rounded % 86_400 < 3600 => format!("{} d", count(rounded / 86_400)),
+        _ => format!(
+            "{} d {} h",
+            count(rounded / 86_400),
+            rounded % 86_400 / 3600
+        ),
     }
 }
 
-/// Seconds as a `Duration` rounded to whole microseconds: zero for what is negative or not a
-/// number, the longest duration for what is too long. The rounding keeps results equal
-/// everywhere.
+/// Converts seconds to a `Duration`, rounded to microseconds so that results are equal on every
+/// machine. Negative values and NaN become zero, and large values saturate at 10^12 s.
 pub fn seconds(seconds: f64) -> Duration {
-    const LIMIT: f64 = 1e12;
+    const MAX_SECONDS: f64 = 1e12;
     if seconds.is_nan() || seconds <= 0.0 {
         return Duration::ZERO;
     }
-    Duration::from_micros((seconds.min(LIMIT) * 1e6 + 0.5).floor() as u64)
+    Duration::from_micros((seconds.min(MAX_SECONDS) * 1e6 + 0.5).floor() as u64)
 }
 
-/// User text as quoted in a message: never longer than a line.
+/// Trims user text and truncates it to 40 characters and an ellipsis, for quoting in a message.
 #[doc(hidden)]
-pub fn shown(text: &str) -> String {
-    const LONGEST: usize = 40;
+pub fn excerpt(text: &str) -> String {
+    const MAX_CHARS: usize = 40;
     let text = text.trim();
-    if text.chars().count() <= LONGEST {
+    if text.chars().count() <= MAX_CHARS {
         text.to_owned()
     } else {
-        text.chars().take(LONGEST).chain(['…']).collect()
+        text.chars().take(MAX_CHARS).chain(['…']).collect()
     }
 }

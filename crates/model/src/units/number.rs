@@ -1,11 +1,13 @@
 //! Parses numbers with decimals and thousands separators.
 //!
-//! A number is kept as its digits and the place of the point, so that nothing that was written
-//! is rounded before its unit is known.
+//! A number is stored as an integer and a count of decimal places, so it is not rounded before its
+//! unit is known.
 
-/// Marks that separate thousands and mean nothing else.
-const THOUSANDS: [char; 7] = [' ', '\u{a0}', '\u{2009}', '\u{202f}', '\'', '\u{2019}', '_'];
-/// Most digits that say anything about an amount: further ones after the point are left out.
+/// Characters that can only be thousands separators, unlike the point and the comma.
+const THOUSANDS_SEPARATORS: [char; 7] =
+    [' ', '\u{a0}', '\u{2009}', '\u{202f}', '\'', '\u{2019}', '_'];
+/// The maximum number of digits. Excess decimals are dropped, and a longer integer part is
+/// rejected.
 const MAX_DIGITS: u32 = 24;
 
 /// A number as it was written: `digits` divided by 10 to the power of `places`.
@@ -17,18 +19,18 @@ pub struct Decimal {
 }
 
 impl Decimal {
-    /// This number of things of which each is `unit` divided by `parts`, rounded to a whole
-    /// amount; `None`: that is too much.
-    pub(super) fn times(self, unit: u64, parts: u64) -> Option<u64> {
-        let divisor = u128::from(parts).checked_mul(10u128.checked_pow(self.places)?)?;
-        let product = self.digits.checked_mul(u128::from(unit))?;
+    /// Multiplies by `numerator / denominator` and rounds to the nearest integer. Returns `None` on
+    /// overflow, or if the result reaches [`AMOUNT_LIMIT`].
+    pub(super) fn times(self, numerator: u64, denominator: u64) -> Option<u64> {
+        let divisor = u128::from(denominator).checked_mul(10u128.checked_pow(self.places)?)?;
+        let product = self.digits.checked_mul(u128::from(numerator))?;
         let rounded = product.checked_add(divisor / 2)? / divisor;
         u64::try_from(rounded)
             .ok()
-            .filter(|amount| *amount < TOO_MUCH)
+            .filter(|amount| *amount < AMOUNT_LIMIT)
     }
 
-    /// The number; exact up to 15 digits.
+    /// Converts to a float, which preserves up to 15 digits.
     #[doc(hidden)]
     pub fn to_f64(self) -> f64 {
         let scale = (0..self.places).fold(1.0, |scale, _| scale * 10.0);
@@ -36,108 +38,112 @@ impl Decimal {
     }
 }
 
-/// What a text begins with.
+/// The result of parsing the number at the start of a text.
 #[derive(Debug, Clone, PartialEq)]
-pub(super) enum Begin<'a> {
-    /// A number, and what follows it.
+pub(super) enum LeadingNumber<'a> {
+    /// A number, and the rest of the text.
     Number(Decimal, &'a str),
-    /// Several numbers, or separators that do not stand where thousands are separated.
-    Several,
-    /// Something else.
-    Nothing,
+    /// Digits with whitespace that is not a valid thousands separator.
+    MultipleNumbers,
+    /// The text does not start with a valid number.
+    NotANumber,
 }
 
 /// Reads the number at the start of a text.
-pub(super) fn begin(text: &str) -> Begin<'_> {
+pub(super) fn parse_leading_number(text: &str) -> LeadingNumber<'_> {
     let text = text.trim();
-    let end = end_of_numbers(text);
+    let end = numeric_prefix_len(text);
     let (numbers, rest) = text.split_at(end);
     if !numbers.starts_with(|c: char| c.is_ascii_digit()) {
-        return Begin::Nothing;
+        return LeadingNumber::NotANumber;
     }
     match read_decimal(numbers) {
-        Some(number) => Begin::Number(number, rest.trim_start()),
-        None if numbers.contains(char::is_whitespace) => Begin::Several,
-        None => Begin::Nothing,
+        Some(number) => LeadingNumber::Number(number, rest.trim_start()),
+        None if numbers.contains(char::is_whitespace) => LeadingNumber::MultipleNumbers,
+        None => LeadingNumber::NotANumber,
     }
 }
 
-/// Where digits and what separates them end. A space belongs to them if a digit follows.
-fn end_of_numbers(text: &str) -> usize {
+/// Returns the length in bytes of the leading digits and separators, excluding trailing whitespace.
+fn numeric_prefix_len(text: &str) -> usize {
     let mut end = 0;
-    for (at, c) in text.char_indices() {
+    for (index, c) in text.char_indices() {
         if c.is_ascii_digit() || matches!(c, '.' | ',') {
-            end = at + c.len_utf8();
-        } else if !(c.is_whitespace() || THOUSANDS.contains(&c)) {
+            end = index + c.len_utf8();
+        } else if !(c.is_whitespace() || THOUSANDS_SEPARATORS.contains(&c)) {
             break;
         }
     }
     end
 }
 
-/// A decimal number written with a point or a comma, with or without separated thousands.
+/// Parses a decimal number with a point or a comma, and optional thousands separators.
 ///
-/// A single point or comma is the decimal one, unless it is a comma that separates thousands
-/// (`1,024`); with both present the last one is the decimal one. Spaces, apostrophes and
-/// underscores separate thousands, and only where thousands are: `1 024` is one number,
-/// `1024 1024` is none.
+/// A single point or comma is the decimal separator, unless it is a comma that groups thousands
+/// (`1,024`). If both appear, the last one is the decimal separator. Spaces, apostrophes and
+/// underscores are valid only between groups of three digits, so `1 024` is a number and `1024
+/// 1024` is not.
 #[doc(hidden)]
 pub fn read_decimal(text: &str) -> Option<Decimal> {
-    let last = text.rfind(['.', ',']);
-    let (whole, part) = match last {
+    let last_separator_index = text.rfind(['.', ',']);
+    let (integer, fraction) = match last_separator_index {
         None => (text, ""),
-        Some(at) => (&text[..at], &text[at + 1..]),
+        Some(index) => (&text[..index], &text[index + 1..]),
     };
-    let mark = last.and_then(|at| text[at..].chars().next());
-    // The last mark separates thousands, too: a comma before three digits, or one of several.
-    let is_thousands =
-        mark.is_some_and(|mark| (mark == ',' || whole.contains(mark)) && is_grouped(text));
+    let separator = last_separator_index.and_then(|index| text[index..].chars().next());
+    // The last separator also groups thousands if it is a comma or repeated, and the groups are
+    // valid.
+    let is_thousands = separator.is_some_and(|separator| {
+        (separator == ',' || integer.contains(separator)) && is_grouped(text)
+    });
     if is_thousands {
-        return decimal(text, "");
+        return decimal_from_parts(text, "");
     }
-    let is_twice = mark.is_some_and(|mark| whole.contains(mark));
-    if is_twice || !(is_plain(whole) || is_grouped(whole)) {
+    let is_repeated = separator.is_some_and(|separator| integer.contains(separator));
+    if is_repeated || !(is_digits(integer) || is_grouped(integer)) {
         return None;
     }
-    decimal(whole, part)
+    decimal_from_parts(integer, fraction)
 }
 
-/// Whether a text has nothing but digits.
-fn is_plain(text: &str) -> bool {
+/// Whether `text` consists of one or more ASCII digits.
+fn is_digits(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// Whether one mark separates thousands in a text: up to three digits, then always three.
+/// Whether `text` is an integer grouped by one kind of separator, with up to three digits in the
+/// first group and exactly three in the others.
 pub(super) fn is_grouped(text: &str) -> bool {
-    let Some(mark) = text.chars().find(|c| !c.is_ascii_digit()) else {
+    let Some(separator) = text.chars().find(|c| !c.is_ascii_digit()) else {
         return false;
     };
-    if !(matches!(mark, '.' | ',') || THOUSANDS.contains(&mark)) {
+    if !(matches!(separator, '.' | ',') || THOUSANDS_SEPARATORS.contains(&separator)) {
         return false;
     }
-    let mut groups = text.split(mark);
+    let mut groups = text.split(separator);
     let first = groups.next().unwrap_or_default();
-    let begins = is_plain(first) && first.len() <= 3 && !first.starts_with('0');
-    begins && groups.all(|group| is_plain(group) && group.len() == 3)
+    let is_first_group_valid = is_digits(first) && first.len() <= 3 && !first.starts_with('0');
+    is_first_group_valid && groups.all(|group| is_digits(group) && group.len() == 3)
 }
 
-/// The number with these digits before the point, whatever separates them, and those after it.
-fn decimal(whole: &str, part: &str) -> Option<Decimal> {
+/// Builds a number from the digits before and after the decimal separator. Separators in `integer`
+/// are ignored.
+fn decimal_from_parts(integer: &str, fraction: &str) -> Option<Decimal> {
     let mut number = Decimal {
         digits: 0,
         places: 0,
     };
-    let mut most = MAX_DIGITS;
-    for digit in whole.chars().filter_map(|c| c.to_digit(10)) {
+    let mut digit_budget = MAX_DIGITS;
+    for digit in integer.chars().filter_map(|c| c.to_digit(10)) {
         number.digits = number.digits * 10 + u128::from(digit);
-        // Zeros before the first digit say nothing.
+        // Leading zeros do not count against the limit.
         if number.digits > 0 {
-            most = most.checked_sub(1)?;
+            digit_budget = digit_budget.checked_sub(1)?;
         }
     }
-    for c in part.chars() {
+    for c in fraction.chars() {
         let digit = c.to_digit(10)?;
-        if number.places < most {
+        if number.places < digit_budget {
             number.digits = number.digits * 10 + u128::from(digit);
             number.places += 1;
         }
@@ -145,21 +151,21 @@ fn decimal(whole: &str, part: &str) -> Option<Decimal> {
     Some(number)
 }
 
-/// Amounts from this one on are refused: nothing that is planned comes near it.
-pub(super) const TOO_MUCH: u64 = 9_000_000_000_000_000_000;
+/// The exclusive upper limit for parsed amounts. No realistic plan comes near it.
+pub(super) const AMOUNT_LIMIT: u64 = 9_000_000_000_000_000_000;
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[track_caller]
-    fn check(text: &str, expect: f64) {
-        assert_eq!(read_decimal(text).map(Decimal::to_f64), Some(expect));
+    fn check(text: &str, expected: f64) {
+        assert_eq!(read_decimal(text).map(Decimal::to_f64), Some(expected));
     }
 
     #[test]
-    fn a_number_has_one_meaning() {
-        for (text, expect) in [
+    fn parses_decimal_and_thousands_separators() {
+        for (text, expected) in [
             ("1024", 1024.0),
             ("1,024", 1024.0),
             ("1.024", 1.024),
@@ -176,12 +182,12 @@ mod tests {
             ("12 345,5", 12_345.5),
             ("1.", 1.0),
         ] {
-            check(text, expect);
+            check(text, expected);
         }
     }
 
     #[test]
-    fn two_numbers_are_none() {
+    fn rejects_multiple_numbers_and_misplaced_separators() {
         for text in [
             "1024 1024",
             "1\u{a0}024 000",

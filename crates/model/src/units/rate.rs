@@ -3,58 +3,60 @@
 //! `B` is a byte and `b` a bit if the rest of the unit has the correct case. `mb/s` is ambiguous, so a field in bits
 //! reads it as bits, and a field in bytes rejects it. An amount such as `GB` is not a rate.
 
-/// What a unit says. Numbers are how many bits or bytes a second one of it is.
+/// The parsed unit of a data rate. Each number is the multiplier of the unit's prefix, such as 10^9
+/// for `G`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Said {
+pub(super) enum RateUnit {
     /// The text has no unit.
-    Nothing,
+    Missing,
     /// A prefix alone: `G`.
     Prefix(u64),
-    /// Bits, certainly: `Gbit/s`, `Gbps`, `GbE`.
+    /// Unambiguously bits: `Gbit/s`, `Gbps`, `GbE`.
     Bits(u64),
-    /// Bytes, certainly: `MB/s`.
+    /// Unambiguously bytes: `MB/s`.
     Bytes(u64),
-    /// Bits, if it was written with care: `mb/s`, `Gb`.
-    PerhapsBits(u64),
+    /// Bits, provided that the lowercase `b` is intentional: `mb/s`, `Gb`.
+    ProbablyBits(u64),
     /// An amount of bytes, not a speed: `GB`.
     Amount(u64),
-    /// Either: `GBPS`.
-    Unclear,
-    /// No unit of a speed.
+    /// Either bits or bytes: `GBPS`.
+    Ambiguous,
+    /// Not a unit of a data rate.
     Unknown,
 }
 
-/// Reads a unit that has no spaces in it.
-pub(super) fn said(unit: &str) -> Said {
+/// Parses a unit that contains no whitespace.
+pub(super) fn parse_rate_unit(unit: &str) -> RateUnit {
     let lower = unit.to_ascii_lowercase();
     match lower.as_str() {
-        "" => return Said::Nothing,
-        "gbe" | "ge" | "gige" => return Said::Bits(1_000_000_000),
-        "mbe" => return Said::Bits(1_000_000),
-        "tbe" => return Said::Bits(1_000_000_000_000),
+        "" => return RateUnit::Missing,
+        "gbe" | "ge" | "gige" => return RateUnit::Bits(1_000_000_000),
+        "mbe" => return RateUnit::Bits(1_000_000),
+        "tbe" => return RateUnit::Bits(1_000_000_000_000),
         _ => {}
     }
-    let (of, is_speed) = without_second(unit, &lower);
-    let (factor, thing) = prefix(of);
-    let is_careless = of.starts_with(['k', 'm', 'g', 't']);
-    match (thing, is_speed) {
-        ("", _) if factor > 1 => Said::Prefix(factor),
-        ("b", true) if !is_careless => Said::Bits(factor),
-        ("b", _) => Said::PerhapsBits(factor),
-        ("B", true) if unit.ends_with("PS") => Said::Unclear,
-        ("B", true) => Said::Bytes(factor),
-        ("B", false) => Said::Amount(factor),
-        _ => match (thing.to_ascii_lowercase().as_str(), is_speed) {
-            ("bit" | "bits", _) => Said::Bits(factor),
-            ("byte" | "bytes", true) => Said::Bytes(factor),
-            ("byte" | "bytes", false) => Said::Amount(factor),
-            _ => Said::Unknown,
+    let (data_unit, is_per_second) = strip_per_second(unit, &lower);
+    let (factor, base_unit) = split_prefix(data_unit);
+    let has_lowercase_prefix = data_unit.starts_with(['k', 'm', 'g', 't']);
+    match (base_unit, is_per_second) {
+        ("", _) if factor > 1 => RateUnit::Prefix(factor),
+        ("b", true) if !has_lowercase_prefix => RateUnit::Bits(factor),
+        ("b", _) => RateUnit::ProbablyBits(factor),
+        ("B", true) if unit.ends_with("PS") => RateUnit::Ambiguous,
+        ("B", true) => RateUnit::Bytes(factor),
+        ("B", false) => RateUnit::Amount(factor),
+        _ => match (base_unit.to_ascii_lowercase().as_str(), is_per_second) {
+            ("bit" | "bits", _) => RateUnit::Bits(factor),
+            ("byte" | "bytes", true) => RateUnit::Bytes(factor),
+            ("byte" | "bytes", false) => RateUnit::Amount(factor),
+            _ => RateUnit::Unknown,
         },
     }
 }
 
-/// The unit without what says that it is for each second, and whether anything does.
-fn without_second<'a>(unit: &'a str, lower: &str) -> (&'a str, bool) {
+/// Removes a suffix such as `/s`. Returns the rest, and whether there was such a suffix. `lower` is
+/// `unit` in lowercase.
+fn strip_per_second<'a>(unit: &'a str, lower: &str) -> (&'a str, bool) {
     const ENDINGS: [&str; 5] = ["/second", "persecond", "/sec", "/s", "ps"];
     let ending = ENDINGS.iter().find(|ending| lower.ends_with(*ending));
     match ending {
@@ -63,8 +65,9 @@ fn without_second<'a>(unit: &'a str, lower: &str) -> (&'a str, bool) {
     }
 }
 
-/// How many a prefix stands for, and what it stands before.
-fn prefix(unit: &str) -> (u64, &str) {
+/// Splits off a decimal or binary prefix. Returns its multiplier (1 if there is none) and the rest
+/// of the unit.
+fn split_prefix(unit: &str) -> (u64, &str) {
     const PREFIXES: [(&str, char, u32); 4] = [
         ("kilo", 'k', 1),
         ("mega", 'm', 2),
@@ -72,9 +75,9 @@ fn prefix(unit: &str) -> (u64, &str) {
         ("tera", 't', 4),
     ];
     let lower = unit.to_ascii_lowercase();
-    for (word, letter, power) in PREFIXES {
-        if lower.starts_with(word) {
-            return (1000u64.pow(power), &unit[word.len()..]);
+    for (name, letter, power) in PREFIXES {
+        if lower.starts_with(name) {
+            return (1000u64.pow(power), &unit[name.len()..]);
         }
         if lower.starts_with(letter) {
             let rest = &unit[1..];
@@ -87,8 +90,8 @@ fn prefix(unit: &str) -> (u64, &str) {
     (1, unit)
 }
 
-/// The units to choose from where one says neither bits nor bytes: `Gbit/s or GB/s`.
-pub(super) fn either(unit: &str) -> String {
+/// The alternatives to suggest for an ambiguous unit, such as `Gbit/s or GB/s`.
+pub(super) fn suggested_units(unit: &str) -> String {
     let prefix = match unit.chars().next().map(|c| c.to_ascii_uppercase()) {
         Some('K') => "k",
         Some('M') => "M",

@@ -1,43 +1,52 @@
 //! Effective settings that depend on other settings.
 
 use headroom::model::{HostGroup, Plan, PlatformId, StorageKind};
-use headroom::settings::NetworkInForce;
+use headroom::settings::EffectiveNetwork;
 use headroom::settings::host::host_reserve;
 use headroom::units::{DiskSpace, Memory};
 
-/// Two cache drives of 1.6 TB are 3.2 TB: 12.8 GiB of memory, beside what the host needs without them.
+/// Two cache drives of 1.6 TB total 3.2 TB, which adds 12.8 GiB to the host reserve.
 #[test]
-fn a_cache_takes_memory_of_its_host() {
+fn storage_cache_increases_host_reserve() {
     let host = HostGroup::new("hv01", Memory::from_gib(512), 32);
     let mut plan = Plan::empty("cache", PlatformId::HyperV2022);
-    let without = host_reserve(&plan, &host).value;
+    let base_reserve = host_reserve(&plan, &host).value;
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     plan.storage.cache = Some(DiskSpace::from_gigabytes(3_200));
-    let cache = Memory::from_kib(128 * (1 << 20) / 10);
-    assert_eq!(host_reserve(&plan, &host).value, without.plus(cache));
+    let cache_memory = Memory::from_kib(128 * (1 << 20) / 10);
+    assert_eq!(
+        host_reserve(&plan, &host).value,
+        base_reserve.plus(cache_memory)
+    );
     plan.storage.kind = Some(StorageKind::External);
-    assert_eq!(host_reserve(&plan, &host).value, without);
+    assert_eq!(host_reserve(&plan, &host).value, base_reserve);
 }
 
 /// ODIN for Azure Local: max(32 GB + 4 GB for each TB of cache, 8 % of memory, rounded up).
 #[test]
-fn azure_local_keeps_a_share_or_what_its_cache_takes() {
-    for (installed, cache, kept) in [(512, 0, 41), (512, 1, 41), (512, 4, 48), (1_024, 4, 82)] {
+fn azure_local_reserves_larger_of_share_and_cache_formula() {
+    for (installed, cache, expected_gib) in
+        [(512, 0, 41), (512, 1, 41), (512, 4, 48), (1_024, 4, 82)]
+    {
         let host = HostGroup::new("node", Memory::from_gib(installed), 32);
         let mut plan = Plan::empty("cache", PlatformId::AzureLocal);
         plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
         plan.storage.cache = Some(DiskSpace::from_gigabytes(cache * 1_000));
-        let found = host_reserve(&plan, &host).value;
-        assert_eq!(found, Memory::from_gib(kept), "{installed} GiB, {cache} TB");
+        let actual = host_reserve(&plan, &host).value;
+        assert_eq!(
+            actual,
+            Memory::from_gib(expected_gib),
+            "{installed} GiB, {cache} TB"
+        );
     }
 }
 
 #[test]
 fn ganeti_limits_the_bandwidth_and_downtime_of_a_migration() {
-    let network = NetworkInForce::of(&Plan::empty("defaults", PlatformId::Ganeti));
+    let network = EffectiveNetwork::from_plan(&Plan::empty("defaults", PlatformId::Ganeti));
     let cap = network.bandwidth_cap.value.unwrap();
     assert_eq!(cap.bytes_per_second(), 32 << 20);
     assert_eq!(network.downtime_limit.value.unwrap().as_millis(), 30);
-    let other = NetworkInForce::of(&Plan::empty("defaults", PlatformId::KvmPacemaker));
-    assert_eq!(other.bandwidth_cap.value, None);
+    let pacemaker = EffectiveNetwork::from_plan(&Plan::empty("defaults", PlatformId::KvmPacemaker));
+    assert_eq!(pacemaker.bandwidth_cap.value, None);
 }

@@ -1,6 +1,6 @@
 //! Every printed quantity parses back to the same value, and no text is ambiguous.
 
-use headroom::base::form_text::{Holder, doubt_about_memory};
+use headroom::base::form_text::{MemoryOwner, ambiguous_memory_warning};
 use headroom::model::{fresh_name, member_name};
 use headroom::units::{
     BitRate, ByteRate, CpuRatio, Megahertz, Memory, Percent, parse_bit_rate, parse_byte_rate,
@@ -8,20 +8,21 @@ use headroom::units::{
 };
 use proptest::prelude::*;
 
-/// Amounts of every size: few digits, round ones, and any.
+/// Generates round binary amounts, round decimal amounts and arbitrary ones, of every magnitude.
 fn amount() -> impl Strategy<Value = u64> {
-    let round = (0u64..5_000, 0u32..5).prop_map(|(some, power)| some * 1024u64.pow(power) / 8);
-    let decimal = (0u64..5_000, 0u32..15).prop_map(|(some, power)| some * 10u64.pow(power));
+    let round =
+        (0u64..5_000, 0u32..5).prop_map(|(mantissa, power)| mantissa * 1024u64.pow(power) / 8);
+    let decimal = (0u64..5_000, 0u32..15).prop_map(|(mantissa, power)| mantissa * 10u64.pow(power));
     prop_oneof![round, decimal, 0u64..9_000_000_000_000_000_000]
 }
 
-/// A number with its thousands separated in some way.
-fn grouped(number: u64, mark: &str) -> String {
+/// Formats `number` with `separator` between groups of three digits.
+fn group_thousands(number: u64, separator: &str) -> String {
     let digits = number.to_string();
     let mut text = String::new();
-    for (at, digit) in digits.chars().enumerate() {
-        if at > 0 && (digits.len() - at).is_multiple_of(3) {
-            text.push_str(mark);
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
+            text.push_str(separator);
         }
         text.push(digit);
     }
@@ -29,18 +30,18 @@ fn grouped(number: u64, mark: &str) -> String {
 }
 
 #[test]
-fn shares_are_rounded_to_the_nearest() {
-    assert_eq!(Percent::of(1, 32).to_string(), "3.13%");
-    assert_eq!(Percent::of(1, 3).to_string(), "33.3%");
-    assert_eq!(Percent::of(u64::MAX, u64::MAX), Percent::HUNDRED);
+fn percentages_round_to_nearest() {
+    assert_eq!(Percent::from_ratio(1, 32).to_string(), "3.13%");
+    assert_eq!(Percent::from_ratio(1, 3).to_string(), "33.3%");
+    assert_eq!(Percent::from_ratio(u64::MAX, u64::MAX), Percent::HUNDRED);
 }
 
 proptest! {
     #[test]
-    fn what_is_printed_is_read_back(amount in amount(), gib in any::<bool>()) {
+    fn exact_formatting_round_trips(amount in amount(), gib in any::<bool>()) {
         let memory = Memory::from_kib(amount);
-        let bare = if gib { Memory::from_gib(1) } else { Memory::from_mib(1) };
-        prop_assert_eq!(parse_memory(&memory.exact(), bare), Ok(memory));
+        let default_unit = if gib { Memory::from_gib(1) } else { Memory::from_mib(1) };
+        prop_assert_eq!(parse_memory(&memory.exact(), default_unit), Ok(memory));
         let bits = BitRate::from_bits_per_second(amount);
         prop_assert_eq!(parse_bit_rate(&bits.exact()), Ok(bits));
         let bytes = ByteRate::from_bytes_per_second(amount);
@@ -55,67 +56,67 @@ proptest! {
     }
 
     #[test]
-    fn memory_as_it_is_typed_is_printed_alike(whole in 1u64..100_000, part in 0u32..1_000) {
-        let text = match part {
-            0 => format!("{whole} GiB"),
-            _ => format!("{whole}.{part:03}").trim_end_matches('0').to_owned() + " GiB",
+    fn memory_is_formatted_as_entered(integer in 1u64..100_000, fraction in 0u32..1_000) {
+        let text = match fraction {
+            0 => format!("{integer} GiB"),
+            _ => format!("{integer}.{fraction:03}").trim_end_matches('0').to_owned() + " GiB",
         };
         let memory = parse_memory(&text, Memory::from_mib(1));
         prop_assert_eq!(memory.map(Memory::exact), Ok(text));
     }
 
     #[test]
-    fn separated_thousands_are_one_number_and_anything_else_is_none(
+    fn accepts_thousands_separators_but_rejects_two_numbers(
         number in 0u64..1_000_000_000_000,
-        mark in prop::sample::select(vec![",", " ", "'", "\u{a0}", "\u{202f}", "_"]),
+        separator in prop::sample::select(vec![",", " ", "'", "\u{a0}", "\u{202f}", "_"]),
         other in 0u64..1_000_000,
     ) {
-        let text = grouped(number, mark);
+        let text = group_thousands(number, separator);
         prop_assert_eq!(parse_count(&text), Ok(number));
         let gib = Memory::from_gib(1);
         prop_assert_eq!(parse_memory(&format!("{text} KiB"), gib), Ok(Memory::from_kib(number)));
-        // Two numbers, unless the second one could be three digits of the first.
+        // Two numbers are rejected, unless the second could be a thousands group of the first.
         if number > 999 || !(100..1_000).contains(&other) {
-            let two = format!("{number} {other} GiB");
-            prop_assert!(parse_memory(&two, gib).is_err(), "{}", two);
+            let two_numbers = format!("{number} {other} GiB");
+            prop_assert!(parse_memory(&two_numbers, gib).is_err(), "{}", two_numbers);
         }
     }
 
     #[test]
-    fn no_text_is_too_strange(text in "[0-9.,' _\u{a0}kKmMgGtTiIbBpPsS/e%:+-]{0,24}|\\PC{0,12}") {
+    fn parsers_never_panic(text in "[0-9.,' _\u{a0}kKmMgGtTiIbBpPsS/e%:+-]{0,24}|\\PC{0,12}") {
         let _ = parse_memory(&text, Memory::from_gib(1));
         let _ = parse_bit_rate(&text);
         let _ = parse_byte_rate(&text);
         let _ = parse_count(&text);
-        let _ = doubt_about_memory(&text, Holder::Host);
-        let _ = doubt_about_memory(&text, Holder::Vm);
+        let _ = ambiguous_memory_warning(&text, MemoryOwner::Host);
+        let _ = ambiguous_memory_warning(&text, MemoryOwner::Vm);
     }
 
     #[test]
-    fn a_speed_in_bytes_is_eight_times_one_in_bits(number in 1u64..10_000, prefix in "[MGT]") {
+    fn byte_rate_is_eight_times_bit_rate(number in 1u64..10_000, prefix in "[MGT]") {
         let bits = parse_bit_rate(&format!("{number} {prefix}bit/s"));
         let bytes = parse_bit_rate(&format!("{number} {prefix}B/s"));
-        let eight = bits.map(|rate| BitRate::from_bits_per_second(rate.bits_per_second() * 8));
-        prop_assert_eq!(bytes, eight);
+        let eightfold = bits.map(|rate| BitRate::from_bits_per_second(rate.bits_per_second() * 8));
+        prop_assert_eq!(bytes, eightfold);
         let amount = parse_bit_rate(&format!("{number} {prefix}B"));
         prop_assert!(amount.is_err());
     }
 
     #[test]
-    fn a_fresh_name_is_taken_by_no_member(
+    fn fresh_name_collides_with_no_existing_member(
         groups in prop::collection::vec(("(vm|esx|db|a0?)(0{0,2}[0-9]{0,2})", 0u32..30), 0..8),
-        like in "(vm|esx|db|a0?)(0{0,2}[0-9]{0,2})",
+        template in "(vm|esx|db|a0?)(0{0,2}[0-9]{0,2})",
         count in 1u32..12,
     ) {
         let taken = groups.iter().map(|(name, count)| (name.as_str(), *count));
-        let fresh = fresh_name(taken, &like, count);
+        let fresh = fresh_name(taken, &template, count);
         let members = |name: &str, count: u32| -> Vec<String> {
             (0..count).map(|index| member_name(name, count, index)).collect()
         };
-        let new = members(&fresh, count);
+        let new_members = members(&fresh, count);
         for (name, count) in &groups {
             for member in members(name, *count) {
-                prop_assert!(!new.contains(&member), "{} of {} is {}", member, name, fresh);
+                prop_assert!(!new_members.contains(&member), "{} of {} is {}", member, name, fresh);
             }
         }
     }

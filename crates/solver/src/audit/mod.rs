@@ -1,9 +1,10 @@
 //! Independent checker for placements and restart plans.
 //!
 //! It shares no code with the solvers. It sums the demands of single VMs in wide integers and
-//! checks each rule separately. Every placement from a solver is checked before it is shown. One
-//! that fails is withheld, and the result is undecided. Each check visits every VM once, so its
-//! cost is small.
+//! checks each rule separately. Each check visits every VM once, so its cost is small.
+//!
+//! Invariant: every placement from a solver is checked before it is shown. One that fails is
+//! withheld, and the result is undecided.
 
 mod spares;
 
@@ -21,17 +22,19 @@ use crate::cluster::{AfterFailure, Cluster, Dimension, HostIndex, Planned, UnitI
 pub enum Violation {
     /// The unit has no host.
     NotPlaced(UnitIndex),
-    /// The unit is on a host that failed, is out of service, or is none of its owners.
+    /// The unit is on a host that has failed, is out of service, or is not one of its allowed
+    /// hosts.
     Forbidden(UnitIndex, HostIndex),
-    /// The host carries more than it has room for.
+    /// The demand on the host exceeds its capacity in this dimension.
     Overfull(HostIndex, Dimension),
-    /// Two members of an anti-affinity group share the host, or the place that begins with it.
+    /// Two members of the named anti-affinity group share a host, fault domain or site. A domain or
+    /// site is identified by its first host.
     Together(HostIndex, String),
-    /// The plan moves a unit that did not have to move, or does not know.
+    /// The result moves or restarts a unit that must stay as it is, or lists a unit twice.
     Moved(UnitIndex),
-    /// The unit is apart from others that it must share a host with.
+    /// The unit is separated from the rest of its affinity group.
     Apart(UnitIndex),
-    /// No host that is kept empty can stand in for this one.
+    /// No spare can take over the VMs of this host.
     NoStandIn(HostIndex),
 }
 
@@ -58,38 +61,38 @@ impl fmt::Display for Violation {
 }
 
 /// The warning shown in place of a result that failed the check.
-pub fn withheld(what: &str, violation: &Violation) -> Problem {
+pub fn withheld(subject: &str, violation: &Violation) -> Problem {
     Problem::warning(
         code::RESULT_NOT_VERIFIED,
         Place::Plan,
         format!(
-            "{what} is not shown, because it failed Headroom's independent verification ({violation})."
+            "{subject} is not shown, because it failed Headroom's independent verification ({violation})."
         ),
         "Treat the result as undecided. Report this as a bug in Headroom, and attach the plan.",
     )
 }
 
-/// A VM that runs somewhere.
-struct Running {
+/// A running VM in the state being checked.
+struct RunningVm {
     unit: UnitIndex,
     vm: VmIndex,
     host: HostIndex,
-    /// Whether it needs its demand for a restart there.
+    /// Whether its restart demand applies instead of its running demand.
     is_restarted: bool,
-    /// Whether it comes there, rather than running there already.
+    /// Whether it is newly placed, moved or restarted on this host.
     arrives: bool,
 }
 
-/// Which VMs and hosts of a placement are judged.
+/// Selects the VMs and hosts to check.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Scope {
     /// All VMs and all hosts.
     All,
-    /// Only what arrives, and where it does: the user's own placement may break rules.
+    /// Only arriving VMs and their hosts, because the user's own placement may already break rules.
     Arriving,
 }
 
-/// Everything wrong with a placement of all units; empty: nothing.
+/// Returns all violations in a placement of all units. A valid placement has none.
 ///
 /// ```
 /// use headroom::audit;
@@ -128,43 +131,44 @@ pub fn planned(cluster: &Cluster, failures: u32, planned: &Planned) -> Vec<Viola
     let mut violations = placement(cluster, &planned.placement);
     for group in &cluster.apart {
         let mut units = group.units.iter();
-        let together = units
+        let first_host = units
             .next()
             .and_then(|unit| planned.placement.host_of(*unit));
-        let apart = units.find(|unit| planned.placement.host_of(**unit) != together);
-        violations.extend(apart.map(|unit| Violation::Apart(*unit)));
+        let separated = units.find(|unit| planned.placement.host_of(**unit) != first_host);
+        violations.extend(separated.map(|unit| Violation::Apart(*unit)));
     }
-    violations.extend(spares::spares(cluster, failures, planned));
+    violations.extend(spares::check_spares(cluster, failures, planned));
     violations
 }
 
-/// Everything wrong with what a placement adds to another one in which some units have no host,
-/// or with what it changes in it without need.
+/// Checks that `after` validly completes the partial placement `before`. Newly placed units must
+/// satisfy capacities and rules, and units that already had a host must not move.
 pub fn completed(cluster: &Cluster, before: &Placement, after: &Placement) -> Vec<Violation> {
     let mut violations = Vec::new();
     let mut running = Vec::with_capacity(cluster.vms.len());
     for unit in cluster.unit_indices() {
-        let (had, has) = (before.host_of(unit), after.host_of(unit));
-        if had.is_some() && had != has {
+        let (old_host, new_host) = (before.host_of(unit), after.host_of(unit));
+        if old_host.is_some() && old_host != new_host {
             violations.push(Violation::Moved(unit));
         }
-        if let Some(host) = has {
-            push_running(cluster, &mut running, unit, host, had.is_none());
+        if let Some(host) = new_host {
+            push_running(cluster, &mut running, unit, host, old_host.is_none());
         }
     }
     check_state(cluster, &[], &running, Scope::Arriving, &mut violations);
     violations
 }
 
+/// Appends the VMs of `unit` to `running`.
 fn push_running(
     cluster: &Cluster,
-    running: &mut Vec<Running>,
+    running: &mut Vec<RunningVm>,
     unit: UnitIndex,
     host: HostIndex,
     arrives: bool,
 ) {
     for vm in &cluster.units[unit].vms {
-        running.push(Running {
+        running.push(RunningVm {
             unit,
             vm: *vm,
             host,
@@ -179,20 +183,20 @@ fn push_running(
 pub struct Claimed<'a> {
     /// The hosts that fail.
     pub failed: &'a [HostIndex],
-    /// Where each lost unit restarts.
+    /// The new host of each restarted unit.
     pub restarts: &'a [(UnitIndex, HostIndex)],
-    /// Where surviving units are moved to.
+    /// The new host of each surviving unit that is moved.
     pub moves: &'a [(UnitIndex, HostIndex)],
-    /// VMs that may stay down, and do.
+    /// VMs that stay down or are shut down, as the policy permits.
     pub shed: &'a [VmIndex],
-    /// Whether everything that must restart is said to.
+    /// Whether the outcome claims that every required restart succeeds.
     pub all_restart: bool,
 }
 
-/// Everything wrong with what is said to happen after a failure; empty: nothing.
+/// Returns all violations in the claimed outcome of a failure.
 ///
-/// Every VM that must restart has a host, nothing else moves that need not or may not, and
-/// what stays down may do so.
+/// In a valid outcome, every VM that must restart has a host, only movable units move, and VMs stay
+/// down only if that is permitted.
 pub fn outcome(cluster: &Cluster, placement: &Placement, outcome: Claimed) -> Vec<Violation> {
     let mut violations = Vec::new();
     let running = running_after(cluster, placement, outcome, &mut violations);
@@ -224,15 +228,17 @@ pub fn restarts(cluster: &Cluster, placement: &Placement, outcome: Claimed) -> V
     violations
 }
 
+/// Returns the VMs that run after the claimed outcome. Forbidden moves and missing restarts are
+/// added to `violations`.
 fn running_after(
     cluster: &Cluster,
     placement: &Placement,
     outcome: Claimed,
     violations: &mut Vec<Violation>,
-) -> Vec<Running> {
-    let mut places: Vec<Option<HostIndex>> = vec![None; cluster.units.len()];
+) -> Vec<RunningVm> {
+    let mut targets: Vec<Option<HostIndex>> = vec![None; cluster.units.len()];
     for (unit, host) in outcome.restarts.iter().chain(outcome.moves) {
-        if places[*unit].replace(*host).is_some() {
+        if targets[*unit].replace(*host).is_some() {
             violations.push(Violation::Moved(*unit));
         }
     }
@@ -245,20 +251,20 @@ fn running_after(
         let Some(home) = placement.host_of(unit) else {
             continue;
         };
-        let lost = outcome.failed.contains(&home);
-        let place = places[unit];
-        if place.is_some() {
-            check_change(cluster, unit, lost, violations);
+        let host_failed = outcome.failed.contains(&home);
+        let target = targets[unit];
+        if target.is_some() {
+            check_change(cluster, unit, host_failed, violations);
         }
         for vm in &cluster.units[unit].vms {
-            let after = if is_shed[*vm] {
+            let destination = if is_shed[*vm] {
                 None
             } else {
-                after_failure(cluster, *vm, home, lost, place)
+                host_after_failure(cluster, *vm, home, host_failed, target)
             };
             let entry = &cluster.vms[*vm];
-            let (host, arrives) = match after {
-                Some(known) => known,
+            let (host, arrives) = match destination {
+                Some(destination) => destination,
                 None => {
                     let may_stay_down = if is_shed[*vm] {
                         entry.sheddable
@@ -271,11 +277,11 @@ fn running_after(
                     continue;
                 }
             };
-            running.push(Running {
+            running.push(RunningVm {
                 unit,
                 vm: *vm,
                 host,
-                is_restarted: lost,
+                is_restarted: host_failed,
                 arrives,
             });
         }
@@ -283,18 +289,18 @@ fn running_after(
     running
 }
 
-/// Where a VM runs after a failure, and whether it comes there; `None`: it stays
-/// down.
-fn after_failure(
+/// Returns the host of a VM after a failure and whether the VM is new there, or `None` if it stays
+/// down. `target` is the host to which the outcome assigns its unit.
+fn host_after_failure(
     cluster: &Cluster,
     vm: VmIndex,
     home: HostIndex,
-    lost: bool,
-    place: Option<HostIndex>,
+    host_failed: bool,
+    target: Option<HostIndex>,
 ) -> Option<(HostIndex, bool)> {
     let vm = &cluster.vms[vm];
-    match (lost, place) {
-        (true, place) => place
+    match (host_failed, target) {
+        (true, target) => target
             .filter(|_| vm.restarts || vm.restarts_if_room)
             .map(|host| (host, true)),
         (false, Some(host)) => Some((host, true)),
@@ -302,31 +308,37 @@ fn after_failure(
     }
 }
 
-/// Whether a unit is moved that may not be, or restarted although nothing of it restarts.
-fn check_change(cluster: &Cluster, unit: UnitIndex, lost: bool, violations: &mut Vec<Violation>) {
+/// Reports a unit that is moved although it is immovable, or restarted although none of its VMs
+/// restarts.
+fn check_change(
+    cluster: &Cluster,
+    unit: UnitIndex,
+    host_failed: bool,
+    violations: &mut Vec<Violation>,
+) {
     let vms = &cluster.units[unit].vms;
     let restarts = vms.iter().any(|vm| {
         let vm = &cluster.vms[*vm];
         vm.restarts || vm.restarts_if_room
     });
-    let wrong = if lost {
+    let is_forbidden = if host_failed {
         !restarts
     } else {
         !may_move(cluster, vms)
     };
-    if wrong {
+    if is_forbidden {
         violations.push(Violation::Moved(unit));
     }
 }
 
-/// Whether survivors that must share a host may be moved: that is permitted, and each of them
-/// that must keep running would also restart.
+/// Whether the VMs of a surviving unit may be moved. The policy must allow rearranging, and each VM
+/// must be restartable or sheddable.
 fn may_move(cluster: &Cluster, vms: &[VmIndex]) -> bool {
-    let stays = |vm: &VmIndex| {
+    let is_immovable = |vm: &VmIndex| {
         let vm = &cluster.vms[*vm];
         !vm.sheddable && !vm.restarts
     };
-    cluster.after_failure == AfterFailure::Rearrange && !vms.iter().any(stays)
+    cluster.after_failure == AfterFailure::Rearrange && !vms.iter().any(is_immovable)
 }
 
 /// All violations in a sequence of live migrations from the current placement. Each target must be
@@ -337,17 +349,17 @@ pub fn moves(
     from: &[HostIndex],
     steps: impl IntoIterator<Item = (UnitIndex, HostIndex)>,
 ) -> Vec<Violation> {
-    let mut at = from.to_vec();
+    let mut current_hosts = from.to_vec();
     let mut used = vec![[0i128; Dimension::COUNT]; cluster.hosts.len()];
     let mut members: BTreeMap<(HostIndex, u32), u32> = BTreeMap::new();
     for (unit, host) in cluster.unit_indices().zip(from) {
-        count_unit(cluster, unit, *host, 1, &mut used, &mut members);
+        tally_unit(cluster, unit, *host, 1, &mut used, &mut members);
     }
     let mut violations = Vec::new();
     for (unit, to) in steps {
-        let from = std::mem::replace(&mut at[unit], to);
-        count_unit(cluster, unit, from, -1, &mut used, &mut members);
-        count_unit(cluster, unit, to, 1, &mut used, &mut members);
+        let from = std::mem::replace(&mut current_hosts[unit], to);
+        tally_unit(cluster, unit, from, -1, &mut used, &mut members);
+        tally_unit(cluster, unit, to, 1, &mut used, &mut members);
         let capacity = &cluster.hosts[to].capacity;
         for dimension in Dimension::ALL {
             let d = dimension as usize;
@@ -361,11 +373,13 @@ pub fn moves(
                 violations.push(Violation::Forbidden(unit, to));
             }
             for group in &claim.exclusions {
-                let place = cluster.place_of(*group, to);
-                let alone = members.get(&(place, *group)).is_none_or(|count| *count < 2);
-                if cluster.is_hard(*group) && !alone {
+                let location = cluster.group_location(*group, to);
+                let is_alone = members
+                    .get(&(location, *group))
+                    .is_none_or(|count| *count < 2);
+                if cluster.is_hard(*group) && !is_alone {
                     let name = cluster.exclusion_groups[*group as usize].name.clone();
-                    violations.push(Violation::Together(place, name));
+                    violations.push(Violation::Together(location, name));
                 }
             }
         }
@@ -373,8 +387,9 @@ pub fn moves(
     violations
 }
 
-/// Counts a unit on a host, or once less.
-fn count_unit(
+/// Adds a unit to the tallies of a host (`sign` = 1) or removes it (`sign` = -1). `members` counts
+/// VMs by location and anti-affinity group.
+fn tally_unit(
     cluster: &Cluster,
     unit: UnitIndex,
     host: HostIndex,
@@ -384,18 +399,18 @@ fn count_unit(
 ) {
     for vm in &cluster.units[unit].vms {
         let claim = &cluster.vms[*vm].claim;
-        for (sum, need) in used[host].iter_mut().zip(claim.demand.0) {
-            *sum += sign * i128::from(need);
+        for (sum, amount) in used[host].iter_mut().zip(claim.demand.0) {
+            *sum += sign * i128::from(amount);
         }
         for group in &claim.exclusions {
-            let place = cluster.place_of(*group, host);
-            let count = members.entry((place, *group)).or_default();
+            let location = cluster.group_location(*group, host);
+            let count = members.entry((location, *group)).or_default();
             *count = count.saturating_add_signed(sign as i32);
         }
     }
 }
 
-/// Whether a host may run a VM when others have failed.
+/// Whether `host` is allowed to run `vm` after the `failed` hosts have failed.
 fn may_run(cluster: &Cluster, vm: VmIndex, host: HostIndex, failed: &[HostIndex]) -> bool {
     let allowed = cluster.vms[vm].claim.allowed;
     let allowed = allowed.map(|set| cluster.allowed_after(set, failed));
@@ -403,79 +418,85 @@ fn may_run(cluster: &Cluster, vm: VmIndex, host: HostIndex, failed: &[HostIndex]
         && allowed.is_none_or(|set| cluster.allowed_sets[set].contains(host))
 }
 
-/// Looks at what runs where.
+/// Checks the running VMs against allowed hosts, hard anti-affinity and capacity.
 fn check_state(
     cluster: &Cluster,
     failed: &[HostIndex],
-    running: &[Running],
+    running: &[RunningVm],
     scope: Scope,
     violations: &mut Vec<Violation>,
 ) {
     let mut used = vec![[0i128; Dimension::COUNT]; cluster.hosts.len()];
-    // Hosts that something comes to, and those on which something starts or has been moved to:
-    // there the platform keeps some memory free.
-    let mut arrived = vec![false; cluster.hosts.len()];
-    let mut started = vec![false; cluster.hosts.len()];
+    // A host has a start if it runs any VM that was not originally on it. Only such hosts must keep
+    // the platform's minimum of free memory.
+    let mut has_arrival = vec![false; cluster.hosts.len()];
+    let mut has_start = vec![false; cluster.hosts.len()];
     let mut members: Vec<(HostIndex, u32, bool)> = Vec::new();
-    for one in running {
-        let at = one.host.position();
-        let is_checked = one.arrives || scope == Scope::All;
-        arrived[at] |= one.arrives;
-        started[at] |= one.arrives || cluster.units[one.unit].home != Some(one.host);
-        if is_checked && (failed.contains(&one.host) || !may_run(cluster, one.vm, one.host, failed))
+    for instance in running {
+        let host_index = instance.host.position();
+        let is_checked = instance.arrives || scope == Scope::All;
+        has_arrival[host_index] |= instance.arrives;
+        has_start[host_index] |=
+            instance.arrives || cluster.units[instance.unit].home != Some(instance.host);
+        if is_checked
+            && (failed.contains(&instance.host)
+                || !may_run(cluster, instance.vm, instance.host, failed))
         {
-            violations.push(Violation::Forbidden(one.unit, one.host));
+            violations.push(Violation::Forbidden(instance.unit, instance.host));
         }
-        let vm = &cluster.vms[one.vm];
-        let demand = if one.is_restarted {
+        let vm = &cluster.vms[instance.vm];
+        let demand = if instance.is_restarted {
             &vm.to_restart
         } else {
             &vm.claim.demand
         };
-        for (sum, need) in used[at].iter_mut().zip(demand.0) {
-            *sum += i128::from(need);
+        for (sum, amount) in used[host_index].iter_mut().zip(demand.0) {
+            *sum += i128::from(amount);
         }
-        let groups = &cluster.vms[one.vm].claim.exclusions;
-        let place = |group: &u32| cluster.place_of(*group, one.host);
+        let groups = &cluster.vms[instance.vm].claim.exclusions;
+        let location_of = |group: &u32| cluster.group_location(*group, instance.host);
         members.extend(
             groups
                 .iter()
                 .filter(|group| cluster.is_hard(**group))
-                .map(|group| (place(group), *group, one.arrives)),
+                .map(|group| (location_of(group), *group, instance.arrives)),
         );
     }
-    check_groups(cluster, members, scope, violations);
-    for (at, sums) in used.iter().enumerate() {
-        if scope == Scope::Arriving && !arrived[at] {
+    check_anti_affinity(cluster, members, scope, violations);
+    for (host_index, sums) in used.iter().enumerate() {
+        if scope == Scope::Arriving && !has_arrival[host_index] {
             continue;
         }
-        let entry = &cluster.hosts[at];
+        let host = &cluster.hosts[host_index];
         for dimension in Dimension::ALL {
             let d = dimension as usize;
-            let mut room = i128::from(entry.capacity.0[d]);
-            if dimension == Dimension::Memory && !started[at] {
-                room += i128::from(entry.kept_free_at_start);
+            let mut capacity = i128::from(host.capacity.0[d]);
+            if dimension == Dimension::Memory && !has_start[host_index] {
+                capacity += i128::from(host.kept_free_at_start);
             }
-            if sums[d] > room {
-                violations.push(Violation::Overfull(HostIndex(at as u32), dimension));
+            if sums[d] > capacity {
+                violations.push(Violation::Overfull(HostIndex(host_index as u32), dimension));
             }
         }
     }
 }
 
-/// Looks at the members of anti-affinity groups in each place that they must not share.
-fn check_groups(
+/// Reports each location that has several members of one anti-affinity group. Each entry of
+/// `members` is `(location, group, arrives)`.
+fn check_anti_affinity(
     cluster: &Cluster,
     mut members: Vec<(HostIndex, u32, bool)>,
     scope: Scope,
     violations: &mut Vec<Violation>,
 ) {
     members.sort_unstable();
-    for same in members.chunk_by(|one, other| (one.0, one.1) == (other.0, other.1)) {
-        let counts = scope == Scope::All || same.iter().any(|(_, _, arrives)| *arrives);
-        if same.len() > 1 && counts {
-            let name = cluster.exclusion_groups[same[0].1 as usize].name.clone();
-            violations.push(Violation::Together(same[0].0, name));
+    for colocated in members.chunk_by(|a, b| (a.0, a.1) == (b.0, b.1)) {
+        let is_checked = scope == Scope::All || colocated.iter().any(|(_, _, arrives)| *arrives);
+        if colocated.len() > 1 && is_checked {
+            let name = cluster.exclusion_groups[colocated[0].1 as usize]
+                .name
+                .clone();
+            violations.push(Violation::Together(colocated[0].0, name));
         }
     }
 }

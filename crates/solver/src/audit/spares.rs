@@ -8,44 +8,46 @@ use crate::cluster::{Cluster, Dimension, HostIndex, Planned, Vm};
 
 type Amounts = [i128; Dimension::COUNT];
 
-/// What is wrong with the spares of a placement that survives by the spare-host theorem.
-pub(super) fn spares(cluster: &Cluster, failures: u32, planned: &Planned) -> Vec<Violation> {
-    // Where nothing has to fail, nothing has to be stood in for.
+/// Returns a violation for each host that no spare can replace, if the placement relies on the
+/// spare-host theorem (see [`crate::placement`]).
+pub(super) fn check_spares(cluster: &Cluster, failures: u32, planned: &Planned) -> Vec<Violation> {
+    // No spare is needed if the placement was tested directly, or if no host fails.
     if !planned.by_theorem || failures == 0 {
         return Vec::new();
     }
-    let hosts = cluster.hosts.len();
-    // What restarts of each host, and where all of that may run.
-    let mut loads: Vec<Amounts> = vec![[0; Dimension::COUNT]; hosts];
-    let mut restricted: Vec<Vec<usize>> = vec![Vec::new(); hosts];
-    // What stays on each host.
-    let mut stays: Vec<Amounts> = vec![[0; Dimension::COUNT]; hosts];
+    let host_count = cluster.hosts.len();
+    // For each host, the total demand and the allowed sets of its restartable VMs.
+    let mut restart_demand: Vec<Amounts> = vec![[0; Dimension::COUNT]; host_count];
+    let mut restrictions: Vec<Vec<usize>> = vec![Vec::new(); host_count];
+    // For each host, the demand of the VMs that keep running when another host fails.
+    let mut resident_demand: Vec<Amounts> = vec![[0; Dimension::COUNT]; host_count];
     let mut violations = Vec::new();
     for vm in &cluster.vms {
         let Some(host) = vm.unit.and_then(|unit| planned.placement.host_of(unit)) else {
             continue;
         };
-        let at = host.position();
+        let index = host.position();
         if !vm.sheddable {
-            add(&mut stays[at], &vm.claim.demand.0);
+            add(&mut resident_demand[index], &vm.claim.demand.0);
         }
         if vm.restarts {
-            add(&mut loads[at], &vm.to_restart.0);
-            note_set(&mut restricted[at], vm);
+            add(&mut restart_demand[index], &vm.to_restart.0);
+            record_allowed_set(&mut restrictions[index], vm);
         }
     }
-    for at in 0..hosts {
-        let host = HostIndex(at as u32);
-        let restarts = loads[at] != [0; Dimension::COUNT];
+    for index in 0..host_count {
+        let host = HostIndex(index as u32);
+        let has_restarts = restart_demand[index] != [0; Dimension::COUNT];
         let is_spare = planned.spares.contains(&host);
-        let takes = |spare: &HostIndex| {
-            let room = &cluster.hosts[*spare].capacity.0;
-            let kept = &stays[*spare];
-            let fits = (0..Dimension::COUNT).all(|d| loads[at][d] + kept[d] <= room[d].into());
-            let mut sets = restricted[at].iter();
+        let can_replace = |spare: &HostIndex| {
+            let capacity = &cluster.hosts[*spare].capacity.0;
+            let resident = &resident_demand[*spare];
+            let fits = (0..Dimension::COUNT)
+                .all(|d| restart_demand[index][d] + resident[d] <= capacity[d].into());
+            let mut sets = restrictions[index].iter();
             fits && sets.all(|set| cluster.allowed_sets[*set].contains(*spare))
         };
-        if restarts && (is_spare || !planned.spares.iter().any(takes)) {
+        if has_restarts && (is_spare || !planned.spares.iter().any(can_replace)) {
             violations.push(Violation::NoStandIn(host));
         }
     }
@@ -58,7 +60,7 @@ fn add(sums: &mut Amounts, amounts: &[i64; Dimension::COUNT]) {
     }
 }
 
-fn note_set(sets: &mut Vec<usize>, vm: &Vm) {
+fn record_allowed_set(sets: &mut Vec<usize>, vm: &Vm) {
     if let Some(set) = vm.claim.allowed
         && !sets.contains(&set)
     {

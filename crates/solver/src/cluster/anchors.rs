@@ -1,112 +1,120 @@
-//! Chooses the fault domain or site for VMs that must share one.
+//! Chooses the *anchor* of each affinity group that must share a fault domain or site, which is the
+//! location where the group runs.
 //!
-//! It is the one in service where most of them run. If that is unknown, it is the one with the most
-//! memory, preferring those where all of them may run. The rule thus becomes a set of allowed
-//! hosts, like possible owners. If all those hosts fail, the VMs restart together in the next
-//! domain or site.
+//! The anchor is the location in service where most members currently run. If that is unknown, it
+//! is the one with the most memory, preferring those where all members may run. The rule thus
+//! becomes a set of allowed hosts, like possible owners. If all hosts of the anchor fail, the VMs
+//! restart together in the next domain or site, the *fallback*.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::build::Builder;
-use super::sizing::counts;
+use super::sizing::is_counted;
 use super::{Cluster, Dimension, HostIndex};
 use crate::base::sorting::sort_by_key;
 use crate::model::{FailureUnit, VmGroup};
 
-/// Places of a group that are looked at: when no host of them is left, its VMs stay down.
-const MAX_PLACES: usize = 8;
+/// Maximum number of locations considered for a group. If all of them fail, its VMs stay down.
+const MAX_LOCATIONS: usize = 8;
 
-/// VMs that must share a place.
+/// VMs that must share a fault domain or site.
 #[derive(Default)]
-struct Together<'a> {
-    by: FailureUnit,
+struct LocationGroup<'a> {
+    scope: FailureUnit,
     vms: Vec<&'a VmGroup>,
-    /// How many of them run in each place.
-    run_in: BTreeMap<HostIndex, u64>,
+    /// The number of members that currently run in each location.
+    vms_per_location: BTreeMap<HostIndex, u64>,
 }
 
 impl Builder<'_> {
-    /// See [`Builder::anchors`].
+    /// Returns the anchor and then the fallbacks of each rule, for [`Builder::anchors`].
     pub(super) fn find_anchors(&self) -> BTreeMap<usize, Vec<HostIndex>> {
-        let mut groups: BTreeMap<usize, Together<'_>> = BTreeMap::new();
-        for (vm, rule) in self.plan.vms.iter().zip(&self.place_affinity) {
-            let Some(rule) = rule.filter(|_| counts(self.policy, vm)) else {
+        let mut groups: BTreeMap<usize, LocationGroup<'_>> = BTreeMap::new();
+        for (vm, rule) in self.plan.vms.iter().zip(&self.location_affinity) {
+            let Some(rule) = rule.filter(|_| is_counted(self.policy, vm)) else {
                 continue;
             };
-            let by = self.rules.all[rule].by;
+            let scope = self.rules.all[rule].by;
             let group = groups.entry(rule).or_default();
-            group.by = by;
+            group.scope = scope;
             group.vms.push(vm);
             for member in 0..vm.count {
-                let [home, ..] = self.by_state(self.named_host(vm, member));
+                let [home, ..] = self.split_by_state(self.current_host(vm, member));
                 if let Some(home) = home {
                     *group
-                        .run_in
-                        .entry(self.cluster.place_by(by, home))
+                        .vms_per_location
+                        .entry(self.cluster.location_of(scope, home))
                         .or_default() += 1;
                 }
             }
         }
         let anchors = groups.into_iter().map(|(rule, group)| {
-            let mut places = self.places_by_memory(group.by);
-            let may_run = |place: &HostIndex| {
+            let mut locations = self.locations_by_memory(group.scope);
+            let may_run = |location: &HostIndex| {
                 let mut vms = group.vms.iter();
-                vms.all(|vm| self.owns_in(vm, group.by, *place))
+                vms.all(|vm| self.has_owner_in(vm, group.scope, *location))
             };
-            places.sort_by_key(|place| !may_run(place));
-            let most = group
-                .run_in
+            locations.sort_by_key(|location| !may_run(location));
+            let majority = group
+                .vms_per_location
                 .iter()
-                .max_by_key(|(place, vms)| (**vms, Reverse(**place)));
-            if let Some((&most, _)) = most {
-                places.retain(|place| *place != most);
-                places.insert(0, most);
+                .max_by_key(|(location, vms)| (**vms, Reverse(**location)));
+            if let Some((&majority, _)) = majority {
+                locations.retain(|location| *location != majority);
+                locations.insert(0, majority);
             }
-            places.truncate(MAX_PLACES);
-            (rule, places)
+            locations.truncate(MAX_LOCATIONS);
+            (rule, locations)
         });
         anchors.collect()
     }
 
-    /// Whether a VM may run on a host of a place, as far as its possible owners say.
-    fn owns_in(&self, vm: &VmGroup, by: FailureUnit, place: HostIndex) -> bool {
+    /// Whether any possible owner of `vm` is in `location`.
+    fn has_owner_in(&self, vm: &VmGroup, scope: FailureUnit, location: HostIndex) -> bool {
         let owners = vm.usable_hosts();
-        let is_there = |host| self.cluster.place_by(by, host) == place;
+        let is_in_location = |host| self.cluster.location_of(scope, host) == location;
         owners.is_empty()
             || owners
                 .iter()
-                .any(|name| self.position(name).is_some_and(is_there))
+                .any(|name| self.host_index(name).is_some_and(is_in_location))
     }
 
-    /// The places with hosts in service, those with most memory first.
-    fn places_by_memory(&self, by: FailureUnit) -> Vec<HostIndex> {
-        let mut places: BTreeMap<HostIndex, i64> = BTreeMap::new();
+    /// The locations that have hosts in service, by descending memory capacity.
+    fn locations_by_memory(&self, scope: FailureUnit) -> Vec<HostIndex> {
+        let mut locations: BTreeMap<HostIndex, i64> = BTreeMap::new();
         for host in self.cluster.hosts_in_service() {
             let memory = self.cluster.host(host).capacity[Dimension::Memory];
-            *places.entry(self.cluster.place_by(by, host)).or_default() += memory;
+            *locations
+                .entry(self.cluster.location_of(scope, host))
+                .or_default() += memory;
         }
-        let mut places: Vec<(HostIndex, i64)> = places.into_iter().collect();
-        sort_by_key(&mut places, |(place, memory)| (Reverse(*memory), *place));
-        places.into_iter().map(|(place, _)| place).collect()
+        let mut locations: Vec<(HostIndex, i64)> = locations.into_iter().collect();
+        sort_by_key(&mut locations, |(location, memory)| {
+            (Reverse(*memory), *location)
+        });
+        locations
+            .into_iter()
+            .map(|(location, _)| location)
+            .collect()
     }
 }
 
 impl Cluster {
-    /// The hosts that take the place of an allowed set when these have failed: where the VMs of a group restart
-    /// together of whose common place no host is left.
+    /// Returns the allowed set that replaces `set` after the `failed` hosts have failed. It differs
+    /// from `set` only for an affinity group whose fault domain or site has no surviving host.
     pub fn allowed_after(&self, mut set: usize, failed: &[HostIndex]) -> usize {
-        let is_left = |host: HostIndex| self.host(host).in_service && !failed.contains(&host);
-        while let Some(refuge) = &self.allowed_sets[set].refuge
-            && !refuge.place.iter().any(is_left)
+        let is_surviving = |host: HostIndex| self.host(host).in_service && !failed.contains(&host);
+        while let Some(fallback) = &self.allowed_sets[set].fallback
+            && !fallback.location.iter().any(is_surviving)
         {
-            set = refuge.then;
+            set = fallback.allowed_set;
         }
         set
     }
 
-    /// Whether VMs that share a place go to another one when it has failed.
-    pub(crate) fn has_refuges(&self) -> bool {
-        self.allowed_sets.iter().any(|set| set.refuge.is_some())
+    /// Whether any affinity group moves to another fault domain or site when its own fails.
+    pub(crate) fn has_fallbacks(&self) -> bool {
+        self.allowed_sets.iter().any(|set| set.fallback.is_some())
     }
 }

@@ -6,38 +6,38 @@ use super::HostIndex;
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct HostSet {
     words: Vec<u64>,
-    /// Where VMs go that share a place with others, once no host of the place is left.
-    pub(super) refuge: Option<Box<Refuge>>,
+    /// The replacement for this set, if it belongs to a fault domain or site affinity rule.
+    pub(super) fallback: Option<Box<Fallback>>,
 }
 
-/// Where VMs go together when the place that they share has failed.
+/// The hosts on which an affinity group restarts after its whole fault domain or site has failed.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Refuge {
-    /// All hosts of the place that they share.
-    pub(super) place: HostSet,
-    /// The hosts that may run them then, a position in [`super::Cluster::allowed_sets`].
-    pub(super) then: usize,
+pub(super) struct Fallback {
+    /// All hosts of the group's location. The fallback applies when none of them survives.
+    pub(super) location: HostSet,
+    /// The replacement, as an index into [`super::Cluster::allowed_sets`].
+    pub(super) allowed_set: usize,
 }
 
 impl HostSet {
-    /// The empty set, for a cluster of `hosts` hosts.
-    pub fn none(hosts: usize) -> HostSet {
+    /// The empty set, for a cluster of `host_count` hosts.
+    pub fn none(host_count: usize) -> HostSet {
         HostSet {
-            words: vec![0; hosts.div_ceil(64)],
-            refuge: None,
+            words: vec![0; host_count.div_ceil(64)],
+            fallback: None,
         }
     }
 
-    /// The set of these hosts.
-    pub fn of(hosts: usize, members: impl IntoIterator<Item = HostIndex>) -> HostSet {
-        let mut set = HostSet::none(hosts);
+    /// The set of `members`, for a cluster of `host_count` hosts.
+    pub fn from_hosts(host_count: usize, members: impl IntoIterator<Item = HostIndex>) -> HostSet {
+        let mut set = HostSet::none(host_count);
         for host in members {
             set.insert(host);
         }
         set
     }
 
-    /// Adds a host; one that the cluster does not have is left out.
+    /// Adds a host. An index beyond the allocated bits is ignored.
     pub fn insert(&mut self, host: HostIndex) {
         if let Some(word) = self.words.get_mut(host.position() / 64) {
             *word |= 1 << (host.0 % 64);
@@ -55,13 +55,13 @@ impl HostSet {
     /// The first host of the set at this position or after it.
     #[inline(always)]
     pub fn first_from(&self, position: usize) -> Option<HostIndex> {
-        let mut at = position / 64;
-        let mut word = self.words.get(at)? & u64::MAX << (position % 64);
+        let mut word_index = position / 64;
+        let mut word = self.words.get(word_index)? & u64::MAX << (position % 64);
         while word == 0 {
-            at += 1;
-            word = *self.words.get(at)?;
+            word_index += 1;
+            word = *self.words.get(word_index)?;
         }
-        Some(HostIndex(at as u32 * 64 + word.trailing_zeros()))
+        Some(HostIndex(word_index as u32 * 64 + word.trailing_zeros()))
     }
 
     /// Whether every host of this set is in the other.
@@ -69,7 +69,7 @@ impl HostSet {
         self.words
             .iter()
             .zip(&other.words)
-            .all(|(own, theirs)| own & !theirs == 0)
+            .all(|(ours, theirs)| ours & !theirs == 0)
     }
 
     /// How many hosts are in the set.
@@ -98,11 +98,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn hosts_are_found_across_words() {
+    fn finds_hosts_across_word_boundaries() {
         let members = [0, 63, 64, 200].map(HostIndex);
-        let set = HostSet::of(256, members);
+        let set = HostSet::from_hosts(256, members);
         assert_eq!(set.iter().collect::<Vec<_>>(), members);
         assert_eq!(set.first_from(65), Some(HostIndex(200)));
-        assert_eq!([201, 256].map(|at| set.first_from(at)), [None, None]);
+        assert_eq!([201, 256].map(|index| set.first_from(index)), [None, None]);
     }
 }

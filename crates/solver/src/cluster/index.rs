@@ -16,7 +16,7 @@ macro_rules! index {
         pub struct $name(pub u32);
 
         impl $name {
-            /// The position as the standard library counts.
+            /// The index as a `usize`.
             #[inline]
             pub fn position(self) -> usize {
                 self.0 as usize
@@ -26,28 +26,28 @@ macro_rules! index {
         impl<T> Index<$name> for Vec<T> {
             type Output = T;
 
-            fn index(&self, at: $name) -> &T {
-                &self[at.position()]
+            fn index(&self, index: $name) -> &T {
+                &self[index.position()]
             }
         }
 
         impl<T> IndexMut<$name> for Vec<T> {
-            fn index_mut(&mut self, at: $name) -> &mut T {
-                &mut self[at.position()]
+            fn index_mut(&mut self, index: $name) -> &mut T {
+                &mut self[index.position()]
             }
         }
 
         impl<T> Index<$name> for [T] {
             type Output = T;
 
-            fn index(&self, at: $name) -> &T {
-                &self[at.position()]
+            fn index(&self, index: $name) -> &T {
+                &self[index.position()]
             }
         }
 
         impl<T> IndexMut<$name> for [T] {
-            fn index_mut(&mut self, at: $name) -> &mut T {
-                &mut self[at.position()]
+            fn index_mut(&mut self, index: $name) -> &mut T {
+                &mut self[index.position()]
             }
         }
     };

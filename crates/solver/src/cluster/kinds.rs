@@ -1,28 +1,33 @@
 //! Groups units with the same demand and the same allowed hosts into kinds.
 
-use super::build::{Builder, is_shed};
-use super::host_set::Refuge;
+use super::build::{Builder, is_sheddable};
+use super::host_set::Fallback;
 use super::sizing::{restart_demand, vm_demand};
 use super::{Claim, HostIndex, HostSet, Kind, KindIndex};
 use crate::base::sorting::sort_by;
 use crate::model::{RuleKind, VmGroup};
 
 impl Builder<'_> {
-    /// The kind of a VM, under the rules of its position in the plan. The probe VM has none.
+    /// The kind of a VM, with the rules of VM group `group`. For the probe VM, `group` is `None`.
     pub(super) fn kind_of(&mut self, vm: &VmGroup, group: Option<usize>) -> Kind {
         let running = Claim {
             demand: vm_demand(self.plan, self.policy, vm),
-            allowed: self.allowed_set(vm, group.and_then(|group| self.place_affinity[group])),
+            allowed: self.allowed_set(vm, group.and_then(|group| self.location_affinity[group])),
             exclusions: group.map_or_else(Vec::new, |group| self.exclusions_of(group)),
         };
         let restarting = Claim {
             demand: restart_demand(self.plan, self.policy, vm),
             ..running.clone()
         };
-        let sheddable = is_shed(self.policy, vm);
+        let sheddable = is_sheddable(self.policy, vm);
         let restarts = vm.restarts() && !sheddable;
-        let claim_if =
-            |yes: bool, claim: &Claim| if yes { claim.clone() } else { Claim::default() };
+        let claim_if = |condition: bool, claim: &Claim| {
+            if condition {
+                claim.clone()
+            } else {
+                Claim::default()
+            }
+        };
         Kind {
             restart: claim_if(restarts, &restarting),
             kept: claim_if(!sheddable, &running),
@@ -37,33 +42,45 @@ impl Builder<'_> {
         }
     }
 
-    /// The kind of a VM that is on this host now, with what binds it to hosts.
-    pub(super) fn restricted(&mut self, kind: &Kind, vm: &VmGroup, now: Option<HostIndex>) -> Kind {
-        match now {
-            Some(host) if vm.host_bound => self.bound(kind, host),
-            _ if !vm.copies_on.is_empty() => self.with_copies(kind, vm, now),
+    /// Restricts `kind` to the VM's current host if it is host-bound, or to the hosts with its
+    /// disks if they are replicated.
+    pub(super) fn restrict_to_hosts(
+        &mut self,
+        kind: &Kind,
+        vm: &VmGroup,
+        current_host: Option<HostIndex>,
+    ) -> Kind {
+        match current_host {
+            Some(host) if vm.host_bound => self.pin_to_host(kind, host),
+            _ if !vm.copies_on.is_empty() => self.restrict_to_replicas(kind, vm, current_host),
             _ => kind.clone(),
         }
     }
 
     /// The kind of a VM that cannot leave its host.
-    fn bound(&mut self, kind: &Kind, host: HostIndex) -> Kind {
-        let here = Some(self.intern(HostSet::of(self.cluster.hosts.len(), [host])));
+    fn pin_to_host(&mut self, kind: &Kind, host: HostIndex) -> Kind {
+        let only_host = Some(self.intern(HostSet::from_hosts(self.cluster.hosts.len(), [host])));
         let mut kind = kind.clone();
-        kind.running.allowed = here;
-        kind.most.allowed = here;
+        kind.running.allowed = only_host;
+        kind.most.allowed = only_host;
         if kind.kept != Claim::default() {
-            kind.kept.allowed = here;
+            kind.kept.allowed = only_host;
         }
         kind
     }
 
-    /// The kind of a VM that runs only where a copy of its disks is.
-    fn with_copies(&mut self, kind: &Kind, vm: &VmGroup, now: Option<HostIndex>) -> Kind {
-        let copies = vm.copies_on.iter().filter_map(|name| self.position(name));
-        let hosts: Vec<HostIndex> = copies.chain(now).collect();
-        let set = Some(self.intern(HostSet::of(self.cluster.hosts.len(), hosts)));
-        let there = Claim {
+    /// The kind of a VM that can run only on its current host or on a host with a replica of its
+    /// disks.
+    fn restrict_to_replicas(
+        &mut self,
+        kind: &Kind,
+        vm: &VmGroup,
+        current_host: Option<HostIndex>,
+    ) -> Kind {
+        let copies = vm.copies_on.iter().filter_map(|name| self.host_index(name));
+        let hosts: Vec<HostIndex> = copies.chain(current_host).collect();
+        let set = Some(self.intern(HostSet::from_hosts(self.cluster.hosts.len(), hosts)));
+        let replica_constraint = Claim {
             allowed: set,
             ..Claim::default()
         };
@@ -71,7 +88,7 @@ impl Builder<'_> {
             if *claim == Claim::default() {
                 claim.clone()
             } else {
-                self.both(claim, &there)
+                self.merge_claims(claim, &replica_constraint)
             }
         };
         Kind {
@@ -89,94 +106,109 @@ impl Builder<'_> {
         let rules = self.rules.indices_of(group).iter();
         let mut groups: Vec<u32> = rules
             .filter(|rule| self.rules.all[**rule].kind == RuleKind::AntiAffinity)
-            .map(|rule| self.exclusions.insert_full(*rule).0 as u32)
+            .map(|rule| self.exclusion_rules.insert_full(*rule).0 as u32)
             .collect();
         sort_by(&mut groups, Ord::cmp);
         groups
     }
 
-    fn allowed_set(&mut self, vm: &VmGroup, place_rule: Option<usize>) -> Option<usize> {
-        let (all, owners) = (self.cluster.hosts.len(), vm.usable_hosts());
-        let places = place_rule.and_then(|rule| {
-            let places = self.anchors.get(&rule)?;
-            Some((self.rules.all[rule].by, places.clone()))
+    /// Interns the hosts that a VM may use, given its possible owners, its vCPU count and its fault
+    /// domain or site affinity. Returns `None` if none of these restricts it.
+    fn allowed_set(&mut self, vm: &VmGroup, location_rule: Option<usize>) -> Option<usize> {
+        let (host_count, owners) = (self.cluster.hosts.len(), vm.usable_hosts());
+        let locations = location_rule.and_then(|rule| {
+            let locations = self.anchors.get(&rule)?;
+            Some((self.rules.all[rule].by, locations.clone()))
         });
-        let starts_everywhere = vm.vcpus <= self.taken_everywhere;
-        if owners.is_empty() && places.is_none() && starts_everywhere {
+        let starts_everywhere = vm.vcpus <= self.max_vcpus_everywhere;
+        if owners.is_empty() && locations.is_none() && starts_everywhere {
             return None;
         }
         let mut hosts: Vec<HostIndex> = if owners.is_empty() {
             self.cluster.host_indices().collect()
         } else {
-            let owners = owners.iter().filter_map(|name| self.position(name));
+            let owners = owners.iter().filter_map(|name| self.host_index(name));
             owners.collect()
         };
         hosts.retain(|host| vm.vcpus <= self.cluster.host(*host).most_vcpus);
-        let Some((by, places)) = places else {
-            return Some(self.intern(HostSet::of(all, hosts)));
+        let Some((scope, locations)) = locations else {
+            return Some(self.intern(HostSet::from_hosts(host_count, hosts)));
         };
-        // From the last place that is left to the one where they run.
-        let mut then = None;
-        for place in places.into_iter().rev() {
-            let is_there = |host: &HostIndex| self.cluster.place_by(by, *host) == place;
-            let there = self.cluster.host_indices().filter(is_there);
-            let place = HostSet::of(all, there);
-            let mut set = HostSet::of(all, hosts.iter().copied().filter(is_there));
-            set.refuge = then.map(|then| Box::new(Refuge { place, then }));
-            then = Some(self.intern(set));
+        // Build the fallback chain backward, from the last fallback to the group's own location.
+        let mut next_set = None;
+        for location in locations.into_iter().rev() {
+            let is_in_location =
+                |host: &HostIndex| self.cluster.location_of(scope, *host) == location;
+            let location_hosts = self.cluster.host_indices().filter(is_in_location);
+            let location = HostSet::from_hosts(host_count, location_hosts);
+            let mut set =
+                HostSet::from_hosts(host_count, hosts.iter().copied().filter(is_in_location));
+            set.fallback = next_set.map(|next_set| {
+                Box::new(Fallback {
+                    location,
+                    allowed_set: next_set,
+                })
+            });
+            next_set = Some(self.intern(set));
         }
-        then
+        next_set
     }
 
-    /// The hosts of both sets, and of both refuges.
-    fn common(&mut self, one: usize, other: usize) -> usize {
-        let (all, sets) = (self.cluster.hosts.len(), &self.allowed);
-        let hosts = sets[one].iter().filter(|host| sets[other].contains(*host));
-        let mut common = HostSet::of(all, hosts);
-        let refuge = |set: usize| sets[set].refuge.clone();
-        // VMs that share a host have the same sequence of places, so two refuges advance together.
-        let next = |set: usize| refuge(set).map_or(set, |refuge| refuge.then);
-        let (one_next, other_next) = (next(one), next(other));
-        let refuge = refuge(one).or_else(|| refuge(other));
-        common.refuge = refuge.map(|refuge| {
-            let then = self.common(one_next, other_next);
-            Box::new(Refuge { then, ..*refuge })
+    /// Interns the intersection of two allowed sets. Their fallbacks are intersected recursively.
+    fn intersect(&mut self, a: usize, b: usize) -> usize {
+        let (host_count, sets) = (self.cluster.hosts.len(), &self.allowed_sets);
+        let hosts = sets[a].iter().filter(|host| sets[b].contains(*host));
+        let mut intersection = HostSet::from_hosts(host_count, hosts);
+        let fallback_of = |set: usize| sets[set].fallback.clone();
+        // VMs that share a host have the same sequence of locations, so both chains advance
+        // together.
+        let next = |set: usize| fallback_of(set).map_or(set, |fallback| fallback.allowed_set);
+        let (a_next, b_next) = (next(a), next(b));
+        let fallback = fallback_of(a).or_else(|| fallback_of(b));
+        intersection.fallback = fallback.map(|fallback| {
+            let allowed_set = self.intersect(a_next, b_next);
+            Box::new(Fallback {
+                allowed_set,
+                ..*fallback
+            })
         });
-        self.intern(common)
+        self.intern(intersection)
     }
 
     pub(super) fn intern(&mut self, set: HostSet) -> usize {
-        self.allowed.insert_full(set).0
+        self.allowed_sets.insert_full(set).0
     }
 
+    /// Interns `kind` and returns its index.
     pub(super) fn kind_index(&mut self, kind: &Kind) -> KindIndex {
-        let known = self.kinds.get_index_of(kind);
-        let index = known.unwrap_or_else(|| self.kinds.insert_full(kind.clone()).0);
+        let existing = self.kinds.get_index_of(kind);
+        let index = existing.unwrap_or_else(|| self.kinds.insert_full(kind.clone()).0);
         KindIndex(index as u32)
     }
 
-    pub(super) fn both_kinds(&mut self, one: &Kind, other: &Kind) -> Kind {
+    /// The kind of a unit that contains the VMs of both kinds.
+    pub(super) fn merge_kinds(&mut self, a: &Kind, b: &Kind) -> Kind {
         Kind {
-            running: self.both(&one.running, &other.running),
-            restart: self.both(&one.restart, &other.restart),
-            kept: self.both(&one.kept, &other.kept),
-            least: self.both(&one.least, &other.least),
-            most: self.both(&one.most, &other.most),
-            restarts: one.restarts || other.restarts,
+            running: self.merge_claims(&a.running, &b.running),
+            restart: self.merge_claims(&a.restart, &b.restart),
+            kept: self.merge_claims(&a.kept, &b.kept),
+            least: self.merge_claims(&a.least, &b.least),
+            most: self.merge_claims(&a.most, &b.most),
+            restarts: a.restarts || b.restarts,
         }
     }
 
-    /// What two claims on the same host come to.
-    fn both(&mut self, one: &Claim, other: &Claim) -> Claim {
-        let mut demand = one.demand;
-        demand += other.demand;
-        let mut exclusions = one.exclusions.clone();
-        exclusions.extend(&other.exclusions);
+    /// Combines two claims on one host. Demands add up, and the constraints of both apply.
+    fn merge_claims(&mut self, a: &Claim, b: &Claim) -> Claim {
+        let mut demand = a.demand;
+        demand += b.demand;
+        let mut exclusions = a.exclusions.clone();
+        exclusions.extend(&b.exclusions);
         sort_by(&mut exclusions, Ord::cmp);
         exclusions.dedup();
-        let allowed = match (one.allowed, other.allowed) {
-            (Some(one), Some(other)) if one != other => Some(self.common(one, other)),
-            (one, other) => one.or(other),
+        let allowed = match (a.allowed, b.allowed) {
+            (Some(a), Some(b)) if a != b => Some(self.intersect(a, b)),
+            (a, b) => a.or(b),
         };
         Claim {
             demand,

@@ -8,11 +8,11 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use super::sizing::counts;
+use super::sizing::is_counted;
 use super::{Cluster, FailureUnit};
 use crate::base::sorting::sort_by_key;
 use crate::model::{Plan, PlatformId, ProbeVm, VmMemory};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::units::Memory;
 
 /// A limit of the platform, with its value.
@@ -45,23 +45,23 @@ impl PlatformLimit {
 
     /// The limit as a phrase, such as `1,000 VMs per cluster`.
     pub fn phrase(self) -> String {
-        let (most, noun) = match self {
-            PlatformLimit::VmsPerCluster(most) => (most, "VMs per cluster"),
-            PlatformLimit::DriveLetters(most) => (most, "VMs with a drive letter each"),
-            PlatformLimit::VcpusPerVm(most) => (most, "vCPUs per VM"),
-            PlatformLimit::MemoryPerVm(most) => return format!("{most} of memory per VM"),
-            PlatformLimit::VcpusPerHost(most) => (most, "running vCPUs per host"),
+        let (max, noun) = match self {
+            PlatformLimit::VmsPerCluster(max) => (max, "VMs per cluster"),
+            PlatformLimit::DriveLetters(max) => (max, "VMs with a drive letter each"),
+            PlatformLimit::VcpusPerVm(max) => (max, "vCPUs per VM"),
+            PlatformLimit::MemoryPerVm(max) => return format!("{max} of memory per VM"),
+            PlatformLimit::VcpusPerHost(max) => (max, "running vCPUs per host"),
         };
-        format!("{} {noun}", crate::units::count(most.into()))
+        format!("{} {noun}", crate::units::count(max.into()))
     }
 }
 
 /// The plan's values that the platform's limits apply to.
 #[derive(Debug, Clone, PartialEq)]
-pub(super) struct Limits {
+pub(super) struct LimitInputs {
     platform: PlatformId,
     /// VMs that run, or that count as running.
-    counted: u64,
+    counted_vms: u64,
     /// Drive letters, if each VM needs one.
     drive_letters: Option<u32>,
     /// The limit that some VM of the plan exceeds by itself.
@@ -69,22 +69,22 @@ pub(super) struct Limits {
     probe: ProbeVm,
     /// The vCPUs of a VM of each group.
     vcpus: Vec<u32>,
-    /// The running vCPUs that a host of each group supports; empty: no limit is known.
+    /// The running vCPUs that a host of each group supports. Empty if no limit is known.
     host_vcpus: Vec<u32>,
 }
 
-impl Limits {
-    pub(super) fn new(plan: &Plan, policy: &PolicyInForce, probe: ProbeVm) -> Limits {
-        let counted = plan.vms.iter().filter(|group| counts(policy, group));
+impl LimitInputs {
+    pub(super) fn new(plan: &Plan, policy: &EffectivePolicy, probe: ProbeVm) -> LimitInputs {
+        let counted_groups = plan.vms.iter().filter(|group| is_counted(policy, group));
         let letters = plan.platform_facts().drive_letters.value;
-        let running = plan.platform.sizes().running_vcpus.value;
-        // Without a number of threads, a core may have two.
+        let vcpu_limit = plan.platform.sizes().running_vcpus.value;
+        // If the thread count is not specified, assume two per core.
         let host_vcpus = plan.hosts.iter().filter_map(|host| {
-            Some(running?.on(host.threads.unwrap_or(host.cores.saturating_mul(2))))
+            Some(vcpu_limit?.limit_for(host.threads.unwrap_or(host.cores.saturating_mul(2))))
         });
-        Limits {
+        LimitInputs {
             platform: plan.platform,
-            counted: counted.map(|group| u64::from(group.count)).sum(),
+            counted_vms: counted_groups.map(|group| u64::from(group.count)).sum(),
             drive_letters: letters.filter(|_| plan.storage.drive_letter_per_vm == Some(true)),
             oversized: plan.vms.iter().find_map(|vm| {
                 let memory = match vm.memory {
@@ -103,8 +103,8 @@ impl Limits {
 /// The limit that a VM of this size exceeds.
 fn size_limit(platform: PlatformId, memory: Memory, vcpus: u32) -> Option<PlatformLimit> {
     let sizes = platform.sizes();
-    let by_vcpus = sizes.vcpus_per_vm.value.filter(|most| vcpus > *most);
-    let by_memory = sizes.memory_per_vm.value.filter(|most| memory > *most);
+    let by_vcpus = sizes.vcpus_per_vm.value.filter(|max| vcpus > *max);
+    let by_memory = sizes.memory_per_vm.value.filter(|max| memory > *max);
     let by_vcpus = by_vcpus.map(PlatformLimit::VcpusPerVm);
     by_vcpus.or(by_memory.map(PlatformLimit::MemoryPerVm))
 }
@@ -121,8 +121,8 @@ impl Cluster {
     }
 
     fn exceeded_after(&self, failures: u32) -> Option<PlatformLimit> {
-        let mut counts = self.vm_counts();
-        let by_count = counts.find(|(_, most, used)| used > most);
+        let mut counts = self.vm_count_limits();
+        let by_count = counts.find(|(_, max, used)| used > max);
         self.limits
             .oversized
             .or(by_count.map(|(limit, ..)| limit))
@@ -135,15 +135,16 @@ impl Cluster {
     /// The largest limit of running vCPUs of any host, if the hosts that remain after `failures` failures cannot
     /// run all VMs within their limits.
     pub(crate) fn exceeded_vcpus(&self, failures: u32) -> Option<u32> {
-        let most = self.largest_vcpu_limit(failures)?;
-        let sizes = self.vcpu_sizes();
-        let mut blocks = [1].into_iter().chain(sizes.keys().copied());
-        let is_exceeded = blocks.any(|block| self.free_blocks(&sizes, block, failures).is_none());
-        is_exceeded.then_some(most)
+        let max = self.largest_vcpu_limit(failures)?;
+        let sizes = self.vcpu_histogram();
+        let mut block_sizes = [1].into_iter().chain(sizes.keys().copied());
+        let is_exceeded =
+            block_sizes.any(|block_size| self.free_blocks(&sizes, block_size, failures).is_none());
+        is_exceeded.then_some(max)
     }
 
-    /// How many more VMs of the probe size the platform supports after `failures` failures, and the limit
-    /// that decides it; `None`: no limit is known.
+    /// Returns how many more probe VMs the platform supports after `failures` failures, and the
+    /// binding limit. `None` if no limit is known.
     pub(crate) fn more_vms_supported(&self, failures: u32) -> Option<(u32, PlatformLimit)> {
         let probe = self.limits.probe;
         let too_large = || size_limit(self.limits.platform, probe.memory, probe.vcpus);
@@ -151,41 +152,44 @@ impl Cluster {
             return Some((0, limit));
         }
         let by_count = self
-            .vm_counts()
-            .map(|(limit, most, used)| (most - used, limit));
-        let by_vcpus = self.largest_vcpu_limit(failures).and_then(|most| {
-            let sizes = self.vcpu_sizes();
-            let blocks = [1, probe.vcpus].into_iter().chain(sizes.keys().copied());
-            let each = blocks.filter_map(|block| {
-                let needed = u64::from(probe.vcpus.checked_div(block)?);
-                let free = self.free_blocks(&sizes, block, failures);
+            .vm_count_limits()
+            .map(|(limit, max, used)| (max - used, limit));
+        let by_vcpus = self.largest_vcpu_limit(failures).and_then(|max| {
+            let sizes = self.vcpu_histogram();
+            let block_sizes = [1, probe.vcpus].into_iter().chain(sizes.keys().copied());
+            let per_block_size = block_sizes.filter_map(|block_size| {
+                let needed = u64::from(probe.vcpus.checked_div(block_size)?);
+                let free = self.free_blocks(&sizes, block_size, failures);
                 free.map_or(Some(0), |free| free.checked_div(needed))
             });
-            Some((each.min()?, PlatformLimit::VcpusPerHost(most)))
+            Some((per_block_size.min()?, PlatformLimit::VcpusPerHost(max)))
         });
-        let (more, limit) = by_count.chain(by_vcpus).min_by_key(|(more, _)| *more)?;
-        Some((u32::try_from(more).unwrap_or(u32::MAX), limit))
+        let (extra_vms, limit) = by_count
+            .chain(by_vcpus)
+            .min_by_key(|(extra_vms, _)| *extra_vms)?;
+        Some((u32::try_from(extra_vms).unwrap_or(u32::MAX), limit))
     }
 
-    /// Each limit on the number of VMs, with its value and the VMs that count toward it.
-    fn vm_counts(&self) -> impl Iterator<Item = (PlatformLimit, u64, u64)> {
+    /// Each limit on the number of VMs, as `(limit, its value, VMs that count toward it)`.
+    fn vm_count_limits(&self) -> impl Iterator<Item = (PlatformLimit, u64, u64)> {
         let limits = &self.limits;
         let per_cluster = limits.platform.facts().vms_per_cluster.value;
-        let per_cluster = per_cluster.map(|most| {
+        let per_cluster = per_cluster.map(|max| {
             (
-                PlatformLimit::VmsPerCluster(most),
-                most.into(),
-                limits.counted,
+                PlatformLimit::VmsPerCluster(max),
+                max.into(),
+                limits.counted_vms,
             )
         });
-        let all = self.vms.len() as u64;
+        let vm_count = self.vms.len() as u64;
         let letters = limits
             .drive_letters
-            .map(|most| (PlatformLimit::DriveLetters(most), most.into(), all));
+            .map(|max| (PlatformLimit::DriveLetters(max), max.into(), vm_count));
         per_cluster.into_iter().chain(letters)
     }
 
-    /// `None` if running vCPUs are not limited, or if no host remains, which is a problem of its own.
+    /// The largest limit on running vCPUs among the hosts in service. `None` if there is no limit,
+    /// or if no host survives, which is reported separately.
     fn largest_vcpu_limit(&self, failures: u32) -> Option<u32> {
         let hosts = self.hosts.iter().filter(|host| host.in_service);
         let limits = hosts.filter_map(|host| self.limits.host_vcpus.get(host.group).copied());
@@ -195,7 +199,7 @@ impl Cluster {
     }
 
     /// The number of placed VMs with each positive number of vCPUs.
-    fn vcpu_sizes(&self) -> BTreeMap<u32, u64> {
+    fn vcpu_histogram(&self) -> BTreeMap<u32, u64> {
         let mut sizes = BTreeMap::new();
         let placed = self.vms.iter().filter(|vm| vm.unit.is_some());
         let vcpus = placed.filter_map(|vm| self.limits.vcpus.get(vm.group));
@@ -205,19 +209,25 @@ impl Cluster {
         sizes
     }
 
-    /// The blocks of `block` vCPUs that stay free after the worst failure; `None`: too few remain.
-    fn free_blocks(&self, sizes: &BTreeMap<u32, u64>, block: u32, failures: u32) -> Option<u64> {
-        let of_unit = |unit: &FailureUnit| -> u64 {
+    /// The number of blocks of `block_size` vCPUs that stay free after the worst failure, or `None`
+    /// if the VMs need more blocks than remain.
+    fn free_blocks(
+        &self,
+        sizes: &BTreeMap<u32, u64>,
+        block_size: u32,
+        failures: u32,
+    ) -> Option<u64> {
+        let blocks_in_unit = |unit: &FailureUnit| -> u64 {
             let groups = unit.hosts.iter().map(|host| self.host(*host).group);
             let limits = groups.filter_map(|group| self.limits.host_vcpus.get(group));
-            limits.map(|most| u64::from(most / block)).sum()
+            limits.map(|max| u64::from(max / block_size)).sum()
         };
-        let mut units: Vec<u64> = self.failure_units.iter().map(of_unit).collect();
-        sort_by_key(&mut units, |blocks| Reverse(*blocks));
-        let available: u64 = units.iter().skip(failures as usize).sum();
+        let mut unit_blocks: Vec<u64> = self.failure_units.iter().map(blocks_in_unit).collect();
+        sort_by_key(&mut unit_blocks, |blocks| Reverse(*blocks));
+        let available: u64 = unit_blocks.iter().skip(failures as usize).sum();
         let used = sizes
             .iter()
-            .map(|(vcpus, vms)| u64::from(vcpus / block) * vms);
+            .map(|(vcpus, vms)| u64::from(vcpus / block_size) * vms);
         available.checked_sub(used.sum())
     }
 }

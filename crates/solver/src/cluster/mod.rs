@@ -4,118 +4,126 @@
 //! is a nonnegative integer, that cluster-wide sums fit an `i64`, and that every index is valid.
 //! Groups are expanded to single hosts and VMs. VMs that must share a host are merged into one
 //! [`Unit`]. Equal units form a [`Kind`], because capacity depends only on kinds and counts.
+//!
+//! Other terms used throughout the solver:
+//!
+//! - A [`Claim`] is the demand and the constraints of a unit.
+//! - An *allowed set* is a set of hosts to which some units are restricted.
+//! - An *exclusion group* is an anti-affinity group.
+//! - A *location* is a host, a fault domain or a site, identified by its first host.
+//! - The *probe VM* is the VM size in which headroom is counted.
 
 use std::borrow::Cow;
 use std::hash::{Hash, Hasher};
 
 mod anchors;
 pub(crate) mod build;
-mod divided;
+mod current_placement;
 mod exclusion;
 mod failure_units;
+mod free_capacity;
 mod group_names;
 mod host_set;
 mod index;
 mod kinds;
 mod limits;
+mod move_restrictions;
+mod oversized_groups;
 mod placement;
 mod probe;
-mod rooms;
 mod rules;
 mod size;
 pub mod sizing;
 mod soft_affinity;
-mod staying;
 mod storage;
-mod today;
 mod voters;
 
 #[doc(hidden)]
 pub use exclusion::Clash;
 pub use exclusion::ExclusionGroup;
 pub(crate) use failure_units::failure_units;
+pub use free_capacity::FreeCapacity;
 pub use host_set::HostSet;
 pub use index::{HostIndex, KindIndex, UnitIndex, VmIndex};
 pub use limits::PlatformLimit;
 pub use placement::{Placement, Planned};
 #[doc(hidden)]
 pub use probe::{probe_vm, second_probe_vm};
-pub use rooms::Rooms;
 #[doc(hidden)]
 pub use rules::{PlanRules, Rule};
 pub use size::{Dimension, Size};
 pub use soft_affinity::SoftAffinity;
 pub use storage::{Holder, Storage};
 pub(crate) use voters::uses_votequorum;
-pub use voters::{Ballot, Stands, Voters, VotingUnit};
+pub use voters::{Ballot, Location, Voters, VotingUnit};
 
 pub use crate::model::{AfterFailure, FailureOrder, Priority};
 
-/// A checked plan in integers.
+/// A validated plan, expanded to single hosts and VMs with integer sizes.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Cluster {
     /// Every host, in the order of the plan.
     pub hosts: Vec<Host>,
     /// Every VM, in the order of the plan.
     pub vms: Vec<Vm>,
-    /// What is placed as a whole: a VM, or VMs that must share a host.
+    /// The items to place. Each is one VM, or several VMs that must share a host.
     pub units: Vec<Unit>,
-    /// Equal units.
+    /// The classes of interchangeable units.
     pub kinds: Vec<Kind>,
     /// The distinct sets of hosts that some unit is restricted to.
     pub allowed_sets: Vec<HostSet>,
     /// The anti-affinity groups, the hard ones first.
     pub exclusion_groups: Vec<ExclusionGroup>,
-    /// Whether every anti-affinity group applies even if a VM must stay down for it. If not, some still
-    /// may: see [`Cluster::is_hard`].
+    /// Whether every anti-affinity group is hard, meaning that it applies even if a VM must stay
+    /// down. If `false`, individual groups may still be hard (see [`Cluster::is_hard`]).
     pub exclusion_is_hard: bool,
     /// The number of hard anti-affinity groups if there are soft ones too, otherwise 0.
-    hard_among_soft: u32,
+    hard_groups_if_mixed: u32,
     /// The soft affinity rules. Hard ones are part of the units and their allowed hosts.
     pub soft_affinity: Vec<SoftAffinity>,
-    /// Which dimensions are limited, most telling first.
+    /// The dimensions that constrain placement, most important first.
     pub dimensions: Vec<Dimension>,
-    /// Failures to tolerate: k.
+    /// The number of failures to tolerate (k).
     pub failures: u32,
-    /// What fails as one: single hosts, or the hosts of a fault domain. Only hosts in service.
+    /// The sets of hosts that fail together. They contain only hosts in service.
     pub failure_units: Vec<FailureUnit>,
-    /// What fails as one, as the policy says.
+    /// Whether single hosts, fault domains or sites fail, according to the policy.
     pub failure_unit: crate::model::FailureUnit,
-    /// Who votes.
+    /// The quorum configuration.
     pub voters: Voters,
-    /// What holds the disks of the VMs; `None`: the plan does not say it.
+    /// The storage pools. Empty if no storage type is specified.
     pub storage: Vec<Storage>,
-    /// How failures follow one another.
+    /// Whether failures are simultaneous or sequential.
     pub failure_order: FailureOrder,
-    /// What may move after a failure.
+    /// Whether surviving VMs may be moved after a failure.
     pub after_failure: AfterFailure,
-    /// The kind of VM that headroom is counted in.
+    /// The kind of the probe VM.
     pub probe: KindIndex,
-    /// Units that must share a host and do not: they count one by one as they run now, and as
-    /// a whole of this kind where they are placed anew.
-    pub apart: Vec<Apart>,
-    /// The kind of a unit that needs nothing.
+    /// Affinity groups that currently run on several hosts. Their units count separately in the
+    /// current placement, and as one merged unit in a planned placement.
+    pub apart: Vec<SplitAffinityGroup>,
+    /// The kind with zero demand, given to units that were merged into another. Valid only if
+    /// `apart` is not empty.
     pub nothing: KindIndex,
-    /// For each kind, the one that its units count as while they are moved as they run: another
-    /// one where they need more to restart.
-    pub(crate) moved_as: Vec<KindIndex>,
-    limits: limits::Limits,
+    /// The result of [`Cluster::migration_kind`] for each kind.
+    pub(crate) migration_kinds: Vec<KindIndex>,
+    limits: limits::LimitInputs,
     host_groups: group_names::GroupNames,
     /// The suffix that host labels omit.
     hidden_domain: String,
     vm_groups: group_names::GroupNames,
 }
 
-/// Units that must share a host and do not.
+/// Units that must share a host but currently run on different hosts.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Apart {
-    /// The kind that they are as a whole.
+pub struct SplitAffinityGroup {
+    /// The kind of the unit that results from merging them.
     pub kind: KindIndex,
     /// The units.
     pub units: Vec<UnitIndex>,
 }
 
-impl Apart {
+impl SplitAffinityGroup {
     /// Whether its units share a host in this placement.
     pub fn is_joined_in(&self, placement: &Placement) -> bool {
         let mut hosts = self.units.iter().map(|unit| placement.host_of(*unit));
@@ -124,10 +132,10 @@ impl Apart {
     }
 }
 
-/// Hosts that fail as one.
+/// Hosts that fail together.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FailureUnit {
-    /// The fault domain's name; `None`: a host that fails alone.
+    /// The name of the fault domain or site, or `None` for a single host.
     pub name: Option<String>,
     /// The hosts, ascending.
     pub hosts: Vec<HostIndex>,
@@ -150,19 +158,21 @@ pub struct Host {
     pub group: usize,
     /// Position in that group.
     pub member: u32,
-    /// Room for VMs, after all reserves; zero when the host is not in service.
+    /// The capacity available to VMs, after all reserves. Zero if the host is not in service.
     pub capacity: Size,
-    /// Memory in KiB that only VMs may use which run there already: what the platform keeps free at a start.
+    /// Memory in KiB that the platform requires to stay free when a VM starts. It is not part of
+    /// `capacity`, but VMs that already run on the host may grow into it.
     pub kept_free_at_start: i64,
-    /// How many vCPUs a VM has at most that starts there.
+    /// The maximum number of vCPUs of a VM that can start on this host.
     pub most_vcpus: u32,
-    /// Whether VMs may run there.
+    /// Whether the host can run VMs.
     pub in_service: bool,
-    /// The first host of its fault domain: itself, if it is in none.
+    /// The first host of its fault domain, or the host itself if it has none.
     pub fault_domain: HostIndex,
-    /// The first host of its site: itself, if it is in none.
+    /// The first host of its site, or the host itself if it has none.
     pub site: HostIndex,
-    /// The number of its kind of processor: VMs that run move to hosts of the same kind, and to those without one.
+    /// Its CPU compatibility class. Running VMs can migrate only within a class. `None` is
+    /// compatible with every class.
     pub processor: Option<u32>,
 }
 
@@ -173,32 +183,33 @@ pub struct Vm {
     pub group: usize,
     /// Position in that group.
     pub member: u32,
-    /// What it claims of its host while it runs, overhead included.
+    /// Its demand and constraints while it runs, including overhead.
     pub claim: Claim,
-    /// What it needs to restart: never less than while it runs.
+    /// Its restart demand, which is never below its running demand.
     pub to_restart: Size,
-    /// Where it runs now, if known and in service.
+    /// Its current host, if that host is known and in service.
     pub home: Option<HostIndex>,
-    /// The host in maintenance that it runs on still, and has to leave.
+    /// Its current host, if that host is in maintenance. The VM must migrate.
     pub leaves: Option<HostIndex>,
-    /// The host that it was on and that is off: it has to start on another one.
+    /// Its last host, if that host is offline. The VM must start elsewhere.
     pub off: Option<HostIndex>,
     /// Whether it must be restarted when its host fails.
     pub restarts: bool,
-    /// Whether it may stay down after a failure, or be shut down to make room.
+    /// Whether it may stay down after a failure, or be shut down to free capacity.
     pub sheddable: bool,
-    /// Whether it restarts when its host fails and there is room, although it may stay down.
+    /// Whether it restarts on a best-effort basis, that is, only if capacity remains.
     pub restarts_if_room: bool,
-    /// Whether it is stopped, and only has to find room to be started.
+    /// Whether it is stopped, and so only needs the capacity to start.
     pub is_stopped: bool,
-    /// Whether it moves while it runs, or saved: then it needs such a processor as it has.
+    /// Whether it migrates live or with saved state, which requires a compatible CPU.
     pub moves_running: bool,
-    /// Whether only some hosts have a copy of its disks, which changes places with them when it moves.
+    /// Whether its disks are replicated to specific hosts only. When the VM moves, the replica and
+    /// the original swap roles.
     pub has_copies: bool,
-    /// Which are restarted first.
+    /// Its restart priority.
     pub priority: Priority,
-    /// The unit that it belongs to; `None`: stopped and not counted, or every host that may run it is
-    /// out of service and it stays down.
+    /// The unit that it belongs to. `None` if it is stopped and not counted, or if it stays down
+    /// because all its allowed hosts are out of service.
     pub unit: Option<UnitIndex>,
 }
 
@@ -209,40 +220,41 @@ pub struct Unit {
     pub kind: KindIndex,
     /// Its VMs.
     pub vms: Vec<VmIndex>,
-    /// Where it runs now, if known and in service.
+    /// Its current host, if that host is known and in service.
     pub home: Option<HostIndex>,
-    /// The host in maintenance that it runs on still, and has to leave.
+    /// Its current host, if that host is in maintenance. The unit must migrate.
     pub leaves: Option<HostIndex>,
-    /// The host that it was on and that is off: it has to start on another one.
+    /// Its last host, if that host is offline. The unit must start elsewhere.
     pub off: Option<HostIndex>,
-    /// Hosts to be preferred, best first.
+    /// Its preferred hosts, best first.
     pub preferred: Vec<HostIndex>,
 }
 
-/// What equal units have in common.
+/// A class of interchangeable units, described by the claims of one unit.
 ///
-/// While they run, VMs may need less than to restart (dynamic memory), never more. So for what
-/// restarts of a unit: `least` ≤ `restart` ≤ `most`, and `running` ≤ `most`.
+/// With dynamic memory, a VM may need less to run than to restart, but never more. The demands
+/// therefore satisfy `least` ≤ `restart` ≤ `most` and `running` ≤ `most`.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Kind {
-    /// What the unit claims of a host while all of it runs.
+    /// The claim while all VMs of the unit run.
     pub running: Claim,
-    /// What the part of it claims that must be restarted when its host fails.
+    /// The claim of the VMs that must restart when the unit's host fails, at their restart demand.
     pub restart: Claim,
-    /// What the part of it claims that keeps running when another host fails: less than all
-    /// of it where VMs of low priority may be shut down.
+    /// The claim of the VMs that keep running when another host fails. It excludes low-priority VMs
+    /// that may be shut down.
     pub kept: Claim,
-    /// What the part of it that restarts claims after a failure at least, whether it was lost
-    /// or not: as much as while it runs.
+    /// The claim of the restartable VMs at their running demand. This is a lower bound after any
+    /// failure, whether or not the unit's own host failed.
     pub least: Claim,
-    /// What is enough both to run and to restart all of it at once: an empty host can stand in for
-    /// one whose units have that room.
+    /// An upper bound that covers both running and restarting. If units are packed with this claim,
+    /// an empty host of the same size can replace their host.
     pub most: Claim,
-    /// Whether any of it must be restarted after a failure.
+    /// Whether any VM of the unit must restart after a failure.
     pub restarts: bool,
 }
 
-/// The other claims follow from these two for nearly all units, and each VM of a plan is looked up.
+/// Hashes only two claims for speed, because every VM of a plan is looked up. They determine the
+/// other claims for nearly all units.
 impl Hash for Kind {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.running.hash(state);
@@ -250,20 +262,20 @@ impl Hash for Kind {
     }
 }
 
-/// The resources that a VM or a unit uses on its host.
+/// The demand and the placement constraints of a VM or a unit.
 #[derive(Debug, Clone, Eq, Default)]
 pub struct Claim {
-    /// Room.
+    /// The resources needed.
     pub demand: Size,
-    /// To be one of these hosts, a position in [`Cluster::allowed_sets`]; `None`: any host.
+    /// The allowed hosts, as an index into [`Cluster::allowed_sets`]. `None` allows any host.
     pub allowed: Option<usize>,
-    /// That no other member of these groups is there, or in the place around it that they must
-    /// not share: positions in [`Cluster::exclusion_groups`], ascending.
+    /// The anti-affinity groups, as ascending indices into [`Cluster::exclusion_groups`].
     pub exclusions: Vec<u32>,
 }
 
-/// Each VM of a plan is compared with others, and hardly any has groups. The comparison of two empty lists
-/// is left to no `memcmp`: where that loads with a mask, an address of nothing costs 80 ns.
+/// Compares `exclusions` by element to avoid `memcmp`. Every VM of a plan is compared, and most
+/// lists are empty. A `memcmp` that uses masked loads takes 80 ns on the dangling pointer of an
+/// empty `Vec`.
 impl PartialEq for Claim {
     fn eq(&self, other: &Claim) -> bool {
         self.demand == other.demand
@@ -279,15 +291,15 @@ impl Hash for Claim {
 }
 
 impl Vm {
-    /// The host that it is on now, in service or not, if that is known.
-    pub fn now(&self) -> Option<HostIndex> {
+    /// The VM's host if it is known, whether or not that host is in service.
+    pub fn current_host(&self) -> Option<HostIndex> {
         self.home.or(self.leaves).or(self.off)
     }
 }
 
 impl Unit {
-    /// The host that it is on now, in service or not, if that is known.
-    pub fn now(&self) -> Option<HostIndex> {
+    /// The unit's host if it is known, whether or not that host is in service.
+    pub fn current_host(&self) -> Option<HostIndex> {
         self.home.or(self.leaves).or(self.off)
     }
 }
@@ -323,7 +335,7 @@ impl Cluster {
         names.join(" + ")
     }
 
-    /// Every host's position.
+    /// The indices of all hosts.
     pub fn host_indices(&self) -> impl Iterator<Item = HostIndex> + use<> {
         (0..self.hosts.len() as u32).map(HostIndex)
     }
@@ -334,7 +346,7 @@ impl Cluster {
             .filter(|host| self.hosts[*host].in_service)
     }
 
-    /// Every unit's position.
+    /// The indices of all units.
     pub fn unit_indices(&self) -> impl Iterator<Item = UnitIndex> + use<> {
         (0..self.units.len() as u32).map(UnitIndex)
     }
@@ -363,8 +375,8 @@ impl Cluster {
         self.kind(self.unit(unit).kind)
     }
 
-    /// The host that units of a kind cannot leave, where that is so: they have no other, and
-    /// no part of them restarts.
+    /// The host to which units of this kind are pinned. A unit is pinned if it has exactly one
+    /// allowed host and none of its VMs restarts.
     pub fn bound_to(&self, kind: KindIndex) -> Option<HostIndex> {
         let kind = self.kind(kind);
         let set = kind.running.allowed.filter(|_| !kind.restarts)?;
@@ -374,7 +386,7 @@ impl Cluster {
 
     /// The cluster with each set of units that must share a host merged into its first unit. The
     /// others have zero demand.
-    pub fn together(&self) -> Cow<'_, Cluster> {
+    pub fn with_merged_affinity(&self) -> Cow<'_, Cluster> {
         if self.apart.is_empty() {
             return Cow::Borrowed(self);
         }
@@ -395,15 +407,16 @@ impl Cluster {
         Cow::Owned(cluster)
     }
 
-    /// The cluster in which those units are one that must share a host and do in this placement;
-    /// `None`: none come together there.
-    pub fn together_in(&self, placement: &Placement) -> Option<Cluster> {
+    /// Like [`Cluster::with_merged_affinity`], but merges only the split groups that share a host
+    /// in `placement`. Returns `None` if there are none.
+    pub fn with_affinity_merged_in(&self, placement: &Placement) -> Option<Cluster> {
         let mut cluster = self.clone();
         cluster.apart.retain(|group| group.is_joined_in(placement));
-        (!cluster.apart.is_empty()).then(|| cluster.together().into_owned())
+        (!cluster.apart.is_empty()).then(|| cluster.with_merged_affinity().into_owned())
     }
 
-    /// The cluster in which preferred owners are the only ones, as long as nothing fails.
+    /// Returns a copy in which units may run only on their preferred hosts. Restarts are not
+    /// restricted. Returns `None` if no unit has a preference.
     pub fn with_preferences(&self) -> Option<Cluster> {
         if self.units.iter().all(|unit| unit.preferred.is_empty()) {
             return None;
@@ -411,17 +424,21 @@ impl Cluster {
         let mut cluster = self.clone();
         for unit in &mut cluster.units {
             let mut kind = self.kind(unit.kind).clone();
-            let allowed = |host: &HostIndex| self.is_allowed(&kind.running, *host);
-            let preferred = unit.preferred.iter().copied().filter(allowed);
-            let set = HostSet::of(self.hosts.len(), preferred);
+            let is_allowed = |host: &HostIndex| self.is_allowed(&kind.running, *host);
+            let preferred = unit.preferred.iter().copied().filter(is_allowed);
+            let set = HostSet::from_hosts(self.hosts.len(), preferred);
             if !set.is_empty() {
-                let before = unit.kind;
-                kind.running.allowed = Some(position_of(&mut cluster.allowed_sets, set));
+                let original = unit.kind;
+                kind.running.allowed = Some(find_or_push(&mut cluster.allowed_sets, set));
                 kind.most.allowed = kind.running.allowed;
-                unit.kind = KindIndex(position_of(&mut cluster.kinds, kind) as u32);
-                if unit.kind.position() == cluster.moved_as.len() {
-                    let moved_as = Some(self.moved_as(before)).filter(|kind| *kind != before);
-                    cluster.moved_as.push(moved_as.unwrap_or(unit.kind));
+                unit.kind = KindIndex(find_or_push(&mut cluster.kinds, kind) as u32);
+                // A newly added kind needs its entry in `migration_kinds`.
+                if unit.kind.position() == cluster.migration_kinds.len() {
+                    let migration_kind =
+                        Some(self.migration_kind(original)).filter(|kind| *kind != original);
+                    cluster
+                        .migration_kinds
+                        .push(migration_kind.unwrap_or(unit.kind));
                 }
             }
         }
@@ -445,19 +462,25 @@ impl Cluster {
         kind.restarts && kind.kept == kind.least
     }
 
-    /// The kind that units of this kind count as while they are moved as they run.
+    /// The kind to use for a unit that migrates instead of restarting. It differs from `kind` only
+    /// if the restart demand exceeds the running demand.
     #[doc(hidden)]
-    pub fn moved_as(&self, kind: KindIndex) -> KindIndex {
-        self.moved_as.get(kind.position()).copied().unwrap_or(kind)
+    pub fn migration_kind(&self, kind: KindIndex) -> KindIndex {
+        self.migration_kinds
+            .get(kind.position())
+            .copied()
+            .unwrap_or(kind)
     }
 
-    /// Whether some units need more to restart than to go on running.
-    pub(crate) fn some_need_more_to_restart(&self) -> bool {
-        let kinds = (0..self.moved_as.len() as u32).map(KindIndex);
-        kinds.into_iter().any(|kind| self.moved_as(kind) != kind)
+    /// Whether any kind needs more to restart than to run.
+    pub(crate) fn has_higher_restart_demand(&self) -> bool {
+        let kinds = (0..self.migration_kinds.len() as u32).map(KindIndex);
+        kinds
+            .into_iter()
+            .any(|kind| self.migration_kind(kind) != kind)
     }
 
-    /// Whether any VM must be restarted after a failure: without one there is nothing to be survived.
+    /// Whether any VM must restart after a failure. If none must, capacity is trivially sufficient.
     pub fn must_restart_any(&self) -> bool {
         self.vms.iter().any(|vm| vm.restarts)
     }
@@ -467,7 +490,7 @@ impl Cluster {
         self.vms.iter().any(|vm| vm.sheddable)
     }
 
-    /// Whether a claim permits a host, by possible owners and the host's state.
+    /// Whether `host` is in service and in the claim's allowed set.
     pub fn is_allowed(&self, claim: &Claim, host: HostIndex) -> bool {
         self.host(host).in_service
             && claim
@@ -476,13 +499,13 @@ impl Cluster {
     }
 }
 
-/// Where a thing is in a list, at the end if it is new.
-fn position_of<T: PartialEq>(list: &mut Vec<T>, thing: T) -> usize {
-    match list.iter().position(|known| *known == thing) {
+/// Returns the index of `item`, appending it first if it is absent.
+fn find_or_push<T: PartialEq>(items: &mut Vec<T>, item: T) -> usize {
+    match items.iter().position(|existing| *existing == item) {
         Some(position) => position,
         None => {
-            list.push(thing);
-            list.len() - 1
+            items.push(item);
+            items.len() - 1
         }
     }
 }

@@ -9,26 +9,27 @@ use super::{Cluster, HostIndex, UnitIndex};
 pub struct Placement(pub Vec<Option<HostIndex>>);
 
 impl Placement {
-    /// Where the user's VMs run now.
+    /// The current placement, as the plan specifies it.
     pub fn given(cluster: &Cluster) -> Placement {
         Placement(cluster.units.iter().map(|unit| unit.home).collect())
     }
 
-    /// Where a unit runs.
+    /// The host of a unit, or `None` if it is unplaced.
     #[inline]
     pub fn host_of(&self, unit: UnitIndex) -> Option<HostIndex> {
         self.0.get(unit.position()).copied().flatten()
     }
 }
 
-/// A placement that survives every loss of k hosts.
+/// A placement that survives every failure of k hosts.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Planned {
-    /// Where each unit lives.
+    /// The host of each unit.
     pub placement: Placement,
-    /// Hosts that are kept empty for it; empty: the VMs are spread over all hosts.
+    /// The hosts that are kept empty as spares. If there are none, the VMs are spread over all
+    /// hosts.
     pub spares: Vec<HostIndex>,
-    /// Whether it survives by the spare-host theorem: then all VMs of a failed host restart
-    /// together on a spare of its own.
+    /// Whether survival follows from the spare-host theorem (see [`crate::placement`]). If so, each
+    /// failed host has its own spare, on which all its VMs restart.
     pub by_theorem: bool,
 }

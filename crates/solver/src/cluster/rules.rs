@@ -1,6 +1,9 @@
 //! The affinity and anti-affinity rules of a plan, resolved into one list.
 //!
-//! A rule comes from `rules[]`, or from the `affinity` or `antiAffinity` field of its VMs.
+//! A rule comes from `rules[]`, or from the `affinity` or `antiAffinity` field of its VMs. Hard
+//! affinity rules that overlap are merged with union-find.
+//!
+//! Invariant: after merging, a VM group has at most one hard affinity rule per scope.
 
 use crate::base::Lookup;
 use crate::model::{FailureUnit, Plan, RuleKind};
@@ -12,7 +15,7 @@ pub struct Rule<'a> {
     pub name: &'a str,
     /// Whether its VMs run together or separately.
     pub kind: RuleKind,
-    /// What its VMs share, or must not share.
+    /// The rule's scope, which is a host, a fault domain or a site.
     pub by: FailureUnit,
     /// Whether it applies even if a VM must stay down for it.
     pub is_hard: bool,
@@ -39,20 +42,20 @@ pub struct PlanRules<'a> {
     /// The rules of `rules[]` in their order, then those from VM fields.
     pub all: Vec<Rule<'a>>,
     /// For each VM group, the positions of its rules in `all`.
-    of_group: Vec<Vec<usize>>,
+    rules_by_group: Vec<Vec<usize>>,
     /// For each VM group, whether it has members.
     has_members: Vec<bool>,
 }
 
 impl<'a> PlanRules<'a> {
     /// Resolves the rules of a plan.
-    pub fn of(plan: &'a Plan) -> PlanRules<'a> {
+    pub fn from_plan(plan: &'a Plan) -> PlanRules<'a> {
         let platform_default = plan.platform_facts().anti_affinity_is_hard.value;
-        let separates = plan
+        let anti_affinity_is_hard = plan
             .policy
             .anti_affinity_is_hard
             .unwrap_or(platform_default);
-        let is_hard_by_default = |kind| kind == RuleKind::Affinity || separates;
+        let is_hard_by_default = |kind| kind == RuleKind::Affinity || anti_affinity_is_hard;
         let mut all = Vec::new();
         let mut declared: Lookup<&str, usize> = Lookup::default();
         for (index, rule) in plan.rules.iter().enumerate() {
@@ -66,11 +69,12 @@ impl<'a> PlanRules<'a> {
                 declared: Some(index),
             });
         }
+        // Maps (is affinity, name) to the index in `all`.
         let mut from_fields: Lookup<(bool, &str), usize> = Lookup::default();
-        let mut of_group = Vec::with_capacity(plan.vms.len());
+        let mut rules_by_group = Vec::with_capacity(plan.vms.len());
         for (group, vm) in plan.vms.iter().enumerate() {
-            let named = vm.rules.iter();
-            let mut own: Vec<usize> = named
+            let rule_names = vm.rules.iter();
+            let mut group_rules: Vec<usize> = rule_names
                 .filter_map(|name| declared.get(name.as_str()).copied())
                 .collect();
             for (name, kind, by) in [
@@ -96,76 +100,77 @@ impl<'a> PlanRules<'a> {
                         declared: None,
                     });
                 }
-                own.push(index);
+                group_rules.push(index);
             }
             // A name that a VM lists twice counts once.
-            own.retain(|index| {
+            group_rules.retain(|index| {
                 let groups = &mut all[*index].groups;
                 let is_new = groups.last() != Some(&group);
                 groups.extend(is_new.then_some(group));
                 is_new
             });
-            of_group.push(own);
+            rules_by_group.push(group_rules);
         }
         PlanRules {
             all,
-            of_group,
+            rules_by_group,
             has_members: plan.vms.iter().map(|vm| vm.count > 0).collect(),
         }
     }
 
     /// The rules of a VM group.
-    pub fn of_vm(&self, group: usize) -> impl Iterator<Item = &Rule<'a>> {
+    pub fn for_vm_group(&self, group: usize) -> impl Iterator<Item = &Rule<'a>> {
         self.indices_of(group).iter().map(|index| &self.all[*index])
     }
 
     /// The positions in [`PlanRules::all`] of the rules of a VM group.
     pub fn indices_of(&self, group: usize) -> &[usize] {
-        self.of_group.get(group).map_or(&[], Vec::as_slice)
+        self.rules_by_group.get(group).map_or(&[], Vec::as_slice)
     }
 
     /// Merges the hard affinity rules of one scope that share a VM.
     ///
     /// Returns for each VM group the first rule of its merged set, if it is in one. VMs that share a host
     /// also share its fault domain and site, so host rules link the rules of those scopes too.
-    pub fn merged_affinity(&self, by: FailureUnit) -> Vec<Option<usize>> {
-        let links = |index: &usize| {
+    pub fn merged_affinity(&self, scope: FailureUnit) -> Vec<Option<usize>> {
+        let is_linking = |index: &usize| {
             let rule = &self.all[*index];
-            let has_scope = rule.by == by || rule.by == FailureUnit::Host;
+            let has_scope = rule.by == scope || rule.by == FailureUnit::Host;
             rule.kind == RuleKind::Affinity && rule.is_hard && has_scope
         };
-        if !(0..self.all.len()).any(|index| links(&index)) {
-            return vec![None; self.of_group.len()];
+        if !(0..self.all.len()).any(|index| is_linking(&index)) {
+            return vec![None; self.rules_by_group.len()];
         }
-        let linking = |group: usize| self.indices_of(group).iter().copied().filter(links);
+        let linking_rules =
+            |group: usize| self.indices_of(group).iter().copied().filter(is_linking);
         let mut parents: Vec<usize> = (0..self.all.len()).collect();
-        for group in (0..self.of_group.len()).filter(|group| self.has_members[*group]) {
-            for (one, other) in linking(group).zip(linking(group).skip(1)) {
-                let (one, other) = (root(&mut parents, one), root(&mut parents, other));
-                parents[other] = one;
+        for group in (0..self.rules_by_group.len()).filter(|group| self.has_members[*group]) {
+            for (a, b) in linking_rules(group).zip(linking_rules(group).skip(1)) {
+                let (a, b) = (find_root(&mut parents, a), find_root(&mut parents, b));
+                parents[b] = a;
             }
         }
-        let mut first: Vec<Option<usize>> = vec![None; self.all.len()];
-        for index in (0..self.all.len()).filter(links) {
-            if self.all[index].by == by {
-                first[root(&mut parents, index)].get_or_insert(index);
+        let mut first_rule_by_root: Vec<Option<usize>> = vec![None; self.all.len()];
+        for index in (0..self.all.len()).filter(is_linking) {
+            if self.all[index].by == scope {
+                first_rule_by_root[find_root(&mut parents, index)].get_or_insert(index);
             }
         }
-        (0..self.of_group.len())
-            .map(|group| first[root(&mut parents, linking(group).next()?)])
+        (0..self.rules_by_group.len())
+            .map(|group| first_rule_by_root[find_root(&mut parents, linking_rules(group).next()?)])
             .collect()
     }
 
     /// For each VM group, the merged rule that keeps it in one fault domain, or else in one site.
-    pub fn merged_place_affinity(&self) -> Vec<Option<usize>> {
+    pub fn merged_location_affinity(&self) -> Vec<Option<usize>> {
         let domains = self.merged_affinity(FailureUnit::FaultDomain).into_iter();
-        let both = domains.zip(self.merged_affinity(FailureUnit::Site));
-        both.map(|(domain, site)| domain.or(site)).collect()
+        let pairs = domains.zip(self.merged_affinity(FailureUnit::Site));
+        pairs.map(|(domain, site)| domain.or(site)).collect()
     }
 }
 
 /// Union-find lookup with path halving.
-fn root(parents: &mut [usize], mut index: usize) -> usize {
+fn find_root(parents: &mut [usize], mut index: usize) -> usize {
     while parents[index] != index {
         parents[index] = parents[parents[index]];
         index = parents[index];

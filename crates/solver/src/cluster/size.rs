@@ -17,11 +17,11 @@ pub enum Dimension {
     Megahertz,
     /// Number of VMs.
     Vms,
-    /// Parts of GPUs, or whole ones.
+    /// GPU partitions, or whole GPUs.
     GpuParts,
 }
 
-/// A demand or a room: one integer for each [`Dimension`].
+/// A demand or a capacity, with one integer for each [`Dimension`].
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize,
 )]
@@ -31,7 +31,7 @@ impl Dimension {
     /// How many dimensions there are.
     pub const COUNT: usize = 5;
 
-    /// All dimensions, most telling first.
+    /// All dimensions, most important first.
     pub const ALL: [Dimension; Dimension::COUNT] = [
         Dimension::Memory,
         Dimension::Vcpus,
@@ -40,7 +40,7 @@ impl Dimension {
         Dimension::GpuParts,
     ];
 
-    /// What the dimension is called in a sentence.
+    /// The dimension's name for use in a sentence.
     pub fn noun(self) -> &'static str {
         match self {
             Dimension::Memory => "memory",
@@ -51,7 +51,7 @@ impl Dimension {
         }
     }
 
-    /// An amount of this dimension with its unit.
+    /// Formats an amount of this dimension with its unit.
     pub fn show(self, amount: i64) -> String {
         let amount = amount.max(0) as u64;
         match self {
@@ -72,42 +72,42 @@ impl Dimension {
 }
 
 impl Size {
-    /// The size of nothing: 0 in each dimension.
+    /// Zero in every dimension.
     pub const ZERO: Size = Size([0; Dimension::COUNT]);
 
-    /// Whether this fits into `room` in every dimension.
+    /// Whether this fits into `capacity` in every dimension.
     #[inline(always)]
-    pub fn fits(&self, room: &Size) -> bool {
-        let ([a, b, c, d, e], [f, g, h, i, j]) = (&self.0, &room.0);
+    pub fn fits(&self, capacity: &Size) -> bool {
+        let ([a, b, c, d, e], [f, g, h, i, j]) = (&self.0, &capacity.0);
         a <= f && b <= g && c <= h && d <= i && e <= j
     }
 
-    /// Whether both are equal, for a search that asks millions of times: comparing the memory of two arrays of
-    /// five takes a call.
+    /// Equality for hot loops. It avoids the `memcmp` call that `==` makes for an array of five.
     #[inline(always)]
     pub fn is_same(&self, other: &Size) -> bool {
         let pairs = self.0.iter().zip(&other.0);
-        pairs.fold(0, |differ, (one, other)| differ | (one ^ other)) == 0
+        pairs.fold(0, |difference, (a, b)| difference | (a ^ b)) == 0
     }
 
-    /// The number of times that this fits into `room`, up to `most`. A zero size fits `most` times.
+    /// The number of times that this fits into `capacity`, up to `max_count`. A zero size fits
+    /// `max_count` times.
     #[inline]
-    pub fn times_in(&self, room: &Size, most: u32) -> u32 {
-        let mut times = i64::from(most);
+    pub fn times_in(&self, capacity: &Size, max_count: u32) -> u32 {
+        let mut times = i64::from(max_count);
         for d in 0..Dimension::COUNT {
-            let (need, free) = (self.0[d], room.0[d]);
-            if free < need.max(0) {
+            let (demand, free) = (self.0[d], capacity.0[d]);
+            if free < demand.max(0) {
                 return 0;
             }
-            // Dividing takes longest, and mostly all fit.
-            if need > 0 && need.saturating_mul(times) > free {
-                times = free / need;
+            // Division is slow, and usually unnecessary because all copies fit.
+            if demand > 0 && demand.saturating_mul(times) > free {
+                times = free / demand;
             }
         }
         times.max(0) as u32
     }
 
-    /// This size `count` times.
+    /// Multiplies this size by `count`, saturating on overflow.
     #[inline]
     pub fn times(&self, count: u32) -> Size {
         match count {

@@ -17,30 +17,35 @@ use crate::model::{
     ClusterManager, DynamicMemoryCount, HostGroup, MemoryBasis, Plan, Power, VmGroup, VmMemory,
     VmOverhead,
 };
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::settings::host::host_reserve;
 use crate::units::Memory;
 
-/// An amount that nothing is ever short of; sums of it do not overflow.
+/// The capacity of a dimension without a limit. It is well below `i64::MAX` to leave a margin for
+/// additions.
 pub(crate) const UNLIMITED: i64 = i64::MAX / 4;
 
-/// How a host's memory is divided.
+/// The division of a host's memory among the host, the free reserve and the VMs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct HostRoom {
+pub struct MemoryBreakdown {
     /// Installed memory.
     pub installed: Memory,
-    /// What the host itself needs.
+    /// Memory reserved for the host itself.
     pub reserve: Memory,
-    /// What the policy or the platform keeps free.
+    /// Memory that the policy or the platform keeps free.
     pub kept_free: Memory,
-    /// What VMs may use.
+    /// Memory available to VMs, after overcommit.
     pub usable: Memory,
 }
 
-/// The memory that a host offers to VMs.
-pub fn host_room(plan: &Plan, policy: &PolicyInForce, host: &HostGroup) -> HostRoom {
+/// Calculates the memory that a host offers to VMs, and the reserves deducted from it.
+pub fn memory_breakdown(
+    plan: &Plan,
+    policy: &EffectivePolicy,
+    host: &HostGroup,
+) -> MemoryBreakdown {
     let reserve = host_reserve(plan, host).value;
-    let promised = host
+    let overcommitted = host
         .memory
         .minus(reserve)
         .share(policy.memory_overcommit.value);
@@ -48,24 +53,24 @@ pub fn host_room(plan: &Plan, policy: &PolicyInForce, host: &HostGroup) -> HostR
         .memory
         .share_up(policy.memory_reserve.value)
         .plus(plan.platform_facts().least_free.value);
-    HostRoom {
+    MemoryBreakdown {
         installed: host.memory,
         reserve,
         kept_free,
-        usable: promised.minus(kept_free),
+        usable: overcommitted.minus(kept_free),
     }
 }
 
 /// The capacity of a host in every dimension.
-pub fn host_capacity(plan: &Plan, policy: &PolicyInForce, host: &HostGroup) -> Size {
-    let room = host_room(plan, policy, host);
+pub fn host_capacity(plan: &Plan, policy: &EffectivePolicy, host: &HostGroup) -> Size {
+    let breakdown = memory_breakdown(plan, policy, host);
     let cores = plan.cores_for_vms(host);
     let vcpus = policy.vcpus_per_core.value.map(|ratio| {
         (u128::from(cores) * u128::from(ratio.thousandths())).min(UNLIMITED as u128) as i64
     });
     let megahertz = host.clock.times(u64::from(cores)).mhz();
     Size([
-        as_amount(room.usable.kib()),
+        as_amount(breakdown.usable.kib()),
         vcpus.unwrap_or(UNLIMITED),
         as_amount(megahertz),
         policy.vms_per_host.value.map_or(UNLIMITED, i64::from),
@@ -73,8 +78,9 @@ pub fn host_capacity(plan: &Plan, policy: &PolicyInForce, host: &HostGroup) -> S
     ])
 }
 
-/// How many vCPUs a VM has at most that starts on a host. Where a plan names no threads, a core may have two.
-pub(crate) fn most_vcpus(plan: &Plan, host: &HostGroup) -> u32 {
+/// The maximum number of vCPUs of a VM that can start on `host`. If the thread count is not
+/// specified, two per core are assumed.
+pub(crate) fn max_vcpus_per_vm(plan: &Plan, host: &HostGroup) -> u32 {
     if plan.platform_facts().vcpus_need_processors.value && host.cores > 0 {
         host.threads.unwrap_or(host.cores.saturating_mul(2))
     } else {
@@ -89,7 +95,7 @@ pub fn consumed_memory(vm: &VmGroup) -> Option<Memory> {
 }
 
 /// The memory that a VM's guest runs with, without overhead.
-pub fn running_memory(policy: &PolicyInForce, vm: &VmGroup) -> Memory {
+pub fn running_memory(policy: &EffectivePolicy, vm: &VmGroup) -> Memory {
     let configured = configured_memory(policy, vm);
     match (policy.memory_basis.value, consumed_memory(vm)) {
         (MemoryBasis::Consumed, Some(consumed)) => consumed.min(configured),
@@ -97,7 +103,7 @@ pub fn running_memory(policy: &PolicyInForce, vm: &VmGroup) -> Memory {
     }
 }
 
-fn configured_memory(policy: &PolicyInForce, vm: &VmGroup) -> Memory {
+fn configured_memory(policy: &EffectivePolicy, vm: &VmGroup) -> Memory {
     match vm.memory {
         VmMemory::Static(memory) => memory,
         VmMemory::Dynamic {
@@ -110,9 +116,9 @@ fn configured_memory(policy: &PolicyInForce, vm: &VmGroup) -> Memory {
     }
 }
 
-/// The memory that a VM's guest restarts with, without overhead: what it runs with, but at
-/// least what it needs to start.
-pub fn restart_memory(policy: &PolicyInForce, vm: &VmGroup) -> Memory {
+/// The memory that a VM's guest restarts with, without overhead. It is the larger of the running
+/// memory and the startup memory.
+pub fn restart_memory(policy: &EffectivePolicy, vm: &VmGroup) -> Memory {
     let running = running_memory(policy, vm);
     match vm.memory {
         VmMemory::Static(_) => running,
@@ -121,37 +127,41 @@ pub fn restart_memory(policy: &PolicyInForce, vm: &VmGroup) -> Memory {
 }
 
 /// The memory that the hypervisor needs for a VM when it restarts.
-pub fn vm_overhead(plan: &Plan, policy: &PolicyInForce, vm: &VmGroup) -> Memory {
+pub fn vm_overhead(plan: &Plan, policy: &EffectivePolicy, vm: &VmGroup) -> Memory {
     overhead_of(plan, policy, restart_memory(policy, vm), vm.vcpus)
 }
 
 /// The memory that the hypervisor needs for a VM whose guest has `memory`.
-fn overhead_of(plan: &Plan, policy: &PolicyInForce, memory: Memory, vcpus: u32) -> Memory {
+fn overhead_of(plan: &Plan, policy: &EffectivePolicy, memory: Memory, vcpus: u32) -> Memory {
     match policy.vm_overhead.value {
         VmOverhead::Fixed(amount) => amount,
         VmOverhead::Formula if plan.foreign_manager() == Some(ClusterManager::KubeVirt) => {
             kubevirt_overhead(memory, vcpus)
         }
-        VmOverhead::Formula => plan.platform_facts().vm_overhead.value.of(memory, vcpus),
+        VmOverhead::Formula => plan
+            .platform_facts()
+            .vm_overhead
+            .value
+            .for_vm(memory, vcpus),
     }
 }
 
 /// The demand of a running VM in every dimension.
-pub fn vm_demand(plan: &Plan, policy: &PolicyInForce, vm: &VmGroup) -> Size {
+pub fn vm_demand(plan: &Plan, policy: &EffectivePolicy, vm: &VmGroup) -> Size {
     demand_with(plan, policy, vm, running_memory(policy, vm))
 }
 
 /// The demand of a restarting VM in every dimension. It is never below the running demand.
-pub fn restart_demand(plan: &Plan, policy: &PolicyInForce, vm: &VmGroup) -> Size {
+pub fn restart_demand(plan: &Plan, policy: &EffectivePolicy, vm: &VmGroup) -> Size {
     demand_with(plan, policy, vm, restart_memory(policy, vm))
 }
 
-fn demand_with(plan: &Plan, policy: &PolicyInForce, vm: &VmGroup, memory: Memory) -> Size {
+fn demand_with(plan: &Plan, policy: &EffectivePolicy, vm: &VmGroup, memory: Memory) -> Size {
     let overhead = overhead_of(plan, policy, memory, vm.vcpus);
     let reserved = vm.memory_reservation.min(memory);
     let memory = memory
         .plus(overhead)
-        .plus(never_promised_twice(policy, reserved));
+        .plus(reservation_surcharge(policy, reserved));
     Size([
         as_amount(memory.kib()),
         i64::from(vm.vcpus) * 1000,
@@ -161,16 +171,18 @@ fn demand_with(plan: &Plan, policy: &PolicyInForce, vm: &VmGroup, memory: Memory
     ])
 }
 
-/// The extra demand that keeps reserved memory from being overcommitted. U of unreserved and R of
-/// reserved memory fit a host with P if U ≤ f × (P − R), that is, if U + f × R ≤ f × P.
+/// The extra demand that keeps reserved memory from being overcommitted.
+///
+/// With overcommit factor f, unreserved memory U and reserved memory R fit into physical memory P
+/// if U ≤ f × (P − R), that is, if U + f × R ≤ f × P. The surcharge is therefore (f − 1) × R.
 #[doc(hidden)]
-pub fn never_promised_twice(policy: &PolicyInForce, reserved: Memory) -> Memory {
-    let promised = reserved.share(policy.memory_overcommit.value);
-    promised.minus(reserved)
+pub fn reservation_surcharge(policy: &EffectivePolicy, reserved: Memory) -> Memory {
+    let overcommitted = reserved.share(policy.memory_overcommit.value);
+    overcommitted.minus(reserved)
 }
 
-/// Whether a VM takes part in the calculation: it runs, or stopped VMs count.
-pub fn counts(policy: &PolicyInForce, vm: &VmGroup) -> bool {
+/// Whether a VM is included in the calculation, because it runs or the policy counts stopped VMs.
+pub fn is_counted(policy: &EffectivePolicy, vm: &VmGroup) -> bool {
     vm.power == Power::Running || policy.count_stopped.value
 }
 
@@ -179,13 +191,13 @@ fn as_amount(amount: u64) -> i64 {
 }
 
 /// The derivation of the memory that a host has available for VMs.
-pub fn explain_host_room(plan: &Plan, policy: &PolicyInForce, host: &HostGroup) -> Explanation {
-    let room = host_room(plan, policy, host);
+pub fn explain_host_memory(plan: &Plan, policy: &EffectivePolicy, host: &HostGroup) -> Explanation {
+    let breakdown = memory_breakdown(plan, policy, host);
     let reserve = host_reserve(plan, host);
-    let least_free = plan.platform_facts().least_free;
+    let min_free = plan.platform_facts().least_free;
     Explanation {
         title: format!("Memory available to VMs on {}", host.name),
-        result: room.usable.to_string(),
+        result: breakdown.usable.to_string(),
         formula:
             "(installed − host reserve) × overcommit − installed × share kept free − minimum free memory"
                 .to_owned(),
@@ -204,8 +216,8 @@ pub fn explain_host_room(plan: &Plan, policy: &PolicyInForce, host: &HostGroup) 
             ),
             Input::new(
                 "minimum free memory",
-                least_free.value,
-                format!("{DEFAULT}: {}", least_free.source),
+                min_free.value,
+                format!("{DEFAULT}: {}", min_free.source),
             ),
         ],
         source: "Headroom's definition".to_owned(),

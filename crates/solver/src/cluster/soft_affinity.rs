@@ -8,19 +8,19 @@ use crate::model::{FailureUnit, RuleKind};
 pub struct SoftAffinity {
     /// The rule's name.
     pub name: String,
-    /// What its VMs should share.
+    /// The scope that its VMs should share.
     pub by: FailureUnit,
-    /// Its VMs that count, at least two.
+    /// Its counted VMs, of which there are at least two.
     pub vms: Vec<VmIndex>,
 }
 
 impl SoftAffinity {
-    /// Whether all members that have a host in this placement share their place.
-    pub fn is_kept(&self, cluster: &Cluster, placement: &Placement) -> bool {
+    /// Whether all members that have a host in this placement are in the same location.
+    pub fn is_satisfied(&self, cluster: &Cluster, placement: &Placement) -> bool {
         let hosts = self.hosts(cluster, placement);
-        let mut places = hosts.map(|host| cluster.place_by(self.by, host));
-        let first = places.next();
-        places.all(|place| Some(place) == first)
+        let mut locations = hosts.map(|host| cluster.location_of(self.by, host));
+        let first = locations.next();
+        locations.all(|location| Some(location) == first)
     }
 
     /// The host of each member that has one in this placement.
@@ -34,15 +34,16 @@ impl SoftAffinity {
     }
 }
 
-/// The soft affinity rules with at least two VMs that count.
+/// The soft affinity rules with at least two counted VMs.
 pub(super) fn soft_affinity(rules: &PlanRules, vms: &[Vm]) -> Vec<SoftAffinity> {
     let members = |group: &usize| {
         let group = *group;
         let first = vms.partition_point(|vm| vm.group < group);
         (first..vms.len()).take_while(move |index| vms[*index].group == group)
     };
-    let all = rules.all.iter();
-    all.filter(|rule| rule.kind == RuleKind::Affinity && !rule.is_hard)
+    let all_rules = rules.all.iter();
+    all_rules
+        .filter(|rule| rule.kind == RuleKind::Affinity && !rule.is_hard)
         .map(|rule| SoftAffinity {
             name: rule.name.to_owned(),
             by: rule.by,

@@ -3,126 +3,130 @@
 //! This module only describes it. [`crate::survival::storage`] analyzes failures and capacity.
 
 use super::HostIndex;
-use super::failure_units::{fault_domains, units_of};
-use super::sizing::counts;
-use super::voters::{Stands, stands};
+use super::failure_units::{failure_units_where, fault_domains};
+use super::sizing::is_counted;
+use super::voters::{Location, resolve_location};
 use crate::base::sorting::sort_by;
 use crate::model::{
     Disk, FailureUnit, HostGroup, HostState, Plan, Pool, Protection, StorageKind, VmGroup, Witness,
 };
-use crate::settings::PolicyInForce;
-use crate::settings::pool::PoolInForce;
+use crate::settings::EffectivePolicy;
+use crate::settings::pool::EffectivePool;
 use crate::units::{DiskSpace, Percent};
 
-/// A pool of the storage of a cluster.
+/// A storage pool.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Storage {
-    /// What it is called; empty: the first pool without a name.
+    /// The pool's name. Only the first pool's name can be empty.
     pub name: String,
-    /// What kind it is: never one that is not told.
+    /// The storage type, which is never `NotTold` (not specified).
     pub kind: StorageKind,
-    /// Whether the platform has no storage of this kind, so that nothing is in it.
+    /// Whether the platform does not support this storage type, so that the pool is unused.
     pub is_foreign: bool,
-    /// How data are protected.
+    /// The data protection scheme.
     pub protection: Protection,
     /// Share of the space that may be used.
     pub fill: Percent,
-    /// What the largest drive holds; nothing if that is not told.
+    /// The size of the largest drive, or zero if it is not specified.
     pub drive: DiskSpace,
-    /// The hosts that hold data, in the order of the plan.
+    /// The hosts that store data, in the order of the plan.
     pub holders: Vec<Holder>,
-    /// Whether each VM names the hosts with copies of its disks: then it matters for each by itself which are out.
+    /// Whether every VM lists its replica hosts, so that availability is decided per VM.
     pub has_named_copies: bool,
-    /// Whether it lies on the drives that the first pool lies on.
+    /// Whether the pool uses the drives of the first pool.
     pub shares_drives: bool,
-    /// Whether copies are kept apart by fault domains, not only by hosts.
+    /// Whether copies are separated by fault domain or site, not only by host.
     pub is_apart_by_domain: bool,
-    /// Space on storage outside the hosts; `None`: not told, or the hosts hold it.
+    /// The usable space of external storage. `None` if it is not specified, or if the storage is on
+    /// the hosts.
     pub outside: Option<DiskSpace>,
-    /// Where storage outside the hosts stands, as a position in [`Storage::units`].
-    pub place: Stands,
-    /// What votes beside two places that hold all data; `None`: nothing does.
-    pub witness: Option<Stands>,
+    /// The location of external storage. Its index refers to [`Storage::units`].
+    pub place: Location,
+    /// The location of the witness between two hosts or sites that store all data, if there is one.
+    pub witness: Option<Location>,
     /// Whether the pool's owner is certain to break the tie when half of the drives remain.
     pub has_tie_breaker: bool,
-    /// What fails as one, of all hosts that are up.
+    /// The failure units of all hosts that are not offline.
     pub units: Vec<Vec<HostIndex>>,
-    /// Those of them that are fault domains, in which something may stand beside the hosts.
+    /// The indices of the `units` that are fault domains or sites, and so can contain a witness or
+    /// external storage.
     pub places: Vec<usize>,
-    /// How many hosts there are, those that are off among them.
+    /// The number of hosts, including offline ones.
     pub hosts: usize,
-    /// What the disks of the VMs in it hold now; of those that do not say it, their size.
+    /// The space that VM disks use in the pool. A disk without a specified usage counts with its
+    /// full size.
     pub used: DiskSpace,
-    /// The data that the disks are known to hold.
+    /// The part of the disks that is known to be written.
     pub written: DiskSpace,
-    /// What they may grow to.
+    /// The provisioned size of the disks.
     pub promised: DiskSpace,
-    /// Whether VMs that count have disks in it, or may have: a cluster with one pool needs it.
+    /// Whether counted VMs depend on the pool. The only pool of a cluster is always needed.
     pub is_needed: bool,
-    /// VMs whose disks are known, in this pool or in another.
+    /// The number of VMs with known disk sizes, in all pools.
     pub vms: u64,
 }
 
-/// A host that holds data.
+/// A host that stores data of a pool.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Holder {
     /// The position of the host.
     pub host: HostIndex,
-    /// What its drives hold together.
+    /// The total raw space of its drives.
     pub space: DiskSpace,
     /// How many drives it has.
     pub drives: u32,
-    /// The space of one drive; 0 if the plan does not tell it.
+    /// The size of one drive, or zero if it is not specified.
     pub drive: DiskSpace,
-    /// What it is in that copies are kept apart by: a fault domain, or the host itself.
+    /// The ID of the domain by which copies are separated, which is a fault domain or the host
+    /// itself.
     pub domain: u32,
     /// Whether it serves its data. An offline host does not, nor on some storage does a host in maintenance.
     pub is_up: bool,
 }
 
-/// What the disks of the VMs need of a pool.
+/// The demand of VM disks on one pool. The fields are described in [`Storage`].
 #[derive(Debug, Clone, Copy, Default)]
-struct Contents {
+struct PoolUsage {
     used: DiskSpace,
     written: DiskSpace,
-    promised: DiskSpace,
+    provisioned: DiskSpace,
     is_needed: bool,
 }
 
-/// The pools of a plan, the first one in front; those are left out of which it does not say what holds
-/// the disks.
-pub(super) fn storage(plan: &Plan, policy: &PolicyInForce) -> Vec<Storage> {
+/// The pools of a plan in order, omitting those whose storage type is not specified.
+pub(super) fn storage_pools(plan: &Plan, policy: &EffectivePolicy) -> Vec<Storage> {
     let mut kinds = plan.storage_kinds();
     if kinds.all(|kind| kind == StorageKind::NotTold) {
         return Vec::new();
     }
-    let units = units_of(plan, policy, |state| state != HostState::Offline);
-    let (contents, vms) = contents(plan, policy);
-    let first = plan.storage.first_pool();
-    let pools = std::iter::once(&first).chain(&plan.pools).enumerate();
-    let told = pools.zip(contents).filter_map(|((at, pool), contents)| {
-        let settings = PoolInForce::of(plan, pool);
+    let units = failure_units_where(plan, policy, |state| state != HostState::Offline);
+    let (usages, vms) = pool_usages(plan, policy);
+    let first_pool = plan.storage.first_pool();
+    let pools = std::iter::once(&first_pool).chain(&plan.pools).enumerate();
+    let specified_pools = pools.zip(usages).filter_map(|((index, pool), usage)| {
+        let settings = EffectivePool::from_plan(plan, pool);
         let kind = settings.kind.value;
-        let is_outside = !kind.is_on_hosts();
+        let is_external = !kind.is_on_hosts();
         let shares_drives =
-            !is_outside && (at == 0 || !pool.has_drives() && plan.storage_kind() == kind);
-        let named = || named_apart(plan, policy).filter(|_| kind == StorageKind::Replicated);
-        let apart = if settings.apart.is_default() {
-            named().unwrap_or(settings.apart.value)
+            !is_external && (index == 0 || !pool.has_drives() && plan.storage_kind() == kind);
+        let replica_scope =
+            || replica_separation(plan, policy).filter(|_| kind == StorageKind::Replicated);
+        let separation = if settings.apart.is_default() {
+            replica_scope().unwrap_or(settings.apart.value)
         } else {
             settings.apart.value
         };
-        let drives = if shares_drives { &first } else { pool };
-        let holders = if is_outside {
+        let drive_pool = if shares_drives { &first_pool } else { pool };
+        let holders = if is_external {
             Vec::new()
         } else {
-            holders(plan, kind, drives, shares_drives, apart)
+            storage_hosts(plan, kind, drive_pool, shares_drives, separation)
         };
         (kind != StorageKind::NotTold).then(|| Storage {
             name: pool.name.clone(),
             kind,
             is_foreign: !plan.platform_facts().has_storage(kind),
-            witness: witness(plan, policy, kind, &holders, &units),
+            witness: witness_location(plan, policy, kind, &holders, &units),
             protection: settings.protection.value,
             fill: settings.fill.value,
             drive: holders
@@ -134,97 +138,100 @@ pub(super) fn storage(plan: &Plan, policy: &PolicyInForce) -> Vec<Storage> {
             has_named_copies: kind == StorageKind::Replicated
                 && plan.vms.iter().all(|vm| !vm.copies_on.is_empty()),
             shares_drives,
-            is_apart_by_domain: apart != FailureUnit::Host,
-            outside: settings.usable.value.filter(|_| is_outside),
-            place: if is_outside {
-                stands(plan, pool.place.as_ref(), policy.failure_unit.value, &units)
+            is_apart_by_domain: separation != FailureUnit::Host,
+            outside: settings.usable.value.filter(|_| is_external),
+            place: if is_external {
+                resolve_location(plan, pool.place.as_ref(), policy.failure_unit.value, &units)
             } else {
-                Stands::Elsewhere
+                Location::Elsewhere
             },
             // Storage Spaces Direct does not support a disk witness.
             has_tie_breaker: !matches!(policy.witness.value, Witness::None | Witness::Disk),
             units: units.iter().map(|unit| unit.hosts.clone()).collect(),
             places: (0..units.len())
-                .filter(|at| units[*at].name.is_some())
+                .filter(|index| units[*index].name.is_some())
                 .collect(),
             hosts: plan.hosts.iter().map(|group| group.count as usize).sum(),
-            used: contents.used,
-            written: contents.written,
-            promised: contents.promised,
-            is_needed: contents.is_needed || plan.pools.is_empty(),
+            used: usage.used,
+            written: usage.written,
+            promised: usage.provisioned,
+            is_needed: usage.is_needed || plan.pools.is_empty(),
             vms,
         })
     });
-    told.collect()
+    specified_pools.collect()
 }
 
-/// What the named copies of all disks are kept apart by, where that is what fails as one: each VM has them in two
-/// sites, for instance. What is down with its host anyway needs no copy.
-fn named_apart(plan: &Plan, policy: &PolicyInForce) -> Option<FailureUnit> {
+/// Returns the policy's failure unit if every restartable VM lists a replica outside its own fault
+/// domain or site. Other VMs need no replica, because they stay down with their host.
+fn replica_separation(plan: &Plan, policy: &EffectivePolicy) -> Option<FailureUnit> {
     let unit = policy.failure_unit.value;
-    let place = |name: &str| {
+    let location_of = |name: &str| {
         let mut groups = plan.hosts.iter();
         groups
             .find(|group| group.member(name).is_some())?
             .fails_with(unit)
     };
-    let are_apart = |group: &VmGroup| {
+    let has_remote_replica = |group: &VmGroup| {
         (0..group.count).all(|member| {
-            let own = group.current_host(member).and_then(place);
-            let mut copies = group.copies_on.iter().filter_map(|name| place(name));
-            own.is_some() && copies.any(|copy| Some(copy) != own)
+            let home_location = group.current_host(member).and_then(location_of);
+            let mut copies = group.copies_on.iter().filter_map(|name| location_of(name));
+            home_location.is_some() && copies.any(|copy| Some(copy) != home_location)
         })
     };
     let mut vms = plan
         .vms
         .iter()
-        .filter(|group| counts(policy, group) && group.restarts())
+        .filter(|group| is_counted(policy, group) && group.restarts())
         .peekable();
-    (vms.peek().is_some() && vms.all(are_apart)).then_some(unit)
+    (vms.peek().is_some() && vms.all(has_remote_replica)).then_some(unit)
 }
 
-/// vSAN and Nutanix put a witness beside two hosts or sites, unless the plan says that there is none.
-fn witness(
+/// The location of the storage witness. vSAN and Nutanix use one with exactly two hosts or sites,
+/// unless the plan specifies that there is none.
+fn witness_location(
     plan: &Plan,
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     kind: StorageKind,
     holders: &[Holder],
     units: &[super::FailureUnit],
-) -> Option<Stands> {
-    let mut places: Vec<u32> = holders.iter().map(|holder| holder.domain).collect();
-    sort_by(&mut places, Ord::cmp);
-    places.dedup();
-    let is_there =
-        kind.has_witness() && places.len() == 2 && plan.policy.witness != Some(Witness::None);
-    is_there.then(|| {
-        let place = plan.policy.witness_place.as_ref();
-        stands(plan, place, policy.failure_unit.value, units)
+) -> Option<Location> {
+    let mut locations: Vec<u32> = holders.iter().map(|holder| holder.domain).collect();
+    sort_by(&mut locations, Ord::cmp);
+    locations.dedup();
+    let has_witness =
+        kind.has_witness() && locations.len() == 2 && plan.policy.witness != Some(Witness::None);
+    has_witness.then(|| {
+        let location = plan.policy.witness_place.as_ref();
+        resolve_location(plan, location, policy.failure_unit.value, units)
     })
 }
 
-/// What the VMs need of each pool, and the number of those whose disks are known.
-fn contents(plan: &Plan, policy: &PolicyInForce) -> (Vec<Contents>, u64) {
-    let mut all = vec![Contents::default(); 1 + plan.pools.len()];
-    let mut vms = 0;
+/// Returns the usage of each pool, and the number of VMs with known disk sizes.
+fn pool_usages(plan: &Plan, policy: &EffectivePolicy) -> (Vec<PoolUsage>, u64) {
+    let mut usages = vec![PoolUsage::default(); 1 + plan.pools.len()];
+    let mut vms_with_disks = 0;
     let counts_provisioned = plan.storage.count_provisioned == Some(true);
     for group in &plan.vms {
         let count = u64::from(group.count);
         let size = group.disk.or(group.disk_used);
-        // What is not told lies in the first pool, whatever its size.
-        let alone = [Disk {
+        // A VM that lists no disks has one in the first pool, even if its size is unknown.
+        let implicit_disk = [Disk {
             pool: String::new(),
             size: size.unwrap_or_default(),
             used: group.disk_used,
         }];
         let disks = match group.disks.as_slice() {
-            [] => &alone,
+            [] => &implicit_disk,
             disks => disks,
         };
         if size.is_some() || !group.disks.is_empty() {
-            vms += count;
+            vms_with_disks += count;
         }
         for disk in disks {
-            let pool = plan.pool_of(&disk.pool).and_then(|at| all.get_mut(at));
+            let pool = plan
+                .pool_index(&disk.pool)
+                .and_then(|index| usages.get_mut(index));
             if let Some(pool) = pool {
                 let used = disk
                     .used
@@ -233,26 +240,27 @@ fn contents(plan: &Plan, policy: &PolicyInForce) -> (Vec<Contents>, u64) {
                 pool.used = pool.used.plus(used.times(count));
                 let written = disk.used.unwrap_or_default();
                 pool.written = pool.written.plus(written.times(count));
-                pool.promised = pool.promised.plus(disk.size.times(count));
-                pool.is_needed |= count > 0 && counts(policy, group);
+                pool.provisioned = pool.provisioned.plus(disk.size.times(count));
+                pool.is_needed |= count > 0 && is_counted(policy, group);
             }
         }
     }
     if let Some(reduction) = plan.storage.data_reduction {
         let reduced = |space: DiskSpace| {
-            space.part(Percent::HUNDRED.hundredths(), reduction.hundredths().max(1))
+            space.mul_div(Percent::HUNDRED.hundredths(), reduction.hundredths().max(1))
         };
-        for pool in &mut all {
+        for pool in &mut usages {
             (pool.used, pool.written) = (reduced(pool.used), reduced(pool.written));
         }
     }
-    (all, vms)
+    (usages, vms_with_disks)
 }
 
-/// Drives for data that a host has at least where their number is not told.
+/// The number of data drives assumed per host if it is not specified.
 ///
-/// Source: Microsoft, hardware requirements of Storage Spaces Direct: at least four capacity drives a server.
-const FEWEST_DRIVES: u32 = 4;
+/// Source: Microsoft's hardware requirements for Storage Spaces Direct (at least four capacity
+/// drives per server).
+const MIN_DRIVES: u32 = 4;
 
 /// Whether a host in this state serves its data.
 ///
@@ -268,28 +276,35 @@ fn serves_data(kind: StorageKind, state: HostState) -> bool {
     }
 }
 
-/// The hosts with drives for a pool; what groups of hosts say about drives is about the first one.
-fn holders(
+/// The hosts that have drives for a pool. The drive settings of host groups apply only to the first
+/// pool.
+fn storage_hosts(
     plan: &Plan,
     kind: StorageKind,
     pool: &Pool,
-    is_first: bool,
-    apart: FailureUnit,
+    is_first_pool: bool,
+    separation: FailureUnit,
 ) -> Vec<Holder> {
-    let domains = fault_domains(plan, apart);
-    let named = domains.iter().flatten().max().map_or(0, |most| most + 1);
+    let domains = fault_domains(plan, separation);
+    let domain_count = domains.iter().flatten().max().map_or(0, |max| max + 1);
     let groups = plan.hosts.iter();
-    let each = groups.flat_map(|group| (0..group.count).map(move |member| (group, member)));
+    let hosts = groups.flat_map(|group| (0..group.count).map(move |member| (group, member)));
     let holder = |(index, (group, member)): (u32, (&HostGroup, u32))| {
-        // Without any number every host holds data, though nobody knows how much.
-        let drives = group.drives.filter(|_| is_first).or(pool.drives);
+        // Without a drive count, the host is assumed to store an unknown amount of data.
+        let drives = group.drives.filter(|_| is_first_pool).or(pool.drives);
         let domain = domains[index as usize];
-        let drive = group.drive_size.filter(|_| is_first).or(pool.drive_size);
-        let raw = plan.storage.raw.filter(|_| is_first && drive.is_none());
+        let drive = group
+            .drive_size
+            .filter(|_| is_first_pool)
+            .or(pool.drive_size);
+        let raw = plan
+            .storage
+            .raw
+            .filter(|_| is_first_pool && drive.is_none());
         let (space, drive) = match (raw, drive.unwrap_or_default()) {
             (Some(raw), _) => {
-                let drives = drives.unwrap_or(FEWEST_DRIVES);
-                (raw, raw.part(1, drives.max(1).into()))
+                let drives = drives.unwrap_or(MIN_DRIVES);
+                (raw, raw.mul_div(1, drives.max(1).into()))
             }
             (None, drive) => (drive.times(u64::from(drives.unwrap_or(0))), drive),
         };
@@ -298,9 +313,9 @@ fn holders(
             space,
             drives: drives.unwrap_or(0),
             drive,
-            domain: domain.unwrap_or(named + index),
+            domain: domain.unwrap_or(domain_count + index),
             is_up: serves_data(kind, group.state),
         })
     };
-    (0..).zip(each).filter_map(holder).collect()
+    (0..).zip(hosts).filter_map(holder).collect()
 }

@@ -3,38 +3,37 @@
 //! [`crate::survival::quorum`] does the counting. A host in maintenance runs no VMs but still
 //! votes, except on platforms that count only hosts in service.
 
-use super::failure_units::units_of;
+use super::failure_units::failure_units_where;
 use super::{FailureUnit, HostIndex};
 use crate::model::{self, HostState, Plan, PlatformId, QuorumRule, Witness, WitnessPlace};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 
-/// The votes of a cluster.
+/// The quorum configuration of a cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Voters {
-    /// How the cluster decides that enough of it is left.
+    /// The rule that decides whether the cluster has quorum.
     pub rule: QuorumRule,
-    /// What votes beside the hosts.
+    /// The type of witness that votes in addition to the hosts.
     pub witness: Witness,
-    /// Whether it keeps its vote where votes are given out anew among an odd number of hosts.
+    /// Whether the witness keeps its vote when dynamic quorum leaves an odd number of voting hosts.
     pub witness_always_votes: bool,
-    /// Whether that is only usual on the platform: the plan does not say it.
+    /// Whether the witness is the platform's default, because the plan specifies none.
     pub witness_is_assumed: bool,
-    /// Where the witness stands, as far as failures go.
-    pub place: Stands,
-    /// The witness that the platform's vendor would have there; none: it has no witness.
+    /// The location of the witness.
+    pub place: Location,
+    /// The witness that the vendor recommends, or `Witness::None` if no type is suitable.
     pub advised: Witness,
-    /// In how many sites hosts stand: a witness belongs beside several.
+    /// The number of sites that have hosts. A cluster with several needs a witness outside them.
     pub sites: usize,
     /// The vote of each host, in the order of the plan.
     pub ballots: Vec<Ballot>,
-    /// Corosync's `quorum_votes` of each host; empty: every host has one vote.
+    /// Corosync's `quorum_votes` of each host. Empty if every host has one vote.
     pub weights: Vec<u32>,
     /// Whether Corosync's `two_node` option is set on a cluster of two hosts. A witness disables it.
     pub two_node: bool,
     /// Whether `two_node` is a safe option for this cluster: it has two hosts that can fence each other.
     pub allows_two_node: bool,
-    /// What fails as one, with every host whose vote is lost then: hosts in maintenance fail
-    /// with their fault domain.
+    /// The failure units of the voting hosts. Hosts in maintenance fail with their fault domain.
     pub units: Vec<VotingUnit>,
 }
 
@@ -43,7 +42,7 @@ pub struct Voters {
 pub enum Ballot {
     /// The host is up and votes.
     Cast,
-    /// The host is off: where votes stay what they are, its vote counts and is lost.
+    /// The host is offline. With static quorum, its vote still counts toward the total.
     Missing,
     /// The host has no vote.
     None,
@@ -52,7 +51,7 @@ pub enum Ballot {
 /// Hosts whose votes are lost together.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct VotingUnit {
-    /// The fault domain's name; `None`: a host that fails alone.
+    /// The name of the fault domain or site, or `None` for a single host.
     pub name: Option<String>,
     /// The hosts that are up and vote, ascending.
     pub hosts: Vec<HostIndex>,
@@ -60,35 +59,36 @@ pub struct VotingUnit {
 
 /// The location of a witness or of storage, as it affects failures.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Stands {
-    /// Nothing that fails takes it along.
+pub enum Location {
+    /// Outside every failure unit, so no failure affects it.
     Elsewhere,
-    /// It fails with this one of the units, which is a fault domain.
+    /// In the fault domain or site with this failure unit index.
     In(usize),
-    /// It runs on this host, which is in this one of the units: it is gone whenever the host is out.
+    /// On a host, given as the failure unit index and the host. It is unavailable whenever that
+    /// host is down.
     On(usize, HostIndex),
-    /// Fault domains fail, and the plan does not say whether one of them takes it along.
+    /// Not specified. It may be in one of the fault domains or sites that can fail.
     NotTold,
-    /// It fails with hosts that are all off, and is lost with them already.
+    /// Already unavailable, because all hosts at its location are offline.
     Down,
 }
 
-impl Stands {
-    /// The unit that takes it along.
+impl Location {
+    /// The index of the failure unit that contains this location.
     pub fn unit(self) -> Option<usize> {
         match self {
-            Stands::In(unit) | Stands::On(unit, _) => Some(unit),
-            Stands::Elsewhere | Stands::NotTold | Stands::Down => None,
+            Location::In(unit) | Location::On(unit, _) => Some(unit),
+            Location::Elsewhere | Location::NotTold | Location::Down => None,
         }
     }
 
-    /// Whether it is gone while these hosts are out, before anything fails. A fault domain whose
-    /// hosts are all drained still has power.
-    pub fn is_gone(self, out: &[HostIndex]) -> bool {
+    /// Whether the location is unavailable while `down_hosts` are out of service, before any
+    /// failure. A fault domain whose hosts are all drained still has power.
+    pub fn is_unavailable(self, down_hosts: &[HostIndex]) -> bool {
         match self {
-            Stands::On(_, host) => out.contains(&host),
-            Stands::Down => true,
-            Stands::Elsewhere | Stands::In(_) | Stands::NotTold => false,
+            Location::On(_, host) => down_hosts.contains(&host),
+            Location::Down => true,
+            Location::Elsewhere | Location::In(_) | Location::NotTold => false,
         }
     }
 }
@@ -141,8 +141,8 @@ impl Voters {
     }
 }
 
-/// Who votes, and which votes are lost together.
-pub(super) fn voters(plan: &Plan, policy: &PolicyInForce) -> Voters {
+/// Builds the quorum configuration of a plan.
+pub(super) fn voters(plan: &Plan, policy: &EffectivePolicy) -> Voters {
     let only_in_service = plan.platform_facts().only_hosts_in_service_vote.value;
     let ballot = |state: HostState| match state {
         HostState::InService => Ballot::Cast,
@@ -150,37 +150,38 @@ pub(super) fn voters(plan: &Plan, policy: &PolicyInForce) -> Voters {
         HostState::Maintenance => Ballot::Cast,
         HostState::Offline => Ballot::Missing,
     };
-    let units = units_of(plan, policy, |state| ballot(state) == Ballot::Cast);
-    let of_group =
+    let units = failure_units_where(plan, policy, |state| ballot(state) == Ballot::Cast);
+    let group_ballots =
         |group: &model::HostGroup| std::iter::repeat_n(ballot(group.state), group.count as usize);
-    let ballots: Vec<Ballot> = plan.hosts.iter().flat_map(of_group).collect();
-    let weights = weights(plan, policy);
+    let ballots: Vec<Ballot> = plan.hosts.iter().flat_map(group_ballots).collect();
+    let weights = vote_weights(plan, policy);
     let is_pair = uses_votequorum(plan, policy) && ballots.len() == 2;
     Voters {
         rule: policy.quorum.value,
         witness: match (policy.witness.value, policy.quorum.value) {
-            // There is no such disk.
+            // A cluster with pool quorum does not support a disk witness.
             (Witness::Disk, QuorumRule::DynamicWithPool) => Witness::None,
             (witness, _) => witness,
         },
         witness_always_votes: plan.platform_facts().witness_always_votes.value,
         witness_is_assumed: policy.witness.is_default(),
         place: match policy.witness.value {
-            // A cloud is none of the fault domains, a disk that decides alone is no cloud.
+            // By default, a cloud witness is outside all fault domains. With disk-only quorum, the
+            // witness is always a disk.
             Witness::Cloud
                 if policy.quorum.value != QuorumRule::DiskOnly
-                    && !is_told(plan, plan.policy.witness_place.as_ref()) =>
+                    && !is_specified(plan, plan.policy.witness_place.as_ref()) =>
             {
-                Stands::Elsewhere
+                Location::Elsewhere
             }
-            _ => stands(
+            _ => resolve_location(
                 plan,
                 plan.policy.witness_place.as_ref(),
                 policy.failure_unit.value,
                 &units,
             ),
         },
-        advised: advised(plan, policy, &ballots, &weights),
+        advised: recommended_witness(plan, policy, &ballots, &weights),
         weights,
         two_node: is_pair && plan.policy.two_node == Some(true),
         allows_two_node: is_pair && plan.platform == PlatformId::KvmPacemaker,
@@ -197,128 +198,149 @@ pub(super) fn voters(plan: &Plan, policy: &PolicyInForce) -> Voters {
 }
 
 /// Whether Corosync's votequorum decides, so that `two_node` and per-node votes apply.
-pub(crate) fn uses_votequorum(plan: &Plan, policy: &PolicyInForce) -> bool {
+pub(crate) fn uses_votequorum(plan: &Plan, policy: &EffectivePolicy) -> bool {
     plan.platform_facts().uses_corosync
         && plan.foreign_manager().is_none()
         && policy.quorum.value == QuorumRule::Majority
 }
 
 /// The votes of each host; empty if every host has one.
-fn weights(plan: &Plan, policy: &PolicyInForce) -> Vec<u32> {
+fn vote_weights(plan: &Plan, policy: &EffectivePolicy) -> Vec<u32> {
     let groups = plan.hosts.iter();
-    let each = groups
+    let host_votes = groups
         .flat_map(|group| std::iter::repeat_n(group.votes.unwrap_or(1), group.count as usize));
-    if uses_votequorum(plan, policy) && each.clone().any(|votes| votes != 1) {
-        each.collect()
+    if uses_votequorum(plan, policy) && host_votes.clone().any(|votes| votes != 1) {
+        host_votes.collect()
     } else {
         Vec::new()
     }
 }
 
-/// A disk where all hosts reach one; where they hold the data or stand in several places, something
-/// that does not stand beside them: a cloud, where the platform knows one. A quorum device only beside
-/// an even number of hosts: beside an odd one its own failure may end the cluster.
+/// The witness type that the vendor recommends.
+///
+/// A disk is preferred if all hosts share one. If the hosts store the data or span several
+/// locations, the witness should be remote, preferably in the cloud. A quorum device is recommended
+/// only for an even number of votes. With an odd number, its own failure can stop the cluster.
 ///
 /// Sources: Microsoft, manage cluster quorum; Proxmox VE administration guide, corosync external vote support.
-fn advised(plan: &Plan, policy: &PolicyInForce, ballots: &[Ballot], weights: &[u32]) -> Witness {
-    let kinds = plan.platform_facts().witnesses;
-    let is_apart = policy.failure_unit.value != model::FailureUnit::Host
+fn recommended_witness(
+    plan: &Plan,
+    policy: &EffectivePolicy,
+    ballots: &[Ballot],
+    weights: &[u32],
+) -> Witness {
+    let supported = plan.platform_facts().witnesses;
+    let needs_remote_witness = policy.failure_unit.value != model::FailureUnit::Host
         || plan.sites().len() > 1
         || policy.quorum.value == QuorumRule::DynamicWithPool;
-    let in_order: &[Witness] = if is_apart {
+    let preferences: &[Witness] = if needs_remote_witness {
         &[Witness::Cloud, Witness::FileShare, Witness::QuorumDevice]
     } else {
-        kinds
+        supported
     };
     let voters = ballots.iter().filter(|ballot| **ballot != Ballot::None);
     let is_even = match weights {
         [] => voters.count().is_multiple_of(2),
         weights => weights.iter().sum::<u32>().is_multiple_of(2),
     };
-    let mut fitting = in_order
+    let mut suitable = preferences
         .iter()
-        .filter(|kind| kinds.contains(kind) && (is_even || **kind != Witness::QuorumDevice));
-    fitting.next().copied().unwrap_or(Witness::None)
+        .filter(|kind| supported.contains(kind) && (is_even || **kind != Witness::QuorumDevice));
+    suitable.next().copied().unwrap_or(Witness::None)
 }
 
-/// Whether a plan says where something stands, in words that mean something in it.
-fn is_told(plan: &Plan, place: Option<&WitnessPlace>) -> bool {
-    match place {
+/// Whether a location is specified and, if it is a name, exists in the plan.
+fn is_specified(plan: &Plan, location: Option<&WitnessPlace>) -> bool {
+    match location {
         None => false,
         Some(WitnessPlace::Elsewhere) => true,
         Some(WitnessPlace::FaultDomain(name)) => plan.has_place(name),
     }
 }
 
-/// Which of these takes along what stands at this place; `fails`: what fails as one.
-pub(super) fn stands(
+/// Resolves the specified location of a witness or of external storage to one of the failure
+/// `units`.
+pub(super) fn resolve_location(
     plan: &Plan,
-    place: Option<&WitnessPlace>,
-    fails: model::FailureUnit,
+    location: Option<&WitnessPlace>,
+    failure_unit: model::FailureUnit,
     units: &[FailureUnit],
-) -> Stands {
+) -> Location {
     let fault_domains_fail = units.iter().any(|unit| unit.name.is_some());
-    match place {
-        Some(WitnessPlace::FaultDomain(name)) if is_place(plan, name) => {
-            in_place(plan, name, fails, units)
+    match location {
+        Some(WitnessPlace::FaultDomain(name)) if is_domain_or_site(plan, name) => {
+            resolve_in_domain(plan, name, failure_unit, units)
         }
-        Some(WitnessPlace::FaultDomain(name)) if plan.has_place(name) => on_host(plan, name, units),
-        Some(WitnessPlace::Elsewhere) => Stands::Elsewhere,
-        _ if fault_domains_fail => Stands::NotTold,
-        _ => Stands::Elsewhere,
+        Some(WitnessPlace::FaultDomain(name)) if plan.has_place(name) => {
+            resolve_on_host(plan, name, units)
+        }
+        Some(WitnessPlace::Elsewhere) => Location::Elsewhere,
+        _ if fault_domains_fail => Location::NotTold,
+        _ => Location::Elsewhere,
     }
 }
 
 /// Whether this is the name of a fault domain or a site.
-fn is_place(plan: &Plan, name: &str) -> bool {
+fn is_domain_or_site(plan: &Plan, name: &str) -> bool {
     plan.hosts.iter().any(|group| group.is_in(name))
 }
 
-/// In a fault domain or a site. What stands in a rack fails with the site of the rack; in which rack
-/// of a site something stands is not told.
+/// Resolves the name of a fault domain or site.
 ///
-/// Hosts that are off mean for what stands beside them what their failure would: it is gone where they
-/// fail as one with it, and still there where each host fails by itself.
-fn in_place(plan: &Plan, name: &str, fails: model::FailureUnit, units: &[FailureUnit]) -> Stands {
-    let there = plan.hosts.iter().filter(|group| group.is_in(name));
-    let around: Vec<&String> = there.filter_map(|group| group.fails_with(fails)).collect();
-    let is_one_of_them = around.iter().any(|domain| *domain == name);
-    let takes_it_along = |domain: &String| {
-        if is_one_of_them {
+/// If sites fail, a device in a rack fails with the rack's site. If racks fail and a site with
+/// several racks is named, the location counts as not specified.
+///
+/// Offline hosts have the same effect as failed ones. The device is down if its whole failure unit
+/// is offline, and unaffected if hosts fail individually.
+fn resolve_in_domain(
+    plan: &Plan,
+    name: &str,
+    failure_unit: model::FailureUnit,
+    units: &[FailureUnit],
+) -> Location {
+    let groups = plan.hosts.iter().filter(|group| group.is_in(name));
+    // The failure units that share a host with the named domain or site.
+    let overlapping: Vec<&String> = groups
+        .filter_map(|group| group.fails_with(failure_unit))
+        .collect();
+    let is_failure_domain = overlapping.iter().any(|domain| *domain == name);
+    let may_contain = |domain: &String| {
+        if is_failure_domain {
             domain == name
         } else {
-            around.contains(&domain)
+            overlapping.contains(&domain)
         }
     };
-    let mut along = units
+    let mut candidates = units
         .iter()
         .enumerate()
-        .filter(|(_, unit)| unit.name.as_ref().is_some_and(takes_it_along));
-    match (along.next(), along.next()) {
-        (Some((at, _)), None) => return Stands::In(at),
-        (Some(_), Some(_)) => return Stands::NotTold,
+        .filter(|(_, unit)| unit.name.as_ref().is_some_and(may_contain));
+    match (candidates.next(), candidates.next()) {
+        (Some((index, _)), None) => return Location::In(index),
+        (Some(_), Some(_)) => return Location::NotTold,
         (None, _) => {}
     }
     let mut hosts = plan.hosts.iter().filter(|group| {
-        let domain = group.fails_with(fails);
-        domain.is_some_and(takes_it_along)
+        let domain = group.fails_with(failure_unit);
+        domain.is_some_and(may_contain)
     });
-    if !around.is_empty() && hosts.all(|group| group.state == HostState::Offline) {
-        Stands::Down
+    if !overlapping.is_empty() && hosts.all(|group| group.state == HostState::Offline) {
+        Location::Down
     } else {
-        Stands::Elsewhere
+        Location::Elsewhere
     }
 }
 
-fn on_host(plan: &Plan, name: &str, units: &[FailureUnit]) -> Stands {
-    let Some(host) = plan.host_called(name).map(HostIndex) else {
-        return Stands::Elsewhere;
+/// Resolves the name of a host.
+fn resolve_on_host(plan: &Plan, name: &str, units: &[FailureUnit]) -> Location {
+    let Some(host) = plan.host_index(name).map(HostIndex) else {
+        return Location::Elsewhere;
     };
-    let is_off = host_group(plan, host).is_some_and(|group| group.state == HostState::Offline);
+    let is_offline = host_group(plan, host).is_some_and(|group| group.state == HostState::Offline);
     match units.iter().position(|unit| unit.hosts.contains(&host)) {
-        _ if is_off => Stands::Down,
-        Some(unit) => Stands::On(unit, host),
-        None => Stands::Elsewhere,
+        _ if is_offline => Location::Down,
+        Some(unit) => Location::On(unit, host),
+        None => Location::Elsewhere,
     }
 }
 

@@ -1,107 +1,111 @@
 //! Turns per-host counts of each kind into an assignment of individual units.
 //!
-//! Units of a kind are interchangeable, so as many as possible stay on their current host or go to
-//! a preferred one.
+//! Units of a kind are interchangeable, so three greedy passes decide which goes where. Units first
+//! stay on their current host, then go to a preferred one, and finally take any remaining slot.
+//!
+//! Invariant: no host gets more units of a kind than the assignments specify.
 
 use crate::base::Lookup;
 use crate::cluster::{Cluster, HostIndex, KindIndex, Placement, UnitIndex};
 use crate::packing::Assignment;
 use std::collections::VecDeque;
 
-/// Gives each unit a host, such that the counts are kept and as many units as possible stay
-/// where they run now, or go where they are preferred.
-pub fn assign(cluster: &Cluster, puts: &[Assignment]) -> Placement {
+/// Gives each unit a host according to `assignments`, favoring its current host and then its
+/// preferred hosts.
+pub fn assign(cluster: &Cluster, assignments: &[Assignment]) -> Placement {
     let units: Vec<UnitIndex> = cluster.unit_indices().collect();
-    let as_it_is = |unit: UnitIndex| cluster.unit(unit).kind;
-    assign_units(cluster, puts, units, as_it_is, |unit| {
+    let kind_of = |unit: UnitIndex| cluster.unit(unit).kind;
+    assign_units(cluster, assignments, units, kind_of, |unit| {
         cluster.unit(unit).home
     })
 }
 
-/// Gives hosts to these units, which count as units of these kinds and run at home until now.
+/// Like [`assign`], but only for the `unassigned` units, with the given kinds and current hosts.
 #[doc(hidden)]
 pub fn assign_units(
     cluster: &Cluster,
-    puts: &[Assignment],
-    mut rest: Vec<UnitIndex>,
-    kind: impl Fn(UnitIndex) -> KindIndex,
-    home: impl Fn(UnitIndex) -> Option<HostIndex>,
+    assignments: &[Assignment],
+    mut unassigned: Vec<UnitIndex>,
+    kind_of: impl Fn(UnitIndex) -> KindIndex,
+    home_of: impl Fn(UnitIndex) -> Option<HostIndex>,
 ) -> Placement {
-    let mut places = Places::of(puts);
+    let mut slots = Slots::new(assignments);
     let mut placement = Placement(vec![None; cluster.units.len()]);
-    let mut take = |unit: UnitIndex, wanted: Option<HostIndex>| {
-        placement.0[unit] = places.take(kind(unit), wanted);
+    let mut try_assign = |unit: UnitIndex, required_host: Option<HostIndex>| {
+        placement.0[unit] = slots.take(kind_of(unit), required_host);
         placement.0[unit].is_some()
     };
-    rest.retain(|unit| match home(*unit) {
-        Some(home) => !take(*unit, Some(home)),
+    unassigned.retain(|unit| match home_of(*unit) {
+        Some(home) => !try_assign(*unit, Some(home)),
         None => true,
     });
-    rest.retain(|unit| {
+    unassigned.retain(|unit| {
         let preferred = &cluster.unit(*unit).preferred;
-        !preferred.iter().any(|host| take(*unit, Some(*host)))
+        !preferred.iter().any(|host| try_assign(*unit, Some(*host)))
     });
-    for unit in rest {
-        take(unit, None);
+    for unit in unassigned {
+        try_assign(unit, None);
     }
     placement
 }
 
-/// The places of an arrangement that no unit has yet. There may be a put for every unit, so none is looked for.
-struct Places {
-    left: Vec<Assignment>,
-    /// For a kind on one host or on any, the position of its first assignment that may have a place left.
+/// The unfilled slots of a packing, where a slot is for one unit of a kind on a host. There can be
+/// an assignment per unit, so linked lists replace a linear search.
+struct Slots {
+    remaining: Vec<Assignment>,
+    /// For a kind on one host (`Some`) or on any (`None`), the index of its first assignment that
+    /// may have a free slot.
     first: Lookup<(KindIndex, Option<HostIndex>), usize>,
     /// For each assignment, the position of the next one of its kind on any host, and on the same host.
     next: Vec<[Option<usize>; 2]>,
 }
 
-impl Places {
-    fn of(all: &[Assignment]) -> Places {
-        let (mut first, mut next) = (Lookup::default(), vec![[None; 2]; all.len()]);
-        first.reserve(all.len());
-        for (position, put) in all.iter().enumerate().rev() {
-            next[position] =
-                [None, Some(put.host)].map(|host| first.insert((put.kind, host), position));
+impl Slots {
+    fn new(assignments: &[Assignment]) -> Slots {
+        let (mut first, mut next) = (Lookup::default(), vec![[None; 2]; assignments.len()]);
+        first.reserve(assignments.len());
+        for (position, assignment) in assignments.iter().enumerate().rev() {
+            next[position] = [None, Some(assignment.host)]
+                .map(|host| first.insert((assignment.kind, host), position));
         }
-        Places {
-            left: all.to_vec(),
+        Slots {
+            remaining: assignments.to_vec(),
             first,
             next,
         }
     }
 
-    /// Takes the first place for a unit of this kind, on the wanted host if there is one.
-    fn take(&mut self, kind: KindIndex, wanted: Option<HostIndex>) -> Option<HostIndex> {
-        let at = self.first.get_mut(&(kind, wanted))?;
-        while self.left[*at].count == 0 {
-            *at = self.next[*at][usize::from(wanted.is_some())]?;
+    /// Takes the first free slot for `kind`, on `required_host` if given, and returns its host.
+    fn take(&mut self, kind: KindIndex, required_host: Option<HostIndex>) -> Option<HostIndex> {
+        let cursor = self.first.get_mut(&(kind, required_host))?;
+        while self.remaining[*cursor].count == 0 {
+            *cursor = self.next[*cursor][usize::from(required_host.is_some())]?;
         }
-        self.left[*at].count -= 1;
-        Some(self.left[*at].host)
+        self.remaining[*cursor].count -= 1;
+        Some(self.remaining[*cursor].host)
     }
 }
 
-/// Units sorted by kind, in the order given.
+/// Groups units into one queue per kind, preserving their order.
 #[doc(hidden)]
-pub fn by_kind(
+pub fn queues_by_kind(
     cluster: &Cluster,
     units: impl Iterator<Item = UnitIndex>,
 ) -> Vec<VecDeque<UnitIndex>> {
-    let mut waiting = vec![VecDeque::new(); cluster.kinds.len()];
+    let mut queues = vec![VecDeque::new(); cluster.kinds.len()];
     for unit in units {
-        waiting[cluster.unit(unit).kind].push_back(unit);
+        queues[cluster.unit(unit).kind].push_back(unit);
     }
-    waiting
+    queues
 }
 
-/// Takes as many units of a put's kind as the put counts.
+/// Removes up to `assignment.count` units from the queue of the assignment's kind.
 #[doc(hidden)]
-pub fn take(
-    waiting: &mut [VecDeque<UnitIndex>],
-    put: Assignment,
+pub fn take_units(
+    queues: &mut [VecDeque<UnitIndex>],
+    assignment: Assignment,
 ) -> impl Iterator<Item = UnitIndex> + '_ {
-    let units = &mut waiting[put.kind];
-    let count = (put.count as usize).min(units.len());
+    let units = &mut queues[assignment.kind];
+    let count = (assignment.count as usize).min(units.len());
     units.drain(..count)
 }

@@ -1,12 +1,14 @@
 //! Counting and sum bounds that prove a packing infeasible, in integers.
 //!
-//! Each [`Reason`] is a certificate with the numbers that a person needs to check it.
-//! [`crate::audit`] verifies them with separate code.
+//! To *refute* a packing problem is to prove that it has no solution. Each [`Reason`] is a
+//! certificate with the numbers that a person, or independent code, needs to check it.
+//!
+//! Invariant: a returned reason is a proof. The absence of one does not imply that the units fit.
 
 use serde::{Deserialize, Serialize};
 
 use crate::base::sorting::sort_by_key;
-use crate::cluster::{Claim, Dimension, HostIndex, HostSet, KindIndex, Rooms, Size};
+use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex, HostSet, KindIndex, Size};
 use crate::model::FailureUnit;
 use crate::packing::prices::PriceProof;
 use crate::packing::{Batch, Need};
@@ -14,26 +16,26 @@ use crate::packing::{Batch, Need};
 /// A certificate that the units do not fit.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Reason {
-    /// A unit of this kind is larger than the room on every host that may run it.
+    /// A unit of this kind exceeds the free capacity of every host that may run it.
     FitsNowhere {
-        /// Which kind.
+        /// The kind of the unit.
         kind: KindIndex,
-        /// What it lacks on the host that comes nearest; `None`: no host may run it at all.
+        /// The shortfall on the closest fit, or `None` if no host may run the unit.
         shortage: Option<Shortage>,
     },
-    /// All units together need more than there is.
+    /// The total demand exceeds the total free capacity.
     Sum {
         /// The dimension that is short: memory, vCPUs, …
         dimension: Dimension,
-        /// Needed by the units that are confined to the hosts below.
+        /// The total demand of the units that are restricted to `hosts`.
         needed: i64,
-        /// Room on those hosts.
+        /// The total free capacity of those hosts.
         room: i64,
-        /// Position in [`Cluster::allowed_sets`] of the hosts; `None`: every host.
+        /// The hosts, as an index into [`Cluster::allowed_sets`]. `None` means all hosts.
         hosts: Option<usize>,
     },
-    /// More members of an anti-affinity group than hosts that can run one, or than sites or fault
-    /// domains where they must not share these.
+    /// An anti-affinity group has more members than there are hosts, fault domains or sites that
+    /// can accept one.
     Exclusion {
         /// Position in [`Cluster::exclusion_groups`].
         group: u32,
@@ -42,22 +44,22 @@ pub enum Reason {
         /// Hosts, fault domains or sites that can take one.
         hosts: u32,
     },
-    /// Points for every VM, more than all hosts together can hold.
+    /// A weighting of the VMs in points, under which they exceed the capacity of all hosts.
     Prices(Box<PriceProof>),
-    /// Every placement was tried: each fails after some loss.
+    /// Exhaustive search found that every placement has a failure that it does not survive.
     NoPlacement {
-        /// Partial placements that were looked at.
+        /// The number of partial placements visited.
         steps: u64,
     },
-    /// Hosts fail one after another: every restart after the first failure was tried, and
-    /// each leaves VMs down after some further failure.
+    /// With sequential failures, every restart plan for the first failure leaves VMs down after
+    /// some later failure.
     NoRestart {
-        /// Partial restarts that were looked at.
+        /// The number of partial restart plans visited.
         steps: u64,
     },
-    /// Every arrangement was tried.
+    /// Exhaustive search found no packing.
     Exhausted {
-        /// Partial arrangements that were looked at.
+        /// The number of partial packings visited.
         steps: u64,
     },
 }
@@ -67,143 +69,147 @@ pub enum Reason {
 pub struct Shortage {
     /// The dimension that is short: memory, vCPUs, …
     pub dimension: Dimension,
-    /// How much.
+    /// The missing amount, in the dimension's unit.
     pub missing: i64,
-    /// On which host, the one that comes nearest.
+    /// The host that is the closest fit.
     pub host: HostIndex,
 }
 
 impl Shortage {
-    /// Whether as much of the same is missing, on whichever host.
-    pub fn agree(one: Option<Shortage>, other: Option<Shortage>) -> bool {
-        let missing = |of: Option<Shortage>| of.map(|of| (of.dimension, of.missing));
-        missing(one) == missing(other)
+    /// Whether two shortages have the same dimension and amount, regardless of the host.
+    pub fn agree(a: Option<Shortage>, b: Option<Shortage>) -> bool {
+        let missing = |shortage: Option<Shortage>| {
+            shortage.map(|shortage| (shortage.dimension, shortage.missing))
+        };
+        missing(a) == missing(b)
     }
 }
 
 /// The strongest violated bound. Bounds that ignore rules come first: a unit that is too large for
 /// every host, or a sum over all hosts, whichever has the larger relative shortfall. Bounds that
 /// depend on a rule follow, so a rule is never blamed for a shortfall that exists without it.
-pub fn refute(rooms: &Rooms, lots: &[Batch], need: Need) -> Option<Reason> {
-    let tight = Tight::of(rooms, lots, need);
-    by_size(&tight)
-        .or_else(|| tight.forbidden.map(|kind| tight.fits_nowhere(kind)))
-        .or_else(|| exclusion(rooms, lots, need))
-        .or_else(|| confined(rooms, lots, need))
+pub fn refute(free: &FreeCapacity, batches: &[Batch], need: Need) -> Option<Reason> {
+    let summary = DemandSummary::new(free, batches, need);
+    refute_by_size(&summary)
+        .or_else(|| summary.forbidden.map(|kind| summary.fits_nowhere(kind)))
+        .or_else(|| refute_by_anti_affinity(free, batches, need))
+        .or_else(|| refute_by_allowed_sets(free, batches, need))
 }
 
-/// What fits nowhere, and all that is needed.
-struct Tight<'a, 'b> {
-    rooms: &'b Rooms<'a>,
+/// The total demand of the batches, and the kinds that no host accepts.
+struct DemandSummary<'a, 'b> {
+    free: &'b FreeCapacity<'a>,
     need: Need,
     needed: Size,
-    /// Whether any host is left.
+    /// Whether any host is open.
     has_hosts: bool,
-    /// The first kind that is larger than the room on every host.
-    large: Option<KindIndex>,
-    /// The first kind that has room, but only where it may not run.
+    /// The first kind that exceeds the free capacity of every host.
+    oversized: Option<KindIndex>,
+    /// The first kind that fits only on hosts where it may not run.
     forbidden: Option<KindIndex>,
 }
 
-impl<'a, 'b> Tight<'a, 'b> {
-    fn of(rooms: &'b Rooms<'a>, lots: &[Batch], need: Need) -> Tight<'a, 'b> {
-        let cluster = rooms.cluster();
-        let mut tight = Tight {
-            rooms,
+impl<'a, 'b> DemandSummary<'a, 'b> {
+    fn new(free: &'b FreeCapacity<'a>, batches: &[Batch], need: Need) -> DemandSummary<'a, 'b> {
+        let cluster = free.cluster();
+        let mut summary = DemandSummary {
+            free,
             need,
             needed: Size::ZERO,
-            has_hosts: rooms.open_hosts().next().is_some(),
-            large: None,
+            has_hosts: free.open_hosts().next().is_some(),
+            oversized: None,
             forbidden: None,
         };
-        for lot in lots.iter().filter(|lot| lot.count > 0) {
-            let claim = need.of(cluster.kind(lot.kind));
-            tight.needed += claim.demand.times(lot.count);
-            if rooms.has_host_for(claim) {
+        for batch in batches.iter().filter(|batch| batch.count > 0) {
+            let claim = need.claim(cluster.kind(batch.kind));
+            summary.needed += claim.demand.times(batch.count);
+            if free.has_host_for(claim) {
                 continue;
             }
-            let has_room = |host: HostIndex| claim.demand.times_in(rooms.free(host), 1) > 0;
-            // Where no host is left, no room is compared.
-            let is_forbidden = !tight.has_hosts || rooms.open_hosts().any(has_room);
+            let fits = |host: HostIndex| claim.demand.times_in(free.on_host(host), 1) > 0;
+            // Without any open host, there is no capacity shortfall to report.
+            let is_forbidden = !summary.has_hosts || free.open_hosts().any(fits);
             if is_forbidden {
-                tight.forbidden = tight.forbidden.or(Some(lot.kind))
+                summary.forbidden = summary.forbidden.or(Some(batch.kind))
             } else {
-                tight.large = tight.large.or(Some(lot.kind))
+                summary.oversized = summary.oversized.or(Some(batch.kind))
             }
         }
-        tight
+        summary
     }
 
     fn fits_nowhere(&self, kind: KindIndex) -> Reason {
-        let claim = self.need.of(self.rooms.cluster().kind(kind));
-        let shortage = nearest_shortage(self.rooms, claim);
+        let claim = self.need.claim(self.free.cluster().kind(kind));
+        let shortage = nearest_shortage(self.free, claim);
         Reason::FitsNowhere {
             kind,
-            // Where no host may run it at all, and none would have room either, room is the reason.
-            shortage: match self.large {
-                Some(large) if large == kind => shortage.or_else(|| {
-                    let anywhere = Claim {
+            // If the unit is both forbidden and too large everywhere, report the capacity
+            // shortfall.
+            shortage: match self.oversized {
+                Some(oversized) if oversized == kind => shortage.or_else(|| {
+                    let unrestricted = Claim {
                         demand: claim.demand,
                         ..Claim::default()
                     };
-                    nearest_shortage(self.rooms, &anywhere)
+                    nearest_shortage(self.free, &unrestricted)
                 }),
                 _ => shortage,
             },
         }
     }
 
-    /// The share of all that is needed of a dimension.
-    fn share(&self, dimension: Dimension, missing: i64) -> f64 {
+    /// `missing` as a fraction of the total demand in `dimension`.
+    fn missing_share(&self, dimension: Dimension, missing: i64) -> f64 {
         missing as f64 / self.needed[dimension].max(1) as f64
     }
 }
 
-/// What refutes whatever the rules are: a unit that is too large, or the sum of all.
-fn by_size(tight: &Tight) -> Option<Reason> {
-    let large = tight.large.map(|kind| tight.fits_nowhere(kind));
-    let sum = if tight.has_hosts {
-        exceeds(tight.rooms, &tight.needed, None)
+/// Applies the bounds that ignore rules, which are an oversized unit and the total demand.
+fn refute_by_size(summary: &DemandSummary) -> Option<Reason> {
+    let oversized = summary.oversized.map(|kind| summary.fits_nowhere(kind));
+    let sum = if summary.has_hosts {
+        refute_by_sum(summary.free, &summary.needed, None)
     } else {
         None
     };
-    let missing_to_one = match &large {
+    let oversized_share = match &oversized {
         Some(Reason::FitsNowhere {
             shortage: Some(shortage),
             ..
-        }) => tight.share(shortage.dimension, shortage.missing),
+        }) => summary.missing_share(shortage.dimension, shortage.missing),
         _ => 0.0,
     };
     match &sum {
         Some(Reason::Sum {
             dimension,
             needed,
-            room,
+            room: capacity,
             ..
-        }) if tight.share(*dimension, needed - room) > missing_to_one => sum,
-        _ => large.or(sum),
+        }) if summary.missing_share(*dimension, needed - capacity) > oversized_share => sum,
+        _ => oversized.or(sum),
     }
 }
 
 /// The shortfall of a unit on the allowed host where it is smallest relative to the demand.
-pub fn nearest_shortage(rooms: &Rooms, claim: &Claim) -> Option<Shortage> {
+pub fn nearest_shortage(free: &FreeCapacity, claim: &Claim) -> Option<Shortage> {
     let demand = &claim.demand;
     let mut nearest = None;
-    let mut least = f64::INFINITY;
-    'hosts: for host in rooms.open_hosts() {
-        if !rooms.is_legal(claim, host) {
+    let mut best_share = f64::INFINITY;
+    'hosts: for host in free.open_hosts() {
+        if !free.is_legal(claim, host) {
             continue;
         }
-        let (mut worst, mut most) = (None, f64::NEG_INFINITY);
+        let (mut worst, mut worst_share) = (None, f64::NEG_INFINITY);
         for dimension in Dimension::ALL {
-            let missing = demand[dimension] - rooms.free(host)[dimension];
-            let lack = missing as f64 / demand[dimension].max(1) as f64;
-            // Asked of each loss that a search for moves tries: most hosts are out at once.
-            if lack >= least {
+            let missing = demand[dimension] - free.on_host(host)[dimension];
+            let share = missing as f64 / demand[dimension].max(1) as f64;
+            // This runs for every failure that a move search tries, and most hosts exit here
+            // immediately.
+            if share >= best_share {
                 continue 'hosts;
             }
-            if lack > most {
-                most = lack;
+            if share > worst_share {
+                worst_share = share;
                 worst = Some(Shortage {
                     dimension,
                     missing,
@@ -211,53 +217,58 @@ pub fn nearest_shortage(rooms: &Rooms, claim: &Claim) -> Option<Shortage> {
                 });
             }
         }
-        (nearest, least) = (worst, most);
+        (nearest, best_share) = (worst, worst_share);
     }
     nearest
 }
 
-fn exclusion(rooms: &Rooms, lots: &[Batch], need: Need) -> Option<Reason> {
-    let cluster = rooms.cluster();
-    if !rooms.obeys_exclusions() {
+/// Finds an anti-affinity group with more members than locations that can accept one (pigeonhole
+/// principle).
+fn refute_by_anti_affinity(free: &FreeCapacity, batches: &[Batch], need: Need) -> Option<Reason> {
+    let cluster = free.cluster();
+    if !free.obeys_exclusions() {
         return None;
     }
-    let mut counts = vec![0u32; cluster.exclusion_groups.len()];
+    let mut member_counts = vec![0u32; cluster.exclusion_groups.len()];
     // For each group, a lower bound on its possible hosts. It rules out most groups without the full count below.
-    let mut known = vec![0u32; counts.len()];
-    for lot in lots {
-        for group in rooms.exclusions(need.of(cluster.kind(lot.kind))) {
-            counts[*group as usize] += lot.count;
+    let mut min_hosts = vec![0u32; member_counts.len()];
+    for batch in batches {
+        for group in free.exclusions(need.claim(cluster.kind(batch.kind))) {
+            member_counts[*group as usize] += batch.count;
         }
     }
-    for lot in lots {
-        let claim = need.of(cluster.kind(lot.kind));
+    for batch in batches {
+        let claim = need.claim(cluster.kind(batch.kind));
         for group in claim.exclusions.iter().map(|group| *group as usize) {
-            if known[group] < counts[group]
+            if min_hosts[group] < member_counts[group]
                 && cluster.exclusion_groups[group].by == FailureUnit::Host
             {
-                let takers = rooms
-                    .open_hosts()
-                    .filter(|host| rooms.accepts(claim, *host));
-                known[group] = known[group].max(takers.take(counts[group] as usize).count() as u32);
+                let accepting_hosts = free.open_hosts().filter(|host| free.accepts(claim, *host));
+                min_hosts[group] = min_hosts[group]
+                    .max(accepting_hosts.take(member_counts[group] as usize).count() as u32);
             }
         }
     }
-    let several = (0u32..)
-        .zip(counts)
-        .filter(|(group, count)| *count > known[*group as usize].max(1));
-    several.into_iter().find_map(|(group, count)| {
-        let members: Vec<&Batch> = lots
+    let suspect_groups = (0u32..)
+        .zip(member_counts)
+        .filter(|(group, count)| *count > min_hosts[*group as usize].max(1));
+    suspect_groups.into_iter().find_map(|(group, count)| {
+        let members: Vec<&Batch> = batches
             .iter()
-            .filter(|lot| need.of(cluster.kind(lot.kind)).exclusions.contains(&group))
+            .filter(|batch| {
+                need.claim(cluster.kind(batch.kind))
+                    .exclusions
+                    .contains(&group)
+            })
             .collect();
-        let takes_any = |host: &HostIndex| {
+        let accepts_a_member = |host: &HostIndex| {
             members
                 .iter()
-                .any(|lot| rooms.accepts(need.of(cluster.kind(lot.kind)), *host))
+                .any(|batch| free.accepts(need.claim(cluster.kind(batch.kind)), *host))
         };
-        let takers = rooms.open_hosts().filter(takes_any);
-        let places = takers.map(|host| cluster.place_of(group, host));
-        let hosts = HostSet::of(cluster.hosts.len(), places).len() as u32;
+        let accepting_hosts = free.open_hosts().filter(accepts_a_member);
+        let locations = accepting_hosts.map(|host| cluster.group_location(group, host));
+        let hosts = HostSet::from_hosts(cluster.hosts.len(), locations).len() as u32;
         (count > hosts).then_some(Reason::Exclusion {
             group,
             members: count,
@@ -266,63 +277,67 @@ fn exclusion(rooms: &Rooms, lots: &[Batch], need: Need) -> Option<Reason> {
     })
 }
 
-/// Sums over more sets of hosts than this are left out: the smallest sets tell most.
+/// Maximum number of allowed sets to check. The smallest come first, because they are the most
+/// likely to be overloaded.
 const MAX_SETS: usize = 64;
 
-/// What is needed by the units that are confined to the hosts of an allowed set.
-fn confined(rooms: &Rooms, lots: &[Batch], need: Need) -> Option<Reason> {
-    let cluster = rooms.cluster();
-    let mut by_set = vec![Size::ZERO; cluster.allowed_sets.len()];
-    for lot in lots.iter().filter(|lot| lot.count > 0) {
-        let claim = need.of(cluster.kind(lot.kind));
-        if let Some(set) = rooms.allowed(claim) {
-            by_set[set] += claim.demand.times(lot.count);
+/// Finds an allowed set whose free capacity is below the demand of the units restricted to it or to
+/// its subsets.
+fn refute_by_allowed_sets(free: &FreeCapacity, batches: &[Batch], need: Need) -> Option<Reason> {
+    let cluster = free.cluster();
+    let mut demand_by_set = vec![Size::ZERO; cluster.allowed_sets.len()];
+    for batch in batches.iter().filter(|batch| batch.count > 0) {
+        let claim = need.claim(cluster.kind(batch.kind));
+        if let Some(set) = free.allowed(claim) {
+            demand_by_set[set] += claim.demand.times(batch.count);
         }
     }
-    let mut sets: Vec<usize> = (0..by_set.len())
-        .filter(|set| by_set[*set] != Size::ZERO)
+    let mut sets: Vec<usize> = (0..demand_by_set.len())
+        .filter(|set| demand_by_set[*set] != Size::ZERO)
         .collect();
     let sizes: Vec<usize> = cluster.allowed_sets.iter().map(HostSet::len).collect();
     sort_by_key(&mut sets, |set| sizes[*set]);
     sets.iter().take(MAX_SETS).find_map(|set| {
         let hosts = &cluster.allowed_sets[*set];
-        let mut confined = Size::ZERO;
-        // A set that is within this one is no larger.
-        let smaller = |own: &&usize| sizes[**own] <= sizes[*set];
-        for own in sets.iter().take_while(smaller) {
-            if cluster.allowed_sets[*own].is_within(hosts) {
-                confined += by_set[*own];
+        let mut confined_demand = Size::ZERO;
+        // A subset cannot be larger, and `sets` is sorted by size.
+        let is_no_larger = |subset: &&usize| sizes[**subset] <= sizes[*set];
+        for subset in sets.iter().take_while(is_no_larger) {
+            if cluster.allowed_sets[*subset].is_within(hosts) {
+                confined_demand += demand_by_set[*subset];
             }
         }
-        exceeds(rooms, &confined, Some(*set))
+        refute_by_sum(free, &confined_demand, Some(*set))
     })
 }
 
-/// Whether more is needed than the open hosts, or those of a set, have room for: of what the
-/// largest share is missing.
-fn exceeds(rooms: &Rooms, needed: &Size, hosts: Option<usize>) -> Option<Reason> {
-    let cluster = rooms.cluster();
+/// Compares `needed` with the free capacity of the open hosts in the allowed set `hosts` (`None`
+/// for all). Reports the dimension with the largest relative shortfall, if any.
+fn refute_by_sum(free: &FreeCapacity, needed: &Size, hosts: Option<usize>) -> Option<Reason> {
+    let cluster = free.cluster();
     let set: Option<&HostSet> = hosts.map(|index| &cluster.allowed_sets[index]);
-    let mut room = Size::ZERO;
-    let add = |host: HostIndex| room += Size(rooms.free(host).0.map(|free| free.max(0)));
+    let mut capacity = Size::ZERO;
+    let add = |host: HostIndex| capacity += Size(free.on_host(host).0.map(|amount| amount.max(0)));
     match set {
-        Some(set) => set.iter().filter(|host| rooms.is_open(*host)).for_each(add),
-        None => rooms.open_hosts().for_each(add),
+        Some(set) => set.iter().filter(|host| free.is_open(*host)).for_each(add),
+        None => free.open_hosts().for_each(add),
     }
-    let share = |dimension: Dimension| {
-        (needed[dimension] - room[dimension]) as f64 / needed[dimension].max(1) as f64
+    let missing_share = |dimension: Dimension| {
+        (needed[dimension] - capacity[dimension]) as f64 / needed[dimension].max(1) as f64
     };
-    let mut most: Option<Dimension> = None;
+    let mut scarcest: Option<Dimension> = None;
     for dimension in &cluster.dimensions {
-        let exceeded = needed[*dimension] > room[*dimension];
-        if exceeded && most.is_none_or(|most| share(*dimension) > share(most)) {
-            most = Some(*dimension);
+        let exceeded = needed[*dimension] > capacity[*dimension];
+        if exceeded
+            && scarcest.is_none_or(|scarcest| missing_share(*dimension) > missing_share(scarcest))
+        {
+            scarcest = Some(*dimension);
         }
     }
-    most.map(|dimension| Reason::Sum {
+    scarcest.map(|dimension| Reason::Sum {
         dimension,
         needed: needed[dimension],
-        room: room[dimension],
+        room: capacity[dimension],
         hosts,
     })
 }

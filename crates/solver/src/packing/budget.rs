@@ -4,8 +4,10 @@
 //! This counter bounds the total: exhaustive and randomized searches take their steps from it, and end as undecided
 //! when it is empty. Greedy packing and sums take none, so easy questions are still answered then.
 //!
-//! The counter belongs to the thread, because [`Effort`] is a plain value that every search copies. Each function
-//! here restores it on return, so a result depends only on the plan and the effort.
+//! The counter is thread-local, because [`Effort`] is a plain value that every search copies.
+//!
+//! Invariant: an analysis never affects the budget of a separate one, so a result depends only on
+//! the plan and the effort.
 
 use std::cell::Cell;
 
@@ -15,7 +17,7 @@ use crate::settings::Effort;
 const STEPS_PER_ROOT: u64 = 125_000;
 /// The verdict gets this multiple of the budget of other analyses.
 const VERDICT_FACTOR: u64 = 8;
-/// A trial may take this part of the remaining steps.
+/// A trial may take the remaining steps divided by this.
 const TRIAL_DIVISOR: u64 = 4;
 
 thread_local! {
@@ -94,8 +96,8 @@ mod tests {
         let before = remaining();
         let (granted, usage) = separate(100, || {
             let first = trial(|| spend(26));
-            let apart = separate(500, || spend(500)).0;
-            [first, apart, within(1_000, || spend(70)), spend(6)]
+            let independent = separate(500, || spend(500)).0;
+            [first, independent, within(1_000, || spend(70)), spend(6)]
         });
         assert_eq!(granted, [false, true, true, false]);
         assert_eq!((usage.steps, remaining()), (100, before));

@@ -3,112 +3,126 @@
 //! The most used pattern is fixed on one host, and the linear program is solved again for the
 //! remaining hosts and units. If the program leaves units unplaced, the fixed patterns cannot be
 //! completed, and another pattern is tried. The number of changed choices grows gradually (limited
-//! discrepancy search). A budget of pattern searches ensures termination.
+//! discrepancy search). A budget of pattern searches ensures termination. A *pattern* is a set of
+//! units that fits one host (see [`super::patterns`]).
+//!
+//! Invariant: a returned packing is complete and valid. Finding none proves nothing.
 
-use super::patterns::{Limits, Program, relative_size};
+use super::patterns::{PatternLimits, PatternProgram, relative_size};
 use super::portfolio::Portfolio;
 use super::{Assignment, Batch, Packing};
-use crate::cluster::{HostIndex, Rooms};
+use crate::cluster::{FreeCapacity, HostIndex};
 
-/// Most choices on one way down that are not the first.
-const MAX_DETOURS: usize = 12;
+/// Limit on the deviations from the most used pattern along one path of the search tree.
+const MAX_DISCREPANCIES: usize = 12;
 
-/// What stays the same on the way down.
+/// The context shared by all nodes of the search.
 pub(super) struct Dive<'a> {
     pub(super) portfolio: &'a Portfolio,
-    /// What it may still cost.
-    pub(super) limits: Limits,
+    /// The remaining budget.
+    pub(super) limits: PatternLimits,
 }
 
-/// What is fixed, and what is not.
+/// A partial packing in the search tree.
 #[derive(Clone)]
-struct Rest<'a> {
-    rooms: Rooms<'a>,
-    /// Hosts that have their pattern; simple rules may still add to it.
-    fixed: Vec<HostIndex>,
-    /// As many as at first, some of them empty.
-    lots: Vec<Batch>,
-    puts: Vec<Assignment>,
+struct Node<'a> {
+    free: FreeCapacity<'a>,
+    /// Hosts whose pattern is fixed. Greedy heuristics may still add units to them.
+    fixed_hosts: Vec<HostIndex>,
+    /// The unplaced units. Empty batches remain, so that indices match the patterns.
+    batches: Vec<Batch>,
+    assignments: Vec<Assignment>,
 }
 
 impl Dive<'_> {
-    /// Looks for an arrangement near the mix of a program.
+    /// Searches for a packing close to the fractional solution of `program`.
     pub(super) fn search(
         &mut self,
-        program: &Program,
-        rooms: &Rooms,
-        lots: &[Batch],
+        program: &PatternProgram,
+        free: &FreeCapacity,
+        batches: &[Batch],
     ) -> Option<Packing> {
-        let rest = Rest {
-            rooms: rooms.clone(),
-            fixed: Vec::new(),
-            lots: lots.to_vec(),
-            puts: Vec::new(),
+        let root = Node {
+            free: free.clone(),
+            fixed_hosts: Vec::new(),
+            batches: batches.to_vec(),
+            assignments: Vec::new(),
         };
-        (0..MAX_DETOURS).find_map(|detours| self.descend(program, &rest, detours))
+        (0..MAX_DISCREPANCIES).find_map(|discrepancies| self.descend(program, &root, discrepancies))
     }
 
-    /// Fixes one pattern and goes on; the first choice costs no detour, the next one, and so on.
-    fn descend(&mut self, program: &Program, rest: &Rest, detours: usize) -> Option<Packing> {
-        for (nth, (class, counts, times)) in program
+    /// Fixes one pattern and recurses. Choosing the pattern of rank n (0 is the most used) costs n
+    /// discrepancies.
+    fn descend(
+        &mut self,
+        program: &PatternProgram,
+        node: &Node,
+        discrepancies: usize,
+    ) -> Option<Packing> {
+        for (rank, (class, counts, host_count)) in program
             .most_used()
             .into_iter()
-            .take(detours + 1)
+            .take(discrepancies + 1)
             .enumerate()
         {
-            let mut next = rest.clone();
-            for host in program.classes[class].hosts.iter().take(times as usize) {
-                next.fix(*host, counts, self.portfolio);
+            let mut child = node.clone();
+            for host in program.classes[class]
+                .hosts
+                .iter()
+                .take(host_count as usize)
+            {
+                child.fix_pattern(*host, counts, self.portfolio);
             }
-            let left: Vec<Batch> = next
-                .lots
+            let unplaced: Vec<Batch> = child
+                .batches
                 .iter()
                 .copied()
-                .filter(|lot| lot.count > 0)
+                .filter(|batch| batch.count > 0)
                 .collect();
-            if let Some(packing) = self.portfolio.pack(&next.rooms, &left) {
-                let mut puts = next.puts;
-                puts.extend(packing.puts);
+            if let Some(packing) = self.portfolio.pack(&child.free, &unplaced) {
+                let mut assignments = child.assignments;
+                assignments.extend(packing.puts);
                 return Some(Packing {
-                    puts,
+                    puts: assignments,
                     left_over: Vec::new(),
                 });
             }
-            let found = self
-                .solve(program, &next)
-                .and_then(|program| self.descend(&program, &next, detours - nth));
-            if found.is_some() || self.limits.searches < program.classes.len() as u64 {
-                return found;
+            let packing = self
+                .solve(program, &child)
+                .and_then(|program| self.descend(&program, &child, discrepancies - rank));
+            if packing.is_some() || self.limits.searches < program.classes.len() as u64 {
+                return packing;
             }
         }
         None
     }
 
-    /// The program for what is not fixed; `None`: it leaves something over.
-    fn solve(&mut self, before: &Program, rest: &Rest) -> Option<Program> {
-        let rooms = rest.rooms.without(&rest.fixed);
+    /// Solves the program for the remaining hosts and units. Returns `None` if it is too large or
+    /// leaves units unplaced.
+    fn solve(&mut self, parent: &PatternProgram, node: &Node) -> Option<PatternProgram> {
+        let free = node.free.without(&node.fixed_hosts);
         let need = self.portfolio.need;
-        let cost = relative_size(rooms.cluster(), need);
-        let mut program = Program::new(&rooms, &rest.lots, need, self.limits, cost)?;
-        program.begin_like(before);
-        while program.improve(&mut |_, _, _| false) {}
+        let cost = relative_size(free.cluster(), need);
+        let mut program = PatternProgram::new(&free, &node.batches, need, self.limits, cost)?;
+        program.inherit_patterns(parent);
+        while program.generate_columns(&mut |_, _, _| false) {}
         self.limits = program.limits;
-        program.fits().then_some(program)
+        program.places_all().then_some(program)
     }
 }
 
-impl Rest<'_> {
-    /// Lays as much of a pattern on a host as is left of it.
-    fn fix(&mut self, host: HostIndex, counts: &[u32], portfolio: &Portfolio) {
-        self.fixed.push(host);
-        for (lot, count) in self.lots.iter_mut().zip(counts) {
-            let claim = portfolio.need.of(self.rooms.cluster().kind(lot.kind));
-            let count = self.rooms.takes(claim, host, (*count).min(lot.count));
+impl Node<'_> {
+    /// Places the pattern `counts` on `host`, limited to the units that are still unplaced.
+    fn fix_pattern(&mut self, host: HostIndex, counts: &[u32], portfolio: &Portfolio) {
+        self.fixed_hosts.push(host);
+        for (batch, count) in self.batches.iter_mut().zip(counts) {
+            let claim = portfolio.need.claim(self.free.cluster().kind(batch.kind));
+            let count = self.free.fit_count(claim, host, (*count).min(batch.count));
             if count > 0 {
-                self.rooms.put(claim, host, count);
-                lot.count -= count;
-                self.puts.push(Assignment {
-                    kind: lot.kind,
+                self.free.put(claim, host, count);
+                batch.count -= count;
+                self.assignments.push(Assignment {
+                    kind: batch.kind,
                     host,
                     count,
                 });

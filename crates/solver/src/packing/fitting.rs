@@ -1,132 +1,150 @@
 //! Decides whether batches fit the hosts' free capacity, trying the cheapest methods first.
 //!
 //! The order is bounds, heuristics, splitting among heterogeneous hosts, the linear relaxation,
-//! patterns and exhaustive search. Success returns a packing, and infeasibility a certificate.
+//! patterns and exhaustive search.
+//!
+//! Invariant: feasibility comes with a packing, and infeasibility with a certificate (a
+//! *refutation*). Anything else is undecided.
 
 use super::relaxation::STRENGTHS;
-use crate::cluster::Rooms;
+use crate::cluster::FreeCapacity;
+use crate::packing::bisection::pack_by_bisection;
 use crate::packing::bounds::{Reason, refute};
-use crate::packing::exact::{Found, search};
+use crate::packing::exact::{SearchResult, search};
 use crate::packing::fillings::search_fillings;
-use crate::packing::halves::pack_by_halves;
-use crate::packing::mix::{Mixed, mix};
-use crate::packing::patterns::Limits;
+use crate::packing::pattern_packing::{PatternResult, solve_by_patterns};
+use crate::packing::patterns::PatternLimits;
 use crate::packing::portfolio::Portfolio;
-use crate::packing::relaxation::{Relaxed, relax};
-use crate::packing::split::pack_divided;
+use crate::packing::relaxation::{RelaxationResult, relax};
+use crate::packing::split::pack_by_relaxation;
 use crate::packing::{Batch, Order, Packing};
 use crate::settings::Effort;
 
-/// Whether lots fit.
-pub enum Fitted {
-    /// The lots fit like this.
+/// The answer to a packing problem.
+pub enum FitResult {
+    /// The batches fit, as this packing shows.
     Packed(Packing),
-    /// The lots certainly do not fit.
+    /// The batches are proved not to fit.
     Refuted(Reason),
-    /// Neither is proved.
+    /// Undecided.
     Open,
 }
 
-/// Looks for an arrangement of the lots in the rooms, or for a proof that there is none.
-pub fn fit(rooms: &Rooms, lots: &[Batch], portfolio: &Portfolio, effort: Effort) -> Fitted {
-    let patterns = || fit_by_patterns(rooms, lots, portfolio, effort);
-    fit_by(rooms, lots, portfolio, effort, &patterns)
+/// Searches for a packing of the batches, or for a proof that none exists.
+pub fn fit(
+    free: &FreeCapacity,
+    batches: &[Batch],
+    portfolio: &Portfolio,
+    effort: Effort,
+) -> FitResult {
+    let pattern_stage = || fit_by_patterns(free, batches, portfolio, effort);
+    run_stages(free, batches, portfolio, effort, &pattern_stage)
 }
 
-/// Why the lots certainly do not fit. Faster than [`fit`]: it looks for no arrangement that takes long to find.
+/// Searches only for a proof that the batches do not fit. It is faster than [`fit`], because it
+/// skips the expensive searches for a packing.
 pub(crate) fn refute_fit(
-    rooms: &Rooms,
-    lots: &[Batch],
+    free: &FreeCapacity,
+    batches: &[Batch],
     portfolio: &Portfolio,
     effort: Effort,
 ) -> Option<Reason> {
-    let limits = Limits::of(effort);
-    let patterns = || match mix(rooms, lots, portfolio.need, limits, None) {
-        Mixed::Refuted(proof) => Fitted::Refuted(Reason::Prices(proof)),
-        Mixed::Packed(_) | Mixed::Unclear => Fitted::Open,
+    let limits = PatternLimits::for_effort(effort);
+    let pattern_stage = || match solve_by_patterns(free, batches, portfolio.need, limits, None) {
+        PatternResult::Refuted(proof) => FitResult::Refuted(Reason::Prices(proof)),
+        PatternResult::Packed(_) | PatternResult::Undecided => FitResult::Open,
     };
-    match fit_by(rooms, lots, portfolio, effort, &patterns) {
-        Fitted::Refuted(reason) => Some(reason),
-        Fitted::Packed(_) | Fitted::Open => None,
+    match run_stages(free, batches, portfolio, effort, &pattern_stage) {
+        FitResult::Refuted(reason) => Some(reason),
+        FitResult::Packed(_) | FitResult::Open => None,
     }
 }
 
-fn fit_by(
-    rooms: &Rooms,
-    lots: &[Batch],
+/// Runs all methods in order until one decides. The caller supplies the pattern stage.
+fn run_stages(
+    free: &FreeCapacity,
+    batches: &[Batch],
     portfolio: &Portfolio,
     effort: Effort,
-    patterns: &dyn Fn() -> Fitted,
-) -> Fitted {
-    if let Some(reason) = refute(rooms, lots, portfolio.need) {
-        return Fitted::Refuted(reason);
+    pattern_stage: &dyn Fn() -> FitResult,
+) -> FitResult {
+    if let Some(reason) = refute(free, batches, portfolio.need) {
+        return FitResult::Refuted(reason);
     }
+    // If no readable proof is needed, try exhaustive search first.
     if !effort.explains {
-        match fit_by_search(rooms, lots, portfolio, effort) {
-            Fitted::Open => {}
+        match fit_by_search(free, batches, portfolio, effort) {
+            FitResult::Open => {}
             decided => return decided,
         }
     }
     let packed = portfolio
-        .pack(rooms, lots)
-        .or_else(|| pack_divided(portfolio, rooms, lots, false));
+        .pack(free, batches)
+        .or_else(|| pack_by_relaxation(portfolio, free, batches, false));
     if let Some(packing) = packed {
-        return Fitted::Packed(packing);
+        return FitResult::Packed(packing);
     }
     for strength in STRENGTHS {
-        if let Relaxed::Refuted(proof) = relax(rooms, lots, portfolio.need, strength) {
-            return Fitted::Refuted(Reason::Prices(proof));
+        if let RelaxationResult::Refuted(proof) = relax(free, batches, portfolio.need, strength) {
+            return FitResult::Refuted(Reason::Prices(proof));
         }
     }
-    // Patterns before exhaustive search: a person can check their proof.
-    match patterns() {
-        Fitted::Open => fit_by_search(rooms, lots, portfolio, effort),
+    // Patterns come before exhaustive search, because a person can check their proof.
+    match pattern_stage() {
+        FitResult::Open => fit_by_search(free, batches, portfolio, effort),
         decided => decided,
     }
 }
 
-fn fit_by_search(rooms: &Rooms, lots: &[Batch], portfolio: &Portfolio, effort: Effort) -> Fitted {
-    let mut sorted = lots.to_vec();
+fn fit_by_search(
+    free: &FreeCapacity,
+    batches: &[Batch],
+    portfolio: &Portfolio,
+    effort: Effort,
+) -> FitResult {
+    let mut sorted = batches.to_vec();
     portfolio.ranks.sort(Order::WeightedLargest, &mut sorted);
-    found(search(
-        &mut rooms.clone(),
+    to_fit_result(search(
+        &mut free.clone(),
         &sorted,
         portfolio.need,
         effort.steps,
     ))
 }
 
-/// What patterns decide.
+/// Tries recursive bisection, the pattern program and the enumeration of fillings, in that order.
 pub(crate) fn fit_by_patterns(
-    rooms: &Rooms,
-    lots: &[Batch],
+    free: &FreeCapacity,
+    batches: &[Batch],
     portfolio: &Portfolio,
     effort: Effort,
-) -> Fitted {
+) -> FitResult {
     if effort.rounds == 0 {
-        return Fitted::Open;
+        return FitResult::Open;
     }
-    // What halves find at all they mostly find at once.
-    let few_steps = effort.exchanges / 32;
-    if let Some(packing) = pack_by_halves(rooms, lots, portfolio.need, few_steps) {
-        return Fitted::Packed(packing);
+    // Bisection usually succeeds early if it succeeds at all.
+    let bisection_steps = effort.exchanges / 32;
+    if let Some(packing) = pack_by_bisection(free, batches, portfolio.need, bisection_steps) {
+        return FitResult::Packed(packing);
     }
-    let limits = Limits::of(effort);
-    match mix(rooms, lots, portfolio.need, limits, Some(portfolio)) {
-        Mixed::Packed(packing) => Fitted::Packed(packing),
-        Mixed::Refuted(proof) => Fitted::Refuted(Reason::Prices(proof)),
-        Mixed::Unclear => found(search_fillings(rooms, lots, portfolio, limits)),
+    let limits = PatternLimits::for_effort(effort);
+    match solve_by_patterns(free, batches, portfolio.need, limits, Some(portfolio)) {
+        PatternResult::Packed(packing) => FitResult::Packed(packing),
+        PatternResult::Refuted(proof) => FitResult::Refuted(Reason::Prices(proof)),
+        PatternResult::Undecided => {
+            to_fit_result(search_fillings(free, batches, portfolio, limits))
+        }
     }
 }
 
-/// What an exhaustive search says.
-fn found(found: Found) -> Fitted {
-    match found {
-        Found::Arrangement(puts) => Fitted::Packed(Packing {
-            puts,
+/// Converts the result of an exhaustive search.
+fn to_fit_result(result: SearchResult) -> FitResult {
+    match result {
+        SearchResult::Arrangement(assignments) => FitResult::Packed(Packing {
+            puts: assignments,
             left_over: Vec::new(),
         }),
-        Found::Nothing { steps } => Fitted::Refuted(Reason::Exhausted { steps }),
-        Found::Limit => Fitted::Open,
+        SearchResult::Nothing { steps } => FitResult::Refuted(Reason::Exhausted { steps }),
+        SearchResult::Limit => FitResult::Open,
     }
 }

@@ -1,111 +1,121 @@
 //! Bounds the points that fit on one host: a multidimensional bounded knapsack with anti-affinity.
 //!
-//! All arithmetic is in integers. Depth-first branch and bound runs first. It orders kinds by
-//! points per surrogate weight (a nonnegative combination of the dimensions), tries large counts
-//! first, and prunes with the fractional surrogate bound. If it reaches its step limit, dynamic
-//! programming over the kinds follows, which drops dominated states. Both always return a valid
-//! upper bound, and reaching a limit only weakens it.
+//! This is the pricing problem of [`super::patterns`]. *Points* are the values of the items, and a
+//! *filling* is a count of each item that fits the host.
+//!
+//! Depth-first branch and bound runs first. It orders items by points per *surrogate weight* (a
+//! nonnegative combination of the dimensions), tries large counts first, and prunes with the
+//! fractional surrogate bound. If it reaches its step limit, dynamic programming over the items
+//! follows, which drops dominated states.
+//!
+//! Invariant: both methods return a valid upper bound, calculated in integers. Reaching a limit
+//! only weakens it.
 
 use crate::base::sorting::sort_by;
 use crate::cluster::{Dimension, Size};
 
-/// The most valuable filling that was found, and what none exceeds.
+/// The best filling found, and an upper bound on the optimum.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Filling {
-    /// How many units of each item.
+    /// The number of units of each item.
     pub(crate) counts: Vec<u32>,
-    /// What the units are worth.
+    /// The total points of those units.
     pub(crate) value: i64,
-    /// The most that any filling may be worth.
+    /// An upper bound on the value of any filling.
     pub(crate) bound: i64,
 }
 
-/// A host's room and what may go there.
+/// The knapsack problem of one host.
 pub(crate) struct Knapsack<'a> {
     items: &'a [Item],
-    room: Size,
+    capacity: Size,
     /// Points of each item.
     points: &'a [i64],
-    /// Items in the order of the search.
+    /// Item indices by descending points per surrogate weight. A `position` is an index into this
+    /// list.
     order: Vec<usize>,
-    /// Surrogate weight of each item, in the order of the search.
+    /// The surrogate weight of the item at each position.
     weights: Vec<i128>,
-    capacity: i128,
+    /// The surrogate weight of `capacity`.
+    max_weight: i128,
 }
 
-/// Most states at once: beyond them the lists are given up.
+/// The dynamic program gives up if a stage has more undominated states than this.
 const MAX_STATES: usize = 100_000;
 
 impl<'a> Knapsack<'a> {
-    /// Prepares a host of this room; items that are worth nothing or do not fit are left out.
-    pub(crate) fn new(items: &'a [Item], room: Size, points: &'a [i64]) -> Knapsack<'a> {
+    /// Prepares the problem, omitting items that have no points or do not fit.
+    pub(crate) fn new(items: &'a [Item], capacity: Size, points: &'a [i64]) -> Knapsack<'a> {
         let useful: Vec<usize> = (0..items.len())
-            .filter(|at| points[*at] > 0 && items[*at].most > 0)
+            .filter(|index| points[*index] > 0 && items[*index].max_count > 0)
             .collect();
-        let factors = surrogate(items, &room, points, &useful);
+        let factors = surrogate_factors(items, &capacity, points, &useful);
         let weigh = |size: &Size| -> i128 {
             (0..Dimension::COUNT)
                 .map(|d| factors[d] * i128::from(size.0[d]))
                 .sum()
         };
         let mut order = useful;
-        // By points for each unit of weight, compared exactly.
-        sort_by(&mut order, |one, other| {
-            let left = i128::from(points[*one]) * weigh(&items[*other].size);
-            let right = i128::from(points[*other]) * weigh(&items[*one].size);
-            right.cmp(&left).then(one.cmp(other))
+        // Sort by points per weight. Cross-multiplication keeps the comparison exact.
+        sort_by(&mut order, |a, b| {
+            let a_density = i128::from(points[*a]) * weigh(&items[*b].size);
+            let b_density = i128::from(points[*b]) * weigh(&items[*a].size);
+            b_density.cmp(&a_density).then(a.cmp(b))
         });
         Knapsack {
-            weights: order.iter().map(|at| weigh(&items[*at].size)).collect(),
-            capacity: weigh(&room),
+            weights: order
+                .iter()
+                .map(|index| weigh(&items[*index].size))
+                .collect(),
+            max_weight: weigh(&capacity),
             items,
-            room,
+            capacity,
             points,
             order,
         }
     }
 
-    /// Searches depth first, in at most `most_steps` steps.
-    pub(crate) fn search(&self, most_steps: u64) -> Filling {
-        let mut search = Search {
+    /// Searches depth first for the best filling, in at most `max_steps` steps.
+    pub(crate) fn branch_and_bound(&self, max_steps: u64) -> Filling {
+        let mut search = KnapsackSearch {
             knapsack: self,
-            steps: most_steps,
+            steps_left: max_steps,
             counts: vec![0; self.order.len()],
             groups: Vec::new(),
-            best: vec![0; self.order.len()],
+            best_counts: vec![0; self.order.len()],
             best_value: 0,
-            given_up: 0,
+            unexplored_bound: 0,
         };
-        search.descend(0, self.room, self.capacity, 0);
+        search.descend(0, self.capacity, self.max_weight, 0);
         let mut counts = vec![0; self.items.len()];
-        for (at, count) in self.order.iter().zip(&search.best) {
-            counts[*at] = *count;
+        for (index, count) in self.order.iter().zip(&search.best_counts) {
+            counts[*index] = *count;
         }
         Filling {
             counts,
             value: search.best_value,
-            bound: search.best_value.max(search.given_up),
+            bound: search.best_value.max(search.unexplored_bound),
         }
     }
 
-    /// Fillings for what is in none of `used`, nor in another one of them: item by item, the most valuable
-    /// for its weight first.
-    pub(crate) fn others(&self, used: &[u32]) -> Vec<Vec<u32>> {
-        let unused = self.order.iter().copied().filter(|at| used[*at] == 0);
-        let mut left: Vec<usize> = unused.collect();
+    /// Greedily builds more fillings from the items whose count in `used` is zero, by descending
+    /// points per weight. Each such item appears in exactly one filling.
+    pub(crate) fn disjoint_fillings(&self, used: &[u32]) -> Vec<Vec<u32>> {
+        let unused = self.order.iter().copied().filter(|index| used[*index] == 0);
+        let mut remaining: Vec<usize> = unused.collect();
         let mut fillings = Vec::new();
-        while !left.is_empty() {
-            let (mut room, mut groups) = (self.room, Vec::new());
+        while !remaining.is_empty() {
+            let (mut free, mut groups) = (self.capacity, Vec::new());
             let mut counts = vec![0; self.items.len()];
-            left.retain(|at| {
-                let item = &self.items[*at];
-                let clash = item.groups.iter().any(|group| groups.contains(group));
-                let most = if clash { 0 } else { item.most };
-                let count = item.size.times_in(&room, most);
+            remaining.retain(|index| {
+                let item = &self.items[*index];
+                let has_conflict = item.groups.iter().any(|group| groups.contains(group));
+                let max_count = if has_conflict { 0 } else { item.max_count };
+                let count = item.size.times_in(&free, max_count);
                 if count > 0 {
-                    room -= item.size.times(count);
+                    free -= item.size.times(count);
                     groups.extend(&item.groups);
-                    counts[*at] = count;
+                    counts[*index] = count;
                 }
                 count == 0
             });
@@ -114,128 +124,145 @@ impl<'a> Knapsack<'a> {
         fillings
     }
 
-    /// All fillings that are worth at least so much, and to which nothing can be added; `None`: there are too
-    /// many, or anti-affinity couples the items.
-    pub(crate) fn worth(&self, least: i64, steps: &mut u64) -> Option<Vec<Vec<u32>>> {
-        let mut found = Vec::new();
+    /// Returns all fillings with at least `min_value` points to which no unit can be added. Returns
+    /// `None` if the steps run out, or if any item has an anti-affinity group.
+    pub(crate) fn maximal_fillings(
+        &self,
+        min_value: i64,
+        steps_left: &mut u64,
+    ) -> Option<Vec<Vec<u32>>> {
+        let mut fillings = Vec::new();
         let mut counts = vec![0; self.items.len()];
-        let is_coupled = |at: &usize| !self.items[*at].groups.is_empty();
-        let all = !self.order.iter().any(is_coupled)
-            && self.collect(
-                (0, self.room, self.capacity),
-                least,
+        let has_groups = |index: &usize| !self.items[*index].groups.is_empty();
+        let is_complete = !self.order.iter().any(has_groups)
+            && self.enumerate_fillings(
+                (0, self.capacity, self.max_weight),
+                min_value,
                 &mut counts,
-                steps,
-                &mut found,
+                steps_left,
+                &mut fillings,
             );
-        all.then_some(found)
+        is_complete.then_some(fillings)
     }
 
-    /// Adds the fillings that go on from here and are worth `least` more; whether that are all.
-    fn collect(
+    /// Appends the maximal fillings that extend `counts` from `position` on by at least `min_value`
+    /// points. Returns `false` if the steps run out.
+    fn enumerate_fillings(
         &self,
-        (position, room, surrogate): (usize, Size, i128),
-        least: i64,
+        (position, free, weight_left): (usize, Size, i128),
+        min_value: i64,
         counts: &mut Vec<u32>,
-        steps: &mut u64,
-        found: &mut Vec<Vec<u32>>,
+        steps_left: &mut u64,
+        fillings: &mut Vec<Vec<u32>>,
     ) -> bool {
-        if self.fractional(position, surrogate) < least {
+        if self.fractional_bound(position, weight_left) < min_value {
             return true;
         }
-        if *steps == 0 {
+        if *steps_left == 0 {
             return false;
         }
-        *steps -= 1;
-        let Some(at) = self.order.get(position) else {
-            let more = |at: &usize| {
-                let item = &self.items[*at];
-                counts[*at] < item.most && item.size.fits(&room)
+        *steps_left -= 1;
+        let Some(index) = self.order.get(position) else {
+            let can_add = |index: &usize| {
+                let item = &self.items[*index];
+                counts[*index] < item.max_count && item.size.fits(&free)
             };
-            if !self.order.iter().any(more) {
-                found.push(counts.clone());
+            if !self.order.iter().any(can_add) {
+                fillings.push(counts.clone());
             }
             return true;
         };
-        let item = &self.items[*at];
-        for count in (0..=item.size.times_in(&room, item.most)).rev() {
-            let mut left = room;
-            left -= item.size.times(count);
-            let surrogate = surrogate - self.weights[position] * i128::from(count);
-            let least = least - self.points[*at] * i64::from(count);
-            counts[*at] = count;
-            if !self.collect((position + 1, left, surrogate), least, counts, steps, found) {
+        let item = &self.items[*index];
+        for count in (0..=item.size.times_in(&free, item.max_count)).rev() {
+            let mut free_after = free;
+            free_after -= item.size.times(count);
+            let weight_left = weight_left - self.weights[position] * i128::from(count);
+            let min_value = min_value - self.points[*index] * i64::from(count);
+            counts[*index] = count;
+            if !self.enumerate_fillings(
+                (position + 1, free_after, weight_left),
+                min_value,
+                counts,
+                steps_left,
+                fillings,
+            ) {
                 return false;
             }
         }
-        counts[*at] = 0;
+        counts[*index] = 0;
         true
     }
 
-    /// Searches by lists of states, within a budget; the filling is no worse than `known`.
-    pub(crate) fn lists(&self, known: Filling, budget: &mut u64) -> Filling {
-        let mut states = vec![State {
+    /// Finds the optimum by dynamic programming, with one stage per item. Each generated state
+    /// costs one unit of `budget`. Returns `incumbent` unchanged if a limit is reached.
+    pub(crate) fn dynamic_program(&self, incumbent: Filling, budget: &mut u64) -> Filling {
+        let mut states = vec![PartialFilling {
             used: Size::ZERO,
             weight: 0,
             value: 0,
-            step: 0,
+            trail_index: 0,
         }];
-        let mut steps: Vec<(u32, u32, u32)> = vec![(0, 0, 0)];
-        let mut best = (known.value, None);
-        for (position, at) in self.order.iter().enumerate() {
-            if !self.items[*at].groups.is_empty() {
-                // Anti-affinity couples the stages: leave those hosts to the search.
-                return known;
+        // Back pointers for reconstructing a filling, as (parent index, position, count). Entry 0
+        // is the root.
+        let mut trail: Vec<(u32, u32, u32)> = vec![(0, 0, 0)];
+        // The best value, and its trail index if it beats the incumbent.
+        let mut best = (incumbent.value, None);
+        for (position, index) in self.order.iter().enumerate() {
+            if !self.items[*index].groups.is_empty() {
+                // Anti-affinity makes the stages interdependent, which only branch and bound
+                // handles.
+                return incumbent;
             }
-            let mut next: Vec<State> = Vec::new();
+            let mut next_states: Vec<PartialFilling> = Vec::new();
             for state in &states {
-                let mut grown = *state;
-                for count in 0..=self.items[*at].most {
+                let mut extended = *state;
+                for count in 0..=self.items[*index].max_count {
                     if count > 0 {
-                        grown.used += self.items[*at].size;
-                        grown.weight += self.weights[position];
-                        grown.value += self.points[*at];
-                        if !grown.used.fits(&self.room) {
+                        extended.used += self.items[*index].size;
+                        extended.weight += self.weights[position];
+                        extended.value += self.points[*index];
+                        if !extended.used.fits(&self.capacity) {
                             break;
                         }
                     }
-                    let rest = self.fractional(position + 1, self.capacity - grown.weight);
-                    if grown.value.saturating_add(rest) <= best.0 {
+                    let remaining_bound =
+                        self.fractional_bound(position + 1, self.max_weight - extended.weight);
+                    if extended.value.saturating_add(remaining_bound) <= best.0 {
                         continue;
                     }
-                    let mut kept = grown;
+                    let mut successor = extended;
                     if count > 0 {
-                        steps.push((state.step, position as u32, count));
-                        kept.step = steps.len() as u32 - 1;
+                        trail.push((state.trail_index, position as u32, count));
+                        successor.trail_index = trail.len() as u32 - 1;
                     }
-                    if kept.value > best.0 {
-                        best = (kept.value, Some(kept.step));
+                    if successor.value > best.0 {
+                        best = (successor.value, Some(successor.trail_index));
                     }
-                    next.push(kept);
+                    next_states.push(successor);
                 }
-                if next.len() > 4 * MAX_STATES || next.len() as u64 > *budget {
-                    *budget = budget.saturating_sub(next.len() as u64);
-                    return known;
+                if next_states.len() > 4 * MAX_STATES || next_states.len() as u64 > *budget {
+                    *budget = budget.saturating_sub(next_states.len() as u64);
+                    return incumbent;
                 }
             }
-            *budget -= next.len() as u64;
-            states = undominated(next);
-            if states.len() > MAX_STATES || steps.len() > 40 * MAX_STATES {
-                return known;
+            *budget -= next_states.len() as u64;
+            states = undominated(next_states);
+            if states.len() > MAX_STATES || trail.len() > 40 * MAX_STATES {
+                return incumbent;
             }
         }
-        let Some(mut step) = best.1 else {
-            // Nothing beats what was known: it is the most valuable.
+        let Some(mut trail_index) = best.1 else {
+            // No state beats the incumbent, so it is optimal.
             return Filling {
-                bound: known.value,
-                ..known
+                bound: incumbent.value,
+                ..incumbent
             };
         };
         let mut counts = vec![0; self.items.len()];
-        while step != 0 {
-            let (before, position, count) = steps[step as usize];
+        while trail_index != 0 {
+            let (parent, position, count) = trail[trail_index as usize];
             counts[self.order[position as usize]] = count;
-            step = before;
+            trail_index = parent;
         }
         Filling {
             counts,
@@ -244,24 +271,25 @@ impl<'a> Knapsack<'a> {
         }
     }
 
-    /// What the items from this position on are worth at most in this surrogate room.
-    fn fractional(&self, from: usize, room: i128) -> i64 {
-        let mut room = room;
+    /// An upper bound on the points of the items from position `from` on, within `weight_left`
+    /// (Dantzig's fractional knapsack bound).
+    fn fractional_bound(&self, from: usize, weight_left: i128) -> i64 {
+        let mut weight_left = weight_left;
         let mut value: i128 = 0;
         for position in from..self.order.len() {
             let item = &self.items[self.order[position]];
             let points = i128::from(self.points[self.order[position]]);
             let weight = self.weights[position];
-            let fits = if weight > 0 && weight * i128::from(item.most) > room {
-                (room / weight).min(i128::from(item.most))
+            let count = if weight > 0 && weight * i128::from(item.max_count) > weight_left {
+                (weight_left / weight).min(i128::from(item.max_count))
             } else {
-                i128::from(item.most)
+                i128::from(item.max_count)
             };
-            value += fits * points;
-            room -= fits * weight;
-            if fits < i128::from(item.most) {
-                // The piece of one more, rounded up.
-                value += points * room / weight.max(1) + 1;
+            value += count * points;
+            weight_left -= count * weight;
+            if count < i128::from(item.max_count) {
+                // Add the fraction of one more unit that fits, rounded up.
+                value += points * weight_left / weight.max(1) + 1;
                 break;
             }
         }
@@ -269,175 +297,187 @@ impl<'a> Knapsack<'a> {
     }
 }
 
+/// A state of the dynamic program.
 #[derive(Clone, Copy)]
-struct State {
+struct PartialFilling {
     used: Size,
     weight: i128,
     value: i64,
-    step: u32,
+    /// The trail entry of the last item added.
+    trail_index: u32,
 }
 
-/// Drops each state that uses no less than another in every dimension and is worth no more.
+/// Drops states that use at least as much as another state and have no higher value.
 ///
-/// Exact for two dimensions that differ; states that differ in more are kept.
-fn undominated(mut states: Vec<State>) -> Vec<State> {
-    // Again and again, for each kind of each search: so by the standard library.
-    states.sort_unstable_by(|one, other| {
-        one.used
-            .cmp(&other.used)
-            .then(other.value.cmp(&one.value))
-            .then(one.step.cmp(&other.step))
+/// It sweeps the states by ascending memory. All dominated states are found if only memory and
+/// vCPUs differ. Otherwise some may remain.
+fn undominated(mut states: Vec<PartialFilling>) -> Vec<PartialFilling> {
+    // This runs for every stage of every search, so it uses the faster sort of the standard
+    // library.
+    states.sort_unstable_by(|a, b| {
+        a.used
+            .cmp(&b.used)
+            .then(b.value.cmp(&a.value))
+            .then(a.trail_index.cmp(&b.trail_index))
     });
     let mut vcpus: Vec<i64> = states.iter().map(|state| state.used.0[1]).collect();
     vcpus.sort_unstable();
     vcpus.dedup();
-    // Largest value so far for at most so many vCPUs: a tree of prefix maxima.
+    // A Fenwick tree of prefix maxima over the vCPU ranks. Each node is the (value, megahertz, VMs)
+    // of its best state.
     let mut maxima: Vec<(i64, i64, i64)> = vec![(i64::MIN, i64::MAX, i64::MAX); vcpus.len() + 1];
-    let mut kept = Vec::new();
+    let mut frontier = Vec::new();
     for state in states {
         let rank = vcpus.partition_point(|vcpus| *vcpus <= state.used.0[1]);
-        let mut at = rank;
+        let mut node = rank;
         let mut dominated = false;
-        while at > 0 {
-            let (value, third, fourth) = maxima[at];
+        while node > 0 {
+            let (value, megahertz, vms) = maxima[node];
             dominated |=
-                value >= state.value && third <= state.used.0[2] && fourth <= state.used.0[3];
-            at -= at & at.wrapping_neg();
+                value >= state.value && megahertz <= state.used.0[2] && vms <= state.used.0[3];
+            node -= node & node.wrapping_neg();
         }
         if dominated {
             continue;
         }
-        let mut at = rank;
-        while at < maxima.len() {
-            if state.value > maxima[at].0 {
-                maxima[at] = (state.value, state.used.0[2], state.used.0[3]);
+        let mut node = rank;
+        while node < maxima.len() {
+            if state.value > maxima[node].0 {
+                maxima[node] = (state.value, state.used.0[2], state.used.0[3]);
             }
-            at += at & at.wrapping_neg();
+            node += node & node.wrapping_neg();
         }
-        kept.push(state);
+        frontier.push(state);
     }
-    kept
+    frontier
 }
 
-struct Search<'a> {
+/// The mutable state of branch and bound.
+struct KnapsackSearch<'a> {
     knapsack: &'a Knapsack<'a>,
-    steps: u64,
+    steps_left: u64,
+    /// The count at each position in the current branch.
     counts: Vec<u32>,
+    /// The anti-affinity groups present in the current branch.
     groups: Vec<u32>,
-    best: Vec<u32>,
+    best_counts: Vec<u32>,
     best_value: i64,
-    /// The largest bound of the branches that were given up.
-    given_up: i64,
+    /// The largest bound among the branches that the step limit cut off.
+    unexplored_bound: i64,
 }
 
-impl Search<'_> {
-    fn descend(&mut self, position: usize, room: Size, surrogate: i128, value: i64) {
+impl KnapsackSearch<'_> {
+    /// Branches on the count of the item at `position`, largest first.
+    fn descend(&mut self, position: usize, free: Size, weight_left: i128, value: i64) {
         if value > self.best_value {
             self.best_value = value;
-            self.best.copy_from_slice(&self.counts);
+            self.best_counts.copy_from_slice(&self.counts);
         }
         if position == self.knapsack.order.len() {
             return;
         }
-        let bound = value.saturating_add(self.knapsack.fractional(position, surrogate));
+        let bound = value.saturating_add(self.knapsack.fractional_bound(position, weight_left));
         if bound <= self.best_value {
             return;
         }
-        if self.steps == 0 {
-            self.given_up = self.given_up.max(bound);
+        if self.steps_left == 0 {
+            self.unexplored_bound = self.unexplored_bound.max(bound);
             return;
         }
-        self.steps -= 1;
-        let at = self.knapsack.order[position];
-        let item = &self.knapsack.items[at];
-        let clash = item.groups.iter().any(|group| self.groups.contains(group));
-        let most = if clash {
+        self.steps_left -= 1;
+        let index = self.knapsack.order[position];
+        let item = &self.knapsack.items[index];
+        let has_conflict = item.groups.iter().any(|group| self.groups.contains(group));
+        let max_count = if has_conflict {
             0
         } else {
-            item.size.times_in(&room, item.most)
+            item.size.times_in(&free, item.max_count)
         };
-        for count in (0..=most).rev() {
-            let mut left = room;
-            left -= item.size.times(count);
+        for count in (0..=max_count).rev() {
+            let mut free_after = free;
+            free_after -= item.size.times(count);
             let weight = self.knapsack.weights[position] * i128::from(count);
             if count > 0 {
                 self.groups.extend(&item.groups);
             }
             self.counts[position] = count;
-            let worth = value + self.knapsack.points[at] * i64::from(count);
-            self.descend(position + 1, left, surrogate - weight, worth);
+            let new_value = value + self.knapsack.points[index] * i64::from(count);
+            self.descend(position + 1, free_after, weight_left - weight, new_value);
             self.counts[position] = 0;
             if count > 0 {
-                let before = self.groups.len() - item.groups.len();
-                self.groups.truncate(before);
+                let original_len = self.groups.len() - item.groups.len();
+                self.groups.truncate(original_len);
             }
         }
     }
 }
 
-/// Factors for each dimension that make the fractional bound small: any nonnegative ones are
-/// valid. Found by shifting weight between pairs of dimensions.
-fn surrogate(
+/// Chooses a factor per dimension that makes the fractional bound tight. Any nonnegative factors
+/// are valid, so floating point is safe here.
+fn surrogate_factors(
     items: &[Item],
-    room: &Size,
+    capacity: &Size,
     points: &[i64],
     useful: &[usize],
 ) -> [i128; Dimension::COUNT] {
-    // Dimensions in which everything useful fits at once do not limit anything.
+    // A dimension is not limiting if all useful items fit into it together.
     let limiting: Vec<usize> = (0..Dimension::COUNT)
         .filter(|d| {
-            let all = useful
-                .iter()
-                .map(|at| i128::from(items[*at].size.0[*d]) * i128::from(items[*at].most));
-            all.sum::<i128>() > i128::from(room.0[*d])
+            let demands = useful.iter().map(|index| {
+                i128::from(items[*index].size.0[*d]) * i128::from(items[*index].max_count)
+            });
+            demands.sum::<i128>() > i128::from(capacity.0[*d])
         })
         .collect();
     let mut shares = [0.0; Dimension::COUNT];
     for d in &limiting {
         shares[*d] = 1.0 / limiting.len() as f64;
     }
+    // The fractional bound for a given share of each dimension.
     let bound = |shares: &[f64; Dimension::COUNT]| -> f64 {
-        let mut worth: Vec<(f64, f64, f64, f64)> = useful
+        let mut ranked: Vec<(f64, f64, f64, f64)> = useful
             .iter()
-            .map(|at| {
-                let size = &items[*at].size;
+            .map(|index| {
+                let size = &items[*index].size;
                 let weight: f64 = limiting
                     .iter()
-                    .map(|d| shares[*d] * size.0[*d] as f64 / room.0[*d].max(1) as f64)
+                    .map(|d| shares[*d] * size.0[*d] as f64 / capacity.0[*d].max(1) as f64)
                     .sum();
-                let points = points[*at] as f64;
-                // One number each: products of two, rounded, would be no order.
+                let points = points[*index] as f64;
+                // Sort by a precomputed key, because rounded cross products are not a total order.
                 let density = if weight > 0.0 {
                     points / weight
                 } else {
                     f64::INFINITY
                 };
-                (density, points, weight, f64::from(items[*at].most))
+                (density, points, weight, f64::from(items[*index].max_count))
             })
             .collect();
-        sort_by(&mut worth, |one, other| other.0.total_cmp(&one.0));
-        let (mut left, mut value) = (1.0, 0.0);
-        for (_, points, weight, most) in worth {
+        sort_by(&mut ranked, |a, b| b.0.total_cmp(&a.0));
+        let (mut weight_left, mut value) = (1.0, 0.0);
+        for (_, points, weight, max_count) in ranked {
             let count = if weight > 0.0 {
-                (left / weight).min(most)
+                (weight_left / weight).min(max_count)
             } else {
-                most
+                max_count
             };
             value += count * points;
-            left -= count * weight;
-            if count < most {
+            weight_left -= count * weight;
+            if count < max_count {
                 break;
             }
         }
         value
     };
-    for (position, one) in limiting.iter().enumerate() {
-        for other in &limiting[position + 1..] {
-            let both = shares[*one] + shares[*other];
-            let split = |part: f64| {
+    // For each pair of dimensions, minimize the bound by golden-section search over the split of
+    // their combined share.
+    for (position, a) in limiting.iter().enumerate() {
+        for b in &limiting[position + 1..] {
+            let pair_share = shares[*a] + shares[*b];
+            let split = |fraction: f64| {
                 let mut shares = shares;
-                shares[*one] = both * part;
-                shares[*other] = both * (1.0 - part);
+                shares[*a] = pair_share * fraction;
+                shares[*b] = pair_share * (1.0 - fraction);
                 shares
             };
             let (mut low, mut high) = (0.0, 1.0);
@@ -453,18 +493,18 @@ fn surrogate(
         }
     }
     std::array::from_fn(|d| {
-        // Scaled such that a full room weighs about 2^60.
-        (shares[d] * (1u64 << 60) as f64 / room.0[d].max(1) as f64) as i128
+        // Scale so that the full capacity weighs about 2^60.
+        (shares[d] * (1u64 << 60) as f64 / capacity.0[d].max(1) as f64) as i128
     })
 }
 
-/// A lot as one host sees it.
+/// A batch as a knapsack item for one host.
 #[derive(Debug, Clone)]
 pub(crate) struct Item {
-    /// What one unit of the item needs.
+    /// The demand of one unit.
     pub(crate) size: Size,
-    /// How many units fit at most.
-    pub(crate) most: u32,
+    /// The maximum number of units on the host.
+    pub(crate) max_count: u32,
     /// The item's anti-affinity groups.
     pub(crate) groups: Vec<u32>,
 }

@@ -1,15 +1,19 @@
-//! Vector bin packing: shared types and greedy heuristics.
+//! Vector bin packing: shared types and greedy heuristics (first-, best- and worst-fit decreasing,
+//! and dot product).
 //!
-//! A heuristic can prove feasibility only. Its packing satisfies capacities and rules, but unplaced
-//! units prove nothing. No heuristic dominates, so callers try several. The scores are from
-//! Panigrahy et al. 2011, "Heuristics for Vector Bin Packing".
+//! The items are *units* (VMs that must be placed together). Interchangeable units form a *kind*,
+//! and a [`Batch`] is a number of units of one kind. No heuristic dominates, so callers try
+//! several. The scores are from Panigrahy et al. 2011, "Heuristics for Vector Bin Packing".
 //!
 //! In all heuristics:
 //! 1. Units are taken in a fixed order, largest first, and never moved again.
 //! 2. Ties go to the host that comes first in the plan.
+//!
+//! Invariant: a packing satisfies capacities and rules. Unplaced units do not prove infeasibility.
 
 mod assign;
 mod bin_centric;
+pub(crate) mod bisection;
 pub mod bounds;
 #[doc(hidden)]
 pub mod budget;
@@ -18,66 +22,65 @@ mod dive;
 pub mod exact;
 mod fillings;
 pub mod fitting;
-pub(crate) mod halves;
-mod in_turn;
 mod knapsack;
-pub(crate) mod mix;
+pub(crate) mod pattern_packing;
 pub(crate) mod patterns;
 pub mod portfolio;
 pub mod prices;
 mod ranks;
 pub(crate) mod relaxation;
+mod round_robin;
 mod simplex;
 pub(crate) mod split;
 
 pub use assign::assign;
 #[doc(hidden)]
-pub use assign::{assign_units, by_kind, take};
-pub(crate) use in_turn::fit_in_turn;
+pub use assign::{assign_units, queues_by_kind, take_units};
 pub use ranks::Ranks;
-pub(crate) use split::pack_divided;
+pub(crate) use round_robin::fit_round_robin;
+pub(crate) use split::pack_by_relaxation;
 
 use std::cmp::Ordering;
 
-use crate::cluster::{Claim, Cluster, Dimension, HostIndex, Kind, KindIndex, Rooms, Size};
+use crate::cluster::{Claim, Cluster, Dimension, FreeCapacity, HostIndex, Kind, KindIndex, Size};
 
-/// A number of equal units: a kind, and how many.
+/// A number of units of one kind.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Batch {
-    /// Which kind.
+    /// The kind of the units.
     pub kind: KindIndex,
-    /// How many units.
+    /// The number of units.
     pub count: u32,
 }
 
-/// A number of equal units on a host.
+/// A batch placed on a host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Assignment {
-    /// Which kind.
+    /// The kind of the units.
     pub kind: KindIndex,
     /// The host that takes the units.
     pub host: HostIndex,
-    /// How many units.
+    /// The number of units.
     pub count: u32,
 }
 
-/// Selects which demand of a unit counts.
+/// Selects which claim of a [`Kind`] is packed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Need {
-    /// All of it: the unit is placed.
+    /// The running demand of the whole unit.
     Running,
-    /// The part that restarts after a failure.
+    /// The restart demand of the VMs that restart after a failure.
     Restart,
-    /// The part that restarts, as much as it claims after a failure at least: what refutes
-    /// without knowing which units were lost.
+    /// The minimum demand after a failure. It proves infeasibility without knowing which units were
+    /// on the failed hosts.
     Least,
-    /// What is enough to run and to restart all at once: what the spare-host theorem needs.
+    /// The maximum of running and restart demand, which the spare-host theorem requires.
     Most,
 }
 
 impl Need {
-    /// The claim that counts.
-    pub fn of(self, kind: &Kind) -> &Claim {
+    /// The selected claim of `kind`.
+    pub fn claim(self, kind: &Kind) -> &Claim {
         match self {
             Need::Running => &kind.running,
             Need::Restart => &kind.restart,
@@ -87,7 +90,7 @@ impl Need {
     }
 }
 
-/// In which order units are taken: by this measure of their size, descending.
+/// The size measure by which units are sorted, largest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Order {
     /// Memory.
@@ -96,49 +99,50 @@ pub enum Order {
     WeightedLargest,
     /// The sum of the shares, weighted by how scarce each dimension is.
     WeightedSum,
-    /// As the largest share, but members of anti-affinity groups do not come first: where groups are small beside
-    /// the cluster, room for the largest units is scarcer than hosts for them.
+    /// Like `WeightedLargest`, but members of anti-affinity groups do not come first. If groups are
+    /// small relative to the cluster, the largest units are harder to place.
     Largest,
 }
 
 /// The rule that chooses among the hosts that can take a unit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Fit {
-    /// The one with the least room left.
+    /// The host with the least free capacity.
     Best,
-    /// The first in the plan.
+    /// The first host in the plan.
     First,
-    /// The one with the most room left in its scarcest dimension.
+    /// The host with the largest free share in its scarcest dimension, after adding the unit.
     Worst,
-    /// The one with the most room left before the unit is there: nearly the same, found much faster.
+    /// Like `Worst`, but measured before adding the unit. It gives nearly the same result much
+    /// faster.
     Emptiest,
-    /// The one whose room has the shape of the unit.
+    /// The host whose free capacity has the largest weighted dot product with the demand.
     DotProduct,
 }
 
 /// The inputs of scores: the scarcity of each dimension, and the size of the hosts.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Weights {
-    /// Scarcity over largest capacity, a dimension.
-    scarce: [f64; Dimension::COUNT],
-    /// One over largest capacity, a dimension; 0 where nothing is limited.
+    /// For each dimension, total demand / total capacity / largest host capacity.
+    scarcity: [f64; Dimension::COUNT],
+    /// For each dimension, 1 / largest host capacity, or 0 if the dimension is not limited.
     scale: [f64; Dimension::COUNT],
-    /// The dimensions that are limited anywhere come first.
-    order: [u8; Dimension::COUNT],
-    limited: u8,
+    /// The first `dimension_count` entries are the indices of the limited dimensions.
+    dimensions: [u8; Dimension::COUNT],
+    dimension_count: u8,
 }
 
 impl Weights {
-    /// Of a cluster, all its units counted.
-    pub fn of(cluster: &Cluster) -> Weights {
+    /// Calculates the weights from all hosts and units of a cluster.
+    pub fn new(cluster: &Cluster) -> Weights {
         let mut weights = Weights {
-            scarce: [0.0; Dimension::COUNT],
+            scarcity: [0.0; Dimension::COUNT],
             scale: [0.0; Dimension::COUNT],
-            order: [0; Dimension::COUNT],
-            limited: 0,
+            dimensions: [0; Dimension::COUNT],
+            dimension_count: 0,
         };
         let mut demands = [0.0; Dimension::COUNT];
-        for batch in into_lots(cluster.units.iter().map(|unit| unit.kind).collect()) {
+        for batch in into_batches(cluster.units.iter().map(|unit| unit.kind).collect()) {
             for (sum, demand) in demands
                 .iter_mut()
                 .zip(cluster.kind(batch.kind).running.demand.0)
@@ -153,14 +157,15 @@ impl Weights {
             let largest = capacities().max().unwrap_or(0);
             if largest > 0 {
                 weights.scale[d] = 1.0 / largest as f64;
-                weights.scarce[d] = demands[d] / total / largest as f64;
-                weights.order[usize::from(weights.limited)] = d as u8;
-                weights.limited += 1;
+                weights.scarcity[d] = demands[d] / total / largest as f64;
+                weights.dimensions[usize::from(weights.dimension_count)] = d as u8;
+                weights.dimension_count += 1;
             }
         }
         weights
     }
 
+    /// Reduces a size to the scalar by which `order` sorts.
     fn measure(&self, size: &Size, order: Order) -> f64 {
         let shares = |factors: &[f64; Dimension::COUNT]| -> [f64; Dimension::COUNT] {
             std::array::from_fn(|d| size.0[d] as f64 * factors[d])
@@ -168,42 +173,42 @@ impl Weights {
         match order {
             Order::Memory => size[Dimension::Memory] as f64,
             Order::WeightedLargest | Order::Largest => {
-                shares(&self.scarce).into_iter().fold(0.0, f64::max)
+                shares(&self.scarcity).into_iter().fold(0.0, f64::max)
             }
-            Order::WeightedSum => shares(&self.scarce).into_iter().sum(),
+            Order::WeightedSum => shares(&self.scarcity).into_iter().sum(),
         }
     }
 
     /// Whether the score for [`Fit::Worst`] may be above `bound`. The test needs no division.
     #[inline(always)]
-    fn may_exceed(&self, bound: f64, need: &Size, free: &Size, capacity: &Size) -> bool {
+    fn may_exceed(&self, bound: f64, demand: &Size, free: &Size, capacity: &Size) -> bool {
         // The margin covers rounding.
         let bound = bound * (1.0 - 1e-12);
-        let mut dimensions = self.order[..usize::from(self.limited)]
+        let mut dimensions = self.dimensions[..usize::from(self.dimension_count)]
             .iter()
             .map(|d| usize::from(*d));
-        !dimensions.any(|d| ((free.0[d] - need.0[d]) as f64) < bound * capacity.0[d] as f64)
+        !dimensions.any(|d| ((free.0[d] - demand.0[d]) as f64) < bound * capacity.0[d] as f64)
     }
 
-    /// The larger, the better the host.
+    /// Scores a host for a unit with this demand. Higher is better.
     #[inline(always)]
-    fn score(&self, rule: Fit, need: &Size, free: &Size, capacity: &Size) -> f64 {
-        let left = |d: usize| (free.0[d] - need.0[d]) as f64;
-        let limited = &self.order[..usize::from(self.limited)];
+    fn score(&self, rule: Fit, demand: &Size, free: &Size, capacity: &Size) -> f64 {
+        let slack = |d: usize| (free.0[d] - demand.0[d]) as f64;
+        let limited = &self.dimensions[..usize::from(self.dimension_count)];
         let dimensions = limited.iter().map(|d| usize::from(*d));
         match rule {
             Fit::First => 0.0,
             Fit::Best => {
-                let all = 0..Dimension::COUNT;
-                all.fold(0.0, |score, d| score - left(d) * self.scarce[d])
+                let all_dimensions = 0..Dimension::COUNT;
+                all_dimensions.fold(0.0, |score, d| score - slack(d) * self.scarcity[d])
             }
             Fit::DotProduct => dimensions.fold(0.0, |score, d| {
-                let (needed, room) = (need.0[d] as f64, free.0[d] as f64);
-                score + needed * self.scarce[d] * room * self.scale[d]
+                let (needed, available) = (demand.0[d] as f64, free.0[d] as f64);
+                score + needed * self.scarcity[d] * available * self.scale[d]
             }),
             Fit::Worst | Fit::Emptiest => dimensions
                 .filter(|d| capacity.0[*d] > 0)
-                .map(|d| left(d) / capacity.0[d] as f64)
+                .map(|d| slack(d) / capacity.0[d] as f64)
                 .fold(f64::INFINITY, f64::min),
         }
     }
@@ -212,9 +217,9 @@ impl Weights {
 /// The result of a heuristic.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Packing {
-    /// What went where.
+    /// The assignments of the placed units.
     pub puts: Vec<Assignment>,
-    /// What found no room.
+    /// The units that could not be placed.
     pub left_over: Vec<Batch>,
 }
 
@@ -224,8 +229,8 @@ impl Packing {
         self.left_over.is_empty()
     }
 
-    /// Notes units of a kind on a host, together with those noted there just before.
-    pub(crate) fn note(&mut self, kind: KindIndex, host: HostIndex, count: u32) {
+    /// Appends an assignment, merging it into the previous one if kind and host are the same.
+    pub(crate) fn record(&mut self, kind: KindIndex, host: HostIndex, count: u32) {
         match self.puts.last_mut() {
             Some(last) if last.kind == kind && last.host == host => last.count += count,
             _ => self.puts.push(Assignment { kind, host, count }),
@@ -233,13 +238,13 @@ impl Packing {
     }
 }
 
-/// Puts sorted lots into the rooms by a rule. The rooms keep what was put.
+/// Packs sorted batches greedily by `rule`, and deducts the placed units from `free`.
 ///
 /// ```
-/// use headroom::cluster::Rooms;
-/// use headroom::packing::{Fit, Lot, Need, Weights, pack};
+/// use headroom::cluster::FreeCapacity;
+/// use headroom::packing::{Fit, Batch, Need, Weights, pack};
 /// # use headroom::validate::check;
-/// // Two hosts of 64 GiB, each with room for two VMs of 30 GiB.
+/// // Two hosts of 64 GiB, each large enough for two VMs of 30 GiB.
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
 /// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
@@ -247,57 +252,66 @@ impl Packing {
 /// plan.vms.push(VmGroup { count: 5, ..VmGroup::new("vm", Memory::from_gib(30), 2) });
 /// let cluster = check(&plan).cluster.ok_or("the plan has errors")?;
 /// let kind = cluster.units[0].kind;
-/// let mut rooms = Rooms::empty(&cluster, true);
-/// let lots = [Lot { kind, count: 5 }];
-/// let packing = pack(&mut rooms, &Weights::of(&cluster), &lots, Need::Running, Fit::First);
-/// assert_eq!(packing.left_over, [Lot { kind, count: 1 }]);
+/// let mut free = FreeCapacity::empty(&cluster, true);
+/// let batches = [Batch { kind, count: 5 }];
+/// let packing = pack(&mut free, &Weights::new(&cluster), &batches, Need::Running, Fit::First);
+/// assert_eq!(packing.left_over, [Batch { kind, count: 1 }]);
 /// # Ok::<(), &str>(())
 /// ```
 pub fn pack(
-    rooms: &mut Rooms,
+    free: &mut FreeCapacity,
     weights: &Weights,
-    lots: &[Batch],
+    batches: &[Batch],
     need: Need,
     rule: Fit,
 ) -> Packing {
-    pack_until(rooms, weights, lots, (need, rule), |_| false)
+    pack_until(free, weights, batches, (need, rule), |_| false)
 }
 
-/// Puts all of the sorted lots into the rooms by a rule, or ends at the first that does not fit.
+/// Like [`pack`], but returns `None` as soon as a batch does not fit.
 pub(crate) fn pack_all(
-    rooms: &mut Rooms,
+    free: &mut FreeCapacity,
     weights: &Weights,
-    lots: &[Batch],
+    batches: &[Batch],
     (need, rule): (Need, Fit),
 ) -> Option<Packing> {
-    let is_enough = |packing: &Packing| !packing.is_complete();
-    Some(pack_until(rooms, weights, lots, (need, rule), is_enough)).filter(Packing::is_complete)
+    let should_stop = |packing: &Packing| !packing.is_complete();
+    Some(pack_until(
+        free,
+        weights,
+        batches,
+        (need, rule),
+        should_stop,
+    ))
+    .filter(Packing::is_complete)
 }
 
+/// Packs the batches in order. `should_stop` is called after each batch that does not fit
+/// completely.
 fn pack_until(
-    rooms: &mut Rooms,
+    free: &mut FreeCapacity,
     weights: &Weights,
-    lots: &[Batch],
+    batches: &[Batch],
     (need, rule): (Need, Fit),
-    is_enough: impl Fn(&Packing) -> bool,
+    should_stop: impl Fn(&Packing) -> bool,
 ) -> Packing {
     let mut packing = Packing::default();
     let mut scores = by_score::Scores::new(weights, rule);
     let mut queue = match rule {
-        Fit::Best | Fit::First | Fit::Emptiest => Some(Queue::of(rooms, weights, rule)),
+        Fit::Best | Fit::First | Fit::Emptiest => Some(HostQueue::new(free, weights, rule)),
         Fit::Worst | Fit::DotProduct => None,
     };
-    for lot in lots {
-        let left = match &mut queue {
-            Some(queue) => queue.fill(rooms, *lot, need, &mut packing),
-            None => scores.place(rooms, *lot, need, &mut packing),
+    for batch in batches {
+        let unplaced = match &mut queue {
+            Some(queue) => queue.fill(free, *batch, need, &mut packing),
+            None => scores.place(free, *batch, need, &mut packing),
         };
-        if left > 0 {
+        if unplaced > 0 {
             packing.left_over.push(Batch {
-                kind: lot.kind,
-                count: left,
+                kind: batch.kind,
+                count: unplaced,
             });
-            if is_enough(&packing) {
+            if should_stop(&packing) {
                 break;
             }
         }
@@ -305,88 +319,102 @@ fn pack_until(
     packing
 }
 
-/// The open hosts in the order in which a rule chooses among them, where that order is the same for each unit.
+/// The open hosts in order of preference, for rules whose order does not depend on the unit.
 ///
-/// A unit takes as much room from one host as from another. So for best fit the host with least room comes
-/// first, whatever the unit, and stays first until it is full.
-struct Queue<'a> {
+/// A unit has the same demand on every host. For best fit, the host with the least free capacity
+/// therefore comes first for every unit, and stays first until it is full.
+struct HostQueue<'a> {
     weights: &'a Weights,
     rule: Fit,
+    /// `(negated score, host)` entries, ascending.
     hosts: Vec<(f64, HostIndex)>,
 }
 
-impl Queue<'_> {
-    fn of<'a>(rooms: &Rooms, weights: &'a Weights, rule: Fit) -> Queue<'a> {
-        let mut queue = Queue {
+impl HostQueue<'_> {
+    fn new<'a>(free: &FreeCapacity, weights: &'a Weights, rule: Fit) -> HostQueue<'a> {
+        let mut queue = HostQueue {
             weights,
             rule,
             hosts: Vec::new(),
         };
-        let hosts = rooms.open_hosts();
-        queue.hosts = hosts.map(|host| queue.place(rooms, host)).collect();
-        // Again and again, for each loss: so by the standard library.
-        queue.hosts.sort_by(compare_places);
+        let hosts = free.open_hosts();
+        queue.hosts = hosts.map(|host| queue.entry(free, host)).collect();
+        // This runs for every failure set, so it uses the faster sort of the standard library.
+        queue.hosts.sort_by(compare_entries);
         queue
     }
 
-    /// How much room a host has left, and which one it is.
-    fn place(&self, rooms: &Rooms, host: HostIndex) -> (f64, HostIndex) {
-        let capacity = &rooms.cluster().host(host).capacity;
-        let free = rooms.free(host);
-        let score = self.weights.score(self.rule, &Size::ZERO, free, capacity);
+    /// The queue entry of a host, given its current free capacity.
+    fn entry(&self, free: &FreeCapacity, host: HostIndex) -> (f64, HostIndex) {
+        let capacity = &free.cluster().host(host).capacity;
+        let host_free = free.on_host(host);
+        let score = self
+            .weights
+            .score(self.rule, &Size::ZERO, host_free, capacity);
         (-score, host)
     }
 
-    /// Puts as many units of a lot as there is room for; returns how many are left over.
-    fn fill(&mut self, rooms: &mut Rooms, lot: Batch, need: Need, packing: &mut Packing) -> u32 {
-        let claim = need.of(rooms.cluster().kind(lot.kind));
-        let mut left = lot.count;
-        let mut at = 0;
-        while left > 0 && at < self.hosts.len() {
-            let host = self.hosts[at].1;
-            if !claim.demand.fits(rooms.free(host)) {
-                at += 1;
+    /// Places as many units of a batch as fit, and returns the number left unplaced.
+    fn fill(
+        &mut self,
+        free: &mut FreeCapacity,
+        batch: Batch,
+        need: Need,
+        packing: &mut Packing,
+    ) -> u32 {
+        let claim = need.claim(free.cluster().kind(batch.kind));
+        let mut remaining = batch.count;
+        let mut index = 0;
+        while remaining > 0 && index < self.hosts.len() {
+            let host = self.hosts[index].1;
+            if !claim.demand.fits(free.on_host(host)) {
+                index += 1;
                 continue;
             }
-            let most = if self.rule == Fit::Emptiest { 1 } else { left };
-            let count = rooms.takes(claim, host, most);
+            let max_count = if self.rule == Fit::Emptiest {
+                1
+            } else {
+                remaining
+            };
+            let count = free.fit_count(claim, host, max_count);
             if count == 0 {
-                at += 1;
+                index += 1;
                 continue;
             }
-            rooms.put(claim, host, count);
-            packing.note(lot.kind, host, count);
-            left -= count;
-            self.put_in_place(rooms, at);
+            free.put(claim, host, count);
+            packing.record(batch.kind, host, count);
+            remaining -= count;
+            self.reposition(free, index);
         }
-        left
+        remaining
     }
 
-    /// Puts a host where it belongs now that it has less room. Those that were looked at before it refuse as
-    /// before, so the next to look at is the one that stands at its old position.
-    fn put_in_place(&mut self, rooms: &Rooms, at: usize) {
-        let place = self.place(rooms, self.hosts[at].1);
-        let is_before = |other: &_| compare_places(other, &place).is_lt();
+    /// Restores the order after the host at `index` received units. Hosts that were skipped still
+    /// reject the unit, so the caller can continue at `index`.
+    fn reposition(&mut self, free: &FreeCapacity, index: usize) {
+        let entry = self.entry(free, self.hosts[index].1);
+        let is_before = |other: &_| compare_entries(other, &entry).is_lt();
         if self.rule == Fit::Emptiest {
-            let to = at + self.hosts[at + 1..].partition_point(is_before);
-            self.hosts[at..=to].rotate_left(1);
-            self.hosts[to] = place;
+            let new_index = index + self.hosts[index + 1..].partition_point(is_before);
+            self.hosts[index..=new_index].rotate_left(1);
+            self.hosts[new_index] = entry;
         } else {
-            let to = self.hosts[..at].partition_point(is_before);
-            self.hosts[to..=at].rotate_right(1);
-            self.hosts[to] = place;
+            let new_index = self.hosts[..index].partition_point(is_before);
+            self.hosts[new_index..=index].rotate_right(1);
+            self.hosts[new_index] = entry;
         }
     }
 }
 
-fn compare_places(one: &(f64, HostIndex), other: &(f64, HostIndex)) -> Ordering {
-    one.0.total_cmp(&other.0).then(one.1.cmp(&other.1))
+fn compare_entries(a: &(f64, HostIndex), b: &(f64, HostIndex)) -> Ordering {
+    a.0.total_cmp(&b.0).then(a.1.cmp(&b.1))
 }
 
-/// Equal kinds counted, ascending.
-pub fn into_lots(mut kinds: Vec<KindIndex>) -> Vec<Batch> {
-    let range = kinds.iter().max().map_or(0, |kind| kind.position() + 1);
-    if kinds.len() * 4 < range {
+/// Counts the occurrences of each kind, and returns one batch per kind in ascending order.
+pub fn into_batches(mut kinds: Vec<KindIndex>) -> Vec<Batch> {
+    let kind_count = kinds.iter().max().map_or(0, |kind| kind.position() + 1);
+    // Sorting is cheaper than a counting array if the kinds are sparse.
+    if kinds.len() * 4 < kind_count {
         kinds.sort_unstable();
         let runs = kinds.chunk_by(PartialEq::eq);
         return runs
@@ -396,12 +424,12 @@ pub fn into_lots(mut kinds: Vec<KindIndex>) -> Vec<Batch> {
             })
             .collect();
     }
-    let mut counts = vec![0_u32; range];
+    let mut counts = vec![0_u32; kind_count];
     for kind in kinds {
         counts[kind] += 1;
     }
-    let counted = counts.into_iter().zip(0..).filter(|(count, _)| *count > 0);
-    counted
+    let nonzero = counts.into_iter().zip(0..).filter(|(count, _)| *count > 0);
+    nonzero
         .map(|(count, kind)| Batch {
             kind: KindIndex(kind),
             count,

@@ -1,38 +1,45 @@
 //! The Gilmore-Gomory configuration linear program, solved by column generation.
 //!
-//! A pattern is a set of units that fits a host of one class. The program chooses how often each
-//! pattern is used. It minimizes the weighted unplaced units u subject to u_t + Σ a_t λ_ja ≥ m_t
-//! for each kind t and Σ_a λ_ja ≤ n_j for each class j. A knapsack over the dual values generates
-//! patterns. If units remain unplaced, the dual values prove infeasibility. Otherwise rounding
-//! often gives a packing.
+//! A *class* is a set of equivalent hosts, and a *pattern* is a set of units that fits one host of
+//! a class. The program chooses how many hosts of class j use pattern a (λ_ja), so as to minimize
+//! the weighted number of unplaced units u:
+//!
+//! - For each kind t with m_t units, u_t + Σ a_t λ_ja ≥ m_t.
+//! - For each class j with n_j hosts, Σ_a λ_ja ≤ n_j.
+//!
+//! The dual values of the kinds, scaled to integers, are called *points*. A knapsack over them
+//! generates new patterns. If units remain unplaced, the points prove infeasibility. Otherwise
+//! rounding often gives a packing.
+//!
+//! Invariant: every round gives valid bounds on the points per host, even if the program has not
+//! converged.
 
 use super::knapsack::{Filling, Item, Knapsack};
-use super::prices::{Class, classes};
+use super::prices::{HostClass, host_classes};
 use super::simplex::Simplex;
 use super::{Assignment, Batch, Need, Packing, budget};
 use crate::base::sorting::sort_by;
-use crate::cluster::{Cluster, HostIndex, Rooms};
+use crate::cluster::{Cluster, FreeCapacity, HostIndex};
 use crate::settings::Effort;
 
-/// How much work the program may cost.
+/// Limits on the size of the program and the work spent on it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Limits {
-    /// Searches for patterns: one for each class of hosts, round after round.
+pub(crate) struct PatternLimits {
+    /// Total number of knapsack searches. Each round takes at least one per host class.
     pub(crate) searches: u64,
-    /// Steps of each search.
+    /// Branch-and-bound steps per search.
     pub(crate) steps: u64,
-    /// States of all lists together.
+    /// Total number of dynamic programming states.
     pub(crate) states: u64,
-    /// Kinds of units in one program, at most.
+    /// Maximum number of kinds.
     pub(crate) kinds: usize,
-    /// Classes of hosts in one program, at most.
+    /// Maximum number of host classes.
     classes: usize,
 }
 
-impl Limits {
-    /// What an effort allows.
-    pub(crate) fn of(effort: Effort) -> Limits {
-        Limits {
+impl PatternLimits {
+    pub(crate) fn for_effort(effort: Effort) -> PatternLimits {
+        PatternLimits {
             searches: u64::from(effort.rounds) * MAX_CLASSES as u64,
             steps: 2_000,
             states: effort.states,
@@ -42,97 +49,107 @@ impl Limits {
     }
 }
 
-/// Most kinds: more make the program too slow for the usual effort.
+/// With more kinds, the program is too slow for the default effort.
 const MAX_KINDS: usize = 160;
-/// Most classes of hosts, likewise.
+/// With more host classes, the program is too slow for the default effort.
 const MAX_CLASSES: usize = 70;
-/// Enough pivots for every program seen; a limit, not an expectation.
+/// A safety limit, sufficient for every program observed.
 const MAX_PIVOTS: u32 = 2_000;
-/// So large is the square of the number of rows for which the program takes as long as a search.
-const ROWS_A_SEARCH: usize = 1_600;
-/// What a search costs of the shared budget, for each row of the program.
+/// Converts simplex work to searches. A program with n rows costs n² divided by this constant.
+const SQUARED_ROWS_PER_SEARCH: usize = 1_600;
+/// The shared budget steps charged per search and program row.
 const STEPS_PER_ROW: u64 = 16;
-/// Prices are rounded to this part of a point.
-const SCALE: f64 = 1e6;
+/// Dual values are multiplied by this and rounded to give integer points.
+const DUAL_SCALE: f64 = 1e6;
 
-/// What a unit that is left over costs if all are to fit: its largest share of any host.
-pub(super) fn relative_size(cluster: &Cluster, need: Need) -> impl Fn(&[Class], &Batch) -> f64 {
-    move |classes, lot| {
-        let claim = need.of(cluster.kind(lot.kind));
-        let share = |class: &Class| -> f64 {
+/// The cost of an unplaced unit when all units must fit. It is the unit's share of a host in its
+/// dominant dimension, on the class where that share is smallest.
+pub(super) fn relative_size(cluster: &Cluster, need: Need) -> impl Fn(&[HostClass], &Batch) -> f64 {
+    move |classes, batch| {
+        let claim = need.claim(cluster.kind(batch.kind));
+        let share = |class: &HostClass| -> f64 {
             let shares = cluster
                 .dimensions
                 .iter()
-                .map(|d| claim.demand[*d] as f64 / class.room[*d].max(1) as f64);
+                .map(|d| claim.demand[*d] as f64 / class.capacity[*d].max(1) as f64);
             shares.fold(0.0, f64::max)
         };
-        let least = classes.iter().map(share).fold(f64::INFINITY, f64::min);
-        least.clamp(1e-6, 1e3)
+        let min_share = classes.iter().map(share).fold(f64::INFINITY, f64::min);
+        min_share.clamp(1e-6, 1e3)
     }
 }
 
-/// Whether these points of each lot, and the most that a host of each class can hold, are
-/// enough to know.
-type Enough<'a> = dyn FnMut(&Program, &[i64], &[i64]) -> bool + 'a;
+/// Decides whether to stop generating columns. It receives the program, the points of each batch,
+/// and the upper bound on the points per host of each class.
+type StopCondition<'a> = dyn FnMut(&PatternProgram, &[i64], &[i64]) -> bool + 'a;
 
-/// What units are worth, in the order of their lots.
-pub(crate) struct Values {
+/// Points for the units on identical hosts.
+pub(crate) struct Valuation {
+    /// The points per unit of each batch.
     pub(super) points: Vec<i64>,
-    /// The most that a host can hold.
-    pub(super) most: i64,
-    /// How a host sees the lots.
-    pub(super) program: Program,
+    /// An upper bound on the points that fit on one host.
+    pub(super) max_per_host: i64,
+    /// The program that produced the points, which has a single host class.
+    pub(super) program: PatternProgram,
 }
 
-impl Values {
-    /// What so many units of each lot are worth.
-    pub(super) fn of(&self, counts: impl Iterator<Item = u32>) -> i64 {
-        let each = counts.zip(&self.points);
-        each.map(|(count, points)| i64::from(count) * points).sum()
+impl Valuation {
+    /// The total points of the given number of units of each batch.
+    pub(super) fn total(&self, counts: impl Iterator<Item = u32>) -> i64 {
+        let pairs = counts.zip(&self.points);
+        pairs.map(|(count, points)| i64::from(count) * points).sum()
     }
 
-    /// The fillings that are worth so much.
-    pub(super) fn fillings(&self, least: i64, steps: &mut u64) -> Option<Vec<Vec<u32>>> {
-        self.program.knapsack(0, &self.points).worth(least, steps)
+    /// All maximal fillings of a host with at least `min_value` points, or `None` if they cannot be
+    /// enumerated.
+    pub(super) fn fillings(&self, min_value: i64, steps: &mut u64) -> Option<Vec<Vec<u32>>> {
+        self.program
+            .knapsack(0, &self.points)
+            .maximal_fillings(min_value, steps)
     }
 }
 
 /// The configuration program with the patterns found so far.
-pub(crate) struct Program {
+pub(crate) struct PatternProgram {
+    /// Has one row per batch, followed by one row per class.
     simplex: Simplex,
-    pub(crate) classes: Vec<Class>,
-    /// For each class the lots as one of its hosts sees them.
+    pub(crate) classes: Vec<HostClass>,
+    /// The knapsack items of each class, one per batch.
     items: Vec<Vec<Item>>,
-    /// Class and counts of each pattern, with its column.
+    /// Each pattern as `(class, unit count per batch, simplex column)`.
     patterns: Vec<(usize, Vec<u32>, usize)>,
-    /// What it may still cost.
-    pub(super) limits: Limits,
+    /// The remaining budget.
+    pub(super) limits: PatternLimits,
 }
 
-impl Program {
-    /// The program for these lots, none of them empty, with what it costs to leave a unit over;
-    /// `None`: it is too large.
+impl PatternProgram {
+    /// Creates the program without any patterns. `cost` is the penalty per unplaced unit of a
+    /// batch. Returns `None` if there are no batches or the program is too large.
     pub(crate) fn new(
-        rooms: &Rooms,
-        lots: &[Batch],
+        free: &FreeCapacity,
+        batches: &[Batch],
         need: Need,
-        limits: Limits,
-        cost: impl Fn(&[Class], &Batch) -> f64,
-    ) -> Option<Program> {
-        let classes = classes(rooms, lots, need);
-        if lots.is_empty() || lots.len() > limits.kinds || classes.len() > limits.classes {
+        limits: PatternLimits,
+        cost: impl Fn(&[HostClass], &Batch) -> f64,
+    ) -> Option<PatternProgram> {
+        let classes = host_classes(free, batches, need);
+        if batches.is_empty() || batches.len() > limits.kinds || classes.len() > limits.classes {
             return None;
         }
-        let items = classes.iter().map(|class| items(rooms, lots, need, class));
-        let mut right: Vec<f64> = lots.iter().map(|lot| f64::from(lot.count)).collect();
-        right.extend(classes.iter().map(|class| class.hosts.len() as f64));
-        let mut costs: Vec<f64> = lots.iter().map(|lot| cost(&classes, lot)).collect();
+        let items = classes
+            .iter()
+            .map(|class| knapsack_items(free, batches, need, class));
+        let mut right_sides: Vec<f64> =
+            batches.iter().map(|batch| f64::from(batch.count)).collect();
+        right_sides.extend(classes.iter().map(|class| class.hosts.len() as f64));
+        let mut costs: Vec<f64> = batches.iter().map(|batch| cost(&classes, batch)).collect();
         costs.extend(classes.iter().map(|_| 0.0));
-        let mut simplex = Simplex::new(&right, &costs);
-        for at in 0..lots.len() {
-            simplex.add(0.0, vec![(at, -1.0)]);
+        let mut simplex = Simplex::new(&right_sides, &costs);
+        // Surplus columns turn the batch rows into "at least" constraints.
+        for index in 0..batches.len() {
+            simplex.add_column(0.0, vec![(index, -1.0)]);
         }
-        Some(Program {
+        Some(PatternProgram {
             simplex,
             items: items.collect(),
             classes,
@@ -141,236 +158,260 @@ impl Program {
         })
     }
 
-    /// What units are worth where hosts are as few as possible, if hosts are alike; `None`: it is too large.
-    pub(super) fn values(
-        rooms: &Rooms,
-        lots: &[Batch],
+    /// Derives points from the program that minimizes the number of hosts, which must be identical.
+    /// Returns `None` if it exceeds the limits.
+    pub(super) fn min_hosts_valuation(
+        free: &FreeCapacity,
+        batches: &[Batch],
         need: Need,
-        limits: Limits,
-    ) -> Option<Values> {
-        let others: Vec<HostIndex> = rooms.open_hosts().skip(1).collect();
-        // To leave a unit over is dearer than a host more, which any has room on.
-        const DEARER: f64 = 2.0;
-        let mut program = Program::new(&rooms.without(&others), lots, need, limits, |_, _| DEARER)?;
-        let hosts = program.kinds();
-        program.simplex.add(1.0, vec![(hosts, -1.0)]);
-        let mut known = None;
-        while program.improve(&mut |_, points, bounds| {
-            known = Some((points.to_vec(), *bounds.first().unwrap_or(&0)));
+        limits: PatternLimits,
+    ) -> Option<Valuation> {
+        let other_hosts: Vec<HostIndex> = free.open_hosts().skip(1).collect();
+        // An unplaced unit must cost more than an extra host, on which any unit fits.
+        const UNPLACED_COST: f64 = 2.0;
+        let mut program = PatternProgram::new(
+            &free.without(&other_hosts),
+            batches,
+            need,
+            limits,
+            |_, _| UNPLACED_COST,
+        )?;
+        let host_row = program.kind_count();
+        // The program starts with one host. This column adds more at a cost of 1 each.
+        program.simplex.add_column(1.0, vec![(host_row, -1.0)]);
+        let mut latest = None;
+        while program.generate_columns(&mut |_, points, bounds| {
+            latest = Some((points.to_vec(), *bounds.first().unwrap_or(&0)));
             false
         }) {}
-        let (points, most) = known?;
-        Some(Values {
+        let (points, max_per_host) = latest?;
+        Some(Valuation {
             points,
-            most,
+            max_per_host,
             program,
         })
     }
 
-    /// Looks for a pattern of each class that is worth more than its host costs; whether there
-    /// is one. Before that `enough` is asked with the present points and with what no host of
-    /// each class can exceed: it ends everything.
-    pub(crate) fn improve(&mut self, enough: &mut Enough) -> bool {
-        let (kinds, classes) = (self.kinds(), self.classes.len());
-        let searches = classes.max((kinds + classes).pow(2) / ROWS_A_SEARCH) as u64;
-        let steps = searches * (kinds + classes) as u64 * STEPS_PER_ROW;
+    /// Runs one round of column generation, which solves the program and adds patterns with
+    /// negative reduced cost.
+    ///
+    /// Returns `false` if no pattern was added, the budget ran out, or `should_stop` returned
+    /// `true`.
+    pub(crate) fn generate_columns(&mut self, should_stop: &mut StopCondition) -> bool {
+        let (kind_count, class_count) = (self.kind_count(), self.classes.len());
+        let searches =
+            class_count.max((kind_count + class_count).pow(2) / SQUARED_ROWS_PER_SEARCH) as u64;
+        let steps = searches * (kind_count + class_count) as u64 * STEPS_PER_ROW;
         if self.limits.searches < searches || !budget::spend(steps) {
             self.limits.searches = 0;
             return false;
         }
         self.limits.searches -= searches;
         self.simplex.solve(MAX_PIVOTS);
-        let points: Vec<i64> = self.simplex.duals()[..kinds]
+        let points: Vec<i64> = self.simplex.duals()[..kind_count]
             .iter()
-            .map(|dual| (dual * SCALE).round().max(0.0) as i64)
+            .map(|dual| (dual * DUAL_SCALE).round().max(0.0) as i64)
             .collect();
         let bounds = |fillings: &[Filling]| -> Vec<i64> {
             fillings.iter().map(|filling| filling.bound).collect()
         };
-        let (mut fillings, mut others) = (Vec::new(), Vec::new());
-        for class in 0..classes {
+        let (mut fillings, mut extra_patterns) = (Vec::new(), Vec::new());
+        for class in 0..class_count {
             let knapsack = self.knapsack(class, &points);
-            let filling = knapsack.search(self.limits.steps);
-            let beside = knapsack.others(&filling.counts).into_iter();
-            others.extend(
-                beside
-                    .take(MAX_KINDS / classes)
+            let filling = knapsack.branch_and_bound(self.limits.steps);
+            let disjoint = knapsack.disjoint_fillings(&filling.counts).into_iter();
+            extra_patterns.extend(
+                disjoint
+                    .take(MAX_KINDS / class_count)
                     .map(|counts| (class, counts)),
             );
             fillings.push(filling);
         }
-        if enough(self, &points, &bounds(&fillings)) {
+        if should_stop(self, &points, &bounds(&fillings)) {
             return false;
         }
-        if self.add(&fillings) {
-            // With many patterns a round fewer rounds are enough.
-            for (class, counts) in others {
-                self.add_if_good(class, counts);
+        if self.add_improving(&fillings) {
+            // Adding more patterns per round reduces the number of rounds.
+            for (class, counts) in extra_patterns {
+                self.add_if_improving(class, counts);
             }
             return true;
         }
-        // The search alone finds nothing more: lists decide whether there is something.
+        // Branch and bound found no new pattern. Where it was cut short, solve exactly by dynamic
+        // programming.
         let granted = self.limits.states.min(budget::remaining());
-        let mut states = granted;
+        let mut states_left = granted;
         for (class, filling) in fillings.iter_mut().enumerate() {
             if filling.value < filling.bound {
                 *filling = self
                     .knapsack(class, &points)
-                    .lists(filling.clone(), &mut states);
+                    .dynamic_program(filling.clone(), &mut states_left);
             }
         }
-        budget::spend(granted - states);
-        self.limits.states -= granted - states;
-        !enough(self, &points, &bounds(&fillings)) && self.add(&fillings)
+        budget::spend(granted - states_left);
+        self.limits.states -= granted - states_left;
+        !should_stop(self, &points, &bounds(&fillings)) && self.add_improving(&fillings)
     }
 
     pub(super) fn knapsack<'b>(&'b self, class: usize, points: &'b [i64]) -> Knapsack<'b> {
-        Knapsack::new(&self.items[class], self.classes[class].room, points)
+        Knapsack::new(&self.items[class], self.classes[class].capacity, points)
     }
 
-    fn kinds(&self) -> usize {
+    fn kind_count(&self) -> usize {
         self.items.first().map_or(0, Vec::len)
     }
 
-    /// Whether nothing is left over, not even in pieces.
-    pub(super) fn fits(&self) -> bool {
+    /// Whether the fractional solution leaves no unit unplaced.
+    pub(super) fn places_all(&self) -> bool {
         self.simplex.objective() < 1e-7
     }
 
-    /// The patterns of the present mix, the most used first: class, counts, and on how many hosts at least.
+    /// The patterns of the current solution by descending usage, as `(class, counts, hosts)`. The
+    /// number of hosts is rounded down, but is at least 1.
     pub(super) fn most_used(&self) -> Vec<(usize, &[u32], u32)> {
         let solution = self.simplex.solution();
-        let times = |pattern: &(usize, Vec<u32>, usize)| solution[pattern.2];
+        let usage = |pattern: &(usize, Vec<u32>, usize)| solution[pattern.2];
         let mut used: Vec<_> = self
             .patterns
             .iter()
-            .filter(|one| times(one) > 1e-9)
+            .filter(|pattern| usage(pattern) > 1e-9)
             .collect();
-        sort_by(&mut used, |one, other| times(other).total_cmp(&times(one)));
-        let named = used.into_iter().map(|pattern| {
-            let whole = (times(pattern) + 1e-9).floor().max(1.0);
-            (pattern.0, &pattern.1[..], whole as u32)
+        sort_by(&mut used, |a, b| usage(b).total_cmp(&usage(a)));
+        let entries = used.into_iter().map(|pattern| {
+            let host_count = (usage(pattern) + 1e-9).floor().max(1.0);
+            (pattern.0, &pattern.1[..], host_count as u32)
         });
-        named.collect()
+        entries.collect()
     }
 
-    /// Adds the patterns of a program for the same lots, and for more hosts.
-    pub(super) fn begin_like(&mut self, other: &Program) {
+    /// Copies the patterns of a program for the same batches and a superset of the hosts.
+    pub(super) fn inherit_patterns(&mut self, other: &PatternProgram) {
         for (class, counts, _) in &other.patterns {
             let hosts = &other.classes[*class].hosts;
-            let same = |class: &Class| class.hosts.iter().any(|host| hosts.contains(host));
-            if let Some(class) = self.classes.iter().position(same) {
+            let shares_a_host =
+                |class: &HostClass| class.hosts.iter().any(|host| hosts.contains(host));
+            if let Some(class) = self.classes.iter().position(shares_a_host) {
                 self.add_pattern(class, counts.clone());
             }
         }
     }
 
-    /// Adds what each host carries: with good patterns to begin with, prices are good soon.
-    pub(crate) fn begin_with(&mut self, lots: &[Batch], puts: &[Assignment]) {
+    /// Adds the contents of each host in a known packing as a pattern, which speeds up convergence.
+    pub(crate) fn seed_patterns(&mut self, batches: &[Batch], assignments: &[Assignment]) {
         for class in 0..self.classes.len() {
             for host in self.classes[class].hosts.clone() {
-                let counts = lots.iter().map(|lot| {
-                    let carried = puts.iter().filter(|put| put.host == host);
-                    let of_kind = carried.filter(|put| put.kind == lot.kind);
-                    of_kind.map(|put| put.count).sum()
+                let counts = batches.iter().map(|batch| {
+                    let on_host = assignments
+                        .iter()
+                        .filter(|assignment| assignment.host == host);
+                    let of_kind = on_host.filter(|assignment| assignment.kind == batch.kind);
+                    of_kind.map(|assignment| assignment.count).sum()
                 });
                 let counts: Vec<u32> = counts.collect();
-                if !self.is_known(class, &counts) {
+                if !self.has_pattern(class, &counts) {
                     self.add_pattern(class, counts);
                 }
             }
         }
     }
 
-    fn is_known(&self, class: usize, counts: &[u32]) -> bool {
+    fn has_pattern(&self, class: usize, counts: &[u32]) -> bool {
         self.patterns
             .iter()
-            .any(|(other, known, _)| *other == class && known == counts)
+            .any(|(pattern_class, pattern_counts, _)| {
+                *pattern_class == class && pattern_counts == counts
+            })
     }
 
     fn add_pattern(&mut self, class: usize, counts: Vec<u32>) {
         let used = counts.iter().enumerate().filter(|(_, count)| **count > 0);
-        let mut entries: Vec<(usize, f64)> =
-            used.map(|(at, count)| (at, f64::from(*count))).collect();
-        entries.push((self.kinds() + class, 1.0));
-        let column = self.simplex.add(0.0, entries);
+        let mut entries: Vec<(usize, f64)> = used
+            .map(|(index, count)| (index, f64::from(*count)))
+            .collect();
+        entries.push((self.kind_count() + class, 1.0));
+        let column = self.simplex.add_column(0.0, entries);
         self.patterns.push((class, counts, column));
     }
 
-    /// Adds the fillings that are new and worth more than their host costs; whether there are any.
-    fn add(&mut self, fillings: &[Filling]) -> bool {
+    /// Adds the filling of each class if it improves the program, and returns whether any did.
+    fn add_improving(&mut self, fillings: &[Filling]) -> bool {
         let mut improved = false;
         for (class, filling) in fillings.iter().enumerate() {
-            improved |= self.add_if_good(class, filling.counts.clone());
+            improved |= self.add_if_improving(class, filling.counts.clone());
         }
         improved
     }
 
-    fn add_if_good(&mut self, class: usize, counts: Vec<u32>) -> bool {
+    /// Adds a pattern if it is new and has negative reduced cost, and returns whether it did.
+    fn add_if_improving(&mut self, class: usize, counts: Vec<u32>) -> bool {
         let duals = self.simplex.duals();
-        let each = counts.iter().zip(duals);
-        let worth: f64 = each.map(|(count, dual)| f64::from(*count) * dual).sum();
-        let is_good = worth + duals[self.kinds() + class] > 1e-9 && !self.is_known(class, &counts);
-        if is_good {
+        let pairs = counts.iter().zip(duals);
+        let value: f64 = pairs.map(|(count, dual)| f64::from(*count) * dual).sum();
+        let is_improving =
+            value + duals[self.kind_count() + class] > 1e-9 && !self.has_pattern(class, &counts);
+        if is_improving {
             self.add_pattern(class, counts);
         }
-        is_good
+        is_improving
     }
 
-    /// Whole numbers of patterns: each rounded down, then more and more rounded up. What is
-    /// left over is for the caller to place.
+    /// Yields integer roundings of the solution. The first rounds every pattern's usage down. Each
+    /// later one rounds one more pattern up, by descending fractional part. The caller places the
+    /// remaining units.
     pub(crate) fn roundings<'b>(
         &self,
-        rooms: &'b Rooms<'b>,
-        lots: &'b [Batch],
+        free: &'b FreeCapacity<'b>,
+        batches: &'b [Batch],
         need: Need,
-    ) -> impl Iterator<Item = Rounded<'b>> {
+    ) -> impl Iterator<Item = RoundedSolution<'b>> {
         let solution = self.simplex.solution();
+        // Entries are (fractional usage, whole usage, pattern index).
         let mut used: Vec<(f64, u32, usize)> = self
             .patterns
             .iter()
             .enumerate()
-            .map(|(number, (_, _, column))| (solution[*column], number))
-            .filter(|(times, _)| *times > 1e-9)
-            .map(|(times, number)| {
-                let whole = (times + 1e-9).floor();
-                (times - whole, whole as u32, number)
+            .map(|(pattern_index, (_, _, column))| (solution[*column], pattern_index))
+            .filter(|(usage, _)| *usage > 1e-9)
+            .map(|(usage, pattern_index)| {
+                let host_count = (usage + 1e-9).floor();
+                (usage - host_count, host_count as u32, pattern_index)
             })
             .collect();
-        sort_by(&mut used, |one, other| {
-            other.0.total_cmp(&one.0).then(one.2.cmp(&other.2))
-        });
-        (0..=used.len()).map(move |up| self.instantiate(rooms, lots, need, &used, up))
+        sort_by(&mut used, |a, b| b.0.total_cmp(&a.0).then(a.2.cmp(&b.2)));
+        (0..=used.len())
+            .map(move |round_up_count| self.instantiate(free, batches, need, &used, round_up_count))
     }
 
+    /// Places patterns on actual hosts. Each entry of `used` is `(fractional usage, whole usage,
+    /// pattern index)`, and the first `round_up_count` entries get one extra host.
     fn instantiate<'b>(
         &self,
-        rooms: &Rooms<'b>,
-        lots: &[Batch],
+        free: &FreeCapacity<'b>,
+        batches: &[Batch],
         need: Need,
         used: &[(f64, u32, usize)],
-        up: usize,
-    ) -> Rounded<'b> {
-        let cluster = rooms.cluster();
-        let mut trial = rooms.clone();
-        let mut left = lots.to_vec();
+        round_up_count: usize,
+    ) -> RoundedSolution<'b> {
+        let cluster = free.cluster();
+        let mut trial = free.clone();
+        let mut unplaced = batches.to_vec();
         let mut next_host = vec![0usize; self.classes.len()];
-        let mut puts = Vec::new();
-        for (position, (_, whole, number)) in used.iter().enumerate() {
-            let (class, counts, _) = &self.patterns[*number];
-            for _ in 0..whole + u32::from(position < up) {
+        let mut assignments = Vec::new();
+        for (position, (_, host_count, pattern_index)) in used.iter().enumerate() {
+            let (class, counts, _) = &self.patterns[*pattern_index];
+            for _ in 0..host_count + u32::from(position < round_up_count) {
                 let Some(host) = self.classes[*class].hosts.get(next_host[*class]) else {
                     break;
                 };
                 next_host[*class] += 1;
-                for (lot, count) in left.iter_mut().zip(counts) {
-                    let claim = need.of(cluster.kind(lot.kind));
-                    let count = trial.takes(claim, *host, (*count).min(lot.count));
+                for (batch, count) in unplaced.iter_mut().zip(counts) {
+                    let claim = need.claim(cluster.kind(batch.kind));
+                    let count = trial.fit_count(claim, *host, (*count).min(batch.count));
                     if count > 0 {
                         trial.put(claim, *host, count);
-                        lot.count -= count;
-                        puts.push(Assignment {
-                            kind: lot.kind,
+                        batch.count -= count;
+                        assignments.push(Assignment {
+                            kind: batch.kind,
                             host: *host,
                             count,
                         });
@@ -378,51 +419,56 @@ impl Program {
                 }
             }
         }
-        left.retain(|lot| lot.count > 0);
-        Rounded {
-            rooms: trial,
-            puts,
-            left,
+        unplaced.retain(|batch| batch.count > 0);
+        RoundedSolution {
+            free: trial,
+            assignments,
+            unplaced,
         }
     }
 }
 
-/// A mix of patterns in whole numbers.
-pub(crate) struct Rounded<'a> {
-    /// The rooms beside it.
-    pub(crate) rooms: Rooms<'a>,
-    pub(crate) puts: Vec<Assignment>,
-    /// Lots that are in no pattern.
-    pub(crate) left: Vec<Batch>,
+/// A partial packing obtained by rounding the fractional solution.
+pub(crate) struct RoundedSolution<'a> {
+    /// The free capacity after the assignments.
+    pub(crate) free: FreeCapacity<'a>,
+    pub(crate) assignments: Vec<Assignment>,
+    /// The units that no pattern covers.
+    pub(crate) unplaced: Vec<Batch>,
 }
 
-impl Rounded<'_> {
-    /// Together with how the rest was packed.
-    pub(crate) fn with(self, rest: Packing) -> Packing {
-        let mut puts = self.puts;
-        puts.extend(rest.puts);
+impl RoundedSolution<'_> {
+    /// Combines the assignments with a packing of the unplaced units.
+    pub(crate) fn complete_with(self, remainder: Packing) -> Packing {
+        let mut assignments = self.assignments;
+        assignments.extend(remainder.puts);
         Packing {
-            puts,
-            left_over: rest.left_over,
+            puts: assignments,
+            left_over: remainder.left_over,
         }
     }
 }
 
-/// The lots as a host of a class sees them.
-fn items(rooms: &Rooms, lots: &[Batch], need: Need, class: &Class) -> Vec<Item> {
-    let item = |(at, lot): (usize, &Batch)| {
-        let claim = need.of(rooms.cluster().kind(lot.kind));
-        let groups = rooms.exclusions(claim).to_vec();
-        let most = match (class.usable[at], groups.is_empty()) {
+/// Converts the batches to knapsack items for one host of `class`.
+fn knapsack_items(
+    free: &FreeCapacity,
+    batches: &[Batch],
+    need: Need,
+    class: &HostClass,
+) -> Vec<Item> {
+    let item = |(index, batch): (usize, &Batch)| {
+        let claim = need.claim(free.cluster().kind(batch.kind));
+        let groups = free.exclusions(claim).to_vec();
+        let max_count = match (class.accepts[index], groups.is_empty()) {
             (false, _) => 0,
-            (true, true) => claim.demand.times_in(&class.room, lot.count),
+            (true, true) => claim.demand.times_in(&class.capacity, batch.count),
             (true, false) => 1,
         };
         Item {
             size: claim.demand,
-            most,
+            max_count,
             groups,
         }
     };
-    lots.iter().enumerate().map(item).collect()
+    batches.iter().enumerate().map(item).collect()
 }

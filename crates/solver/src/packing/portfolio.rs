@@ -1,33 +1,39 @@
 //! Runs the packing heuristics in a fixed order until one places every unit.
 //!
 //! None is sufficient alone. Bin-centric heuristics work well for a few large VMs per host, and
-//! item-centric ones for many small VMs.
+//! item-centric ones for many small VMs. A heuristic is identified by its index in `BIN_CENTRIC`
+//! followed by `ITEM_CENTRIC`.
+//!
+//! Invariant: every packing satisfies capacities and rules. Finding none does not prove
+//! infeasibility.
 
 use std::cell::Cell;
 
-use crate::cluster::{Cluster, Rooms};
+use crate::cluster::{Cluster, FreeCapacity};
 use crate::packing::bin_centric::{Score, fill_hosts};
 use crate::packing::{Batch, Fit, Need, Order, Packing, Ranks, Weights, pack, pack_all};
 
-/// Scores and orders, prepared once for a cluster.
+/// The greedy heuristics, with weights and sort keys prepared once for a cluster.
 #[derive(Debug, Clone)]
 pub struct Portfolio {
     /// Which of a unit's claims is packed.
     pub need: Need,
-    /// What scores are made of.
+    /// The dimension weights for scoring.
     pub weights: Weights,
     /// The order in which kinds are taken.
     pub ranks: Ranks,
-    /// The rule that succeeded last.
-    latest: Cell<usize>,
+    /// The heuristic that succeeded most recently.
+    last_successful: Cell<usize>,
 }
 
+/// Heuristics that choose units for each host, as `(score, largest host first)`.
 const BIN_CENTRIC: [(Score, bool); 3] = [
     (Score::DotProduct, false),
     (Score::Distance, false),
     (Score::DotProduct, true),
 ];
 
+/// Heuristics that choose a host for each unit.
 const ITEM_CENTRIC: [(Fit, Order); 7] = [
     (Fit::Worst, Order::WeightedLargest),
     (Fit::Best, Order::WeightedLargest),
@@ -38,73 +44,82 @@ const ITEM_CENTRIC: [(Fit, Order); 7] = [
     (Fit::DotProduct, Order::WeightedSum),
 ];
 
-const RULES: usize = BIN_CENTRIC.len() + ITEM_CENTRIC.len();
+const HEURISTIC_COUNT: usize = BIN_CENTRIC.len() + ITEM_CENTRIC.len();
 
-/// Most comparisons, kinds times units, for rules that look at every kind for every unit: beyond,
-/// they would cost more than all others together.
+/// Above this many [`comparisons`], bin-centric heuristics are skipped, because they would cost
+/// more than all others together.
 const MAX_COMPARISONS: u64 = 4_000_000;
 
-/// Beyond this, the others are tried first.
-const FEW_COMPARISONS: u64 = 100_000;
+/// Above this many [`comparisons`], bin-centric heuristics run last.
+const MAX_CHEAP_COMPARISONS: u64 = 100_000;
 
-/// Kinds times units: the work of rules that look at every kind for every unit.
-pub(crate) fn comparisons(lots: &[Batch]) -> u64 {
-    let units: u64 = lots.iter().map(|lot| u64::from(lot.count)).sum();
-    lots.len() as u64 * units
+/// Estimates the work of a bin-centric heuristic as kinds × units.
+pub(crate) fn comparisons(batches: &[Batch]) -> u64 {
+    let units: u64 = batches.iter().map(|batch| u64::from(batch.count)).sum();
+    batches.len() as u64 * units
 }
 
 impl Portfolio {
-    /// All rules, those that leave least over first where nothing is to be left.
-    pub(crate) const TIGHTEST: [usize; RULES] = [5, 9, 0, 3, 4, 2, 1, 7, 6, 8];
+    /// All heuristics, starting with those that leave the fewest units unplaced on tight instances.
+    pub(crate) const TIGHTEST_FIRST: [usize; HEURISTIC_COUNT] = [5, 9, 0, 3, 4, 2, 1, 7, 6, 8];
 
-    /// Prepares a cluster.
-    pub fn of(cluster: &Cluster, need: Need) -> Portfolio {
-        let weights = Weights::of(cluster);
+    /// Prepares the heuristics for a cluster.
+    pub fn new(cluster: &Cluster, need: Need) -> Portfolio {
+        let weights = Weights::new(cluster);
         Portfolio {
             need,
-            ranks: Ranks::of(cluster, &weights, need),
+            ranks: Ranks::new(cluster, &weights, need),
             weights,
-            latest: Cell::new(0),
+            last_successful: Cell::new(0),
         }
     }
 
     /// Packs all batches, or reports that no heuristic could. The last successful heuristic runs
     /// first, because consecutive problems are similar.
-    pub fn pack(&self, rooms: &Rooms, lots: &[Batch]) -> Option<Packing> {
-        let mut rules: Vec<usize> = self.attempts().collect();
-        if comparisons(lots) > FEW_COMPARISONS {
-            rules.sort_by_key(|rule| *rule < BIN_CENTRIC.len());
+    pub fn pack(&self, free: &FreeCapacity, batches: &[Batch]) -> Option<Packing> {
+        let mut heuristics: Vec<usize> = self.heuristic_order().collect();
+        if comparisons(batches) > MAX_CHEAP_COMPARISONS {
+            heuristics.sort_by_key(|heuristic| *heuristic < BIN_CENTRIC.len());
         }
-        rules.into_iter().find_map(|rule| {
-            let packing = match rule.checked_sub(BIN_CENTRIC.len()) {
-                None => self.attempt(rule, rooms, lots)?,
-                Some(item_centric) => self.pack_wholly(ITEM_CENTRIC[item_centric], rooms, lots)?,
+        heuristics.into_iter().find_map(|heuristic| {
+            let packing = match heuristic.checked_sub(BIN_CENTRIC.len()) {
+                None => self.run_heuristic(heuristic, free, batches)?,
+                Some(item_centric) => {
+                    self.pack_all_by(ITEM_CENTRIC[item_centric], free, batches)?
+                }
             };
             if packing.is_complete() {
-                self.latest.set(rule);
+                self.last_successful.set(heuristic);
             }
             packing.is_complete().then_some(packing)
         })
     }
 
-    /// All rules, the one that succeeded last first.
-    pub(crate) fn attempts(&self) -> impl Iterator<Item = usize> + use<> {
-        let first = self.latest.get();
-        std::iter::once(first).chain((0..RULES).filter(move |rule| *rule != first))
+    /// All heuristics, starting with the one that succeeded most recently.
+    pub(crate) fn heuristic_order(&self) -> impl Iterator<Item = usize> + use<> {
+        let first = self.last_successful.get();
+        std::iter::once(first)
+            .chain((0..HEURISTIC_COUNT).filter(move |heuristic| *heuristic != first))
     }
 
-    /// What one rule makes of the lots, some of which it may leave over; `None`: it would take too long.
-    pub(crate) fn attempt(&self, rule: usize, rooms: &Rooms, lots: &[Batch]) -> Option<Packing> {
-        match rule.checked_sub(BIN_CENTRIC.len()) {
+    /// Runs one heuristic, which may leave units unplaced. Returns `None` if it would take too
+    /// long.
+    pub(crate) fn run_heuristic(
+        &self,
+        heuristic: usize,
+        free: &FreeCapacity,
+        batches: &[Batch],
+    ) -> Option<Packing> {
+        match heuristic.checked_sub(BIN_CENTRIC.len()) {
             None => {
-                if comparisons(lots) > MAX_COMPARISONS {
+                if comparisons(batches) > MAX_COMPARISONS {
                     return None;
                 }
-                let (score, largest_first) = BIN_CENTRIC[rule];
-                let mut trial = rooms.clone();
+                let (score, largest_first) = BIN_CENTRIC[heuristic];
+                let mut trial = free.clone();
                 Some(fill_hosts(
                     &mut trial,
-                    lots,
+                    batches,
                     self.need,
                     score,
                     largest_first,
@@ -112,48 +127,49 @@ impl Portfolio {
             }
             Some(item_centric) => {
                 let (rule, order) = ITEM_CENTRIC[item_centric];
-                Some(self.pack_by(rooms, lots, rule, order))
+                Some(self.pack_by(free, batches, rule, order))
             }
         }
     }
 
-    /// What one rule makes of the lots; `None`: it leaves some over, which it says at the first one.
-    fn pack_wholly(
+    /// Runs an item-centric heuristic, and returns `None` as soon as a batch does not fit.
+    fn pack_all_by(
         &self,
         (rule, order): (Fit, Order),
-        rooms: &Rooms,
-        lots: &[Batch],
+        free: &FreeCapacity,
+        batches: &[Batch],
     ) -> Option<Packing> {
-        let mut sorted = lots.to_vec();
+        let mut sorted = batches.to_vec();
         self.ranks.sort(order, &mut sorted);
-        let mut trial = rooms.clone();
+        let mut trial = free.clone();
         pack_all(&mut trial, &self.weights, &sorted, (self.need, rule))
     }
 
-    fn pack_by(&self, rooms: &Rooms, lots: &[Batch], rule: Fit, order: Order) -> Packing {
-        let mut sorted = lots.to_vec();
+    fn pack_by(&self, free: &FreeCapacity, batches: &[Batch], rule: Fit, order: Order) -> Packing {
+        let mut sorted = batches.to_vec();
         self.ranks.sort(order, &mut sorted);
-        let mut trial = rooms.clone();
+        let mut trial = free.clone();
         pack(&mut trial, &self.weights, &sorted, self.need, rule)
     }
 
-    /// Packs as much as the best single rule can.
-    pub fn best_effort(&self, rooms: &Rooms, lots: &[Batch], spread: bool) -> Packing {
+    /// Packs as many units as possible. It uses worst fit if `spread` is set, and otherwise the
+    /// better of best fit and dot product.
+    pub fn best_effort(&self, free: &FreeCapacity, batches: &[Batch], spread: bool) -> Packing {
         let rules: &[Fit] = if spread {
             &[Fit::Worst]
         } else {
             &[Fit::Best, Fit::DotProduct]
         };
-        let attempts = rules
+        let packings = rules
             .iter()
-            .map(|rule| self.pack_by(rooms, lots, *rule, Order::WeightedLargest));
-        let left =
-            |packing: &Packing| -> u32 { packing.left_over.iter().map(|lot| lot.count).sum() };
-        attempts.min_by_key(left).unwrap_or_default()
+            .map(|rule| self.pack_by(free, batches, *rule, Order::WeightedLargest));
+        let unplaced_count =
+            |packing: &Packing| -> u32 { packing.left_over.iter().map(|batch| batch.count).sum() };
+        packings.min_by_key(unplaced_count).unwrap_or_default()
     }
 
     /// Spreads all batches over the hosts, so that each keeps some free capacity.
-    pub fn spread(&self, rooms: &Rooms, lots: &[Batch]) -> Option<Packing> {
-        self.pack_wholly((Fit::Worst, Order::WeightedLargest), rooms, lots)
+    pub fn spread(&self, free: &FreeCapacity, batches: &[Batch]) -> Option<Packing> {
+        self.pack_all_by((Fit::Worst, Order::WeightedLargest), free, batches)
     }
 }

@@ -5,47 +5,50 @@
 //! follow from the rows below. In each row, the weights of one host's VMs sum to at most a bound,
 //! and a VM's points are at most the sum of its weights times the rows' multipliers.
 //!
-//! | row | weight of a VM of size s on a host of room C | bound |
+//! | row | weight of a VM of size s on a host with free capacity C | bound |
 //! |---|---|---|
-//! | room | s | C |
+//! | capacity | s | C |
 //! | count, q | q·s if (q+1)·s is a multiple of C, else C·⌊(q+1)·s / C⌋ | q·C |
 //! | exclusion | 1 for a member of the group | 1 |
 //!
-//! The count rows are the dual feasible functions of Fekete and Schepers; q = 1 says "at most
-//! one VM larger than half a host". Everything here is in integers: multipliers may come
-//! from floating point, but rounding them can only weaken the proof, never make it wrong.
+//! The count rows are the dual feasible functions of Fekete and Schepers. For example, q = 1 means
+//! that at most one VM is larger than half a host.
 //!
-//! Finally, the points of VMs and hosts are divided by a common unit and rounded down. The points
-//! on a host are an integer, so the proof remains valid as long as the VMs still have more. The
-//! largest such unit gives the smallest numbers, which are the easiest to check.
+//! Finally, the points of VMs and hosts are divided by a common divisor and rounded down. The
+//! points on a host are an integer, so the proof remains valid as long as the VMs still have more.
+//! The largest such divisor gives the smallest numbers, which are the easiest to check.
+//!
+//! Invariant: a proof is verified in integers. Multipliers may come from floating point, but
+//! rounding them can only weaken a proof, never make it wrong.
 
 use serde::{Deserialize, Serialize};
 
-use crate::cluster::{Claim, Dimension, HostIndex, KindIndex, Rooms, Size};
+use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex, KindIndex, Size};
 use crate::packing::{Batch, Need};
 
-/// Points that show that there is no arrangement.
+/// A proof that no packing exists, because the units have more points than fit on the hosts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PriceProof {
     /// The points of each kind.
     pub kinds: Vec<PricedKind>,
-    /// The most points that a host of each class can hold.
+    /// The bound on the points per host of each class.
     pub classes: Vec<PricedClass>,
-    /// Points of all units together.
+    /// The total points of all units.
     pub needed: i128,
-    /// Points that all hosts together can hold.
+    /// The sum of the bounds of all hosts.
     pub possible: i128,
-    /// What one point is worth in weights times multipliers.
+    /// The divisor that converts the sums of weights × multipliers to points.
     pub unit: i128,
 }
 
 impl PriceProof {
-    /// The same points for `fewer` units less of a kind: a proof as long as more are needed than possible.
-    pub(crate) fn with_fewer(mut self, kind: KindIndex, fewer: u32) -> PriceProof {
+    /// Removes `removed` units of `kind` from the proof. It stays valid as long as `needed` exceeds
+    /// `possible`.
+    pub(crate) fn with_fewer(mut self, kind: KindIndex, removed: u32) -> PriceProof {
         if let Some(priced) = self.kinds.iter_mut().find(|priced| priced.kind == kind) {
-            let fewer = fewer.min(priced.count);
-            priced.count -= fewer;
-            self.needed -= i128::from(fewer) * priced.points;
+            let removed = removed.min(priced.count);
+            priced.count -= removed;
+            self.needed -= i128::from(removed) * priced.points;
         }
         self
     }
@@ -54,7 +57,7 @@ impl PriceProof {
 /// The points of a kind.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PricedKind {
-    /// Which kind.
+    /// The kind of the units.
     pub kind: KindIndex,
     /// How many units there are of the kind.
     pub count: u32,
@@ -62,271 +65,298 @@ pub struct PricedKind {
     pub points: i128,
 }
 
-/// The most points that a host of a class can hold.
+/// The bound on the points that fit on one host of a class.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PricedClass {
-    /// The hosts: equal room, equal permissions.
+    /// The hosts, which have equal free capacity and accept the same kinds.
     pub hosts: Vec<HostIndex>,
-    /// Room on each host of the class.
+    /// The free capacity of each host.
     pub room: Size,
-    /// Most points on each host of the class.
+    /// The maximum points on each host.
     pub most: i128,
-    /// Why the hosts cannot hold more points.
-    pub ground: Ground,
+    /// The justification of that maximum.
+    pub ground: BoundReason,
 }
 
-/// Why no host of a class can hold more points.
+/// The justification of the bound on a host's points.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Ground {
-    /// Rows with their multipliers, to be summed up.
+pub enum BoundReason {
+    /// The bound is the sum of these rows, each times its multiplier.
     Rows(Vec<(Row, i128)>),
-    /// Every filling of such a host was searched.
+    /// The bound comes from a knapsack search over the possible contents of the host.
     Search,
 }
 
-/// A sum of weights that no host of a class can exceed.
+/// An inequality that the units on any single host satisfy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Row {
-    /// The room in a dimension.
+    /// The demand in this dimension is at most the free capacity.
     Room(Dimension),
-    /// The row that counts large units: see the module.
+    /// The dual feasible function with parameter q in this dimension. See the module documentation.
     Count(Dimension, i64),
-    /// Members of an anti-affinity group.
+    /// At most one member of this anti-affinity group is on the host.
     Exclusion(u32),
 }
 
 impl Row {
-    /// The weight of a claim in this row, on a host with this room.
-    pub(crate) fn weight(self, claim: &Claim, room: &Size) -> i128 {
+    /// The weight of a claim in this row, on a host with this free capacity.
+    pub(crate) fn weight(self, claim: &Claim, capacity: &Size) -> i128 {
         match self {
             Row::Room(dimension) => i128::from(claim.demand[dimension]),
             Row::Count(dimension, q) => {
-                let (size, room) = (
+                let (size, capacity) = (
                     i128::from(claim.demand[dimension]),
-                    i128::from(room[dimension]),
+                    i128::from(capacity[dimension]),
                 );
                 let scaled = i128::from(q + 1) * size;
-                if room > 0 && scaled % room == 0 {
+                if capacity > 0 && scaled % capacity == 0 {
                     i128::from(q) * size
                 } else {
-                    room * (scaled / room.max(1))
+                    capacity * (scaled / capacity.max(1))
                 }
             }
             Row::Exclusion(group) => i128::from(claim.exclusions.contains(&group)),
         }
     }
 
-    /// What the weights on one host sum up to at most.
-    pub(crate) fn bound(self, room: &Size) -> i128 {
+    /// The maximum total weight on a host with this free capacity.
+    pub(crate) fn bound(self, capacity: &Size) -> i128 {
         match self {
-            Row::Room(dimension) => i128::from(room[dimension].max(0)),
-            Row::Count(dimension, q) => i128::from(q) * i128::from(room[dimension].max(0)),
+            Row::Room(dimension) => i128::from(capacity[dimension].max(0)),
+            Row::Count(dimension, q) => i128::from(q) * i128::from(capacity[dimension].max(0)),
             Row::Exclusion(_) => 1,
         }
     }
 }
 
-/// Hosts that are alike for these lots: equal room, equal permissions.
+/// Hosts that have equal free capacity and accept the same batches.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Class {
+pub(crate) struct HostClass {
     pub(crate) hosts: Vec<HostIndex>,
-    pub(crate) room: Size,
-    /// Which of the lots may go there and fit.
-    pub(crate) usable: Vec<bool>,
+    /// The free capacity of each host.
+    pub(crate) capacity: Size,
+    /// For each batch, whether capacity and rules allow one of its units on these hosts.
+    pub(crate) accepts: Vec<bool>,
 }
 
-/// Sorts the open hosts into classes.
-pub(crate) fn classes(rooms: &Rooms, lots: &[Batch], need: Need) -> Vec<Class> {
-    let cluster = rooms.cluster();
-    let mut classes: Vec<Class> = Vec::new();
-    for host in rooms.open_hosts() {
-        let room = *rooms.free(host);
-        let usable: Vec<bool> = lots
+/// Groups the open hosts into classes.
+pub(crate) fn host_classes(free: &FreeCapacity, batches: &[Batch], need: Need) -> Vec<HostClass> {
+    let cluster = free.cluster();
+    let mut classes: Vec<HostClass> = Vec::new();
+    for host in free.open_hosts() {
+        let capacity = *free.on_host(host);
+        let accepts: Vec<bool> = batches
             .iter()
-            .map(|lot| rooms.accepts(need.of(cluster.kind(lot.kind)), host))
+            .map(|batch| free.accepts(need.claim(cluster.kind(batch.kind)), host))
             .collect();
-        let known = classes
+        let existing = classes
             .iter_mut()
-            .find(|class| class.room == room && class.usable == usable);
-        match known {
+            .find(|class| class.capacity == capacity && class.accepts == accepts);
+        match existing {
             Some(class) => class.hosts.push(host),
-            None => classes.push(Class {
+            None => classes.push(HostClass {
                 hosts: vec![host],
-                room,
-                usable,
+                capacity,
+                accepts,
             }),
         }
     }
     classes
 }
 
-/// The proof that these multipliers make, if they make one.
+/// Builds a proof from the row multipliers of each class. Returns `None` if they prove nothing or a
+/// sum overflows.
 pub(crate) fn prove(
-    rooms: &Rooms,
-    lots: &[Batch],
+    free: &FreeCapacity,
+    batches: &[Batch],
     need: Need,
-    classes: &[Class],
+    classes: &[HostClass],
     multipliers: &[Vec<(Row, i128)>],
 ) -> Option<PriceProof> {
-    let cluster = rooms.cluster();
+    let cluster = free.cluster();
+    // The points of a unit are its smallest value on any class that accepts it.
     let mut points: Vec<i128> = Vec::new();
-    for (at, lot) in lots.iter().enumerate() {
-        let claim = need.of(cluster.kind(lot.kind));
-        let worth = |(class, rows): (&Class, &Vec<(Row, i128)>)| -> Option<i128> {
+    for (index, batch) in batches.iter().enumerate() {
+        let claim = need.claim(cluster.kind(batch.kind));
+        let value_on_class = |(class, rows): (&HostClass, &Vec<(Row, i128)>)| -> Option<i128> {
             rows.iter().try_fold(0i128, |sum, (row, factor)| {
-                sum.checked_add(factor.checked_mul(row.weight(claim, &class.room))?)
+                sum.checked_add(factor.checked_mul(row.weight(claim, &class.capacity))?)
             })
         };
-        let usable = classes.iter().zip(multipliers);
-        let worths = usable.filter(|(class, _)| class.usable[at]).map(worth);
-        points.push(worths.collect::<Option<Vec<i128>>>()?.into_iter().min()?);
+        let class_rows = classes.iter().zip(multipliers);
+        let values = class_rows
+            .filter(|(class, _)| class.accepts[index])
+            .map(value_on_class);
+        points.push(values.collect::<Option<Vec<i128>>>()?.into_iter().min()?);
     }
-    let mut most: Vec<i128> = Vec::new();
+    let mut max_points: Vec<i128> = Vec::new();
     for (class, rows) in classes.iter().zip(multipliers) {
         let bound = rows.iter().try_fold(0i128, |sum, (row, factor)| {
-            sum.checked_add(factor.checked_mul(row.bound(&class.room))?)
+            sum.checked_add(factor.checked_mul(row.bound(&class.capacity))?)
         });
-        most.push(bound?);
+        max_points.push(bound?);
     }
-    let grounds = multipliers
+    let reasons = multipliers
         .iter()
-        .map(|rows| Ground::Rows(rows.iter().copied().filter(|row| row.1 > 0).collect()))
+        .map(|rows| BoundReason::Rows(rows.iter().copied().filter(|row| row.1 > 0).collect()))
         .collect();
-    assemble(lots, classes, &points, &most, grounds)
+    build_proof(batches, classes, &points, &max_points, reasons)
 }
 
 /// The proof by a common divisor of all sizes in one dimension, if there is one. For example, VMs of whole GiB cannot
 /// use the last 400 MiB of a host.
-pub(crate) fn prove_by_divisor(rooms: &Rooms, lots: &[Batch], need: Need) -> Option<PriceProof> {
-    let cluster = rooms.cluster();
-    let lots: Vec<Batch> = lots.iter().copied().filter(|lot| lot.count > 0).collect();
+pub(crate) fn prove_by_divisor(
+    free: &FreeCapacity,
+    batches: &[Batch],
+    need: Need,
+) -> Option<PriceProof> {
+    let cluster = free.cluster();
+    let batches: Vec<Batch> = batches
+        .iter()
+        .copied()
+        .filter(|batch| batch.count > 0)
+        .collect();
     cluster.dimensions.iter().find_map(|dimension| {
         let row = Row::Room(*dimension);
-        let size = |lot: &Batch| i128::from(need.of(cluster.kind(lot.kind)).demand[*dimension]);
-        let sizes: Vec<i128> = lots.iter().map(size).collect();
-        let unit = sizes.iter().copied().fold(0, common_divisor);
-        if unit <= 1 {
+        let size =
+            |batch: &Batch| i128::from(need.claim(cluster.kind(batch.kind)).demand[*dimension]);
+        let sizes: Vec<i128> = batches.iter().map(size).collect();
+        let divisor = sizes.iter().copied().fold(0, gcd);
+        if divisor <= 1 {
             return None;
         }
-        let needed = lots
+        let needed = batches
             .iter()
             .zip(&sizes)
-            .map(|(lot, size)| i128::from(lot.count) * (size / unit));
-        let possible = rooms
+            .map(|(batch, size)| i128::from(batch.count) * (size / divisor));
+        let possible = free
             .open_hosts()
-            .map(|host| row.bound(rooms.free(host)) / unit);
+            .map(|host| row.bound(free.on_host(host)) / divisor);
         if needed.sum::<i128>() <= possible.sum() {
             return None;
         }
-        let classes = classes(rooms, &lots, need);
-        let most: Vec<i128> = classes.iter().map(|class| row.bound(&class.room)).collect();
-        let grounds = vec![Ground::Rows(vec![(row, 1)]); classes.len()];
-        assemble_in(unit, &lots, &classes, &sizes, &most, grounds)
+        let classes = host_classes(free, &batches, need);
+        let max_points: Vec<i128> = classes
+            .iter()
+            .map(|class| row.bound(&class.capacity))
+            .collect();
+        let reasons = vec![BoundReason::Rows(vec![(row, 1)]); classes.len()];
+        build_scaled_proof(divisor, &batches, &classes, &sizes, &max_points, reasons)
     })
 }
 
-fn common_divisor(one: i128, other: i128) -> i128 {
-    match other {
-        0 => one,
-        _ => common_divisor(other, one % other),
+fn gcd(a: i128, b: i128) -> i128 {
+    match b {
+        0 => a,
+        _ => gcd(b, a % b),
     }
 }
 
-/// The proof that points make whose bounds were found by search, if they make one.
+/// Builds a proof from points and the per-class `bounds` of a knapsack search, or returns `None` if
+/// they prove nothing.
 pub(crate) fn prove_by_search(
-    lots: &[Batch],
-    classes: &[Class],
+    batches: &[Batch],
+    classes: &[HostClass],
     points: &[i64],
     bounds: &[i64],
 ) -> Option<PriceProof> {
     let points: Vec<i128> = points.iter().map(|points| i128::from(*points)).collect();
-    let most: Vec<i128> = bounds.iter().map(|most| i128::from(*most)).collect();
-    let grounds = classes.iter().map(|_| Ground::Search).collect();
-    assemble(lots, classes, &points, &most, grounds)
+    let bound: Vec<i128> = bounds.iter().map(|bound| i128::from(*bound)).collect();
+    let reasons = classes.iter().map(|_| BoundReason::Search).collect();
+    build_proof(batches, classes, &points, &bound, reasons)
 }
 
-fn assemble(
-    lots: &[Batch],
-    classes: &[Class],
+/// Builds the proof with the smallest numbers. `points` has one entry per batch, and `max_points`
+/// and `reasons` have one per class.
+fn build_proof(
+    batches: &[Batch],
+    classes: &[HostClass],
     points: &[i128],
-    most: &[i128],
-    grounds: Vec<Ground>,
+    max_points: &[i128],
+    reasons: Vec<BoundReason>,
 ) -> Option<PriceProof> {
-    let unit = largest_unit(lots, classes, points, most)?;
-    assemble_in(unit, lots, classes, points, most, grounds)
+    let divisor = largest_divisor(batches, classes, points, max_points)?;
+    build_scaled_proof(divisor, batches, classes, points, max_points, reasons)
 }
 
-fn assemble_in(
-    unit: i128,
-    lots: &[Batch],
-    classes: &[Class],
+fn build_scaled_proof(
+    divisor: i128,
+    batches: &[Batch],
+    classes: &[HostClass],
     points: &[i128],
-    most: &[i128],
-    grounds: Vec<Ground>,
+    max_points: &[i128],
+    reasons: Vec<BoundReason>,
 ) -> Option<PriceProof> {
-    let (needed, possible) = totals(lots, classes, points, most, unit)?;
+    let (needed, possible) = totals(batches, classes, points, max_points, divisor)?;
     Some(PriceProof {
-        kinds: lots
+        kinds: batches
             .iter()
             .zip(points)
-            .map(|(lot, points)| PricedKind {
-                kind: lot.kind,
-                count: lot.count,
-                points: points / unit,
+            .map(|(batch, points)| PricedKind {
+                kind: batch.kind,
+                count: batch.count,
+                points: points / divisor,
             })
             .collect(),
         classes: classes
             .iter()
-            .zip(grounds)
-            .zip(most)
-            .map(|((class, ground), most)| PricedClass {
+            .zip(reasons)
+            .zip(max_points)
+            .map(|((class, reason), bound)| PricedClass {
                 hosts: class.hosts.clone(),
-                room: class.room,
-                most: most / unit,
-                ground,
+                room: class.capacity,
+                most: bound / divisor,
+                ground: reason,
             })
             .collect(),
         needed,
         possible,
-        unit,
+        unit: divisor,
     })
 }
 
-/// The largest unit of a few round ones that keeps the proof; `None`: there is no proof.
-fn largest_unit(lots: &[Batch], classes: &[Class], points: &[i128], most: &[i128]) -> Option<i128> {
-    let proves = |unit: &i128| {
-        totals(lots, classes, points, most, *unit)
+/// Finds the largest divisor that keeps the proof valid, or `None` if there is no proof. The
+/// candidates scale the largest bound to 1 through 100 points, and then to powers of ten.
+fn largest_divisor(
+    batches: &[Batch],
+    classes: &[HostClass],
+    points: &[i128],
+    max_points: &[i128],
+) -> Option<i128> {
+    let proves = |divisor: &i128| {
+        totals(batches, classes, points, max_points, *divisor)
             .is_some_and(|(needed, possible)| needed > possible)
     };
-    let largest = most.iter().copied().max().unwrap_or(0).max(1);
-    let small = (1..=100).map(|hosts_points| largest / hosts_points);
-    let large = (3..=9).map(|digits| largest / 10i128.pow(digits));
-    small
-        .chain(large)
+    let largest = max_points.iter().copied().max().unwrap_or(0).max(1);
+    let coarse = (1..=100).map(|points_per_host| largest / points_per_host);
+    let fine = (3..=9).map(|digits| largest / 10i128.pow(digits));
+    coarse
+        .chain(fine)
         .chain([1])
-        .filter(|unit| *unit > 0)
+        .filter(|divisor| *divisor > 0)
         .find(proves)
 }
 
-/// Points needed and possible, each divided by a unit and rounded down.
+/// Returns the `(needed, possible)` totals after dividing each value by `divisor` and rounding
+/// down, or `None` on overflow.
 fn totals(
-    lots: &[Batch],
-    classes: &[Class],
+    batches: &[Batch],
+    classes: &[HostClass],
     points: &[i128],
-    most: &[i128],
-    unit: i128,
+    max_points: &[i128],
+    divisor: i128,
 ) -> Option<(i128, i128)> {
-    let needed = lots
+    let needed = batches
         .iter()
         .zip(points)
-        .try_fold(0i128, |sum, (lot, points)| {
-            sum.checked_add((points / unit).checked_mul(i128::from(lot.count))?)
+        .try_fold(0i128, |sum, (batch, points)| {
+            sum.checked_add((points / divisor).checked_mul(i128::from(batch.count))?)
         })?;
     let possible = classes
         .iter()
-        .zip(most)
-        .try_fold(0i128, |sum, (class, most)| {
-            sum.checked_add((most / unit).checked_mul(class.hosts.len() as i128)?)
+        .zip(max_points)
+        .try_fold(0i128, |sum, (class, bound)| {
+            sum.checked_add((bound / divisor).checked_mul(class.hosts.len() as i128)?)
         })?;
     Some((needed, possible))
 }

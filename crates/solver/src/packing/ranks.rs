@@ -13,19 +13,21 @@ pub struct Ranks {
 }
 
 impl Ranks {
-    /// Ranks every kind. Kinds under rules come first: they have fewer places to go.
-    pub fn of(cluster: &Cluster, weights: &Weights, need: Need) -> Ranks {
+    /// Ranks every kind. Kinds with constraints come first, because they have fewer possible hosts.
+    pub fn new(cluster: &Cluster, weights: &Weights, need: Need) -> Ranks {
         let keys = |order: Order| {
-            let each = cluster.kinds.iter().zip(0_u128..).map(|(kind, index)| {
-                let claim = need.of(kind);
+            let kind_keys = cluster.kinds.iter().zip(0_u128..).map(|(kind, index)| {
+                let claim = need.claim(kind);
                 // The bits of nonnegative floats have the order of their values.
                 let descending = !weights.measure(&claim.demand, order).to_bits();
+                // From the highest bits down, the key orders by allowed set, anti-affinity, size
+                // and index.
                 u128::from(claim.allowed.is_none()) << 97
                     | u128::from(claim.exclusions.is_empty() || order == Order::Largest) << 96
                     | u128::from(descending) << 32
                     | index
             });
-            each.collect()
+            kind_keys.collect()
         };
         let orders = [
             Order::Memory,
@@ -38,23 +40,25 @@ impl Ranks {
         }
     }
 
-    /// Puts lots into this order.
-    pub fn sort(&self, order: Order, lots: &mut [Batch]) {
+    /// Sorts batches by `order`.
+    pub fn sort(&self, order: Order, batches: &mut [Batch]) {
         let ranks = &self.ranks[order as usize];
-        // Again and again, for each loss: so by the standard library.
-        lots.sort_by_key(|lot| ranks[lot.kind]);
+        // This runs for every failure set, so it uses the faster sort of the standard library.
+        batches.sort_by_key(|batch| ranks[batch.kind]);
     }
 
-    /// Two lists that are in this order, as one that is; of equals those of the first come first.
+    /// Merges two lists that are sorted by `order`. On ties, batches from `first` come first.
     pub(crate) fn merged(&self, order: Order, first: &[Batch], second: &[Batch]) -> Vec<Batch> {
         let ranks = &self.ranks[order as usize];
         let mut merged = Vec::with_capacity(first.len() + second.len());
         let mut first = first.iter().copied().peekable();
-        for lot in second {
-            while let Some(before) = first.next_if(|one| ranks[one.kind] <= ranks[lot.kind]) {
-                merged.push(before);
+        for batch in second {
+            while let Some(earlier) =
+                first.next_if(|candidate| ranks[candidate.kind] <= ranks[batch.kind])
+            {
+                merged.push(earlier);
             }
-            merged.push(*lot);
+            merged.push(*batch);
         }
         merged.extend(first);
         merged

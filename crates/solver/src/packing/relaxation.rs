@@ -1,183 +1,228 @@
 //! The linear relaxation of packing, in which VMs can be split among hosts.
 //!
 //! It detects capacity that is stranded because a host exhausts another dimension first. With count
-//! rows, it also detects large VMs that cannot share a host. It minimizes Σ u subject to Σ_j x_tj +
-//! u_t ≥ m_t for each kind t and Σ_t w_rt x_tj ≤ n_j b_r for each row r of each host class j. If
-//! VMs remain unplaced, the dual values prove infeasibility (see [`crate::packing::prices`]).
-//! Otherwise x divides the kinds among the host classes.
+//! rows, it also detects large VMs that cannot share a host. [`crate::packing::prices`] defines the
+//! rows and the host classes.
+//!
+//! With x_tj units of kind t on class j, the simplex method minimizes the unplaced units Σ u:
+//!
+//! - For each kind t with m_t units, Σ_j x_tj + u_t ≥ m_t.
+//! - For each class j with n_j hosts and each row r with weights w and bound b, Σ_t w_rt x_tj ≤ n_j
+//!   b_r.
+//!
+//! If VMs remain unplaced, the dual values prove infeasibility. Otherwise x divides the kinds among
+//! the host classes.
+//!
+//! Invariant: infeasibility is verified in integers. A fractional solution does not prove that a
+//! packing exists.
 
 use crate::base::sorting::sort_by;
-use crate::cluster::{Claim, Cluster, Dimension, KindIndex, Rooms, Size};
-use crate::packing::prices::{Class, PriceProof, Row, classes, prove};
+use crate::cluster::{Claim, Cluster, Dimension, FreeCapacity, KindIndex, Size};
+use crate::packing::prices::{HostClass, PriceProof, Row, host_classes, prove};
 use crate::packing::simplex::Simplex;
 use crate::packing::{Batch, Need};
 
-/// What the relaxation says.
+/// The result of [`relax`].
 #[derive(Debug, Clone)]
-pub(crate) enum Relaxed {
-    /// There is no arrangement, not even of pieces.
+pub(crate) enum RelaxationResult {
+    /// Not even a fractional packing exists.
     Refuted(Box<PriceProof>),
-    /// Pieces fit: for each class of hosts, how many units of each lot.
-    Divided(Vec<(Class, Vec<f64>)>),
-    /// Too large to calculate, or numerically unclear.
-    Unclear,
+    /// A fractional packing, as the number of units of each nonempty batch on each host class.
+    Feasible(Vec<(HostClass, Vec<f64>)>),
+    /// The program is too large, or the result is numerically inconclusive.
+    Undecided,
 }
 
-/// How strong the relaxation is.
+/// Selects the rows of the relaxation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Strength {
-    /// Rooms and exclusions only.
-    Rooms,
+    /// Capacity and anti-affinity rows only.
+    Capacity,
     /// Count rows as well.
     Counts,
 }
 
-/// From cheap to strong.
-pub(crate) const STRENGTHS: [Strength; 2] = [Strength::Rooms, Strength::Counts];
+/// All strengths, from the cheapest to the strongest.
+pub(crate) const STRENGTHS: [Strength; 2] = [Strength::Capacity, Strength::Counts];
 
-/// More lots than this are merged.
-const MAX_PIECES: usize = 100;
-/// More rows than this are too slow to calculate with.
+/// With more batches than this, similar ones share a bucket.
+const MAX_BUCKETS: usize = 100;
+/// Programs with more rows are too slow to solve.
 const MAX_ROWS: usize = 220;
-/// Enough for every program of that size seen; a limit, not an expectation.
+/// A safety limit, sufficient for every observed program of that size.
 const MAX_PIVOTS: u32 = 4_000;
 /// Count rows are tried up to this q.
-const LARGEST_Q: i64 = 12;
+const MAX_Q: i64 = 12;
 /// Multipliers are rounded to integers after scaling by this.
-const SCALE: f64 = (1u64 << 60) as f64;
+const MULTIPLIER_SCALE: f64 = (1u64 << 60) as f64;
 
-/// Relaxes the question whether these lots fit into these rooms.
-pub(crate) fn relax(rooms: &Rooms, lots: &[Batch], need: Need, strength: Strength) -> Relaxed {
-    let lots = present(lots);
-    let Some(program) = Program::of(rooms, &lots, need, strength, &|_| 1.0) else {
-        return Relaxed::Unclear;
+/// Solves the linear relaxation of packing `batches` into `free`.
+pub(crate) fn relax(
+    free: &FreeCapacity,
+    batches: &[Batch],
+    need: Need,
+    strength: Strength,
+) -> RelaxationResult {
+    let batches = nonempty(batches);
+    let Some(program) = RelaxedProgram::solve(free, &batches, need, strength, &|_| 1.0) else {
+        return RelaxationResult::Undecided;
     };
     let multipliers = program.multipliers();
-    // The proof looks at every lot by itself, whatever was merged to find the prices.
-    if let Some(proof) = prove(rooms, &lots, need, &program.classes, &multipliers) {
-        return Relaxed::Refuted(Box::new(proof));
+    // The proof uses the original batches, so merging them into buckets cannot invalidate it.
+    if let Some(proof) = prove(free, &batches, need, &program.classes, &multipliers) {
+        return RelaxationResult::Refuted(Box::new(proof));
     }
     if program.simplex.objective() > 1e-6 {
-        return Relaxed::Unclear;
+        return RelaxationResult::Undecided;
     }
-    Relaxed::Divided(program.shares(&lots))
+    RelaxationResult::Feasible(program.shares(&batches))
 }
 
-/// How the lots are best divided among the classes of hosts if not all of them fit: units of
-/// one kind are left over before any other. For each class how many units of each lot that is
-/// not empty; `None`: too large to calculate.
-pub(crate) fn divide_most(
-    rooms: &Rooms,
-    lots: &[Batch],
+/// Divides the batches among the host classes when not all of them fit, leaving units of `kind`
+/// unplaced before any others.
+///
+/// Returns the fractional number of units of each nonempty batch on each class, or `None` if the
+/// program is too large.
+pub(crate) fn shares_maximizing(
+    free: &FreeCapacity,
+    batches: &[Batch],
     need: Need,
     kind: KindIndex,
-) -> Option<Vec<(Class, Vec<f64>)>> {
-    let lots = present(lots);
-    let program = Program::of(rooms, &lots, need, Strength::Rooms, &|piece| match piece
-        .lots
-        .as_slice()
-    {
-        [at] => dearness(rooms.cluster(), need, kind, lots[*at].kind),
-        _ => dearness_of(&need.of(rooms.cluster().kind(kind)).demand, &piece.claim),
-    })?;
-    Some(program.shares(&lots))
+) -> Option<Vec<(HostClass, Vec<f64>)>> {
+    let batches = nonempty(batches);
+    let program =
+        RelaxedProgram::solve(
+            free,
+            &batches,
+            need,
+            Strength::Capacity,
+            &|bucket| match bucket.batches.as_slice() {
+                [index] => unplaced_cost(free.cluster(), need, kind, batches[*index].kind),
+                _ => {
+                    displacement_cost(&need.claim(free.cluster().kind(kind)).demand, &bucket.claim)
+                }
+            },
+        )?;
+    Some(program.shares(&batches))
 }
 
-/// What it costs to leave a unit over, if one of the first kind costs 1: more than all units
-/// of that kind that have room in its place.
-pub(crate) fn dearness(cluster: &Cluster, need: Need, first: KindIndex, kind: KindIndex) -> f64 {
-    if first == kind {
+/// The penalty for an unplaced unit of `kind`, where a unit of the `maximized` kind costs 1.
+pub(crate) fn unplaced_cost(
+    cluster: &Cluster,
+    need: Need,
+    maximized: KindIndex,
+    kind: KindIndex,
+) -> f64 {
+    if maximized == kind {
         1.0
     } else {
-        dearness_of(
-            &need.of(cluster.kind(first)).demand,
-            need.of(cluster.kind(kind)),
+        displacement_cost(
+            &need.claim(cluster.kind(maximized)).demand,
+            need.claim(cluster.kind(kind)),
         )
     }
 }
 
-fn dearness_of(first: &Size, claim: &Claim) -> f64 {
-    let shares = first.0.iter().zip(&claim.demand.0);
-    let replaced = shares
-        .filter(|(first, _)| **first > 0)
-        .map(|(first, size)| *size as f64 / *first as f64);
-    (1.0 + 10.0 * replaced.fold(0.0, f64::max)).min(1e6)
+/// A penalty above the number of maximized units that could replace a unit with this claim, so that
+/// displacing it does not pay off.
+fn displacement_cost(maximized_size: &Size, claim: &Claim) -> f64 {
+    let pairs = maximized_size.0.iter().zip(&claim.demand.0);
+    let ratios = pairs
+        .filter(|(base, _)| **base > 0)
+        .map(|(base, size)| *size as f64 / *base as f64);
+    (1.0 + 10.0 * ratios.fold(0.0, f64::max)).min(1e6)
 }
 
-fn present(lots: &[Batch]) -> Vec<Batch> {
-    lots.iter().copied().filter(|lot| lot.count > 0).collect()
+fn nonempty(batches: &[Batch]) -> Vec<Batch> {
+    batches
+        .iter()
+        .copied()
+        .filter(|batch| batch.count > 0)
+        .collect()
 }
 
-/// Lots that the program treats as one.
-struct Piece {
-    /// Which lots.
-    lots: Vec<usize>,
-    /// Their units.
+/// Similar batches that share one row of the program.
+struct Bucket {
+    /// The indices of the batches.
+    batches: Vec<usize>,
+    /// Their total number of units.
     count: u32,
-    /// What a unit claims: where lots are merged, the mean.
+    /// The claim of one unit, with the mean demand of the batches.
     claim: Claim,
 }
 
-/// Each lot by itself, or where there are too many, those merged that are alike: with the same
-/// rules, usable on the same hosts, and near in size.
-fn pieces(cluster: &Cluster, lots: &[Batch], need: Need, classes: &[Class]) -> Vec<Piece> {
-    let claim = |at: usize| need.of(cluster.kind(lots[at].kind));
-    let mut order: Vec<usize> = (0..lots.len()).collect();
-    let each = lots.len().div_ceil(MAX_PIECES);
-    if each > 1 {
-        let place = |at: usize| {
-            let usable: Vec<bool> = classes.iter().map(|class| class.usable[at]).collect();
-            let size = &claim(at).demand;
-            (&claim(at).exclusions, usable, size.0[1], size.0[0])
+/// Gives each batch its own bucket. If there are too many, it merges batches with the same
+/// anti-affinity groups, the same accepting classes and similar sizes.
+fn build_buckets(
+    cluster: &Cluster,
+    batches: &[Batch],
+    need: Need,
+    classes: &[HostClass],
+) -> Vec<Bucket> {
+    let claim_of = |index: usize| need.claim(cluster.kind(batches[index].kind));
+    let mut order: Vec<usize> = (0..batches.len()).collect();
+    let batches_per_bucket = batches.len().div_ceil(MAX_BUCKETS);
+    if batches_per_bucket > 1 {
+        let sort_key = |index: usize| {
+            let accepted_by: Vec<bool> = classes.iter().map(|class| class.accepts[index]).collect();
+            let size = &claim_of(index).demand;
+            (
+                &claim_of(index).exclusions,
+                accepted_by,
+                size.0[1],
+                size.0[0],
+            )
         };
-        let places: Vec<_> = (0..lots.len()).map(place).collect();
-        sort_by(&mut order, |one, other| places[*one].cmp(&places[*other]));
+        let keys: Vec<_> = (0..batches.len()).map(sort_key).collect();
+        sort_by(&mut order, |a, b| keys[*a].cmp(&keys[*b]));
     }
-    let mut pieces: Vec<Piece> = Vec::new();
-    for at in order {
-        let own = claim(at);
-        let fits_piece = |piece: &&mut Piece| {
-            let alike = |class: &Class| class.usable[at] == class.usable[piece.lots[0]];
-            piece.lots.len() < each
-                && piece.claim.exclusions == own.exclusions
-                && classes.iter().all(alike)
+    let mut buckets: Vec<Bucket> = Vec::new();
+    for index in order {
+        let claim = claim_of(index);
+        let fits_bucket = |bucket: &&mut Bucket| {
+            let accepts_equally =
+                |class: &HostClass| class.accepts[index] == class.accepts[bucket.batches[0]];
+            bucket.batches.len() < batches_per_bucket
+                && bucket.claim.exclusions == claim.exclusions
+                && classes.iter().all(accepts_equally)
         };
-        match pieces.last_mut().filter(fits_piece) {
-            Some(piece) => {
-                piece.lots.push(at);
-                let (before, more) = (i128::from(piece.count), i128::from(lots[at].count));
-                for (mean, size) in piece.claim.demand.0.iter_mut().zip(own.demand.0) {
-                    let sum = i128::from(*mean) * before + i128::from(size) * more;
-                    *mean = (sum / (before + more)) as i64;
+        match buckets.last_mut().filter(fits_bucket) {
+            Some(bucket) => {
+                bucket.batches.push(index);
+                let (old_count, added_count) =
+                    (i128::from(bucket.count), i128::from(batches[index].count));
+                for (mean, size) in bucket.claim.demand.0.iter_mut().zip(claim.demand.0) {
+                    let sum = i128::from(*mean) * old_count + i128::from(size) * added_count;
+                    *mean = (sum / (old_count + added_count)) as i64;
                 }
-                piece.count = piece.count.saturating_add(lots[at].count);
+                bucket.count = bucket.count.saturating_add(batches[index].count);
             }
-            None => pieces.push(Piece {
-                lots: vec![at],
-                count: lots[at].count,
-                claim: own.clone(),
+            None => buckets.push(Bucket {
+                batches: vec![index],
+                count: batches[index].count,
+                claim: claim.clone(),
             }),
         }
     }
-    pieces
+    buckets
 }
 
-fn rows(rooms: &Rooms, lots: &[Batch], need: Need, strength: Strength) -> Vec<Row> {
-    let cluster = rooms.cluster();
+/// The rows that constrain each host class.
+fn class_rows(free: &FreeCapacity, batches: &[Batch], need: Need, strength: Strength) -> Vec<Row> {
+    let cluster = free.cluster();
     let mut rows: Vec<Row> = cluster.dimensions.iter().map(|d| Row::Room(*d)).collect();
     if strength == Strength::Counts {
         for dimension in &cluster.dimensions {
             if *dimension != Dimension::Vms {
-                rows.extend((1..=LARGEST_Q).map(|q| Row::Count(*dimension, q)));
+                rows.extend((1..=MAX_Q).map(|q| Row::Count(*dimension, q)));
             }
         }
     }
-    if rooms.obeys_exclusions() {
-        let mut groups: Vec<u32> = lots
+    if free.obeys_exclusions() {
+        let mut groups: Vec<u32> = batches
             .iter()
-            .flat_map(|lot| {
-                rooms
-                    .exclusions(need.of(cluster.kind(lot.kind)))
+            .flat_map(|batch| {
+                free.exclusions(need.claim(cluster.kind(batch.kind)))
                     .iter()
                     .copied()
             })
@@ -189,101 +234,109 @@ fn rows(rooms: &Rooms, lots: &[Batch], need: Need, strength: Strength) -> Vec<Ro
     rows
 }
 
-/// The linear program, solved: a row a lot, then a row a class and row of the class, each
-/// scaled so that one host's bound is 1.
-struct Program {
+/// The solved linear program. It has one row per bucket, followed by `rows` for each class. Class
+/// rows are scaled so that the bound of one host is 1.
+struct RelaxedProgram {
     simplex: Simplex,
-    pieces: Vec<Piece>,
-    classes: Vec<Class>,
+    buckets: Vec<Bucket>,
+    classes: Vec<HostClass>,
     /// The rows of every class.
     rows: Vec<Row>,
-    /// For each class the column of each lot that is usable there.
+    /// The simplex column for each class and bucket, or `None` if the class does not accept the
+    /// bucket.
     columns: Vec<Vec<Option<usize>>>,
 }
 
-impl Program {
-    /// With what it costs to leave a unit over; `None`: too large to calculate.
-    fn of(
-        rooms: &Rooms,
-        lots: &[Batch],
+impl RelaxedProgram {
+    /// Builds and solves the program. `cost` is the penalty per unplaced unit. Returns `None` if
+    /// there are no batches or the program is too large.
+    fn solve(
+        free: &FreeCapacity,
+        batches: &[Batch],
         need: Need,
         strength: Strength,
-        cost: &dyn Fn(&Piece) -> f64,
-    ) -> Option<Program> {
-        let rows = rows(rooms, lots, need, strength);
+        cost: &dyn Fn(&Bucket) -> f64,
+    ) -> Option<RelaxedProgram> {
+        let rows = class_rows(free, batches, need, strength);
         if rows.len() > MAX_ROWS {
             return None;
         }
-        let classes = classes(rooms, lots, need);
-        let pieces = pieces(rooms.cluster(), lots, need, &classes);
-        if pieces.len() + rows.len() * classes.len() > MAX_ROWS || lots.is_empty() {
+        let classes = host_classes(free, batches, need);
+        let buckets = build_buckets(free.cluster(), batches, need, &classes);
+        if buckets.len() + rows.len() * classes.len() > MAX_ROWS || batches.is_empty() {
             return None;
         }
-        let mut right: Vec<f64> = pieces.iter().map(|piece| f64::from(piece.count)).collect();
-        let mut costs: Vec<f64> = pieces.iter().map(cost).collect();
+        let mut right_sides: Vec<f64> = buckets
+            .iter()
+            .map(|bucket| f64::from(bucket.count))
+            .collect();
+        let mut costs: Vec<f64> = buckets.iter().map(cost).collect();
         for class in &classes {
-            right.extend(rows.iter().map(|_| class.hosts.len() as f64));
+            right_sides.extend(rows.iter().map(|_| class.hosts.len() as f64));
             costs.extend(rows.iter().map(|_| 0.0));
         }
-        let mut simplex = Simplex::new(&right, &costs);
+        let mut simplex = Simplex::new(&right_sides, &costs);
         let mut columns = Vec::new();
-        for (number, class) in classes.iter().enumerate() {
-            let first = pieces.len() + number * rows.len();
-            let column = |(at, piece): (usize, &Piece)| -> Option<usize> {
-                if !class.usable[piece.lots[0]] {
+        for (class_index, class) in classes.iter().enumerate() {
+            let first_row = buckets.len() + class_index * rows.len();
+            let column = |(index, bucket): (usize, &Bucket)| -> Option<usize> {
+                if !class.accepts[bucket.batches[0]] {
                     return None;
                 }
-                let mut entries = vec![(at, 1.0)];
+                let mut entries = vec![(index, 1.0)];
                 for (offset, row) in rows.iter().enumerate() {
-                    let weight = row.weight(&piece.claim, &class.room);
+                    let weight = row.weight(&bucket.claim, &class.capacity);
                     if weight != 0 {
-                        let bound = row.bound(&class.room).max(1);
-                        entries.push((first + offset, weight as f64 / bound as f64));
+                        let bound = row.bound(&class.capacity).max(1);
+                        entries.push((first_row + offset, weight as f64 / bound as f64));
                     }
                 }
-                Some(simplex.add(0.0, entries))
+                Some(simplex.add_column(0.0, entries))
             };
-            columns.push(pieces.iter().enumerate().map(column).collect());
+            columns.push(buckets.iter().enumerate().map(column).collect());
         }
-        for at in 0..pieces.len() {
-            simplex.add(0.0, vec![(at, -1.0)]);
+        // Surplus columns turn the bucket rows into "at least" constraints.
+        for index in 0..buckets.len() {
+            simplex.add_column(0.0, vec![(index, -1.0)]);
         }
         simplex.solve(MAX_PIVOTS);
-        Some(Program {
+        Some(RelaxedProgram {
             simplex,
-            pieces,
+            buckets,
             classes,
             rows,
             columns,
         })
     }
 
-    /// The prices of the class rows as integers, for unscaled rows.
+    /// Converts the dual values of each class to integer multipliers for the unscaled rows.
     fn multipliers(&self) -> Vec<Vec<(Row, i128)>> {
-        let duals = &self.simplex.duals()[self.pieces.len()..];
-        let each = self.classes.iter().enumerate();
-        each.map(|(number, class)| {
-            let factor = |(offset, row): (usize, &Row)| -> (Row, i128) {
-                let price = (-duals[number * self.rows.len() + offset]).max(0.0);
-                let bound = row.bound(&class.room).max(1) as f64;
-                (*row, (price * SCALE / bound) as i128)
-            };
-            self.rows.iter().enumerate().map(factor).collect()
-        })
-        .collect()
+        let duals = &self.simplex.duals()[self.buckets.len()..];
+        let classes = self.classes.iter().enumerate();
+        classes
+            .map(|(class_index, class)| {
+                let factor = |(offset, row): (usize, &Row)| -> (Row, i128) {
+                    let dual = (-duals[class_index * self.rows.len() + offset]).max(0.0);
+                    let bound = row.bound(&class.capacity).max(1) as f64;
+                    (*row, (dual * MULTIPLIER_SCALE / bound) as i128)
+                };
+                self.rows.iter().enumerate().map(factor).collect()
+            })
+            .collect()
     }
 
-    /// How many units of each lot go to each class.
-    fn shares(self, lots: &[Batch]) -> Vec<(Class, Vec<f64>)> {
+    /// The fractional number of units of each batch on each class.
+    fn shares(self, batches: &[Batch]) -> Vec<(HostClass, Vec<f64>)> {
         let solution = self.simplex.solution();
-        let pieces = &self.pieces;
+        let buckets = &self.buckets;
         let shares = self.classes.into_iter().zip(self.columns);
         let share = |columns: &[Option<usize>]| {
-            let mut share = vec![0.0; lots.len()];
-            for (piece, column) in pieces.iter().zip(columns) {
+            let mut share = vec![0.0; batches.len()];
+            for (bucket, column) in buckets.iter().zip(columns) {
                 let units = column.map_or(0.0, |column| solution[column]);
-                for at in &piece.lots {
-                    share[*at] = units * f64::from(lots[*at].count) / f64::from(piece.count);
+                for index in &bucket.batches {
+                    share[*index] =
+                        units * f64::from(batches[*index].count) / f64::from(bucket.count);
                 }
             }
             share

@@ -5,16 +5,18 @@
 //! Results are floating point, so callers verify them in integers. Numerical error can lose a
 //! proof, but cannot produce a wrong one.
 //!
-//! Only +, −, × and ÷ are used, in a fixed order, so results are bit-identical on all platforms.
+//! Invariant: the basis is always feasible. Results are bit-identical on all platforms, because
+//! only +, −, × and ÷ are used, in a fixed order.
 
-/// Reduced costs above this count as zero.
+/// Reduced costs within this distance of zero count as zero.
 const COST_TOLERANCE: f64 = 1e-9;
 /// Pivots below this are not used.
 const PIVOT_TOLERANCE: f64 = 1e-9;
-/// Pivots without progress after which the rule that cannot cycle takes over.
-const PATIENCE: u32 = 200;
+/// After this many pivots without progress, Bland's rule chooses the entering column to avoid
+/// cycling.
+const MAX_STALLED_PIVOTS: u32 = 200;
 
-/// A linear program with its present basis.
+/// A linear program with its current basis.
 #[derive(Debug, Clone)]
 pub struct Simplex {
     rows: usize,
@@ -25,28 +27,30 @@ pub struct Simplex {
     inverse: Vec<f64>,
     /// The value of the basic column of each row.
     values: Vec<f64>,
-    /// The price of each row.
+    /// The dual value of each row.
     duals: Vec<f64>,
 }
 
 #[derive(Debug, Clone)]
 struct Column {
     cost: f64,
+    /// The nonzero entries, as `(row, coefficient)`.
     entries: Vec<(usize, f64)>,
     basic: bool,
 }
 
 /// How a run ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum End {
-    /// No column improves the present basis.
+pub enum Termination {
+    /// No column improves the current basis.
     Optimal,
-    /// The limit of pivots was reached; the present basis is feasible all the same.
+    /// The pivot limit was reached. The current basis is still feasible.
     Limit,
 }
 
 impl Simplex {
-    /// A program with these right sides, and for each row the cost of its unit column.
+    /// Creates a program with the right-hand sides b, and a basis of one unit column per row with
+    /// the given costs.
     pub fn new(right_sides: &[f64], unit_costs: &[f64]) -> Simplex {
         let rows = right_sides.len();
         let mut inverse = vec![0.0; rows * rows];
@@ -70,8 +74,8 @@ impl Simplex {
         }
     }
 
-    /// Adds a column and returns its number.
-    pub fn add(&mut self, cost: f64, entries: Vec<(usize, f64)>) -> usize {
+    /// Adds a column of `(row, coefficient)` entries and returns its index.
+    pub fn add_column(&mut self, cost: f64, entries: Vec<(usize, f64)>) -> usize {
         self.columns.push(Column {
             cost,
             entries,
@@ -80,7 +84,7 @@ impl Simplex {
         self.columns.len() - 1
     }
 
-    /// The price of each row.
+    /// The dual value of each row.
     pub fn duals(&self) -> &[f64] {
         &self.duals
     }
@@ -94,67 +98,74 @@ impl Simplex {
         solution
     }
 
-    /// The present cost.
+    /// The objective value of the current solution.
     pub fn objective(&self) -> f64 {
-        let each = self.basis.iter().zip(&self.values);
-        each.map(|(column, value)| self.columns[*column].cost * value)
+        let basic = self.basis.iter().zip(&self.values);
+        basic
+            .map(|(column, value)| self.columns[*column].cost * value)
             .sum()
     }
 
-    /// Improves the basis, within a number of pivots.
-    pub fn solve(&mut self, most_pivots: u32) -> End {
-        let mut stuck = 0;
-        for _ in 0..most_pivots {
-            let Some(entering) = self.entering(stuck > PATIENCE) else {
-                return End::Optimal;
+    /// Pivots until the basis is optimal, at most `max_pivots` times.
+    pub fn solve(&mut self, max_pivots: u32) -> Termination {
+        let mut stalled_pivots = 0;
+        for _ in 0..max_pivots {
+            let Some(entering) = self.entering_column(stalled_pivots > MAX_STALLED_PIVOTS) else {
+                return Termination::Optimal;
             };
             let direction = self.direction(entering);
-            let Some(leaving) = self.leaving(&direction) else {
-                // Unbounded: impossible for costs that are not negative; give up.
-                return End::Limit;
+            let Some(leaving) = self.leaving_row(&direction) else {
+                // The program appears unbounded, which nonnegative costs rule out, so give up.
+                return Termination::Limit;
             };
             let step = self.values[leaving] / direction[leaving];
-            stuck = if step > PIVOT_TOLERANCE { 0 } else { stuck + 1 };
+            stalled_pivots = if step > PIVOT_TOLERANCE {
+                0
+            } else {
+                stalled_pivots + 1
+            };
             self.pivot(entering, leaving, &direction, step);
         }
-        End::Limit
+        Termination::Limit
     }
 
     fn reduced_cost(&self, column: &Column) -> f64 {
-        let priced: f64 = column
+        let dual_cost: f64 = column
             .entries
             .iter()
             .map(|(row, entry)| self.duals[*row] * entry)
             .sum();
-        column.cost - priced
+        column.cost - dual_cost
     }
 
-    /// The column with the least reduced cost; with `first` the first one below zero.
-    fn entering(&self, first: bool) -> Option<usize> {
+    /// The column with the most negative reduced cost, or the first negative one under Bland's
+    /// rule. `None` if the basis is optimal.
+    fn entering_column(&self, use_blands_rule: bool) -> Option<usize> {
         let mut best = -COST_TOLERANCE;
         let mut entering = None;
-        for (number, column) in self.columns.iter().enumerate() {
+        for (index, column) in self.columns.iter().enumerate() {
             if column.basic {
                 continue;
             }
             let cost = self.reduced_cost(column);
             if cost < best {
-                if first {
-                    return Some(number);
+                if use_blands_rule {
+                    return Some(index);
                 }
                 best = cost;
-                entering = Some(number);
+                entering = Some(index);
             }
         }
         entering
     }
 
+    /// The entering column multiplied by the basis inverse.
     fn direction(&self, entering: usize) -> Vec<f64> {
         let entries = &self.columns[entering].entries;
         let product = |row: &[f64]| {
             entries
                 .iter()
-                .fold(0.0, |sum, (at, entry)| sum + row[*at] * entry)
+                .fold(0.0, |sum, (index, entry)| sum + row[*index] * entry)
         };
         self.inverse
             .chunks_exact(self.rows.max(1))
@@ -162,24 +173,27 @@ impl Simplex {
             .collect()
     }
 
-    /// The row that limits the step; of several the one with the largest pivot.
-    fn leaving(&self, direction: &[f64]) -> Option<usize> {
+    /// The minimum ratio test. Ties go to the row with the largest pivot.
+    fn leaving_row(&self, direction: &[f64]) -> Option<usize> {
         let mut leaving: Option<(f64, usize)> = None;
         for (row, pivot) in direction.iter().enumerate() {
             if *pivot <= PIVOT_TOLERANCE {
                 continue;
             }
             let ratio = self.values[row] / pivot;
-            let better = leaving.is_none_or(|(least, at)| {
-                ratio < least - 1e-12 || (ratio <= least + 1e-12 && *pivot > direction[at])
+            let is_better = leaving.is_none_or(|(min_ratio, best_row)| {
+                ratio < min_ratio - 1e-12
+                    || (ratio <= min_ratio + 1e-12 && *pivot > direction[best_row])
             });
-            if better {
+            if is_better {
                 leaving = Some((ratio, row));
             }
         }
         leaving.map(|(_, row)| row)
     }
 
+    /// Brings column `entering` into the basis at row `leaving`, and updates the inverse, the
+    /// values and the duals.
     fn pivot(&mut self, entering: usize, leaving: usize, direction: &[f64], step: f64) {
         let cost = self.reduced_cost(&self.columns[entering]);
         let pivot = direction[leaving];
@@ -188,7 +202,7 @@ impl Simplex {
         for entry in pivot_row.iter_mut() {
             *entry /= pivot;
         }
-        let others = before
+        let other_rows = before
             .chunks_exact_mut(self.rows)
             .zip(&direction[..leaving])
             .chain(
@@ -196,7 +210,7 @@ impl Simplex {
                     .chunks_exact_mut(self.rows)
                     .zip(&direction[leaving + 1..]),
             );
-        for (row, factor) in others {
+        for (row, factor) in other_rows {
             if *factor != 0.0 {
                 for (entry, pivot) in row.iter_mut().zip(pivot_row.iter()) {
                     *entry -= factor * pivot;
@@ -210,23 +224,23 @@ impl Simplex {
         for (dual, pivot) in self.duals.iter_mut().zip(pivot_row.iter()) {
             *dual += cost * pivot;
         }
-        let left = std::mem::replace(&mut self.basis[leaving], entering);
-        self.columns[left].basic = false;
+        let leaving_column = std::mem::replace(&mut self.basis[leaving], entering);
+        self.columns[leaving_column].basic = false;
         self.columns[entering].basic = true;
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{End, Simplex};
+    use super::{Simplex, Termination};
 
-    /// Minimise u + v with 2x + u = 4, x + y + v = 3 for x, y ≥ 0: 0, with x = 2.
+    /// Minimizes u + v subject to 2x + u = 4 and x + y + v = 3. The optimum is 0, with x = 2.
     #[test]
-    fn finds_the_least_cost() {
+    fn finds_the_optimum() {
         let mut program = Simplex::new(&[4.0, 3.0], &[1.0, 1.0]);
-        let x = program.add(0.0, vec![(0, 2.0), (1, 1.0)]);
-        program.add(0.0, vec![(1, 1.0)]);
-        assert_eq!(program.solve(100), End::Optimal);
+        let x = program.add_column(0.0, vec![(0, 2.0), (1, 1.0)]);
+        program.add_column(0.0, vec![(1, 1.0)]);
+        assert_eq!(program.solve(100), Termination::Optimal);
         assert!(program.objective().abs() < 1e-9);
         assert!((program.solution()[x] - 2.0).abs() < 1e-9);
     }

@@ -2,73 +2,86 @@
 //!
 //! If some hosts have more memory and others more CPU, heuristics that fill one host at a time
 //! strand capacity. The relaxation divides the kinds among host classes. Whole units follow it
-//! class by class, and the few that rounding leaves go wherever they fit. This can prove
-//! feasibility only.
+//! class by class, and the few that rounding leaves go wherever they fit.
+//!
+//! Invariant: the packing satisfies capacities and rules. Unplaced units do not prove
+//! infeasibility.
 
-use crate::cluster::Rooms;
+use crate::cluster::FreeCapacity;
 use crate::packing::portfolio::Portfolio;
-use crate::packing::prices::Class;
-use crate::packing::relaxation::{Relaxed, Strength, relax};
+use crate::packing::prices::HostClass;
+use crate::packing::relaxation::{RelaxationResult, Strength, relax};
 use crate::packing::{Batch, Packing};
 
-/// Packs all lots into the open hosts, divided among the classes by the relaxation.
-pub(crate) fn pack_divided(
+/// Packs all batches as the relaxation divides them among the host classes. Returns `None` if that
+/// fails or there is only one class. `spread` selects worst fit.
+pub(crate) fn pack_by_relaxation(
     portfolio: &Portfolio,
-    rooms: &Rooms,
-    lots: &[Batch],
+    free: &FreeCapacity,
+    batches: &[Batch],
     spread: bool,
 ) -> Option<Packing> {
-    let Relaxed::Divided(shares) = relax(rooms, lots, portfolio.need, Strength::Rooms) else {
+    let RelaxationResult::Feasible(shares) =
+        relax(free, batches, portfolio.need, Strength::Capacity)
+    else {
         return None;
     };
     if shares.len() < 2 {
         return None;
     }
-    Some(follow(portfolio, rooms, lots, &shares, spread)).filter(Packing::is_complete)
+    Some(pack_shares(portfolio, free, batches, &shares, spread)).filter(Packing::is_complete)
 }
 
-/// Packs the shares of each class, and what is left over wherever there is room.
-pub(crate) fn follow(
+/// Packs each class's share of the batches onto its hosts, and then the remaining units onto any
+/// host.
+pub(crate) fn pack_shares(
     portfolio: &Portfolio,
-    rooms: &Rooms,
-    lots: &[Batch],
-    shares: &[(Class, Vec<f64>)],
+    free: &FreeCapacity,
+    batches: &[Batch],
+    shares: &[(HostClass, Vec<f64>)],
     spread: bool,
 ) -> Packing {
-    let mut left: Vec<Batch> = lots.iter().copied().filter(|lot| lot.count > 0).collect();
-    let mut trial = rooms.clone();
+    let mut unplaced: Vec<Batch> = batches
+        .iter()
+        .copied()
+        .filter(|batch| batch.count > 0)
+        .collect();
+    let mut trial = free.clone();
     let mut packing = Packing::default();
     for (class, share) in shares {
-        let own: Vec<Batch> = left
+        let class_batches: Vec<Batch> = unplaced
             .iter()
             .zip(share)
-            .map(|(lot, units)| Batch {
-                kind: lot.kind,
-                // Rounded down, but not because of the last digit of a float.
-                count: ((units + 1e-6).floor().max(0.0) as u32).min(lot.count),
+            .map(|(batch, units)| Batch {
+                kind: batch.kind,
+                // Round down, with a tolerance for floating-point error.
+                count: ((units + 1e-6).floor().max(0.0) as u32).min(batch.count),
             })
-            .filter(|lot| lot.count > 0)
+            .filter(|batch| batch.count > 0)
             .collect();
-        let mut class_rooms = trial.clone();
+        let mut class_free = trial.clone();
         for host in trial
             .open_hosts()
             .filter(|host| !class.hosts.contains(host))
         {
-            class_rooms.close(host);
+            class_free.close(host);
         }
-        let packed = portfolio.best_effort(&class_rooms, &own, spread);
-        for put in packed.puts {
-            let claim = portfolio.need.of(rooms.cluster().kind(put.kind));
-            trial.put(claim, put.host, put.count);
-            if let Some(lot) = left.iter_mut().find(|lot| lot.kind == put.kind) {
-                lot.count -= put.count;
+        let packed = portfolio.best_effort(&class_free, &class_batches, spread);
+        for assignment in packed.puts {
+            let claim = portfolio.need.claim(free.cluster().kind(assignment.kind));
+            trial.put(claim, assignment.host, assignment.count);
+            if let Some(batch) = unplaced
+                .iter_mut()
+                .find(|batch| batch.kind == assignment.kind)
+            {
+                batch.count -= assignment.count;
             }
-            packing.puts.push(put);
+            packing.puts.push(assignment);
         }
     }
-    left.retain(|lot| lot.count > 0);
-    let rest = portfolio.best_effort(&trial, &left, spread);
-    packing.puts.extend(rest.puts);
-    packing.left_over = rest.left_over;
+    unplaced.retain(|batch| batch.count > 0);
+    let remainder = portfolio.best_effort(&trial, &unplaced, spread);
+    packing.puts.extend(remainder.puts);
+    packing.left_over = remainder.left_over;
     packing
 }

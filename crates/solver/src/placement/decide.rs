@@ -2,129 +2,146 @@
 //!
 //! It tries rearrangement after each failure, exhaustive search of small clusters, and the pattern
 //! program. If the effort allows, exhaustive search of larger clusters follows.
+//!
+//! Invariant: both feasible and infeasible decisions are proved. Reaching a limit gives an
+//! undecided result.
 
 use std::ops::RangeInclusive;
 
-use super::joint::{self, FEW_UNITS, Joint};
+use super::exhaustive::{self, ExhaustiveResult, MAX_SMALL_UNITS};
 use super::refutation::{Refutation, refute_by_patterns};
-use super::{Arrangement, Decided, Planner};
+use super::{Arrangement, Decision, Planner};
 use crate::cluster::{AfterFailure, HostIndex};
+use crate::packing::bisection::pack_by_bisection;
 use crate::packing::bounds::Reason;
-use crate::packing::fitting::{Fitted, fit_by_patterns};
-use crate::packing::halves::pack_by_halves;
-use crate::packing::patterns::Limits;
+use crate::packing::fitting::{FitResult, fit_by_patterns};
+use crate::packing::patterns::PatternLimits;
 use crate::packing::{Batch, Packing};
-use crate::survival::rearrange::refute_lots;
+use crate::survival::rearrange::refute_batches;
 
 impl Planner<'_> {
-    /// What is decided where rules and bounds have not: by patterns in the end.
-    pub(super) fn decide(&self, lots: &[Batch]) -> Decided {
-        let many = FEW_UNITS + 1..=FEW_UNITS * self.effort.breadth();
-        self.decide_small(lots)
-            .or_else(|| self.decide_by_patterns(lots))
-            .or_else(|| self.try_all(lots, many))
+    /// Runs the expensive methods in order until one decides.
+    pub(super) fn decide(&self, batches: &[Batch]) -> Decision {
+        let larger_counts = MAX_SMALL_UNITS + 1..=MAX_SMALL_UNITS * self.effort.breadth();
+        self.decide_small(batches)
+            .or_else(|| self.decide_by_patterns(batches))
+            .or_else(|| self.search_exhaustively(batches, larger_counts))
     }
 
-    /// What trying every placement decides in small clusters, and rearranging after failures.
-    pub(crate) fn decide_small(&self, lots: &[Batch]) -> Decided {
-        if let Some(refutation) = self.refute_rearranged(lots) {
-            return Decided::No(refutation);
+    /// Tries a refutation that allows for rearranging, and then exhaustive search if there are few
+    /// units.
+    pub(crate) fn decide_small(&self, batches: &[Batch]) -> Decision {
+        if let Some(refutation) = self.refute_rearranged(batches) {
+            return Decision::Infeasible(refutation);
         }
-        self.try_all(lots, 0..=FEW_UNITS)
+        self.search_exhaustively(batches, 0..=MAX_SMALL_UNITS)
     }
 
-    /// What trying every placement decides, if there are few enough units.
-    fn try_all(&self, lots: &[Batch], numbers: RangeInclusive<usize>) -> Decided {
-        match joint::search(self.cluster, lots, self.failures, self.effort, numbers) {
-            Joint::Placement(puts) => Decided::Yes(Arrangement {
+    /// Tries every placement, if the number of units is within `unit_counts`.
+    fn search_exhaustively(
+        &self,
+        batches: &[Batch],
+        unit_counts: RangeInclusive<usize>,
+    ) -> Decision {
+        match exhaustive::search(
+            self.cluster,
+            batches,
+            self.failures,
+            self.effort,
+            unit_counts,
+        ) {
+            ExhaustiveResult::Placement(assignments) => Decision::Feasible(Arrangement {
                 packing: Packing {
-                    puts,
+                    puts: assignments,
                     left_over: Vec::new(),
                 },
                 spares: Vec::new(),
                 by_theorem: false,
             }),
-            // A loss with points can be checked by hand; that everything was tried cannot.
-            Joint::Nothing { steps } => {
-                Decided::No(self.refute_by_patterns(lots).unwrap_or(Refutation {
+            // Prefer a proof by points, because a person cannot check an exhaustive search.
+            ExhaustiveResult::Infeasible { steps } => {
+                Decision::Infeasible(self.refute_by_patterns(batches).unwrap_or(Refutation {
                     failed: Vec::new(),
                     reason: Reason::NoPlacement { steps },
                 }))
             }
-            Joint::Limit => Decided::Open,
+            ExhaustiveResult::Undecided => Decision::Undecided,
         }
     }
 
-    fn decide_by_patterns(&self, lots: &[Batch]) -> Decided {
+    /// Uses the pattern program to refute the problem, or to pack the batches with some hosts kept
+    /// as spares. Recursive bisection is the fallback.
+    fn decide_by_patterns(&self, batches: &[Batch]) -> Decision {
         if self.effort.rounds == 0 {
-            return Decided::Open;
+            return Decision::Undecided;
         }
-        // Then what does not fit beside the lost hosts survives their loss nowhere.
-        let is_packing = self.is_packing(lots);
-        // Spares that can stand in for all others decide alone.
-        if !(is_packing && self.spares.is_some())
-            && let Some(refutation) = self.refute_by_patterns(lots)
+        // In a pure packing problem, batches that do not fit without some hosts cannot survive the
+        // failure of those hosts.
+        let is_pure_packing = self.is_pure_packing(batches);
+        // With dominating spares, the packing below then decides both ways.
+        if !(is_pure_packing && self.dominating_spares.is_some())
+            && let Some(refutation) = self.refute_by_patterns(batches)
         {
-            return Decided::No(refutation);
+            return Decision::Infeasible(refutation);
         }
-        let Some((rooms, bound, lots)) = self.bound_first(lots, true) else {
-            return Decided::Open;
+        let Some((free, pinned, batches)) = self.place_pinned(batches, true) else {
+            return Decision::Undecided;
         };
-        let portfolio = match self.spares {
-            Some(_) => self.for_spares(),
+        let portfolio = match self.dominating_spares {
+            Some(_) => self.theorem_portfolio(),
             None => &self.portfolio,
         };
-        let arranged = |mut packing: Packing, spares: &[HostIndex]| {
-            packing.puts.extend(&bound);
-            let is_enough = self.spares.is_some() || self.survives(&packing);
-            is_enough.then(|| Arrangement {
+        let to_arrangement = |mut packing: Packing, spares: &[HostIndex]| {
+            packing.puts.extend(&pinned);
+            let survives = self.dominating_spares.is_some() || self.survives(&packing);
+            survives.then(|| Arrangement {
                 packing,
                 spares: spares.to_vec(),
-                by_theorem: self.spares.is_some(),
+                by_theorem: self.dominating_spares.is_some(),
             })
         };
-        let keep_empty = match &self.spares {
+        let spare_sets = match &self.dominating_spares {
             Some(spares) => vec![spares.clone()],
-            None => self.promising_spares(),
+            None => self.candidate_spare_sets(),
         };
-        for spares in &keep_empty {
-            match fit_by_patterns(&rooms.without(spares), &lots, portfolio, self.effort) {
-                Fitted::Packed(packing) => {
-                    if let Some(arrangement) = arranged(packing, spares) {
-                        return Decided::Yes(arrangement);
+        for spares in &spare_sets {
+            match fit_by_patterns(&free.without(spares), &batches, portfolio, self.effort) {
+                FitResult::Packed(packing) => {
+                    if let Some(arrangement) = to_arrangement(packing, spares) {
+                        return Decision::Feasible(arrangement);
                     }
                 }
-                Fitted::Refuted(reason) if is_packing => {
-                    return Decided::No(Refutation {
+                FitResult::Refuted(reason) if is_pure_packing => {
+                    return Decision::Infeasible(Refutation {
                         failed: spares.clone(),
                         reason,
                     });
                 }
-                Fitted::Refuted(_) | Fitted::Open => {}
+                FitResult::Refuted(_) | FitResult::Open => {}
             }
         }
-        let steps = self.effort.exchanges / keep_empty.len().max(1) as u64;
-        let found = keep_empty.iter().find_map(|spares| {
-            let rooms = rooms.without(spares);
-            arranged(
-                pack_by_halves(&rooms, &lots, portfolio.need, steps)?,
+        let steps = self.effort.exchanges / spare_sets.len().max(1) as u64;
+        let arrangement = spare_sets.iter().find_map(|spares| {
+            let free = free.without(spares);
+            to_arrangement(
+                pack_by_bisection(&free, &batches, portfolio.need, steps)?,
                 spares,
             )
         });
-        found.map_or(Decided::Open, Decided::Yes)
+        arrangement.map_or(Decision::Undecided, Decision::Feasible)
     }
 
-    fn refute_by_patterns(&self, lots: &[Batch]) -> Option<Refutation> {
-        let limits = Limits::of(self.effort);
-        refute_by_patterns(self.cluster, lots, self.failures, limits)
+    fn refute_by_patterns(&self, batches: &[Batch]) -> Option<Refutation> {
+        let limits = PatternLimits::for_effort(self.effort);
+        refute_by_patterns(self.cluster, batches, self.failures, limits)
     }
 
-    /// A loss that no placement survives although survivors may be moved.
-    fn refute_rearranged(&self, lots: &[Batch]) -> Option<Refutation> {
+    /// Finds a failure that no placement survives, even though surviving VMs may be moved.
+    fn refute_rearranged(&self, batches: &[Batch]) -> Option<Refutation> {
         if self.cluster.after_failure != AfterFailure::Rearrange || self.effort.rounds == 0 {
             return None;
         }
-        let (failed, reason) = refute_lots(self.cluster, lots, self.failures, self.effort)?;
+        let (failed, reason) = refute_batches(self.cluster, batches, self.failures, self.effort)?;
         Some(Refutation { failed, reason })
     }
 }

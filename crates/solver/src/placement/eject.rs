@@ -3,91 +3,96 @@
 //! An incomplete packing becomes one whose unplaced units are all of that kind. Its units are
 //! removed wherever another unit needs the capacity, and small units then fill the gaps. Every
 //! packing thus gives a count that fits, without a second attempt with fewer units.
+//!
+//! Invariant: this greedy repair returns a valid packing in which all units of the other kinds are
+//! placed.
 
-use super::loads::Loads;
-use crate::cluster::{HostIndex, KindIndex, Rooms};
+use super::loads::HostLoads;
+use crate::cluster::{FreeCapacity, HostIndex, KindIndex};
 use crate::packing::portfolio::Portfolio;
 use crate::packing::{Batch, Packing};
 
-/// Everything but some units of one kind.
+/// A packing of all units except some of the kind that is being maximized.
 #[derive(Debug, Clone)]
-pub(super) struct Beside<'a> {
-    /// What lies where.
-    pub(super) loads: Loads<'a>,
-    /// Units of the kind that found no room.
-    pub(super) missing: u32,
+pub(super) struct PartialPacking<'a> {
+    /// The contents of each host.
+    pub(super) loads: HostLoads<'a>,
+    /// The number of units of that kind that are not placed.
+    pub(super) unplaced: u32,
 }
 
-/// Most units left over with which a packing is a basis.
-const MAX_LEFT: u32 = 2_000;
+/// A packing with more unplaced units of other kinds is not worth repairing.
+const MAX_UNPLACED: u32 = 2_000;
 
-/// Makes room for what a packing left over, by taking out units of a kind; `None` where these
-/// do not suffice.
+/// Places the units that `packing` left over by ejecting units of `kind`. Returns `None` if there
+/// are too many, or if ejecting does not free enough capacity.
 pub(super) fn eject<'a>(
     portfolio: &Portfolio,
-    rooms: &Rooms<'a>,
+    free: &FreeCapacity<'a>,
     packing: &Packing,
     kind: KindIndex,
-) -> Option<Beside<'a>> {
-    let mut beside = Beside {
-        loads: Loads::of(rooms, packing, portfolio.need),
-        missing: 0,
+) -> Option<PartialPacking<'a>> {
+    let mut partial = PartialPacking {
+        loads: HostLoads::new(free, packing, portfolio.need),
+        unplaced: 0,
     };
-    let mut others: Vec<Batch> = Vec::new();
-    for lot in &packing.left_over {
-        if lot.kind == kind {
-            beside.missing += lot.count
+    let mut other_batches: Vec<Batch> = Vec::new();
+    for batch in &packing.left_over {
+        if batch.kind == kind {
+            partial.unplaced += batch.count
         } else {
-            others.push(*lot)
+            other_batches.push(*batch)
         }
     }
-    if others.iter().map(|lot| lot.count).sum::<u32>() > MAX_LEFT {
+    if other_batches.iter().map(|batch| batch.count).sum::<u32>() > MAX_UNPLACED {
         return None;
     }
-    for lot in others {
-        let mut left = beside.loads.put_anywhere(lot.kind, lot.count);
-        while left > 0 {
-            left -= beside.make_room(kind, lot.kind, left)?;
+    for batch in other_batches {
+        let mut remaining = partial.loads.add_first_fit(batch.kind, batch.count);
+        while remaining > 0 {
+            remaining -= partial.displace(kind, batch.kind, remaining)?;
         }
     }
-    beside.fill(kind);
-    Some(beside)
+    partial.fill_gaps(kind);
+    Some(partial)
 }
 
-impl Beside<'_> {
-    /// Puts what is missing wherever it fits.
-    pub(super) fn fill(&mut self, kind: KindIndex) {
-        self.missing = self.loads.put_anywhere(kind, self.missing);
+impl PartialPacking<'_> {
+    /// Places the unplaced units of `kind` wherever they fit.
+    pub(super) fn fill_gaps(&mut self, kind: KindIndex) {
+        self.unplaced = self.loads.add_first_fit(kind, self.unplaced);
     }
 
-    /// Replaces the fewest possible units of a kind on one host by up to `most` of another: how
-    /// many of these.
-    fn make_room(&mut self, kind: KindIndex, other: KindIndex, most: u32) -> Option<u32> {
-        let (taken, host) = self.least_to_take(kind, other)?;
-        self.loads.take(kind, host, taken);
-        self.missing += taken;
-        let count = self.loads.takes(other, host, most);
-        self.loads.put(other, host, count);
+    /// Ejects the fewest possible units of `kind` from one host, and places up to `max_count` units
+    /// of `incoming` there. Returns the number placed, or `None` if no host qualifies.
+    fn displace(&mut self, kind: KindIndex, incoming: KindIndex, max_count: u32) -> Option<u32> {
+        let (ejected, host) = self.fewest_to_eject(kind, incoming)?;
+        self.loads.remove(kind, host, ejected);
+        self.unplaced += ejected;
+        let count = self.loads.fit_count(incoming, host, max_count);
+        self.loads.add(incoming, host, count);
         (count > 0).then_some(count)
     }
 
-    fn least_to_take(&self, kind: KindIndex, other: KindIndex) -> Option<(u32, HostIndex)> {
-        let rooms = self.loads.rooms();
-        let (claim, wanted) = (self.loads.claim(kind), self.loads.claim(other));
+    /// Finds the host where the fewest units of `kind` must be ejected to fit one of `incoming`.
+    /// Returns that number and the host.
+    fn fewest_to_eject(&self, kind: KindIndex, incoming: KindIndex) -> Option<(u32, HostIndex)> {
+        let free = self.loads.free();
+        let (claim, incoming_claim) = (self.loads.claim(kind), self.loads.claim(incoming));
         let mut best: Option<(u32, HostIndex)> = None;
-        for host in rooms.open_hosts() {
-            let carried = self.loads.count(kind, host);
-            if carried == 0 || !rooms.is_legal(wanted, host) {
+        for host in free.open_hosts() {
+            let present = self.loads.count(kind, host);
+            if present == 0 || !free.is_legal(incoming_claim, host) {
                 continue;
             }
-            // Larger numbers than the best so far are of no use.
-            let most = best.map_or(carried, |(least, _)| carried.min(least - 1));
-            let enough = (1..=most).find(|count| {
-                let mut free = *rooms.free(host);
-                free += claim.demand.times(*count);
-                wanted.demand.fits(&free)
+            // Only counts below the best so far matter.
+            let max_count = best.map_or(present, |(fewest, _)| present.min(fewest - 1));
+            let needed = (1..=max_count).find(|count| {
+                let mut host_free = *free.on_host(host);
+                host_free += claim.demand.times(*count);
+                incoming_claim.demand.fits(&host_free)
             });
-            if let Some(count) = enough {
+            if let Some(count) = needed {
                 best = Some((count, host));
             }
         }
@@ -98,28 +103,28 @@ impl Beside<'_> {
 #[cfg(test)]
 mod tests {
     use super::eject;
-    use crate::cluster::Rooms;
+    use crate::cluster::FreeCapacity;
     use crate::packing::Need;
     use crate::packing::portfolio::Portfolio;
-    use crate::placement::sample::{cluster, kind, packing};
+    use crate::placement::fixtures::{cluster, kind, packing};
 
-    /// A host of 11 GiB with three VMs of 3 GiB has no room for one of 4 GiB: one of them goes,
-    /// and the one of 1 GiB that is left over as well then finds room.
+    /// A VM of 4 GiB does not fit on a host of 11 GiB that runs three VMs of 3 GiB. Ejecting one of
+    /// them is enough for both it and an unplaced VM of 1 GiB.
     #[test]
-    fn the_fewest_units_make_room() {
+    fn ejects_the_fewest_units() {
         let cluster = cluster(&[(1, 11, 8)], &[(3, 3, 1), (1, 4, 1), (1, 1, 1)], (3, 1));
-        let portfolio = Portfolio::of(&cluster, Need::Running);
-        let rooms = Rooms::empty(&cluster, true);
+        let portfolio = Portfolio::new(&cluster, Need::Running);
+        let free = FreeCapacity::empty(&cluster, true);
         let incomplete = packing(&cluster, &[(3, 0, 3)], &[(4, 1), (1, 1)]);
         let probe = kind(&cluster, 3, 1);
-        let beside = eject(&portfolio, &rooms, &incomplete, probe);
-        let on_host = beside.map(|beside| {
+        let partial = eject(&portfolio, &free, &incomplete, probe);
+        let on_host = partial.map(|partial| {
             let count = |gib| {
-                beside
+                partial
                     .loads
                     .count(kind(&cluster, gib, 1), crate::cluster::HostIndex(0))
             };
-            (beside.missing, count(3), count(4), count(1))
+            (partial.unplaced, count(3), count(4), count(1))
         });
         assert_eq!(on_host, Some((1, 2, 1, 1)));
     }

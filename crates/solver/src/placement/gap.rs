@@ -1,69 +1,79 @@
 //! Bounds headroom from both sides with one pattern program, instead of by bisection.
 //!
-//! The program gets more units of the kind than fit, and minimizes how many stay unplaced. Leaving
-//! out any other unit costs more than leaving out all units that could replace it. Each round's
-//! dual values prove an upper bound. The last solution, rounded and repaired, gives a lower bound.
+//! The program ([`crate::packing::patterns`]) gets more units of one kind than fit, and minimizes
+//! how many stay unplaced. Leaving out any other unit costs more than leaving out all units that
+//! could replace it. In each round of column generation, the dual values (*points*) prove an upper
+//! bound on the headroom. The last solution, rounded and repaired, gives a lower bound. The *gap*
+//! is the difference between the two.
+//!
+//! Invariant: the upper bound has an integer certificate, and the lower bound has a packing.
 
 use super::Planner;
-use super::eject::{Beside, eject};
-use super::most::Most;
-use super::refutation::{Losses, Refutation};
-use crate::cluster::{Cluster, HostIndex, KindIndex, Rooms};
+use super::eject::{PartialPacking, eject};
+use super::max_packing::MaxPacking;
+use super::refutation::{CriticalFailures, Refutation};
+use crate::cluster::{Cluster, FreeCapacity, HostIndex, KindIndex};
 use crate::packing::bounds::Reason;
-use crate::packing::patterns::{Limits, Program};
+use crate::packing::patterns::{PatternLimits, PatternProgram};
 use crate::packing::portfolio::Portfolio;
-use crate::packing::prices::{Class, PriceProof, prove_by_search};
-use crate::packing::relaxation::dearness;
+use crate::packing::prices::{HostClass, PriceProof, prove_by_search};
+use crate::packing::relaxation::unplaced_cost;
 use crate::packing::{Assignment, Batch, Need};
 
-/// What the program says about the units of a kind.
-pub(super) struct Gap {
-    /// Units of the kind that certainly have no room.
-    pub(super) missing: u32,
-    /// Why one unit more than then has room has none; `None`: nothing was proved.
+/// A lower bound on the unplaced units of one kind, with the program that proved it.
+pub(super) struct GapBound {
+    /// The number of units that every packing must leave unplaced.
+    pub(super) min_unplaced: u32,
+    /// The proof that removing only `min_unplaced - 1` units is not enough. `None` if
+    /// `min_unplaced` is 0.
     pub(super) proof: Option<PriceProof>,
-    program: Program,
-    lots: Vec<Batch>,
+    program: PatternProgram,
+    batches: Vec<Batch>,
     need: Need,
 }
 
-/// Proves that units of a kind have no room, until `goal` are proved; `None`: the program is too
-/// large. Begins with the patterns of a known arrangement.
-pub(super) fn close_gap(
-    rooms: &Rooms,
-    lots: &[Batch],
+/// Proves a lower bound on the unplaced units of `kind`, stopping when it reaches `goal`. The
+/// packing `seed` supplies the initial patterns. Returns `None` if the program is too large.
+pub(super) fn bound_unplaced(
+    free: &FreeCapacity,
+    batches: &[Batch],
     need: Need,
-    limits: Limits,
+    limits: PatternLimits,
     (kind, goal): (KindIndex, u32),
-    known: &[Assignment],
-) -> Option<Gap> {
-    let lots: Vec<Batch> = lots.iter().copied().filter(|lot| lot.count > 0).collect();
-    let cost = |_: &[Class], lot: &Batch| dearness(rooms.cluster(), need, kind, lot.kind);
-    let mut program = Program::new(rooms, &lots, need, limits, cost)?;
-    program.begin_with(&lots, known);
-    let mut missing = 0;
+    seed: &[Assignment],
+) -> Option<GapBound> {
+    let batches: Vec<Batch> = batches
+        .iter()
+        .copied()
+        .filter(|batch| batch.count > 0)
+        .collect();
+    let cost =
+        |_: &[HostClass], batch: &Batch| unplaced_cost(free.cluster(), need, kind, batch.kind);
+    let mut program = PatternProgram::new(free, &batches, need, limits, cost)?;
+    program.seed_patterns(&batches, seed);
+    let mut min_unplaced = 0;
     let mut proof = None;
-    while program.improve(&mut |program, points, bounds| {
-        let more = surely_missing(&lots, &program.classes, kind, points, bounds);
-        if more > missing {
-            let fewer = without(&lots, kind, more - 1);
-            if let Some(found) = prove_by_search(&fewer, &program.classes, points, bounds) {
-                (missing, proof) = (more, Some(found));
+    while program.generate_columns(&mut |program, points, bounds| {
+        let proved = proved_unplaced(&batches, &program.classes, kind, points, bounds);
+        if proved > min_unplaced {
+            let reduced = remove_units(&batches, kind, proved - 1);
+            if let Some(new_proof) = prove_by_search(&reduced, &program.classes, points, bounds) {
+                (min_unplaced, proof) = (proved, Some(new_proof));
             }
         }
-        missing >= goal
+        min_unplaced >= goal
     }) {}
-    Some(Gap {
-        missing,
+    Some(GapBound {
+        min_unplaced,
         proof,
         program,
-        lots,
+        batches,
         need,
     })
 }
 
-impl Gap {
-    /// What was proved, as the consequence of this loss.
+impl GapBound {
+    /// The proof, as a refutation for the failure of the `failed` hosts.
     pub(super) fn refutation(&self, failed: &[HostIndex]) -> Option<Refutation> {
         let proof = self.proof.clone()?;
         Some(Refutation {
@@ -72,149 +82,171 @@ impl Gap {
         })
     }
 
-    /// The best arrangement that the last mix makes.
+    /// Rounds and repairs the last fractional solution, and returns the packing with the fewest
+    /// unplaced units.
     pub(super) fn round<'a>(
         &self,
-        rooms: &Rooms<'a>,
+        free: &FreeCapacity<'a>,
         portfolio: &Portfolio,
         kind: KindIndex,
-    ) -> Option<Beside<'a>> {
-        let roundings = self.program.roundings(rooms, &self.lots, self.need);
-        let arranged = roundings.filter_map(|rounded| {
-            let rest = portfolio.best_effort(&rounded.rooms, &rounded.left, false);
-            eject(portfolio, rooms, &rounded.with(rest), kind)
+    ) -> Option<PartialPacking<'a>> {
+        let roundings = self.program.roundings(free, &self.batches, self.need);
+        let repaired = roundings.filter_map(|rounded| {
+            let remainder = portfolio.best_effort(&rounded.free, &rounded.unplaced, false);
+            eject(portfolio, free, &rounded.complete_with(remainder), kind)
         });
-        arranged.min_by_key(|beside| beside.missing)
+        repaired.min_by_key(|partial| partial.unplaced)
     }
 }
 
 impl Planner<'_> {
-    /// Looks with patterns at an arrangement of everything but `missing` units of a kind: how many
-    /// of these certainly have no room and why, and a better arrangement.
-    pub(crate) fn narrow(
+    /// Tightens both bounds, given a packing `seed` that contains all but `unplaced` units of
+    /// `kind`.
+    pub(crate) fn narrow_gap(
         &self,
-        lots: &[Batch],
+        batches: &[Batch],
         kind: KindIndex,
-        missing: u32,
-        known: &[Assignment],
-    ) -> Narrowed {
+        unplaced: u32,
+        seed: &[Assignment],
+    ) -> NarrowedGap {
         if self.effort.rounds == 0 {
-            return Narrowed::default();
+            return NarrowedGap::default();
         }
-        let limits = Limits::of(self.effort);
-        let Some(spares) = self.spares.as_ref().filter(|_| self.is_packing(lots)) else {
-            let goal = (kind, missing);
-            return Narrowed {
-                refuted: missing_by_patterns(self.cluster, lots, self.failures, limits, goal),
-                most: None,
+        let limits = PatternLimits::for_effort(self.effort);
+        let Some(spares) = self
+            .dominating_spares
+            .as_ref()
+            .filter(|_| self.is_pure_packing(batches))
+        else {
+            let goal = (kind, unplaced);
+            return NarrowedGap {
+                refuted: unplaced_after_failure(self.cluster, batches, self.failures, limits, goal),
+                packing: None,
             };
         };
-        // After the loss of the spares the same must fit the same hosts as before it.
-        let rooms = Rooms::empty(self.cluster, true).without(spares);
-        let Some(gap) = close_gap(&rooms, lots, Need::Restart, limits, (kind, missing), known)
-        else {
-            return Narrowed::default();
+        // If the spares fail, the same units must fit on the same hosts, so one program gives both
+        // bounds.
+        let free = FreeCapacity::empty(self.cluster, true).without(spares);
+        let Some(gap) = bound_unplaced(
+            &free,
+            batches,
+            Need::Restart,
+            limits,
+            (kind, unplaced),
+            seed,
+        ) else {
+            return NarrowedGap::default();
         };
-        let rounded = if gap.missing < missing {
-            gap.round(&rooms, &self.portfolio, kind)
+        let rounded = if gap.min_unplaced < unplaced {
+            gap.round(&free, &self.portfolio, kind)
         } else {
             None
         };
-        Narrowed {
-            refuted: gap.refutation(spares).map(|refuted| (gap.missing, refuted)),
-            most: rounded.map(|mut beside| {
-                beside.collect(kind, &mut self.effort.exchanges.clone());
-                self.conclude(&beside, &[])
+        NarrowedGap {
+            refuted: gap
+                .refutation(spares)
+                .map(|refuted| (gap.min_unplaced, refuted)),
+            packing: rounded.map(|mut partial| {
+                partial.consolidate(kind, &mut self.effort.exchanges.clone());
+                self.finish(&partial, &[])
             }),
         }
     }
 
-    /// Whether the question is one of packing alone, the same before a failure and after it.
-    pub(super) fn is_packing(&self, lots: &[Batch]) -> bool {
+    /// Whether demands and constraints are the same before and after a failure, so that survival
+    /// reduces to bin packing.
+    pub(super) fn is_pure_packing(&self, batches: &[Batch]) -> bool {
         let cluster = self.cluster;
-        let rules_hold = cluster.exclusion_is_hard || cluster.exclusion_groups.is_empty();
-        let stays_as_it_is = !cluster.parts_places() && !cluster.has_refuges();
-        rules_hold
-            && stays_as_it_is
-            && lots.iter().all(|lot| {
-                let kind = cluster.kind(lot.kind);
+        let all_rules_are_hard = cluster.exclusion_is_hard || cluster.exclusion_groups.is_empty();
+        let has_only_host_rules = !cluster.has_location_exclusion() && !cluster.has_fallbacks();
+        all_rules_are_hard
+            && has_only_host_rules
+            && batches.iter().all(|batch| {
+                let kind = cluster.kind(batch.kind);
                 kind.restarts
                     && kind.running == kind.restart
                     && kind.running == kind.least
-                    && cluster.bound_to(lot.kind).is_none()
+                    && cluster.bound_to(batch.kind).is_none()
             })
     }
 }
 
-/// What patterns say about a gap.
+/// The bounds that [`Planner::narrow_gap`] found.
 #[derive(Default)]
-pub(crate) struct Narrowed {
-    /// How many units certainly have no room, and why.
+pub(crate) struct NarrowedGap {
+    /// The number of units that are proved not to fit, with the proof.
     pub(super) refuted: Option<(u32, Refutation)>,
-    /// An arrangement of the other units.
-    pub(super) most: Option<Most>,
+    /// A packing from rounding, if one was needed and found.
+    pub(super) packing: Option<MaxPacking>,
 }
 
-/// How many units of a kind have no room, if a host of each class holds at most `bounds` points.
-fn surely_missing(
-    lots: &[Batch],
-    classes: &[Class],
+/// The number of units of `kind` that must be removed to bring the total points within the per-host
+/// `bounds` of the classes.
+fn proved_unplaced(
+    batches: &[Batch],
+    classes: &[HostClass],
     kind: KindIndex,
     points: &[i64],
     bounds: &[i64],
 ) -> u32 {
-    let needed = lots.iter().zip(points);
+    let needed = batches.iter().zip(points);
     let needed: i128 = needed
-        .map(|(lot, points)| i128::from(lot.count) * i128::from(*points))
+        .map(|(batch, points)| i128::from(batch.count) * i128::from(*points))
         .sum();
     let possible = classes.iter().zip(bounds);
     let possible: i128 = possible
         .map(|(class, bound)| class.hosts.len() as i128 * i128::from(*bound))
         .sum();
-    let own = lots.iter().zip(points).find(|(lot, _)| lot.kind == kind);
-    match own {
-        Some((lot, points)) if *points > 0 && needed > possible => {
+    let maximized = batches
+        .iter()
+        .zip(points)
+        .find(|(batch, _)| batch.kind == kind);
+    match maximized {
+        Some((batch, points)) if *points > 0 && needed > possible => {
             let points = i128::from(*points);
-            let missing = (needed - possible + points - 1) / points;
-            u32::try_from(missing).map_or(lot.count, |missing| missing.min(lot.count))
+            let unplaced = (needed - possible + points - 1) / points;
+            u32::try_from(unplaced).map_or(batch.count, |unplaced| unplaced.min(batch.count))
         }
         _ => 0,
     }
 }
 
-/// The lots with fewer units of a kind.
-fn without(lots: &[Batch], kind: KindIndex, fewer: u32) -> Vec<Batch> {
-    let mut lots = lots.to_vec();
-    for lot in lots.iter_mut().filter(|lot| lot.kind == kind) {
-        lot.count = lot.count.saturating_sub(fewer);
+/// Returns the batches with `count` fewer units of `kind`.
+fn remove_units(batches: &[Batch], kind: KindIndex, count: u32) -> Vec<Batch> {
+    let mut batches = batches.to_vec();
+    for batch in batches.iter_mut().filter(|batch| batch.kind == kind) {
+        batch.count = batch.count.saturating_sub(count);
     }
-    lots
+    batches
 }
 
-/// Patterns are made for at most this many losses: they take long.
+/// Maximum number of failure sets for which the slow pattern program is solved.
 const MAX_PROGRAMS: usize = 4;
 
-/// How many units of a kind certainly have no room after some loss, as far as patterns prove
-/// it, and why one unit more than all others has none. No more than `goal` are looked for.
-pub(super) fn missing_by_patterns(
+/// Returns the largest number of units that are proved not to fit after some critical failure, with
+/// the proof. `goal` is the kind, and the number at which to stop.
+pub(super) fn unplaced_after_failure(
     cluster: &Cluster,
-    lots: &[Batch],
+    batches: &[Batch],
     failures: u32,
-    limits: Limits,
+    limits: PatternLimits,
     goal: (KindIndex, u32),
 ) -> Option<(u32, Refutation)> {
-    let all = Rooms::empty(cluster, cluster.exclusion_is_hard);
-    let losses = Losses::of(&all, lots, failures);
+    let empty_hosts = FreeCapacity::empty(cluster, cluster.exclusion_is_hard);
+    let critical = CriticalFailures::new(&empty_hosts, batches, failures);
     let mut best: Option<(u32, Refutation)> = None;
-    for failed in losses.candidates.iter().take(MAX_PROGRAMS) {
-        let least = best.as_ref().map_or(0, |best| best.0);
-        if least >= goal.1 {
+    for failed in critical.candidates.iter().take(MAX_PROGRAMS) {
+        let best_count = best.as_ref().map_or(0, |best| best.0);
+        if best_count >= goal.1 {
             break;
         }
-        let rooms = losses.rooms_after(failed);
-        let gap = close_gap(&rooms, &losses.restarting, Need::Least, limits, goal, &[])?;
-        if let Some(refutation) = gap.refutation(failed).filter(|_| gap.missing > least) {
-            best = Some((gap.missing, refutation));
+        let free = critical.free_after(failed);
+        let gap = bound_unplaced(&free, &critical.restarting, Need::Least, limits, goal, &[])?;
+        if let Some(refutation) = gap
+            .refutation(failed)
+            .filter(|_| gap.min_unplaced > best_count)
+        {
+            best = Some((gap.min_unplaced, refutation));
         }
     }
     best
@@ -222,26 +254,26 @@ pub(super) fn missing_by_patterns(
 
 #[cfg(test)]
 mod tests {
-    use super::close_gap;
-    use crate::cluster::Rooms;
-    use crate::packing::patterns::Limits;
+    use super::bound_unplaced;
+    use crate::cluster::FreeCapacity;
+    use crate::packing::patterns::PatternLimits;
     use crate::packing::{Batch, Need};
-    use crate::placement::sample::{cluster, kind};
+    use crate::placement::fixtures::{cluster, kind};
     use crate::settings::Effort;
 
-    /// On a host of 32 GiB and 16 vCPUs lie two VMs of 10 GiB and 6 vCPUs, or one and two of
-    /// 5 vCPUs. So beside five of the first, three hosts take two of the second, although the
-    /// sums leave room for three.
+    /// A host with 32 GiB and 16 vCPUs runs two large VMs (10 GiB, 6 vCPUs), or one large VM and
+    /// two probe VMs (10 GiB, 5 vCPUs). With five large VMs, three hosts therefore take only two
+    /// probe VMs, although the sums allow three.
     #[test]
-    fn both_ends_meet() {
+    fn proves_a_tighter_bound_than_sums() {
         let cluster = cluster(&[(4, 32, 16)], &[(5, 10, 6)], (10, 5));
         let probe = kind(&cluster, 10, 5);
-        let lots =
+        let batches =
             [(kind(&cluster, 10, 6), 5), (probe, 3)].map(|(kind, count)| Batch { kind, count });
-        let rooms = Rooms::empty(&cluster, true).without(&[crate::cluster::HostIndex(3)]);
-        let limits = Limits::of(Effort::THOROUGH);
-        let gap = close_gap(&rooms, &lots, Need::Restart, limits, (probe, 3), &[]);
-        assert_eq!(gap.as_ref().map(|gap| gap.missing), Some(1));
+        let free = FreeCapacity::empty(&cluster, true).without(&[crate::cluster::HostIndex(3)]);
+        let limits = PatternLimits::for_effort(Effort::THOROUGH);
+        let gap = bound_unplaced(&free, &batches, Need::Restart, limits, (probe, 3), &[]);
+        assert_eq!(gap.as_ref().map(|gap| gap.min_unplaced), Some(1));
         let proof = gap.and_then(|gap| gap.proof);
         assert!(proof.is_some_and(|proof| proof.needed > proof.possible));
     }

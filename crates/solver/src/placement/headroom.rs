@@ -1,44 +1,47 @@
 //! Bounds the number of additional VMs of one size that fit while any k hosts can fail.
 //!
-//! All VMs may be moved. A placement proves the lower bound, and one more than the upper bound is
-//! proved infeasible. Bisection with sum bounds finds the upper bound, which is valid because
-//! removing a VM never hurts. Certificates that include their excess then lower it. The lower bound
-//! comes from a single packing pass ([`super::most`]). Where that does not apply, it is the largest
-//! count that bisection placed.
+//! That size is the *probe VM*, and all VMs may be moved. Bisection with sum bounds finds the upper
+//! bound, which is valid because removing a VM never hurts. Stronger certificates then lower it by
+//! the amount of their excess. The lower bound comes from a single packing pass
+//! ([`super::max_packing`]). Where that does not apply, it is the largest count that bisection
+//! placed.
+//!
+//! Invariant: a placement proves the lower bound, and one more than the upper bound is proved
+//! infeasible, unless the count reaches `MAX_HEADROOM`.
 
 use serde::{Deserialize, Serialize};
 
-use super::most::Most;
+use super::max_packing::MaxPacking;
 use super::refutation::{Refutation, refute_all_placements, refute_by_divisor, refute_by_sums};
-use super::{Answer, Decided, Planner, all_lots};
+use super::{Answer, Decision, Planner, all_batches};
 use crate::cluster::{Cluster, KindIndex, PlatformLimit};
 use crate::packing::bounds::Reason;
 use crate::packing::{Assignment, Batch};
 use crate::settings::Effort;
-use crate::survival::storage::Data;
+use crate::survival::storage::StorageModel;
 
-/// How many more VMs of the cluster's probe size fit.
+/// Bounds on the number of additional probe VMs that fit.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Headroom {
-    /// VMs that certainly fit: an arrangement was found.
+    /// The lower bound, for which an arrangement was found.
     pub at_least: u32,
-    /// More VMs than this certainly do not fit; without a `limit` it is only the most that is
-    /// counted.
+    /// The upper bound. If no limiting reason is set, it is only the number at which counting
+    /// stopped.
     pub at_most: u32,
-    /// Why one more than `at_most` does not fit.
+    /// The proof that `at_most + 1` VMs do not fit on the hosts.
     pub limit: Option<Refutation>,
-    /// Whether the VMs that are there already fit.
+    /// Whether the existing VMs are known to fit.
     pub base_fits: bool,
-    /// Whether the disks of one more have no room, so that `limit` does not say why.
+    /// Whether storage space sets the upper bound instead of `limit`.
     pub is_by_disks: bool,
-    /// The platform limit that one more would exceed, if that ends the count instead of `limit`.
+    /// The platform limit that sets the upper bound instead of `limit`, if any.
     pub platform_limit: Option<PlatformLimit>,
 }
 
 impl Headroom {
-    /// This enclosure, with an end of another one of the same number where that is closer.
+    /// Combines two results for the same problem, taking the tighter of each bound.
     #[doc(hidden)]
-    pub fn or_closer(mut self, other: &Headroom) -> Headroom {
+    pub fn tightened_by(mut self, other: &Headroom) -> Headroom {
         if !self.base_fits {
             return self;
         }
@@ -52,12 +55,12 @@ impl Headroom {
         self
     }
 
-    /// This enclosure where the disks of no more than `most` VMs have room.
-    fn within(self, most: Option<u32>) -> Headroom {
-        match most.filter(|most| *most < self.at_most) {
-            Some(most) => Headroom {
-                at_least: self.at_least.min(most),
-                at_most: most,
+    /// Caps both bounds at `max_vms`, the number of VMs whose disks fit in storage.
+    fn within_storage(self, max_vms: Option<u32>) -> Headroom {
+        match max_vms.filter(|max_vms| *max_vms < self.at_most) {
+            Some(max_vms) => Headroom {
+                at_least: self.at_least.min(max_vms),
+                at_most: max_vms,
                 limit: None,
                 is_by_disks: true,
                 ..self
@@ -66,12 +69,12 @@ impl Headroom {
         }
     }
 
-    /// This enclosure where a platform limit allows only a number of further VMs.
+    /// Caps both bounds at the number of additional VMs that the platform supports.
     fn within_platform(self, supported: Option<(u32, PlatformLimit)>) -> Headroom {
-        match supported.filter(|(most, _)| *most < self.at_most) {
-            Some((most, limit)) => Headroom {
-                at_least: self.at_least.min(most),
-                at_most: most,
+        match supported.filter(|(max_vms, _)| *max_vms < self.at_most) {
+            Some((max_vms, limit)) => Headroom {
+                at_least: self.at_least.min(max_vms),
+                at_most: max_vms,
                 limit: None,
                 is_by_disks: false,
                 platform_limit: Some(limit),
@@ -82,35 +85,36 @@ impl Headroom {
     }
 }
 
-/// Most further VMs that are counted: more than anybody asks for.
-const MAX: u32 = 1_000_000;
+/// The count at which the search stops, far above any practical need.
+const MAX_HEADROOM: u32 = 1_000_000;
 
 /// Bounds the number of additional VMs of the probe size that fit while any `failures` hosts can
 /// fail, within the storage space and the platform's limits. `planned` indicates whether the
 /// existing VMs fit.
 pub fn headroom(cluster: &Cluster, failures: u32, planned: &Answer, effort: Effort) -> Headroom {
-    let data = Data::of(cluster);
-    let by_disks = data.and_then(|data| data.more_vms(failures));
+    let storage = StorageModel::from_cluster(cluster);
+    let by_disks = storage.and_then(|storage| storage.more_vms(failures));
     let supported = cluster.more_vms_supported(failures);
     let cap = by_disks
         .into_iter()
-        .chain(supported.map(|(most, _)| most))
+        .chain(supported.map(|(max_vms, _)| max_vms))
         .min();
-    by_room(cluster, failures, planned, cap, effort)
-        .within(by_disks)
+    by_host_capacity(cluster, failures, planned, cap, effort)
+        .within_storage(by_disks)
         .within_platform(supported)
 }
 
-/// How many fit on the hosts. The search ends if `cap` fit, which is all that storage and the platform allow.
-fn by_room(
+/// Bounds the headroom by host capacity alone. The search stops early if more than `cap` VMs fit,
+/// which is all that storage and the platform allow.
+fn by_host_capacity(
     cluster: &Cluster,
     failures: u32,
     planned: &Answer,
     cap: Option<u32>,
     effort: Effort,
 ) -> Headroom {
-    let together = cluster.together();
-    let cluster = &*together;
+    let merged = cluster.with_merged_affinity();
+    let cluster = &*merged;
     if let Answer::Impossible(refutation) = planned {
         return Headroom {
             at_least: 0,
@@ -121,15 +125,16 @@ fn by_room(
             platform_limit: None,
         };
     }
-    let lots = all_lots(cluster);
-    let planner = Planner::of(cluster, failures, effort);
-    let with = |more: u32| with_more(cluster, &lots, more);
-    // So many fit for certain, if that many do: what is arranged may leave room for more.
-    let fits = |more: u32| {
-        let arrangement = planner.exists(&with(more))?;
-        Some(more + planner.room_left(&arrangement, cluster.probe))
+    let batches = all_batches(cluster);
+    let planner = Planner::new(cluster, failures, effort);
+    let batches_with = |extra: u32| with_probe_vms(cluster, &batches, extra);
+    // Places `extra` probe VMs and returns a lower bound, which is higher if the arrangement has
+    // capacity left.
+    let try_place = |extra: u32| {
+        let arrangement = planner.find_arrangement(&batches_with(extra))?;
+        Some(extra + planner.extra_fit_count(&arrangement, cluster.probe))
     };
-    let (at_most, limit) = upper_end(cluster, failures, &with, effort);
+    let (at_most, limit) = upper_bound(cluster, failures, &batches_with, effort);
     if *planned == Answer::Undecided {
         return Headroom {
             at_least: 0,
@@ -140,7 +145,7 @@ fn by_room(
             platform_limit: None,
         };
     }
-    let mut enclosed = Headroom {
+    let mut bracket = Headroom {
         at_least: 0,
         at_most,
         limit,
@@ -149,135 +154,137 @@ fn by_room(
         platform_limit: None,
     };
     if effort.tries == 0 {
-        close_small(&mut enclosed, at_most.min(1), &planner, &with);
-        return enclosed;
+        narrow_by_search(&mut bracket, at_most.min(1), &planner, &batches_with);
+        return bracket;
     }
     // One more shows that the cap is the limit, and not the hosts.
     if let Some(at_least) = cap
         .filter(|cap| *cap < at_most)
-        .and_then(|cap| fits(cap + 1))
+        .and_then(|cap| try_place(cap + 1))
     {
         return Headroom {
             at_least: at_least.min(at_most),
-            ..enclosed
+            ..bracket
         };
     }
-    let most = planner.most(&with(at_most), cluster.probe);
-    let at_least = match &most {
-        Some(most) => at_most.saturating_sub(most.missing),
-        None => largest_found(at_most, effort.tries, fits),
+    let packing = planner.maximize(&batches_with(at_most), cluster.probe);
+    let at_least = match &packing {
+        Some(packing) => at_most.saturating_sub(packing.unplaced),
+        None => largest_placed(at_most, effort.tries, try_place),
     };
-    enclosed.at_least = at_least.min(at_most);
-    let known = most.as_ref().map_or(&[][..], Most::puts);
-    narrow(&mut enclosed, &planner, cluster.probe, &with, known);
-    let at_most = enclosed.at_most;
-    close_small(&mut enclosed, at_most, &planner, &with);
-    enclosed
+    bracket.at_least = at_least.min(at_most);
+    let seed = packing.as_ref().map_or(&[][..], MaxPacking::assignments);
+    narrow_by_patterns(&mut bracket, &planner, cluster.probe, &batches_with, seed);
+    let at_most = bracket.at_most;
+    narrow_by_search(&mut bracket, at_most, &planner, &batches_with);
+    bracket
 }
 
-/// The largest number that was really arranged: tried from the top, then bisected.
-fn largest_found(at_most: u32, tries: u32, fits: impl Fn(u32) -> Option<u32>) -> u32 {
-    let mut at_least = fits(0).unwrap_or(0);
+/// The largest count that `try_place` achieves. It tries `at_most` first and then bisects.
+fn largest_placed(at_most: u32, tries: u32, try_place: impl Fn(u32) -> Option<u32>) -> u32 {
+    let mut at_least = try_place(0).unwrap_or(0);
     let mut too_many = at_most + 1;
     let mut attempt = at_most;
     for _ in 0..tries {
         if at_least + 1 >= too_many {
             break;
         }
-        match fits(attempt) {
-            Some(more) => at_least = at_least.max(more),
+        match try_place(attempt) {
+            Some(placed) => at_least = at_least.max(placed),
             None => too_many = attempt,
         }
-        // More may have fitted than was thought too many: a number that was not arranged is no proof.
+        // `at_least` can exceed `too_many`, because a failed heuristic attempt proves nothing.
         attempt = at_least.midpoint(too_many);
     }
     at_least
 }
 
-/// Narrows the enclosure by patterns, from both ends.
-fn narrow(
-    enclosed: &mut Headroom,
+/// Tightens both bounds with the pattern program, starting from the packing `seed`.
+fn narrow_by_patterns(
+    bracket: &mut Headroom,
     planner: &Planner,
     probe: KindIndex,
-    with: &dyn Fn(u32) -> Vec<Batch>,
-    known: &[Assignment],
+    batches_with: &dyn Fn(u32) -> Vec<Batch>,
+    seed: &[Assignment],
 ) {
-    let missing = enclosed.at_most - enclosed.at_least;
-    if missing == 0 {
+    let gap = bracket.at_most - bracket.at_least;
+    if gap == 0 {
         return;
     }
-    let all = enclosed.at_most;
-    let narrowed = planner.narrow(&with(all), probe, missing, known);
-    if let Some(most) = narrowed.most {
-        enclosed.at_least = enclosed.at_least.max(all.saturating_sub(most.missing));
+    let upper = bracket.at_most;
+    let narrowed = planner.narrow_gap(&batches_with(upper), probe, gap, seed);
+    if let Some(packing) = narrowed.packing {
+        bracket.at_least = bracket.at_least.max(upper.saturating_sub(packing.unplaced));
     }
-    if let Some((missing, refutation)) = narrowed.refuted.filter(|refuted| refuted.0 <= all) {
-        enclosed.at_most = all - missing;
-        enclosed.limit = Some(refutation);
+    if let Some((unplaced, refutation)) = narrowed.refuted.filter(|refuted| refuted.0 <= upper) {
+        bracket.at_most = upper - unplaced;
+        bracket.limit = Some(refutation);
     }
 }
 
-/// Narrows the enclosure by what trying every placement decides, from both ends and the
-/// middle. No number above `high` is asked about.
-fn close_small(
-    enclosed: &mut Headroom,
+/// Tightens both bounds by bisection with exhaustive search, testing counts up to `high`.
+fn narrow_by_search(
+    bracket: &mut Headroom,
     mut high: u32,
     planner: &Planner,
-    with: &dyn Fn(u32) -> Vec<Batch>,
+    batches_with: &dyn Fn(u32) -> Vec<Batch>,
 ) {
-    const TRIES: u32 = 12;
-    // Numbers in between that were left open.
-    let mut low = enclosed.at_least + 1;
-    for _ in 0..TRIES {
+    const MAX_TRIES: u32 = 12;
+    // `low..=high` are the counts that remain to be tested.
+    let mut low = bracket.at_least + 1;
+    for _ in 0..MAX_TRIES {
         if low > high {
             return;
         }
         let middle = low + (high - low) / 2;
-        match planner.decide_small(&with(middle)) {
-            Decided::Yes(_) => {
-                enclosed.at_least = middle;
+        match planner.decide_small(&batches_with(middle)) {
+            Decision::Feasible(_) => {
+                bracket.at_least = middle;
                 low = middle + 1;
             }
-            Decided::No(refutation) => {
-                enclosed.at_most = middle - 1;
-                enclosed.limit = Some(refutation);
-                high = enclosed.at_most;
+            Decision::Infeasible(refutation) => {
+                bracket.at_most = middle - 1;
+                bracket.limit = Some(refutation);
+                high = bracket.at_most;
             }
-            // Open in the middle: look for a refutation above it.
-            Decided::Open => low = middle + 1,
+            // A larger count may be easier to refute.
+            Decision::Undecided => low = middle + 1,
         }
     }
 }
 
-/// More than the first number certainly do not fit, and why. Sums first, by bisection; then
-/// each proof by points says itself how many VMs fewer it no longer refutes.
-fn upper_end(
+/// Returns the upper bound, and the proof that one more VM does not fit.
+///
+/// Sum bounds give the initial value. Each proof by points then lowers it to the largest count that
+/// this proof does not refute.
+fn upper_bound(
     cluster: &Cluster,
     failures: u32,
-    with: &dyn Fn(u32) -> Vec<Batch>,
+    batches_with: &dyn Fn(u32) -> Vec<Batch>,
     effort: Effort,
 ) -> (u32, Option<Refutation>) {
-    let by_sums = |more: u32| refute_by_sums(cluster, &with(more), failures);
-    let impossible = first_by_sums(cluster, &by_sums);
-    let mut limit = by_sums(impossible);
-    let mut at_most = impossible - 1;
+    let by_sums = |extra: u32| refute_by_sums(cluster, &batches_with(extra), failures);
+    let first_refuted = first_refuted_by_sums(cluster, &by_sums);
+    let mut limit = by_sums(first_refuted);
+    let mut at_most = first_refuted - 1;
     while at_most > 0 {
-        let lots = with(at_most);
+        let batches = batches_with(at_most);
         // Patterns take long to find the same proof, and rarely do if a host runs many VMs.
         let by_divisor =
-            || (effort.rounds > 0).then(|| refute_by_divisor(cluster, &lots, failures))?;
-        let Some(refutation) = refute_all_placements(cluster, &lots, failures).or_else(by_divisor)
+            || (effort.rounds > 0).then(|| refute_by_divisor(cluster, &batches, failures))?;
+        let Some(refutation) =
+            refute_all_placements(cluster, &batches, failures).or_else(by_divisor)
         else {
             break;
         };
-        // The proof is told about the first number that it refutes.
-        let fewer = excess(cluster, &refutation.reason).clamp(1, at_most);
-        at_most -= fewer;
+        // Restate the proof for the smallest count that it refutes.
+        let removed = excess_probe_vms(cluster, &refutation.reason).clamp(1, at_most);
+        at_most -= removed;
         limit = Some(Refutation {
             failed: refutation.failed,
             reason: match refutation.reason {
                 Reason::Prices(proof) => {
-                    Reason::Prices(Box::new(proof.with_fewer(cluster.probe, fewer - 1)))
+                    Reason::Prices(Box::new(proof.with_fewer(cluster.probe, removed - 1)))
                 }
                 reason => reason,
             },
@@ -286,11 +293,11 @@ fn upper_end(
     (at_most, limit)
 }
 
-/// The smallest number of further VMs that sums refute; at most [`MAX`]. A sum over all hosts shows by how many VMs
-/// it is exceeded, which saves most steps of a bisection.
-fn first_by_sums(cluster: &Cluster, by_sums: &dyn Fn(u32) -> Option<Refutation>) -> u32 {
+/// The smallest number of additional VMs that sum bounds refute, up to [`MAX_HEADROOM`]. A sum over
+/// all hosts shows by how many VMs it is exceeded, which saves most bisection steps.
+fn first_refuted_by_sums(cluster: &Cluster, by_sums: &dyn Fn(u32) -> Option<Refutation>) -> u32 {
     const MAX_JUMPS: u32 = 8;
-    let mut refuted = MAX;
+    let mut refuted = MAX_HEADROOM;
     for _ in 0..MAX_JUMPS {
         if refuted == 1 {
             break;
@@ -302,21 +309,21 @@ fn first_by_sums(cluster: &Cluster, by_sums: &dyn Fn(u32) -> Option<Refutation>)
         let Reason::Sum {
             dimension,
             needed,
-            room,
+            room: capacity,
             hosts: None,
         } = refutation.reason
         else {
             break;
         };
-        let size = refutation.need().of(cluster.kind(cluster.probe)).demand[dimension];
-        let spare = (needed - room - 1).checked_div(size).unwrap_or(0);
-        refuted -= spare.clamp(0, i64::from(refuted - 1)) as u32;
+        let size = refutation.need().claim(cluster.kind(cluster.probe)).demand[dimension];
+        let surplus = (needed - capacity - 1).checked_div(size).unwrap_or(0);
+        refuted -= surplus.clamp(0, i64::from(refuted - 1)) as u32;
     }
-    first(1, refuted, |more| by_sums(more).is_some())
+    bisect(1, refuted, |extra| by_sums(extra).is_some())
 }
 
-/// How many VMs of the probe size must go until a proof no longer holds; 1 if unknown.
-fn excess(cluster: &Cluster, reason: &Reason) -> u32 {
+/// The number of probe VMs that must be removed to invalidate a proof, or 1 if that is unknown.
+fn excess_probe_vms(cluster: &Cluster, reason: &Reason) -> u32 {
     let Reason::Prices(proof) = reason else {
         return 1;
     };
@@ -325,16 +332,17 @@ fn excess(cluster: &Cluster, reason: &Reason) -> u32 {
     if points <= 0 {
         return 1;
     }
-    let short = proof.needed - proof.possible;
-    u32::try_from((short + points - 1) / points).unwrap_or(1)
+    let excess_points = proof.needed - proof.possible;
+    u32::try_from((excess_points + points - 1) / points).unwrap_or(1)
 }
 
-/// The smallest number from `low` on that `is_so`, if that is monotone; at most `high`.
-fn first(low: u32, high: u32, is_so: impl Fn(u32) -> bool) -> u32 {
+/// The smallest number in `low..high` that satisfies the monotone `predicate`, or `high` if none
+/// does.
+fn bisect(low: u32, high: u32, predicate: impl Fn(u32) -> bool) -> u32 {
     let (mut low, mut high) = (low, high);
     while low < high {
         let middle = low + (high - low) / 2;
-        if is_so(middle) {
+        if predicate(middle) {
             high = middle;
         } else {
             low = middle + 1;
@@ -343,31 +351,31 @@ fn first(low: u32, high: u32, is_so: impl Fn(u32) -> bool) -> u32 {
     low
 }
 
-/// The lots with `more` further units of the probe size.
-pub(super) fn with_more(cluster: &Cluster, lots: &[Batch], more: u32) -> Vec<Batch> {
-    let mut lots = lots.to_vec();
-    match lots.iter_mut().find(|lot| lot.kind == cluster.probe) {
-        Some(lot) => lot.count = lot.count.saturating_add(more),
-        None => lots.push(Batch {
+/// Returns the batches with `extra` additional probe VMs.
+pub(super) fn with_probe_vms(cluster: &Cluster, batches: &[Batch], extra: u32) -> Vec<Batch> {
+    let mut batches = batches.to_vec();
+    match batches.iter_mut().find(|batch| batch.kind == cluster.probe) {
+        Some(batch) => batch.count = batch.count.saturating_add(extra),
+        None => batches.push(Batch {
             kind: cluster.probe,
-            count: more,
+            count: extra,
         }),
     }
-    lots
+    batches
 }
 
 #[cfg(test)]
 mod tests {
-    use super::largest_found;
+    use super::largest_placed;
 
     #[test]
-    fn a_number_that_was_not_arranged_may_fit_all_the_same() {
-        let fits = |more: u32| match more {
+    fn lower_bound_can_exceed_a_failed_attempt() {
+        let try_place = |extra: u32| match extra {
             0 => Some(0),
-            // What is arranged for five leaves room for seven more.
+            // The arrangement for five has capacity for seven more.
             5 => Some(12),
             _ => None,
         };
-        assert_eq!(largest_found(10, 8, fits), 12);
+        assert_eq!(largest_placed(10, 8, try_place), 12);
     }
 }

@@ -3,105 +3,108 @@
 //! Greedy heuristics only add units, but local search also removes them. This type keeps each
 //! host's free capacity consistent with its contents.
 
-use crate::cluster::{Claim, HostIndex, KindIndex, Rooms};
+use crate::cluster::{Claim, FreeCapacity, HostIndex, KindIndex};
 use crate::packing::{Assignment, Batch, Need, Packing};
 
-/// The content of every host and the room beside it.
+/// The units and the free capacity of every host.
 #[derive(Debug, Clone)]
-pub(super) struct Loads<'a> {
-    rooms: Rooms<'a>,
+pub(super) struct HostLoads<'a> {
+    free: FreeCapacity<'a>,
     need: Need,
-    /// What each host carries, a lot a kind.
-    carried: Vec<Vec<Batch>>,
+    /// The units on each host, as one batch per kind.
+    contents: Vec<Vec<Batch>>,
 }
 
-impl<'a> Loads<'a> {
-    /// These rooms with a packing in them.
-    pub(super) fn of(rooms: &Rooms<'a>, packing: &Packing, need: Need) -> Loads<'a> {
-        let mut loads = Loads {
-            carried: vec![Vec::new(); rooms.cluster().hosts.len()],
-            rooms: rooms.clone(),
+impl<'a> HostLoads<'a> {
+    /// Applies `packing` to a copy of `free`.
+    pub(super) fn new(free: &FreeCapacity<'a>, packing: &Packing, need: Need) -> HostLoads<'a> {
+        let mut loads = HostLoads {
+            contents: vec![Vec::new(); free.cluster().hosts.len()],
+            free: free.clone(),
             need,
         };
-        for put in &packing.puts {
-            loads.put(put.kind, put.host, put.count);
+        for assignment in &packing.puts {
+            loads.add(assignment.kind, assignment.host, assignment.count);
         }
         loads
     }
 
-    /// The rooms that are left.
-    pub(super) fn rooms(&self) -> &Rooms<'a> {
-        &self.rooms
+    /// The remaining free capacity.
+    pub(super) fn free(&self) -> &FreeCapacity<'a> {
+        &self.free
     }
 
-    /// What a unit of a kind claims.
+    /// The claim of one unit of `kind`.
     pub(super) fn claim(&self, kind: KindIndex) -> &'a Claim {
-        self.need.of(self.rooms.cluster().kind(kind))
+        self.need.claim(self.free.cluster().kind(kind))
     }
 
-    /// What a host carries.
-    pub(super) fn on(&self, host: HostIndex) -> &[Batch] {
-        &self.carried[host]
+    /// The units on `host`, as one batch per kind.
+    pub(super) fn batches_on(&self, host: HostIndex) -> &[Batch] {
+        &self.contents[host]
     }
 
-    /// How many units of a kind a host carries.
+    /// The number of units of `kind` on `host`.
     pub(super) fn count(&self, kind: KindIndex, host: HostIndex) -> u32 {
-        let lot = self.on(host).iter().find(|lot| lot.kind == kind);
-        lot.map_or(0, |lot| lot.count)
+        let batch = self
+            .batches_on(host)
+            .iter()
+            .find(|batch| batch.kind == kind);
+        batch.map_or(0, |batch| batch.count)
     }
 
-    /// How many more units of a kind a host takes, at most `most`.
-    pub(super) fn takes(&self, kind: KindIndex, host: HostIndex, most: u32) -> u32 {
-        self.rooms.takes(self.claim(kind), host, most)
+    /// The number of additional units of `kind` that `host` accepts, up to `max_count`.
+    pub(super) fn fit_count(&self, kind: KindIndex, host: HostIndex, max_count: u32) -> u32 {
+        self.free.fit_count(self.claim(kind), host, max_count)
     }
 
-    /// Puts units on a host.
-    pub(super) fn put(&mut self, kind: KindIndex, host: HostIndex, count: u32) {
+    /// Adds units to a host, without checking capacity or rules.
+    pub(super) fn add(&mut self, kind: KindIndex, host: HostIndex, count: u32) {
         if count == 0 {
             return;
         }
-        self.rooms.put(self.claim(kind), host, count);
-        let carried = &mut self.carried[host];
-        match carried.iter_mut().find(|lot| lot.kind == kind) {
-            Some(lot) => lot.count += count,
-            None => carried.push(Batch { kind, count }),
+        self.free.put(self.claim(kind), host, count);
+        let contents = &mut self.contents[host];
+        match contents.iter_mut().find(|batch| batch.kind == kind) {
+            Some(batch) => batch.count += count,
+            None => contents.push(Batch { kind, count }),
         }
     }
 
-    /// Takes `count` units from a host that carries them.
-    pub(super) fn take(&mut self, kind: KindIndex, host: HostIndex, count: u32) {
+    /// Removes `count` units, which must be on `host`.
+    pub(super) fn remove(&mut self, kind: KindIndex, host: HostIndex, count: u32) {
         if count == 0 {
             return;
         }
-        self.rooms.take_back(self.claim(kind), host, count);
-        let carried = &mut self.carried[host];
-        if let Some(lot) = carried.iter_mut().find(|lot| lot.kind == kind) {
-            lot.count = lot.count.saturating_sub(count);
+        self.free.take_back(self.claim(kind), host, count);
+        let contents = &mut self.contents[host];
+        if let Some(batch) = contents.iter_mut().find(|batch| batch.kind == kind) {
+            batch.count = batch.count.saturating_sub(count);
         }
-        carried.retain(|lot| lot.count > 0);
+        contents.retain(|batch| batch.count > 0);
     }
 
-    /// Puts up to `count` units wherever they fit, the first hosts first; what is left over.
-    pub(super) fn put_anywhere(&mut self, kind: KindIndex, count: u32) -> u32 {
-        let mut left = count;
-        let hosts: Vec<HostIndex> = self.rooms.open_hosts().collect();
+    /// Places up to `count` units by first fit, and returns the number left unplaced.
+    pub(super) fn add_first_fit(&mut self, kind: KindIndex, count: u32) -> u32 {
+        let mut remaining = count;
+        let hosts: Vec<HostIndex> = self.free.open_hosts().collect();
         for host in hosts {
-            let count = self.takes(kind, host, left);
-            self.put(kind, host, count);
-            left -= count;
+            let count = self.fit_count(kind, host, remaining);
+            self.add(kind, host, count);
+            remaining -= count;
         }
-        left
+        remaining
     }
 
-    /// What lies where.
-    pub(super) fn puts(&self) -> Vec<Assignment> {
-        let hosts = self.carried.iter().zip(0..);
+    /// The contents of all hosts as assignments.
+    pub(super) fn assignments(&self) -> Vec<Assignment> {
+        let hosts = self.contents.iter().zip(0..);
         hosts
-            .flat_map(|(lots, host)| {
-                lots.iter().map(move |lot| Assignment {
-                    kind: lot.kind,
+            .flat_map(|(batches, host)| {
+                batches.iter().map(move |batch| Assignment {
+                    kind: batch.kind,
                     host: HostIndex(host),
-                    count: lot.count,
+                    count: batch.count,
                 })
             })
             .collect()

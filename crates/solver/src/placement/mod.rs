@@ -1,79 +1,87 @@
 //! Finds a placement that survives the failure of any k hosts.
 //!
-//! The result is a placement, or a failure that no placement survives with the reason, or
-//! undecided.
+//! The methods run from cheap to expensive: sum bounds, greedy spreading, the linear relaxation,
+//! packing with spare hosts, and finally exhaustive search and column generation. A *spare* is a
+//! host that is kept empty. A unit is *pinned* if it cannot leave its host and does not restart.
+//!
+//! Invariant: a returned placement has passed [`crate::audit`], and "impossible" comes with a proof
+//! (a [`Refutation`]). Anything else is undecided.
 //!
 //! Spare-host theorem: let S be k hosts that are at least as large as every other host in each
 //! dimension, and may run whatever the others may. Then it is enough to pack all VMs on the other
 //! hosts. If a set F fails with |F| ≤ k, then |F \ S| ≤ |S \ F|, so each failed host outside S has
 //! its own surviving empty spare, which takes all its VMs. Host-level rules stay satisfied, because
 //! the VMs move together to an empty host. The same applies to sequential failures, since each
-//! costs at most one empty spare. VMs that do not restart only make this easier. Conversely, if all
-//! VMs restart, a placement that survives the failure of S shows that they all fit on the other
-//! hosts, even if survivors may be moved. A VM that needs more to restart than to run is packed
-//! with its restart demand, so that a spare can take all VMs of a failed host. The converse
-//! therefore holds only without such VMs.
+//! costs at most one empty spare. VMs that do not restart only make this easier.
 //!
-//! Variants: if fault domains fail, a spare domain needs a separate host for each host of any other
-//! domain. VMs bound to a spare stay there and reduce its capacity, and they must not be in an
-//! anti-affinity rule. The theorem does not apply if a rule separates VMs by more than a host, such
-//! as by site. If no k hosts dominate all others, several groups of k spares can do so together.
-//! Each host is dominated by the spares of one group, and a failure costs at most one spare of one
-//! group. This condition is sufficient but not necessary.
+//! Conversely, if all VMs restart, a placement that survives the failure of S shows that they all
+//! fit on the other hosts, even if survivors may be moved. A VM that needs more to restart than to
+//! run is packed with its restart demand, so that a spare can take all VMs of a failed host. The
+//! converse therefore applies only without such VMs.
+//!
+//! Special cases:
+//!
+//! - If fault domains fail, a spare domain needs a separate host for each host of any other domain.
+//! - VMs pinned to a spare stay there and reduce its capacity. They must not be in an anti-affinity
+//!   rule.
+//! - The theorem does not apply if a rule separates VMs by more than a host, such as by site.
+//! - If no k hosts dominate all others, several groups of k spares can do so together (*covering*
+//!   spares). Each host is dominated by the spares of one group, and a failure costs at most one
+//!   spare of one group. This condition is sufficient but not necessary.
 
 use serde::{Deserialize, Serialize};
 
-mod collect;
+mod consolidate;
 mod decide;
 mod domains;
 mod eject;
+mod exhaustive;
+#[cfg(test)]
+mod fixtures;
 mod gap;
 pub mod headroom;
-mod joint;
 mod loads;
-mod most;
+mod max_packing;
 mod preferred;
 mod refutation;
-#[cfg(test)]
-mod sample;
 mod spares;
 
-pub use domains::joined;
 #[doc(hidden)]
-pub use domains::with_groups_in_place;
+pub use domains::clusters_preserving_spread;
+pub use domains::joined;
 pub use headroom::{Headroom, headroom};
 pub use refutation::{Refutation, first_refuted, refute_all_placements};
 
 use crate::audit::{self, Violation};
 use crate::cluster::Planned;
-use crate::cluster::{Cluster, HostIndex, KindIndex, Rooms};
-use crate::packing::into_lots;
+use crate::cluster::{Cluster, FreeCapacity, HostIndex, KindIndex};
+use crate::packing::into_batches;
 use crate::packing::portfolio::Portfolio;
 use crate::packing::{Assignment, Batch, Need, Packing};
-use crate::packing::{assign, pack_divided};
+use crate::packing::{assign, pack_by_relaxation};
 use crate::settings::Effort;
 use crate::survival::{self, PlacementState, Verdict};
-use refutation::{refute_by_prices, refute_by_sums, typical_losses};
+use refutation::{refute_by_prices, refute_by_sums, typical_failures};
 #[doc(hidden)]
 pub use spares::spare_choices;
 use spares::{covering_spares, dominating_spares};
 
-/// Whether a placement exists that survives every loss of k hosts.
+/// Whether a placement exists that survives every failure of k hosts.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub enum Answer {
-    /// Yes: this one.
+    /// This placement survives.
     Placed(Planned),
-    /// No, whatever one does.
+    /// No placement survives, for this reason.
     Impossible(Refutation),
-    /// Neither found nor refuted.
+    /// Neither a placement nor a refutation was found.
     Undecided,
 }
 
-/// Looks for a placement of all units that survives every loss of `failures` hosts. A
-/// placement spread over all hosts is preferred to one that keeps hosts empty, and one that
-/// leaves the members of a group in their fault domains to one that joins them.
+/// Searches for a placement of all units that survives every failure of `failures` hosts.
 ///
-/// What is placed has passed the independent checker.
+/// It prefers spreading units over all hosts to keeping spares, and prefers to leave anti-affinity
+/// members in their separate fault domains. A returned placement has passed the independent
+/// checker.
 ///
 /// ```
 /// use headroom::placement::{self, Answer};
@@ -87,7 +95,7 @@ pub enum Answer {
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
 /// let cluster = check(&plan).cluster.ok_or("the plan has errors")?;
 /// assert!(matches!(placement::plan(&cluster, 1, Effort::THOROUGH), Answer::Placed(_)));
-/// // A single host cannot hold twelve VMs of 8 GiB beside its own memory.
+/// // A single host cannot run twelve VMs of 8 GiB.
 /// assert!(matches!(placement::plan(&cluster, 2, Effort::THOROUGH), Answer::Impossible(_)));
 /// # Ok::<(), &str>(())
 /// ```
@@ -102,24 +110,35 @@ pub fn plan_checked(
     failures: u32,
     effort: Effort,
 ) -> (Answer, Option<Violation>) {
-    let (answer, wrong) = plan_anywhere(cluster, failures, effort);
-    let answer = domains::keep_apart(cluster, failures, effort, answer);
-    (answer, wrong)
+    let (answer, violation) = plan_in_any_domains(cluster, failures, effort);
+    let answer = domains::preserve_spread(cluster, failures, effort, answer);
+    (answer, violation)
 }
 
-fn plan_anywhere(cluster: &Cluster, failures: u32, effort: Effort) -> (Answer, Option<Violation>) {
-    // What cannot be apart altogether is spread as far as that goes.
+/// Plans without regard to the fault domains and sites in which units currently run.
+fn plan_in_any_domains(
+    cluster: &Cluster,
+    failures: u32,
+    effort: Effort,
+) -> (Answer, Option<Violation>) {
+    // Soft anti-affinity groups that are too large to satisfy are spread as far as possible.
     let divided = cluster.with_divided_groups();
     if let Some((Answer::Placed(planned), None)) =
-        divided.map(|divided| plan_by_units(&divided, failures, effort))
+        divided.map(|divided| plan_with_affinity(&divided, failures, effort))
     {
-        return pass(cluster, failures, Answer::Placed(planned));
+        return withhold_if_invalid(cluster, failures, Answer::Placed(planned));
     }
-    plan_by_units(cluster, failures, effort)
+    plan_with_affinity(cluster, failures, effort)
 }
 
-fn plan_by_units(cluster: &Cluster, failures: u32, effort: Effort) -> (Answer, Option<Violation>) {
-    let mut answer = plan_together(&cluster.together(), failures, effort);
+/// Plans with each split affinity group merged into its first unit, and then assigns the group's
+/// other units to the same host.
+fn plan_with_affinity(
+    cluster: &Cluster,
+    failures: u32,
+    effort: Effort,
+) -> (Answer, Option<Violation>) {
+    let mut answer = plan_merged(&cluster.with_merged_affinity(), failures, effort);
     if let Answer::Placed(planned) = &mut answer {
         for group in &cluster.apart {
             let host = group
@@ -131,11 +150,16 @@ fn plan_by_units(cluster: &Cluster, failures: u32, effort: Effort) -> (Answer, O
             }
         }
     }
-    pass(cluster, failures, answer)
+    withhold_if_invalid(cluster, failures, answer)
 }
 
-/// Lets a placement pass that the independent checker finds nothing wrong with.
-fn pass(cluster: &Cluster, failures: u32, answer: Answer) -> (Answer, Option<Violation>) {
+/// Replaces a placement that fails the independent checker with `Undecided` and the first
+/// violation.
+fn withhold_if_invalid(
+    cluster: &Cluster,
+    failures: u32,
+    answer: Answer,
+) -> (Answer, Option<Violation>) {
     let violation = match &answer {
         Answer::Placed(planned) => audit::planned(cluster, failures, planned)
             .into_iter()
@@ -148,53 +172,55 @@ fn pass(cluster: &Cluster, failures: u32, answer: Answer) -> (Answer, Option<Vio
     }
 }
 
-fn plan_together(cluster: &Cluster, failures: u32, effort: Effort) -> Answer {
-    let lots = all_lots(cluster);
-    if let Some(refutation) = refute_by_sums(cluster, &lots, failures) {
+/// Tries each method in turn, on a cluster whose affinity groups are merged.
+fn plan_merged(cluster: &Cluster, failures: u32, effort: Effort) -> Answer {
+    let batches = all_batches(cluster);
+    if let Some(refutation) = refute_by_sums(cluster, &batches, failures) {
         return Answer::Impossible(refutation);
     }
-    let planner = Planner::of(cluster, failures, effort);
-    let placed = |arrangement: Arrangement| {
-        let planned = arrangement.planned(cluster);
+    let planner = Planner::new(cluster, failures, effort);
+    let to_answer = |arrangement: Arrangement| {
+        let planned = arrangement.into_planned(cluster);
         Answer::Placed(preferred::improve(cluster, planned, failures, effort))
     };
     if let Some(planned) = preferred::plan(cluster, failures, effort) {
         return Answer::Placed(planned);
     }
-    // Most plans have room, which spreading shows sooner than linear programs fail to refute it.
-    if let Some(arrangement) = planner.spread(&lots) {
-        return placed(arrangement);
+    // Most plans are feasible, so try the cheap spreading heuristic before any linear program.
+    if let Some(arrangement) = planner.spread(&batches) {
+        return to_answer(arrangement);
     }
-    if let Some(refutation) = refute_by_prices(cluster, &lots, failures) {
+    if let Some(refutation) = refute_by_prices(cluster, &batches, failures) {
         return Answer::Impossible(refutation);
     }
-    if let Some(arrangement) = planner.exists(&lots) {
-        return placed(arrangement);
+    if let Some(arrangement) = planner.find_arrangement(&batches) {
+        return to_answer(arrangement);
     }
-    match planner.decide(&lots) {
-        Decided::Yes(arrangement) => placed(arrangement),
-        Decided::No(refutation) => Answer::Impossible(refutation),
-        Decided::Open => Answer::Undecided,
+    match planner.decide(&batches) {
+        Decision::Feasible(arrangement) => to_answer(arrangement),
+        Decision::Infeasible(refutation) => Answer::Impossible(refutation),
+        Decision::Undecided => Answer::Undecided,
     }
 }
 
-/// Every unit, a lot a kind.
-pub fn all_lots(cluster: &Cluster) -> Vec<Batch> {
+/// All units of the cluster, as one batch per kind.
+pub fn all_batches(cluster: &Cluster) -> Vec<Batch> {
     let kinds: Vec<KindIndex> = cluster.units.iter().map(|unit| unit.kind).collect();
-    into_lots(kinds)
+    into_batches(kinds)
 }
 
-/// An arrangement of kinds and counts that survives.
+/// A packing that survives the failures. It has counts per kind and host, but no individual units.
 pub(crate) struct Arrangement {
     packing: Packing,
     spares: Vec<HostIndex>,
-    /// Whether it survives by the spare-host theorem, whatever else goes beside it.
+    /// Whether survival follows from the spare-host theorem. If so, more units can be added to the
+    /// non-spare hosts without a test.
     by_theorem: bool,
 }
 
 impl Arrangement {
-    /// Its units by name.
-    fn planned(self, cluster: &Cluster) -> Planned {
+    /// Assigns individual units to the hosts.
+    fn into_planned(self, cluster: &Cluster) -> Planned {
         Planned {
             placement: assign(cluster, &self.packing.puts),
             spares: self.spares,
@@ -203,234 +229,252 @@ impl Arrangement {
     }
 }
 
-/// What patterns have decided.
-pub(crate) enum Decided {
-    Yes(Arrangement),
-    No(Refutation),
-    Open,
+/// The result of a method that can prove both feasibility and infeasibility.
+pub(crate) enum Decision {
+    Feasible(Arrangement),
+    Infeasible(Refutation),
+    Undecided,
 }
 
-impl Decided {
-    /// This, or where it is open what is found next.
-    fn or_else(self, next: impl FnOnce() -> Decided) -> Decided {
+impl Decision {
+    /// Returns this decision, or the result of `next` if it is undecided.
+    fn or_else(self, next: impl FnOnce() -> Decision) -> Decision {
         match self {
-            Decided::Open => next(),
+            Decision::Undecided => next(),
             decided => decided,
         }
     }
 }
 
-/// Most sets of hosts of which each is kept empty by turns.
-const MAX_KEPT_EMPTY: usize = 8;
+/// Maximum number of candidate sets of spares to try.
+const MAX_SPARE_SETS: usize = 8;
 
-/// Looks for arrangements of lots: prepared once, asked often.
+/// Searches for surviving arrangements. It is prepared once per cluster and reused for different
+/// batches.
 pub(crate) struct Planner<'a> {
     cluster: &'a Cluster,
     failures: u32,
     effort: Effort,
     portfolio: Portfolio,
-    /// The portfolio for hosts that a spare can stand in for; `None`: nothing needs more to restart
-    /// than to run, so it is no other.
-    to_stand_in: Option<Portfolio>,
-    /// Spares that dominate all others: keeping them empty costs nothing.
-    spares: Option<Vec<HostIndex>>,
-    /// Spares that suffice, where none dominate all others.
-    cover: Option<Vec<HostIndex>>,
+    /// Packs with the larger of running and restart demand. `None` if these are equal for all
+    /// units, so that `portfolio` serves.
+    max_demand_portfolio: Option<Portfolio>,
+    /// Spares that can each replace any other host. Keeping them empty wastes no capacity.
+    dominating_spares: Option<Vec<HostIndex>>,
+    /// Several groups of spares that together can replace any other host. Used only if there are no
+    /// dominating spares.
+    covering_spares: Option<Vec<HostIndex>>,
 }
 
 impl<'a> Planner<'a> {
-    pub(crate) fn of(cluster: &'a Cluster, failures: u32, effort: Effort) -> Planner<'a> {
-        let failures_at_once = failures as usize;
-        // Who must not share a site may find none in the site of the spare; who shares one leaves it when all of
-        // it fails, which may be the spares.
-        let are_apart = cluster.has_hard_place_exclusion();
-        let has_theorem = !are_apart && !cluster.has_refuges();
-        let spares = has_theorem
-            .then(|| dominating_spares(cluster, failures_at_once))
+    pub(crate) fn new(cluster: &'a Cluster, failures: u32, effort: Effort) -> Planner<'a> {
+        let spare_count = failures as usize;
+        // Rules on fault domains or sites break the theorem. Anti-affinity may exclude a VM from
+        // the spare's site, and an affinity group leaves its site when all hosts there fail, which
+        // may include the spares.
+        let separates_locations = cluster.has_hard_location_exclusion();
+        let theorem_applies = !separates_locations && !cluster.has_fallbacks();
+        let dominating = theorem_applies
+            .then(|| dominating_spares(cluster, spare_count))
             .flatten();
-        let cover = match spares {
-            None if has_theorem => covering_spares(cluster, failures_at_once),
+        let covering = match dominating {
+            None if theorem_applies => covering_spares(cluster, spare_count),
             _ => None,
         };
         Planner {
             cluster,
             failures,
             effort,
-            portfolio: Portfolio::of(cluster, Need::Running),
-            to_stand_in: cluster
-                .some_need_more_to_restart()
-                .then(|| Portfolio::of(cluster, Need::Most)),
-            spares,
-            cover,
+            portfolio: Portfolio::new(cluster, Need::Running),
+            max_demand_portfolio: cluster
+                .has_higher_restart_demand()
+                .then(|| Portfolio::new(cluster, Need::Most)),
+            dominating_spares: dominating,
+            covering_spares: covering,
         }
     }
 
-    /// What packs units such that an empty spare can stand in for each of their hosts.
-    fn for_spares(&self) -> &Portfolio {
-        self.to_stand_in.as_ref().unwrap_or(&self.portfolio)
+    /// The portfolio whose packings let an empty spare replace any host.
+    fn theorem_portfolio(&self) -> &Portfolio {
+        self.max_demand_portfolio
+            .as_ref()
+            .unwrap_or(&self.portfolio)
     }
 
-    /// Spreads the lots over all hosts, or over all but the spares; only if that survives.
-    fn spread(&self, lots: &[Batch]) -> Option<Arrangement> {
-        let (rooms, bound, lots) = self.bound_first(lots, true)?;
-        let with_bound = |mut packing: Packing| {
-            packing.puts.extend(&bound);
+    /// Spreads the batches over all hosts if that survives, or else over all but the dominating
+    /// spares.
+    fn spread(&self, batches: &[Batch]) -> Option<Arrangement> {
+        let (free, pinned, batches) = self.place_pinned(batches, true)?;
+        let with_pinned = |mut packing: Packing| {
+            packing.puts.extend(&pinned);
             packing
         };
-        let everywhere = self.portfolio.spread(&rooms, &lots).map(with_bound);
-        if let Some(packing) = everywhere.filter(|packing| self.survives(packing)) {
+        let on_all_hosts = self.portfolio.spread(&free, &batches).map(with_pinned);
+        if let Some(packing) = on_all_hosts.filter(|packing| self.survives(packing)) {
             return Some(Arrangement {
                 packing,
                 spares: Vec::new(),
                 by_theorem: false,
             });
         }
-        let spares = self.spares.clone()?;
+        let spares = self.dominating_spares.clone()?;
         Some(Arrangement {
             packing: self
-                .for_spares()
-                .spread(&rooms.without(&spares), &lots)
-                .map(with_bound)?,
+                .theorem_portfolio()
+                .spread(&free.without(&spares), &batches)
+                .map(with_pinned)?,
             spares,
             by_theorem: true,
         })
     }
 
-    /// Any arrangement that survives.
-    pub(crate) fn exists(&self, lots: &[Batch]) -> Option<Arrangement> {
-        let with_rules = self.exists_under(lots, true);
-        let found = match with_rules {
-            None if !self.cluster.exclusion_is_hard => self.exists_under(lots, false),
-            found => found,
+    /// Searches heuristically for any surviving arrangement, ignoring soft anti-affinity if
+    /// necessary.
+    pub(crate) fn find_arrangement(&self, batches: &[Batch]) -> Option<Arrangement> {
+        let with_soft_rules = self.find_with_rules(batches, true);
+        let arrangement = match with_soft_rules {
+            None if !self.cluster.exclusion_is_hard => self.find_with_rules(batches, false),
+            arrangement => arrangement,
         };
-        found.or_else(|| {
-            // Nearly everything fits: the rest may find room once that is collected.
-            let size = |lot: &Batch| self.cluster.kind(lot.kind).most.demand;
-            let most_frequent = lots.iter().max_by_key(|lot| (lot.count, size(lot)))?;
-            let most = self.most(lots, most_frequent.kind)?;
-            (most.missing == 0).then_some(most.arrangement)
+        arrangement.or_else(|| {
+            // If nearly everything fits, consolidating fragmented capacity may place the rest.
+            let size = |batch: &Batch| self.cluster.kind(batch.kind).most.demand;
+            let most_frequent = batches
+                .iter()
+                .max_by_key(|batch| (batch.count, size(batch)))?;
+            let max_packing = self.maximize(batches, most_frequent.kind)?;
+            (max_packing.unplaced == 0).then_some(max_packing.arrangement)
         })
     }
 
-    /// The rooms beside the units that are bound to their hosts, where these are, and the
-    /// other lots; `None`: their hosts have no room for them, or they must not meet there.
-    fn bound_first(
+    /// Places the pinned units on empty hosts. Returns the remaining free capacity, their
+    /// assignments and the unpinned batches, or `None` if the pinned units violate capacity or
+    /// anti-affinity.
+    fn place_pinned(
         &self,
-        lots: &[Batch],
+        batches: &[Batch],
         obey_exclusions: bool,
-    ) -> Option<(Rooms<'a>, Vec<Assignment>, Vec<Batch>)> {
-        let mut rooms = Rooms::empty(self.cluster, obey_exclusions);
-        let mut bound = Vec::new();
-        let mut others = Vec::new();
-        for lot in lots {
-            let Batch { kind, count } = *lot;
+    ) -> Option<(FreeCapacity<'a>, Vec<Assignment>, Vec<Batch>)> {
+        let mut free = FreeCapacity::empty(self.cluster, obey_exclusions);
+        let mut pinned = Vec::new();
+        let mut unpinned = Vec::new();
+        for batch in batches {
+            let Batch { kind, count } = *batch;
             let Some(host) = self.cluster.bound_to(kind) else {
-                others.push(*lot);
+                unpinned.push(*batch);
                 continue;
             };
             let claim = &self.cluster.kind(kind).running;
-            if rooms.takes(claim, host, count) < count {
+            if free.fit_count(claim, host, count) < count {
                 return None;
             }
-            rooms.put(claim, host, count);
-            bound.push(Assignment { kind, host, count });
+            free.put(claim, host, count);
+            pinned.push(Assignment { kind, host, count });
         }
-        Some((rooms, bound, others))
+        Some((free, pinned, unpinned))
     }
 
-    /// How many more units of a kind an arrangement has room for, where that follows from
-    /// the spare-host theorem without a test.
-    pub(crate) fn room_left(&self, arrangement: &Arrangement, kind: KindIndex) -> u32 {
+    /// The number of additional units of `kind` that fit on the non-spare hosts. Returns 0 unless
+    /// the spare-host theorem guarantees survival without a test.
+    pub(crate) fn extra_fit_count(&self, arrangement: &Arrangement, kind: KindIndex) -> u32 {
         if !arrangement.by_theorem {
             return 0;
         }
-        let mut rooms = Rooms::empty(self.cluster, false);
-        for put in &arrangement.packing.puts {
-            rooms.put(&self.cluster.kind(put.kind).most, put.host, put.count);
+        let mut free = FreeCapacity::empty(self.cluster, false);
+        for assignment in &arrangement.packing.puts {
+            free.put(
+                &self.cluster.kind(assignment.kind).most,
+                assignment.host,
+                assignment.count,
+            );
         }
         let claim = &self.cluster.kind(kind).most;
-        rooms
-            .without(&arrangement.spares)
+        free.without(&arrangement.spares)
             .open_hosts()
-            .map(|host| rooms.takes(claim, host, 1_000_000))
+            .map(|host| free.fit_count(claim, host, 1_000_000))
             .sum()
     }
 
-    fn exists_under(&self, lots: &[Batch], obey_exclusions: bool) -> Option<Arrangement> {
-        let (rooms, bound, lots) = self.bound_first(lots, obey_exclusions)?;
-        let lots = &lots[..];
-        let with_bound = |mut packing: Packing| {
-            packing.puts.extend(&bound);
+    /// Tries packings that survive by the spare-host theorem, and then packings that need a failure
+    /// test. `obey_exclusions` also enforces soft anti-affinity.
+    fn find_with_rules(&self, batches: &[Batch], obey_exclusions: bool) -> Option<Arrangement> {
+        let (free, pinned, batches) = self.place_pinned(batches, obey_exclusions)?;
+        let batches = &batches[..];
+        let with_pinned = |mut packing: Packing| {
+            packing.puts.extend(&pinned);
             packing
         };
-        if let Some(spares) = &self.spares {
-            // The theorem: what fits on the other hosts survives. No test is needed.
-            let rooms = rooms.without(spares);
-            let portfolio = self.for_spares();
+        if let Some(spares) = &self.dominating_spares {
+            // By the theorem, any packing on the other hosts survives, so no test is needed.
+            let free = free.without(spares);
+            let portfolio = self.theorem_portfolio();
             let packing = portfolio
-                .pack(&rooms, lots)
-                .or_else(|| pack_divided(portfolio, &rooms, lots, false))
-                .or_else(|| pack_divided(portfolio, &rooms, lots, true));
+                .pack(&free, batches)
+                .or_else(|| pack_by_relaxation(portfolio, &free, batches, false))
+                .or_else(|| pack_by_relaxation(portfolio, &free, batches, true));
             if let Some(packing) = packing {
                 return Some(Arrangement {
-                    packing: with_bound(packing),
+                    packing: with_pinned(packing),
                     spares: spares.clone(),
                     by_theorem: true,
                 });
             }
-            // If everything restarts, the theorem says that nothing else can survive either.
-            let bound_stay = bound.iter().all(|put| {
-                let kind = self.cluster.kind(put.kind);
+            // If everything restarts, such a packing is also necessary, so other attempts are
+            // pointless.
+            let pinned_keep_running = pinned.iter().all(|assignment| {
+                let kind = self.cluster.kind(assignment.kind);
                 kind.running.demand == kind.kept.demand
             });
-            if bound_stay && self.all_restart(lots) {
+            if pinned_keep_running && self.all_restart_unchanged(batches) {
                 return None;
             }
         }
-        if let Some(cover) = &self.cover {
-            let rooms = rooms.without(cover);
-            let packing = pack_divided(self.for_spares(), &rooms, lots, true)
-                .or_else(|| self.for_spares().pack(&rooms, lots));
+        if let Some(spares) = &self.covering_spares {
+            let free = free.without(spares);
+            let packing = pack_by_relaxation(self.theorem_portfolio(), &free, batches, true)
+                .or_else(|| self.theorem_portfolio().pack(&free, batches));
             if let Some(packing) = packing {
                 return Some(Arrangement {
-                    packing: with_bound(packing),
-                    spares: cover.clone(),
+                    packing: with_pinned(packing),
+                    spares: spares.clone(),
                     by_theorem: true,
                 });
             }
         }
-        let keep_empty = self.promising_spares();
-        let divided = pack_divided(&self.portfolio, &rooms, lots, true)
-            .map(with_bound)
+        // The theorem gave no arrangement, so every packing from here on is tested.
+        let spare_sets = self.candidate_spare_sets();
+        let without_spares = pack_by_relaxation(&self.portfolio, &free, batches, true)
+            .map(with_pinned)
             .filter(|packing| self.survives(packing))
             .map(|packing| Arrangement {
                 packing,
                 spares: Vec::new(),
                 by_theorem: false,
             });
-        if divided.is_some() {
-            return divided;
+        if without_spares.is_some() {
+            return without_spares;
         }
-        let kept = keep_empty.into_iter().find_map(|spares| {
-            let rooms = rooms.without(&spares);
-            let packing = pack_divided(&self.portfolio, &rooms, lots, true)
-                .or_else(|| self.portfolio.pack(&rooms, lots))
-                .map(with_bound)?;
+        let with_spares = spare_sets.into_iter().find_map(|spares| {
+            let free = free.without(&spares);
+            let packing = pack_by_relaxation(&self.portfolio, &free, batches, true)
+                .or_else(|| self.portfolio.pack(&free, batches))
+                .map(with_pinned)?;
             self.survives(&packing).then_some(Arrangement {
                 packing,
                 spares,
                 by_theorem: false,
             })
         });
-        kept.or_else(|| {
-            let spread = self.portfolio.spread(&rooms, lots).map(with_bound);
+        // As a last resort, use all hosts with a spread packing and then with a tight one.
+        with_spares.or_else(|| {
+            let spread = self.portfolio.spread(&free, batches).map(with_pinned);
             let packing = match spread {
                 Some(packing) if self.survives(&packing) => packing,
-                failed => self
+                rejected => self
                     .portfolio
-                    .pack(&rooms, lots)
-                    .map(with_bound)
-                    .filter(|tight| failed.as_ref() != Some(tight) && self.survives(tight))?,
+                    .pack(&free, batches)
+                    .map(with_pinned)
+                    .filter(|tight| rejected.as_ref() != Some(tight) && self.survives(tight))?,
             };
             Some(Arrangement {
                 packing,
@@ -440,36 +484,38 @@ impl<'a> Planner<'a> {
         })
     }
 
-    fn all_restart(&self, lots: &[Batch]) -> bool {
-        let running = |lot: &Batch| self.cluster.kind(lot.kind).running.demand;
-        let least = |lot: &Batch| self.cluster.kind(lot.kind).least.demand;
-        let most = |lot: &Batch| self.cluster.kind(lot.kind).most.demand;
-        lots.iter()
-            .all(|lot| running(lot) == least(lot) && least(lot) == most(lot))
+    /// Whether every VM restarts, and needs the same resources to restart as to run.
+    fn all_restart_unchanged(&self, batches: &[Batch]) -> bool {
+        let running_demand = |batch: &Batch| self.cluster.kind(batch.kind).running.demand;
+        let min_demand = |batch: &Batch| self.cluster.kind(batch.kind).least.demand;
+        let max_demand = |batch: &Batch| self.cluster.kind(batch.kind).most.demand;
+        batches.iter().all(|batch| {
+            running_demand(batch) == min_demand(batch) && min_demand(batch) == max_demand(batch)
+        })
     }
 
     fn survives(&self, packing: &Packing) -> bool {
-        let situation = PlacementState::of_puts(self.cluster, packing.puts.iter().copied());
-        survival::survives(&situation, self.failures, self.effort) == Verdict::Survives
+        let state = PlacementState::from_assignments(self.cluster, packing.puts.iter().copied());
+        survival::survives(&state, self.failures, self.effort) == Verdict::Survives
     }
 
-    /// Sets of k failures worth keeping empty.
-    fn promising_spares(&self) -> Vec<Vec<HostIndex>> {
-        let mut sets = typical_losses(self.cluster, self.failures as usize);
-        sets.truncate(MAX_KEPT_EMPTY);
+    /// Sets of k failure units that are worth trying as spares.
+    fn candidate_spare_sets(&self) -> Vec<Vec<HostIndex>> {
+        let mut sets = typical_failures(self.cluster, self.failures as usize);
+        sets.truncate(MAX_SPARE_SETS);
         sets
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::sample::cluster;
-    use super::{Answer, pass};
+    use super::fixtures::cluster;
+    use super::{Answer, withhold_if_invalid};
     use crate::cluster::{HostIndex, Placement, Planned};
 
-    /// Two VMs of 6 GiB on one host of 10: no such placement is shown as one that survives.
+    /// Two VMs of 6 GiB fit on separate hosts of 10 GiB, but not on the same one.
     #[test]
-    fn what_does_not_pass_the_check_is_withheld() {
+    fn withholds_placement_that_fails_audit() {
         let cluster = cluster(&[(2, 10, 8)], &[(2, 6, 1)], (1, 1));
         let placed = |hosts: [u32; 2]| {
             Answer::Placed(Planned {
@@ -478,9 +524,9 @@ mod tests {
                 by_theorem: false,
             })
         };
-        let (apart, nothing) = pass(&cluster, 1, placed([0, 1]));
-        assert_eq!((apart, nothing), (placed([0, 1]), None));
-        let (withheld, violation) = pass(&cluster, 1, placed([1, 1]));
+        let (accepted, no_violation) = withhold_if_invalid(&cluster, 1, placed([0, 1]));
+        assert_eq!((accepted, no_violation), (placed([0, 1]), None));
+        let (withheld, violation) = withhold_if_invalid(&cluster, 1, placed([1, 1]));
         assert_eq!(withheld, Answer::Undecided);
         assert!(violation.is_some());
     }

@@ -1,28 +1,31 @@
 //! Moves VMs to their preferred hosts, by restricted packing and then local search.
 //!
 //! A preference only chooses among valid placements. The first attempt restricts every unit to its
-//! preferred hosts until a failure. If that fails, an existing placement is improved: a unit moves
-//! to a better host, or swaps with a unit that loses nothing. Each step satisfies capacities and
-//! rules. The result either still meets the spare-host theorem or is tested.
+//! preferred hosts, except for restarts. If that fails, an existing placement is improved. A unit
+//! moves to a better host, or swaps with a unit that is no worse off.
+//!
+//! Invariant: each step satisfies capacities and rules. The result either still meets the
+//! spare-host theorem or passes the failure test.
 
-use crate::cluster::{Claim, Cluster, HostIndex, Placement, Planned, Rooms, UnitIndex};
-use crate::placement::{Planner, all_lots};
+use crate::cluster::{Claim, Cluster, FreeCapacity, HostIndex, Placement, Planned, UnitIndex};
+use crate::placement::{Planner, all_batches};
 use crate::settings::Effort;
 use crate::survival::{self, PlacementState, Verdict};
 
-/// A placement on preferred owners only, where there are any.
+/// Searches for a placement in which every unit with preferred hosts is on one of them. Returns
+/// `None` if none is found or no unit has a preference.
 pub(super) fn plan(cluster: &Cluster, failures: u32, effort: Effort) -> Option<Planned> {
-    let preferring = cluster.with_preferences()?;
-    let planner = Planner::of(&preferring, failures, effort);
-    let lots = all_lots(&preferring);
-    // A wish breaks no rule that keeps VMs apart, not even one that may be broken.
+    let restricted = cluster.with_preferences()?;
+    let planner = Planner::new(&restricted, failures, effort);
+    let batches = all_batches(&restricted);
+    // A preference never overrides anti-affinity, not even a soft rule.
     let arrangement = planner
-        .spread(&lots)
-        .or_else(|| planner.exists_under(&lots, true))?;
-    Some(arrangement.planned(&preferring))
+        .spread(&batches)
+        .or_else(|| planner.find_with_rules(&batches, true))?;
+    Some(arrangement.into_planned(&restricted))
 }
 
-/// The placement with more units on hosts that are preferred for them, if it still survives.
+/// Moves units to preferred hosts, as far as the placement still survives.
 pub(super) fn improve(
     cluster: &Cluster,
     planned: Planned,
@@ -32,88 +35,92 @@ pub(super) fn improve(
     if cluster.units.iter().all(|unit| unit.preferred.is_empty()) {
         return planned;
     }
-    let mut changes = Improver::of(cluster, &planned).changes();
-    while !changes.is_empty() {
-        let mut better = planned.clone();
-        for (unit, host) in &changes {
-            better.placement.0[*unit] = Some(*host);
+    let mut moves = PreferenceSearch::new(cluster, &planned).find_moves();
+    while !moves.is_empty() {
+        let mut improved = planned.clone();
+        for (unit, host) in &moves {
+            improved.placement.0[*unit] = Some(*host);
         }
-        if planned.by_theorem || survives(cluster, &better.placement, failures, effort) {
-            return better;
+        if planned.by_theorem || survives(cluster, &improved.placement, failures, effort) {
+            return improved;
         }
-        // Pairs that change places stay together.
-        let half = changes.len() / 4 * 2;
-        changes.truncate(half);
+        // Retry with half of the moves. An even count keeps both moves of a swap together.
+        let half = moves.len() / 4 * 2;
+        moves.truncate(half);
     }
     planned
 }
 
 fn survives(cluster: &Cluster, placement: &Placement, failures: u32, effort: Effort) -> bool {
-    let situation = PlacementState::new(cluster, placement);
-    survival::survives(&situation, failures, effort) == Verdict::Survives
+    let state = PlacementState::new(cluster, placement);
+    survival::survives(&state, failures, effort) == Verdict::Survives
 }
 
-/// Most partners that are looked at in all.
+/// Maximum number of swap partners examined in the whole search.
 const MAX_PARTNERS: u64 = 200_000;
 
-struct Improver<'a> {
+/// The placement as the local search changes it.
+struct PreferenceSearch<'a> {
     cluster: &'a Cluster,
-    rooms: Rooms<'a>,
-    at: Vec<Option<HostIndex>>,
-    on_host: Vec<Vec<UnitIndex>>,
+    free: FreeCapacity<'a>,
+    host_of: Vec<Option<HostIndex>>,
+    units_on_host: Vec<Vec<UnitIndex>>,
     by_theorem: bool,
-    partners: u64,
+    partners_left: u64,
 }
 
-impl<'a> Improver<'a> {
-    fn of(cluster: &'a Cluster, planned: &Planned) -> Improver<'a> {
-        let rooms = Rooms::empty(cluster, cluster.exclusion_is_hard);
-        let mut improver = Improver {
+impl<'a> PreferenceSearch<'a> {
+    fn new(cluster: &'a Cluster, planned: &Planned) -> PreferenceSearch<'a> {
+        let free = FreeCapacity::empty(cluster, cluster.exclusion_is_hard);
+        let mut search = PreferenceSearch {
             cluster,
             // Spares stay empty.
-            rooms: if planned.by_theorem {
-                rooms.without(&planned.spares)
+            free: if planned.by_theorem {
+                free.without(&planned.spares)
             } else {
-                rooms
+                free
             },
-            at: planned.placement.0.clone(),
-            on_host: vec![Vec::new(); cluster.hosts.len()],
+            host_of: planned.placement.0.clone(),
+            units_on_host: vec![Vec::new(); cluster.hosts.len()],
             by_theorem: planned.by_theorem,
-            partners: MAX_PARTNERS,
+            partners_left: MAX_PARTNERS,
         };
         for unit in cluster.unit_indices() {
             if let Some(host) = planned.placement.host_of(unit) {
-                improver.rooms.put(improver.claim(unit), host, 1);
-                improver.on_host[host].push(unit);
+                search.free.put(search.claim(unit), host, 1);
+                search.units_on_host[host].push(unit);
             }
         }
-        improver
+        search
     }
 
-    /// Changes of two units each, one after another: one that comes to a better host, and one
-    /// that takes its place; or, where nobody does, the first one twice.
-    fn changes(&mut self) -> Vec<(UnitIndex, HostIndex)> {
-        let mut changes = Vec::new();
+    /// Returns improving moves as `(unit, new host)`, in consecutive pairs. A swap lists both
+    /// units, and a simple move is listed twice.
+    fn find_moves(&mut self) -> Vec<(UnitIndex, HostIndex)> {
+        let mut moves = Vec::new();
         for unit in self.cluster.unit_indices() {
-            let Some(from) = self.at[unit].filter(|_| self.may_move(unit)) else {
+            let Some(from) = self.host_of[unit].filter(|_| self.may_move(unit)) else {
                 continue;
             };
             let preferred = &self.cluster.unit(unit).preferred;
-            let better = &preferred[..self.rank(unit, from).min(preferred.len())];
-            let found = better.iter().find_map(|to| self.change(unit, from, *to));
-            changes.extend(found.into_iter().flatten());
+            let better_hosts = &preferred[..self.rank(unit, from).min(preferred.len())];
+            let pair = better_hosts
+                .iter()
+                .find_map(|to| self.move_or_swap(unit, from, *to));
+            moves.extend(pair.into_iter().flatten());
         }
-        changes
+        moves
     }
 
-    /// How much a unit wants to be on a host: 0 most.
+    /// The position of `host` among the unit's preferences. 0 is best, and `usize::MAX` means not
+    /// preferred.
     fn rank(&self, unit: UnitIndex, host: HostIndex) -> usize {
         let preferred = &self.cluster.unit(unit).preferred;
-        let position = preferred.iter().position(|one| *one == host);
+        let position = preferred.iter().position(|candidate| *candidate == host);
         position.unwrap_or(usize::MAX)
     }
 
-    /// What a unit claims of its host, such that the proof holds.
+    /// The unit's claim. The spare-host theorem requires the larger of running and restart demand.
     fn claim(&self, unit: UnitIndex) -> &'a Claim {
         let kind = self.cluster.kind_of(unit);
         if self.by_theorem {
@@ -123,56 +130,57 @@ impl<'a> Improver<'a> {
         }
     }
 
-    /// Whether a unit may move for the sake of a wish: it can leave its host, and is under no
-    /// rule that others might be keeping for its sake.
+    /// Whether a unit may move for a preference. It must not be pinned or in a soft anti-affinity
+    /// group, because this search tracks only hard groups.
     fn may_move(&self, unit: UnitIndex) -> bool {
         let mut groups = self.claim(unit).exclusions.iter();
-        let is_free = groups.all(|group| self.cluster.is_hard(*group));
+        let has_no_soft_rule = groups.all(|group| self.cluster.is_hard(*group));
         let kind = self.cluster.unit(unit).kind;
-        is_free && self.cluster.bound_to(kind).is_none()
+        has_no_soft_rule && self.cluster.bound_to(kind).is_none()
     }
 
-    /// Moves a unit, alone or in exchange.
-    fn change(
+    /// Moves `unit` to `to`, swapping it with a unit there if necessary. Returns the pair of moves,
+    /// or `None` if neither is possible.
+    fn move_or_swap(
         &mut self,
         unit: UnitIndex,
         from: HostIndex,
         to: HostIndex,
     ) -> Option<[(UnitIndex, HostIndex); 2]> {
-        self.rooms.take_back(self.claim(unit), from, 1);
-        if self.rooms.accepts(self.claim(unit), to) {
-            self.rooms.put(self.claim(unit), to, 1);
-            self.note(unit, from, to);
+        self.free.take_back(self.claim(unit), from, 1);
+        if self.free.accepts(self.claim(unit), to) {
+            self.free.put(self.claim(unit), to, 1);
+            self.record_move(unit, from, to);
             return Some([(unit, to); 2]);
         }
-        let others = self.on_host[to].clone();
-        for other in others {
-            if self.partners == 0 {
+        let partners = self.units_on_host[to].clone();
+        for partner in partners {
+            if self.partners_left == 0 {
                 break;
             }
-            self.partners -= 1;
-            if self.rank(other, from) > self.rank(other, to) || !self.may_move(other) {
+            self.partners_left -= 1;
+            if self.rank(partner, from) > self.rank(partner, to) || !self.may_move(partner) {
                 continue;
             }
-            let (own, theirs) = (self.claim(unit), self.claim(other));
-            self.rooms.take_back(theirs, to, 1);
-            let fits = self.rooms.accepts(own, to) && self.rooms.accepts(theirs, from);
+            let (claim, partner_claim) = (self.claim(unit), self.claim(partner));
+            self.free.take_back(partner_claim, to, 1);
+            let fits = self.free.accepts(claim, to) && self.free.accepts(partner_claim, from);
             if fits {
-                self.rooms.put(own, to, 1);
-                self.rooms.put(theirs, from, 1);
-                self.note(unit, from, to);
-                self.note(other, to, from);
-                return Some([(unit, to), (other, from)]);
+                self.free.put(claim, to, 1);
+                self.free.put(partner_claim, from, 1);
+                self.record_move(unit, from, to);
+                self.record_move(partner, to, from);
+                return Some([(unit, to), (partner, from)]);
             }
-            self.rooms.put(theirs, to, 1);
+            self.free.put(partner_claim, to, 1);
         }
-        self.rooms.put(self.claim(unit), from, 1);
+        self.free.put(self.claim(unit), from, 1);
         None
     }
 
-    fn note(&mut self, unit: UnitIndex, from: HostIndex, to: HostIndex) {
-        self.at[unit] = Some(to);
-        self.on_host[from].retain(|other| *other != unit);
-        self.on_host[to].push(unit);
+    fn record_move(&mut self, unit: UnitIndex, from: HostIndex, to: HostIndex) {
+        self.host_of[unit] = Some(to);
+        self.units_on_host[from].retain(|other| *other != unit);
+        self.units_on_host[to].push(unit);
     }
 }

@@ -6,32 +6,35 @@
 //! counts with its smallest demand, because an unaffected VM needs no more than before. Only the
 //! most damaging sets are examined: the largest hosts or fault domains in each dimension, overall
 //! and among the hosts to which some VMs are restricted, and the few hosts that can run a VM at
-//! all.
+//! all. Each set is checked with sum bounds, the linear relaxation or the pattern program.
+//!
+//! Invariant: a *refutation* proves that no placement survives. Finding none proves nothing.
 
 use serde::{Deserialize, Serialize};
 
 use crate::base::Interner;
 use crate::base::sorting::{sort_by, sort_by_key};
-use crate::cluster::{Cluster, Dimension, FailureUnit, HostIndex, HostSet, Rooms};
+use crate::cluster::{Cluster, Dimension, FailureUnit, FreeCapacity, HostIndex, HostSet};
 use crate::packing::bounds::{Reason, refute};
-use crate::packing::mix::{Mixed, mix};
-use crate::packing::patterns::Limits;
+use crate::packing::pattern_packing::{PatternResult, solve_by_patterns};
+use crate::packing::patterns::PatternLimits;
 use crate::packing::portfolio::Portfolio;
 use crate::packing::prices::prove_by_divisor;
-use crate::packing::relaxation::{Relaxed, STRENGTHS, Strength, relax};
+use crate::packing::relaxation::{RelaxationResult, STRENGTHS, Strength, relax};
 use crate::packing::{Batch, Need};
 
-/// A loss that no placement survives.
+/// A failure that no placement survives, with the proof.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refutation {
-    /// The hosts that fail; empty: there is not even room without a failure.
+    /// The hosts that fail. Empty if the proof involves no particular failure (see
+    /// [`Refutation::is_without_failure`]).
     pub failed: Vec<HostIndex>,
-    /// Why the rest has no room.
+    /// The proof that the VMs do not fit on the remaining hosts.
     pub reason: Reason,
 }
 
 impl Refutation {
-    /// The demand of the units that does not fit.
+    /// Selects the claim of the units to which the proof refers.
     pub fn need(&self) -> Need {
         match self.failed.as_slice() {
             [] => Need::Running,
@@ -39,45 +42,50 @@ impl Refutation {
         }
     }
 
-    /// Whether the VMs do not fit even without a failure. After an exhaustive search, each
-    /// placement has a different fatal failure, so none is named either.
+    /// Whether the VMs do not fit even without a failure. An exhaustive search also leaves `failed`
+    /// empty, but only because each placement has a different fatal failure.
     pub fn is_without_failure(&self) -> bool {
         self.failed.is_empty() && !matches!(self.reason, Reason::NoPlacement { .. })
     }
 }
 
-/// Looks for a loss of `failures` hosts that no placement of these lots survives.
+/// Searches for a failure of `failures` hosts that no placement of the batches survives.
 pub fn refute_all_placements(
     cluster: &Cluster,
-    lots: &[Batch],
+    batches: &[Batch],
     failures: u32,
 ) -> Option<Refutation> {
-    refute_by_sums(cluster, lots, failures).or_else(|| refute_by_prices(cluster, lots, failures))
+    refute_by_sums(cluster, batches, failures)
+        .or_else(|| refute_by_prices(cluster, batches, failures))
 }
 
 /// Refutes all placements with linear relaxations, the weakest first.
 pub(super) fn refute_by_prices(
     cluster: &Cluster,
-    lots: &[Batch],
+    batches: &[Batch],
     failures: u32,
 ) -> Option<Refutation> {
-    let all = Rooms::empty(cluster, cluster.exclusion_is_hard);
-    let losses = Losses::of(&all, lots, failures);
+    let empty_hosts = FreeCapacity::empty(cluster, cluster.exclusion_is_hard);
+    let critical = CriticalFailures::new(&empty_hosts, batches, failures);
     STRENGTHS
         .into_iter()
-        .find_map(|strength| losses.first(|rooms, lots| prices(rooms, lots, Need::Least, strength)))
+        .find_map(|strength| {
+            critical.find_refutation(|free, batches| {
+                refute_relaxed(free, batches, Need::Least, strength)
+            })
+        })
         .or_else(|| {
-            // What does not restart needs room only while nothing fails.
-            let all_restart = lots.iter().all(|lot| {
-                let kind = cluster.kind(lot.kind);
-                lot.count == 0 || kind.running.demand == kind.least.demand
+            // VMs that do not restart need capacity only before a failure, so check that state too.
+            let all_restart = batches.iter().all(|batch| {
+                let kind = cluster.kind(batch.kind);
+                batch.count == 0 || kind.running.demand == kind.least.demand
             });
-            if all_restart && !losses.candidates.is_empty() {
+            if all_restart && !critical.candidates.is_empty() {
                 return None;
             }
-            let reason = STRENGTHS
-                .into_iter()
-                .find_map(|strength| prices(&all, lots, Need::Running, strength))?;
+            let reason = STRENGTHS.into_iter().find_map(|strength| {
+                refute_relaxed(&empty_hosts, batches, Need::Running, strength)
+            })?;
             Some(Refutation {
                 failed: Vec::new(),
                 reason,
@@ -85,192 +93,214 @@ pub(super) fn refute_by_prices(
         })
 }
 
-/// Refutes all placements with counts and sums alone: fast, and weaker.
+/// Refutes all placements with counting and sum bounds, which are fast but weak.
 pub(super) fn refute_by_sums(
     cluster: &Cluster,
-    lots: &[Batch],
+    batches: &[Batch],
     failures: u32,
 ) -> Option<Refutation> {
-    let all = Rooms::empty(cluster, cluster.exclusion_is_hard);
-    Losses::of(&all, lots, failures).refute_by_sums(lots)
+    let empty_hosts = FreeCapacity::empty(cluster, cluster.exclusion_is_hard);
+    CriticalFailures::new(&empty_hosts, batches, failures).refute_by_sums(batches)
 }
 
 /// Refutes all placements by the capacity that no combination of VM sizes can use.
 pub(super) fn refute_by_divisor(
     cluster: &Cluster,
-    lots: &[Batch],
+    batches: &[Batch],
     failures: u32,
 ) -> Option<Refutation> {
-    let all = Rooms::empty(cluster, cluster.exclusion_is_hard);
-    Losses::of(&all, lots, failures).first(|rooms, lots| {
-        let proof = prove_by_divisor(rooms, lots, Need::Least)?;
+    let empty_hosts = FreeCapacity::empty(cluster, cluster.exclusion_is_hard);
+    CriticalFailures::new(&empty_hosts, batches, failures).find_refutation(|free, batches| {
+        let proof = prove_by_divisor(free, batches, Need::Least)?;
         Some(Reason::Prices(Box::new(proof)))
     })
 }
 
-/// The smallest number of failures, from this one on, that certainly no placement survives, as far as
-/// sums and points refute it.
-pub fn first_refuted(cluster: &Cluster, lots: &[Batch], from: u32) -> Option<(u32, Refutation)> {
-    let most = cluster.failure_units.len() as u32;
-    // Sums come first: they leave few numbers for points, which take longer.
-    let by_sums = smallest(from, most, |failures| {
-        refute_by_sums(cluster, lots, failures)
+/// The smallest number of failures, at least `from`, that sum bounds or the linear relaxation
+/// refute, with the proof.
+pub fn first_refuted(cluster: &Cluster, batches: &[Batch], from: u32) -> Option<(u32, Refutation)> {
+    let max_failures = cluster.failure_units.len() as u32;
+    // Sum bounds narrow the range for the slower relaxation.
+    let by_sums = bisect_refuted(from, max_failures, |failures| {
+        refute_by_sums(cluster, batches, failures)
     })?;
     let below = by_sums.0.checked_sub(1).filter(|below| *below >= from);
-    let by_points = |failures| refute_all_placements(cluster, lots, failures);
-    let closer = below.and_then(|below| smallest(from, below, by_points));
-    Some(closer.unwrap_or(by_sums))
+    let by_points = |failures| refute_all_placements(cluster, batches, failures);
+    let tighter = below.and_then(|below| bisect_refuted(from, below, by_points));
+    Some(tighter.unwrap_or(by_sums))
 }
 
-/// The smallest number that is refuted, found by bisection: more failures are never easier to survive.
-fn smallest(
+/// Finds the smallest refuted number of failures in `low..=high`. Bisection is valid because more
+/// failures are never easier to survive.
+fn bisect_refuted(
     mut low: u32,
     mut high: u32,
     refute: impl Fn(u32) -> Option<Refutation>,
 ) -> Option<(u32, Refutation)> {
-    let mut known = (high, refute(high)?);
+    let mut best = (high, refute(high)?);
     while low < high {
         let middle = low + (high - low) / 2;
         match refute(middle) {
             Some(refutation) => {
-                known = (middle, refutation);
+                best = (middle, refutation);
                 high = middle;
             }
             None => low = middle + 1,
         }
     }
-    Some(known)
+    Some(best)
 }
 
-fn prices(rooms: &Rooms, lots: &[Batch], need: Need, strength: Strength) -> Option<Reason> {
-    match relax(rooms, lots, need, strength) {
-        Relaxed::Refuted(proof) => Some(Reason::Prices(proof)),
-        Relaxed::Divided(_) | Relaxed::Unclear => None,
+fn refute_relaxed(
+    free: &FreeCapacity,
+    batches: &[Batch],
+    need: Need,
+    strength: Strength,
+) -> Option<Reason> {
+    match relax(free, batches, need, strength) {
+        RelaxationResult::Refuted(proof) => Some(Reason::Prices(proof)),
+        RelaxationResult::Feasible(_) | RelaxationResult::Undecided => None,
     }
 }
 
-/// Refutes all placements with patterns: slower, and stronger where hosts hold few VMs.
+/// Refutes all placements with the pattern program, which is slower, but stronger if hosts run few
+/// VMs.
 pub(super) fn refute_by_patterns(
     cluster: &Cluster,
-    lots: &[Batch],
+    batches: &[Batch],
     failures: u32,
-    limits: Limits,
+    limits: PatternLimits,
 ) -> Option<Refutation> {
-    let all = Rooms::empty(cluster, cluster.exclusion_is_hard);
-    let refuted = |rooms: &Rooms, lots: &[Batch], need: Need| {
+    let empty_hosts = FreeCapacity::empty(cluster, cluster.exclusion_is_hard);
+    let try_refute = |free: &FreeCapacity, batches: &[Batch], need: Need| {
         // A packing shows much sooner than the program that no proof exists.
-        if lots.len() <= limits.kinds && Portfolio::of(cluster, need).pack(rooms, lots).is_some() {
+        if batches.len() <= limits.kinds
+            && Portfolio::new(cluster, need).pack(free, batches).is_some()
+        {
             return None;
         }
-        match mix(rooms, lots, need, limits, None) {
-            Mixed::Refuted(proof) => Some(Reason::Prices(proof)),
-            Mixed::Packed(_) | Mixed::Unclear => None,
+        match solve_by_patterns(free, batches, need, limits, None) {
+            PatternResult::Refuted(proof) => Some(Reason::Prices(proof)),
+            PatternResult::Packed(_) | PatternResult::Undecided => None,
         }
     };
-    let losses = Losses::of(&all, lots, failures);
-    if losses.candidates.is_empty() {
+    let critical = CriticalFailures::new(&empty_hosts, batches, failures);
+    if critical.candidates.is_empty() {
         return Some(Refutation {
             failed: Vec::new(),
-            reason: refuted(&all, lots, Need::Running)?,
+            reason: try_refute(&empty_hosts, batches, Need::Running)?,
         });
     }
-    losses.first(|rooms, lots| refuted(rooms, lots, Need::Least))
+    critical.find_refutation(|free, batches| try_refute(free, batches, Need::Least))
 }
 
-/// The losses that hurt most, and what must restart after them.
-pub(super) struct Losses<'a> {
-    rooms: &'a Rooms<'a>,
+/// The most damaging failure sets, and the units that must run after them.
+pub(super) struct CriticalFailures<'a> {
+    /// The capacity of the empty hosts.
+    free: &'a FreeCapacity<'a>,
+    /// The batches that have restartable VMs.
     pub(super) restarting: Vec<Batch>,
-    bound: Vec<(HostIndex, Batch)>,
+    /// The batches that cannot leave their host, each with that host.
+    pinned: Vec<(HostIndex, Batch)>,
+    /// The sets of failed hosts to examine.
     pub(super) candidates: Vec<Vec<HostIndex>>,
 }
 
-impl<'a> Losses<'a> {
-    pub(super) fn of(rooms: &'a Rooms<'a>, lots: &[Batch], failures: u32) -> Losses<'a> {
-        let cluster = rooms.cluster();
-        let restarting: Vec<Batch> = lots
+impl<'a> CriticalFailures<'a> {
+    pub(super) fn new(
+        free: &'a FreeCapacity<'a>,
+        batches: &[Batch],
+        failures: u32,
+    ) -> CriticalFailures<'a> {
+        let cluster = free.cluster();
+        let restarting: Vec<Batch> = batches
             .iter()
             .copied()
-            .filter(|lot| lot.count > 0 && cluster.kind(lot.kind).restarts)
+            .filter(|batch| batch.count > 0 && cluster.kind(batch.kind).restarts)
             .collect();
-        let bound: Vec<(HostIndex, Batch)> = lots
+        let pinned: Vec<(HostIndex, Batch)> = batches
             .iter()
-            .filter_map(|lot| Some((cluster.bound_to(lot.kind)?, *lot)))
+            .filter_map(|batch| Some((cluster.bound_to(batch.kind)?, *batch)))
             .collect();
         let candidates = if failures == 0 || restarting.is_empty() {
             Vec::new()
         } else {
-            candidates(
-                &beside(rooms, &bound),
-                bound.is_empty(),
+            candidate_failures(
+                &deduct_pinned(free, &pinned),
+                pinned.is_empty(),
                 &restarting,
                 failures as usize,
             )
         };
-        Losses {
-            rooms,
+        CriticalFailures {
+            free,
             restarting,
-            bound,
+            pinned,
             candidates,
         }
     }
 
-    /// Without a failure or after a loss: counts and sums.
-    fn refute_by_sums(&self, all: &[Batch]) -> Option<Refutation> {
-        match refute(self.rooms, all, Need::Running) {
+    /// Applies counting and sum bounds without a failure, and then after each candidate failure.
+    fn refute_by_sums(&self, all_batches: &[Batch]) -> Option<Refutation> {
+        match refute(self.free, all_batches, Need::Running) {
             Some(reason) => Some(Refutation {
                 failed: Vec::new(),
                 reason,
             }),
-            None => self.first(|rooms, lots| refute(rooms, lots, Need::Least)),
+            None => self.find_refutation(|free, batches| refute(free, batches, Need::Least)),
         }
     }
 
-    /// The first loss that is refuted.
-    fn first(&self, refute: impl Fn(&Rooms, &[Batch]) -> Option<Reason>) -> Option<Refutation> {
+    /// Returns the first candidate failure for which `refute` finds a proof.
+    fn find_refutation(
+        &self,
+        refute: impl Fn(&FreeCapacity, &[Batch]) -> Option<Reason>,
+    ) -> Option<Refutation> {
         self.candidates.iter().find_map(|failed| {
             Some(Refutation {
-                reason: refute(&self.rooms_after(failed), &self.restarting)?,
+                reason: refute(&self.free_after(failed), &self.restarting)?,
                 failed: failed.clone(),
             })
         })
     }
 
-    /// What is left for everything that restarts.
-    pub(super) fn rooms_after(&self, failed: &[HostIndex]) -> Rooms<'a> {
-        beside(&self.rooms.after_loss_of(failed), &self.bound)
+    /// The capacity available to restartable units after the `failed` hosts have failed.
+    pub(super) fn free_after(&self, failed: &[HostIndex]) -> FreeCapacity<'a> {
+        deduct_pinned(&self.free.after_failure_of(failed), &self.pinned)
     }
 }
 
-/// The rooms that are left beside bound units once something has failed.
-fn beside<'a>(rooms: &Rooms<'a>, bound: &[(HostIndex, Batch)]) -> Rooms<'a> {
-    let mut left = rooms.clone();
-    for (host, lot) in bound.iter().filter(|(host, _)| rooms.is_open(*host)) {
-        let claim = &rooms.cluster().kind(lot.kind).kept;
-        left.put(claim, *host, lot.count);
+/// Deducts the pinned VMs that keep running after a failure from the capacity of the open hosts.
+fn deduct_pinned<'a>(free: &FreeCapacity<'a>, pinned: &[(HostIndex, Batch)]) -> FreeCapacity<'a> {
+    let mut remaining = free.clone();
+    for (host, batch) in pinned.iter().filter(|(host, _)| free.is_open(*host)) {
+        let claim = &free.cluster().kind(batch.kind).kept;
+        remaining.put(claim, *host, batch.count);
     }
-    left
+    remaining
 }
 
-/// Most sets of hosts that VMs are confined to in which losses are looked for.
-const MAX_SETS: usize = 16;
-/// Most losses that are looked at.
-const MAX_LOSSES: usize = 40;
+/// Maximum number of allowed sets from which candidate failures are drawn.
+const MAX_ALLOWED_SETS: usize = 16;
+/// Maximum number of failure sets to examine.
+const MAX_CANDIDATES: usize = 40;
 
-fn candidates(
-    rooms: &Rooms,
-    are_empty: bool,
-    lots: &[Batch],
+/// Chooses the sets of `failures` failure units that are most likely to be fatal, and returns the
+/// hosts of each.
+fn candidate_failures(
+    free: &FreeCapacity,
+    hosts_are_empty: bool,
+    batches: &[Batch],
     failures: usize,
 ) -> Vec<Vec<HostIndex>> {
-    let cluster = rooms.cluster();
+    let cluster = free.cluster();
     let units = &cluster.failure_units;
     let mut sets: Vec<Vec<HostIndex>> = Vec::new();
     let mut add = |set: Vec<usize>| {
-        if sets.len() == MAX_LOSSES {
+        if sets.len() == MAX_CANDIDATES {
             return;
         }
-        let set = complete(set, units.len(), failures);
+        let set = pad_set(set, units.len(), failures);
         let mut hosts: Vec<HostIndex> = set
             .iter()
             .flat_map(|unit| &units[*unit].hosts)
@@ -281,98 +311,109 @@ fn candidates(
             sets.push(hosts);
         }
     };
-    // The smallest sets first: they are the first to be short of room.
-    let mut confining: Vec<&HostSet> = cluster.allowed_sets.iter().collect();
-    sort_by_key(&mut confining, |set| set.len());
-    confining.truncate(MAX_SETS);
-    for set in std::iter::once(None).chain(confining.into_iter().map(Some)) {
+    // The smallest allowed sets come first, because they run out of capacity first.
+    let mut allowed_sets: Vec<&HostSet> = cluster.allowed_sets.iter().collect();
+    sort_by_key(&mut allowed_sets, |set| set.len());
+    allowed_sets.truncate(MAX_ALLOWED_SETS);
+    for set in std::iter::once(None).chain(allowed_sets.into_iter().map(Some)) {
         for dimension in &cluster.dimensions {
-            add(largest(rooms, *dimension, set, failures));
+            add(largest_units(free, *dimension, set, failures));
         }
     }
-    for set in alike(rooms, failures) {
+    for set in identical_units(free, failures) {
         add(set);
     }
+    // If at most `failures` failure units can run a kind, let all of them fail.
     let mut seen: Interner<_> = Interner::default();
-    for lot in lots {
-        let kind = cluster.kind(lot.kind);
+    for batch in batches {
+        let kind = cluster.kind(batch.kind);
         // On empty hosts, anti-affinity excludes nothing.
-        if are_empty && !seen.insert((kind.least.demand, kind.least.allowed)) {
+        if hosts_are_empty && !seen.insert((kind.least.demand, kind.least.allowed)) {
             continue;
         }
-        let takes = |host: &HostIndex| rooms.accepts(&kind.least, *host);
-        let takers = (0..units.len()).filter(|unit| units[*unit].hosts.iter().any(takes));
-        let few: Vec<usize> = takers.take(failures.saturating_add(1)).collect();
-        if few.len() <= failures {
-            add(few);
+        let accepts = |host: &HostIndex| free.accepts(&kind.least, *host);
+        let accepting = (0..units.len()).filter(|unit| units[*unit].hosts.iter().any(accepts));
+        let accepting_units: Vec<usize> = accepting.take(failures.saturating_add(1)).collect();
+        if accepting_units.len() <= failures {
+            add(accepting_units);
         }
     }
     sets
 }
 
-/// The hosts of the `failures` failures that cost most of each dimension, and of as many alike of each capacity:
-/// the largest may be the only ones that some VMs have room on.
-pub(super) fn typical_losses(cluster: &Cluster, failures: usize) -> Vec<Vec<HostIndex>> {
-    let rooms = Rooms::empty(cluster, false);
+/// The hosts of the `failures` largest failure units in each dimension, and of as many identical
+/// units of each size. The latter are useful as spares, because some VMs may fit only on the
+/// largest hosts.
+pub(super) fn typical_failures(cluster: &Cluster, failures: usize) -> Vec<Vec<HostIndex>> {
+    let free = FreeCapacity::empty(cluster, false);
     let dimensions = cluster.dimensions.iter();
-    let largest = dimensions.map(|dimension| largest(&rooms, *dimension, None, failures));
-    let mut losses: Vec<Vec<HostIndex>> = Vec::new();
-    let alike = alike(&rooms, failures).into_iter();
-    for units in largest.chain(alike.filter(|units| units.len() <= failures)) {
+    let largest = dimensions.map(|dimension| largest_units(&free, *dimension, None, failures));
+    let mut sets: Vec<Vec<HostIndex>> = Vec::new();
+    let identical = identical_units(&free, failures).into_iter();
+    for units in largest.chain(identical.filter(|units| units.len() <= failures)) {
         let units = units.iter().map(|unit| &cluster.failure_units[*unit]);
         let hosts: Vec<HostIndex> = units.flat_map(|unit| &unit.hosts).copied().collect();
-        if !losses.contains(&hosts) {
-            losses.push(hosts);
+        if !sets.contains(&hosts) {
+            sets.push(hosts);
         }
     }
-    losses
+    sets
 }
 
-/// The failures that cost most of a dimension, among the hosts of a set: positions.
-fn largest(
-    rooms: &Rooms,
+/// The indices of the `failures` failure units with the most free capacity in `dimension`, counting
+/// only hosts in `set` if given.
+fn largest_units(
+    free: &FreeCapacity,
     dimension: Dimension,
     set: Option<&HostSet>,
     failures: usize,
 ) -> Vec<usize> {
-    let within = |host: &&HostIndex| set.is_none_or(|set| set.contains(**host));
-    let room = |unit: &FailureUnit| {
-        let hosts = unit.hosts.iter().filter(within);
-        let free = hosts.map(|host| rooms.free(*host)[dimension]);
-        free.fold(0, i64::saturating_add)
+    let is_in_set = |host: &&HostIndex| set.is_none_or(|set| set.contains(**host));
+    let unit_capacity = |unit: &FailureUnit| {
+        let hosts = unit.hosts.iter().filter(is_in_set);
+        let amounts = hosts.map(|host| free.on_host(*host)[dimension]);
+        amounts.fold(0, i64::saturating_add)
     };
-    let units = &rooms.cluster().failure_units;
+    let units = &free.cluster().failure_units;
     let mut sorted: Vec<usize> = (0..units.len())
-        .filter(|unit| units[*unit].hosts.iter().any(|host| within(&host)))
+        .filter(|unit| units[*unit].hosts.iter().any(|host| is_in_set(&host)))
         .collect();
     sort_by_key(&mut sorted, |unit| {
-        (std::cmp::Reverse(room(&units[*unit])), *unit)
+        (std::cmp::Reverse(unit_capacity(&units[*unit])), *unit)
     });
     sorted.truncate(failures);
     sorted
 }
 
-/// Losses of what is alike, for each capacity: on unlike hosts none is worse than all others.
-fn alike(rooms: &Rooms, failures: usize) -> Vec<Vec<usize>> {
-    let units = &rooms.cluster().failure_units;
-    let free = |unit: usize| units[unit].hosts.iter().map(|host| rooms.free(*host));
-    let mut alike: Vec<Vec<usize>> = Vec::new();
+/// For each distinct capacity, the indices of up to `failures` failure units that have it. With
+/// heterogeneous hosts, no single failure is the worst in every respect.
+fn identical_units(free: &FreeCapacity, failures: usize) -> Vec<Vec<usize>> {
+    let units = &free.cluster().failure_units;
+    let capacities = |unit: usize| units[unit].hosts.iter().map(|host| free.on_host(*host));
+    let mut groups: Vec<Vec<usize>> = Vec::new();
     for unit in 0..units.len() {
-        let known = alike.iter_mut().find(|set| free(set[0]).eq(free(unit)));
-        match known {
+        let existing = groups
+            .iter_mut()
+            .find(|set| capacities(set[0]).eq(capacities(unit)));
+        match existing {
             Some(set) if set.len() < failures => set.push(unit),
             Some(_) => {}
-            None => alike.push(vec![unit]),
+            None => groups.push(vec![unit]),
         }
     }
-    alike
+    groups
 }
 
-/// A set of exactly `size` positions that contains these, or all if there are fewer.
-fn complete(mut set: Vec<usize>, units: usize, size: usize) -> Vec<usize> {
-    let mut is_member = vec![false; units];
+/// Pads `set` with other indices below `unit_count`, until it has `size` entries or contains them
+/// all.
+fn pad_set(mut set: Vec<usize>, unit_count: usize, size: usize) -> Vec<usize> {
+    let mut is_member = vec![false; unit_count];
     set.iter().for_each(|unit| is_member[*unit] = true);
     let missing = size.saturating_sub(set.len());
-    set.extend((0..units).filter(|unit| !is_member[*unit]).take(missing));
+    set.extend(
+        (0..unit_count)
+            .filter(|unit| !is_member[*unit])
+            .take(missing),
+    );
     set
 }

@@ -5,46 +5,46 @@
 //! they agree on the remaining work.
 
 use crate::settings::Effort;
-use crate::survival::{Level, PlacementState, Verdict, level, slots, tests};
+use crate::survival::{Level, PlacementState, Verdict, level, slots, test_count};
 
-/// Most failure sets that are counted at once: those of three among twelve hosts are 220.
-const AT_ONCE: u64 = 300;
+/// Maximum number of failure sets for a quick result. Three failures among twelve hosts give 220.
+const MAX_QUICK_SETS: u64 = 300;
 
 /// Analyzes the undecided levels that are small enough for a quick result.
-pub fn count_small(situation: &PlacementState, levels: &mut Vec<Level>) {
+pub fn count_small(state: &PlacementState, levels: &mut Vec<Level>) {
     let mut from = 0;
-    while let Some(failures) = next(situation, levels, from) {
+    while let Some(failures) = next(state, levels, from) {
         from = failures + 1;
-        let total = tests(situation, failures);
-        if total > AT_ONCE && !slots::all_survive(situation, failures) {
+        let set_count = test_count(state, failures);
+        if set_count > MAX_QUICK_SETS && !slots::all_survive(state, failures) {
             return;
         }
-        // An answer that is open although every set was tested takes a deeper search.
-        if find(levels, failures).is_some_and(|level| level.tested == level.sets) {
+        // If every set was already tested, only a higher effort can decide the level.
+        if find_level(levels, failures).is_some_and(|level| level.tested == level.sets) {
             continue;
         }
         let effort = Effort {
-            sets: AT_ONCE,
+            sets: MAX_QUICK_SETS,
             ..Effort::INTERACTIVE
         };
-        put(levels, level(situation, failures, effort));
+        put(levels, level(state, failures, effort));
     }
 }
 
-/// Analyzes every undecided level. `tell` is called with each number of failures before its
-/// analysis, and with its level afterward.
+/// Analyzes every undecided level. `on_progress` receives each number of failures twice, with
+/// `None` before the analysis and with the level afterward.
 pub fn count(
-    situation: &PlacementState,
+    state: &PlacementState,
     levels: &mut Vec<Level>,
     effort: Effort,
-    tell: &mut dyn FnMut(u32, Option<&Level>),
+    on_progress: &mut dyn FnMut(u32, Option<&Level>),
 ) {
-    count_small(situation, levels);
+    count_small(state, levels);
     let mut from = 0;
-    while let Some(failures) = next(situation, levels, from) {
-        tell(failures, None);
-        let level = level(situation, failures, effort);
-        tell(failures, Some(&level));
+    while let Some(failures) = next(state, levels, from) {
+        on_progress(failures, None);
+        let level = level(state, failures, effort);
+        on_progress(failures, Some(&level));
         put(levels, level);
         from = failures + 1;
     }
@@ -52,36 +52,38 @@ pub fn count(
 
 /// The next number of failures, at least `from`, that is not fully analyzed. `None` if no work
 /// remains. Smaller numbers are not revisited.
-pub fn next(situation: &PlacementState, levels: &[Level], from: u32) -> Option<u32> {
-    let units = situation.cluster.failure_units.len() as u32;
-    let deepest = Effort::THOROUGH.failures.max(situation.cluster.failures);
-    for failures in 0..=units {
-        let known = find(levels, failures);
-        if failures >= from && !known.is_some_and(is_complete) {
+pub fn next(state: &PlacementState, levels: &[Level], from: u32) -> Option<u32> {
+    let unit_count = state.cluster.failure_units.len() as u32;
+    let min_depth = Effort::THOROUGH.failures.max(state.cluster.failures);
+    for failures in 0..=unit_count {
+        let existing = find_level(levels, failures);
+        if failures >= from && !existing.is_some_and(is_complete) {
             return Some(failures);
         }
-        if failures >= deepest && known.is_none_or(|level| level.verdict != Verdict::Survives) {
+        if failures >= min_depth && existing.is_none_or(|level| level.verdict != Verdict::Survives)
+        {
             return None;
         }
     }
     None
 }
 
-/// Puts a level in the place of the one with the same number of failures, or at the end.
+/// Replaces the level that has the same number of failures, or appends `level` if there is none.
 pub fn put(levels: &mut Vec<Level>, level: Level) {
-    let known = levels
+    let existing = levels
         .iter_mut()
-        .find(|known| known.failures == level.failures);
-    match known {
-        Some(known) => *known = level,
+        .find(|existing| existing.failures == level.failures);
+    match existing {
+        Some(existing) => *existing = level,
         None => levels.push(level),
     }
 }
 
-fn find(levels: &[Level], failures: u32) -> Option<&Level> {
+fn find_level(levels: &[Level], failures: u32) -> Option<&Level> {
     levels.iter().find(|level| level.failures == failures)
 }
 
+/// Whether every set of the level was tested and decided.
 fn is_complete(level: &Level) -> bool {
     level.tested == level.sets && level.survived + level.failed == level.tested
 }

@@ -11,53 +11,53 @@ use crate::survival::Verdict;
 /// State of quorum or storage after a failure, ordered from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Health {
-    /// It stays, whatever fails of what may fail.
+    /// Available in every case considered.
     Kept,
-    /// It stays only if what stands beside the hosts (a witness, a storage) is in a third place,
-    /// which the plan does not say.
+    /// Available only if the witness or external storage is outside the failed locations, which the
+    /// plan does not specify.
     IfElsewhere,
-    /// It does not stay in every case.
+    /// Unavailable in at least one case.
     Lost,
 }
 
 /// The state of both quorum and storage after a failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ClusterHealth {
-    /// The majority of the votes.
+    /// The state of quorum.
     pub votes: Health,
-    /// The data of the VMs.
+    /// The state of storage.
     pub data: Health,
 }
 
 /// The reason why a cluster stops.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Cause {
-    /// The votes that are left are no majority.
+    /// Quorum is lost.
     Votes,
-    /// The data are no longer served.
+    /// Storage is unavailable.
     Data,
 }
 
 impl Health {
-    /// The result that is certain if either case may occur.
+    /// The worse of two states.
     pub fn worse(self, other: Health) -> Health {
         self.max(other)
     }
 }
 
 impl ClusterHealth {
-    /// A cluster that nothing is taken from.
-    pub const FIRM: ClusterHealth = ClusterHealth {
+    /// Both quorum and storage are available.
+    pub const HEALTHY: ClusterHealth = ClusterHealth {
         votes: Health::Kept,
         data: Health::Kept,
     };
 
     /// The overall state, which is the worse of quorum and storage.
-    pub fn footing(self) -> Health {
+    pub fn overall(self) -> Health {
         self.votes.worse(self.data)
     }
 
-    /// The result that is certain if either case may occur.
+    /// The worse of two states, taken separately for quorum and storage.
     pub fn worse(self, other: ClusterHealth) -> ClusterHealth {
         ClusterHealth {
             votes: self.votes.worse(other.votes),
@@ -66,8 +66,8 @@ impl ClusterHealth {
     }
 
     /// Combines this state with a capacity verdict.
-    pub fn and(self, room: Verdict) -> Verdict {
-        match (self.footing(), room) {
+    pub fn and(self, capacity: Verdict) -> Verdict {
+        match (self.overall(), capacity) {
             (Health::Lost, _) | (_, Verdict::Fails) => Verdict::Fails,
             (Health::IfElsewhere, _) | (_, Verdict::Undecided) => Verdict::Undecided,
             (Health::Kept, Verdict::Survives) => Verdict::Survives,
@@ -76,9 +76,9 @@ impl ClusterHealth {
 
     /// The part that is or may be lost. Quorum comes first, because the cluster stops without it.
     pub fn cause(self) -> Option<Cause> {
-        match self.footing() {
+        match self.overall() {
             Health::Kept => None,
-            footing if self.votes == footing => Some(Cause::Votes),
+            overall if self.votes == overall => Some(Cause::Votes),
             _ => Some(Cause::Data),
         }
     }

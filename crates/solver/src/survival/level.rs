@@ -6,57 +6,57 @@ use super::{PlacementState, Sets};
 use crate::cluster::{AfterFailure, FailureOrder, HostIndex, UnitIndex};
 use crate::packing::bounds::{Reason, Shortage};
 
-/// The answer for one number of failures.
+/// The result for one number of failures.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Level {
-    /// How many hosts, or fault domains, fail: k.
+    /// The number of hosts or fault domains that fail (k).
     pub failures: u32,
-    /// How many sets of k there are; where they fail one after another, how many can be the
-    /// first.
+    /// The number of sets of k failures. For sequential failures, it is the number of possible
+    /// first failures.
     pub sets: u64,
-    /// How many of them were tested, or proved together.
+    /// The number of sets that were tested individually or covered by a common proof.
     pub tested: u64,
     /// Tested sets after which every VM is restarted.
     pub survived: u64,
-    /// Tested sets after which some VM certainly stays down.
+    /// Tested sets after which some VM is proved to stay down.
     pub failed: u64,
-    /// Yes, no or undecided.
+    /// Whether all sets are survived.
     pub verdict: Verdict,
-    /// The set that leaves most memory without a host, proved ones first. Of many that fail most are only counted,
-    /// if the sums of what is needed and what is left show no worse one.
+    /// The set that leaves the most memory unplaced, preferring proved failures to undecided sets.
+    /// If many sets fail, later ones are considered only if sum bounds show them to be worse.
     pub worst: Option<FailingSet>,
     /// Whether some set survives only because a soft anti-affinity rule is ignored.
     pub breaks_soft_exclusion: bool,
 }
 
-/// An answer that is proved, or the admission that there is none.
+/// Whether failures are survived. Both `Survives` and `Fails` are proved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
     /// Every set was tested and survived.
     Survives,
-    /// Some set certainly fails.
+    /// At least one set is proved to fail.
     Fails,
     /// Neither is proved.
     Undecided,
 }
 
-/// A set of hosts whose loss leaves VMs down.
+/// A set of hosts whose failure leaves VMs down.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct FailingSet {
     /// The hosts that fail.
     pub hosts: Vec<HostIndex>,
-    /// The VMs that stay down, the one to name first in front.
+    /// The units that stay down, starting with the one to report first.
     pub left_over: Vec<UnitIndex>,
     /// Memory of those VMs in KiB.
     pub left_over_memory: i64,
-    /// What the first of them lacks; `None`: no surviving host may run it.
+    /// The shortfall of the first unit, or `None` if no surviving host may run it.
     pub shortage: Option<Shortage>,
-    /// Why no arrangement exists; `None`: undecided.
+    /// The proof that no restart plan exists, or `None` if the set is undecided.
     pub reason: Option<Reason>,
 }
 
 impl FailingSet {
-    /// Hosts after whose loss nothing is known.
+    /// An undecided set without any details.
     pub(super) fn unknown(hosts: &[HostIndex]) -> FailingSet {
         FailingSet {
             hosts: hosts.to_vec(),
@@ -69,14 +69,14 @@ impl FailingSet {
 }
 
 impl Level {
-    pub(super) fn untested(situation: &PlacementState, failures: u32) -> Level {
-        let units = &situation.cluster.failure_units;
+    pub(super) fn untested(state: &PlacementState, failures: u32) -> Level {
+        let units = &state.cluster.failure_units;
         Level {
             failures,
-            sets: if is_sequence(situation, failures) {
+            sets: if is_sequential(state, failures) {
                 units.len() as u64
             } else {
-                Sets::of(units, failures as usize).total()
+                Sets::new(units, failures as usize).total()
             },
             tested: 0,
             survived: 0,
@@ -88,9 +88,10 @@ impl Level {
     }
 }
 
-/// Whether it matters that hosts fail one after another.
-pub(super) fn is_sequence(situation: &PlacementState, failures: u32) -> bool {
+/// Whether failures must be simulated in sequence. The order is irrelevant for a single failure, or
+/// if surviving VMs may be moved.
+pub(super) fn is_sequential(state: &PlacementState, failures: u32) -> bool {
     failures > 1
-        && situation.cluster.failure_order == FailureOrder::OneAfterAnother
-        && situation.cluster.after_failure == AfterFailure::RestartOnly
+        && state.cluster.failure_order == FailureOrder::OneAfterAnother
+        && state.cluster.after_failure == AfterFailure::RestartOnly
 }

@@ -6,70 +6,74 @@
 //! exception). If a set is not survived, neither is any superset.
 //!
 //! The plan specifies whether surviving VMs may be moved to free capacity ([`rearrange`]), and
-//! whether failures are simultaneous or sequential ([`sequence`]).
+//! whether failures are simultaneous or sequential ([`sequence`]). A [`Level`] is the result for
+//! one k.
+//!
+//! Invariant: "survives" covers every set, and "fails" has a proof for at least one. Anything else
+//! is undecided.
 
-mod at_once;
-mod broken;
 mod by_priority;
 pub mod deeper;
 mod health;
+mod initial_violations;
 mod level;
 mod outcome;
 mod prefix_cache;
 pub mod quorum;
 mod quorum_and_storage;
+mod simultaneous;
 mod vm_outcome;
 
+pub mod placement_state;
 pub(crate) mod rearrange;
 pub mod restart;
 mod rule_violators;
 mod sequence;
 mod sets;
-pub mod situation;
 mod slots;
 mod stays_down;
 pub mod storage;
 mod sums;
 
-use at_once::fail_at_once;
-use broken::{already_broken, broken_level};
 pub use health::{Cause, ClusterHealth, Health};
+use initial_violations::{initial_violation, level_with_violation};
 pub use level::{FailingSet, Level, Verdict};
 pub use outcome::FailureOutcome;
+pub use placement_state::PlacementState;
 #[doc(hidden)]
 pub use prefix_cache::PrefixCache;
 pub use quorum_and_storage::QuorumAndStorage;
 pub use rearrange::test;
 pub use restart::{LeftOver, Restart, Restarts};
-pub use situation::PlacementState;
+use simultaneous::test_simultaneous;
 pub use vm_outcome::{ShedVms, VmOutcome};
 
 use crate::cluster::HostIndex;
 pub use crate::settings::Effort;
-use level::is_sequence;
-use sequence::End;
+use level::is_sequential;
+use sequence::SequenceOutcome;
 #[doc(hidden)]
 pub use sets::{Sets, sizes};
-use stays_down::{decisive, describe, note_worst};
-use sums::Sums;
+use stays_down::{describe, record_if_worst, with_root_cause};
+use sums::CapacitySums;
 
-/// The levels for k = 0, 1, … until not everything survives, at least to `effort.failures`.
-pub fn levels(situation: &PlacementState, effort: Effort) -> Vec<Level> {
-    let units = situation.cluster.failure_units.len() as u32;
-    let mut levels = vec![level(situation, 0, effort)];
-    for failures in 1..=units {
+/// Analyzes k = 0, 1, … up to `effort.failures`, and beyond that while every set is survived.
+pub fn levels(state: &PlacementState, effort: Effort) -> Vec<Level> {
+    let unit_count = state.cluster.failure_units.len() as u32;
+    let mut levels = vec![level(state, 0, effort)];
+    for failures in 1..=unit_count {
         let all_survive = levels
             .last()
             .is_some_and(|level| level.verdict == Verdict::Survives);
         if failures > effort.failures && !all_survive {
             break;
         }
-        levels.push(level(situation, failures, effort));
+        levels.push(level(state, failures, effort));
     }
     levels
 }
 
-/// The answer for one number of failures.
+/// Analyzes one number of failures.
 ///
 /// ```
 /// use headroom::survival::{Verdict, level};
@@ -82,29 +86,31 @@ pub fn levels(situation: &PlacementState, effort: Effort) -> Vec<Level> {
 /// # use headroom::assess::assess;
 /// # use headroom::settings::Effort;
 /// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
-/// let any_one = level(&answers.situation(), 1, Effort::THOROUGH);
-/// assert_eq!((any_one.sets, any_one.verdict), (3, Verdict::Survives));
+/// let single_failure_verdict = level(&answers.situation(), 1, Effort::THOROUGH);
+/// assert_eq!((single_failure_verdict.sets, single_failure_verdict.verdict), (3, Verdict::Survives));
 /// # Ok::<(), &str>(())
 /// ```
-pub fn level(situation: &PlacementState, failures: u32, effort: Effort) -> Level {
-    if let Some(overfull) = already_broken(situation) {
-        return broken_level(situation, failures, overfull);
+pub fn level(state: &PlacementState, failures: u32, effort: Effort) -> Level {
+    if let Some(violation) = initial_violation(state) {
+        return level_with_violation(state, failures, violation);
     }
-    let mut level = Level::untested(situation, failures);
-    if situation.restarting.iter().all(Vec::is_empty) {
+    let mut level = Level::untested(state, failures);
+    if state.restarting.iter().all(Vec::is_empty) {
         // Nothing restarts, so nothing can stay down, whichever hosts fail.
         (level.tested, level.survived) = (level.sets, level.sets);
         level.verdict = Verdict::Survives;
         return level;
     }
-    if failures > 1 && slots::all_survive(situation, failures) {
+    if failures > 1 && slots::all_survive(state, failures) {
         (level.tested, level.survived) = (level.sets, level.sets);
-    } else if is_sequence(situation, failures) {
-        fail_one_after_another(situation, &mut level, effort);
+    } else if is_sequential(state, failures) {
+        test_sequential(state, &mut level, effort);
     } else {
-        fail_at_once(situation, &mut level, effort);
+        test_simultaneous(state, &mut level, effort);
     }
-    level.worst = level.worst.map(|worst| decisive(situation, worst, effort));
+    level.worst = level
+        .worst
+        .map(|worst| with_root_cause(state, worst, effort));
     level.verdict = if level.failed > 0 {
         Verdict::Fails
     } else if level.survived == level.sets {
@@ -115,86 +121,84 @@ pub fn level(situation: &PlacementState, failures: u32, effort: Effort) -> Level
     level
 }
 
-/// How many tests a level takes.
+/// The number of failure tests needed to analyze a level.
 #[doc(hidden)]
-pub fn tests(situation: &PlacementState, failures: u32) -> u64 {
-    let units = &situation.cluster.failure_units;
-    if is_sequence(situation, failures) {
-        sequence::tests(units.len(), failures)
+pub fn test_count(state: &PlacementState, failures: u32) -> u64 {
+    let units = &state.cluster.failure_units;
+    if is_sequential(state, failures) {
+        sequence::count_sequences(units.len(), failures)
     } else {
         let totals =
-            sizes(situation.cluster, failures).map(|size| Sets::of(units, size as usize).total());
+            sizes(state.cluster, failures).map(|size| Sets::new(units, size as usize).total());
         totals.fold(0, u64::saturating_add)
     }
 }
 
-/// Whether everything survives every loss of `failures` hosts, and no more than that: the first
-/// loss that it does not survive ends the search.
+/// Decides whether every failure of `failures` hosts is survived. It returns only the verdict, and
+/// so can stop at the first set that is not.
 #[doc(hidden)]
-pub fn survives(situation: &PlacementState, failures: u32, effort: Effort) -> Verdict {
-    let mut patience = TestBudget {
-        tests: u64::MAX,
-        failed: None,
+pub fn survives(state: &PlacementState, failures: u32, effort: Effort) -> Verdict {
+    let mut budget = TestBudget {
+        tests_left: u64::MAX,
+        last_failing: None,
     };
-    survives_with(situation, failures, effort, &mut patience)
+    survives_within(state, failures, effort, &mut budget)
 }
 
-/// What similar questions share, asked one after another.
+/// The remaining test budget and the last failing host set, shared across related checks.
 pub(crate) struct TestBudget {
-    /// Losses that may still be tested.
-    pub(crate) tests: u64,
-    /// The last loss that was not survived: it is tested first.
-    pub(crate) failed: Option<Vec<HostIndex>>,
+    /// The number of failure sets that may still be tested.
+    pub(crate) tests_left: u64,
+    /// The most recent set that was not proved survivable. The next check tests it first.
+    pub(crate) last_failing: Option<Vec<HostIndex>>,
 }
 
-/// What [`survives`] says, as long as there is patience.
-pub(crate) fn survives_with(
-    situation: &PlacementState,
+/// Like [`survives`], but returns `Undecided` when `budget` runs out.
+pub(crate) fn survives_within(
+    state: &PlacementState,
     failures: u32,
     effort: Effort,
-    patience: &mut TestBudget,
+    budget: &mut TestBudget,
 ) -> Verdict {
-    if failures > 1 && slots::all_survive(situation, failures) {
+    if failures > 1 && slots::all_survive(state, failures) {
         return Verdict::Survives;
     }
-    if is_sequence(situation, failures) || failures == 0 {
-        return level(situation, failures, effort).verdict;
+    if is_sequential(state, failures) || failures == 0 {
+        return level(state, failures, effort).verdict;
     }
-    let restarts_decide = situation.fixed.is_none();
-    let sums = Sums::of(situation);
-    let mut alike = rearrange::Alike::of(situation.cluster);
-    let mut beginnings = PrefixCache::of(situation);
-    for size in sizes(situation.cluster, failures) {
-        let sets = Sets::of(&situation.cluster.failure_units, size as usize);
-        if !alike.compares() && size > 1 && sets.total() > effort.sets {
+    let is_restart_only = state.fixed.is_none();
+    let sums = CapacitySums::new(state);
+    let mut equivalence = rearrange::EquivalentHosts::new(state.cluster);
+    let mut prefix_cache = PrefixCache::new(state);
+    for size in sizes(state.cluster, failures) {
+        let sets = Sets::new(&state.cluster.failure_units, size as usize);
+        if !equivalence.is_enabled() && size > 1 && sets.total() > effort.sets {
             return Verdict::Undecided;
         }
-        for failed in patience.failed.clone().into_iter().chain(sets) {
-            if failed
-                .iter()
-                .all(|host| situation.restarting[*host].is_empty())
+        for failed in budget.last_failing.clone().into_iter().chain(sets) {
+            if failed.iter().all(|host| state.restarting[*host].is_empty()) {
+                continue;
+            }
+            if is_restart_only && sums.memory_shortfall(&failed).is_some() {
+                budget.last_failing = Some(failed);
+                return Verdict::Fails;
+            }
+            if equivalence.tested() > effort.sets || budget.tests_left == 0 {
+                return Verdict::Undecided;
+            }
+            budget.tests_left -= 1;
+            if equivalence.is_known_to_fit(state, &failed) || prefix_cache.proves_survival(&failed)
             {
                 continue;
             }
-            if restarts_decide && sums.missing(&failed).is_some() {
-                patience.failed = Some(failed);
-                return Verdict::Fails;
-            }
-            if alike.tested() > effort.sets || patience.tests == 0 {
-                return Verdict::Undecided;
-            }
-            patience.tests -= 1;
-            if alike.is_known_to_fit(situation, &failed) || beginnings.survive(&failed) {
-                continue;
-            }
-            match alike.test(situation, &failed, effort) {
+            match equivalence.test(state, &failed, effort) {
                 Restart::Complete(_) => {}
                 Restart::Impossible(..) => {
-                    patience.failed = Some(failed);
+                    budget.last_failing = Some(failed);
                     return Verdict::Fails;
                 }
                 Restart::Undecided(_) => {
-                    patience.failed = Some(failed);
+                    budget.last_failing = Some(failed);
                     return Verdict::Undecided;
                 }
             }
@@ -203,38 +207,38 @@ pub(crate) fn survives_with(
     Verdict::Survives
 }
 
-/// Plays the failures that begin with each host, under the rules first and then without those
-/// that may be ignored.
-fn fail_one_after_another(situation: &PlacementState, level: &mut Level, effort: Effort) {
-    let units = &situation.cluster.failure_units;
-    let affordable = sequence::tests(units.len(), level.failures) <= effort.sets;
-    let mut at_once = Level::untested(situation, level.failures);
-    if !affordable {
-        // What cannot be survived at once cannot be survived one after another.
-        fail_at_once(situation, &mut at_once, effort);
-        if at_once.failed > 0 {
-            level.worst = at_once.worst;
+/// Simulates the failure sequences that start with each failure unit, and records the results in
+/// `level`. If any is not survived, it retries without soft anti-affinity.
+fn test_sequential(state: &PlacementState, level: &mut Level, effort: Effort) {
+    let units = &state.cluster.failure_units;
+    let is_within_budget = sequence::count_sequences(units.len(), level.failures) <= effort.sets;
+    let mut simultaneous = Level::untested(state, level.failures);
+    if !is_within_budget {
+        // A set that is not survived simultaneously is not survived sequentially either.
+        test_simultaneous(state, &mut simultaneous, effort);
+        if simultaneous.failed > 0 {
+            level.worst = simultaneous.worst;
             level.failed = 1;
             level.tested = 1;
         }
         return;
     }
-    for obeyed in [true, false] {
-        let Some(situation) = situation.under_rules(obeyed) else {
+    for obey_soft_rules in [true, false] {
+        let Some(state) = state.with_soft_rules(obey_soft_rules) else {
             return;
         };
         (level.tested, level.survived, level.failed) = (0, 0, 0);
         level.worst = None;
-        level.breaks_soft_exclusion = !obeyed;
-        for first in units {
+        level.breaks_soft_exclusion = !obey_soft_rules;
+        for first_failure in units {
             level.tested += 1;
-            match sequence::play(&situation, first, level.failures, effort) {
-                End::Survives => level.survived += 1,
-                End::Fails(set) => {
+            match sequence::evaluate(&state, first_failure, level.failures, effort) {
+                SequenceOutcome::Survives => level.survived += 1,
+                SequenceOutcome::Fails(set) => {
                     level.failed += 1;
-                    note_worst(level, set);
+                    record_if_worst(level, set);
                 }
-                End::Open(set) => note_worst(level, set),
+                SequenceOutcome::Undecided(set) => record_if_worst(level, set),
             }
         }
         if level.survived == level.sets {
@@ -245,53 +249,56 @@ fn fail_one_after_another(situation: &PlacementState, level: &mut Level, effort:
 
 /// The VMs that stay down when these hosts fail, or `None` if every VM restarts.
 pub fn failing_set(
-    situation: &PlacementState,
+    state: &PlacementState,
     hosts: Vec<HostIndex>,
     effort: Effort,
 ) -> Option<FailingSet> {
-    if let Some(overfull) = already_broken(situation) {
-        return Some(overfull);
+    if let Some(violation) = initial_violation(state) {
+        return Some(violation);
     }
-    match test(situation, &hosts, effort) {
+    match test(state, &hosts, effort) {
         Restart::Complete(_) => None,
-        Restart::Impossible(left, reason) => Some(describe(situation, hosts, left, Some(reason))),
-        Restart::Undecided(left) => Some(describe(situation, hosts, left, None)),
+        Restart::Impossible(left_over, reason) => {
+            Some(describe(state, hosts, left_over, Some(reason)))
+        }
+        Restart::Undecided(left_over) => Some(describe(state, hosts, left_over, None)),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Effort, PlacementState, TestBudget, Verdict, survives_with};
+    use super::{Effort, PlacementState, TestBudget, Verdict, survives_within};
     use crate::cluster::{HostIndex, Placement};
     use crate::model::{HostGroup, Plan, PlatformId, VmGroup, VmOverhead};
     use crate::units::Memory;
     use crate::validate;
 
-    /// 7 GiB have no room on two hosts of 10 GiB that carry 4 each: only the last of three losses is not survived.
+    /// Three hosts of 10 GiB run 4, 4 and 7 GiB, so only the failure of the last host is fatal. The
+    /// first check uses three of the four tests, and the second needs only one.
     #[test]
-    fn the_loss_that_decided_last_is_tested_first() {
+    fn tests_last_failing_set_first() {
         let mut plan = Plan::empty("", PlatformId::KvmPacemaker);
         plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
-        for (at, gib) in [4, 4, 7].into_iter().enumerate() {
-            let mut host = HostGroup::new(&format!("h{at}"), Memory::from_gib(10), 16);
+        for (index, gib) in [4, 4, 7].into_iter().enumerate() {
+            let mut host = HostGroup::new(&format!("h{index}"), Memory::from_gib(10), 16);
             host.reserve = Some(Memory::ZERO);
             plan.hosts.push(host);
-            let mut vm = VmGroup::new(&format!("v{at}"), Memory::from_gib(gib), 1);
-            vm.current_hosts = vec![format!("h{at}")];
+            let mut vm = VmGroup::new(&format!("v{index}"), Memory::from_gib(gib), 1);
+            vm.current_hosts = vec![format!("h{index}")];
             plan.vms.push(vm);
         }
         let Some(cluster) = validate::check(&plan).cluster else {
             unreachable!()
         };
         let placement = Placement::given(&cluster);
-        let situation = PlacementState::new(&cluster, &placement);
-        let mut patience = TestBudget {
-            tests: 4,
-            failed: None,
+        let state = PlacementState::new(&cluster, &placement);
+        let mut budget = TestBudget {
+            tests_left: 4,
+            last_failing: None,
         };
-        let mut ask = || survives_with(&situation, 1, Effort::INTERACTIVE, &mut patience);
-        assert_eq!([ask(), ask()], [Verdict::Fails; 2]);
-        assert_eq!(ask(), Verdict::Undecided);
-        assert_eq!(patience.failed, Some(vec![HostIndex(2)]));
+        let mut verdict = || survives_within(&state, 1, Effort::INTERACTIVE, &mut budget);
+        assert_eq!([verdict(), verdict()], [Verdict::Fails; 2]);
+        assert_eq!(verdict(), Verdict::Undecided);
+        assert_eq!(budget.last_failing, Some(vec![HostIndex(2)]));
     }
 }

@@ -1,17 +1,19 @@
 //! The outcome of one simultaneous failure: where each VM restarts, and which VMs stay down.
+//!
+//! Invariant: a restart plan is reported only if it passes the independent checker.
 
 use crate::base::sorting::{sort_by, sort_by_key};
-use crate::packing::{by_kind, take};
+use crate::packing::{queues_by_kind, take_units};
 
 use crate::audit::{self, Claimed};
 use crate::base::problem::Problem;
-use crate::cluster::{Claim, Cluster, HostIndex, Placement, Rooms, UnitIndex, VmIndex};
+use crate::cluster::{Claim, Cluster, FreeCapacity, HostIndex, Placement, UnitIndex, VmIndex};
 use crate::packing::bounds::Reason;
 use crate::packing::{Assignment, assign_units};
 use crate::settings::Effort;
-use crate::survival::by_priority::by_priority;
+use crate::survival::by_priority::restart_by_priority;
 use crate::survival::restart::{Restart, Restarts};
-use crate::survival::vm_outcome::of_vm;
+use crate::survival::vm_outcome::for_vm;
 use crate::survival::{
     self, ClusterHealth, Health, LeftOver, PlacementState, ShedVms, Verdict, VmOutcome,
 };
@@ -21,29 +23,30 @@ use crate::survival::{
 pub struct FailureOutcome {
     /// The hosts that failed.
     pub failed: Vec<HostIndex>,
-    /// The fault domain or site that failed as a whole, with whatever else stands there; `None`:
-    /// these hosts and nothing else.
+    /// The fault domain or site that failed as a whole, including any witness or storage in it.
+    /// `None` if only the hosts failed.
     pub domain: Option<String>,
-    /// Whether the cluster keeps its votes and its data: without them it stops, and nothing
-    /// restarts.
+    /// The health of quorum and storage. If either is lost, the cluster stops and nothing restarts.
     pub standing: ClusterHealth,
-    /// Whether there is room for everything that must restart, and whether that is proved.
+    /// Whether capacity suffices for all VMs that must restart.
     pub verdict: Verdict,
-    /// What becomes of each VM that the failure touches, by units: all that is told about VMs.
+    /// The outcome of each affected VM, ordered by unit. Reports about individual VMs use only this
+    /// list.
     pub fates: Vec<(VmIndex, VmOutcome)>,
-    /// Where there is room for each unit to restart; some may be missing.
+    /// The new host of each unit that can restart.
     pub restarts: Vec<(UnitIndex, HostIndex)>,
-    /// Units on surviving hosts that are moved to make room, and where to.
+    /// The new host of each surviving unit that is moved to free capacity.
     pub moves: Vec<(UnitIndex, HostIndex)>,
-    /// VMs that may stay down, and do: not restarted, or shut down to make room.
+    /// VMs that are not restarted or are shut down to free capacity, as the policy permits.
     pub shed: Vec<VmIndex>,
     /// Units that stay down.
     pub left_over: Vec<UnitIndex>,
-    /// What the best attempt lacked; `None`: nothing stays down.
+    /// The best incomplete attempt and its shortfall. `None` if every unit restarts or the plan is
+    /// withheld.
     pub lack: Option<LeftOver>,
-    /// Why no arrangement exists, if that is proved.
+    /// The proof that no restart plan exists, if there is one.
     pub reason: Option<Reason>,
-    /// That restarts were found which did not pass the independent checker, and are withheld.
+    /// The warning to show if a restart plan failed the independent checker and is withheld.
     pub withheld: Option<Box<Problem>>,
 }
 
@@ -51,31 +54,31 @@ impl FailureOutcome {
     /// The outcome when these hosts fail simultaneously with the given placement. The caller has
     /// already checked quorum and storage.
     #[doc(hidden)]
-    pub fn of(
+    pub fn simulate(
         cluster: &Cluster,
         placement: &Placement,
         failed: &[HostIndex],
-        standing: ClusterHealth,
+        health: ClusterHealth,
         effort: Effort,
     ) -> FailureOutcome {
         let state = PlacementState::new(cluster, placement);
-        FailureOutcome::in_state(&state, placement, failed, standing, effort)
+        FailureOutcome::simulate_in(&state, placement, failed, health, effort)
     }
 
-    /// The same for a placement that is already prepared.
+    /// Like [`FailureOutcome::simulate`], but reuses the prepared `state` of the placement.
     #[doc(hidden)]
-    pub fn in_state(
+    pub fn simulate_in(
         state: &PlacementState,
         placement: &Placement,
         failed: &[HostIndex],
-        standing: ClusterHealth,
+        health: ClusterHealth,
         effort: Effort,
     ) -> FailureOutcome {
         let cluster = state.cluster;
         let mut outcome = FailureOutcome {
             failed: failed.to_vec(),
             domain: None,
-            standing,
+            standing: health,
             verdict: Verdict::Survives,
             fates: Vec::new(),
             restarts: Vec::new(),
@@ -91,36 +94,36 @@ impl FailureOutcome {
             Restart::Complete(restarts) => {
                 breaks_soft_exclusion = restarts.breaks_soft_exclusion;
                 if restarts.rearranged {
-                    outcome.name_rearranged(cluster, placement, &restarts)
+                    outcome.assign_rearranged(cluster, placement, &restarts)
                 } else {
-                    let spread = by_priority(state, placement, failed);
-                    if spread.left_over.is_empty() {
-                        outcome.restarts = spread.restarts
+                    let prioritized = restart_by_priority(state, placement, failed);
+                    if prioritized.left_over.is_empty() {
+                        outcome.restarts = prioritized.restarts
                     } else {
-                        outcome.name_restarts(cluster, placement, &restarts.puts)
+                        outcome.assign_restarts(cluster, placement, &restarts.puts)
                     }
                 }
             }
-            Restart::Impossible(left, reason) => {
+            Restart::Impossible(attempt, reason) => {
                 outcome.verdict = Verdict::Fails;
-                let is_told = !matches!(reason, Reason::FitsNowhere { .. });
+                let order_matters = !matches!(reason, Reason::FitsNowhere { .. });
                 outcome.reason = Some(reason);
-                outcome.leave(cluster, placement, left);
-                outcome.start_by_priority(state, placement, is_told);
+                outcome.record_best_attempt(cluster, placement, attempt);
+                outcome.apply_priorities(state, placement, order_matters);
             }
-            Restart::Undecided(left) => {
+            Restart::Undecided(attempt) => {
                 outcome.verdict = Verdict::Undecided;
-                outcome.leave(cluster, placement, left);
-                outcome.start_by_priority(state, placement, true);
+                outcome.record_best_attempt(cluster, placement, attempt);
+                outcome.apply_priorities(state, placement, true);
             }
         }
-        outcome.shed(cluster, placement, breaks_soft_exclusion);
-        outcome.pass(cluster, placement);
-        outcome.decide(cluster, placement);
+        outcome.place_sheddable(cluster, placement, breaks_soft_exclusion);
+        outcome.withhold_if_invalid(cluster, placement);
+        outcome.record_vm_outcomes(cluster, placement);
         outcome
     }
 
-    /// Whether everything that must restart does, in a cluster that goes on.
+    /// The combined verdict on capacity, quorum and storage.
     pub fn overall(&self) -> Verdict {
         self.standing.and(self.verdict)
     }
@@ -136,8 +139,9 @@ impl FailureOutcome {
         }
     }
 
-    /// Withholds what the independent checker finds something wrong with.
-    fn pass(&mut self, cluster: &Cluster, placement: &Placement) {
+    /// Discards the restart plan and records a warning if the independent checker finds a
+    /// violation.
+    fn withhold_if_invalid(&mut self, cluster: &Cluster, placement: &Placement) {
         let Some(violation) = audit::restarts(cluster, placement, self.claimed())
             .into_iter()
             .next()
@@ -152,62 +156,71 @@ impl FailureOutcome {
         self.moves.clear();
         self.shed.clear();
         self.lack = None;
-        let restarting = cluster.unit_indices();
-        let lost = restarting
-            .filter(|unit| cluster.kind_of(*unit).restarts && self.is_lost(placement, *unit));
-        self.left_over = lost.collect();
+        let units = cluster.unit_indices();
+        let affected = units.filter(|unit| {
+            cluster.kind_of(*unit).restarts && self.is_on_failed_host(placement, *unit)
+        });
+        self.left_over = affected.collect();
     }
 
-    /// Names the best attempt and what it leaves over.
-    fn leave(&mut self, cluster: &Cluster, placement: &Placement, left: LeftOver) {
-        self.name_restarts(cluster, placement, &left.puts);
-        self.lack = Some(left);
+    /// Records the restarts and the unplaced units of an incomplete attempt.
+    fn record_best_attempt(&mut self, cluster: &Cluster, placement: &Placement, attempt: LeftOver) {
+        self.assign_restarts(cluster, placement, &attempt.puts);
+        self.lack = Some(attempt);
     }
 
-    /// What matters most restarts first, where that leaves something over as well.
-    fn start_by_priority(
+    /// Replaces an incomplete plan with restarts in priority order, if priorities differ and that
+    /// plan is incomplete too.
+    fn apply_priorities(
         &mut self,
-        situation: &PlacementState,
+        state: &PlacementState,
         placement: &Placement,
-        is_told: bool,
+        order_matters: bool,
     ) {
-        if !is_told || situation.fixed.is_some() {
+        if !order_matters || state.fixed.is_some() {
             return;
         }
-        let found = by_priority(situation, placement, &self.failed);
-        if found.are_told_apart && !found.left_over.is_empty() {
-            self.restarts = found.restarts;
-            self.left_over = found.left_over;
+        let prioritized = restart_by_priority(state, placement, &self.failed);
+        if prioritized.priorities_differ && !prioritized.left_over.is_empty() {
+            self.restarts = prioritized.restarts;
+            self.left_over = prioritized.left_over;
             sort_by(&mut self.left_over, Ord::cmp);
         }
     }
 
-    fn is_lost(&self, placement: &Placement, unit: UnitIndex) -> bool {
+    fn is_on_failed_host(&self, placement: &Placement, unit: UnitIndex) -> bool {
         let host = placement.host_of(unit);
         host.is_some_and(|host| self.failed.contains(&host))
     }
 
-    /// Which unit of the failed hosts restarts where, and which stays down.
-    fn name_restarts(&mut self, cluster: &Cluster, placement: &Placement, puts: &[Assignment]) {
-        let lost = cluster
-            .unit_indices()
-            .filter(|unit| cluster.kind_of(*unit).restarts && self.is_lost(placement, *unit));
-        let mut waiting = by_kind(cluster, lost);
-        for put in puts {
-            let restarted = take(&mut waiting, *put).map(|unit| (unit, put.host));
+    /// Distributes the units of the failed hosts over `assignments`. The remaining units stay down.
+    fn assign_restarts(
+        &mut self,
+        cluster: &Cluster,
+        placement: &Placement,
+        assignments: &[Assignment],
+    ) {
+        let affected = cluster.unit_indices().filter(|unit| {
+            cluster.kind_of(*unit).restarts && self.is_on_failed_host(placement, *unit)
+        });
+        let mut queues = queues_by_kind(cluster, affected);
+        for assignment in assignments {
+            let restarted =
+                take_units(&mut queues, *assignment).map(|unit| (unit, assignment.host));
             self.restarts.extend(restarted);
         }
         sort_by(&mut self.restarts, Ord::cmp);
-        self.left_over = waiting.into_iter().flatten().collect();
+        self.left_over = queues.into_iter().flatten().collect();
         sort_by(&mut self.left_over, Ord::cmp);
     }
 
-    /// Which unit goes where if survivors may be moved: as many as possible stay.
-    fn name_rearranged(&mut self, cluster: &Cluster, placement: &Placement, restarts: &Restarts) {
+    /// Derives the restarts and moves of a rearrangement, leaving as many units as possible on
+    /// their hosts.
+    fn assign_rearranged(&mut self, cluster: &Cluster, placement: &Placement, restarts: &Restarts) {
         let units: Vec<UnitIndex> = cluster
             .unit_indices()
             .filter(|unit| {
-                if self.is_lost(placement, *unit) {
+                if self.is_on_failed_host(placement, *unit) {
                     cluster.kind_of(*unit).restarts
                 } else {
                     cluster.is_movable(cluster.unit(*unit).kind)
@@ -217,16 +230,18 @@ impl FailureOutcome {
         let home = |unit| placement.host_of(unit);
         let kind = |unit: UnitIndex| {
             let kind = cluster.unit(unit).kind;
-            if self.is_lost(placement, unit) || restarts.moved_as_restarted {
+            if self.is_on_failed_host(placement, unit) || restarts.moved_as_restarted {
                 kind
             } else {
-                cluster.moved_as(kind)
+                cluster.migration_kind(kind)
             }
         };
-        let arranged = assign_units(cluster, &restarts.puts, units.clone(), kind, home);
+        let rearranged = assign_units(cluster, &restarts.puts, units.clone(), kind, home);
         for unit in units {
-            match arranged.host_of(unit) {
-                Some(host) if self.is_lost(placement, unit) => self.restarts.push((unit, host)),
+            match rearranged.host_of(unit) {
+                Some(host) if self.is_on_failed_host(placement, unit) => {
+                    self.restarts.push((unit, host))
+                }
                 Some(host) if home(unit) != Some(host) => self.moves.push((unit, host)),
                 Some(_) => {}
                 None => self.left_over.push(unit),
@@ -234,28 +249,37 @@ impl FailureOutcome {
         }
     }
 
-    /// Finds out which of the VMs that may stay down need not: one after another, the more
-    /// important first, each keeps running or restarts where there is still room. None is shut down
-    /// for one that is no more important.
-    fn shed(&mut self, cluster: &Cluster, placement: &Placement, ignore_exclusions: bool) {
+    /// Keeps or restarts each sheddable VM that still fits, and adds the others to `shed`.
+    ///
+    /// VMs are taken by priority, and running VMs first within a priority. A VM is therefore shut
+    /// down only for a more important one.
+    fn place_sheddable(
+        &mut self,
+        cluster: &Cluster,
+        placement: &Placement,
+        ignore_exclusions: bool,
+    ) {
         if !cluster.sheds() || self.failed.is_empty() {
             return;
         }
         let mut hosts = placement.0.clone();
         for unit in cluster.unit_indices() {
-            if self.is_lost(placement, unit) {
+            if self.is_on_failed_host(placement, unit) {
                 hosts[unit] = None;
             }
         }
         for (unit, host) in self.restarts.iter().chain(&self.moves) {
             hosts[*unit] = Some(*host);
         }
-        let mut rooms = Rooms::empty(cluster, !ignore_exclusions).after_loss_of(&self.failed);
+        let mut free =
+            FreeCapacity::empty(cluster, !ignore_exclusions).after_failure_of(&self.failed);
         for unit in cluster.unit_indices() {
             let kind = cluster.kind_of(unit);
             match hosts[unit] {
-                Some(host) if self.is_lost(placement, unit) => rooms.put(&kind.restart, host, 1),
-                Some(host) => rooms.put(&kind.kept, host, 1),
+                Some(host) if self.is_on_failed_host(placement, unit) => {
+                    free.put(&kind.restart, host, 1)
+                }
+                Some(host) => free.put(&kind.kept, host, 1),
                 None => {}
             }
         }
@@ -263,31 +287,37 @@ impl FailureOutcome {
         let mut vms: Vec<VmIndex> = indices.filter(|vm| cluster.vms[*vm].sheddable).collect();
         sort_by_key(&mut vms, |vm| {
             let entry = &cluster.vms[*vm];
-            let is_down = entry.unit.is_some_and(|unit| self.is_lost(placement, unit));
+            let is_down = entry
+                .unit
+                .is_some_and(|unit| self.is_on_failed_host(placement, unit));
             (entry.priority, is_down, *vm)
         });
         for index in vms {
             let vm = &cluster.vms[index];
             let Some(unit) = vm.unit else { continue };
-            let lost = self.is_lost(placement, unit);
-            if (lost && !vm.restarts_if_room) || placement.host_of(unit).is_none() {
+            let host_failed = self.is_on_failed_host(placement, unit);
+            if (host_failed && !vm.restarts_if_room) || placement.host_of(unit).is_none() {
                 continue;
             }
             let claim = Claim {
-                demand: if lost { vm.to_restart } else { vm.claim.demand },
+                demand: if host_failed {
+                    vm.to_restart
+                } else {
+                    vm.claim.demand
+                },
                 ..vm.claim.clone()
             };
-            let takes = |host: &HostIndex| rooms.accepts(&claim, *host);
+            let accepts = |host: &HostIndex| free.accepts(&claim, *host);
             let host = match hosts[unit] {
-                Some(host) => Some(host).filter(takes),
-                // It shares a host with VMs that stay down.
+                Some(host) => Some(host).filter(accepts),
+                // The VM must share a host with VMs that stay down.
                 None if self.left_over.contains(&unit) => None,
-                None => rooms.open_hosts().find(takes),
+                None => free.open_hosts().find(accepts),
             };
             match host {
                 Some(host) => {
-                    rooms.put(&claim, host, 1);
-                    if lost && hosts[unit].is_none() {
+                    free.put(&claim, host, 1);
+                    if host_failed && hosts[unit].is_none() {
                         self.restarts.push((unit, host));
                         hosts[unit] = Some(host);
                     }
@@ -299,15 +329,18 @@ impl FailureOutcome {
         sort_by(&mut self.shed, Ord::cmp);
     }
 
-    /// The VMs that this becomes of.
-    pub fn vms(&self, fate: VmOutcome) -> impl Iterator<Item = VmIndex> + '_ {
-        let alike = self.fates.iter().filter(move |(_, other)| *other == fate);
-        alike.map(|(vm, _)| *vm)
+    /// The VMs that have the given outcome.
+    pub fn vms(&self, outcome: VmOutcome) -> impl Iterator<Item = VmIndex> + '_ {
+        let matching = self
+            .fates
+            .iter()
+            .filter(move |(_, other)| *other == outcome);
+        matching.map(|(vm, _)| *vm)
     }
 
     /// The VMs that restart, each with its new host.
     pub fn restarted(&self) -> impl Iterator<Item = (VmIndex, HostIndex)> + '_ {
-        self.fates.iter().filter_map(|(vm, fate)| match fate {
+        self.fates.iter().filter_map(|(vm, outcome)| match outcome {
             VmOutcome::Restarts(host) => Some((*vm, *host)),
             _ => None,
         })
@@ -315,7 +348,7 @@ impl FailureOutcome {
 
     /// The VMs that are moved to free capacity, each with its new host.
     pub fn moved(&self) -> impl Iterator<Item = (VmIndex, HostIndex)> + '_ {
-        self.fates.iter().filter_map(|(vm, fate)| match fate {
+        self.fates.iter().filter_map(|(vm, outcome)| match outcome {
             VmOutcome::Moves(host) => Some((*vm, *host)),
             _ => None,
         })
@@ -331,35 +364,35 @@ impl FailureOutcome {
 
     /// Whether the cluster stops, so that no VM runs.
     pub fn stops(&self) -> bool {
-        self.standing.footing() == Health::Lost
+        self.standing.overall() == Health::Lost
     }
 
-    /// Decides about each VM, once it is known what has room.
-    fn decide(&mut self, cluster: &Cluster, placement: &Placement) {
-        let mut places: Vec<Option<HostIndex>> = vec![None; cluster.units.len()];
+    /// Derives the outcome of each affected VM from the restarts, moves and shed VMs.
+    fn record_vm_outcomes(&mut self, cluster: &Cluster, placement: &Placement) {
+        let mut targets: Vec<Option<HostIndex>> = vec![None; cluster.units.len()];
         for (unit, host) in self.restarts.iter().chain(&self.moves) {
-            places[*unit] = Some(*host);
+            targets[*unit] = Some(*host);
         }
-        let mut fates = Vec::new();
+        let mut outcomes = Vec::new();
         let affects_others = self.stops() || !self.shed.is_empty();
         for unit in cluster.unit_indices() {
             let Some(home) = placement.host_of(unit) else {
                 continue;
             };
-            let is_lost = self.failed.contains(&home);
-            if !is_lost && !affects_others && places[unit].is_none() {
+            let host_failed = self.failed.contains(&home);
+            if !host_failed && !affects_others && targets[unit].is_none() {
                 continue;
             }
             for index in &cluster.unit(unit).vms {
                 let is_shed = self.shed.binary_search(index).is_ok();
-                let fate = if self.stops() {
+                let outcome = if self.stops() {
                     Some(VmOutcome::Stops)
                 } else {
-                    of_vm(&cluster.vms[*index], is_lost, is_shed, places[unit])
+                    for_vm(&cluster.vms[*index], host_failed, is_shed, targets[unit])
                 };
-                fates.extend(fate.map(|fate| (*index, fate)));
+                outcomes.extend(outcome.map(|outcome| (*index, outcome)));
             }
         }
-        self.fates = fates;
+        self.fates = outcomes;
     }
 }

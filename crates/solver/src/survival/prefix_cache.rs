@@ -2,238 +2,265 @@
 //!
 //! The state after a prefix has its VMs restarted on the other hosts. If the VMs of one more host
 //! then fit without moving anything else, the whole set is survived. Sets are enumerated so that
-//! most share a prefix with the previous one, and so need the restarts of only one host. This can
-//! prove survival, never failure.
+//! most share a prefix with the previous one, and so need the restarts of only one host.
 //!
-//! Two states are kept. One concentrates free capacity on a few hosts, which large VMs need. The
-//! other spreads it, which suits VMs that may run on few hosts.
+//! A *chain* has the state after each host of the prefix, and two chains are kept. Chain 0 (best
+//! fit) concentrates free capacity on a few hosts, which large VMs need. Chain 1 (emptiest host)
+//! spreads it, which suits VMs that may run on few hosts.
+//!
+//! Invariant: the cache can prove survival, but never failure.
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
 
-use crate::cluster::{HostIndex, Rooms};
-use crate::packing::{Assignment, Batch, Fit, Need, Order, Weights, fit_in_turn, pack_all};
+use crate::cluster::{FreeCapacity, HostIndex};
+use crate::packing::{Assignment, Batch, Fit, Need, Order, Weights, fit_round_robin, pack_all};
 use crate::survival::PlacementState;
 use crate::survival::rearrange::order_matters;
 
-/// How a loss is tried, what takes least first.
-const WAYS: [(Start, Rule); 9] = [
-    (Start::Chain(0), Rule::InTurn(1)),
-    (Start::Today, Rule::InTurn(1)),
-    (Start::Chain(0), Rule::InTurn(3)),
-    (Start::Chain(0), Rule::By(Fit::Best)),
-    (Start::Today, Rule::InTurn(2)),
-    (Start::Chain(0), Rule::By(Fit::DotProduct)),
-    (Start::Chain(1), Rule::By(Fit::Emptiest)),
-    (Start::Chain(1), Rule::By(Fit::Best)),
-    (Start::Today, Rule::By(Fit::Emptiest)),
+/// The strategies for restarting the VMs of a failure set, cheapest first.
+const STRATEGIES: [(StartState, Heuristic); 9] = [
+    (StartState::Chain(0), Heuristic::RoundRobin(1)),
+    (StartState::Initial, Heuristic::RoundRobin(1)),
+    (StartState::Chain(0), Heuristic::RoundRobin(3)),
+    (StartState::Chain(0), Heuristic::Greedy(Fit::Best)),
+    (StartState::Initial, Heuristic::RoundRobin(2)),
+    (StartState::Chain(0), Heuristic::Greedy(Fit::DotProduct)),
+    (StartState::Chain(1), Heuristic::Greedy(Fit::Emptiest)),
+    (StartState::Chain(1), Heuristic::Greedy(Fit::Best)),
+    (StartState::Initial, Heuristic::Greedy(Fit::Emptiest)),
 ];
 
-/// A way that has failed so often in a row waits for all others, and is first again once in `PAUSE` losses:
-/// similar questions have similar answers.
-const MISSES: u32 = 3;
-const PAUSE: u32 = 32;
+/// After this many consecutive misses, a strategy runs after the others, because similar sets tend
+/// to need the same strategy.
+const MAX_MISSES: u32 = 3;
+/// A demoted strategy regains its position once per this many misses.
+const RETRY_INTERVAL: u32 = 32;
 
-/// From which state VMs restart.
+/// The state from which a strategy restarts VMs.
 #[derive(Clone, Copy)]
-enum Start {
-    /// Those of the last host, after the others as this chain has them.
+enum StartState {
+    /// Restarts only the VMs of the last host, from the end of the chain with this index.
     Chain(usize),
-    /// Those of all hosts together: then no small VM of one takes the room that a large one of another needs.
-    Today,
+    /// Restarts the VMs of all failed hosts together, so that small VMs of one host do not take
+    /// capacity that a large VM of another needs.
+    Initial,
 }
 
-/// Where they go.
+/// The heuristic that chooses a host for each restarting unit.
 #[derive(Clone, Copy)]
-enum Rule {
-    /// To the emptiest of so many next hosts.
-    InTurn(usize),
-    By(Fit),
+enum Heuristic {
+    /// The emptiest of the next n accepting hosts.
+    RoundRobin(usize),
+    Greedy(Fit),
 }
 
-/// The states after the first losses of the set that was asked about last.
+/// The restart states for the prefix of the most recently tested failure set.
 #[doc(hidden)]
 pub struct PrefixCache<'a> {
-    today: Today<'a>,
-    /// Whether that all restart is enough.
-    applies: bool,
+    initial: InitialState<'a>,
+    /// Whether a complete restart plan proves survival. It does not if the order of failures
+    /// matters.
+    is_applicable: bool,
     chains: [Chain<'a>; 2],
-    together: Together,
-    /// For each way, how many losses it has not survived since it last did.
-    misses: [u32; WAYS.len()],
+    prefix_batches: PrefixBatches,
+    /// For each strategy, the number of sets that a later strategy solved since its own last
+    /// success.
+    misses: [u32; STRATEGIES.len()],
 }
 
-/// What runs where before anything is lost.
-struct Today<'a> {
-    situation: &'a PlacementState<'a>,
-    /// What restarts from each host, the largest first: sorted once, when it is asked for.
+/// The placement before any failure.
+struct InitialState<'a> {
+    state: &'a PlacementState<'a>,
+    /// The restartable batches of each host, largest first, sorted on first use.
     sorted: Vec<OnceCell<Vec<Batch>>>,
 }
 
-/// What restarts from the hosts with which a set began, the largest first.
+/// The merged restartable batches of the hosts in a prefix, largest first.
 #[derive(Default)]
-struct Together {
+struct PrefixBatches {
     hosts: Vec<HostIndex>,
-    lots: Vec<Batch>,
+    batches: Vec<Batch>,
 }
 
-/// The states after one loss more and more; restarts go by the first of the rules that finds room for all.
+/// The states after each successive failure of a prefix.
 struct Chain<'a> {
+    /// The rules to try in order, until one restarts all VMs of a host.
     rules: [Fit; 2],
-    after: Vec<(HostIndex, Option<State<'a>>)>,
+    /// Each failed host with the resulting state, or `None` once a restart has not succeeded.
+    steps: Vec<(HostIndex, Option<ChainState<'a>>)>,
 }
 
-/// What is left after some hosts were lost, and where the VMs of the last one went.
-struct State<'a> {
-    rooms: Rooms<'a>,
+/// The free capacity after some failures, and the restarts for the last failed host.
+struct ChainState<'a> {
+    free: FreeCapacity<'a>,
     restarts: Vec<Assignment>,
 }
 
 impl<'a> PrefixCache<'a> {
     #[doc(hidden)]
-    pub fn of(situation: &'a PlacementState<'a>) -> PrefixCache<'a> {
-        let by = |rules| Chain {
+    pub fn new(state: &'a PlacementState<'a>) -> PrefixCache<'a> {
+        let new_chain = |rules| Chain {
             rules,
-            after: Vec::new(),
+            steps: Vec::new(),
         };
         PrefixCache {
-            today: Today {
-                situation,
-                sorted: vec![OnceCell::new(); situation.restarting.len()],
+            initial: InitialState {
+                state,
+                sorted: vec![OnceCell::new(); state.restarting.len()],
             },
-            applies: !order_matters(situation.cluster),
+            is_applicable: !order_matters(state.cluster),
             chains: [
-                by([Fit::Best, Fit::DotProduct]),
-                by([Fit::Emptiest, Fit::Best]),
+                new_chain([Fit::Best, Fit::DotProduct]),
+                new_chain([Fit::Emptiest, Fit::Best]),
             ],
-            together: Together::default(),
-            misses: [0; WAYS.len()],
+            prefix_batches: PrefixBatches::default(),
+            misses: [0; STRATEGIES.len()],
         }
     }
 
-    /// Whether everything certainly restarts after the loss of these hosts, no rule being ignored.
+    /// Whether some strategy restarts all VMs of the `failed` hosts under all rules, including soft
+    /// ones. `false` proves nothing.
     #[doc(hidden)]
-    pub fn survive(&mut self, failed: &[HostIndex]) -> bool {
-        let Some((last, first)) = failed.split_last().filter(|_| self.applies) else {
+    pub fn proves_survival(&mut self, failed: &[HostIndex]) -> bool {
+        let Some((last, prefix)) = failed.split_last().filter(|_| self.is_applicable) else {
             return false;
         };
-        let is_first = |misses: u32| misses < MISSES || misses.is_multiple_of(PAUSE);
-        let are_first = self.misses.map(is_first);
-        let ways = |first: bool| (0..WAYS.len()).filter(move |way| are_first[*way] == first);
-        let today = &self.today;
-        let together = OnceCell::new();
-        let found = ways(true).chain(ways(false)).find(|way| {
-            let (start, rule) = WAYS[*way];
-            let (rooms, lots) = match start {
-                Start::Chain(chain) => {
+        let is_preferred =
+            |misses: u32| misses < MAX_MISSES || misses.is_multiple_of(RETRY_INTERVAL);
+        let preferred_flags = self.misses.map(is_preferred);
+        let strategies = |preferred: bool| {
+            (0..STRATEGIES.len()).filter(move |strategy| preferred_flags[*strategy] == preferred)
+        };
+        let initial = &self.initial;
+        let all_batches = OnceCell::new();
+        let successful = strategies(true).chain(strategies(false)).find(|strategy| {
+            let (start, heuristic) = STRATEGIES[*strategy];
+            let (free, batches) = match start {
+                StartState::Chain(chain) => {
                     let chain = &mut self.chains[chain];
-                    chain.begin(today, first);
-                    let rooms = chain.rooms_without(today, *last);
-                    (rooms, chain.restarting(today, *last))
+                    chain.advance_to(initial, prefix);
+                    let free = chain.free_after(initial, *last);
+                    (free, chain.restarting(initial, *last))
                 }
-                // Chains begin there.
-                Start::Today if first.is_empty() => return false,
-                Start::Today => {
-                    let rooms = today.situation.after.obeyed.after_loss_of(failed);
-                    let lots = together.get_or_init(|| self.together.of(today, first, *last));
-                    (Some(rooms), Cow::Borrowed(lots.as_slice()))
+                // With an empty prefix, the chains already start from the initial state.
+                StartState::Initial if prefix.is_empty() => return false,
+                StartState::Initial => {
+                    let free = initial.state.after.obeyed.after_failure_of(failed);
+                    let batches = all_batches
+                        .get_or_init(|| self.prefix_batches.with_last(initial, prefix, *last));
+                    (Some(free), Cow::Borrowed(batches.as_slice()))
                 }
             };
-            rooms.is_some_and(|rooms| rule.finds_room(rooms, &today.situation.weights, &lots))
+            free.is_some_and(|free| heuristic.packs_all(free, &initial.state.weights, &batches))
         });
-        if let Some(found) = found {
-            for misses in &mut self.misses[..found] {
+        if let Some(successful) = successful {
+            for misses in &mut self.misses[..successful] {
                 *misses = misses.wrapping_add(1);
             }
-            self.misses[found] = 0;
+            self.misses[successful] = 0;
         }
-        found.is_some()
+        successful.is_some()
     }
 }
 
-impl Rule {
-    fn finds_room(self, mut rooms: Rooms, weights: &Weights, lots: &[Batch]) -> bool {
+impl Heuristic {
+    fn packs_all(self, mut free: FreeCapacity, weights: &Weights, batches: &[Batch]) -> bool {
         let need = Need::Restart;
         match self {
-            Rule::InTurn(choices) => fit_in_turn(&mut rooms, weights, lots, (need, choices)),
-            Rule::By(fit) => pack_all(&mut rooms, weights, lots, (need, fit)).is_some(),
+            Heuristic::RoundRobin(choices) => {
+                fit_round_robin(&mut free, weights, batches, (need, choices))
+            }
+            Heuristic::Greedy(fit) => pack_all(&mut free, weights, batches, (need, fit)).is_some(),
         }
     }
 }
 
-impl Today<'_> {
+impl InitialState<'_> {
     fn restarting(&self, host: HostIndex) -> &[Batch] {
         self.sorted[host].get_or_init(|| {
-            let mut lots = self.situation.restarting[host].clone();
-            self.situation.ranks.sort(Order::Largest, &mut lots);
-            lots
+            let mut batches = self.state.restarting[host].clone();
+            self.state.ranks.sort(Order::Largest, &mut batches);
+            batches
         })
     }
 
-    /// Lots that are sorted, and those of one more host: the largest first.
-    fn restarting_beside(&self, lots: &[Batch], host: HostIndex) -> Vec<Batch> {
-        let ranks = &self.situation.ranks;
-        ranks.merged(Order::Largest, lots, self.restarting(host))
+    /// Merges the restartable batches of `host` into the sorted `batches`, largest first.
+    fn merge_restarting(&self, batches: &[Batch], host: HostIndex) -> Vec<Batch> {
+        let ranks = &self.state.ranks;
+        ranks.merged(Order::Largest, batches, self.restarting(host))
     }
 }
 
-impl Together {
-    /// What restarts from the first hosts and the last one, the largest first.
-    fn of(&mut self, today: &Today, first: &[HostIndex], last: HostIndex) -> Vec<Batch> {
-        if self.hosts != first {
-            self.hosts = first.to_vec();
-            self.lots.clear();
-            for host in first {
-                self.lots = today.restarting_beside(&self.lots, *host);
+impl PrefixBatches {
+    /// The restartable batches of `prefix` and `last`, largest first. The part for the prefix is
+    /// cached.
+    fn with_last(
+        &mut self,
+        initial: &InitialState,
+        prefix: &[HostIndex],
+        last: HostIndex,
+    ) -> Vec<Batch> {
+        if self.hosts != prefix {
+            self.hosts = prefix.to_vec();
+            self.batches.clear();
+            for host in prefix {
+                self.batches = initial.merge_restarting(&self.batches, *host);
             }
         }
-        today.restarting_beside(&self.lots, last)
+        initial.merge_restarting(&self.batches, last)
     }
 }
 
 impl<'a> Chain<'a> {
-    /// Goes on from what the last set and this one have in common.
-    fn begin(&mut self, today: &Today<'a>, first: &[HostIndex]) {
-        let known = self.after.iter().zip(first);
-        let common = known.take_while(|(after, host)| after.0 == **host).count();
-        self.after.truncate(common);
-        for host in &first[common..] {
+    /// Updates the chain to `prefix`, reusing the steps that it shares with the previous prefix.
+    fn advance_to(&mut self, initial: &InitialState<'a>, prefix: &[HostIndex]) {
+        let pairs = self.steps.iter().zip(prefix);
+        let common_len = pairs.take_while(|(step, host)| step.0 == **host).count();
+        self.steps.truncate(common_len);
+        for host in &prefix[common_len..] {
             let mut rules = self.rules.iter();
-            let state = rules.find_map(|rule| self.lose(today, *host, *rule));
-            self.after.push((*host, state));
+            let state = rules.find_map(|rule| self.fail_host(initial, *host, *rule));
+            self.steps.push((*host, state));
         }
     }
 
-    /// What a host carries by now, the largest first.
-    fn restarting<'t>(&self, today: &'t Today<'a>, host: HostIndex) -> Cow<'t, [Batch]> {
-        let mut lots = Cow::Borrowed(today.restarting(host));
-        let states = self.after.iter().flat_map(|(_, state)| state);
-        for put in states.flat_map(|state| &state.restarts) {
-            if put.host == host {
-                let (kind, count) = (put.kind, put.count);
-                lots.to_mut().push(Batch { kind, count });
+    /// The restartable batches on `host`, including those that earlier steps restarted there,
+    /// largest first.
+    fn restarting<'t>(&self, initial: &'t InitialState<'a>, host: HostIndex) -> Cow<'t, [Batch]> {
+        let mut batches = Cow::Borrowed(initial.restarting(host));
+        let states = self.steps.iter().flat_map(|(_, state)| state);
+        for assignment in states.flat_map(|state| &state.restarts) {
+            if assignment.host == host {
+                let (kind, count) = (assignment.kind, assignment.count);
+                batches.to_mut().push(Batch { kind, count });
             }
         }
-        if let Cow::Owned(lots) = &mut lots {
-            today.situation.ranks.sort(Order::Largest, lots);
+        if let Cow::Owned(batches) = &mut batches {
+            initial.state.ranks.sort(Order::Largest, batches);
         }
-        lots
+        batches
     }
 
-    /// The rooms after one more loss; `None`: the ones before were not survived.
-    fn rooms_without(&self, today: &Today<'a>, host: HostIndex) -> Option<Rooms<'a>> {
-        let before = match self.after.last() {
-            Some((_, state)) => &state.as_ref()?.rooms,
-            None => &today.situation.after.obeyed,
+    /// The free capacity after `host` also fails, or `None` if an earlier step did not succeed.
+    fn free_after(&self, initial: &InitialState<'a>, host: HostIndex) -> Option<FreeCapacity<'a>> {
+        let before = match self.steps.last() {
+            Some((_, state)) => &state.as_ref()?.free,
+            None => &initial.state.after.obeyed,
         };
-        Some(before.after_loss_of(&[host]))
+        Some(before.after_failure_of(&[host]))
     }
 
-    /// The state after one more loss, if a rule finds room for everything that restarts.
-    fn lose(&self, today: &Today<'a>, host: HostIndex, rule: Fit) -> Option<State<'a>> {
-        let mut rooms = self.rooms_without(today, host)?;
-        let (weights, lots) = (&today.situation.weights, self.restarting(today, host));
-        let restarts = pack_all(&mut rooms, weights, &lots, (Need::Restart, rule))?.puts;
-        Some(State { rooms, restarts })
+    /// The state after `host` also fails, or `None` if `rule` cannot restart all its VMs.
+    fn fail_host(
+        &self,
+        initial: &InitialState<'a>,
+        host: HostIndex,
+        rule: Fit,
+    ) -> Option<ChainState<'a>> {
+        let mut free = self.free_after(initial, host)?;
+        let (weights, batches) = (&initial.state.weights, self.restarting(initial, host));
+        let restarts = pack_all(&mut free, weights, &batches, (Need::Restart, rule))?.puts;
+        Some(ChainState { free, restarts })
     }
 }

@@ -2,24 +2,25 @@
 
 use crate::cluster::{Cluster, HostIndex};
 use crate::survival::quorum::Quorum;
-use crate::survival::storage::Data;
+use crate::survival::storage::StorageModel;
 use crate::survival::{ClusterHealth, Health};
 
 /// The quorum and storage that all VMs of a cluster depend on.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct QuorumAndStorage {
-    /// The votes.
+    /// The quorum model.
     pub quorum: Quorum,
-    /// The data; `None`: the plan does not say what holds them, and they are not asked about.
-    pub data: Option<Data>,
+    /// The storage model. `None` if the plan specifies no storage type, in which case storage is
+    /// not checked.
+    pub data: Option<StorageModel>,
 }
 
 impl QuorumAndStorage {
-    /// The ground of a cluster.
-    pub fn of(cluster: &Cluster) -> QuorumAndStorage {
+    /// Builds both models for a cluster.
+    pub fn from_cluster(cluster: &Cluster) -> QuorumAndStorage {
         QuorumAndStorage {
-            quorum: Quorum::of(cluster),
-            data: Data::of(cluster),
+            quorum: Quorum::from_cluster(cluster),
+            data: StorageModel::from_cluster(cluster),
         }
     }
 
@@ -27,62 +28,67 @@ impl QuorumAndStorage {
     pub fn after(&self, failures: u32) -> ClusterHealth {
         ClusterHealth {
             votes: self.quorum.after(failures),
-            data: self.of_data(|data| data.survives(&[], failures)),
+            data: self.storage_health(|storage| storage.survives(&[], failures)),
         }
     }
 
     /// The state when these hosts fail simultaneously while others are down.
-    pub fn may_fail(&self, out: &[HostIndex], failed: &[HostIndex]) -> ClusterHealth {
+    pub fn after_failure_of(&self, down: &[HostIndex], failed: &[HostIndex]) -> ClusterHealth {
         ClusterHealth {
-            votes: self.quorum.may_fail(out, failed),
-            data: self.of_data(|data| data.may_fail(out, failed)),
+            votes: self.quorum.after_failure_of(down, failed),
+            data: self.storage_health(|storage| storage.after_failure_of(down, failed)),
         }
     }
 
     /// The state when exactly one host fails.
-    pub fn may_die(&self, host: HostIndex) -> ClusterHealth {
+    pub fn after_host_failure(&self, host: HostIndex) -> ClusterHealth {
         ClusterHealth {
-            votes: if self.quorum.may_die(host) {
+            votes: if self.quorum.survives_host_failure(host) {
                 Health::Kept
             } else {
                 Health::Lost
             },
-            data: self.of_data(|data| data.may_die(host)),
+            data: self.storage_health(|storage| storage.after_host_failure(host)),
         }
     }
 
     /// The state after `failures` failures while these hosts are down. If fewer units remain, all
     /// but the last one fail.
-    pub fn survives_beside(&self, out: &[HostIndex], failures: u32) -> ClusterHealth {
+    pub fn survives_capped(&self, down: &[HostIndex], failures: u32) -> ClusterHealth {
         ClusterHealth {
-            votes: self.quorum.survives_beside(out, failures),
-            data: self.of_data(|data| data.survives(out, failures)),
+            votes: self.quorum.survives_capped(down, failures),
+            data: self.storage_health(|storage| storage.survives(down, failures)),
         }
     }
 
-    /// Whether the cluster goes on while these hosts are out.
-    pub fn stands_without(&self, out: &[HostIndex]) -> bool {
-        self.quorum.has_majority_without(out)
-            && self.of_data(|data| data.survives(out, 0)) != Health::Lost
+    /// Whether the cluster keeps running while these hosts are down.
+    pub fn is_available_without(&self, down: &[HostIndex]) -> bool {
+        self.quorum.has_majority_without(down)
+            && self.storage_health(|storage| storage.survives(down, 0)) != Health::Lost
     }
 
     /// The failures that both quorum and storage survive. `None` if one is lost before any failure.
-    pub fn survived(&self) -> Option<u32> {
-        let data = self.data.as_ref().map(Data::survived);
-        match (self.quorum.decides(), data) {
-            (true, Some(data)) => self.quorum.survived().zip(data).map(|(a, b)| a.min(b)),
-            (true, None) => self.quorum.survived(),
-            (false, Some(data)) => data,
+    pub fn tolerated_failures(&self) -> Option<u32> {
+        let storage_tolerance = self.data.as_ref().map(StorageModel::tolerated_failures);
+        match (self.quorum.can_stop_cluster(), storage_tolerance) {
+            (true, Some(storage_tolerance)) => self
+                .quorum
+                .tolerated_failures()
+                .zip(storage_tolerance)
+                .map(|(a, b)| a.min(b)),
+            (true, None) => self.quorum.tolerated_failures(),
+            (false, Some(storage_tolerance)) => storage_tolerance,
             (false, None) => Some(u32::MAX),
         }
     }
 
     /// Whether quorum or storage can stop the cluster.
-    pub fn decides(&self) -> bool {
-        self.quorum.decides() || self.data.is_some()
+    pub fn can_stop_cluster(&self) -> bool {
+        self.quorum.can_stop_cluster() || self.data.is_some()
     }
 
-    fn of_data(&self, ask: impl Fn(&Data) -> Health) -> Health {
-        self.data.as_ref().map_or(Health::Kept, ask)
+    /// Applies `check` to the storage. Unspecified storage counts as available.
+    fn storage_health(&self, check: impl Fn(&StorageModel) -> Health) -> Health {
+        self.data.as_ref().map_or(Health::Kept, check)
     }
 }

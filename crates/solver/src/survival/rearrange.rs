@@ -1,5 +1,8 @@
 //! Tests a simultaneous failure when surviving VMs may be moved to free capacity.
 //!
+//! If restarts alone do not fit, all movable units are repacked with the bin-packing portfolio.
+//! Results are memoized across failure sets of equivalent hosts.
+//!
 //! The cluster migrates only VMs that it would also restart. A unit whose VMs all restart may go
 //! anywhere, and other units stay. Because those never move, simultaneous and sequential failures
 //! are equivalent: after each failure, the placement for the hosts failed so far is used, and it
@@ -8,205 +11,221 @@
 //! The exception is a unit that needs more to restart than to run, because a second failure may hit
 //! a unit that was moved earlier. A placement that gives all units their restart demand proves
 //! survival in any order. A set that is not survived simultaneously is not survived sequentially
-//! either. Cases in between are undecided.
+//! either.
+//!
+//! Invariant: survival is claimed only if a packing was found, and failure only with a refutation.
+//! Other cases are undecided.
 
 use std::cell::OnceCell;
 
 use crate::base::Interner;
 use crate::base::sorting::sort_by;
-use crate::cluster::{AfterFailure, Cluster, FailureOrder, FailureUnit, HostIndex, Rooms, Size};
+use crate::cluster::{
+    AfterFailure, Cluster, FailureOrder, FailureUnit, FreeCapacity, HostIndex, Size,
+};
 use crate::packing::bounds::Reason;
-use crate::packing::fitting::{Fitted, fit, refute_fit};
+use crate::packing::fitting::{FitResult, fit, refute_fit};
 use crate::packing::portfolio::{Portfolio, comparisons};
 use crate::packing::{Assignment, Batch, Need};
 use crate::settings::Effort;
+use crate::survival::placement_state::CapacityViews;
 use crate::survival::restart::{
-    LeftOver, Restart, Restarts, merged, restarting_lots, test as restart_only, under_rules_first,
+    LeftOver, Restart, Restarts, merge_by_kind, restarting_batches, test as restart_only,
+    try_strict_then_relaxed,
 };
-use crate::survival::rule_violators::{RuleViolators, without};
-use crate::survival::situation::Places;
+use crate::survival::rule_violators::{RuleViolators, subtract_assignments};
 use crate::survival::{PlacementState, Sets};
 
 /// Tests the simultaneous failure of these hosts. No other VM moves if restarts are enough. If no
 /// placement is found, the result names the VMs that restarts alone leave unplaced.
-pub fn test(situation: &PlacementState, failed: &[HostIndex], effort: Effort) -> Restart {
-    match situation.fixed {
-        Some(_) => Alike::of(situation.cluster).test(situation, failed, effort),
-        None => restart_only(situation, failed, effort.steps),
+pub fn test(state: &PlacementState, failed: &[HostIndex], effort: Effort) -> Restart {
+    match state.fixed {
+        Some(_) => EquivalentHosts::new(state.cluster).test(state, failed, effort),
+        None => restart_only(state, failed, effort.steps),
     }
 }
 
-/// Looks for an arrangement of all that restarts and all that may be moved, which claims as much
-/// as it runs with or, `as_restarted`, as if it restarted.
+/// Repacks all restarting and all movable units around the `fixed` ones. Moved units claim their
+/// running demand, or their restart demand if `as_restarted` is set. `unplaced` is reported if no
+/// packing is found.
 ///
-/// Who breaks a rule where it runs may go on doing so: either all of these are moved to where they
-/// may run, or all stay. What lies between is left undecided.
+/// A unit that already violates a rule may stay on its host. Only two options are tried: all
+/// violators move to legal hosts, or all stay. Mixed cases are left undecided.
 fn rearrange(
-    situation: &PlacementState,
-    (fixed, portfolio, as_restarted): (&Places, &Portfolio, bool),
+    state: &PlacementState,
+    (fixed, portfolio, as_restarted): (&CapacityViews, &Portfolio, bool),
     failed: &[HostIndex],
-    (left, effort): (&LeftOver, Effort),
+    (unplaced, effort): (&LeftOver, Effort),
 ) -> Restart {
-    let lots = lots_to_place(situation, failed, as_restarted);
-    let arrange = |places: &Places, lots: &[Batch]| {
-        under_rules_first(places, |rooms| {
-            match fit(&rooms.after_loss_of(failed), lots, portfolio, effort) {
-                Fitted::Packed(packing) => Restart::Complete(Restarts {
+    let batches = batches_to_place(state, failed, as_restarted);
+    let arrange = |views: &CapacityViews, batches: &[Batch]| {
+        try_strict_then_relaxed(views, |free| {
+            match fit(&free.after_failure_of(failed), batches, portfolio, effort) {
+                FitResult::Packed(packing) => Restart::Complete(Restarts {
                     puts: packing.puts,
                     rearranged: true,
                     moved_as_restarted: as_restarted,
                     ..Restarts::default()
                 }),
-                Fitted::Refuted(reason) => {
-                    Restart::Impossible(left.clone().named_after(&reason), reason)
+                FitResult::Refuted(reason) => {
+                    Restart::Impossible(unplaced.clone().aligned_with(&reason), reason)
                 }
-                Fitted::Open => Restart::Undecided(left.clone()),
+                FitResult::Open => Restart::Undecided(unplaced.clone()),
             }
         })
     };
-    let anew = arrange(fixed, &lots);
-    let strays = RuleViolators::of(situation, fixed, failed);
-    if strays.puts.is_empty() || matches!(anew, Restart::Complete(_)) {
-        return anew;
+    let all_moved = arrange(fixed, &batches);
+    let violators = RuleViolators::find(state, fixed, failed);
+    if violators.assignments.is_empty() || matches!(all_moved, Restart::Complete(_)) {
+        return all_moved;
     }
-    let counts_as = |kind| {
+    // Try again with the violators pinned to their current hosts.
+    let effective_kind = |kind| {
         if as_restarted {
             kind
         } else {
-            situation.cluster.moved_as(kind)
+            state.cluster.migration_kind(kind)
         }
     };
-    let strays_stay: Vec<Assignment> = strays
-        .puts
+    let pinned: Vec<Assignment> = violators
+        .assignments
         .iter()
-        .map(|put| Assignment {
-            kind: counts_as(put.kind),
-            ..*put
+        .map(|assignment| Assignment {
+            kind: effective_kind(assignment.kind),
+            ..*assignment
         })
         .collect();
-    let others = without(lots, &strays_stay);
-    let mut places = fixed.clone();
-    for put in &strays_stay {
-        let claim = &situation.cluster.kind(put.kind).restart;
-        places.put(claim, put.host, put.count);
+    let others = subtract_assignments(batches, &pinned);
+    let mut views = fixed.clone();
+    for assignment in &pinned {
+        let claim = &state.cluster.kind(assignment.kind).restart;
+        views.place(claim, assignment.host, assignment.count);
     }
-    match (anew, arrange(&places, &others)) {
+    match (all_moved, arrange(&views, &others)) {
         (_, Restart::Complete(mut restarts)) => {
-            restarts.puts.extend(strays_stay);
+            restarts.puts.extend(pinned);
             Restart::Complete(restarts)
         }
-        (Restart::Impossible(..), staying @ Restart::Impossible(..)) if strays.are_one => staying,
-        // Whatever becomes of them, the others find no room.
+        (Restart::Impossible(..), all_pinned @ Restart::Impossible(..))
+            if violators.is_all_or_nothing =>
+        {
+            all_pinned
+        }
+        // If the other units do not fit even without the violators, no mixed case fits either.
         _ => match arrange(fixed, &others) {
-            without_them @ Restart::Impossible(..) => without_them,
-            _ => Restart::Undecided(left.clone()),
+            without_violators @ Restart::Impossible(..) => without_violators,
+            _ => Restart::Undecided(unplaced.clone()),
         },
     }
 }
 
-/// Most comparisons for all losses that are looked at together, where one takes many.
+/// The packing work, measured by [`comparisons`], that [`refute_batches`] may spend across all
+/// failure sets.
 const MAX_COMPARISONS: u64 = 50_000_000;
 
-/// A loss after which these lots certainly do not fit, although all of them may be moved.
-/// `None`: there is none, it was not found, or some of them may not be moved.
-pub(crate) fn refute_lots(
+/// Finds a set of failed hosts after which these batches provably do not fit, however they are
+/// arranged. `None` if no such set was found, or some units are not movable.
+pub(crate) fn refute_batches(
     cluster: &Cluster,
-    lots: &[Batch],
+    batches: &[Batch],
     failures: u32,
     effort: Effort,
 ) -> Option<(Vec<HostIndex>, Reason)> {
-    // Which of them restart and which are moved is not known, so it must make no difference.
-    let is_movable =
-        |lot: &Batch| cluster.is_movable(lot.kind) && cluster.moved_as(lot.kind) == lot.kind;
-    if !lots.iter().all(is_movable) {
+    // Without a placement, any unit may either restart or move, so both must have the same demand.
+    let is_movable = |batch: &Batch| {
+        cluster.is_movable(batch.kind) && cluster.migration_kind(batch.kind) == batch.kind
+    };
+    if !batches.iter().all(is_movable) {
         return None;
     }
-    let rooms = Rooms::empty(cluster, cluster.exclusion_is_hard);
-    let portfolio = Portfolio::of(cluster, Need::Restart);
-    let mut alike = Alike::of(cluster);
+    let free = FreeCapacity::empty(cluster, cluster.exclusion_is_hard);
+    let portfolio = Portfolio::new(cluster, Need::Restart);
+    let mut equivalent_hosts = EquivalentHosts::new(cluster);
     let mut tested = 0;
-    let most = (MAX_COMPARISONS / comparisons(lots).max(1)).clamp(1, effort.sets.max(1));
-    for failed in Sets::of(&cluster.failure_units, failures as usize) {
-        if !alike.is_new(&failed) {
+    let max_sets = (MAX_COMPARISONS / comparisons(batches).max(1)).clamp(1, effort.sets.max(1));
+    for failed in Sets::new(&cluster.failure_units, failures as usize) {
+        if !equivalent_hosts.is_new(&failed) {
             continue;
         }
         tested += 1;
-        if tested > most {
+        if tested > max_sets {
             return None;
         }
-        let rooms = rooms.after_loss_of(&failed);
-        if let Some(reason) = refute_fit(&rooms, lots, &portfolio, effort) {
+        let free = free.after_failure_of(&failed);
+        if let Some(reason) = refute_fit(&free, batches, &portfolio, effort) {
             return Some((failed, reason));
         }
     }
     None
 }
 
-/// What must find a place: all that restarts, and all that may be moved.
-fn lots_to_place(
-    situation: &PlacementState,
+/// The units to repack: those that restart, and the movable ones on surviving hosts.
+fn batches_to_place(
+    state: &PlacementState,
     failed: &[HostIndex],
     as_restarted: bool,
 ) -> Vec<Batch> {
-    let cluster = situation.cluster;
-    let mut lots = restarting_lots(situation, failed);
-    for host in situation.after.obeyed.without(failed).open_hosts() {
-        let carried = situation.restarting[host].iter();
-        let movable = carried.filter(|lot| cluster.is_movable(lot.kind));
-        lots.extend(movable.map(|lot| Batch {
+    let cluster = state.cluster;
+    let mut batches = restarting_batches(state, failed);
+    for host in state.after.obeyed.without(failed).open_hosts() {
+        let hosted = state.restarting[host].iter();
+        let movable = hosted.filter(|batch| cluster.is_movable(batch.kind));
+        batches.extend(movable.map(|batch| Batch {
             kind: if as_restarted {
-                lot.kind
+                batch.kind
             } else {
-                cluster.moved_as(lot.kind)
+                cluster.migration_kind(batch.kind)
             },
-            count: lot.count,
+            count: batch.count,
         }));
     }
-    merged(lots)
+    merge_by_kind(batches)
 }
 
-/// Whether these hosts fail one after another, and it makes a difference which units each
-/// failure hits.
-fn needs_order(cluster: &Cluster, failed: &[HostIndex]) -> bool {
-    let hit = |unit: &&FailureUnit| unit.hosts.iter().any(|host| failed.contains(host));
-    order_matters(cluster) && cluster.failure_units.iter().filter(hit).count() > 1
+/// Whether the result for this failure set can depend on the order in which its failure units fail.
+fn depends_on_order(cluster: &Cluster, failed: &[HostIndex]) -> bool {
+    let has_failed_host = |unit: &&FailureUnit| unit.hosts.iter().any(|host| failed.contains(host));
+    order_matters(cluster) && cluster.failure_units.iter().filter(has_failed_host).count() > 1
 }
 
-/// Whether it makes a difference, where survivors may be moved, which units a later failure hits.
+/// Whether failure order affects rearrangement. It does if a later failure can hit a moved unit
+/// that needs more to restart than to run.
 pub(super) fn order_matters(cluster: &Cluster) -> bool {
     cluster.after_failure == AfterFailure::Rearrange
         && cluster.failure_order == FailureOrder::OneAfterAnother
-        && cluster.some_need_more_to_restart()
+        && cluster.has_higher_restart_demand()
 }
 
-/// Failure sets that are alike, where survivors may be moved and nothing is fixed: what is
-/// lost then is room alone, so sets of hosts with the same rooms and permissions have the same
-/// answer.
-pub(super) struct Alike {
-    /// The class of each host; empty: sets are not compared.
+/// Memoizes rearrangement results across failure sets of equivalent hosts.
+///
+/// If every unit is movable, a failure only removes capacity. Hosts with the same capacity and the
+/// same allowed VMs are then interchangeable.
+pub(super) struct EquivalentHosts {
+    /// The equivalence class of each host. Empty if memoization does not apply.
     classes: Vec<u32>,
-    known: Interner<Vec<u32>>,
-    answers: Vec<Answer>,
+    /// The keys of the failure sets seen so far, whose indices are those of `results`.
+    seen_keys: Interner<Vec<u32>>,
+    results: Vec<CachedResult>,
     tested: u64,
-    /// The rules of packing; which of them succeeded last is remembered from set to set.
+    /// The packing heuristics, shared across sets because they record which one succeeded last.
     portfolio: OnceCell<Portfolio>,
-    /// Whether nobody breaks a rule where it runs now: then nobody does after a loss.
-    has_no_strays: OnceCell<bool>,
+    /// Whether no unit violates a rule before a failure, in which case none does after it.
+    has_no_violators: OnceCell<bool>,
 }
 
-/// What is known about rearranging after the loss of alike hosts.
+/// The result of rearranging after the failure of one class of equivalent sets.
 #[derive(Clone)]
-enum Answer {
+enum CachedResult {
     Fits { breaks_soft_exclusion: bool },
     Refuted(Reason),
-    Open,
+    Undecided,
 }
 
-impl Alike {
-    pub(super) fn of(cluster: &Cluster) -> Alike {
+impl EquivalentHosts {
+    pub(super) fn new(cluster: &Cluster) -> EquivalentHosts {
         let comparable = cluster.after_failure == AfterFailure::Rearrange
-            && !cluster.some_need_more_to_restart()
-            && !cluster.parts_places()
+            && !cluster.has_higher_restart_demand()
+            && !cluster.has_location_exclusion()
             && cluster
                 .units
                 .iter()
@@ -217,119 +236,137 @@ impl Alike {
             let key = (cluster.host(host).capacity, may_run.collect());
             classes.insert_full(key).0 as u32
         };
-        Alike {
+        EquivalentHosts {
             classes: if comparable {
                 cluster.host_indices().map(&mut class).collect()
             } else {
                 Vec::new()
             },
-            known: Interner::default(),
-            answers: Vec::new(),
+            seen_keys: Interner::default(),
+            results: Vec::new(),
             tested: 0,
             portfolio: OnceCell::new(),
-            has_no_strays: OnceCell::new(),
+            has_no_violators: OnceCell::new(),
         }
     }
 
-    /// Whether any sets are alike.
-    pub(super) fn compares(&self) -> bool {
+    /// Whether memoization applies to this cluster.
+    pub(super) fn is_enabled(&self) -> bool {
         !self.classes.is_empty()
     }
 
-    /// How many sets took work.
+    /// The number of sets that count against the effort limit. Cache hits do not.
     pub(super) fn tested(&self) -> u64 {
         self.tested
     }
 
-    /// Tests one failure set. Of alike sets only the first that takes more than restarts is
-    /// rearranged; what is returned for the others names no places.
+    /// Tests one failure set. Among equivalent sets, only the first that needs more than restarts
+    /// is repacked. The others get its result without assignments.
     pub(super) fn test(
         &mut self,
-        situation: &PlacementState,
+        state: &PlacementState,
         failed: &[HostIndex],
         effort: Effort,
     ) -> Restart {
-        let alone = restart_only(situation, failed, effort.steps);
-        let Some(fixed) = &situation.fixed else {
+        let without_moves = restart_only(state, failed, effort.steps);
+        let Some(fixed) = &state.fixed else {
             self.tested += 1;
-            return alone;
+            return without_moves;
         };
-        let in_order = needs_order(situation.cluster, failed);
-        let survives_at_once = matches!(alone, Restart::Complete(_));
-        let left = match alone {
-            Restart::Complete(restarts) if in_order => LeftOver::none(restarts.puts),
-            Restart::Complete(_) => return alone,
-            Restart::Impossible(left, _) | Restart::Undecided(left) => left,
+        let is_order_dependent = depends_on_order(state.cluster, failed);
+        let survives_simultaneous = matches!(without_moves, Restart::Complete(_));
+        let unplaced = match without_moves {
+            Restart::Complete(restarts) if is_order_dependent => LeftOver::none(restarts.puts),
+            Restart::Complete(_) => return without_moves,
+            Restart::Impossible(unplaced, _) | Restart::Undecided(unplaced) => unplaced,
         };
-        if !self.compares() || !RuleViolators::of(situation, fixed, failed).puts.is_empty() {
+        // Bypass the cache if there are violators, because they make equivalent hosts differ.
+        if !self.is_enabled()
+            || !RuleViolators::find(state, fixed, failed)
+                .assignments
+                .is_empty()
+        {
             self.tested += 1;
             let arrange = |as_restarted: bool| {
-                let portfolio = self.portfolio(situation);
-                let question = (fixed, portfolio, as_restarted);
-                rearrange(situation, question, failed, (&left, effort))
+                let portfolio = self.portfolio(state);
+                let inputs = (fixed, portfolio, as_restarted);
+                rearrange(state, inputs, failed, (&unplaced, effort))
             };
-            return if in_order {
-                match (arrange(true), survives_at_once) {
+            return if is_order_dependent {
+                // Packing with restart demands proves survival in any order. Failure is proved only
+                // if even the running demands do not fit.
+                match (arrange(true), survives_simultaneous) {
                     (Restart::Complete(restarts), _) => Restart::Complete(restarts),
-                    (_, true) => Restart::Undecided(left),
+                    (_, true) => Restart::Undecided(unplaced),
                     (_, false) => match arrange(false) {
-                        Restart::Impossible(left, reason) => Restart::Impossible(left, reason),
-                        Restart::Complete(_) | Restart::Undecided(_) => Restart::Undecided(left),
+                        Restart::Impossible(unplaced, reason) => {
+                            Restart::Impossible(unplaced, reason)
+                        }
+                        Restart::Complete(_) | Restart::Undecided(_) => {
+                            Restart::Undecided(unplaced)
+                        }
                     },
                 }
             } else {
                 arrange(false)
             };
         }
-        let (number, is_new) = self.known.insert_full(self.key(failed));
+        let (index, is_new) = self.seen_keys.insert_full(self.key(failed));
         if !is_new {
-            return match self.answers[number].clone() {
-                Answer::Fits {
+            return match self.results[index].clone() {
+                CachedResult::Fits {
                     breaks_soft_exclusion,
                 } => Restart::Complete(Restarts {
                     rearranged: true,
                     breaks_soft_exclusion,
                     ..Restarts::default()
                 }),
-                Answer::Refuted(reason) => Restart::Impossible(left.named_after(&reason), reason),
-                Answer::Open => Restart::Undecided(left),
+                CachedResult::Refuted(reason) => {
+                    Restart::Impossible(unplaced.aligned_with(&reason), reason)
+                }
+                CachedResult::Undecided => Restart::Undecided(unplaced),
             };
         }
         self.tested += 1;
-        let question = (fixed, self.portfolio(situation), false);
-        let restart = rearrange(situation, question, failed, (&left, effort));
-        self.answers.push(match &restart {
-            Restart::Complete(restarts) => Answer::Fits {
+        let inputs = (fixed, self.portfolio(state), false);
+        let restart = rearrange(state, inputs, failed, (&unplaced, effort));
+        self.results.push(match &restart {
+            Restart::Complete(restarts) => CachedResult::Fits {
                 breaks_soft_exclusion: restarts.breaks_soft_exclusion,
             },
-            Restart::Impossible(_, reason) => Answer::Refuted(reason.clone()),
-            Restart::Undecided(_) => Answer::Open,
+            Restart::Impossible(_, reason) => CachedResult::Refuted(reason.clone()),
+            Restart::Undecided(_) => CachedResult::Undecided,
         });
         restart
     }
 
-    /// Whether an arrangement was found for a set like this one.
-    pub(super) fn is_known_to_fit(&self, situation: &PlacementState, failed: &[HostIndex]) -> bool {
-        let fixed = situation.fixed.as_ref().filter(|_| self.compares());
-        let Some(fixed) = fixed.filter(|_| !self.answers.is_empty()) else {
+    /// Whether a packing was already found for an equivalent failure set.
+    pub(super) fn is_known_to_fit(&self, state: &PlacementState, failed: &[HostIndex]) -> bool {
+        let fixed = state.fixed.as_ref().filter(|_| self.is_enabled());
+        let Some(fixed) = fixed.filter(|_| !self.results.is_empty()) else {
             return false;
         };
-        let has_no_strays = || RuleViolators::of(situation, fixed, &[]).puts.is_empty();
-        let known = self.known.get_index_of(&self.key(failed));
-        known.is_some_and(|number| matches!(self.answers[number], Answer::Fits { .. }))
-            && *self.has_no_strays.get_or_init(has_no_strays)
+        let has_no_violators = || {
+            RuleViolators::find(state, fixed, &[])
+                .assignments
+                .is_empty()
+        };
+        let cached = self.seen_keys.get_index_of(&self.key(failed));
+        cached.is_some_and(|index| matches!(self.results[index], CachedResult::Fits { .. }))
+            && *self.has_no_violators.get_or_init(has_no_violators)
     }
 
-    fn portfolio(&self, situation: &PlacementState) -> &Portfolio {
-        let prepare = || Portfolio::of(situation.cluster, Need::Restart);
+    fn portfolio(&self, state: &PlacementState) -> &Portfolio {
+        let prepare = || Portfolio::new(state.cluster, Need::Restart);
         self.portfolio.get_or_init(prepare)
     }
 
-    /// Whether no set like this one was met before.
+    /// Records this set, and returns whether it is the first of its equivalence class.
     fn is_new(&mut self, failed: &[HostIndex]) -> bool {
-        !self.compares() || self.known.insert_full(self.key(failed)).1
+        !self.is_enabled() || self.seen_keys.insert_full(self.key(failed)).1
     }
 
+    /// The sorted classes of the failed hosts, which are equal for equivalent sets.
     fn key(&self, failed: &[HostIndex]) -> Vec<u32> {
         let mut key: Vec<u32> = failed.iter().map(|host| self.classes[*host]).collect();
         sort_by(&mut key, Ord::cmp);

@@ -1,132 +1,139 @@
 //! Packs the VMs of simultaneously failed hosts onto the survivors.
 //!
-//! No other VM moves. Success returns a host for each VM. Infeasibility returns an unplaced VM, its
+//! No other VM moves. Greedy bin-packing heuristics run first, starting with best-fit decreasing.
+//! If neither they nor the lower bounds decide, an exhaustive search runs within a step budget.
+//!
+//! Invariant: success comes with a host for each VM, and infeasibility with an unplaced VM, its
 //! shortfall and a certificate. Otherwise the result is undecided.
 
-use crate::cluster::{HostIndex, KindIndex, Rooms};
+use crate::cluster::{FreeCapacity, HostIndex, KindIndex};
 use crate::packing::bounds::{Reason, Shortage, nearest_shortage, refute};
-use crate::packing::exact::{Found, search};
+use crate::packing::exact::{SearchResult, search};
 use crate::packing::{Assignment, Batch, Fit, Need, Order, Packing, pack};
-use crate::survival::situation::{PlacementState, Places};
+use crate::survival::placement_state::{CapacityViews, PlacementState};
 
 /// The result of restarting the VMs of failed hosts.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Restart {
-    /// Each is restarted.
+    /// Every unit restarts.
     Complete(Restarts),
-    /// Some stay down, whatever one does.
+    /// It is proved that some units cannot restart.
     Impossible(LeftOver, Reason),
-    /// No way was found, and no proof that there is none.
+    /// Neither a packing nor a refutation was found.
     Undecided(LeftOver),
 }
 
-/// Where units restart.
+/// A restart plan.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Restarts {
-    /// What goes where: the units that restart, or when others are moved to make room, all
-    /// units that are movable.
+    /// The assignments of the restarting units. If `rearranged` is set, they also cover all movable
+    /// units.
     pub puts: Vec<Assignment>,
-    /// Whether units on surviving hosts are moved to make room.
+    /// Whether units on surviving hosts are moved to free capacity.
     pub rearranged: bool,
-    /// Whether those that are moved claim as much as if they restarted; else as they run.
+    /// Whether moved units claim their restart demand rather than their running demand.
     pub moved_as_restarted: bool,
-    /// Whether a soft anti-affinity rule had to be ignored for it.
+    /// Whether a soft anti-affinity rule had to be ignored.
     pub breaks_soft_exclusion: bool,
 }
 
 /// The VMs that the best attempt could not restart.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LeftOver {
-    /// The units.
+    /// The batches of unplaced units.
     pub lots: Vec<Batch>,
-    /// The unit to name first.
+    /// The kind of the unit to report first.
     pub kind: KindIndex,
-    /// What that unit lacks on the host that comes nearest, after all other restarts;
-    /// `None`: no surviving host may run it.
+    /// That unit's shortfall on the closest-fitting host, after all other restarts. `None` if no
+    /// surviving host is allowed to run it.
     pub shortage: Option<Shortage>,
-    /// What was restarted all the same.
+    /// The assignments of the units that did restart.
     pub puts: Vec<Assignment>,
 }
 
 impl LeftOver {
-    /// Nothing: all of these restarted.
-    pub(super) fn none(puts: Vec<Assignment>) -> LeftOver {
+    /// The result of an attempt in which every unit restarted.
+    pub(super) fn none(assignments: Vec<Assignment>) -> LeftOver {
         LeftOver {
             lots: Vec::new(),
             kind: KindIndex(0),
             shortage: None,
-            puts,
+            puts: assignments,
         }
     }
 }
 
-/// Tests one failure set. `most_steps` limits the exhaustive search.
-pub fn test(situation: &PlacementState, failed: &[HostIndex], most_steps: u64) -> Restart {
-    let lots = restarting_lots(situation, failed);
-    if lots.is_empty() {
+/// Tests one failure set. `max_steps` limits the exhaustive search.
+pub fn test(state: &PlacementState, failed: &[HostIndex], max_steps: u64) -> Restart {
+    let batches = restarting_batches(state, failed);
+    if batches.is_empty() {
         return Restart::Complete(Restarts::default());
     }
-    under_rules_first(&situation.after, |rooms| {
-        attempt(situation, rooms, failed, &lots, most_steps)
+    try_strict_then_relaxed(&state.after, |free| {
+        pack_restarts(state, free, failed, &batches, max_steps)
     })
 }
 
-/// Whether bounds show that something stays down after the loss of these hosts.
-pub(super) fn is_refuted(situation: &PlacementState, failed: &[HostIndex]) -> bool {
-    let places = &situation.after;
-    let rooms = places.ignored.as_ref().unwrap_or(&places.obeyed);
-    let lots = restarting_lots(situation, failed);
-    refute(&rooms.after_loss_of(failed), &lots, Need::Restart).is_some()
+/// Whether lower bounds prove that some unit cannot restart after these hosts fail.
+pub(super) fn is_refuted(state: &PlacementState, failed: &[HostIndex]) -> bool {
+    let views = &state.after;
+    let free = views.ignored.as_ref().unwrap_or(&views.obeyed);
+    let batches = restarting_batches(state, failed);
+    refute(&free.after_failure_of(failed), &batches, Need::Restart).is_some()
 }
 
-/// Tests one failure set where anti-affinity is no rule.
+/// Tests one failure set, ignoring anti-affinity.
 pub(super) fn test_without_exclusions(
-    situation: &PlacementState,
+    state: &PlacementState,
     failed: &[HostIndex],
-    most_steps: u64,
+    max_steps: u64,
 ) -> Restart {
-    let lots = restarting_lots(situation, failed);
-    let rooms = situation.after.obeyed.without_exclusions();
-    attempt(situation, &rooms, failed, &lots, most_steps)
+    let batches = restarting_batches(state, failed);
+    let free = state.after.obeyed.without_exclusions();
+    pack_restarts(state, &free, failed, &batches, max_steps)
 }
 
-/// Tries with anti-affinity as a rule, and where that fails and it may be ignored, without.
-pub(super) fn under_rules_first(places: &Places, attempt: impl Fn(&Rooms) -> Restart) -> Restart {
-    match (&places.ignored, attempt(&places.obeyed)) {
-        (Some(rooms), Restart::Impossible(..) | Restart::Undecided(..)) => {
-            let mut ignored = attempt(rooms);
-            if let Restart::Complete(restarts) = &mut ignored {
+/// Runs `attempt` with all anti-affinity rules. If that fails and some rules are soft, retries with
+/// only the hard ones.
+pub(super) fn try_strict_then_relaxed(
+    views: &CapacityViews,
+    attempt: impl Fn(&FreeCapacity) -> Restart,
+) -> Restart {
+    match (&views.ignored, attempt(&views.obeyed)) {
+        (Some(free), Restart::Impossible(..) | Restart::Undecided(..)) => {
+            let mut relaxed = attempt(free);
+            if let Restart::Complete(restarts) = &mut relaxed {
                 restarts.breaks_soft_exclusion = true;
             }
-            ignored
+            relaxed
         }
-        (_, obeyed) => obeyed,
+        (_, strict) => strict,
     }
 }
 
 /// The units to restart when these hosts fail, in one batch per kind.
-pub fn restarting_lots(situation: &PlacementState, failed: &[HostIndex]) -> Vec<Batch> {
-    let lots = failed
+pub fn restarting_batches(state: &PlacementState, failed: &[HostIndex]) -> Vec<Batch> {
+    let batches = failed
         .iter()
-        .flat_map(|host| situation.restarting[*host].iter().copied());
-    merged(lots.collect())
+        .flat_map(|host| state.restarting[*host].iter().copied());
+    merge_by_kind(batches.collect())
 }
 
-/// The lots joined, so that each kind has one.
-pub(super) fn merged(mut lots: Vec<Batch>) -> Vec<Batch> {
-    lots.sort_by_key(|lot| lot.kind);
-    lots.dedup_by(|later, earlier| {
-        let same = later.kind == earlier.kind;
-        if same {
+/// Merges the batches into one per kind.
+pub(super) fn merge_by_kind(mut batches: Vec<Batch>) -> Vec<Batch> {
+    batches.sort_by_key(|batch| batch.kind);
+    batches.dedup_by(|later, earlier| {
+        let same_kind = later.kind == earlier.kind;
+        if same_kind {
             earlier.count += later.count;
         }
-        same
+        same_kind
     });
-    lots
+    batches
 }
 
-/// How restarts are arranged, the most promising rule first.
-pub(super) const ATTEMPTS: [(Fit, Order); 5] = [
+/// The greedy heuristics for restarts, most promising first, as `(host choice, unit order)`.
+pub(super) const HEURISTICS: [(Fit, Order); 5] = [
     (Fit::Best, Order::WeightedLargest),
     (Fit::DotProduct, Order::WeightedLargest),
     (Fit::Best, Order::Memory),
@@ -134,72 +141,77 @@ pub(super) const ATTEMPTS: [(Fit, Order); 5] = [
     (Fit::Worst, Order::WeightedLargest),
 ];
 
-fn attempt(
-    situation: &PlacementState,
-    rooms: &Rooms,
+/// Packs the batches onto the surviving hosts by heuristics, then by exhaustive search.
+fn pack_restarts(
+    state: &PlacementState,
+    free: &FreeCapacity,
     failed: &[HostIndex],
-    lots: &[Batch],
-    most_steps: u64,
+    batches: &[Batch],
+    max_steps: u64,
 ) -> Restart {
-    let mut survivors = rooms.after_loss_of(failed);
-    let mut lots = lots.to_vec();
-    let mut fullest: Option<LeftOver> = None;
-    // The first rule alone decides nearly always; a refutation spares the other attempts.
-    let mut refuted = None;
-    for (position, (rule, order)) in ATTEMPTS.into_iter().enumerate() {
-        situation.ranks.sort(order, &mut lots);
+    let mut survivors = free.after_failure_of(failed);
+    let mut batches = batches.to_vec();
+    let mut best_attempt: Option<LeftOver> = None;
+    // The first heuristic almost always decides. If it fails, a refutation skips the others.
+    let mut refutation = None;
+    for (position, (fit, order)) in HEURISTICS.into_iter().enumerate() {
+        state.ranks.sort(order, &mut batches);
         let mut trial = survivors.clone();
-        let packing = pack(&mut trial, &situation.weights, &lots, Need::Restart, rule);
+        let packing = pack(&mut trial, &state.weights, &batches, Need::Restart, fit);
         if packing.is_complete() {
             return complete(packing.puts);
         }
-        let left = left_over(&trial, packing);
-        if fullest
+        let unplaced = describe_unplaced(&trial, packing);
+        if best_attempt
             .as_ref()
-            .is_none_or(|best| is_less(&trial, &left, best))
+            .is_none_or(|best| leaves_less_unplaced(&trial, &unplaced, best))
         {
-            fullest = Some(left);
+            best_attempt = Some(unplaced);
         }
         if position == 0 {
-            refuted = refute(&survivors, &lots, Need::Restart);
-            if let Some(reason) = &refuted {
-                fullest = fullest.map(|left| left.lacking(&trial, reason));
+            refutation = refute(&survivors, &batches, Need::Restart);
+            if let Some(reason) = &refutation {
+                best_attempt = best_attempt.map(|unplaced| unplaced.with_shortage(&trial, reason));
                 break;
             }
         }
     }
-    let found = match refuted {
-        Some(reason) => return conclude(fullest, Some(reason)),
+    let result = match refutation {
+        Some(reason) => return conclude(best_attempt, Some(reason)),
         None => {
-            situation.ranks.sort(Order::WeightedLargest, &mut lots);
-            search(&mut survivors, &lots, Need::Restart, most_steps)
+            state.ranks.sort(Order::WeightedLargest, &mut batches);
+            search(&mut survivors, &batches, Need::Restart, max_steps)
         }
     };
-    match found {
-        Found::Arrangement(puts) => complete(puts),
-        Found::Nothing { steps } => conclude(fullest, Some(Reason::Exhausted { steps })),
-        Found::Limit => conclude(fullest, None),
+    match result {
+        SearchResult::Arrangement(assignments) => complete(assignments),
+        SearchResult::Nothing { steps } => {
+            conclude(best_attempt, Some(Reason::Exhausted { steps }))
+        }
+        SearchResult::Limit => conclude(best_attempt, None),
     }
 }
 
 impl LeftOver {
-    /// Names a unit that lacks what the reason is about.
-    fn lacking(mut self, rooms: &Rooms, reason: &Reason) -> LeftOver {
-        let lacks = |lot: &Batch| nearest_shortage(rooms, &rooms.cluster().kind(lot.kind).restart);
+    /// If no shortfall is known yet, looks for an unplaced unit that has one and reports that unit
+    /// first.
+    fn with_shortage(mut self, free: &FreeCapacity, reason: &Reason) -> LeftOver {
+        let shortage_of =
+            |batch: &Batch| nearest_shortage(free, &free.cluster().kind(batch.kind).restart);
         if self.shortage.is_none() {
-            self.shortage = put_lacking_first(&mut self.lots, Some(reason), lacks);
-            self.kind = self.lots.first().map_or(self.kind, |lot| lot.kind);
+            self.shortage = promote_first_shortage(&mut self.lots, Some(reason), shortage_of);
+            self.kind = self.lots.first().map_or(self.kind, |batch| batch.kind);
         }
         self
     }
 
-    /// Names the left-over units after the reason: what fits nowhere is named first, and lacks
-    /// there what the reason says.
-    pub(super) fn named_after(mut self, reason: &Reason) -> LeftOver {
+    /// Makes the report consistent with `reason`. A unit that fits on no host comes first, with the
+    /// shortfall that the reason gives.
+    pub(super) fn aligned_with(mut self, reason: &Reason) -> LeftOver {
         if let Reason::FitsNowhere { kind, shortage } = reason
-            && let Some(at) = self.lots.iter().position(|lot| lot.kind == *kind)
+            && let Some(index) = self.lots.iter().position(|batch| batch.kind == *kind)
         {
-            self.lots[..=at].rotate_right(1);
+            self.lots[..=index].rotate_right(1);
             if self.kind != *kind || !Shortage::agree(self.shortage, *shortage) {
                 (self.kind, self.shortage) = (*kind, *shortage);
             }
@@ -208,58 +220,69 @@ impl LeftOver {
     }
 }
 
-/// What the first of these that stay down lacks; `None`: no host that is left may run it. Where the room of all hosts
-/// together is the reason, no rule is: then one that lacks room is put in front.
-pub(super) fn put_lacking_first<T>(
-    left_over: &mut [T],
+/// Returns the shortfall of the first unplaced item, or `None` if no surviving host is allowed to
+/// run it.
+///
+/// If the reason is total capacity, the report must not blame a rule. The first item that has a
+/// shortfall is then moved to the front.
+pub(super) fn promote_first_shortage<T>(
+    unplaced: &mut [T],
     reason: Option<&Reason>,
-    lacks: impl Fn(&T) -> Option<Shortage>,
+    shortage_of: impl Fn(&T) -> Option<Shortage>,
 ) -> Option<Shortage> {
-    let is_sum = matches!(reason, Some(Reason::Sum { hosts: None, .. }));
-    let asked = if is_sum { left_over.len() } else { 1 };
-    let mut asked = left_over.iter().take(asked).enumerate();
-    let (at, shortage) = asked.find_map(|(at, one)| Some((at, lacks(one)?)))?;
-    left_over[..=at].rotate_right(1);
+    let exceeds_total_capacity = matches!(reason, Some(Reason::Sum { hosts: None, .. }));
+    let candidate_count = if exceeds_total_capacity {
+        unplaced.len()
+    } else {
+        1
+    };
+    let mut candidates = unplaced.iter().take(candidate_count).enumerate();
+    let (index, shortage) =
+        candidates.find_map(|(index, item)| Some((index, shortage_of(item)?)))?;
+    unplaced[..=index].rotate_right(1);
     Some(shortage)
 }
 
-fn conclude(left: Option<LeftOver>, reason: Option<Reason>) -> Restart {
-    match (left, reason) {
-        (Some(left), Some(reason)) => Restart::Impossible(left.named_after(&reason), reason),
-        (Some(left), None) => Restart::Undecided(left),
-        // Every attempt leaves something over, or its packing was complete and returned.
+fn conclude(unplaced: Option<LeftOver>, reason: Option<Reason>) -> Restart {
+    match (unplaced, reason) {
+        (Some(unplaced), Some(reason)) => {
+            Restart::Impossible(unplaced.aligned_with(&reason), reason)
+        }
+        (Some(unplaced), None) => Restart::Undecided(unplaced),
+        // Not reached, because each heuristic either leaves units unplaced or returns early.
         (None, _) => complete(Vec::new()),
     }
 }
 
-fn complete(puts: Vec<Assignment>) -> Restart {
+fn complete(assignments: Vec<Assignment>) -> Restart {
     Restart::Complete(Restarts {
-        puts,
+        puts: assignments,
         ..Restarts::default()
     })
 }
 
-/// Describes what an attempt has left over, its largest unit first.
-fn left_over(rooms: &Rooms, packing: Packing) -> LeftOver {
-    let cluster = rooms.cluster();
+/// Describes the units that an incomplete packing left unplaced, largest first.
+fn describe_unplaced(free: &FreeCapacity, packing: Packing) -> LeftOver {
+    let cluster = free.cluster();
     let kind = packing.left_over[0].kind;
     LeftOver {
-        shortage: nearest_shortage(rooms, &cluster.kind(kind).restart),
+        shortage: nearest_shortage(free, &cluster.kind(kind).restart),
         kind,
         lots: packing.left_over,
         puts: packing.puts,
     }
 }
 
-fn is_less(rooms: &Rooms, one: &LeftOver, other: &LeftOver) -> bool {
-    let weigh = |left: &LeftOver| -> (i64, u32) {
-        let cluster = rooms.cluster();
-        let memory = left
+/// Whether `candidate` leaves less memory unplaced than `best`, or equal memory in fewer units.
+fn leaves_less_unplaced(free: &FreeCapacity, candidate: &LeftOver, best: &LeftOver) -> bool {
+    let memory_and_count = |unplaced: &LeftOver| -> (i64, u32) {
+        let cluster = free.cluster();
+        let memory = unplaced
             .lots
             .iter()
-            .map(|lot| cluster.kind(lot.kind).restart.demand.times(lot.count).0[0])
+            .map(|batch| cluster.kind(batch.kind).restart.demand.times(batch.count).0[0])
             .fold(0i64, i64::saturating_add);
-        (memory, left.lots.iter().map(|lot| lot.count).sum())
+        (memory, unplaced.lots.iter().map(|batch| batch.count).sum())
     };
-    weigh(one) < weigh(other)
+    memory_and_count(candidate) < memory_and_count(best)
 }

@@ -8,73 +8,93 @@ use std::collections::BTreeMap;
 use crate::cluster::HostIndex;
 use crate::packing::{Assignment, Batch};
 use crate::survival::PlacementState;
-use crate::survival::situation::Places;
+use crate::survival::placement_state::CapacityViews;
 
-/// Units on surviving hosts that may be moved, and break a rule where they run.
+/// Movable units that violate a rule on their current, surviving host.
 pub(super) struct RuleViolators {
-    pub(super) puts: Vec<Assignment>,
-    /// Whether all of them stay or none does: it is a single one, or two that must not meet.
-    pub(super) are_one: bool,
+    pub(super) assignments: Vec<Assignment>,
+    /// Whether "all move" and "all stay" cover every option. This is the case for a single
+    /// violator, or for two that only violate anti-affinity with each other.
+    pub(super) is_all_or_nothing: bool,
 }
 
 impl RuleViolators {
-    pub(super) fn of(
-        situation: &PlacementState,
-        fixed: &Places,
+    pub(super) fn find(
+        state: &PlacementState,
+        fixed: &CapacityViews,
         failed: &[HostIndex],
     ) -> RuleViolators {
-        let cluster = situation.cluster;
-        let survivors = situation.after.obeyed.without(failed);
+        let cluster = state.cluster;
+        let survivors = state.after.obeyed.without(failed);
         let movable = survivors.open_hosts().flat_map(|host| {
-            let lots = situation.restarting[host].iter();
-            let movable = lots.filter(|lot| cluster.is_movable(lot.kind));
-            movable.map(move |lot| Assignment {
-                kind: lot.kind,
+            let batches = state.restarting[host].iter();
+            let movable = batches.filter(|batch| cluster.is_movable(batch.kind));
+            movable.map(move |batch| Assignment {
+                kind: batch.kind,
                 host,
-                count: lot.count,
+                count: batch.count,
             })
         });
         let movable: Vec<Assignment> = movable.collect();
-        let hard = fixed.ignored.as_ref().unwrap_or(&fixed.obeyed);
-        let rooms = hard.after_loss_of(failed);
-        let is_legal = |put: &Assignment| rooms.is_legal(&cluster.kind(put.kind).running, put.host);
-        let mut members: BTreeMap<(u32, HostIndex), u32> = BTreeMap::new();
-        let groups = |put: &Assignment| {
-            let groups = cluster.hard_groups(&cluster.kind(put.kind).running);
-            let host = put.host;
-            groups.map(move |group| (group, cluster.place_of(group, host)))
+        let under_hard_rules = fixed.ignored.as_ref().unwrap_or(&fixed.obeyed);
+        let free = under_hard_rules.after_failure_of(failed);
+        let is_legal = |assignment: &Assignment| {
+            free.is_legal(&cluster.kind(assignment.kind).running, assignment.host)
         };
-        for put in &movable {
-            for group in groups(put) {
-                *members.entry(group).or_default() += put.count;
+        // Count the members of each hard anti-affinity group per location, which is identified by
+        // its first host.
+        let mut member_counts: BTreeMap<(u32, HostIndex), u32> = BTreeMap::new();
+        let groups = |assignment: &Assignment| {
+            let groups = cluster.hard_groups(&cluster.kind(assignment.kind).running);
+            let host = assignment.host;
+            groups.map(move |group| (group, cluster.group_location(group, host)))
+        };
+        for assignment in &movable {
+            for group in groups(assignment) {
+                *member_counts.entry(group).or_default() += assignment.count;
             }
         }
         let is_overfull = |host: HostIndex| {
-            let free = situation.after.obeyed.free(host);
+            let free = state.after.obeyed.on_host(host);
             free.0.iter().any(|amount| *amount < 0)
         };
-        let meets = |put: &Assignment| groups(put).any(|group| members.get(&group) > Some(&1));
-        let breaks_a_rule =
-            |put: &Assignment| !is_legal(put) || is_overfull(put.host) || meets(put);
-        let puts: Vec<Assignment> = movable.into_iter().filter(breaks_a_rule).collect();
-        let are_one = match puts.iter().map(|put| put.count).sum::<u32>() {
+        let breaks_anti_affinity = |assignment: &Assignment| {
+            groups(assignment).any(|group| member_counts.get(&group) > Some(&1))
+        };
+        let breaks_a_rule = |assignment: &Assignment| {
+            !is_legal(assignment)
+                || is_overfull(assignment.host)
+                || breaks_anti_affinity(assignment)
+        };
+        let assignments: Vec<Assignment> = movable.into_iter().filter(breaks_a_rule).collect();
+        let is_all_or_nothing = match assignments
+            .iter()
+            .map(|assignment| assignment.count)
+            .sum::<u32>()
+        {
             0 | 1 => true,
-            2 => puts
+            2 => assignments
                 .iter()
-                .all(|put| is_legal(put) && !is_overfull(put.host)),
+                .all(|assignment| is_legal(assignment) && !is_overfull(assignment.host)),
             _ => false,
         };
-        RuleViolators { puts, are_one }
+        RuleViolators {
+            assignments,
+            is_all_or_nothing,
+        }
     }
 }
 
-/// These lots without what stays where it is.
-pub(super) fn without(mut lots: Vec<Batch>, staying: &[Assignment]) -> Vec<Batch> {
-    for put in staying {
-        if let Some(lot) = lots.iter_mut().find(|lot| lot.kind == put.kind) {
-            lot.count = lot.count.saturating_sub(put.count);
+/// Removes the units that stay on their hosts from the batches.
+pub(super) fn subtract_assignments(mut batches: Vec<Batch>, staying: &[Assignment]) -> Vec<Batch> {
+    for assignment in staying {
+        if let Some(batch) = batches
+            .iter_mut()
+            .find(|batch| batch.kind == assignment.kind)
+        {
+            batch.count = batch.count.saturating_sub(assignment.count);
         }
     }
-    lots.retain(|lot| lot.count > 0);
-    lots
+    batches.retain(|batch| batch.count > 0);
+    batches
 }

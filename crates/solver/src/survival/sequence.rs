@@ -3,205 +3,217 @@
 //! Whichever host fails next, its VMs must have a restart plan that survives the remaining failures
 //! in the same way. This implies surviving the same hosts simultaneously, because their VMs end up
 //! on the other hosts and nothing else moves. The converse is false. A simultaneous set that is not
-//! survived therefore refutes, and a greedy strategy proves. Other cases are searched exhaustively
-//! within a step budget.
+//! survived therefore proves failure, and a successful greedy strategy proves survival. Other cases
+//! are searched exhaustively.
+//!
+//! Invariant: running out of budget makes the result undecided, and never proves failure.
 
 use crate::cluster::{FailureUnit, HostIndex};
 use crate::packing::bounds::Reason;
-use crate::packing::exact::{Found, search_for};
+use crate::packing::exact::{SearchResult, search_for};
 use crate::packing::{Assignment, Need, Order, pack};
 use crate::settings::Effort;
-use crate::survival::restart::{ATTEMPTS, Restart, restarting_lots};
-use crate::survival::situation::PlacementState;
+use crate::survival::placement_state::PlacementState;
+use crate::survival::restart::{HEURISTICS, Restart, restarting_batches};
 use crate::survival::stays_down::describe;
 use crate::survival::{FailingSet, Sets, test};
 
-/// How the sequence ends when a host fails first.
-pub(super) enum End {
-    /// Everything survives, whatever fails after it.
+/// The outcome of all failure sequences that start with a given failure.
+pub(super) enum SequenceOutcome {
+    /// Every VM restarts, whichever failures follow.
     Survives,
-    /// Something stays down after some further failures, whatever one does.
+    /// For every restart strategy, some sequence leaves a VM down.
     Fails(FailingSet),
-    /// Not decided; the loss that no good restart was found for.
-    Open(FailingSet),
+    /// Neither is proved. Contains a failure set for which no safe restart plan was found.
+    Undecided(FailingSet),
 }
 
-/// Plays `failures` failures that begin with this one.
-pub(super) fn play(
-    situation: &PlacementState,
+/// Evaluates all sequences of `failures` failures that start with `first`.
+pub(super) fn evaluate(
+    state: &PlacementState,
     first: &FailureUnit,
     failures: u32,
     effort: Effort,
-) -> End {
-    let mut game = Game {
+) -> SequenceOutcome {
+    let mut search = GameTreeSearch {
         effort,
-        tests: effort.sets,
+        remaining_tests: effort.sets,
     };
-    let mut gone = Vec::new();
-    game.answer(situation, first, &mut gone, failures)
+    let mut already_failed = Vec::new();
+    search.fail_unit(state, first, &mut already_failed, failures)
 }
 
-/// Most tests that may be needed to play with these numbers of units and failures.
-pub(super) fn tests(units: usize, failures: u32) -> u64 {
-    let mut tests: u64 = 1;
-    for gone in 0..failures as u64 {
-        tests = tests.saturating_mul((units as u64).saturating_sub(gone));
+/// The number of ordered sequences of `failures` out of `units` failure units, which estimates the
+/// tests needed.
+pub(super) fn count_sequences(units: usize, failures: u32) -> u64 {
+    let mut count: u64 = 1;
+    for failed_count in 0..failures as u64 {
+        count = count.saturating_mul((units as u64).saturating_sub(failed_count));
     }
-    tests
+    count
 }
 
-struct Game {
+/// A search that alternates between choosing a failure and choosing a restart plan.
+struct GameTreeSearch {
     effort: Effort,
-    /// Tests that may still be made.
-    tests: u64,
+    /// The remaining budget of failure tests.
+    remaining_tests: u64,
 }
 
-impl Game {
-    /// Whether there is a good restart after the failure of this unit, with `left` failures
-    /// to come, this one counted.
-    fn answer(
+impl GameTreeSearch {
+    /// Fails `unit`, and checks whether some restart plan survives the rest of the sequence.
+    /// `remaining_failures` includes this failure.
+    fn fail_unit(
         &mut self,
-        situation: &PlacementState,
+        state: &PlacementState,
         unit: &FailureUnit,
-        gone: &mut Vec<HostIndex>,
-        left: u32,
-    ) -> End {
-        self.tests = self.tests.saturating_sub(1);
-        let failing = |left_over, reason, gone: &[HostIndex]| {
-            let mut hosts = gone.to_vec();
+        already_failed: &mut Vec<HostIndex>,
+        remaining_failures: u32,
+    ) -> SequenceOutcome {
+        self.remaining_tests = self.remaining_tests.saturating_sub(1);
+        let failing_set = |unplaced, reason, already_failed: &[HostIndex]| {
+            let mut hosts = already_failed.to_vec();
             hosts.extend(&unit.hosts);
-            describe(situation, hosts, left_over, reason)
+            describe(state, hosts, unplaced, reason)
         };
-        match test(situation, &unit.hosts, self.effort) {
+        match test(state, &unit.hosts, self.effort) {
             Restart::Complete(_) => {}
-            Restart::Impossible(left_over, reason) => {
-                return End::Fails(failing(left_over, Some(reason), gone));
+            Restart::Impossible(unplaced, reason) => {
+                return SequenceOutcome::Fails(failing_set(unplaced, Some(reason), already_failed));
             }
-            Restart::Undecided(left_over) => return End::Open(failing(left_over, None, gone)),
+            Restart::Undecided(unplaced) => {
+                return SequenceOutcome::Undecided(failing_set(unplaced, None, already_failed));
+            }
         }
-        if left <= 1 {
-            return End::Survives;
+        if remaining_failures <= 1 {
+            return SequenceOutcome::Survives;
         }
-        gone.extend(&unit.hosts);
-        let end = self.choose(situation, unit, gone, left);
-        gone.truncate(gone.len() - unit.hosts.len());
-        end
+        already_failed.extend(&unit.hosts);
+        let outcome = self.choose_restart(state, unit, already_failed, remaining_failures);
+        already_failed.truncate(already_failed.len() - unit.hosts.len());
+        outcome
     }
 
-    /// Looks for a restart that is good: by simple rules, then among all.
-    fn choose(
+    /// Searches for a restart plan that survives the remaining failures, first by greedy heuristics
+    /// and then exhaustively.
+    fn choose_restart(
         &mut self,
-        situation: &PlacementState,
+        state: &PlacementState,
         unit: &FailureUnit,
-        gone: &mut Vec<HostIndex>,
-        left: u32,
-    ) -> End {
-        let mut open = None;
-        let mut lots = restarting_lots(situation, &unit.hosts);
-        let mut rooms = situation.after.obeyed.after_loss_of(&unit.hosts);
-        for (rule, order) in ATTEMPTS.into_iter().rev() {
-            situation.ranks.sort(order, &mut lots);
-            let mut trial = rooms.clone();
-            let packing = pack(&mut trial, &situation.weights, &lots, Need::Restart, rule);
+        already_failed: &mut Vec<HostIndex>,
+        remaining_failures: u32,
+    ) -> SequenceOutcome {
+        let mut counterexample = None;
+        let mut batches = restarting_batches(state, &unit.hosts);
+        let mut free = state.after.obeyed.after_failure_of(&unit.hosts);
+        for (fit, order) in HEURISTICS.into_iter().rev() {
+            state.ranks.sort(order, &mut batches);
+            let mut trial = free.clone();
+            let packing = pack(&mut trial, &state.weights, &batches, Need::Restart, fit);
             if packing.is_complete() {
-                let next = situation.after_restart(&unit.hosts, &packing.puts);
-                match self.every_next(&next, gone, left - 1) {
-                    End::Survives => return End::Survives,
-                    End::Fails(set) | End::Open(set) => {
-                        open.get_or_insert(set);
+                let next_state = state.after_restart(&unit.hosts, &packing.puts);
+                match self.check_next_failures(&next_state, already_failed, remaining_failures - 1)
+                {
+                    SequenceOutcome::Survives => return SequenceOutcome::Survives,
+                    SequenceOutcome::Fails(set) | SequenceOutcome::Undecided(set) => {
+                        counterexample.get_or_insert(set);
                     }
                 }
             }
         }
-        if let Some(set) = self.refute(situation, unit, gone, left) {
-            return End::Fails(set);
+        if let Some(set) = self.refute(state, unit, already_failed, remaining_failures) {
+            return SequenceOutcome::Fails(set);
         }
-        situation.ranks.sort(Order::WeightedLargest, &mut lots);
+        state.ranks.sort(Order::WeightedLargest, &mut batches);
         let mut all_fail = true;
         let steps = self.effort.steps;
-        let mut accept = |puts: &[Assignment]| {
-            let next = situation.after_restart(&unit.hosts, puts);
-            match self.every_next(&next, gone, left - 1) {
-                End::Survives => true,
-                End::Fails(set) => {
-                    open.get_or_insert(set);
+        let mut accept = |assignments: &[Assignment]| {
+            let next_state = state.after_restart(&unit.hosts, assignments);
+            match self.check_next_failures(&next_state, already_failed, remaining_failures - 1) {
+                SequenceOutcome::Survives => true,
+                SequenceOutcome::Fails(set) => {
+                    counterexample.get_or_insert(set);
                     false
                 }
-                End::Open(set) => {
+                SequenceOutcome::Undecided(set) => {
                     all_fail = false;
-                    open.get_or_insert(set);
+                    counterexample.get_or_insert(set);
                     false
                 }
             }
         };
-        let found = search_for(&mut rooms, &lots, Need::Restart, steps, Some(&mut accept));
-        match (found, open) {
-            (Found::Arrangement(_), _) | (_, None) => End::Survives,
-            (Found::Nothing { steps }, Some(mut set)) if all_fail => {
+        let result = search_for(&mut free, &batches, Need::Restart, steps, Some(&mut accept));
+        match (result, counterexample) {
+            (SearchResult::Arrangement(_), _) | (_, None) => SequenceOutcome::Survives,
+            (SearchResult::Nothing { steps }, Some(mut set)) if all_fail => {
                 set.reason = Some(Reason::NoRestart { steps });
-                End::Fails(set)
+                SequenceOutcome::Fails(set)
             }
             (_, Some(mut set)) => {
                 set.reason = None;
-                End::Open(set)
+                SequenceOutcome::Undecided(set)
             }
         }
     }
 
-    /// Whether everything survives whatever fails next.
-    fn every_next(
+    /// Checks every unit that is still up as the next failure, and stops at the first that is not
+    /// survived.
+    fn check_next_failures(
         &mut self,
-        situation: &PlacementState,
-        gone: &mut Vec<HostIndex>,
-        left: u32,
-    ) -> End {
-        for unit in &situation.cluster.failure_units {
-            if unit.hosts.iter().any(|host| gone.contains(host)) {
+        state: &PlacementState,
+        already_failed: &mut Vec<HostIndex>,
+        remaining_failures: u32,
+    ) -> SequenceOutcome {
+        for unit in &state.cluster.failure_units {
+            if unit.hosts.iter().any(|host| already_failed.contains(host)) {
                 continue;
             }
-            if self.tests == 0 {
-                return End::Open(FailingSet::unknown(gone));
+            if self.remaining_tests == 0 {
+                return SequenceOutcome::Undecided(FailingSet::unknown(already_failed));
             }
-            match self.answer(situation, unit, gone, left) {
-                End::Survives => {}
-                end => return end,
+            match self.fail_unit(state, unit, already_failed, remaining_failures) {
+                SequenceOutcome::Survives => {}
+                outcome => return outcome,
             }
         }
-        End::Survives
+        SequenceOutcome::Survives
     }
 
-    /// A set of failures, this one among them, that cannot be survived even at once.
+    /// Finds a failure set that includes `unit` and is not survived even if its hosts fail
+    /// simultaneously.
     fn refute(
         &mut self,
-        situation: &PlacementState,
+        state: &PlacementState,
         unit: &FailureUnit,
-        gone: &[HostIndex],
-        left: u32,
+        already_failed: &[HostIndex],
+        remaining_failures: u32,
     ) -> Option<FailingSet> {
-        let alive = |other: &&FailureUnit| {
-            other.hosts != unit.hosts && !other.hosts.iter().any(|host| gone.contains(host))
+        let is_up = |other: &&FailureUnit| {
+            other.hosts != unit.hosts
+                && !other.hosts.iter().any(|host| already_failed.contains(host))
         };
-        let others: Vec<FailureUnit> = situation
+        let others: Vec<FailureUnit> = state
             .cluster
             .failure_units
             .iter()
-            .filter(alive)
+            .filter(is_up)
             .cloned()
             .collect();
-        let sets = Sets::of(&others, left as usize - 1);
+        let sets = Sets::new(&others, remaining_failures as usize - 1);
         for others in sets {
-            if self.tests == 0 {
+            if self.remaining_tests == 0 {
                 return None;
             }
-            self.tests -= 1;
+            self.remaining_tests -= 1;
             let mut failed = unit.hosts.clone();
             failed.extend(others);
-            if let Restart::Impossible(left, reason) = test(situation, &failed, self.effort) {
-                // What restarted on these hosts may have run on those that were gone before.
-                let before = gone.iter().filter(|host| !failed.contains(host));
-                let before: Vec<HostIndex> = before.copied().collect();
-                failed.splice(0..0, before);
-                return Some(describe(situation, failed, left, Some(reason)));
+            if let Restart::Impossible(unplaced, reason) = test(state, &failed, self.effort) {
+                // Report the earlier failures too, because the unplaced VMs may have started on
+                // those hosts.
+                let earlier = already_failed.iter().filter(|host| !failed.contains(host));
+                let earlier: Vec<HostIndex> = earlier.copied().collect();
+                failed.splice(0..0, earlier);
+                return Some(describe(state, failed, unplaced, Some(reason)));
             }
         }
         None

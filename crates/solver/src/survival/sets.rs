@@ -4,38 +4,40 @@ use std::ops::RangeInclusive;
 
 use crate::cluster::{Cluster, FailureUnit, HostIndex};
 
-/// Of how many failures every set must be survived, so that `failures` are.
+/// The set sizes that must be tested to prove that `failures` failures are survived.
 ///
-/// Of as many: what restarts after them restarts in the same way after fewer. This fails only where VMs
-/// must not share a site or a fault domain: one that fewer failures leave in its site keeps others out
-/// of it; and where they must share one, which they leave only when no host of it is left. So there all
-/// smaller sets count, too.
+/// Normally that size alone is enough, because a restart plan for a set also works for its subsets.
+/// Two kinds of rule break this, and then all smaller sizes count too:
+///
+/// - With anti-affinity across sites or fault domains, a VM that survives the smaller set keeps
+///   other VMs out of its location.
+/// - VMs that must share a location may leave it only when all of its hosts have failed.
 #[doc(hidden)]
 pub fn sizes(cluster: &Cluster, failures: u32) -> RangeInclusive<u32> {
-    let are_apart = cluster.has_hard_place_exclusion();
-    let least = if are_apart || cluster.has_refuges() {
+    let has_domain_anti_affinity = cluster.has_hard_location_exclusion();
+    let min_size = if has_domain_anti_affinity || cluster.has_fallbacks() {
         failures.min(1)
     } else {
         failures
     };
-    least..=failures
+    min_size..=failures
 }
 
-/// Iterates over the sets of k of the given failures, in lexicographic order, and yields the
-/// hosts that fail.
+/// Iterates over the k-combinations of failure units in lexicographic order, and yields the hosts
+/// of each.
 #[derive(Debug, Clone)]
 #[doc(hidden)]
 pub struct Sets<'a> {
     units: &'a [FailureUnit],
-    /// Positions of the next set, ascending; `None`: done.
+    /// The ascending unit indices of the next set. `None` when exhausted.
     next: Option<Vec<usize>>,
     count: u64,
 }
 
 impl<'a> Sets<'a> {
-    /// The sets of `size` of these.
+    /// Enumerates the sets of `size` units.
     #[doc(hidden)]
-    pub fn of(units: &'a [FailureUnit], size: usize) -> Sets<'a> {
+    pub fn new(units: &'a [FailureUnit], size: usize) -> Sets<'a> {
         Sets {
             units,
             next: (size <= units.len()).then(|| (0..size).collect()),
@@ -43,7 +45,7 @@ impl<'a> Sets<'a> {
         }
     }
 
-    /// How many sets there are; `u64::MAX` if more than that.
+    /// The number of sets, saturating at `u64::MAX`.
     #[doc(hidden)]
     pub fn total(&self) -> u64 {
         self.count
@@ -55,16 +57,18 @@ impl Iterator for Sets<'_> {
 
     fn next(&mut self) -> Option<Vec<HostIndex>> {
         let mut positions = self.next.take()?;
-        let failed = positions.iter().flat_map(|at| &self.units[*at].hosts);
+        let failed = positions.iter().flat_map(|index| &self.units[*index].hosts);
         let set = failed.copied().collect();
         let size = positions.len();
-        let last = self.units.len();
-        // The rightmost position that can still move moves; those after it follow closely.
-        let movable = (0..size).rev().find(|at| positions[*at] < last - size + at);
-        if let Some(at) = movable {
-            positions[at] += 1;
-            for after in at + 1..size {
-                positions[after] = positions[after - 1] + 1;
+        let unit_count = self.units.len();
+        // Advance the rightmost index that can still grow, and reset the later ones to follow it.
+        let movable = (0..size)
+            .rev()
+            .find(|index| positions[*index] < unit_count - size + index);
+        if let Some(index) = movable {
+            positions[index] += 1;
+            for later in index + 1..size {
+                positions[later] = positions[later - 1] + 1;
             }
             self.next = Some(positions);
         }
@@ -72,15 +76,15 @@ impl Iterator for Sets<'_> {
     }
 }
 
-/// How many sets of `size` of `of` things there are; `u64::MAX` if more than that.
-fn binomial(of: u64, size: u64) -> u64 {
-    if size > of {
+/// The binomial coefficient "`total` choose `size`", saturating at `u64::MAX`.
+fn binomial(total: u64, size: u64) -> u64 {
+    if size > total {
         return 0;
     }
     let mut count: u128 = 1;
-    for step in 0..size.min(of - size) {
-        // Divides evenly: the product of `step + 1` consecutive numbers.
-        count = count * u128::from(of - step) / u128::from(step + 1);
+    for step in 0..size.min(total - size) {
+        // The division is exact, because the result is "`total` choose `step + 1`".
+        count = count * u128::from(total - step) / u128::from(step + 1);
         if count > u128::from(u64::MAX) {
             return u64::MAX;
         }
@@ -94,22 +98,22 @@ mod tests {
     use crate::cluster::{FailureUnit, HostIndex};
 
     #[test]
-    fn sets_are_all_different_and_counted() {
+    fn sets_are_distinct_and_match_total() {
         let unit = |host| FailureUnit {
             name: None,
             hosts: vec![HostIndex(host)],
         };
         let units: Vec<FailureUnit> = (0..6).map(unit).collect();
         for size in 0..=7 {
-            let mut sets: Vec<_> = Sets::of(&units, size).collect();
-            assert_eq!(sets.len() as u64, Sets::of(&units, size).total());
+            let mut sets: Vec<_> = Sets::new(&units, size).collect();
+            assert_eq!(sets.len() as u64, Sets::new(&units, size).total());
             sets.dedup();
             assert_eq!(sets.len() as u64, binomial(6, size as u64));
         }
     }
 
     #[test]
-    fn a_count_that_is_too_large_saturates() {
+    fn binomial_saturates_on_overflow() {
         assert_eq!(binomial(1000, 500), u64::MAX);
         assert_eq!(binomial(64, 3), 41_664);
     }

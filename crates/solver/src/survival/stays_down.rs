@@ -7,38 +7,44 @@ use crate::cluster::{Dimension, HostIndex, UnitIndex};
 use crate::packing::bounds::Reason;
 use crate::settings::Effort;
 
-/// The failing set with the reason that decides: anti-affinity is the reason only where all would
-/// restart without it.
-pub(super) fn decisive(situation: &PlacementState, set: FailingSet, effort: Effort) -> FailingSet {
-    let is_rule = matches!(set.reason, Some(Reason::Exclusion { .. }));
-    if !is_rule || situation.fixed.is_some() {
+/// Corrects the reason of a failing set, so that anti-affinity is not blamed if the VMs provably
+/// would not fit without it either.
+pub(super) fn with_root_cause(
+    state: &PlacementState,
+    set: FailingSet,
+    effort: Effort,
+) -> FailingSet {
+    let blames_anti_affinity = matches!(set.reason, Some(Reason::Exclusion { .. }));
+    if !blames_anti_affinity || state.fixed.is_some() {
         return set;
     }
-    match restart::test_without_exclusions(situation, &set.hosts, effort.steps) {
-        Restart::Impossible(left, reason) => describe(situation, set.hosts, left, Some(reason)),
+    match restart::test_without_exclusions(state, &set.hosts, effort.steps) {
+        Restart::Impossible(unplaced, reason) => describe(state, set.hosts, unplaced, Some(reason)),
         Restart::Complete(_) | Restart::Undecided(_) => set,
     }
 }
 
-pub(super) fn note_worst(level: &mut Level, set: FailingSet) {
+pub(super) fn record_if_worst(level: &mut Level, set: FailingSet) {
     if is_worse(level, set.reason.is_some(), set.left_over_memory) {
         level.worst = Some(set);
     }
 }
 
-/// Notes a loss where it is the worst so far: only then its VMs are named, which takes long.
-pub(super) fn note_left_over(
-    situation: &PlacementState,
+/// Records a failure if it is the worst so far. Only then are its VMs identified, which is slow.
+pub(super) fn record_unplaced_if_worst(
+    state: &PlacementState,
     level: &mut Level,
     hosts: Vec<HostIndex>,
-    left: LeftOver,
+    unplaced: LeftOver,
     reason: Option<Reason>,
 ) {
-    if is_worse(level, reason.is_some(), memory_left(situation, &left)) {
-        level.worst = Some(describe(situation, hosts, left, reason));
+    if is_worse(level, reason.is_some(), unplaced_memory(state, &unplaced)) {
+        level.worst = Some(describe(state, hosts, unplaced, reason));
     }
 }
 
+/// Whether a failure outranks the level's worst so far. Proved failures rank above undecided ones,
+/// and ties go to the larger unplaced memory.
 pub(super) fn is_worse(level: &Level, is_proved: bool, left_over_memory: i64) -> bool {
     let worst = level.worst.as_ref();
     worst.is_none_or(|worst| {
@@ -46,50 +52,58 @@ pub(super) fn is_worse(level: &Level, is_proved: bool, left_over_memory: i64) ->
     })
 }
 
+/// Describes the failure of `hosts`, including the units that stay down. `reason` is `None` if the
+/// failure is not proved.
 pub(super) fn describe(
-    situation: &PlacementState,
+    state: &PlacementState,
     hosts: Vec<HostIndex>,
-    left: LeftOver,
+    unplaced: LeftOver,
     reason: Option<Reason>,
 ) -> FailingSet {
-    if let Some(set) = by_priority::describe(situation, &hosts, reason.as_ref()) {
+    if let Some(set) = by_priority::failing_set_by_priority(state, &hosts, reason.as_ref()) {
         return set;
     }
     FailingSet {
-        left_over: name_units(situation, &hosts, &left),
-        left_over_memory: memory_left(situation, &left),
+        left_over: unplaced_units(state, &hosts, &unplaced),
+        left_over_memory: unplaced_memory(state, &unplaced),
         hosts,
-        shortage: left.shortage,
+        shortage: unplaced.shortage,
         reason,
     }
 }
 
 /// Memory of the units that stay down, in KiB.
-fn memory_left(situation: &PlacementState, left: &LeftOver) -> i64 {
-    left.lots
+fn unplaced_memory(state: &PlacementState, unplaced: &LeftOver) -> i64 {
+    unplaced
+        .lots
         .iter()
-        .map(|lot| {
-            let kind = situation.cluster.kind(lot.kind);
-            kind.restart.demand[Dimension::Memory].saturating_mul(i64::from(lot.count))
+        .map(|batch| {
+            let kind = state.cluster.kind(batch.kind);
+            kind.restart.demand[Dimension::Memory].saturating_mul(i64::from(batch.count))
         })
         .fold(0, i64::saturating_add)
 }
 
-/// Which units of the failed hosts stay down: the last of each kind, as counted.
-fn name_units(situation: &PlacementState, failed: &[HostIndex], left: &LeftOver) -> Vec<UnitIndex> {
-    let cluster = situation.cluster;
+/// Picks the units of the failed hosts that stay down. Units of a kind are interchangeable, so it
+/// takes the last ones of each kind.
+fn unplaced_units(
+    state: &PlacementState,
+    failed: &[HostIndex],
+    unplaced: &LeftOver,
+) -> Vec<UnitIndex> {
+    let cluster = state.cluster;
     let mut units = Vec::new();
-    for lot in &left.lots {
+    for batch in &unplaced.lots {
         let of_kind = cluster.unit_indices().filter(|unit| {
-            cluster.unit(*unit).kind == lot.kind
-                && situation
+            cluster.unit(*unit).kind == batch.kind
+                && state
                     .placement
                     .and_then(|placement| placement.host_of(*unit))
                     .is_some_and(|host| failed.contains(&host))
         });
         let mut candidates: Vec<UnitIndex> = of_kind.collect();
-        let keep = candidates.len().saturating_sub(lot.count as usize);
-        units.append(&mut candidates.split_off(keep));
+        let restarted_count = candidates.len().saturating_sub(batch.count as usize);
+        units.append(&mut candidates.split_off(restarted_count));
     }
     units
 }

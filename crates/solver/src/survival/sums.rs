@@ -3,53 +3,58 @@
 //! Demand is at least the sum of the failed hosts' restartable VMs, and supply is at most the sum
 //! of the other hosts' free capacity. Both are sums over hosts, so a test takes one addition per
 //! failed host.
+//!
+//! Invariant: the test can prove failure, but never survival.
 
 use super::PlacementState;
 use crate::cluster::{Dimension, HostIndex, Size};
 
-/// What each host has free, and what restarts from it.
-pub(super) struct Sums<'a> {
-    limited: &'a [Dimension],
+/// The free capacity and the restart demand of each host.
+pub(super) struct CapacitySums<'a> {
+    dimensions: &'a [Dimension],
     free: Vec<Size>,
     restarting: Vec<Size>,
-    all_free: Size,
+    total_free: Size,
 }
 
-impl<'a> Sums<'a> {
-    pub(super) fn of(situation: &PlacementState<'a>) -> Sums<'a> {
-        let cluster = situation.cluster;
-        let rooms = &situation.after.obeyed;
+impl<'a> CapacitySums<'a> {
+    pub(super) fn new(state: &PlacementState<'a>) -> CapacitySums<'a> {
+        let cluster = state.cluster;
+        let capacity = &state.after.obeyed;
         let free = |host: HostIndex| {
-            if rooms.is_open(host) {
-                Size(rooms.free(host).0.map(|free| free.max(0)))
+            if capacity.is_open(host) {
+                Size(capacity.on_host(host).0.map(|free| free.max(0)))
             } else {
                 Size::ZERO
             }
         };
         let restarting = |host: HostIndex| {
-            let lots = situation.restarting[host].iter();
-            sum(lots.map(|lot| cluster.kind(lot.kind).restart.demand.times(lot.count)))
+            let batches = state.restarting[host].iter();
+            sum(batches.map(|batch| cluster.kind(batch.kind).restart.demand.times(batch.count)))
         };
         let free: Vec<Size> = cluster.host_indices().map(free).collect();
-        Sums {
-            limited: &cluster.dimensions,
-            all_free: sum(free.iter().copied()),
+        CapacitySums {
+            dimensions: &cluster.dimensions,
+            total_free: sum(free.iter().copied()),
             free,
             restarting: cluster.host_indices().map(restarting).collect(),
         }
     }
 
-    /// The memory in KiB that is missing after the loss of these hosts, 0 where something else is; `None`: the
-    /// sums say nothing.
-    pub(super) fn missing(&self, failed: &[HostIndex]) -> Option<i64> {
+    /// The memory shortfall in KiB after these hosts fail, or 0 if only another resource is short.
+    /// `None` if the sums show no shortfall.
+    pub(super) fn memory_shortfall(&self, failed: &[HostIndex]) -> Option<i64> {
         let needed = sum(failed.iter().map(|host| self.restarting[*host]));
-        let mut room = self.all_free;
+        let mut available = self.total_free;
         for host in failed {
-            room -= self.free[*host];
+            available -= self.free[*host];
         }
-        let exceeds = |dimension: &Dimension| needed[*dimension] > room[*dimension];
-        let missing = needed[Dimension::Memory].saturating_sub(room[Dimension::Memory]);
-        self.limited.iter().any(exceeds).then_some(missing.max(0))
+        let exceeds = |dimension: &Dimension| needed[*dimension] > available[*dimension];
+        let shortfall = needed[Dimension::Memory].saturating_sub(available[Dimension::Memory]);
+        self.dimensions
+            .iter()
+            .any(exceeds)
+            .then_some(shortfall.max(0))
     }
 }
 

@@ -8,67 +8,68 @@ use crate::cluster::{HostIndex, Vm, VmIndex};
 /// The outcome for a VM that a failure affects.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum VmOutcome {
-    /// Its host has failed, and it restarts on this one.
+    /// The VM's host failed, and it restarts on this host.
     Restarts(HostIndex),
-    /// It was stopped on a host that has failed, and has room to be started on this one.
+    /// The VM was already stopped when its host failed. This host has the capacity to start it.
     HasRoom(HostIndex),
-    /// It runs on, but is moved to this host to make room.
+    /// The VM keeps running, but migrates to this host to free capacity.
     Moves(HostIndex),
-    /// Its host has failed, and it stays down, as the policy permits.
+    /// The VM's host failed, and it stays down, as the policy permits.
     StaysDown,
-    /// It ran on a host that has not failed, and is shut down to make room, as the policy permits.
+    /// The VM's host survived, but it is shut down to free capacity, as the policy permits.
     ShutDown,
-    /// Its host has failed, it must restart, and finds no room.
+    /// The VM's host failed and it must restart, but it fits on no host.
     FindsNoRoom,
-    /// Its host has failed, and nobody restarts it.
+    /// The VM's host failed, and it is not configured to restart.
     NotRestarted,
-    /// The cluster has lost its votes or its data, and no VM runs, wherever it was.
+    /// The cluster lost quorum or storage, so every VM stops.
     Stops,
 }
 
-/// VMs that the policy lets stay down, and that do.
+/// The VMs that are sacrificed after a failure, as the policy permits.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ShedVms {
-    /// Of failed hosts: they are not restarted.
+    /// VMs on failed hosts that are not restarted.
     pub stay_down: Vec<VmIndex>,
-    /// Of other hosts: they are shut down.
+    /// VMs on surviving hosts that are shut down.
     pub shut_down: Vec<VmIndex>,
 }
 
 impl ShedVms {
-    /// VMs of failed hosts and of others, together.
+    /// Iterates over both lists.
     pub fn all(&self) -> impl Iterator<Item = VmIndex> + '_ {
         self.stay_down.iter().chain(&self.shut_down).copied()
     }
 }
 
-/// What becomes of a VM in a cluster that goes on; `None`: nothing happens to it.
-pub(super) fn of_vm(
+/// The outcome for a VM in a cluster that keeps running. `target` is its new host, if any. Returns
+/// `None` if the VM is unaffected.
+pub(super) fn for_vm(
     vm: &Vm,
-    is_lost: bool,
+    host_failed: bool,
     is_shed: bool,
-    place: Option<HostIndex>,
+    target: Option<HostIndex>,
 ) -> Option<VmOutcome> {
-    let fate = of_running(vm, is_lost, is_shed, place)?;
-    match fate {
+    let outcome = for_running_vm(vm, host_failed, is_shed, target)?;
+    match outcome {
         VmOutcome::Restarts(host) if vm.is_stopped => Some(VmOutcome::HasRoom(host)),
-        // It was down before.
+        // The VM was already down.
         VmOutcome::StaysDown | VmOutcome::ShutDown | VmOutcome::NotRestarted if vm.is_stopped => {
             None
         }
-        fate => Some(fate),
+        outcome => Some(outcome),
     }
 }
 
-fn of_running(
+fn for_running_vm(
     vm: &Vm,
-    is_lost: bool,
+    host_failed: bool,
     is_shed: bool,
-    place: Option<HostIndex>,
+    target: Option<HostIndex>,
 ) -> Option<VmOutcome> {
-    match (is_lost, place) {
+    match (host_failed, target) {
         (false, _) if is_shed => Some(VmOutcome::ShutDown),
-        (false, place) => place.map(VmOutcome::Moves),
+        (false, target) => target.map(VmOutcome::Moves),
         (true, _) if !vm.restarts && !vm.restarts_if_room => Some(VmOutcome::NotRestarted),
         (true, Some(host)) if !is_shed => Some(VmOutcome::Restarts(host)),
         (true, _) if vm.restarts => Some(VmOutcome::FindsNoRoom),

@@ -7,12 +7,12 @@ use super::repeats::Repeats;
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::list;
-use crate::cluster::sizing::counts;
+use crate::cluster::sizing::is_counted;
 use crate::cluster::{Cluster, PlanRules, Rule};
 use crate::model::{FailureUnit, HostState, Plan, RuleKind, VmGroup};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::settings::choices::Choice;
-use crate::units::{count, shown};
+use crate::units::{count, excerpt};
 
 /// The maximum number of entries in `rules[]`.
 const MAX_RULES: usize = 10_000;
@@ -26,16 +26,16 @@ const SCOPES: [FailureUnit; 3] = [
 ];
 
 pub(super) fn check_e1070_unknown_rule(plan: &Plan, problems: &mut Vec<Problem>) {
-    let known: BTreeSet<&String> = plan.rules.iter().map(|rule| &rule.name).collect();
+    let rule_names: BTreeSet<&String> = plan.rules.iter().map(|rule| &rule.name).collect();
     for (index, vm) in plan.vms.iter().enumerate() {
-        if let Some(name) = vm.rules.iter().find(|name| !known.contains(name)) {
+        if let Some(name) = vm.rules.iter().find(|name| !rule_names.contains(name)) {
             problems.push(Problem::error(
                 code::UNKNOWN_RULE,
                 Place::Vm(index, "vms[].rules"),
                 format!(
                     "“{}” lists the rule “{}”, which is not in the plan.",
-                    shown(&vm.name),
-                    shown(name)
+                    excerpt(&vm.name),
+                    excerpt(name)
                 ),
                 "Add the rule, or correct the name.",
             ));
@@ -49,7 +49,7 @@ pub(super) fn check_e1071_rule_names(plan: &Plan, problems: &mut Vec<Problem>) {
         let cause = if rule.name.trim().is_empty() {
             format!("Rule {} has no name.", index + 1)
         } else if !seen.insert(&rule.name) {
-            format!("Two rules are named “{}”.", shown(&rule.name))
+            format!("Two rules are named “{}”.", excerpt(&rule.name))
         } else {
             continue;
         };
@@ -64,21 +64,26 @@ pub(super) fn check_e1071_rule_names(plan: &Plan, problems: &mut Vec<Problem>) {
 }
 
 pub(super) fn check_e1072_too_many_rules(plan: &Plan, problems: &mut Vec<Problem>) {
-    let mut check = |place: Place, subject: &dyn Fn() -> String, found: usize, limit: usize| {
-        if found > limit {
-            let (found, limit) = (count(found as u64), count(limit as u64));
+    let mut check = |place: Place, subject: &dyn Fn() -> String, actual: usize, limit: usize| {
+        if actual > limit {
+            let (actual, limit) = (count(actual as u64), count(limit as u64));
             problems.push(Problem::error(
                 code::TOO_MANY_RULES,
                 place,
-                format!("{} has {found} rules. The limit is {limit}.", subject()),
+                format!("{} has {actual} rules. The limit is {limit}.", subject()),
                 "Combine rules that have the same effect, or split the plan.",
             ));
         }
     };
-    let whole = || "The plan".to_owned();
-    check(Place::Field("rules"), &whole, plan.rules.len(), MAX_RULES);
+    let plan_label = || "The plan".to_owned();
+    check(
+        Place::Field("rules"),
+        &plan_label,
+        plan.rules.len(),
+        MAX_RULES,
+    );
     for (index, vm) in plan.vms.iter().enumerate() {
-        let name = || format!("“{}”", shown(&vm.name));
+        let name = || format!("“{}”", excerpt(&vm.name));
         let place = Place::Vm(index, "vms[].rules");
         check(place, &name, vm.rules.len(), MAX_RULES_PER_VM);
     }
@@ -98,9 +103,9 @@ pub(super) fn check_e1073_two_scopes(plan: &Plan, rules: &PlanRules, problems: &
                 Place::Vm(index, "vms[].rules"),
                 format!(
                     "Hard affinity ties “{}” to both a fault domain (“{}”) and a site (“{}”), which Headroom does not support.",
-                    shown(&plan.vms[index].name),
-                    shown(rules.all[domain].name),
-                    shown(rules.all[site].name)
+                    excerpt(&plan.vms[index].name),
+                    excerpt(rules.all[domain].name),
+                    excerpt(rules.all[site].name)
                 ),
                 "Use the same scope for both rules, or make one of them soft.",
             ));
@@ -113,7 +118,7 @@ pub(super) fn check_e1018_affinity_spread(
     plan: &Plan,
     rules: &PlanRules,
     states: &HostStates,
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     problems: &mut Vec<Problem>,
 ) {
     let mut hosts: BTreeMap<usize, BTreeSet<&str>> = BTreeMap::new();
@@ -122,9 +127,10 @@ pub(super) fn check_e1018_affinity_spread(
         .iter()
         .zip(rules.merged_affinity(FailureUnit::Host))
     {
-        if let Some(rule) = rule.filter(|_| counts(policy, vm)) {
-            let known = (0..vm.count).filter_map(|member| vm.current_host(member));
-            let in_service = known.filter(|host| states.get(host) == Some(HostState::InService));
+        if let Some(rule) = rule.filter(|_| is_counted(policy, vm)) {
+            let current_hosts = (0..vm.count).filter_map(|member| vm.current_host(member));
+            let in_service =
+                current_hosts.filter(|host| states.get(host) == Some(HostState::InService));
             hosts.entry(rule).or_default().extend(in_service);
         }
     }
@@ -132,8 +138,8 @@ pub(super) fn check_e1018_affinity_spread(
     for (rule, hosts) in hosts.iter().filter(|(_, hosts)| hosts.len() > 1) {
         let rule = &rules.all[*rule];
         split.add(place_of(rule), || {
-            let hosts = hosts.iter().map(|host| format!("“{}”", shown(host)));
-            format!("“{}” (on {})", shown(rule.name), list(hosts, 3))
+            let hosts = hosts.iter().map(|host| format!("“{}”", excerpt(host)));
+            format!("“{}” (on {})", excerpt(rule.name), list(hosts, 3))
         });
     }
     split.report(problems, |place, rules| {
@@ -157,32 +163,36 @@ struct Conflict<'a> {
 /// At most one conflict for each anti-affinity rule. Those with hard affinity take precedence.
 fn conflicts<'a>(plan: &Plan, rules: &'a PlanRules<'a>) -> Vec<Conflict<'a>> {
     let merged = SCOPES.map(|by| rules.merged_affinity(by));
+    // Keyed by `(anti-affinity rule, affinity is soft, affinity rule)`, so hard affinity sorts
+    // first.
     let mut pairs: BTreeMap<(usize, bool, usize), Conflict> = BTreeMap::new();
     for (group, vm) in plan.vms.iter().enumerate() {
-        let own = || rules.indices_of(group).iter().copied();
+        let vm_rules = || rules.indices_of(group).iter().copied();
         let is_affinity = |index: &usize| rules.all[*index].kind == RuleKind::Affinity;
-        let soft = own().filter(|index| is_affinity(index) && !rules.all[*index].is_hard);
-        for together in merged.iter().filter_map(|sets| sets[group]).chain(soft) {
-            let affinity = &rules.all[together];
-            // One site and different hosts is no conflict.
+        let soft = vm_rules().filter(|index| is_affinity(index) && !rules.all[*index].is_hard);
+        for affinity_index in merged.iter().filter_map(|sets| sets[group]).chain(soft) {
+            let affinity = &rules.all[affinity_index];
+            // Anti-affinity with a narrower scope is compatible, such as different hosts in one
+            // site.
             let is_opposed =
                 |index: &usize| !is_affinity(index) && rules.all[*index].by >= affinity.by;
-            for apart in own().filter(is_opposed) {
-                let conflict =
-                    pairs
-                        .entry((apart, !affinity.is_hard, together))
-                        .or_insert(Conflict {
-                            affinity,
-                            anti_affinity: &rules.all[apart],
-                            first_group: group,
-                            vms: 0,
-                        });
+            for anti_affinity_index in vm_rules().filter(is_opposed) {
+                let conflict = pairs
+                    .entry((anti_affinity_index, !affinity.is_hard, affinity_index))
+                    .or_insert(Conflict {
+                        affinity,
+                        anti_affinity: &rules.all[anti_affinity_index],
+                        first_group: group,
+                        vms: 0,
+                    });
                 conflict.vms += u64::from(vm.count);
             }
         }
     }
     let mut seen = BTreeSet::new();
-    pairs.retain(|(apart, ..), conflict| conflict.vms > 1 && seen.insert(*apart));
+    pairs.retain(|(anti_affinity_index, ..), conflict| {
+        conflict.vms > 1 && seen.insert(*anti_affinity_index)
+    });
     pairs.into_values().collect()
 }
 
@@ -190,21 +200,24 @@ pub(super) fn check_e1019_conflicts(plan: &Plan, rules: &PlanRules, problems: &m
     let mut soft = Repeats::default();
     for conflict in conflicts(plan, rules) {
         let (affinity, anti_affinity) = (conflict.affinity, conflict.anti_affinity);
-        let (together, apart) = (shown(affinity.name), shown(anti_affinity.name));
+        let (affinity_name, anti_affinity_name) =
+            (excerpt(affinity.name), excerpt(anti_affinity.name));
         let place = Place::Vm(conflict.first_group, affinity.field());
-        let are_fields = affinity.declared.is_none() && anti_affinity.declared.is_none();
-        if affinity.is_hard && anti_affinity.is_hard || are_fields {
+        let both_from_vm_fields = affinity.declared.is_none() && anti_affinity.declared.is_none();
+        if affinity.is_hard && anti_affinity.is_hard || both_from_vm_fields {
             problems.push(Problem::error(
                 code::HARD_RULE_CONFLICT,
                 place,
                 format!(
-                    "Affinity rule “{together}” keeps {} VMs together that anti-affinity rule “{apart}” separates.",
+                    "Affinity rule “{affinity_name}” keeps {} VMs together that anti-affinity rule “{anti_affinity_name}” separates.",
                     count(conflict.vms),
                 ),
                 "Remove one of the two rules.",
             ));
         } else {
-            soft.add(place, || format!("“{together}” and “{apart}”"));
+            soft.add(place, || {
+                format!("“{affinity_name}” and “{anti_affinity_name}”")
+            });
         }
     }
     soft.report(problems, |place, pairs| {
@@ -218,7 +231,11 @@ pub(super) fn check_e1019_conflicts(plan: &Plan, rules: &PlanRules, problems: &m
 }
 
 /// VMs whose `affinity` or `antiAffinity` field has the same name, but another scope.
-pub(super) fn check_e1049_one_scope(plan: &Plan, rules: &PlanRules, problems: &mut Vec<Problem>) {
+pub(super) fn check_e1049_mixed_scopes(
+    plan: &Plan,
+    rules: &PlanRules,
+    problems: &mut Vec<Problem>,
+) {
     for rule in rules.all.iter().filter(|rule| rule.declared.is_none()) {
         let scope = |vm: &VmGroup| match rule.kind {
             RuleKind::Affinity => (vm.affinity_by, "vms[].affinityBy"),
@@ -232,11 +249,11 @@ pub(super) fn check_e1049_one_scope(plan: &Plan, rules: &PlanRules, problems: &m
                     Place::Vm(*index, field),
                     format!(
                         "The scope of the group “{}” is {} for “{}”, but {} for “{}”.",
-                        shown(rule.name),
+                        excerpt(rule.name),
                         by.word().phrase,
-                        shown(&plan.vms[*index].name),
+                        excerpt(&plan.vms[*index].name),
                         rule.by.word().phrase,
-                        shown(&plan.vms[rule.groups[0]].name),
+                        excerpt(&plan.vms[rule.groups[0]].name),
                     ),
                     "Choose the same scope for all VMs of the group.",
                 ));
@@ -246,7 +263,11 @@ pub(super) fn check_e1049_one_scope(plan: &Plan, rules: &PlanRules, problems: &m
 }
 
 /// Rules about sites or fault domains, in a plan whose hosts have none.
-pub(super) fn check_e1050_no_place(plan: &Plan, rules: &PlanRules, problems: &mut Vec<Problem>) {
+pub(super) fn check_e1050_missing_scope(
+    plan: &Plan,
+    rules: &PlanRules,
+    problems: &mut Vec<Problem>,
+) {
     for by in [FailureUnit::FaultDomain, FailureUnit::Site] {
         if plan.hosts.iter().any(|host| host.fails_with(by).is_some()) {
             continue;
@@ -262,7 +283,7 @@ pub(super) fn check_e1050_no_place(plan: &Plan, rules: &PlanRules, problems: &mu
                 (None, RuleKind::AntiAffinity) => "vms[].antiAffinityBy",
             };
             affected.add(Place::Vm(*first, field), || {
-                format!("“{}”", shown(rule.name))
+                format!("“{}”", excerpt(rule.name))
             });
         }
         let scope = by.word().phrase;
@@ -278,7 +299,7 @@ pub(super) fn check_e1050_no_place(plan: &Plan, rules: &PlanRules, problems: &mu
 }
 
 /// Anti-affinity rules, hard or soft, whose VMs currently run together.
-pub(super) fn check_e1042_together(
+pub(super) fn check_e1042_anti_affinity_broken(
     rules: &PlanRules,
     cluster: &Cluster,
     problems: &mut Vec<Problem>,
@@ -287,17 +308,18 @@ pub(super) fn check_e1042_together(
     for clash in cluster.clashes(|vm| vm.home) {
         let group = &cluster.exclusion_groups[clash.group as usize];
         let index = cluster.vms[clash.vms[1]].group;
-        let mut own = rules.of_vm(index);
-        let rule = own.find(|rule| rule.kind == RuleKind::AntiAffinity && rule.name == group.name);
+        let mut vm_rules = rules.for_vm_group(index);
+        let rule =
+            vm_rules.find(|rule| rule.kind == RuleKind::AntiAffinity && rule.name == group.name);
         let field = rule.map_or("vms[].antiAffinity", Rule::field);
         broken.add(Place::Vm(index, field), || {
             let vms = clash.vms.iter();
-            let vms = vms.map(|vm| format!("“{}”", shown(&cluster.vm_name(*vm))));
+            let vms = vms.map(|vm| format!("“{}”", excerpt(&cluster.vm_name(*vm))));
             let location = match group.by {
-                FailureUnit::Host => format!("on “{}”", shown(&cluster.host_name(clash.place))),
+                FailureUnit::Host => format!("on “{}”", excerpt(&cluster.host_name(clash.place))),
                 by => format!("sharing {}", by.word().phrase),
             };
-            format!("“{}” ({} {location})", shown(&group.name), list(vms, 3))
+            format!("“{}” ({} {location})", excerpt(&group.name), list(vms, 3))
         });
     }
     broken.report(problems, |place, rules| {
@@ -310,7 +332,7 @@ pub(super) fn check_e1042_together(
     });
 }
 
-/// The input at which the first VM of a rule refers to it.
+/// The field in which the rule's first VM refers to it.
 fn place_of(rule: &Rule) -> Place {
     let first = rule.groups.first();
     first.map_or(Place::Field("rules"), |group| {

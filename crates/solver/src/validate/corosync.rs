@@ -5,32 +5,41 @@ use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
 use crate::cluster::uses_votequorum;
 use crate::model::{Plan, PlatformId, Witness};
-use crate::settings::PolicyInForce;
-use crate::units::{count, shown};
+use crate::settings::EffectivePolicy;
+use crate::units::{count, excerpt};
 
-/// The most votes of one host. It keeps the sum over a cluster far from overflow.
+/// The maximum votes of one host. It keeps the sum over a cluster far from overflow.
 const MAX_VOTES: u32 = 1_000;
 
-/// Votes that are out of range, have no effect, or leave the votes of a quorum device open.
-pub(super) fn check_e1080_votes(plan: &Plan, policy: &PolicyInForce, problems: &mut Vec<Problem>) {
-    for (at, host) in plan.hosts.iter().enumerate() {
+/// Votes that are out of range, have no effect, or leave the votes of a quorum device undefined.
+pub(super) fn check_e1080_votes(
+    plan: &Plan,
+    policy: &EffectivePolicy,
+    problems: &mut Vec<Problem>,
+) {
+    for (index, host) in plan.hosts.iter().enumerate() {
         if let Some(votes) = host.votes.filter(|votes| *votes > MAX_VOTES) {
             problems.push(Problem::error(
                 code::TOO_MANY_VOTES,
-                Place::Host(at, "hosts[].votes"),
-                format!("“{}” has {} votes.", shown(&host.name), count(votes.into())),
+                Place::Host(index, "hosts[].votes"),
+                format!(
+                    "“{}” has {} votes.",
+                    excerpt(&host.name),
+                    count(votes.into())
+                ),
                 "Enter at most 1,000 votes.",
             ));
         }
     }
     let mut hosts = plan.hosts.iter().enumerate();
-    let unequal = hosts.find(|(_, host)| host.count > 0 && host.votes.is_some_and(|own| own != 1));
-    let Some((at, host)) = unequal else {
+    let unequal =
+        hosts.find(|(_, host)| host.count > 0 && host.votes.is_some_and(|votes| votes != 1));
+    let Some((index, host)) = unequal else {
         return;
     };
-    let place = Place::Host(at, "hosts[].votes");
+    let place = Place::Host(index, "hosts[].votes");
     let votes = counted(host.votes.unwrap_or(1).into(), "vote", "votes");
-    let name = shown(&host.name);
+    let name = excerpt(&host.name);
     let mut hosts = plan.hosts.iter();
     if !uses_votequorum(plan, policy) {
         problems.push(Problem::warning(
@@ -65,7 +74,7 @@ const ONLY_COROSYNC: &str =
 /// A `two_node` option that is ignored or unsafe.
 pub(super) fn check_e1084_two_node(
     plan: &Plan,
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     problems: &mut Vec<Problem>,
 ) {
     if plan.policy.two_node != Some(true) {

@@ -6,8 +6,8 @@ use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
 use crate::model::Plan;
-use crate::settings::CostsInForce;
-use crate::units::{count, shown};
+use crate::settings::EffectiveCosts;
+use crate::units::{count, excerpt};
 
 pub(super) fn check_e1058_currencies(plan: &Plan, problems: &mut Vec<Problem>) {
     let Some(entered) = &plan.costs.currency else {
@@ -21,7 +21,7 @@ pub(super) fn check_e1058_currencies(plan: &Plan, problems: &mut Vec<Problem>) {
             Place::Field("costs.currency"),
             format!(
                 "“{}” names several currencies, but all amounts are added without conversion.",
-                shown(entered)
+                excerpt(entered)
             ),
             "Convert all amounts to one currency.",
         ));
@@ -49,22 +49,22 @@ const CURRENCIES: [(&str, &str); 16] = [
 ];
 
 /// Other currency codes, except those that are also words.
-const CODES: &str = "AED ARS BGN CLP COP EGP GEL HKD IDR ILS ISK KES KRW KZT MAD MXN MYR NGN NZD PEN PHP PKR QAR RON \
+const OTHER_CODES: &str = "AED ARS BGN CLP COP EGP GEL HKD IDR ILS ISK KES KRW KZT MAD MXN MYR NGN NZD PEN PHP PKR QAR RON \
                      RSD RUB SAR SGD THB TND TRY TWD UAH UYU VND ZAR";
 
 /// The currency code for a word, which is an uppercase code or a name in any case. “VAT” is not a currency.
 fn currency(word: &str) -> Option<&'static str> {
-    let small = word.to_lowercase();
-    let mut known = CURRENCIES.iter();
-    let known = known.find(|(_, names)| names.split(' ').any(|name| name == small));
-    known
+    let lowercase = word.to_lowercase();
+    let mut currencies = CURRENCIES.iter();
+    let by_name = currencies.find(|(_, names)| names.split(' ').any(|name| name == lowercase));
+    by_name
         .map(|(code, _)| *code)
-        .or_else(|| CODES.split(' ').find(|code| *code == word))
+        .or_else(|| OTHER_CODES.split(' ').find(|code| *code == word))
 }
 
-pub(super) fn check_e1059_counts(plan: &Plan, problems: &mut Vec<Problem>) {
+pub(super) fn check_e1059_license_counts(plan: &Plan, problems: &mut Vec<Problem>) {
     let vms = plan.vm_count();
-    if let Some(windows) = plan
+    if let Some(windows_vms) = plan
         .costs
         .windows_vms
         .filter(|entered| u64::from(*entered) > vms)
@@ -75,15 +75,16 @@ pub(super) fn check_e1059_counts(plan: &Plan, problems: &mut Vec<Problem>) {
             format!(
                 "The cost settings specify {} with Windows Server, but the plan has only {}. All VMs count as \
                  Windows VMs.",
-                counted(windows.into(), "VM", "VMs"),
+                counted(windows_vms.into(), "VM", "VMs"),
                 count(vms)
             ),
             "Enter the number of VMs in this plan that run Windows Server.",
         ));
     }
-    let processors = CostsInForce::of(plan).processors;
-    let most = plan.hosts.iter().map(|host| host.cores).max();
-    if let Some(cores) = most.filter(|cores| processors.value > *cores && !processors.is_default())
+    let processors = EffectiveCosts::from_plan(plan).processors;
+    let max_cores = plan.hosts.iter().map(|host| host.cores).max();
+    if let Some(cores) =
+        max_cores.filter(|cores| processors.value > *cores && !processors.is_default())
     {
         problems.push(Problem::warning(
             code::IMPLAUSIBLE_LICENSE_COUNT,

@@ -5,41 +5,42 @@ use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::base::sorting::sort_by;
 use crate::base::words::{counted, list};
-use crate::cluster::sizing::counts;
+use crate::cluster::sizing::is_counted;
 use crate::cluster::{Cluster, HostIndex};
 use crate::model::platform::Fact;
 use crate::model::{
     FailureUnit, Plan, PlatformId, QuorumRule, StorageKind, VmGroup, Witness, WitnessPlace,
 };
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::settings::choices::Choice;
 use crate::settings::ports::GuestPorts;
 use crate::survival::quorum::unit_sizes;
-use crate::units::{Memory, count, shown};
+use crate::units::{Memory, count, excerpt};
 
 /// For a year of 365 days.
 const MINUTES_PER_YEAR: u64 = 525_600;
 
-/// VMs that use or change more memory than they have: one warning for each field, at the first such VM.
-pub(super) fn check_e1038_more_than_assigned(plan: &Plan, problems: &mut Vec<Problem>) {
-    const NAMED: usize = 4;
+/// VMs whose memory in use or working set exceeds their memory. Reports one warning per field, at
+/// the first such VM.
+pub(super) fn check_e1038_usage_exceeds_memory(plan: &Plan, problems: &mut Vec<Problem>) {
+    const MAX_NAMED: usize = 4;
     let mut check = |field, subject: &str, value: fn(&VmGroup) -> Option<Memory>| {
         let groups = plan.vms.iter().enumerate();
-        let above = groups.filter_map(|(index, group)| {
+        let exceeding = groups.filter_map(|(index, group)| {
             let assigned = group.memory.assigned();
             let entered = value(group).filter(|entered| *entered > assigned)?;
             let excess = Memory::from_kib(entered.kib() - assigned.kib());
-            let name = shown(&group.name);
+            let name = excerpt(&group.name);
             Some((index, format!("“{name}” ({entered}, {excess} too much)")))
         });
-        let (indices, vms): (Vec<usize>, Vec<String>) = above.unzip();
+        let (indices, vms): (Vec<usize>, Vec<String>) = exceeding.unzip();
         if let Some(first) = indices.first() {
             problems.push(Problem::warning(
                 code::USAGE_EXCEEDS_MEMORY,
                 Place::Vm(*first, field),
                 format!(
                     "{subject} exceeds the VM's memory, and is capped at it, for {}.",
-                    list(vms, NAMED)
+                    list(vms, MAX_NAMED)
                 ),
                 "Enter at most the memory of the VM.",
             ));
@@ -72,46 +73,47 @@ pub(super) fn check_e1035_patches(plan: &Plan, problems: &mut Vec<Problem>) {
     }
 }
 
+/// More hosts or VMs than the platform supports in one cluster.
 pub(super) fn check_e2001_platform_limits(
     plan: &Plan,
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     problems: &mut Vec<Problem>,
 ) {
     let facts = plan.platform_facts();
-    let counted = plan.vms.iter().filter(|group| counts(policy, group));
-    let counted: u64 = counted.map(|group| u64::from(group.count)).sum();
-    let hosts = (plan.host_count(), most_hosts_in(plan, policy));
+    let counted_groups = plan.vms.iter().filter(|group| is_counted(policy, group));
+    let vm_count: u64 = counted_groups.map(|group| u64::from(group.count)).sum();
+    let hosts = (plan.host_count(), host_limit(plan, policy));
     let limits = [
         (code::CLUSTER_HOST_LIMIT, "hosts", "hosts", hosts),
         (
             code::CLUSTER_VM_LIMIT,
             "vms",
             "VMs",
-            (counted, facts.vms_per_cluster),
+            (vm_count, facts.vms_per_cluster),
         ),
     ];
-    for (code, field, noun, (found, fact)) in limits {
-        let Some(most) = fact.value.filter(|most| found > u64::from(*most)) else {
+    for (code, field, noun, (actual, fact)) in limits {
+        let Some(limit) = fact.value.filter(|limit| actual > u64::from(*limit)) else {
             continue;
         };
         let verified = if fact.verified { "" } else { " (not verified)" };
-        let kinds = facts
+        let cluster_types = facts
             .other_kinds
             .filter(|_| code == code::CLUSTER_HOST_LIMIT);
         let is_storage_limit = code == code::CLUSTER_HOST_LIMIT && limiting_storage(plan).is_some();
-        let (most, action) = match kinds {
-            Some(kinds) => (
+        let (limit, action) = match cluster_types {
+            Some(cluster_types) => (
                 format!(
                     "{} with Storage Spaces Direct, {} across two zones, or {} with a SAN",
                     count(facts.hosts_per_cluster.value.unwrap_or_default().into()),
-                    count(kinds.two_zones.into()),
-                    count(kinds.on_san.into()),
+                    count(cluster_types.two_zones.into()),
+                    count(cluster_types.on_san.into()),
                 ),
                 "Split the cluster. If the VMs are on a SAN, choose dynamic quorum without a storage pool.",
             ),
-            None if is_storage_limit => (count(most.into()), "Split the cluster."),
+            None if is_storage_limit => (count(limit.into()), "Split the cluster."),
             None => (
-                format!("{}{verified}", count(most.into())),
+                format!("{}{verified}", count(limit.into())),
                 "Split the cluster, or upgrade the platform.",
             ),
         };
@@ -124,8 +126,8 @@ pub(super) fn check_e2001_platform_limits(
             code,
             Place::Field(field),
             format!(
-                "The plan has {} {noun}, but {name} supports at most {most}.",
-                count(found),
+                "The plan has {} {noun}, but {name} supports at most {limit}.",
+                count(actual),
             ),
             action,
         ));
@@ -134,32 +136,32 @@ pub(super) fn check_e2001_platform_limits(
 
 /// The supported number of hosts, or `None` if no limit is known or the plan already exceeds it.
 #[doc(hidden)]
-pub fn most_hosts(plan: &Plan) -> Option<u32> {
-    let most = supported_hosts(plan).value;
-    most.filter(|most| plan.host_count() <= u64::from(*most))
+pub fn max_hosts(plan: &Plan) -> Option<u32> {
+    let limit = supported_hosts(plan).value;
+    limit.filter(|limit| plan.host_count() <= u64::from(*limit))
 }
 
 /// The number of hosts that the plan's platform and storage support.
 #[doc(hidden)]
 pub fn supported_hosts(plan: &Plan) -> Fact<Option<u32>> {
-    most_hosts_in(plan, &PolicyInForce::of(plan))
+    host_limit(plan, &EffectivePolicy::from_plan(plan))
 }
 
 /// The host limit for the plan's type of cluster. A quorum rule without a storage pool implies a SAN, and two fault
 /// domains that fail as a whole count as two zones.
-fn most_hosts_in(plan: &Plan, policy: &PolicyInForce) -> Fact<Option<u32>> {
-    let of_platform = plan.platform_facts().hosts_per_cluster;
-    let of_storage = plan.storage_kinds().filter_map(most_with_storage);
-    let all = [of_platform].into_iter().chain(of_storage);
+fn host_limit(plan: &Plan, policy: &EffectivePolicy) -> Fact<Option<u32>> {
+    let platform_limit = plan.platform_facts().hosts_per_cluster;
+    let storage_limits = plan.storage_kinds().filter_map(storage_host_limit);
+    let limits = [platform_limit].into_iter().chain(storage_limits);
     // If neither has a limit, keep the platform's source.
-    let fact = all
+    let fact = limits
         .min_by_key(|fact| fact.value.unwrap_or(u32::MAX))
-        .unwrap_or(of_platform);
-    let Some(kinds) = plan.platform_facts().other_kinds else {
+        .unwrap_or(platform_limit);
+    let Some(cluster_types) = plan.platform_facts().other_kinds else {
         return fact;
     };
     if policy.quorum.value != QuorumRule::DynamicWithPool {
-        return fact.with(Some(kinds.on_san));
+        return fact.with(Some(cluster_types.on_san));
     }
     let mut zones: Vec<Option<&str>> = plan
         .hosts
@@ -171,13 +173,14 @@ fn most_hosts_in(plan: &Plan, policy: &PolicyInForce) -> Fact<Option<u32>> {
     zones.dedup();
     let zones_fail = policy.failure_unit.value == FailureUnit::FaultDomain;
     if zones_fail && zones.len() == 2 && !zones.contains(&None) {
-        fact.with(Some(kinds.two_zones))
+        fact.with(Some(cluster_types.two_zones))
     } else {
         fact
     }
 }
 
-/// Names what sets [`supported_hosts`]: the platform, with the storage if that has a lower limit.
+/// The name of the product that sets [`supported_hosts`]. This is the platform, together with the
+/// storage type if that has a lower limit.
 pub fn host_limit_name(plan: &Plan) -> String {
     let platform = plan.platform_facts().name;
     match limiting_storage(plan) {
@@ -188,22 +191,22 @@ pub fn host_limit_name(plan: &Plan) -> String {
 
 /// The plan's storage type with the lowest host limit, if that is below the platform's.
 fn limiting_storage(plan: &Plan) -> Option<StorageKind> {
-    let of_platform = plan.platform_facts().hosts_per_cluster.value;
+    let platform_limit = plan.platform_facts().hosts_per_cluster.value;
     plan.storage_kinds()
-        .filter_map(|kind| Some((kind, most_with_storage(kind)?.value?)))
-        .filter(|&(_, limit)| limit < of_platform.unwrap_or(u32::MAX))
+        .filter_map(|kind| Some((kind, storage_host_limit(kind)?.value?)))
+        .filter(|&(_, limit)| limit < platform_limit.unwrap_or(u32::MAX))
         .min_by_key(|&(_, limit)| limit)
         .map(|(kind, _)| kind)
 }
 
 /// The host limit of a storage type, if it has one.
-pub fn most_with_storage(kind: StorageKind) -> Option<Fact<Option<u32>>> {
+pub fn storage_host_limit(kind: StorageKind) -> Option<Fact<Option<u32>>> {
     match kind {
-        StorageKind::StorageSpacesDirect => Some(Fact::read(
+        StorageKind::StorageSpacesDirect => Some(Fact::verified(
             Some(16),
             "Microsoft, Storage Spaces Direct hardware requirements: 16 servers",
         )),
-        StorageKind::VsanOriginal | StorageKind::VsanExpress => Some(Fact::read(
+        StorageKind::VsanOriginal | StorageKind::VsanExpress => Some(Fact::verified(
             Some(64),
             "VMware Configuration Maximums, vSAN: 64 hosts",
         )),
@@ -213,25 +216,25 @@ pub fn most_with_storage(kind: StorageKind) -> Option<Fact<Option<u32>>> {
 
 /// More VMs than the remaining hosts may run after the tolerated failures.
 pub(super) fn check_e2003_vms_after_failures(
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     cluster: &Cluster,
     problems: &mut Vec<Problem>,
 ) {
-    let Some(most) = policy.vms_per_host.value.filter(|most| *most > 0) else {
+    let Some(limit) = policy.vms_per_host.value.filter(|limit| *limit > 0) else {
         return;
     };
-    let left = hosts_left(cluster);
+    let remaining = min_remaining_hosts(cluster);
     let vms = cluster.vms.len() as u64;
     // E1016 covers the case that no host remains.
-    if left > 0 && vms > left.saturating_mul(u64::from(most)) {
+    if remaining > 0 && vms > remaining.saturating_mul(u64::from(limit)) {
         problems.push(Problem::warning(
             code::HOST_VM_LIMIT,
             Place::Field("policy.vmsPerHost"),
             format!(
                 "The tolerated failures leave {} for {}, but the limit is {} per host.",
-                counted(left, "host", "hosts"),
+                counted(remaining, "host", "hosts"),
                 counted(vms, "VM", "VMs"),
-                count(u64::from(most)),
+                count(u64::from(limit)),
             ),
             "Add hosts, or remove VMs.",
         ));
@@ -239,14 +242,14 @@ pub(super) fn check_e2003_vms_after_failures(
 }
 
 /// The fewest hosts that remain after the tolerated failures.
-pub(super) fn hosts_left(cluster: &Cluster) -> u64 {
-    let left = unit_sizes(&cluster.failure_units);
-    let left = left.iter().skip(cluster.failures as usize);
-    left.map(|hosts| u64::from(*hosts)).sum()
+pub(super) fn min_remaining_hosts(cluster: &Cluster) -> u64 {
+    let sizes = unit_sizes(&cluster.failure_units);
+    let remaining = sizes.iter().skip(cluster.failures as usize);
+    remaining.map(|hosts| u64::from(*hosts)).sum()
 }
 
 /// A witness location that is not in the plan.
-pub(super) fn check_e1028_witness_place(plan: &Plan, problems: &mut Vec<Problem>) {
+pub(super) fn check_e1028_witness_location(plan: &Plan, problems: &mut Vec<Problem>) {
     let Some(WitnessPlace::FaultDomain(name)) = &plan.policy.witness_place else {
         return;
     };
@@ -256,7 +259,7 @@ pub(super) fn check_e1028_witness_place(plan: &Plan, problems: &mut Vec<Problem>
             Place::Field("policy.witnessPlace"),
             format!(
                 "The witness location “{}” is ignored, because it is not a site, fault domain or host in the plan.",
-                shown(name)
+                excerpt(name)
             ),
             "Enter a site, fault domain or host, or “elsewhere” for an independent location.",
         ));
@@ -267,7 +270,7 @@ pub(super) fn check_e1028_witness_place(plan: &Plan, problems: &mut Vec<Problem>
 /// disk witness that is only the default is not reported.
 pub(super) fn check_e2004_witness(
     plan: &Plan,
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     problems: &mut Vec<Problem>,
 ) {
     let facts = plan.platform_facts();
@@ -306,9 +309,9 @@ pub(super) fn check_e2005_drive_letters(
     problems: &mut Vec<Problem>,
 ) {
     let letters = plan.platform_facts().drive_letters.value;
-    let each_has_one = plan.storage.drive_letter_per_vm == Some(true);
+    let is_letter_per_vm = plan.storage.drive_letter_per_vm == Some(true);
     let vms = cluster.vms.len() as u64;
-    if let Some(letters) = letters.filter(|most| each_has_one && vms > u64::from(*most)) {
+    if let Some(letters) = letters.filter(|limit| is_letter_per_vm && vms > u64::from(*limit)) {
         problems.push(Problem::warning(
             code::DRIVE_LETTER_LIMIT,
             Place::Field("storage.driveLetterPerVm"),
@@ -332,10 +335,10 @@ pub(super) fn check_e2006_network_ports(
     cluster: &Cluster,
     problems: &mut Vec<Problem>,
 ) {
-    let Some(guest_ports) = GuestPorts::of(plan) else {
+    let Some(guest_ports) = GuestPorts::from_plan(plan) else {
         return;
     };
-    let serve = guest_ports.vms;
+    let max_vms_per_host = guest_ports.vms;
     let action = match guest_ports.speed {
         Some(_) => "Add network ports or hosts.",
         None => "Add network ports or hosts, or enter the speed of the ports.",
@@ -353,33 +356,33 @@ pub(super) fn check_e2006_network_ports(
     for home in cluster.vms.iter().filter_map(|vm| vm.unit.and(vm.home)) {
         running[home] += 1;
     }
-    let mut crowded = Repeats::default();
+    let mut overloaded = Repeats::default();
     for (vms, host) in running.into_iter().zip(0..) {
-        if vms > serve {
-            crowded.add(Place::Field("network.vmPorts"), || {
+        if vms > max_vms_per_host {
+            overloaded.add(Place::Field("network.vmPorts"), || {
                 let name = cluster.host_name(HostIndex(host));
-                format!("“{}” ({} VMs)", shown(&name), count(vms))
+                format!("“{}” ({} VMs)", excerpt(&name), count(vms))
             });
         }
     }
-    crowded.report(problems, |_, hosts| {
-        let limit = guest_ports.serve();
+    overloaded.report(problems, |_, hosts| {
+        let limit = guest_ports.capacity_text();
         warning(format!(
             "Too many VMs share the network ports of {hosts}. A host's {ports} can serve {limit}."
         ))
     });
-    let (left, vms) = (hosts_left(cluster), cluster.vms.len() as u64);
-    if left > 0 && vms > left.saturating_mul(serve) {
+    let (remaining, vms) = (min_remaining_hosts(cluster), cluster.vms.len() as u64);
+    if remaining > 0 && vms > remaining.saturating_mul(max_vms_per_host) {
         problems.push(warning(format!(
             "The tolerated failures leave {} for {} VMs, but a host's {ports} can serve only {}.",
-            counted(left, "host", "hosts"),
+            counted(remaining, "host", "hosts"),
             count(vms),
-            guest_ports.serve(),
+            guest_ports.capacity_text(),
         )));
     }
 }
 
-pub(super) fn check_e2012_method(plan: &Plan, problems: &mut Vec<Problem>) {
+pub(super) fn check_e2012_migration_method(plan: &Plan, problems: &mut Vec<Problem>) {
     let facts = plan.platform_facts();
     let entered = plan.network.method;
     if entered.is_none_or(|method| facts.can_migrate_by(method)) {

@@ -18,18 +18,18 @@ mod sizes;
 mod storage;
 
 #[doc(hidden)]
-pub use limits::{host_limit_name, most_hosts, most_with_storage, supported_hosts};
+pub use limits::{host_limit_name, max_hosts, storage_host_limit, supported_hosts};
 #[doc(hidden)]
-pub use storage::pool_called;
+pub use storage::pool_display_name;
 
 use crate::base::code;
 use crate::base::problem::{Code, Place, Problem, Severity};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, PlanRules};
 use crate::model::bounds::{MAX_HOSTS, MAX_POOLS, MAX_SERVICES, MAX_VMS};
-use crate::model::{HostState, Plan, accepted};
-use crate::settings::PolicyInForce;
-use crate::units::{count, shown};
+use crate::model::{HostState, Plan, parse_accepted_risk};
+use crate::settings::EffectivePolicy;
+use crate::units::{count, excerpt};
 use repeats::{Repeats, condense};
 
 /// The result of validating a plan.
@@ -40,7 +40,7 @@ pub struct Checked {
     /// The solver's form of the plan, or `None` if there is an error or no host is in service.
     pub cluster: Option<Cluster>,
     /// The effective policy.
-    pub policy: PolicyInForce,
+    pub policy: EffectivePolicy,
 }
 
 /// Validates a plan.
@@ -63,14 +63,16 @@ pub fn cluster(plan: &Plan) -> Option<Cluster> {
     run(plan, false).cluster
 }
 
+/// Runs the checks in three stages: the plan's size, its values, and the cluster built from it. An
+/// error in one stage skips the later ones.
 fn run(plan: &Plan, with_all_warnings: bool) -> Checked {
-    let policy = PolicyInForce::of(plan);
+    let policy = EffectivePolicy::from_plan(plan);
     let mut problems = Vec::new();
-    check_e1003_too_many(plan, &mut problems);
+    check_e1003_plan_size(plan, &mut problems);
     affinity::check_e1072_too_many_rules(plan, &mut problems);
-    let plan_rules = PlanRules::of(plan);
-    let counts_are_sane = problems.is_empty();
-    if counts_are_sane {
+    let plan_rules = PlanRules::from_plan(plan);
+    let is_within_size_limits = problems.is_empty();
+    if is_within_size_limits {
         check_e1001_no_host(plan, &mut problems);
         check_e1002_no_vm(plan, &mut problems);
         numbers::check_e1005_empty_group(plan, &mut problems);
@@ -93,14 +95,14 @@ fn run(plan: &Plan, with_all_warnings: bool) -> Checked {
         affinity::check_e1073_two_scopes(plan, &plan_rules, &mut problems);
         affinity::check_e1018_affinity_spread(plan, &plan_rules, &states, &policy, &mut problems);
         affinity::check_e1019_conflicts(plan, &plan_rules, &mut problems);
-        affinity::check_e1049_one_scope(plan, &plan_rules, &mut problems);
-        affinity::check_e1050_no_place(plan, &plan_rules, &mut problems);
+        affinity::check_e1049_mixed_scopes(plan, &plan_rules, &mut problems);
+        affinity::check_e1050_missing_scope(plan, &plan_rules, &mut problems);
         numbers::check_e1020_reserve(plan, &policy, &mut problems);
         storage::check_e1048_ceph_memory(plan, &mut problems);
         ranges::check_e1021_out_of_range(plan, &mut problems);
         numbers::check_e1024_probe(plan, &mut problems);
         ranges::check_e1027_growth(plan, &mut problems);
-        ranges::check_e1030_never_ends(plan, &mut problems);
+        ranges::check_e1030_zero_bandwidth(plan, &mut problems);
         ranges::check_e1031_mtu(plan, &mut problems);
         ranges::check_e1032_share(plan, &mut problems);
         ranges::check_e1036_downtime(plan, &mut problems);
@@ -108,46 +110,46 @@ fn run(plan: &Plan, with_all_warnings: bool) -> Checked {
         ranges::check_e1033_operations(plan, &mut problems);
         ranges::check_e1034_boot(plan, &mut problems);
         limits::check_e1035_patches(plan, &mut problems);
-        limits::check_e1038_more_than_assigned(plan, &mut problems);
+        limits::check_e1038_usage_exceeds_memory(plan, &mut problems);
         limits::check_e2001_platform_limits(plan, &policy, &mut problems);
-        limits::check_e1028_witness_place(plan, &mut problems);
+        limits::check_e1028_witness_location(plan, &mut problems);
         ranges::check_e1043_storage(plan, &mut problems);
         storage::check_e2014_platform(plan, &mut problems);
-        storage::check_e1046_place(plan, &mut problems);
+        storage::check_e1046_location(plan, &mut problems);
         storage::check_e1051_pool_names(plan, &mut problems);
         storage::check_e1052_disks(plan, &mut problems);
         storage::check_e1054_pool_hosts(plan, &mut problems);
-        storage::check_e1060_copies(plan, &mut problems);
+        storage::check_e1060_replica_hosts(plan, &mut problems);
         services::check_e1055_ranges(plan, &mut problems);
         services::check_e1056_unknown_vm(plan, &mut problems);
-        services::check_e1057_too_few(plan, &mut problems);
+        services::check_e1057_too_few_nodes(plan, &mut problems);
         costs::check_e1058_currencies(plan, &mut problems);
-        costs::check_e1059_counts(plan, &mut problems);
-        check_e1061_no_reason(plan, &mut problems);
+        costs::check_e1059_license_counts(plan, &mut problems);
+        check_e1061_risk_without_reason(plan, &mut problems);
         corosync::check_e1080_votes(plan, &policy, &mut problems);
         corosync::check_e1084_two_node(plan, &policy, &mut problems);
         scheduler::check_e1065_scheduler(plan, &mut problems);
         limits::check_e2004_witness(plan, &policy, &mut problems);
-        limits::check_e2012_method(plan, &mut problems);
+        limits::check_e2012_migration_method(plan, &mut problems);
         limits::check_e2015_memory_basis(plan, &mut problems);
     }
-    let refused = problems
+    let is_fatal = problems
         .iter()
-        .any(|one| one.severity == Severity::Error || one.code == NO_HOST);
-    let cluster = (!refused).then(|| Cluster::build(plan, &policy, &plan_rules));
+        .any(|problem| problem.severity == Severity::Error || problem.code == NO_HOST);
+    let cluster = (!is_fatal).then(|| Cluster::build(plan, &policy, &plan_rules));
     if with_all_warnings && let Some(cluster) = &cluster {
         rules::check_e1017_larger_than_every_host(plan, &policy, cluster, &mut problems);
         names::check_e1022_maintenance(plan, cluster, &mut problems);
         names::check_e1041_stays_down(plan, &policy, cluster, &mut problems);
-        names::check_e1023_forbidden_home(plan, &plan_rules, cluster, &mut problems);
-        affinity::check_e1042_together(&plan_rules, cluster, &mut problems);
+        names::check_e1023_host_not_allowed(plan, &plan_rules, cluster, &mut problems);
+        affinity::check_e1042_anti_affinity_broken(&plan_rules, cluster, &mut problems);
         rules::check_e1025_bound_without_host(plan, cluster, &mut problems);
         rules::check_e1026_no_fault_domain(&policy, cluster, &mut problems);
         limits::check_e2003_vms_after_failures(&policy, cluster, &mut problems);
         limits::check_e2005_drive_letters(plan, cluster, &mut problems);
         limits::check_e2006_network_ports(plan, cluster, &mut problems);
         storage::check_e1044_protection(plan, cluster, &mut problems);
-        storage::check_e1047_full(plan, cluster, &mut problems);
+        storage::check_e1047_pool_full(plan, cluster, &mut problems);
         sizes::check_e2007_hosts(plan, &mut problems);
         sizes::check_e2009_vms(plan, &mut problems);
         sizes::check_e2013_processors(plan, &policy, &mut problems);
@@ -170,7 +172,8 @@ pub fn running_vcpus(plan: &Plan, cluster: &Cluster) -> Vec<Problem> {
     condense(problems)
 }
 
-/// No host is in service. Even as a warning, which asks how many hosts are needed, this leaves no cluster to assess.
+/// The code for a plan with no host in service. It is only a warning if the plan is a request to
+/// calculate the number of hosts, but there is no cluster to assess in either case.
 pub const NO_HOST: Code = Code(code::NO_HOST);
 
 fn check_e1001_no_host(plan: &Plan, problems: &mut Vec<Problem>) {
@@ -181,8 +184,8 @@ fn check_e1001_no_host(plan: &Plan, problems: &mut Vec<Problem>) {
     if in_service.clone().any(|group| group.count > 0) {
         return;
     }
-    let (place, is_asked) = (Place::Field("hosts"), in_service.next().is_some());
-    problems.push(if is_asked && plan.vm_count() > 0 {
+    let (place, has_host_model) = (Place::Field("hosts"), in_service.next().is_some());
+    problems.push(if has_host_model && plan.vm_count() > 0 {
 Problem::warning(
             code::NO_HOST,
             place,
@@ -212,7 +215,7 @@ fn check_e1002_no_vm(plan: &Plan, problems: &mut Vec<Problem>) {
     }
 }
 
-fn check_e1003_too_many(plan: &Plan, problems: &mut Vec<Problem>) {
+fn check_e1003_plan_size(plan: &Plan, problems: &mut Vec<Problem>) {
     let sizes = [
         ("hosts", "hosts", plan.host_count(), MAX_HOSTS),
         ("vms", "VMs", plan.vm_count(), MAX_VMS),
@@ -226,15 +229,15 @@ fn check_e1003_too_many(plan: &Plan, problems: &mut Vec<Problem>) {
             MAX_SERVICES,
         ),
     ];
-    for (field, noun, found, most) in sizes {
-        if found > most {
+    for (field, noun, actual, limit) in sizes {
+        if actual > limit {
             problems.push(Problem::error(
                 code::PLAN_TOO_LARGE,
                 Place::Field(field),
                 format!(
                     "The plan has {} {noun}. The limit is {}.",
-                    count(found),
-                    count(most)
+                    count(actual),
+                    count(limit)
                 ),
                 "Split the plan, or check the counts.",
             ));
@@ -242,12 +245,12 @@ fn check_e1003_too_many(plan: &Plan, problems: &mut Vec<Problem>) {
     }
 }
 
-fn check_e1061_no_reason(plan: &Plan, problems: &mut Vec<Problem>) {
+fn check_e1061_risk_without_reason(plan: &Plan, problems: &mut Vec<Problem>) {
     let mut unexplained = Repeats::default();
     let risks = plan.readiness.accepted.iter();
-    for risk in risks.filter(|risk| accepted(risk).is_none()) {
+    for risk in risks.filter(|risk| parse_accepted_risk(risk).is_none()) {
         unexplained.add(Place::Field("readiness.accepted"), || {
-            format!("“{}”", shown(risk))
+            format!("“{}”", excerpt(risk))
         });
     }
     unexplained.report(problems, |place, risks| {

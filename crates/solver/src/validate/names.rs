@@ -8,30 +8,30 @@ use crate::base::Interner;
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::{counted, list};
-use crate::cluster::sizing::counts;
+use crate::cluster::sizing::is_counted;
 use crate::cluster::{Cluster, PlanRules, VmIndex};
 use crate::model::{HostState, Plan, member_name};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::settings::choices::Choice;
-use crate::units::{count, shown};
+use crate::units::{count, excerpt};
 
 pub(super) fn check_e1006_duplicate_host(plan: &Plan, problems: &mut Vec<Problem>) {
     let mut seen: Interner<String> = Interner::default();
-    for (at, group) in plan.hosts.iter().enumerate() {
+    for (group_index, group) in plan.hosts.iter().enumerate() {
         for member in 0..group.count {
             let name = member_name(&group.name, group.count, member);
             if name.trim().is_empty() {
                 problems.push(Problem::error(
                     code::INVALID_HOST_NAME,
-                    Place::Host(at, "hosts[].name"),
-                    format!("Host group {} has no name.", at + 1),
+                    Place::Host(group_index, "hosts[].name"),
+                    format!("Host group {} has no name.", group_index + 1),
                     "Enter a name for it.",
                 ));
             } else if !seen.insert_full(name.clone()).1 {
                 problems.push(Problem::error(
                     code::INVALID_HOST_NAME,
-                    Place::Host(at, "hosts[].name"),
-                    format!("Two hosts are named “{}”.", shown(&name)),
+                    Place::Host(group_index, "hosts[].name"),
+                    format!("Two hosts are named “{}”.", excerpt(&name)),
                     "Give each host a unique name.",
                 ));
                 break;
@@ -45,17 +45,17 @@ pub(super) fn check_e1007_duplicate_vm(plan: &Plan, problems: &mut Vec<Problem>)
     let mut reported = BTreeSet::new();
     let mut seen: Interner<Cow<str>> = Interner::default();
     seen.reserve(plan.vms.len());
-    for (at, group) in plan.vms.iter().enumerate() {
+    for (group_index, group) in plan.vms.iter().enumerate() {
         for member in 0..group.count {
             let name = match group.count {
                 1 => Cow::from(&group.name),
                 count => Cow::from(member_name(&group.name, count, member)),
             };
-            let (known, is_new) = seen.insert_full(name);
+            let (name_index, is_new) = seen.insert_full(name);
             if !is_new {
-                if reported.insert(known) {
-                    let name = || format!("“{}”", shown(&seen[known]));
-                    duplicates.add(Place::Vm(at, "vms[].name"), name);
+                if reported.insert(name_index) {
+                    let name = || format!("“{}”", excerpt(&seen[name_index]));
+                    duplicates.add(Place::Vm(group_index, "vms[].name"), name);
                 }
                 break;
             }
@@ -97,20 +97,20 @@ pub(super) struct HostStates {
 impl HostStates {
     /// The state of the named host, or `None` if there is no such host.
     pub(super) fn get(&self, name: &str) -> Option<HostState> {
-        let number = self.names.get_index_of(name)?;
-        Some(self.states[number])
+        let index = self.names.get_index_of(name)?;
+        Some(self.states[index])
     }
 }
 
 pub(super) fn check_e1013_unknown_host(
     plan: &Plan,
     states: &HostStates,
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     problems: &mut Vec<Problem>,
 ) {
     let mut unplaced = Repeats::default();
-    for (at, group) in plan.vms.iter().enumerate() {
-        if !counts(policy, group) {
+    for (group_index, group) in plan.vms.iter().enumerate() {
+        if !is_counted(policy, group) {
             continue;
         }
         let unknown = group
@@ -118,8 +118,8 @@ pub(super) fn check_e1013_unknown_host(
             .iter()
             .find(|name| !name.is_empty() && states.get(name).is_none());
         if let Some(name) = unknown {
-            unplaced.add(Place::Vm(at, "vms[].currentHosts"), || {
-                format!("“{}” (on “{}”)", shown(&group.name), shown(name))
+            unplaced.add(Place::Vm(group_index, "vms[].currentHosts"), || {
+                format!("“{}” (on “{}”)", excerpt(&group.name), excerpt(name))
             });
         }
     }
@@ -136,17 +136,17 @@ pub(super) fn check_e1013_unknown_host(
 }
 
 pub(super) fn check_e1014_host_list_length(plan: &Plan, problems: &mut Vec<Problem>) {
-    for (at, group) in plan.vms.iter().enumerate() {
-        let named = group.current_hosts.len();
-        if named > 1 && named != group.count as usize {
+    for (group_index, group) in plan.vms.iter().enumerate() {
+        let listed_hosts = group.current_hosts.len();
+        if listed_hosts > 1 && listed_hosts != group.count as usize {
             problems.push(Problem::error(
                 code::HOST_LIST_LENGTH,
-                Place::Vm(at, "vms[].currentHosts"),
+                Place::Vm(group_index, "vms[].currentHosts"),
                 format!(
                     "The group “{}” has {}, but lists {}.",
-                    shown(&group.name),
+                    excerpt(&group.name),
                     counted(u64::from(group.count), "VM", "VMs"),
-                    counted(named as u64, "host", "hosts")
+                    counted(listed_hosts as u64, "host", "hosts")
                 ),
                 "List no host, one host for the whole group, or one host per VM.",
             ));
@@ -160,7 +160,7 @@ pub(super) fn check_e1015_unknown_owner(
     problems: &mut Vec<Problem>,
 ) {
     let mut ignored = Repeats::default();
-    for (at, group) in plan.vms.iter().enumerate() {
+    for (group_index, group) in plan.vms.iter().enumerate() {
         let owners = [
             (
                 "vms[].possibleOwners",
@@ -178,8 +178,8 @@ pub(super) fn check_e1015_unknown_owner(
         for (field, role, names) in owners {
             let unknown = names.iter().find(|name| states.get(name).is_none());
             if let Some(name) = unknown {
-                ignored.add(Place::Vm(at, field), || {
-                    format!("“{}” ({role} “{}”)", shown(&group.name), shown(name))
+                ignored.add(Place::Vm(group_index, field), || {
+                    format!("“{}” ({role} “{}”)", excerpt(&group.name), excerpt(name))
                 });
             }
         }
@@ -204,8 +204,8 @@ pub(super) fn check_e1022_maintenance(plan: &Plan, cluster: &Cluster, problems: 
         displaced.add(Place::Vm(vm.group, "vms[].currentHosts"), || {
             format!(
                 "“{}” (on “{}”, which is {})",
-                shown(&cluster.vm_name(VmIndex(index))),
-                shown(&cluster.host_name(host)),
+                excerpt(&cluster.vm_name(VmIndex(index))),
+                excerpt(&cluster.host_name(host)),
                 plan.hosts[cluster.host(host).group].state.word().phrase,
             )
         });
@@ -220,23 +220,27 @@ pub(super) fn check_e1022_maintenance(plan: &Plan, cluster: &Cluster, problems: 
     });
 }
 
-pub(super) fn check_e1023_forbidden_home(
+/// VMs whose current host is ruled out by their vCPU count, an affinity rule or their possible
+/// owners.
+pub(super) fn check_e1023_host_not_allowed(
     plan: &Plan,
     rules: &PlanRules,
     cluster: &Cluster,
     problems: &mut Vec<Problem>,
 ) {
-    let place_rules = rules.merged_place_affinity();
+    let place_rules = rules.merged_location_affinity();
     let mut misplaced = Repeats::default();
     for (vm, index) in cluster.vms.iter().zip(0..) {
-        let home = vm.unit.and_then(|unit| cluster.unit(unit).home);
-        let Some(home) = home.filter(|home| !cluster.is_allowed(&vm.claim, *home)) else {
+        let current_host = vm.unit.and_then(|unit| cluster.unit(unit).home);
+        let Some(current_host) =
+            current_host.filter(|current_host| !cluster.is_allowed(&vm.claim, *current_host))
+        else {
             continue;
         };
         let group = &plan.vms[vm.group];
-        let host = cluster.host_name(home);
+        let host = cluster.host_name(current_host);
         let is_owner = group.possible_owners.is_empty() || group.possible_owners.contains(&host);
-        let processors = cluster.host(home).most_vcpus;
+        let processors = cluster.host(current_host).most_vcpus;
         let (field, reason) = match place_rules[vm.group].map(|rule| &rules.all[rule]) {
             _ if is_owner && group.vcpus > processors => (
                 "vms[].vcpus",
@@ -250,14 +254,14 @@ pub(super) fn check_e1023_forbidden_home(
                 rule.field(),
                 format!(
                     "separated from the other VMs of affinity rule “{}”",
-                    shown(rule.name)
+                    excerpt(rule.name)
                 ),
             ),
             _ => ("vms[].possibleOwners", "not a possible owner".to_owned()),
         };
         misplaced.add(Place::Vm(vm.group, field), || {
             let name = cluster.vm_name(VmIndex(index));
-            format!("“{}” (on “{}”, {reason})", shown(&name), shown(&host))
+            format!("“{}” (on “{}”, {reason})", excerpt(&name), excerpt(&host))
         });
     }
     misplaced.report(problems, |place, vms| {
@@ -273,17 +277,17 @@ pub(super) fn check_e1023_forbidden_home(
 /// VMs whose allowed hosts are all out of service.
 pub(super) fn check_e1041_stays_down(
     plan: &Plan,
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     cluster: &Cluster,
     problems: &mut Vec<Problem>,
 ) {
     let mut down = Repeats::default();
     for (vm, index) in cluster.vms.iter().zip(0..) {
         let group = &plan.vms[vm.group];
-        if vm.unit.is_some() || !counts(policy, group) {
+        if vm.unit.is_some() || !is_counted(policy, group) {
             continue;
         }
-        let bound_to = vm.now().filter(|_| group.host_bound);
+        let bound_to = vm.current_host().filter(|_| group.host_bound);
         let field = match (bound_to, &*group.possible_owners, &*group.copies_on) {
             (Some(_), ..) => "vms[].hostBound",
             (None, [], []) => "vms[].vcpus",
@@ -293,9 +297,9 @@ pub(super) fn check_e1041_stays_down(
         down.add(Place::Vm(vm.group, field), || {
             let allowed = vm.claim.allowed.iter();
             let hosts = allowed.flat_map(|set| cluster.allowed_sets[*set].iter());
-            let hosts = hosts.map(|host| format!("“{}”", shown(&cluster.host_name(host))));
+            let hosts = hosts.map(|host| format!("“{}”", excerpt(&cluster.host_name(host))));
             let name = cluster.vm_name(VmIndex(index));
-            format!("“{}” (only on {})", shown(&name), list(hosts, 3))
+            format!("“{}” (only on {})", excerpt(&name), list(hosts, 3))
         });
     }
     down.report(problems, |place, vms| {

@@ -3,19 +3,23 @@
 use super::repeats::Repeats;
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
-use crate::cluster::sizing::host_room;
+use crate::cluster::sizing::memory_breakdown;
 use crate::model::bounds::{MAX_CPUS, MAX_HOST_MEMORY, MAX_VM_MEMORY};
 use crate::model::{HostState, Plan, VmMemory};
-use crate::settings::PolicyInForce;
-use crate::units::{Memory, count, shown};
+use crate::settings::EffectivePolicy;
+use crate::units::{Memory, count, excerpt};
 
 pub(super) fn check_e1005_empty_group(plan: &Plan, problems: &mut Vec<Problem>) {
     // A host group with a count of 0 is valid. It describes a model to buy.
-    let vms = plan.vms.iter().enumerate().filter(|(_, g)| g.count == 0);
+    let vms = plan
+        .vms
+        .iter()
+        .enumerate()
+        .filter(|(_, group)| group.count == 0);
     let mut empty = Repeats::default();
-    for (at, group) in vms {
-        empty.add(Place::Vm(at, "vms[].count"), || {
-            format!("“{}”", shown(&group.name))
+    for (index, group) in vms {
+        empty.add(Place::Vm(index, "vms[].count"), || {
+            format!("“{}”", excerpt(&group.name))
         });
     }
     empty.report(problems, |place, groups| {
@@ -29,14 +33,14 @@ pub(super) fn check_e1005_empty_group(plan: &Plan, problems: &mut Vec<Problem>) 
 }
 
 pub(super) fn check_e1008_host_memory(plan: &Plan, problems: &mut Vec<Problem>) {
-    for (at, group) in plan.hosts.iter().enumerate() {
+    for (index, group) in plan.hosts.iter().enumerate() {
         // An unreachable node needs no size, because it runs no VMs.
         let missing = group.memory == Memory::ZERO && group.state == HostState::InService;
         if missing || group.memory > MAX_HOST_MEMORY {
-            let name = shown(&group.name);
+            let name = excerpt(&group.name);
             problems.push(Problem::error(
                 code::INVALID_HOST_MEMORY,
-                Place::Host(at, "hosts[].memoryMib"),
+                Place::Host(index, "hosts[].memoryMib"),
                 match group.memory {
                     Memory::ZERO => format!("The memory of host “{name}” is 0 or unknown."),
                     memory => format!("Host “{name}” has {memory} of memory."),
@@ -48,7 +52,7 @@ pub(super) fn check_e1008_host_memory(plan: &Plan, problems: &mut Vec<Problem>) 
 }
 
 pub(super) fn check_e1009_vm_memory(plan: &Plan, problems: &mut Vec<Problem>) {
-    for (at, group) in plan.vms.iter().enumerate() {
+    for (index, group) in plan.vms.iter().enumerate() {
         let amounts = match group.memory {
             VmMemory::Static(memory) => [Some(memory), None, None, None],
             VmMemory::Dynamic {
@@ -58,17 +62,17 @@ pub(super) fn check_e1009_vm_memory(plan: &Plan, problems: &mut Vec<Problem>) {
                 assigned,
             } => [Some(startup), Some(minimum), Some(maximum), assigned],
         };
-        let wrong = amounts
+        let too_large = amounts
             .into_iter()
             .flatten()
             .chain([group.memory_reservation])
             .find(|amount| *amount > MAX_VM_MEMORY);
-        let zero = matches!(group.memory, VmMemory::Static(Memory::ZERO));
-        if let Some(amount) = wrong.or(zero.then_some(Memory::ZERO)) {
+        let is_zero = matches!(group.memory, VmMemory::Static(Memory::ZERO));
+        if let Some(amount) = too_large.or(is_zero.then_some(Memory::ZERO)) {
             problems.push(Problem::error(
                 code::INVALID_VM_MEMORY,
-                Place::Vm(at, "vms[].memoryMib"),
-                format!("“{}” has {amount} of memory.", shown(&group.name)),
+                Place::Vm(index, "vms[].memoryMib"),
+                format!("“{}” has {amount} of memory.", excerpt(&group.name)),
                 "Enter more than 0 and at most 256 TiB.",
             ));
         }
@@ -76,14 +80,14 @@ pub(super) fn check_e1009_vm_memory(plan: &Plan, problems: &mut Vec<Problem>) {
 }
 
 pub(super) fn check_e1010_cpus(plan: &Plan, problems: &mut Vec<Problem>) {
-    for (at, group) in plan.hosts.iter().enumerate() {
+    for (index, group) in plan.hosts.iter().enumerate() {
         let missing = group.cores == 0 && group.state == HostState::InService;
         if missing || group.cores > MAX_CPUS || group.clock.mhz() > 1_000_000 {
-            let name = shown(&group.name);
+            let name = excerpt(&group.name);
             let cores = count(u64::from(group.cores));
             problems.push(Problem::error(
                 code::INVALID_CPUS,
-                Place::Host(at, "hosts[].cores"),
+                Place::Host(index, "hosts[].cores"),
                 if missing {
                     format!("The number of cores of host “{name}” is 0 or unknown.")
                 } else {
@@ -95,19 +99,19 @@ pub(super) fn check_e1010_cpus(plan: &Plan, problems: &mut Vec<Problem>) {
             problems.push(Problem::error(
                 code::INVALID_CPUS,
                 Place::Field("policy.reservedCores"),
-                format!("All cores of host “{}” are reserved.", shown(&group.name)),
+                format!("All cores of host “{}” are reserved.", excerpt(&group.name)),
                 "Reserve fewer cores than the host has.",
             ));
         }
     }
-    for (at, group) in plan.vms.iter().enumerate() {
+    for (index, group) in plan.vms.iter().enumerate() {
         if group.vcpus > MAX_CPUS || group.cpu_reservation.mhz() > 1_000_000_000 {
             problems.push(Problem::error(
                 code::INVALID_CPUS,
-                Place::Vm(at, "vms[].vcpus"),
+                Place::Vm(index, "vms[].vcpus"),
                 format!(
                     "“{}” has {} vCPUs and a CPU reservation of {}.",
-                    shown(&group.name),
+                    excerpt(&group.name),
                     count(u64::from(group.vcpus)),
                     group.cpu_reservation
                 ),
@@ -118,7 +122,7 @@ pub(super) fn check_e1010_cpus(plan: &Plan, problems: &mut Vec<Problem>) {
 }
 
 pub(super) fn check_e1012_dynamic_memory(plan: &Plan, problems: &mut Vec<Problem>) {
-    for (at, group) in plan.vms.iter().enumerate() {
+    for (index, group) in plan.vms.iter().enumerate() {
         if let VmMemory::Dynamic {
             startup,
             minimum,
@@ -129,10 +133,10 @@ pub(super) fn check_e1012_dynamic_memory(plan: &Plan, problems: &mut Vec<Problem
         {
             problems.push(Problem::error(
                 code::INVALID_DYNAMIC_MEMORY,
-                Place::Vm(at, "vms[].memoryMib"),
+                Place::Vm(index, "vms[].memoryMib"),
                 format!(
                     "“{}” has {startup} of startup memory, with a minimum of {minimum} and a maximum of {maximum}.",
-                    shown(&group.name)
+                    excerpt(&group.name)
                 ),
                 "Enter a startup memory between the minimum and the maximum.",
             ));
@@ -142,27 +146,27 @@ pub(super) fn check_e1012_dynamic_memory(plan: &Plan, problems: &mut Vec<Problem
 
 pub(super) fn check_e1020_reserve(
     plan: &Plan,
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     problems: &mut Vec<Problem>,
 ) {
-    let mut full = Repeats::default();
-    for (at, group) in plan.hosts.iter().enumerate() {
-        let room = host_room(plan, policy, group);
+    let mut fully_reserved = Repeats::default();
+    for (index, group) in plan.hosts.iter().enumerate() {
+        let capacity = memory_breakdown(plan, policy, group);
         if group.state == HostState::InService
             && group.memory > Memory::ZERO
-            && room.usable == Memory::ZERO
+            && capacity.usable == Memory::ZERO
         {
-            full.add(Place::Host(at, "hosts[].reserveMib"), || {
-                let reserved = room.reserve.plus(room.kept_free);
+            fully_reserved.add(Place::Host(index, "hosts[].reserveMib"), || {
+                let reserved = capacity.reserve.plus(capacity.kept_free);
                 format!(
                     "“{}” ({reserved} reserved of {})",
-                    shown(&group.name),
+                    excerpt(&group.name),
                     group.memory
                 )
             });
         }
     }
-    full.report(problems, |place, hosts| {
+    fully_reserved.report(problems, |place, hosts| {
         Problem::warning(
             code::RESERVE_TOO_LARGE,
             place,

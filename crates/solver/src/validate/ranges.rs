@@ -33,7 +33,7 @@ pub(super) fn check_e1027_growth(plan: &Plan, problems: &mut Vec<Problem>) {
     report(code::INVALID_GROWTH, plan, Problem::error, "", problems);
 }
 
-pub(super) fn check_e1030_never_ends(plan: &Plan, problems: &mut Vec<Problem>) {
+pub(super) fn check_e1030_zero_bandwidth(plan: &Plan, problems: &mut Vec<Problem>) {
     let effect = "Migrations never finish.";
     report(
         code::ZERO_BANDWIDTH,
@@ -112,8 +112,8 @@ pub(super) fn check_e1043_storage(plan: &Plan, problems: &mut Vec<Problem>) {
         "",
         problems,
     );
-    for (at, pool) in plan.pools.iter().enumerate() {
-        let place = |field: &Field<Pool>| Place::Pool(at, field.path);
+    for (index, pool) in plan.pools.iter().enumerate() {
+        let place = |field: &Field<Pool>| Place::Pool(index, field.path);
         report_fields(
             code::INVALID_STORAGE_VALUE,
             pool,
@@ -123,8 +123,8 @@ pub(super) fn check_e1043_storage(plan: &Plan, problems: &mut Vec<Problem>) {
             problems,
         );
     }
-    for (at, host) in plan.hosts.iter().enumerate() {
-        let place = |field: &Field<HostGroup>| Place::Host(at, field.path);
+    for (index, host) in plan.hosts.iter().enumerate() {
+        let place = |field: &Field<HostGroup>| Place::Host(index, field.path);
         report_fields(
             code::INVALID_STORAGE_VALUE,
             host,
@@ -140,31 +140,31 @@ pub(super) fn check_e1043_storage(plan: &Plan, problems: &mut Vec<Problem>) {
 fn report(
     code: u16,
     plan: &Plan,
-    problem: fn(u16, Place, String, &str) -> Problem,
+    make_problem: fn(u16, Place, String, &str) -> Problem,
     effect: &str,
     problems: &mut Vec<Problem>,
 ) {
     let place = |field: &Field<Plan>| Place::Field(field.path);
-    report_fields(code, plan, place, problem, effect, problems);
+    report_fields(code, plan, place, make_problem, effect, problems);
 }
 
-/// Reports each setting of a plan, pool, host or service whose value causes this code. `effect` is empty or complete
-/// sentences.
-pub(super) fn report_fields<Of: HasSettings>(
+/// Reports each setting of a plan, pool, host or service whose value causes this code. `effect`
+/// describes the consequence in complete sentences, and may be empty.
+pub(super) fn report_fields<T: HasSettings>(
     code: u16,
-    of: &Of,
-    place: impl Fn(&Field<Of>) -> Place,
-    problem: fn(u16, Place, String, &str) -> Problem,
+    owner: &T,
+    place: impl Fn(&Field<T>) -> Place,
+    make_problem: fn(u16, Place, String, &str) -> Problem,
     effect: &str,
     problems: &mut Vec<Problem>,
 ) {
-    let is_wrong = |field: &&'static Field<Of>| field.problem(of) == Some(code);
-    for field in Of::fields().filter(is_wrong) {
-        let value = field.entered(of).map(|value| field.phrase(value));
+    let is_invalid = |field: &&'static Field<T>| field.problem(owner) == Some(code);
+    for field in T::fields().filter(is_invalid) {
+        let value = field.entered(owner).map(|value| field.phrase(value));
         let value = value.unwrap_or_default();
         let cause = format!("“{}” is {value}. {effect}", field.label);
         let cause = cause.trim_end().to_owned();
         let action = format!("Enter {}.", field.range());
-        problems.push(problem(code, place(field), cause, &action));
+        problems.push(make_problem(code, place(field), cause, &action));
     }
 }

@@ -5,15 +5,15 @@ use crate::base::problem::{Code, Place, Problem, Severity};
 use crate::base::words::{counted, list};
 use crate::units::count;
 
-/// How many repeats a warning names before it counts the rest.
+/// The maximum number of items that a warning names. The rest are only counted.
 const MAX_NAMED: usize = 3;
-/// How many errors with one code are listed. Each marks an input that must be corrected.
+/// The maximum number of errors listed per code. Each marks an input that must be corrected.
 const MAX_ERRORS: usize = 8;
 
 /// The VMs, hosts or other items that one warning is about.
 #[derive(Default)]
 pub(super) struct Repeats {
-    first: Option<Place>,
+    first_place: Option<Place>,
     named: Vec<String>,
     unnamed: u64,
 }
@@ -21,7 +21,7 @@ pub(super) struct Repeats {
 impl Repeats {
     /// Adds an item. `describe` gives its name and values, and runs only for the first few.
     pub(super) fn add(&mut self, place: Place, describe: impl FnOnce() -> String) {
-        self.first.get_or_insert(place);
+        self.first_place.get_or_insert(place);
         if self.named.len() < MAX_NAMED {
             self.named.push(describe());
         } else {
@@ -33,13 +33,13 @@ impl Repeats {
     pub(super) fn report(
         mut self,
         problems: &mut Vec<Problem>,
-        problem: impl FnOnce(Place, String) -> Problem,
+        make_problem: impl FnOnce(Place, String) -> Problem,
     ) {
         if self.unnamed > 0 {
             self.named.push(format!("{} more", count(self.unnamed)));
         }
         let items = list(self.named, usize::MAX);
-        problems.extend(self.first.map(|place| problem(place, items)));
+        problems.extend(self.first_place.map(|place| make_problem(place, items)));
     }
 }
 
@@ -61,19 +61,23 @@ pub(super) fn condense(problems: Vec<Problem>) -> Vec<Problem> {
     groups.into_iter().flat_map(shorten).collect()
 }
 
+/// Truncates a group of similar problems and reports how many were omitted. Warnings are also
+/// joined into one.
 fn shorten(mut group: Vec<Problem>) -> Vec<Problem> {
-    let is_error = group.iter().any(|one| one.severity == Severity::Error);
-    let listed = if is_error { MAX_ERRORS } else { MAX_NAMED };
-    let rest = group.len().saturating_sub(listed) as u64;
-    group.truncate(listed);
+    let is_error = group
+        .iter()
+        .any(|problem| problem.severity == Severity::Error);
+    let max_listed = if is_error { MAX_ERRORS } else { MAX_NAMED };
+    let omitted = group.len().saturating_sub(max_listed) as u64;
+    group.truncate(max_listed);
     if !is_error {
         group.dedup_by(|later, first| {
             first.cause = format!("{} {}", first.cause, later.cause);
             true
         });
     }
-    if let Some(last) = group.last_mut().filter(|_| rest > 0) {
-        let more = counted(rest, "more entry has", "more entries have");
+    if let Some(last) = group.last_mut().filter(|_| omitted > 0) {
+        let more = counted(omitted, "more entry has", "more entries have");
         last.cause = format!("{} {more} the same problem.", last.cause);
     }
     group

@@ -4,31 +4,31 @@ use super::repeats::Repeats;
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::{are, counted};
-use crate::cluster::sizing::{counts, host_room, restart_demand, vm_demand};
+use crate::cluster::sizing::{is_counted, memory_breakdown, restart_demand, vm_demand};
 use crate::cluster::{Cluster, Dimension, failure_units};
 use crate::model::{FailureUnit, HostState, Plan};
-use crate::settings::PolicyInForce;
-use crate::units::{Memory, count, shown};
+use crate::settings::EffectivePolicy;
+use crate::units::{Memory, count, excerpt};
 
 pub(super) fn check_e1016_tolerate(
     plan: &Plan,
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     problems: &mut Vec<Problem>,
 ) {
     let units = failure_units(plan, policy).len() as u64;
     let tolerate = policy.tolerate.value;
     if u64::from(tolerate) >= units && tolerate > 0 && units > 0 {
-        let number = u64::from(tolerate);
-        let what = match policy.failure_unit.value {
-            FailureUnit::Host => counted(number, "host", "hosts"),
-            FailureUnit::FaultDomain => counted(number, "fault domain", "fault domains"),
-            FailureUnit::Site => counted(number, "site", "sites"),
+        let failures = u64::from(tolerate);
+        let target = match policy.failure_unit.value {
+            FailureUnit::Host => counted(failures, "host", "hosts"),
+            FailureUnit::FaultDomain => counted(failures, "fault domain", "fault domains"),
+            FailureUnit::Site => counted(failures, "site", "sites"),
         };
         problems.push(Problem::warning(
             code::TARGET_LEAVES_NO_HOST,
             Place::Field("policy.tolerate"),
             format!(
-                "The target is to tolerate the failure of {what}, but only {} {} in service.",
+                "The target is to tolerate the failure of {target}, but only {} {} in service.",
                 count(units),
                 are(units)
             ),
@@ -39,7 +39,7 @@ pub(super) fn check_e1016_tolerate(
 
 pub(super) fn check_e1017_larger_than_every_host(
     plan: &Plan,
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     cluster: &Cluster,
     problems: &mut Vec<Problem>,
 ) {
@@ -47,13 +47,13 @@ pub(super) fn check_e1017_larger_than_every_host(
         .hosts
         .iter()
         .filter(|group| group.state == HostState::InService && group.count > 0)
-        .map(|group| host_room(plan, policy, group).usable)
+        .map(|group| memory_breakdown(plan, policy, group).usable)
         .max()
         .unwrap_or_default();
     let needs_gpus = plan.vms.iter().any(|group| group.gpu_parts > 0);
-    let most_gpus = plan.hosts.iter().filter_map(|group| group.gpu_parts).max();
-    let most_gpus = most_gpus.unwrap_or_default();
-    let gpus = |parts: u32| {
+    let max_gpu_parts = plan.hosts.iter().filter_map(|group| group.gpu_parts).max();
+    let max_gpu_parts = max_gpu_parts.unwrap_or_default();
+    let gpu_suffix = |parts: u32| {
         if needs_gpus {
             format!(" and {}", Dimension::GpuParts.show(parts.into()))
         } else {
@@ -61,8 +61,8 @@ pub(super) fn check_e1017_larger_than_every_host(
         }
     };
     let mut too_large = Repeats::default();
-    for (at, group) in plan.vms.iter().enumerate() {
-        if !counts(policy, group) || group.count == 0 {
+    for (index, group) in plan.vms.iter().enumerate() {
+        if !is_counted(policy, group) || group.count == 0 {
             continue;
         }
         let demand = if group.restarts() {
@@ -71,13 +71,13 @@ pub(super) fn check_e1017_larger_than_every_host(
             vm_demand(plan, policy, group)
         };
         if !cluster.hosts.iter().any(|host| demand.fits(&host.capacity)) {
-            too_large.add(Place::Vm(at, "vms[].memoryMib"), || {
+            too_large.add(Place::Vm(index, "vms[].memoryMib"), || {
                 format!(
                     "“{}” ({}, {}{})",
-                    shown(&group.name),
+                    excerpt(&group.name),
                     Memory::from_kib(demand[Dimension::Memory] as u64).exact(),
                     Dimension::Vcpus.show(demand[Dimension::Vcpus]),
-                    gpus(group.gpu_parts),
+                    gpu_suffix(group.gpu_parts),
                 )
             });
         }
@@ -89,7 +89,7 @@ pub(super) fn check_e1017_larger_than_every_host(
             format!(
                 "No host is large enough for {vms}. A host offers at most {}{}.",
                 largest.exact(),
-                gpus(most_gpus),
+                gpu_suffix(max_gpu_parts),
             ),
             "Shrinking a VM usually needs a restart. Make the VM smaller, or add a larger host.",
         )
@@ -101,13 +101,14 @@ pub(super) fn check_e1025_bound_without_host(
     cluster: &Cluster,
     problems: &mut Vec<Problem>,
 ) {
-    let mut seen = None;
+    let mut last_reported_group = None;
     let mut unplaced = Repeats::default();
     for vm in &cluster.vms {
-        let lost = vm.unit.is_some() && vm.home.is_none() && plan.vms[vm.group].host_bound;
-        if lost && seen != Some(vm.group) {
-            seen = Some(vm.group);
-            let name = || format!("“{}”", shown(&plan.vms[vm.group].name));
+        let is_bound_without_host =
+            vm.unit.is_some() && vm.home.is_none() && plan.vms[vm.group].host_bound;
+        if is_bound_without_host && last_reported_group != Some(vm.group) {
+            last_reported_group = Some(vm.group);
+            let name = || format!("“{}”", excerpt(&plan.vms[vm.group].name));
             unplaced.add(Place::Vm(vm.group, "vms[].hostBound"), name);
         }
     }
@@ -122,12 +123,12 @@ pub(super) fn check_e1025_bound_without_host(
 }
 
 pub(super) fn check_e1026_no_fault_domain(
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     cluster: &Cluster,
     problems: &mut Vec<Problem>,
 ) {
     let by_domain = policy.failure_unit.value != FailureUnit::Host;
-    let what = match policy.failure_unit.value {
+    let unit_name = match policy.failure_unit.value {
         FailureUnit::Site => "site",
         _ => "fault domain",
     };
@@ -135,7 +136,9 @@ pub(super) fn check_e1026_no_fault_domain(
         problems.push(Problem::warning(
             code::NO_FAULT_DOMAINS,
             Place::Field("policy.failureUnit"),
-            format!("No host has a {what}, so Headroom checks failures of single hosts instead."),
+            format!(
+                "No host has a {unit_name}, so Headroom checks failures of single hosts instead."
+            ),
             "Enter each host's rack, chassis or site, or choose host failures.",
         ));
     }

@@ -8,18 +8,24 @@ use crate::settings::choices::Choice;
 
 /// A scheduler of another platform.
 pub(super) fn check_e1065_scheduler(plan: &Plan, problems: &mut Vec<Problem>) {
-    let offered = plan.schedulers();
-    let Some(foreign) = plan.policy.scheduler.filter(|one| !offered.contains(one)) else {
+    let supported = plan.schedulers();
+    let Some(unsupported) = plan
+        .policy
+        .scheduler
+        .filter(|scheduler| !supported.contains(scheduler))
+    else {
         return;
     };
     let manager = plan.foreign_manager().map(|manager| manager.word().phrase);
-    let keys = offered.iter().map(|one| format!("“{}”", one.word().key));
+    let keys = supported
+        .iter()
+        .map(|scheduler| format!("“{}”", scheduler.word().key));
     problems.push(Problem::error(
         code::FOREIGN_SCHEDULER,
         Place::Field("policy.scheduler"),
         format!(
             "The scheduler “{}” is not available with {}.",
-            foreign.word().key,
+            unsupported.word().key,
             manager.unwrap_or(plan.platform_facts().name)
         ),
         &format!(

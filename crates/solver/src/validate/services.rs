@@ -5,14 +5,14 @@ use super::repeats::Repeats;
 use crate::base::code;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
-use crate::model::{Plan, Service, VmGroup, member_called};
+use crate::model::{Plan, Service, VmGroup, member_index};
 use crate::settings::fields::Field;
-use crate::settings::service::ServiceInForce;
-use crate::units::{count, shown};
+use crate::settings::service::EffectiveService;
+use crate::units::{count, excerpt};
 
 pub(super) fn check_e1055_ranges(plan: &Plan, problems: &mut Vec<Problem>) {
-    for (at, service) in plan.services.iter().enumerate() {
-        let place = |field: &Field<Service>| Place::Service(at, field.path);
+    for (index, service) in plan.services.iter().enumerate() {
+        let place = |field: &Field<Service>| Place::Service(index, field.path);
         report_fields(
             code::INVALID_SERVICE_VALUE,
             service,
@@ -25,17 +25,17 @@ pub(super) fn check_e1055_ranges(plan: &Plan, problems: &mut Vec<Problem>) {
 }
 
 pub(super) fn check_e1056_unknown_vm(plan: &Plan, problems: &mut Vec<Problem>) {
-    let is_there = |name: &&String| {
-        let is_it = |group: &VmGroup| {
-            group.name == **name || member_called(&group.name, group.count, name).is_some()
+    let vm_exists = |name: &&String| {
+        let matches_name = |group: &VmGroup| {
+            group.name == **name || member_index(&group.name, group.count, name).is_some()
         };
-        plan.vms.iter().any(is_it)
+        plan.vms.iter().any(matches_name)
     };
     let mut unknown = Repeats::default();
-    for (at, service) in plan.services.iter().enumerate() {
-        if let Some(name) = service.vms.iter().find(|name| !is_there(name)) {
-            unknown.add(Place::Service(at, "services[].vms"), || {
-                format!("“{}” (VM “{}”)", shown(&service.name), shown(name))
+    for (index, service) in plan.services.iter().enumerate() {
+        if let Some(name) = service.vms.iter().find(|name| !vm_exists(name)) {
+            unknown.add(Place::Service(index, "services[].vms"), || {
+                format!("“{}” (VM “{}”)", excerpt(&service.name), excerpt(name))
             });
         }
     }
@@ -49,10 +49,10 @@ pub(super) fn check_e1056_unknown_vm(plan: &Plan, problems: &mut Vec<Problem>) {
     });
 }
 
-pub(super) fn check_e1057_too_few(plan: &Plan, problems: &mut Vec<Problem>) {
-    let mut short = Repeats::default();
-    for (at, service) in plan.services.iter().enumerate() {
-        let effective = ServiceInForce::of(service);
+pub(super) fn check_e1057_too_few_nodes(plan: &Plan, problems: &mut Vec<Problem>) {
+    let mut undersized = Repeats::default();
+    for (index, service) in plan.services.iter().enumerate() {
+        let effective = EffectiveService::from_service(service);
         let needed = effective.needed.value.unwrap_or_default();
         // One node is enough, so skip the search among what may be thousands of VMs.
         if needed <= 1 {
@@ -64,17 +64,17 @@ pub(super) fn check_e1057_too_few(plan: &Plan, problems: &mut Vec<Problem>) {
             .map(|group| service.members(group).len() as u64);
         let nodes = vms.sum::<u64>() + u64::from(effective.elsewhere.value);
         if nodes > 0 && u64::from(needed) > nodes {
-            short.add(Place::Service(at, "services[].needed"), || {
+            undersized.add(Place::Service(index, "services[].needed"), || {
                 let needed = counted(needed.into(), "node", "nodes");
                 format!(
                     "“{}” (needs {needed}, has {})",
-                    shown(&service.name),
+                    excerpt(&service.name),
                     count(nodes)
                 )
             });
         }
     }
-    short.report(problems, |place, services| {
+    undersized.report(problems, |place, services| {
         Problem::warning(
             code::TOO_FEW_SERVICE_NODES,
             place,

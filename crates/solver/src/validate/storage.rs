@@ -8,21 +8,22 @@ use crate::cluster::{Cluster, Storage};
 use crate::model::{Disk, HostGroup, HostState, Plan, StorageKind, WitnessPlace};
 use crate::settings::choices::Choice;
 use crate::settings::storage_memory::assumed_for_ceph;
-use crate::survival::storage::Data;
-use crate::survival::storage::scheme::{is_of_two_racks, scheme_of};
-use crate::units::{DiskSpace, shown};
+use crate::survival::storage::StorageModel;
+use crate::survival::storage::scheme::{is_two_rack_s2d, scheme_of};
+use crate::units::{DiskSpace, excerpt};
 
-/// The place of a pool's field. The first pool has index 0.
-fn field_of(pool: usize, of_first: &'static str, of_others: &'static str) -> Place {
+/// Locates a pool's field in the plan. Pool 0 is `storage`, and the others are the entries of
+/// `pools[]`.
+fn pool_field(pool: usize, first_pool_path: &'static str, other_pool_path: &'static str) -> Place {
     match pool.checked_sub(1) {
-        None => Place::Field(of_first),
-        Some(at) => Place::Pool(at, of_others),
+        None => Place::Field(first_pool_path),
+        Some(index) => Place::Pool(index, other_pool_path),
     }
 }
 
 /// A storage type that the platform does not support.
 pub(super) fn check_e2014_platform(plan: &Plan, problems: &mut Vec<Problem>) {
-    if let Some(kind) = plan.foreign_storage() {
+    if let Some(kind) = plan.unsupported_storage() {
         problems.push(Problem::warning(
             code::UNSUPPORTED_STORAGE,
             Place::Field("storage.kind"),
@@ -36,20 +37,20 @@ pub(super) fn check_e2014_platform(plan: &Plan, problems: &mut Vec<Problem>) {
     }
 }
 
-/// Ceph hosts whose default reserve rests on an assumed number of OSDs.
+/// Ceph hosts whose default reserve is based on an assumed number of OSDs.
 pub(super) fn check_e1048_ceph_memory(plan: &Plan, problems: &mut Vec<Problem>) {
     let mut hosts = plan.hosts.iter().filter(|host| {
         host.state == HostState::InService && host.count > 0 && host.reserve.is_none()
     });
-    let found = hosts.find_map(|host| Some((host, assumed_for_ceph(plan, host)?)));
-    if let Some((host, memory)) = found.filter(|_| plan.foreign_storage().is_none()) {
+    let assumed = hosts.find_map(|host| Some((host, assumed_for_ceph(plan, host)?)));
+    if let Some((host, memory)) = assumed.filter(|_| plan.unsupported_storage().is_none()) {
         problems.push(Problem::warning(
             code::ASSUMED_CEPH_MEMORY,
             Place::Field("storage.drivesPerHost"),
             format!(
                 "Ceph is assumed to use {memory} of memory on “{}”, because the plan does not specify \
                  the number of drives. Each OSD needs 8 GiB.",
-                shown(&host.name)
+                excerpt(&host.name)
             ),
             "Enter the number of drives in each host, or the host reserve.",
         ));
@@ -58,17 +59,17 @@ pub(super) fn check_e1048_ceph_memory(plan: &Plan, problems: &mut Vec<Problem>) 
 
 /// A pool with a missing or duplicate name.
 pub(super) fn check_e1051_pool_names(plan: &Plan, problems: &mut Vec<Problem>) {
-    for (at, pool) in plan.pools.iter().enumerate() {
-        let cause = match plan.pool_of(&pool.name) {
-            _ if pool.name.trim().is_empty() => format!("Pool {} has no name.", at + 2),
-            Some(first) if first != at + 1 => {
-                format!("Two pools are named “{}”.", shown(&pool.name))
+    for (index, pool) in plan.pools.iter().enumerate() {
+        let cause = match plan.pool_index(&pool.name) {
+            _ if pool.name.trim().is_empty() => format!("Pool {} has no name.", index + 2),
+            Some(first) if first != index + 1 => {
+                format!("Two pools are named “{}”.", excerpt(&pool.name))
             }
             _ => continue,
         };
         problems.push(Problem::error(
             code::INVALID_POOL_NAME,
-            Place::Pool(at, "pools[].name"),
+            Place::Pool(index, "pools[].name"),
             cause,
             "Give each pool a unique name.",
         ));
@@ -77,12 +78,12 @@ pub(super) fn check_e1051_pool_names(plan: &Plan, problems: &mut Vec<Problem>) {
 
 /// Disks that are in an unknown pool, are specified twice or have no size.
 pub(super) fn check_e1052_disks(plan: &Plan, problems: &mut Vec<Problem>) {
-    for (at, group) in plan.vms.iter().enumerate() {
+    for (index, group) in plan.vms.iter().enumerate() {
         let mut report = |code, cause: String, action| {
-            let place = Place::Vm(at, "vms[].disks");
+            let place = Place::Vm(index, "vms[].disks");
             problems.push(Problem::error(code, place, cause, action));
         };
-        let name = shown(&group.name);
+        let name = excerpt(&group.name);
         if !group.disks.is_empty() && (group.disk.is_some() || group.disk_used.is_some()) {
             report(
                 code::DISKS_SPECIFIED_TWICE,
@@ -91,18 +92,18 @@ pub(super) fn check_e1052_disks(plan: &Plan, problems: &mut Vec<Problem>) {
             );
         }
         let mut disks = group.disks.iter();
-        if let Some(disk) = disks.find(|disk| plan.pool_of(&disk.pool).is_none()) {
+        if let Some(disk) = disks.find(|disk| plan.pool_index(&disk.pool).is_none()) {
             report(
                 code::UNKNOWN_POOL,
                 format!(
                     "A disk of “{name}” is in the pool “{}”, which is not in the plan.",
-                    shown(&disk.pool)
+                    excerpt(&disk.pool)
                 ),
                 "Add the pool, or correct the name.",
             );
         }
-        let is_none = |disk: &Disk| disk.size == DiskSpace::default();
-        if group.disks.iter().any(is_none) {
+        let has_no_size = |disk: &Disk| disk.size == DiskSpace::default();
+        if group.disks.iter().any(has_no_size) {
             report(
                 code::INVALID_STORAGE_VALUE,
                 format!("A disk of “{name}” has no size."),
@@ -113,16 +114,16 @@ pub(super) fn check_e1052_disks(plan: &Plan, problems: &mut Vec<Problem>) {
 }
 
 /// Replicated VMs without replica hosts.
-pub(super) fn check_e1060_copies(plan: &Plan, problems: &mut Vec<Problem>) {
+pub(super) fn check_e1060_replica_hosts(plan: &Plan, problems: &mut Vec<Problem>) {
     let is_replicated = plan.storage_kind() == StorageKind::Replicated;
     if !is_replicated || plan.host_count() <= 2 {
         return;
     }
     let mut unspecified = Repeats::default();
-    for (at, vm) in plan.vms.iter().enumerate() {
+    for (index, vm) in plan.vms.iter().enumerate() {
         if vm.count > 0 && vm.restarts() && vm.copies_on.is_empty() {
-            unspecified.add(Place::Vm(at, "vms[].copiesOn"), || {
-                format!("“{}”", shown(&vm.name))
+            unspecified.add(Place::Vm(index, "vms[].copiesOn"), || {
+                format!("“{}”", excerpt(&vm.name))
             });
         }
     }
@@ -138,19 +139,19 @@ pub(super) fn check_e1060_copies(plan: &Plan, problems: &mut Vec<Problem>) {
 
 /// A pool that lists an unknown host.
 pub(super) fn check_e1054_pool_hosts(plan: &Plan, problems: &mut Vec<Problem>) {
-    let is_there = |name: &&String| {
-        let is_it = |group: &HostGroup| group.member(name).is_some();
-        plan.hosts.iter().any(is_it)
+    let host_exists = |name: &&String| {
+        let matches_name = |group: &HostGroup| group.member(name).is_some();
+        plan.hosts.iter().any(matches_name)
     };
-    for (at, pool) in plan.pools.iter().enumerate() {
-        if let Some(name) = pool.hosts.iter().find(|name| !is_there(name)) {
+    for (index, pool) in plan.pools.iter().enumerate() {
+        if let Some(name) = pool.hosts.iter().find(|name| !host_exists(name)) {
             problems.push(Problem::warning(
                 code::UNKNOWN_POOL_HOST,
-                Place::Pool(at, "pools[].hosts"),
+                Place::Pool(index, "pools[].hosts"),
                 format!(
                     "The pool “{}” lists the host “{}”, which is not in the plan and is ignored.",
-                    shown(&pool.name),
-                    shown(name)
+                    excerpt(&pool.name),
+                    excerpt(name)
                 ),
                 "Add the host, or correct the name.",
             ));
@@ -159,20 +160,20 @@ pub(super) fn check_e1054_pool_hosts(plan: &Plan, problems: &mut Vec<Problem>) {
 }
 
 /// External storage whose location is not in the plan.
-pub(super) fn check_e1046_place(plan: &Plan, problems: &mut Vec<Problem>) {
+pub(super) fn check_e1046_location(plan: &Plan, problems: &mut Vec<Problem>) {
     let first = plan.storage.place.as_ref();
     let others = plan.pools.iter().map(|pool| pool.place.as_ref());
-    for (at, place) in std::iter::once(first).chain(others).enumerate() {
+    for (index, place) in std::iter::once(first).chain(others).enumerate() {
         let Some(WitnessPlace::FaultDomain(name)) = place else {
             continue;
         };
         if !plan.has_place(name) {
             problems.push(Problem::warning(
                 code::UNKNOWN_STORAGE_LOCATION,
-                field_of(at, "storage.place", "pools[].place"),
+                pool_field(index, "storage.place", "pools[].place"),
                 format!(
                     "The storage location “{}” is ignored, because it is not a site, fault domain or host in the plan.",
-                    shown(name)
+                    excerpt(name)
                 ),
                 "Enter a site, fault domain or host, or “elsewhere” for an independent location.",
             ));
@@ -191,10 +192,10 @@ pub(super) fn check_e1044_protection(plan: &Plan, cluster: &Cluster, problems: &
 fn check_protection(plan: &Plan, storage: &Storage, problems: &mut Vec<Problem>) {
     let up = storage.holders.iter().filter(|holder| holder.is_up);
     let hosts = up.count() as u32;
-    let kept = storage.protection.word().phrase;
+    let protection = storage.protection.word().phrase;
     let mut report = |code, cause: String, action| {
-        let pool = plan.pool_of(&storage.name).unwrap_or_default();
-        let place = field_of(pool, "storage.protection", "pools[].protection");
+        let pool = plan.pool_index(&storage.name).unwrap_or_default();
+        let place = pool_field(pool, "storage.protection", "pools[].protection");
         problems.push(Problem::warning(code, place, cause, action));
     };
     // A two-host cluster keeps its nested resiliency while one host is absent.
@@ -202,10 +203,10 @@ fn check_protection(plan: &Plan, storage: &Storage, problems: &mut Vec<Problem>)
         None => report(
             code::UNSUPPORTED_PROTECTION,
             format!(
-                "{} does not support {kept} on {}{}. Two copies are assumed, using at least the specified space.",
+                "{} does not support {protection} on {}{}. Two copies are assumed, using at least the specified space.",
                 storage.kind.word().label,
                 counted(hosts.into(), "host", "hosts"),
-                if is_of_two_racks(storage) {
+                if is_two_rack_s2d(storage) {
                     " in two locations"
                 } else {
                     ""
@@ -216,7 +217,7 @@ fn check_protection(plan: &Plan, storage: &Storage, problems: &mut Vec<Problem>)
         Some(scheme) if hosts + u32::from(storage.witness.is_some()) < scheme.places => report(
             code::TOO_FEW_STORAGE_HOSTS,
             format!(
-                "Storing data with {kept} needs {}, but drives are available on only {}.",
+                "Storing data with {protection} needs {}, but drives are available on only {}.",
                 counted(scheme.places.into(), "host", "hosts"),
                 counted(hosts.into(), "host", "hosts"),
             ),
@@ -228,37 +229,40 @@ fn check_protection(plan: &Plan, storage: &Storage, problems: &mut Vec<Problem>)
 
 /// The name of a pool in a sentence. The first pool has index 0.
 #[doc(hidden)]
-pub fn pool_called(plan: &Plan, at: usize) -> String {
-    let name = match at.checked_sub(1) {
+pub fn pool_display_name(plan: &Plan, index: usize) -> String {
+    let name = match index.checked_sub(1) {
         None => plan.storage.name.as_deref(),
-        Some(at) => plan.pools.get(at).map(|pool| pool.name.as_str()),
+        Some(index) => plan.pools.get(index).map(|pool| pool.name.as_str()),
     };
     match name.unwrap_or_default() {
         "" if plan.pools.is_empty() => "the storage".to_owned(),
         "" => "the first pool".to_owned(),
-        name => format!("“{}”", shown(name)),
+        name => format!("“{}”", excerpt(name)),
     }
 }
 
-pub(super) fn check_e1047_full(plan: &Plan, cluster: &Cluster, problems: &mut Vec<Problem>) {
-    let data = Data::of(cluster);
-    for pool in data.iter().flat_map(|data| &data.pools) {
+/// Pools whose VM disks exceed the usable capacity.
+pub(super) fn check_e1047_pool_full(plan: &Plan, cluster: &Cluster, problems: &mut Vec<Problem>) {
+    let storage = StorageModel::from_cluster(cluster);
+    for pool in storage.iter().flat_map(|storage| &storage.pools) {
         let (used, name) = (pool.storage.used, pool.storage.name.as_str());
-        let Some(room) = pool.usable(0).filter(|room| used > *room) else {
+        let Some(capacity) = pool.usable(0).filter(|capacity| used > *capacity) else {
             continue;
         };
         // E1045 covers too few hosts with drives.
-        if room == DiskSpace::default() && pool.lacks_places() == Some(true) {
+        if capacity == DiskSpace::default() && pool.has_too_few_locations() == Some(true) {
             continue;
         }
-        let at = plan.pool_of(name).unwrap_or_default();
-        let [used, room] = DiskSpace::compared([used, room]);
-        let within = pool_called(plan, at);
+        let index = plan.pool_index(name).unwrap_or_default();
+        let [used, capacity] = DiskSpace::compared([used, capacity]);
+        let pool_name = pool_display_name(plan, index);
         problems.push(Problem::warning(
             code::POOL_TOO_FULL,
-            field_of(at, "storage.kind", "pools[].kind"),
-            format!("The VM disks use {used}, but the usable capacity of {within} is {room}."),
-            if pool.is_outside() {
+            pool_field(index, "storage.kind", "pools[].kind"),
+            format!(
+                "The VM disks use {used}, but the usable capacity of {pool_name} is {capacity}."
+            ),
+            if pool.is_external() {
                 "Add storage capacity, or remove disks."
             } else {
                 "Add drives or hosts, or remove disks."

@@ -1,34 +1,37 @@
 //! Timeline chart: bars in lanes over a time axis that starts at zero.
 //!
-//! Bars of a lane that overlap are stacked: each takes the first line that is free when it begins.
+//! Overlapping bars in a lane are stacked by greedy interval partitioning. Each bar takes the first
+//! track that is free at its start time.
+//!
+//! Invariant: bars on the same track never overlap.
 
 use std::time::Duration;
 
-use super::drawing::{BAR, Row, Shape, Tone, part};
-use super::{FULL, Tick, time_ticks};
+use super::drawing::{BAR_HEIGHT, Row, Shape, Tone, scale_to_axis};
+use super::{AXIS_LENGTH, Tick, time_ticks};
 use crate::base::sorting::sort_by_key;
 
-/// Lanes over one axis.
+/// A timeline chart whose lanes share one time axis.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Bars {
-    /// The labels of the axis, and below them the lanes.
+    /// The axis row, followed by one row per lane.
     pub rows: Vec<Row>,
     end: Duration,
     ticks: Vec<Tick>,
 }
 
-/// A bar before its place is known.
+/// A time interval to draw as a bar.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Span {
     /// When the bar begins.
     pub from: Duration,
     /// When the bar ends.
     pub to: Duration,
-    /// What kind of thing it is.
+    /// The kind of activity, which selects the color.
     pub tone: Tone,
-    /// A word for it.
+    /// A short label, drawn inside the bar if it fits.
     pub label: String,
-    /// What the span is, with its times.
+    /// The tooltip, including the times.
     pub title: String,
 }
 
@@ -46,45 +49,46 @@ impl Span {
 }
 
 impl Bars {
-    /// No lanes yet, over an axis that ends at `end`.
+    /// Creates an empty chart whose axis ends at `end`.
     pub fn new(end: Duration) -> Bars {
         let ticks = time_ticks(end);
         let rows = vec![Row::axis(&ticks)];
         Bars { end, ticks, rows }
     }
 
-    /// Adds a lane with its name and a figure at its end.
-    pub fn lane(&mut self, name: &str, figure: &str, mut spans: Vec<Span>) {
+    /// Adds a lane, with `name` before it and `value_label` after it.
+    pub fn lane(&mut self, name: &str, value_label: &str, mut spans: Vec<Span>) {
         sort_by_key(&mut spans, |span| (span.from, span.to));
-        // When each line of the lane is free again.
-        let mut lines: Vec<Duration> = Vec::new();
-        let mut row = Row::new(name, figure, BAR);
+        // The end time of the last bar on each track.
+        let mut busy_until: Vec<Duration> = Vec::new();
+        let mut row = Row::new(name, value_label, BAR_HEIGHT);
         row.grid(&self.ticks);
         for span in spans {
-            let free = lines.iter().position(|until| *until <= span.from);
-            let line = free.unwrap_or(lines.len());
-            match lines.get_mut(line) {
+            let free_track = busy_until.iter().position(|until| *until <= span.from);
+            let track = free_track.unwrap_or(busy_until.len());
+            match busy_until.get_mut(track) {
                 Some(until) => *until = span.to,
-                None => lines.push(span.to),
+                None => busy_until.push(span.to),
             }
-            self.bar(&mut row, line as f64 * (BAR + 2.0), span);
+            self.draw_bar(&mut row, track as f64 * (BAR_HEIGHT + 2.0), span);
         }
         self.rows.push(row);
     }
 
-    fn bar(&self, row: &mut Row, y: f64, span: Span) {
+    fn draw_bar(&self, row: &mut Row, y: f64, span: Span) {
         let end = self.end.as_secs_f64();
-        let at = |time: Duration| part(time.as_secs_f64(), end).clamp(0.0, FULL);
-        let x = at(span.from);
-        let width = (at(span.to) - x).max(0.0);
-        row.height = row.height.max(y + BAR);
+        let to_x = |time: Duration| scale_to_axis(time.as_secs_f64(), end).clamp(0.0, AXIS_LENGTH);
+        let x = to_x(span.from);
+        let width = (to_x(span.to) - x).max(0.0);
+        row.height = row.height.max(y + BAR_HEIGHT);
         let area = Shape::Area {
             x,
             width,
             y,
-            height: BAR,
+            height: BAR_HEIGHT,
         };
-        row.tell(span.tone, area, span.title);
+        row.draw_with_tooltip(span.tone, area, span.title);
+        // Draw the label only if its estimated width fits.
         if span.label.chars().count() as f64 * 14.0 + 8.0 <= width {
             let tone = match span.tone {
                 Tone::Wait => Tone::Label,
@@ -116,47 +120,50 @@ mod tests {
         bars.rows.remove(1)
     }
 
-    /// Where each bar begins and ends, and how many others are stacked above it.
-    fn places(lane: &Row) -> Vec<(f64, f64, u32)> {
-        let place = |mark: &Mark| match mark.shape {
-            Shape::Area { x, width, y, .. } => Some((x, x + width, (y / BAR) as u32)),
+    /// The (left edge, right edge, track) of each bar.
+    fn bar_extents(lane: &Row) -> Vec<(f64, f64, u32)> {
+        let extent = |mark: &Mark| match mark.shape {
+            Shape::Area { x, width, y, .. } => Some((x, x + width, (y / BAR_HEIGHT) as u32)),
             _ => None,
         };
-        lane.marks.iter().filter_map(place).collect()
+        lane.marks.iter().filter_map(extent).collect()
     }
 
     #[test]
-    fn bars_stand_where_their_times_are() {
+    fn bars_are_positioned_by_time() {
         let lane = lane(vec![span(50, 75), span(0, 50)]);
-        assert_eq!(places(&lane), [(0.0, 500.0, 0), (500.0, 750.0, 0)]);
-        assert_eq!(lane.height, BAR);
+        assert_eq!(bar_extents(&lane), [(0.0, 500.0, 0), (500.0, 750.0, 0)]);
+        assert_eq!(lane.height, BAR_HEIGHT);
     }
 
     #[test]
     fn bars_that_overlap_are_stacked() {
         let lane = lane(vec![span(0, 30), span(10, 20), span(20, 40), span(30, 31)]);
-        let stacked: Vec<u32> = places(&lane).iter().map(|place| place.2).collect();
-        assert_eq!(stacked, [0, 1, 1, 0]);
-        assert_eq!(lane.height, 2.0 * BAR + 2.0);
+        let tracks: Vec<u32> = bar_extents(&lane).iter().map(|extent| extent.2).collect();
+        assert_eq!(tracks, [0, 1, 1, 0]);
+        assert_eq!(lane.height, 2.0 * BAR_HEIGHT + 2.0);
     }
 
     #[test]
-    fn a_word_stands_in_a_bar_that_has_room_for_it() {
+    fn labels_only_bars_that_are_wide_enough() {
         let lane = lane(vec![span(0, 30), span(40, 42)]);
-        let word = |mark: &Mark| match &mark.shape {
+        let label = |mark: &Mark| match &mark.shape {
             Shape::Text { x, text, .. } => Some((*x, text.clone())),
             _ => None,
         };
-        let words: Vec<(f64, String)> = lane.marks.iter().filter_map(word).collect();
-        assert_eq!(words, [(0.0, "vm1".to_owned())]);
+        let labels: Vec<(f64, String)> = lane.marks.iter().filter_map(label).collect();
+        assert_eq!(labels, [(0.0, "vm1".to_owned())]);
     }
 
     #[test]
-    fn bars_beyond_the_axis_and_without_extent_end_at_it() {
+    fn clamps_bars_to_the_axis() {
         let lane = lane(vec![span(90, 200), span(300, 200)]);
-        assert_eq!(places(&lane), [(900.0, 1000.0, 0), (1000.0, 1000.0, 0)]);
-        let mut none = Bars::new(Duration::ZERO);
-        none.lane("h1", "", Vec::new());
-        assert_eq!((none.ticks.len(), none.rows[1].height), (1, BAR));
+        assert_eq!(
+            bar_extents(&lane),
+            [(900.0, 1000.0, 0), (1000.0, 1000.0, 0)]
+        );
+        let mut empty = Bars::new(Duration::ZERO);
+        empty.lane("h1", "", Vec::new());
+        assert_eq!((empty.ticks.len(), empty.rows[1].height), (1, BAR_HEIGHT));
     }
 }

@@ -1,52 +1,61 @@
 //! Step chart of how many VMs of two sizes fit together.
 
-use super::drawing::{Row, Shape, Tone, legend, part};
+use super::drawing::{Row, Shape, Tone, legend, scale_to_axis};
 use super::{Drawing, count_ticks, plot};
 use crate::advice::{Frontier, frontier::Point};
 
-/// The untitled chart, with tooltips from `says`. `None`: it would be empty.
-pub fn frontier(frontier: &Frontier, says: impl Fn(&Point) -> String) -> Option<Drawing> {
+/// Builds the chart without a title. Returns `None` if it would be empty.
+pub fn frontier(frontier: &Frontier, tooltip: impl Fn(&Point) -> String) -> Option<Drawing> {
     let points = &frontier.points;
     let (first, last) = (points.first()?, points.last()?);
     if last.first == 0 || first.at_most == 0 {
         return None;
     }
-    let place = |point: &Point, number: u32| {
-        let up = part(number.into(), first.at_most.into());
-        (part(point.first.into(), last.first.into()), plot::down(up))
+    let to_position = |point: &Point, second_count: u32| {
+        let height = scale_to_axis(second_count.into(), first.at_most.into());
+        (
+            scale_to_axis(point.first.into(), last.first.into()),
+            plot::y_pixels(height),
+        )
     };
-    let across = count_ticks(last.first);
-    let mut area = plot::area("", &across, &count_ticks(first.at_most));
-    let highest = points.iter().map(|point| place(point, point.at_most));
-    let shown: Vec<_> = points
+    let x_ticks = count_ticks(last.first);
+    let mut area = plot::area("", &x_ticks, &count_ticks(first.at_most));
+    let upper_bound = points.iter().map(|point| to_position(point, point.at_most));
+    let proved_points: Vec<_> = points
         .iter()
-        .map(|point| place(point, point.at_least))
+        .map(|point| to_position(point, point.at_least))
         .collect();
     // Between two points, the second one's value is known to fit and the first one's is the upper bound.
-    let highest = steps(highest, |before, here| (here.0, before.1));
-    let fits = steps(shown.iter().copied(), |before, here| (before.0, here.1));
-    area.draw(Tone::Line, Shape::Lines(vec![highest]));
-    area.draw(Tone::Own, Shape::Lines(vec![fits]));
-    for (point, (x, y)) in points.iter().zip(shown) {
-        area.tell(Tone::Point, Shape::Dot(x, y), says(point));
+    let upper_bound = step_line(upper_bound, |previous, current| (current.0, previous.1));
+    let lower_bound = step_line(proved_points.iter().copied(), |previous, current| {
+        (previous.0, current.1)
+    });
+    area.draw(Tone::Line, Shape::Lines(vec![upper_bound]));
+    area.draw(Tone::Own, Shape::Lines(vec![lower_bound]));
+    for (point, (x, y)) in points.iter().zip(proved_points) {
+        area.draw_with_tooltip(Tone::Point, Shape::Dot(x, y), tooltip(point));
     }
     Some(Drawing {
-        rows: vec![area, Row::axis(&across)],
+        rows: vec![area, Row::axis(&x_ticks)],
         legend: legend([(Tone::Own, "proved to fit"), (Tone::Line, "upper limit")]),
         ..Drawing::default()
     })
 }
 
-/// A place in a drawing.
-type Spot = (f64, f64);
+/// The (x, y) coordinates in a drawing.
+type Position = (f64, f64);
 
-/// Steps through these places, each with its corner.
-fn steps(places: impl Iterator<Item = Spot>, corner: fn(Spot, Spot) -> Spot) -> Vec<Spot> {
-    let mut line: Vec<Spot> = Vec::new();
-    for place in places {
-        let corner = line.last().map(|before| corner(*before, place));
+/// Connects the positions with a staircase. `corner` returns the bend between two consecutive
+/// positions.
+fn step_line(
+    positions: impl Iterator<Item = Position>,
+    corner: fn(Position, Position) -> Position,
+) -> Vec<Position> {
+    let mut line: Vec<Position> = Vec::new();
+    for position in positions {
+        let corner = line.last().map(|previous| corner(*previous, position));
         line.extend(corner);
-        line.push(place);
+        line.push(position);
     }
     line
 }

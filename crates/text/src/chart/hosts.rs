@@ -4,16 +4,16 @@
 //! similar size form one block, divided by thin lines where they are wide enough to see. The number of elements
 //! therefore does not grow with the number of VMs.
 
-use super::drawing::{BAR, Row, Shape, Tone, legend, part};
+use super::drawing::{BAR_HEIGHT, Row, Shape, Tone, legend, scale_to_axis};
 use super::{Drawing, Tick, memory_ticks};
 use crate::assess::Answers;
 use crate::base::sorting::sort_by_key;
 use crate::base::words::vms as counted_vms;
-use crate::cluster::sizing::host_room;
+use crate::cluster::sizing::memory_breakdown;
 use crate::cluster::{Cluster, Dimension, HostIndex, KindIndex, Placement, UnitIndex, VmIndex};
 use crate::model::Plan;
-use crate::packing::{Batch, into_lots};
-use crate::settings::PolicyInForce;
+use crate::packing::{Batch, into_batches};
+use crate::settings::EffectivePolicy;
 use crate::survival::FailureOutcome;
 use crate::units::{Memory, exact_memory, significant};
 
@@ -22,69 +22,72 @@ use crate::units::{Memory, exact_memory, significant};
 pub struct HostChart {
     /// The bars of the hosts, in the order of the plan.
     pub bars: Vec<HostBar>,
-    /// The labels of the common scale, and below them a row for each bar.
+    /// The axis row, followed by one row per host.
     pub drawing: Drawing,
-    /// Where the common scale ends.
+    /// The upper end of the common scale.
     pub end: Memory,
 }
 
 /// The bar of one host.
 #[derive(Debug, Clone, PartialEq)]
 pub struct HostBar {
-    /// Which host.
+    /// The host that the bar shows.
     pub host: HostIndex,
-    /// Whether the host serves.
+    /// Whether the host is in service, failed or in maintenance.
     pub state: BarState,
     /// Installed memory.
     pub installed: Memory,
     /// Memory capacity for VMs.
     pub room: Memory,
-    /// Memory that VMs need, those that restart here included.
+    /// Memory demand of the VMs, including those that restart here.
     pub used: Memory,
-    /// VMs that run here.
+    /// The number of VMs that run here.
     pub vms: u64,
-    /// VMs that restart here.
+    /// The number of VMs that restart on or move to this host.
     pub arriving: u64,
     /// Demand and capacity in each limited dimension.
     pub load: Vec<(Dimension, i64, i64)>,
 }
 
-/// Whether a host serves.
+/// The state of a host in the chart.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum BarState {
     /// The host runs VMs.
     Serving,
-    /// The host failed: its VMs are shown where they were.
+    /// The host failed. Its bar shows the VMs that it ran.
     Failed,
     /// The host is not in service.
     Maintenance,
 }
 
-/// Tones of VMs by size, overhead included: each for VMs above a number of GiB, and its meaning.
-const SIZES: [(Tone, i64, &str); 4] = [
+/// VM size classes, largest first, as (color, exclusive lower bound in GiB, legend text). Sizes
+/// include overhead.
+const SIZE_CLASSES: [(Tone, i64, &str); 4] = [
     (Tone::Huge, 96, "VMs above 96 GiB"),
     (Tone::Large, 24, "above 24 GiB"),
     (Tone::Medium, 6, "above 6 GiB"),
     (Tone::Small, 0, "VMs up to 6 GiB"),
 ];
 
-/// The bars of a placement, before or after a failure.
+/// Builds the chart for a placement. With an `outcome`, it shows the state after that failure.
 pub fn hosts(
     plan: &Plan,
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     answers: &Answers,
     placement: &Placement,
     outcome: Option<&FailureOutcome>,
 ) -> HostChart {
     let cluster = &answers.cluster;
-    let running = carried(
+    let running = batches_by_host(
         cluster,
         cluster
             .unit_indices()
-            .filter(|unit| outcome.is_none_or(|outcome| stays(cluster, placement, outcome, *unit)))
+            .filter(|unit| {
+                outcome.is_none_or(|outcome| keeps_its_host(cluster, placement, outcome, *unit))
+            })
             .filter_map(|unit| Some((cluster.unit(unit).kind, placement.host_of(unit)?))),
     );
-    let arriving = carried(
+    let arriving = batches_by_host(
         cluster,
         outcome
             .iter()
@@ -96,10 +99,12 @@ pub fn hosts(
     for host in cluster.host_indices() {
         let failed = outcome.is_some_and(|outcome| outcome.failed.contains(&host));
         let (running, arriving) = (&running[host], &arriving[host]);
-        bars.push(bar(plan, policy, cluster, host, failed, running, arriving));
+        bars.push(measure_host(
+            plan, policy, cluster, host, failed, running, arriving,
+        ));
     }
-    // Many hosts have narrow bars.
-    let closest = if bars.len() > 24 { 24.0 } else { 8.0 };
+    // With many hosts the bars are narrow, so dividers need more spacing.
+    let min_spacing = if bars.len() > 24 { 24.0 } else { 8.0 };
     let end = bars
         .iter()
         .map(|bar| bar.installed.max(bar.room).max(bar.used))
@@ -109,14 +114,14 @@ pub fn hosts(
     let mut rows = vec![Row::axis(&ticks)];
     for bar in &bars {
         let host = bar.host.position();
-        let vms = [(&running[host], false), (&arriving[host], true)];
-        rows.push(row(bar, cluster, vms, &ticks, end, closest));
+        let segments = [(&running[host], false), (&arriving[host], true)];
+        rows.push(draw_bar(bar, cluster, segments, &ticks, end, min_spacing));
     }
-    let occurs = |(tone, _): &(Tone, &str)| {
+    let is_used = |(tone, _): &(Tone, &str)| {
         let mut marks = rows.iter().flat_map(|row| &row.marks);
         marks.any(|mark| mark.tone == *tone)
     };
-    let sizes = SIZES.iter().rev();
+    let sizes = SIZE_CLASSES.iter().rev();
     let sizes = sizes.map(|(tone, _, meaning)| (*tone, *meaning));
     let others = [
         (Tone::Free, "free"),
@@ -124,7 +129,7 @@ pub fn hosts(
         (Tone::Restarted, "restarted here"),
         (Tone::Bad, "over capacity"),
     ];
-    let legend = legend(sizes.chain(others).filter(occurs));
+    let legend = legend(sizes.chain(others).filter(is_used));
     let drawing = Drawing {
         title: "Hosts".to_owned(),
         caption: caption(cluster, &bars, outcome.is_some()),
@@ -141,22 +146,26 @@ pub fn units_on(
     host: HostIndex,
 ) -> Vec<(UnitIndex, Memory)> {
     let size_of = |unit: UnitIndex| cluster.kind_of(unit).running.demand[Dimension::Memory];
-    let here = cluster.unit_indices();
-    let mut units: Vec<UnitIndex> = here
+    let all_units = cluster.unit_indices();
+    let mut units: Vec<UnitIndex> = all_units
         .filter(|unit| placement.host_of(*unit) == Some(host))
         .collect();
-    let place = |unit: &UnitIndex| {
+    let sort_key = |unit: &UnitIndex| {
         let tone = tone_of(size_of(*unit));
-        let size = SIZES.iter().position(|(known, ..)| *known == tone);
-        (size, cluster.unit(*unit).kind, *unit)
+        let size_class = SIZE_CLASSES
+            .iter()
+            .position(|(class_tone, ..)| *class_tone == tone);
+        (size_class, cluster.unit(*unit).kind, *unit)
     };
-    sort_by_key(&mut units, place);
+    sort_by_key(&mut units, sort_key);
     let units = units.into_iter();
-    units.map(|unit| (unit, kib(size_of(unit)))).collect()
+    units
+        .map(|unit| (unit, memory_from_kib(size_of(unit))))
+        .collect()
 }
 
 /// Whether a unit is neither moved away nor shut down after a failure.
-fn stays(
+fn keeps_its_host(
     cluster: &Cluster,
     placement: &Placement,
     outcome: &FailureOutcome,
@@ -164,15 +173,15 @@ fn stays(
 ) -> bool {
     let is_shed = |vm: &VmIndex| outcome.shed.binary_search(vm).is_ok();
     let is_moved = outcome.moves.iter().any(|(moved, _)| *moved == unit);
-    let survives = placement
+    let host_survives = placement
         .host_of(unit)
         .is_some_and(|host| !outcome.failed.contains(&host));
-    let is_stopped = survives && outcome.left_over.contains(&unit);
+    let is_stopped = host_survives && outcome.left_over.contains(&unit);
     !is_moved && !is_stopped && !cluster.unit(unit).vms.iter().all(is_shed)
 }
 
 /// The VMs on each host, as one batch for each kind.
-fn carried(
+fn batches_by_host(
     cluster: &Cluster,
     units: impl Iterator<Item = (KindIndex, HostIndex)>,
 ) -> Vec<Vec<Batch>> {
@@ -180,13 +189,13 @@ fn carried(
     for (kind, host) in units {
         kinds[host].push(kind);
     }
-    kinds.into_iter().map(into_lots).collect()
+    kinds.into_iter().map(into_batches).collect()
 }
 
-/// The numbers of a bar, without its drawing.
-fn bar(
+/// Computes the capacity and load of a host.
+fn measure_host(
     plan: &Plan,
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
     cluster: &Cluster,
     host: HostIndex,
     failed: bool,
@@ -195,132 +204,157 @@ fn bar(
 ) -> HostBar {
     let capacity = &cluster.host(host).capacity;
     let group = &plan.hosts[cluster.host(host).group];
-    let room = host_room(plan, policy, group);
+    let memory = memory_breakdown(plan, policy, group);
     let state = match (cluster.host(host).in_service, failed) {
         (false, _) => BarState::Maintenance,
         (true, true) => BarState::Failed,
         (true, false) => BarState::Serving,
     };
-    let need = |dimension: Dimension| {
+    let demand = |dimension: Dimension| {
         let running = running
             .iter()
-            .map(|lot| cluster.kind(lot.kind).running.demand.times(lot.count)[dimension]);
-        let arriving = arriving
-            .iter()
-            .map(|lot| cluster.restarted_claim(lot.kind).demand.times(lot.count)[dimension]);
+            .map(|batch| cluster.kind(batch.kind).running.demand.times(batch.count)[dimension]);
+        let arriving = arriving.iter().map(|batch| {
+            cluster
+                .restarted_claim(batch.kind)
+                .demand
+                .times(batch.count)[dimension]
+        });
         running.chain(arriving).fold(0, i64::saturating_add)
     };
     HostBar {
         host,
         state,
-        installed: room.installed,
-        room: room.usable,
-        used: kib(need(Dimension::Memory)),
-        vms: vms(cluster, running),
-        arriving: vms(cluster, arriving),
+        installed: memory.installed,
+        room: memory.usable,
+        used: memory_from_kib(demand(Dimension::Memory)),
+        vms: vm_count(cluster, running),
+        arriving: vm_count(cluster, arriving),
         load: cluster
             .dimensions
             .iter()
-            .map(|dimension| (*dimension, need(*dimension), capacity[*dimension]))
+            .map(|dimension| (*dimension, demand(*dimension), capacity[*dimension]))
             .collect(),
     }
 }
 
-/// The drawing of a bar on a scale that ends at `end`, of VMs that run or restart there; lines
-/// between them are at least `closest` apart.
-fn row(
+/// Draws a host's bar on a scale that ends at `end`.
+///
+/// Each of `segments` is (batches, whether they restarted here). Dividers between VMs are omitted
+/// where they would be closer than `min_spacing`.
+fn draw_bar(
     bar: &HostBar,
     cluster: &Cluster,
-    vms_here: [(&Vec<Batch>, bool); 2],
+    segments: [(&Vec<Batch>, bool); 2],
     ticks: &[Tick],
     end: Memory,
-    closest: f64,
+    min_spacing: f64,
 ) -> Row {
-    let at = |memory: Memory| part(memory.kib() as f64, end.kib() as f64);
-    let limit = at(bar.room);
-    let short = |memory: Memory| significant(memory.gib().max(0.0));
-    let figure = match bar.state {
-        BarState::Serving => format!("{} of {} GiB", short(bar.used), short(bar.room)),
+    let to_x = |memory: Memory| scale_to_axis(memory.kib() as f64, end.kib() as f64);
+    let capacity_x = to_x(bar.room);
+    let format_gib = |memory: Memory| significant(memory.gib().max(0.0));
+    let value_label = match bar.state {
+        BarState::Serving => format!("{} of {} GiB", format_gib(bar.used), format_gib(bar.room)),
         BarState::Failed => "failed".to_owned(),
         BarState::Maintenance => "not in service".to_owned(),
     };
-    let mut row = Row::new(cluster.host_label(bar.host), figure, BAR);
-    row.bar(Tone::Free, 0.0, limit, String::new());
-    row.bar(Tone::Kept, limit, at(bar.installed) - limit, String::new());
+    let mut row = Row::new(cluster.host_label(bar.host), value_label, BAR_HEIGHT);
+    row.bar(Tone::Free, 0.0, capacity_x, String::new());
+    row.bar(
+        Tone::Kept,
+        capacity_x,
+        to_x(bar.installed) - capacity_x,
+        String::new(),
+    );
     row.grid(ticks);
-    let mut from = 0.0;
+    let mut x = 0.0;
     let mut dividers = Vec::new();
-    for (lots, restarts) in vms_here {
-        for (size, _, _) in SIZES {
-            let (mut number, mut memory, mut width) = (0, Memory::ZERO, 0.0);
-            for lot in lots {
-                let each = if restarts {
-                    cluster.restarted_claim(lot.kind)
+    // Draw one block per segment and size class, from left to right.
+    for (batches, is_restarted) in segments {
+        for (size_tone, _, _) in SIZE_CLASSES {
+            let (mut count, mut memory, mut width) = (0, Memory::ZERO, 0.0);
+            for batch in batches {
+                let claim = if is_restarted {
+                    cluster.restarted_claim(batch.kind)
                 } else {
-                    &cluster.kind(lot.kind).running
+                    &cluster.kind(batch.kind).running
                 };
-                let each = each.demand[Dimension::Memory];
-                if tone_of(each) == size {
-                    let of_lot = kib(each.saturating_mul(i64::from(lot.count)));
-                    dividers.extend(divide(from + width, at(of_lot), lot.count, closest));
-                    width += at(of_lot);
-                    number += vms(cluster, &[*lot]);
-                    memory = memory.plus(of_lot);
+                let unit_kib = claim.demand[Dimension::Memory];
+                if tone_of(unit_kib) == size_tone {
+                    let batch_memory =
+                        memory_from_kib(unit_kib.saturating_mul(i64::from(batch.count)));
+                    dividers.extend(divider_positions(
+                        x + width,
+                        to_x(batch_memory),
+                        batch.count,
+                        min_spacing,
+                    ));
+                    width += to_x(batch_memory);
+                    count += vm_count(cluster, &[*batch]);
+                    memory = memory.plus(batch_memory);
                 }
             }
-            let (tone, how) = if restarts {
+            let (tone, suffix) = if is_restarted {
                 (Tone::Restarted, " restarted here,")
             } else {
-                (size, ",")
+                (size_tone, ",")
             };
-            let (number, memory) = (counted_vms(number), exact_memory(memory));
-            row.bar(
-                tone,
-                from,
-                width,
-                format!("{number}{how} {memory} in total"),
-            );
-            from += width;
+            let (count, memory) = (counted_vms(count), exact_memory(memory));
+            row.bar(tone, x, width, format!("{count}{suffix} {memory} in total"));
+            x += width;
         }
     }
     if bar.used > bar.room {
-        let beyond = bar.used.minus(bar.room);
+        let excess = bar.used.minus(bar.room);
         row.bar(
             Tone::Bad,
-            limit,
-            at(beyond),
-            format!("{beyond} over capacity"),
+            capacity_x,
+            to_x(excess),
+            format!("{excess} over capacity"),
         );
     }
-    let upright = |x: f64, beyond: f64| vec![(x, -beyond), (x, BAR + beyond)];
-    let dividers = dividers.into_iter().map(|x| upright(x, 0.0)).collect();
+    let vertical_line =
+        |line_x: f64, overhang: f64| vec![(line_x, -overhang), (line_x, BAR_HEIGHT + overhang)];
+    let dividers = dividers
+        .into_iter()
+        .map(|divider_x| vertical_line(divider_x, 0.0))
+        .collect();
     row.draw(Tone::Divider, Shape::Lines(dividers));
-    row.draw(Tone::Limit, Shape::Lines(vec![upright(limit, 2.0)]));
+    row.draw(
+        Tone::Limit,
+        Shape::Lines(vec![vertical_line(capacity_x, 2.0)]),
+    );
     row
 }
 
 /// The tone of a VM that needs this much memory, in KiB.
 fn tone_of(memory: i64) -> Tone {
-    let mut sizes = SIZES.iter();
-    let size = sizes.find(|(_, above, _)| memory > above.saturating_mul(1 << 20));
+    let mut sizes = SIZE_CLASSES.iter();
+    let size = sizes.find(|(_, threshold_gib, _)| memory > threshold_gib.saturating_mul(1 << 20));
     size.map_or(Tone::Small, |(tone, ..)| *tone)
 }
 
-/// Where each of `count` equal parts ends, if the ends are not too close together.
-fn divide(from: f64, width: f64, count: u32, closest: f64) -> impl Iterator<Item = f64> {
-    let each = width / f64::from(count.max(1));
-    let shown = if each < closest { 0 } else { count };
-    (1..=shown).map(move |end| from + each * f64::from(end))
+/// The right edges of `count` equal parts, or none if the parts are narrower than `min_spacing`.
+fn divider_positions(
+    x: f64,
+    width: f64,
+    count: u32,
+    min_spacing: f64,
+) -> impl Iterator<Item = f64> {
+    let part_width = width / f64::from(count.max(1));
+    let divider_count = if part_width < min_spacing { 0 } else { count };
+    (1..=divider_count).map(move |index| x + part_width * f64::from(index))
 }
 
-fn vms(cluster: &Cluster, lots: &[Batch]) -> u64 {
-    lots.iter()
-        .map(|lot| cluster.kind(lot.kind).running.demand.times(lot.count)[Dimension::Vms])
+fn vm_count(cluster: &Cluster, batches: &[Batch]) -> u64 {
+    batches
+        .iter()
+        .map(|batch| cluster.kind(batch.kind).running.demand.times(batch.count)[Dimension::Vms])
         .fold(0, i64::saturating_add)
         .max(0) as u64
 }
 
-fn kib(amount: i64) -> Memory {
+fn memory_from_kib(amount: i64) -> Memory {
     Memory::from_kib(amount.max(0) as u64)
 }
 
@@ -337,18 +371,18 @@ fn caption(cluster: &Cluster, bars: &[HostBar], is_after_failure: bool) -> Strin
         return "No host is in service.".to_owned();
     };
     let share = bar.used.kib() as f64 / bar.room.kib().max(1) as f64 * 100.0;
-    let when = if is_after_failure {
+    let prefix = if is_after_failure {
         "After the restarts, the fullest host is"
     } else {
         "The fullest host is"
     };
-    let rest = if bar.room < bar.used {
+    let balance = if bar.room < bar.used {
         format!("{} over", bar.used.minus(bar.room))
     } else {
         format!("{} free", bar.room.minus(bar.used))
     };
     format!(
-        "{when} {}, at {}% of its capacity ({rest}).",
+        "{prefix} {}, at {}% of its capacity ({balance}).",
         cluster.host_label(bar.host),
         significant(share),
     )

@@ -2,81 +2,82 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::FULL;
-use super::drawing::{BAR, Row, Tone, part};
+use super::AXIS_LENGTH;
+use super::drawing::{BAR_HEIGHT, Row, Tone, scale_to_axis};
 use crate::assess::Answers;
 use crate::survival::Health;
 use crate::survival::{Level, Verdict};
 
-/// The bar of a level, from the left: survived, not proved, failed.
+/// The bar for one number of failures. From the left, it shows the shares of survived, undecided
+/// and failed scenarios.
 pub fn level(answers: &Answers, level: &Level) -> Row {
-    let (good, open, bad) = widths(answers, level);
+    let (survived, undecided, failed) = widths(answers, level);
     let mut row = empty(level.failures);
     row.marks.clear();
-    row.bar(Tone::Good, 0.0, good, String::new());
-    row.bar(Tone::Open, good, open, String::new());
-    row.bar(Tone::Bad, good + open, bad, String::new());
+    row.bar(Tone::Good, 0.0, survived, String::new());
+    row.bar(Tone::Open, survived, undecided, String::new());
+    row.bar(Tone::Bad, survived + undecided, failed, String::new());
     row
 }
 
-/// The bar of a level that nothing is known about yet.
+/// A placeholder bar for a number of failures that has not been evaluated yet.
 pub fn empty(failures: u32) -> Row {
     let name = match failures {
         0 => "0 failed".to_owned(),
-        more => format!("{more} failed"),
+        count => format!("{count} failed"),
     };
-    let mut row = Row::new(name, "", BAR);
-    row.bar(Tone::Empty, 0.0, FULL, String::new());
+    let mut row = Row::new(name, "", BAR_HEIGHT);
+    row.bar(Tone::Empty, 0.0, AXIS_LENGTH, String::new());
     row
 }
 
-/// How wide the parts are that are survived, not proved, and failed.
+/// The widths of the (survived, undecided, failed) segments.
 fn widths(answers: &Answers, level: &Level) -> (f64, f64, f64) {
-    match answers.ground.after(level.failures).footing() {
+    match answers.ground.after(level.failures).overall() {
         // Capacity does not help without quorum or storage.
-        Health::Lost => return (0.0, 0.0, FULL),
-        Health::IfElsewhere if answers.verdict_on_room(level) != Verdict::Fails => {
-            return (0.0, FULL, 0.0);
+        Health::Lost => return (0.0, 0.0, AXIS_LENGTH),
+        Health::IfElsewhere if answers.capacity_verdict(level) != Verdict::Fails => {
+            return (0.0, AXIS_LENGTH, 0.0);
         }
         _ => {}
     }
     // Even the smallest part stays visible.
     let width = |sets: u64| match sets {
         0 => 0.0,
-        sets => part(sets as f64, level.sets as f64).clamp(12.0, FULL),
+        sets => scale_to_axis(sets as f64, level.sets as f64).clamp(12.0, AXIS_LENGTH),
     };
-    let bad = width(level.failed);
-    let open = width(level.sets - level.failed - level.survived).min(FULL - bad);
+    let failed = width(level.failed);
+    let undecided = width(level.sets - level.failed - level.survived).min(AXIS_LENGTH - failed);
     match level.survived {
-        0 => (0.0, open, bad),
-        _ => (FULL - open - bad, open, bad),
+        0 => (0.0, undecided, failed),
+        _ => (AXIS_LENGTH - undecided - failed, undecided, failed),
     }
 }
 
-/// How many of the sets of one size are survived.
+/// How many of the scenarios with a given number of failures are survived.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Survived {
-    /// Every one, proved.
+    /// Every scenario is proved to be survived.
     All,
-    /// Some certainly not.
+    /// At least one scenario is proved to fail.
     Some,
-    /// None at all, proved.
+    /// Every scenario is proved to fail.
     None,
     /// Not proved either way.
     Unknown,
 }
 
 impl Survived {
-    /// How much of a level is survived, by capacity, quorum and storage.
-    pub fn of(answers: &Answers, level: &Level) -> Survived {
+    /// Classifies a level by capacity, quorum and storage.
+    pub fn from_level(answers: &Answers, level: &Level) -> Survived {
         let quorum = &answers.ground.quorum;
         match answers.verdict(level) {
             Verdict::Survives => Survived::All,
             Verdict::Undecided => Survived::Unknown,
             Verdict::Fails if level.failed == level.sets || level.sets == 1 => Survived::None,
             Verdict::Fails if quorum.is_lost_in_every_case(level.failures) => Survived::None,
-            // What is lost before anything fails stays lost.
-            Verdict::Fails if answers.ground.after(0).footing() == Health::Lost => Survived::None,
+            // Quorum or storage is unavailable even before any failure.
+            Verdict::Fails if answers.ground.after(0).overall() == Health::Lost => Survived::None,
             Verdict::Fails => Survived::Some,
         }
     }
@@ -91,8 +92,8 @@ impl Survived {
         }
     }
 
-    /// The state as a word.
-    pub fn word(self) -> &'static str {
+    /// The label shown to the user.
+    pub fn label(self) -> &'static str {
         match self {
             Survived::All => "all survive",
             Survived::Some => "some fail",

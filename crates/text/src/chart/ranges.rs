@@ -3,28 +3,31 @@
 use std::time::Duration;
 
 use super::drawing::{Row, Shape, Tone};
-use super::{FULL, Logarithmic, Tick};
+use super::{AXIS_LENGTH, Logarithmic, Tick};
 use crate::settings::ranges::Range;
 
-/// Height of a bar, and the distance from one to the next, in pixels.
-const LINE: f64 = 6.0;
-const STEP: f64 = 9.0;
-/// The shortest axis, in seconds: times of all plans can be compared by eye.
-const SHORTEST: (f64, f64) = (1.0, 600.0);
+/// The height of a bar, in pixels.
+const BAR_HEIGHT: f64 = 6.0;
+/// The vertical distance between the tops of two bars, in pixels.
+const TRACK_HEIGHT: f64 = 9.0;
+/// Every axis covers at least this range of seconds, so that charts of different plans are
+/// comparable.
+const MIN_AXIS_RANGE: (f64, f64) = (1.0, 600.0);
 
-/// A time before its place is known.
+/// A range of times to draw as a bar.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Bar {
-    /// Whose time it is.
+    /// The kind of time, which selects the color.
     pub tone: Tone,
-    /// Between which times it lies.
+    /// The low, median and high time.
     pub range: Range,
-    /// What it is, with its values.
+    /// The tooltip, including the values.
     pub title: String,
 }
 
-/// The labels of the axis, and below them a row for each name with its bars and a figure. A bar
-/// without a value leaves its line free, so that each kind of time has its own.
+/// Returns the axis row, followed by one row per lane. A lane is (name, value label, bars).
+///
+/// A `None` bar leaves its track empty, so that each kind of time has the same track in all lanes.
 pub fn ranges(lanes: &[(String, String, Vec<Option<Bar>>)]) -> Vec<Row> {
     let bars = lanes.iter().flat_map(|(.., bars)| bars.iter().flatten());
     let axis = axis(bars.map(|bar| bar.range));
@@ -33,43 +36,49 @@ pub fn ranges(lanes: &[(String, String, Vec<Option<Bar>>)]) -> Vec<Row> {
     rows.extend(
         lanes
             .iter()
-            .map(|(name, figure, bars)| lane(name, figure, bars, &axis, &ticks)),
+            .map(|(name, value_label, bars)| lane(name, value_label, bars, &axis, &ticks)),
     );
     rows
 }
 
-/// From one label to another, around all times.
+/// An axis that covers all ranges.
 fn axis(ranges: impl Iterator<Item = Range>) -> Logarithmic {
-    let (mut low, mut high) = SHORTEST;
+    let (mut low, mut high) = MIN_AXIS_RANGE;
     for range in ranges {
         let seconds = |time: Duration| time.as_secs_f64().clamp(1e-3, 1e9);
         low = low.min(seconds(range.low));
         high = high.max(seconds(range.high.unwrap_or(range.likely)));
     }
-    // Down to a power of ten, so that the axis begins with a label.
-    let begin = [1.0, 0.1, 0.01].into_iter().find(|begin| *begin <= low);
-    Logarithmic::new(begin.unwrap_or(0.001), high)
+    // Round down to a power of ten, so that the axis starts at a tick.
+    let start = [1.0, 0.1, 0.01].into_iter().find(|start| *start <= low);
+    Logarithmic::new(start.unwrap_or(0.001), high)
 }
 
-fn lane(name: &str, figure: &str, bars: &[Option<Bar>], axis: &Logarithmic, ticks: &[Tick]) -> Row {
-    let mut row = Row::new(name, figure, STEP * bars.len() as f64);
+fn lane(
+    name: &str,
+    value_label: &str,
+    bars: &[Option<Bar>],
+    axis: &Logarithmic,
+    ticks: &[Tick],
+) -> Row {
+    let mut row = Row::new(name, value_label, TRACK_HEIGHT * bars.len() as f64);
     row.grid(ticks);
-    for (line, bar) in bars.iter().enumerate() {
+    for (track, bar) in bars.iter().enumerate() {
         let Some(bar) = bar else { continue };
-        let y = line as f64 * STEP;
-        let at = |time: Duration| axis.at(time.as_secs_f64());
-        let x = at(bar.range.low);
-        let end = bar.range.high.map_or(FULL, at);
+        let y = track as f64 * TRACK_HEIGHT;
+        let to_x = |time: Duration| axis.position(time.as_secs_f64());
+        let x = to_x(bar.range.low);
+        let end = bar.range.high.map_or(AXIS_LENGTH, to_x);
         let area = Shape::Area {
             x,
             width: end - x,
             y,
-            height: LINE,
+            height: BAR_HEIGHT,
         };
-        row.tell(bar.tone, area, bar.title.clone());
+        row.draw_with_tooltip(bar.tone, area, bar.title.clone());
         row.draw(
             Tone::Limit,
-            Shape::Dot(at(bar.range.likely), y + LINE / 2.0),
+            Shape::Dot(to_x(bar.range.likely), y + BAR_HEIGHT / 2.0),
         );
     }
     row
@@ -91,35 +100,35 @@ mod tests {
         })
     }
 
-    /// Where the bars of the only lane begin and end, and where their dots are.
-    fn places(bars: Vec<Option<Bar>>) -> Vec<(f64, f64, f64)> {
+    /// Draws one lane and returns the (left edge, right edge, median dot) of each bar.
+    fn bar_extents(bars: Vec<Option<Bar>>) -> Vec<(f64, f64, f64)> {
         let rows = ranges(&[("vm1".to_owned(), String::new(), bars)]);
         let marks = &rows[1].marks[1..];
-        let place = |pair: &[super::super::drawing::Mark]| match (&pair[0].shape, &pair[1].shape) {
+        let extent = |pair: &[super::super::drawing::Mark]| match (&pair[0].shape, &pair[1].shape) {
             (Shape::Area { x, width, .. }, Shape::Dot(dot, _)) => {
                 let round = |position: f64| (position * 10.0).round() / 10.0;
                 (round(*x), round(x + width), round(*dot))
             }
             other => panic!("{other:?}"),
         };
-        marks.chunks(2).map(place).collect()
+        marks.chunks(2).map(extent).collect()
     }
 
     #[test]
-    fn the_axis_is_the_same_for_ordinary_times_and_grows_for_others() {
-        let (begin, end, likely) = places(vec![bar(1, 10, Some(600))])[0];
-        assert_eq!((begin, end), (0.0, FULL));
+    fn axis_grows_only_for_extreme_times() {
+        let (start, end, likely) = bar_extents(vec![bar(1, 10, Some(600))])[0];
+        assert_eq!((start, end), (0.0, AXIS_LENGTH));
         assert!((350.0..370.0).contains(&likely), "{likely}");
-        let (begin, ..) = places(vec![bar(1, 10, Some(6000))])[0];
-        assert_eq!(begin, 0.0);
+        let (start, ..) = bar_extents(vec![bar(1, 10, Some(6000))])[0];
+        assert_eq!(start, 0.0);
         let rows = ranges(&[(String::new(), String::new(), vec![bar(0, 0, Some(1))])]);
         assert!(rows[0].marks.len() > 4, "{:?}", rows[0]);
     }
 
     #[test]
-    fn what_may_never_end_reaches_the_edge_and_what_is_missing_leaves_its_line() {
-        let places = places(vec![None, bar(60, 60, None)]);
-        assert_eq!(places.len(), 1);
-        assert_eq!(places[0].1, FULL);
+    fn unbounded_bar_reaches_the_edge_and_missing_bar_is_skipped() {
+        let bar_extents = bar_extents(vec![None, bar(60, 60, None)]);
+        assert_eq!(bar_extents.len(), 1);
+        assert_eq!(bar_extents[0].1, AXIS_LENGTH);
     }
 }

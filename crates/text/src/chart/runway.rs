@@ -1,133 +1,156 @@
-//! Growth chart with one bar for each month. VMs that still fit are above the limit, and VMs added after the hosts are
-//! full are below it.
+//! Growth chart with one bar per month. Bars above the capacity line show how many more VMs fit,
+//! and bars below it show the excess.
 //!
-//! The last month that is known to fit and the first that is proved not to fit bound every bar. The months between them
-//! are only marked as undecided.
+//! Bar heights are relative to the last month proved to fit (`months.below`) or the first proved
+//! not to (`months.above`). The months between them are marked as undecided.
 
-use super::drawing::{Row, Shape, Tone, legend, part};
-use super::{Drawing, FULL, Tick, count_ticks, plot};
+use super::drawing::{Row, Shape, Tone, legend, scale_to_axis};
+use super::{AXIS_LENGTH, Drawing, Tick, count_ticks, plot};
 use crate::advice::Growth;
 
-/// The share of its month that a bar takes.
-const BAR: f64 = 0.8;
-/// The least height of a bar, in pixels.
-const LEAST: f64 = 3.0;
+/// The share of a month's width that its bar fills.
+const BAR_WIDTH_SHARE: f64 = 0.8;
+/// In pixels.
+const MIN_BAR_HEIGHT: f64 = 3.0;
 
-/// What is known about a month.
+/// The free capacity in one month of the forecast.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Room {
-    /// All VMs fit, and at least this number more of the same mixture.
+pub enum MonthCapacity {
+    /// All VMs fit, with capacity for at least this many more of the same mix.
     Left(u64),
-    /// Neither is proved.
+    /// The VMs are neither proved to fit nor proved not to.
     Undecided,
     /// Not all VMs fit. The value counts the VMs added since the first such month, inclusive.
     Beyond(u64),
 }
 
-impl Room {
+impl MonthCapacity {
     /// The state of one month of the forecast.
-    pub fn of(growth: &Growth, month: u32) -> Room {
-        let (below, above) = (&growth.months.below, &growth.months.above);
+    pub fn for_month(growth: &Growth, month: u32) -> MonthCapacity {
+        let (last_fitting, first_full) = (&growth.months.below, &growth.months.above);
         let vms = growth.vms_in(month);
-        match (below, above) {
+        match (last_fitting, first_full) {
             (Some(last), _) if month <= last.number => {
-                Room::Left(growth.vms_in(last.number).saturating_sub(vms))
+                MonthCapacity::Left(growth.vms_in(last.number).saturating_sub(vms))
             }
-            (_, Some(end)) if month >= end.number => {
-                let full = growth.vms_in(end.number).saturating_sub(1);
-                Room::Beyond(vms.saturating_sub(full))
+            (_, Some(first)) if month >= first.number => {
+                let max_fitting = growth.vms_in(first.number).saturating_sub(1);
+                MonthCapacity::Beyond(vms.saturating_sub(max_fitting))
             }
-            _ => Room::Undecided,
+            _ => MonthCapacity::Undecided,
         }
     }
 }
 
-/// The number of months to show, a little beyond the month in which the hosts are full.
-fn months_shown(growth: &Growth) -> Option<u32> {
+/// The last month to show, slightly after the hosts are full. `None` if no month is proved to fit.
+fn last_month_shown(growth: &Growth) -> Option<u32> {
     let last = growth.months.below.as_ref()?.number;
     Some(match &growth.months.above {
-        Some(end) => (end.number + end.number / 6 + 1).min(growth.most.max(end.number)),
+        Some(first_full) => {
+            (first_full.number + first_full.number / 6 + 1).min(growth.most.max(first_full.number))
+        }
         None => last,
     })
 }
 
-/// The untitled chart, with tooltips from `says`. `one_more` is the forecast with one more host, drawn as a line.
-/// `None`: the VMs do not fit now, or nothing is known.
+/// Builds the chart without a title. `with_extra_host` is the forecast with one more host, drawn as
+/// a line.
+///
+/// Returns `None` if no month is proved to fit.
 pub fn runway(
     growth: &Growth,
-    one_more: Option<&Growth>,
-    says: impl Fn(u32, Room) -> String,
+    with_extra_host: Option<&Growth>,
+    tooltip: impl Fn(u32, MonthCapacity) -> String,
 ) -> Option<Drawing> {
-    let shown = months_shown(growth)?.max(one_more.and_then(months_shown).unwrap_or(0));
-    let room_then = |month: u32| match Room::of(one_more?, month) {
-        Room::Left(vms) => Some((month, vms)),
-        Room::Undecided | Room::Beyond(_) => None,
+    let last_month =
+        last_month_shown(growth)?.max(with_extra_host.and_then(last_month_shown).unwrap_or(0));
+    let extra_host_point = |month: u32| match MonthCapacity::for_month(with_extra_host?, month) {
+        MonthCapacity::Left(vms) => Some((month, vms)),
+        MonthCapacity::Undecided | MonthCapacity::Beyond(_) => None,
     };
-    let then: Vec<(u32, u64)> = (0..=shown).filter_map(room_then).collect();
-    let months: Vec<(u32, Room)> = (0..=shown)
-        .map(|month| (month, Room::of(growth, month)))
+    let extra_host_points: Vec<(u32, u64)> =
+        (0..=last_month).filter_map(extra_host_point).collect();
+    let months: Vec<(u32, MonthCapacity)> = (0..=last_month)
+        .map(|month| (month, MonthCapacity::for_month(growth, month)))
         .collect();
-    let most = |value: fn(Room) -> u64| months.iter().map(|(_, room)| value(*room)).max();
-    let left = most(|room| if let Room::Left(vms) = room { vms } else { 0 })?;
-    let left = left.max(then.first().map_or(0, |(_, vms)| *vms)).max(1);
-    let beyond = most(|room| if let Room::Beyond(vms) = room { vms } else { 0 })?;
-    let whole = (left + beyond) as f64;
-    let up = |vms: f64| part(beyond as f64 + vms, whole);
-    let labels = count_ticks(left.min(u64::from(u32::MAX)) as u32).into_iter();
-    let labels = labels.map(|tick| Tick {
-        at: up(tick.at / FULL * left as f64),
+    let max_over_months =
+        |value: fn(MonthCapacity) -> u64| months.iter().map(|(_, capacity)| value(*capacity)).max();
+    let max_headroom = max_over_months(|capacity| {
+        if let MonthCapacity::Left(vms) = capacity {
+            vms
+        } else {
+            0
+        }
+    })?;
+    let max_headroom = max_headroom
+        .max(extra_host_points.first().map_or(0, |(_, vms)| *vms))
+        .max(1);
+    let max_excess = max_over_months(|capacity| {
+        if let MonthCapacity::Beyond(vms) = capacity {
+            vms
+        } else {
+            0
+        }
+    })?;
+    // The y-axis runs from the largest excess at the bottom to the largest headroom at the top.
+    let y_span = (max_headroom + max_excess) as f64;
+    let to_y = |vms: f64| scale_to_axis(max_excess as f64 + vms, y_span);
+    let y_ticks = count_ticks(max_headroom.min(u64::from(u32::MAX)) as u32).into_iter();
+    let y_ticks = y_ticks.map(|tick| Tick {
+        at: to_y(tick.at / AXIS_LENGTH * max_headroom as f64),
         ..tick
     });
-    let each = FULL / months.len() as f64;
-    let across = count_ticks(shown).into_iter().map(|tick| Tick {
-        at: tick.at / FULL * (FULL - each) + each / 2.0,
+    let month_width = AXIS_LENGTH / months.len() as f64;
+    // Center each tick under its month's bar.
+    let x_ticks = count_ticks(last_month).into_iter().map(|tick| Tick {
+        at: tick.at / AXIS_LENGTH * (AXIS_LENGTH - month_width) + month_width / 2.0,
         label: match tick.label.as_str() {
             "0" => "now".to_owned(),
             _ => tick.label,
         },
     });
-    let across: Vec<Tick> = across.collect();
+    let x_ticks: Vec<Tick> = x_ticks.collect();
     let mut area = plot::area(
         "Additional VMs of the current mix that fit, by month",
-        &across,
-        &labels.collect::<Vec<_>>(),
+        &x_ticks,
+        &y_ticks.collect::<Vec<_>>(),
     );
-    let limit = plot::down(up(0.0));
-    for (month, room) in &months {
-        let (tone, vms) = match room {
-            Room::Left(vms) => (Tone::Good, *vms as f64),
-            Room::Undecided => (Tone::Open, 0.0),
-            Room::Beyond(vms) => (Tone::Bad, -(*vms as f64)),
+    let limit_y = plot::y_pixels(to_y(0.0));
+    for (month, capacity) in &months {
+        let (tone, vms) = match capacity {
+            MonthCapacity::Left(vms) => (Tone::Good, *vms as f64),
+            MonthCapacity::Undecided => (Tone::Open, 0.0),
+            MonthCapacity::Beyond(vms) => (Tone::Bad, -(*vms as f64)),
         };
-        let end = plot::down(up(vms));
-        let height = (end - limit).abs().max(LEAST);
+        let end = plot::y_pixels(to_y(vms));
+        let height = (end - limit_y).abs().max(MIN_BAR_HEIGHT);
         let bar = Shape::Area {
-            x: each * (f64::from(*month) + (1.0 - BAR) / 2.0),
-            width: each * BAR,
-            y: if vms < 0.0 { limit } else { limit - height },
+            x: month_width * (f64::from(*month) + (1.0 - BAR_WIDTH_SHARE) / 2.0),
+            width: month_width * BAR_WIDTH_SHARE,
+            y: if vms < 0.0 { limit_y } else { limit_y - height },
             height,
         };
-        area.tell(tone, bar, says(*month, *room));
+        area.draw_with_tooltip(tone, bar, tooltip(*month, *capacity));
     }
-    let line = vec![(0.0, limit), (FULL, limit)];
+    let line = vec![(0.0, limit_y), (AXIS_LENGTH, limit_y)];
     area.draw(Tone::Limit, Shape::Lines(vec![line]));
-    if then.len() > 1 {
-        let middle = |month: u32| each * (f64::from(month) + 0.5);
-        let points = then
+    if extra_host_points.len() > 1 {
+        let center_x = |month: u32| month_width * (f64::from(month) + 0.5);
+        let points = extra_host_points
             .iter()
-            .map(|(month, vms)| (middle(*month), plot::down(up(*vms as f64))));
+            .map(|(month, vms)| (center_x(*month), plot::y_pixels(to_y(*vms as f64))));
         area.draw(Tone::Own, Shape::Lines(vec![points.collect()]));
     }
-    let meanings = [
+    let legend_entries = [
         (Tone::Good, "additional VMs that fit"),
         (Tone::Open, "undecided"),
         (Tone::Bad, "over capacity"),
         (Tone::Own, "with one more host"),
     ];
-    let occurs = |(tone, _): &(Tone, &str)| area.marks.iter().any(|mark| mark.tone == *tone);
+    let is_used = |(tone, _): &(Tone, &str)| area.marks.iter().any(|mark| mark.tone == *tone);
     Some(Drawing {
-        legend: legend(meanings.into_iter().filter(occurs)),
-        rows: vec![area, Row::axis(&across)],
+        legend: legend(legend_entries.into_iter().filter(is_used)),
+        rows: vec![area, Row::axis(&x_ticks)],
         ..Drawing::default()
     })
 }
@@ -140,8 +163,8 @@ mod tests {
     use crate::settings::Effort;
     use crate::units::{Memory, Percent};
 
-    /// Hosts of 64 GiB with VMs of 8 GiB; each month a quarter more comes.
-    fn growing(hosts: u32, vms: u32) -> Growth {
+    /// The forecast for 64 GiB hosts and 8 GiB VMs at 25% growth per month.
+    fn forecast(hosts: u32, vms: u32) -> Growth {
         let mut plan = Plan::empty("", PlatformId::Proxmox);
         plan.hosts.push(HostGroup {
             count: hosts,
@@ -155,6 +178,7 @@ mod tests {
         crate::advice::growth(&plan, Effort::THOROUGH).unwrap()
     }
 
+    /// The (tone, top, bottom) of each bar, in pixels.
     fn bars(growth: &Growth) -> Vec<(Tone, f64, f64)> {
         let drawing = runway(growth, None, |month, _| month.to_string()).unwrap();
         let bar = |mark: &Mark| match mark.shape {
@@ -165,50 +189,56 @@ mod tests {
     }
 
     #[test]
-    fn the_room_falls_to_the_limit_and_what_comes_later_is_below_it() {
-        let growth = growing(3, 4);
+    fn bars_shrink_to_the_limit_and_then_extend_below_it() {
+        let growth = forecast(3, 4);
         let bars = bars(&growth);
         let last = growth.months.below.as_ref().unwrap().number as usize;
-        let end = growth.months.above.as_ref().unwrap().number as usize;
-        let limit = bars[0].2;
+        let first_full = growth.months.above.as_ref().unwrap().number as usize;
+        let limit_y = bars[0].2;
         for (month, (tone, top, bottom)) in bars.iter().enumerate() {
-            let (expect, edge) = match month {
+            let (expected, edge) = match month {
                 month if month <= last => (Tone::Good, bottom),
-                month if month >= end => (Tone::Bad, top),
+                month if month >= first_full => (Tone::Bad, top),
                 _ => (Tone::Open, bottom),
             };
-            assert_eq!(*tone, expect, "month {month}");
+            assert_eq!(*tone, expected, "month {month}");
             assert!(
-                (edge - limit).abs() < 1e-6,
-                "month {month}: {edge}, {limit}"
+                (edge - limit_y).abs() < 1e-6,
+                "month {month}: {edge}, {limit_y}"
             );
         }
-        assert!(bars.len() > end, "the end is seen");
+        assert!(bars.len() > first_full, "the first full month is shown");
         let tops = bars[..=last].windows(2);
-        assert!(tops.into_iter().all(|two| two[0].1 <= two[1].1), "{bars:?}");
+        assert!(
+            tops.into_iter().all(|pair| pair[0].1 <= pair[1].1),
+            "{bars:?}"
+        );
     }
 
     #[test]
     fn hosts_that_do_not_suffice_now_have_no_runway() {
-        assert_eq!(runway(&growing(2, 40), None, |_, _| String::new()), None);
+        assert_eq!(runway(&forecast(2, 40), None, |_, _| String::new()), None);
     }
 
     #[test]
     fn one_more_host_is_a_line_above_the_bars() {
-        let (now, then) = (growing(3, 4), growing(4, 4));
-        let drawing = runway(&now, Some(&then), |month, _| month.to_string()).unwrap();
+        let (current, with_extra_host) = (forecast(3, 4), forecast(4, 4));
+        let drawing = runway(&current, Some(&with_extra_host), |month, _| {
+            month.to_string()
+        })
+        .unwrap();
         let marks = &drawing.rows[0].marks;
         let line = marks.iter().find(|mark| mark.tone == Tone::Own).unwrap();
         let Shape::Lines(lines) = &line.shape else {
             panic!("{line:?}")
         };
-        // It is as long as the room lasts then, and highest now.
-        let last = then.months.below.as_ref().unwrap().number as usize;
+        // The line falls from month 0 to the last month that fits with the extra host.
+        let last = with_extra_host.months.below.as_ref().unwrap().number as usize;
         assert_eq!(lines[0].len(), last + 1);
-        assert!(last > now.months.below.as_ref().unwrap().number as usize);
+        assert!(last > current.months.below.as_ref().unwrap().number as usize);
         let tops = lines[0].windows(2);
         assert!(
-            tops.into_iter().all(|two| two[0].1 <= two[1].1),
+            tops.into_iter().all(|pair| pair[0].1 <= pair[1].1),
             "{lines:?}"
         );
     }

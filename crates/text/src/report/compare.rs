@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::blocks::{Block, Cell, Row, Table, TextSection};
-use super::fleet::{FleetCluster, became};
+use super::fleet::{FleetCluster, verdict_change};
 use super::moves::{MovesText, moves};
 use super::words::exact_memory;
 use crate::analysis::Analysis;
@@ -20,39 +20,43 @@ use crate::units::{Memory, count};
 /// The changes from the first plan to the second, each given with its title. Use the same effort as for the other
 /// results, so that the numbers agree.
 pub fn compare(plans: [(&str, &Plan); 2], effort: Effort) -> TextSection {
-    let [before, now] = plans.map(|(_, plan)| plan);
-    if before == now {
+    let [before, after] = plans.map(|(_, plan)| plan);
+    if before == after {
         return TextSection {
             headline: "Both plans are the same.".to_owned(),
             blocks: Vec::new(),
         };
     }
-    let both = plans.map(|(title, plan)| Side {
+    let sides = plans.map(|(title, plan)| Side {
         title,
         plan,
         analysis: Analysis::new(plan, effort),
     });
     let titles = plans.map(|(title, _)| title);
-    let moves = both.each_ref().map(Side::moves);
-    let changed = changed_settings(before, now);
-    let mut groups = changed_groups("Host", &before.hosts, &now.hosts, |host| &host.name);
-    groups.extend(changed_groups("VM", &before.vms, &now.vms, |vm| &vm.name));
-    let about = |what| [what, "Setting", titles[0], titles[1]];
+    let moves = sides.each_ref().map(Side::moves);
+    let changed = changed_settings(before, after);
+    let mut groups = changed_groups("Host", &before.hosts, &after.hosts, |host| &host.name);
+    groups.extend(changed_groups("VM", &before.vms, &after.vms, |vm| &vm.name));
+    let headers_for = |subject| [subject, "Setting", titles[0], titles[1]];
     let tables = [
-        answers(&both, &moves),
+        results_table(&sides, &moves),
         with_contacts(
-            Table::new("Hosts and VMs that differ", about("Host or VM"), groups),
-            [before, now],
+            Table::new(
+                "Hosts and VMs that differ",
+                headers_for("Host or VM"),
+                groups,
+            ),
+            [before, after],
         ),
         Table::new(
             "Placement rules that differ",
-            about("Rule"),
-            changed_groups("Rule", &before.rules, &now.rules, |rule| &rule.name),
+            headers_for("Rule"),
+            changed_groups("Rule", &before.rules, &after.rules, |rule| &rule.name),
         ),
         Table::new(
             "Import notes that differ",
             ["Note", titles[0], titles[1]],
-            changed_notes(&before.import_notes, &now.import_notes),
+            changed_notes(&before.import_notes, &after.import_notes),
         ),
         Table::new(
             "Settings that differ",
@@ -62,7 +66,7 @@ pub fn compare(plans: [(&str, &Plan); 2], effort: Effort) -> TextSection {
     ];
     let tables = tables.into_iter().filter(|table| !table.rows.is_empty());
     TextSection {
-        headline: headline(&both),
+        headline: headline(&sides),
         // If the second plan needs moves to be safe, list them.
         blocks: tables
             .map(Block::Table)
@@ -71,7 +75,7 @@ pub fn compare(plans: [(&str, &Plan); 2], effort: Effort) -> TextSection {
     }
 }
 
-/// A plan that is compared.
+/// One of the two plans in a comparison.
 struct Side<'a> {
     title: &'a str,
     plan: &'a Plan,
@@ -79,7 +83,7 @@ struct Side<'a> {
 }
 
 impl Side<'_> {
-    /// The moves that make the plan safe; `None`: there is no answer about it.
+    /// The moves that make the plan safe, or `None` if it could not be assessed.
     fn moves(&self) -> Option<MovesText> {
         Some(moves(
             &self.analysis.answers()?.cluster,
@@ -89,18 +93,18 @@ impl Side<'_> {
 }
 
 /// The change in tolerated failures.
-fn headline(both: &[Side; 2]) -> String {
-    let [before, now] = both
-        .each_ref()
-        .map(|side| FleetCluster::of(side.title, side.plan, side.analysis.assessment()));
-    match became(&before, &now, "") {
+fn headline(sides: &[Side; 2]) -> String {
+    let [before, after] = sides.each_ref().map(|side| {
+        FleetCluster::from_assessment(side.title, side.plan, side.analysis.assessment())
+    });
+    match verdict_change(&before, &after, "") {
         Some((_, sentence)) => sentence,
-        None => format!("The verdict is unchanged. {}", now.verdict),
+        None => format!("The verdict is unchanged. {}", after.verdict),
     }
 }
 
 /// A total in whole GiB. Small totals are exact, because rounding would distort them.
-fn total_memory(memory: Memory) -> String {
+fn format_total_memory(memory: Memory) -> String {
     const GIB: u64 = 1 << 20;
     if memory < Memory::from_gib(100) {
         return exact_memory(memory);
@@ -110,59 +114,62 @@ fn total_memory(memory: Memory) -> String {
 
 /// The value of a row for one plan.
 #[derive(PartialEq)]
-enum Figure {
+enum Value {
     Text(Cell),
     Count(u64),
     Memory(Memory),
 }
 
-impl Figure {
+impl Value {
     fn cell(&self) -> Cell {
         match self {
-            Figure::Text(cell) => cell.clone(),
-            Figure::Count(number) => count(*number).into(),
-            Figure::Memory(memory) => total_memory(*memory).into(),
+            Value::Text(cell) => cell.clone(),
+            Value::Count(group_size) => count(*group_size).into(),
+            Value::Memory(memory) => format_total_memory(*memory).into(),
         }
     }
 
     /// The signed difference from `before`.
-    fn change_since(&self, before: &Figure) -> String {
-        let (is_less, by) = match (before, self) {
-            (Figure::Count(before), Figure::Count(now)) => {
-                (now < before, count(now.abs_diff(*before)))
+    fn change_since(&self, before: &Value) -> String {
+        let (is_decrease, difference) = match (before, self) {
+            (Value::Count(before), Value::Count(after)) => {
+                (after < before, count(after.abs_diff(*before)))
             }
-            (Figure::Memory(before), Figure::Memory(now)) => {
-                let by = now.kib().abs_diff(before.kib());
-                (now < before, total_memory(Memory::from_kib(by)))
+            (Value::Memory(before), Value::Memory(after)) => {
+                let difference = after.kib().abs_diff(before.kib());
+                (
+                    after < before,
+                    format_total_memory(Memory::from_kib(difference)),
+                )
             }
             _ => return String::new(),
         };
-        format!("{}{by}", if is_less { "−" } else { "+" })
+        format!("{}{difference}", if is_decrease { "−" } else { "+" })
     }
 }
 
-/// The verdicts, and the answers that differ.
-fn answers(both: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
-    type Show = fn(&Side) -> Figure;
+/// Tabulates both verdicts, and every other result that differs.
+fn results_table(sides: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
+    type Extract = fn(&Side) -> Value;
     const VERDICT: &str = "Verdict";
-    let rows: [(&str, Show); 12] = [
+    let rows: [(&str, Extract); 12] = [
         (VERDICT, |side| {
-            Figure::Text(verdict_cell(side.analysis.assessment()))
+            Value::Text(verdict_cell(side.analysis.assessment()))
         }),
-        ("Name", |side| Figure::Text(side.plan.name.clone().into())),
+        ("Name", |side| Value::Text(side.plan.name.clone().into())),
         ("Platform", |side| {
-            Figure::Text(side.plan.platform_facts().name.into())
+            Value::Text(side.plan.platform_facts().name.into())
         }),
         ("Failures to tolerate", |side| {
-            Figure::Count(side.analysis.assessment().policy.tolerate.value.into())
+            Value::Count(side.analysis.assessment().policy.tolerate.value.into())
         }),
         ("Failures tolerated", |side| {
             let answers = side.analysis.assessment().answers.as_ref();
             match answers
                 .and_then(|answers| answers.failures_tolerated(&answers.levels, &answers.summary()))
             {
-                Some(most) => Figure::Count(most.into()),
-                None => Figure::Text("none".into()),
+                Some(tolerated) => Value::Count(tolerated.into()),
+                None => Value::Text("none".into()),
             }
         }),
         ("Headroom", |side| {
@@ -171,66 +178,77 @@ fn answers(both: &[Side; 2], moves: &[Option<MovesText>; 2]) -> Table {
             let sentence = answers.map(|answers| {
                 headroom_sentences(answers, probe, side.analysis.headroom()).join(" ")
             });
-            Figure::Text(sentence.unwrap_or("–".to_owned()).into())
+            Value::Text(sentence.unwrap_or("–".to_owned()).into())
         }),
-        ("Hosts", |side| Figure::Count(side.plan.host_count())),
+        ("Hosts", |side| Value::Count(side.plan.host_count())),
         ("Memory installed", |side| {
             let hosts = side.plan.hosts.iter();
-            Figure::Memory(sum(hosts.map(|host| (host.memory, host.count))))
+            Value::Memory(weighted_memory_sum(
+                hosts.map(|host| (host.memory, host.count)),
+            ))
         }),
         ("Cores", |side| {
-            Figure::Count(of_hosts(side.plan, |host| host.cores.into()))
+            Value::Count(sum_over_hosts(side.plan, |host| host.cores.into()))
         }),
-        ("VMs", |side| Figure::Count(side.plan.vm_count())),
+        ("VMs", |side| Value::Count(side.plan.vm_count())),
         ("VM memory", |side| {
             let policy = &side.analysis.assessment().policy;
             let vms = side.plan.vms.iter();
-            Figure::Memory(sum(vms.map(|vm| (running_memory(policy, vm), vm.count))))
+            Value::Memory(weighted_memory_sum(
+                vms.map(|vm| (running_memory(policy, vm), vm.count)),
+            ))
         }),
         ("vCPUs", |side| {
-            Figure::Count(of_vms(side.plan, |vm| vm.vcpus.into()))
+            Value::Count(sum_over_vms(side.plan, |vm| vm.vcpus.into()))
         }),
     ];
-    let said =
+    let moves_headline =
         |text: &Option<MovesText>| text.as_ref().map_or("–", |text| &text.headline).to_owned();
-    let [before, now] = moves.each_ref().map(said);
-    let moved = (before != now).then(|| {
-        ["Moves".to_owned(), before, now, String::new()]
+    let [before, after] = moves.each_ref().map(moves_headline);
+    let moves_row = (before != after).then(|| {
+        ["Moves".to_owned(), before, after, String::new()]
             .map(Cell::from)
             .to_vec()
     });
-    let rows = rows.iter().filter_map(|(head, show)| {
-        let [before, now] = both.each_ref().map(show);
-        let cells = [before.cell(), now.cell()];
-        let is_shown = before != now || *head == VERDICT;
-        let change = now.change_since(&before);
-        let [then, since] = cells;
-        is_shown.then(|| vec![Cell::from(*head), then, since, change.into()])
+    let rows = rows.iter().filter_map(|(header, extract)| {
+        let [before, after] = sides.each_ref().map(extract);
+        let cells = [before.cell(), after.cell()];
+        let is_shown = before != after || *header == VERDICT;
+        let change = after.change_since(&before);
+        let [old, new] = cells;
+        is_shown.then(|| vec![Cell::from(*header), old, new, change.into()])
     });
-    let heads = ["Result", both[0].title, both[1].title, "Change"];
-    Table::new("Verdicts and changed results", heads, rows.chain(moved))
+    let headers = ["Result", sides[0].title, sides[1].title, "Change"];
+    Table::new(
+        "Verdicts and changed results",
+        headers,
+        rows.chain(moves_row),
+    )
 }
 
-fn changed_settings(before: &Plan, now: &Plan) -> Vec<Vec<String>> {
-    let both = settings::settings(before)
+/// One row of (setting, old value, new value) for each setting that differs.
+fn changed_settings(before: &Plan, after: &Plan) -> Vec<Vec<String>> {
+    let pairs = settings::settings(before)
         .into_iter()
-        .zip(settings::settings(now));
-    // Settings of plan file 3 that the report's list of settings omits.
+        .zip(settings::settings(after));
+    // Settings from version 3 of the plan file format that the report's list omits.
     let unlisted = Plan::fields().filter(|field| field.since >= 3 && field.subject.is_empty());
     let unlisted = unlisted.filter_map(|field| {
-        let [then, since] = [before, now].map(|plan| entered(field, plan));
-        (then != since).then(|| vec![field.label.to_owned(), then, since])
+        let [old, new] = [before, after].map(|plan| field_text(field, plan));
+        (old != new).then(|| vec![field.label.to_owned(), old, new])
     });
-    both.filter(|(before, now)| before.value != now.value)
-        .map(|(before, now)| vec![before.subject.to_owned(), before.value, now.value])
+    pairs
+        .filter(|(before, after)| before.value != after.value)
+        .map(|(before, after)| vec![before.subject.to_owned(), before.value, after.value])
         .chain(unlisted)
         .collect()
 }
 
 /// The import notes that only one of the plans has.
-fn changed_notes(before: &[ImportNote], now: &[ImportNote]) -> Vec<Vec<String>> {
-    let all = before.iter().chain(now);
-    all.filter(|note| before.contains(note) != now.contains(note))
+fn changed_notes(before: &[ImportNote], after: &[ImportNote]) -> Vec<Vec<String>> {
+    let notes = before.iter().chain(after);
+    notes
+        .filter(|note| before.contains(note) != after.contains(note))
         .map(|note| {
             let finding = note.text.as_deref().unwrap_or(note.result.word().label);
             let presence = |notes: &[ImportNote]| {
@@ -244,7 +262,7 @@ fn changed_notes(before: &[ImportNote], now: &[ImportNote]) -> Vec<Vec<String>> 
             vec![
                 subject,
                 presence(before).to_owned(),
-                presence(now).to_owned(),
+                presence(after).to_owned(),
             ]
         })
         .collect()
@@ -255,58 +273,70 @@ fn with_contacts(mut table: Table, plans: [&Plan; 2]) -> Table {
     let vms = plans.into_iter().flat_map(|plan| &plan.vms);
     let contacts = vms.filter_map(|vm| Some((format!("VM {}", vm.name), vm.contact.as_deref()?)));
     let contacts: BTreeMap<String, &str> = contacts.collect();
-    let asked = |row: &Row| contacts.get(&row.cells.first()?.text).copied();
-    if table.rows.iter().any(|row| asked(row).is_some()) {
+    let contact_of = |row: &Row| contacts.get(&row.cells.first()?.text).copied();
+    if table.rows.iter().any(|row| contact_of(row).is_some()) {
         table.heads.push("Contact".to_owned());
         for row in &mut table.rows {
-            row.cells.push(asked(row).unwrap_or_default().into());
+            row.cells.push(contact_of(row).unwrap_or_default().into());
         }
     }
     table
 }
 
 /// The groups that were added or removed and their changed values, matched by name.
-fn changed_groups<Of: HasSettings>(
+fn changed_groups<T: HasSettings>(
     kind: &str,
-    before: &[Of],
-    now: &[Of],
-    name: fn(&Of) -> &String,
+    before: &[T],
+    after: &[T],
+    name: fn(&T) -> &String,
 ) -> Vec<Vec<String>> {
-    let missing = || "absent".to_owned();
-    let mut known: BTreeMap<&String, Vec<&Of>> = BTreeMap::new();
+    let absent = || "absent".to_owned();
+    // Each name maps to a stack, so that groups with the same name are matched in order.
+    let mut unmatched: BTreeMap<&String, Vec<&T>> = BTreeMap::new();
     for group in before.iter().rev() {
-        known.entry(name(group)).or_default().push(group);
+        unmatched.entry(name(group)).or_default().push(group);
     }
     let mut rows = Vec::new();
-    for group in now {
-        let called = format!("{kind} {}", name(group));
-        match known.get_mut(name(group)).and_then(Vec::pop) {
-            None => rows.push(vec![called, "new".to_owned(), missing(), summary(group)]),
-            Some(then) => rows.extend(Of::fields().filter_map(|field| {
-                let [then, since] = [then, group].map(|group| entered(field, group));
-                let is_changed = then != since;
-                is_changed.then(|| vec![called.clone(), field.label.to_owned(), then, since])
+    for group in after {
+        let label = format!("{kind} {}", name(group));
+        match unmatched.get_mut(name(group)).and_then(Vec::pop) {
+            None => rows.push(vec![
+                label,
+                "new".to_owned(),
+                absent(),
+                required_fields(group),
+            ]),
+            Some(old_group) => rows.extend(T::fields().filter_map(|field| {
+                let [old, new] = [old_group, group].map(|group| field_text(field, group));
+                let is_changed = old != new;
+                is_changed.then(|| vec![label.clone(), field.label.to_owned(), old, new])
             })),
         }
     }
-    let gone = known.into_values().flatten().map(|group| {
-        let called = format!("{kind} {}", name(group));
-        vec![called, "removed".to_owned(), summary(group), missing()]
+    let removed = unmatched.into_values().flatten().map(|group| {
+        let label = format!("{kind} {}", name(group));
+        vec![
+            label,
+            "removed".to_owned(),
+            required_fields(group),
+            absent(),
+        ]
     });
-    rows.extend(gone);
+    rows.extend(removed);
     rows
 }
 
 /// The required fields of a host or VM, other than its name.
-fn summary<Of: HasSettings>(group: &Of) -> String {
-    let required = Of::fields().filter(|field| field.is_required && !field.path.ends_with(".name"));
-    let texts = required.map(|field| entered(field, group));
+fn required_fields<T: HasSettings>(group: &T) -> String {
+    let required = T::fields().filter(|field| field.is_required && !field.path.ends_with(".name"));
+    let texts = required.map(|field| field_text(field, group));
     texts.collect::<Vec<String>>().join(", ")
 }
 
-fn entered<Of>(field: &Field<Of>, of: &Of) -> String {
+/// The entered value of a field, or `default`.
+fn field_text<T>(field: &Field<T>, item: &T) -> String {
     field
-        .entered(of)
+        .entered(item)
         .map_or("default".to_owned(), |value| field.phrase(value))
 }
 
@@ -314,30 +344,32 @@ fn verdict_cell(assessment: &Assessment) -> Cell {
     match &assessment.answers {
         Some(answers) => {
             let text = verdict(answers, &answers.levels);
-            Cell::toned(
+            Cell::with_status(
                 format!("{}: {}", text.summary.label, text.headline),
                 text.status,
             )
         }
-        None => Cell::toned("No answer: the plan has errors.", Status::Broken),
+        None => Cell::with_status("No answer: the plan has errors.", Status::Broken),
     }
 }
 
-fn of_hosts(plan: &Plan, each: impl Fn(&HostGroup) -> u64) -> u64 {
-    let all = plan.hosts.iter().map(|host| (each(host), host.count));
-    total(all)
+fn sum_over_hosts(plan: &Plan, value: impl Fn(&HostGroup) -> u64) -> u64 {
+    let groups = plan.hosts.iter().map(|host| (value(host), host.count));
+    weighted_sum(groups)
 }
 
-fn of_vms(plan: &Plan, each: impl Fn(&VmGroup) -> u64) -> u64 {
-    total(plan.vms.iter().map(|vm| (each(vm), vm.count)))
+fn sum_over_vms(plan: &Plan, value: impl Fn(&VmGroup) -> u64) -> u64 {
+    weighted_sum(plan.vms.iter().map(|vm| (value(vm), vm.count)))
 }
 
-fn total(all: impl Iterator<Item = (u64, u32)>) -> u64 {
-    let product = |(each, number): (u64, u32)| each.saturating_mul(number.into());
-    all.map(product).fold(0, u64::saturating_add)
+/// Sums (value per member, group size) pairs, saturating on overflow.
+fn weighted_sum(groups: impl Iterator<Item = (u64, u32)>) -> u64 {
+    let product = |(value, group_size): (u64, u32)| value.saturating_mul(group_size.into());
+    groups.map(product).fold(0, u64::saturating_add)
 }
 
-fn sum(all: impl Iterator<Item = (Memory, u32)>) -> Memory {
-    let product = |(each, number): (Memory, u32)| each.kib().saturating_mul(number.into());
-    Memory::from_kib(all.map(product).fold(0, u64::saturating_add))
+fn weighted_memory_sum(groups: impl Iterator<Item = (Memory, u32)>) -> Memory {
+    let product =
+        |(value, group_size): (Memory, u32)| value.kib().saturating_mul(group_size.into());
+    Memory::from_kib(groups.map(product).fold(0, u64::saturating_add))
 }

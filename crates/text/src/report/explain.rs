@@ -2,24 +2,24 @@
 //!
 //! The derivations of demand, capacity and times are next to the code that computes them.
 
-use super::Loss;
-use super::headroom::{headroom, probe, size};
-use super::levels::of_room;
+use super::FailureModel;
+use super::headroom::{headroom, probe, vm_size};
+use super::levels::capacity_share;
 use super::words::{amount, exact_memory, hosts, unit_name};
 use crate::assess::{Answers, Assessment, Basis};
 use crate::base::explain::{DEFAULT, Explanation, Input};
-use crate::cluster::sizing::explain_host_room;
+use crate::cluster::sizing::explain_host_memory;
 use crate::cluster::{Cluster, Dimension};
 use crate::migration;
 use crate::model::Plan;
 use crate::outage;
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::survival::{FailingSet, Level};
 use crate::units::{Memory, count};
 
 /// The derivations for a key: `capacity`, `headroom`, `room` (host capacity), or `vm` with a group index. `levels`
 /// is called only if needed.
-pub fn about(
+pub fn for_key(
     plan: &Plan,
     assessment: &Assessment,
     levels: impl FnOnce(&Answers) -> Vec<Level>,
@@ -27,45 +27,49 @@ pub fn about(
 ) -> Vec<Explanation> {
     let policy = &assessment.policy;
     match (key, &assessment.answers) {
-        ("capacity", Some(answers)) => capacity(answers, &levels(answers), policy),
+        ("capacity", Some(answers)) => explain_capacity(answers, &levels(answers), policy),
         ("headroom", Some(answers)) => vec![more_vms(plan, answers, policy)],
         ("room", _) => {
-            let room = |host| explain_host_room(plan, policy, host);
-            plan.hosts.iter().map(room).collect()
+            let explain_host = |host| explain_host_memory(plan, policy, host);
+            plan.hosts.iter().map(explain_host).collect()
         }
         _ => match key.strip_prefix("vm ").and_then(|index| index.parse().ok()) {
-            Some(group) => times(plan, assessment, group),
+            Some(group) => explain_downtimes(plan, assessment, group),
             None => Vec::new(),
         },
     }
 }
 
-fn capacity(answers: &Answers, levels: &[Level], policy: &PolicyInForce) -> Vec<Explanation> {
-    let mut all = vec![failover_capacity(answers, levels, policy)];
+fn explain_capacity(
+    answers: &Answers,
+    levels: &[Level],
+    policy: &EffectivePolicy,
+) -> Vec<Explanation> {
+    let mut explanations = vec![failover_capacity(answers, levels, policy)];
     let worst = levels.iter().find_map(|level| level.worst.as_ref());
     let worst = worst.filter(|worst| !worst.hosts.is_empty());
-    all.extend(worst.map(|worst| restart_shortage(answers, worst)));
-    all
+    explanations.extend(worst.map(|worst| restart_shortage(answers, worst)));
+    explanations
 }
 
-/// The downtime of the VMs in a group.
-fn times(plan: &Plan, assessment: &Assessment, group: usize) -> Vec<Explanation> {
-    let mut all = Vec::new();
-    all.extend(migration::explain::quick(plan, group));
-    all.extend(migration::explain::live(plan, group));
+/// Derives the downtimes of the VMs in a group.
+fn explain_downtimes(plan: &Plan, assessment: &Assessment, group: usize) -> Vec<Explanation> {
+    let mut explanations = Vec::new();
+    explanations.extend(migration::explain::quick(plan, group));
+    explanations.extend(migration::explain::live(plan, group));
     let answers = assessment.answers.as_ref();
-    let known = answers.and_then(|answers| answers.migration.get(group));
-    if known.is_none_or(|times| times.unplanned.is_ok()) {
-        all.extend(outage::explain::unplanned(plan, group));
+    let group_times = answers.and_then(|answers| answers.migration.get(group));
+    if group_times.is_none_or(|times| times.unplanned.is_ok()) {
+        explanations.extend(outage::explain::unplanned(plan, group));
     }
-    all
+    explanations
 }
 
-/// How many hosts may fail.
+/// Derives the number of failures that the cluster tolerates.
 pub fn failover_capacity(
     answers: &Answers,
     levels: &[Level],
-    policy: &PolicyInForce,
+    policy: &EffectivePolicy,
 ) -> Explanation {
     let mut inputs = vec![
         Input::new(
@@ -75,7 +79,7 @@ pub fn failover_capacity(
         ),
         Input::new(
             "failure model",
-            Loss::of(&answers.cluster).label(),
+            FailureModel::from_cluster(&answers.cluster).label(),
             policy.failure_order.origin,
         ),
         Input::new("VMs", answers.cluster.vms.len(), "specified in the plan"),
@@ -96,7 +100,7 @@ pub fn failover_capacity(
     inputs.push(Input::new(
         "failures that quorum survives",
         if answers.ground.quorum.counts_votes() {
-            super::quorum::number(answers.ground.quorum.survived())
+            super::quorum::count_or_none(answers.ground.quorum.tolerated_failures())
         } else {
             "no quorum needed".to_owned()
         },
@@ -108,7 +112,7 @@ pub fn failover_capacity(
             &format!("k = {}", level.failures),
             format!(
                 "{} with enough capacity, {} tested",
-                of_room(level),
+                capacity_share(level),
                 count(level.tested)
             ),
             "simulated restarts for each failure",
@@ -117,7 +121,7 @@ pub fn failover_capacity(
     Explanation {
         title: "Failover capacity".to_owned(),
         result: match answers.tolerated_in(levels) {
-            Some(most) => Loss::of(&answers.cluster).counted(most.into()),
+            Some(tolerated) => FailureModel::from_cluster(&answers.cluster).counted(tolerated.into()),
             None => "none, because a VM has no host".to_owned(),
         },
         formula: "the largest k such that every protected VM fits on the remaining hosts after any k failures"
@@ -128,15 +132,15 @@ pub fn failover_capacity(
     }
 }
 
-/// How many more VMs fit.
-pub fn more_vms(plan: &Plan, answers: &Answers, policy: &PolicyInForce) -> Explanation {
+/// Derives the best-case headroom.
+pub fn more_vms(plan: &Plan, answers: &Answers, policy: &EffectivePolicy) -> Explanation {
     let probe = probe(plan, policy);
     let text = headroom(answers, probe);
     let kind = answers.cluster.kind(answers.cluster.probe);
     let mut inputs = vec![
         Input::new(
             "VM to add",
-            size(probe),
+            vm_size(probe),
             match plan.probe {
                 Some(_) => "specified in the plan".to_owned(),
                 None => format!("{DEFAULT} (the most frequent size in the plan)"),
@@ -144,7 +148,7 @@ pub fn more_vms(plan: &Plan, answers: &Answers, policy: &PolicyInForce) -> Expla
         ),
         Input::new(
             "its memory, with overhead",
-            exact(kind.running.demand[Dimension::Memory]),
+            format_kib(kind.running.demand[Dimension::Memory]),
             policy.vm_overhead.origin,
         ),
         policy.tolerate.input("failures to tolerate"),
@@ -171,7 +175,7 @@ pub fn more_vms(plan: &Plan, answers: &Answers, policy: &PolicyInForce) -> Expla
     }
 }
 
-/// The shortfall after the worst failure.
+/// Derives the shortfall after the worst failure.
 pub fn restart_shortage(answers: &Answers, worst: &FailingSet) -> Explanation {
     let cluster = &answers.cluster;
     let mut inputs = vec![
@@ -182,18 +186,18 @@ pub fn restart_shortage(answers: &Answers, worst: &FailingSet) -> Explanation {
         ),
         Input::new(
             "unplaced memory",
-            exact(worst.left_over_memory),
+            format_kib(worst.left_over_memory),
             "sum over the VMs that stay down",
         ),
     ];
-    let first = worst.left_over.first();
-    if let (Some(unit), Some(shortage)) = (first, worst.shortage) {
+    let first_unplaced = worst.left_over.first();
+    if let (Some(unit), Some(shortage)) = (first_unplaced, worst.shortage) {
         let dimension = shortage.dimension;
-        let need = cluster.kind_of(*unit).restart.demand[dimension];
-        let free = need.saturating_sub(shortage.missing);
+        let demand = cluster.kind_of(*unit).restart.demand[dimension];
+        let free = demand.saturating_sub(shortage.missing);
         inputs.push(Input::new(
             &format!("demand of {}", unit_name(cluster, *unit)),
-            amount(dimension, need),
+            amount(dimension, demand),
             "VM memory plus overhead",
         ));
         inputs.push(Input::new(
@@ -219,24 +223,24 @@ pub fn restart_shortage(answers: &Answers, worst: &FailingSet) -> Explanation {
     }
 }
 
-fn capacity_inputs(cluster: &Cluster, policy: &PolicyInForce) -> Vec<Input> {
+fn capacity_inputs(cluster: &Cluster, policy: &EffectivePolicy) -> Vec<Input> {
     let sum = |amounts: &mut dyn Iterator<Item = i64>| amounts.fold(0, i64::saturating_add);
-    let room = sum(&mut cluster
+    let total_capacity = sum(&mut cluster
         .hosts
         .iter()
         .map(|host| host.capacity[Dimension::Memory]));
-    let need = sum(&mut cluster
+    let demand = sum(&mut cluster
         .unit_indices()
         .map(|unit| cluster.kind_of(unit).running.demand[Dimension::Memory]));
     let mut inputs = vec![
         Input::new(
             "total host capacity",
-            exact(room),
+            format_kib(total_capacity),
             "sum of (installed − host reserve) × overcommit − memory kept free",
         ),
         Input::new(
             "total VM demand",
-            exact(need),
+            format_kib(demand),
             format!(
                 "VM memory plus overhead; overhead is {}",
                 policy.vm_overhead.origin
@@ -253,6 +257,6 @@ fn capacity_inputs(cluster: &Cluster, policy: &PolicyInForce) -> Vec<Input> {
     inputs
 }
 
-fn exact(kib: i64) -> String {
+fn format_kib(kib: i64) -> String {
     exact_memory(Memory::from_kib(kib.max(0) as u64))
 }

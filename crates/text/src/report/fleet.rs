@@ -20,8 +20,8 @@ use crate::base::words::{counted, list};
 use crate::cluster::sizing::running_memory;
 use crate::model::Plan;
 use crate::model::ProbeVm;
-use crate::settings::processors::serves;
-use crate::survival::storage::Data;
+use crate::settings::processors::is_in_service;
+use crate::survival::storage::StorageModel;
 use crate::units::{Memory, count};
 use crate::validate::NO_HOST;
 
@@ -39,13 +39,15 @@ pub struct FleetCluster {
     pub name: String,
     /// The color and icon of its status.
     pub status: Status,
-    /// The status, the headline and the checks; `None`: there is no answer.
+    /// The status, the headline and the checks. `None` if the cluster could not be assessed.
     pub summary: Option<Summary>,
     /// The verdict in a sentence, or why there is none.
     pub verdict: String,
-    /// The result of [`failures_tolerated`]. `None`: there is no answer, or the cluster cannot run.
+    /// The result of [`failures_tolerated`]. `None` if the cluster could not be assessed, cannot
+    /// run or has no VMs.
     pub survives: Option<u32>,
-    /// The best-case headroom at the target, such as `41` or `438–440`. Empty if there is no answer.
+    /// The best-case headroom at the target, such as `41` or `438–440`. Empty if the cluster could
+    /// not be assessed.
     pub headroom: String,
     /// The number and size of the VMs that can be added with no other change. `None`: not every check passes.
     pub verified_headroom: Option<(u32, ProbeVm)>,
@@ -55,13 +57,13 @@ pub struct FleetCluster {
     pub votes: Option<u32>,
     /// The failures that storage tolerates. `None`: the plan specifies no storage type.
     pub data: Option<u32>,
-    /// How many hosts there are.
+    /// The number of hosts.
     pub host_count: u64,
-    /// How many VMs there are.
+    /// The number of VMs.
     pub vm_count: u64,
-    /// Each host, or group of equal ones, that is in service, with its memory.
+    /// The total memory of each host group in service, by name.
     pub hosts: BTreeMap<String, Memory>,
-    /// Each VM, or group of equal ones, with its memory while it runs.
+    /// The total running memory of each VM group, by name.
     pub vms: BTreeMap<String, Memory>,
     /// The contact of each VM that has one.
     pub contacts: BTreeMap<String, String>,
@@ -69,8 +71,8 @@ pub struct FleetCluster {
 
 impl FleetCluster {
     /// The row of a cluster whose plan was assessed.
-    pub fn of(name: &str, plan: &Plan, assessment: &Assessment) -> FleetCluster {
-        let hosts = plan.hosts.iter().filter(|host| serves(host));
+    pub fn from_assessment(name: &str, plan: &Plan, assessment: &Assessment) -> FleetCluster {
+        let hosts = plan.hosts.iter().filter(|host| is_in_service(host));
         let vms = plan.vms.iter();
         let mut row = FleetCluster {
             hosts: hosts
@@ -78,8 +80,8 @@ impl FleetCluster {
                 .collect(),
             vms: vms
                 .map(|vm| {
-                    let each = running_memory(&assessment.policy, vm);
-                    (vm.name.clone(), each.times(vm.count.into()))
+                    let memory = running_memory(&assessment.policy, vm);
+                    (vm.name.clone(), memory.times(vm.count.into()))
                 })
                 .collect(),
             contacts: plan
@@ -89,7 +91,7 @@ impl FleetCluster {
                 .collect(),
             host_count: plan.host_count(),
             vm_count: plan.vm_count(),
-            ..FleetCluster::unanswered(name, why_unanswered(assessment))
+            ..FleetCluster::unanswered(name, unassessed_reason(assessment))
         };
         let Some(answers) = &assessment.answers else {
             return row;
@@ -104,20 +106,24 @@ impl FleetCluster {
         row.summary = Some(summary);
         row.headroom = headroom(answers, probe(plan, &assessment.policy)).number;
         row.verified_headroom =
-            VerifiedHeadroom::new(plan, answers).map(|found| (found.vms, found.size));
+            VerifiedHeadroom::new(plan, answers).map(|verified| (verified.vms, verified.size));
         let quorum = &answers.ground.quorum;
-        row.votes = quorum.votes_now().and(quorum.survived());
-        row.data = answers.ground.data.as_ref().and_then(Data::survived);
+        row.votes = quorum.votes_now().and(quorum.tolerated_failures());
+        row.data = answers
+            .ground
+            .data
+            .as_ref()
+            .and_then(StorageModel::tolerated_failures);
         row
     }
 
-    /// The row of a cluster without an answer.
-    pub fn unanswered(name: &str, why: String) -> FleetCluster {
+    /// The row of a cluster that could not be assessed.
+    pub fn unanswered(name: &str, reason: String) -> FleetCluster {
         FleetCluster {
             name: name.to_owned(),
             status: Status::Unknown,
             summary: None,
-            verdict: why,
+            verdict: reason,
             survives: None,
             headroom: String::new(),
             verified_headroom: None,
@@ -137,21 +143,22 @@ impl FleetCluster {
         self.summary.is_some()
     }
 
-    /// The status for people.
+    /// The status label shown to the user.
     pub fn label(&self) -> &str {
         self.summary
             .as_ref()
             .map_or("No answer", |summary| &summary.label)
     }
 
-    /// The status of the summary; `None`: there is no answer.
+    /// The status of the summary. `None` if the cluster could not be assessed.
     pub fn summary_status(&self) -> Option<SummaryStatus> {
         self.summary.as_ref().map(|summary| summary.status)
     }
 
-    /// The cells of its row: those of [`HEADS`].
-    pub fn texts(&self) -> [String; HEADS.len()] {
-        let number = |number: Option<u32>| number.map_or("–".to_owned(), |one| count(one.into()));
+    /// The cells of the row, in the order of [`CSV_HEADERS`].
+    pub fn texts(&self) -> [String; CSV_HEADERS.len()] {
+        let number =
+            |number: Option<u32>| number.map_or("–".to_owned(), |value| count(value.into()));
         [
             self.name.clone(),
             self.label().to_owned(),
@@ -172,14 +179,14 @@ impl FleetCluster {
     }
 
     /// Whether most hosts of this cluster are in the other one, which indicates a rename.
-    fn is_mostly(&self, other: &FleetCluster) -> bool {
+    fn shares_most_hosts(&self, other: &FleetCluster) -> bool {
         let hosts = self.hosts.keys();
         let shared = hosts.filter(|host| other.hosts.contains_key(*host));
         2 * shared.count() > self.hosts.len()
     }
 
     /// The sort key that puts the highest risk first.
-    fn danger(&self) -> (u8, Option<u32>, String) {
+    fn risk_key(&self) -> (u8, Option<u32>, String) {
         let rank = match self.status {
             _ if self.summary_status() == Some(SummaryStatus::NotApplicable) => 4,
             Status::Broken => 0,
@@ -192,7 +199,7 @@ impl FleetCluster {
 }
 
 /// The CSV headers of the fleet table, which must not change.
-pub const HEADS: [&str; 9] = [
+pub const CSV_HEADERS: [&str; 9] = [
     "Cluster",
     "Verdict",
     "Failures survived",
@@ -204,8 +211,8 @@ pub const HEADS: [&str; 9] = [
     "Why",
 ];
 
-/// The headers of the same columns in tables for people.
-pub const COLUMN_HEADERS: [&str; HEADS.len()] = [
+/// The display headers of the same columns.
+pub const COLUMN_HEADERS: [&str; CSV_HEADERS.len()] = [
     "Cluster",
     "Verdict",
     "Failures tolerated",
@@ -224,16 +231,17 @@ pub fn failures_tolerated(answers: &Answers, summary: &Summary) -> Option<u32> {
         .filter(|_| !answers.cluster.vms.is_empty())
 }
 
-fn why_unanswered(assessment: &Assessment) -> String {
+fn unassessed_reason(assessment: &Assessment) -> String {
     let mut problems = assessment.problems.iter();
-    let error = problems.find(|one| one.severity == Severity::Error || one.code == NO_HOST);
+    let error =
+        problems.find(|problem| problem.severity == Severity::Error || problem.code == NO_HOST);
     error.map_or(String::new(), |problem| problem.cause.clone())
 }
 
 impl Fleet {
     /// Sorts the clusters, highest risk first.
     pub fn new(mut clusters: Vec<FleetCluster>) -> Fleet {
-        sort_by_key(&mut clusters, FleetCluster::danger);
+        sort_by_key(&mut clusters, FleetCluster::risk_key);
         Fleet { clusters }
     }
 
@@ -260,18 +268,22 @@ impl Fleet {
         first.map_or(Status::Unknown, |cluster| cluster.status)
     }
 
-    /// The number of clusters with each status. Standalone hosts and empty clusters are counted apart.
+    /// States the number of clusters with each status. Standalone hosts and empty clusters are
+    /// counted separately.
     pub fn headline(&self) -> String {
-        let number = |include: &dyn Fn(&FleetCluster) -> bool| {
-            self.clusters.iter().filter(|one| include(one)).count() as u64
+        let count_where = |include: &dyn Fn(&FleetCluster) -> bool| {
+            self.clusters
+                .iter()
+                .filter(|cluster| include(cluster))
+                .count() as u64
         };
-        let with = |status| number(&|one| one.summary_status() == status);
+        let count_with = |status| count_where(&|cluster| cluster.summary_status() == status);
         let statuses = [
-            (with(Some(SummaryStatus::NotSafe)), "not safe"),
-            (with(Some(SummaryStatus::Unconfirmed)), "unconfirmed"),
-            (with(None), "without an answer"),
-            (with(Some(SummaryStatus::Tight)), "tight"),
-            (with(Some(SummaryStatus::Safe)), "safe"),
+            (count_with(Some(SummaryStatus::NotSafe)), "not safe"),
+            (count_with(Some(SummaryStatus::Unconfirmed)), "unconfirmed"),
+            (count_with(None), "without an answer"),
+            (count_with(Some(SummaryStatus::Tight)), "tight"),
+            (count_with(Some(SummaryStatus::Safe)), "safe"),
         ];
         let rated = counted(
             statuses.iter().map(|(number, _)| number).sum(),
@@ -280,19 +292,19 @@ impl Fleet {
         );
         let statuses = statuses.into_iter().filter(|(number, _)| *number > 0);
         let statuses: Vec<String> = statuses
-            .map(|(number, word)| format!("{} {word}", count(number)))
+            .map(|(number, label)| format!("{} {label}", count(number)))
             .collect();
         let is_unrated =
-            |one: &FleetCluster| one.summary_status() == Some(SummaryStatus::NotApplicable);
-        let standalone = number(&|one| is_unrated(one) && one.host_count == 1);
-        let empty = number(&|one| is_unrated(one) && one.host_count != 1);
+            |cluster: &FleetCluster| cluster.summary_status() == Some(SummaryStatus::NotApplicable);
+        let standalone = count_where(&|cluster| is_unrated(cluster) && cluster.host_count == 1);
+        let empty = count_where(&|cluster| is_unrated(cluster) && cluster.host_count != 1);
         let unrated = [
             (standalone, "standalone host", "standalone hosts"),
             (empty, "cluster without VMs", "clusters without VMs"),
         ];
         let unrated = unrated.into_iter().filter(|(number, ..)| *number > 0);
         let unrated = list(
-            unrated.map(|(number, one, many)| counted(number, one, many)),
+            unrated.map(|(number, singular, plural)| counted(number, singular, plural)),
             2,
         );
         match (statuses.join(", "), unrated) {
@@ -302,166 +314,184 @@ impl Fleet {
         }
     }
 
-    /// The rows as texts, below [`HEADS`].
-    pub fn rows(&self) -> impl Iterator<Item = [String; HEADS.len()]> {
+    /// The cells of each row, in the order of [`CSV_HEADERS`].
+    pub fn rows(&self) -> impl Iterator<Item = [String; CSV_HEADERS.len()]> {
         self.clusters.iter().map(FleetCluster::texts)
     }
 
-    /// The changes since `before`, worst first: `Prod-2 is no longer N+1: VM x (64 GiB) is new.`
+    /// Describes the changes since `before`, worst first, such as `Prod-2 is no longer N+1: VM x
+    /// (64 GiB) is new.`
     pub fn changes(&self, before: &Fleet) -> Vec<String> {
-        let said = self.changes_by_cluster(before).into_iter();
-        said.map(|(_, sentence)| sentence).collect()
+        let changes = self.changes_by_cluster(before).into_iter();
+        changes.map(|(_, sentence)| sentence).collect()
     }
 
-    /// The same sentences, each with the name of its cluster.
+    /// Like [`Self::changes`], but returns (cluster name, sentence) pairs.
     pub fn changes_by_cluster(&self, before: &Fleet) -> Vec<(String, String)> {
-        let mut gone: Vec<&FleetCluster> = before.clusters.iter().collect();
-        let mut said = Vec::new();
-        let mut take = |is: &dyn Fn(&FleetCluster) -> bool| {
-            let place = gone.iter().position(|then| is(then))?;
-            Some(gone.remove(place))
+        let mut unmatched: Vec<&FleetCluster> = before.clusters.iter().collect();
+        // Entries are (cluster name, (rank, sentence)). The ranks are 0 for lower tolerance, 1 for
+        // a changed status, 2 for a new cluster, 3 for a renamed or removed one, 4 for higher
+        // tolerance, and 5 for inventory changes alone.
+        let mut changes = Vec::new();
+        let mut take_match = |matches: &dyn Fn(&FleetCluster) -> bool| {
+            let index = unmatched.iter().position(|old| matches(old))?;
+            Some(unmatched.remove(index))
         };
         let by_name = self.clusters.iter();
         let by_name: Vec<_> = by_name
-            .map(|now| (now, take(&|then| then.name == now.name)))
+            .map(|new| (new, take_match(&|old| old.name == new.name)))
             .collect();
-        for (now, then) in by_name {
+        for (new, old) in by_name {
             // A new cluster with the same name changes the names of both, so match by hosts as well.
-            match then.or_else(|| take(&|then| then.is_mostly(now))) {
-                Some(then) => {
-                    if then.name != now.name {
-                        let sentence = format!("{} was renamed to {}.", then.name, now.name);
-                        said.push((&now.name, (3, sentence)));
+            match old.or_else(|| take_match(&|old| old.shares_most_hosts(new))) {
+                Some(old) => {
+                    if old.name != new.name {
+                        let sentence = format!("{} was renamed to {}.", old.name, new.name);
+                        changes.push((&new.name, (3, sentence)));
                     }
-                    said.extend(changes_of(then, now).map(|change| (&now.name, change)));
+                    changes.extend(cluster_change(old, new).map(|change| (&new.name, change)));
                 }
                 None => {
-                    let sentence = format!("{} is new. {}", now.name, now.verdict);
-                    said.push((&now.name, (2, sentence)));
+                    let sentence = format!("{} is new. {}", new.name, new.verdict);
+                    changes.push((&new.name, (2, sentence)));
                 }
             }
         }
-        let gone = gone.into_iter();
-        said.extend(gone.map(|then| (&then.name, (3, format!("{} was removed.", then.name)))));
-        sort_by_key(&mut said, |(_, (rank, _))| *rank);
-        let said = said.into_iter();
-        said.map(|(name, (_, sentence))| (name.clone(), sentence))
+        let removed = unmatched.into_iter();
+        changes.extend(removed.map(|old| (&old.name, (3, format!("{} was removed.", old.name)))));
+        sort_by_key(&mut changes, |(_, (rank, _))| *rank);
+        let changes = changes.into_iter();
+        changes
+            .map(|(name, (_, sentence))| (name.clone(), sentence))
             .collect()
     }
 }
 
-/// The change in a cluster, with a rank that is lowest for the worst.
-fn changes_of(then: &FleetCluster, now: &FleetCluster) -> Option<(u8, String)> {
-    let why = differences(then, now);
-    let because = if why.is_empty() {
+/// Describes the change in a cluster as (rank, sentence), where rank 0 is the most severe. `None`
+/// if nothing changed.
+fn cluster_change(old: &FleetCluster, new: &FleetCluster) -> Option<(u8, String)> {
+    let causes = inventory_changes(old, new);
+    let cause_suffix = if causes.is_empty() {
         String::new()
     } else {
-        format!(": {}", why.join(", "))
+        format!(": {}", causes.join(", "))
     };
-    let changed = || (!why.is_empty()).then(|| (5, format!("{}{because}.", now.name)));
-    became(then, now, &because).or_else(changed)
+    let changed = || (!causes.is_empty()).then(|| (5, format!("{}{cause_suffix}.", new.name)));
+    verdict_change(old, new, &cause_suffix).or_else(changed)
 }
 
-/// The change in a cluster's tolerated failures or status, if any, with this reason.
-pub(super) fn became(
-    then: &FleetCluster,
-    now: &FleetCluster,
-    because: &str,
+/// Describes a change in tolerated failures or status as (rank, sentence). The sentence ends with
+/// `cause_suffix`.
+pub(super) fn verdict_change(
+    old: &FleetCluster,
+    new: &FleetCluster,
+    cause_suffix: &str,
 ) -> Option<(u8, String)> {
-    let name = &now.name;
-    let (rank, what) = match (then.survives, now.survives) {
-        (Some(more), fewer) if fewer.is_none_or(|fewer| fewer < more) => match fewer {
-            Some(fewer) if fewer > 0 => (
+    let name = &new.name;
+    let (rank, text) = match (old.survives, new.survives) {
+        (Some(higher), lower) if lower.is_none_or(|lower| lower < higher) => match lower {
+            Some(lower) if lower > 0 => (
                 0,
-                format!("{name} dropped from N+{more} to N+{fewer}{because}."),
+                format!("{name} dropped from N+{higher} to N+{lower}{cause_suffix}."),
             ),
-            Some(_) if more > 0 => (0, format!("{name} is no longer N+{more}{because}.")),
+            Some(_) if higher > 0 => (0, format!("{name} is no longer N+{higher}{cause_suffix}.")),
             _ => (
                 0,
-                format!("{name} is now over capacity or cannot be assessed{because}."),
+                format!("{name} is now over capacity or cannot be assessed{cause_suffix}."),
             ),
         },
-        (fewer, Some(more)) if fewer.is_none_or(|fewer| fewer < more) => {
-            (4, format!("{name} is now N+{more}{because}."))
+        (lower, Some(higher)) if lower.is_none_or(|lower| lower < higher) => {
+            (4, format!("{name} is now N+{higher}{cause_suffix}."))
         }
-        _ if then.label() != now.label() => {
-            let words = (then.label(), now.label());
+        _ if old.label() != new.label() => {
+            let labels = (old.label(), new.label());
             (
                 1,
                 format!(
-                    "{name} changed from “{}” to “{}”{because}.",
-                    words.0, words.1
+                    "{name} changed from “{}” to “{}”{cause_suffix}.",
+                    labels.0, labels.1
                 ),
             )
         }
         _ => return None,
     };
-    Some((rank, what))
+    Some((rank, text))
 }
 
 /// The host and VM changes that reduce free capacity, largest first, followed by those that add to it.
-fn differences(then: &FleetCluster, now: &FleetCluster) -> Vec<String> {
-    const SHOWN: usize = 3;
-    let mut taken: Vec<(Memory, String)> = Vec::new();
-    for (host, memory) in &then.hosts {
-        match now.hosts.get(host) {
+fn inventory_changes(old: &FleetCluster, new: &FleetCluster) -> Vec<String> {
+    const MAX_LISTED: usize = 3;
+    let mut reductions: Vec<(Memory, String)> = Vec::new();
+    for (host, memory) in &old.hosts {
+        match new.hosts.get(host) {
             None => {
-                let what = format!("host {host} ({memory}) was removed or is out of service");
-                taken.push((*memory, what));
+                let text = format!("host {host} ({memory}) was removed or is out of service");
+                reductions.push((*memory, text));
             }
-            Some(since) if since < memory => {
-                let what = format!("host {host} has {since} instead of {memory}");
-                taken.push((memory.minus(*since), what));
+            Some(new_memory) if new_memory < memory => {
+                let text = format!("host {host} has {new_memory} instead of {memory}");
+                reductions.push((memory.minus(*new_memory), text));
             }
             Some(_) => {}
         }
     }
-    let contact = |vm: &String| now.contacts.get(vm);
-    let ask = |vm| contact(vm).map_or(String::new(), |name| format!(" (contact {name})"));
-    for (vm, memory) in &now.vms {
-        match then.vms.get(vm) {
-            None => taken.push((*memory, format!("VM {vm} ({memory}) is new{}", ask(vm)))),
+    let contact = |vm: &String| new.contacts.get(vm);
+    let contact_suffix =
+        |vm| contact(vm).map_or(String::new(), |name| format!(" (contact {name})"));
+    for (vm, memory) in &new.vms {
+        match old.vms.get(vm) {
+            None => reductions.push((
+                *memory,
+                format!("VM {vm} ({memory}) is new{}", contact_suffix(vm)),
+            )),
             Some(before) if before < memory => {
-                let more = memory.minus(*before);
-                taken.push((
-                    more,
-                    format!("VM {vm} has grown from {before} to {memory}{}", ask(vm)),
+                let growth = memory.minus(*before);
+                reductions.push((
+                    growth,
+                    format!(
+                        "VM {vm} has grown from {before} to {memory}{}",
+                        contact_suffix(vm)
+                    ),
                 ));
             }
             Some(_) => {}
         }
     }
-    sort_by_key(&mut taken, |(memory, what)| {
-        (std::cmp::Reverse(*memory), what.clone())
+    sort_by_key(&mut reductions, |(memory, text)| {
+        (std::cmp::Reverse(*memory), text.clone())
     });
-    let more = taken.len().saturating_sub(SHOWN);
-    let mut said: Vec<String> = taken
+    let omitted = reductions.len().saturating_sub(MAX_LISTED);
+    let mut phrases: Vec<String> = reductions
         .into_iter()
-        .take(SHOWN)
-        .map(|(_, what)| what)
+        .take(MAX_LISTED)
+        .map(|(_, text)| text)
         .collect();
-    if more > 0 {
-        said.push(counted(more as u64, "similar change", "similar changes"));
+    if omitted > 0 {
+        phrases.push(counted(omitted as u64, "similar change", "similar changes"));
     }
-    let gone = then
+    let removed_vms = old
         .vms
         .keys()
-        .filter(|vm| !now.vms.contains_key(*vm))
+        .filter(|vm| !new.vms.contains_key(*vm))
         .count();
-    let new = now
+    let added_hosts = new
         .hosts
         .keys()
-        .filter(|host| !then.hosts.contains_key(*host))
+        .filter(|host| !old.hosts.contains_key(*host))
         .count();
-    if gone > 0 {
-        said.push(counted(gone as u64, "VM was removed", "VMs were removed"));
+    if removed_vms > 0 {
+        phrases.push(counted(
+            removed_vms as u64,
+            "VM was removed",
+            "VMs were removed",
+        ));
     }
-    if new > 0 {
-        said.push(counted(
-            new as u64,
+    if added_hosts > 0 {
+        phrases.push(counted(
+            added_hosts as u64,
             "host is new or back in service",
             "hosts are new or back in service",
         ));
     }
-    said
+    phrases
 }

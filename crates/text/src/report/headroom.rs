@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Loss;
-use super::ground::{at_target, with_caveat};
-use super::reason::{limit as certificate, refutation};
+use super::FailureModel;
+use super::caveats::{health_at_target, with_caveat};
+use super::reason::{refutation, refutation_reason as certificate};
 use crate::advice::headroom::VerifiedHeadroom;
 use crate::assess::checks::SummaryStatus;
 use crate::assess::{Answers, Basis};
@@ -12,7 +12,7 @@ use crate::base::words::{counted, verb};
 use crate::cluster::{Cluster, Dimension, PlatformLimit, probe_vm};
 use crate::model::{Plan, ProbeVm};
 use crate::placement::{Answer, Headroom};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::survival::Health;
 use crate::units::count;
 
@@ -24,19 +24,20 @@ pub struct HeadroomText {
     pub number: String,
     /// Whether the number is exact.
     pub exact: bool,
-    /// "41 more VMs of 8 GiB and 2 vCPUs fit while tolerating 1 host failure."
+    /// The result as a sentence, such as "41 more VMs of 8 GiB and 2 vCPUs fit while tolerating 1
+    /// host failure."
     pub sentence: String,
     /// Why one more VM does not fit, or what is undecided.
     pub limit: Option<String>,
 }
 
 /// The VM size that measures headroom: the one specified, or the most frequent one.
-pub fn probe(plan: &Plan, policy: &PolicyInForce) -> ProbeVm {
+pub fn probe(plan: &Plan, policy: &EffectivePolicy) -> ProbeVm {
     probe_vm(plan, policy)
 }
 
 /// A VM size: `8 GiB and 2 vCPUs`.
-pub(super) fn size(probe: ProbeVm) -> String {
+pub(super) fn vm_size(probe: ProbeVm) -> String {
     let vcpus = counted(probe.vcpus.into(), "vCPU", "vCPUs");
     format!("{} and {vcpus}", probe.memory)
 }
@@ -48,13 +49,14 @@ pub(super) fn platform_limit(cluster: &Cluster, limit: PlatformLimit) -> String 
 }
 
 /// The target as a condition: `while tolerating 1 host failure`.
-pub(super) fn condition(loss: Loss, failures: u32) -> String {
-    format!("while tolerating {}", loss.events(failures))
+pub(super) fn tolerance_condition(failure_model: FailureModel, failures: u32) -> String {
+    format!("while tolerating {}", failure_model.events(failures))
 }
 
-/// The VMs that can be added with no other change. Without a result, not every check passes now.
-pub fn verified_headroom(found: Option<&VerifiedHeadroom>) -> HeadroomText {
-    let Some(found) = found else {
+/// Describes the VMs that can be added with no other change. `verified` is `None` if some check
+/// does not pass.
+pub fn verified_headroom(verified: Option<&VerifiedHeadroom>) -> HeadroomText {
+    let Some(verified) = verified else {
         let sentence = "No more VMs are confirmed to fit until every check passes.".to_owned();
         return HeadroomText {
             number: "–".to_owned(),
@@ -64,13 +66,13 @@ pub fn verified_headroom(found: Option<&VerifiedHeadroom>) -> HeadroomText {
         };
     };
     let (vms, size) = (
-        counted(found.vms.into(), "more VM", "more VMs"),
-        size(found.size),
+        counted(verified.vms.into(), "more VM", "more VMs"),
+        vm_size(verified.size),
     );
     HeadroomText {
-        number: count(found.vms.into()),
-        exact: !found.is_over_budget,
-        sentence: match (found.vms, found.is_over_budget) {
+        number: count(verified.vms.into()),
+        exact: !verified.is_over_budget,
+        sentence: match (verified.vms, verified.is_over_budget) {
             (0, true) => {
                 format!("The search could not decide whether a VM of {size} can be added.")
             }
@@ -78,7 +80,7 @@ pub fn verified_headroom(found: Option<&VerifiedHeadroom>) -> HeadroomText {
             (_, true) => format!("At least {vms} of {size} can be added with no other change."),
             (_, false) => format!("{vms} of {size} can be added with no other change."),
         },
-        limit: found
+        limit: verified
             .limit
             .as_ref()
             .map(|check| format!("With one more VM: {}", check.finding)),
@@ -89,30 +91,30 @@ pub fn verified_headroom(found: Option<&VerifiedHeadroom>) -> HeadroomText {
 pub fn headroom_sentences(
     answers: &Answers,
     probe: ProbeVm,
-    found: Option<&VerifiedHeadroom>,
+    verified: Option<&VerifiedHeadroom>,
 ) -> Vec<String> {
-    let best = headroom(answers, probe).sentence;
-    if !answers.headroom.base_fits && found.is_none()
+    let best_case = headroom(answers, probe).sentence;
+    if !answers.headroom.base_fits && verified.is_none()
         || answers.summary().status == SummaryStatus::NotApplicable
     {
-        return vec![best];
+        return vec![best_case];
     }
-    let differs = found.map_or(0, |found| found.vms) < answers.headroom.at_least;
-    [verified_headroom(found).sentence]
+    let differs = verified.map_or(0, |verified| verified.vms) < answers.headroom.at_least;
+    [verified_headroom(verified).sentence]
         .into_iter()
-        .chain(differs.then(|| format!("Best case, by capacity alone: {best}")))
+        .chain(differs.then(|| format!("Best case, by capacity alone: {best_case}")))
         .collect()
 }
 
 /// The best case: how many more VMs of this size fit, with a caveat if quorum or storage misses the target.
 pub fn headroom(answers: &Answers, probe: ProbeVm) -> HeadroomText {
-    let text = of_room(answers, probe);
+    let text = capacity_headroom(answers, probe);
     if let Answer::Impossible(_) = answers.planned {
         return text;
     }
     HeadroomText {
         // A bare number would mislead if quorum or storage misses the target.
-        number: match at_target(answers) {
+        number: match health_at_target(answers) {
             Health::Kept => text.number,
             Health::IfElsewhere => "?".to_owned(),
             Health::Lost => "–".to_owned(),
@@ -126,38 +128,40 @@ pub fn headroom(answers: &Answers, probe: ProbeVm) -> HeadroomText {
     }
 }
 
-fn of_room(answers: &Answers, probe: ProbeVm) -> HeadroomText {
+/// The headroom by capacity alone, without the caveat for quorum and storage.
+fn capacity_headroom(answers: &Answers, probe: ProbeVm) -> HeadroomText {
     let headroom = &answers.headroom;
     let tolerate = answers.cluster.failures;
     let has_gpus = answers.cluster.dimensions.contains(&Dimension::GpuParts);
     // The added VMs have no GPU.
-    let size = size(probe) + if has_gpus { " without a GPU" } else { "" };
-    let condition = condition(Loss::of(&answers.cluster), tolerate);
-    if let Answer::Impossible(why) = &answers.planned {
+    let size = vm_size(probe) + if has_gpus { " without a GPU" } else { "" };
+    let condition = tolerance_condition(FailureModel::from_cluster(&answers.cluster), tolerate);
+    if let Answer::Impossible(proof) = &answers.planned {
         return HeadroomText {
             number: "0".to_owned(),
             exact: true,
             sentence: format!("The existing VMs do not fit {condition}."),
-            limit: Some(refutation(&answers.cluster, why, tolerate)),
+            limit: Some(refutation(&answers.cluster, proof, tolerate)),
         };
     }
-    let because = headroom
+    let limit_reason = headroom
         .limit
         .as_ref()
         .map(|limit| certificate(&answers.cluster, limit));
     let no_space = "There is not enough storage for more disks.".to_owned();
-    let because = because.or(headroom.is_by_disks.then_some(no_space));
+    let limit_reason = limit_reason.or(headroom.is_by_disks.then_some(no_space));
     let by_platform = headroom.platform_limit;
-    let because = because.or(by_platform.map(|limit| platform_limit(&answers.cluster, limit)));
+    let limit_reason =
+        limit_reason.or(by_platform.map(|limit| platform_limit(&answers.cluster, limit)));
     if !headroom.base_fits {
-        let most = counted(headroom.at_most.into(), "VM", "VMs");
+        let max_vms = counted(headroom.at_most.into(), "VM", "VMs");
         return HeadroomText {
             number: "?".to_owned(),
             exact: false,
             sentence: format!(
                 "The search could not decide whether the existing VMs fit {condition}."
             ),
-            limit: Some(format!("At most {most} of {size} could be added.")),
+            limit: Some(format!("At most {max_vms} of {size} could be added.")),
         };
     }
     // The number assumes that any VM may move. Fewer may fit in the current placement.
@@ -167,13 +171,18 @@ fn of_room(answers: &Answers, probe: ProbeVm) -> HeadroomText {
         condition
     };
     match headroom.at_most - headroom.at_least {
-        0 => exact(headroom.at_least, &size, &condition, because),
-        _ => between(headroom, &size, &condition, because),
+        0 => exact_text(headroom.at_least, &size, &condition, limit_reason),
+        _ => range_text(headroom, &size, &condition, limit_reason),
     }
 }
 
 /// The text for an exact number.
-fn exact(number: u32, size: &str, condition: &str, because: Option<String>) -> HeadroomText {
+fn exact_text(
+    number: u32,
+    size: &str,
+    condition: &str,
+    limit_reason: Option<String>,
+) -> HeadroomText {
     let (sentence, one_more) = match number {
         0 => (
             format!("No more VMs of {size} fit {condition}."),
@@ -192,37 +201,37 @@ fn exact(number: u32, size: &str, condition: &str, because: Option<String>) -> H
         number: count(number.into()),
         exact: true,
         sentence,
-        limit: because.map(|why| format!("{one_more} {why}")),
+        limit: limit_reason.map(|reason| format!("{one_more} {reason}")),
     }
 }
 
 /// The text for an interval with undecided numbers.
-fn between(
+fn range_text(
     headroom: &Headroom,
     size: &str,
     condition: &str,
-    because: Option<String>,
+    limit_reason: Option<String>,
 ) -> HeadroomText {
     let low = count(headroom.at_least.into());
     let high = count(headroom.at_most.into());
-    let above = count(u64::from(headroom.at_most) + 1);
-    let first = count(u64::from(headroom.at_least) + 1);
-    let open = match headroom.at_most - headroom.at_least {
+    let first_infeasible = count(u64::from(headroom.at_most) + 1);
+    let first_undecided = count(u64::from(headroom.at_least) + 1);
+    let undecided = match headroom.at_most - headroom.at_least {
         1 => high.clone(),
-        2 => format!("{first} or {high}"),
-        _ => format!("{first} to {high}"),
+        2 => format!("{first_undecided} or {high}"),
+        _ => format!("{first_undecided} to {high}"),
     };
-    let shown = format!(
-        "A placement was found for {low} more, and {above} more cannot fit. The \
-         search could not decide {open}."
+    let bounds = format!(
+        "A placement was found for {low} more, and {first_infeasible} more cannot fit. The \
+         search could not decide {undecided}."
     );
     HeadroomText {
         number: format!("{low}–{high}"),
         exact: false,
         sentence: format!("Between {low} and {high} more VMs of {size} fit {condition}."),
-        limit: Some(match because {
-            Some(why) => format!("{shown} {why}"),
-            None => shown,
+        limit: Some(match limit_reason {
+            Some(reason) => format!("{bounds} {reason}"),
+            None => bounds,
         }),
     }
 }

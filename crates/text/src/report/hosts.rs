@@ -3,39 +3,45 @@
 use crate::base::sorting::sort_by;
 use crate::base::words::vms;
 use crate::chart::hosts::{BarState, HostBar};
-use crate::cluster::sizing::counts;
+use crate::cluster::sizing::is_counted;
 use crate::cluster::{Cluster, Dimension, HostIndex};
 use crate::model::{Plan, member_name};
-use crate::report::Loss;
+use crate::report::FailureModel;
 use crate::report::words::exact_memory;
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::settings::host::host_reserve;
-use crate::units::{Memory, count, exact_gib, shown, significant};
+use crate::units::{Memory, count, exact_gib, excerpt, significant};
 
 /// Exact demand and capacity: `312.5 of 384 GiB`.
-pub fn load(dimension: Dimension, need: i64, room: i64) -> String {
+pub fn load(dimension: Dimension, demand: i64, capacity: i64) -> String {
     let memory = |amount: i64| Memory::from_kib(amount.max(0) as u64);
     match dimension {
         Dimension::Memory => {
             format!(
                 "{} of {}",
-                exact_gib(memory(need)),
-                exact_memory(memory(room))
+                exact_gib(memory(demand)),
+                exact_memory(memory(capacity))
             )
         }
         Dimension::Vcpus => format!(
             "{} of {}",
-            significant(need as f64 / 1000.0),
-            Dimension::Vcpus.show(room)
+            significant(demand as f64 / 1000.0),
+            Dimension::Vcpus.show(capacity)
         ),
-        Dimension::Megahertz => format!("{} of {}", dimension.show(need), dimension.show(room)),
+        Dimension::Megahertz => {
+            format!("{} of {}", dimension.show(demand), dimension.show(capacity))
+        }
         Dimension::Vms | Dimension::GpuParts => {
-            format!("{} of {}", count(need.max(0) as u64), dimension.show(room))
+            format!(
+                "{} of {}",
+                count(demand.max(0) as u64),
+                dimension.show(capacity)
+            )
         }
     }
 }
 
-/// Everything about a bar, for a tooltip and for screen readers.
+/// The full description of a host's bar, for tooltips and screen readers.
 pub fn bar(cluster: &Cluster, bar: &HostBar) -> String {
     let name = cluster.host_label(bar.host);
     let mut text = match bar.state {
@@ -48,72 +54,77 @@ pub fn bar(cluster: &Cluster, bar: &HostBar) -> String {
         ),
         BarState::Serving => format!("{name}: {}", vms(bar.vms)),
     };
-    for (dimension, need, room) in &bar.load {
+    for (dimension, demand, capacity) in &bar.load {
         text += &match dimension {
-            Dimension::Memory => format!(", memory {}", load(*dimension, *need, *room)),
-            _ => format!(", {}", load(*dimension, *need, *room)),
+            Dimension::Memory => format!(", memory {}", load(*dimension, *demand, *capacity)),
+            _ => format!(", {}", load(*dimension, *demand, *capacity)),
         };
     }
     text
 }
 
 /// A sentence about the host reserve for each of the first few host types.
-pub fn kept(plan: &Plan) -> Vec<String> {
-    const MAX: usize = 3;
-    let mut seen = Vec::new();
+pub fn reserve_sentences(plan: &Plan) -> Vec<String> {
+    const MAX_HOST_TYPES: usize = 3;
+    let mut host_types = Vec::new();
     for host in plan.hosts.iter().filter(|host| host.count > 0) {
         let reserve = host_reserve(plan, host);
-        let kind = (host.memory, reserve);
-        if !seen.iter().any(|(known, _)| *known == kind) {
+        let key = (host.memory, reserve);
+        if !host_types.iter().any(|(other, _)| *other == key) {
             let name = match host.count {
-                1 => shown(&host.name),
-                more => format!(
+                1 => excerpt(&host.name),
+                group_size => format!(
                     "Each host from {} to {}",
-                    shown(&member_name(&host.name, more, 0)),
-                    shown(&member_name(&host.name, more, more - 1))
+                    excerpt(&member_name(&host.name, group_size, 0)),
+                    excerpt(&member_name(&host.name, group_size, group_size - 1))
                 ),
             };
-            seen.push((kind, name));
+            host_types.push((key, name));
         }
     }
-    let sentences = seen.iter().take(MAX).map(|((memory, reserve), name)| {
-        format!(
-            "{name} has a host reserve of {} out of {}. Source: {}.",
-            exact_memory(reserve.value),
-            exact_memory(*memory),
-            reserve.origin
-        )
-    });
+    let sentences = host_types
+        .iter()
+        .take(MAX_HOST_TYPES)
+        .map(|((memory, reserve), name)| {
+            format!(
+                "{name} has a host reserve of {} out of {}. Source: {}.",
+                exact_memory(reserve.value),
+                exact_memory(*memory),
+                reserve.origin
+            )
+        });
     sentences.collect()
 }
 
-/// The vCPUs per core, now and at the target. `None`: no core would remain.
+/// States the vCPUs per core before and after the target number of failures. `None` if no core
+/// would remain.
 pub fn vcpus_per_core(plan: &Plan, cluster: &Cluster) -> Option<String> {
-    let policy = PolicyInForce::of(plan);
-    let counted = plan.vms.iter().filter(|vm| counts(&policy, vm));
-    let vcpus: u64 = counted
+    let policy = EffectivePolicy::from_plan(plan);
+    let counted_vms = plan.vms.iter().filter(|vm| is_counted(&policy, vm));
+    let vcpus: u64 = counted_vms
         .map(|vm| u64::from(vm.vcpus) * u64::from(vm.count))
         .sum();
-    let of_host = |host: &HostIndex| u64::from(plan.hosts[cluster.host(*host).group].cores);
+    let host_cores = |host: &HostIndex| u64::from(plan.hosts[cluster.host(*host).group].cores);
     let units = cluster.failure_units.iter();
     let mut cores: Vec<u64> = units
-        .map(|unit| unit.hosts.iter().map(of_host).sum())
+        .map(|unit| unit.hosts.iter().map(host_cores).sum())
         .collect();
     sort_by(&mut cores, Ord::cmp);
-    let all: u64 = cores.iter().sum();
-    let left = cores.len().saturating_sub(cluster.failures as usize);
-    let left: u64 = cores.iter().take(left).sum();
+    let total_cores: u64 = cores.iter().sum();
+    // In the worst case, the failure units with the most cores fail.
+    let surviving_units = cores.len().saturating_sub(cluster.failures as usize);
+    let surviving_cores: u64 = cores.iter().take(surviving_units).sum();
     let ratio = |cores: u64| (cores > 0).then(|| significant(vcpus as f64 / cores as f64));
-    let now = match ratio(all)?.as_str() {
+    let current = match ratio(total_cores)?.as_str() {
         "1" => "There is 1 vCPU per core".to_owned(),
-        more => format!("There are {more} vCPUs per core"),
+        ratio => format!("There are {ratio} vCPUs per core"),
     };
     Some(match cluster.failures {
-        0 => format!("{now}."),
+        0 => format!("{current}."),
         failures => format!(
-            "{now}, and {} after {}.",
-            ratio(left)?,
-            Loss::of(cluster).events(failures),
+            "{current}, and {} after {}.",
+            ratio(surviving_cores)?,
+            FailureModel::from_cluster(cluster).events(failures),
         ),
     })
 }

@@ -1,20 +1,23 @@
-//! Text for each number of failures: a sentence, a chip and a chart row.
+//! Text for each number of failures, as a sentence, a chip (a compact badge) and a chart row.
+//!
+//! A *level* is the result for one number of failures. Each of its *sets* is one scenario, a
+//! combination of hosts that fail.
 
 use serde::{Deserialize, Serialize};
 
-use super::Loss;
-use super::ground::only_if_elsewhere;
-use super::quorum::short;
-use super::reason::{limit, no_placement};
-use super::storage::lack;
+use super::FailureModel;
+use super::caveats::location_caveat;
+use super::quorum::vote_shortfall;
+use super::reason::{no_placement, refutation_reason};
+use super::storage::unavailability_reason;
 use crate::assess::Answers;
-use crate::assess::checks::words::{any_of, failures_clause, order, shortfall};
-use crate::base::words::{capitalised, counted, verb, vms};
+use crate::assess::checks::words::{any_of, failures_clause, order_suffix, shortfall};
+use crate::base::words::{capitalized, counted, verb, vms};
 use crate::chart::drawing::{Row, Tone, legend};
 use crate::chart::levels::Survived;
-use crate::chart::{self, Drawing, FULL};
+use crate::chart::{self, AXIS_LENGTH, Drawing};
 use crate::cluster::UnitIndex;
-use crate::placement::{all_lots, first_refuted};
+use crate::placement::{all_batches, first_refuted};
 use crate::report::words::{hosts, memory, unit_name, units_down, vms_of};
 use crate::survival::{Cause, FailingSet, Health, Level, Verdict};
 use crate::units::count;
@@ -34,14 +37,14 @@ pub struct Chip {
 
 /// The chip of a level.
 pub fn chip(answers: &Answers, level: &Level) -> Chip {
-    let survived = Survived::of(answers, level);
-    let is_of_room = answers.ground.after(level.failures).footing() == Health::Kept;
-    let shown = survived == Survived::Some && is_of_room && level.failures > 0;
+    let survived = Survived::from_level(answers, level);
+    let depends_on_capacity = answers.ground.after(level.failures).overall() == Health::Kept;
+    let show_counts = survived == Survived::Some && depends_on_capacity && level.failures > 0;
     Chip {
         failures: level.failures,
         survived,
-        counts: if shown {
-            in_short(level, "/")
+        counts: if show_counts {
+            short_share(level, "/")
         } else {
             String::new()
         },
@@ -51,51 +54,51 @@ pub fn chip(answers: &Answers, level: &Level) -> Chip {
 
 /// The share of survived sets, such as `63/66` or `≥ 40/1,225`, or else the state of quorum or storage.
 pub fn share(answers: &Answers, level: &Level) -> String {
-    share_as(answers, level, of_room)
+    share_with(answers, level, capacity_share)
 }
 
-fn share_as(answers: &Answers, level: &Level, of_room: fn(&Level) -> String) -> String {
-    let room = answers.verdict_on_room(level);
-    let standing = answers.ground.after(level.failures);
-    let what = match standing.cause() {
+fn share_with(answers: &Answers, level: &Level, format_share: fn(&Level) -> String) -> String {
+    let capacity = answers.capacity_verdict(level);
+    let health = answers.ground.after(level.failures);
+    let component = match health.cause() {
         Some(Cause::Data) => "storage",
         _ => "quorum",
     };
-    match (standing.footing(), room) {
-        (Health::Lost, _) if level.survived > 0 || room != Verdict::Fails => {
-            format!("{what} lost")
+    match (health.overall(), capacity) {
+        (Health::Lost, _) if level.survived > 0 || capacity != Verdict::Fails => {
+            format!("{component} lost")
         }
-        (Health::Kept, _) | (_, Verdict::Fails) => of_room(level),
-        (_, _) => format!("{what} unconfirmed"),
+        (Health::Kept, _) | (_, Verdict::Fails) => format_share(level),
+        (_, _) => format!("{component} unconfirmed"),
     }
 }
 
 /// The share of sets after which all VMs fit.
-pub(super) fn of_room(level: &Level) -> String {
+pub(super) fn capacity_share(level: &Level) -> String {
     let (survived, sets) = (count(level.survived), count(level.sets));
-    format!("{}{survived}/{sets}", at_least(level))
+    format!("{}{survived}/{sets}", lower_bound_prefix(level))
 }
 
 /// The short form of that share. Many sets are shown as a percentage, rounded down.
-fn in_short(level: &Level, separator: &str) -> String {
-    const FEW: u64 = 999;
-    if level.sets <= FEW {
+fn short_share(level: &Level, separator: &str) -> String {
+    const MAX_EXACT_SETS: u64 = 999;
+    if level.sets <= MAX_EXACT_SETS {
         return format!(
             "{}{}{separator}{}",
-            at_least(level),
+            lower_bound_prefix(level),
             level.survived,
             level.sets
         );
     }
     let percent = u128::from(level.survived) * 100 / u128::from(level.sets);
-    match at_least(level) {
+    match lower_bound_prefix(level) {
         "" if percent == 0 && level.survived > 0 => "< 1%".to_owned(),
-        least => format!("{least}{percent}%"),
+        prefix => format!("{prefix}{percent}%"),
     }
 }
 
 /// The prefix of a number of survived sets if others are undecided.
-fn at_least(level: &Level) -> &'static str {
+fn lower_bound_prefix(level: &Level) -> &'static str {
     if level.survived + level.failed < level.sets {
         "≥ "
     } else {
@@ -105,31 +108,34 @@ fn at_least(level: &Level) -> &'static str {
 
 /// The result of a level for capacity, quorum and storage.
 pub fn sentence(answers: &Answers, level: &Level) -> String {
-    let capacity = sentence_on_room(answers, level);
-    let standing = answers.ground.after(level.failures);
-    let is_storage = standing.cause() == Some(Cause::Data);
+    let capacity = capacity_sentence(answers, level);
+    let health = answers.ground.after(level.failures);
+    let is_storage = health.cause() == Some(Cause::Data);
     let clause = failures_clause(&answers.cluster, level.failures);
-    match (standing.footing(), answers.verdict_on_room(level)) {
+    match (health.overall(), answers.capacity_verdict(level)) {
         (Health::Kept, _) | (_, Verdict::Fails) => capacity,
         (Health::IfElsewhere, _) => {
-            let only = only_if_elsewhere(&answers.ground, standing, level.failures);
-            format!("{capacity} {only}")
+            let caveat = location_caveat(&answers.ground, health, level.failures);
+            format!("{capacity} {caveat}")
         }
         (Health::Lost, Verdict::Survives) if is_storage => {
-            let data = answers.ground.data.as_ref();
+            let storage = answers.ground.data.as_ref();
             if answers.ground.after(0).data == Health::Lost {
-                return format!("VMs cannot run, because {}.", lack(data, false));
+                return format!(
+                    "VMs cannot run, because {}.",
+                    unavailability_reason(storage, false)
+                );
             }
             format!(
                 "Capacity is sufficient, but VMs may stop if {clause}. {}.",
-                capitalised(&lack(data, true))
+                capitalized(&unavailability_reason(storage, true))
             )
         }
         (Health::Lost, Verdict::Survives) if level.failures == 0 => {
             "The cluster has no quorum and cannot run.".to_owned()
         }
         (Health::Lost, Verdict::Survives) => {
-            let votes = short(&answers.ground.quorum, &[], level.failures);
+            let votes = vote_shortfall(&answers.ground.quorum, &[], level.failures);
             let votes = votes.map_or(String::new(), |votes| format!(" {votes}."));
             format!(
                 "Capacity is sufficient, but the cluster may lose quorum if \
@@ -145,33 +151,37 @@ pub fn sentence(answers: &Answers, level: &Level) -> String {
     }
 }
 
-fn sentence_on_room(answers: &Answers, level: &Level) -> String {
+fn capacity_sentence(answers: &Answers, level: &Level) -> String {
     if level.failures == 0 {
-        return without_failure(answers, level);
+        return no_failure_sentence(answers, level);
     }
-    if let Some(before) = before_any_failure(level) {
+    if let Some(problem) = before_any_failure(level) {
         return format!(
             "No failure is tolerated, because of an existing problem. {}",
-            broken_already(answers, before)
+            existing_problem_sentence(answers, problem)
         );
     }
-    let loss = Loss::of(&answers.cluster);
-    match answers.verdict_on_room(level) {
-        Verdict::Fails if level.verdict == Verdict::Undecided => refuted(answers),
+    let failure_model = FailureModel::from_cluster(&answers.cluster);
+    match answers.capacity_verdict(level) {
+        Verdict::Fails if level.verdict == Verdict::Undecided => infeasible_sentence(answers),
         Verdict::Survives if !answers.cluster.must_restart_any() => NOTHING_RESTARTS.to_owned(),
         Verdict::Survives => {
             let (cluster, failures) = (&answers.cluster, level.failures);
             let (any, fail) = (any_of(cluster, failures), verb(failures.into(), "fail"));
             format!(
                 "All protected VMs fit if {any} {fail}{}.",
-                order(cluster, failures)
+                order_suffix(cluster, failures)
             )
         }
-        Verdict::Fails => fails(answers, level),
+        Verdict::Fails => failure_sentence(answers, level),
         Verdict::Undecided if level.tested > 0 && level.tested < level.sets => {
-            format!("{} {}", undecided(loss, level), bound(answers, loss, level))
+            format!(
+                "{} {}",
+                undecided_sentence(failure_model, level),
+                upper_bound_sentence(answers, failure_model, level)
+            )
         }
-        Verdict::Undecided => undecided(loss, level),
+        Verdict::Undecided => undecided_sentence(failure_model, level),
     }
 }
 
@@ -179,34 +189,35 @@ fn sentence_on_room(answers: &Answers, level: &Level) -> String {
 pub(super) const NOTHING_RESTARTS: &str = "No VM needs to restart.";
 
 /// States which number of failures no placement tolerates.
-pub(super) fn refuted(answers: &Answers) -> String {
+pub(super) fn infeasible_sentence(answers: &Answers) -> String {
     match answers.refuted() {
         None | Some(0) => "No placement fits all VMs.".to_owned(),
         Some(failures) => format!(
             "No placement tolerates {}.",
-            Loss::of(&answers.cluster).events(failures)
+            FailureModel::from_cluster(&answers.cluster).events(failures)
         ),
     }
 }
 
-/// The number of scenarios that lack capacity. Lost quorum or storage is stated separately and not counted.
-pub(super) fn fails(answers: &Answers, level: &Level) -> String {
+/// States in how many scenarios capacity is insufficient. Lost quorum or storage is stated
+/// separately and not counted.
+pub(super) fn failure_sentence(answers: &Answers, level: &Level) -> String {
     let clause = failures_clause(&answers.cluster, level.failures);
-    let (failed, all) = (count(level.failed), count(level.sets));
-    let open = level.sets - level.failed - level.survived;
+    let (failed, total) = (count(level.failed), count(level.sets));
+    let undecided = level.sets - level.failed - level.survived;
     if level.failed == level.sets {
         return format!("If {clause}, there are always VMs that do not fit.");
     }
-    let capacity = match open {
-        0 => format!("If {clause}, some VMs do not fit in {failed} of {all} scenarios."),
-        open => format!(
-            "If {clause}, some VMs do not fit in at least {failed} of {all} \
+    let capacity = match undecided {
+        0 => format!("If {clause}, some VMs do not fit in {failed} of {total} scenarios."),
+        undecided => format!(
+            "If {clause}, some VMs do not fit in at least {failed} of {total} \
              scenarios ({} undecided).",
-            count(open)
+            count(undecided)
         ),
     };
-    let standing = answers.ground.after(level.failures);
-    match (standing.footing(), standing.cause()) {
+    let health = answers.ground.after(level.failures);
+    match (health.overall(), health.cause()) {
         (Health::Lost, Some(Cause::Data)) => {
             format!("{capacity} Storage may also become unavailable.")
         }
@@ -215,49 +226,50 @@ pub(super) fn fails(answers: &Answers, level: &Level) -> String {
     }
 }
 
-/// The proved upper limit for a level that was not tested completely.
-fn bound(answers: &Answers, loss: Loss, level: &Level) -> String {
+/// States the proved upper limit for a level that was not tested completely. Empty if there is
+/// none.
+fn upper_bound_sentence(answers: &Answers, failure_model: FailureModel, level: &Level) -> String {
     let cluster = &answers.cluster;
-    match first_refuted(cluster, &all_lots(cluster), level.failures) {
-        Some((failures, why)) => format!(
+    match first_refuted(cluster, &all_batches(cluster), level.failures) {
+        Some((failures, refutation)) => format!(
             "{} tolerates {}. {}",
             no_placement(cluster),
-            loss.events(failures),
-            limit(cluster, &why)
+            failure_model.events(failures),
+            refutation_reason(cluster, &refutation)
         ),
         None => String::new(),
     }
 }
 
-fn undecided(loss: Loss, level: &Level) -> String {
-    let (events, all) = (loss.events(level.failures), count(level.sets));
-    let (survived, open) = (count(level.survived), level.tested - level.survived);
+fn undecided_sentence(failure_model: FailureModel, level: &Level) -> String {
+    let (events, total) = (failure_model.events(level.failures), count(level.sets));
+    let (survived, undecided) = (count(level.survived), level.tested - level.survived);
     let is_complete = level.tested == level.sets;
-    match open {
+    match undecided {
         0 if level.tested == 0 => format!("No scenario with {events} was tested."),
         0 if !is_complete => format!(
-            "Only {survived} of {all} scenarios with {events} were tested, starting \
+            "Only {survived} of {total} scenarios with {events} were tested, starting \
              with the heaviest. All of those pass."
         ),
         _ if is_complete => format!(
-            "With {events}, the cluster survives {survived} of {all} scenarios. The \
+            "With {events}, the cluster survives {survived} of {total} scenarios. The \
              search could not decide the rest."
         ),
         _ => format!(
-            "With {events}, the cluster survives {survived} of {all} scenarios. The \
+            "With {events}, the cluster survives {survived} of {total} scenarios. The \
              search could not decide {}, and did not test the rest.",
-            count(open)
+            count(undecided)
         ),
     }
 }
 
-fn without_failure(answers: &Answers, level: &Level) -> String {
+fn no_failure_sentence(answers: &Answers, level: &Level) -> String {
     match (&level.worst, level.verdict) {
         (_, Verdict::Survives) => "All VMs fit if no host fails.".to_owned(),
         (_, Verdict::Undecided) if answers.refuted() == Some(0) => {
             "No placement fits all VMs.".to_owned()
         }
-        (Some(worst), _) => broken_already(answers, worst),
+        (Some(worst), _) => existing_problem_sentence(answers, worst),
         (None, _) => "The search could not decide whether all VMs fit.".to_owned(),
     }
 }
@@ -269,7 +281,7 @@ pub fn before_any_failure(level: &Level) -> Option<&FailingSet> {
 }
 
 /// Describes a problem that exists before any failure: unplaced VMs, or a host over capacity.
-pub(super) fn broken_already(answers: &Answers, worst: &FailingSet) -> String {
+pub(super) fn existing_problem_sentence(answers: &Answers, worst: &FailingSet) -> String {
     existing_problem(answers, worst) + "."
 }
 
@@ -286,16 +298,18 @@ fn existing_problem(answers: &Answers, worst: &FailingSet) -> String {
             shortfall(shortage.dimension, shortage.missing),
         ),
         _ => {
-            let left = vms_of(cluster, &worst.left_over, true);
+            let unplaced = vms_of(cluster, &worst.left_over, true);
 
-            let who = match worst.left_over.as_slice() {
-                [one] if left == 1 => unit_name(cluster, *one),
-                _ => vms(left),
+            let subject = match worst.left_over.as_slice() {
+                [unit] if unplaced == 1 => unit_name(cluster, *unit),
+                _ => vms(unplaced),
             };
             let size = memory(worst.left_over_memory);
             match worst.reason {
-                Some(_) => format!("{who} ({size}) cannot be placed"),
-                None => format!("The search found no host for {who} ({size}), but one may exist"),
+                Some(_) => format!("{subject} ({size}) cannot be placed"),
+                None => {
+                    format!("The search found no host for {subject} ({size}), but one may exist")
+                }
             }
         }
     }
@@ -307,7 +321,8 @@ pub fn down(answers: &Answers, worst: &FailingSet) -> Vec<UnitIndex> {
     units_down(cluster, placement, &worst.hosts, &worst.left_over)
 }
 
-/// "h3 + h7, after which db1 (24 GiB) cannot be placed. The closest fit …", without the final period.
+/// Describes the worst scenario without a final period, such as "h3 + h7, after which db1 (24 GiB)
+/// cannot be placed. The closest fit …".
 pub fn worst_set(answers: &Answers, worst: &FailingSet) -> String {
     let cluster = &answers.cluster;
     if worst.hosts.is_empty() {
@@ -317,25 +332,25 @@ pub fn worst_set(answers: &Answers, worst: &FailingSet) -> String {
     let Some(first) = worst.left_over.first() else {
         return format!("{failed}, after which it is unknown which VMs restart");
     };
-    let left = vms_of(cluster, &worst.left_over, false);
-    let weight = memory(worst.left_over_memory);
+    let unplaced = vms_of(cluster, &worst.left_over, false);
+    let size = memory(worst.left_over_memory);
     let name = unit_name(cluster, *first);
-    let down = match left {
-        1 => format!("{name} ({weight})"),
-        left => format!("{} ({weight} in total)", vms(left)),
+    let down = match unplaced {
+        1 => format!("{name} ({size})"),
+        unplaced => format!("{} ({size} in total)", vms(unplaced)),
     };
-    let restart = match worst.reason {
+    let outcome = match worst.reason {
         Some(_) => "cannot be placed",
         None => "may not fit",
     };
     match worst.shortage {
         Some(shortage) => format!(
-            "{failed}, after which {down} {restart}. The closest fit for {name}, {}, \
+            "{failed}, after which {down} {outcome}. The closest fit for {name}, {}, \
              is {} short",
             cluster.host_label(shortage.host),
             shortfall(shortage.dimension, shortage.missing)
         ),
-        None => format!("{failed}, after which {down} {restart}. No remaining host may run {name}"),
+        None => format!("{failed}, after which {down} {outcome}. No remaining host may run {name}"),
     }
 }
 
@@ -345,11 +360,11 @@ pub fn drawing(answers: &Answers, levels: &[Level]) -> Drawing {
         let worst = level.worst.as_ref().filter(|worst| !worst.hosts.is_empty());
         let worst = worst.map(|worst| format!("worst: {}", hosts(&answers.cluster, &worst.hosts)));
         let mut row = Row {
-            figure: share_as(answers, level, |level| in_short(level, " of ")),
+            figure: share_with(answers, level, |level| short_share(level, " of ")),
             note: worst.unwrap_or_default(),
             ..chart::levels::level(answers, level)
         };
-        row.bar(Tone::Together, 0.0, FULL, sentence(answers, level));
+        row.bar(Tone::Together, 0.0, AXIS_LENGTH, sentence(answers, level));
         row
     };
     Drawing {
@@ -364,12 +379,12 @@ pub fn drawing(answers: &Answers, levels: &[Level]) -> Drawing {
     }
 }
 
-/// The tolerated failures, and the result for one more.
+/// Summarizes how many failures are tolerated, and the result for one more.
 pub fn takeaway(answers: &Answers, levels: &[Level]) -> String {
     let best_case = best_case_takeaway(answers, levels);
     match answers.failures_tolerated(levels, &answers.summary_in(levels)) {
-        Some(most) if Some(most) < answers.tolerated_in(levels) => {
-            let failures = counted(most.into(), "failure", "failures");
+        Some(max_failures) if Some(max_failures) < answers.tolerated_in(levels) => {
+            let failures = counted(max_failures.into(), "failure", "failures");
             let cause = if answers.failures().ha_blocker().is_some() {
                 "HA is not in effect"
             } else {
@@ -382,29 +397,35 @@ pub fn takeaway(answers: &Answers, levels: &[Level]) -> String {
 }
 
 fn best_case_takeaway(answers: &Answers, levels: &[Level]) -> String {
-    let loss = Loss::of(&answers.cluster);
+    let failure_model = FailureModel::from_cluster(&answers.cluster);
     let tolerated = answers.tolerated_in(levels);
-    let next = levels
+    let first_not_survived = levels
         .iter()
         .find(|level| answers.verdict(level) != Verdict::Survives);
     let is_refuted = answers.refuted() > tolerated;
-    match (tolerated, next) {
-        (_, Some(level)) if level.verdict == Verdict::Undecided && is_refuted => refuted(answers),
+    match (tolerated, first_not_survived) {
+        (_, Some(level)) if level.verdict == Verdict::Undecided && is_refuted => {
+            infeasible_sentence(answers)
+        }
         (None | Some(0), Some(level)) => sentence(answers, level),
-        (Some(most), Some(level)) => format!("{} {}", up_to(loss, most), sentence(answers, level)),
+        (Some(max_failures), Some(level)) => format!(
+            "{} {}",
+            tolerance_sentence(failure_model, max_failures),
+            sentence(answers, level)
+        ),
         (Some(_), None) if !answers.cluster.must_restart_any() => NOTHING_RESTARTS.to_owned(),
-        (Some(most), None) => up_to(loss, most),
+        (Some(max_failures), None) => tolerance_sentence(failure_model, max_failures),
         (None, None) => "No failures have been tested yet.".to_owned(),
     }
 }
 
 /// States the number of tolerated failures.
-fn up_to(loss: Loss, most: u32) -> String {
-    match most {
+fn tolerance_sentence(failure_model: FailureModel, max_failures: u32) -> String {
+    match max_failures {
         0 => "All VMs fit if no host fails.".to_owned(),
-        more => format!(
+        failures => format!(
             "Capacity, quorum and storage tolerate {}.",
-            loss.events(more)
+            failure_model.events(failures)
         ),
     }
 }

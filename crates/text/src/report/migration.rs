@@ -1,13 +1,13 @@
 //! Summarizes migration times and formats their ranges.
 //!
-//! [`times`] has the table for each VM, and [`picture`](fn@picture) charts the same values.
+//! [`times`] has the table for each VM, and [`downtime_chart`] plots the same values.
 
+mod chart;
 pub mod effects;
 pub mod estimate;
 pub mod evidence;
-pub mod find_out;
 pub mod learned;
-mod picture;
+pub mod measure;
 pub(super) mod rounded;
 pub mod times;
 
@@ -20,7 +20,7 @@ use crate::base::words::vms;
 use crate::chart::Drawing;
 use crate::chart::curves::Curves;
 use crate::chart::drawing::{Tone, legend};
-use crate::migration::band::{Bands, Range};
+use crate::migration::ranges::{Range, RangeSampler};
 use crate::migration::schedule;
 use crate::migration::{Environment, Obstacle, Outcome, VmInputs, VmTimes};
 use crate::model::{Plan, Workload, WorkloadProfile};
@@ -31,11 +31,13 @@ use crate::settings::choices::Choice;
 use crate::settings::local_disks::disk_data;
 use crate::units::{BitRate, count, duration};
 
-pub use picture::picture;
+pub use chart::downtime_chart;
 pub use rounded::time as rounded_time;
 
-/// Positions of the plan's VM groups, the slowest first: live migrations that do not
-/// converge, then by total time, then by downtime of a quick migration.
+/// The indices of the VM groups, slowest first.
+///
+/// Live migrations that do not converge come first, then forced stops. Within each class, the order
+/// is by total time and then by quick migration downtime.
 pub fn slowest(times: &[VmTimes]) -> Vec<usize> {
     let key = |times: &VmTimes| {
         let live = times.live.map(|live| match live {
@@ -49,23 +51,23 @@ pub fn slowest(times: &[VmTimes]) -> Vec<usize> {
         (live, quick)
     };
     let keys: Vec<_> = times.iter().map(key).collect();
-    let mut positions: Vec<usize> = (0..times.len()).collect();
-    sort_by(&mut positions, |one, other| keys[*other].cmp(&keys[*one]));
-    positions
+    let mut indices: Vec<usize> = (0..times.len()).collect();
+    sort_by(&mut indices, |a, b| keys[*b].cmp(&keys[*a]));
+    indices
 }
 
 /// Summarizes the migration times of all VMs.
 pub fn takeaway(plan: &Plan, times: &[VmTimes]) -> String {
-    let environment = Environment::of(plan);
-    let mut bands = Bands::of(plan);
-    let counts = |wanted: fn(&Outcome) -> bool| {
+    let environment = Environment::from_plan(plan);
+    let mut sampler = RangeSampler::from_plan(plan);
+    let count_vms = |predicate: fn(&Outcome) -> bool| {
         let groups = plan.vms.iter().zip(times);
         groups
-            .filter(|(_, times)| times.live.as_ref().is_some_and(wanted))
+            .filter(|(_, times)| times.live.as_ref().is_some_and(predicate))
             .fold(0u64, |sum, (group, _)| sum + u64::from(group.count))
     };
     if !environment.platform.live_migration.value {
-        let longest = times::longest(times, |times| Some(times.quick.ok()?.downtime()));
+        let longest = times::longest_time(times, |times| Some(times.quick.ok()?.downtime()));
         return match longest {
             Some(longest) => format!(
                 "{} has no live migration. A quick migration causes up to {} of downtime.",
@@ -76,73 +78,74 @@ pub fn takeaway(plan: &Plan, times: &[VmTimes]) -> String {
         };
     }
     let is_bound = |times: &VmTimes| times.quick == Err(Obstacle::Bound);
-    let bound = plan
+    let bound_groups = plan
         .vms
         .iter()
         .zip(times)
         .filter(|(_, times)| is_bound(times));
-    let bound: u64 = bound.map(|(group, _)| u64::from(group.count)).sum();
-    let never = match bound {
+    let bound_vms: u64 = bound_groups.map(|(group, _)| u64::from(group.count)).sum();
+    let bound_note = match bound_vms {
         0 => String::new(),
         1 => " 1 VM is bound to its host and cannot migrate.".to_owned(),
-        some => format!(
+        number => format!(
             " {} are bound to their hosts and cannot migrate.",
-            vms(some)
+            vms(number)
         ),
     };
     if !times.is_empty() && times.iter().all(is_bound) {
         return "No VM can migrate, because each is bound to its host.".to_owned();
     }
-    let stuck = counts(|outcome| matches!(outcome, Outcome::DoesNotConverge(_)));
-    let bent = counts(|outcome| matches!(outcome, Outcome::Forced { .. } | Outcome::Slowed { .. }));
+    let diverging = count_vms(|outcome| matches!(outcome, Outcome::DoesNotConverge(_)));
+    let throttled_or_paused =
+        count_vms(|outcome| matches!(outcome, Outcome::Forced { .. } | Outcome::Slowed { .. }));
     let slowest = slowest(times)
         .into_iter()
-        .filter(|position| {
-            times[*position]
+        .filter(|index| {
+            times[*index]
                 .live
                 .is_some_and(|live| live.times().is_some())
         })
-        .find_map(|position| Some((position, bands.away(&plan.vms[position]).live?)));
-    let which = if stuck > 0 { " that completes" } else { "" };
-    let times = match slowest {
-        Some((position, slowest)) => format!(
-            " The slowest{which}, {}, takes {}, with {} of downtime.",
-            named(&plan.vms[position].name),
+        .find_map(|index| Some((index, sampler.downtime(&plan.vms[index]).live?)));
+    let qualifier = if diverging > 0 { " that completes" } else { "" };
+    let slowest_note = match slowest {
+        Some((index, slowest)) => format!(
+            " The slowest{qualifier}, {}, takes {}, with {} of downtime.",
+            named(&plan.vms[index].name),
             with_range(&slowest.total),
             with_range(&slowest.downtime)
         ),
         None if times.is_empty() => return "The plan has no VMs to migrate.".to_owned(),
         None => {
             return format!(
-                "No live migration completes.{never}{}",
-                disk_copies(plan, &environment)
+                "No live migration completes.{bound_note}{}",
+                disk_copy_note(plan, &environment)
             );
         }
     };
-    let result = match (stuck, bent) {
+    let result = match (diverging, throttled_or_paused) {
         (0, 0) => "All live migrations converge.".to_owned(),
-        (0, bent) => format!(
+        (0, throttled_or_paused) => format!(
             "Live migration must throttle or pause {} to complete.",
-            vms(bent)
+            vms(throttled_or_paused)
         ),
-        (stuck, _) => format!("Live migration does not converge for {}.", vms(stuck)),
+        (diverging, _) => format!("Live migration does not converge for {}.", vms(diverging)),
     };
-    let speed = crate::settings::NetworkInForce::of(plan).link_speed;
-    // Most exports lack the speed, and their users have seen no form that asks for it.
-    let link =
+    let speed = crate::settings::EffectiveNetwork::from_plan(plan).link_speed;
+    // Most imported inventories omit the link speed, and the user was never prompted for it.
+    let link_note =
         if speed.is_default() && plan.network.ports.is_empty() && !plan.import_notes.is_empty() {
             format!(" A link of {} is assumed.", speed.value)
         } else {
             String::new()
         };
-    result + &times + &link + &never + &disk_copies(plan, &environment)
+    result + &slowest_note + &link_note + &bound_note + &disk_copy_note(plan, &environment)
 }
 
 /// States for how many VMs the times include a disk copy, and for how many its size is assumed.
-fn disk_copies(plan: &Plan, environment: &Environment) -> String {
+fn disk_copy_note(plan: &Plan, environment: &Environment) -> String {
     let (mut copied, mut assumed) = (0, 0);
     for group in plan.vms.iter().filter(|group| !group.is_bound()) {
-        let vm = VmInputs::of(group, plan.platform);
+        let vm = VmInputs::from_group(group, plan.platform);
         if environment.disk_copy(&vm, 1).is_some() {
             copied += u64::from(group.count);
         }
@@ -181,7 +184,7 @@ pub fn between(range: &Range) -> String {
     format!("{}–{high}", duration(range.low))
 }
 
-/// How a live migration ends, in two words for a table.
+/// A short table label for the outcome of a live migration.
 pub fn outcome(outcome: &Outcome) -> &'static str {
     match outcome {
         Outcome::Converged(_) => "converges",
@@ -194,23 +197,26 @@ pub fn outcome(outcome: &Outcome) -> &'static str {
 
 /// The profile of most VMs, with its typical values.
 pub fn typical_workload(plan: &Plan) -> Workload {
-    let mut numbers: Vec<(WorkloadProfile, u64)> = Vec::new();
+    let mut vms_by_profile: Vec<(WorkloadProfile, u64)> = Vec::new();
     for group in &plan.vms {
         let profile = group.workload.profile;
-        match numbers.iter_mut().find(|(known, _)| *known == profile) {
+        match vms_by_profile
+            .iter_mut()
+            .find(|(other, _)| *other == profile)
+        {
             Some((_, number)) => *number += u64::from(group.count),
-            None => numbers.push((profile, group.count.into())),
+            None => vms_by_profile.push((profile, group.count.into())),
         }
     }
-    let most = numbers.into_iter().max_by_key(|(_, number)| *number);
+    let most_common = vms_by_profile.into_iter().max_by_key(|(_, number)| *number);
     Workload {
-        profile: most.map_or_else(WorkloadProfile::default, |(profile, _)| profile),
+        profile: most_common.map_or_else(WorkloadProfile::default, |(profile, _)| profile),
         ..Workload::default()
     }
 }
 
 /// Describes the drain of the host with the most VM memory.
-pub fn emptying(plan: &Plan, answers: &Answers, effort: Effort) -> String {
+pub fn fullest_drain(plan: &Plan, answers: &Answers, effort: Effort) -> String {
     describe_fullest_drain(&Analysis::from_answers(plan, answers, effort))
 }
 
@@ -228,26 +234,26 @@ pub(super) fn describe_fullest_drain(analysis: &Analysis) -> String {
         return "No host runs a VM.".to_owned();
     };
     let steps = &drain.schedule.steps;
-    let stay = steps
+    let immovable = steps
         .iter()
-        .filter(|step| matches!(step.way, schedule::Way::ShutDown(_)))
+        .filter(|step| matches!(step.way, schedule::MoveKind::ShutDown(_)))
         .count() as u64;
-    let moved = steps.len() as u64 - stay;
+    let moved = steps.len() as u64 - immovable;
     let name = cluster.host_label(*host);
     match (moved, ranges) {
         (0, _) | (_, None) => format!("None of the VMs on {name}, the fullest host, can move."),
-        (_, Some(bands)) => {
-            let at_once = match drain.schedule.at_once {
+        (_, Some(ranges)) => {
+            let concurrency = match drain.schedule.at_once {
                 1 => "one at a time".to_owned(),
-                more => format!("{} at a time", count(more.into())),
+                number => format!("{} at a time", count(number.into())),
             };
-            let bound = match stay {
+            let ending = match immovable {
                 0 => ".".to_owned(),
-                stay => format!(". {} cannot move.", vms(stay)),
+                immovable => format!(". {} cannot move.", vms(immovable)),
             };
             format!(
-                "Draining {name}, the fullest host, takes {} for {}, {at_once}{bound}",
-                with_range(&bands.total),
+                "Draining {name}, the fullest host, takes {} for {}, {concurrency}{ending}",
+                with_range(&ranges.total),
                 vms(moved),
             )
         }
@@ -271,12 +277,12 @@ pub fn drawing(curves: &Curves, workload: Workload) -> Drawing {
 /// Summarizes the curves.
 pub fn curves_takeaway(curves: &Curves, workload: Workload) -> String {
     let workload = workload.profile.word().phrase;
-    let fastest_stuck = curves
+    let fastest_diverging = curves
         .points
         .iter()
         .filter(|point| !point.live.is_some_and(|live| live.converges()))
         .min_by_key(|point| (std::cmp::Reverse(point.link_speed), point.memory));
-    let takeaway = match fastest_stuck {
+    let takeaway = match fastest_diverging {
         None => format!(
             "With the “{workload}” workload, VMs of every size converge on links of 1 Gbit/s or faster."
         ),
@@ -285,7 +291,7 @@ pub fn curves_takeaway(curves: &Curves, workload: Workload) -> String {
             point.memory, point.link_speed
         ),
     };
-    match fast_enough(curves) {
+    match saturation_speed(curves) {
         Some(speed) => format!(
             "{takeaway} Links faster than {speed} do not help, because the connections of a migration \
              limit its throughput."
@@ -296,13 +302,16 @@ pub fn curves_takeaway(curves: &Curves, workload: Workload) -> String {
 
 /// The lowest link speed that is as fast as the highest for every migration. `None` if there is no
 /// such lower speed.
-fn fast_enough(curves: &Curves) -> Option<BitRate> {
-    let of = |speed: &BitRate| {
+fn saturation_speed(curves: &Curves) -> Option<BitRate> {
+    let outcomes_at = |speed: &BitRate| {
         let points = curves.points.iter();
-        let of_speed = points.filter(|point| point.link_speed == *speed);
-        of_speed.map(|point| point.live).collect::<Vec<_>>()
+        let at_speed = points.filter(|point| point.link_speed == *speed);
+        at_speed.map(|point| point.live).collect::<Vec<_>>()
     };
-    let (fastest, others) = curves.speeds.split_last()?;
-    let fastest = of(fastest);
-    others.iter().copied().find(|speed| of(speed) == fastest)
+    let (fastest, slower) = curves.speeds.split_last()?;
+    let fastest = outcomes_at(fastest);
+    slower
+        .iter()
+        .copied()
+        .find(|speed| outcomes_at(speed) == fastest)
 }

@@ -8,7 +8,7 @@
 //! | [`verdict`](fn@verdict) | The status, its evidence and secondary results |
 //! | [`levels`] | The result for each number of failures |
 //! | [`pairs`] | The result for each pair of hosts |
-//! | [`Loss`] | The failure model |
+//! | [`FailureModel`] | The failure model |
 //! | [`quorum`], [`storage`] | The failures that quorum and storage tolerate |
 //! | [`reason`](fn@reason), [`point_table`] | Proofs that the VMs do not fit |
 //! | [`failure`], [`restarts`], [`predicted`] | What happens to the VMs of failed hosts |
@@ -25,16 +25,15 @@
 //! | [`blocks`], [`input`] | Text structure, and references to plan inputs |
 
 pub mod advice;
+mod caveats;
 pub mod compare;
 pub mod explain;
 pub mod failure;
+mod failure_model;
 pub mod fleet;
-mod ground;
 mod headroom;
 pub mod hosts;
-mod left_out;
 pub mod levels;
-mod loss;
 pub mod migration;
 mod money;
 pub mod moves;
@@ -56,17 +55,18 @@ pub mod sizing;
 pub mod storage;
 mod stranded;
 pub mod summary;
+mod unchecked;
 pub mod utilization;
 mod verdict;
 pub mod what_if;
 pub mod words;
 
+pub use failure_model::FailureModel;
 pub use headroom::{HeadroomText, headroom, headroom_sentences, probe, verified_headroom};
 pub use headroom_model::presentation::{blocks, input};
-pub use loss::Loss;
-pub use points::{FEW_ROWS, PointTable, point_table, refutation_proof, restart_proof};
+pub use points::{MAX_PROOF_ROWS, PointTable, point_table, refutation_proof, restart_proof};
 pub use reason::{reason, refutation};
-pub use verdict::{VerdictText, WITH_PLANNED, beside, checks_table, verdict};
+pub use verdict::{VerdictText, WITH_PLANNED, checks_table, describe_variant, verdict};
 
 use crate::model::Plan;
 use crate::settings::choices::Choice;

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use super::Loss;
+use super::FailureModel;
 use super::blocks::{Block, Table};
-use super::ground::with_caveat;
+use super::caveats::with_caveat;
 use super::migration::rounded;
-use super::placement::joins;
+use super::placement::reduced_spread_note;
 use super::reason::refutation;
 use crate::advice::moves::{Advice, Move, MoveMethod, Moves, Proof};
 use crate::base::Status;
@@ -16,27 +16,27 @@ use crate::report::words::{unit_name, unit_verb};
 use crate::survival::{Health, QuorumAndStorage};
 use crate::units::count;
 
-/// The moves in sentences and rows.
+/// The recommended moves, as sentences and table rows.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MovesText {
-    /// Safe, or safe after these moves; not safe, whatever moves; or neither is known.
+    /// Whether the cluster is safe, either already or after these moves.
     pub status: Status,
     /// How many moves make the cluster safe, and whether fewer might.
     pub headline: String,
-    /// Why fewer are certainly not enough.
+    /// The proof that fewer moves are not enough.
     pub why: Option<String>,
     /// How long the moves take.
     pub times: Option<String>,
-    /// What has to be known about some of the moves.
+    /// Caveats about individual moves.
     pub notes: Vec<String>,
-    /// The moves, in this order.
+    /// The moves, in execution order.
     pub rows: Vec<MoveRow>,
 }
 
 /// A move as a row of a table.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MoveRow {
-    /// 1, 2, 3, …
+    /// The step number, starting at 1.
     pub step: String,
     /// The VM, or the VMs that move together.
     pub vm: String,
@@ -51,38 +51,39 @@ pub struct MoveRow {
 }
 
 impl MovesText {
-    /// The moves as a table; `None`: there are none.
+    /// The moves as a table, or `None` if there are no moves.
     pub(super) fn table(&self) -> Option<Block> {
         let rows = self.rows.iter().cloned().map(|row| {
             let cells = [row.step, row.vm, row.from, row.to, row.time, row.downtime];
             cells.to_vec()
         });
-        let heads = ["Step", "VM", "From", "To", "Time", "Downtime"];
+        let headers = ["Step", "VM", "From", "To", "Time", "Downtime"];
         (!self.rows.is_empty()).then(|| {
             let caption = "Moves, in order";
-            Block::Table(Table::new(caption, heads, rows))
+            Block::Table(Table::new(caption, headers, rows))
         })
     }
 }
 
-/// The moves that make the cluster safe.
+/// Describes the moves that make the cluster safe. The status and headline also account for quorum
+/// and storage, which moves cannot fix.
 pub fn moves(cluster: &Cluster, advice: &Advice) -> MovesText {
-    let text = of_room(cluster, advice);
-    let promises = match advice {
+    let text = capacity_text(cluster, advice);
+    let claims_safety = match advice {
         Advice::Safe => true,
-        Advice::Moves(found) => found.refuted.is_none(),
+        Advice::Moves(solution) => solution.refuted.is_none(),
         Advice::NotKnown { .. } | Advice::Impossible(_) | Advice::NotFound { .. } => false,
     };
     // If no placement survives, the location of a witness is irrelevant.
-    if !promises {
+    if !claims_safety {
         return text;
     }
     let headline = with_caveat(text.headline, cluster, cluster.failures);
     let status = match (
         text.status,
-        QuorumAndStorage::of(cluster)
+        QuorumAndStorage::from_cluster(cluster)
             .after(cluster.failures)
-            .footing(),
+            .overall(),
     ) {
         (Status::Ok | Status::Tight, Health::Lost) => Status::Broken,
         (Status::Ok | Status::Tight, Health::IfElsewhere) => Status::Unknown,
@@ -95,24 +96,27 @@ pub fn moves(cluster: &Cluster, advice: &Advice) -> MovesText {
     }
 }
 
-fn of_room(cluster: &Cluster, advice: &Advice) -> MovesText {
+/// Describes the advice in terms of capacity and placement rules, ignoring quorum and storage.
+fn capacity_text(cluster: &Cluster, advice: &Advice) -> MovesText {
     let refuted = match advice {
-        Advice::Moves(found) => found.refuted.as_ref(),
+        Advice::Moves(solution) => solution.refuted.as_ref(),
         _ => None,
     };
     let goal = match cluster.failures {
-        more if more == 0 || refuted.is_some() => "every VM fits on a permitted host".to_owned(),
-        more => format!(
+        failures if failures == 0 || refuted.is_some() => {
+            "every VM fits on a permitted host".to_owned()
+        }
+        failures => format!(
             "{}all VMs fit after the failure of any {}",
-            if keeps_rules_at_last(cluster, advice) {
+            if fixes_rule_violations(cluster, advice) {
                 "all rules are met and "
             } else {
                 ""
             },
-            Loss::of(cluster).failures(more)
+            FailureModel::from_cluster(cluster).failures(failures)
         ),
     };
-    let plain = |status: Status, headline: String| MovesText {
+    let headline_only = |status: Status, headline: String| MovesText {
         status,
         headline,
         why: None,
@@ -121,7 +125,7 @@ fn of_room(cluster: &Cluster, advice: &Advice) -> MovesText {
         rows: Vec::new(),
     };
     match advice {
-        Advice::NotKnown { units } => plain(
+        Advice::NotKnown { units } => headline_only(
             Status::Unknown,
             format!(
                 "Moves cannot be planned, because the plan specifies no current host for {} of its {}.",
@@ -129,40 +133,40 @@ fn of_room(cluster: &Cluster, advice: &Advice) -> MovesText {
                 vms(cluster.units.len() as u64),
             ),
         ),
-        Advice::Safe if !cluster.apart.is_empty() => plain(
+        Advice::Safe if !cluster.apart.is_empty() => headline_only(
             Status::Tight,
             format!("No moves are needed, because {goal}. An affinity rule remains violated."),
         ),
-        Advice::Safe => plain(Status::Ok, format!("No moves are needed, because {goal}.")),
-        Advice::Impossible(why) => plain(
+        Advice::Safe => headline_only(Status::Ok, format!("No moves are needed, because {goal}.")),
+        Advice::Impossible(proof) => headline_only(
             Status::Broken,
             format!(
                 "Moving VMs does not help. {}",
-                refutation(cluster, why, cluster.failures)
+                refutation(cluster, proof, cluster.failures)
             ),
         ),
         Advice::NotFound { at_least, proof } => MovesText {
-            why: why(cluster, *at_least, *proof),
-            ..plain(
+            why: lower_bound_reason(cluster, *at_least, *proof),
+            ..headline_only(
                 Status::Unknown,
                 format!("The search found no moves after which {goal}, but did not rule them out."),
             )
         },
-        Advice::Moves(found) => MovesText {
-            why: (found.steps.len() > 1)
-                .then(|| why(cluster, found.at_least, found.proof))
+        Advice::Moves(solution) => MovesText {
+            why: (solution.steps.len() > 1)
+                .then(|| lower_bound_reason(cluster, solution.at_least, solution.proof))
                 .flatten(),
-            times: times(found),
-            notes: notes(cluster, found),
-            rows: rows(cluster, found),
+            times: duration_sentence(solution),
+            notes: notes(cluster, solution),
+            rows: rows(cluster, solution),
             ..match refuted {
-                None => plain(status(found), headline(found, &goal)),
-                Some(why) => plain(
+                None => headline_only(status(solution), headline(solution, &goal)),
+                Some(proof) => headline_only(
                     Status::Broken,
                     format!(
                         "{} {}",
-                        headline(found, &goal),
-                        refutation(cluster, why, cluster.failures)
+                        headline(solution, &goal),
+                        refutation(cluster, proof, cluster.failures)
                     ),
                 ),
             }
@@ -171,45 +175,48 @@ fn of_room(cluster: &Cluster, advice: &Advice) -> MovesText {
 }
 
 /// Whether the moves fix violated rules. The cluster may already have enough capacity.
-fn keeps_rules_at_last(cluster: &Cluster, advice: &Advice) -> bool {
-    let Advice::Moves(found) = advice else {
+fn fixes_rule_violations(cluster: &Cluster, advice: &Advice) -> bool {
+    let Advice::Moves(solution) = advice else {
         return false;
     };
-    let end = found.leads_to(cluster);
-    let mut apart = cluster.apart.iter();
-    (cluster.breaks_rules() || cluster.has_met()) && apart.all(|group| group.is_joined_in(&end))
+    let final_placement = solution.leads_to(cluster);
+    let mut split_groups = cluster.apart.iter();
+    (cluster.breaks_rules() || cluster.violates_anti_affinity())
+        && split_groups.all(|group| group.is_joined_in(&final_placement))
 }
 
-fn status(found: &Moves) -> Status {
-    if found.stuck.is_empty() {
+/// `Unknown` if no feasible order was found for some of the moves.
+fn status(solution: &Moves) -> Status {
+    if solution.stuck.is_empty() {
         Status::Ok
     } else {
         Status::Unknown
     }
 }
 
-fn headline(found: &Moves, goal: &str) -> String {
-    let number = (found.steps.len() + found.stuck.len()) as u64;
-    let moved = counted(number, "move", "moves");
-    if !found.stuck.is_empty() {
+/// States how many moves achieve `goal`, and whether that is the proved minimum.
+fn headline(solution: &Moves, goal: &str) -> String {
+    let move_count = (solution.steps.len() + solution.stuck.len()) as u64;
+    let moves_phrase = counted(move_count, "move", "moves");
+    if !solution.stuck.is_empty() {
         return format!(
-            "After {moved}, {goal}. However, no feasible order was found for {} of the moves.",
-            count(found.stuck.len() as u64)
+            "After {moves_phrase}, {goal}. However, no feasible order was found for {} of the moves.",
+            count(solution.stuck.len() as u64)
         );
     }
-    let rest = match found.at_least {
+    let minimality = match solution.at_least {
         0 => " The search could not decide whether any move is needed.".to_owned(),
-        1 if found.are_fewest() => String::new(),
-        _ if found.are_fewest() => " This is the minimum.".to_owned(),
+        1 if solution.are_fewest() => String::new(),
+        _ if solution.are_fewest() => " This is the minimum.".to_owned(),
         1 => " At least 1 move is needed.".to_owned(),
-        more => format!(" At least {} moves are needed.", count(more.into())),
+        min_moves => format!(" At least {} moves are needed.", count(min_moves.into())),
     };
-    format!("After {moved}, {goal}.{rest}")
+    format!("After {moves_phrase}, {goal}.{minimality}")
 }
 
-/// Why fewer moves are certainly not enough.
-fn why(cluster: &Cluster, at_least: u32, proof: Proof) -> Option<String> {
-    let number = u64::from(at_least);
+/// Explains why fewer than `at_least` moves are not enough. `None` if there is no proof.
+fn lower_bound_reason(cluster: &Cluster, at_least: u32, proof: Proof) -> Option<String> {
+    let min_moves = u64::from(at_least);
     match proof {
         Proof::Nothing => None,
         Proof::NotSafe => Some(
@@ -219,7 +226,7 @@ fn why(cluster: &Cluster, at_least: u32, proof: Proof) -> Option<String> {
         ),
         Proof::Mending => Some(format!(
             "At least {} must leave hosts that are over capacity or not permitted.",
-            vms(number)
+            vms(min_moves)
         )),
         Proof::Room { unit, places } => Some(format!(
             "{} {} capacity on {} to restart. At least {} must move to free it.",
@@ -227,43 +234,49 @@ fn why(cluster: &Cluster, at_least: u32, proof: Proof) -> Option<String> {
             unit_verb(cluster, unit, "need"),
             match places {
                 1 => "another host".to_owned(),
-                more => format!("{} other hosts", count(more.into())),
+                host_count => format!("{} other hosts", count(host_count.into())),
             },
-            vms(number),
+            vms(min_moves),
         )),
         Proof::Tried { placements } => Some(format!(
             "Every sequence of fewer than {} was tried ({}), and none is both feasible and sufficient.",
-            counted(number, "move", "moves"),
+            counted(min_moves, "move", "moves"),
             counted(placements, "placement", "placements"),
         )),
     }
 }
 
-fn times(found: &Moves) -> Option<String> {
-    if found.steps.is_empty() {
+/// States the total migration time and the longest downtime. `None` if there are no steps.
+fn duration_sentence(solution: &Moves) -> Option<String> {
+    if solution.steps.is_empty() {
         return None;
     }
-    let total = rounded::time(found.total);
-    Some(match found.steps.len() {
+    let total = rounded::time(solution.total);
+    Some(match solution.steps.len() {
         1 => format!(
             "The migration takes {total}, with {} of downtime.",
-            rounded::time(found.longest_downtime)
+            rounded::time(solution.longest_downtime)
         ),
         _ => format!(
             "The migrations take {total} in sequence. The longest downtime of a VM is {}.",
-            rounded::time(found.longest_downtime)
+            rounded::time(solution.longest_downtime)
         ),
     })
 }
 
-fn notes(cluster: &Cluster, found: &Moves) -> Vec<String> {
+/// Caveats about moves that are not live, affect disk replicas, reduce the spread of a group, need
+/// a detour, or could not be ordered.
+fn notes(cluster: &Cluster, solution: &Moves) -> Vec<String> {
     let mut notes = Vec::new();
-    let number = |way: MoveMethod| {
-        let steps = found.steps.iter();
-        steps.filter(|step| step.time.way == way).count() as u64
+    let count_by_method = |method: MoveMethod| {
+        let steps = solution.steps.iter();
+        steps.filter(|step| step.time.way == method).count() as u64
     };
-    let (quick, unknown) = (number(MoveMethod::Quick), number(MoveMethod::Unknown));
-    let started = number(MoveMethod::Start);
+    let (quick, unknown) = (
+        count_by_method(MoveMethod::Quick),
+        count_by_method(MoveMethod::Unknown),
+    );
+    let started = count_by_method(MoveMethod::Start);
     if started > 0 {
         notes.push(format!(
             "{} {} started on another host, because the current host is powered off.",
@@ -271,7 +284,7 @@ fn notes(cluster: &Cluster, found: &Moves) -> Vec<String> {
             are(started),
         ));
     }
-    let restarted = number(MoveMethod::Restart);
+    let restarted = count_by_method(MoveMethod::Restart);
     if restarted > 0 {
         notes.push(format!(
             "{} {} a restart, because the destination has an incompatible CPU.",
@@ -293,10 +306,10 @@ fn notes(cluster: &Cluster, found: &Moves) -> Vec<String> {
             if unknown == 1 { "it" } else { "them" },
         ));
     }
-    if found
+    if solution
         .steps
         .iter()
-        .any(|step| has_copies(cluster, step.unit))
+        .any(|step| has_disk_replicas(cluster, step.unit))
     {
         notes.push(
             "Disk replicas must also change. A moved VM runs from the copy on its new host, and its \
@@ -304,24 +317,24 @@ fn notes(cluster: &Cluster, found: &Moves) -> Vec<String> {
                 .to_owned(),
         );
     }
-    notes.extend(joins(cluster, &found.leads_to(cluster)));
-    notes.extend(by_way_of(cluster, found));
-    if !found.stuck.is_empty() {
-        let waits = |one: &Move| {
-            let (unit, to) = (unit_name(cluster, one.unit), cluster.host_label(one.to));
+    notes.extend(reduced_spread_note(cluster, &solution.leads_to(cluster)));
+    notes.extend(detour_note(cluster, solution));
+    if !solution.stuck.is_empty() {
+        let describe_move = |step: &Move| {
+            let (unit, to) = (unit_name(cluster, step.unit), cluster.host_label(step.to));
             format!("{unit} to {to}")
         };
-        let waiting = found.stuck.iter().map(waits);
+        let stuck_moves = solution.stuck.iter().map(describe_move);
         notes.push(format!(
             "No feasible order was found for moving {}.",
-            list(waiting, 6)
+            list(stuck_moves, 6)
         ));
     }
     notes
 }
 
-/// Whether a VM of a unit runs only where a copy of its disks is.
-pub(super) fn has_copies(cluster: &Cluster, unit: UnitIndex) -> bool {
+/// Whether the unit has a VM that can run only on hosts with a replica of its disks.
+pub(super) fn has_disk_replicas(cluster: &Cluster, unit: UnitIndex) -> bool {
     let mut vms = cluster.unit(unit).vms.iter();
     vms.any(|vm| cluster.vms[*vm].has_copies)
 }
@@ -329,11 +342,11 @@ pub(super) fn has_copies(cluster: &Cluster, unit: UnitIndex) -> bool {
 /// Names the units that move through a third host, because their destination has no capacity until
 /// others leave. `None` if there are none.
 #[doc(hidden)]
-pub fn by_way_of(cluster: &Cluster, found: &Moves) -> Option<String> {
-    let last_of = |unit| found.steps.iter().rfind(|step| step.unit == unit);
-    let is_stop = |step: &&Move| last_of(step.unit) != Some(*step);
-    let stops = found.steps.iter().filter(is_stop).map(|step| {
-        let end = last_of(step.unit).unwrap_or(step).to;
+pub fn detour_note(cluster: &Cluster, solution: &Moves) -> Option<String> {
+    let last_step = |unit| solution.steps.iter().rfind(|step| step.unit == unit);
+    let is_intermediate = |step: &&Move| last_step(step.unit) != Some(*step);
+    let detours = solution.steps.iter().filter(is_intermediate).map(|step| {
+        let destination = last_step(step.unit).unwrap_or(step).to;
         let go = match cluster.unit(step.unit).vms.len() {
             1 => "goes",
             _ => "go",
@@ -341,28 +354,29 @@ pub fn by_way_of(cluster: &Cluster, found: &Moves) -> Option<String> {
         format!(
             "{} {go} to {} through {}",
             unit_name(cluster, step.unit),
-            cluster.host_label(end),
+            cluster.host_label(destination),
             cluster.host_label(step.to)
         )
     });
-    let stops: Vec<String> = stops.collect();
-    (!stops.is_empty()).then(|| {
+    let detours: Vec<String> = detours.collect();
+    (!detours.is_empty()).then(|| {
         format!(
             "Some destinations have no capacity until other VMs leave, so {}.",
-            list(&stops, 6)
+            list(&detours, 6)
         )
     })
 }
 
-fn rows(cluster: &Cluster, found: &Moves) -> Vec<MoveRow> {
-    let known = |time: Option<Duration>| time.map_or_else(|| "unknown".to_owned(), rounded::time);
-    let row = |(position, one): (usize, &Move)| MoveRow {
+fn rows(cluster: &Cluster, solution: &Moves) -> Vec<MoveRow> {
+    let format_time =
+        |time: Option<Duration>| time.map_or_else(|| "unknown".to_owned(), rounded::time);
+    let row = |(position, step): (usize, &Move)| MoveRow {
         step: count(position as u64 + 1),
-        vm: unit_name(cluster, one.unit),
-        from: cluster.host_label(one.from),
-        to: cluster.host_label(one.to),
-        time: known(one.time.total),
-        downtime: known(one.time.downtime),
+        vm: unit_name(cluster, step.unit),
+        from: cluster.host_label(step.from),
+        to: cluster.host_label(step.to),
+        time: format_time(step.time.total),
+        downtime: format_time(step.time.downtime),
     };
-    found.steps.iter().enumerate().map(row).collect()
+    solution.steps.iter().enumerate().map(row).collect()
 }

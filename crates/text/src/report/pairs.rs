@@ -1,4 +1,6 @@
-//! The failure matrix: the outcome for each host and each pair of hosts.
+//! The failure matrix, which shows the outcome for each host and each pair of hosts.
+//!
+//! Disjoint sets of rows can be computed separately and then merged with [`Matrix::joined`].
 
 use std::ops::Range;
 
@@ -9,17 +11,17 @@ use super::failure::{effect, tone};
 use super::levels::{before_any_failure, sentence};
 use super::words::vms_of;
 use crate::assess::Answers;
-use crate::assess::checks::words::memory_up;
+use crate::assess::checks::words::memory_rounded_up;
 use crate::base::Status;
 use crate::base::sorting::sort_by_key;
 use crate::base::words::vms;
-use crate::chart::FULL;
+use crate::chart::AXIS_LENGTH;
 use crate::chart::drawing::{Drawing, Row, Tone, legend};
 use crate::cluster::{Cluster, Host, HostIndex};
 use crate::settings::Effort;
 use crate::survival::{Cause, Health, PlacementState, failing_set};
 
-/// The most hosts for a matrix, whose cost grows quadratically.
+/// Maximum number of hosts in a matrix, whose cost grows quadratically.
 pub const MAX_HOSTS: u64 = 128;
 
 const TITLE: &str = "Single and double host failures";
@@ -29,29 +31,32 @@ const TITLE: &str = "Single and double host failures";
 pub struct Matrix {
     /// A problem that exists before any failure. If there is one, there are no rows.
     pub already: Option<String>,
-    /// The hosts: name, and number in the plan, the first being 1.
+    /// The name of each host, and its 1-based number in the plan.
     pub hosts: Vec<(String, u32)>,
-    /// The lower triangle, with the diagonal last in each row. Rows that another part computes are empty.
-    pub rows: Vec<Vec<PairLoss>>,
+    /// The lower triangle, with the diagonal last in each row. Rows that were not requested are
+    /// empty.
+    pub rows: Vec<Vec<PairOutcome>>,
     /// Runs of adjacent rows that share a fault domain or site, unless all hosts do.
     pub places: Vec<Range<usize>>,
 }
 
 /// The outcome of one failure scenario.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-pub struct PairLoss {
+pub struct PairOutcome {
     /// Whether everything restarts.
     pub status: Status,
-    /// Memory of the VMs that find no host, in KiB.
+    /// Memory of the VMs that find no host, in KiB. `i64::MAX` if the cluster loses quorum or
+    /// storage.
     pub missing: i64,
-    /// What happens to the VMs.
+    /// The effect on the VMs.
     pub sentence: String,
 }
 
 impl Matrix {
-    /// The matrix of the tested placement, with those of its rows that are asked for, from 0.
-    pub fn of(answers: &Answers, is_asked: &dyn Fn(usize) -> bool) -> Matrix {
-        let (cluster, situation) = (&answers.cluster, answers.situation());
+    /// Computes the matrix for the tested placement. Only rows whose 0-based index satisfies
+    /// `includes_row` are filled.
+    pub fn from_answers(answers: &Answers, includes_row: &dyn Fn(usize) -> bool) -> Matrix {
+        let (cluster, state) = (&answers.cluster, answers.placement_state());
         let mut levels = answers.levels.iter().filter(|level| level.failures > 0);
         if let Some(level) = levels.find(|level| before_any_failure(level).is_some()) {
             return Matrix {
@@ -66,37 +71,39 @@ impl Matrix {
             };
         }
         let hosts: Vec<_> = cluster.hosts_in_service().collect();
-        let rows = hosts.iter().enumerate().map(|(at, host)| {
-            let before = hosts.iter().take(at).map(|other| vec![*other, *host]);
-            let all = before.chain([vec![*host]]).filter(|_| is_asked(at));
-            all.map(|lost| lose(answers, &situation, lost)).collect()
+        let rows = hosts.iter().enumerate().map(|(index, host)| {
+            let pairs = hosts.iter().take(index).map(|other| vec![*other, *host]);
+            let scenarios = pairs.chain([vec![*host]]).filter(|_| includes_row(index));
+            scenarios
+                .map(|failed| evaluate_failure(answers, &state, failed))
+                .collect()
         });
-        let named = |host: &HostIndex| (cluster.host_label(*host), host.0 + 1);
+        let label_and_number = |host: &HostIndex| (cluster.host_label(*host), host.0 + 1);
         Matrix {
             already: None,
-            hosts: hosts.iter().map(named).collect(),
+            hosts: hosts.iter().map(label_and_number).collect(),
             rows: rows.collect(),
-            places: places(cluster, &hosts),
+            places: domain_runs(cluster, &hosts),
         }
     }
 
-    /// Merges the rows of another part.
+    /// Merges a matrix of the same cluster in which other rows were computed.
     #[must_use]
     pub fn joined(mut self, other: Matrix) -> Matrix {
-        for (row, other) in self.rows.iter_mut().zip(other.rows) {
-            row.extend(other);
+        for (row, other_row) in self.rows.iter_mut().zip(other.rows) {
+            row.extend(other_row);
         }
         self
     }
 
     /// The outcome for the hosts of two rows, or for one host if the rows are equal.
-    pub fn loss(&self, one: usize, other: usize) -> Option<&PairLoss> {
-        self.rows.get(one.max(other))?.get(one.min(other))
+    pub fn outcome(&self, row_a: usize, row_b: usize) -> Option<&PairOutcome> {
+        self.rows.get(row_a.max(row_b))?.get(row_a.min(row_b))
     }
 
     /// The names and numbers of the hosts in these rows.
-    pub fn lost(&self, one: usize, other: usize) -> Vec<&(String, u32)> {
-        let mut rows = vec![one.min(other), one.max(other)];
+    pub fn failed_hosts(&self, row_a: usize, row_b: usize) -> Vec<&(String, u32)> {
+        let mut rows = vec![row_a.min(row_b), row_a.max(row_b)];
         rows.dedup();
         rows.into_iter()
             .filter_map(|row| self.hosts.get(row))
@@ -104,24 +111,27 @@ impl Matrix {
     }
 
     /// The row pairs of the worst scenarios that leave VMs unplaced.
-    pub fn worst(&self, most: usize) -> Vec<(usize, usize)> {
-        let rows = (0..self.hosts.len()).flat_map(|high| (0..=high).map(move |low| (low, high)));
-        let missing =
-            |(low, high): &(usize, usize)| self.loss(*low, *high).map_or(0, |loss| loss.missing);
-        let mut worst: Vec<(usize, usize)> = rows.filter(|pair| missing(pair) > 0).collect();
-        sort_by_key(&mut worst, |pair| std::cmp::Reverse(missing(pair)));
-        worst.truncate(most);
+    pub fn worst(&self, max_count: usize) -> Vec<(usize, usize)> {
+        let pairs = (0..self.hosts.len()).flat_map(|high| (0..=high).map(move |low| (low, high)));
+        let unplaced_memory = |(low, high): &(usize, usize)| {
+            self.outcome(*low, *high)
+                .map_or(0, |outcome| outcome.missing)
+        };
+        let mut worst: Vec<(usize, usize)> =
+            pairs.filter(|pair| unplaced_memory(pair) > 0).collect();
+        sort_by_key(&mut worst, |pair| std::cmp::Reverse(unplaced_memory(pair)));
+        worst.truncate(max_count);
         worst
     }
 
     /// The names of the hosts in these rows: `hv10 + hv11`.
-    pub fn names(&self, one: usize, other: usize) -> String {
-        let lost = self.lost(one, other).into_iter();
-        let names: Vec<&str> = lost.map(|(name, _)| name.as_str()).collect();
+    pub fn names(&self, row_a: usize, row_b: usize) -> String {
+        let failed = self.failed_hosts(row_a, row_b).into_iter();
+        let names: Vec<&str> = failed.map(|(name, _)| name.as_str()).collect();
         names.join(" + ")
     }
 
-    /// What the tones of the cells mean.
+    /// The legend for the cell colors.
     pub fn legend() -> Vec<(Tone, String)> {
         legend([
             (Tone::Good, "survived"),
@@ -132,10 +142,10 @@ impl Matrix {
 
     /// A table with a row for each scenario.
     pub fn table(&self) -> Table {
-        let rows = self.rows.iter().enumerate().flat_map(|(high, losses)| {
-            losses.iter().enumerate().map(move |(low, loss)| {
-                let lost = Cell::toned(self.names(low, high), loss.status);
-                vec![lost, Cell::from(loss.sentence.clone())]
+        let rows = self.rows.iter().enumerate().flat_map(|(high, outcomes)| {
+            outcomes.iter().enumerate().map(move |(low, outcome)| {
+                let failed = Cell::with_status(self.names(low, high), outcome.status);
+                vec![failed, Cell::from(outcome.sentence.clone())]
             })
         });
         Table::new(TITLE, ["Failed hosts", "Outcome"], rows)
@@ -144,29 +154,38 @@ impl Matrix {
     /// The chart: a row for each host, and in it a cell for each host, in the same order.
     pub fn drawing(&self) -> Drawing {
         const HEIGHT: f64 = 14.0;
-        let each = FULL / self.hosts.len().max(1) as f64;
-        let row = |(at, (name, _)): (usize, &(String, u32))| {
+        let cell_width = AXIS_LENGTH / self.hosts.len().max(1) as f64;
+        let row = |(index, (name, _)): (usize, &(String, u32))| {
             let mut row = Row::new(name, "", HEIGHT);
-            for other in 0..self.hosts.len() {
-                if let Some(loss) = self.loss(at, other) {
-                    let title = format!("{}: {}", self.names(at, other), loss.sentence);
-                    row.bar(loss.tone(), other as f64 * each, each * 0.9, title);
+            for column in 0..self.hosts.len() {
+                if let Some(outcome) = self.outcome(index, column) {
+                    let title = format!("{}: {}", self.names(index, column), outcome.sentence);
+                    row.bar(
+                        outcome.tone(),
+                        column as f64 * cell_width,
+                        cell_width * 0.9,
+                        title,
+                    );
                 }
             }
             row
         };
-        let usual = "The diagonal shows single failures, and the other cells show pairs. \
+        let default_caption = "The diagonal shows single failures, and the other cells show pairs. \
          Columns are in the same order as rows.";
         Drawing {
             title: TITLE.to_owned(),
-            caption: self.already.as_deref().unwrap_or(usual).to_owned(),
+            caption: self
+                .already
+                .as_deref()
+                .unwrap_or(default_caption)
+                .to_owned(),
             rows: self.hosts.iter().enumerate().map(row).collect(),
             legend: Matrix::legend(),
         }
     }
 }
 
-impl PairLoss {
+impl PairOutcome {
     /// The tone of its cell.
     pub fn tone(&self) -> Tone {
         match self.status {
@@ -177,83 +196,95 @@ impl PairLoss {
     }
 }
 
-fn lose(answers: &Answers, situation: &PlacementState, lost: Vec<HostIndex>) -> PairLoss {
-    let standing = answers.ground.may_fail(&[], &lost);
-    if standing.footing() == Health::Lost {
-        let what = match standing.cause() {
+/// Evaluates one scenario by checking quorum and storage, then capacity, then the platform's
+/// scheduler.
+fn evaluate_failure(
+    answers: &Answers,
+    state: &PlacementState,
+    failed: Vec<HostIndex>,
+) -> PairOutcome {
+    let health = answers.ground.after_failure_of(&[], &failed);
+    if health.overall() == Health::Lost {
+        let component = match health.cause() {
             Some(Cause::Data) => "storage",
             _ => "quorum",
         };
-        return PairLoss {
+        return PairOutcome {
             status: Status::Broken,
             missing: i64::MAX,
-            sentence: format!("the cluster may lose {what} and stop"),
+            sentence: format!("the cluster may lose {component} and stop"),
         };
     }
-    let Some(set) = failing_set(situation, lost.clone(), Effort::INTERACTIVE) else {
-        // Simulating every pair would take too long, so others cover only capacity, quorum and storage.
+    let Some(set) = failing_set(state, failed.clone(), Effort::INTERACTIVE) else {
+        // The VMs fit. Simulating the scheduler for every pair would take too long, so it runs only
+        // for single hosts and for pairs in the restart check's finding.
         let failures = answers.failures();
-        let is_named = failures
+        let is_in_finding = failures
             .restart
             .finding
             .iter()
-            .any(|one| lost.iter().all(|host| one.failed.contains(host)));
-        if (lost.len() == 1 || is_named) && !failures.is_proved_safe(&lost) {
-            let result =
-                failures.evaluate(answers.fail_in(failures.placement, &lost, Effort::INTERACTIVE));
+            .any(|finding| failed.iter().all(|host| finding.failed.contains(host)));
+        if (failed.len() == 1 || is_in_finding) && !failures.is_proved_safe(&failed) {
+            let result = failures.evaluate(answers.fail_in(
+                failures.placement,
+                &failed,
+                Effort::INTERACTIVE,
+            ));
             if let Some(sentence) = effect(&answers.cluster, &result) {
-                let missing = super::failure::left_over_memory(&answers.cluster, &result.expected);
-                return PairLoss {
+                let missing = super::failure::unplaced_memory(&answers.cluster, &result.expected);
+                return PairOutcome {
                     status: tone(&result),
                     missing,
                     sentence,
                 };
             }
         }
-        let (status, sentence) = match standing.footing() {
+        let (status, sentence) = match health.overall() {
             Health::Kept => (Status::Ok, "all VMs fit"),
             _ => (
                 Status::Unknown,
                 "all VMs fit, but quorum or storage is unconfirmed",
             ),
         };
-        return PairLoss {
+        return PairOutcome {
             status,
             missing: 0,
             sentence: sentence.to_owned(),
         };
     };
-    let left = vms_of(&answers.cluster, &set.left_over, false);
+    let unplaced_vms = vms_of(&answers.cluster, &set.left_over, false);
     let (status, certainty) = match set.reason {
         Some(_) => (Status::Broken, "cannot be placed"),
         None => (Status::Unknown, "may not fit (undecided)"),
     };
-    let weight = memory_up(set.left_over_memory);
-    PairLoss {
+    let memory = memory_rounded_up(set.left_over_memory);
+    PairOutcome {
         status,
         missing: set.left_over_memory,
-        sentence: format!("{} ({weight}) {certainty}", vms(left)),
+        sentence: format!("{} ({memory}) {certainty}", vms(unplaced_vms)),
     }
 }
 
-fn places(cluster: &Cluster, hosts: &[HostIndex]) -> Vec<Range<usize>> {
-    let runs = |of: fn(&Host) -> HostIndex| {
-        let place = |host: &HostIndex| of(&cluster.hosts[host.position()]);
+/// The index ranges of adjacent hosts that share a fault domain or site. Runs of one host or of all
+/// hosts are omitted.
+fn domain_runs(cluster: &Cluster, hosts: &[HostIndex]) -> Vec<Range<usize>> {
+    let runs_by = |domain_of: fn(&Host) -> HostIndex| {
+        let domain = |host: &HostIndex| domain_of(&cluster.hosts[host.position()]);
         let mut next = 0;
-        let runs = hosts.chunk_by(|one, other| place(one) == place(other));
+        let runs = hosts.chunk_by(|a, b| domain(a) == domain(b));
         let runs = runs.map(|run| {
             let first = next;
             next += run.len();
             first..next
         });
-        let is_some = |run: &Range<usize>| run.len() > 1 && run.len() < hosts.len();
-        runs.filter(is_some).collect::<Vec<_>>()
+        let is_proper_group = |run: &Range<usize>| run.len() > 1 && run.len() < hosts.len();
+        runs.filter(is_proper_group).collect::<Vec<_>>()
     };
-    let mut places = runs(|host| host.fault_domain);
-    for site in runs(|host| host.site) {
-        if !places.contains(&site) {
-            places.push(site);
+    let mut all_runs = runs_by(|host| host.fault_domain);
+    for site in runs_by(|host| host.site) {
+        if !all_runs.contains(&site) {
+            all_runs.push(site);
         }
     }
-    places
+    all_runs
 }

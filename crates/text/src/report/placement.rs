@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Loss;
-use super::ground::with_caveat;
+use super::FailureModel;
+use super::caveats::with_caveat;
 use super::reason::refutation;
 use crate::assess::checks::{CheckState, SummaryStatus};
 use crate::assess::{Answers, Basis};
@@ -12,40 +12,41 @@ use crate::base::words::{counted, list};
 use crate::cluster::{Cluster, Dimension, HostIndex, Placement, UnitIndex, VmIndex};
 use crate::model::CheckKind;
 use crate::placement::{Answer, joined};
-use crate::report::words::{memory, without_a_host};
+use crate::report::words::{auto_placed_vms, memory};
 use crate::settings::Effort;
-use crate::units::{count, shown};
+use crate::units::{count, excerpt};
 
 /// The proposed placement in sentences.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlacementText {
     /// Whether there is a placement.
     pub status: Status,
-    /// What it survives, or why there is none.
+    /// The failures that the placement tolerates, or the reason why none exists.
     pub sentence: String,
     /// The hosts that stay empty as spares.
     pub spares: Option<String>,
-    /// The moves from the current placement. `None`: the plan has no current placement.
+    /// The moves from the current placement. `None` if there is no current or no proposed
+    /// placement.
     pub moves: Option<String>,
 }
 
-/// One VM of a placement, in words.
+/// One VM's row in the placement table.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PlacementRow {
     /// The VM.
     pub vm: String,
-    /// Where it runs now; empty: unknown.
+    /// The current host, or empty if it is unknown.
     pub host_now: String,
     /// The host on which the VM should run.
     pub host_planned: String,
-    /// Where it restarts when that host fails; empty: nowhere.
+    /// The host on which the VM restarts if its planned host fails, or empty if there is none.
     pub restarts_on: String,
 }
 
 /// A VM that has to move.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Move {
-    /// Which VM.
+    /// The VM to move.
     pub vm: VmIndex,
     /// The host on which the VM runs now.
     pub from: HostIndex,
@@ -53,22 +54,25 @@ pub struct Move {
     pub to: HostIndex,
 }
 
-/// What a placement must do to meet the target: `tolerates 1 host failure`.
+/// The target as a verb phrase, such as `tolerates 1 host failure`.
 pub(super) fn goal(cluster: &Cluster, failures: u32) -> String {
     match failures {
         0 => "fits all VMs".to_owned(),
-        more => format!("tolerates {}", Loss::of(cluster).events(more)),
+        failures => format!(
+            "tolerates {}",
+            FailureModel::from_cluster(cluster).events(failures)
+        ),
     }
 }
 
 /// Describes the proposed placement.
 pub fn placement(answers: &Answers) -> PlacementText {
     let cluster = &answers.cluster;
-    let wanted = cluster.failures;
-    let goal = if wanted > 0 && !cluster.must_restart_any() {
+    let target = cluster.failures;
+    let goal = if target > 0 && !cluster.must_restart_any() {
         "fits all VMs, none of which needs to restart after a failure".to_owned()
     } else {
-        goal(cluster, wanted)
+        goal(cluster, target)
     };
     match &answers.planned {
         Answer::Placed(planned) => {
@@ -77,23 +81,23 @@ pub fn placement(answers: &Answers) -> PlacementText {
                 .iter()
                 .map(|host| cluster.host_label(*host))
                 .collect();
-            let spares = (!names.is_empty()).then(|| spares(planned.by_theorem, &names));
-            let joined = joins(cluster, &planned.placement);
-            let sentence = with_caveat(format!("The proposed placement {goal}."), cluster, wanted);
+            let spares = (!names.is_empty()).then(|| spares_sentence(planned.by_theorem, &names));
+            let shared_domain_note = reduced_spread_note(cluster, &planned.placement);
+            let sentence = with_caveat(format!("The proposed placement {goal}."), cluster, target);
             PlacementText {
-                status: status(answers, &planned.placement, joined.is_some()),
+                status: status(answers, &planned.placement, shared_domain_note.is_some()),
                 sentence: [sentence]
                     .into_iter()
-                    .chain(joined)
+                    .chain(shared_domain_note)
                     .collect::<Vec<_>>()
                     .join(" "),
                 spares,
                 moves: moves_sentence(answers),
             }
         }
-        Answer::Impossible(why) => PlacementText {
+        Answer::Impossible(proof) => PlacementText {
             status: Status::Broken,
-            sentence: refutation(cluster, why, wanted),
+            sentence: refutation(cluster, proof, target),
             spares: None,
             moves: None,
         },
@@ -107,29 +111,30 @@ pub fn placement(answers: &Answers) -> PlacementText {
 }
 
 /// The status of the proposed placement. Checks that no placement can change apply to it as they do to the verdict.
-fn status(answers: &Answers, planned: &Placement, joins_groups: bool) -> Status {
+fn status(answers: &Answers, planned: &Placement, reduces_spread: bool) -> Status {
     let summary = answers.summary();
     if *planned == answers.placement && summary.status != SummaryStatus::NotApplicable {
         return summary.status.tone();
     }
-    let by_placement = [CheckKind::Capacity, CheckKind::Restart, CheckKind::Rules];
+    let placement_checks = [CheckKind::Capacity, CheckKind::Restart, CheckKind::Rules];
     let concern = summary
         .concerns()
-        .find(|check| !by_placement.contains(&check.kind));
+        .find(|check| !placement_checks.contains(&check.kind));
     match concern.map(|check| check.state) {
         Some(CheckState::Fail) => Status::Broken,
         Some(_) => Status::Unknown,
-        None if joins_groups => Status::Tight,
+        None if reduces_spread => Status::Tight,
         None => Status::Ok,
     }
 }
 
-/// The groups whose members a placement moves into fewer fault domains; `None`: there is none.
-pub(super) fn joins(cluster: &Cluster, placement: &Placement) -> Option<String> {
+/// Names the anti-affinity groups whose members a placement moves into fewer fault domains. `None`
+/// if there are none.
+pub(super) fn reduced_spread_note(cluster: &Cluster, placement: &Placement) -> Option<String> {
     let groups = joined(cluster, placement);
     let names = groups
         .iter()
-        .map(|group| shown(&cluster.exclusion_groups[*group as usize].name));
+        .map(|group| excerpt(&cluster.exclusion_groups[*group as usize].name));
     let names: Vec<String> = names.collect();
     (!names.is_empty()).then(|| {
         format!(
@@ -140,29 +145,32 @@ pub(super) fn joins(cluster: &Cluster, placement: &Placement) -> Option<String> 
     })
 }
 
-/// Names the spare hosts and explains why they are enough.
-fn spares(by_theorem: bool, names: &[String]) -> String {
-    let all = list(names, 6);
+/// Names the spare hosts and explains why they are enough. `by_theorem` means that their size
+/// proves it, without testing each failure.
+fn spares_sentence(by_theorem: bool, names: &[String]) -> String {
+    let name_list = list(names, 6);
     match (by_theorem, names) {
-        (true, [one]) => format!(
-            "Keep {one} empty as a spare. It is large enough for all VMs of any \
+        (true, [name]) => format!(
+            "Keep {name} empty as a spare. It is large enough for all VMs of any \
              other host."
         ),
         (true, _) => format!(
-            "Keep {all} empty as spares. Each is large enough for all VMs of a \
+            "Keep {name_list} empty as spares. Each is large enough for all VMs of a \
              failed host."
         ),
-        (false, _) => format!("It keeps {all} empty, and was tested against every failure."),
+        (false, _) => format!("It keeps {name_list} empty, and was tested against every failure."),
     }
 }
 
-/// Whether some VM has to move so that the failures to tolerate are survived.
-fn is_needed(answers: &Answers) -> bool {
-    let is_legal = answers.situation().is_legal() && answers.cluster.apart.is_empty();
+/// Whether the current placement is incomplete, violates a rule or misses the target.
+fn needs_moves(answers: &Answers) -> bool {
+    let is_legal = answers.placement_state().is_legal() && answers.cluster.apart.is_empty();
     let survives = answers.tolerated() >= Some(answers.cluster.failures);
     !(is_legal && survives && answers.basis == Basis::Given)
 }
 
+/// States how many VMs the proposal moves, and whether that is necessary. `None` if the plan has no
+/// current placement.
 fn moves_sentence(answers: &Answers) -> Option<String> {
     if answers.basis == Basis::Planned {
         return None;
@@ -171,32 +179,33 @@ fn moves_sentence(answers: &Answers) -> Option<String> {
     if moves.is_empty() {
         return Some("Every VM with a known host stays where it runs.".to_owned());
     }
-    let weight = moves
+    let moved_kib = moves
         .iter()
-        .map(|one| answers.cluster.vms[one.vm].claim.demand[Dimension::Memory])
+        .map(|step| answers.cluster.vms[step.vm].claim.demand[Dimension::Memory])
         .fold(0, i64::saturating_add);
-    let number = moves.len() as u64;
-    let which = format!(
+    let move_count = moves.len() as u64;
+    let share = format!(
         "{} of {}",
-        count(number),
+        count(move_count),
         counted(answers.cluster.vms.len() as u64, "VM", "VMs"),
     );
-    let keeps_spares = matches!(&answers.planned, Answer::Placed(one) if !one.spares.is_empty());
-    Some(if is_needed(answers) {
+    let keeps_spares =
+        matches!(&answers.planned, Answer::Placed(planned) if !planned.spares.is_empty());
+    Some(if needs_moves(answers) {
         format!(
-            "It moves {which} ({}). Fewer moves may be enough.",
-            memory(weight)
+            "It moves {share} ({}). Fewer moves may be enough.",
+            memory(moved_kib)
         )
     } else {
         format!(
             "No moves are needed, because the current placement tolerates the same \
-             failures. The proposed one {} and would move {which} ({}).",
+             failures. The proposed one {} and would move {share} ({}).",
             if keeps_spares {
                 "keeps a whole host free"
             } else {
                 "is better balanced"
             },
-            memory(weight)
+            memory(moved_kib)
         )
     })
 }
@@ -211,15 +220,20 @@ pub fn moves(answers: &Answers) -> Vec<Move> {
 
 /// The VMs that have to move from where they run now to a placement.
 pub(super) fn moves_to(cluster: &Cluster, placement: &Placement) -> Vec<Move> {
-    let of_vm = |(position, vm): (usize, &crate::cluster::Vm)| {
-        let (from, to) = (vm.now()?, placement.host_of(vm.unit?)?);
+    let move_for = |(position, vm): (usize, &crate::cluster::Vm)| {
+        let (from, to) = (vm.current_host()?, placement.host_of(vm.unit?)?);
         (from != to).then_some(Move {
             vm: VmIndex(position as u32),
             from,
             to,
         })
     };
-    cluster.vms.iter().enumerate().filter_map(of_vm).collect()
+    cluster
+        .vms
+        .iter()
+        .enumerate()
+        .filter_map(move_for)
+        .collect()
 }
 
 /// The proposed placement as a table, every VM with the host that it restarts on.
@@ -236,12 +250,13 @@ pub fn table(answers: &Answers, placement: &Placement, effort: Effort) -> Vec<Pl
             restarts[vm] = Some(target);
         }
     }
-    let name = |host: Option<HostIndex>| host.map_or_else(String::new, |h| cluster.host_label(h));
+    let name =
+        |host: Option<HostIndex>| host.map_or_else(String::new, |host| cluster.host_label(host));
     let row = |(position, vm): (usize, &crate::cluster::Vm)| {
         let unit: UnitIndex = vm.unit?;
         Some(PlacementRow {
             vm: cluster.vm_name(VmIndex(position as u32)),
-            host_now: name(vm.now()),
+            host_now: name(vm.current_host()),
             host_planned: name(placement.host_of(unit)),
             restarts_on: name(restarts[position]),
         })
@@ -258,8 +273,8 @@ pub fn basis(cluster: &Cluster, basis: Basis) -> String {
                 .to_owned()
         }
         Basis::Given => "Based on the current placement.".to_owned(),
-        Basis::Completed(number) => {
-            let placed = without_a_host(cluster, number);
+        Basis::Completed(placed_count) => {
+            let placed = auto_placed_vms(cluster, placed_count);
             format!("Based on the current placement. Headroom placed {placed}.")
         }
         Basis::Planned => {

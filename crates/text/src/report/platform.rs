@@ -9,10 +9,10 @@ use crate::model::{Platform, PlatformId, StorageKind};
 use crate::settings::choices::Choice;
 use crate::units::{Memory, count, duration};
 
-/// A fact in words.
+/// A platform limit or default, formatted for display.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FactText {
-    /// What the fact is about.
+    /// The label, such as "Hosts per cluster".
     pub subject: &'static str,
     /// The value.
     pub value: String,
@@ -37,20 +37,20 @@ pub fn differences(from: PlatformId, to: PlatformId) -> Vec<String> {
     differing(from, to)
         .into_iter()
         .map(|(before, after)| {
-            let verified = if before.verified && after.verified {
+            let caveat = if before.verified && after.verified {
                 ""
             } else {
                 " (not verified)"
             };
             format!(
-                "{}: {} instead of {}{verified}.",
+                "{}: {} instead of {}{caveat}.",
                 after.subject, after.value, before.value
             )
         })
         .collect()
 }
 
-/// The facts of both platforms that differ.
+/// The facts whose values differ, as `(from, to)` pairs.
 pub fn differing(from: PlatformId, to: PlatformId) -> Vec<(FactText, FactText)> {
     let pairs = facts(from).into_iter().zip(facts(to));
     pairs
@@ -58,7 +58,11 @@ pub fn differing(from: PlatformId, to: PlatformId) -> Vec<(FactText, FactText)> 
         .collect()
 }
 
-fn text<T: Copy>(subject: &'static str, fact: Fact<T>, show: impl Fn(T) -> String) -> FactText {
+fn fact_text<T: Copy>(
+    subject: &'static str,
+    fact: Fact<T>,
+    show: impl Fn(T) -> String,
+) -> FactText {
     FactText {
         subject,
         value: show(fact.value),
@@ -69,46 +73,57 @@ fn text<T: Copy>(subject: &'static str, fact: Fact<T>, show: impl Fn(T) -> Strin
 
 fn limits(platform: PlatformId) -> Vec<FactText> {
     let (facts, sizes) = (platform.facts(), platform.sizes());
-    let number = |most: Option<u32>| most.map_or_else(not_known, |most| count(most.into()));
-    let amount = |most: Option<Memory>| most.map_or_else(not_known, |most| most.to_string());
+    let number = |limit: Option<u32>| limit.map_or_else(unknown, |limit| count(limit.into()));
+    let amount = |limit: Option<Memory>| limit.map_or_else(unknown, |limit| limit.to_string());
     vec![
-        text("Hosts per cluster", facts.hosts_per_cluster, number),
-        text("VMs per host", facts.vms_per_host, number),
-        text("VMs per cluster", facts.vms_per_cluster, number),
-        text(
+        fact_text("Hosts per cluster", facts.hosts_per_cluster, number),
+        fact_text("VMs per host", facts.vms_per_host, number),
+        fact_text("VMs per cluster", facts.vms_per_cluster, number),
+        fact_text(
             "Logical processors per host",
             sizes.logical_processors,
             number,
         ),
-        text("Memory per host", sizes.host_memory, amount),
-        text("Running vCPUs per host", sizes.running_vcpus, running),
-        text("vCPUs per VM", sizes.vcpus_per_vm, number),
-        text(
+        fact_text("Memory per host", sizes.host_memory, amount),
+        fact_text(
+            "Running vCPUs per host",
+            sizes.running_vcpus,
+            running_vcpu_limit,
+        ),
+        fact_text("vCPUs per VM", sizes.vcpus_per_vm, number),
+        fact_text(
             "VM with more vCPUs than its host has threads",
             facts.vcpus_need_processors,
-            |need| if need { "does not start" } else { "starts" }.to_owned(),
+            |needs_threads| {
+                if needs_threads {
+                    "does not start"
+                } else {
+                    "starts"
+                }
+                .to_owned()
+            },
         ),
-        text("Memory per VM", sizes.memory_per_vm, amount),
-        text("Drive letters", facts.drive_letters, |letters| {
+        fact_text("Memory per VM", sizes.memory_per_vm, amount),
+        fact_text("Drive letters", facts.drive_letters, |letters| {
             letters.map_or_else(|| "none".to_owned(), |letters| count(letters.into()))
         }),
     ]
 }
 
-fn running(most: Option<RunningVcpus>) -> String {
-    match most {
-        None => not_known(),
+fn running_vcpu_limit(limit: Option<RunningVcpus>) -> String {
+    match limit {
+        None => unknown(),
         Some(RunningVcpus {
-            most,
+            most: per_host,
             each_processor: None,
-        }) => count(most.into()),
+        }) => count(per_host.into()),
         Some(RunningVcpus {
-            most,
-            each_processor: Some(each),
+            most: per_host,
+            each_processor: Some(per_processor),
         }) => format!(
             "{}, and {} per logical processor",
-            count(most.into()),
-            count(each.into())
+            count(per_host.into()),
+            count(per_processor.into())
         ),
     }
 }
@@ -116,32 +131,32 @@ fn running(most: Option<RunningVcpus>) -> String {
 fn memory(platform: PlatformId) -> Vec<FactText> {
     let facts = platform.facts();
     vec![
-        text("Host reserve", facts.host_reserve, |formula| {
+        fact_text("Host reserve", facts.host_reserve, |formula| {
             match facts.max_host_reserve {
                 Some(max) => format!("{}, at most {max}", reserve(formula)),
                 None => reserve(formula),
             }
         }),
-        text("Default storage", implied_storage(facts), |kind| {
+        fact_text("Default storage", implied_storage(facts), |kind| {
             kind.map_or("not specified", |kind| kind.word().label)
                 .to_owned()
         }),
-        text("Overhead per VM", facts.vm_overhead, overhead),
-        text("Memory kept free per host", facts.least_free, |least| {
-            least.to_string()
+        fact_text("Overhead per VM", facts.vm_overhead, overhead),
+        fact_text("Memory kept free per host", facts.least_free, |min_free| {
+            min_free.to_string()
         }),
     ]
 }
 
 fn implied_storage(facts: &Platform) -> Fact<Option<StorageKind>> {
-    let unspecified = Fact::read(None, "the platform supports several kinds of storage");
+    let unspecified = Fact::verified(None, "the platform supports several kinds of storage");
     let implied = facts.implied_storage;
     implied.map_or(unspecified, |kind| kind.with(Some(kind.value)))
 }
 
 fn reserve(reserve: HostReserve) -> String {
     match reserve {
-        HostReserve::None => not_known(),
+        HostReserve::None => unknown(),
         HostReserve::Fixed(amount) => amount.to_string(),
         HostReserve::BasePlusEachGib { base, each_gib } => {
             format!("{base} plus {each_gib} per GiB installed")
@@ -154,7 +169,7 @@ fn reserve(reserve: HostReserve) -> String {
 
 fn overhead(formula: OverheadFormula) -> String {
     match formula {
-        OverheadFormula::None => not_known(),
+        OverheadFormula::None => unknown(),
         OverheadFormula::FirstGibAndEachFurther { first, further } => {
             format!("{first} for the first GiB, {further} per additional GiB")
         }
@@ -166,13 +181,13 @@ fn overhead(formula: OverheadFormula) -> String {
 fn failover(platform: PlatformId) -> Vec<FactText> {
     let (facts, details) = (platform.facts(), platform.details());
     vec![
-        text(
+        fact_text(
             "Failure detection time",
             platform.failover().detection(),
             duration,
         ),
-        text("Quorum", facts.quorum, |rule| rule.word().phrase.to_owned()),
-        text(
+        fact_text("Quorum", facts.quorum, |rule| rule.word().phrase.to_owned()),
+        fact_text(
             "Votes of hosts in maintenance",
             facts.only_hosts_in_service_vote,
             |only_in_service| {
@@ -184,20 +199,20 @@ fn failover(platform: PlatformId) -> Vec<FactText> {
                 .to_owned()
             },
         ),
-        text("Default witness", facts.witness, |witness| {
+        fact_text("Default witness", facts.witness, |witness| {
             witness.word().phrase.to_owned()
         }),
-        text(
+        fact_text(
             "Anti-affinity rules",
             facts.anti_affinity_is_hard,
             |is_hard| if is_hard { "hard" } else { "soft" }.to_owned(),
         ),
-        text(
+        fact_text(
             "Restart priorities",
             details.restart_priorities,
             str::to_owned,
         ),
-        text(
+        fact_text(
             "VMs counted by admission control",
             details.counted_vms,
             str::to_owned,
@@ -210,29 +225,29 @@ fn migration(platform: PlatformId) -> Vec<FactText> {
     let cap = facts.bandwidth_cap.map(|cap| cap.with(Some(cap.value)));
     let cap = cap.unwrap_or(Fact::unverified(None, "no default limit found"));
     vec![
-        text(
+        fact_text(
             "Migration methods",
             details.migration_methods,
             str::to_owned,
         ),
-        text("Live migration", facts.live_migration, |has| {
-            if has { "yes" } else { "no" }.to_owned()
+        fact_text("Live migration", facts.live_migration, |is_supported| {
+            if is_supported { "yes" } else { "no" }.to_owned()
         }),
-        text("Live migration switchover", facts.stop_rule, stop_rule),
-        text(
+        fact_text("Live migration switchover", facts.stop_rule, stop_rule),
+        fact_text(
             "Concurrent migrations per host",
             facts.concurrent_migrations,
             |number| count(number.into()),
         ),
-        text(
+        fact_text(
             "Bandwidth share for migrations",
             facts.migration_share,
             |share| share.to_string(),
         ),
-        text("Bandwidth cap per migration", cap, |cap| {
+        fact_text("Bandwidth cap per migration", cap, |cap| {
             cap.map_or_else(|| "none".to_owned(), |cap| cap.to_string())
         }),
-        text("Saved state", facts.saved_state, |saved| {
+        fact_text("Saved state", facts.saved_state, |saved| {
             match saved {
                 SavedState::Assigned => "all assigned memory",
                 SavedState::InUse => "memory in use",
@@ -242,6 +257,7 @@ fn migration(platform: PlatformId) -> Vec<FactText> {
     ]
 }
 
+/// Describes when a live migration stops copying and switches over to the destination.
 fn stop_rule(rule: StopRule) -> String {
     let conditions = [
         rule.remaining_fits
@@ -262,7 +278,7 @@ fn stop_rule(rule: StopRule) -> String {
     format!("{}{throttling}", present.join(", or "))
 }
 
-fn not_known() -> String {
+fn unknown() -> String {
     "unknown".to_owned()
 }
 
@@ -271,18 +287,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_platform_has_the_same_subjects_each_once() {
+    fn all_platforms_have_the_same_unique_subjects() {
         let subjects = |id| -> Vec<&str> { facts(id).iter().map(|fact| fact.subject).collect() };
         let mut first = subjects(PlatformId::HyperV2008);
         assert!(PlatformId::all().all(|id| subjects(id) == first));
-        let number = first.len();
+        let subject_count = first.len();
         first.sort_unstable();
         first.dedup();
-        assert_eq!(first.len(), number);
+        assert_eq!(first.len(), subject_count);
     }
 
     #[test]
-    fn a_newer_windows_changes_what_its_limits_say() {
+    fn lists_changed_limits_between_windows_versions() {
         let changed = differences(PlatformId::HyperV2008R2, PlatformId::HyperV2012);
         assert!(changed.contains(&"Hosts per cluster: 64 instead of 16.".to_owned()));
         assert!(changed.contains(&"vCPUs per VM: 64 instead of 4.".to_owned()));

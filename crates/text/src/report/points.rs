@@ -1,12 +1,15 @@
-//! Tables for a proof by points, which weights VMs by size and bounds the weight that fits on each host.
+//! Renders a proof by points as tables.
+//!
+//! Such a proof assigns each VM a weight (its *points*) according to its size, and bounds the
+//! points that fit on each host. The VMs cannot fit if their total exceeds the sum of these bounds.
 
 use super::blocks::{Block, Table};
-use super::reason::whole;
+use super::reason::format_points;
 use crate::base::words::{counted, list};
 use crate::cluster::{Cluster, Dimension};
 use crate::packing::Need;
 use crate::packing::bounds::Reason;
-use crate::packing::prices::{Ground, PriceProof};
+use crate::packing::prices::{BoundReason, PriceProof};
 use crate::placement::Refutation;
 use crate::report::words::exact_memory;
 use crate::units::{Memory, count};
@@ -24,42 +27,45 @@ pub struct PointTable {
     pub ground: String,
 }
 
-/// The most rows of a table of points within a larger report.
-pub const FEW_ROWS: usize = 20;
+/// Maximum number of rows in a table of points within a larger report.
+pub const MAX_PROOF_ROWS: usize = 20;
 
-/// The proof that VMs cannot restart, as tables of at most `most_rows` rows. Empty for other kinds of proof.
-pub fn restart_proof(cluster: &Cluster, reason: &Reason, most_rows: usize) -> Vec<Block> {
-    tables(cluster, reason, Need::Restart, most_rows)
+/// The proof that VMs cannot restart, as tables of at most `max_rows` rows. Empty unless it is a
+/// proof by points.
+pub fn restart_proof(cluster: &Cluster, reason: &Reason, max_rows: usize) -> Vec<Block> {
+    proof_blocks(cluster, reason, Need::Restart, max_rows)
 }
 
-/// The same for the proof that no placement survives a failure.
-pub fn refutation_proof(cluster: &Cluster, why: &Refutation, most_rows: usize) -> Vec<Block> {
-    tables(cluster, &why.reason, why.need(), most_rows)
+/// Like [`restart_proof`], for the proof that no placement survives a failure.
+pub fn refutation_proof(cluster: &Cluster, refutation: &Refutation, max_rows: usize) -> Vec<Block> {
+    proof_blocks(cluster, &refutation.reason, refutation.need(), max_rows)
 }
 
-fn tables(cluster: &Cluster, reason: &Reason, need: Need, most_rows: usize) -> Vec<Block> {
+fn proof_blocks(cluster: &Cluster, reason: &Reason, need: Need, max_rows: usize) -> Vec<Block> {
     let Some(points) = point_table(cluster, reason, need) else {
         return Vec::new();
     };
-    let of_vms = ["Memory", "vCPUs", "Count", "Points each", "Total points"];
-    let of_hosts = ["Hosts", "Count", "Points each", "Total points"];
-    let more = |all: usize, one: &str, many: &str| {
-        let rest = all.checked_sub(most_rows).filter(|rest| *rest > 0)?;
-        let rest = counted(rest as u64, one, many);
-        Some(Block::Note(format!("And {rest}.")))
+    let vm_headers = ["Memory", "vCPUs", "Count", "Points each", "Total points"];
+    let host_headers = ["Hosts", "Count", "Points each", "Total points"];
+    let truncation_note = |row_count: usize, singular: &str, plural: &str| {
+        let omitted = row_count
+            .checked_sub(max_rows)
+            .filter(|omitted| *omitted > 0)?;
+        let omitted = counted(omitted as u64, singular, plural);
+        Some(Block::Note(format!("And {omitted}.")))
     };
-    let more_vms = more(points.vms.len(), "more size", "more sizes");
-    let more_hosts = more(points.hosts.len(), "more host type", "more host types");
-    let vms = points.vms.into_iter().take(most_rows).map(Vec::from);
-    let hosts = points.hosts.into_iter().take(most_rows).map(Vec::from);
-    let most = "Maximum points per host";
+    let more_vms = truncation_note(points.vms.len(), "more size", "more sizes");
+    let more_hosts = truncation_note(points.hosts.len(), "more host type", "more host types");
+    let vms = points.vms.into_iter().take(max_rows).map(Vec::from);
+    let hosts = points.hosts.into_iter().take(max_rows).map(Vec::from);
+    let host_caption = "Maximum points per host";
     let mut blocks = vec![Block::Table(Table::new(
         "Points per VM, weighted by size",
-        of_vms,
+        vm_headers,
         vms,
     ))];
     blocks.extend(more_vms);
-    blocks.push(Block::Table(Table::new(most, of_hosts, hosts)));
+    blocks.push(Block::Table(Table::new(host_caption, host_headers, hosts)));
     blocks.extend(more_hosts);
     blocks.push(Block::Note(format!("{} {}", points.totals, points.ground)));
     vec![Block::details("Proof", blocks)]
@@ -75,13 +81,13 @@ pub fn point_table(cluster: &Cluster, reason: &Reason, need: Need) -> Option<Poi
 
 fn table(cluster: &Cluster, proof: &PriceProof, need: Need) -> PointTable {
     let vms = proof.kinds.iter().map(|priced| {
-        let demand = &need.of(cluster.kind(priced.kind)).demand;
+        let demand = &need.claim(cluster.kind(priced.kind)).demand;
         [
             exact_memory(Memory::from_kib(demand[Dimension::Memory].max(0) as u64)),
             Dimension::Vcpus.show(demand[Dimension::Vcpus]),
             count(priced.count.into()),
-            whole(priced.points),
-            whole(priced.points * i128::from(priced.count)),
+            format_points(priced.points),
+            format_points(priced.points * i128::from(priced.count)),
         ]
     });
     let hosts = proof.classes.iter().map(|class| {
@@ -89,23 +95,23 @@ fn table(cluster: &Cluster, proof: &PriceProof, need: Need) -> PointTable {
         [
             list(names, 3),
             count(class.hosts.len() as u64),
-            whole(class.most),
-            whole(class.most * class.hosts.len() as i128),
+            format_points(class.most),
+            format_points(class.most * class.hosts.len() as i128),
         ]
     });
-    let searched = proof
+    let used_search = proof
         .classes
         .iter()
-        .any(|class| class.ground == Ground::Search);
+        .any(|class| class.ground == BoundReason::Search);
     PointTable {
         vms: vms.collect(),
         hosts: hosts.collect(),
         totals: format!(
             "The VMs total {} points, but at most {} fit on the hosts.",
-            whole(proof.needed),
-            whole(proof.possible)
+            format_points(proof.needed),
+            format_points(proof.possible)
         ),
-        ground: if searched {
+        ground: if used_search {
             "An exhaustive search found each host's maximum."
         } else {
             "A VM's points are the sum of its shares of a host's capacity, so no \

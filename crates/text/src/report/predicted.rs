@@ -1,9 +1,9 @@
-//! Sentences and tables for what the platform's scheduler is predicted to do.
+//! Sentences and tables for the predicted behavior of the platform's scheduler.
 
 use serde::{Deserialize, Serialize};
 
 use super::blocks::Table;
-use crate::assess::checks::{what_goes_wrong, what_is_short};
+use crate::assess::checks::{describe_effect, describe_shortfall};
 use crate::assess::{Answers, RestartHeadroom, RestartLimit};
 use crate::base::Status;
 use crate::base::words::{counted, list, verb};
@@ -15,7 +15,7 @@ use crate::settings::choices::Choice;
 pub const BY_RESERVATION: &str =
     "vSphere HA admits a VM by its reservation, so a host can exceed its usable memory.";
 
-/// A prediction in words.
+/// A prediction, formatted for display.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PredictedText {
     /// Whether every VM restarts.
@@ -24,7 +24,7 @@ pub struct PredictedText {
     pub sentence: String,
 }
 
-/// What the scheduler does after one failure. `None`: it has nothing to restart.
+/// Describes the scheduler's response to one failure. `None` if no VM is affected.
 pub fn predicted(answers: &Answers, prediction: &Prediction) -> Option<PredictedText> {
     if prediction.restarts.is_empty()
         && prediction.displaced.is_empty()
@@ -35,12 +35,15 @@ pub fn predicted(answers: &Answers, prediction: &Prediction) -> Option<Predicted
     let (cluster, effective) = (&answers.cluster, answers.simulator.effective);
     let subject = match prediction.kind {
         PredictionKind::Simulated => {
-            let default = if effective.is_stated {
+            let assumed_suffix = if effective.is_stated {
                 ""
             } else {
                 " (assumed)"
             };
-            format!("Predicted: {}{default}", effective.scheduler.word().phrase)
+            format!(
+                "Predicted: {}{assumed_suffix}",
+                effective.scheduler.word().phrase
+            )
         }
         PredictionKind::StrandingOrder => {
             "The platform's restart order is not known. The worst order".to_owned()
@@ -50,17 +53,20 @@ pub fn predicted(answers: &Answers, prediction: &Prediction) -> Option<Predicted
     let is_certain = effective.is_stated && prediction.kind == PredictionKind::Simulated;
     let (status, mut sentence) = if prediction.succeeds() {
         let all_start = prediction.restarts.iter().all(|(_, host)| host.is_some());
-        let which = if all_start { "" } else { " that must restart" };
-        (Status::Ok, format!("{subject} restarts every VM{which}."))
+        let qualifier = if all_start { "" } else { " that must restart" };
+        (
+            Status::Ok,
+            format!("{subject} restarts every VM{qualifier}."),
+        )
     } else {
-        let what = what_goes_wrong(cluster, prediction, &|stem| verb(1, stem));
+        let problem = describe_effect(cluster, prediction, &|stem| verb(1, stem));
         let status = if is_certain {
             Status::Broken
         } else {
             Status::Unknown
         };
-        let why = what_is_short(cluster, prediction);
-        (status, format!("{subject} {what}. {why}"))
+        let shortage = describe_shortfall(cluster, prediction);
+        (status, format!("{subject} {problem}. {shortage}"))
     };
     let moved = prediction.displaced.iter().filter(|(_, to)| to.is_some());
     let moved = moved.count() as u64;
@@ -90,7 +96,7 @@ pub fn lines(cluster: &Cluster, prediction: &Prediction) -> Vec<String> {
     rows(cluster, prediction, "on ").map(line).collect()
 }
 
-/// The same as a table.
+/// The content of [`lines`] as a table.
 pub fn table(cluster: &Cluster, prediction: &Prediction) -> Table {
     let caption = match prediction.kind {
         PredictionKind::Simulated => "Predicted restarts",
@@ -101,29 +107,33 @@ pub fn table(cluster: &Cluster, prediction: &Prediction) -> Table {
     Table::new(caption, ["VM", "Restarts on"], rows)
 }
 
+/// The name and outcome of each affected VM. `restart_prefix` precedes the name of the host on
+/// which a VM restarts.
 fn rows<'a>(
     cluster: &'a Cluster,
     prediction: &'a Prediction,
-    before_host: &'a str,
+    restart_prefix: &'a str,
 ) -> impl Iterator<Item = [String; 2]> + 'a {
-    let row = move |(vm, host): &(VmIndex, Option<HostIndex>), up: &str, down: &str| {
-        let started = host.map(|host| format!("{up}{}", cluster.host_label(host)));
-        [
-            cluster.vm_name(*vm),
-            started.unwrap_or_else(|| down.to_owned()),
-        ]
-    };
+    let row =
+        move |(vm, host): &(VmIndex, Option<HostIndex>), host_prefix: &str, no_host_text: &str| {
+            let started = host.map(|host| format!("{host_prefix}{}", cluster.host_label(host)));
+            [
+                cluster.vm_name(*vm),
+                started.unwrap_or_else(|| no_host_text.to_owned()),
+            ]
+        };
     let (restarts, displaced) = (prediction.restarts.iter(), prediction.displaced.iter());
-    let restarts = restarts.map(move |one| row(one, before_host, "stays down"));
+    let restarts = restarts.map(move |entry| row(entry, restart_prefix, "stays down"));
     let rebooted = prediction
         .rebooted_in_place()
-        .map(move |one| row(&one, "reboots on ", ""));
+        .map(move |entry| row(&entry, "reboots on ", ""));
     restarts
-        .chain(displaced.map(move |one| row(one, "moves to ", "is stopped")))
+        .chain(displaced.map(move |entry| row(entry, "moves to ", "is stopped")))
         .chain(rebooted)
 }
 
-/// The headroom that keeps the checks passing. `None`: no VM fits, or all of them do.
+/// States how many more VMs fit while the restart and CPU checks still pass. `None` if no VM fits
+/// anyway, or if these checks do not reduce the headroom.
 pub fn headroom(answers: &Answers, headroom: RestartHeadroom) -> Option<String> {
     let limit = headroom.limit?;
     if answers.restart.state != RestartState::Pass {
@@ -133,13 +143,13 @@ pub fn headroom(answers: &Answers, headroom: RestartHeadroom) -> Option<String> 
                 .to_owned(),
         );
     }
-    let number = u64::from(headroom.vms);
-    let vms = match number {
+    let vm_count = u64::from(headroom.vms);
+    let vms = match vm_count {
         0 => "No more VMs fit".to_owned(),
         _ => format!(
             "{} {}",
-            counted(number, "more VM", "more VMs"),
-            verb(number, "fit")
+            counted(vm_count, "more VM", "more VMs"),
+            verb(vm_count, "fit")
         ),
     };
     Some(match limit {

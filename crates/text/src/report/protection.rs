@@ -6,20 +6,20 @@
 use std::time::Duration;
 
 use super::blocks::{Block, Cell, Row, Table};
-use super::ground::third_place;
+use super::caveats::location_requirement;
 use super::migration::{time_cell, with_range};
-use super::money::{cell, currency, losses_left_out, rounded};
-use crate::advice::worth::{Amount, plays_all, protection};
+use super::money::{cell, currency, rounded, unsimulated_failures_note};
+use crate::advice::spare_value::{Amount, protection, simulates_all_failures};
 use crate::assess::Answers;
 use crate::base::Status;
 use crate::base::words::{alternatives, list};
 use crate::model::{Plan, Service, SharedDisk, Takeover};
-use crate::outage::service::{Alternative, ServiceAnswer, SiteLoss, Times};
+use crate::outage::service::{Alternative, ServiceAnswer, ServiceDowntime, SiteFailureOutcome};
 use crate::outage::storm::NeverStarts;
 use crate::settings::choices::Choice;
 use crate::settings::ranges::Range;
 use crate::settings::service::{
-    can_replicate, groups, has_supported_disk, keeps_data, knows_clusters, replica,
+    can_replicate, groups, has_supported_disk, is_cluster_aware, is_stateful, replica,
     restarts_from_copy, supported_disks,
 };
 use crate::units::duration;
@@ -34,88 +34,103 @@ pub(super) const EVENTS: [&str; 5] = [
 ];
 
 /// The column header for the yearly cost of downtime.
-pub(super) fn lost(plan: &Plan) -> String {
+pub(super) fn cost_header(plan: &Plan) -> String {
     let currency = currency(plan).map_or(String::new(), |currency| format!(", {currency}"));
     format!("Downtime cost per year{currency}")
 }
 
-/// The yearly cost of this downtime. `None`: the service has no hourly cost.
-pub(super) fn lost_in(service: &Service, year: &Range) -> Option<Cell> {
+/// The yearly cost of this downtime. `None` if the service has no hourly cost.
+pub(super) fn downtime_cost_cell(service: &Service, year: &Range) -> Option<Cell> {
     let price = service.outage_hour?;
-    Some(cell(&Amount::of(price, year)))
+    Some(cell(&Amount::from_hourly_price(price, year)))
 }
 
 /// The downtime for each event except a site failure, and for a year.
-pub(super) fn figures(times: &Times) -> [Cell; 5] {
+pub(super) fn downtime_cells(times: &ServiceDowntime) -> [Cell; 5] {
     [
-        away(&times.guest_patch),
-        away(&times.guest_crash),
+        downtime_cell(&times.guest_patch),
+        downtime_cell(&times.guest_crash),
         if times.stops_for_patch {
-            Cell::toned(
+            Cell::with_status(
                 format!("{}: the cluster stops", duration(times.host_patch.likely)),
                 Status::Broken,
             )
         } else {
-            away(&times.host_patch)
+            downtime_cell(&times.host_patch)
         },
         match &times.host_failure {
-            Ok(time) => away(time),
-            Err(why) => Cell::toned(until_repaired(*why), Status::Broken),
+            Ok(time) => downtime_cell(time),
+            Err(reason) => Cell::with_status(no_restart_reason(*reason), Status::Broken),
         },
-        away(&times.year),
+        downtime_cell(&times.year),
     ]
 }
 
-fn away(time: &Range) -> Cell {
+fn downtime_cell(time: &Range) -> Cell {
     match time.high {
         Some(Duration::ZERO) => Cell::from("no downtime"),
         _ => time_cell(time),
     }
 }
 
-fn until_repaired(why: NeverStarts) -> &'static str {
-    match why {
+fn no_restart_reason(reason: NeverStarts) -> &'static str {
+    match reason {
         NeverStarts::NoMajority => "the cluster loses quorum",
         NeverStarts::NoData => "storage is unavailable",
         NeverStarts::NoStarts | NeverStarts::NoStorage => "no VM can start",
     }
 }
 
-/// The unspecified conditions on which a service depends when a site fails.
-pub(super) fn if_a_site_fails(
-    loss: &SiteLoss,
-    one: &ServiceAnswer,
+/// The conditions that the service needs to survive a site failure and that the plan does not
+/// confirm. `None` if there are none.
+pub(super) fn site_failure_conditions(
+    outcome: &SiteFailureOutcome,
+    result: &ServiceAnswer,
     answers: &Answers,
 ) -> Option<String> {
-    let is_up = !matches!(loss, SiteLoss::Down | SiteLoss::Replica { .. });
-    let place = one.needs_third_place.filter(|_| is_up);
-    let place = place.map(|standing| third_place(&answers.ground, standing, 1));
-    let is_here = matches!(loss, SiteLoss::GoesOn(_) | SiteLoss::Restarts(_));
-    let disks = is_here && answers.ground.data.is_none();
-    let disks = disks.then(|| "storage survives".to_owned());
-    let all: Vec<String> = place.into_iter().chain(disks).collect();
-    (!all.is_empty()).then(|| all.join(" and "))
+    let is_up = !matches!(
+        outcome,
+        SiteFailureOutcome::Down | SiteFailureOutcome::Replica { .. }
+    );
+    let health = result.needs_third_place.filter(|_| is_up);
+    let location_condition = health.map(|health| location_requirement(&answers.ground, health, 1));
+    let runs_in_cluster = matches!(
+        outcome,
+        SiteFailureOutcome::GoesOn(_) | SiteFailureOutcome::Restarts(_)
+    );
+    let assumes_storage = runs_in_cluster && answers.ground.data.is_none();
+    let storage_condition = assumes_storage.then(|| "storage survives".to_owned());
+    let conditions: Vec<String> = location_condition
+        .into_iter()
+        .chain(storage_condition)
+        .collect();
+    (!conditions.is_empty()).then(|| conditions.join(" and "))
 }
 
 /// The effect of a site failure on a service, with its conditions.
-pub(super) fn site(loss: &SiteLoss, only: &Option<String>) -> Cell {
-    let cell = match loss {
-        SiteLoss::GoesOn(time) => after("continues", time, Status::Ok),
-        SiteLoss::Elsewhere(time) => after("continues elsewhere", time, Status::Ok),
-        SiteLoss::Restarts(time) => time_cell(time),
-        SiteLoss::Replica { lost, back } => {
-            let words = format!("{} of data lost, manual failover", duration(*lost));
-            after(&words, back, Status::Tight)
+pub(super) fn site_failure_cell(outcome: &SiteFailureOutcome, condition: &Option<String>) -> Cell {
+    let cell = match outcome {
+        SiteFailureOutcome::GoesOn(time) => delayed_cell("continues", time, Status::Ok),
+        SiteFailureOutcome::Elsewhere(time) => {
+            delayed_cell("continues elsewhere", time, Status::Ok)
         }
-        SiteLoss::Down => Cell::toned("down until the site returns", Status::Broken),
+        SiteFailureOutcome::Restarts(time) => time_cell(time),
+        SiteFailureOutcome::Replica { lost, back } => {
+            let text = format!("{} of data lost, manual failover", duration(*lost));
+            delayed_cell(&text, back, Status::Tight)
+        }
+        SiteFailureOutcome::Down => {
+            Cell::with_status("down until the site returns", Status::Broken)
+        }
     };
-    only_if(cell, only)
+    with_condition(cell, condition)
 }
 
-fn only_if(cell: Cell, only: &Option<String>) -> Cell {
-    match only {
-        Some(only) => Cell {
-            text: format!("{}, if {only}", cell.text),
+/// Appends the condition, if any, and changes the cell's status to unknown.
+fn with_condition(cell: Cell, condition: &Option<String>) -> Cell {
+    match condition {
+        Some(condition) => Cell {
+            text: format!("{}, if {condition}", cell.text),
             tone: cell.tone.map(|_| Status::Unknown),
             ..cell
         },
@@ -124,11 +139,11 @@ fn only_if(cell: Cell, only: &Option<String>) -> Cell {
 }
 
 /// An outcome with its delay, if any.
-fn after(what: &str, time: &Range, tone: Status) -> Cell {
+fn delayed_cell(outcome: &str, time: &Range, tone: Status) -> Cell {
     match time.high {
-        Some(Duration::ZERO) => Cell::toned(what, tone),
+        Some(Duration::ZERO) => Cell::with_status(outcome, tone),
         _ => Cell {
-            text: format!("{what} after {}", duration(time.likely)),
+            text: format!("{outcome} after {}", duration(time.likely)),
             tone: Some(tone),
             ..time_cell(time)
         },
@@ -136,88 +151,105 @@ fn after(what: &str, time: &Range, tone: Status) -> Cell {
 }
 
 /// The data that a service loses in a site failure.
-fn data_lost(plan: &Plan, service: &Service, loss: &SiteLoss, only: &Option<String>) -> Cell {
-    match loss {
-        _ if keeps_data(service) == Some(false) => Cell::from("none"),
-        SiteLoss::Restarts(_) if restarts_from_copy(plan, service) => {
-            Cell::toned("since the last replication", Status::Tight)
+fn data_loss_cell(
+    plan: &Plan,
+    service: &Service,
+    outcome: &SiteFailureOutcome,
+    condition: &Option<String>,
+) -> Cell {
+    match outcome {
+        _ if is_stateful(service) == Some(false) => Cell::from("none"),
+        SiteFailureOutcome::Restarts(_) if restarts_from_copy(plan, service) => {
+            Cell::with_status("since the last replication", Status::Tight)
         }
-        SiteLoss::GoesOn(_) | SiteLoss::Elsewhere(_) | SiteLoss::Restarts(_) => {
-            only_if(Cell::from("none"), only)
+        SiteFailureOutcome::GoesOn(_)
+        | SiteFailureOutcome::Elsewhere(_)
+        | SiteFailureOutcome::Restarts(_) => with_condition(Cell::from("none"), condition),
+        SiteFailureOutcome::Replica { lost, .. } => {
+            Cell::with_status(format!("the last {}", duration(*lost)), Status::Tight)
         }
-        SiteLoss::Replica { lost, .. } => {
-            Cell::toned(format!("the last {}", duration(*lost)), Status::Tight)
+        SiteFailureOutcome::Down => {
+            Cell::with_status("since the last off-site backup", Status::Broken)
         }
-        SiteLoss::Down => Cell::toned("since the last off-site backup", Status::Broken),
     }
 }
 
-/// A service with one protection.
-struct Way<'a> {
+/// One way to protect a service, with the resulting downtime and costs.
+struct ProtectionOption<'a> {
     name: String,
-    times: &'a Times,
+    times: &'a ServiceDowntime,
     /// The downtime and data loss of a site failure.
     site: [Cell; 2],
-    costs: Option<Costs>,
+    costs: Option<YearlyCosts>,
 }
 
-/// What one protection costs in a year.
-struct Costs {
+/// The yearly costs of one protection option.
+struct YearlyCosts {
     /// The cost of downtime.
-    lost: Amount,
-    /// Its share of the host cost. `None`: the hosts have no price.
-    paid: Option<f64>,
-    sum: Amount,
+    downtime: Amount,
+    /// The service's share of the host cost. `None` if the hosts have no price.
+    host_share: Option<f64>,
+    total: Amount,
 }
 
-/// The same service with each protection that is possible, and what is counted of its costs.
-pub(super) fn compared(
+/// Compares the service's current protection with each alternative, and notes which costs are
+/// included. `total_host_cost` is the yearly cost of all hosts, if they have a price.
+pub(super) fn compare_protections(
     plan: &Plan,
     service: &Service,
-    one: &ServiceAnswer,
+    result: &ServiceAnswer,
     answers: &Answers,
-    of_all_hosts: Option<f64>,
+    total_host_cost: Option<f64>,
 ) -> Vec<Block> {
-    let costs = |takeover: Takeover, times: &Times| {
-        let lost = Amount::of(service.outage_hour?, &times.year);
-        let paid =
-            of_all_hosts.and_then(|all| protection(plan, answers, all, (service, one), takeover));
-        let sum = lost.plus(paid.unwrap_or_default());
-        Some(Costs { lost, paid, sum })
+    let costs = |takeover: Takeover, times: &ServiceDowntime| {
+        let downtime = Amount::from_hourly_price(service.outage_hour?, &times.year);
+        let host_share = total_host_cost.and_then(|host_cost| {
+            protection(plan, answers, host_cost, (service, result), takeover)
+        });
+        let total = downtime.plus(host_share.unwrap_or_default());
+        Some(YearlyCosts {
+            downtime,
+            host_share,
+            total,
+        })
     };
-    let when_lost = |loss: &SiteLoss| {
-        let only = if_a_site_fails(loss, one, answers);
-        [site(loss, &only), data_lost(plan, service, loss, &only)]
+    let site_cells = |outcome: &SiteFailureOutcome| {
+        let condition = site_failure_conditions(outcome, result, answers);
+        [
+            site_failure_cell(outcome, &condition),
+            data_loss_cell(plan, service, outcome, &condition),
+        ]
     };
-    let own = one.settings.takeover.value;
-    let now = one.times.iter().map(|times| Way {
-        name: format!("{} (current)", own.word().label),
+    let current_takeover = result.settings.takeover.value;
+    let current = result.times.iter().map(|times| ProtectionOption {
+        name: format!("{} (current)", current_takeover.word().label),
         times,
-        site: when_lost(&one.site),
-        costs: costs(own, times),
+        site: site_cells(&result.site),
+        costs: costs(current_takeover, times),
     });
-    let others = one.others.iter().map(|other| Way {
-        name: called(other),
+    let others = result.others.iter().map(|other| ProtectionOption {
+        name: alternative_name(other),
         times: &other.times,
-        site: when_lost(&other.site),
+        site: site_cells(&other.site),
         costs: costs(other.takeover, &other.times),
     });
-    let ways: Vec<Way> = now.chain(others).collect();
-    let sums = ways.iter().enumerate();
-    let sums = sums.filter_map(|(at, way)| Some((at, way.costs.as_ref()?.sum.likely)));
-    let least = sums
-        .min_by(|one, other| one.1.total_cmp(&other.1))
-        .map(|(at, _)| at);
-    let is_paid = ways
+    let options: Vec<ProtectionOption> = current.chain(others).collect();
+    let totals = options.iter().enumerate();
+    let totals =
+        totals.filter_map(|(index, option)| Some((index, option.costs.as_ref()?.total.likely)));
+    let cheapest = totals
+        .min_by(|a, b| a.1.total_cmp(&b.1))
+        .map(|(index, _)| index);
+    let has_host_costs = options
         .iter()
-        .flat_map(|way| &way.costs)
-        .any(|costs| costs.paid.is_some());
-    let rows = ways
+        .flat_map(|option| &option.costs)
+        .any(|costs| costs.host_share.is_some());
+    let rows = options
         .iter()
         .enumerate()
-        .map(|(at, way)| row(way, Some(at) == least, is_paid));
+        .map(|(index, option)| row(option, Some(index) == cheapest, has_host_costs));
     let [patched, crashes, host_patched, fails, site_fails] = EVENTS;
-    let heads = [
+    let headers = [
         "Protection",
         patched,
         crashes,
@@ -227,14 +259,14 @@ pub(super) fn compared(
         "Data loss",
         "Per year",
     ];
-    let mut table = Table::new("Downtime with each protection", heads, rows);
+    let mut table = Table::new("Downtime with each protection", headers, rows);
     if service.outage_hour.is_none() {
         return vec![Block::Table(table)];
     }
-    table.heads.push(lost(plan));
-    let note = if is_paid {
-        let further = ["Share of host cost", "Total"];
-        table.heads.extend(further.map(str::to_owned));
+    table.heads.push(cost_header(plan));
+    let note = if has_host_costs {
+        let cost_headers = ["Share of host cost", "Total"];
+        table.heads.extend(cost_headers.map(str::to_owned));
         "Host costs, including any priced licenses and electricity, are divided \
          by VM memory. A guest cluster counts one spare VM, and a service without \
          failover needs no spare host. Off-site replica resources are not \
@@ -243,41 +275,41 @@ pub(super) fn compared(
         "Only downtime is priced, because the plan has no host price. Spare VMs, \
          licenses, spare hosts and off-site replicas are not counted."
     };
-    let are_played = plays_all(&answers.cluster, answers.cluster.failures);
-    let left_out = losses_left_out(plan, are_played).filter(|_| is_paid);
+    let all_simulated = simulates_all_failures(&answers.cluster, answers.cluster.failures);
+    let license_note = unsimulated_failures_note(plan, all_simulated).filter(|_| has_host_costs);
     [Block::Table(table), Block::Note(note.to_owned())]
         .into_iter()
-        .chain(left_out.map(Block::Note))
+        .chain(license_note.map(Block::Note))
         .collect()
 }
 
-fn row(way: &Way, is_least: bool, is_paid: bool) -> Row {
-    let mark = match (is_least, is_paid) {
+fn row(option: &ProtectionOption, is_cheapest: bool, has_host_costs: bool) -> Row {
+    let suffix = match (is_cheapest, has_host_costs) {
         (false, _) => "",
         (true, true) => ": lowest cost",
         (true, false) => ": lowest downtime cost",
     };
-    let [of_events @ .., year] = figures(way.times);
-    let mut cells = vec![Cell::from(format!("{}{mark}", way.name))];
-    cells.extend(of_events);
-    cells.extend(way.site.clone());
+    let [event_cells @ .., year] = downtime_cells(option.times);
+    let mut cells = vec![Cell::from(format!("{}{suffix}", option.name))];
+    cells.extend(event_cells);
+    cells.extend(option.site.clone());
     cells.push(year);
-    if let Some(costs) = &way.costs {
-        cells.push(cell(&costs.lost));
-        let paid = costs
-            .paid
-            .map(|paid| [Cell::from(rounded(paid)), cell(&costs.sum)]);
-        cells.extend(paid.into_iter().flatten());
+    if let Some(costs) = &option.costs {
+        cells.push(cell(&costs.downtime));
+        let cost_cells = costs
+            .host_share
+            .map(|host_share| [Cell::from(rounded(host_share)), cell(&costs.total)]);
+        cells.extend(cost_cells.into_iter().flatten());
     }
-    if let Some(last) = cells.last_mut().filter(|_| is_least) {
+    if let Some(last) = cells.last_mut().filter(|_| is_cheapest) {
         last.tone = Some(Status::Ok);
     }
     Row::from(cells)
 }
 
-fn called(other: &Alternative) -> String {
-    let label = other.takeover.word().label;
-    match other.replica_seconds {
+fn alternative_name(alternative: &Alternative) -> String {
+    let label = alternative.takeover.word().label;
+    match alternative.replica_seconds {
         Some(seconds) => format!(
             "{label}, with off-site replication every {}",
             duration(Duration::from_secs(seconds.into()))
@@ -286,110 +318,126 @@ fn called(other: &Alternative) -> String {
     }
 }
 
-/// The disk that the guests would share.
-fn disk(plan: &Plan, service: &Service) -> String {
-    let told = service.shared_disk.unwrap_or_default();
-    let possible = supported_disks(plan, service);
-    let possible: Vec<String> = possible.map(|disk| disk.word().phrase.to_owned()).collect();
-    let possible = alternatives(&possible);
-    match told {
+/// Describes the disk that the nodes of a guest cluster would share.
+fn shared_disk_phrase(plan: &Plan, service: &Service) -> String {
+    let specified = service.shared_disk.unwrap_or_default();
+    let supported = supported_disks(plan, service);
+    let supported: Vec<String> = supported
+        .map(|disk| disk.word().phrase.to_owned())
+        .collect();
+    let supported = alternatives(&supported);
+    match specified {
         SharedDisk::None => "each with its own data".to_owned(),
         SharedDisk::NotTold => {
-            format!("with a shared disk ({possible}) or their own copies")
+            format!("with a shared disk ({supported}) or their own copies")
         }
-        _ if has_supported_disk(plan, service) => format!("with {}", told.word().phrase),
+        _ if has_supported_disk(plan, service) => format!("with {}", specified.word().phrase),
         _ => format!(
-            "with a supported disk ({possible}) instead of {}",
-            told.word().phrase
+            "with a supported disk ({supported}) instead of {}",
+            specified.word().phrase
         ),
     }
 }
 
-/// Which protection suits a service, and what it would change.
-pub(super) fn advised(plan: &Plan, service: &Service, one: &ServiceAnswer) -> String {
-    let guests = format!("a guest cluster on separate hosts, {}", disk(plan, service));
-    const BALANCED: &str = "several VMs behind a load balancer";
-    let copy = if can_replicate(plan, service) {
+/// Recommends a protection for the service, and states its effect.
+pub(super) fn recommendation(plan: &Plan, service: &Service, result: &ServiceAnswer) -> String {
+    let guest_cluster = format!(
+        "a guest cluster on separate hosts, {}",
+        shared_disk_phrase(plan, service)
+    );
+    const LOAD_BALANCER: &str = "several VMs behind a load balancer";
+    let off_site_copy = if can_replicate(plan, service) {
         "a replica"
     } else {
         "an off-site backup"
     };
-    let restarted = format!("HA restart with application monitoring, and {copy} for site failures");
-    let (words, best) = match (keeps_data(service), knows_clusters(service)) {
+    let ha_restart =
+        format!("HA restart with application monitoring, and {off_site_copy} for site failures");
+    let (text, recommended) = match (is_stateful(service), is_cluster_aware(service)) {
         (Some(false), _) => (
-            format!("The service is stateless. Use {BALANCED}."),
+            format!("The service is stateless. Use {LOAD_BALANCER}."),
             Some(Takeover::LoadBalancer),
         ),
         (Some(true), Some(true)) => (
-            format!("The service is stateful and cluster-aware. Use {guests}."),
+            format!("The service is stateful and cluster-aware. Use {guest_cluster}."),
             Some(Takeover::GuestCluster),
         ),
         (Some(true), Some(false)) => (
-            format!("The service is stateful and not cluster-aware. Use {restarted}."),
+            format!("The service is stateful and not cluster-aware. Use {ha_restart}."),
             Some(Takeover::HostCluster),
         ),
         (Some(true), None) => (
             format!(
                 "The service is stateful. If its application is cluster-aware, use \
-                 {guests}. Otherwise use {restarted}."
+                 {guest_cluster}. Otherwise use {ha_restart}."
             ),
             None,
         ),
-        (None, knows) => {
-            let stateful = match knows {
-                Some(true) => format!("Otherwise use {guests}."),
-                Some(false) => format!("Otherwise use {restarted}."),
+        (None, is_cluster_aware) => {
+            let stateful = match is_cluster_aware {
+                Some(true) => format!("Otherwise use {guest_cluster}."),
+                Some(false) => format!("Otherwise use {ha_restart}."),
                 None => format!(
-                    "If it is stateful and cluster-aware, use {guests}. Otherwise use \
-                     {restarted}."
+                    "If it is stateful and cluster-aware, use {guest_cluster}. Otherwise use \
+                     {ha_restart}."
                 ),
             };
-            let words = format!("If the service is stateless, use {BALANCED}. {stateful}");
-            (words, None)
+            let text = format!("If the service is stateless, use {LOAD_BALANCER}. {stateful}");
+            (text, None)
         }
     };
-    let changed = best.and_then(|best| changes(plan, service, one, best));
-    words + &changed.unwrap_or_default()
+    let effect = recommended
+        .and_then(|recommended| recommendation_effect(plan, service, result, recommended));
+    text + &effect.unwrap_or_default()
 }
 
-/// What a service lacks although it has the recommended kind of protection.
-fn lacks(plan: &Plan, service: &Service, one: &ServiceAnswer) -> Vec<&'static str> {
-    let is_restarted = one.settings.takeover.value == Takeover::HostCluster;
+/// The features that a service still lacks although it has the recommended kind of protection.
+fn missing_features(plan: &Plan, service: &Service, result: &ServiceAnswer) -> Vec<&'static str> {
+    let uses_ha_restart = result.settings.takeover.value == Takeover::HostCluster;
     let monitoring = match service.is_monitored {
         Some(true) => None,
         Some(false) => Some("monitoring"),
         None => Some("monitoring (not specified)"),
     };
     let has_replica = matches!(replica(plan, service), Ok(Some(_)));
-    let lacks_witness = one.needs_witness && service.has_witness.is_some();
+    let lacks_witness = result.needs_witness && service.has_witness.is_some();
     let stays_down = groups(plan, service).any(|group| !group.restarts());
-    let lacks = [
-        (is_restarted && stays_down).then_some("HA for all its VMs"),
-        monitoring.filter(|_| is_restarted),
-        (is_restarted && !has_replica && can_replicate(plan, service)).then_some("a replica"),
-        (!is_restarted && one.nodes <= one.needed).then_some("a spare VM"),
-        one.stops_with.is_some().then_some("separate hosts"),
+    let missing = [
+        (uses_ha_restart && stays_down).then_some("HA for all its VMs"),
+        monitoring.filter(|_| uses_ha_restart),
+        (uses_ha_restart && !has_replica && can_replicate(plan, service)).then_some("a replica"),
+        (!uses_ha_restart && result.nodes <= result.needed).then_some("a spare VM"),
+        result.stops_with.is_some().then_some("separate hosts"),
         lacks_witness.then_some("a witness for its guests"),
     ];
-    lacks.into_iter().flatten().collect()
+    missing.into_iter().flatten().collect()
 }
 
-/// What a protection would change in a year.
-fn changes(plan: &Plan, service: &Service, one: &ServiceAnswer, best: Takeover) -> Option<String> {
-    if one.settings.takeover.value == best {
-        let lacks = lacks(plan, service, one);
-        return Some(if lacks.is_empty() {
+/// States how the recommended protection would change the yearly downtime or, if it is already in
+/// use, which features are missing. The text starts with a space.
+fn recommendation_effect(
+    plan: &Plan,
+    service: &Service,
+    result: &ServiceAnswer,
+    recommended: Takeover,
+) -> Option<String> {
+    if result.settings.takeover.value == recommended {
+        let missing = missing_features(plan, service, result);
+        return Some(if missing.is_empty() {
             " It already has that protection.".to_owned()
         } else {
-            format!(" It has that protection, but lacks {}.", list(lacks, 4))
+            format!(" It has that protection, but lacks {}.", list(missing, 4))
         });
     }
-    let mut others = one.others.iter();
-    let then = others.find(|other| other.takeover == best)?.times.year;
-    let now = one.times.as_ref()?.year;
+    let mut others = result.others.iter();
+    let new_downtime = others
+        .find(|other| other.takeover == recommended)?
+        .times
+        .year;
+    let current_downtime = result.times.as_ref()?.year;
     Some(format!(
         " Its yearly downtime would then be {} instead of {}.",
-        with_range(&then),
-        with_range(&now)
+        with_range(&new_downtime),
+        with_range(&current_downtime)
     ))
 }

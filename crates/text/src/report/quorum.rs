@@ -1,6 +1,6 @@
 //! Text for quorum: the votes, the failures that they tolerate, and the fixes.
 
-use super::Loss;
+use super::FailureModel;
 use crate::assess::Answers;
 use crate::base::words::{are, counted, verb};
 use crate::cluster::{Cluster, HostIndex};
@@ -12,12 +12,12 @@ use crate::units::count;
 
 /// Describes the votes: "The cluster has 5 votes (4 hosts and a disk witness) and needs 3. …"
 pub fn sentence(answers: &Answers) -> String {
-    of_cluster(&answers.cluster)
+    describe_cluster(&answers.cluster)
 }
 
-/// The same description for a cluster that has not been assessed.
-pub(super) fn of_cluster(cluster: &Cluster) -> String {
-    let quorum = Quorum::of(cluster);
+/// Like [`sentence`], for a cluster that has not been assessed.
+pub(super) fn describe_cluster(cluster: &Cluster) -> String {
+    let quorum = Quorum::from_cluster(cluster);
     let voters = match quorum.voting.rule {
         QuorumRule::NotNeeded => {
             return "This cluster needs no quorum.".to_owned();
@@ -45,17 +45,17 @@ pub(super) fn of_cluster(cluster: &Cluster) -> String {
             )
         }
     };
-    let loss = Loss::of(cluster);
-    let mut sentence = format!("{voters} {}", losable(&quorum, loss));
-    if let Some(lost) = lost_witness(cluster) {
-        sentence = format!("{sentence} {lost}");
+    let failure_model = FailureModel::from_cluster(cluster);
+    let mut sentence = format!("{voters} {}", tolerance_sentence(&quorum, failure_model));
+    if let Some(witness_note) = lost_witness(cluster) {
+        sentence = format!("{sentence} {witness_note}");
     }
-    if quorum.place_matters() {
-        let elsewhere = quorum.survived_if_elsewhere().unwrap_or_default();
+    if quorum.depends_on_witness_location() {
+        let tolerated_if_elsewhere = quorum.tolerated_with_external_witness().unwrap_or_default();
         sentence += &format!(
             " With the witness in {}, quorum tolerates {}.",
-            beside(quorum.places()),
-            loss.events(elsewhere),
+            independent_location(quorum.location_count()),
+            failure_model.events(tolerated_if_elsewhere),
         );
     }
     sentence
@@ -63,17 +63,21 @@ pub(super) fn of_cluster(cluster: &Cluster) -> String {
 
 /// States that the witness counts as lost, which is inferred from the offline hosts at its location.
 pub(super) fn lost_witness(cluster: &Cluster) -> Option<String> {
-    let is_lost = cluster.voters.has_witness() && cluster.voters.place.is_gone(&[]);
+    let is_lost = cluster.voters.has_witness() && cluster.voters.place.is_unavailable(&[]);
     is_lost.then(|| {
         "The witness counts as lost, because all hosts at its location are offline.".to_owned()
     })
 }
 
-/// The votes after `failures` failures while these hosts are out: "1 of 3 votes would remain, and 2 are needed".
-/// `None`: quorum is not certainly lost.
-pub(super) fn short(quorum: &Quorum, out: &[HostIndex], failures: u32) -> Option<String> {
-    let votes = quorum.short(out, failures)?;
-    let all = if votes.is_of_pool {
+/// Describes the votes after `failures` failures in addition to `hosts_down`: "1 of 3 votes would
+/// remain, and 2 are needed". `None` unless quorum is certainly lost.
+pub(super) fn vote_shortfall(
+    quorum: &Quorum,
+    hosts_down: &[HostIndex],
+    failures: u32,
+) -> Option<String> {
+    let votes = quorum.failing_tally(hosts_down, failures)?;
+    let total = if votes.is_of_pool {
         format!(
             "{} in the storage pool",
             counted(votes.all.into(), "vote", "votes")
@@ -81,13 +85,13 @@ pub(super) fn short(quorum: &Quorum, out: &[HostIndex], failures: u32) -> Option
     } else {
         counted(votes.all.into(), "vote", "votes")
     };
-    let left = match failures {
+    let remain_verb = match failures {
         0 => verb(votes.left.into(), "remain"),
         _ => "would remain".to_owned(),
     };
     let needed = votes.needed().into();
     Some(format!(
-        "{} of {all} {left}, and {} {} needed",
+        "{} of {total} {remain_verb}, and {} {} needed",
         count(votes.left.into()),
         count(needed),
         are(needed)
@@ -95,21 +99,28 @@ pub(super) fn short(quorum: &Quorum, out: &[HostIndex], failures: u32) -> Option
 }
 
 /// The failures that quorum tolerates.
-fn losable(quorum: &Quorum, loss: Loss) -> String {
-    let noun = loss.noun(1);
-    match (quorum.at_once(), quorum.one_after_another()) {
+fn tolerance_sentence(quorum: &Quorum, failure_model: FailureModel) -> String {
+    let noun = failure_model.noun(1);
+    match (
+        quorum.tolerated_simultaneous(),
+        quorum.tolerated_sequential(),
+    ) {
         (None, _) | (_, None) => "Too few votes remain, so the cluster cannot run.".to_owned(),
         (Some(0), _) => format!("A single {noun} failure can cause a loss of quorum."),
         (Some(simultaneous), Some(consecutive)) => format!(
             "Quorum tolerates {}.",
-            in_either_order(loss, simultaneous, consecutive)
+            tolerance_by_order(failure_model, simultaneous, consecutive)
         ),
     }
 }
 
 /// Tolerated failures in both orders: `2 host failures`, `2 simultaneous or 3 consecutive host failures`.
-pub(super) fn in_either_order(loss: Loss, simultaneous: u32, consecutive: u32) -> String {
-    let (noun, first) = (loss.noun(1), count(simultaneous.into()));
+pub(super) fn tolerance_by_order(
+    failure_model: FailureModel,
+    simultaneous: u32,
+    consecutive: u32,
+) -> String {
+    let (noun, first) = (failure_model.noun(1), count(simultaneous.into()));
     let failures = if consecutive == 1 {
         "failure"
     } else {
@@ -142,7 +153,8 @@ fn voters(quorum: &Quorum) -> String {
         Witness::Disk => format!("{hosts} and a disk witness"),
         Witness::FileShare => format!("{hosts} and a file share witness"),
         Witness::Cloud => format!("{hosts} and a cloud witness"),
-        // With the algorithm “ffsplit” it has a single vote, which helps an even number only.
+        // With the “ffsplit” algorithm, the device has one vote, which helps only with an even
+        // number of hosts.
         Witness::QuorumDevice
             if !voting.hosts.is_multiple_of(2) && quorum.unequal_host_votes().is_none() =>
         {
@@ -156,8 +168,8 @@ fn voters(quorum: &Quorum) -> String {
 }
 
 /// The fix for lost quorum.
-pub(super) fn remedy(quorum: &Quorum, loss: Loss, failures: u32) -> String {
-    let remedy = usual_remedy(quorum, loss, failures);
+pub(super) fn remedy(quorum: &Quorum, failure_model: FailureModel, failures: u32) -> String {
+    let remedy = primary_remedy(quorum, failure_model, failures);
     if failures == 1 && quorum.two_node_helps() {
         format!(
             "{remedy} Alternatively, use Corosync's two_node option with fencing, which can require \
@@ -168,12 +180,12 @@ pub(super) fn remedy(quorum: &Quorum, loss: Loss, failures: u32) -> String {
     }
 }
 
-fn usual_remedy(quorum: &Quorum, loss: Loss, failures: u32) -> String {
+fn primary_remedy(quorum: &Quorum, failure_model: FailureModel, failures: u32) -> String {
     match quorum.remedy() {
-        Remedy::TellPlace => third_place(quorum, loss),
+        Remedy::TellPlace => witness_location_advice(quorum, failure_model),
         Remedy::ThirdPlace(survived) => format!(
             "With the witness in {}, quorum tolerates {}.",
-            beside(quorum.places()),
+            independent_location(quorum.location_count()),
             tolerated(survived)
         ),
         Remedy::BringBack => {
@@ -181,7 +193,10 @@ fn usual_remedy(quorum: &Quorum, loss: Loss, failures: u32) -> String {
         }
         Remedy::Witness(kind, survived) => format!(
             "With {}, quorum tolerates {}.",
-            witness(kind, quorum.witness_may_fail().then(|| quorum.places())),
+            witness(
+                kind,
+                quorum.witness_may_fail().then(|| quorum.location_count())
+            ),
             tolerated(survived)
         ),
         Remedy::Hosts => match quorum.hosts_for(failures) {
@@ -195,16 +210,17 @@ fn usual_remedy(quorum: &Quorum, loss: Loss, failures: u32) -> String {
     }
 }
 
-/// A location outside this many fault domains or sites.
-pub(super) fn beside(places: usize) -> &'static str {
-    match places {
+/// The phrase for a location outside all `domain_count` fault domains or sites.
+pub(super) fn independent_location(domain_count: usize) -> &'static str {
+    match domain_count {
         0..=2 => "a third location",
         _ => "a separate location",
     }
 }
 
-/// A witness to add, with its location if it must be outside `places`: `a disk witness in a third location`.
-pub(super) fn witness(kind: Witness, places: Option<usize>) -> String {
+/// Names a witness to add, such as `a disk witness in a third location`. Pass `domain_count` if the
+/// witness must be outside the cluster's fault domains or sites.
+pub(super) fn witness(kind: Witness, domain_count: Option<usize>) -> String {
     let kind = match kind {
         Witness::Disk => "a disk witness",
         Witness::FileShare => "a file share witness",
@@ -212,35 +228,38 @@ pub(super) fn witness(kind: Witness, places: Option<usize>) -> String {
         Witness::Cloud => "a file share or cloud witness",
         Witness::None | Witness::QuorumDevice => "a quorum device",
     };
-    places.map_or(kind.to_owned(), |places| {
-        format!("{kind} in {}", beside(places))
+    domain_count.map_or(kind.to_owned(), |domain_count| {
+        format!("{kind} in {}", independent_location(domain_count))
     })
 }
 
 /// Why the witness location matters, and where to set it.
-fn third_place(quorum: &Quorum, loss: Loss) -> String {
-    let (places, beside) = (loss.noun(2), beside(quorum.places()));
-    let all = count(quorum.votes_now().unwrap_or_default().into());
-    let lost = count(quorum.votes_of_largest_with_witness().into());
+fn witness_location_advice(quorum: &Quorum, failure_model: FailureModel) -> String {
+    let (domains_noun, location) = (
+        failure_model.noun(2),
+        independent_location(quorum.location_count()),
+    );
+    let total = count(quorum.votes_now().unwrap_or_default().into());
+    let lost_votes = count(quorum.votes_of_largest_with_witness().into());
     if quorum.witness_is_a_disk() {
         format!(
-            "The disk witness is assumed to be in one of the {places}, whose failure \
-             takes {lost} of {all} votes. Use a witness in {beside}. If the disk is \
+            "The disk witness is assumed to be in one of the {domains_noun}, whose failure \
+             takes {lost_votes} of {total} votes. Use a witness in {location}. If the disk is \
              already in one, set “Witness location”."
         )
     } else {
         format!(
-            "If the witness is in one of the {places}, a failure there takes {lost} \
-             of {all} votes. Set “Witness location”."
+            "If the witness is in one of the {domains_noun}, a failure there takes {lost_votes} \
+             of {total} votes. Set “Witness location”."
         )
     }
 }
 
-/// A number of failures that are survived.
-pub(super) fn number(survived: Option<u32>) -> String {
+/// Formats a number of tolerated failures without a noun: `none`, `2`.
+pub(super) fn count_or_none(survived: Option<u32>) -> String {
     match survived {
         None | Some(0) => "none".to_owned(),
-        Some(some) => count(some.into()),
+        Some(failures) => count(failures.into()),
     }
 }
 
@@ -248,21 +267,26 @@ pub(super) fn number(survived: Option<u32>) -> String {
 pub(super) fn tolerated(survived: Option<u32>) -> String {
     match survived {
         None | Some(0) => "no failures".to_owned(),
-        Some(some) => counted(some.into(), "failure", "failures"),
+        Some(failures) => counted(failures.into(), "failure", "failures"),
     }
 }
 
-/// States that a witness is assumed, if tolerating the failures while these hosts are out depends on it.
-pub(super) fn assumed(quorum: &Quorum, out: &[HostIndex], failures: u32) -> Option<String> {
-    let without = quorum.without_assumed_witness()?;
-    let survives = |quorum: &Quorum| quorum.survives(out, failures) != Health::Lost;
-    (survives(quorum) && !survives(&without)).then(|| {
+/// States that a witness is assumed, if quorum needs it to tolerate `failures` failures in addition
+/// to `hosts_down`.
+pub(super) fn assumed_witness_note(
+    quorum: &Quorum,
+    hosts_down: &[HostIndex],
+    failures: u32,
+) -> Option<String> {
+    let without_witness = quorum.without_assumed_witness()?;
+    let survives = |quorum: &Quorum| quorum.survives(hosts_down, failures) != Health::Lost;
+    (survives(quorum) && !survives(&without_witness)).then(|| {
         format!(
             "A witness is assumed ({}), because the plan names none. Without it, \
              quorum tolerates {}{}.",
             quorum.voting.witness.word().phrase,
-            tolerated(without.survived_while(out)),
-            if out.is_empty() {
+            tolerated(without_witness.tolerated_while_down(hosts_down)),
+            if hosts_down.is_empty() {
                 ""
             } else {
                 " while those hosts are out of service"

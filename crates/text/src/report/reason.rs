@@ -1,13 +1,13 @@
-//! Turns a proof that the VMs do not fit into sentences.
+//! Turns a certificate, which is a proof that the VMs do not fit, into sentences.
 //!
 //! Only amounts that the certificate proves are quoted.
 
-use super::Loss;
-use super::loss::noun;
-use super::stranded::stranded;
-use crate::assess::blocking_rules::{Blame, VmRule};
+use super::FailureModel;
+use super::failure_model::noun;
+use super::stranded::explain_stranded;
+use crate::assess::blocking_rules::{BlockingRules, VmRule};
 use crate::assess::checks::words::{failed_clause, shortfall};
-use crate::base::words::{capitalised, counted, list, verb};
+use crate::base::words::{capitalized, counted, list, verb};
 use crate::cluster::{Cluster, Dimension, HostIndex, HostSet, KindIndex, UnitIndex, VmIndex};
 use crate::packing::Need;
 use crate::packing::bounds::{Reason, Shortage};
@@ -25,7 +25,7 @@ pub fn reason(
     failed: &[HostIndex],
     down: &[UnitIndex],
 ) -> String {
-    let who = match failed {
+    let subject = match failed {
         [] => "the VMs to place",
         _ => "the VMs to restart",
     };
@@ -33,27 +33,29 @@ pub fn reason(
         [] => Need::Running,
         _ => Need::Restart,
     };
-    certificate(cluster, reason, (failed, down), who, need)
+    describe_certificate(cluster, reason, (failed, down), subject, need)
 }
 
 /// The reason why no placement survives a failure, without the conclusion.
-pub(super) fn limit(cluster: &Cluster, refutation: &Refutation) -> String {
+pub(super) fn refutation_reason(cluster: &Cluster, refutation: &Refutation) -> String {
     let failed = &refutation.failed;
     let need = refutation.need();
-    certificate(cluster, &refutation.reason, (failed, &[]), "the VMs", need)
+    describe_certificate(cluster, &refutation.reason, (failed, &[]), "the VMs", need)
 }
 
-fn certificate(
+/// Describes a certificate. `subject` names the VMs that it covers, and `need` selects their
+/// running or restart demand.
+fn describe_certificate(
     cluster: &Cluster,
     reason: &Reason,
     (failed, down): (&[HostIndex], &[UnitIndex]),
-    who: &str,
+    subject: &str,
     need: Need,
 ) -> String {
     match reason {
         Reason::FitsNowhere { kind, shortage } => {
             let name = kind_name(cluster, *kind, down);
-            if let Some(sentence) = has_too_many_vcpus(cluster, *kind, failed, down) {
+            if let Some(sentence) = vcpu_limit_sentence(cluster, *kind, failed, down) {
                 return sentence;
             }
             fits_nowhere(cluster, &name, (*kind, need), *shortage, (failed, down))
@@ -61,13 +63,19 @@ fn certificate(
         Reason::Sum {
             dimension,
             needed,
-            room,
+            room: available,
             hosts,
         } => {
             let set = hosts.map(|set| &cluster.allowed_sets[set]);
-            let whose = confined(cluster, who, set);
-            let sentence = sum(*dimension, *needed, *room, &whose, set.is_some());
-            after(cluster, failed, &sentence)
+            let restricted_subject = restrict_subject(cluster, subject, set);
+            let sentence = total_shortage_sentence(
+                *dimension,
+                *needed,
+                *available,
+                &restricted_subject,
+                set.is_some(),
+            );
+            with_failure_prefix(cluster, failed, &sentence)
         }
         Reason::Exclusion {
             group,
@@ -82,7 +90,7 @@ fn certificate(
                 group.by.word().phrase,
                 counted((*hosts).into(), noun(group.by, 1), noun(group.by, 2)),
             );
-            after(cluster, failed, &sentence)
+            with_failure_prefix(cluster, failed, &sentence)
         }
         Reason::NoPlacement { steps } => format!(
             "An exhaustive search ({}) shows that every placement leaves a VM down \
@@ -95,31 +103,34 @@ fn certificate(
             counted(*steps, "step", "steps")
         ),
         Reason::Exhausted { steps } => {
-            let tried = counted(*steps, "step", "steps");
-            let sentence = format!("no arrangement fits all VMs (exhaustive search, {tried}).");
-            after(cluster, failed, &sentence)
+            let step_count = counted(*steps, "step", "steps");
+            let sentence =
+                format!("no arrangement fits all VMs (exhaustive search, {step_count}).");
+            with_failure_prefix(cluster, failed, &sentence)
         }
         Reason::Prices(proof) => {
-            let sentence = stranded(cluster, proof, need).unwrap_or_else(|| points(proof));
-            after(cluster, failed, &sentence)
+            let sentence =
+                explain_stranded(cluster, proof, need).unwrap_or_else(|| points_conclusion(proof));
+            with_failure_prefix(cluster, failed, &sentence)
         }
     }
 }
 
 /// The conclusion of a proof by points. [`point_table`](super::point_table) has the points.
-fn points(proof: &PriceProof) -> String {
-    let largest = proof
+fn points_conclusion(proof: &PriceProof) -> String {
+    let max_points = proof
         .kinds
         .iter()
         .map(|kind| kind.points)
         .max()
         .unwrap_or(1);
-    let short = proof.needed - proof.possible;
-    let left = (short + largest.max(1) - 1) / largest.max(1);
+    // Each unplaced VM accounts for at most `max_points` of the excess.
+    let excess_points = proof.needed - proof.possible;
+    let min_unplaced = (excess_points + max_points.max(1) - 1) / max_points.max(1);
 
-    let each_alone = proof.classes.iter().all(|class| class.most <= 1)
+    let one_vm_per_host = proof.classes.iter().all(|class| class.most <= 1)
         && proof.kinds.iter().all(|kind| kind.points <= 1);
-    if each_alone {
+    if one_vm_per_host {
         return format!(
             "{} too large to share a host, and only {}.",
             counted(
@@ -137,18 +148,19 @@ fn points(proof: &PriceProof) -> String {
     format!(
         "at least {} cannot fit in any arrangement, because the free capacity is \
          too fragmented.",
-        counted(left.try_into().unwrap_or(u64::MAX), "VM", "VMs"),
+        counted(min_unplaced.try_into().unwrap_or(u64::MAX), "VM", "VMs"),
     )
 }
 
-/// Points with separated thousands.
-pub(super) fn whole(points: i128) -> String {
+/// Formats points with thousands separators.
+pub(super) fn format_points(points: i128) -> String {
     crate::units::count(points.try_into().unwrap_or(u64::MAX))
 }
 
-/// The subject of a proof. A current placement that breaks a rule may survive more.
+/// The subject of a refutation's sentence. It mentions the rules if the current placement violates
+/// them, because that placement may survive more failures than any valid one.
 pub(super) fn no_placement(cluster: &Cluster) -> &'static str {
-    if cluster.runs_as_none_could_start() {
+    if cluster.violates_start_conditions() {
         "No placement that follows all rules"
     } else {
         "No placement"
@@ -158,29 +170,30 @@ pub(super) fn no_placement(cluster: &Cluster) -> &'static str {
 /// Why no placement survives `tolerate` failures.
 pub fn refutation(cluster: &Cluster, refutation: &Refutation, tolerate: u32) -> String {
     if let (Reason::NoPlacement { steps }, 0) = (&refutation.reason, tolerate) {
-        let tried = counted(*steps, "step", "steps");
-        return format!("No placement fits all VMs (exhaustive search, {tried}).");
+        let step_count = counted(*steps, "step", "steps");
+        return format!("No placement fits all VMs (exhaustive search, {step_count}).");
     }
-    let why = limit(cluster, refutation);
+    let explanation = refutation_reason(cluster, refutation);
     let placement = no_placement(cluster);
     if refutation.is_without_failure() {
-        format!("{placement} fits all VMs, even without a failure. {why}")
+        format!("{placement} fits all VMs, even without a failure. {explanation}")
     } else {
-        let failures = Loss::of(cluster).events(tolerate);
-        format!("{placement} tolerates {failures}. {why}")
+        let failures = FailureModel::from_cluster(cluster).events(tolerate);
+        format!("{placement} tolerates {failures}. {explanation}")
     }
 }
 
-/// Names the rules that cause a negative result. `yes` is the result without them.
-pub(super) fn blame(blame: &Blame, yes: &str) -> Option<String> {
+/// Names the rules that cause a negative result. `result_without` is a clause that states the
+/// result without them. `None` if no rule is to blame.
+pub(super) fn blame(blame: &BlockingRules, result_without: &str) -> Option<String> {
     let names: Vec<String> = blame.rules.iter().map(rule).collect();
-    let which = match (names.as_slice(), blame.together) {
+    let rule_names = match (names.as_slice(), blame.together) {
         ([], _) => return None,
-        ([one], _) => one.clone(),
+        ([name], _) => name.clone(),
         (_, true) => list(&names, 6),
         (_, false) => format!("any one of {}", list(&names, 6)),
     };
-    Some(format!("Without {which}, {yes}."))
+    Some(format!("Without {rule_names}, {result_without}."))
 }
 
 /// The name of a rule: `the anti-affinity rule “dc”`.
@@ -198,31 +211,34 @@ pub(super) fn rule(rule: &VmRule) -> String {
 }
 
 /// The sentence for a VM with more vCPUs than any remaining host has logical processors.
-fn has_too_many_vcpus(
+fn vcpu_limit_sentence(
     cluster: &Cluster,
     kind: KindIndex,
     failed: &[HostIndex],
     down: &[UnitIndex],
 ) -> Option<String> {
-    let left = cluster
+    let survivors = cluster
         .hosts_in_service()
         .filter(|host| !failed.contains(host));
-    let most = left.map(|host| cluster.host(host).most_vcpus).max()?;
+    let max_vcpus = survivors.map(|host| cluster.host(host).most_vcpus).max()?;
     let vcpus = |vm: &VmIndex| cluster.vms[*vm].claim.demand[Dimension::Vcpus];
     let unit = cluster.unit(unit_of_kind(cluster, kind, down)?);
     let vm = unit.vms.iter().copied().max_by_key(vcpus)?;
-    let is_more = vcpus(&vm) > i64::from(most) * 1000;
-    is_more.then(|| {
+    // Demand is in thousandths of a vCPU.
+    let exceeds_limit = vcpus(&vm) > i64::from(max_vcpus) * 1000;
+    exceeds_limit.then(|| {
         let sentence = format!(
             "no host has more than {} logical processors, but {} has {}.",
-            count(most.into()),
+            count(max_vcpus.into()),
             vm_name(cluster, vm),
             Dimension::Vcpus.show(vcpus(&vm))
         );
-        after(cluster, failed, &sentence)
+        with_failure_prefix(cluster, failed, &sentence)
     })
 }
 
+/// Explains why a single unit fits on no host. `shortage` is the closest fit, or `None` if no host
+/// may run the unit.
 fn fits_nowhere(
     cluster: &Cluster,
     name: &str,
@@ -240,69 +256,78 @@ fn fits_nowhere(
         };
     };
     let dimension = shortage.dimension;
-    let claim = need.of(cluster.kind(kind));
-    let which = if cluster.is_allowed(claim, shortage.host) {
+    let claim = need.claim(cluster.kind(kind));
+    let problem = if cluster.is_allowed(claim, shortage.host) {
         "no permitted host has that much free"
     } else {
         "no host has that much free, even ignoring placement rules"
     };
-    let nearest = format!(
-        "{which}. The closest fit, {}, is {} short.",
+    let closest_fit = format!(
+        "{problem}. The closest fit, {}, is {} short.",
         cluster.host_label(shortage.host),
         shortfall(dimension, shortage.missing),
     );
     let unit = unit_of_kind(cluster, kind, down);
-    let are_apart = || cluster.apart.iter().any(|group| group.kind == kind);
-    let need = match unit {
+    let is_split_group = || cluster.apart.iter().any(|group| group.kind == kind);
+    let need_verb = match unit {
         Some(unit) => unit_verb(cluster, unit, "need"),
-        None => verb(1 + u64::from(are_apart()), "need"),
+        None => verb(1 + u64::from(is_split_group()), "need"),
     };
     format!(
-        "{name} {need} {}. {}",
+        "{name} {need_verb} {}. {}",
         amount(dimension, claim.demand[dimension]),
-        after(cluster, failed, &nearest)
+        with_failure_prefix(cluster, failed, &closest_fit)
     )
 }
 
-/// The subject of a sum: all VMs, or those restricted to some hosts.
-fn confined(cluster: &Cluster, who: &str, set: Option<&HostSet>) -> String {
+/// Narrows `subject` to the VMs that may run only on the hosts in `set`, if there is one.
+fn restrict_subject(cluster: &Cluster, subject: &str, set: Option<&HostSet>) -> String {
     let Some(set) = set else {
-        return who.to_owned();
+        return subject.to_owned();
     };
     let names = set.iter().map(|host| cluster.host_label(host));
-    format!("{who} that may run only on {}", list(names, 4))
+    format!("{subject} that may run only on {}", list(names, 4))
 }
 
-fn sum(dimension: Dimension, needed: i64, room: i64, who: &str, there: bool) -> String {
-    // Rounded amounts that look equal would hide what is missing.
-    let exact = dimension == Dimension::Memory && dimension.show(needed) == dimension.show(room);
-    let show = |amount: i64| match (exact, dimension) {
+/// States that the total demand exceeds the total capacity. `is_restricted` means that the totals
+/// cover only some hosts.
+fn total_shortage_sentence(
+    dimension: Dimension,
+    needed: i64,
+    available: i64,
+    subject: &str,
+    is_restricted: bool,
+) -> String {
+    // Use exact amounts if rounding would make both look equal.
+    let needs_exact =
+        dimension == Dimension::Memory && dimension.show(needed) == dimension.show(available);
+    let show = |amount: i64| match (needs_exact, dimension) {
         (true, _) => exact_memory(Memory::from_kib(amount.max(0) as u64)),
         (false, Dimension::Vms) => self::amount(dimension, amount),
         (false, _) => dimension.show(amount),
     };
-    let missing = needed.saturating_sub(room);
+    let missing = needed.saturating_sub(available);
 
-    let need = if exact {
+    let demand = if needs_exact {
         format!("{} of memory", show(needed))
     } else {
         amount(dimension, needed)
     };
     format!(
-        "{who} need {need}, with {} available{} ({} short).",
-        show(room),
-        if there { " there" } else { "" },
+        "{subject} need {demand}, with {} available{} ({} short).",
+        show(available),
+        if is_restricted { " there" } else { "" },
         match dimension {
-            Dimension::Memory => crate::assess::checks::words::memory_up(missing),
+            Dimension::Memory => crate::assess::checks::words::memory_rounded_up(missing),
             _ => show(missing),
         },
     )
 }
 
 /// Prefixes the sentence with the failure, if there is one.
-fn after(cluster: &Cluster, failed: &[HostIndex], sentence: &str) -> String {
+fn with_failure_prefix(cluster: &Cluster, failed: &[HostIndex], sentence: &str) -> String {
     if failed.is_empty() {
-        return capitalised(sentence);
+        return capitalized(sentence);
     }
     format!("If {}, {sentence}", failed_clause(cluster, failed))
 }

@@ -10,66 +10,69 @@ use crate::survival::{Verdict, VmOutcome};
 /// The outcome for one VM in one failure scenario.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RestartRow {
-    /// What fails: a host, or a fault domain.
+    /// The host or fault domain that fails.
     pub lost: String,
     /// The VM.
     pub vm: String,
-    /// The host on which it ran.
+    /// The VM's host before the failure.
     pub ran_on: String,
-    /// The host on which it runs then; empty: none.
+    /// The VM's host after the failure, or empty if it has none.
     pub runs_on: String,
-    /// What happens to it: restarts, moves, stays down, …
+    /// The outcome, such as "restarts" or "is not restarted".
     pub what: &'static str,
 }
 
 /// The affected VMs for each host in service, and for each fault domain if those fail. VMs are in priority order.
 pub fn table(answers: &Answers, placement: &Placement, effort: Effort) -> Vec<RestartRow> {
-    let losses = answers.cluster.losses();
+    let scenarios = answers.cluster.single_failures();
     let evaluate = Failures::new(answers, &answers.levels, placement).evaluator(effort);
-    let rows = losses.flat_map(|lost| after(answers, placement, &lost, evaluate(&lost)));
+    let rows =
+        scenarios.flat_map(|failed| scenario_rows(answers, placement, &failed, evaluate(&failed)));
     rows.collect()
 }
 
-fn after(
+/// A row for each VM that one failure affects.
+fn scenario_rows(
     answers: &Answers,
     placement: &Placement,
-    lost: &FailureUnit,
+    failed: &FailureUnit,
     result: FailureResult,
 ) -> Vec<RestartRow> {
     let cluster = &answers.cluster;
-    let name = |host: Option<HostIndex>| host.map_or_else(String::new, |h| cluster.host_label(h));
-    let lost = match lost.name {
-        None => name(lost.hosts.first().copied()),
-        Some(_) => words::hosts(cluster, &lost.hosts),
+    let name =
+        |host: Option<HostIndex>| host.map_or_else(String::new, |host| cluster.host_label(host));
+    let failed_name = match failed.name {
+        None => name(failed.hosts.first().copied()),
+        Some(_) => words::hosts(cluster, &failed.hosts),
     };
-    let mut fates = result.expected.fates;
-    sort_by_key(&mut fates, |(vm, _)| cluster.vms[*vm].priority);
-    let row = |(vm, fate): (VmIndex, VmOutcome)| {
-        let home = cluster.vms[vm]
+    let mut outcomes = result.expected.fates;
+    sort_by_key(&mut outcomes, |(vm, _)| cluster.vms[*vm].priority);
+    let row = |(vm, outcome): (VmIndex, VmOutcome)| {
+        let original_host = cluster.vms[vm]
             .unit
             .and_then(|unit| placement.host_of(unit));
-        let (what, runs_on) = match (fate, result.verdict) {
+        let (description, runs_on) = match (outcome, result.verdict) {
             (VmOutcome::FindsNoRoom, Verdict::Undecided)
                 if result.follows_scheduler || result.best_case.verdict == Verdict::Fails =>
             {
                 ("may stay down", None)
             }
-            _ => in_words(fate),
+            _ => describe_outcome(outcome),
         };
         RestartRow {
-            lost: lost.clone(),
+            lost: failed_name.clone(),
             vm: cluster.vm_name(vm),
-            ran_on: name(home),
+            ran_on: name(original_host),
             runs_on: name(runs_on),
-            what,
+            what: description,
         }
     };
-    fates.into_iter().map(row).collect()
+    outcomes.into_iter().map(row).collect()
 }
 
 /// The outcome for a VM, and its new host. The phrases are documented CSV values and must not change.
-pub fn in_words(fate: VmOutcome) -> (&'static str, Option<HostIndex>) {
-    match fate {
+pub fn describe_outcome(outcome: VmOutcome) -> (&'static str, Option<HostIndex>) {
+    match outcome {
         VmOutcome::Restarts(host) => ("restarts", Some(host)),
         VmOutcome::HasRoom(host) => ("is stopped, and has room to be started there", Some(host)),
         VmOutcome::Moves(host) => ("moves to make room", Some(host)),

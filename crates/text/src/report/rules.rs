@@ -1,4 +1,4 @@
-//! Text for the comparison of the vendor rules with the proved answer.
+//! Text that compares the vendors' admission rules with the proved answer.
 
 mod matrix;
 
@@ -7,18 +7,19 @@ pub use matrix::by_failures;
 use super::blocks::{Block, Cell, Details, Row, Table, TextSection};
 
 use super::levels::worst_set;
-use super::reason::limit;
-use super::storage::lack;
+use super::reason::refutation_reason;
+use super::storage::unavailability_reason;
 use crate::assess::Answers;
-use crate::assess::checks::what_goes_wrong;
+use crate::assess::checks::describe_effect;
 use crate::assess::checks::words::failed_clause;
 use crate::base::Status;
 use crate::base::words::{are, counted, list};
 use crate::cluster::{Cluster, Dimension};
 use crate::report::words::{exact_memory, vm_name};
-use crate::report::{Loss, failure};
+use crate::report::{FailureModel, failure};
 use crate::rules::{
-    Agreement, Compared, Figure, FigureTable, Rule, Says, WITHOUT_END, Why, hosts_to_lose,
+    Agreement, Discrepancy, Rule, RuleComparison, RuleVerdict, UNLIMITED, Value, ValueTable,
+    target_host_failures,
 };
 use crate::survival::{Cause, FailureOutcome, Verdict};
 use crate::units::{Memory, count};
@@ -40,9 +41,9 @@ pub const METHOD: [&str; 3] = [
 ];
 
 /// The comparison, with each rule's calculation in its row details.
-pub fn rules(answers: &Answers, compared: &[Compared]) -> TextSection {
-    let picture = matrix::picture(answers, compared).map(Block::Picture);
-    let mut blocks: Vec<Block> = picture.into_iter().collect();
+pub fn rules(answers: &Answers, compared: &[RuleComparison]) -> TextSection {
+    let chart = matrix::chart(answers, compared).map(Block::Picture);
+    let mut blocks: Vec<Block> = chart.into_iter().collect();
     blocks.push(Block::Table(comparison(answers, compared)));
     blocks.extend(domains(&answers.cluster).map(Block::Note));
     blocks.push(Block::Details(Details {
@@ -55,9 +56,10 @@ pub fn rules(answers: &Answers, compared: &[Compared]) -> TextSection {
     }
 }
 
-/// A note on how rules are evaluated if fault domains fail; `None`: single hosts fail.
+/// A note on how rules are evaluated if fault domains fail. `None` if each failure affects a single
+/// host.
 pub fn domains(cluster: &Cluster) -> Option<String> {
-    let hosts = hosts_to_lose(cluster);
+    let hosts = target_host_failures(cluster);
     (hosts != cluster.failures).then(|| {
         format!(
             "The rules ignore fault domains, so each is evaluated for the failure of any {}, the most that {} can contain. A “no” may be too strict, because not all such hosts fail together.",
@@ -68,33 +70,35 @@ pub fn domains(cluster: &Cluster) -> Option<String> {
 }
 
 /// The proved result, and how many rules agree with it.
-pub fn headline(answers: &Answers, compared: &[Compared]) -> String {
+pub fn headline(answers: &Answers, compared: &[RuleComparison]) -> String {
     let Some(first) = compared.first() else {
         return String::new();
     };
-    let named = |agreement: Agreement| -> Vec<String> {
-        let of = compared.iter().filter(|one| one.agreement == agreement);
-        of.map(|one| one.rule.name.to_owned()).collect()
+    let names_with = |agreement: Agreement| -> Vec<String> {
+        let matching = compared
+            .iter()
+            .filter(|result| result.agreement == agreement);
+        matching.map(|result| result.rule.name.to_owned()).collect()
     };
-    let right = named(Agreement::Right).len() as u64;
+    let correct_count = names_with(Agreement::Right).len() as u64;
     let mut sentences = vec![proved_sentence(answers, first.proved)];
-    sentences.push(match (right, first.proved) {
+    sentences.push(match (correct_count, first.proved) {
         (0, Verdict::Undecided) => "No rule can be confirmed.".to_owned(),
         (0, _) => "No rule is correct.".to_owned(),
         _ => format!(
             "{} {} correct.",
-            counted(right, "rule", "rules"),
-            are(right)
+            counted(correct_count, "rule", "rules"),
+            are(correct_count)
         ),
     });
     for agreement in [Agreement::NoThoughYes, Agreement::YesThoughNo] {
-        let names = named(agreement);
-        let number = names.len() as u64;
-        if number > 0 {
+        let names = names_with(agreement);
+        let rule_count = names.len() as u64;
+        if rule_count > 0 {
             sentences.push(format!(
                 "{} {} {}: {}.",
-                counted(number, "rule", "rules"),
-                are(number),
+                counted(rule_count, "rule", "rules"),
+                are(rule_count),
                 judgement(agreement).0,
                 list(names, 4)
             ));
@@ -110,6 +114,7 @@ pub fn proved_result(answers: &Answers, proved: Verdict) -> String {
     proved_sentence(answers, proved) + &risk.unwrap_or_default()
 }
 
+/// Warns about a risk other than capacity, which the rules do not check.
 fn uncovered_risk(answers: &Answers) -> Option<&'static str> {
     match answers.ground.after(answers.cluster.failures).cause() {
         Some(Cause::Votes) => Some("The rules check only capacity, but quorum is at risk here."),
@@ -123,63 +128,65 @@ fn uncovered_risk(answers: &Answers) -> Option<&'static str> {
 /// The proved result for the target.
 fn proved_sentence(answers: &Answers, proved: Verdict) -> String {
     let failures = answers.cluster.failures;
-    let loss = Loss::of(&answers.cluster).failures(failures);
+    let failed_units = FailureModel::from_cluster(&answers.cluster).failures(failures);
     match (proved, failures) {
         (Verdict::Survives, 0) => "Proved: every VM has a host.".to_owned(),
         (Verdict::Fails, 0) => "Proved: at least one VM has no host.".to_owned(),
         (Verdict::Undecided, 0) => "It is undecided whether every VM has a host.".to_owned(),
         (Verdict::Survives, _) => {
-            format!("Proved: the cluster survives the failure of any {loss}.")
+            format!("Proved: the cluster survives the failure of any {failed_units}.")
         }
         (Verdict::Fails, _) => {
-            format!("Proved: the cluster does not always survive the failure of {loss}.")
+            format!("Proved: the cluster does not always survive the failure of {failed_units}.")
         }
         (Verdict::Undecided, _) => {
-            format!("It is undecided whether the cluster survives the failure of any {loss}.")
+            format!(
+                "It is undecided whether the cluster survives the failure of any {failed_units}."
+            )
         }
     }
 }
 
-/// A row for each rule; those that make no statement come last.
-pub fn comparison(answers: &Answers, compared: &[Compared]) -> Table {
-    let loss = Loss::of(&answers.cluster);
+/// A row for each rule. Rules that give no answer come last.
+pub fn comparison(answers: &Answers, compared: &[RuleComparison]) -> Table {
+    let failure_model = FailureModel::from_cluster(&answers.cluster);
     let caption = match answers.cluster.failures {
         0 => "Vendor rules, without a failure".to_owned(),
-        more => format!(
+        failures => format!(
             "Vendor rules for the failure of any {}",
-            loss.failures(more)
+            failure_model.failures(failures)
         ),
     };
-    let (silent, speaking): (Vec<&Compared>, Vec<&Compared>) = compared
+    let (without_answer, with_answer): (Vec<&RuleComparison>, Vec<&RuleComparison>) = compared
         .iter()
-        .partition(|one| one.agreement == Agreement::Silent);
-    let all = speaking.into_iter().chain(silent);
-    Table::new(caption, COLUMNS, all.map(|one| row(answers, one)))
+        .partition(|result| result.agreement == Agreement::Silent);
+    let ordered = with_answer.into_iter().chain(without_answer);
+    Table::new(caption, COLUMNS, ordered.map(|result| row(answers, result)))
 }
 
-fn row(answers: &Answers, compared: &Compared) -> Row {
-    let most = match (compared.answer.says, compared.answer.largest) {
-        (Says::Yes | Says::No, Some(most)) => count(most.into()),
+fn row(answers: &Answers, compared: &RuleComparison) -> Row {
+    let max_accepted = match (compared.answer.says, compared.answer.largest) {
+        (RuleVerdict::Yes | RuleVerdict::No, Some(max_accepted)) => count(max_accepted.into()),
         _ => "–".to_owned(),
     };
-    let (word, tone) = judgement(compared.agreement);
+    let (label, tone) = judgement(compared.agreement);
     // The rule is correct for the target, but wrong for more failures.
-    let is_beyond =
+    let is_wrong_beyond_target =
         compared.agreement == Agreement::YesThoughNo && compared.proved == Verdict::Survives;
-    let word = if is_beyond {
-        format!("{word} for more failures")
+    let label = if is_wrong_beyond_target {
+        format!("{label} for more failures")
     } else {
-        word.to_owned()
+        label.to_owned()
     };
     Row {
         cells: vec![
             compared.rule.name.into(),
-            says(compared.answer.says).into(),
-            most.into(),
-            proved(compared.proved).into(),
+            answer_text(compared.answer.says).into(),
+            max_accepted.into(),
+            verdict_label(compared.proved).into(),
             Cell {
                 tone,
-                ..Cell::from(word)
+                ..Cell::from(label)
             },
         ],
         details: Some(details(answers, compared)),
@@ -188,7 +195,7 @@ fn row(answers: &Answers, compared: &Compared) -> Row {
 }
 
 /// A rule's calculation, assumptions and source.
-fn details(answers: &Answers, compared: &Compared) -> Details {
+fn details(answers: &Answers, compared: &RuleComparison) -> Details {
     let rule = compared.rule;
     let summary = match compared.agreement {
         Agreement::Silent => "Why it gives no answer",
@@ -196,10 +203,10 @@ fn details(answers: &Answers, compared: &Compared) -> Details {
         Agreement::YesThoughNo => "What it overlooks",
         Agreement::Right | Agreement::Undecided => "Calculation",
     };
-    let tables = figures(&answers.cluster, compared);
-    let guarantee = rule.guarantee.words();
+    let tables = calculation_tables(&answers.cluster, compared);
+    let guarantee = rule.guarantee.description();
     let sentences = [
-        format!("Assumptions: {}", numbered(rule)),
+        format!("Assumptions: {}", numbered_assumptions(rule)),
         match domains(&answers.cluster) {
             Some(_) => {
                 format!("Under these assumptions, and if hosts fail individually, {guarantee}.")
@@ -219,8 +226,8 @@ fn details(answers: &Answers, compared: &Compared) -> Details {
     }
 }
 
-/// What is proved, in a word.
-fn proved(verdict: Verdict) -> &'static str {
+/// The label for the proved result.
+fn verdict_label(verdict: Verdict) -> &'static str {
     match verdict {
         Verdict::Survives => "yes",
         Verdict::Fails => "no",
@@ -228,17 +235,17 @@ fn proved(verdict: Verdict) -> &'static str {
     }
 }
 
-/// What a rule says, in a word.
-pub fn says(says: Says) -> &'static str {
-    match says {
-        Says::Yes => "yes",
-        Says::No => "no",
-        Says::NotApplicable(_) => "not applicable",
-        Says::Nothing(_) => "none",
+/// The label for a rule's answer.
+pub fn answer_text(rule_verdict: RuleVerdict) -> &'static str {
+    match rule_verdict {
+        RuleVerdict::Yes => "yes",
+        RuleVerdict::No => "no",
+        RuleVerdict::NotApplicable(_) => "not applicable",
+        RuleVerdict::Nothing(_) => "none",
     }
 }
 
-/// Whether a rule is right, in a few words.
+/// The label and status for how a rule's answer compares with the proved result.
 pub fn judgement(agreement: Agreement) -> (&'static str, Option<Status>) {
     match agreement {
         Agreement::Right => ("correct", Some(Status::Ok)),
@@ -250,76 +257,87 @@ pub fn judgement(agreement: Agreement) -> (&'static str, Option<Status>) {
 }
 
 /// Why a rule is wrong or gives no answer, or an empty string.
-pub fn why(answers: &Answers, compared: &Compared) -> String {
-    if let Says::NotApplicable(why) | Says::Nothing(why) = compared.answer.says {
-        return why.to_owned();
+pub fn why(answers: &Answers, compared: &RuleComparison) -> String {
+    if let RuleVerdict::NotApplicable(reason) | RuleVerdict::Nothing(reason) = compared.answer.says
+    {
+        return reason.to_owned();
     }
     if let Some(order) = &compared.stranding_order {
-        let what = what_goes_wrong(&answers.cluster, order, &str::to_owned);
+        let problem = describe_effect(&answers.cluster, order, &str::to_owned);
         let clause = failed_clause(&answers.cluster, &order.failed);
-        return format!("A restart plan exists, but if {clause}, some restart orders {what}.");
+        return format!("A restart plan exists, but if {clause}, some restart orders {problem}.");
     }
     match &compared.why {
         None => String::new(),
-        Some(Why::Overlooks(set)) if set.hosts.is_empty() => {
+        Some(Discrepancy::Overlooks(set)) if set.hosts.is_empty() => {
             "The rule overlooks that a VM has no host even without a failure.".to_owned()
         }
-        Some(Why::Overlooks(set)) => {
-            let overlooks = format!(
+        Some(Discrepancy::Overlooks(set)) => {
+            let explanation = format!(
                 "The rule overlooks the failure of {}.",
                 worst_set(answers, set)
             );
-            claim(answers, compared, &overlooks)
+            with_accepted_failures(answers, compared, &explanation)
         }
-        Some(Why::OverlooksAny(failures, refutation)) => {
-            let overlooks = format!(
+        Some(Discrepancy::OverlooksAny(failures, refutation)) => {
+            let explanation = format!(
                 "The rule overlooks that no placement survives every failure of {}: {}",
-                Loss::of(&answers.cluster).failures(*failures),
-                limit(&answers.cluster, refutation)
+                FailureModel::from_cluster(&answers.cluster).failures(*failures),
+                refutation_reason(&answers.cluster, refutation)
             );
-            claim(answers, compared, &overlooks)
+            with_accepted_failures(answers, compared, &explanation)
         }
-        Some(Why::Stops(failures, cause)) => {
-            let lost = match cause {
+        Some(Discrepancy::Stops(failures, cause)) => {
+            let consequence = match cause {
                 Cause::Votes => "the cluster may lose quorum".to_owned(),
-                Cause::Data => lack(answers.ground.data.as_ref(), true),
+                Cause::Data => unavailability_reason(answers.ground.data.as_ref(), true),
             };
-            let overlooks = match failures {
-                0 => format!("The rule checks only capacity. Even without a failure, {lost}."),
-                some => format!(
-                    "The rule checks only capacity. After the failure of {}, {lost}.",
-                    Loss::of(&answers.cluster).failures(*some)
+            let explanation = match failures {
+                0 => {
+                    format!("The rule checks only capacity. Even without a failure, {consequence}.")
+                }
+                failures => format!(
+                    "The rule checks only capacity. After the failure of {}, {consequence}.",
+                    FailureModel::from_cluster(&answers.cluster).failures(*failures)
                 ),
             };
-            claim(answers, compared, &overlooks)
+            with_accepted_failures(answers, compared, &explanation)
         }
-        Some(Why::Restarts(outcome)) => restarts(answers, outcome),
-        Some(Why::DoNotFailTogether(hosts)) => {
-            let lost = hosts.iter().map(|host| answers.cluster.host_label(*host));
+        Some(Discrepancy::Restarts(outcome)) => describe_restarts(answers, outcome),
+        Some(Discrepancy::DoNotFailTogether(hosts)) => {
+            let names = hosts.iter().map(|host| answers.cluster.host_label(*host));
             format!(
                 "The rule rejects the failure of {}, but these hosts do not fail together.",
-                list(lost, 6)
+                list(names, 6)
             )
         }
-        Some(Why::AllTested) => "Every failure was tested, and all VMs restart.".to_owned(),
+        Some(Discrepancy::AllTested) => "Every failure was tested, and all VMs restart.".to_owned(),
     }
 }
 
 /// Adds the number of failures that a rule accepts, if it exceeds the target.
-fn claim(answers: &Answers, compared: &Compared, overlooks: &str) -> String {
-    let asked = hosts_to_lose(&answers.cluster);
-    match compared.answer.largest.filter(|most| *most > asked) {
-        Some(most) => format!(
-            "{overlooks} It accepts the failure of up to {}.",
-            counted(most.into(), "host", "hosts")
+fn with_accepted_failures(
+    answers: &Answers,
+    compared: &RuleComparison,
+    explanation: &str,
+) -> String {
+    let target = target_host_failures(&answers.cluster);
+    match compared
+        .answer
+        .largest
+        .filter(|max_accepted| *max_accepted > target)
+    {
+        Some(max_accepted) => format!(
+            "{explanation} It accepts the failure of up to {}.",
+            counted(max_accepted.into(), "host", "hosts")
         ),
-        None => overlooks.to_owned(),
+        None => explanation.to_owned(),
     }
 }
 
 /// The restarts after a failure that a rule rejects.
-fn restarts(answers: &Answers, outcome: &FailureOutcome) -> String {
-    const MAX: usize = 4;
+fn describe_restarts(answers: &Answers, outcome: &FailureOutcome) -> String {
+    const MAX_LISTED: usize = 4;
     let cluster = &answers.cluster;
     let text = failure::failure(cluster, &answers.placement, outcome).sentence;
     let restart = |(vm, host)| format!("{} on {}", vm_name(cluster, vm), cluster.host_label(host));
@@ -327,39 +345,46 @@ fn restarts(answers: &Answers, outcome: &FailureOutcome) -> String {
     if pairs.is_empty() {
         text
     } else {
-        format!("{} Restarts: {}.", text, list(&pairs, MAX))
+        format!("{} Restarts: {}.", text, list(&pairs, MAX_LISTED))
     }
 }
 
 /// A rule's intermediate results as tables.
-pub fn figures(cluster: &Cluster, compared: &Compared) -> Vec<Table> {
-    let row = |columns: usize, row: &Vec<Figure>| {
-        let mut cells: Vec<String> = row.iter().map(|figure| word(cluster, figure)).collect();
+pub fn calculation_tables(cluster: &Cluster, compared: &RuleComparison) -> Vec<Table> {
+    let row = |columns: usize, row: &Vec<Value>| {
+        let mut cells: Vec<String> = row
+            .iter()
+            .map(|value| format_value(cluster, value))
+            .collect();
         cells.resize(columns, String::new());
         Row::from(cells)
     };
-    let table = |table: &FigureTable| Table {
+    let table = |table: &ValueTable| Table {
         caption: format!("{}: {}", compared.rule.name, table.caption),
-        heads: table.heads.iter().map(|head| (*head).to_owned()).collect(),
+        heads: table
+            .heads
+            .iter()
+            .map(|header| (*header).to_owned())
+            .collect(),
         rows: table
             .rows
             .iter()
             .map(|cells| row(table.heads.len(), cells))
             .collect(),
     };
-    let shown = compared
+    let non_empty = compared
         .answer
         .figures
         .iter()
         .filter(|table| !table.rows.is_empty());
-    shown.map(table).collect()
+    non_empty.map(table).collect()
 }
 
-/// A figure as text.
-pub fn word(cluster: &Cluster, figure: &Figure) -> String {
-    match figure {
-        Figure::Text(text) => (*text).to_owned(),
-        Figure::Hosts(hosts) => {
+/// Formats an intermediate value of a rule's calculation.
+pub fn format_value(cluster: &Cluster, value: &Value) -> String {
+    match value {
+        Value::Text(text) => (*text).to_owned(),
+        Value::Hosts(hosts) => {
             let names: Vec<String> = hosts.iter().map(|host| cluster.host_label(*host)).collect();
             if names.is_empty() {
                 "–".to_owned()
@@ -367,30 +392,30 @@ pub fn word(cluster: &Cluster, figure: &Figure) -> String {
                 list(&names, 6)
             }
         }
-        Figure::Amount(dimension, amount) if *amount < 0 => {
-            format!("−{}", exact(*dimension, amount.saturating_neg()))
+        Value::Amount(dimension, amount) if *amount < 0 => {
+            format!("−{}", exact_amount(*dimension, amount.saturating_neg()))
         }
-        Figure::Amount(dimension, amount) => exact(*dimension, *amount),
-        // Slots of size zero are unlimited.
-        Figure::Count(number) if *number >= WITHOUT_END as u64 => "no limit".to_owned(),
-        Figure::Count(number) => count(*number),
-        Figure::Percent(percent) => percent.to_string(),
-        Figure::Holds(true) => "yes".to_owned(),
-        Figure::Holds(false) => "no".to_owned(),
+        Value::Amount(dimension, amount) => exact_amount(*dimension, *amount),
+        // A host has an unlimited number of slots of size zero.
+        Value::Count(number) if *number >= UNLIMITED as u64 => "no limit".to_owned(),
+        Value::Count(number) => count(*number),
+        Value::Percent(percent) => percent.to_string(),
+        Value::Holds(true) => "yes".to_owned(),
+        Value::Holds(false) => "no".to_owned(),
     }
 }
 
-fn exact(dimension: Dimension, amount: i64) -> String {
+fn exact_amount(dimension: Dimension, amount: i64) -> String {
     match dimension {
         Dimension::Memory => exact_memory(Memory::from_kib(amount.max(0) as u64)),
         other => other.show(amount),
     }
 }
 
-/// The assumptions with their numbers, in one text.
-fn numbered(rule: &Rule) -> String {
-    let each = rule.assumptions.iter().zip(1..);
-    let texts: Vec<String> = each
+/// The rule's assumptions as an inline numbered list.
+fn numbered_assumptions(rule: &Rule) -> String {
+    let numbered = rule.assumptions.iter().zip(1..);
+    let texts: Vec<String> = numbered
         .map(|(text, number)| format!("{number}. {text}"))
         .collect();
     texts.join(" ")

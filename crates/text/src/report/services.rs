@@ -1,22 +1,27 @@
 //! Describes the downtime of each service, and how to reduce it.
 
-use super::Loss;
+use super::FailureModel;
 use super::blocks::{Block, Cell, Details, Row, Table};
 use super::migration::{rounded, with_range};
-use super::protection::{EVENTS, advised, compared, figures, if_a_site_fails, lost, lost_in, site};
-use crate::advice::worth::of_all_hosts;
+use super::protection::{
+    EVENTS, compare_protections, cost_header, downtime_cells, downtime_cost_cell, recommendation,
+    site_failure_cell, site_failure_conditions,
+};
+use crate::advice::spare_value::cluster_cost;
 use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::base::Status;
 use crate::cluster::{Vm, VmIndex};
 use crate::model::{Plan, Service, SharedDisk, Takeover, VmGroup};
-use crate::outage::service::{CALLED, ServiceAnswer, SiteLoss, until_noticed, until_restarted};
+use crate::outage::service::{
+    OPERATOR_RESPONSE, ServiceAnswer, SiteFailureOutcome, hang_detection, load_balancer_detection,
+};
 use crate::report::words::hosts;
 use crate::settings::Effort;
 use crate::settings::service::{groups, restarts_from_copy};
 use crate::units::count;
 
-/// A row for each service; nothing where the plan names none.
+/// A row for each service. `None` if the plan has no services.
 pub fn services(plan: &Plan, answers: &Answers) -> Option<Table> {
     describe_services(&Analysis::from_answers(plan, answers, Effort::QUICK))
 }
@@ -25,67 +30,77 @@ pub(super) fn describe_services(analysis: &Analysis) -> Option<Table> {
     let (plan, answers) = (analysis.plan(), analysis.answers()?);
     let has_price = |service: &Service| service.outage_hour.is_some();
     let is_priced = plan.services.iter().any(has_price);
-    let of_all_hosts = is_priced.then(|| of_all_hosts(plan, answers)).flatten();
+    let total_host_cost = is_priced.then(|| cluster_cost(plan, answers)).flatten();
     let rows: Vec<Row> = plan
         .services
         .iter()
         .zip(analysis.services())
-        .map(|(service, one)| of_service(plan, service, one, answers, of_all_hosts))
+        .map(|(service, result)| service_row(plan, service, result, answers, total_host_cost))
         .collect();
-    let [patched, crashes, host_patched, fails, site] = EVENTS;
-    let heads = [
+    let [patched, crashes, host_patched, fails, site_fails] = EVENTS;
+    let headers = [
         "Service",
         "Nodes",
         patched,
         crashes,
         host_patched,
         fails,
-        site,
+        site_fails,
         "Per year",
     ];
-    let mut table = Table::new("Service downtime", heads, rows);
+    let mut table = Table::new("Service downtime", headers, rows);
     if is_priced {
-        table.heads.push(lost(plan));
+        table.heads.push(cost_header(plan));
     }
     (!table.rows.is_empty()).then_some(table)
 }
 
-fn of_service(
+/// The downtime of one service, with notes and alternative protections in the row's details.
+fn service_row(
     plan: &Plan,
     service: &Service,
-    one: &ServiceAnswer,
+    result: &ServiceAnswer,
     answers: &Answers,
-    of_all_hosts: Option<f64>,
+    total_host_cost: Option<f64>,
 ) -> Row {
     let nodes = format!(
         "{}, {} needed",
-        count(one.nodes.into()),
-        count(one.needed.into())
+        count(result.nodes.into()),
+        count(result.needed.into())
     );
     let name = service.name.as_str();
     let mut cells = vec![Cell::from(name), Cell::from(nodes)];
-    match &one.times {
+    match &result.times {
         Some(times) => {
-            let [of_events @ .., year] = figures(times);
-            cells.extend(of_events);
-            let of_site = site(&one.site, &if_a_site_fails(&one.site, one, answers));
-            cells.extend([of_site, year]);
-            cells.extend(lost_in(service, &times.year));
+            let [event_cells @ .., year] = downtime_cells(times);
+            cells.extend(event_cells);
+            let site_cell = site_failure_cell(
+                &result.site,
+                &site_failure_conditions(&result.site, result, answers),
+            );
+            cells.extend([site_cell, year]);
+            cells.extend(downtime_cost_cell(service, &times.year));
         }
         None => {
-            cells.push(Cell::toned(
+            cells.push(Cell::with_status(
                 "down now (too few nodes running)",
                 Status::Broken,
             ));
             cells.resize(EVENTS.len() + 3, Cell::default());
         }
     }
-    let mut blocks: Vec<Block> = notes(plan, service, one, answers)
+    let mut blocks: Vec<Block> = notes(plan, service, result, answers)
         .into_iter()
         .map(Block::Note)
         .collect();
-    if !one.others.is_empty() {
-        blocks.extend(compared(plan, service, one, answers, of_all_hosts));
+    if !result.others.is_empty() {
+        blocks.extend(compare_protections(
+            plan,
+            service,
+            result,
+            answers,
+            total_host_cost,
+        ));
     }
     Row {
         cells,
@@ -98,92 +113,95 @@ fn of_service(
 }
 
 /// Names a failure within the target after which too few VMs of a service can restart.
-fn stays_down(
+fn stays_down_note(
     plan: &Plan,
     service: &Service,
-    one: &ServiceAnswer,
+    result: &ServiceAnswer,
     answers: &Answers,
 ) -> Option<String> {
     let cluster = &answers.cluster;
+    // For each VM group, the sorted indices of the members that belong to the service.
     let members = plan.vms.iter().map(|group| service.members(group));
     let members: Vec<Vec<u32>> = members.collect();
-    let is_own = |vm: &VmIndex| {
+    let is_member = |vm: &VmIndex| {
         let Vm { group, member, .. } = &cluster.vms[*vm];
         members[*group].binary_search(member).is_ok()
     };
     let levels = answers.levels.iter();
     let levels = levels.filter(|level| level.failures <= cluster.failures);
-    let mut worst = levels.filter_map(|level| level.worst.as_ref());
-    let set = worst.find(|set| {
+    let mut worst_sets = levels.filter_map(|level| level.worst.as_ref());
+    let set = worst_sets.find(|set| {
         let vms = set
             .left_over
             .iter()
             .flat_map(|unit| &cluster.unit(*unit).vms);
-        let lost = vms.filter(|vm| is_own(vm)).count() as u32;
-        lost > one.nodes.saturating_sub(one.needed)
+        let nodes_down = vms.filter(|vm| is_member(vm)).count() as u32;
+        nodes_down > result.nodes.saturating_sub(result.needed)
     })?;
     let when = if set.hosts.is_empty() {
         "Even without a failure".to_owned()
     } else {
         format!("After the failure of {}", hosts(cluster, &set.hosts))
     };
-    let stays = match set.reason {
+    let outcome = match set.reason {
         Some(_) => "stays down",
         None => "may stay down",
     };
-    Some(format!("{when}, the service {stays}. See “Failures”."))
+    Some(format!("{when}, the service {outcome}. See “Failures”."))
 }
 
-fn notes(plan: &Plan, service: &Service, one: &ServiceAnswer, answers: &Answers) -> Vec<String> {
-    let takeover = one.settings.takeover.value;
-    let mut notes = vec![advised(plan, service, one)];
-    if one.has_wrong_disk {
+/// The recommended protection, followed by the service's risks and the assumptions behind its
+/// times.
+fn notes(plan: &Plan, service: &Service, result: &ServiceAnswer, answers: &Answers) -> Vec<String> {
+    let takeover = result.settings.takeover.value;
+    let mut notes = vec![recommendation(plan, service, result)];
+    if result.has_wrong_disk {
         notes.push(format!(
             "{} does not support this type of shared disk for guest clusters. The VMs restart instead of \
              failing over.",
             plan.platform_facts().name
         ));
     }
-    notes.extend(stays_down(plan, service, one, answers));
-    if let Some(place) = &one.stops_with {
+    notes.extend(stays_down_note(plan, service, result, answers));
+    if let Some(location) = &result.stops_with {
         notes.push(format!(
-            "If {place} fails, the service stops until its VMs restart, because too many of them run \
+            "If {location} fails, the service stops until its VMs restart, because too many of them run \
              there. Move one of them, and add an anti-affinity rule."
         ));
-    } else if one.goes_on_after > 0 {
-        let placed = if one.is_placed {
+    } else if result.goes_on_after > 0 {
+        let placement_caveat = if result.is_placed {
             ""
         } else {
             " This applies to the proposed placement. Add an anti-affinity rule to guarantee it."
         };
         notes.push(format!(
-            "The service keeps running if any {} fail{}{}.{placed}",
-            Loss::of(&answers.cluster).counted(one.goes_on_after.into()),
-            if one.goes_on_after == 1 { "s" } else { "" },
-            conditions(service, one, answers)
+            "The service keeps running if any {} fail{}{}.{placement_caveat}",
+            FailureModel::from_cluster(&answers.cluster).counted(result.goes_on_after.into()),
+            if result.goes_on_after == 1 { "s" } else { "" },
+            conditions(service, result, answers)
         ));
     }
     if takeover == Takeover::LoadBalancer {
         notes.push(format!(
             "The load balancer detects an unresponsive node after {}. See “Operations”.",
-            with_range(&until_noticed(plan))
+            with_range(&load_balancer_detection(plan))
         ));
     }
-    if let Some(only) = if_a_site_fails(&one.site, one, answers) {
+    if let Some(condition) = site_failure_conditions(&result.site, result, answers) {
         notes.push(format!(
-            "The service survives a site failure only if {only}."
+            "The service survives a site failure only if {condition}."
         ));
     }
-    match one.site {
-        SiteLoss::Elsewhere(_) => notes.push(
+    match result.site {
+        SiteFailureOutcome::Elsewhere(_) => notes.push(
             "If a site fails, the nodes outside the cluster keep running, provided that they are at \
              another site.".to_owned(),
         ),
-        SiteLoss::Replica { lost, back } => notes.push(format!(
+        SiteFailureOutcome::Replica { lost, back } => notes.push(format!(
             "If a site fails, the replica is started manually and is up after {}. This assumes {} for an \
              operator to respond, and that the VMs start one at a time. Up to {} of changes may be lost.",
             with_range(&back),
-            rounded::time(CALLED[0]),
+            rounded::time(OPERATOR_RESPONSE[0]),
             rounded::time(lost)
         )),
         _ => {}
@@ -203,7 +221,7 @@ fn notes(plan: &Plan, service: &Service, one: &ServiceAnswer, answers: &Answers)
         );
     }
     if matches!(takeover, Takeover::HostCluster | Takeover::Nothing) {
-        notes.push(until_it_restarts(plan, service, takeover));
+        notes.push(hung_guest_note(plan, service, takeover));
     }
     notes.push(
         "The yearly total includes patches, crashes and host failures, but not site failures."
@@ -212,17 +230,20 @@ fn notes(plan: &Plan, service: &Service, one: &ServiceAnswer, answers: &Answers)
     notes
 }
 
-/// The unspecified conditions on which failover to another guest depends.
-fn conditions(service: &Service, one: &ServiceAnswer, answers: &Answers) -> String {
-    let without = answers.ground.quorum.without_assumed_witness();
-    let is_assumed = without.is_some_and(|votes| votes.survived() < Some(one.goes_on_after));
-    let of_cluster = is_assumed.then_some("the cluster has a witness");
-    let is_clustered = one.settings.takeover.value == Takeover::GuestCluster;
-    let is_open = service.shared_disk.unwrap_or_default() == SharedDisk::NotTold;
-    let witness = (one.needs_witness && service.has_witness.is_none())
+/// A ", provided that …" clause with the conditions that failover to another guest needs and that
+/// the plan does not confirm. Empty if there are none.
+fn conditions(service: &Service, result: &ServiceAnswer, answers: &Answers) -> String {
+    let without_witness = answers.ground.quorum.without_assumed_witness();
+    let needs_assumed_witness = without_witness
+        .is_some_and(|quorum| quorum.tolerated_failures() < Some(result.goes_on_after));
+    let cluster_witness = needs_assumed_witness.then_some("the cluster has a witness");
+    let is_clustered = result.settings.takeover.value == Takeover::GuestCluster;
+    let is_disk_unspecified = service.shared_disk.unwrap_or_default() == SharedDisk::NotTold;
+    let guest_witness = (result.needs_witness && service.has_witness.is_none())
         .then_some("the guest cluster has a witness");
-    let disk = (is_clustered && is_open).then_some("any shared disk is of a supported type");
-    let conditions = [of_cluster, witness, disk].into_iter().flatten();
+    let disk =
+        (is_clustered && is_disk_unspecified).then_some("any shared disk is of a supported type");
+    let conditions = [cluster_witness, guest_witness, disk].into_iter().flatten();
     let conditions: Vec<&str> = conditions.collect();
     if conditions.is_empty() {
         String::new()
@@ -232,16 +253,16 @@ fn conditions(service: &Service, one: &ServiceAnswer, answers: &Answers) -> Stri
 }
 
 /// States the assumed time until a hung guest restarts, with its source.
-fn until_it_restarts(plan: &Plan, service: &Service, takeover: Takeover) -> String {
-    let silence = plan.platform.failover().guest_silence;
-    let time = with_range(&until_restarted(plan, service, takeover));
+fn hung_guest_note(plan: &Plan, service: &Service, takeover: Takeover) -> String {
+    let monitoring_timeout = plan.platform.failover().guest_silence;
+    let time = with_range(&hang_detection(plan, service, takeover));
     match service.is_monitored {
         _ if takeover == Takeover::Nothing => {
             format!("No cluster restarts a hung guest. A manual restart is assumed to take {time}.")
         }
         Some(true) => format!(
             "A hung guest is restarted after {time} ({}).",
-            silence.source
+            monitoring_timeout.source
         ),
         Some(false) => {
             format!("The application is not monitored. A manual restart is assumed to take {time}.")
@@ -249,8 +270,8 @@ fn until_it_restarts(plan: &Plan, service: &Service, takeover: Takeover) -> Stri
         None => format!(
             "Application monitoring is not specified. A hung guest is assumed to restart after {}. \
              Without monitoring, an operator may need about {} more.",
-            rounded::time(silence.value),
-            rounded::time(CALLED[0])
+            rounded::time(monitoring_timeout.value),
+            rounded::time(OPERATOR_RESPONSE[0])
         ),
     }
 }

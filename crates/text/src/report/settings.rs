@@ -4,10 +4,10 @@ use crate::base::sorting::sort_by_key;
 use crate::model::Plan;
 use crate::settings::{NETWORK, OPERATIONS, POLICY, STORAGE};
 
-/// A setting in words.
+/// A setting, formatted for display.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SettingText {
-    /// What the setting is about.
+    /// The setting's label.
     pub subject: &'static str,
     /// The effective value.
     pub value: String,
@@ -16,7 +16,7 @@ pub struct SettingText {
 }
 
 /// The settings that are listed first. The others follow in plan file order.
-const FIRST: [&str; 15] = [
+const LISTED_FIRST: [&str; 15] = [
     "policy.tolerate",
     "policy.failureOrder",
     "policy.failureUnit",
@@ -41,12 +41,12 @@ pub fn settings(plan: &Plan) -> Vec<SettingText> {
         .iter()
         .filter(|field| !field.subject.is_empty())
         .collect();
-    let place = |path| FIRST.iter().position(|first| *first == path);
+    let rank = |path| LISTED_FIRST.iter().position(|listed| *listed == path);
     sort_by_key(&mut fields, |field| {
-        place(field.path).unwrap_or(FIRST.len())
+        rank(field.path).unwrap_or(LISTED_FIRST.len())
     });
     let text = |field: &&crate::settings::fields::Field<Plan>| {
-        let setting = field.in_force(plan, plan);
+        let setting = field.effective(plan, plan);
         SettingText {
             subject: field.subject,
             value: field.phrase(setting.value),

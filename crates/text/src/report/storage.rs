@@ -1,46 +1,49 @@
 //! Text for storage: the failures that each pool tolerates, its space, and the fixes.
 
-use super::Loss;
+use super::FailureModel;
 use super::blocks::{Block, Table, TextSection};
-use super::quorum::{beside, in_either_order, tolerated};
+use super::quorum::{independent_location, tolerance_by_order, tolerated};
 use crate::assess::Answers;
-use crate::base::words::{capitalised, counted, list, vms};
-use crate::cluster::{Cluster, HostIndex, Stands};
+use crate::base::words::{capitalized, counted, list, vms};
+use crate::cluster::{Cluster, HostIndex, Location};
 use crate::model::{FailureUnit, QuorumRule, StorageKind};
 use crate::settings::choices::Choice;
 use crate::survival::quorum::Quorum;
-use crate::survival::storage::{Data, Pool};
+use crate::survival::storage::{Pool, StorageModel};
 use crate::survival::{Health, QuorumAndStorage};
-use crate::units::{DiskSpace, shown};
+use crate::units::{DiskSpace, excerpt};
 
-/// The fault tolerance and space of all pools. `None`: the plan specifies no storage type.
+/// Describes the fault tolerance and space of all pools. `None` if the plan specifies no storage
+/// type.
 pub fn sentence(answers: &Answers) -> Option<String> {
-    let data = answers.ground.data.as_ref()?;
-    let pools = data.pools.iter();
-    let sentences = pools.map(|pool| of_pool(&answers.cluster, data, pool));
+    let model = answers.ground.data.as_ref()?;
+    let pools = model.pools.iter();
+    let sentences = pools.map(|pool| describe_pool(&answers.cluster, model, pool));
     Some(sentences.collect::<Vec<_>>().join(" "))
 }
 
 /// The fault tolerance and space of one pool.
-pub fn of_pool(cluster: &Cluster, data: &Data, pool: &Pool) -> String {
-    let room = space(cluster, pool);
-    let sentences = [survived(cluster, data, pool)].into_iter().chain(room);
+pub fn describe_pool(cluster: &Cluster, model: &StorageModel, pool: &Pool) -> String {
+    let space_text = space_sentences(cluster, pool);
+    let sentences = [tolerance_sentence(cluster, model, pool)]
+        .into_iter()
+        .chain(space_text);
     sentences.collect::<Vec<_>>().join(" ")
 }
 
 /// The fault tolerance of each pool, for a cluster that has not been assessed.
-pub(super) fn of_cluster(cluster: &Cluster) -> String {
-    let Some(data) = QuorumAndStorage::of(cluster).data else {
+pub(super) fn describe_cluster(cluster: &Cluster) -> String {
+    let Some(model) = QuorumAndStorage::from_cluster(cluster).data else {
         return String::new();
     };
-    let pools = data.pools.iter();
-    let sentences = pools.map(|pool| survived(cluster, &data, pool));
+    let pools = model.pools.iter();
+    let sentences = pools.map(|pool| tolerance_sentence(cluster, &model, pool));
     sentences.collect::<Vec<_>>().join(" ")
 }
 
-/// Everything about the storage of a cluster.
+/// The storage section of a report, with the fault tolerance and a space table for each pool.
 pub fn storage(cluster: &Cluster) -> TextSection {
-    let Some(data) = QuorumAndStorage::of(cluster).data else {
+    let Some(model) = QuorumAndStorage::from_cluster(cluster).data else {
         return TextSection::new(
             "Storage is not checked, because the plan does not specify a storage type.".to_owned(),
             [
@@ -50,166 +53,176 @@ pub fn storage(cluster: &Cluster) -> TextSection {
             ],
         );
     };
-    let mut texts = data.pools.iter().map(|pool| {
-        let text = TextSection::new(survived(cluster, &data, pool), space(cluster, pool));
-        let rows = table(cluster, &data, pool);
+    let mut texts = model.pools.iter().map(|pool| {
+        let text = TextSection::new(
+            tolerance_sentence(cluster, &model, pool),
+            space_sentences(cluster, pool),
+        );
+        let table = space_table(cluster, &model, pool);
         TextSection {
-            blocks: text.blocks.into_iter().chain(rows).collect(),
+            blocks: text.blocks.into_iter().chain(table).collect(),
             ..text
         }
     });
     let first = texts.next().unwrap_or_default();
-    texts.fold(first, |mut all, text| {
-        all.blocks.push(Block::Note(text.headline));
-        all.blocks.extend(text.blocks);
-        all
+    texts.fold(first, |mut section, text| {
+        section.blocks.push(Block::Note(text.headline));
+        section.blocks.extend(text.blocks);
+        section
     })
 }
 
-/// The name of a pool in sentences. `None`: it is the only pool and has no name.
-fn name(data: &Data, pool: &Pool) -> Option<String> {
+/// The name of a pool in sentences. `None` if it is the only pool and has no name.
+fn pool_name(model: &StorageModel, pool: &Pool) -> Option<String> {
     match pool.storage.name.as_str() {
-        "" if data.pools.len() == 1 => None,
+        "" if model.pools.len() == 1 => None,
         "" => Some("the first pool".to_owned()),
-        name => Some(format!("“{}”", shown(name))),
+        name => Some(format!("“{}”", excerpt(name))),
     }
 }
 
 /// The data in a pool: “data”, “data in “Archive””.
-fn data_in(data: &Data, pool: &Pool) -> String {
-    name(data, pool).map_or("data".to_owned(), |name| format!("data in {name}"))
+fn data_phrase(model: &StorageModel, pool: &Pool) -> String {
+    pool_name(model, pool).map_or("data".to_owned(), |name| format!("data in {name}"))
 }
 
 /// The storage of a pool: “storage”, “storage of “Archive””.
-fn storage_of(data: &Data, pool: &Pool) -> String {
-    name(data, pool).map_or("storage".to_owned(), |name| format!("storage of {name}"))
+fn storage_phrase(model: &StorageModel, pool: &Pool) -> String {
+    pool_name(model, pool).map_or("storage".to_owned(), |name| format!("storage of {name}"))
 }
 
 /// The external storage or storage witness whose location decides whether the failures are tolerated.
-pub(super) fn weakest_storage(data: &Data, failures: u32) -> String {
-    match data.weakest(failures) {
+pub(super) fn weakest_storage(model: &StorageModel, failures: u32) -> String {
+    match model.weakest(failures) {
         None => "storage".to_owned(),
-        Some(pool) if pool.is_outside() => storage_of(data, pool),
-        Some(pool) => format!("witness of the {}", storage_of(data, pool)),
+        Some(pool) if pool.is_external() => storage_phrase(model, pool),
+        Some(pool) => format!("witness of the {}", storage_phrase(model, pool)),
     }
 }
 
-/// "the storage tolerates 1 failure", for the weakest pool.
-pub(super) fn data_survive(data: &Data) -> String {
-    let decisive = data.decisive();
-    let decisive = decisive.map_or("storage".to_owned(), |pool| storage_of(data, pool));
-    format!("the {decisive} tolerates {}", tolerated(data.survived()))
+/// The weakest pool's tolerance as a clause, such as "the storage tolerates 1 failure".
+pub(super) fn tolerance_clause(model: &StorageModel) -> String {
+    let weakest = model.limiting_pool();
+    let subject = weakest.map_or("storage".to_owned(), |pool| storage_phrase(model, pool));
+    format!(
+        "the {subject} tolerates {}",
+        tolerated(model.tolerated_failures())
+    )
 }
 
-/// Why storage is unavailable, as a clause. With `may_be`, that is only possible.
-pub(super) fn lack(data: Option<&Data>, may_be: bool) -> String {
-    let survived = data.and_then(Data::survived);
-    let first = survived.map_or(0, |survived| survived.saturating_add(1));
-    lack_beside(data, &[], first, may_be)
+/// A clause that explains why storage is unavailable after one more failure than it tolerates. With
+/// `is_uncertain`, the clause uses "may".
+pub(super) fn unavailability_reason(model: Option<&StorageModel>, is_uncertain: bool) -> String {
+    let survived = model.and_then(StorageModel::tolerated_failures);
+    let failures = survived.map_or(0, |survived| survived.saturating_add(1));
+    unavailability_reason_after(model, &[], failures, is_uncertain)
 }
 
-/// The same after `failures` failures while these hosts are out.
-pub(super) fn lack_beside(
-    data: Option<&Data>,
-    out: &[HostIndex],
+/// Like [`unavailability_reason`], for `failures` failures in addition to `hosts_down`.
+pub(super) fn unavailability_reason_after(
+    model: Option<&StorageModel>,
+    hosts_down: &[HostIndex],
     failures: u32,
-    may_be: bool,
+    is_uncertain: bool,
 ) -> String {
-    if let Some(pool) = data.and_then(Data::foreign) {
+    if let Some(pool) = model.and_then(StorageModel::unsupported_pool) {
         return format!(
             "this platform does not support {}",
             pool.storage.kind.word().label
         );
     }
-    let outside = data.and_then(|data| {
-        let pool = data.decisive().filter(|pool| pool.is_outside())?;
-        Some(storage_of(data, pool))
+    let external = model.and_then(|model| {
+        let pool = model.limiting_pool().filter(|pool| pool.is_external())?;
+        Some(storage_phrase(model, pool))
     });
-    let small = data.and_then(|data| Some((data, data.too_small()?)));
-    match (small, outside) {
-        (Some((data, (pool, room))), _) => {
-            let [written, room] = DiskSpace::compared([pool.storage.written, room]);
-            let storage = storage_of(data, pool);
-            format!("the disks do not fit in the {storage} ({written} used, {room} usable)")
+    let too_small = model.and_then(|model| Some((model, model.overfull_pool()?)));
+    match (too_small, external) {
+        (Some((model, (pool, usable))), _) => {
+            let [written, usable] = DiskSpace::compared([pool.storage.written, usable]);
+            let storage = storage_phrase(model, pool);
+            format!("the disks do not fit in the {storage} ({written} used, {usable} usable)")
         }
         (None, Some(storage)) => {
-            let is = if may_be { "may be" } else { "is" };
-            format!("the {storage} {is} unavailable")
+            let verb = if is_uncertain { "may be" } else { "is" };
+            format!("the {storage} {verb} unavailable")
         }
-        _ if data.is_some_and(|data| data.lacks_monitors(out, failures)) => {
-            if may_be {
+        _ if model.is_some_and(|model| model.lacks_monitors(hosts_down, failures)) => {
+            if is_uncertain {
                 "Ceph's monitors may lose quorum".to_owned()
             } else {
                 "Ceph's monitors have no quorum".to_owned()
             }
         }
-        _ if may_be => "too many data copies may be missing".to_owned(),
+        _ if is_uncertain => "too many data copies may be missing".to_owned(),
         _ => "too many data copies are missing".to_owned(),
     }
 }
 
 /// The protection of a pool, and the failures that it tolerates.
-fn survived(cluster: &Cluster, all: &Data, data: &Pool) -> String {
-    let loss = Loss::of(cluster);
-    let storage = &data.storage;
-    if data.is_outside() {
-        let outside = format!("The {} is external", storage_of(all, data));
-        return match data.survived() {
+fn tolerance_sentence(cluster: &Cluster, model: &StorageModel, pool: &Pool) -> String {
+    let failure_model = FailureModel::from_cluster(cluster);
+    let storage = &pool.storage;
+    if pool.is_external() {
+        let external = format!("The {} is external", storage_phrase(model, pool));
+        return match pool.tolerated_failures() {
             None => format!(
-                "{outside} and counts as unavailable, because all hosts at its location \
+                "{external} and counts as unavailable, because all hosts at its location \
                  are offline."
             ),
-            Some(0) if storage.place == Stands::NotTold => format!(
-                "{outside}. Its location is not specified, so it may fail with a {}.",
-                loss.noun(1)
+            Some(0) if storage.place == Location::NotTold => format!(
+                "{external}. Its location is not specified, so it may fail with a {}.",
+                failure_model.noun(1)
             ),
             Some(0) => format!(
-                "{outside}, but fails with the {} where it is located.",
-                loss.noun(1)
+                "{external}, but fails with the {} where it is located.",
+                failure_model.noun(1)
             ),
-            _ => format!("{outside} and does not fail with the hosts."),
+            _ => format!("{external} and does not fail with the hosts."),
         };
     }
-    let kept = storage.protection.word().phrase;
-    let rebuilt = data.rebuilt_hosts().len();
-    let mut on = counted((storage.holders.len() - rebuilt) as u64, "host", "hosts");
-    let absent = data.hosts_in_maintenance();
-    if rebuilt == 0 && !absent.is_empty() {
-        on += &format!(" ({} in maintenance)", host_names(cluster, &absent));
+    let protection = storage.protection.word().phrase;
+    let rebuilt = pool.rebuilt_hosts().len();
+    let mut hosts = counted((storage.holders.len() - rebuilt) as u64, "host", "hosts");
+    let in_maintenance = pool.hosts_in_maintenance();
+    if rebuilt == 0 && !in_maintenance.is_empty() {
+        hosts += &format!(" ({} in maintenance)", host_names(cluster, &in_maintenance));
     }
-    let kept = format!(
-        "{} is stored as {kept} on {on}.",
-        capitalised(&data_in(all, data))
+    let layout = format!(
+        "{} is stored as {protection} on {hosts}.",
+        capitalized(&data_phrase(model, pool))
     );
-    let but = if storage.kind == StorageKind::Replicated {
+    let replication_caveat = if storage.kind == StorageKind::Replicated {
         " Changes since the last replication are lost."
     } else {
         ""
     };
-    let survived = |one_after_another| data.in_order(one_after_another).survived();
+    let survived = |consecutive| {
+        pool.with_sequential_failures(consecutive)
+            .tolerated_failures()
+    };
     match (survived(false), survived(true)) {
         _ if storage.is_foreign => format!(
             "{} would be on {}, which this platform does not support.",
-            capitalised(&data_in(all, data)),
+            capitalized(&data_phrase(model, pool)),
             storage.kind.word().label
         ),
-        _ if data.too_small().is_some() => format!("{kept} The disks do not fit."),
+        _ if pool.exceeded_capacity().is_some() => format!("{layout} The disks do not fit."),
         (None, _) | (_, None) => {
-            format!("{kept} Too many copies are already missing.")
+            format!("{layout} Too many copies are already missing.")
         }
-        (Some(0), _) if data.survives(&[], 1) == Health::IfElsewhere => format!(
-            "{kept} It tolerates a {} failure only if the storage witness is in a \
+        (Some(0), _) if pool.survives(&[], 1) == Health::IfElsewhere => format!(
+            "{layout} It tolerates a {} failure only if the storage witness is in a \
              third location.",
-            loss.noun(1)
+            failure_model.noun(1)
         ),
         (Some(0), _) => format!(
-            "{kept} A single {} failure can make it unavailable.",
-            loss.noun(1)
+            "{layout} A single {} failure can make it unavailable.",
+            failure_model.noun(1)
         ),
         (Some(simultaneous), Some(consecutive)) => format!(
-            "{kept} It tolerates {}.{but}{}",
-            in_either_order(loss, simultaneous, consecutive),
-            votes_of_pool(cluster, data, consecutive),
+            "{layout} It tolerates {}.{replication_caveat}{}",
+            tolerance_by_order(failure_model, simultaneous, consecutive),
+            pool_quorum_caveat(cluster, pool, consecutive),
         ),
     }
 }
@@ -218,14 +231,15 @@ fn host_names(cluster: &Cluster, hosts: &[HostIndex]) -> String {
     list(hosts.iter().map(|host| cluster.host_label(*host)), 4)
 }
 
-/// A pool of Storage Spaces Direct stops without a majority, though copies are left.
-fn votes_of_pool(cluster: &Cluster, data: &Pool, copies: u32) -> String {
-    let mut quorum = Quorum::of(cluster);
-    let has_votes = data.storage.kind == StorageKind::StorageSpacesDirect
+/// A Storage Spaces Direct pool stops when it loses its own quorum, even if data copies remain.
+/// Returns a caveat if that quorum is the tighter limit, or else an empty string.
+fn pool_quorum_caveat(cluster: &Cluster, pool: &Pool, tolerated_by_copies: u32) -> String {
+    let mut quorum = Quorum::from_cluster(cluster);
+    let has_pool_quorum = pool.storage.kind == StorageKind::StorageSpacesDirect
         && quorum.voting.rule == QuorumRule::DynamicWithPool;
-    quorum.voting = quorum.voting.of_pool();
-    let survived = quorum.at_once().unwrap_or_default();
-    if has_votes && survived < copies {
+    quorum.voting = quorum.voting.for_pool();
+    let survived = quorum.tolerated_simultaneous().unwrap_or_default();
+    if has_pool_quorum && survived < tolerated_by_copies {
         format!(
             " However, the pool's own quorum tolerates {}.",
             tolerated(Some(survived))
@@ -235,186 +249,199 @@ fn votes_of_pool(cluster: &Cluster, data: &Pool, copies: u32) -> String {
     }
 }
 
-/// The used and usable space, now and at the target.
-fn space(cluster: &Cluster, data: &Pool) -> Option<String> {
-    let used = data.storage.used;
-    let now = data.usable(0)?;
-    // The first failure that leaves too little space is more useful than a larger one that leaves too few hosts.
-    let (failures, after) = match data.first_too_small(cluster.failures) {
-        Some((failures, room)) if failures > 0 => (failures, Some(room)),
-        _ => (cluster.failures, data.usable(cluster.failures)),
+/// Describes the used and usable space, both now and after the target failures. `None` if the
+/// usable space is unknown.
+fn space_sentences(cluster: &Cluster, pool: &Pool) -> Option<String> {
+    let used = pool.storage.used;
+    let usable_now = pool.usable(0)?;
+    // Report the fewest failures that leave too little space. That is more useful than reporting
+    // that the target leaves too few hosts.
+    let (failures, usable_after) = match pool.first_too_small(cluster.failures) {
+        Some((failures, usable)) if failures > 0 => (failures, Some(usable)),
+        _ => (cluster.failures, pool.usable(cluster.failures)),
     };
-    let loss = Loss::of(cluster);
-    let [written, room, room_after] = DiskSpace::compared([used, now, after.unwrap_or(now)]);
-    let filled = if has_no_places(data, now) {
-        let kept = data.storage.protection.word().phrase;
-        format!("The disks use {written}, but there are too few hosts for {kept}.")
-    } else if now == DiskSpace::default() && data.reserve(1) > now {
+    let failure_model = FailureModel::from_cluster(cluster);
+    let [used_text, usable_text, usable_after_text] =
+        DiskSpace::compared([used, usable_now, usable_after.unwrap_or(usable_now)]);
+    let usage = if has_too_few_hosts(pool, usable_now) {
+        let protection = pool.storage.protection.word().phrase;
+        format!("The disks use {used_text}, but there are too few hosts for {protection}.")
+    } else if usable_now == DiskSpace::default() && pool.reserve(1) > usable_now {
         format!(
-            "The disks use {written}, but no space is usable after reserving one \
+            "The disks use {used_text}, but no space is usable after reserving one \
              drive per host for rebuilds."
         )
-    } else if used > now {
-        format!("The disks use {written}, but only {room} is usable.")
+    } else if used > usable_now {
+        format!("The disks use {used_text}, but only {usable_text} is usable.")
     } else {
-        format!("The disks use {written} of {room}.")
+        format!("The disks use {used_text} of {usable_text}.")
     };
-    let later = match after {
-        _ if failures == 0 || data.is_outside() || has_no_places(data, now) => None,
+    let rebuild = match usable_after {
+        _ if failures == 0 || pool.is_external() || has_too_few_hosts(pool, usable_now) => None,
         // Data without a remaining copy can only be restored from a backup.
-        _ if data.survives(&[], failures) == Health::Lost => None,
+        _ if pool.survives(&[], failures) == Health::Lost => None,
         None => Some(format!(
             "After {}, lost copies cannot be rebuilt until the hosts return.",
-            loss.events(failures)
+            failure_model.events(failures)
         )),
-        Some(after) if used > after => Some(format!(
-            "After {}, only {room_after} is usable, which is too little to rebuild \
+        Some(usable_after) if used > usable_after => Some(format!(
+            "After {}, only {usable_after_text} is usable, which is too little to rebuild \
              all copies.",
-            loss.events(failures)
+            failure_model.events(failures)
         )),
         Some(_) => Some(format!(
-            "After {}, {room_after} is usable, which is enough to rebuild all copies.",
-            loss.events(failures)
+            "After {}, {usable_after_text} is usable, which is enough to rebuild all copies.",
+            failure_model.events(failures)
         )),
     };
     Some(
-        [filled]
+        [usage]
             .into_iter()
-            .chain(later)
+            .chain(rebuild)
             .collect::<Vec<_>>()
             .join(" "),
     )
 }
 
-/// Whether no space is usable because there are fewer hosts than components.
-fn has_no_places(data: &Pool, room: DiskSpace) -> bool {
-    room == DiskSpace::default() && data.lacks_places() == Some(true)
+/// Whether no space is usable because there are fewer hosts than copies or parity fragments.
+fn has_too_few_hosts(pool: &Pool, usable: DiskSpace) -> bool {
+    usable == DiskSpace::default() && pool.has_too_few_locations() == Some(true)
 }
 
 /// The space of a pool as a table.
-fn table(cluster: &Cluster, all: &Data, data: &Pool) -> Option<Block> {
-    let row = |what: &str, space: DiskSpace| vec![what.to_owned(), space.to_string()];
-    let loss = Loss::of(cluster);
-    let now = data.usable(0)?;
+fn space_table(cluster: &Cluster, model: &StorageModel, pool: &Pool) -> Option<Block> {
+    let row = |label: &str, space: DiskSpace| vec![label.to_owned(), space.to_string()];
+    let failure_model = FailureModel::from_cluster(cluster);
+    let usable_now = pool.usable(0)?;
     let mut rows = vec![
-        row("Used", data.storage.used),
-        row("Provisioned", data.storage.promised),
-        if has_no_places(data, now) {
+        row("Used", pool.storage.used),
+        row("Provisioned", pool.storage.promised),
+        if has_too_few_hosts(pool, usable_now) {
             vec!["Usable".to_owned(), "too few hosts".to_owned()]
         } else {
-            row("Usable", now)
+            row("Usable", usable_now)
         },
     ];
-    let lost = (1..=cluster.failures.max(1)).filter(|_| !data.is_outside());
-    rows.extend(lost.map(|failures| {
-        let name = format!("Usable with a full rebuild after {}", loss.events(failures));
-        let after = data.usable(failures);
+    let failure_counts = (1..=cluster.failures.max(1)).filter(|_| !pool.is_external());
+    rows.extend(failure_counts.map(|failures| {
+        let name = format!(
+            "Usable with a full rebuild after {}",
+            failure_model.events(failures)
+        );
+        let after = pool.usable(failures);
         vec![
             name,
             after.map_or("too few hosts".to_owned(), |after| after.to_string()),
         ]
     }));
-    let drive = data.usable_with_a_lost_drive();
-    rows.extend(drive.map(|room| row("Usable with a rebuild of one drive on its host", room)));
-    let heads = ["Disk space", "Amount"];
-    let caption = match name(all, data) {
-        None => format!("Disks of {}", vms(data.storage.vms)),
+    let after_drive_failure = pool.usable_with_a_lost_drive();
+    rows.extend(
+        after_drive_failure
+            .map(|usable| row("Usable with a rebuild of one drive on its host", usable)),
+    );
+    let headers = ["Disk space", "Amount"];
+    let caption = match pool_name(model, pool) {
+        None => format!("Disks of {}", vms(pool.storage.vms)),
         Some(name) => format!("Disks in {name}"),
     };
-    Some(Block::Table(Table::new(caption, heads, rows)))
+    Some(Block::Table(Table::new(caption, headers, rows)))
 }
 
 /// The fix that makes storage tolerate `failures` failures.
-pub(super) fn remedy(cluster: &Cluster, all: &Data, failures: u32) -> String {
-    let Some(data) = all.weakest(failures) else {
+pub(super) fn remedy(cluster: &Cluster, model: &StorageModel, failures: u32) -> String {
+    let Some(pool) = model.weakest(failures) else {
         return String::new();
     };
-    if all.foreign().is_some() {
+    if model.unsupported_pool().is_some() {
         return "Choose another storage type or platform.".to_owned();
     }
-    if let Some((pool, _)) = all.too_small() {
-        return if pool.is_outside() {
+    if let Some((small_pool, _)) = model.overfull_pool() {
+        return if small_pool.is_external() {
             format!(
                 "Enlarge the {}, or correct the used space of the disks.",
-                storage_of(all, pool)
+                storage_phrase(model, small_pool)
             )
         } else {
             "Add drives or hosts, or correct the used space of the disks.".to_owned()
         };
     }
-    if data.is_outside() {
-        return match data.storage.place {
-            Stands::Down => "Bring back the hosts at the storage's location, or correct “External \
+    if pool.is_external() {
+        return match pool.storage.place {
+            Location::Down => {
+                "Bring back the hosts at the storage's location, or correct “External \
              storage location”."
-                .to_owned(),
-            Stands::In(_) | Stands::On(..) => {
+                    .to_owned()
+            }
+            Location::In(_) | Location::On(..) => {
                 "Mirror the storage to another location, or move it to a third one.".to_owned()
             }
             _ => "Set “External storage location”.".to_owned(),
         };
     }
-    let absent = data.hosts_in_maintenance();
-    if !absent.is_empty()
-        && data.after_maintenance().survives(&[], failures) < data.survives(&[], failures)
+    let in_maintenance = pool.hosts_in_maintenance();
+    // Health is ordered from best to worst, so this tests whether ending the maintenance helps.
+    if !in_maintenance.is_empty()
+        && pool.after_maintenance().survives(&[], failures) < pool.survives(&[], failures)
     {
         return format!(
             "Take {} out of maintenance before patching another host. A host in \
              maintenance serves no data.",
-            host_names(cluster, &absent)
+            host_names(cluster, &in_maintenance)
         );
     }
-    if data.survives(&[], failures) == Health::IfElsewhere {
+    if pool.survives(&[], failures) == Health::IfElsewhere {
         return "Move the witness to a third location. If it is already in one, set \
          “Witness location”."
             .to_owned();
     }
-    if data.lacks_monitors(&[], failures) {
-        let place = match data.storage.places.len() {
+    if pool.lacks_monitors(&[], failures) {
+        let location = match pool.storage.places.len() {
             0 => String::new(),
-            places => format!(" in {}", beside(places)),
+            domain_count => format!(" in {}", independent_location(domain_count)),
         };
         return format!(
             "Ceph needs a majority of its monitors. Add a monitor on a small host \
-             without drives{place}."
+             without drives{location}."
         );
     }
-    match data.protection_for(failures) {
-        Some((kept, survived)) => {
+    match pool.protection_for(failures) {
+        Some((protection, survived)) => {
             format!(
                 "With {}, the {} tolerates {}.",
-                kept.word().phrase,
-                storage_of(all, data),
+                protection.word().phrase,
+                storage_phrase(model, pool),
                 tolerated(Some(survived))
             )
         }
-        None => in_other_places(cluster, data, failures),
+        None => layout_remedy(cluster, pool, failures),
     }
 }
 
 /// The fix for storage on the hosts if no other protection level is enough.
-fn in_other_places(cluster: &Cluster, data: &Pool, failures: u32) -> String {
-    let apart = data.kept_apart();
-    if apart.survives(&[], failures) == Health::Kept {
-        let is_new = apart.storage.is_apart_by_domain && !data.storage.is_apart_by_domain;
+fn layout_remedy(cluster: &Cluster, pool: &Pool, failures: u32) -> String {
+    let separated = pool.spread_across_units();
+    if separated.survives(&[], failures) == Health::Kept {
+        let needs_separation =
+            separated.storage.is_apart_by_domain && !pool.storage.is_apart_by_domain;
         let steps = [
-            is_new.then(|| keep_apart(cluster.failure_unit)),
-            apart.storage.witness.map(|_| ADD_WITNESS.to_owned()),
+            needs_separation.then(|| separate_copies_advice(cluster.failure_unit)),
+            separated.storage.witness.map(|_| ADD_WITNESS.to_owned()),
         ];
         return steps.into_iter().flatten().collect::<Vec<_>>().join(" ");
     }
-    let places = if data.storage.is_apart_by_domain {
-        Loss::of(cluster).noun(2)
+    let units_noun = if pool.storage.is_apart_by_domain {
+        FailureModel::from_cluster(cluster).noun(2)
     } else {
         "hosts"
     };
-    match data.protection_on_more_hosts(failures) {
-        Some(kept) if kept == data.storage.protection => {
-            format!("Spread the data over more {places}, or lower the target.")
+    match pool.protection_on_more_hosts(failures) {
+        Some(protection) if protection == pool.storage.protection => {
+            format!("Spread the data over more {units_noun}, or lower the target.")
         }
-        Some(_) => format!("Store more copies on more {places}, or lower the target."),
+        Some(_) => format!("Store more copies on more {units_noun}, or lower the target."),
         None => format!(
             "Lower the target, because {} cannot tolerate that many failures.",
-            data.storage.kind.word().label
+            pool.storage.kind.word().label
         ),
     }
 }
@@ -423,7 +450,7 @@ fn in_other_places(cluster: &Cluster, data: &Pool, failures: u32) -> String {
 pub(super) const ADD_WITNESS: &str = "Add a storage witness in a third location, or specify the existing one \
  in the plan.";
 
-/// The fix for a failure that takes several copies.
-pub(super) fn keep_apart(unit: FailureUnit) -> String {
+/// The fix for a layout in which one failure destroys several copies.
+pub(super) fn separate_copies_advice(unit: FailureUnit) -> String {
     format!("Store each data copy in {} of its own.", unit.word().phrase)
 }

@@ -1,7 +1,10 @@
 //! Explains stranded capacity: a resource that is unusable because a host runs out of another one first.
 //!
-//! A fractional knapsack for each host class bounds the usable amount. If the VMs need more than that bound, although
-//! the total capacity would be enough, the stranded amount is the reason why they do not fit.
+//! A fractional knapsack for each host class bounds the usable amount. If the VMs need more than
+//! that bound, although the total capacity would be enough, the stranded amount is the reason why
+//! they do not fit.
+//!
+//! Invariant: the usable amount is an upper bound, so the stranded amount is never overstated.
 
 use crate::base::sorting::sort_by;
 use crate::base::words::list;
@@ -10,21 +13,28 @@ use crate::packing::Need;
 use crate::packing::prices::{PriceProof, PricedClass};
 use crate::report::words::amount;
 
-/// "96 GiB of memory on h1 and h2 is unusable, because …", if that explains the proof.
-pub(super) fn stranded(cluster: &Cluster, proof: &PriceProof, need: Need) -> Option<String> {
+/// Returns a sentence such as "96 GiB of memory on h1 and h2 is unusable, because …", or `None` if
+/// stranded capacity does not explain the proof.
+pub(super) fn explain_stranded(
+    cluster: &Cluster,
+    proof: &PriceProof,
+    need: Need,
+) -> Option<String> {
     let sizes: Vec<(Size, i128)> = proof
         .kinds
         .iter()
         .map(|kind| {
-            let demand = need.of(cluster.kind(kind.kind)).demand;
+            let demand = need.claim(cluster.kind(kind.kind)).demand;
             (demand, i128::from(kind.count))
         })
         .collect();
     let mut dimensions = cluster.dimensions.iter();
-    dimensions.find_map(|dimension| in_dimension(cluster, proof, &sizes, *dimension))
+    dimensions.find_map(|dimension| explain_dimension(cluster, proof, &sizes, *dimension))
 }
 
-fn in_dimension(
+/// Tries to explain the proof by stranded capacity in one dimension. `sizes` has the demand and
+/// count of each kind of VM.
+fn explain_dimension(
     cluster: &Cluster,
     proof: &PriceProof,
     sizes: &[(Size, i128)],
@@ -34,30 +44,34 @@ fn in_dimension(
         .iter()
         .map(|(size, count)| i128::from(size[dimension]) * count)
         .sum();
-    let (mut usable, mut left) = (0i128, 0i128);
+    let (mut usable, mut stranded) = (0i128, 0i128);
     let mut names: Vec<String> = Vec::new();
-    let (mut scarce, mut is_too_small, mut is_for_few) = (None, false, false);
+    let (mut scarce, mut no_vm_fits, mut few_vms_fit) = (None, false, false);
     for class in &proof.classes {
-        let room = i128::from(class.room[dimension].max(0)) * class.hosts.len() as i128;
-        let other = cluster.dimensions.iter().filter(|one| **one != dimension);
-        let most = other
-            .map(|other| (most_used(class, sizes, dimension, *other), *other))
-            .min_by_key(|((most, _), _)| *most)
-            .filter(|((most, _), _)| *most < room);
-        usable += most.map_or(room, |((most, _), _)| most);
-        if let Some(((most, is_used_up), other)) = most {
-            left += room - most;
+        let capacity = i128::from(class.room[dimension].max(0)) * class.hosts.len() as i128;
+        let other_dimensions = cluster
+            .dimensions
+            .iter()
+            .filter(|other| **other != dimension);
+        // The lowest bound that another dimension imposes, if it is below the capacity.
+        let tightest = other_dimensions
+            .map(|other| (max_usable(class, sizes, dimension, *other), *other))
+            .min_by_key(|((bound, _), _)| *bound)
+            .filter(|((bound, _), _)| *bound < capacity);
+        usable += tightest.map_or(capacity, |((bound, _), _)| bound);
+        if let Some(((bound, is_used_up), other)) = tightest {
+            stranded += capacity - bound;
             if !sizes.iter().any(|(size, _)| size.fits(&class.room)) {
-                is_too_small = true;
+                no_vm_fits = true;
             } else if is_used_up {
                 scarce = scarce.or(Some(other));
             } else {
-                is_for_few = true;
+                few_vms_fit = true;
             }
             names.extend(class.hosts.iter().map(|host| cluster.host_label(*host)));
         }
     }
-    if needed <= usable || needed > usable + left {
+    if needed <= usable || needed > usable + stranded {
         return None;
     }
     let used_up = scarce.map(|scarce| {
@@ -67,29 +81,31 @@ fn in_dimension(
         };
         format!("{} {are} used up first", scarce.noun())
     });
-    let too_small = is_too_small.then(|| "no VM is small enough for it".to_owned());
-    let for_few = is_for_few.then(|| "most VMs are too large for it".to_owned());
-    let why = used_up.into_iter().chain(too_small).chain(for_few);
-    let why: Vec<String> = why.collect();
+    let too_small = no_vm_fits.then(|| "no VM is small enough for it".to_owned());
+    let too_large = few_vms_fit.then(|| "most VMs are too large for it".to_owned());
+    let reasons = used_up.into_iter().chain(too_small).chain(too_large);
+    let reasons: Vec<String> = reasons.collect();
     let show = |sum: i128| amount(dimension, i64::try_from(sum).unwrap_or(i64::MAX));
     Some(format!(
         "{} on {} is unusable, because {}. The VMs need {}, with {} usable.",
-        show(left),
+        show(stranded),
         list(&names, 4),
-        why.join(", or "),
+        reasons.join(", or "),
         show(needed),
         show(usable),
     ))
 }
 
-/// The most of a dimension that the hosts of a class can use, and whether `other` runs out first. If it does not, every
-/// VM that is small enough has been counted.
-fn most_used(
+/// Returns an upper bound on the amount of `dimension` that the hosts of a class can use, and
+/// whether `other` runs out first. If it does not, the bound includes every VM that is small
+/// enough.
+fn max_usable(
     class: &PricedClass,
     sizes: &[(Size, i128)],
     dimension: Dimension,
     other: Dimension,
 ) -> (i128, bool) {
+    // The knapsack items, as (gain in `dimension`, cost in `other`, count).
     let mut fitting: Vec<(i128, i128, i128)> = sizes
         .iter()
         .filter(|(size, _)| size.fits(&class.room))
@@ -97,18 +113,18 @@ fn most_used(
         .collect();
     // Sort by descending gain per unit of the other dimension.
     sort_by(&mut fitting, |a, b| (b.0 * a.1).cmp(&(a.0 * b.1)));
-    let mut rest = i128::from(class.room[other].max(0)) * class.hosts.len() as i128;
+    let mut remaining = i128::from(class.room[other].max(0)) * class.hosts.len() as i128;
     let mut used = 0;
     for (gain, cost, count) in fitting {
-        let whole = match cost {
+        let taken = match cost {
             0 => count,
-            cost => count.min(rest / cost),
+            cost => count.min(remaining / cost),
         };
-        used += gain * whole;
-        rest -= cost * whole;
-        if whole < count {
+        used += gain * taken;
+        remaining -= cost * taken;
+        if taken < count {
             // Add a fraction of one more VM, rounded up to keep an upper bound.
-            return (used + gain * rest / cost + 1, true);
+            return (used + gain * remaining / cost + 1, true);
         }
     }
     (used, false)
@@ -116,25 +132,25 @@ fn most_used(
 
 #[cfg(test)]
 mod tests {
-    use super::most_used;
+    use super::max_usable;
     use crate::cluster::{Dimension, HostIndex, Size};
-    use crate::packing::prices::{Ground, PricedClass};
+    use crate::packing::prices::{BoundReason, PricedClass};
 
     #[test]
-    fn a_host_without_cpu_left_strands_its_memory() {
-        // 100 of memory and 10 vCPUs: of VMs of (10, 10) only one runs there.
+    fn exhausted_cpu_strands_memory() {
+        // The host has 100 units of memory and 10 of CPU, so only one VM of size (10, 10) fits.
         let class = PricedClass {
             hosts: vec![HostIndex(0)],
             room: Size([100, 10, 0, 0, 0]),
             most: 0,
-            ground: Ground::Search,
+            ground: BoundReason::Search,
         };
         let sizes = [(Size([10, 10, 0, 0, 0]), 5)];
-        let (most, is_used_up) = most_used(&class, &sizes, Dimension::Memory, Dimension::Vcpus);
-        assert!((10..=11).contains(&most) && is_used_up, "{most}");
-        // One small VM fills nothing.
-        let few = [(Size([10, 1, 0, 0, 0]), 1), (Size([200, 1, 0, 0, 0]), 4)];
-        let most = most_used(&class, &few, Dimension::Memory, Dimension::Vcpus);
-        assert_eq!(most, (10, false));
+        let (bound, is_used_up) = max_usable(&class, &sizes, Dimension::Memory, Dimension::Vcpus);
+        assert!((10..=11).contains(&bound) && is_used_up, "{bound}");
+        // Only the small VM fits, and it exhausts neither resource.
+        let one_fitting = [(Size([10, 1, 0, 0, 0]), 1), (Size([200, 1, 0, 0, 0]), 4)];
+        let bound = max_usable(&class, &one_fitting, Dimension::Memory, Dimension::Vcpus);
+        assert_eq!(bound, (10, false));
     }
 }

@@ -15,13 +15,13 @@ use crate::report::advice::describe_needed;
 use crate::report::migration::times::times_with_ranges;
 use crate::report::words::{exact_memory, vm_name};
 use crate::report::{
-    FEW_ROWS, checks_table, failure, headroom, levels, migration, placement, probe, quorum,
+    MAX_PROOF_ROWS, checks_table, failure, headroom, levels, migration, placement, probe, quorum,
     readiness, refutation_proof, restart_proof, settings, storage, verdict,
 };
 use crate::settings::Effort;
 use crate::units::count;
 
-/// Most rows of a long table that are shown.
+/// Maximum number of rows that a table shows.
 const MAX_ROWS: usize = 50;
 
 /// A part of the summary under its own heading.
@@ -33,26 +33,29 @@ pub struct Section {
     pub blocks: Vec<Block>,
 }
 
-/// The sections of the full report. A plan without results gets its problems, and the hosts that it needs if it has
-/// none.
+/// The sections of the full report. For a plan without results, they cover its problems and
+/// assumptions and, if it has no hosts, the hosts that it needs.
 pub fn summary(plan: &Plan, assessment: &Assessment, effort: Effort) -> Vec<Section> {
     sections(&Analysis::from_assessment(plan, assessment, effort))
 }
 
-/// The sections of the report for a ticket.
+/// Like [`summary`], for an existing analysis.
 pub fn sections(analysis: &Analysis) -> Vec<Section> {
     let (plan, assessment, effort) = (analysis.plan(), analysis.assessment(), analysis.effort());
     let mut sections = Vec::new();
     if let Some(answers) = &assessment.answers {
         sections.push(section("Verdict", verdict_blocks(answers)));
-        sections.push(section("Failures", failures(answers)));
-        sections.push(section("Headroom", room(plan, assessment, answers)));
+        sections.push(section("Failures", failure_blocks(answers)));
+        sections.push(section(
+            "Headroom",
+            headroom_blocks(plan, assessment, answers),
+        ));
         sections.push(section(
             "Hosts",
             host_table(plan, assessment, answers, effort),
         ));
-        sections.push(section("Placement", placed(answers)));
-        sections.push(section("Migration", times(analysis, answers)));
+        sections.push(section("Placement", placement_blocks(answers)));
+        sections.push(section("Migration", migration_blocks(analysis, answers)));
         sections.push(section("Validate", readiness::risks(analysis)));
     }
     if assessment.answers.is_none()
@@ -91,14 +94,14 @@ fn verdict_blocks(answers: &Answers) -> Vec<Block> {
         .and_then(|worst| worst.reason.as_ref())
         .filter(|_| has_proof);
     blocks.extend(reason.map_or_else(Vec::new, |reason| {
-        restart_proof(&answers.cluster, reason, FEW_ROWS)
+        restart_proof(&answers.cluster, reason, MAX_PROOF_ROWS)
     }));
     blocks
 }
 
-fn failures(answers: &Answers) -> Vec<Block> {
+fn failure_blocks(answers: &Answers) -> Vec<Block> {
     let row = |level: &crate::survival::Level| {
-        let survived = Survived::of(answers, level);
+        let survived = Survived::from_level(answers, level);
         let tone = match survived {
             Survived::All => Status::Ok,
             Survived::Some => Status::Tight,
@@ -109,7 +112,7 @@ fn failures(answers: &Answers) -> Vec<Block> {
         let worst = worst.map(|worst| levels::worst_set(answers, worst) + ".");
         Row::from(vec![
             count(level.failures.into()).into(),
-            Cell::toned(survived.word(), tone),
+            Cell::with_status(survived.label(), tone),
             levels::sentence(answers, level).into(),
             worst.unwrap_or_default().into(),
         ])
@@ -129,37 +132,44 @@ fn failures(answers: &Answers) -> Vec<Block> {
     blocks
 }
 
-fn room(plan: &Plan, assessment: &Assessment, answers: &Answers) -> Vec<Block> {
-    let size = probe(plan, &assessment.policy);
+fn headroom_blocks(plan: &Plan, assessment: &Assessment, answers: &Answers) -> Vec<Block> {
+    let probe_size = probe(plan, &assessment.policy);
     let sentences = super::headroom::headroom_sentences(
         answers,
-        size,
+        probe_size,
         Analysis::from_answers(plan, answers, Effort::INTERACTIVE).headroom(),
     );
-    let kept = super::hosts::kept(plan);
+    let reserve_note = super::hosts::reserve_sentences(plan);
     let vcpus = super::hosts::vcpus_per_core(plan, &answers.cluster);
-    let all = sentences.into_iter().chain(headroom(answers, size).limit);
-    let mut blocks = notes(all.chain(kept).chain(vcpus));
+    let sentences = sentences
+        .into_iter()
+        .chain(headroom(answers, probe_size).limit);
+    let mut blocks = notes(sentences.chain(reserve_note).chain(vcpus));
     blocks.extend(proof_of_limit(answers));
     blocks
 }
 
-/// The proof that no more VMs fit. If the existing VMs do not fit, see [`proof_of_none`].
+/// The proof that no more VMs fit. If the existing VMs do not fit, see [`proof_of_no_placement`].
 pub fn proof_of_limit(answers: &Answers) -> Vec<Block> {
     match (&answers.planned, &answers.headroom.limit) {
-        (Answer::Placed(_), Some(limit)) => refutation_proof(&answers.cluster, limit, FEW_ROWS),
+        (Answer::Placed(_), Some(limit)) => {
+            refutation_proof(&answers.cluster, limit, MAX_PROOF_ROWS)
+        }
         _ => Vec::new(),
     }
 }
 
-/// Why there is no placement, as tables.
-pub fn proof_of_none(answers: &Answers) -> Vec<Block> {
+/// The proof that no placement meets the target, as tables.
+pub fn proof_of_no_placement(answers: &Answers) -> Vec<Block> {
     match &answers.planned {
-        Answer::Impossible(why) => refutation_proof(&answers.cluster, why, FEW_ROWS),
+        Answer::Impossible(refutation) => {
+            refutation_proof(&answers.cluster, refutation, MAX_PROOF_ROWS)
+        }
         _ => Vec::new(),
     }
 }
 
+/// A row for each host, with its memory and the effect of its failure.
 fn host_table(
     plan: &Plan,
     assessment: &Assessment,
@@ -177,7 +187,7 @@ fn host_table(
     let failures = answers.failures();
     let evaluate = failures.evaluator(effort);
     let row = |bar: &chart::hosts::HostBar| {
-        let (state, lost) = match bar.state {
+        let (state, failure_effect) = match bar.state {
             BarState::Maintenance => ("not in service", String::new()),
             _ => {
                 let text = failure::describe(
@@ -194,10 +204,10 @@ fn host_table(
             exact_memory(bar.room),
             exact_memory(bar.used),
             count(bar.vms),
-            lost,
+            failure_effect,
         ]
     };
-    let heads = [
+    let headers = [
         "Host",
         "State",
         "Installed",
@@ -206,43 +216,49 @@ fn host_table(
         "VMs",
         "If this host fails",
     ];
-    let shown = chart.bars.iter().take(MAX_ROWS).map(row);
-    let table = Table::new("Host memory in the tested placement", heads, shown);
+    let rows = chart.bars.iter().take(MAX_ROWS).map(row);
+    let table = Table::new("Host memory in the tested placement", headers, rows);
     let mut blocks = notes([chart.drawing.caption]);
     blocks.push(Block::Table(table));
-    blocks.extend(and_more(chart.bars.len(), "host", "hosts"));
+    blocks.extend(truncation_note(chart.bars.len(), "host", "hosts"));
     blocks
 }
 
 /// The note below a truncated table.
-fn and_more(all: usize, one: &str, many: &str) -> Option<Block> {
-    let rest = all.checked_sub(MAX_ROWS).filter(|rest| *rest > 0)?;
+fn truncation_note(row_count: usize, singular: &str, plural: &str) -> Option<Block> {
+    let omitted = row_count
+        .checked_sub(MAX_ROWS)
+        .filter(|omitted| *omitted > 0)?;
     Some(Block::Note(format!(
         "And {}.",
-        counted(rest as u64, &format!("more {one}"), &format!("more {many}"))
+        counted(
+            omitted as u64,
+            &format!("more {singular}"),
+            &format!("more {plural}")
+        )
     )))
 }
 
-fn placed(answers: &Answers) -> Vec<Block> {
+fn placement_blocks(answers: &Answers) -> Vec<Block> {
     let text = placement::placement(answers);
     let moves = placement::moves(answers);
-    let name = |one: &placement::Move| vm_name(&answers.cluster, one.vm);
+    let name = |step: &placement::Move| vm_name(&answers.cluster, step.vm);
     let names: Vec<String> = moves.iter().map(name).collect();
-    let which = (!names.is_empty()).then(|| format!("VMs to move: {}.", list(&names, 20)));
+    let move_list = (!names.is_empty()).then(|| format!("VMs to move: {}.", list(&names, 20)));
     let sentences = [text.sentence].into_iter().chain(text.spares);
-    let mut blocks = notes(sentences.chain(text.moves).chain(which));
-    blocks.extend(proof_of_none(answers));
+    let mut blocks = notes(sentences.chain(text.moves).chain(move_list));
+    blocks.extend(proof_of_no_placement(answers));
     blocks
 }
 
-fn times(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
+fn migration_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     let (plan, times) = (analysis.plan(), &answers.migration);
     let table = times_with_ranges(plan, times, MAX_ROWS);
     let mut blocks = notes([migration::takeaway(plan, times)]);
     if !table.rows.is_empty() {
         blocks.push(Block::Table(table));
     }
-    blocks.extend(and_more(times.len(), "group", "groups"));
+    blocks.extend(truncation_note(times.len(), "group", "groups"));
     blocks.extend(notes([migration::describe_fullest_drain(analysis)]));
     blocks
 }
@@ -252,13 +268,13 @@ fn problems(assessment: &Assessment) -> Vec<Block> {
         return notes(["No problems were found.".to_owned()]);
     }
     let rows = assessment.problems.iter().map(|problem| {
-        let (word, tone) = match problem.severity {
+        let (label, tone) = match problem.severity {
             Severity::Error => ("error", Status::Broken),
             Severity::Warning => ("warning", Status::Tight),
         };
         Row::from(vec![
             problem.code.to_string().into(),
-            Cell::toned(word, tone),
+            Cell::with_status(label, tone),
             problem.cause.clone().into(),
             problem.action.clone().into(),
         ])
@@ -274,6 +290,10 @@ fn assumptions(plan: &Plan) -> Vec<Block> {
     let settings = settings::settings(plan).into_iter();
     let rows =
         settings.map(|setting| vec![setting.subject.to_owned(), setting.value, setting.origin]);
-    let heads = ["Setting", "Value", "Source"];
-    vec![Block::Table(Table::new("Effective settings", heads, rows))]
+    let headers = ["Setting", "Value", "Source"];
+    vec![Block::Table(Table::new(
+        "Effective settings",
+        headers,
+        rows,
+    ))]
 }

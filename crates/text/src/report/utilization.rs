@@ -1,4 +1,4 @@
-//! Memory utilization with the target failures held in reserve.
+//! Memory utilization of the hosts that remain after the target number of failures.
 
 use std::cmp::Reverse;
 
@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, Dimension, FailureUnit};
 
-/// The memory that protected VMs need, and what the worst target failure leaves for them.
+/// The memory that protected VMs need, and the capacity that remains after the worst target
+/// failure.
 ///
 /// These are totals. A cluster below 100% can still be unsafe, because each VM must fit on one host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

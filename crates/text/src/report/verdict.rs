@@ -2,15 +2,15 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Loss;
+use super::FailureModel;
 use super::blocks::{Cell, Row, Table};
-use super::failure::given_back;
-use super::ground::{self, remedy, with_caveat};
+use super::caveats::{self, remedy, with_caveat};
+use super::failure::dynamic_memory_caveat;
 use super::levels::{Chip, chip, down};
 use super::quorum;
 use super::reason::{blame, reason, refutation};
 use crate::assess::checks::{CheckState, Summary, SummaryStatus, WITH_PROPOSED, words};
-use crate::assess::variants::{Count, Variant};
+use crate::assess::variants::{MemoryAccounting, Variant};
 use crate::assess::{Answers, Basis};
 use crate::base::Status;
 use crate::model::CheckKind;
@@ -32,34 +32,38 @@ pub struct VerdictText {
     pub detail: String,
     /// The proof that a failure within the target is not survived.
     pub why: Option<String>,
-    /// What fails, in which order, and what may move.
+    /// The failure model: the failure unit, the order of failures, and which VMs may move.
     pub label: String,
-    /// What would help, or why no placement does.
+    /// The suggested next step, or the reason why no placement helps.
     pub next: Option<String>,
     /// Secondary results: failures beyond the target, and other ways to count demand.
     pub besides: Vec<String>,
-    /// A chip for each number of failures.
+    /// A status badge for each number of failures.
     pub chips: Vec<Chip>,
 }
 
-/// The verdict on the tested placement, according to the levels known so far.
+/// Describes the verdict on the tested placement. `levels` has the results computed so far, one for
+/// each number of failures.
 pub fn verdict(answers: &Answers, levels: &[Level]) -> VerdictText {
     let summary = answers.summary_in(levels);
     let (capacity, level) = answers.capacity_in(levels);
-    let is_rated = summary.status != SummaryStatus::NotApplicable;
-    let variants = answers.variants.iter().map(|one| beside(answers, *one));
+    let is_applicable = summary.status != SummaryStatus::NotApplicable;
+    let variants = answers
+        .variants
+        .iter()
+        .map(|variant| describe_variant(answers, *variant));
     VerdictText {
         status: summary.status.tone(),
         headline: summary.headline.clone(),
         short_headline: summary.short_headline.clone(),
         detail: detail(&summary),
         why: level
-            .filter(|_| is_rated && capacity == Verdict::Fails)
-            .and_then(|level| why(answers, level)),
-        label: Loss::of(&answers.cluster).label(),
-        next: next(answers, capacity).filter(|_| is_rated),
+            .filter(|_| is_applicable && capacity == Verdict::Fails)
+            .and_then(|level| failure_explanation(answers, level)),
+        label: FailureModel::from_cluster(&answers.cluster).label(),
+        next: next_step(answers, capacity).filter(|_| is_applicable),
         besides: (beyond_target(answers, levels).into_iter())
-            .filter(|_| is_rated && summary.status != SummaryStatus::NotSafe)
+            .filter(|_| is_applicable && summary.status != SummaryStatus::NotSafe)
             .chain(variants)
             .chain(quorum::lost_witness(&answers.cluster))
             .collect(),
@@ -73,10 +77,10 @@ pub fn checks_table(summary: &Summary) -> Table {
     let rows = summary.checks.iter().map(|check| {
         let state = check.state_label();
         let state = match check.state {
-            _ if check.is_overcommitted() => Cell::toned(state, Status::Tight),
-            CheckState::Pass => Cell::toned(state, Status::Ok),
-            CheckState::Fail => Cell::toned(state, Status::Broken),
-            CheckState::Unconfirmed => Cell::toned(state, Status::Unknown),
+            _ if check.is_overcommitted() => Cell::with_status(state, Status::Tight),
+            CheckState::Pass => Cell::with_status(state, Status::Ok),
+            CheckState::Fail => Cell::with_status(state, Status::Broken),
+            CheckState::Unconfirmed => Cell::with_status(state, Status::Unknown),
             CheckState::Assumed | CheckState::NotApplicable => Cell::from(state),
         };
         Row::from(vec![check.label().into(), state, check.reason().into()])
@@ -84,7 +88,7 @@ pub fn checks_table(summary: &Summary) -> Table {
     Table::new("Checks", ["Check", "Result", "Reason"], rows)
 }
 
-/// The reasons of the checks that are not acceptable, without what the headline already states.
+/// Joins the reasons of the checks that are not acceptable, without repeating the headline.
 pub(super) fn concerns(summary: &Summary) -> String {
     let reasons = summary.concerns().map(|check| {
         if check.finding == summary.headline {
@@ -108,78 +112,94 @@ fn detail(summary: &Summary) -> String {
 fn beyond_target(answers: &Answers, levels: &[Level]) -> Option<String> {
     let (cluster, target) = (&answers.cluster, answers.target());
     let is_complete = levels.first().is_some_and(|level| level.failures == 0);
-    let most = answers
+    let tolerated = answers
         .tolerated_in(levels)
-        .filter(|most| *most >= target && is_complete)?;
-    let survived = (most > target && cluster.must_restart_any()).then(|| {
-        let (any, order) = (words::any_of(cluster, most), words::order(cluster, most));
+        .filter(|tolerated| *tolerated >= target && is_complete)?;
+    let survived = (tolerated > target && cluster.must_restart_any()).then(|| {
+        let (any, order) = (
+            words::any_of(cluster, tolerated),
+            words::order_suffix(cluster, tolerated),
+        );
         format!("Capacity, quorum and storage allow {any} to fail{order}.")
     });
-    let next = levels.iter().find(|level| level.failures == most + 1);
-    let obstacle = next.and_then(|level| answers.obstacle_at(level));
+    let next_level = levels.iter().find(|level| level.failures == tolerated + 1);
+    let obstacle = next_level.and_then(|level| answers.obstacle_at(level));
     let sentences: Vec<String> = survived
         .into_iter()
-        .chain(obstacle.map(|one| one.finding))
+        .chain(obstacle.map(|obstacle| obstacle.finding))
         .collect();
     (!sentences.is_empty()).then(|| format!("Beyond the target: {}", sentences.join(" ")))
 }
 
 /// The result under another assumption: "Within 80% of each host's memory, any 1 of 12 hosts can fail."
-pub fn beside(answers: &Answers, variant: Variant) -> String {
-    let loss = Loss::of(&answers.cluster);
-    let all = answers.cluster.failure_units.len() as u64;
+pub fn describe_variant(answers: &Answers, variant: Variant) -> String {
+    let failure_model = FailureModel::from_cluster(&answers.cluster);
+    let unit_count = answers.cluster.failure_units.len() as u64;
     let assumption = match variant.count {
-        Count::Within(target) => format!("Within {target} of each host's memory"),
-        Count::GivingBack => {
+        MemoryAccounting::Within(target) => format!("Within {target} of each host's memory"),
+        MemoryAccounting::GivingBack => {
             "If each restarted VM releases its extra startup memory before the next \
              one starts"
                 .to_owned()
         }
     };
     match (variant.tolerated, variant.is_refuted) {
-        (None, true) => format!("{assumption}, {}.", ground::why_nothing(&answers.cluster)),
+        (None, true) => format!(
+            "{assumption}, {}.",
+            caveats::cannot_run_reason(&answers.cluster)
+        ),
         (None, false) => format!("{assumption}, it is undecided whether all VMs fit."),
         (Some(0), true) => format!(
             "{assumption}, at least one {} is a single point of failure.",
-            loss.noun(1)
+            failure_model.noun(1)
         ),
         (Some(0), false) => format!(
             "{assumption}, it is undecided whether {} can fail.",
-            loss.any(1, all)
+            failure_model.any(1, unit_count)
         ),
-        (Some(most), _) => format!("{assumption}, {} can fail.", loss.any(most, all)),
+        (Some(tolerated), _) => format!(
+            "{assumption}, {} can fail.",
+            failure_model.any(tolerated, unit_count)
+        ),
     }
 }
 
 /// The part of a headline that states that the proposed placement was tested.
 pub const WITH_PLANNED: &str = WITH_PROPOSED;
 
-fn why(answers: &Answers, level: &Level) -> Option<String> {
+/// Explains why the level's worst failure is not survived. `None` if there is no proof, or if a
+/// host is overloaded before any failure.
+fn failure_explanation(answers: &Answers, level: &Level) -> Option<String> {
     let worst = level.worst.as_ref()?;
     let certificate = worst.reason.as_ref()?;
-    let of_one_host = worst
+    let is_host_overloaded = worst
         .left_over
         .first()
         .is_some_and(|unit| worst.hosts.is_empty() && answers.placement.host_of(*unit).is_some());
-    if of_one_host {
+    if is_host_overloaded {
         return None;
     }
     let down = down(answers, worst);
-    let why = reason(&answers.cluster, certificate, &worst.hosts, &down);
-    let first = answers
+    let explanation = reason(&answers.cluster, certificate, &worst.hosts, &down);
+    let is_first_failure = answers
         .levels
         .iter()
         .find(|level| level.verdict == Verdict::Fails)
-        .is_some_and(|first| first.worst.as_ref() == Some(worst));
+        .is_some_and(|first_failing| first_failing.worst.as_ref() == Some(worst));
     // No placement rule is to blame if quorum or storage is lost.
-    let has_ground = answers.ground.after(level.failures).footing() == Health::Kept;
-    let blamed = blame(
+    let is_healthy = answers.ground.after(level.failures).overall() == Health::Kept;
+    let blame_note = blame(
         &answers.blame_for_loss,
         "the cluster would survive this failure",
     );
-    let blamed = blamed.filter(|_| first && has_ground);
-    let given_back = given_back(&answers.cluster, &answers.placement, &worst.hosts);
-    let sentences = [Some(why), blamed, given_back.map(str::to_owned)];
+    let blame_note = blame_note.filter(|_| is_first_failure && is_healthy);
+    let startup_memory_note =
+        dynamic_memory_caveat(&answers.cluster, &answers.placement, &worst.hosts);
+    let sentences = [
+        Some(explanation),
+        blame_note,
+        startup_memory_note.map(str::to_owned),
+    ];
     Some(
         sentences
             .into_iter()
@@ -189,30 +209,32 @@ fn why(answers: &Answers, level: &Level) -> Option<String> {
     )
 }
 
-fn next(answers: &Answers, capacity: Verdict) -> Option<String> {
+/// Suggests a fix for quorum or storage if capacity is sufficient. Otherwise states whether another
+/// placement would meet the target.
+fn next_step(answers: &Answers, capacity: Verdict) -> Option<String> {
     let cluster = &answers.cluster;
-    let wanted = cluster.failures;
+    let target = cluster.failures;
     if capacity == Verdict::Survives {
-        let is_kept = ground::at_target(answers) == Health::Kept;
-        return (!is_kept)
+        let is_healthy = caveats::health_at_target(answers) == Health::Kept;
+        return (!is_healthy)
             .then(|| remedy(answers))
             .filter(|remedy| !remedy.is_empty());
     }
-    let goal = super::placement::goal(cluster, wanted);
+    let goal = super::placement::goal(cluster, target);
     match &answers.planned {
         Answer::Placed(_) if answers.basis == Basis::Planned => None,
         Answer::Placed(_) => {
-            let better = format!("A different placement {goal}. See Placement.");
-            Some(with_caveat(better, cluster, wanted))
+            let suggestion = format!("A different placement {goal}. See Placement.");
+            Some(with_caveat(suggestion, cluster, target))
         }
-        Answer::Impossible(why) => {
-            let why = refutation(cluster, why, wanted);
-            let yes = format!("there is a placement that {goal}");
-            let has_ground = answers.ground.after(wanted).footing() == Health::Kept;
-            let blamed = blame(&answers.blame_for_placement, &yes);
-            Some(match blamed.filter(|_| has_ground) {
-                Some(blamed) => format!("{why} {blamed}"),
-                None => why,
+        Answer::Impossible(proof) => {
+            let explanation = refutation(cluster, proof, target);
+            let result_without = format!("there is a placement that {goal}");
+            let is_healthy = answers.ground.after(target).overall() == Health::Kept;
+            let blame_note = blame(&answers.blame_for_placement, &result_without);
+            Some(match blame_note.filter(|_| is_healthy) {
+                Some(blame_note) => format!("{explanation} {blame_note}"),
+                None => explanation,
             })
         }
         Answer::Undecided => Some(format!(

@@ -1,4 +1,4 @@
-//! The answer to a what-if, in sentences and tables.
+//! Describes the result of a what-if scenario in sentences and tables.
 
 use super::blocks::{Block, Table, TextSection};
 use super::words::unit_name;
@@ -6,14 +6,14 @@ use crate::advice::moves::{Move, MoveMethod};
 use crate::assess::checks::Summary;
 use crate::base::words::{counted, list};
 use crate::migration::timeout;
-use crate::units::{duration, shown};
+use crate::units::{duration, excerpt};
 use crate::what_if::{Obstacle, Steps, WhatIf};
 
-/// The most VMs that a sentence names.
+/// Maximum number of VMs that a sentence names.
 const MAX_NAMES: usize = 4;
 
-fn names(all: &[String]) -> String {
-    list(all.iter().map(|name| shown(name)), MAX_NAMES)
+fn names(vms: &[String]) -> String {
+    list(vms.iter().map(|name| excerpt(name)), MAX_NAMES)
 }
 
 /// The answer, which starts with "Yes", "Yes, if", "No" or "Unconfirmed".
@@ -27,7 +27,7 @@ pub fn headline(result: &WhatIf) -> String {
     }
     let answer = match list(conditions(result), usize::MAX).as_str() {
         "" => "Yes.".to_owned(),
-        all => format!("Yes, if you {all}."),
+        clauses => format!("Yes, if you {clauses}."),
     };
     let (before, after) = (result.before.summary(), result.after.summary());
     let verb = if before.status == after.status {
@@ -38,11 +38,11 @@ pub fn headline(result: &WhatIf) -> String {
     format!("{answer} The status {verb} {}.", after.label)
 }
 
-/// What the changes require, each as a clause that follows "if you".
+/// The prerequisites of the changes, each as a clause that follows "if you".
 pub fn conditions(result: &WhatIf) -> Vec<String> {
-    let mut all = Vec::new();
-    let mut add = |lead: &str, vms: &[String]| {
-        all.extend((!vms.is_empty()).then(|| format!("{lead} {}", names(vms))))
+    let mut clauses = Vec::new();
+    let mut add = |action: &str, vms: &[String]| {
+        clauses.extend((!vms.is_empty()).then(|| format!("{action} {}", names(vms))))
     };
     if let Some(steps) = &result.steps {
         let cluster = &steps.answers.cluster;
@@ -54,42 +54,42 @@ pub fn conditions(result: &WhatIf) -> Vec<String> {
                 .iter()
                 .map(|vm| cluster.vms[*vm].group);
             step.time.way == MoveMethod::Live
-                && groups.any(|group| overruns.iter().any(|one| one.group == group))
+                && groups.any(|group| overruns.iter().any(|overrun| overrun.group == group))
         };
         add(
             "raise the migration timeout of",
-            &moved(steps, may_time_out),
+            &moved_vms(steps, may_time_out),
         );
         add(
             "move",
-            &moved(steps, |step| {
+            &moved_vms(steps, |step| {
                 steps.moves_others && cluster.unit(step.unit).home == Some(step.from)
             }),
         );
         add(
             "start",
-            &moved(steps, |step| step.time.way == MoveMethod::Start),
+            &moved_vms(steps, |step| step.time.way == MoveMethod::Start),
         );
         add(
             "accept an interruption of",
-            &moved(steps, |step| {
+            &moved_vms(steps, |step| {
                 !matches!(step.time.way, MoveMethod::Live | MoveMethod::Start)
             }),
         );
     }
     add("shut down", &result.shut_down);
     add("relocate the powered-off", &result.left_behind);
-    all.extend(
+    clauses.extend(
         result
             .reboot_obstacle
             .iter()
             .map(|_| "keep the drained hosts running".to_owned()),
     );
-    all
+    clauses
 }
 
 /// The distinct VMs of the selected steps.
-fn moved(steps: &Steps, is_selected: impl Fn(&Move) -> bool) -> Vec<String> {
+fn moved_vms(steps: &Steps, is_selected: impl Fn(&Move) -> bool) -> Vec<String> {
     let selected = steps.moves.steps.iter().filter(|step| is_selected(step));
     let units: std::collections::BTreeSet<_> = selected.map(|step| step.unit).collect();
     let cluster = &steps.answers.cluster;
@@ -99,29 +99,29 @@ fn moved(steps: &Steps, is_selected: impl Fn(&Move) -> bool) -> Vec<String> {
 
 /// The answer, the hosts of the VMs, the steps, and the verdicts before and after.
 pub fn what_if(result: &WhatIf) -> TextSection {
-    let hosts = |caption: &str, vms: &[(String, String)]| {
+    let host_table = |caption: &str, vms: &[(String, String)]| {
         let rows = vms.iter().map(|(vm, host)| vec![vm.clone(), host.clone()]);
         (!vms.is_empty()).then(|| Block::Table(Table::new(caption, ["VM", "Host"], rows)))
     };
-    let mut blocks = Vec::from_iter(hosts("Predicted restarts", &result.restarted));
+    let mut blocks = Vec::from_iter(host_table("Predicted restarts", &result.restarted));
     blocks.extend(
         result
             .steps
             .iter()
             .map(|steps| Block::Table(step_table(steps))),
     );
-    blocks.extend(hosts("Hosts for the new VMs", &result.added));
-    let mut rows = vec![verdict("Before", &result.before.summary())];
+    blocks.extend(host_table("Hosts for the new VMs", &result.added));
+    let mut rows = vec![verdict_row("Before", &result.before.summary())];
     rows.extend(
         result
             .is_possible()
-            .then(|| verdict("After", &result.after.summary())),
+            .then(|| verdict_row("After", &result.after.summary())),
     );
     rows.extend(
         result
             .during_reboot
             .iter()
-            .map(|summary| verdict("During a reboot", summary)),
+            .map(|summary| verdict_row("During a reboot", summary)),
     );
     blocks.push(Block::Table(Table::new(
         "What the cluster tolerates",
@@ -140,7 +140,7 @@ pub fn what_if(result: &WhatIf) -> TextSection {
     }
 }
 
-fn verdict(when: &str, summary: &Summary) -> Vec<String> {
+fn verdict_row(when: &str, summary: &Summary) -> Vec<String> {
     let findings: Vec<&str> = summary
         .concerns()
         .map(|check| check.finding.as_str())

@@ -6,25 +6,26 @@ use crate::cluster::{
 };
 pub use crate::units::exact_memory;
 
-/// Hosts that fail together: `h3 + h7`; a fault domain by its name: `rack1 (h1, h2)`.
+/// Names hosts that fail together, as in `h3 + h7`. A complete fault domain appears under its name,
+/// as in `rack1 (h1, h2)`.
 pub fn hosts(cluster: &Cluster, hosts: &[HostIndex]) -> String {
-    const MAX: usize = 6;
+    const MAX_NAMES: usize = 6;
     let mut names: Vec<String> = Vec::new();
-    let mut rest = hosts.to_vec();
+    let mut ungrouped = hosts.to_vec();
     for unit in &cluster.failure_units {
-        let whole = unit.hosts.iter().all(|host| hosts.contains(host));
-        if let Some(name) = unit.name.as_ref().filter(|_| whole) {
-            let members = unit.hosts.iter().map(|h| cluster.host_label(*h));
+        let is_fully_included = unit.hosts.iter().all(|host| hosts.contains(host));
+        if let Some(name) = unit.name.as_ref().filter(|_| is_fully_included) {
+            let members = unit.hosts.iter().map(|host| cluster.host_label(*host));
             names.push(format!("{name} ({})", list(members, 3)));
-            rest.retain(|host| !unit.hosts.contains(host));
+            ungrouped.retain(|host| !unit.hosts.contains(host));
         }
     }
-    names.extend(rest.iter().map(|host| cluster.host_label(*host)));
-    let all = names.len();
-    names.truncate(MAX);
-    match all - names.len() {
+    names.extend(ungrouped.iter().map(|host| cluster.host_label(*host)));
+    let total = names.len();
+    names.truncate(MAX_NAMES);
+    match total - names.len() {
         0 => names.join(" + "),
-        more => format!("{} + {more} more", names.join(" + ")),
+        omitted => format!("{} + {omitted} more", names.join(" + ")),
     }
 }
 
@@ -35,9 +36,9 @@ pub fn sets(failures: u32, number: u64) -> String {
         1 => counted(number, "host", "hosts"),
         2 => counted(number, "pair", "pairs"),
         3 => counted(number, "triple", "triples"),
-        more => {
+        set_size => {
             let sets = counted(number, "set", "sets");
-            format!("{sets} of {more}")
+            format!("{sets} of {set_size}")
         }
     }
 }
@@ -52,7 +53,7 @@ pub fn amount(dimension: Dimension, amount: i64) -> String {
     }
 }
 
-/// Memory for prose, from KiB.
+/// Formats an amount of memory in KiB for use in a sentence.
 pub fn memory(kib: i64) -> String {
     Dimension::Memory.show(kib)
 }
@@ -62,14 +63,14 @@ pub fn units_down(
     cluster: &Cluster,
     placement: &Placement,
     failed: &[HostIndex],
-    left_over: &[UnitIndex],
+    unplaced: &[UnitIndex],
 ) -> Vec<UnitIndex> {
     let is_down = |unit: &UnitIndex| match placement.host_of(*unit) {
         Some(host) => failed.contains(&host),
         None => true,
     };
     let down = cluster.unit_indices().filter(is_down);
-    left_over.iter().copied().chain(down).collect()
+    unplaced.iter().copied().chain(down).collect()
 }
 
 /// A unit of this kind, preferably one that is down.
@@ -77,16 +78,16 @@ pub fn units_down(
 pub fn unit_of_kind(cluster: &Cluster, kind: KindIndex, down: &[UnitIndex]) -> Option<UnitIndex> {
     let units = down.iter().copied().chain(cluster.unit_indices());
     units.into_iter().find(|unit| {
-        let own = cluster.unit(*unit).kind;
-        own == kind || cluster.moved_as(own) == kind
+        let unit_kind = cluster.unit(*unit).kind;
+        unit_kind == kind || cluster.migration_kind(unit_kind) == kind
     })
 }
 
-/// Names a kind after one of its units. The kind that measures headroom has no unit and is named by its size.
+/// Names a kind after one of its units. The probe VM's kind has no unit and is named by its size.
 pub(crate) fn kind_name(cluster: &Cluster, kind: KindIndex, down: &[UnitIndex]) -> String {
-    let first = unit_of_kind(cluster, kind, down);
-    let apart = cluster.apart.iter().find(|group| group.kind == kind);
-    match (first, apart) {
+    let example = unit_of_kind(cluster, kind, down);
+    let split_group = cluster.apart.iter().find(|group| group.kind == kind);
+    match (example, split_group) {
         (Some(unit), _) => unit_name(cluster, unit),
         (None, Some(group)) => {
             let names = group.units.iter().map(|unit| unit_name(cluster, *unit));
@@ -99,7 +100,7 @@ pub(crate) fn kind_name(cluster: &Cluster, kind: KindIndex, down: &[UnitIndex]) 
     }
 }
 
-/// The name of a VM or of a group in a sentence, if it has one.
+/// The name of a VM or group, or "Unnamed VM" if it is blank.
 pub fn named(name: &str) -> &str {
     match name.trim() {
         "" => "Unnamed VM",
@@ -107,12 +108,12 @@ pub fn named(name: &str) -> &str {
     }
 }
 
-/// A VM by its name in a sentence.
+/// The display name of a VM.
 pub(crate) fn vm_name(cluster: &Cluster, vm: VmIndex) -> String {
     named(&cluster.vm_name(vm)).to_owned()
 }
 
-/// A unit by the names of its first few VMs.
+/// Names a unit by listing its first few VMs.
 #[doc(hidden)]
 pub fn unit_name(cluster: &Cluster, unit: UnitIndex) -> String {
     let names = cluster
@@ -128,34 +129,37 @@ pub(crate) fn unit_verb(cluster: &Cluster, unit: UnitIndex, stem: &str) -> Strin
     verb(cluster.unit(unit).vms.len() as u64, stem)
 }
 
-/// The number of VMs in these units. VMs that do not restart after a failure count only with `if_all`.
-pub fn vms_of(cluster: &Cluster, units: &[UnitIndex], if_all: bool) -> u64 {
+/// The number of VMs in these units. VMs that do not restart after a failure count only with
+/// `include_unprotected`.
+pub fn vms_of(cluster: &Cluster, units: &[UnitIndex], include_unprotected: bool) -> u64 {
     units
         .iter()
         .flat_map(|unit| &cluster.unit(*unit).vms)
-        .filter(|vm| if_all || cluster.vms[**vm].restarts)
+        .filter(|vm| include_unprotected || cluster.vms[**vm].restarts)
         .count() as u64
 }
 
 /// The VMs that Headroom placed: "2 VMs from hosts in maintenance and 1 VM without a known host".
-pub(super) fn without_a_host(cluster: &Cluster, number: u32) -> String {
-    let count = |is: fn(&Unit) -> bool| cluster.units.iter().filter(|unit| is(unit)).count() as u64;
-    let leaving = count(|unit| unit.leaves.is_some()).min(number.into());
-    let off = count(|unit| unit.off.is_some()).min(u64::from(number) - leaving);
-    let unknown = u64::from(number) - leaving - off;
+pub(super) fn auto_placed_vms(cluster: &Cluster, total: u32) -> String {
+    let count = |predicate: fn(&Unit) -> bool| {
+        cluster.units.iter().filter(|unit| predicate(unit)).count() as u64
+    };
+    let leaving = count(|unit| unit.leaves.is_some()).min(total.into());
+    let offline = count(|unit| unit.off.is_some()).min(u64::from(total) - leaving);
+    let unknown = u64::from(total) - leaving - offline;
 
-    let each = [
+    let parts = [
         (leaving, "from hosts in maintenance".to_owned()),
         (
-            off,
-            match off {
+            offline,
+            match offline {
                 1 => "whose host is offline".to_owned(),
                 _ => "whose hosts are offline".to_owned(),
             },
         ),
         (unknown, "without a known host".to_owned()),
     ];
-    let each = each.iter().filter(|(number, _)| *number > 0);
-    let each = each.map(|(number, which)| format!("{} {which}", vms(*number)));
-    each.collect::<Vec<String>>().join(" and ")
+    let parts = parts.iter().filter(|(vm_count, _)| *vm_count > 0);
+    let parts = parts.map(|(vm_count, origin)| format!("{} {origin}", vms(*vm_count)));
+    parts.collect::<Vec<String>>().join(" and ")
 }

@@ -6,17 +6,18 @@ use headroom::report::compare::compare;
 use headroom::settings::Effort;
 use headroom::units::Memory;
 
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 
-/// Two hosts of 64 GiB and a VM of 40 GiB: either host may fail.
-fn small() -> Plan {
-    plain(&[64, 64], &[(40, 0)])
+/// Two hosts of 64 GiB and one VM of 40 GiB, so that either host can fail.
+fn small_plan() -> Plan {
+    simple_plan(&[64, 64], &[(40, 0)])
 }
 
-fn compared(before: &Plan, now: &Plan) -> TextSection {
+fn compare_plans(before: &Plan, now: &Plan) -> TextSection {
     compare([("Before", before), ("Now", now)], Effort::QUICK)
 }
 
+/// The cell texts of the table with this caption. Empty if there is no such table.
 fn rows(text: &TextSection, caption: &str) -> Vec<Vec<String>> {
     let tables = text.blocks.iter().filter_map(|block| match block {
         Block::Table(table) => Some(table),
@@ -33,14 +34,14 @@ fn rows(text: &TextSection, caption: &str) -> Vec<Vec<String>> {
 
 #[test]
 fn equal_plans_have_no_tables() {
-    let text = compared(&small(), &small());
+    let text = compare_plans(&small_plan(), &small_plan());
     assert_eq!(text.headline, "Both plans are the same.");
     assert!(text.blocks.is_empty());
 }
 
 #[test]
 fn rules_notes_and_the_ha_setting_are_compared() {
-    let mut before = small();
+    let mut before = small_plan();
     before.rules.push(PlacementRule {
         name: "db".to_owned(),
         ..PlacementRule::default()
@@ -49,7 +50,7 @@ fn rules_notes_and_the_ha_setting_are_compared() {
     now.rules[0].hard = Some(true);
     now.import_notes.push(ImportNote::default());
     now.policy.ha_enabled = Some(false);
-    let text = compared(&before, &now);
+    let text = compare_plans(&before, &now);
     assert_eq!(rows(&text, "Placement rules that differ")[0][0], "Rule db");
     assert_eq!(
         rows(&text, "Import notes that differ")[0][1..],
@@ -59,14 +60,14 @@ fn rules_notes_and_the_ha_setting_are_compared() {
 }
 
 #[test]
-fn a_vm_that_is_new_costs_a_failure_and_is_named() {
-    let mut now = small();
-    let mut new = now.vms[0].clone();
-    new.name = "web".to_owned();
-    new.memory = VmMemory::Static(Memory::from_gib(30));
-    new.current_hosts = vec!["h1".to_owned()];
-    now.vms.push(new);
-    let text = compared(&small(), &now);
+fn reports_a_new_vm_that_reduces_tolerance() {
+    let mut now = small_plan();
+    let mut new_vm = now.vms[0].clone();
+    new_vm.name = "web".to_owned();
+    new_vm.memory = VmMemory::Static(Memory::from_gib(30));
+    new_vm.current_hosts = vec!["h1".to_owned()];
+    now.vms.push(new_vm);
+    let text = compare_plans(&small_plan(), &now);
     assert_eq!(text.headline, "Now is no longer N+1.");
     assert_eq!(
         rows(&text, "Hosts and VMs that differ"),
@@ -90,46 +91,46 @@ fn a_vm_that_is_new_costs_a_failure_and_is_named() {
 }
 
 #[test]
-fn moves_that_mend_the_plan_and_whom_to_ask_are_told() {
-    let before = plain(&[64, 64, 64], &[(20, 0), (20, 1), (20, 2)]);
+fn reports_required_moves_and_vm_contacts() {
+    let before = simple_plan(&[64, 64, 64], &[(20, 0), (20, 1), (20, 2)]);
     let mut now = before.clone();
     now.vms[1].current_hosts = vec!["h0".to_owned()];
     now.vms[2].current_hosts = vec!["h0".to_owned()];
     now.vms[2].memory = VmMemory::Static(Memory::from_gib(40));
     now.vms[2].contact = Some("Anna".to_owned());
-    let text = compared(&before, &now);
+    let text = compare_plans(&before, &now);
     let answers = rows(&text, "Verdicts and changed results");
     let moves = answers.iter().find(|row| row[0] == "Moves").unwrap();
     assert!(moves[1].starts_with("No moves are needed"), "{moves:?}");
     assert!(moves[2].starts_with("After 1 move"), "{moves:?}");
     assert_eq!(rows(&text, "Moves, in order").len(), 1);
-    let about = rows(&text, "Hosts and VMs that differ");
-    let asked: Vec<_> = about
+    let differences = rows(&text, "Hosts and VMs that differ");
+    let contacts: Vec<_> = differences
         .iter()
         .map(|row| (row[0].as_str(), row[4].as_str()))
         .collect();
     assert!(
-        asked.contains(&("VM v1", "")) && asked.contains(&("VM v2", "Anna")),
-        "{asked:?}"
+        contacts.contains(&("VM v1", "")) && contacts.contains(&("VM v2", "Anna")),
+        "{contacts:?}"
     );
 }
 
 #[test]
-fn what_was_entered_anew_is_told_row_by_row() {
-    let mut now = small();
+fn each_changed_input_gets_a_row() {
+    let mut now = small_plan();
     now.vms[0].memory = VmMemory::Static(Memory::from_gib(48));
     now.vms[0].current_hosts = vec!["h1".to_owned()];
     now.hosts.remove(0);
     now.policy.tolerate = Some(0);
-    let text = compared(&small(), &now);
-    let about: Vec<_> = rows(&text, "Hosts and VMs that differ")
+    let text = compare_plans(&small_plan(), &now);
+    let differences: Vec<_> = rows(&text, "Hosts and VMs that differ")
         .into_iter()
         .map(|row| (row[0].clone(), row[2].clone(), row[3].clone()))
         .collect();
     let row =
         |name: &str, before: &str, now: &str| (name.to_owned(), before.to_owned(), now.to_owned());
     assert_eq!(
-        about,
+        differences,
         [
             row("Host h0", "64 GiB, 16", "absent"),
             row("VM v0", "40 GiB", "48 GiB"),

@@ -6,16 +6,16 @@ use headroom::model::{HostState, Plan};
 use headroom::report::fleet::{Fleet, FleetCluster};
 use headroom::settings::Effort;
 
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 
 fn cluster(name: &str, plan: &Plan) -> FleetCluster {
-    FleetCluster::of(name, plan, &assess(plan, Effort::THOROUGH))
+    FleetCluster::from_assessment(name, plan, &assess(plan, Effort::THOROUGH))
 }
 
 #[test]
-fn clusters_in_danger_stand_first() {
-    let safe = plain(&[16, 16, 16], &[(2, 0), (2, 1)]);
-    let full = plain(&[16, 16], &[(10, 0), (10, 1)]);
+fn unsafe_clusters_are_listed_first() {
+    let safe = simple_plan(&[16, 16, 16], &[(2, 0), (2, 1)]);
+    let full = simple_plan(&[16, 16], &[(10, 0), (10, 1)]);
     let fleet = Fleet::new(vec![
         cluster("Safe", &safe),
         FleetCluster::unanswered("Empty", "No host is in service.".to_owned()),
@@ -32,12 +32,12 @@ fn clusters_in_danger_stand_first() {
 }
 
 #[test]
-fn what_has_cost_a_failure_is_named() {
-    let before = plain(&[16, 16], &[(6, 0), (6, 1)]);
+fn changes_name_the_cause_of_a_different_tolerance() {
+    let before = simple_plan(&[16, 16], &[(6, 0), (6, 1)]);
     let mut now = before.clone();
-    let mut new = now.vms[0].clone();
-    new.name = "new".to_owned();
-    now.vms.push(new);
+    let mut new_vm = now.vms[0].clone();
+    new_vm.name = "new".to_owned();
+    now.vms.push(new_vm);
     let fleet = |plan: &Plan| Fleet::new(vec![cluster("Prod", plan)]);
     assert_eq!(
         fleet(&now).changes(&fleet(&before)),
@@ -48,44 +48,45 @@ fn what_has_cost_a_failure_is_named() {
         ["Prod is now N+1: 1 VM was removed."]
     );
     assert!(fleet(&now).changes(&fleet(&now)).is_empty());
-    let mut elsewhere = before.clone();
-    for host in &mut elsewhere.hosts {
+    let mut unrelated = before.clone();
+    for host in &mut unrelated.hosts {
         host.name += "-test";
     }
-    let other = Fleet::new(vec![cluster("Test", &elsewhere)]);
+    let other = Fleet::new(vec![cluster("Test", &unrelated)]);
     let changes = other.changes(&fleet(&before));
     assert!(changes[0].starts_with("Test is new."), "{changes:?}");
     assert_eq!(changes[1], "Prod was removed.");
 }
 
 #[test]
-fn hosts_that_are_out_of_service_or_smaller_are_the_reason() {
-    let before = plain(&[16, 16, 16], &[(6, 0), (6, 1)]);
+fn changes_name_drained_and_shrunk_hosts() {
+    let before = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1)]);
     let fleet = |name: &str, plan: &Plan| Fleet::new(vec![cluster(name, plan)]);
-    let mut drained = plain(&[16, 16, 16], &[(6, 0), (6, 1), (1, 1)]);
+    let mut drained = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (1, 1)]);
     drained.vms[2].contact = Some("Anna".to_owned());
     drained.hosts[2].state = HostState::Maintenance;
     let changes = fleet("Prod", &drained).changes(&fleet("Prod", &before));
     let part = "host h2 (16 GiB) was removed or is out of service, VM v2 (1 GiB) is new \
      (contact Anna)";
     assert!(changes[0].contains(part), "{changes:?}");
-    let smaller = plain(&[16, 16, 4], &[(6, 0), (6, 1)]);
+    let smaller = simple_plan(&[16, 16, 4], &[(6, 0), (6, 1)]);
     let changes = fleet("Prod", &smaller).changes(&fleet("Prod", &before));
     assert!(
         changes[0].contains("host h2 has 4 GiB instead of 16 GiB"),
         "{changes:?}"
     );
-    // A second datacenter with a cluster of the name gives it another one.
+    // A cluster gets its datacenter as a prefix when another datacenter has a cluster of the same
+    // name.
     let changes = fleet("Bonn/Prod", &before).changes(&fleet("Prod", &before));
     assert_eq!(changes, ["Prod was renamed to Bonn/Prod."]);
 }
 
-/// 14 hosts that are half full of unlike VMs: more failures are survived than are asked about, and the list of
-/// clusters says as many as the report of one.
+/// The 14 hosts are half full of VMs of mixed sizes, so the cluster tolerates more failures than
+/// its target.
 #[test]
-fn a_row_says_as_much_as_the_report_of_its_cluster() {
-    let vms = (0..28).map(|at| (11 + at as u64 % 8, at % 14));
-    let mut plan = plain(&[64; 14], &vms.collect::<Vec<_>>());
+fn fleet_row_reports_the_same_tolerance_as_the_cluster_report() {
+    let vms = (0..28).map(|index| (11 + index as u64 % 8, index % 14));
+    let mut plan = simple_plan(&[64; 14], &vms.collect::<Vec<_>>());
     plan.policy.tolerate = Some(2);
     let row = row("Prod", &plan);
     assert_eq!(row.survives, cluster("Prod", &plan).survives);

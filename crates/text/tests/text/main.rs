@@ -1,10 +1,13 @@
 //! Tests the text for small clusters with known results.
+//!
+//! Most plans are built from two lists: the memory of each host in GiB, and a `(GiB, host index)`
+//! pair for each VM. Hosts are named `h0`, `h1`, … and VMs `v0`, `v1`, ….
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)] // In tests they are assertions.
 
 mod advice;
-mod agreement;
 mod compare;
+mod consistency;
 mod fleet;
 mod moves;
 mod operations;
@@ -31,17 +34,19 @@ use headroom::report::{headroom, placement, probe, quorum, verdict, words};
 use headroom::settings::Effort;
 use headroom::units::Memory;
 
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 
 fn answers(plan: &Plan) -> Answers {
     assess(plan, Effort::THOROUGH).answers.unwrap()
 }
 
+/// Asserts the verdict's status and its `[headline, detail, why, next]` texts. An empty string
+/// means that the text is absent.
 #[track_caller]
-fn check_verdict(plan: &Plan, status: Status, expect: [&str; 4]) {
+fn check_verdict(plan: &Plan, status: Status, expected: [&str; 4]) {
     let answers = answers(plan);
     let text = verdict(&answers, &answers.levels);
-    let [headline, detail, why, next] = expect;
+    let [headline, detail, why, next] = expected;
     assert_eq!(text.headline, headline);
     // The reasons of other checks follow, and have their own tests.
     assert!(text.detail.starts_with(detail), "{}", text.detail);
@@ -51,9 +56,9 @@ fn check_verdict(plan: &Plan, status: Status, expect: [&str; 4]) {
 }
 
 #[test]
-fn a_cluster_that_survives_one_failure_is_told_the_next_worse_truth() {
+fn safe_cluster_reports_tolerated_failures() {
     check_verdict(
-        &plain(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]),
+        &simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]),
         Status::Ok,
         [
             "Any 1 of 3 hosts can fail.",
@@ -65,9 +70,9 @@ fn a_cluster_that_survives_one_failure_is_told_the_next_worse_truth() {
 }
 
 #[test]
-fn a_cluster_without_room_for_one_more_vm_is_tight() {
+fn cluster_without_headroom_is_tight() {
     check_verdict(
-        &plain(&[16, 16, 16], &[(8, 0), (8, 0), (8, 1), (8, 1)]),
+        &simple_plan(&[16, 16, 16], &[(8, 0), (8, 0), (8, 1), (8, 1)]),
         Status::Tight,
         [
             "Any 1 of 3 hosts can fail, but no further VM fits.",
@@ -79,10 +84,10 @@ fn a_cluster_without_room_for_one_more_vm_is_tight() {
 }
 
 #[test]
-fn a_bad_placement_is_told_that_there_is_a_better_one() {
+fn unsafe_placement_suggests_a_better_one() {
     let vms = [(10, 0), (2, 0), (2, 1), (2, 1), (4, 1), (4, 2), (4, 2)];
     check_verdict(
-        &plain(&[16, 16, 16], &vms),
+        &simple_plan(&[16, 16, 16], &vms),
         Status::Broken,
         [
             "If h0 fails, v0 cannot restart.",
@@ -94,9 +99,9 @@ fn a_bad_placement_is_told_that_there_is_a_better_one() {
     );
 }
 
-/// Four hosts that have room for whatever fails, but not votes.
-fn roomy(platform: PlatformId, witness: Option<Witness>, tolerate: u32) -> Plan {
-    let mut plan = plain(&[64; 4], &[(8, 0), (8, 1), (8, 2), (8, 3)]);
+/// Four hosts, any of which can run all VMs, so that only quorum limits the tolerance.
+fn lightly_loaded(platform: PlatformId, witness: Option<Witness>, tolerate: u32) -> Plan {
+    let mut plan = simple_plan(&[64; 4], &[(8, 0), (8, 1), (8, 2), (8, 3)]);
     plan.platform = platform;
     plan.policy.witness = witness;
     plan.policy.tolerate = Some(tolerate);
@@ -104,38 +109,42 @@ fn roomy(platform: PlatformId, witness: Option<Witness>, tolerate: u32) -> Plan 
 }
 
 #[test]
-fn a_quorum_that_survives_less_than_memory_is_said() {
+fn reports_quorum_when_it_tolerates_fewer_failures_than_capacity() {
     let text = |plan: &Plan| {
         let answers = answers(plan);
         verdict(&answers, &answers.levels)
     };
-    let proxmox = text(&roomy(PlatformId::Proxmox, None, 1));
+    let proxmox = text(&lightly_loaded(PlatformId::Proxmox, None, 1));
     assert_eq!(proxmox.headline, "Any 1 of 4 hosts can fail.");
     assert_eq!(proxmox.status, Status::Ok);
-    let stops = text(&roomy(PlatformId::Proxmox, None, 2));
+    let quorum_lost = text(&lightly_loaded(PlatformId::Proxmox, None, 2));
     assert_eq!(
-        stops.headline,
+        quorum_lost.headline,
         "The cluster can lose quorum if 2 hosts fail."
     );
-    assert_eq!(stops.status, Status::Broken);
+    assert_eq!(quorum_lost.status, Status::Broken);
     assert_eq!(
-        stops.next.as_deref(),
+        quorum_lost.next.as_deref(),
         Some("With a quorum device, quorum tolerates 2 failures.")
     );
-    let device = text(&roomy(PlatformId::Proxmox, Some(Witness::QuorumDevice), 2));
-    assert_eq!(device.status, Status::Ok);
-    let vsphere = text(&roomy(PlatformId::Vsphere8, None, 3));
+    let with_device = text(&lightly_loaded(
+        PlatformId::Proxmox,
+        Some(Witness::QuorumDevice),
+        2,
+    ));
+    assert_eq!(with_device.status, Status::Ok);
+    let vsphere = text(&lightly_loaded(PlatformId::Vsphere8, None, 3));
     assert_eq!(vsphere.status, Status::Ok);
     assert!(!vsphere.detail.contains("quorum"));
 }
 
 #[test]
-fn failures_one_after_another_leave_time_to_give_out_votes_anew() {
-    let mut plan = roomy(PlatformId::HyperV2022, Some(Witness::None), 2);
-    assert_eq!(answers(&plan).ground.quorum.survived(), Some(1));
+fn dynamic_quorum_reassigns_votes_between_consecutive_failures() {
+    let mut plan = lightly_loaded(PlatformId::HyperV2022, Some(Witness::None), 2);
+    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(1));
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
     let answers = answers(&plan);
-    assert_eq!(answers.ground.quorum.survived(), Some(2));
+    assert_eq!(answers.ground.quorum.tolerated_failures(), Some(2));
     assert_eq!(verdict(&answers, &answers.levels).status, Status::Ok);
     assert_eq!(
         quorum::sentence(&answers),
@@ -146,14 +155,17 @@ fn failures_one_after_another_leave_time_to_give_out_votes_anew() {
 }
 
 #[test]
-fn a_fault_domain_takes_the_votes_of_all_its_hosts() {
-    let mut plan = roomy(PlatformId::HyperV2022, None, 1);
+fn failed_fault_domain_removes_the_votes_of_all_its_hosts() {
+    let mut plan = lightly_loaded(PlatformId::HyperV2022, None, 1);
     plan.policy.failure_unit = Some(FailureUnit::FaultDomain);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
+    // The tolerated numbers of (simultaneous, consecutive) failures.
     let survived = |plan: &Plan| {
         let quorum = answers(plan).ground.quorum;
-        let both = quorum.at_once().zip(quorum.one_after_another());
-        both.expect("there is a majority before any failure")
+        let tolerated = quorum
+            .tolerated_simultaneous()
+            .zip(quorum.tolerated_sequential());
+        tolerated.expect("there is a majority before any failure")
     };
     for (domains, expected) in [
         (["a", "a", "b", "b"], (1, 1)),
@@ -168,8 +180,8 @@ fn a_fault_domain_takes_the_votes_of_all_its_hosts() {
 }
 
 #[test]
-fn what_is_not_proved_is_called_undecided() {
-    let mut answers = answers(&plain(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]));
+fn inconclusive_search_is_reported_as_undecided() {
+    let mut answers = answers(&simple_plan(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]));
     answers.planned = Answer::Undecided;
     assert_eq!(
         verdict(&answers, &answers.levels).next.unwrap(),
@@ -181,7 +193,7 @@ fn what_is_not_proved_is_called_undecided() {
 #[test]
 fn vms_larger_than_half_a_host_are_counted() {
     check_verdict(
-        &plain(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]),
+        &simple_plan(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]),
         Status::Broken,
         [
             "If h0 fails, v0 cannot restart.",
@@ -197,7 +209,7 @@ fn vms_larger_than_half_a_host_are_counted() {
 #[test]
 fn an_overfull_host_is_named_and_no_placement_helps() {
     check_verdict(
-        &plain(&[10, 10], &[(6, 0), (6, 0)]),
+        &simple_plan(&[10, 10], &[(6, 0), (6, 0)]),
         Status::Broken,
         [
             "h0 is over capacity before any host fails.",
@@ -210,8 +222,8 @@ fn an_overfull_host_is_named_and_no_placement_helps() {
 }
 
 #[test]
-fn a_placement_by_headroom_is_called_one() {
-    let mut plan = plain(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
+fn headline_mentions_the_assumed_even_spread() {
+    let mut plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
     let answers = answers(&plan);
     let text = verdict(&answers, &answers.levels);
@@ -226,8 +238,11 @@ fn a_placement_by_headroom_is_called_one() {
 }
 
 #[test]
-fn losing_hosts_says_what_becomes_of_their_vms() {
-    let answers = answers(&plain(&[16, 16, 16], &[(6, 0), (4, 0), (6, 1), (6, 2)]));
+fn failure_text_reports_which_vms_restart() {
+    let answers = answers(&simple_plan(
+        &[16, 16, 16],
+        &[(6, 0), (4, 0), (6, 1), (6, 2)],
+    ));
     let check = |failed: &[u32], sentence: &str, why: &str| {
         let failed: Vec<HostIndex> = failed.iter().copied().map(HostIndex).collect();
         let outcome = answers.fail(&failed, Effort::THOROUGH);
@@ -246,8 +261,8 @@ fn losing_hosts_says_what_becomes_of_their_vms() {
 }
 
 #[test]
-fn headroom_is_a_number_with_its_limit() {
-    let mut plan = plain(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
+fn headroom_reports_vm_count_and_limiting_resource() {
+    let mut plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
     plan.probe = Some(ProbeVm {
         memory: Memory::from_gib(4),
         vcpus: 2,
@@ -269,10 +284,10 @@ fn headroom_is_a_number_with_its_limit() {
     assert_eq!(more_vms(&plan, &answers, &policy).result, text.sentence);
 }
 
-/// All VMs have room anywhere, but not where they run.
+/// The cluster has enough capacity, but the VMs overload their current host.
 #[test]
-fn headroom_says_when_vms_have_to_move_for_it() {
-    let plan = plain(&[16, 16, 16], &[(6, 0), (6, 0), (6, 0)]);
+fn headroom_mentions_required_rebalancing() {
+    let plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 0), (6, 0)]);
     let policy = assess(&plan, Effort::THOROUGH).policy;
     let text = headroom(&answers(&plan), probe(&plan, &policy));
     assert_eq!(
@@ -280,26 +295,26 @@ fn headroom_says_when_vms_have_to_move_for_it() {
         "1 more VM of 6 GiB and 1 vCPU fits while tolerating 1 host failure, if \
          VMs are rebalanced."
     );
-    // Any host of 12 can be lost as it is. A further VM of 6 has room on h2 alone, with which the 7 of the first
-    // find none.
-    let mut plan = plain(&[12; 3], &[(7, 0), (5, 1)]);
+    // The current placement tolerates any host failure, but two more VMs of 6 GiB would leave no
+    // host for the 7 GiB VM to restart on.
+    let mut plan = simple_plan(&[12; 3], &[(7, 0), (5, 1)]);
     plan.probe = Some(ProbeVm {
         memory: Memory::from_gib(6),
         vcpus: 2,
     });
     assert_eq!(answers(&plan).tolerated(), Some(1));
     let sentence = |plan: &Plan| headroom(&answers(plan), probe(plan, &policy)).sentence;
-    let said = "2 more VMs of 6 GiB and 2 vCPUs fit while tolerating 1 host failure";
-    assert_eq!(sentence(&plan), format!("{said}, if VMs are rebalanced."));
+    let prefix = "2 more VMs of 6 GiB and 2 vCPUs fit while tolerating 1 host failure";
+    assert_eq!(sentence(&plan), format!("{prefix}, if VMs are rebalanced."));
     for vm in &mut plan.vms {
         vm.current_hosts.clear();
     }
-    assert_eq!(sentence(&plan), format!("{said}."));
+    assert_eq!(sentence(&plan), format!("{prefix}."));
 }
 
 #[test]
-fn an_open_interval_says_what_is_shown_and_what_is_proved() {
-    let plan = plain(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
+fn undecided_headroom_reports_both_bounds() {
+    let plan = simple_plan(&[16, 16, 16], &[(6, 0), (6, 1), (6, 2)]);
     let mut answers = answers(&plan);
     answers.headroom = Headroom {
         at_least: 438,
@@ -324,14 +339,14 @@ fn an_open_interval_says_what_is_shown_and_what_is_proved() {
 }
 
 #[test]
-fn levels_count_what_is_survived() {
-    let answers = answers(&plain(&[16, 16, 16], &[(10, 0), (6, 1), (2, 2)]));
-    let said: Vec<(String, String)> = answers
+fn levels_count_survived_scenarios() {
+    let answers = answers(&simple_plan(&[16, 16, 16], &[(10, 0), (6, 1), (2, 2)]));
+    let actual: Vec<(String, String)> = answers
         .levels
         .iter()
         .map(|level| (share(&answers, level), sentence(&answers, level)))
         .collect();
-    let expect = [
+    let expected = [
         ("1/1", "All VMs fit if no host fails."),
         ("3/3", "All protected VMs fit if any 1 of 3 hosts fails."),
         (
@@ -343,8 +358,8 @@ fn levels_count_what_is_survived() {
             "If 3 hosts fail, there are always VMs that do not fit.",
         ),
     ];
-    for ((share, sentence), expect) in said.iter().zip(expect) {
-        assert_eq!((share.as_str(), sentence.as_str()), expect);
+    for ((share, sentence), expected) in actual.iter().zip(expected) {
+        assert_eq!((share.as_str(), sentence.as_str()), expected);
     }
     assert_eq!(
         takeaway(&answers, &answers.levels),
@@ -354,10 +369,10 @@ fn levels_count_what_is_survived() {
 }
 
 #[test]
-fn single_hosts_that_cannot_be_lost_are_counted() {
-    let check = |vms: &[(u64, usize)], expect: &str| {
-        let answers = answers(&plain(&[16, 16, 16], vms));
-        assert_eq!(takeaway(&answers, &answers.levels), expect);
+fn counts_single_points_of_failure() {
+    let check = |vms: &[(u64, usize)], expected: &str| {
+        let answers = answers(&simple_plan(&[16, 16, 16], vms));
+        assert_eq!(takeaway(&answers, &answers.levels), expected);
     };
     check(
         &[(10, 0), (8, 1), (8, 2)],
@@ -370,8 +385,8 @@ fn single_hosts_that_cannot_be_lost_are_counted() {
 }
 
 #[test]
-fn the_planned_placement_tells_its_moves() {
-    let answers = answers(&plain(&[16, 16, 16], &[(10, 0), (6, 0), (4, 1)]));
+fn proposed_placement_reports_its_moves() {
+    let answers = answers(&simple_plan(&[16, 16, 16], &[(10, 0), (6, 0), (4, 1)]));
     let text = placement::placement(&answers);
     assert_eq!(
         text.sentence,
@@ -391,11 +406,11 @@ fn the_planned_placement_tells_its_moves() {
 
 #[test]
 fn bars_add_up_before_and_after_a_failure() {
-    let plan = plain(&[16, 16, 16], &[(6, 0), (4, 0), (6, 1), (6, 2)]);
+    let plan = simple_plan(&[16, 16, 16], &[(6, 0), (4, 0), (6, 1), (6, 2)]);
     let assessment = assess(&plan, Effort::THOROUGH);
     let answers = assessment.answers.unwrap();
     let outcome = answers.fail(&[HostIndex(0)], Effort::THOROUGH);
-    for (outcome, expect) in [(None, [10, 6, 6]), (Some(&outcome), [10, 12, 10])] {
+    for (outcome, expected) in [(None, [10, 6, 6]), (Some(&outcome), [10, 12, 10])] {
         let chart = hosts(
             &plan,
             &assessment.policy,
@@ -403,17 +418,17 @@ fn bars_add_up_before_and_after_a_failure() {
             &answers.placement,
             outcome,
         );
-        // Below the labels of the scale each host has its row.
+        // The first row has the axis labels. One row for each host follows.
         let rows = chart.drawing.rows.iter().skip(1);
-        for ((bar, row), expect) in chart.bars.iter().zip(rows).zip(expect) {
-            assert_eq!(bar.used, Memory::from_gib(expect));
+        for ((bar, row), expected) in chart.bars.iter().zip(rows).zip(expected) {
+            assert_eq!(bar.used, Memory::from_gib(expected));
             let drawn: f64 = row.marks.iter().map(width_of_vms).sum();
-            assert!((drawn / 1000.0 * 16.0 - expect as f64).abs() < 1e-9);
+            assert!((drawn / 1000.0 * 16.0 - expected as f64).abs() < 1e-9);
         }
     }
 }
 
-/// The width of a mark that stands for VMs.
+/// The width of a mark that represents VMs, or 0 for any other mark.
 fn width_of_vms(mark: &Mark) -> f64 {
     match mark.shape {
         Shape::Area { width, .. } if ![Tone::Free, Tone::Kept].contains(&mark.tone) => width,
@@ -422,23 +437,23 @@ fn width_of_vms(mark: &Mark) -> f64 {
 }
 
 #[test]
-fn lists_and_amounts_read_as_people_write_them() {
+fn formats_lists_and_amounts() {
     let names = |number: usize| -> Vec<String> { (1..=number).map(|n| format!("h{n}")).collect() };
-    for (number, expect) in [
+    for (number, expected) in [
         (0, ""),
         (1, "h1"),
         (2, "h1 and h2"),
         (3, "h1, h2 and h3"),
         (4, "h1, h2 and 2 more"),
     ] {
-        assert_eq!(list(names(number), 3), expect);
+        assert_eq!(list(names(number), 3), expected);
     }
-    for (memory, expect) in [
+    for (memory, expected) in [
         (Memory::from_gib(5120), "5,120 GiB"),
         (Memory::from_mib(1536), "1.5 GiB"),
         (Memory::from_mib(8480), "8.281 GiB"),
     ] {
-        assert_eq!(words::exact_memory(memory), expect);
+        assert_eq!(words::exact_memory(memory), expected);
     }
     assert_eq!(words::sets(2, 66), "66 pairs");
     assert_eq!(words::sets(4, 495), "495 sets of 4");

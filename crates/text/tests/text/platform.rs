@@ -8,7 +8,7 @@ use headroom::model::{PlatformId, StorageKind};
 use headroom::report::platform::{FactText, facts};
 use headroom::settings::choices::Choice;
 use headroom::settings::storage_memory::assumed;
-use headroom::validate::most_with_storage;
+use headroom::validate::storage_host_limit;
 
 const INTRODUCTION: &str = "# Platform limits and defaults
 
@@ -60,9 +60,9 @@ fn names(platforms: &[PlatformId]) -> String {
     if platforms == all {
         return "All".to_owned();
     }
-    let runs = all.chunk_by(|one, next| {
-        short_name(*one).0 == short_name(*next).0
-            && platforms.contains(one) == platforms.contains(next)
+    let runs = all.chunk_by(|previous, next| {
+        short_name(*previous).0 == short_name(*next).0
+            && platforms.contains(previous) == platforms.contains(next)
     });
     let runs = runs.filter(|run| platforms.contains(&run[0]));
     let names: Vec<String> = runs
@@ -78,11 +78,11 @@ fn names(platforms: &[PlatformId]) -> String {
 }
 
 /// Groups the platforms that have the same value from the same source.
-fn merged(subject: usize) -> Vec<(Vec<PlatformId>, FactText)> {
+fn group_by_fact(fact_index: usize) -> Vec<(Vec<PlatformId>, FactText)> {
     let mut rows: Vec<(Vec<PlatformId>, FactText)> = Vec::new();
     for id in PlatformId::all() {
-        let fact = facts(id).swap_remove(subject);
-        match rows.iter_mut().find(|(_, known)| *known == fact) {
+        let fact = facts(id).swap_remove(fact_index);
+        match rows.iter_mut().find(|(_, existing)| *existing == fact) {
             Some((platforms, _)) => platforms.push(id),
             None => rows.push((vec![id], fact)),
         }
@@ -98,7 +98,7 @@ fn row(name: &str, value: &str, verified: bool, source: &str) -> String {
 fn storage_limits() -> String {
     let mut text = STORAGE_LIMITS.to_owned();
     for kind in StorageKind::ALL {
-        if let Some(limit) = most_with_storage(*kind) {
+        if let Some(limit) = storage_host_limit(*kind) {
             let value = limit.value.unwrap().to_string();
             text += &row(kind.word().label, &value, limit.verified, limit.source);
         }
@@ -121,19 +121,19 @@ fn storage_memory() -> String {
     text
 }
 
-fn document() -> String {
+fn render_page() -> String {
     let mut text = INTRODUCTION.to_owned();
-    for (at, fact) in facts(PlatformId::HyperV2008).iter().enumerate() {
+    for (index, fact) in facts(PlatformId::HyperV2008).iter().enumerate() {
         let heading = fact.subject;
         let _ = write!(
             text,
             "\n## {heading}\n\n| Platforms | Value | Source |\n|---|---|---|\n"
         );
-        for (platforms, fact) in merged(at) {
+        for (platforms, fact) in group_by_fact(index) {
             text += &row(&names(&platforms), &fact.value, fact.verified, fact.source);
         }
         // The first subject is the platform's own host limit.
-        if at == 0 {
+        if index == 0 {
             text += &storage_limits();
         }
         if heading == "Host reserve" {
@@ -153,15 +153,15 @@ fn a_version_range_ends_at_a_gap() {
 }
 
 #[test]
-fn the_documentation_is_what_the_tables_say() {
+fn platform_docs_are_up_to_date() {
     let path = Path::new(test_support::ROOT).join("docs/platforms.md");
-    let written = document();
+    let generated = render_page();
     if std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
-        fs::write(&path, &written).unwrap();
+        fs::write(&path, &generated).unwrap();
     }
-    let found = fs::read_to_string(&path).unwrap_or_default();
+    let committed = fs::read_to_string(&path).unwrap_or_default();
     assert!(
-        found == written,
+        committed == generated,
         "docs/platforms.md is out of date; regenerate it with HEADROOM_BLESS=1"
     );
 }

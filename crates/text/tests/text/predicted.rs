@@ -1,9 +1,9 @@
-//! The sentence for what the scheduler does after one failure.
+//! Tests the sentence that describes the scheduler's response to one failure.
 
 use headroom::cluster::HostIndex;
 use headroom::model::{Plan, PlatformId};
 use headroom::report::predicted::predicted;
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 
 use crate::answers;
 
@@ -18,12 +18,12 @@ fn after_first_host_fails(plan: &Plan) -> String {
 
 #[test]
 fn a_vsphere_restart_does_not_promise_that_the_vms_fit() {
-    let mut full = plain(&[64, 64, 64], &[(40, 0), (40, 1), (40, 2)]);
+    let mut full = simple_plan(&[64, 64, 64], &[(40, 0), (40, 1), (40, 2)]);
     full.platform = PlatformId::Vsphere8;
     let sentence = after_first_host_fails(&full);
     assert!(sentence.contains("restarts every VM."), "{sentence}");
     assert!(sentence.contains("by its reservation"), "{sentence}");
 
-    let sentence = after_first_host_fails(&plain(&[64, 64, 64], &[(8, 0), (8, 1), (8, 2)]));
+    let sentence = after_first_host_fails(&simple_plan(&[64, 64, 64], &[(8, 0), (8, 1), (8, 2)]));
     assert!(sentence.ends_with("restarts every VM."), "{sentence}");
 }

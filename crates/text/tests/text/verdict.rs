@@ -10,55 +10,57 @@ use headroom::report::{levels, placement, verdict};
 use headroom::settings::Effort;
 use headroom::units::Memory;
 
-use test_support::plain::{answers, plain};
+use test_support::simple::{answers, simple_plan};
 
-/// No host takes a VM of 11 GiB, however many fail. Three of four hosts may.
+/// The 11 GiB probe VM fits on no host, so the headroom is zero for any target. Three of the four
+/// hosts can fail.
 #[test]
-fn a_full_cluster_is_tight_only_if_it_survives_no_more_than_it_must() {
-    let mut plan = plain(&[10; 4], &[(1, 0)]);
+fn full_cluster_is_tight_only_without_tolerance_beyond_the_target() {
+    let mut plan = simple_plan(&[10; 4], &[(1, 0)]);
     plan.platform = PlatformId::Vsphere8;
     plan.probe = Some(ProbeVm {
         memory: Memory::from_gib(11),
         vcpus: 1,
     });
-    for (wanted, status) in [(0, Status::Ok), (3, Status::Tight)] {
-        plan.policy.tolerate = Some(wanted);
+    for (target, status) in [(0, Status::Ok), (3, Status::Tight)] {
+        plan.policy.tolerate = Some(target);
         let answers = answers(&plan);
         assert_eq!(answers.headroom.at_most, 0);
         assert_eq!(
             verdict(&answers, &answers.levels).status,
             status,
-            "{wanted}"
+            "{target}"
         );
     }
 }
 
-/// Of three hosts with a VM that nobody restarts any may fail, and nothing is survived by that.
+/// The only VM is not protected by HA. No failure needs any capacity, but that does not count as
+/// surviving it.
 #[test]
-fn where_nothing_restarts_nothing_is_called_survived() {
-    let mut plan = plain(&[10; 3], &[(2, 0)]);
+fn cluster_without_protected_vms_is_not_safe() {
+    let mut plan = simple_plan(&[10; 3], &[(2, 0)]);
     plan.vms[0].highly_available = false;
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     plan.policy.tolerate = Some(5);
-    let known = answers(&plan);
-    let text = verdict(&known, &known.levels);
+    let results = answers(&plan);
+    let text = verdict(&results, &results.levels);
     assert_eq!(
         text.headline,
         "No VM is protected by HA, so none restarts after a host failure."
     );
     assert_eq!(text.status, Status::Broken);
-    let placement = placement::placement(&known).sentence;
+    let placement = placement::placement(&results).sentence;
     assert_eq!(
         placement,
         "The proposed placement fits all VMs, none of which needs to restart \
          after a failure."
     );
-    // Three votes, of which two must be left.
+    // Quorum needs two of the three votes.
     plan.policy.quorum = Some(QuorumRule::Majority);
     plan.policy.witness = Some(Witness::None);
-    let known = answers(&plan);
+    let results = answers(&plan);
     assert_eq!(
-        known
+        results
             .summary()
             .check(headroom::model::CheckKind::Quorum)
             .unwrap()
@@ -67,14 +69,14 @@ fn where_nothing_restarts_nothing_is_called_survived() {
     );
 }
 
-/// A host of 10 carries 6 and 3, the other 4: without the first 4 and 6 have room, and 3 stays down.
+/// If h0 fails, its 6 GiB VM fills h1, and its low-priority 3 GiB VM stays down.
 #[test]
-fn who_makes_room_is_named() {
-    let mut plan = plain(&[10, 10], &[(6, 0), (3, 0), (4, 1)]);
+fn names_vms_that_stay_down_by_policy() {
+    let mut plan = simple_plan(&[10, 10], &[(6, 0), (3, 0), (4, 1)]);
     plan.policy.shed = Some(Shed::Low);
     plan.vms[1].priority = Priority::Low;
-    let known = answers(&plan);
-    let text = verdict(&known, &known.levels);
+    let results = answers(&plan);
+    let text = verdict(&results, &results.levels);
     assert_eq!(text.status, Status::Tight);
     let reason = text.summary.check(CheckKind::Capacity).unwrap().reason();
     assert!(
@@ -83,36 +85,35 @@ fn who_makes_room_is_named() {
     );
 }
 
-/// Two sites of a host each have two votes, and need one more. Windows Server can ask a cloud from
-/// 2016 on.
+/// Two sites of one host each need a third vote. A cloud witness requires Windows Server 2016 or
+/// later.
 #[test]
-fn only_witnesses_that_the_platform_has_are_advised() {
-    let advised = |platform: PlatformId| {
-        let mut plan = plain(&[10, 10], &[(2, 0)]);
+fn suggests_only_supported_witness_types() {
+    let suggested_fix = |platform: PlatformId| {
+        let mut plan = simple_plan(&[10, 10], &[(2, 0)]);
         plan.platform = platform;
         plan.policy.witness = Some(Witness::None);
         plan.policy.failure_unit = Some(FailureUnit::Site);
         plan.hosts[0].site = Some("A".to_owned());
         plan.hosts[1].site = Some("B".to_owned());
-        let known = answers(&plan);
-        verdict(&known, &known.levels).next.unwrap()
+        let results = answers(&plan);
+        verdict(&results, &results.levels).next.unwrap()
     };
     assert_eq!(
-        advised(PlatformId::HyperV2012R2),
+        suggested_fix(PlatformId::HyperV2012R2),
         "With a file share witness in a third location, quorum tolerates 1 failure."
     );
     assert_eq!(
-        advised(PlatformId::HyperV2016),
+        suggested_fix(PlatformId::HyperV2016),
         "With a file share or cloud witness in a third location, quorum \
          tolerates 1 failure."
     );
 }
 
-/// The VM that finds no host is named, and so is what a loss costs beside room: of four hosts in two sites three are
-/// in one, and only that takes the majority along.
+/// The second VM may run only on h0, which has too little free memory.
 #[test]
-fn who_finds_no_host_is_named() {
-    let mut plan = plain(&[16, 16], &[(10, 0), (10, 1)]);
+fn names_the_unplaced_vm() {
+    let mut plan = simple_plan(&[16, 16], &[(10, 0), (10, 1)]);
     plan.vms[1].name = "large".to_owned();
     plan.vms[1].current_hosts.clear();
     plan.vms[1].possible_owners = vec!["h0".to_owned()];
@@ -125,20 +126,20 @@ fn who_finds_no_host_is_named() {
     );
 }
 
-/// Two sites of a host each: what holds the disks may be lost with one of them.
+/// With two sites and no storage type specified, the storage may fail with either site.
 #[test]
 fn a_site_failure_without_storage_is_unconfirmed() {
-    let mut plan = plain(&[10, 10], &[(2, 0)]);
+    let mut plan = simple_plan(&[10, 10], &[(2, 0)]);
     plan.platform = PlatformId::Vsphere8;
 
-    let known = answers(&plan);
-    let text = verdict(&known, &known.levels);
+    let results = answers(&plan);
+    let text = verdict(&results, &results.levels);
     assert_eq!(text.summary.state(CheckKind::Storage), CheckState::Assumed);
     plan.policy.failure_unit = Some(FailureUnit::Site);
     plan.hosts[0].site = Some("A".to_owned());
     plan.hosts[1].site = Some("B".to_owned());
-    let known = answers(&plan);
-    let text = verdict(&known, &known.levels);
+    let results = answers(&plan);
+    let text = verdict(&results, &results.levels);
     assert_eq!(
         text.headline,
         "The capacity and restart checks pass, but the storage check is unconfirmed."
@@ -147,7 +148,8 @@ fn a_site_failure_without_storage_is_unconfirmed() {
         text.summary.state(CheckKind::Storage),
         CheckState::Unconfirmed
     );
-    let levels = FailoverCapacity::of(&known, &Options::default(), Effort::INTERACTIVE).levels;
+    let levels =
+        FailoverCapacity::from_answers(&results, &Options::default(), Effort::INTERACTIVE).levels;
     assert_eq!(
         (levels[1].verdict, levels[1].data),
         ("survives", "not-told")
@@ -155,44 +157,46 @@ fn a_site_failure_without_storage_is_unconfirmed() {
 }
 
 #[test]
-fn who_is_not_restarted_is_named_beside_a_yes() {
-    let mut plan = plain(&[10, 10], &[(2, 0), (3, 1)]);
+fn ha_check_names_unprotected_vms() {
+    let mut plan = simple_plan(&[10, 10], &[(2, 0), (3, 1)]);
     plan.vms[1].highly_available = false;
-    let known = answers(&plan);
-    let text = verdict(&known, &known.levels);
+    let results = answers(&plan);
+    let text = verdict(&results, &results.levels);
     let reason = text.summary.check(CheckKind::Ha).unwrap().reason();
     assert!(reason.contains("will not restart v1"), "{reason}");
 }
 
-/// Of four hosts that vote no two can be lost; room is lacking after one of six pairs only.
+/// Any two failures among the four hosts lose quorum, but only one of the six pairs leaves a VM
+/// without a host.
 #[test]
-fn losses_without_room_are_not_all_that_fail() {
-    let mut plan = plain(&[64; 4], &[(8, 0), (8, 2)]);
+fn level_reports_both_capacity_and_quorum_problems() {
+    let mut plan = simple_plan(&[64; 4], &[(8, 0), (8, 2)]);
     plan.platform = PlatformId::Proxmox;
     plan.policy.witness = Some(Witness::None);
     plan.vms[0].possible_owners = vec!["h0".to_owned(), "h1".to_owned()];
-    let known = answers(&plan);
-    let said = "If 2 hosts fail, some VMs do not fit in 1 of 6 scenarios. The \
+    let results = answers(&plan);
+    let expected = "If 2 hosts fail, some VMs do not fit in 1 of 6 scenarios. The \
      cluster may also lose quorum.";
-    let pairs = &known.levels[2];
-    assert_eq!(levels::sentence(&known, pairs), said);
-    assert_eq!(levels::share(&known, pairs), "quorum lost");
-    assert_eq!(levels::chip(&known, pairs).counts, "");
+    let pairs = &results.levels[2];
+    assert_eq!(levels::sentence(&results, pairs), expected);
+    assert_eq!(levels::share(&results, pairs), "quorum lost");
+    assert_eq!(levels::chip(&results, pairs).counts, "");
     assert_eq!(
-        levels::takeaway(&known, &known.levels),
-        format!("Capacity, quorum and storage tolerate 1 host failure. {said}")
+        levels::takeaway(&results, &results.levels),
+        format!("Capacity, quorum and storage tolerate 1 host failure. {expected}")
     );
 }
 
-/// With a disk, three hosts go down to the last one after another, but not two at once.
+/// With a disk witness, three hosts tolerate two consecutive failures, but not two simultaneous
+/// ones.
 #[test]
-fn an_order_that_is_decided_is_told_with_the_answer() {
-    let mut plan = plain(&[10; 3], &[(2, 0)]);
+fn headline_mentions_consecutive_failure_order() {
+    let mut plan = simple_plan(&[10; 3], &[(2, 0)]);
     plan.policy.tolerate = Some(2);
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
-    let known = answers(&plan);
+    let results = answers(&plan);
     assert_eq!(
-        verdict(&known, &known.levels).headline,
+        verdict(&results, &results.levels).headline,
         "Any 2 of 3 hosts can fail one after another."
     );
 }

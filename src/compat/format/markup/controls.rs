@@ -4,20 +4,20 @@ use crate::format::export::writer::Writer;
 use crate::format::import::{Choice, Controls, Input};
 
 /// Renders groups of inputs.
-pub fn controls(all: &[Controls]) -> String {
+pub fn controls(groups: &[Controls]) -> String {
     let mut out = Writer::default();
     out.open("div", &[]);
     out.open(
         "input",
         &[("type", "hidden"), ("name", "form"), ("value", "1")],
     );
-    for group in all {
+    for group in groups {
         let tag = if group.closed { "details" } else { "fieldset" };
         out.open(tag, &[]);
         let legend = if group.closed { "summary" } else { "legend" };
         out.element(legend, &[], &group.legend);
-        for shown in &group.inputs {
-            input(&mut out, shown);
+        for control in &group.inputs {
+            input(&mut out, control);
         }
         out.close(tag);
     }
@@ -50,11 +50,11 @@ fn input(out: &mut Writer, input: &Input) {
             out.text(&input.label);
             out.text(" ");
             out.open("select", &[("name", &input.name)]);
-            for (value, words) in values {
+            for (value, label) in values {
                 let selected = if value == chosen { "selected" } else { "" };
                 // Browsers submit the label of an option that has no value.
                 let value = if value.is_empty() { "-" } else { value };
-                out.element("option", &[("value", value), ("selected", selected)], words);
+                out.element("option", &[("value", value), ("selected", selected)], label);
             }
             out.close("select");
         }

@@ -4,17 +4,17 @@ use crate::base::explain::{Explanation, Input};
 use crate::format::export::writer::Writer;
 
 /// Renders each explanation with its formula and a table of its inputs.
-pub fn derivations(all: &[Explanation]) -> String {
+pub fn derivations(explanations: &[Explanation]) -> String {
     let mut out = Writer::default();
     out.open("div", &[]);
-    for explanation in all {
-        derivation(&mut out, explanation);
+    for explanation in explanations {
+        write_explanation(&mut out, explanation);
     }
     out.close("div");
     out.finish()
 }
 
-fn derivation(out: &mut Writer, explanation: &Explanation) {
+fn write_explanation(out: &mut Writer, explanation: &Explanation) {
     out.open("article", &[]);
     out.element("h3", &[], &explanation.title);
     out.element("p", &[("class", "result")], &explanation.result);
@@ -22,14 +22,14 @@ fn derivation(out: &mut Writer, explanation: &Explanation) {
     out.open("table", &[]);
     out.open("thead", &[]);
     out.open("tr", &[]);
-    for head in ["Input", "Value", "Origin"] {
-        out.element("th", &[("scope", "col")], head);
+    for header in ["Input", "Value", "Origin"] {
+        out.element("th", &[("scope", "col")], header);
     }
     out.close("tr");
     out.close("thead");
     out.open("tbody", &[]);
     for input in &explanation.inputs {
-        row(out, input);
+        write_input_row(out, input);
     }
     out.close("tbody");
     out.close("table");
@@ -38,7 +38,7 @@ fn derivation(out: &mut Writer, explanation: &Explanation) {
     out.close("article");
 }
 
-fn row(out: &mut Writer, input: &Input) {
+fn write_input_row(out: &mut Writer, input: &Input) {
     out.open("tr", &[]);
     out.element("th", &[("scope", "row")], &input.name);
     out.element("td", &[], &input.value);

@@ -25,17 +25,17 @@ pub fn advice(topic: &str, text: &TextSection) -> String {
     out.finish()
 }
 
-fn blocks(out: &mut Writer, topic: &str, all: &[Block]) {
-    for block in all {
+fn blocks(out: &mut Writer, topic: &str, items: &[Block]) {
+    for block in items {
         match block {
             Block::Note(text) => out.element("p", &[("class", "soft")], text),
-            Block::Table(shown) => table(out, topic, shown),
-            Block::Picture(shown) => {
+            Block::Table(content) => table(out, topic, content),
+            Block::Picture(chart) => {
                 out.open("figure", &[]);
-                out.markup(&svg(shown, topic));
+                out.markup(&svg(chart, topic));
                 out.close("figure");
             }
-            Block::Details(shown) => details(out, topic, shown),
+            Block::Details(content) => details(out, topic, content),
         }
     }
 }
@@ -59,14 +59,14 @@ fn table(out: &mut Writer, topic: &str, table: &Table) {
     out.element("caption", &[], &table.caption);
     out.open("thead", &[]);
     out.open("tr", &[]);
-    for head in &table.heads {
-        out.element("th", &[("scope", "col")], head);
+    for header in &table.heads {
+        out.element("th", &[("scope", "col")], header);
     }
     out.close("tr");
     out.close("thead");
     out.open("tbody", &[]);
-    for shown in &table.rows {
-        row(out, topic, table.heads.len(), shown);
+    for table_row in &table.rows {
+        row(out, topic, table.heads.len(), table_row);
     }
     for tag in ["tbody", "table", "div"] {
         out.close(tag);
@@ -74,19 +74,22 @@ fn table(out: &mut Writer, topic: &str, table: &Table) {
 }
 
 fn row(out: &mut Writer, topic: &str, columns: usize, row: &Row) {
-    let has_more = row.details.is_some();
-    out.open("tr", &[("class", if has_more { "has-more" } else { "" })]);
-    for (position, shown) in row.cells.iter().enumerate() {
+    let has_details = row.details.is_some();
+    out.open(
+        "tr",
+        &[("class", if has_details { "has-more" } else { "" })],
+    );
+    for (position, row_cell) in row.cells.iter().enumerate() {
         match position {
-            0 => cell(out, "th", &[("scope", "row")], shown),
-            _ => cell(out, "td", &[], shown),
+            0 => cell(out, "th", &[("scope", "row")], row_cell),
+            _ => cell(out, "td", &[], row_cell),
         }
     }
     out.close("tr");
-    if let Some(shown) = &row.details {
+    if let Some(row_details) = &row.details {
         out.open("tr", &[]);
         out.open("td", &[("colspan", &columns.to_string())]);
-        details(out, topic, shown);
+        details(out, topic, row_details);
         out.close("td");
         out.close("tr");
     }
@@ -96,7 +99,7 @@ fn cell(out: &mut Writer, tag: &'static str, attributes: &[(&str, &str)], cell: 
     out.open(tag, attributes);
     match cell.tone {
         None => out.text(&cell.text),
-        Some(tone) => toned(out, &cell.text, tone),
+        Some(tone) => status_label(out, &cell.text, tone),
     }
     if !cell.between.is_empty() {
         out.element("small", &[], &cell.between);
@@ -104,8 +107,9 @@ fn cell(out: &mut Writer, tag: &'static str, attributes: &[(&str, &str)], cell: 
     out.close(tag);
 }
 
-fn toned(out: &mut Writer, text: &str, tone: Status) {
-    out.open("span", &[("class", &format!("status {}", tone.key()))]);
+/// Writes text with the icon and CSS class of a status.
+fn status_label(out: &mut Writer, text: &str, status: Status) {
+    out.open("span", &[("class", &format!("status {}", status.key()))]);
     let icon = [
         ("class", "icon"),
         ("viewBox", "0 0 16 16"),
@@ -113,7 +117,7 @@ fn toned(out: &mut Writer, text: &str, tone: Status) {
     ];
     out.open("svg", &icon);
     out.element("circle", &[("cx", "8"), ("cy", "8"), ("r", "8")], "");
-    out.element("path", &[("d", tone.icon_path())], "");
+    out.element("path", &[("d", status.icon_path())], "");
     out.close("svg");
     out.text(text);
     out.close("span");

@@ -2,21 +2,23 @@
 
 use crate::base::problem::Severity;
 use crate::format::export::writer::Writer;
-use crate::format::settings::{ABOUT, AS_EACH_IS, Chooser, DEFAULT, FIND, Form, Input, VMS};
+use crate::format::settings::{
+    CURRENT_SCOPE, Chooser, DEFAULT, FIND, Form, Input, KEEP_VALUES, VMS,
+};
 use crate::settings::Origin;
 
 /// Renders the whole form.
 pub fn settings(form: &Form) -> String {
     let mut out = Writer::default();
     out.open("div", &[]);
-    for part in &form.parts {
+    for fieldset in &form.parts {
         out.open("fieldset", &[("class", "settings")]);
-        out.element("legend", &[], part.title);
-        if let Some(chooser) = form.chooser.as_ref().filter(|_| part.is_about_vms) {
-            choose(&mut out, chooser);
+        out.element("legend", &[], fieldset.title);
+        if let Some(chooser) = form.chooser.as_ref().filter(|_| fieldset.is_about_vms) {
+            write_vm_selector(&mut out, chooser);
         }
-        for shown in &part.inputs {
-            input(&mut out, shown);
+        for field in &fieldset.inputs {
+            input(&mut out, field);
         }
         out.close("fieldset");
     }
@@ -27,23 +29,27 @@ pub fn settings(form: &Form) -> String {
 /// Renders the options of the VM selector.
 pub fn options(chooser: &Chooser) -> String {
     let mut out = Writer::default();
-    for (value, words) in &chooser.options {
+    for (value, label) in &chooser.options {
         let is_chosen = *value == chooser.chosen;
-        option(&mut out, value, words, is_chosen);
+        write_option(&mut out, value, label, is_chosen);
     }
     out.finish()
 }
 
 /// Six texts per input: name, default, kind of default, its source, problem and CSS class.
 pub fn states(form: &Form) -> Vec<String> {
-    let inputs = form.parts.iter().flat_map(|part| &part.inputs).map(state);
+    let inputs = form
+        .parts
+        .iter()
+        .flat_map(|fieldset| &fieldset.inputs)
+        .map(input_state);
     let chooser = form.chooser.iter();
     let chooser = chooser.map(|chooser| [VMS, "", "", "", &chooser.note, ""].map(str::to_owned));
     inputs.chain(chooser).flatten().collect()
 }
 
-fn state(input: &Input) -> [String; 6] {
-    let (word, source) = match (input.differs, input.origin) {
+fn input_state(input: &Input) -> [String; 6] {
+    let (default_kind, source) = match (input.differs, input.origin) {
         (true, _) => ("", String::new()),
         (false, Some(Origin::Default { source, verified })) => (
             if verified { "default" } else { "assumed" },
@@ -66,79 +72,81 @@ fn state(input: &Input) -> [String; 6] {
     [
         name,
         default,
-        word.to_owned(),
+        default_kind.to_owned(),
         source,
         message,
         class.to_owned(),
     ]
 }
 
-fn choose(out: &mut Writer, chooser: &Chooser) {
-    let about = [
+fn write_vm_selector(out: &mut Writer, chooser: &Chooser) {
+    let hidden_attributes = [
         ("type", "hidden"),
-        ("name", ABOUT),
+        ("name", CURRENT_SCOPE),
         ("value", &chooser.chosen),
     ];
-    out.open("input", &about);
+    out.open("input", &hidden_attributes);
     if chooser.can_find {
-        line(out, FIND, "Find by name", "", |out, attributes| {
-            text(out, attributes, "");
+        write_field(out, FIND, "Find by name", "", |out, attributes| {
+            write_text_input(out, attributes, "");
         });
     }
-    line(out, VMS, "These settings are for", "", |out, attributes| {
+    write_field(out, VMS, "These settings are for", "", |out, attributes| {
         out.open("select", attributes);
-        for (value, words) in &chooser.options {
-            option(out, value, words, *value == chooser.chosen);
+        for (value, label) in &chooser.options {
+            write_option(out, value, label, *value == chooser.chosen);
         }
         out.close("select");
     });
 }
 
 fn input(out: &mut Writer, input: &Input) {
-    line(
+    write_field(
         out,
         input.name,
         input.label,
         input.hint,
         |out, attributes| {
             if input.choices.is_empty() {
-                return text(out, attributes, &input.value);
+                return write_text_input(out, attributes, &input.value);
             }
             out.open("select", attributes);
             if input.differs {
-                option(out, AS_EACH_IS, "As each is", true);
+                write_option(out, KEEP_VALUES, "As each is", true);
             }
             if input.origin.is_some() {
-                option(out, DEFAULT, "Default", input.value.is_empty());
+                write_option(out, DEFAULT, "Default", input.value.is_empty());
             }
-            for (key, words) in &input.choices {
-                option(out, key, words, *key == input.value);
+            for (key, label) in &input.choices {
+                write_option(out, key, label, *key == input.value);
             }
             out.close("select");
         },
     );
 }
 
-fn line(
+/// Writes a labeled field with its default marker, message and hint. `write_control` writes the
+/// input element with the given attributes.
+fn write_field(
     out: &mut Writer,
     name: &str,
     label: &str,
     hint: &str,
-    input: impl FnOnce(&mut Writer, &[(&str, &str)]),
+    write_control: impl FnOnce(&mut Writer, &[(&str, &str)]),
 ) {
     let id = format!("settings-{name}");
-    let part = |what: &str| format!("{id}-{what}");
-    let (message, source, help) = (part("message"), part("source"), part("help"));
-    let described = format!("{message} {source} {help}");
+    let child_id = |suffix: &str| format!("{id}-{suffix}");
+    let (message, source, help) = (child_id("message"), child_id("source"), child_id("help"));
+    let described_by = format!("{message} {source} {help}");
     out.open("div", &[("class", "field")]);
     out.element("label", &[("for", &id)], label);
     out.open("span", &[("class", "field-line")]);
     let attributes = [
         ("id", &*id),
         ("name", name),
-        ("aria-describedby", &described),
+        ("aria-describedby", &described_by),
     ];
-    input(out, &attributes);
+    write_control(out, &attributes);
     out.element("span", &[("class", "default-mark"), ("id", &source)], "");
     out.close("span");
     out.element("p", &[("class", "field-message"), ("id", &message)], "");
@@ -146,18 +154,18 @@ fn line(
     out.close("div");
 }
 
-fn text(out: &mut Writer, attributes: &[(&str, &str)], value: &str) {
-    let own = [
+fn write_text_input(out: &mut Writer, attributes: &[(&str, &str)], value: &str) {
+    let text_attributes = [
         ("value", value),
         // Not empty, so that `:placeholder-shown` matches an empty input.
         ("placeholder", " "),
         ("autocomplete", "off"),
         ("spellcheck", "false"),
     ];
-    out.open("input", &[attributes, &own].concat());
+    out.open("input", &[attributes, &text_attributes].concat());
 }
 
-fn option(out: &mut Writer, value: &str, words: &str, is_chosen: bool) {
+fn write_option(out: &mut Writer, value: &str, label: &str, is_chosen: bool) {
     let selected = if is_chosen { "selected" } else { "" };
-    out.element("option", &[("value", value), ("selected", selected)], words);
+    out.element("option", &[("value", value), ("selected", selected)], label);
 }

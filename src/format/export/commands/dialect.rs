@@ -50,12 +50,12 @@ impl Dialect {
     }
 
     /// The file name extension.
-    pub(super) fn ending(self) -> &'static str {
+    pub(super) fn file_extension(self) -> &'static str {
         if self.is_powershell() { "ps1" } else { "sh" }
     }
 
-    /// Where to run a script.
-    pub(super) fn place(self) -> &'static str {
+    /// A sentence that explains where to run the script.
+    pub(super) fn run_instructions(self) -> &'static str {
         match self.0 {
             MoveTool::ClusterExe | MoveTool::FirstPowerShell | MoveTool::PowerShell => {
                 "Run this script as an administrator on a cluster node."
@@ -70,6 +70,7 @@ impl Dialect {
         }
     }
 
+    /// The templates of a move script, in output order.
     pub(super) fn move_templates(self) -> Vec<&'static str> {
         match self.0 {
             MoveTool::ClusterExe => vec![COMMON_PS1, CLUSTER_EXE_MOVES, MOVES_PS1],
@@ -85,7 +86,7 @@ impl Dialect {
         }
     }
 
-    /// `None` if the tool cannot express restart preferences.
+    /// The templates of a restart preference script, or `None` if the tool has no such preferences.
     pub(super) fn preference_templates(self) -> Option<Vec<&'static str>> {
         Some(match self.0 {
             MoveTool::FirstPowerShell | MoveTool::PowerShell => {
@@ -98,7 +99,7 @@ impl Dialect {
     }
 
     pub(super) fn comment(self, text: &str) -> String {
-        quote::remark(text, self.is_powershell())
+        quote::comment(text, self.is_powershell())
     }
 
     /// The first line of a script, and a comment for each sentence.
@@ -113,7 +114,7 @@ impl Dialect {
         text
     }
 
-    /// A text as one argument, with `?` for each control character.
+    /// Quotes `text` as one argument, with `?` in place of each control character.
     pub(super) fn literal(self, text: &str) -> String {
         let text = quote::one_line(text);
         let quoted = if self.is_powershell() {
@@ -127,16 +128,17 @@ impl Dialect {
     /// Whether a script can look up this VM and pass these hosts to its tool.
     pub(super) fn can_address(self, id: Option<&str>, name: &str, hosts: &[&str]) -> bool {
         // A shell script keeps hosts in space-separated lists, and puts them into URIs and XML.
-        let is_host = |host: &&str| match self.0 {
+        let is_safe_host = |host: &&str| match self.0 {
             MoveTool::FirstPowerShell | MoveTool::PowerShell | MoveTool::PowerCli => {
                 quote::is_one_line(host)
             }
-            _ => quote::plain(host).is_some(),
+            _ => quote::bare_name(host).is_some(),
         };
-        quote::is_one_line(id.unwrap_or(name)) && hosts.iter().all(is_host)
+        quote::is_one_line(id.unwrap_or(name)) && hosts.iter().all(is_safe_host)
     }
 
-    /// One step: a call of `verb` in a shell, or a hash table with the same values in PowerShell.
+    /// Renders one step from `(key, values)` fields. In a shell it is a call of `verb` with
+    /// positional arguments, and in PowerShell a hash table.
     pub(super) fn step(self, verb: &str, fields: &[(&str, &[&str])]) -> String {
         let mut line = String::from("  ");
         if self.is_powershell() {
@@ -148,8 +150,8 @@ impl Dialect {
             line += &format!("@{{ {} }}", entries.collect::<Vec<_>>().join("; "));
         } else {
             line += verb;
-            let used = fields.iter().rposition(|(_, values)| !values.is_empty());
-            for (_, values) in fields.iter().take(used.map_or(0, |last| last + 1)) {
+            let last_nonempty = fields.iter().rposition(|(_, values)| !values.is_empty());
+            for (_, values) in fields.iter().take(last_nonempty.map_or(0, |last| last + 1)) {
                 line.push(' ');
                 line += &self.literal(&values.join(" "));
             }
@@ -157,7 +159,8 @@ impl Dialect {
         line + "\n"
     }
 
-    /// Everything after the header. `parameters` are those of a PowerShell script, besides `-DryRun`.
+    /// Renders everything after the header. `parameters` declares the PowerShell parameters other
+    /// than `-DryRun`.
     pub(super) fn body(self, parameters: &str, steps: &str, templates: &[&str]) -> String {
         let mut text = if self.is_powershell() {
             format!(

@@ -3,7 +3,7 @@
 use super::Mode;
 use crate::model::platform::MoveTool;
 
-/// What a script does to move a VM.
+/// The method that a script uses to move a VM.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(in crate::format::export) enum Method {
     Live,
@@ -17,7 +17,9 @@ pub(in crate::format::export) enum Method {
     Saved,
     /// The VM is paused while its memory crosses the network.
     Paused,
+    /// The VM is powered off, so only its owner changes.
     Stopped,
+    /// The VM is shut down, and started on the target.
     Restart,
     /// A restart that the target's CPU requires.
     RestartForCpu,
@@ -52,7 +54,8 @@ impl Method {
         ))
     }
 
-    /// Refuses a live migration whose time compares with its timeout as described.
+    /// Refuses a live migration that may time out. `comparison` is a phrase that compares its
+    /// duration with the timeout.
     pub(in crate::format::export) fn timing_out(comparison: &str) -> Method {
         Method::Refused(format!(
             "Live migration {comparison}. Raise the timeout or use a faster migration network, and \

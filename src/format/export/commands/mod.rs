@@ -1,8 +1,10 @@
 //! Scripts that move VMs or install restart preferences with the platform's own tools.
 //!
-//! A move script checks the cluster first, makes one move at a time, verifies it, and stops at the first
-//! surprise. Names are only ever data: a step whose names cannot be passed safely becomes a manual
-//! step, at which the script stops. `docs/export.md` describes the scripts.
+//! A move script checks the cluster first, makes one move at a time, verifies it, and stops at the
+//! first unexpected result. `docs/export.md` describes the scripts.
+//!
+//! Invariant: a name from the plan is never executed as code. A step whose names cannot be passed
+//! safely becomes a manual step, at which the script stops.
 
 #[path = "../../../compat/format/commands.rs"]
 mod compat;
@@ -14,7 +16,7 @@ mod runbook;
 
 use dialect::Dialect;
 pub(super) use method::Method;
-pub(super) use runbook::{Motion, Runbook, Task};
+pub(super) use runbook::{Runbook, ScriptedMove, Task};
 
 use crate::model::PlatformId;
 
@@ -45,7 +47,7 @@ pub struct VmMove {
     pub from: String,
     /// The host on which the VM runs after the move.
     pub to: String,
-    /// How it moves.
+    /// The migration mode.
     pub way: Mode,
     /// The estimated time, or empty if unknown.
     pub time: String,
@@ -54,34 +56,38 @@ pub struct VmMove {
 /// The content of a script.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Script {
-    /// The sentences of its header.
+    /// The sentences of the header comment.
     pub remarks: Vec<String>,
     /// The moves, in order.
     pub steps: Vec<VmMove>,
-    /// Moves that fit in no order. They become manual steps at the end.
+    /// Moves for which no feasible order was found. They become manual steps at the end.
     pub stuck: Vec<VmMove>,
 }
 
 /// The file name extension of a platform's scripts: `ps1` or `sh`.
-pub fn ending(platform: PlatformId) -> &'static str {
-    Dialect(platform.facts().move_tool).ending()
+pub fn file_extension(platform: PlatformId) -> &'static str {
+    Dialect(platform.facts().move_tool).file_extension()
 }
 
 /// The script for a platform. It looks up VMs by name, whereas [`exported`](super::exported) also
 /// uses the ids and the cluster manager of a plan.
 pub fn commands(platform: PlatformId, script: &Script) -> String {
     let moves = script.steps.iter().map(|step| {
-        Task::Move(Motion {
+        Task::Move(ScriptedMove {
             step: step.clone(),
             id: None,
             method: Method::new(step.way, platform.facts().move_tool),
-            longest: None,
+            max_duration: None,
         })
     });
     let runbook = Runbook {
         assumption: None,
-        remarks: script.remarks.clone(),
+        notes: script.remarks.clone(),
         tasks: moves.chain(script.stuck.iter().map(Task::stuck)).collect(),
     };
     runbook.script(platform.facts().move_tool)
 }
+
+// The names in earlier releases.
+#[doc(hidden)]
+pub use self::file_extension as ending;

@@ -13,8 +13,8 @@ use crate::report;
 use crate::scheduler::{Preferences, supports_preferences};
 use crate::settings::choices::Choice;
 
-/// Why no script can install restart preferences for this plan's platform, if that is so.
-pub(in crate::format::export) fn obstacle(plan: &Plan) -> Option<&'static str> {
+/// Explains why the plan's platform cannot have restart preferences, or returns `None` if it can.
+pub(in crate::format::export) fn unsupported_reason(plan: &Plan) -> Option<&'static str> {
     let is_supported = plan.foreign_manager().is_none() && supports_preferences(plan.platform);
     (!is_supported).then_some(
         "Restart preferences are not available for this platform. They need Pacemaker, Proxmox VE, \
@@ -25,20 +25,25 @@ pub(in crate::format::export) fn obstacle(plan: &Plan) -> Option<&'static str> {
 /// The script, or `None` if the platform's tool cannot express preferences.
 pub(in crate::format::export) fn script(analysis: &Analysis) -> Option<String> {
     let (plan, answers) = (analysis.plan(), analysis.answers()?);
-    let (preferences, modes) = analysis.preferences_with_schedulers()?;
+    let (preferences, schedulers) = analysis.preferences_with_schedulers()?;
     let (cluster, dialect) = (&answers.cluster, Dialect(plan.platform_facts().move_tool));
     let templates = dialect.preference_templates()?;
-    let id = |vm: VmIndex| {
+    let vm_id = |vm: VmIndex| {
         let vm = cluster.vms.get(vm.position())?;
         plan.vms.get(vm.group)?.id(vm.member)
     };
-    let (mut steps, mut remarks) = (
+    let (mut steps, mut notes) = (
         String::new(),
-        remarks(analysis, answers, &preferences, &modes),
+        header_notes(analysis, answers, &preferences, &schedulers),
     );
-    let mut pins: BTreeMap<VmIndex, _> = preferences.list.iter().map(|pin| (pin.vm, pin)).collect();
+    let mut preference_by_vm: BTreeMap<VmIndex, _> = preferences
+        .list
+        .iter()
+        .map(|preference| (preference.vm, preference))
+        .collect();
+    // A VM with both a host restriction and a preference gets one step that sets both.
     for rule in &preferences.restrictions {
-        let (id, name) = (id(rule.vm), cluster.vm_name(rule.vm));
+        let (id, name) = (vm_id(rule.vm), cluster.vm_name(rule.vm));
         let hosts: Vec<String> = rule
             .hosts
             .iter()
@@ -46,9 +51,9 @@ pub(in crate::format::export) fn script(analysis: &Analysis) -> Option<String> {
             .collect();
         let hosts: Vec<&str> = hosts.iter().map(String::as_str).collect();
         let from = cluster.host_name(rule.home);
-        let to = pins
+        let to = preference_by_vm
             .remove(&rule.vm)
-            .map(|pin| cluster.host_name(pin.restart));
+            .map(|preference| cluster.host_name(preference.restart));
         let to = to.as_deref();
         if dialect.can_address(id, &name, &hosts) {
             let fields: [(&str, &[&str]); 5] = [
@@ -60,14 +65,14 @@ pub(in crate::format::export) fn script(analysis: &Analysis) -> Option<String> {
             ];
             steps += &dialect.step("restrict", &fields);
         } else {
-            let what = format!(
+            let message = format!(
                 "The names of {name} and its nodes cannot be passed safely. Correct them in the plan."
             );
-            steps += &dialect.step("stop", &[("Manual", &[&what])]);
+            steps += &dialect.step("stop", &[("Manual", &[&message])]);
         }
     }
-    for preference in pins.values() {
-        let (id, name) = (id(preference.vm), cluster.vm_name(preference.vm));
+    for preference in preference_by_vm.values() {
+        let (id, name) = (vm_id(preference.vm), cluster.vm_name(preference.vm));
         let [from, to] = [preference.home, preference.restart].map(|host| cluster.host_name(host));
         if dialect.can_address(id, &name, &[&from, &to]) {
             let fields: [(&str, &[&str]); 4] = [
@@ -78,10 +83,10 @@ pub(in crate::format::export) fn script(analysis: &Analysis) -> Option<String> {
             ];
             steps += &dialect.step("prefer", &fields);
         } else {
-            let what = format!(
+            let message = format!(
                 "The names {name}, {from} and {to} cannot be passed safely. Correct them in the plan."
             );
-            steps += &dialect.step("stop", &[("Manual", &[&what])]);
+            steps += &dialect.step("stop", &[("Manual", &[&message])]);
         }
     }
     // The result relies on the plan's own preferences, which an earlier script may have installed.
@@ -99,32 +104,35 @@ pub(in crate::format::export) fn script(analysis: &Analysis) -> Option<String> {
     } else {
         ["--dry-run", "--undo"]
     };
-    remarks.extend([
+    notes.extend([
         "The preferences cover one host failure. Regenerate them when VMs move or change. Run the"
             .to_owned(),
         format!("script with {undo} to remove them, then import a new inventory and export again."),
         "The script moves no running VM and keeps your own rules. You can run it more than once."
             .to_owned(),
-        format!("{} Try it with {dry_run} first.", dialect.place()),
+        format!(
+            "{} Try it with {dry_run} first.",
+            dialect.run_instructions()
+        ),
     ]);
-    let header = dialect.header(remarks.iter().map(String::as_str));
+    let header = dialect.header(notes.iter().map(String::as_str));
     Some(header + dialect.body("[switch] $Undo", &steps, &templates).as_str())
 }
 
-/// The result and its limits, a sentence each.
-fn remarks(
+/// The sentences of the header comment, which summarize the preferences and their limitations.
+fn header_notes(
     analysis: &Analysis,
     answers: &Answers,
     preferences: &Preferences,
-    modes: &[Scheduler],
+    schedulers: &[Scheduler],
 ) -> Vec<String> {
     let (plan, cluster) = (analysis.plan(), &answers.cluster);
-    let mut remarks = vec![format!("Headroom, plan: {}", report::title(plan))];
+    let mut notes = vec![format!("Headroom, plan: {}", report::title(plan))];
     if !preferences.restrictions.is_empty() {
         let vms = counted(preferences.restrictions.len() as u64, "VM", "VMs");
-        remarks.push(format!("Restricts {vms} to the nodes that have the disks."));
+        notes.push(format!("Restricts {vms} to the nodes that have the disks."));
     }
-    remarks.push(match preferences.list.len() {
+    notes.push(match preferences.list.len() {
         0 if !preferences.restrictions.is_empty() => "Sets no restart hosts.".to_owned(),
         0 if preferences.unresolved.is_empty() => {
             "No new restart preferences are needed.".to_owned()
@@ -136,29 +144,32 @@ fn remarks(
     if !preferences.unresolved.is_empty() {
         let hosts = preferences.unresolved.iter();
         let hosts: Vec<String> = hosts.map(|host| cluster.host_name(*host)).collect();
-        remarks.push(format!(
+        notes.push(format!(
             "Warning: restarts are still not confirmed if one of these hosts fails: {}.",
             hosts.join(", ")
         ));
     }
-    let keys: Vec<&str> = modes.iter().map(|mode| mode.word().key).collect();
-    remarks.push(format!("Schedulers covered: {}.", keys.join(", ")));
+    let keys: Vec<&str> = schedulers
+        .iter()
+        .map(|scheduler| scheduler.word().key)
+        .collect();
+    notes.push(format!("Schedulers covered: {}.", keys.join(", ")));
     if keys.len() > 1 {
-        remarks.push("Fewer preferences may suffice if you set policy.scheduler.".to_owned());
+        notes.push("Fewer preferences may suffice if you set policy.scheduler.".to_owned());
     }
     if cluster
         .vms
         .iter()
         .any(|vm| vm.restarts && !vm.is_stopped && vm.home.is_none())
     {
-        let proposed =
+        let warning =
             "Warning: some VMs have no current host, so this assumes the proposed placement.";
-        remarks.push(proposed.to_owned());
+        notes.push(warning.to_owned());
     }
     if plan.platform_facts().move_tool == MoveTool::Proxmox && !preferences.list.is_empty() {
         let failback = "With failback, which is the default, HA moves these guests back to their current node \
                         after a failover or a migration. That restarts a container.";
-        remarks.push(failback.to_owned());
+        notes.push(failback.to_owned());
     }
-    remarks
+    notes
 }

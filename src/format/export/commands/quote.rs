@@ -11,25 +11,25 @@ pub(super) fn powershell(name: &str) -> Option<String> {
         return None;
     }
     let mut parts: Vec<String> = Vec::new();
-    let mut plain = String::new();
-    for letter in name.chars() {
-        match letter {
-            '\'' => plain += "''",
-            ' '..='~' => plain.push(letter),
+    let mut ascii_run = String::new();
+    for character in name.chars() {
+        match character {
+            '\'' => ascii_run += "''",
+            ' '..='~' => ascii_run.push(character),
             _ => {
-                parts.push(format!("'{}'", std::mem::take(&mut plain)));
+                parts.push(format!("'{}'", std::mem::take(&mut ascii_run)));
                 let mut units = [0; 2];
-                let units = letter.encode_utf16(&mut units).iter();
+                let units = character.encode_utf16(&mut units).iter();
                 parts.extend(units.map(|unit| format!("[char]0x{unit:04X}")));
             }
         }
     }
     if parts.is_empty() {
-        return Some(format!("'{plain}'"));
+        return Some(format!("'{ascii_run}'"));
     }
     // The first part is a string, so PowerShell concatenates the rest as strings.
-    if !plain.is_empty() {
-        parts.push(format!("'{plain}'"));
+    if !ascii_run.is_empty() {
+        parts.push(format!("'{ascii_run}'"));
     }
     Some(format!("({})", parts.join(" + ")))
 }
@@ -41,40 +41,40 @@ pub(super) fn shell(name: &str) -> Option<String> {
 
 /// A name for programs that parse an argument again, as part of a URI or pattern. Returns `None` unless it has only
 /// letters, digits, `.`, `-` and `_`, and does not look like an option.
-pub(super) fn plain(name: &str) -> Option<String> {
-    let is_letter = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_');
-    let begins = name.starts_with(|c: char| c.is_ascii_alphanumeric());
-    (begins && name.chars().all(is_letter)).then(|| name.to_owned())
+pub(super) fn bare_name(name: &str) -> Option<String> {
+    let is_allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_');
+    let starts_alphanumeric = name.starts_with(|c: char| c.is_ascii_alphanumeric());
+    (starts_alphanumeric && name.chars().all(is_allowed)).then(|| name.to_owned())
 }
 
-/// A text as a comment of one line, optionally in ASCII.
-pub(super) fn remark(text: &str, ascii: bool) -> String {
-    let shown = |letter: char| match letter {
-        _ if !ascii || letter.is_ascii() => letter,
+/// Renders `text` as a one-line comment, optionally restricted to ASCII.
+pub(super) fn comment(text: &str, ascii_only: bool) -> String {
+    let transliterate = |character: char| match character {
+        _ if !ascii_only || character.is_ascii() => character,
         '–' => '-',
         '“' | '”' => '"',
         '’' => '\'',
         _ => '?',
     };
-    let text: String = one_line(text).chars().map(shown).collect();
+    let text: String = one_line(text).chars().map(transliterate).collect();
     format!("# {text}\n")
 }
 
 /// The text with `?` for each character that ends a line or controls a terminal.
 pub(super) fn one_line(text: &str) -> String {
-    text.replace(is_break, "?")
+    text.replace(is_unprintable, "?")
 }
 
 /// Whether a name is not empty, and no character of it ends a line or controls a terminal.
 pub(super) fn is_one_line(name: &str) -> bool {
-    !name.is_empty() && !name.contains(is_break)
+    !name.is_empty() && !name.contains(is_unprintable)
 }
 
-/// Line ends of every kind, control characters, and marks that turn the direction of a text.
-fn is_break(letter: char) -> bool {
-    letter.is_control()
-        || matches!(letter, '\u{2028}' | '\u{2029}' | '\u{200e}' | '\u{200f}')
-        || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+/// Whether a character is a control character, a line separator or a bidirectional text mark.
+fn is_unprintable(character: char) -> bool {
+    character.is_control()
+        || matches!(character, '\u{2028}' | '\u{2029}' | '\u{200e}' | '\u{200f}')
+        || matches!(character, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
 #[cfg(test)]
@@ -82,9 +82,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn powershell_sees_one_text() {
-        let check = |name: &str, expect: &str| {
-            assert_eq!(powershell(name).as_deref(), Some(expect), "{name}");
+    fn quotes_name_as_one_powershell_string() {
+        let check = |name: &str, expected: &str| {
+            assert_eq!(powershell(name).as_deref(), Some(expected), "{name}");
         };
         check("web 1", "'web 1'");
         check("a'; Remove-VM *; '", "'a''; Remove-VM *; '''");
@@ -95,9 +95,9 @@ mod tests {
     }
 
     #[test]
-    fn a_shell_sees_one_text() {
-        let check = |name: &str, expect: &str| {
-            assert_eq!(shell(name).as_deref(), Some(expect), "{name}");
+    fn quotes_name_as_one_shell_word() {
+        let check = |name: &str, expected: &str| {
+            assert_eq!(shell(name).as_deref(), Some(expected), "{name}");
         };
         check("web 1", "'web 1'");
         check("a'; rm -rf /; '", r"'a'\''; rm -rf /; '\'''");
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn names_of_several_lines_are_no_arguments() {
+    fn rejects_empty_names_and_control_characters() {
         for name in [
             "",
             "a\nb",
@@ -118,15 +118,18 @@ mod tests {
         ] {
             assert_eq!((powershell(name), shell(name)), (None, None), "{name:?}");
         }
-        assert_eq!(remark("ä\nrm -rf /\u{2028}b", false), "# ä?rm -rf /?b\n");
-        assert_eq!(remark("ä\nb", true), "# ??b\n");
+        assert_eq!(comment("ä\nrm -rf /\u{2028}b", false), "# ä?rm -rf /?b\n");
+        assert_eq!(comment("ä\nb", true), "# ??b\n");
     }
 
     #[test]
-    fn plain_names_are_no_options_and_no_addresses() {
-        assert_eq!(plain("pve-1.example_x").as_deref(), Some("pve-1.example_x"));
+    fn bare_names_exclude_options_and_uri_syntax() {
+        assert_eq!(
+            bare_name("pve-1.example_x").as_deref(),
+            Some("pve-1.example_x")
+        );
         for name in ["", "-x", "a b", "a/b", "a;b", "a@b", "ä", ".x", "*"] {
-            assert_eq!(plain(name), None, "{name}");
+            assert_eq!(bare_name(name), None, "{name}");
         }
     }
 }

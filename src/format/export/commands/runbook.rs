@@ -12,7 +12,7 @@ use crate::model::{ClusterManager, Plan};
 #[derive(Default)]
 pub(in crate::format::export) struct Runbook {
     /// The sentences of the header.
-    pub remarks: Vec<String>,
+    pub notes: Vec<String>,
     /// An assumption that a shell script cannot check, and prints before its first move.
     pub assumption: Option<String>,
     pub tasks: Vec<Task>,
@@ -20,23 +20,24 @@ pub(in crate::format::export) struct Runbook {
 
 /// One step of a move script.
 pub(in crate::format::export) enum Task {
-    Move(Motion),
-    /// A sentence that says what the administrator must do before the script continues.
+    Move(ScriptedMove),
+    /// An instruction that the administrator must follow before the script continues.
     Manual(String),
 }
 
-/// A move with what its tool needs to know about the VM.
-pub(in crate::format::export) struct Motion {
+/// A move, with the details that the platform's tool needs.
+pub(in crate::format::export) struct ScriptedMove {
     pub step: VmMove,
     /// The platform's id of the VM.
     pub id: Option<String>,
     pub method: Method,
-    /// The time that the cluster's timeout must allow. `Duration::MAX` if no timeout is enough.
-    pub longest: Option<Duration>,
+    /// The duration that the cluster's migration timeout must allow, or `Duration::MAX` if no
+    /// timeout is enough. `None` if the script need not check the timeout.
+    pub max_duration: Option<Duration>,
 }
 
 impl Task {
-    /// The manual step for a move that fits in no order.
+    /// The manual step for a move for which no feasible order was found.
     pub(in crate::format::export) fn stuck(step: &VmMove) -> Task {
         Task::Manual(format!(
             "Free capacity on {}, then move {} there from {}. Headroom found no order in which it fits.",
@@ -45,8 +46,9 @@ impl Task {
     }
 }
 
-impl Motion {
-    fn vm(&self) -> (Option<&str>, &str) {
+impl ScriptedMove {
+    /// Identifies the VM by `(platform id, name)`.
+    fn vm_key(&self) -> (Option<&str>, &str) {
         (self.id.as_deref(), &self.step.vm)
     }
 
@@ -68,23 +70,25 @@ impl Motion {
         }
     }
 
-    /// The line of the script, for the move number `leg` of a VM that visits the hosts of `route`.
-    fn line(&self, dialect: Dialect, route: &[&str], leg: usize) -> String {
-        let (id, name) = self.vm();
-        // A script tells its progress from the VM's host, which is ambiguous if the VM returns to one.
-        let returns = (1..route.len()).any(|at| route[..at].contains(&route[at]));
+    /// Renders this move as a script line. `route` lists all hosts that the VM visits, and this
+    /// move starts at `route[leg]`.
+    fn script_line(&self, dialect: Dialect, route: &[&str], leg: usize) -> String {
+        let (id, name) = self.vm_key();
+        // A script infers its progress from the VM's current host, which is ambiguous if the VM
+        // visits a host twice.
+        let revisits_host = (1..route.len()).any(|index| route[..index].contains(&route[index]));
         let hosts = [route, &[self.step.from.as_str()]].concat();
-        if returns || !dialect.can_address(id, name, &hosts) {
-            let reason = if returns {
+        if revisits_host || !dialect.can_address(id, name, &hosts) {
+            let reason = if revisits_host {
                 "The script cannot track a VM that returns to a host."
             } else {
                 "The script cannot pass these names safely."
             };
             let refusal = self.method.refusal().unwrap_or_default();
             let text = format!("{}. {reason} {refusal}", self.instruction());
-            return manual(dialect, text.trim_end());
+            return manual_step(dialect, text.trim_end());
         }
-        let seconds = self.longest.map(|time| match time {
+        let seconds = self.max_duration.map(|time| match time {
             Duration::MAX => "unbounded".to_owned(),
             _ => time.as_secs().saturating_add(1).to_string(),
         });
@@ -104,7 +108,7 @@ impl Motion {
     }
 }
 
-fn manual(dialect: Dialect, text: &str) -> String {
+fn manual_step(dialect: Dialect, text: &str) -> String {
     dialect.step("manual", &[("Manual", &[text])])
 }
 
@@ -112,7 +116,7 @@ impl Runbook {
     /// The script for the plan's platform, or a list of steps if its cluster manager has no script.
     pub(in crate::format::export) fn text_for(&self, plan: &Plan) -> String {
         match plan.foreign_manager() {
-            Some(manager) => self.list(manager),
+            Some(manager) => self.checklist(manager),
             None => self.script(plan.platform_facts().move_tool),
         }
     }
@@ -120,18 +124,18 @@ impl Runbook {
     /// The script for a platform's tool.
     pub(in crate::format::export) fn script(&self, tool: MoveTool) -> String {
         let dialect = Dialect(tool);
-        let mut text = dialect.header(self.remarks.iter().map(String::as_str));
+        let mut text = dialect.header(self.notes.iter().map(String::as_str));
         if self.tasks.is_empty() {
             return text;
         }
         let is_refused =
-            |task: &Task| matches!(task, Task::Move(one) if one.method.refusal().is_some());
+            |task: &Task| matches!(task, Task::Move(vm_move) if vm_move.method.refusal().is_some());
         if self.tasks.iter().any(is_refused) {
             text += &dialect.comment(
                 "Warning: a move is predicted to fail, so the script stops before its first step.",
             );
         }
-        text += &dialect.comment(dialect.place());
+        text += &dialect.comment(dialect.run_instructions());
         text += &dialect.comment(if dialect.is_powershell() {
             "Try it with -DryRun first. If it stops, fix the cause and run it again."
         } else {
@@ -140,28 +144,30 @@ impl Runbook {
         // The hosts that each VM visits, and the number of its moves written so far.
         let mut routes: BTreeMap<_, (Vec<&str>, usize)> = BTreeMap::new();
         for task in &self.tasks {
-            if let Task::Move(motion) = task {
-                let start = || (vec![motion.step.from.as_str()], 0);
-                let (route, _) = routes.entry(motion.vm()).or_insert_with(start);
-                route.push(&motion.step.to);
+            if let Task::Move(vm_move) = task {
+                let start = || (vec![vm_move.step.from.as_str()], 0);
+                let (route, _) = routes.entry(vm_move.vm_key()).or_insert_with(start);
+                route.push(&vm_move.step.to);
             }
         }
-        let (mut steps, all) = (String::new(), self.tasks.len());
+        let (mut steps, total) = (String::new(), self.tasks.len());
         if let Some(assumption) = &self.assumption {
             steps += &dialect.step("note", &[("Note", &[assumption])]);
         }
         for (number, task) in (1..).zip(&self.tasks) {
             let (summary, line) = match task {
-                Task::Manual(what) => ("manual step".to_owned(), manual(dialect, what)),
-                Task::Move(motion) => {
-                    let (route, leg) = routes.entry(motion.vm()).or_default();
-                    let line = motion.line(dialect, route, *leg);
+                Task::Manual(instruction) => {
+                    ("manual step".to_owned(), manual_step(dialect, instruction))
+                }
+                Task::Move(vm_move) => {
+                    let (route, leg) = routes.entry(vm_move.vm_key()).or_default();
+                    let line = vm_move.script_line(dialect, route, *leg);
                     *leg += 1;
-                    (motion.summary(), line)
+                    (vm_move.summary(), line)
                 }
             };
             steps += "  ";
-            steps += &dialect.comment(&format!("{number} of {all}: {summary}"));
+            steps += &dialect.comment(&format!("{number} of {total}: {summary}"));
             steps += &line;
         }
         let parameters = "[int] $Confirmed = 0, [int] $Timeout = 3600";
@@ -173,9 +179,9 @@ impl Runbook {
     /// The steps as a plain list, for a cluster manager that no script supports.
     ///
     /// The list consists of shell comments, so that running it by mistake executes no name.
-    pub(in crate::format::export) fn list(&self, manager: ClusterManager) -> String {
+    pub(in crate::format::export) fn checklist(&self, manager: ClusterManager) -> String {
         let dialect = Dialect(MoveTool::Libvirt);
-        let mut text = dialect.header(self.remarks.iter().map(String::as_str));
+        let mut text = dialect.header(self.notes.iter().map(String::as_str));
         if self.tasks.is_empty() {
             return text;
         }
@@ -191,14 +197,14 @@ impl Runbook {
             "# Keep their order, and check that each has finished before you start the next.\n\n";
         for (number, task) in (1..).zip(&self.tasks) {
             text += &dialect.comment(&match task {
-                Task::Manual(what) => format!("{number}. {what}"),
-                Task::Move(motion) => {
-                    let instruction = motion.instruction();
-                    match motion.method.refusal() {
+                Task::Manual(instruction) => format!("{number}. {instruction}"),
+                Task::Move(vm_move) => {
+                    let instruction = vm_move.instruction();
+                    match vm_move.method.refusal() {
                         Some(reason) => {
                             format!("{number}. Do not start this step. {instruction}. {reason}")
                         }
-                        None => format!("{number}. {instruction}: {}.", motion.summary()),
+                        None => format!("{number}. {instruction}: {}.", vm_move.summary()),
                     }
                 }
             });

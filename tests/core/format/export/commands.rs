@@ -1,4 +1,4 @@
-//! The text of move scripts: which steps they have, and that names stay names.
+//! Checks the steps in generated move scripts, and that VM names cannot inject code.
 
 use headroom::format::export::commands::{Mode, Script, VmMove, commands};
 use headroom::format::export::exported;
@@ -7,10 +7,10 @@ use headroom::settings::Effort;
 use proptest::prelude::*;
 
 use test_support::arbitrary;
-use test_support::three::three_hosts;
+use test_support::small_cluster::three_hosts;
 use test_support::wording;
 
-/// A script with this name as a remark, in a step and in a move that fits in no order.
+/// A script that uses `name` in a comment, in a step and in a move that cannot be scheduled.
 fn script(platform: PlatformId, name: &str) -> String {
     let step = VmMove {
         vm: name.to_owned(),
@@ -28,57 +28,58 @@ fn script(platform: PlatformId, name: &str) -> String {
 }
 
 /// The part of a script that depends on the plan.
-fn head(text: &str) -> &str {
+fn plan_section(text: &str) -> &str {
     text.split("# The rest of this script").next().unwrap()
 }
 
-/// What PowerShell makes of an argument: texts in single quotes, of which it knows five, and
-/// `[char]` numbers, added.
-fn powershell_text(argument: &str) -> String {
+/// Evaluates a PowerShell expression that joins single-quoted strings and `[char]0xNNNN` values
+/// with `+`. PowerShell accepts five characters as single quotes, and a doubled quote is an escaped
+/// one.
+fn eval_powershell_string(argument: &str) -> String {
     let argument = argument
         .strip_prefix('(')
         .and_then(|a| a.strip_suffix(')'))
         .unwrap_or(argument);
     let is_quote = |c: char| matches!(c, '\'' | '\u{2018}'..='\u{201b}');
-    let mut units: Vec<u16> = Vec::new();
-    let letters: Vec<char> = argument.chars().collect();
-    let mut at = 0;
-    while at < letters.len() {
-        if is_quote(letters[at]) {
-            at += 1;
+    let mut code_units: Vec<u16> = Vec::new();
+    let chars: Vec<char> = argument.chars().collect();
+    let mut index = 0;
+    while index < chars.len() {
+        if is_quote(chars[index]) {
+            index += 1;
             loop {
-                if is_quote(letters[at]) {
-                    at += 1;
-                    if at >= letters.len() || !is_quote(letters[at]) {
+                if is_quote(chars[index]) {
+                    index += 1;
+                    if index >= chars.len() || !is_quote(chars[index]) {
                         break;
                     }
                 }
-                units.extend(letters[at].encode_utf16(&mut [0; 2]).iter());
-                at += 1;
+                code_units.extend(chars[index].encode_utf16(&mut [0; 2]).iter());
+                index += 1;
             }
         } else {
-            let rest: String = letters[at..].iter().collect();
+            let rest: String = chars[index..].iter().collect();
             let digits = rest.strip_prefix("[char]0x").unwrap();
-            units.push(u16::from_str_radix(&digits[..4], 16).unwrap());
-            at += 12;
+            code_units.push(u16::from_str_radix(&digits[..4], 16).unwrap());
+            index += 12;
         }
-        let rest: String = letters[at..].iter().collect();
+        let rest: String = chars[index..].iter().collect();
         assert!(rest.is_empty() || rest.starts_with(" + "), "{argument}");
-        at += if rest.is_empty() { 0 } else { 3 };
+        index += if rest.is_empty() { 0 } else { 3 };
     }
-    String::from_utf16(&units).unwrap()
+    String::from_utf16(&code_units).unwrap()
 }
 
 proptest! {
     #[test]
-    fn powershell_reads_the_name_and_nothing_else(name in arbitrary::names()) {
+    fn powershell_quoting_round_trips_any_name(name in arbitrary::names()) {
         let text = script(PlatformId::HyperV2022, &name);
         prop_assert!(text.is_ascii(), "{}", text);
-        let mut lines = head(&text).lines();
+        let mut lines = plan_section(&text).lines();
         match lines.find_map(|line| line.strip_prefix("  @{ Mode = 'live'; Name = ")) {
             Some(rest) => {
                 let argument = rest.strip_suffix("; From = 'h1'; To = 'h2' }").unwrap();
-                prop_assert_eq!(powershell_text(argument), name);
+                prop_assert_eq!(eval_powershell_string(argument), name);
             }
             None => prop_assert_eq!(text.matches("\n  @{ Manual = ").count(), 2),
         }
@@ -87,8 +88,8 @@ proptest! {
     #[test]
     fn no_name_adds_a_line(name in arbitrary::names()) {
         for platform in [PlatformId::HyperV2022, PlatformId::XcpNg] {
-            let lines = |name| head(&script(platform, name)).split(['\n', '\r']).count();
-            prop_assert_eq!(lines(&name), lines("a"));
+            let line_count = |name| plan_section(&script(platform, name)).split(['\n', '\r']).count();
+            prop_assert_eq!(line_count(&name), line_count("a"));
         }
     }
 }
@@ -98,7 +99,7 @@ fn plan(platform: PlatformId) -> Plan {
     three_hosts("Three", platform, "h1")
 }
 
-fn text_of(plan: &Plan, kind: &str) -> String {
+fn export_text(plan: &Plan, kind: &str) -> String {
     exported(plan, kind, Effort::QUICK).unwrap().text
 }
 
@@ -111,43 +112,43 @@ fn a_vm_restarts_if_the_target_has_an_incompatible_cpu() {
         host.processor = Some(processor.to_owned());
     }
     for kind in ["fewest-moves", "moves"] {
-        let text = text_of(&plan, kind);
+        let text = export_text(&plan, kind);
         assert!(text.contains("Mode = 'restart'"), "{text}");
         assert!(!text.contains("Mode = 'live'"), "{text}");
     }
     plan.vms[1].current_hosts.clear();
-    assert!(!text_of(&plan, "moves").contains("Mode = 'live'"));
+    assert!(!export_text(&plan, "moves").contains("Mode = 'live'"));
 }
 
 #[test]
-fn only_what_moves_has_a_command() {
+fn only_moved_vms_get_a_command() {
     let _wording = wording::snapshot!();
-    let text = text_of(&plan(PlatformId::HyperV2022), "fewest-moves");
+    let text = export_text(&plan(PlatformId::HyperV2022), "fewest-moves");
     assert_eq!(text.matches("@{ Mode = ").count(), 1, "{text}");
-    wording::record(head(&text));
+    wording::record(plan_section(&text));
     let mut safe = plan(PlatformId::HyperV2022);
     safe.hosts
         .iter_mut()
         .for_each(|host| host.memory = host.memory.times(4));
-    let text = text_of(&safe, "fewest-moves");
+    let text = export_text(&safe, "fewest-moves");
     assert!(text.lines().all(|line| line.starts_with('#')), "{text}");
     wording::record(&text);
 }
 
 #[test]
-fn moves_to_the_planned_placement_say_their_order() {
+fn moves_to_the_planned_placement_are_numbered() {
     let _wording = wording::snapshot!();
-    let text = text_of(&plan(PlatformId::XenServer8), "moves");
-    wording::record(head(&text));
+    let text = export_text(&plan(PlatformId::XenServer8), "moves");
+    wording::record(plan_section(&text));
     assert!(
         text.contains("# 1 of ") && !text.contains("\n  manual '"),
         "{text}"
     );
-    let mut partly = plan(PlatformId::XenServer8);
-    partly.vms[0].current_hosts.clear();
-    let text = text_of(&partly, "moves");
-    wording::record(head(&text));
-    assert!(!head(&text).contains("'a'"), "{text}");
+    let mut partly_placed = plan(PlatformId::XenServer8);
+    partly_placed.vms[0].current_hosts.clear();
+    let text = export_text(&partly_placed, "moves");
+    wording::record(plan_section(&text));
+    assert!(!plan_section(&text).contains("'a'"), "{text}");
     let steps = text.split_once("steps() {\n").unwrap().1;
     assert!(
         steps.lines().nth(1).unwrap().starts_with("  manual '"),
@@ -156,7 +157,7 @@ fn moves_to_the_planned_placement_say_their_order() {
 }
 
 #[test]
-fn other_cluster_managers_get_a_list_and_their_own_failover_time() {
+fn other_cluster_managers_get_manual_steps_and_longer_detection() {
     let _wording = wording::snapshot!();
     let mut plan = plan(PlatformId::KvmPacemaker);
     let pacemaker = plan.failover().detection();
@@ -168,16 +169,16 @@ fn other_cluster_managers_get_a_list_and_their_own_failover_time() {
         ClusterManager::Other,
     ] {
         plan.policy.manager = Some(manager);
-        let text = text_of(&plan, "fewest-moves");
+        let text = export_text(&plan, "fewest-moves");
         assert!(
             text.contains("\n# 1. Move ") && text.ends_with("\nexit 1\n"),
             "{text}"
         );
         assert!(!text.contains("virsh") && !text.contains("crm_"), "{text}");
         wording::record(&text);
-        let detection = headroom::migration::Detection::of(&plan).total();
+        let detection = headroom::migration::Detection::from_plan(&plan).total();
         assert!(detection > pacemaker.value && !plan.failover().detection().verified);
     }
     plan.policy.manager = Some(ClusterManager::Pacemaker);
-    assert!(text_of(&plan, "fewest-moves").contains("crm_simulate"));
+    assert!(export_text(&plan, "fewest-moves").contains("crm_simulate"));
 }

@@ -1,4 +1,7 @@
-//! A temporary cluster on which shell scripts run, made of `tests/exports/stand-ins.sh`.
+//! A mock cluster in a temporary directory, on which exported shell scripts run.
+//!
+//! `tests/exports/stand-ins.sh` mocks the platforms' tools, and documents the state files and the
+//! faults that `FAULT` injects.
 
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -13,7 +16,7 @@ use headroom::settings::Effort;
 use headroom::units::BitRate;
 use serde::Deserialize;
 use test_support::find_tool;
-use test_support::three::three_hosts;
+use test_support::small_cluster::three_hosts;
 
 /// The id, name and host of the VMs in a new lab.
 pub const VMS: [(&str, &str, &str); 3] = [
@@ -22,13 +25,13 @@ pub const VMS: [(&str, &str, &str); 3] = [
     ("103", "db", "h2"),
 ];
 
-pub fn step(vm: &str, from: &str, to: &str, way: Mode) -> VmMove {
+pub fn step(vm: &str, from: &str, to: &str, mode: Mode) -> VmMove {
     let [vm, from, to, time] = [vm, from, to, "14 s"].map(str::to_owned);
     VmMove {
         vm,
         from,
         to,
-        way,
+        way: mode,
         time,
     }
 }
@@ -42,15 +45,15 @@ pub fn script(platform: PlatformId, steps: &[VmMove]) -> String {
 }
 
 /// Moves of all of [`VMS`]. The third relies on the capacity that the first frees.
-pub fn three_moves(way: Mode) -> [VmMove; 3] {
+pub fn three_moves(mode: Mode) -> [VmMove; 3] {
     [
-        step("web", "h1", "h3", way),
-        step("app", "h2", "h3", way),
-        step("db", "h2", "h1", way),
+        step("web", "h1", "h3", mode),
+        step("app", "h2", "h3", mode),
+        step("db", "h2", "h1", mode),
     ]
 }
 
-/// A plan whose fewest moves take the VM `web (2)`, which has this id, from `h1` to `h2`.
+/// A plan that needs exactly one move, of the VM `web (2)` from `h1` to `h2`. The VM has this `id`.
 pub fn one_move_plan(platform: PlatformId, id: &str) -> Plan {
     let mut plan = three_hosts("One move", platform, "h3");
     plan.policy.tolerate = Some(0);
@@ -70,21 +73,22 @@ pub fn slow_plan(platform: PlatformId, id: &str) -> Plan {
     plan
 }
 
-pub fn text_of(plan: &Plan, kind: &str) -> String {
+pub fn export_text(plan: &Plan, kind: &str) -> String {
     exported(plan, kind, Effort::QUICK).unwrap().text
 }
 
-/// What one run of a script did.
+/// The result of running a script.
 #[derive(Debug, Deserialize)]
-pub struct Outcome {
+pub struct ScriptRun {
     pub succeeded: bool,
     /// Standard output and standard error.
     pub output: String,
-    /// The changes that it requested.
+    /// The changes that the script requested from the mock tools.
     pub log: Vec<String>,
 }
 
-impl Outcome {
+impl ScriptRun {
+    /// Asserts that the script succeeded and requested exactly these changes.
     #[track_caller]
     pub fn assert_done(&self, log: &[&str]) {
         assert!(self.succeeded, "{self:#?}");
@@ -100,6 +104,7 @@ impl Outcome {
     }
 }
 
+/// A mock cluster. Its directory is deleted on drop.
 pub struct Lab {
     pub dir: PathBuf,
     /// The directories of the real tools.
@@ -119,7 +124,7 @@ impl Lab {
         }
         for tool in "sleep ssh pvesh ha-manager xe acli ncli gnt-instance gnt-node virsh".split(' ')
         {
-            lab.stand_in(tool);
+            lab.mock_tool(tool);
         }
         for tool in "awk sed grep cut tr sort paste head cat mv rm mktemp perl".split(' ') {
             symlink(find_tool(tool).unwrap(), lab.dir.join("real").join(tool)).unwrap();
@@ -127,12 +132,13 @@ impl Lab {
         lab.write("hosts", "h1 up\nh2 up\nh3 up\n");
         lab.write("rules", "");
         for (id, name, host) in VMS {
-            lab.vm(id, name, &format!("{host} running qemu"));
+            lab.set_vm(id, name, &format!("{host} running qemu"));
         }
         lab
     }
 
-    /// A lab whose real Pacemaker tools work on this CIB. `None`, with a note, if they are missing.
+    /// A lab in which the real Pacemaker tools work on this CIB (cluster information base). Returns
+    /// `None`, and prints a note, if they are not installed.
     pub fn with_pacemaker(cib: impl FnOnce(&Lab) -> String) -> Option<Lab> {
         if !test_support::require_tool("crm_simulate") {
             return None;
@@ -140,12 +146,12 @@ impl Lab {
         let tool = find_tool("crm_simulate")?;
         let mut lab = Lab::new();
         lab.path = format!("{}:{}", lab.path, tool.parent()?.display());
-        lab.stand_in("crm_resource");
+        lab.mock_tool("crm_resource");
         lab.write("cib.xml", &cib(&lab));
         Some(lab)
     }
 
-    fn stand_in(&self, tool: &str) {
+    fn mock_tool(&self, tool: &str) {
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/exports/stand-ins.sh");
         symlink(file, self.dir.join("bin").join(tool)).unwrap();
     }
@@ -158,17 +164,17 @@ impl Lab {
         fs::read_to_string(self.dir.join(file)).unwrap()
     }
 
-    /// Adds or replaces a VM. `place` is its host, state and type.
-    pub fn vm(&self, id: &str, name: &str, place: &str) {
-        self.write(&format!("vms/{id}"), &format!("{place}\n{name}\n"));
+    /// Adds or replaces a VM. `status` is its host, state and type, such as `h1 running qemu`.
+    pub fn set_vm(&self, id: &str, name: &str, status: &str) {
+        self.write(&format!("vms/{id}"), &format!("{status}\n{name}\n"));
     }
 
     /// Runs a script. Each word of `settings` is an option or an environment variable.
-    pub fn run(&self, script: &str, settings: &str) -> Outcome {
+    pub fn run(&self, script: &str, settings: &str) -> ScriptRun {
         self.write("script.sh", script);
         self.write("log", "");
         let words = settings.split_whitespace();
-        let ended = Command::new("/bin/sh")
+        let process = Command::new("/bin/sh")
             .arg("script.sh")
             .args(words.clone().filter(|word| !word.contains('=')))
             .current_dir(&self.dir)
@@ -180,9 +186,9 @@ impl Lab {
             .envs(words.filter_map(|word| word.split_once('=')))
             .output()
             .unwrap();
-        Outcome {
-            succeeded: ended.status.success(),
-            output: String::from_utf8([ended.stdout, ended.stderr].concat()).unwrap(),
+        ScriptRun {
+            succeeded: process.status.success(),
+            output: String::from_utf8([process.stdout, process.stderr].concat()).unwrap(),
             log: self.read("log").lines().map(str::to_owned).collect(),
         }
     }

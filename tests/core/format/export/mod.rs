@@ -22,17 +22,17 @@ use headroom::settings::Effort;
 use headroom::units::Memory;
 use proptest::prelude::*;
 
-use test_support::three::three_hosts;
+use test_support::small_cluster::three_hosts;
 use test_support::wording;
-use test_support::{arbitrary, laws};
+use test_support::{arbitrary, strategies};
 
-/// The first of three hosts carries too much.
+/// A plan with three hosts, of which the first is overloaded.
 fn plan(platform: PlatformId) -> Plan {
     three_hosts("Three | hosts", platform, "h1")
 }
 
-/// The same with so much memory that more VMs fit.
-fn roomy() -> Plan {
+/// [`plan`] with eight times the host memory, so that more VMs fit.
+fn plan_with_free_capacity() -> Plan {
     let mut plan = plan(PlatformId::HyperV2022);
     for host in &mut plan.hosts {
         host.memory = host.memory.times(8);
@@ -44,29 +44,29 @@ fn export(plan: &Plan, kind: &str) -> Exported {
     exported(plan, kind, Effort::QUICK).unwrap()
 }
 
-/// The cells of a CSV text, read by the letter of RFC 4180.
+/// Parses CSV into rows of cells, strictly following RFC 4180.
 fn read_csv(text: &str) -> Vec<Vec<String>> {
     let mut rows = vec![vec![String::new()]];
     let mut quoted = false;
-    let mut letters = text
+    let mut chars = text
         .strip_prefix('\u{feff}')
         .unwrap_or(text)
         .chars()
         .peekable();
-    while let Some(letter) = letters.next() {
+    while let Some(character) = chars.next() {
         let row = rows.last_mut().unwrap();
-        match letter {
-            '"' if quoted && letters.peek() == Some(&'"') => {
-                letters.next();
+        match character {
+            '"' if quoted && chars.peek() == Some(&'"') => {
+                chars.next();
                 row.last_mut().unwrap().push('"');
             }
             '"' => quoted = !quoted,
             ',' if !quoted => row.push(String::new()),
             '\r' if !quoted => {
-                assert_eq!(letters.next(), Some('\n'));
+                assert_eq!(chars.next(), Some('\n'));
                 rows.push(vec![String::new()]);
             }
-            _ => row.last_mut().unwrap().push(letter),
+            _ => row.last_mut().unwrap().push(character),
         }
     }
     rows.pop();
@@ -75,22 +75,22 @@ fn read_csv(text: &str) -> Vec<Vec<String>> {
 
 proptest! {
     #[test]
-    fn no_cell_is_a_formula_and_none_is_lost(cells in prop::collection::vec(arbitrary::names(), 1..5)) {
+    fn csv_cells_round_trip_and_are_never_formulas(cells in prop::collection::vec(arbitrary::names(), 1..5)) {
         let row = csv_row(cells.iter().map(String::as_str));
-        let read = read_csv(&row);
-        prop_assert_eq!(read.len(), 1);
-        for (cell, read) in cells.iter().zip(&read[0]) {
-            prop_assert!(!read.starts_with(['=', '+', '-', '@', '\t', '\r']), "{}", read);
-            prop_assert_eq!(read.strip_prefix('\'').filter(|rest| rest == cell).unwrap_or(read), cell);
+        let rows = read_csv(&row);
+        prop_assert_eq!(rows.len(), 1);
+        for (cell, parsed) in cells.iter().zip(&rows[0]) {
+            prop_assert!(!parsed.starts_with(['=', '+', '-', '@', '\t', '\r']), "{}", parsed);
+            prop_assert_eq!(parsed.strip_prefix('\'').filter(|rest| rest == cell).unwrap_or(parsed), cell);
         }
-        prop_assert_eq!(read[0].len(), cells.len());
+        prop_assert_eq!(rows[0].len(), cells.len());
     }
 
     #[test]
-    fn any_plan_is_exported_or_has_nothing_to_tell(
-        plan in prop_oneof![laws::tamed(arbitrary::plans()), laws::clusters()],
+    fn any_plan_exports_with_safe_file_names(
+        plan in prop_oneof![strategies::mostly_valid(arbitrary::plans()), strategies::clusters()],
     ) {
-        // Two sizes together take longest, and one picture of a night is enough here.
+        // The frontier is the slowest export, and one chart of a rolling update is enough here.
         let kinds = kinds().iter().map(|(kind, _)| *kind);
         for kind in kinds.filter(|kind| !["frontier", "drain"].contains(kind)) {
             let file = exported(&plan, kind, Effort::INTERACTIVE);
@@ -98,8 +98,8 @@ proptest! {
                 prop_assert!(file.is_some());
             }
             if let Some(file) = file {
-                let stem = file.name.chars().all(|c| c.is_alphanumeric() || "-.".contains(c));
-                prop_assert!(stem, "{}", file.name);
+                let is_safe_name = file.name.chars().all(|c| c.is_alphanumeric() || "-.".contains(c));
+                prop_assert!(is_safe_name, "{}", file.name);
             }
         }
     }
@@ -107,7 +107,7 @@ proptest! {
 
 #[test]
 fn cells_are_escaped() {
-    let check = |cell: &str, expect: &str| assert_eq!(csv_row([cell]), format!("{expect}\r\n"));
+    let check = |cell: &str, expected: &str| assert_eq!(csv_row([cell]), format!("{expected}\r\n"));
     check("web 1", "web 1");
     check("=1+1", "'=1+1");
     check("@x", "'@x");
@@ -120,7 +120,7 @@ fn cells_are_escaped() {
 }
 
 #[test]
-fn the_plan_is_its_document() {
+fn plan_export_round_trips() {
     let plan = plan(PlatformId::Proxmox);
     let file = export(&plan, "plan");
     assert_eq!(file.name, "three-hosts.headroom.json");
@@ -165,14 +165,14 @@ fn the_placement_names_each_vm_with_its_hosts() {
 }
 
 #[test]
-fn restarts_are_told_loss_by_loss() {
+fn lists_restarts_for_each_host_failure() {
     let mut plan = plan(PlatformId::HyperV2022);
-    // Now everything has room, and the VMs of h1 fit elsewhere in one way only.
+    // With this move no host is overloaded, and the VMs of h1 fit elsewhere in exactly one way.
     plan.vms[3].current_hosts = vec!["h2".to_owned()];
     plan.vms[4].highly_available = false;
     let rows = read_csv(&export(&plan, "restarts").text);
     assert_eq!(rows[1], ["h1", "a", "h1", "", "may stay down"]);
-    // Preferred owners make the scheduler find that way.
+    // Preferred owners make the scheduler choose that placement.
     for (vm, host) in plan.vms.iter_mut().zip(["h3", "h2", "h2"]) {
         vm.preferred_owners = vec!["h1".to_owned(), host.to_owned()];
     }
@@ -187,18 +187,18 @@ fn restarts_are_told_loss_by_loss() {
 }
 
 #[test]
-fn a_vm_without_room_is_told_as_well() {
+fn restart_table_includes_unplaced_vms() {
     let mut plan = plan(PlatformId::HyperV2022);
-    // Nothing is free on h3 any more.
+    // Fill h3 completely.
     plan.vms[4] = VmGroup::new("e", Memory::from_gib(9), 1);
     plan.vms[4].current_hosts = vec!["h3".to_owned()];
     let rows = read_csv(&export(&plan, "restarts").text);
-    let homeless = rows.iter().filter(|row| row[4] == "finds no room").count();
-    assert!(homeless > 0, "{rows:?}");
+    let unplaced = rows.iter().filter(|row| row[4] == "finds no room").count();
+    assert!(unplaced > 0, "{rows:?}");
 }
 
 #[test]
-fn rows_of_other_tables_are_written_alike() {
+fn restart_rows_are_escaped() {
     let restart = RestartRow {
         lost: "=h1".to_owned(),
         vm: "a,b".to_owned(),
@@ -231,9 +231,8 @@ fn the_schedule_has_a_row_for_each_move() {
     assert!(rows.iter().all(|row| row.len() == rows[0].len()));
 }
 
-/// Every letter of the report of one small cluster.
 #[test]
-fn the_report_reads_as_it_did() {
+fn markdown_report_matches_golden_file() {
     let text = export(&plan(PlatformId::HyperV2022), "report").text;
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/exports/report.md");
     #[cfg(not(target_family = "wasm"))]
@@ -241,23 +240,23 @@ fn the_report_reads_as_it_did() {
         std::fs::write(path, &text).unwrap();
         return;
     }
-    let expect = include_str!("../../../exports/report.md");
+    let expected = include_str!("../../../exports/report.md");
     assert!(
-        text == expect,
-        "{path} differs; HEADROOM_BLESS=1 writes it anew:\n{text}"
+        text == expected,
+        "{path} differs; HEADROOM_BLESS=1 regenerates it:\n{text}"
     );
 }
 
 #[test]
-fn a_plan_with_errors_has_a_report_of_them() {
+fn report_of_invalid_plan_lists_its_errors() {
     let text = export(&Plan::empty("", PlatformId::Proxmox), "report").text;
     assert!(text.contains("| E1001 | error |"), "{text}");
     assert!(!text.contains("## Verdict"), "{text}");
 }
 
-/// Rows of a Markdown table have as many cells as its head.
+/// Markup in names is escaped, and every table row has as many cells as its header.
 #[test]
-fn names_are_no_cells_and_no_elements() {
+fn names_cannot_inject_markdown_or_html() {
     let mut plan = plan(PlatformId::HyperV2022);
     plan.name = "<img src=x onerror=alert(1)>\n# a | b".to_owned();
     plan.hosts[0].name = "h|1`<b>".to_owned();
@@ -266,23 +265,26 @@ fn names_are_no_cells_and_no_elements() {
     }
     plan.vms[0].name = "[a](javascript:alert(1))|x\n|y".to_owned();
     let text = export(&plan, "report").text;
-    let bare = text
+    let without_escapes = text
         .replace("\\\\", "")
         .replace("\\<", "")
         .replace("\\[", "");
-    assert!(!bare.contains('<') && !bare.contains('['), "{text}");
-    let cells = |line: &str| {
+    assert!(
+        !without_escapes.contains('<') && !without_escapes.contains('['),
+        "{text}"
+    );
+    let count_separators = |line: &str| {
         line.replace("\\\\", "")
             .replace("\\|", "")
             .matches('|')
             .count()
     };
-    let mut head = 0;
+    let mut header_separators = 0;
     for line in text.lines() {
         match line.starts_with('|') {
-            true if head == 0 => head = cells(line),
-            true => assert_eq!(cells(line), head, "{line}"),
-            false => head = 0,
+            true if header_separators == 0 => header_separators = count_separators(line),
+            true => assert_eq!(count_separators(line), header_separators, "{line}"),
+            false => header_separators = 0,
         }
     }
     assert!(
@@ -291,6 +293,7 @@ fn names_are_no_cells_and_no_elements() {
     );
 }
 
+/// The export kinds that produce an SVG chart.
 const CHARTS: [&str; 11] = [
     "hosts",
     "levels",
@@ -305,55 +308,55 @@ const CHARTS: [&str; 11] = [
     "rules",
 ];
 
-/// Every number in an attribute that says where something is.
-fn places<'a>(text: &'a str, attribute: &str) -> Vec<f64> {
-    let begin = format!(" {attribute}=\"");
-    let values = text.split(&*begin).skip(1);
+/// All numeric values of an attribute in an SVG document.
+fn attribute_values<'a>(text: &'a str, attribute: &str) -> Vec<f64> {
+    let prefix = format!(" {attribute}=\"");
+    let values = text.split(&*prefix).skip(1);
     values
         .filter_map(|rest: &'a str| rest.split('"').next()?.parse().ok())
         .collect()
 }
 
 #[test]
-fn every_chart_says_what_it_shows_and_stays_on_its_page() {
+fn every_chart_has_a_description_and_stays_in_bounds() {
     let _wording = wording::snapshot!();
     for kind in CHARTS {
-        let text = export(&roomy(), kind).text;
-        let between = |tag: &str| {
-            let begin = text.split(&*format!("<{tag}>")).nth(1);
-            let inside = begin.and_then(|rest| rest.split('<').next());
-            inside.unwrap_or_default().to_owned()
+        let text = export(&plan_with_free_capacity(), kind).text;
+        let element_text = |tag: &str| {
+            let after_tag = text.split(&*format!("<{tag}>")).nth(1);
+            let content = after_tag.and_then(|rest| rest.split('<').next());
+            content.unwrap_or_default().to_owned()
         };
         assert!(
-            between("title").contains(" – Three | hosts, "),
+            element_text("title").contains(" – Three | hosts, "),
             "{kind}: {text}"
         );
-        assert!(between("desc").len() > 20, "{kind}: {text}");
+        assert!(element_text("desc").len() > 20, "{kind}: {text}");
         assert!(text.contains("font-family=\"system-ui, sans-serif\""));
-        let height = places(&text, "height");
+        let height = attribute_values(&text, "height");
         let height = *height.first().unwrap();
         for y in ["y", "y1", "y2", "cy"]
             .iter()
-            .flat_map(|name| places(&text, name))
+            .flat_map(|name| attribute_values(&text, name))
         {
             assert!((0.0..=height).contains(&y), "{kind}: {y} of {height}");
         }
         for x in ["x", "x1", "x2", "cx"]
             .iter()
-            .flat_map(|name| places(&text, name))
+            .flat_map(|name| attribute_values(&text, name))
         {
             assert!((0.0..=960.0).contains(&x), "{kind}: {x}");
         }
     }
-    let night = export(&plan(PlatformId::HyperV2022), "night").text;
-    wording::record(&labels(&night));
+    let update_chart = export(&plan(PlatformId::HyperV2022), "night").text;
+    wording::record(&labels(&update_chart));
     let outage = export(&plan(PlatformId::HyperV2022), "outage").text;
     wording::record(&labels(&outage));
 }
 
 #[test]
-fn charts_are_pictures_that_need_nothing_else() {
-    let mut plan = roomy();
+fn charts_are_self_contained_svg_with_escaped_names() {
+    let mut plan = plan_with_free_capacity();
     plan.vms[0].name = "</text><script>alert(1)</script>\u{1}".to_owned();
     plan.hosts[1].name = "<h2>&\u{0}".to_owned();
     for kind in CHARTS {
@@ -373,38 +376,42 @@ fn charts_are_pictures_that_need_nothing_else() {
         );
         assert!(text.chars().all(|c| !c.is_control() || c == '\n'), "{text}");
         for tag in ["svg", "text", "rect", "g", "path", "line", "title"] {
-            let (open, closed) = (format!("<{tag} "), format!("</{tag}>"));
-            let opened = text.matches(&open).count() + text.matches(&format!("<{tag}>")).count();
-            assert_eq!(opened, text.matches(&closed).count(), "{tag}");
+            let (start_tag, end_tag) = (format!("<{tag} "), format!("</{tag}>"));
+            let start_count =
+                text.matches(&start_tag).count() + text.matches(&format!("<{tag}>")).count();
+            assert_eq!(start_count, text.matches(&end_tag).count(), "{tag}");
         }
     }
-    assert_eq!(exported(&plan_of_2008(), "migration", Effort::QUICK), None);
+    assert_eq!(
+        exported(&hyper_v_2008_plan(), "migration", Effort::QUICK),
+        None
+    );
 }
 
-fn plan_of_2008() -> Plan {
+fn hyper_v_2008_plan() -> Plan {
     plan(PlatformId::HyperV2008)
 }
 
 #[test]
-fn a_file_of_a_chart_has_the_whole_legend_and_patterns_beside_colours() {
+fn exported_chart_fits_its_legend_and_defines_its_patterns() {
     let plan = plan(PlatformId::HyperV2022);
     for kind in ["night", "times", "rules"] {
         let text = export(&plan, kind).text;
-        let words = text.split("<text ").skip(1).map(|element| {
+        let elements = text.split("<text ").skip(1).map(|element| {
             let (attributes, rest) = element.split_once('>').unwrap();
-            let x = places(&format!(" {attributes}"), "x")[0];
-            let words = rest.split('<').next().unwrap();
-            (x, words, attributes.contains("\"start\""))
+            let x = attribute_values(&format!(" {attributes}"), "x")[0];
+            let label = rest.split('<').next().unwrap();
+            (x, label, attributes.contains("\"start\""))
         });
-        for (x, words, _) in words.filter(|(.., begins)| *begins) {
-            // Letters of 12 pixels are about 6 wide.
-            let end = x + 6.0 * words.chars().count() as f64;
-            assert!(end <= 960.0, "{kind}: “{words}” ends at {end}");
+        for (x, label, _) in elements.filter(|(.., is_left_aligned)| *is_left_aligned) {
+            // A character of a 12-pixel font is about 6 pixels wide.
+            let end = x + 6.0 * label.chars().count() as f64;
+            assert!(end <= 960.0, "{kind}: “{label}” ends at {end}");
         }
-        // Each pattern that fills something is there.
-        let used: Vec<&str> = text.split("url(#").skip(1).collect();
-        assert!(!used.is_empty(), "{kind}");
-        for name in used.iter().filter_map(|rest| rest.split(')').next()) {
+        // Every referenced fill pattern is defined.
+        let references: Vec<&str> = text.split("url(#").skip(1).collect();
+        assert!(!references.is_empty(), "{kind}");
+        for name in references.iter().filter_map(|rest| rest.split(')').next()) {
             assert!(
                 text.contains(&format!("<pattern id=\"{name}\"")),
                 "{kind}: {name}"
@@ -413,9 +420,10 @@ fn a_file_of_a_chart_has_the_whole_legend_and_patterns_beside_colours() {
     }
 }
 
-/// On hosts of 10 GiB only one VM of 6 GiB fits: so say points, which the report must show where it cites them.
+/// A host of 10 GiB fits only one VM of 6 GiB. The proof assigns weights ("points") to the VM
+/// sizes, so the report must include the table of those weights.
 #[test]
-fn a_report_has_the_table_of_points_that_it_cites() {
+fn report_includes_the_points_table_of_its_proof() {
     let _wording = wording::snapshot!();
     let mut plan = Plan::empty("Halves", PlatformId::KvmPacemaker);
     plan.hosts.push(HostGroup {
@@ -433,11 +441,11 @@ fn a_report_has_the_table_of_points_that_it_cites() {
 }
 
 #[test]
-fn what_cannot_be_exported_is_explained() {
+fn explains_unavailable_exports() {
     let _wording = wording::snapshot!();
-    let why = |plan: &Plan, kind| why_none(plan, kind, Effort::QUICK);
-    wording::record(&why(&Plan::empty("", PlatformId::Proxmox), "placement"));
-    let sentence = why(&plan(PlatformId::Proxmox), "growth");
+    let explain = |plan: &Plan, kind| why_none(plan, kind, Effort::QUICK);
+    wording::record(&explain(&Plan::empty("", PlatformId::Proxmox), "placement"));
+    let sentence = explain(&plan(PlatformId::Proxmox), "growth");
     wording::record(&sentence);
 }
 

@@ -1,23 +1,25 @@
-//! The Pacemaker move script, run with the real Pacemaker tools on a CIB file.
+//! Runs the Pacemaker move script with the real Pacemaker tools on a CIB (cluster information base)
+//! file.
 //!
-//! The file has no daemon. Instead, `crm_resource --wait` lets `crm_simulate` act on it and logs the
-//! actions. The CIB's shape follows "Pacemaker Explained".
+//! No daemon runs. Instead, a mock of `crm_resource --wait` applies `crm_simulate` to the file and
+//! logs the actions. The CIB's structure follows "Pacemaker Explained".
 
 use headroom::format::export::commands::Mode;
 use headroom::format::export::moves_between;
-use headroom::migration::band::Bands;
+use headroom::migration::band::RangeSampler;
 use headroom::model::PlatformId::KvmPacemaker;
 use headroom::model::WorkloadProfile;
 
-use super::lab::{Lab, VMS, one_move_plan, script, slow_plan, step, text_of};
+use super::lab::{Lab, VMS, export_text, one_move_plan, script, slow_plan, step};
 
 const MIGRATED: &str = "Migrate vm_web ( h1 -> h3 )";
 
 /// The administrator's own constraints.
-const OWN: &str = r#"<rsc_location id="likes" rsc="vm_web" node="h1" score="50"/>
+const ADMIN_CONSTRAINTS: &str = r#"<rsc_location id="likes" rsc="vm_web" node="h1" score="50"/>
 <rsc_location id="cli-ban-vm_web-on-h2" rsc="vm_web" role="Started" node="h2" score="-INFINITY"/>"#;
 
-/// A running cluster with a resource `vm_NAME` for each VM of the lab. `edits` change its CIB.
+/// A running cluster with a resource `vm_NAME` for each VM of the lab. `edits` are `(old, new)`
+/// text replacements in its CIB. Returns `None` if Pacemaker is not installed.
 fn cluster(edits: &[(&str, &str)]) -> Option<Lab> {
     let lab = Lab::with_pacemaker(|lab| {
         let (mut resources, mut nodes, mut status) = (String::new(), String::new(), String::new());
@@ -47,7 +49,7 @@ fn cluster(edits: &[(&str, &str)]) -> Option<Lab> {
             r#"<cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0" have-quorum="1"><configuration>
 <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/>
 <nvpair id="p" name="enable-startup-probes" value="false"/></cluster_property_set></crm_config>
-<nodes>{nodes}</nodes><resources>{resources}</resources><constraints>{OWN}</constraints>
+<nodes>{nodes}</nodes><resources>{resources}</resources><constraints>{ADMIN_CONSTRAINTS}</constraints>
 <rsc_defaults><meta_attributes id="d"><nvpair id="s" name="resource-stickiness" value="100"/>
 <nvpair id="m" name="allow-migrate" value="true"/></meta_attributes></rsc_defaults>
 </configuration><status>{status}</status></cib>"#
@@ -62,14 +64,14 @@ fn cluster(edits: &[(&str, &str)]) -> Option<Lab> {
     Some(lab)
 }
 
-fn web_to(host: &str) -> String {
+fn move_web_script(host: &str) -> String {
     script(KvmPacemaker, &[step("web", "h1", host, Mode::Live)])
 }
 
 #[test]
-fn a_vm_is_found_by_its_config_and_migrates_without_a_trace() {
+fn finds_vm_by_config_and_removes_temporary_constraint() {
     let Some(lab) = cluster(&[]) else { return };
-    let (before, text) = (lab.read("cib.xml"), web_to("h3"));
+    let (before, text) = (lab.read("cib.xml"), move_web_script("h3"));
     lab.run(&text, "--dry-run").assert_done(&[]);
     assert_eq!(lab.read("cib.xml"), before);
     lab.run(&text, "").assert_done(&[MIGRATED]);
@@ -83,7 +85,7 @@ fn a_vm_is_found_by_its_config_and_migrates_without_a_trace() {
 fn nothing_changes_if_pacemaker_would_not_follow_the_plan() {
     let colocation =
         r#"<constraints><rsc_colocation id="c" rsc="vm_app" with-rsc="vm_db" score="INFINITY"/>"#;
-    let db = script(KvmPacemaker, &[step("db", "h2", "h3", Mode::Live)]);
+    let move_db = script(KvmPacemaker, &[step("db", "h2", "h3", Mode::Live)]);
     let no_migration = (r#"migrate" value="true""#, r#"migrate" value="false""#);
     let standby = r#"<node id="h3" uname="h3"><instance_attributes id="n"><nvpair id="b" name="standby" value="on"/></instance_attributes></node>"#;
     let maintenance = (
@@ -91,23 +93,27 @@ fn nothing_changes_if_pacemaker_would_not_follow_the_plan() {
         r#"name="maintenance-mode" value="true""#,
     );
     for (edit, text, reason) in [
-        (no_migration, web_to("h3"), "allow-migrate"),
+        (no_migration, move_web_script("h3"), "allow-migrate"),
         (
             (r#"score="50""#, r#"score="500""#),
-            web_to("h3"),
+            move_web_script("h3"),
             "would not stay",
         ),
-        (("likes", "likes"), web_to("h2"), "would not move"),
-        (("<constraints>", colocation), db, "Migrate vm_app"),
+        (("likes", "likes"), move_web_script("h2"), "would not move"),
+        (("<constraints>", colocation), move_db, "Migrate vm_app"),
         (
             (r#"<node id="h3" uname="h3"/>"#, standby),
-            web_to("h3"),
+            move_web_script("h3"),
             "Host h3",
         ),
-        (maintenance, web_to("h3"), "unmanaged"),
+        (maintenance, move_web_script("h3"), "unmanaged"),
         // In these two cases, virsh could make Pacemaker start the VM twice.
-        (("101.xml", "missing.xml"), web_to("h3"), "Cannot tell"),
-        (("<cib ", "<broken "), web_to("h3"), "Cannot read"),
+        (
+            ("101.xml", "missing.xml"),
+            move_web_script("h3"),
+            "Cannot tell",
+        ),
+        (("<cib ", "<broken "), move_web_script("h3"), "Cannot read"),
     ] {
         let Some(lab) = cluster(&[edit]) else { return };
         let before = lab.read("cib.xml");
@@ -132,17 +138,17 @@ fn colocated_vms_move_together_if_the_plan_moves_both() {
 #[test]
 fn an_interrupted_move_is_completed_by_the_next_run() {
     let Some(lab) = cluster(&[]) else { return };
-    lab.run(&web_to("h3"), "FAULT=hang")
+    lab.run(&move_web_script("h3"), "FAULT=hang")
         .assert_stopped("idle", 0);
     assert!(lab.read("cib.xml").contains("headroom-move-vm_web"));
-    lab.run(&web_to("h3"), "").assert_done(&[MIGRATED]);
+    lab.run(&move_web_script("h3"), "").assert_done(&[MIGRATED]);
     assert!(!lab.read("cib.xml").contains("headroom-move"));
 }
 
 #[test]
 fn a_failed_migration_stops_the_script() {
     let Some(lab) = cluster(&[]) else { return };
-    let steps = [("web", "h1"), ("db", "h2")].map(|(vm, at)| step(vm, at, "h3", Mode::Live));
+    let steps = [("web", "h1"), ("db", "h2")].map(|(vm, from)| step(vm, from, "h3", Mode::Live));
     let outcome = lab.run(&script(KvmPacemaker, &steps), "FAULT=fail");
     outcome.assert_stopped("failed action", outcome.log.len());
     assert!(outcome.log.iter().all(|action| action.contains("vm_web")));
@@ -154,14 +160,14 @@ fn virsh_moves_only_a_vm_that_no_resource_manages() {
     let Some(lab) = cluster(&[(r#"node="h2" score="-INFINITY""#, r#"node="h2" score="0""#)]) else {
         return;
     };
-    let run = |id| lab.run(&text_of(&one_move_plan(KvmPacemaker, id), "moves"), "");
+    let run = |id| lab.run(&export_text(&one_move_plan(KvmPacemaker, id), "moves"), "");
     // libvirt accepts this id, which is the name of a managed domain.
     run("web").assert_stopped("another name", 0);
-    lab.vm("104", "solo", "h1 running qemu");
-    let solo = run("104");
+    lab.set_vm("104", "solo", "h1 running qemu");
+    let unmanaged = run("104");
     assert!(
-        solo.succeeded && solo.log[0].starts_with("virsh migrate"),
-        "{solo:#?}"
+        unmanaged.succeeded && unmanaged.log[0].starts_with("virsh migrate"),
+        "{unmanaged:#?}"
     );
     run("vm_web").assert_done(&["Migrate vm_web ( h1 -> h2 )"]);
     run("101").assert_done(&[]);
@@ -182,40 +188,44 @@ fn the_timeout_in_the_cib_decides_whether_a_migration_starts() {
     let mut plan = slow_plan(KvmPacemaker, "vm_web");
     plan.vms[0].workload.profile = WorkloadProfile::default();
     plan.vms[0].migration_timeout_seconds = Some(20);
-    let text = text_of(&plan, "moves");
-    let long = default_timeout("10min");
-    let long = ("<rsc_defaults>", long.as_str());
-    let short = (
+    let text = export_text(&plan, "moves");
+    let long_timeout = default_timeout("10min");
+    let long_timeout = ("<rsc_defaults>", long_timeout.as_str());
+    let short_timeout = (
         r#"101.xml"/></instance_attributes>"#,
         r#"101.xml"/></instance_attributes><operations><op id="op" name="migrate_to" interval="0" timeout="9s"/></operations>"#,
     );
     for (edits, reason) in [
         (&[NO_BAN][..], "after 20 s"),
-        (&[NO_BAN, long, short], "after 9 s"),
+        (&[NO_BAN, long_timeout, short_timeout], "after 9 s"),
     ] {
         let Some(lab) = cluster(edits) else { return };
         lab.run(&text, "--dry-run").assert_stopped(reason, 0);
         lab.run(&text, "").assert_stopped(reason, 0);
     }
-    let lab = cluster(&[NO_BAN, long]).unwrap();
+    let lab = cluster(&[NO_BAN, long_timeout]).unwrap();
     lab.run(&text, "")
         .assert_done(&["Migrate vm_web ( h1 -> h2 )"]);
 }
 
 #[test]
 fn colocated_vms_need_a_timeout_for_their_combined_time() {
-    let mut today = one_move_plan(KvmPacemaker, "vm_app");
-    today.vms[0].possible_owners.clear();
-    today.vms[0].current_hosts = vec!["h2".to_owned()];
-    today.vms.push(today.vms[0].clone());
-    (today.vms[1].name, today.vms[1].ids) = ("db".to_owned(), vec!["vm_db".to_owned()]);
-    let mut proposed = today.clone();
+    let mut current = one_move_plan(KvmPacemaker, "vm_app");
+    current.vms[0].possible_owners.clear();
+    current.vms[0].current_hosts = vec!["h2".to_owned()];
+    current.vms.push(current.vms[0].clone());
+    (current.vms[1].name, current.vms[1].ids) = ("db".to_owned(), vec!["vm_db".to_owned()]);
+    let mut proposed = current.clone();
     for vm in &mut proposed.vms {
         vm.current_hosts = vec!["h3".to_owned()];
     }
-    let text = moves_between(&today, &proposed).unwrap().text;
-    let alone = Bands::of(&today).away(&today.vms[0]).live.unwrap().total;
-    let timeout = default_timeout(&format!("{}s", alone.high.unwrap().as_secs() + 2));
+    let text = moves_between(&current, &proposed).unwrap().text;
+    let single_vm_time = RangeSampler::from_plan(&current)
+        .downtime(&current.vms[0])
+        .live
+        .unwrap()
+        .total;
+    let timeout = default_timeout(&format!("{}s", single_vm_time.high.unwrap().as_secs() + 2));
     let timeout = ("<rsc_defaults>", timeout.as_str());
     let Some(lab) = cluster(&[timeout]) else {
         return;
@@ -235,14 +245,14 @@ fn a_vm_that_does_not_converge_moves_only_by_a_requested_restart() {
     let mut plan = slow_plan(KvmPacemaker, "vm_web");
     for timeout in [None, Some(3_600)] {
         plan.vms[0].migration_timeout_seconds = timeout;
-        lab.run(&text_of(&plan, "moves"), "--dry-run")
+        lab.run(&export_text(&plan, "moves"), "--dry-run")
             .assert_stopped("restartsToMove", 0);
     }
     plan.network.slows_guest = Some(true);
-    lab.run(&text_of(&plan, "moves"), "")
+    lab.run(&export_text(&plan, "moves"), "")
         .assert_stopped("migrate_options", 0);
     plan.vms[0].restarts_to_move = true;
-    let text = text_of(&plan, "moves");
+    let text = export_text(&plan, "moves");
     lab.run(&text, "").assert_stopped("allow-migrate=false", 0);
     lab.run(
         "crm_resource -r vm_web --meta -p allow-migrate -v false",
@@ -258,7 +268,8 @@ fn no_move_restarts_a_dependent_vm() {
     let Some(lab) = cluster(&[("<constraints>", order)]) else {
         return;
     };
-    lab.run(&web_to("h3"), "--dry-run").assert_done(&[]);
+    lab.run(&move_web_script("h3"), "--dry-run")
+        .assert_done(&[]);
     lab.run(
         "crm_resource -r vm_web --meta -p allow-migrate -v false",
         "",
@@ -290,10 +301,10 @@ fn preferences_are_not_removed_if_a_vm_would_move() {
     // Only Headroom's constraint keeps the VM from the host that the administrator prefers.
     let constraints = r#"<rsc_location id="headroom-restart-vm_web" rsc="vm_web" node="h1" score="1"/>
 <rsc_location id="own" rsc="vm_web" node="h3" score="101"/>"#;
-    let Some(lab) = cluster(&[(OWN, constraints)]) else {
+    let Some(lab) = cluster(&[(ADMIN_CONSTRAINTS, constraints)]) else {
         return;
     };
-    let text = text_of(
+    let text = export_text(
         &one_move_plan(KvmPacemaker, "vm_web"),
         "restart-preferences",
     );

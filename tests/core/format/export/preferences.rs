@@ -1,4 +1,5 @@
-//! Scripts that install restart preferences: with the real Pacemaker tools, and with stand-ins.
+//! Runs the scripts that install restart preferences, with the real Pacemaker tools and with mocks
+//! of the other platforms' tools.
 
 use std::collections::BTreeMap;
 
@@ -14,13 +15,13 @@ use serde_json::json;
 use test_support::pacemaker::{Mix, cib, crm_simulate, random_plan};
 use test_support::wording;
 
-use super::lab::{Lab, text_of};
+use super::lab::{Lab, export_text};
 use super::powershell::{Cases, Expect::Prints, Expect::Stopped, done};
 
-const KIND: &str = "restart-preferences";
+const EXPORT_KIND: &str = "restart-preferences";
 
 /// If `h2` fails, `db` fits only on `h1`, where a simple scheduler first puts `app`.
-fn small_first(platform: PlatformId, scheduler: Scheduler) -> Plan {
+fn order_sensitive_plan(platform: PlatformId, scheduler: Scheduler) -> Plan {
     let mut plan = Plan::empty("Small first", platform);
     plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
     plan.policy.scheduler = Some(scheduler);
@@ -80,11 +81,11 @@ fn recovers(plan: &Plan, cib: &str) -> bool {
 #[test]
 fn pacemaker_preferences_can_be_installed_twice_and_undone() {
     let _wording = wording::snapshot!();
-    let plan = with_resource_ids(small_first(
+    let plan = with_resource_ids(order_sensitive_plan(
         PlatformId::KvmPacemaker,
         Scheduler::PacemakerBalanced,
     ));
-    let text = text_of(&plan, KIND);
+    let text = export_text(&plan, EXPORT_KIND);
     wording::record(text.split("# The rest").next().unwrap());
     // The lowest stickiness must suffice. The administrator has a constraint, and a stale one remains.
     let before = cib(&plan)
@@ -108,27 +109,27 @@ fn pacemaker_preferences_can_be_installed_twice_and_undone() {
     assert_eq!(crm_simulate(&after, &[]), crm_simulate(&before, &[]));
 
     // A new import confirms the fix. Its script adds no preference, and keeps the installed one.
-    let again = import(&after);
+    let reimported = import(&after);
     assert_eq!(restart_check(&import(&before)), RestartState::Fail);
-    assert_eq!(restart_check(&again), RestartState::Pass);
-    let second = text_of(&again, KIND);
-    assert!(!second.contains("\n  prefer '"));
-    lab.run(&second, "").assert_done(&[]);
+    assert_eq!(restart_check(&reimported), RestartState::Pass);
+    let second_script = export_text(&reimported, EXPORT_KIND);
+    assert!(!second_script.contains("\n  prefer '"));
+    lab.run(&second_script, "").assert_done(&[]);
     assert_eq!(lab.read("cib.xml").matches("headroom-restart-").count(), 1);
 
     lab.run(&text, "--undo").assert_done(&[]);
     let undone = lab.read("cib.xml");
     assert!(undone.contains(r#"id="own""#) && !undone.contains("headroom-"));
 
-    let loose = cib(&plan).replace(r#"value="100""#, r#"value="0""#);
-    lab.write("cib.xml", &loose);
+    let without_stickiness = cib(&plan).replace(r#"value="100""#, r#"value="0""#);
+    lab.write("cib.xml", &without_stickiness);
     lab.run(&text, "").assert_stopped("resource-stickiness", 0);
-    assert_eq!(lab.read("cib.xml"), loose);
+    assert_eq!(lab.read("cib.xml"), without_stickiness);
 }
 
 #[test]
 fn preferences_cover_every_strategy_if_the_plan_specifies_none() {
-    let balanced = with_resource_ids(small_first(
+    let balanced = with_resource_ids(order_sensitive_plan(
         PlatformId::KvmPacemaker,
         Scheduler::PacemakerBalanced,
     ));
@@ -137,7 +138,8 @@ fn preferences_cover_every_strategy_if_the_plan_specifies_none() {
     let Some(lab) = Lab::with_pacemaker(|_| cib(&balanced)) else {
         return;
     };
-    lab.run(&text_of(&unknown, KIND), "").assert_done(&[]);
+    lab.run(&export_text(&unknown, EXPORT_KIND), "")
+        .assert_done(&[]);
     for strategy in ["default", "balanced"] {
         assert!(recovers(
             &balanced,
@@ -146,7 +148,7 @@ fn preferences_cover_every_strategy_if_the_plan_specifies_none() {
     }
 }
 
-/// How the clusters of one sample fared in `crm_simulate`.
+/// The results of `crm_simulate` for a sample of clusters.
 #[derive(Debug, Default)]
 struct Tally {
     clusters: u32,
@@ -154,12 +156,12 @@ struct Tally {
     preferences: usize,
     /// Clusters that recover from every single failure after the script ran.
     recovered: u32,
-    /// Seeds of the others for which the script has no warning.
+    /// The seeds of clusters that do not recover although their script has no warning.
     unwarned: Vec<u64>,
 }
 
 /// Runs the scripts of random clusters whose capacity check passes, with each strategy in turn.
-fn sample(clusters: u32, mix: Mix) -> Option<Tally> {
+fn run_random_clusters(clusters: u32, mix: Mix) -> Option<Tally> {
     use Scheduler::*;
     let strategies = [
         PacemakerDefault,
@@ -178,7 +180,7 @@ fn sample(clusters: u32, mix: Mix) -> Option<Tally> {
         if answers.and_then(|answers| answers.tolerated()).unwrap_or(0) == 0 {
             continue;
         }
-        let text = text_of(&plan, KIND);
+        let text = export_text(&plan, EXPORT_KIND);
         lab.write("cib.xml", &cib(&plan));
         let outcome = lab.run(&text, "");
         let count = text.matches("\n  prefer '").count();
@@ -200,13 +202,13 @@ fn sample(clusters: u32, mix: Mix) -> Option<Tally> {
 fn pacemaker_recovers_random_clusters_with_the_preferences() {
     let cases = std::env::var("HEADROOM_PREFERENCE_CASES").ok();
     let cases: Option<u32> = cases.map(|text| text.parse().unwrap());
-    let Some(plain) = sample(cases.unwrap_or(2), Mix::default()) else {
+    let Some(baseline) = run_random_clusters(cases.unwrap_or(2), Mix::default()) else {
         return;
     };
-    println!("without priorities or colocations: {plain:?}");
+    println!("without priorities or colocations: {baseline:?}");
     assert!(
-        plain.with_preferences > 0 && plain.recovered == plain.clusters,
-        "{plain:?}"
+        baseline.with_preferences > 0 && baseline.recovered == baseline.clusters,
+        "{baseline:?}"
     );
     for (priorities, anti_affinity) in [(true, false), (false, true)] {
         let mix = Mix {
@@ -215,7 +217,7 @@ fn pacemaker_recovers_random_clusters_with_the_preferences() {
             affinity: anti_affinity,
             ..Mix::default()
         };
-        let tally = sample(cases.unwrap_or(0) / 6, mix).unwrap();
+        let tally = run_random_clusters(cases.unwrap_or(0) / 6, mix).unwrap();
         println!("{mix:?}: {tally:?}");
         assert!(tally.unwarned.is_empty(), "{tally:?}");
     }
@@ -223,8 +225,8 @@ fn pacemaker_recovers_random_clusters_with_the_preferences() {
 
 #[test]
 fn proxmox_rules_are_added_once_and_only_headrooms_are_removed() {
-    let plan = small_first(PlatformId::Proxmox, Scheduler::ProxmoxStatic);
-    let (lab, text) = (Lab::new(), text_of(&plan, KIND));
+    let plan = order_sensitive_plan(PlatformId::Proxmox, Scheduler::ProxmoxStatic);
+    let (lab, text) = (Lab::new(), export_text(&plan, EXPORT_KIND));
     let rule = |name: &str, vm: &str| {
         format!(
             "{}\n",
@@ -233,13 +235,13 @@ fn proxmox_rules_are_added_once_and_only_headrooms_are_removed() {
     };
     lab.write("rules", &rule("own", "vm:102,vm:103"));
     lab.run(&text, "").assert_stopped("HA rule own", 0);
-    let own = rule("own", "vm:104");
-    lab.write("rules", &own);
+    let admin_rule = rule("own", "vm:104");
+    lab.write("rules", &admin_rule);
     lab.run(&text, "FAULT=ignore")
         .assert_stopped("not as expected", 1);
     lab.write(
         "rules",
-        &(own.clone() + &rule("headroom-restart-vm-101", "vm:101")),
+        &(admin_rule.clone() + &rule("headroom-restart-vm-101", "vm:101")),
     );
     lab.run(&text, "").assert_done(&[
         "ha-manager rules remove headroom-restart-vm-101",
@@ -248,21 +250,21 @@ fn proxmox_rules_are_added_once_and_only_headrooms_are_removed() {
     lab.run(&text, "").assert_done(&[]);
     lab.run(&text, "--undo")
         .assert_done(&["ha-manager rules remove headroom-restart-vm-102"]);
-    assert_eq!(lab.read("rules"), own);
+    assert_eq!(lab.read("rules"), admin_rule);
     let conflicting = rule("headroom-restart-vm-102", "vm:102")
         .replace('}', r#","errors":{"resources":"in use"}}"#);
     lab.write("rules", &(conflicting + &rule("own", "vm:102")));
     lab.run(&text, "--undo").assert_stopped("conflicts", 0);
     lab.write("hosts", "h1 up\nh2 down\nh3 up\n");
     lab.run(&text, "").assert_stopped("would move the guest", 0);
-    lab.vm("102", "app", "h1 running qemu");
+    lab.set_vm("102", "app", "h1 running qemu");
     lab.run(&text, "").assert_stopped("is running on h1", 0);
 }
 
 #[test]
 fn proxmox_8_gets_groups() {
-    let plan = small_first(PlatformId::Proxmox, Scheduler::ProxmoxStatic);
-    let (lab, text) = (Lab::new(), text_of(&plan, KIND));
+    let plan = order_sensitive_plan(PlatformId::Proxmox, Scheduler::ProxmoxStatic);
+    let (lab, text) = (Lab::new(), export_text(&plan, EXPORT_KIND));
     lab.write("groups", r#"[{"group":"g","nodes":"h2,h1"}]"#);
     lab.run(&text, "").assert_stopped("HA rule g", 0);
     lab.write("groups", "[]");
@@ -279,14 +281,15 @@ fn proxmox_8_gets_groups() {
 
 #[test]
 fn a_replicated_guest_gets_a_strict_rule_that_later_scripts_keep() {
-    let mut plan = small_first(PlatformId::Proxmox, Scheduler::ProxmoxStatic);
+    let mut plan = order_sensitive_plan(PlatformId::Proxmox, Scheduler::ProxmoxStatic);
     plan.vms[1].copies_on = vec!["h3".into()];
-    let text = text_of(&plan, KIND);
+    let text = export_text(&plan, EXPORT_KIND);
     plan.vms[1].possible_owners = vec!["h2".into(), "h3".into()];
     let lab = Lab::new();
     lab.run(&text, "").assert_done(&["ha-manager rules add node-affinity headroom-restart-vm-102 --resources vm:102 --nodes h2,h3 --strict 1"]);
     lab.run(&text, "").assert_done(&[]);
-    lab.run(&text_of(&plan, KIND), "").assert_done(&[]);
+    lab.run(&export_text(&plan, EXPORT_KIND), "")
+        .assert_done(&[]);
     lab.write("groups", "[]");
     lab.run(&text, "").assert_done(&[
         "ha-manager groupadd headroom-restart-vm-102 --nodes h2,h3 --restricted 1",
@@ -296,7 +299,7 @@ fn a_replicated_guest_gets_a_strict_rule_that_later_scripts_keep() {
 
 #[test]
 fn a_new_proxmox_inventory_confirms_the_fix() {
-    let plan = small_first(PlatformId::Proxmox, Scheduler::ProxmoxStatic);
+    let plan = order_sensitive_plan(PlatformId::Proxmox, Scheduler::ProxmoxStatic);
     let nodes = plan.hosts.iter().map(|host| {
         json!({ "id": format!("node/{}", host.name), "type": "node", "node": host.name, "status": "online",
                 "maxmem": 66_u64 << 30, "maxcpu": 16 })
@@ -320,39 +323,46 @@ fn a_new_proxmox_inventory_confirms_the_fix() {
         ))
     };
     assert_eq!(restart_check(&collect()), RestartState::Fail);
-    assert!(lab.run(&text_of(&collect(), KIND), "").succeeded);
+    assert!(lab.run(&export_text(&collect(), EXPORT_KIND), "").succeeded);
     assert_eq!(restart_check(&collect()), RestartState::Pass);
-    lab.run(&text_of(&collect(), KIND), "").assert_done(&[]);
+    lab.run(&export_text(&collect(), EXPORT_KIND), "")
+        .assert_done(&[]);
 }
 
-/// The cases for Hyper-V, which run in the one PowerShell process of all tests.
-pub fn add_hyper_v(cases: &mut Cases) {
-    let text = text_of(&small_first(PlatformId::HyperV2022, Scheduler::Any), KIND);
+/// Adds the Hyper-V cases to the PowerShell process that all tests share.
+pub fn add_hyper_v_cases(cases: &mut Cases) {
+    let text = export_text(
+        &order_sensitive_plan(PlatformId::HyperV2022, Scheduler::Any),
+        EXPORT_KIND,
+    );
     let (dry_run, undo) = (json!({ "DryRun": true }), json!({ "Undo": true }));
-    cases.cluster()["Vms"][1]["Failback"] = json!(1);
+    cases.add_cluster()["Vms"][1]["Failback"] = json!(1);
     cases.run_with(&text, "", dry_run.clone(), Prints("app: allows failback"));
-    cases.cluster()["Vms"][0]["Owners"] = json!(["h1"]);
+    cases.add_cluster()["Vms"][0]["Owners"] = json!(["h1"]);
     cases.run_with(&text, "", dry_run, done(&[]));
     cases.run(&text, "ignore", Stopped("were not set", 1));
     cases.run(&text, "", done(&["Owners 102 h2,h3", "Owners 103 h2,h1"]));
     cases.run(&text, "", done(&[]));
     cases.run_with(&text, "", undo.clone(), done(&["Owners 102", "Owners 103"]));
     cases.run_with(&text, "", undo.clone(), done(&[]));
-    cases.cluster()["Vms"][1]["Owners"] = json!(["h1"]);
+    cases.add_cluster()["Vms"][1]["Owners"] = json!(["h1"]);
     cases.run(&text, "", Stopped("already has", 0));
     // The administrator has changed the owners since the script set them.
-    let vm = &mut cases.cluster()["Vms"][1];
+    let vm = &mut cases.add_cluster()["Vms"][1];
     (vm["Owners"], vm["Marker"]) = (json!(["h1"]), json!("h2,h3"));
     cases.run_with(&text, "", undo, done(&[]));
 }
 
 #[test]
-fn a_platform_without_preferences_says_so() {
+fn explains_that_platform_has_no_preferences() {
     let _wording = wording::snapshot!();
-    let mut kubevirt = small_first(PlatformId::KvmPacemaker, Scheduler::Any);
+    let mut kubevirt = order_sensitive_plan(PlatformId::KvmPacemaker, Scheduler::Any);
     kubevirt.policy.manager = Some(ClusterManager::KubeVirt);
-    for plan in [kubevirt, small_first(PlatformId::Vsphere8, Scheduler::Any)] {
-        assert_eq!(exported(&plan, KIND, Effort::QUICK), None);
-        wording::record(&why_none(&plan, KIND, Effort::QUICK));
+    for plan in [
+        kubevirt,
+        order_sensitive_plan(PlatformId::Vsphere8, Scheduler::Any),
+    ] {
+        assert_eq!(exported(&plan, EXPORT_KIND, Effort::QUICK), None);
+        wording::record(&why_none(&plan, EXPORT_KIND, Effort::QUICK));
     }
 }

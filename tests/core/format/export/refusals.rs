@@ -11,12 +11,12 @@ use headroom::report::advice::describe;
 use headroom::settings::Effort;
 use headroom::units::{BitRate, ByteRate};
 use headroom::{Analysis, migration};
-use test_support::three::three_hosts;
+use test_support::small_cluster::three_hosts;
 
-use super::lab::{Lab, one_move_plan, script, slow_plan, text_of, three_moves};
+use super::lab::{Lab, export_text, one_move_plan, script, slow_plan, three_moves};
 
 /// The positions of the VM groups that have a timeout warning.
-fn warned(plan: &Plan) -> Vec<usize> {
+fn vms_with_timeout_warning(plan: &Plan) -> Vec<usize> {
     let problems = assess(plan, Effort::QUICK).problems.into_iter();
     let warnings = problems.filter(|problem| problem.code.0 == MIGRATION_MAY_TIME_OUT);
     let position = |place| match place {
@@ -42,13 +42,13 @@ fn with_timeout(seconds: u32) -> Plan {
 #[test]
 fn each_running_vm_that_may_time_out_has_a_warning() {
     let mut plan = with_timeout(5);
-    assert_eq!(warned(&plan), [0, 1, 2, 3, 4]);
+    assert_eq!(vms_with_timeout_warning(&plan), [0, 1, 2, 3, 4]);
     plan.vms[1].power = Power::Stopped;
     plan.vms[2].restarts_to_move = true;
     plan.vms[3].migration_timeout_seconds = Some(600);
-    assert_eq!(warned(&plan), [0, 4]);
+    assert_eq!(vms_with_timeout_warning(&plan), [0, 4]);
     plan.vms[3].workload.profile = WorkloadProfile::DatabaseWrite;
-    assert_eq!(warned(&plan), [0, 3, 4]);
+    assert_eq!(vms_with_timeout_warning(&plan), [0, 3, 4]);
 }
 
 #[test]
@@ -61,13 +61,13 @@ fn the_upper_end_of_the_range_counts_only_where_a_timeout_restarts_the_vm() {
         .unwrap()
         .total;
     plan.vms[0].migration_timeout_seconds = Some(likely.as_secs() as u32 + 1);
-    assert_eq!(warned(&plan), [0]);
+    assert_eq!(vms_with_timeout_warning(&plan), [0]);
     plan.policy.manager = Some(ClusterManager::OpenStack);
-    assert!(warned(&plan).is_empty());
+    assert!(vms_with_timeout_warning(&plan).is_empty());
 }
 
 #[test]
-fn a_list_marks_a_move_that_exceeds_the_default_timeout_of_its_manager() {
+fn manual_steps_flag_moves_that_exceed_the_default_timeout() {
     let mut plan = one_move_plan(KvmPacemaker, "web");
     plan.network.link_speed = Some(BitRate::from_bits_per_second(20_000_000));
     plan.vms[0].workload.dirty_rate = Some(ByteRate::from_bytes_per_second(0));
@@ -76,9 +76,12 @@ fn a_list_marks_a_move_that_exceeds_the_default_timeout_of_its_manager() {
         (ClusterManager::OpenStack, false),
     ] {
         plan.policy.manager = Some(manager);
-        let text = text_of(&plan, "moves");
+        let text = export_text(&plan, "moves");
         assert_eq!(text.contains("Do not start"), is_refused, "{text}");
-        assert_eq!(warned(&plan).len(), usize::from(is_refused));
+        assert_eq!(
+            vms_with_timeout_warning(&plan).len(),
+            usize::from(is_refused)
+        );
     }
 }
 
@@ -87,7 +90,7 @@ fn a_rolling_update_names_migrations_that_may_time_out() {
     for (seconds, is_named) in [(5, true), (3_600, false)] {
         let plan = with_timeout(seconds);
         let update = describe(&Analysis::new(&plan, Effort::QUICK), "night").unwrap();
-        for text in [update.headline, text_of(&plan, "schedule")] {
+        for text in [update.headline, export_text(&plan, "schedule")] {
             assert_eq!(text.contains("may time out"), is_named, "{text}");
         }
     }
@@ -109,20 +112,20 @@ fn no_tool_starts_a_move_that_times_out_or_leaves_its_disks() {
         let mut plan = one_move_plan(platform, "101");
         plan.vms[0].migration_timeout_seconds = Some(1);
         Lab::new()
-            .run(&text_of(&plan, "moves"), "")
+            .run(&export_text(&plan, "moves"), "")
             .assert_stopped("timeout", 0);
     }
     let mut plan = one_move_plan(XcpNg, "101");
     plan.vms[0].local_disks = true;
     Lab::new()
-        .run(&text_of(&plan, "moves"), "")
+        .run(&export_text(&plan, "moves"), "")
         .assert_stopped("local disks", 0);
 }
 
 #[test]
 fn virsh_uses_the_method_that_the_label_names() {
     let check = |plan: &Plan, label: &str, options: &str| {
-        let text = text_of(plan, "moves");
+        let text = export_text(plan, "moves");
         assert!(
             text.contains(&format!("# 1 of 1: {label}, about ")),
             "{text}"
@@ -149,17 +152,17 @@ fn virsh_uses_the_method_that_the_label_names() {
 
 #[test]
 fn vms_that_move_together_each_keep_their_own_method() {
-    let mut today = with_timeout(600);
-    today.vms.truncate(2);
-    today.vms[1].workload.profile = WorkloadProfile::DatabaseWrite;
-    for vm in &mut today.vms {
+    let mut current = with_timeout(600);
+    current.vms.truncate(2);
+    current.vms[1].workload.profile = WorkloadProfile::DatabaseWrite;
+    for vm in &mut current.vms {
         vm.affinity = Some("pair".to_owned());
     }
-    let mut proposed = today.clone();
+    let mut proposed = current.clone();
     for vm in &mut proposed.vms {
         vm.current_hosts = vec!["h2".to_owned()];
     }
-    let text = moves_between(&today, &proposed).unwrap().text;
+    let text = moves_between(&current, &proposed).unwrap().text;
     assert!(text.contains("move 'live' '' 'a'"), "{text}");
     assert!(text.contains("move 'refused' '' 'b'"), "{text}");
 }

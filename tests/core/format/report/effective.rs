@@ -1,11 +1,11 @@
-//! Checks that the report has the settings and figures that the verdict is based on.
+//! Checks that the report has the effective settings and the values that the verdict is based on.
 
 use headroom::format::{document, report};
 use headroom::settings::HasSettings;
 use headroom::{Analysis, Effort, Plan};
 use serde_json::{Value, json};
 
-use super::report_of;
+use super::full_report;
 
 /// Only h1 has capacity for `db`. If h2 fails, a balancing scheduler starts `web` there first.
 fn plan(policy: &Value) -> Plan {
@@ -22,7 +22,7 @@ fn plan(policy: &Value) -> Plan {
 
 #[test]
 fn every_setting_of_a_section_is_reported() {
-    let report = report_of(&plan(&json!({})));
+    let report = full_report(&plan(&json!({})));
     for section in ["policy", "network", "storage", "operations"] {
         let fields = Plan::fields().filter(|field| field.path.starts_with(section));
         assert_eq!(report[section].as_object().unwrap().len(), fields.count());
@@ -35,7 +35,7 @@ fn settings_have_their_effective_value_and_origin() {
     plan.storage.kind = Some(headroom::model::StorageKind::Ceph);
     plan.pools.push(headroom::model::Pool::default());
     plan.pools[0].hosts = vec!["h1".to_owned()];
-    let report = report_of(&plan);
+    let report = full_report(&plan);
     for (path, value, origin) in [
         ("/policy/haEnabled", json!(false), "plan"),
         ("/policy/scheduler", json!("pacemaker-default"), "default"),
@@ -56,7 +56,7 @@ fn settings_have_their_effective_value_and_origin() {
 fn the_worst_host_is_the_one_whose_vm_the_scheduler_strands() {
     let mut plan = plan(&json!({"scheduler": "pacemaker-balanced"}));
     plan.vms[0].workload.boot_seconds = Some(900);
-    assert_eq!(report_of(&plan)["answers"]["outages"]["worstHost"], "h2");
+    assert_eq!(full_report(&plan)["answers"]["outages"]["worstHost"], "h2");
     let analysis = Analysis::new(&plan, Effort::THOROUGH);
     let cluster = &analysis.answers().unwrap().cluster;
     let failed = analysis.worst_failure().unwrap().failed.iter();
@@ -73,7 +73,7 @@ fn the_summary_and_the_fleet_tolerate_the_same_failures() {
     ] {
         let mut plan = plan(&policy);
         plan.vms.truncate(vms);
-        let answers = &report_of(&plan)["answers"];
+        let answers = &full_report(&plan)["answers"];
         assert_eq!(answers["failoverCapacity"]["tolerated"], 1);
         assert_eq!(answers["summary"]["failuresTolerated"], expected);
         assert_eq!(report::fleet::row("", &plan).survives, Some(expected));

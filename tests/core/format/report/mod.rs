@@ -14,12 +14,13 @@ use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use test_support::arbitrary;
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 use test_support::wording;
 
 const DOCUMENTATION: &str = include_str!("../../../../docs/report.md");
 
-fn report_of(plan: &Plan) -> Value {
+/// The JSON report with all optional sections.
+fn full_report(plan: &Plan) -> Value {
     let options = Options {
         restart_plans: true,
         moves: true,
@@ -33,27 +34,27 @@ fn report_of(plan: &Plan) -> Value {
     serde_json::from_str(&report::to_json(&report::assess(plan, &options))).unwrap()
 }
 
-/// Plans whose reports have nearly every field between them.
+/// Plans whose reports together cover nearly every field.
 fn samples() -> Vec<Plan> {
-    let fails = plain(&[10; 3], &[(6, 0), (6, 1), (6, 2)]);
-    let survives = plain(&[16; 3], &[(6, 0), (4, 1), (4, 1)]);
-    let mut confined = plain(&[16; 3], &[(6, 0), (4, 1), (4, 1)]);
-    confined.vms[0].possible_owners = vec!["h0".to_owned()];
-    confined.vms[1].anti_affinity = Some("apart".to_owned());
-    confined.vms[2].anti_affinity = Some("apart".to_owned());
-    let mut busy = plain(&[64; 2], &[(16, 0), (16, 1)]);
+    let fails = simple_plan(&[10; 3], &[(6, 0), (6, 1), (6, 2)]);
+    let survives = simple_plan(&[16; 3], &[(6, 0), (4, 1), (4, 1)]);
+    let mut constrained = simple_plan(&[16; 3], &[(6, 0), (4, 1), (4, 1)]);
+    constrained.vms[0].possible_owners = vec!["h0".to_owned()];
+    constrained.vms[1].anti_affinity = Some("apart".to_owned());
+    constrained.vms[2].anti_affinity = Some("apart".to_owned());
+    let mut busy = simple_plan(&[64; 2], &[(16, 0), (16, 1)]);
     busy.network.link_speed = Some(BitRate::from_megabits(100));
     busy.vms[0].workload.profile = WorkloadProfile::Cache;
     busy.platform = PlatformId::Proxmox;
     busy.growth_per_month = Some(Percent::new(10));
-    let mut wrong = plain(&[8; 2], &[(4, 7)]);
-    wrong.hosts[1].name = "h0".to_owned();
-    vec![fails, survives, confined, busy, wrong]
+    let mut invalid = simple_plan(&[8; 2], &[(4, 7)]);
+    invalid.hosts[1].name = "h0".to_owned();
+    vec![fails, survives, constrained, busy, invalid]
 }
 
 #[test]
 fn a_failing_cluster_is_reported_with_its_certificate() {
-    let report = report_of(&plain(&[10; 2], &[(6, 0), (6, 1)]));
+    let report = full_report(&simple_plan(&[10; 2], &[(6, 0), (6, 1)]));
     let level = &report["answers"]["failoverCapacity"]["levels"][1];
     assert_eq!(
         level,
@@ -92,8 +93,8 @@ fn a_failing_cluster_is_reported_with_its_certificate() {
 }
 
 #[test]
-fn a_value_in_force_names_its_origin() {
-    let report = report_of(&plain(&[10; 2], &[]));
+fn effective_values_include_their_origin() {
+    let report = full_report(&simple_plan(&[10; 2], &[]));
     assert_eq!(
         report["policy"]["vmOverheadMib"],
         json!({"value": 0, "origin": "plan", "source": null, "verified": null})
@@ -105,15 +106,15 @@ fn a_value_in_force_names_its_origin() {
 }
 
 #[test]
-fn the_votes_of_a_cluster_are_reported() {
+fn reports_quorum() {
     let _wording = wording::snapshot!();
-    let mut plan = plain(&[64; 3], &[(8, 0), (8, 1)]);
-    let quorum = |plan: &Plan| report_of(plan)["answers"]["failoverCapacity"]["quorum"].take();
-    let mut found = quorum(&plan);
-    let sentence = found.as_object_mut().unwrap().remove("sentence").unwrap();
+    let mut plan = simple_plan(&[64; 3], &[(8, 0), (8, 1)]);
+    let quorum = |plan: &Plan| full_report(plan)["answers"]["failoverCapacity"]["quorum"].take();
+    let mut actual = quorum(&plan);
+    let sentence = actual.as_object_mut().unwrap().remove("sentence").unwrap();
     wording::check(sentence.as_str().unwrap(), &["3", "2"]);
     assert_eq!(
-        found,
+        actual,
         json!({
             "votes": 3,
             "needed": 2,
@@ -128,14 +129,20 @@ fn the_votes_of_a_cluster_are_reported() {
 }
 
 #[test]
-fn the_parts_are_those_of_the_whole() {
+fn partial_reports_match_the_full_report() {
     for plan in samples() {
         let options = Options::default();
-        let whole = report::assess(&plan, &options).answers;
+        let full = report::assess(&plan, &options).answers;
         let capacity = report::failover_capacity(&plan, &options);
         let migration = report::migration_times(&plan, &options);
         let placement = report::placement(&plan, &options);
-        let parts = whole.map(|all| (all.failover_capacity, all.migration, all.placement));
+        let parts = full.map(|answers| {
+            (
+                answers.failover_capacity,
+                answers.migration,
+                answers.placement,
+            )
+        });
         assert_eq!(
             parts.clone().map(|(capacity, ..)| capacity),
             capacity.answer
@@ -148,33 +155,37 @@ fn the_parts_are_those_of_the_whole() {
     }
 }
 
-/// The names of all fields that a schema knows.
-fn fields(schema: &Value, found: &mut BTreeSet<String>) {
+/// Adds the names of all properties in a schema, at any depth, to `names`.
+fn collect_field_names(schema: &Value, names: &mut BTreeSet<String>) {
     match schema {
-        Value::Object(parts) => {
-            if let Some(named) = parts.get("properties").and_then(Value::as_object) {
-                found.extend(named.keys().cloned());
+        Value::Object(children) => {
+            if let Some(properties) = children.get("properties").and_then(Value::as_object) {
+                names.extend(properties.keys().cloned());
             }
-            parts.values().for_each(|part| fields(part, found));
+            children
+                .values()
+                .for_each(|child| collect_field_names(child, names));
         }
-        Value::Array(parts) => parts.iter().for_each(|part| fields(part, found)),
+        Value::Array(children) => children
+            .iter()
+            .for_each(|child| collect_field_names(child, names)),
         _ => {}
     }
 }
 
 #[test]
 fn each_field_is_documented() {
-    let calculators = [
+    let calculator_pages = [
         include_str!("../../../../docs/migration.md"),
         include_str!("../../../../docs/sizing.md"),
         include_str!("../../../../docs/what-if.md"),
     ];
-    let pages = calculators.concat() + DOCUMENTATION;
-    let mut found = BTreeSet::new();
-    fields(&report::schema(), &mut found);
-    fields(&module::schema(), &mut found);
-    assert!(found.len() > 80, "only {} fields found", found.len());
-    for field in found {
+    let pages = calculator_pages.concat() + DOCUMENTATION;
+    let mut names = BTreeSet::new();
+    collect_field_names(&report::schema(), &mut names);
+    collect_field_names(&module::schema(), &mut names);
+    assert!(names.len() > 80, "only {} fields found", names.len());
+    for field in names {
         assert!(
             pages.contains(&format!("`{field}`")),
             "`{field}` is not in docs/report.md, docs/migration.md or docs/sizing.md"
@@ -184,11 +195,11 @@ fn each_field_is_documented() {
 
 #[test]
 fn options_are_read_strictly() {
-    let read = |text: &str| Options::from_json(text);
-    assert_eq!(read(""), Ok(Options::default()));
-    assert_eq!(read("null"), Ok(Options::default()));
+    let parse = |text: &str| Options::from_json(text);
+    assert_eq!(parse(""), Ok(Options::default()));
+    assert_eq!(parse("null"), Ok(Options::default()));
     assert_eq!(
-        read(
+        parse(
             r#"{"effort": "interactive", "failures": 2, "restartPlans": true, "moves": true, "advice": true, "rules": true, "schedule": true, "outage": true, "year": true}"#
         ),
         Ok(Options {
@@ -203,16 +214,16 @@ fn options_are_read_strictly() {
             year: true,
         })
     );
-    for wrong in ["[]", "{\"failure\": 1}", "{\"failures\": -1}", "7", "{"] {
-        let problem = read(wrong).unwrap_err();
-        assert_eq!(problem.code.to_string(), "E3008", "{wrong}");
+    for invalid in ["[]", "{\"failure\": 1}", "{\"failures\": -1}", "7", "{"] {
+        let problem = parse(invalid).unwrap_err();
+        assert_eq!(problem.code.to_string(), "E3008", "{invalid}");
     }
 }
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
-    /// Any plan has a report, and the same one however it arrives.
+    /// Every plan has a report, which is unchanged after the plan is saved and reopened.
     #[test]
     fn any_plan_has_a_report(plan in arbitrary::plans(), failures in proptest::option::of(0u32..5)) {
         let options = Options {
@@ -233,23 +244,20 @@ proptest! {
     }
 }
 
-/// Where sites fail, they and their hosts are answered alike.
+/// If the failure unit is the site, the report covers both site failures and host failures.
 #[test]
-fn sites_have_restart_plans_and_patch_nights_say_what_else_may_fail() {
-    let mut plan = plain(&[16; 4], &[(2, 0), (2, 2)]);
+fn restart_plans_and_rolling_update_cover_sites_and_hosts() {
+    let mut plan = simple_plan(&[16; 4], &[(2, 0), (2, 2)]);
     for (host, site) in plan.hosts.iter_mut().zip(["a", "a", "b", "b"]) {
         host.site = Some(site.to_owned());
     }
     plan.policy.failure_unit = Some(FailureUnit::Site);
-    let report = &report_of(&plan)["answers"];
-    let number = |field: &str| report["failoverCapacity"][field].as_array().unwrap().len();
-    assert_eq!(
-        (number("domainRestartPlans"), number("restartPlans")),
-        (2, 4)
-    );
-    let night = &report["patchNight"];
-    assert_eq!(night["otherUnit"], "host");
-    let waves = night["waves"].as_array().unwrap();
+    let report = &full_report(&plan)["answers"];
+    let count = |field: &str| report["failoverCapacity"][field].as_array().unwrap().len();
+    assert_eq!((count("domainRestartPlans"), count("restartPlans")), (2, 4));
+    let update = &report["patchNight"];
+    assert_eq!(update["otherUnit"], "host");
+    let waves = update["waves"].as_array().unwrap();
     assert!(
         waves.iter().all(|wave| wave["otherMayFail"].is_boolean()),
         "{waves:?}"

@@ -4,13 +4,13 @@ use headroom::format::report::{self, Options};
 use headroom::model::{Service, Takeover};
 use serde_json::json;
 
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 use test_support::wording;
 
 #[test]
 fn services_and_checks_are_reported_with_advice() {
     let _wording = wording::snapshot!();
-    let mut plan = plain(&[64; 3], &[(8, 0), (8, 1)]);
+    let mut plan = simple_plan(&[64; 3], &[(8, 0), (8, 1)]);
     plan.services.push(Service {
         name: "Shop".to_owned(),
         vms: vec!["v0".to_owned(), "v1".to_owned()],
@@ -18,7 +18,7 @@ fn services_and_checks_are_reported_with_advice() {
         replica_seconds: Some(300),
         ..Service::default()
     });
-    let asked = |advice| {
+    let readiness_report = |advice| {
         let options = Options {
             advice,
             ..Options::default()
@@ -26,9 +26,9 @@ fn services_and_checks_are_reported_with_advice() {
         let report = serde_json::to_value(report::assess(&plan, &options)).unwrap();
         report["answers"]["readiness"].clone()
     };
-    assert_eq!(asked(false), json!(null));
-    let found = asked(true);
-    let service = &found["services"][0];
+    assert_eq!(readiness_report(false), json!(null));
+    let readiness = readiness_report(true);
+    let service = &readiness["services"][0];
     assert_eq!(service["name"], "Shop");
     assert_eq!(
         (&service["nodes"], &service["needed"]),
@@ -46,9 +46,9 @@ fn services_and_checks_are_reported_with_advice() {
         .map(|times| &times["takeover"])
         .collect();
     assert_eq!(takeovers, ["guest-cluster", "nothing", "host-cluster"]);
-    // The replica that it has stays.
+    // The service keeps its replica under an alternative failover method.
     assert_eq!(service["times"][1]["siteLoss"], "replica");
-    let checks = found["checks"].as_array().unwrap();
+    let checks = readiness["checks"].as_array().unwrap();
     let monitored = checks.iter().find(|check| check["code"] == "S3").unwrap();
     assert_eq!(monitored["state"], "notTold");
     wording::check(monitored["found"].as_str().unwrap(), &["Shop"]);

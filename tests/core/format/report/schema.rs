@@ -8,9 +8,9 @@ use headroom::units::{Memory, Percent};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 
-use test_support::json_schema::problems_by;
-use test_support::three::three_hosts;
-use test_support::{arbitrary, laws};
+use test_support::json_schema::schema_violations;
+use test_support::small_cluster::three_hosts;
+use test_support::{arbitrary, strategies};
 
 const SCHEMA: &str = include_str!("../../../../docs/schema/report-v1.schema.json");
 
@@ -18,12 +18,12 @@ fn schema() -> Value {
     serde_json::from_str(SCHEMA).unwrap()
 }
 
-fn reported(plan: &Plan, options: &Options) -> Value {
+fn report_json(plan: &Plan, options: &Options) -> Value {
     serde_json::to_value(report::assess(plan, options)).unwrap()
 }
 
 #[test]
-fn the_published_schema_is_that_of_the_types() {
+fn published_schema_matches_the_types() {
     let text = serde_json::to_string_pretty(&report::schema()).unwrap() + "\n";
     #[cfg(not(target_family = "wasm"))]
     if std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
@@ -33,14 +33,14 @@ fn the_published_schema_is_that_of_the_types() {
     }
     assert!(
         text == SCHEMA,
-        "docs/schema/report-v1.schema.json differs from the types; HEADROOM_BLESS=1 writes it anew"
+        "docs/schema/report-v1.schema.json differs from the types; HEADROOM_BLESS=1 regenerates it"
     );
 }
 
-/// Everything that can be asked for.
-fn whole() -> Value {
+/// A report with all optional sections.
+fn full_report() -> Value {
     let plan = three_hosts("Three", PlatformId::HyperV2022, "h1");
-    let all = Options {
+    let options = Options {
         effort: Effort::Interactive,
         failures: None,
         restart_plans: true,
@@ -51,36 +51,42 @@ fn whole() -> Value {
         outage: true,
         year: true,
     };
-    reported(&plan, &all)
+    report_json(&plan, &options)
 }
 
 #[test]
-fn a_whole_report_is_valid_and_needs_each_of_its_fields() {
-    let (schema, report) = (schema(), whole());
+fn full_report_is_valid_and_every_field_is_required() {
+    let (schema, report) = (schema(), full_report());
     assert_eq!(
-        problems_by(&schema, &report),
+        schema_violations(&schema, &report),
         Vec::<String>::new(),
         "{report}"
     );
     for field in report.as_object().unwrap().keys() {
-        let mut less = report.clone();
-        less.as_object_mut().unwrap().remove(field);
-        assert!(!problems_by(&schema, &less).is_empty(), "without {field}");
+        let mut incomplete = report.clone();
+        incomplete.as_object_mut().unwrap().remove(field);
+        assert!(
+            !schema_violations(&schema, &incomplete).is_empty(),
+            "without {field}"
+        );
     }
-    for (at, with) in [
+    for (pointer, value) in [
         ("/version", json!(2)),
         ("/format", json!("headroom-plan")),
         ("/policy", json!([])),
         ("/answers/failoverCapacity/tolerated", json!("one")),
         ("/answers/migration/vms", json!({})),
     ] {
-        let mut other = report.clone();
-        *other.pointer_mut(at).unwrap() = with;
-        assert!(!problems_by(&schema, &other).is_empty(), "{at}");
+        let mut invalid = report.clone();
+        *invalid.pointer_mut(pointer).unwrap() = value;
+        assert!(
+            !schema_violations(&schema, &invalid).is_empty(),
+            "{pointer}"
+        );
     }
 }
 
-/// Found by the law below: nothing to answer, and amounts that nobody has.
+/// A regression case from `every_report_is_valid`, with an empty cluster and extreme values.
 #[test]
 fn a_report_without_hosts_and_vms_is_valid() {
     let mut plan = Plan::empty("a", PlatformId::HyperV2008);
@@ -98,8 +104,8 @@ fn a_report_without_hosts_and_vms_is_valid() {
     plan.operations.host_mtbf_hours = Some(1_459_053_717);
     plan.operations.repair_hours = Some(3_608_780_274);
     plan.operations.application_seconds = Some(4_125_153_440);
-    let report = reported(&plan, &Options::default());
-    assert_eq!(problems_by(&schema(), &report), [""; 0], "{report}");
+    let report = report_json(&plan, &Options::default());
+    assert_eq!(schema_violations(&schema(), &report), [""; 0], "{report}");
 }
 
 proptest! {
@@ -107,10 +113,10 @@ proptest! {
 
     #[test]
     fn every_report_is_valid(
-        plan in prop_oneof![laws::tamed(arbitrary::plans()), laws::clusters()],
+        plan in prop_oneof![strategies::mostly_valid(arbitrary::plans()), strategies::clusters()],
     ) {
-        let quick = Options { effort: Effort::Interactive, ..Options::default() };
-        let report = reported(&plan, &quick);
-        prop_assert_eq!(problems_by(&schema(), &report), Vec::<String>::new(), "{}", report);
+        let options = Options { effort: Effort::Interactive, ..Options::default() };
+        let report = report_json(&plan, &options);
+        prop_assert_eq!(schema_violations(&schema(), &report), Vec::<String>::new(), "{}", report);
     }
 }

@@ -1,32 +1,34 @@
-//! Small random clusters in which every field that bears on placement has any of its values.
+//! Generates small random clusters that vary every field that affects placement.
 
 use headroom::model::{
     AfterFailure, DynamicMemoryCount, FailureOrder, FailureUnit, HostState, Priority,
 };
 
-use super::case::{Case, Dynamic, OracleVm, Overhead};
+use super::case::{Case, DynamicMemory, OracleVm, Overhead};
 use super::random::Random;
 
 impl Case {
-    /// A case of the plain kind, with some of the other fields: each by itself and together.
+    /// Extends [`Case::random`] with a random combination of the remaining fields.
     pub fn with_all_fields(random: &mut Random, placed: bool) -> Case {
         let mut case = Case::random(random, placed);
         case.vary_hosts(random);
-        case.vary_places(random);
-        case.vary_amounts(random);
-        case.vary_memory(random);
+        case.vary_domains(random);
+        case.vary_capacity_policy(random);
+        case.vary_dynamic_memory(random);
         case.vary_vms(random, placed);
-        case.copy_neighbours(random);
+        case.duplicate_vms(random);
         let is_small = placed && case.hosts.len() <= 3 && case.vms.len() <= 4;
-        let moves_all = case.after == AfterFailure::Rearrange && case.some_need_more_to_restart();
+        let moves_all =
+            case.after_failure == AfterFailure::Rearrange && case.some_need_more_to_restart();
         if moves_all && !is_small {
-            // To move everything after each of several failures are too many ways to try.
+            // Rearranging all VMs after each of several failures has too many combinations to
+            // search.
             case.order = FailureOrder::AtOnce;
         }
         case.probe = random
             .chance(50)
             .then(|| (1 + random.below(4), 1 + random.below(3)));
-        case.vary_ground(random);
+        case.vary_quorum_and_storage(random);
         case.vary_processors(random);
         case.vary_reservations(random);
         let mut forked = random.fork();
@@ -37,12 +39,13 @@ impl Case {
         case
     }
 
-    /// Hosts with few processors, on which large VMs do not start however many vCPUs share a core.
+    /// Gives some hosts so few logical processors that large VMs cannot start there at any vCPU
+    /// ratio.
     fn vary_processors(&mut self, random: &mut Random) {
         if !random.chance(15) {
             return;
         }
-        self.ratio = 8_000;
+        self.vcpu_ratio = 8_000;
         for host in &mut self.hosts {
             if random.chance(50) {
                 host.cores = 1 + random.below(3);
@@ -53,7 +56,7 @@ impl Case {
         }
     }
 
-    /// Guaranteed memory, which makes a difference where memory is overcommitted.
+    /// Adds memory reservations, together with the overcommitment that makes them matter.
     fn vary_reservations(&mut self, random: &mut Random) {
         if random.chance(20) {
             self.overcommit_percent = 110 + random.below(80);
@@ -70,8 +73,8 @@ impl Case {
             }
         }
         if random.chance(25) {
-            let out = random.below(self.hosts.len() as u64) as usize;
-            self.hosts[out].state = if random.chance(50) {
+            let unavailable = random.below(self.hosts.len() as u64) as usize;
+            self.hosts[unavailable].state = if random.chance(50) {
                 HostState::Maintenance
             } else {
                 HostState::Offline
@@ -87,20 +90,21 @@ impl Case {
         }
     }
 
-    /// VMs that must not share a fault domain or a site, and hosts in both.
-    pub fn vary_places(&mut self, random: &mut Random) {
+    /// Assigns hosts to fault domains and sites, and applies affinity and anti-affinity at those
+    /// levels.
+    pub fn vary_domains(&mut self, random: &mut Random) {
         if !random.chance(35) {
             return;
         }
-        for by in &mut self.apart_by {
-            *by = match random.below(4) {
+        for scope in &mut self.anti_affinity_by {
+            *scope = match random.below(4) {
                 0 => FailureUnit::Host,
                 1 => FailureUnit::FaultDomain,
                 _ => FailureUnit::Site,
             };
         }
         if random.chance(50) {
-            self.together_by = match random.below(2) {
+            self.affinity_by = match random.below(2) {
                 0 => FailureUnit::FaultDomain,
                 _ => FailureUnit::Site,
             };
@@ -110,17 +114,17 @@ impl Case {
             host.domain = host.domain.or(random.chance(80).then_some(domain));
             host.site = host.site.or(random.chance(85).then_some(site));
         }
-        for vm in self.vms.iter_mut().filter(|vm| vm.together.is_none()) {
+        for vm in self.vms.iter_mut().filter(|vm| vm.affinity.is_none()) {
             if random.chance(40) {
-                vm.group = vm.group.or(Some(random.below(2)));
+                vm.anti_affinity = vm.anti_affinity.or(Some(random.below(2)));
             }
         }
     }
 
-    fn vary_amounts(&mut self, random: &mut Random) {
+    fn vary_capacity_policy(&mut self, random: &mut Random) {
         self.is_ganeti = random.chance(12);
         if random.chance(25) {
-            self.ratio = 500 * (1 + random.below(4));
+            self.vcpu_ratio = 500 * (1 + random.below(4));
         }
         if random.chance(20) {
             self.reserve_percent = 1 + random.below(25);
@@ -137,7 +141,7 @@ impl Case {
         }
     }
 
-    fn vary_memory(&mut self, random: &mut Random) {
+    fn vary_dynamic_memory(&mut self, random: &mut Random) {
         if !random.chance(45) {
             return;
         }
@@ -149,7 +153,7 @@ impl Case {
         for vm in &mut self.vms {
             if random.chance(60) {
                 let startup = 1 + random.below(5);
-                vm.dynamic = Some(Dynamic {
+                vm.dynamic = Some(DynamicMemory {
                     startup,
                     assigned: random.chance(80).then(|| 1 + random.below(5)),
                     maximum: startup + random.below(4),
@@ -160,44 +164,45 @@ impl Case {
 
     fn vary_vms(&mut self, random: &mut Random, placed: bool) {
         let hosts = self.hosts.len() as u64;
-        let (stopped, wishes, by_hand) = (random.chance(20), random.chance(45), random.chance(20));
-        let unknown = placed && random.chance(20);
-        let copied = random.chance(15);
-        self.count_stopped = stopped && random.chance(50);
+        let (has_stopped, has_preferences, has_manual_start) =
+            (random.chance(20), random.chance(45), random.chance(20));
+        let has_unplaced = placed && random.chance(20);
+        let has_replicas = random.chance(15);
+        self.count_stopped = has_stopped && random.chance(50);
         for vm in &mut self.vms {
-            vm.stopped = stopped && random.chance(30);
-            if wishes && random.chance(50) {
+            vm.stopped = has_stopped && random.chance(30);
+            if has_preferences && random.chance(50) {
                 vm.preferred = vec![random.below(hosts) as usize];
                 let second = random.below(hosts) as usize;
                 if random.chance(30) && second != vm.preferred[0] {
                     vm.preferred.push(second);
                 }
             }
-            if by_hand && random.chance(30) {
+            if has_manual_start && random.chance(30) {
                 vm.priority = Priority::NoAutoStart;
             }
-            if unknown && random.chance(30) {
-                vm.home = None;
+            if has_unplaced && random.chance(30) {
+                vm.current_host = None;
             }
-            if copied && random.chance(40) {
-                vm.copies = Some(vec![random.below(hosts) as usize]);
+            if has_replicas && random.chance(40) {
+                vm.replica_hosts = Some(vec![random.below(hosts) as usize]);
             }
         }
     }
 
-    /// Some VMs are as their neighbours, so that there are groups of them.
-    fn copy_neighbours(&mut self, random: &mut Random) {
+    /// Makes some VMs copies of their predecessors, so that the plan has VM groups.
+    fn duplicate_vms(&mut self, random: &mut Random) {
         self.grouped = random.chance(40);
         if !self.grouped {
             return;
         }
-        for at in 1..self.vms.len() {
-            if random.chance(40) && self.vms[at].together.is_none() {
-                let before = self.vms[at - 1].clone();
-                self.vms[at] = OracleVm {
-                    home: self.vms[at].home,
-                    together: None,
-                    ..before
+        for index in 1..self.vms.len() {
+            if random.chance(40) && self.vms[index].affinity.is_none() {
+                let previous = self.vms[index - 1].clone();
+                self.vms[index] = OracleVm {
+                    current_host: self.vms[index].current_host,
+                    affinity: None,
+                    ..previous
                 };
             }
         }

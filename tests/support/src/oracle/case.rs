@@ -1,4 +1,4 @@
-//! Small random clusters.
+//! The oracle's model of a small cluster, and a random generator for it.
 
 use headroom::assess::blocking_rules::VmRule;
 use headroom::cluster::{Cluster, Placement};
@@ -7,31 +7,32 @@ use headroom::model::{
     Priority, Shed,
 };
 
-use super::ground::Ground;
+use super::quorum_and_storage::QuorumAndStorageConfig;
 use super::random::Random;
 
-/// A host: GiB and cores.
+/// A host of a [`Case`].
 #[derive(Debug, Clone, PartialEq)]
 pub struct OracleHost {
+    /// The installed memory in GiB.
     pub memory: u64,
     pub cores: u64,
-    /// Hardware threads, if they are told.
+    /// The number of hardware threads, if specified.
     pub threads: Option<u64>,
     pub domain: Option<u64>,
     pub site: Option<u64>,
     pub reserve_mib: u64,
     pub clock_mhz: u64,
-    /// Parts of GPUs.
+    /// The number of GPU partitions.
     pub gpus: u64,
     pub state: HostState,
-    /// Whether it holds a part of the data that are on the hosts.
+    /// Whether the host contributes drives to hyperconverged storage.
     pub has_drives: bool,
 }
 
 impl OracleHost {
-    /// Its fault domain or its site.
-    pub fn place(&self, by: FailureUnit) -> Option<u64> {
-        match by {
+    /// The host's fault domain or site, depending on `scope`. `None` if it has none at that level.
+    pub fn domain_at(&self, scope: FailureUnit) -> Option<u64> {
+        match scope {
             FailureUnit::Host => None,
             FailureUnit::FaultDomain => self.domain,
             FailureUnit::Site => self.site,
@@ -39,46 +40,52 @@ impl OracleHost {
     }
 }
 
-/// A VM: GiB, vCPUs and its rules.
+/// A VM of a [`Case`]. Hosts are identified by their index.
 #[derive(Debug, Clone, PartialEq)]
 pub struct OracleVm {
+    /// The static memory in GiB.
     pub memory: u64,
-    pub dynamic: Option<Dynamic>,
+    pub dynamic: Option<DynamicMemory>,
     pub vcpus: u64,
-    /// GiB that are guaranteed.
+    /// The memory reservation in GiB.
     pub reserved: u64,
     pub reserved_mhz: u64,
     pub gpus: u64,
-    pub home: Option<usize>,
+    pub current_host: Option<usize>,
     pub highly_available: bool,
     pub stopped: bool,
-    pub bound: bool,
+    pub host_bound: bool,
     pub priority: Priority,
-    pub group: Option<u64>,
-    pub together: Option<u64>,
-    /// Whether it also shares a host with others of this kind, in a group that shares a larger place.
+    /// The number of the VM's anti-affinity group, 0 or 1.
+    pub anti_affinity: Option<u64>,
+    /// The number of the VM's affinity group.
+    pub affinity: Option<u64>,
+    /// Whether the VM must share a host with the other VMs that have this flag, within an affinity
+    /// group that shares a fault domain or site.
     pub shares_host: bool,
-    /// Its positions in [`Case::rules`].
+    /// The indices of the VM's rules in [`Case::rules`].
     pub rules: Vec<usize>,
     /// Whether the plan gives it an `affinity` in addition to its named affinity rules.
     pub keeps_affinity_field: bool,
+    /// The possible owners, or `None` if every host is allowed.
     pub allowed: Option<Vec<usize>>,
     pub preferred: Vec<usize>,
-    /// Other hosts that have its disks; `None`: every host has.
-    pub copies: Option<Vec<usize>>,
-    /// The hosts of the place that it shares with others, and of those where all of them go one after another
-    /// when no host of it is left; empty: it shares none. See [`Case::in_force`].
-    pub places: Vec<Vec<usize>>,
-    /// Whether it counts at all: see [`Case::in_force`].
-    pub plays: bool,
-    /// The host in maintenance that it runs on still: see [`Case::in_force`].
-    pub leaves: Option<usize>,
-    /// Whether it is bound to a host that is known: no other rule says where it may run.
+    /// The other hosts with a replica of the VM's disks, or `None` if every host can access them.
+    pub replica_hosts: Option<Vec<usize>>,
+    /// The hosts of each fault domain or site that the VM's affinity group may use, in failover
+    /// order. The group runs in the first that has a surviving host. Empty without such a rule. Set
+    /// by [`Case::effective`].
+    pub affinity_domains: Vec<Vec<usize>>,
+    /// Whether the VM takes part in placement. Set by [`Case::effective`].
+    pub is_active: bool,
+    /// The host in maintenance on which the VM still runs. Set by [`Case::effective`].
+    pub evacuating_from: Option<usize>,
+    /// Whether the VM is bound to a known host, which overrides other restrictions on its hosts.
     pub is_fixed: bool,
 }
 
 impl OracleVm {
-    /// One without a host and without rules.
+    /// Creates a VM without a host or rules.
     pub(super) fn new(memory: u64, vcpus: u64) -> OracleVm {
         OracleVm {
             memory,
@@ -87,22 +94,22 @@ impl OracleVm {
             reserved: 0,
             reserved_mhz: 0,
             gpus: 0,
-            home: None,
+            current_host: None,
             highly_available: true,
             stopped: false,
-            bound: false,
+            host_bound: false,
             priority: Priority::Medium,
-            group: None,
-            together: None,
+            anti_affinity: None,
+            affinity: None,
             shares_host: false,
             rules: Vec::new(),
             keeps_affinity_field: false,
             allowed: None,
             preferred: Vec::new(),
-            copies: None,
-            places: Vec::new(),
-            plays: true,
-            leaves: None,
+            replica_hosts: None,
+            affinity_domains: Vec::new(),
+            is_active: true,
+            evacuating_from: None,
             is_fixed: false,
         }
     }
@@ -110,62 +117,66 @@ impl OracleVm {
 
 /// Dynamic memory in GiB.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Dynamic {
+pub struct DynamicMemory {
     pub startup: u64,
     pub assigned: Option<u64>,
     pub maximum: u64,
 }
 
-/// What the hypervisor needs for each VM.
+/// The hypervisor's memory overhead per VM.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Overhead {
     Mib(u64),
-    /// Hyper-V's: 32 MiB for the first GiB, 8 MiB for each further one that is begun.
+    /// Hyper-V's formula of 32 MiB for the first GiB, and 8 MiB for each additional GiB or part of
+    /// one.
     HyperV,
 }
 
+/// A cluster and its failover policy, small enough for exhaustive search.
 #[derive(Debug, Clone)]
 pub struct Case {
     pub hosts: Vec<OracleHost>,
     pub vms: Vec<OracleVm>,
-    /// What members of each anti-affinity group must not share.
-    pub apart_by: [FailureUnit; 2],
-    /// What those must share that are to be together.
-    pub together_by: FailureUnit,
+    /// The level at which each of the two anti-affinity groups is separated.
+    pub anti_affinity_by: [FailureUnit; 2],
+    /// The level that the members of the affinity group must share.
+    pub affinity_by: FailureUnit,
     /// Whether anti-affinity is hard by default.
     pub hard: bool,
     pub rules: Vec<PlacementRule>,
+    /// The target number of failures to tolerate.
     pub failures: u32,
-    pub most_vms: Option<u64>,
+    pub max_vms_per_host: Option<u64>,
     pub shed: Shed,
-    pub what_fails: FailureUnit,
+    pub failure_unit: FailureUnit,
     pub order: FailureOrder,
-    pub after: AfterFailure,
+    pub after_failure: AfterFailure,
     /// vCPUs for each core, in thousandths.
-    pub ratio: u64,
+    pub vcpu_ratio: u64,
     pub reserve_percent: u64,
     pub overcommit_percent: u64,
     pub overhead: Overhead,
     pub dynamic: DynamicMemoryCount,
     pub count_stopped: bool,
-    /// The platform that keeps memory free at each start: Ganeti, a MiB.
+    /// Whether the platform is Ganeti, which keeps 1 MiB free when it starts a VM.
     pub is_ganeti: bool,
-    /// Whether the plan is for KVM instead of Ganeti, and gives static memory as consumed memory of larger VMs.
+    /// Whether the plan uses KVM instead of Ganeti and counts consumed memory. Each VM's static
+    /// memory then becomes the consumed memory of a larger VM.
     pub counts_consumed: bool,
-    /// Whether equal neighbours are written as groups.
+    /// Whether identical adjacent entries become groups in the plan.
     pub grouped: bool,
-    /// The size that headroom is counted in: GiB and vCPUs.
+    /// The GiB and vCPUs of the probe VM, in which headroom is counted.
     pub probe: Option<(u64, u64)>,
-    /// Votes and data.
-    pub ground: Ground,
+    pub quorum_and_storage: QuorumAndStorageConfig,
 }
 
 impl Case {
-    /// 2–5 hosts, 1–6 VMs, often tight. With `placed`, each VM has a home that fits mostly.
+    /// Generates 2–5 hosts and 1–7 VMs, often with little free capacity. With `placed`, each VM has
+    /// a current host, on which it usually fits.
     pub fn random(random: &mut Random, placed: bool) -> Case {
-        let same = random.chance(40);
+        let identical_hosts = random.chance(40);
         let host_count = 2 + random.below(3) as usize + usize::from(placed && random.chance(20));
-        let mut size = || OracleHost {
+        let mut random_host = || OracleHost {
             memory: 6 + random.below(7),
             cores: 6 + random.below(7),
             threads: None,
@@ -177,18 +188,25 @@ impl Case {
             state: HostState::InService,
             has_drives: true,
         };
-        let first = size();
+        let first = random_host();
         let mut hosts: Vec<OracleHost> = (0..host_count)
-            .map(|_| if same { first.clone() } else { size() })
+            .map(|_| {
+                if identical_hosts {
+                    first.clone()
+                } else {
+                    random_host()
+                }
+            })
             .collect();
-        let domains = random.chance(25);
+        let has_domains = random.chance(25);
         for host in &mut hosts {
-            host.domain = (domains && random.chance(80)).then(|| random.below(3));
+            host.domain = (has_domains && random.chance(80)).then(|| random.below(3));
         }
-        let rules = random.chance(60);
+        let has_rules = random.chance(60);
         let some_are_bound = random.chance(20);
         let vm_count = 1 + random.below(if placed { 7 } else { 6 }) as usize;
         let mut vms: Vec<OracleVm> = Vec::new();
+        // The free GiB and cores of each host, which are negative if it is overloaded.
         let mut free: Vec<(i64, i64)> = hosts
             .iter()
             .map(|host| (host.memory as i64, host.cores as i64))
@@ -196,49 +214,49 @@ impl Case {
         for _ in 0..vm_count {
             let memory = 1 + random.below(6);
             let vcpus = 1 + random.below(5);
-            let mut home = None;
+            let mut current_host = None;
             if placed {
                 let start = random.below(host_count as u64) as usize;
-                let fits = (0..host_count)
+                let first_fit = (0..host_count)
                     .map(|step| (start + step) % host_count)
                     .find(|h| free[*h].0 >= memory as i64 && free[*h].1 >= vcpus as i64);
-                let chosen = fits.unwrap_or(start);
+                let chosen = first_fit.unwrap_or(start);
                 free[chosen].0 -= memory as i64;
                 free[chosen].1 -= vcpus as i64;
-                home = Some(chosen);
+                current_host = Some(chosen);
             }
-            let allowed = (rules && random.chance(20)).then(|| {
+            let allowed = (has_rules && random.chance(20)).then(|| {
                 let mut set: Vec<usize> = (0..host_count).filter(|_| random.chance(60)).collect();
-                set.extend(home.or(Some(0)));
+                set.extend(current_host.or(Some(0)));
                 set.sort_unstable();
                 set.dedup();
                 set
             });
-            let bound = some_are_bound && random.chance(25);
-            if bound && !placed {
-                home = Some(random.below(host_count as u64) as usize);
+            let host_bound = some_are_bound && random.chance(25);
+            if host_bound && !placed {
+                current_host = Some(random.below(host_count as u64) as usize);
             }
             vms.push(OracleVm {
-                home,
+                current_host,
                 highly_available: !random.chance(15),
-                bound,
+                host_bound,
                 priority: match random.below(4) {
                     0 => Priority::High,
                     1 => Priority::Low,
                     _ => Priority::Medium,
                 },
-                group: (rules && random.chance(30)).then(|| random.below(2)),
+                anti_affinity: (has_rules && random.chance(30)).then(|| random.below(2)),
                 allowed,
                 ..OracleVm::new(memory, vcpus)
             });
         }
-        if rules && random.chance(30) {
-            let apart = random.chance(25);
-            tie_together(random, &mut vms, apart);
+        if has_rules && random.chance(30) {
+            let may_be_split = random.chance(25);
+            add_affinity_group(random, &mut vms, may_be_split);
         }
         let mut case = Case {
-            apart_by: [FailureUnit::Host; 2],
-            together_by: FailureUnit::Host,
+            anti_affinity_by: [FailureUnit::Host; 2],
+            affinity_by: FailureUnit::Host,
             failures: if host_count > 3 && random.chance(30) {
                 2
             } else {
@@ -248,15 +266,15 @@ impl Case {
             vms,
             hard: random.chance(60),
             rules: Vec::new(),
-            most_vms: random.chance(15).then(|| 1 + random.below(3)),
+            max_vms_per_host: random.chance(15).then(|| 1 + random.below(3)),
             shed: match random.below(6) {
                 0 => Shed::Low,
                 1 => Shed::LowAndMedium,
                 _ => Shed::Nothing,
             },
-            what_fails: if domains && random.chance(30) {
+            failure_unit: if has_domains && random.chance(30) {
                 FailureUnit::Site
-            } else if domains {
+            } else if has_domains {
                 FailureUnit::FaultDomain
             } else {
                 FailureUnit::Host
@@ -266,12 +284,12 @@ impl Case {
             } else {
                 FailureOrder::AtOnce
             },
-            after: if random.chance(30) {
+            after_failure: if random.chance(30) {
                 AfterFailure::Rearrange
             } else {
                 AfterFailure::RestartOnly
             },
-            ratio: 1_000,
+            vcpu_ratio: 1_000,
             reserve_percent: 0,
             overcommit_percent: 100,
             overhead: Overhead::Mib(0),
@@ -281,9 +299,9 @@ impl Case {
             counts_consumed: false,
             grouped: false,
             probe: None,
-            ground: Ground::default(),
+            quorum_and_storage: QuorumAndStorageConfig::default(),
         };
-        if case.what_fails == FailureUnit::Site {
+        if case.failure_unit == FailureUnit::Site {
             for host in &mut case.hosts {
                 host.site = host.domain.take();
             }
@@ -294,7 +312,7 @@ impl Case {
         case
     }
 
-    /// Some VMs need parts of GPUs, of which hosts have a few.
+    /// Gives each host a few GPU partitions, and makes some VMs need one.
     fn add_gpus(&mut self, random: &mut Random) {
         for host in &mut self.hosts {
             host.gpus = 1 + random.below(3);
@@ -304,135 +322,148 @@ impl Case {
         }
     }
 
-    /// The same case with the homes that a placement gives.
-    pub fn with_homes(&self, cluster: &Cluster, placement: &Placement) -> Case {
+    /// A copy whose current hosts come from the solver's placement.
+    pub fn with_placement(&self, cluster: &Cluster, placement: &Placement) -> Case {
         let mut case = self.clone();
-        for (at, vm) in case.vms.iter_mut().enumerate() {
-            let unit = cluster.vms[at].unit;
-            assert_eq!(unit.is_some(), vm.plays, "{vm:?}");
+        for (index, vm) in case.vms.iter_mut().enumerate() {
+            let unit = cluster.vms[index].unit;
+            assert_eq!(unit.is_some(), vm.is_active, "{vm:?}");
             let host = unit.and_then(|unit| placement.host_of(unit));
-            vm.home = host.map(|host| host.position());
+            vm.current_host = host.map(|host| host.position());
         }
         case
     }
 
-    /// The same case with more VMs of the size that headroom is counted in: with overhead and
-    /// all, for they are VMs like others.
-    pub fn with_more(&self, more: u32) -> Case {
-        let (memory, vcpus) = self.probe.unwrap_or_else(|| self.most_frequent());
+    /// A copy with `count` additional probe VMs. They are ordinary VMs, so overhead applies.
+    pub fn with_probe_vms(&self, count: u32) -> Case {
+        let (memory, vcpus) = self.probe.unwrap_or_else(|| self.most_common_size());
         let mut case = self.clone();
-        for _ in 0..more {
+        for _ in 0..count {
             case.vms.push(OracleVm::new(memory, vcpus));
         }
         case
     }
 
-    /// The most frequent size of the VMs that run, or count, by what they restart with; of
-    /// equally frequent ones the largest.
-    fn most_frequent(&self) -> (u64, u64) {
+    /// The most common restart size, as GiB and vCPUs, of the running or counted VMs. Ties go to
+    /// the largest.
+    fn most_common_size(&self) -> (u64, u64) {
         let counted = |vm: &&OracleVm| !vm.stopped || self.count_stopped;
         let size = |vm: &OracleVm| (self.gib_to_restart(vm), vm.vcpus);
         let sizes: Vec<(u64, u64)> = self.vms.iter().filter(counted).map(size).collect();
-        let frequency = |size: &(u64, u64)| sizes.iter().filter(|one| *one == size).count();
+        let frequency = |size: &(u64, u64)| sizes.iter().filter(|other| *other == size).count();
         let best = sizes.iter().max_by_key(|size| (frequency(size), **size));
         best.copied().unwrap_or((8, 2))
     }
 
-    /// What is in force: stopped VMs play no part unless they count, nor do those that every host is
-    /// out of service for that may run them; and who runs on such a host has no host.
-    pub fn in_force(&self) -> Case {
+    /// A copy with the derived fields set. A VM is inactive if it is stopped and not counted, or if
+    /// all its allowed hosts are out of service. A VM on a host that is out of service becomes
+    /// unplaced.
+    pub fn effective(&self) -> Case {
         let mut case = self.clone();
-        let places = self.common_places();
+        let domains = self.ranked_affinity_domains();
         let is_up = |host: &usize| self.hosts[*host].state == HostState::InService;
         for vm in &mut case.vms {
-            if let Some(copies) = &mut vm.copies {
-                copies.extend(vm.home);
+            if let Some(replicas) = &mut vm.replica_hosts {
+                replicas.extend(vm.current_host);
             }
-            if vm.together.is_some() && self.together_by != FailureUnit::Host {
-                vm.together = vm.shares_host.then_some(0);
-                vm.places = places.clone();
+            if vm.affinity.is_some() && self.affinity_by != FailureUnit::Host {
+                vm.affinity = vm.shares_host.then_some(0);
+                vm.affinity_domains = domains.clone();
             }
-            let place = vm.places.first().cloned();
-            let sets = [&vm.allowed, &vm.copies, &place];
-            let may_run = |host: &usize| match vm.home.filter(|_| vm.bound) {
-                Some(home) => home == *host,
+            let domain = vm.affinity_domains.first().cloned();
+            let restrictions = [&vm.allowed, &vm.replica_hosts, &domain];
+            let may_run = |host: &usize| match vm.current_host.filter(|_| vm.host_bound) {
+                Some(current) => current == *host,
                 None => {
-                    let mut sets = sets.iter();
+                    let mut restrictions = restrictions.iter();
                     self.has_processors(vm.vcpus, *host)
-                        && sets.all(|set| set.as_ref().is_none_or(|set| set.contains(host)))
+                        && restrictions.all(|set| set.as_ref().is_none_or(|set| set.contains(host)))
                 }
             };
             let hosts: Vec<usize> = (0..self.hosts.len()).filter(may_run).collect();
             let is_down =
-                !hosts.is_empty() && !hosts.iter().any(is_up) && !vm.home.iter().any(is_up);
-            vm.plays = (!vm.stopped || self.count_stopped) && !is_down;
+                !hosts.is_empty() && !hosts.iter().any(is_up) && !vm.current_host.iter().any(is_up);
+            vm.is_active = (!vm.stopped || self.count_stopped) && !is_down;
             let is_in_maintenance =
-                |home: &usize| self.hosts[*home].state == HostState::Maintenance;
-            vm.leaves = vm.home.filter(is_in_maintenance).filter(|_| vm.plays);
-            vm.home = vm.home.filter(|home| vm.plays && is_up(home));
-            vm.is_fixed = vm.bound && vm.home.is_some();
+                |current: &usize| self.hosts[*current].state == HostState::Maintenance;
+            vm.evacuating_from = vm
+                .current_host
+                .filter(is_in_maintenance)
+                .filter(|_| vm.is_active);
+            vm.current_host = vm
+                .current_host
+                .filter(|current| vm.is_active && is_up(current));
+            vm.is_fixed = vm.host_bound && vm.current_host.is_some();
         }
         case
     }
 
-    /// Whether a failure restarts a VM.
+    /// Whether HA restarts the VM after a failure.
     pub fn restarts(&self, vm: &OracleVm) -> bool {
-        vm.highly_available && !vm.bound && vm.priority != Priority::NoAutoStart
+        vm.highly_available && !vm.host_bound && vm.priority != Priority::NoAutoStart
     }
 }
 
-/// Two or three VMs that must share a host, and do so unless they may be `apart`.
-fn tie_together(random: &mut Random, vms: &mut [OracleVm], apart: bool) {
-    let home = vms[0].home;
+/// Adds up to three VMs to an affinity group. They have the same current host unless `may_be_split`
+/// is set.
+fn add_affinity_group(random: &mut Random, vms: &mut [OracleVm], may_be_split: bool) {
+    let first_host = vms[0].current_host;
     let mut groups: Vec<u64> = Vec::new();
-    let mut tied = 0;
-    for vm in vms.iter_mut().filter(|vm| apart || vm.home == home) {
-        let clashes = vm.group.is_some_and(|group| groups.contains(&group));
-        if tied < 3 && !clashes && (tied == 0 || random.chance(70)) {
-            vm.together = Some(0);
-            groups.extend(vm.group);
-            tied += 1;
+    let mut member_count = 0;
+    for vm in vms
+        .iter_mut()
+        .filter(|vm| may_be_split || vm.current_host == first_host)
+    {
+        let clashes = vm
+            .anti_affinity
+            .is_some_and(|group| groups.contains(&group));
+        if member_count < 3 && !clashes && (member_count == 0 || random.chance(70)) {
+            vm.affinity = Some(0);
+            groups.extend(vm.anti_affinity);
+            member_count += 1;
         }
     }
 }
 
 impl Case {
-    /// The same case as it counts where it runs now: a VM without a known host is where those
-    /// are that it must share a host with; VMs that must share a host and do not count one by one.
-    pub fn as_it_runs(&self) -> Case {
+    /// A copy in which affinity groups reflect the current placement. An unplaced member joins its
+    /// group's host, and a group that is split across hosts is dissolved.
+    pub fn with_current_affinity(&self) -> Case {
         let mut case = self.clone();
         for vm in &mut case.vms {
-            let mates = self.vms.iter();
-            let mates = mates.filter(|other| other.plays && other.together == vm.together);
-            let mut homes: Vec<Option<usize>> =
-                mates.map(|other| other.home.or(other.leaves)).collect();
-            homes.retain(Option::is_some);
-            homes.dedup();
-            let is_left = |home: &Option<usize>| {
-                home.is_some_and(|at| self.hosts[at].state != HostState::InService)
+            let members = self.vms.iter();
+            let members = members.filter(|other| other.is_active && other.affinity == vm.affinity);
+            let mut member_hosts: Vec<Option<usize>> = members
+                .map(|other| other.current_host.or(other.evacuating_from))
+                .collect();
+            member_hosts.retain(Option::is_some);
+            member_hosts.dedup();
+            let is_out_of_service = |current: &Option<usize>| {
+                current.is_some_and(|index| self.hosts[index].state != HostState::InService)
             };
-            if homes.iter().all(is_left) {
-                // All have to leave, and go together.
-                homes.truncate(1);
+            if member_hosts.iter().all(is_out_of_service) {
+                // All members must evacuate their hosts, so they move as a group.
+                member_hosts.truncate(1);
             }
-            match homes.as_slice() {
-                _ if vm.together.is_none() || !vm.plays => {}
+            match member_hosts.as_slice() {
+                _ if vm.affinity.is_none() || !vm.is_active => {}
                 [] => {}
                 [common] => {
-                    vm.home = common.filter(|at| self.hosts[*at].state == HostState::InService);
+                    vm.current_host =
+                        common.filter(|index| self.hosts[*index].state == HostState::InService);
                 }
-                _ => vm.together = None,
+                _ => vm.affinity = None,
             }
         }
         case
     }
 
     /// The same case without a rule.
-    pub fn without(&self, rule: &VmRule) -> Case {
+    pub fn without_rule(&self, rule: &VmRule) -> Case {
         let mut case = self.clone();
         let names = self.host_names();
         if *rule == VmRule::VmsPerHost {
-            case.most_vms = None;
+            case.max_vms_per_host = None;
         }
         for vm in &mut case.vms {
             let owners = |set: &Vec<usize>| -> Vec<String> {
@@ -440,37 +471,44 @@ impl Case {
             };
             match rule {
                 VmRule::AntiAffinity(name) => {
-                    vm.group = vm.group.filter(|group| format!("apart{group}") != *name);
+                    vm.anti_affinity = vm
+                        .anti_affinity
+                        .filter(|group| format!("apart{group}") != *name);
                     vm.rules.retain(|rule| self.rules[*rule].name != *name);
                 }
                 VmRule::Affinity(_) => {
-                    vm.together = None;
-                    vm.places.clear();
+                    vm.affinity = None;
+                    vm.affinity_domains.clear();
                 }
                 VmRule::PossibleOwners(hosts) => {
                     vm.allowed = vm.allowed.take().filter(|set| owners(set) != *hosts);
                 }
-                VmRule::HostBound => vm.bound = false,
-                VmRule::CopiesOn => vm.copies = None,
+                VmRule::HostBound => vm.host_bound = false,
+                VmRule::CopiesOn => vm.replica_hosts = None,
                 VmRule::VmsPerHost => {}
             }
         }
-        case.order_places();
+        case.reorder_affinity_domains();
         case
     }
 
-    /// Orders the places of VMs that must share one anew: without a rule they may run in others.
-    fn order_places(&mut self) {
-        let mut asked = self.clone();
-        for vm in &mut asked.vms {
-            vm.together = (!vm.places.is_empty()).then_some(0);
+    /// Recalculates the failover order of the affinity domains, because removing a rule may allow
+    /// other domains.
+    fn reorder_affinity_domains(&mut self) {
+        let mut with_affinity = self.clone();
+        for vm in &mut with_affinity.vms {
+            vm.affinity = (!vm.affinity_domains.is_empty()).then_some(0);
         }
-        let places = asked.common_places();
-        let sharing = self.vms.iter_mut().filter(|vm| !vm.places.is_empty());
-        sharing.for_each(|vm| vm.places.clone_from(&places));
+        let domains = with_affinity.ranked_affinity_domains();
+        let members = self
+            .vms
+            .iter_mut()
+            .filter(|vm| !vm.affinity_domains.is_empty());
+        members.for_each(|vm| vm.affinity_domains.clone_from(&domains));
     }
 
-    /// No cluster shuts down what it does not manage.
+    /// Whether the policy shuts the VM down to free capacity. This applies only to VMs that HA
+    /// manages.
     pub fn is_shed(&self, vm: &OracleVm) -> bool {
         match self.shed {
             _ if !vm.highly_available => false,

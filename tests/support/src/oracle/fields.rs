@@ -1,7 +1,7 @@
 //! Lists the plan fields that the oracle covers, and those that do not affect placement.
 
-/// What the oracle counts with: its random cases have all of them.
-pub const KNOWN: &[&str] = &[
+/// The fields that the oracle models. Its random cases use all of them.
+pub const COVERED: &[&str] = &[
     "platform",
     "hosts.name",
     "hosts.count",
@@ -65,31 +65,32 @@ pub const KNOWN: &[&str] = &[
     "probe.vcpus",
 ];
 
-/// What says nothing about which VM may run where, or how much it needs there.
-pub const WITHOUT_BEARING: &[&str] = &[
+/// The fields that affect neither where a VM may run nor its demand. A trailing dot covers all
+/// nested fields.
+pub const IRRELEVANT: &[&str] = &[
     "$schema",
     "format",
     "version",
     "name",
-    // What travels in a migration, what vendors' own rules count, how guests write and boot.
+    // VM metadata, and inputs of the migration and boot time estimates.
     "vms.ids",
     "vms.restartsToMove",
     "vms.migrationTimeoutSeconds",
     "vms.workload.",
     "vms.contact",
-    // How long is searched: it decides how much is undecided, never what is said.
+    // The budget affects how many results are undecided, but never changes a decided one.
     "policy.searchBudget",
-    // Votes are counted beside placements, not in them.
+    // Quorum is checked separately from placement.
     "policy.quorum",
     "policy.twoNode",
     "hosts.votes",
     "policy.witness",
     "policy.witnessPlace.",
     "policy.targetPercent",
-    // Where VMs may go while they run, not where they restart.
+    // These restrict live migration, but not restarts.
     "policy.processorCompatibility",
     "hosts.processor",
-    // Times, and data: these are counted beside placements.
+    // Timing and storage are calculated separately from placement.
     "network.",
     "storage.",
     "hosts.drives",
@@ -102,10 +103,10 @@ pub const WITHOUT_BEARING: &[&str] = &[
     "pools.",
     "services.",
     "operations.",
-    // Other questions than where the VMs of the plan go.
+    // Inputs of the headroom and growth analyses.
     "secondProbe.",
     "growthPercentPerMonth",
-    // What an administrator knows about the stack.
+    // Readiness answers and costs that the administrator enters.
     "readiness.",
     "costs.",
     // Inputs of the other checks of the verdict.

@@ -1,276 +1,331 @@
 //! Small random clusters, and an exhaustive oracle for them.
+//!
+//! The oracle enumerates all sets of *failure units* (hosts that fail together), and backtracks
+//! over every host for every displaced VM. Sequential failures are searched as a game tree, in
+//! which some restart placement must survive every possible next failure.
+//!
+//! Invariant: the search has no budget or heuristic, so every result is exact.
 
+mod affinity_domains;
 mod all_fields;
-mod amounts;
+mod capacity;
 mod case;
 pub mod fields;
-mod ground;
-mod places;
+mod quorum_and_storage;
 mod random;
 mod rules;
 mod to_plan;
 mod uniform;
 
 pub use case::{Case, OracleHost, OracleVm};
-pub use ground::sets_of;
 use headroom::model::{AfterFailure, FailureOrder, HostState};
+pub use quorum_and_storage::failure_combinations;
 pub use random::{Random, cases, sample};
 
-/// Tries everything.
+/// Decides by exhaustive search whether a [`Case`] survives failures.
 pub struct Oracle<'a> {
     case: &'a Case,
 }
 
-/// Where each VM runs; `None`: nowhere.
-type State = Vec<Option<Place>>;
+/// The location of each VM, or `None` if it is not running.
+type VmLocations = Vec<Option<VmLocation>>;
 
-/// Where a VM runs, and whether it has restarted since failures began: it may need more then.
+/// A VM's host, and whether it has restarted since the first failure, which may increase its
+/// demand.
 #[derive(Clone, Copy, PartialEq)]
-struct Place {
+struct VmLocation {
     host: usize,
     has_restarted: bool,
 }
 
-/// A VM that is down, and whether it must restart or only be moved.
+/// A VM that needs a host, because it restarts or may be moved.
 #[derive(Clone, Copy)]
-struct Down {
+struct PendingVm {
     vm: usize,
     has_restarted: bool,
-    /// Where it may stay although a rule is broken there; `None`: it has lost its host.
+    /// The previous host, where the VM may stay even if that violates a rule. `None` if it has no
+    /// surviving host.
     from: Option<usize>,
 }
 
 impl<'a> Oracle<'a> {
-    pub fn of(case: &'a Case) -> Oracle<'a> {
+    pub fn new(case: &'a Case) -> Oracle<'a> {
         Oracle { case }
     }
 
-    /// What fails as one.
-    fn units(&self) -> Vec<Vec<usize>> {
+    /// Groups the hosts in service into failure units.
+    fn failure_units(&self) -> Vec<Vec<usize>> {
         let mut units: Vec<(Option<u64>, Vec<usize>)> = Vec::new();
-        for (at, host) in self.case.hosts.iter().enumerate() {
+        for (index, host) in self.case.hosts.iter().enumerate() {
             if host.state != HostState::InService {
                 continue;
             }
-            let domain = host.place(self.case.what_fails);
+            let domain = host.domain_at(self.case.failure_unit);
             match units
                 .iter_mut()
                 .find(|unit| domain.is_some() && unit.0 == domain)
             {
-                Some(unit) => unit.1.push(at),
-                None => units.push((domain, vec![at])),
+                Some(unit) => unit.1.push(index),
+                None => units.push((domain, vec![index])),
             }
         }
         units.into_iter().map(|unit| unit.1).collect()
     }
 
-    /// What is counted for so many failures: each set of them, or where they come one after
-    /// another, each that can be the first. Does everything survive?
+    /// Whether the cluster survives, with one result per set of `failures` units. For sequential
+    /// failures, there is one result per unit that can fail first.
     pub fn survived(&self, failures: u32) -> Vec<bool> {
-        if self.is_sequence(failures) {
+        if self.is_sequential(failures) {
             self.first_failures_survived(failures)
         } else {
-            self.sets(failures).collect()
+            self.set_results(failures).collect()
         }
     }
 
-    fn is_sequence(&self, failures: u32) -> bool {
+    fn is_sequential(&self, failures: u32) -> bool {
         self.case.order == FailureOrder::OneAfterAnother
-            && self.case.after == AfterFailure::RestartOnly
+            && self.case.after_failure == AfterFailure::RestartOnly
             && failures > 1
     }
 
-    /// Whether everything survives any loss of so many. Where survivors may be moved, the order
-    /// makes a difference only if something needs more to restart than to run: it may be moved
-    /// first, and be lost then.
+    /// Whether the cluster survives any `failures` failures. If surviving VMs may be moved, the
+    /// order matters only if a VM needs more memory to restart than to run, because it may be moved
+    /// to a host that fails next.
     pub fn all_survive(&self, failures: u32) -> bool {
-        let in_order = self.case.order == FailureOrder::OneAfterAnother
+        let order_matters = self.case.order == FailureOrder::OneAfterAnother
             && failures > 1
             && self.case.some_need_more_to_restart();
-        if in_order || self.is_sequence(failures) {
-            self.first_failures(failures).all(|survived| survived)
+        if order_matters || self.is_sequential(failures) {
+            self.first_failure_results(failures)
+                .all(|survived| survived)
         } else {
-            self.sets(failures).all(|survived| survived)
+            self.set_results(failures).all(|survived| survived)
         }
     }
 
-    /// Whether each set of so many is survived.
-    fn sets(&self, failures: u32) -> impl Iterator<Item = bool> {
-        let units = self.units();
+    /// Whether the cluster survives each set of `failures` simultaneous failures.
+    fn set_results(&self, failures: u32) -> impl Iterator<Item = bool> {
+        let units = self.failure_units();
+        // A set is a bit mask over the failure units.
         let sets = (0u32..1 << units.len()).filter(move |set| set.count_ones() == failures);
-        let overfull = !fits(self.case, &homes(self.case), Which::Today);
+        let is_overloaded = !fits(
+            self.case,
+            &current_locations(self.case),
+            CapacityCheck::Current,
+        );
         let survives = move |set: u32| {
             let failing = (0..units.len()).filter(|unit| set >> unit & 1 == 1);
             let failed: Vec<usize> = failing.flat_map(|unit| units[unit].clone()).collect();
             failed.is_empty() || self.survives(&failed)
         };
-        // Who loses only a part of these hosts must survive that as well. It goes without saying unless
-        // VMs must not share several hosts, or must share them.
-        let share_places = self.case.vms.iter().any(|vm| vm.places.len() > 1);
-        let has_parts = self.case.separates_places() || share_places;
-        let parts = move |set: u32| (1..set).filter(move |part| has_parts && part & !set == 0);
-        sets.map(move |set| !overfull && survives(set) && parts(set).all(&survives))
+        // Every subset of the failures must also be survivable. That is implied unless a placement
+        // rule applies to fault domains or sites.
+        let has_domain_affinity = self.case.vms.iter().any(|vm| vm.affinity_domains.len() > 1);
+        let checks_subsets = self.case.has_domain_anti_affinity() || has_domain_affinity;
+        let subsets =
+            move |set: u32| (1..set).filter(move |subset| checks_subsets && subset & !set == 0);
+        sets.map(move |set| !is_overloaded && survives(set) && subsets(set).all(&survives))
     }
 
-    /// The game, whatever may be moved.
+    /// For each failure unit, whether the cluster survives every sequence of `failures` failures
+    /// that starts with it. Searches the game tree even if surviving VMs may be moved.
     pub fn first_failures_survived(&self, failures: u32) -> Vec<bool> {
-        self.first_failures(failures).collect()
+        self.first_failure_results(failures).collect()
     }
 
-    fn first_failures(&self, failures: u32) -> impl Iterator<Item = bool> {
-        let overfull = !fits(self.case, &homes(self.case), Which::Today);
-        let units = self.units().into_iter();
-        units.map(move |first| !overfull && self.answer(&homes(self.case), &[], &first, failures))
+    fn first_failure_results(&self, failures: u32) -> impl Iterator<Item = bool> {
+        let is_overloaded = !fits(
+            self.case,
+            &current_locations(self.case),
+            CapacityCheck::Current,
+        );
+        let units = self.failure_units().into_iter();
+        units.map(move |first| {
+            !is_overloaded
+                && self.survives_sequence(&current_locations(self.case), &[], &first, failures)
+        })
     }
 
-    /// Whether everything survives when these fail next and others after them.
-    fn answer(&self, state: &State, gone: &[usize], failing: &[usize], left: u32) -> bool {
-        let mut failed = gone.to_vec();
+    /// Whether some restart placement after the failure of `failing` survives all later failures.
+    /// `failures_left` includes this failure.
+    fn survives_sequence(
+        &self,
+        state: &VmLocations,
+        already_failed: &[usize],
+        failing: &[usize],
+        failures_left: u32,
+    ) -> bool {
+        let mut failed = already_failed.to_vec();
         failed.extend(failing);
-        self.ways().iter().any(|moves| {
-            let (mut state, down) = self.lose(state, failing, *moves);
+        self.move_options().iter().any(|moves_survivors| {
+            let (mut state, pending) = self.displace(state, failing, *moves_survivors);
             restart_all(
                 self.case,
                 &failed,
                 &mut state,
-                (&down, &down),
+                (&pending, &pending),
                 &mut |state| {
-                    let next = |unit: &Vec<usize>| {
+                    let survives_next = |unit: &Vec<usize>| {
                         unit.iter().any(|host| failed.contains(host))
-                            || self.answer(state, &failed, unit, left - 1)
+                            || self.survives_sequence(state, &failed, unit, failures_left - 1)
                     };
-                    left <= 1 || self.units().iter().all(next)
+                    failures_left <= 1 || self.failure_units().iter().all(survives_next)
                 },
             )
         })
     }
 
-    /// Whether everything survives when these hosts fail at once.
+    /// Whether the cluster survives the simultaneous failure of these hosts.
     pub fn survives(&self, failed: &[usize]) -> bool {
-        self.ways().iter().any(|moves| {
-            let (mut state, down) = self.lose(&homes(self.case), failed, *moves);
-            restart_all(self.case, failed, &mut state, (&down, &down), &mut |_| true)
+        self.move_options().iter().any(|moves_survivors| {
+            let (mut state, pending) =
+                self.displace(&current_locations(self.case), failed, *moves_survivors);
+            restart_all(
+                self.case,
+                failed,
+                &mut state,
+                (&pending, &pending),
+                &mut |_| true,
+            )
         })
     }
 
-    /// Whether survivors are moved: never, or never or as many as one likes. Who breaks a rule where it
-    /// runs may stay there.
-    fn ways(&self) -> &'static [bool] {
-        match self.case.after {
+    /// The values of `moves_survivors` that the policy allows. A VM that violates a rule on its
+    /// current host may stay there in either case.
+    fn move_options(&self) -> &'static [bool] {
+        match self.case.after_failure {
             AfterFailure::RestartOnly => &[false],
             AfterFailure::Rearrange => &[false, true],
         }
     }
 
-    /// What still runs where, and what must find a place.
-    fn lose(&self, state: &State, failed: &[usize], moves: bool) -> (State, Vec<Down>) {
+    /// Removes the VMs that are shed or on a failed host, and with `moves_survivors` also all
+    /// movable VMs. Returns the remaining locations and the VMs that need a host.
+    fn displace(
+        &self,
+        state: &VmLocations,
+        failed: &[usize],
+        moves_survivors: bool,
+    ) -> (VmLocations, Vec<PendingVm>) {
         let mut state = state.clone();
-        let mut down: Vec<Down> = Vec::new();
+        let mut pending: Vec<PendingVm> = Vec::new();
         let before = state.clone();
-        for (at, place) in before.into_iter().enumerate() {
-            let Some(place) = place else { continue };
-            let lost = failed.contains(&place.host);
-            let vm = &self.case.vms[at];
+        for (index, location) in before.into_iter().enumerate() {
+            let Some(location) = location else { continue };
+            let host_failed = failed.contains(&location.host);
+            let vm = &self.case.vms[index];
             if self.case.is_shed(vm) {
-                state[at] = None;
-            } else if lost || (moves && self.moves(at)) {
-                state[at] = None;
+                state[index] = None;
+            } else if host_failed || (moves_survivors && self.is_movable(index)) {
+                state[index] = None;
                 if self.case.restarts(vm) {
-                    let has_restarted = lost || place.has_restarted;
-                    down.push(Down {
-                        vm: at,
+                    let has_restarted = host_failed || location.has_restarted;
+                    pending.push(PendingVm {
+                        vm: index,
                         has_restarted,
-                        from: (!lost).then_some(place.host),
+                        from: (!host_failed).then_some(location.host),
                     });
                 }
             }
         }
-        (state, down)
+        (state, pending)
     }
 
-    /// Whether a VM may be moved: it and all that must share its host would restart.
-    fn moves(&self, at: usize) -> bool {
-        let vm = &self.case.vms[at];
-        let shares = |other: &&OracleVm| {
-            other.plays && vm.together.is_some() && other.together == vm.together
+    /// Whether a VM may be moved, which requires that HA restarts or sheds every VM of its affinity
+    /// group.
+    fn is_movable(&self, index: usize) -> bool {
+        let vm = &self.case.vms[index];
+        let is_in_group = |other: &&OracleVm| {
+            other.is_active && vm.affinity.is_some() && other.affinity == vm.affinity
         };
-        let stays = |other: &OracleVm| !self.case.is_shed(other) && !self.case.restarts(other);
-        !stays(vm) && !self.case.vms.iter().filter(shares).any(stays)
+        let is_pinned = |other: &OracleVm| !self.case.is_shed(other) && !self.case.restarts(other);
+        !is_pinned(vm) && !self.case.vms.iter().filter(is_in_group).any(is_pinned)
     }
 
-    /// Whether VMs without a host find one, while the others stay where they are.
+    /// Whether all unplaced VMs can be placed without moving the others.
     pub fn can_be_completed(&self) -> bool {
-        let state = homes(self.case);
-        let waiting =
-            (0..state.len()).filter(|vm| self.case.vms[*vm].plays && state[*vm].is_none());
-        let down: Vec<Down> = waiting
-            .map(|vm| Down {
+        let state = current_locations(self.case);
+        let unplaced =
+            (0..state.len()).filter(|vm| self.case.vms[*vm].is_active && state[*vm].is_none());
+        let pending: Vec<PendingVm> = unplaced
+            .map(|vm| PendingVm {
                 vm,
                 has_restarted: false,
                 from: None,
             })
             .collect();
         let mut state = state;
-        restart_all(self.case, &[], &mut state, (&down, &down), &mut |_| true)
+        restart_all(
+            self.case,
+            &[],
+            &mut state,
+            (&pending, &pending),
+            &mut |_| true,
+        )
     }
 
-    /// Whether these VMs are where they may be, and their hosts have room for a start.
-    pub fn arrive_well(&self, vms: &[usize]) -> bool {
-        let state = homes(self.case);
+    /// Whether these VMs satisfy all rules on their hosts, and the hosts have the capacity to start
+    /// them.
+    pub fn are_validly_placed(&self, vms: &[usize]) -> bool {
+        let state = current_locations(self.case);
         let is_legal = |vm: &usize| {
-            let host = self.case.vms[*vm].home;
-            host.is_some_and(|host| legal(self.case, &state, *vm, host, &[]))
+            let host = self.case.vms[*vm].current_host;
+            host.is_some_and(|host| satisfies_rules(self.case, &state, *vm, host, &[]))
         };
-        vms.iter().all(is_legal) && fits(self.case, &state, Which::Around(vms))
+        vms.iter().all(is_legal) && fits(self.case, &state, CapacityCheck::Arrivals(vms))
     }
 
-    /// Whether some placement survives every loss of so many.
-    pub fn a_placement_exists(case: &Case, failures: u32) -> bool {
+    /// Whether some placement survives any `failures` failures.
+    pub fn placement_exists(case: &Case, failures: u32) -> bool {
         let mut case = case.clone();
-        for vm in case.vms.iter_mut().filter(|vm| !vm.bound) {
-            vm.home = None;
+        for vm in case.vms.iter_mut().filter(|vm| !vm.host_bound) {
+            vm.current_host = None;
         }
-        // Where fewer can fail, all of them fail.
-        let units = Oracle::of(&case).units().len() as u32;
+        // If there are fewer failure units than failures, all of them fail.
+        let units = Oracle::new(&case).failure_units().len() as u32;
         place_all(&mut case, 0, failures.min(units))
     }
 }
 
-fn homes(case: &Case) -> State {
-    let place = |host| Place {
+fn current_locations(case: &Case) -> VmLocations {
+    let location = |host| VmLocation {
         host,
         has_restarted: false,
     };
-    case.vms.iter().map(|vm| vm.home.map(place)).collect()
+    case.vms
+        .iter()
+        .map(|vm| vm.current_host.map(location))
+        .collect()
 }
 
-/// Tries every host for every VM from `at` on.
-fn place_all(case: &mut Case, at: usize, failures: u32) -> bool {
-    if at == case.vms.len() {
-        return Oracle::of(case).all_survive(failures);
+/// Tries every host for every VM from `index` on, and returns whether some placement survives.
+fn place_all(case: &mut Case, index: usize, failures: u32) -> bool {
+    if index == case.vms.len() {
+        return Oracle::new(case).all_survive(failures);
     }
-    if !case.vms[at].plays {
-        return place_all(case, at + 1, failures);
+    if !case.vms[index].is_active {
+        return place_all(case, index + 1, failures);
     }
-    let before = case.vms[at].home;
+    let original_host = case.vms[index].current_host;
     for host in 0..case.hosts.len() {
         if !is_in_service(case, host) {
             continue;
         }
-        if case.vms[at].bound && before.is_some_and(|home| home != host) {
+        if case.vms[index].host_bound && original_host.is_some_and(|current| current != host) {
             continue;
         }
-        case.vms[at].home = Some(host);
-        let mut state = homes(case);
-        for (other, place) in state.iter_mut().enumerate() {
-            if other > at && !case.vms[other].bound {
-                *place = None;
+        case.vms[index].current_host = Some(host);
+        // Ignore the VMs that the search has yet to place.
+        let mut state = current_locations(case);
+        for (other, location) in state.iter_mut().enumerate() {
+            if other > index && !case.vms[other].host_bound {
+                *location = None;
             }
         }
-        let found = legal(case, &state, at, host, &[])
-            && fits(case, &state, Which::Anew)
-            && place_all(case, at + 1, failures);
-        case.vms[at].home = before;
+        let found = satisfies_rules(case, &state, index, host, &[])
+            && fits(case, &state, CapacityCheck::FromScratch)
+            && place_all(case, index + 1, failures);
+        case.vms[index].current_host = original_host;
         if found {
             return true;
         }
@@ -282,36 +337,43 @@ fn is_in_service(case: &Case, host: usize) -> bool {
     case.hosts[host].state == HostState::InService
 }
 
-/// Tries every surviving host for every VM that is down, until an arrangement is accepted.
+/// Tries every surviving host for each `remaining` VM, until `accept` returns true for a complete
+/// placement. `all_pending` also includes the VMs that outer calls have placed.
 fn restart_all(
     case: &Case,
     failed: &[usize],
-    state: &mut State,
-    (left, restarted): (&[Down], &[Down]),
-    accept: &mut dyn FnMut(&State) -> bool,
+    state: &mut VmLocations,
+    (remaining, all_pending): (&[PendingVm], &[PendingVm]),
+    accept: &mut dyn FnMut(&VmLocations) -> bool,
 ) -> bool {
-    let Some((first, rest)) = left.split_first() else {
-        // Who came first was not compared with those that stay.
-        let is_good = |down: &Down| {
-            let host = state[down.vm].map(|place| place.host);
-            host == down.from || host.is_some_and(|host| legal(case, state, down.vm, host, failed))
+    let Some((first, rest)) = remaining.split_first() else {
+        // Check the rules again, because a VM that later stayed on its host was not checked against
+        // earlier arrivals.
+        let is_valid = |pending: &PendingVm| {
+            let host = state[pending.vm].map(|location| location.host);
+            host == pending.from
+                || host.is_some_and(|host| satisfies_rules(case, state, pending.vm, host, failed))
         };
-        return restarted.iter().all(is_good) && accept(state);
+        return all_pending.iter().all(is_valid) && accept(state);
     };
     let hosts = (0..case.hosts.len()).filter(|host| is_in_service(case, *host));
     for host in hosts.filter(|host| !failed.contains(host)) {
-        state[first.vm] = Some(Place {
+        state[first.vm] = Some(VmLocation {
             host,
             has_restarted: first.has_restarted,
         });
-        let arrives = |down: &&Down| {
-            let host = state[down.vm].map(|place| place.host);
-            host.is_some() && host != down.from
+        let arrives = |pending: &&PendingVm| {
+            let host = state[pending.vm].map(|location| location.host);
+            host.is_some() && host != pending.from
         };
-        let arrived = restarted.iter().filter(arrives).map(|down| down.vm);
-        if (first.from == Some(host) || legal(case, state, first.vm, host, failed))
-            && fits(case, state, Which::Around(&arrived.collect::<Vec<_>>()))
-            && restart_all(case, failed, state, (rest, restarted), accept)
+        let arrived = all_pending.iter().filter(arrives).map(|pending| pending.vm);
+        if (first.from == Some(host) || satisfies_rules(case, state, first.vm, host, failed))
+            && fits(
+                case,
+                state,
+                CapacityCheck::Arrivals(&arrived.collect::<Vec<_>>()),
+            )
+            && restart_all(case, failed, state, (rest, all_pending), accept)
         {
             state[first.vm] = None;
             return true;
@@ -321,71 +383,91 @@ fn restart_all(
     false
 }
 
-/// Whether a VM may be on this host beside those that are there, when these have failed.
-fn legal(case: &Case, state: &State, at: usize, host: usize, failed: &[usize]) -> bool {
-    let vm = &case.vms[at];
-    let host_of = |other: usize| state[other].map(|place| place.host);
-    let apart = (0..state.len())
-        .all(|other| host_of(other).is_none_or(|there| !case.clash((at, host), (other, there))));
-    let together = vm.together.is_none()
+/// Whether VM `index` may run on `host`, given the other VMs' locations and the failed hosts.
+/// Ignores free capacity.
+fn satisfies_rules(
+    case: &Case,
+    state: &VmLocations,
+    index: usize,
+    host: usize,
+    failed: &[usize],
+) -> bool {
+    let vm = &case.vms[index];
+    let host_of = |other: usize| state[other].map(|location| location.host);
+    let meets_anti_affinity = (0..state.len()).all(|other| {
+        host_of(other).is_none_or(|other_host| {
+            !case.violates_anti_affinity((index, host), (other, other_host))
+        })
+    });
+    let meets_affinity = vm.affinity.is_none()
         || (0..state.len()).all(|other| {
-            case.vms[other].together != vm.together
+            case.vms[other].affinity != vm.affinity
                 || host_of(other).is_none_or(|other| other == host)
         });
-    let has = |set: &Option<Vec<usize>>| set.as_ref().is_none_or(|set| set.contains(&host));
-    let is_left = |host: &usize| is_in_service(case, *host) && !failed.contains(host);
-    let mut places = vm.places.iter();
-    let place = places.find(|hosts| hosts.iter().any(is_left));
-    let is_in_place = place.is_none_or(|hosts| hosts.contains(&host));
-    let starts = case.has_processors(vm.vcpus, host);
-    let allowed = vm.is_fixed || (starts && has(&vm.allowed) && has(&vm.copies) && is_in_place);
-    apart && together && allowed
+    let permits = |set: &Option<Vec<usize>>| set.as_ref().is_none_or(|set| set.contains(&host));
+    let is_surviving = |host: &usize| is_in_service(case, *host) && !failed.contains(host);
+    let mut domains = vm.affinity_domains.iter();
+    let domain = domains.find(|hosts| hosts.iter().any(is_surviving));
+    let is_in_domain = domain.is_none_or(|hosts| hosts.contains(&host));
+    let has_processors = case.has_processors(vm.vcpus, host);
+    let allowed = vm.is_fixed
+        || (has_processors && permits(&vm.allowed) && permits(&vm.replica_hosts) && is_in_domain);
+    meets_anti_affinity && meets_affinity && allowed
 }
 
-/// Which hosts are looked at.
+/// Selects the hosts whose capacity is checked, and the limit that applies.
 #[derive(Clone, Copy)]
-enum Which<'a> {
-    /// All, as it runs today: the platform may let VMs go on with less kept free than a start
-    /// needs.
-    Today,
-    /// All, everything being placed anew.
-    Anew,
-    /// Those with one of these VMs, which start there. Others may have carried too much before.
-    Around(&'a [usize]),
+enum CapacityCheck<'a> {
+    /// All hosts in the current placement. Running VMs may use the margin that must be free when a
+    /// VM starts.
+    Current,
+    /// All hosts, with every VM newly started.
+    FromScratch,
+    /// Only the hosts on which these VMs start. Other hosts may already have been overloaded.
+    Arrivals(&'a [usize]),
 }
 
-/// Whether no host carries more than it has.
-fn fits(case: &Case, state: &State, which: Which) -> bool {
+/// Whether all selected hosts are within their capacity.
+fn fits(case: &Case, state: &VmLocations, check: CapacityCheck) -> bool {
     let mut vms: Vec<usize> = Vec::with_capacity(state.len());
-    case.hosts.iter().enumerate().all(|(host, size)| {
-        let on_host = |vm: &usize| state[*vm].is_some_and(|place| place.host == host);
-        let is_looked_at = match which {
-            Which::Today | Which::Anew => true,
-            Which::Around(vms) => vms.iter().any(on_host),
+    case.hosts.iter().enumerate().all(|(host, spec)| {
+        let on_host = |vm: &usize| state[*vm].is_some_and(|location| location.host == host);
+        let is_checked = match check {
+            CapacityCheck::Current | CapacityCheck::FromScratch => true,
+            CapacityCheck::Arrivals(vms) => vms.iter().any(on_host),
         };
-        !is_looked_at || {
+        !is_checked || {
             vms.clear();
             vms.extend((0..state.len()).filter(on_host));
-            let kept = match which {
-                Which::Today if !vms.is_empty() => case.kept_free_at_start(),
+            let extra_kib = match check {
+                CapacityCheck::Current if !vms.is_empty() => case.start_margin(),
                 _ => 0,
             };
-            holds(case, state, &vms, size, kept)
+            fits_on_host(case, state, &vms, spec, extra_kib)
         }
     })
 }
 
-/// Whether a host holds these VMs, with so many KiB more than for a start.
-fn holds(case: &Case, state: &State, vms: &[usize], size: &OracleHost, kept: u64) -> bool {
-    let sum = |need: &dyn Fn(usize) -> u64| vms.iter().map(|vm| need(*vm)).sum::<u64>();
+/// Whether these VMs fit on a host, with `extra_kib` added to the memory available for starting
+/// VMs.
+fn fits_on_host(
+    case: &Case,
+    state: &VmLocations,
+    vms: &[usize],
+    spec: &OracleHost,
+    extra_kib: u64,
+) -> bool {
+    let sum = |demand: &dyn Fn(usize) -> u64| vms.iter().map(|vm| demand(*vm)).sum::<u64>();
     let memory = |vm: usize| {
-        let has_restarted = state[vm].is_some_and(|place| place.has_restarted);
+        let has_restarted = state[vm].is_some_and(|location| location.has_restarted);
         let vm = &case.vms[vm];
-        case.need(vm, has_restarted) + case.kept_from_others(vm, has_restarted)
+        case.memory_demand(vm, has_restarted) + case.reservation_cost(vm, has_restarted)
     };
-    sum(&memory) <= case.room(size) + kept
-        && sum(&|vm| case.vms[vm].vcpus * 1_000) <= case.vcpus(size)
-        && sum(&|vm| case.vms[vm].reserved_mhz) <= size.cores * size.clock_mhz
-        && sum(&|vm| case.vms[vm].gpus) <= size.gpus
-        && case.most_vms.is_none_or(|most| vms.len() as u64 <= most)
+    sum(&memory) <= case.memory_capacity(spec) + extra_kib
+        && sum(&|vm| case.vms[vm].vcpus * 1_000) <= case.vcpu_capacity(spec)
+        && sum(&|vm| case.vms[vm].reserved_mhz) <= spec.cores * spec.clock_mhz
+        && sum(&|vm| case.vms[vm].gpus) <= spec.gpus
+        && case
+            .max_vms_per_host
+            .is_none_or(|max| vms.len() as u64 <= max)
 }

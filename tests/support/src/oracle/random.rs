@@ -1,6 +1,6 @@
 //! A portable, seeded random number generator.
 
-/// A small generator of numbers (xorshift*): the same everywhere.
+/// An xorshift* generator, which yields the same sequence on every platform.
 pub struct Random(u64);
 
 impl Random {
@@ -8,6 +8,7 @@ impl Random {
         Random(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15) | 1)
     }
 
+    /// A number in `0..end`.
     pub fn below(&mut self, end: u64) -> u64 {
         self.0 ^= self.0 >> 12;
         self.0 ^= self.0 << 25;
@@ -15,44 +16,48 @@ impl Random {
         (self.0.wrapping_mul(0x2545_F491_4F6C_DD1D) >> 33) % end
     }
 
-    /// An independent generator, whose use does not change the numbers that this one gives.
+    /// An independent generator. Drawing from it does not advance this one.
     pub fn fork(&self) -> Random {
         Random::new(self.0)
     }
 
+    /// Returns `true` with a probability of `percent`.
     pub fn chance(&mut self, percent: u64) -> bool {
         self.below(100) < percent
     }
 }
 
-/// The seeds to try: `ordinary` many, or as `HEADROOM_ORACLE_FIRST` and `HEADROOM_ORACLE_CASES` specify.
-pub fn cases(ordinary: u64) -> std::ops::Range<u64> {
-    let number = |name| std::env::var(name).ok()?.parse().ok();
-    let first = number("HEADROOM_ORACLE_FIRST").unwrap_or(0);
-    // As WebAssembly the same code is tried again, more slowly: fewer cases show that it is the same.
-    let ordinary = if cfg!(target_family = "wasm") {
-        ordinary / 8
+/// The seeds to test, by default `0..default_count`. `HEADROOM_ORACLE_FIRST` overrides the first
+/// seed, and `HEADROOM_ORACLE_CASES` the count.
+pub fn cases(default_count: u64) -> std::ops::Range<u64> {
+    let env_number = |name| std::env::var(name).ok()?.parse().ok();
+    let first = env_number("HEADROOM_ORACLE_FIRST").unwrap_or(0);
+    // WebAssembly runs the same code more slowly. Fewer cases are enough to confirm that it behaves
+    // the same.
+    let default_count = if cfg!(target_family = "wasm") {
+        default_count / 8
     } else {
-        ordinary
+        default_count
     };
-    first..first + number("HEADROOM_ORACLE_CASES").unwrap_or(ordinary)
+    first..first + env_number("HEADROOM_ORACLE_CASES").unwrap_or(default_count)
 }
 
 /// The seeds of a slow test: the quarter of [`cases`] that `PROPTEST_RNG_SEED` selects.
 ///
-/// With `HEADROOM_FULL=1`, they are all of the cases and a quarter more that start at that seed.
-pub fn sample(all: u64) -> Vec<u64> {
-    let number = |name| std::env::var(name).ok()?.parse::<u64>().ok();
-    let cases = cases(all);
-    let quarter = all.div_ceil(4);
-    if number("HEADROOM_ORACLE_CASES").is_some() {
+/// With `HEADROOM_FULL=1`, returns all cases, plus a quarter as many new ones at an offset given by
+/// that seed.
+pub fn sample(full_count: u64) -> Vec<u64> {
+    let env_number = |name| std::env::var(name).ok()?.parse::<u64>().ok();
+    let cases = cases(full_count);
+    let quarter = full_count.div_ceil(4);
+    if env_number("HEADROOM_ORACLE_CASES").is_some() {
         return cases.collect();
     }
     if cfg!(target_family = "wasm") {
         return (0..quarter).collect();
     }
-    let seed = number("PROPTEST_RNG_SEED").unwrap_or(0) % (1 << 32);
-    if number("HEADROOM_FULL") == Some(1) {
+    let seed = env_number("PROPTEST_RNG_SEED").unwrap_or(0) % (1 << 32);
+    if env_number("HEADROOM_FULL") == Some(1) {
         let first_new = cases.end + seed;
         return cases.chain(first_new..first_new + quarter).collect();
     }

@@ -1,6 +1,6 @@
 //! Named rules for the oracle's cases: overlapping, hard or soft, and of every scope.
 //!
-//! Hard affinity is defined by [`OracleVm::together`], and written to the plan as a chain of rules. The
+//! Hard affinity is defined by [`OracleVm::affinity`], and written to the plan as a chain of rules. The
 //! oracle therefore knows the merged group without merging anything.
 
 use headroom::model::{FailureUnit, PlacementRule, RuleKind};
@@ -22,37 +22,37 @@ impl Case {
         self.chain_affinity(random);
         for _ in 0..1 + random.below(4) {
             let hard = [None, Some(true), Some(false)][random.below(3) as usize];
-            let by = SCOPES[random.below(5) as usize];
-            let mut members = self.some_vms(random);
+            let scope = SCOPES[random.below(5) as usize];
+            let mut members = self.random_vms(random);
             if hard.unwrap_or(self.hard) {
                 // Two members of the hard affinity group could make the plan invalid.
-                let mut tied = 0;
+                let mut conflict_count = 0;
                 members.retain(|vm| {
                     let vm = &self.vms[*vm];
                     let conflicts =
-                        vm.together.is_some() && (by >= self.together_by || vm.shares_host);
-                    tied += u32::from(conflicts);
-                    !conflicts || tied == 1
+                        vm.affinity.is_some() && (scope >= self.affinity_by || vm.shares_host);
+                    conflict_count += u32::from(conflicts);
+                    !conflicts || conflict_count == 1
                 });
             }
-            self.add_rule(RuleKind::AntiAffinity, hard, by, &members);
+            self.add_rule(RuleKind::AntiAffinity, hard, scope, &members);
         }
         if random.chance(40) {
-            let (by, members) = (SCOPES[random.below(5) as usize], self.some_vms(random));
-            self.add_rule(RuleKind::Affinity, Some(false), by, &members);
+            let (scope, members) = (SCOPES[random.below(5) as usize], self.random_vms(random));
+            self.add_rule(RuleKind::Affinity, Some(false), scope, &members);
         }
     }
 
-    /// Writes the hard affinity group as pairs: A with B, B with C. The last pair may share a host
-    /// within the group's larger place.
+    /// Writes the hard affinity group as a chain of pairs (A with B, B with C). If the group shares
+    /// a fault domain or site, the last pair may also have to share a host.
     fn chain_affinity(&mut self, random: &mut Random) {
-        let members = (0..self.vms.len()).filter(|vm| self.vms[*vm].together.is_some());
+        let members = (0..self.vms.len()).filter(|vm| self.vms[*vm].affinity.is_some());
         let mut members: Vec<usize> = members.collect();
         if members.len() < 2 {
             return;
         }
-        let by = self.together_by;
-        if by != FailureUnit::Host && random.chance(50) {
+        let scope = self.affinity_by;
+        if scope != FailureUnit::Host && random.chance(50) {
             let pair = members[members.len() - 2..].to_vec();
             pair.iter().for_each(|vm| self.vms[*vm].shares_host = true);
             self.add_rule(RuleKind::Affinity, None, FailureUnit::Host, &pair);
@@ -60,13 +60,14 @@ impl Case {
         }
         for pair in members.windows(members.len().min(2)) {
             let hard = random.chance(50).then_some(true);
-            self.add_rule(RuleKind::Affinity, hard, by, pair);
+            self.add_rule(RuleKind::Affinity, hard, scope, pair);
         }
         // The `affinity` field merges with named rules too.
         self.vms[members[0]].keeps_affinity_field = random.chance(30);
     }
 
-    fn some_vms(&self, random: &mut Random) -> Vec<usize> {
+    /// The sorted indices of one to three random VMs.
+    fn random_vms(&self, random: &mut Random) -> Vec<usize> {
         let draws = 2 + random.below(2);
         let mut vms: Vec<usize> = (0..draws)
             .map(|_| random.below(self.vms.len() as u64) as usize)
@@ -76,14 +77,20 @@ impl Case {
         vms
     }
 
-    fn add_rule(&mut self, kind: RuleKind, hard: Option<bool>, by: FailureUnit, members: &[usize]) {
+    fn add_rule(
+        &mut self,
+        kind: RuleKind,
+        hard: Option<bool>,
+        scope: FailureUnit,
+        members: &[usize],
+    ) {
         let index = self.rules.len();
         let name = format!("rule{index}");
         self.rules.push(PlacementRule {
             name,
             kind,
             hard,
-            by,
+            by: scope,
         });
         members
             .iter()
@@ -102,75 +109,98 @@ impl Case {
     }
 
     /// The scope and hardness of each anti-affinity rule that two VMs have in common.
-    fn separations(&self, one: usize, other: usize) -> impl Iterator<Item = (FailureUnit, bool)> {
-        let (one, other) = (&self.vms[one], &self.vms[other]);
-        let group = one.group.filter(|_| one.group == other.group);
-        let common = one.rules.iter().filter(|rule| other.rules.contains(rule));
+    fn shared_anti_affinity(
+        &self,
+        first: usize,
+        second: usize,
+    ) -> impl Iterator<Item = (FailureUnit, bool)> {
+        let (first, second) = (&self.vms[first], &self.vms[second]);
+        let group = first
+            .anti_affinity
+            .filter(|_| first.anti_affinity == second.anti_affinity);
+        let common = first
+            .rules
+            .iter()
+            .filter(|rule| second.rules.contains(rule));
         common
             .map(|rule| &self.rules[*rule])
             .filter(|rule| rule.kind == RuleKind::AntiAffinity)
             .map(|rule| (rule.by, self.is_hard(rule)))
-            .chain(group.map(|group| (self.apart_by[group as usize], self.hard)))
+            .chain(group.map(|group| (self.anti_affinity_by[group as usize], self.hard)))
     }
 
-    /// Whether two VMs, each given with its host, violate a hard anti-affinity rule.
-    pub fn clash(&self, one: (usize, usize), other: (usize, usize)) -> bool {
-        let mut rules = self.separations(one.0, other.0);
-        one.0 != other.0 && rules.any(|(by, is_hard)| is_hard && self.share(by, one.1, other.1))
+    /// Whether two VMs, each given as `(vm, host)`, violate a hard anti-affinity rule.
+    pub fn violates_anti_affinity(&self, first: (usize, usize), second: (usize, usize)) -> bool {
+        let mut rules = self.shared_anti_affinity(first.0, second.0);
+        first.0 != second.0
+            && rules.any(|(scope, is_hard)| is_hard && self.share_domain(scope, first.1, second.1))
     }
 
-    fn share(&self, by: FailureUnit, host: usize, other: usize) -> bool {
-        let place = |host: usize| self.hosts[host].place(by);
-        host == other || (place(host).is_some() && place(host) == place(other))
+    /// Whether two hosts are the same, or in the same domain at this scope.
+    fn share_domain(&self, scope: FailureUnit, host: usize, other_host: usize) -> bool {
+        let domain = |host: usize| self.hosts[host].domain_at(scope);
+        host == other_host || (domain(host).is_some() && domain(host) == domain(other_host))
     }
 
-    /// Whether a hard anti-affinity rule is about more than hosts.
-    pub(super) fn separates_places(&self) -> bool {
-        let is_wide = |rule: &PlacementRule| {
+    /// Whether any hard anti-affinity rule applies to fault domains or sites.
+    pub(super) fn has_domain_anti_affinity(&self) -> bool {
+        let separates_domains = |rule: &PlacementRule| {
             rule.kind == RuleKind::AntiAffinity
                 && rule.by != FailureUnit::Host
                 && self.is_hard(rule)
         };
-        self.hard && self.apart_by != [FailureUnit::Host; 2] || self.rules.iter().any(is_wide)
+        self.hard && self.anti_affinity_by != [FailureUnit::Host; 2]
+            || self.rules.iter().any(separates_domains)
     }
 
-    /// The case's soft affinity rule, of which it has at most one, with its position.
+    /// The index and definition of the soft affinity rule. A case has at most one.
     fn soft_affinity(&self) -> Option<(usize, &PlacementRule)> {
         let mut rules = self.rules.iter().enumerate();
         rules.find(|(_, rule)| rule.kind == RuleKind::Affinity && !self.is_hard(rule))
     }
 
-    /// Whether the VMs break a soft rule where they run.
+    /// Whether the current placement violates a soft rule.
     pub fn breaks_soft_rule(&self) -> bool {
         let running = self.vms.iter().enumerate();
         let running: Vec<(usize, usize)> = running
-            .filter_map(|(index, vm)| Some((index, vm.home?)))
+            .filter_map(|(index, vm)| Some((index, vm.current_host?)))
             .collect();
-        let breaks = |(one, host): (usize, usize), (other, there): (usize, usize)| {
-            let splits = self.soft_affinity().is_some_and(|(index, rule)| {
+        let violates_rule = |(first, first_host): (usize, usize),
+                             (second, second_host): (usize, usize)| {
+            let violates_affinity = self.soft_affinity().is_some_and(|(index, rule)| {
                 let is_member = |vm: usize| self.vms[vm].rules.contains(&index);
-                is_member(one) && is_member(other) && !self.share(rule.by, host, there)
+                is_member(first)
+                    && is_member(second)
+                    && !self.share_domain(rule.by, first_host, second_host)
             });
-            let mut rules = self.separations(one, other);
-            splits || rules.any(|(by, is_hard)| !is_hard && self.share(by, host, there))
+            let mut rules = self.shared_anti_affinity(first, second);
+            violates_affinity
+                || rules.any(|(scope, is_hard)| {
+                    !is_hard && self.share_domain(scope, first_host, second_host)
+                })
         };
         let mut vms = running.iter().enumerate();
-        vms.any(|(index, one)| running[..index].iter().any(|other| breaks(*one, *other)))
+        vms.any(|(index, first)| {
+            running[..index]
+                .iter()
+                .any(|second| violates_rule(*first, *second))
+        })
     }
 
-    /// The case with every rule hard, unless that takes a second affinity group.
+    /// The case with every rule made hard. Returns `None` if that needs a second affinity group,
+    /// which the oracle does not support.
     pub fn with_hard_rules(&self) -> Option<Case> {
         let mut case = self.clone();
         if let Some((index, rule)) = self.soft_affinity() {
-            if self.vms.iter().any(|vm| vm.together.is_some()) {
+            if self.vms.iter().any(|vm| vm.affinity.is_some()) {
                 return None;
             }
-            let counts =
+            let is_active_member =
                 |vm: &&OracleVm| vm.rules.contains(&index) && (!vm.stopped || self.count_stopped);
-            if self.vms.iter().filter(counts).count() > 1 {
-                case.together_by = rule.by;
+            if self.vms.iter().filter(is_active_member).count() > 1 {
+                case.affinity_by = rule.by;
                 for vm in &mut case.vms {
-                    vm.together = vm.rules.contains(&index).then_some(0);
+                    vm.affinity = vm.rules.contains(&index).then_some(0);
                 }
             }
         }

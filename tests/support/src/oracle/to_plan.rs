@@ -9,6 +9,7 @@ use headroom::units::{CpuRatio, Megahertz, Memory, Percent};
 use super::case::{Case, OracleHost, OracleVm, Overhead};
 
 impl Case {
+    /// The plan that describes the same cluster.
     pub fn plan(&self) -> Plan {
         let platform = if self.counts_consumed {
             PlatformId::KvmPacemaker
@@ -25,18 +26,18 @@ impl Case {
             Overhead::Mib(mib) => VmOverhead::Fixed(Memory::from_mib(mib)),
             Overhead::HyperV => VmOverhead::Formula,
         });
-        policy.vcpus_per_core = Some(CpuRatio::from_thousandths(self.ratio));
-        policy.memory_reserve = percent(self.reserve_percent, 0);
-        policy.memory_overcommit = percent(self.overcommit_percent, 100);
+        policy.vcpus_per_core = Some(CpuRatio::from_thousandths(self.vcpu_ratio));
+        policy.memory_reserve = percent_unless_default(self.reserve_percent, 0);
+        policy.memory_overcommit = percent_unless_default(self.overcommit_percent, 100);
         policy.dynamic_memory = Some(self.dynamic);
         policy.count_stopped = Some(self.count_stopped);
         policy.anti_affinity_is_hard = Some(self.hard);
         policy.tolerate = Some(self.failures);
-        policy.vms_per_host = self.most_vms.map(|most| most as u32);
+        policy.vms_per_host = self.max_vms_per_host.map(|limit| limit as u32);
         policy.shed = Some(self.shed);
-        policy.failure_unit = Some(self.what_fails);
+        policy.failure_unit = Some(self.failure_unit);
         policy.failure_order = Some(self.order);
-        policy.after_failure = Some(self.after);
+        policy.after_failure = Some(self.after_failure);
         plan.probe = self.probe.map(|(memory, vcpus)| ProbeVm {
             memory: Memory::from_gib(memory),
             vcpus: vcpus as u32,
@@ -46,14 +47,15 @@ impl Case {
                 .push(host_group(&self.hosts[first], first, count));
         }
         let names = self.host_names();
-        let apart_from_home = |vm: &OracleVm| OracleVm {
-            home: None,
+        let without_current_host = |vm: &OracleVm| OracleVm {
+            current_host: None,
             ..vm.clone()
         };
-        for (first, count) in self.runs(&self.vms, apart_from_home) {
+        for (first, count) in self.runs(&self.vms, without_current_host) {
             plan.vms.push(self.vm_group(&names, first, count));
         }
-        // The oracle's cores are those for VMs, so reserved ones come on top.
+        // Where threads allow it, exercise `reserved_cores`. The oracle counts only the cores
+        // available to VMs, so each host gets an extra core.
         if plan
             .hosts
             .iter()
@@ -62,25 +64,28 @@ impl Case {
             plan.policy.reserved_cores = Some(1);
             plan.hosts.iter_mut().for_each(|host| host.cores += 1);
         }
-        self.write_ground(&mut plan);
+        self.write_quorum_and_storage(&mut plan);
         plan
     }
 
-    /// Where runs of equal neighbours begin, and how long they are.
-    fn runs<T, K: PartialEq>(&self, all: &[T], key: impl Fn(&T) -> K) -> Vec<(usize, usize)> {
+    /// The `(start, length)` of each run of consecutive items with equal keys. Unless the case is
+    /// `grouped`, every run has length 1.
+    fn runs<T, K: PartialEq>(&self, items: &[T], key: impl Fn(&T) -> K) -> Vec<(usize, usize)> {
         let mut runs: Vec<(usize, usize)> = Vec::new();
-        for at in 0..all.len() {
+        for index in 0..items.len() {
             match runs.last_mut() {
-                Some((first, count)) if self.grouped && key(&all[*first]) == key(&all[at]) => {
+                Some((first, count))
+                    if self.grouped && key(&items[*first]) == key(&items[index]) =>
+                {
                     *count += 1;
                 }
-                _ => runs.push((at, 1)),
+                _ => runs.push((index, 1)),
             }
         }
         runs
     }
 
-    /// What each host is called.
+    /// The name of each host in the plan, by index.
     pub fn host_names(&self) -> Vec<String> {
         let runs = self.runs(&self.hosts, |host| host.clone());
         let names = runs.into_iter().flat_map(|(first, count)| {
@@ -90,7 +95,8 @@ impl Case {
         names.collect()
     }
 
-    fn vm_group(&self, names: &[String], first: usize, count: usize) -> VmGroup {
+    /// The group for `count` identical VMs, starting at index `first`.
+    fn vm_group(&self, host_names: &[String], first: usize, count: usize) -> VmGroup {
         let vm = &self.vms[first];
         let memory = Memory::from_gib(vm.memory);
         let mut group = VmGroup::new(&format!("v{first}x"), memory, vm.vcpus as u32);
@@ -105,45 +111,52 @@ impl Case {
             group.memory = VmMemory::Static(Memory::from_gib(vm.memory + 2));
             group.memory_in_use = Some(memory);
         }
-        let named = |hosts: &[usize]| hosts.iter().map(|host| names[*host].clone()).collect();
-        let homes = self.vms[first..first + count].iter().map(|vm| vm.home);
-        let homes: Vec<String> = homes
-            .map(|home| home.map_or_else(String::new, |home| names[home].clone()))
+        let to_names =
+            |hosts: &[usize]| hosts.iter().map(|host| host_names[*host].clone()).collect();
+        let current_hosts = self.vms[first..first + count]
+            .iter()
+            .map(|vm| vm.current_host);
+        let current_hosts: Vec<String> = current_hosts
+            .map(|host| host.map_or_else(String::new, |host| host_names[host].clone()))
             .collect();
         group.count = count as u32;
         group.cpu_reservation = Megahertz::new(vm.reserved_mhz);
         group.memory_reservation = Memory::from_gib(vm.reserved);
         group.gpu_parts = vm.gpus as u32;
         group.highly_available = vm.highly_available;
-        group.host_bound = vm.bound;
+        group.host_bound = vm.host_bound;
         group.power = if vm.stopped {
             Power::Stopped
         } else {
             Power::Running
         };
         group.priority = vm.priority;
-        if homes.iter().any(|home| !home.is_empty()) {
-            group.current_hosts = homes;
+        if current_hosts.iter().any(|host| !host.is_empty()) {
+            group.current_hosts = current_hosts;
         }
-        group.anti_affinity = vm.group.map(|group| format!("apart{group}"));
-        group.anti_affinity_by = vm
-            .group
-            .map_or(FailureUnit::Host, |group| self.apart_by[group as usize]);
+        group.anti_affinity = vm.anti_affinity.map(|group| format!("apart{group}"));
+        group.anti_affinity_by = vm.anti_affinity.map_or(FailureUnit::Host, |group| {
+            self.anti_affinity_by[group as usize]
+        });
         let rules = vm.rules.iter().map(|rule| self.rules[*rule].name.clone());
         group.rules = rules.collect();
         let has_field = vm.keeps_affinity_field || !self.has_named_affinity(vm);
         group.affinity = vm
-            .together
+            .affinity
             .filter(|_| has_field)
             .map(|group| format!("together{group}"));
-        group.affinity_by = self.together_by;
-        group.possible_owners = vm.allowed.as_deref().map(named).unwrap_or_default();
+        group.affinity_by = self.affinity_by;
+        group.possible_owners = vm.allowed.as_deref().map(to_names).unwrap_or_default();
         // Storage limits a VM to some hosts just as a rule does.
         if vm.priority == Priority::Low && group.possible_owners.len() > 1 {
             group.storage_hosts = std::mem::take(&mut group.possible_owners);
         }
-        group.preferred_owners = named(&vm.preferred);
-        group.copies_on = vm.copies.as_deref().map(named).unwrap_or_default();
+        group.preferred_owners = to_names(&vm.preferred);
+        group.copies_on = vm
+            .replica_hosts
+            .as_deref()
+            .map(to_names)
+            .unwrap_or_default();
         // Local disks without a replica are another reason not to restart. Such a VM could be
         // shed unless its priority is high.
         if !vm.highly_available && group.copies_on.is_empty() && vm.priority == Priority::High {
@@ -153,13 +166,13 @@ impl Case {
     }
 }
 
-fn percent(value: u64, usual: u64) -> Option<Percent> {
-    (value != usual).then(|| Percent::from_hundredths(value * 100))
+fn percent_unless_default(value: u64, default: u64) -> Option<Percent> {
+    (value != default).then(|| Percent::from_hundredths(value * 100))
 }
 
-fn host_group(host: &OracleHost, at: usize, count: usize) -> HostGroup {
+fn host_group(host: &OracleHost, index: usize, count: usize) -> HostGroup {
     let memory = Memory::from_gib(host.memory);
-    let mut group = HostGroup::new(&format!("h{at}x"), memory, host.cores as u32);
+    let mut group = HostGroup::new(&format!("h{index}x"), memory, host.cores as u32);
     group.threads = host.threads.map(|threads| threads as u32);
     group.gpu_parts = Some(host.gpus as u32).filter(|parts| *parts > 0);
     group.count = count as u32;

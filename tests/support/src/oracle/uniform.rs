@@ -5,7 +5,8 @@ use headroom::model::{AfterFailure, FailureOrder, FailureUnit, HostState, Shed};
 use super::{Case, OracleHost, OracleVm, Random};
 
 impl Case {
-    /// Identical hosts, and VMs given as GiB and whether they are in the one hard anti-affinity rule.
+    /// A case with identical hosts. Each VM is given as its memory in GiB and whether it belongs to
+    /// the single hard anti-affinity rule.
     pub fn uniform(hosts: usize, gib: u64, reserve_mib: u64, vms: &[(u64, bool)]) -> Case {
         let host = OracleHost {
             memory: gib,
@@ -19,20 +20,20 @@ impl Case {
             state: HostState::InService,
             has_drives: true,
         };
-        let vm = |&(gib, is_separate): &(u64, bool)| OracleVm {
-            group: is_separate.then_some(0),
+        let vm = |&(gib, has_anti_affinity): &(u64, bool)| OracleVm {
+            anti_affinity: has_anti_affinity.then_some(0),
             ..OracleVm::new(gib, 1)
         };
         Case {
             hosts: vec![host; hosts],
             vms: vms.iter().map(vm).collect(),
-            apart_by: [FailureUnit::Host; 2],
+            anti_affinity_by: [FailureUnit::Host; 2],
             hard: true,
-            most_vms: None,
+            max_vms_per_host: None,
             shed: Shed::Nothing,
-            what_fails: FailureUnit::Host,
+            failure_unit: FailureUnit::Host,
             order: FailureOrder::AtOnce,
-            after: AfterFailure::RestartOnly,
+            after_failure: AfterFailure::RestartOnly,
             ..Case::random(&mut Random::new(0), false)
         }
     }

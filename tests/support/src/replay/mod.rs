@@ -2,6 +2,6 @@
 //!
 //! They share no code with what they check. Other tests pass all their results through them.
 
-pub mod night;
+pub mod rolling_update;
 
 pub use headroom::audit::{Check, refutation, schedule};

@@ -1,5 +1,5 @@
-//! The output of each collector for a small cluster. Their stand-ins name the sources of these shapes, in
-//! `crates/import/tests/import/collect/`.
+//! The output of each collector script for a small cluster. The mocks in
+//! `crates/import/tests/import/collect/` cite the sources of these formats.
 
 /// One sample for each reader, Proxmox VE first.
 pub const COLLECTED: [&str; 6] = [PROXMOX, XAPI, HYPER_V, VSPHERE, GOVC, PACEMAKER];

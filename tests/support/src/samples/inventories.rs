@@ -1,6 +1,6 @@
-//! Inventories as other tools write them: a few rows for each importer.
+//! Sample exports of other tools, with a few rows for each importer.
 
-/// Each importer's name, and what it reads.
+/// Each importer's name and sample inputs.
 pub const INVENTORIES: [(&str, &[&str]); 15] = [
     (
         "RVTools",

@@ -1,8 +1,8 @@
-//! Inventories that come in several files, or with hosts and VMs in one answer: the files of each reader.
+//! Sample inventories that span several files, or that contain hosts and VMs in one API response.
 
 pub mod vendors;
 
-/// Each reader's name, and its samples: files that are opened together.
+/// Each reader's name and samples. A sample is a set of files that are imported together.
 pub const PLATFORMS: [(&str, &[&[&str]]); 11] = [
     ("fields that affect checks", vendors::ALL),
     (

@@ -14,7 +14,7 @@ use headroom::placement::{Answer, Refutation};
 use headroom::survival::{FailingSet, Level, Verdict};
 use headroom::units::{count, duration};
 
-/// The whole assessment.
+/// Renders the problems, followed by the results if the plan has no errors.
 pub fn report(plan: &Plan, assessment: &Assessment) -> String {
     let mut lines: Vec<String> = assessment.problems.iter().map(problem).collect();
     match &assessment.answers {
@@ -32,10 +32,10 @@ fn problem(problem: &Problem) -> String {
     let place = match &problem.place {
         Place::Plan => "the plan".to_owned(),
         Place::Field(field) => (*field).to_owned(),
-        Place::Host(at, field) => format!("host group {} {field}", at + 1),
-        Place::Vm(at, field) => format!("VM group {} {field}", at + 1),
-        Place::Pool(at, field) => format!("pool {} {field}", at + 2),
-        Place::Service(at, field) => format!("service {} {field}", at + 1),
+        Place::Host(index, field) => format!("host group {} {field}", index + 1),
+        Place::Vm(index, field) => format!("VM group {} {field}", index + 1),
+        Place::Pool(index, field) => format!("pool {} {field}", index + 2),
+        Place::Service(index, field) => format!("service {} {field}", index + 1),
         Place::Row(row) => format!("row {row}"),
         Place::Text => "the text".to_owned(),
     };
@@ -49,7 +49,7 @@ fn answer_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
         Basis::Completed(units) => format!("basis: given, {units} completed"),
         Basis::Planned => "basis: planned".to_owned(),
     }];
-    lines.extend(answers.levels.iter().map(|each| level(cluster, each)));
+    lines.extend(answers.levels.iter().map(|result| level(cluster, result)));
     lines.push(format!(
         "best placement for k {}: {}",
         cluster.failures,
@@ -72,11 +72,12 @@ fn answer_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
             .unwrap_or_default()
     ));
     lines.extend(storage::lines(answers));
-    lines.extend(times(plan, answers));
+    lines.extend(quick_migration_lines(plan, answers));
     lines.extend(operations::lines(plan, answers));
     lines
 }
 
+/// Renders the result for one failure count `k`.
 fn level(cluster: &Cluster, level: &Level) -> String {
     let Level {
         failures,
@@ -107,12 +108,13 @@ fn level(cluster: &Cluster, level: &Level) -> String {
     line
 }
 
+/// Renders the failed hosts, the units that cannot restart, and the shortage.
 fn failing_set(cluster: &Cluster, set: &FailingSet) -> String {
     let mut text = format!("{}: ", host_names(cluster, &set.hosts));
     match set.left_over.as_slice() {
         [] => text += "nobody left over",
-        [one] => {
-            let _ = write!(text, "{} left over", cluster.unit_name(*one));
+        [unit] => {
+            let _ = write!(text, "{} left over", cluster.unit_name(*unit));
         }
         [first, rest @ ..] => {
             let name = cluster.unit_name(*first);
@@ -120,16 +122,16 @@ fn failing_set(cluster: &Cluster, set: &FailingSet) -> String {
         }
     }
     let _ = match set.shortage {
-        Some(lack) => write!(
+        Some(shortage) => write!(
             text,
             ", lacks {} on {}",
-            amount(lack.dimension, lack.missing),
-            cluster.host_name(lack.host)
+            amount(shortage.dimension, shortage.missing),
+            cluster.host_name(shortage.host)
         ),
         None => write!(text, ", no host may run it"),
     };
-    if let Some(why) = &set.reason {
-        let _ = write!(text, " ({})", reason(cluster, why));
+    if let Some(cause) = &set.reason {
+        let _ = write!(text, " ({})", reason(cluster, cause));
     }
     text
 }
@@ -154,22 +156,22 @@ fn reason(cluster: &Cluster, reason: &Reason) -> String {
     match reason {
         Reason::FitsNowhere { shortage: None, .. } => "no host may run it".to_owned(),
         Reason::FitsNowhere {
-            shortage: Some(lack),
+            shortage: Some(shortage),
             ..
         } => format!(
             "fits nowhere: lacks {} on {}",
-            amount(lack.dimension, lack.missing),
-            cluster.host_name(lack.host)
+            amount(shortage.dimension, shortage.missing),
+            cluster.host_name(shortage.host)
         ),
         Reason::Sum {
             dimension,
             needed,
-            room,
+            room: capacity,
             hosts,
         } => format!(
             "{} needed, {} there{}",
             amount(*dimension, *needed),
-            dimension.show(*room),
+            dimension.show(*capacity),
             hosts
                 .map(|set| {
                     let hosts: Vec<HostIndex> = cluster.allowed_sets[set].iter().collect();
@@ -212,13 +214,13 @@ fn best_placement(cluster: &Cluster, answer: &Answer) -> String {
         Answer::Placed(planned) => {
             format!("found, {} kept empty", host_names(cluster, &planned.spares))
         }
-        Answer::Impossible(why) => format!("impossible {}", refutation(cluster, why)),
+        Answer::Impossible(cause) => format!("impossible {}", refutation(cluster, cause)),
         Answer::Undecided => "undecided".to_owned(),
     }
 }
 
-/// Times of quick migration, where the plan says how fast the storage is.
-fn times(plan: &Plan, answers: &Answers) -> Vec<String> {
+/// The quick migration downtime of each VM group, if the plan specifies the storage write rate.
+fn quick_migration_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
     if plan.storage.write.is_none() {
         return Vec::new();
     }
@@ -227,23 +229,24 @@ fn times(plan: &Plan, answers: &Answers) -> Vec<String> {
         .zip(&answers.migration)
         .map(|(group, times)| match &times.quick {
             Ok(quick) => format!("quick {}: {}", group.name, duration(quick.downtime())),
-            Err(why) => format!("quick {}: never. {why}", group.name),
+            Err(cause) => format!("quick {}: never. {cause}", group.name),
         })
         .collect()
 }
 
-/// Two texts side by side, line by line: common lines, then what only one of them has.
-pub fn difference(expected: &str, found: &str) -> String {
-    let (old, new): (Vec<&str>, Vec<&str>) = (expected.lines().collect(), found.lines().collect());
+/// A line-by-line diff. Lines only in `expected` start with `-`, and lines only in `actual` with
+/// `+`.
+pub fn line_diff(expected: &str, actual: &str) -> String {
+    let (old, new): (Vec<&str>, Vec<&str>) = (expected.lines().collect(), actual.lines().collect());
     let mut text = String::new();
-    let mut at = 0;
+    let mut old_index = 0;
     for line in &new {
-        match old[at..].iter().position(|other| other == line) {
+        match old[old_index..].iter().position(|other| other == line) {
             Some(skipped) => {
-                for missing in &old[at..at + skipped] {
+                for missing in &old[old_index..old_index + skipped] {
                     let _ = writeln!(text, "- {missing}");
                 }
-                at += skipped + 1;
+                old_index += skipped + 1;
                 let _ = writeln!(text, "  {line}");
             }
             None => {
@@ -251,12 +254,12 @@ pub fn difference(expected: &str, found: &str) -> String {
             }
         }
     }
-    for missing in &old[at..] {
+    for missing in &old[old_index..] {
         let _ = writeln!(text, "- {missing}");
     }
-    let all_in = count(new.len() as u64);
+    let line_count = count(new.len() as u64);
     if text.is_empty() {
-        text = format!("{all_in} lines, but the line ends differ\n");
+        text = format!("{line_count} lines, but the line ends differ\n");
     }
     text
 }

@@ -3,39 +3,40 @@
 use headroom::assess::Answers;
 use headroom::model::Plan;
 use headroom::outage::availability::{Method, chance, year};
-use headroom::outage::{Class, timelines};
+use headroom::outage::{PriorityRecovery, timelines};
 use headroom::report::migration::between;
 use headroom::settings::Effort;
-use headroom::settings::priors::Unsure;
+use headroom::settings::priors::UncertainInput;
 use headroom::survival::Cause;
 use headroom::units::duration;
 use headroom_assess::migration::schedule::{
-    Doubt, Short, Step, Wave, Way, bands, explain_waves, rolling_update,
+    MoveKind, QuorumOrStorageRisk, Step, Wave, WaveObstacle, explain_waves, rolling_update,
+    time_ranges,
 };
 
 use super::{host_names, refutation};
 
-/// A night where the plan says how long a patch takes, losses where it says how many VMs start
-/// at once, a year where it says how often hosts fail.
+/// Renders each section only if the plan specifies its main setting: the patch duration for the
+/// rolling update, concurrent VM starts for outages, and the host MTBF for yearly availability.
 pub fn lines(plan: &Plan, answers: &Answers) -> Vec<String> {
     let operations = &plan.operations;
     let mut lines = Vec::new();
     if operations.patch_minutes.is_some() {
-        lines.extend(night(plan, answers));
+        lines.extend(rolling_update_lines(plan, answers));
     }
     if operations.starts_at_once.is_some() {
-        lines.extend(losses(plan, answers));
+        lines.extend(outage_lines(plan, answers));
     }
     if operations.host_mtbf_hours.is_some() {
-        lines.extend(a_year(plan, answers));
+        lines.extend(availability_lines(plan, answers));
     }
     lines
 }
 
-fn night(plan: &Plan, answers: &Answers) -> Vec<String> {
+fn rolling_update_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
     let cluster = &answers.cluster;
-    // Without a number in the plan, this is the parallel option.
-    let night = rolling_update(
+    // If the plan does not limit the hosts per wave, this schedules the parallel option.
+    let update = rolling_update(
         plan,
         cluster,
         &answers.placement,
@@ -43,58 +44,62 @@ fn night(plan: &Plan, answers: &Answers) -> Vec<String> {
         &|_, _, _| None,
         Effort::THOROUGH,
     );
-    let night = explain_waves(cluster, &answers.placement, night, Effort::THOROUGH);
-    let schedule = &night.schedule;
+    let update = explain_waves(cluster, &answers.placement, update, Effort::THOROUGH);
+    let schedule = &update.schedule;
     let mut lines = vec![format!(
         "night: {}, {} at once on a host",
         duration(schedule.total),
         schedule.at_once
     )];
     let placement = &answers.placement;
-    let total = bands::night(plan, cluster, placement, &night).total;
-    let most = bands::matters_most(plan, cluster, placement, &night);
+    let total = time_ranges::update(plan, cluster, placement, &update).total;
+    let dominant_input = time_ranges::most_influential_input(plan, cluster, placement, &update);
     lines.push(format!(
         "night: {}; what matters most: {}",
         between(&total),
-        most.map_or("nothing", Unsure::phrase)
+        dominant_input.map_or("nothing", UncertainInput::phrase)
     ));
-    lines.extend(night.waves.iter().map(|one| wave(answers, one)));
-    lines.extend(schedule.steps.iter().map(|one| step(answers, one)));
+    lines.extend(update.waves.iter().map(|item| wave(answers, item)));
+    lines.extend(schedule.steps.iter().map(|item| step(answers, item)));
     lines
 }
 
 fn wave(answers: &Answers, wave: &Wave) -> String {
     let cluster = &answers.cluster;
-    let doubt = match &wave.doubt {
+    let status = match &wave.doubt {
         None => "proved".to_owned(),
-        Some(Doubt::Ground(Cause::Votes, Short::Stops)) => "no majority".to_owned(),
-        Some(Doubt::Ground(Cause::Votes, Short::NoFurtherFailure)) => "too few votes".to_owned(),
-        Some(Doubt::Ground(Cause::Votes, Short::PlaceNotTold)) => {
+        Some(WaveObstacle::Ground(Cause::Votes, QuorumOrStorageRisk::Stops)) => {
+            "no majority".to_owned()
+        }
+        Some(WaveObstacle::Ground(Cause::Votes, QuorumOrStorageRisk::NoFurtherFailure)) => {
+            "too few votes".to_owned()
+        }
+        Some(WaveObstacle::Ground(Cause::Votes, QuorumOrStorageRisk::PlaceNotTold)) => {
             "depends on the witness".to_owned()
         }
-        Some(Doubt::Ground(Cause::Data, _)) => "too few copies".to_owned(),
-        Some(Doubt::Impossible(why)) => refutation(cluster, why),
-        Some(Doubt::OthersWouldMove) => "others would have to move".to_owned(),
-        Some(Doubt::NotSoundBefore) => "not sound before".to_owned(),
-        Some(Doubt::Undecided) => "undecided".to_owned(),
+        Some(WaveObstacle::Ground(Cause::Data, _)) => "too few copies".to_owned(),
+        Some(WaveObstacle::Impossible(reason)) => refutation(cluster, reason),
+        Some(WaveObstacle::OthersWouldMove) => "others would have to move".to_owned(),
+        Some(WaveObstacle::NotSoundBefore) => "not sound before".to_owned(),
+        Some(WaveObstacle::Undecided) => "undecided".to_owned(),
     };
     let tolerates = wave
         .tolerates
         .map_or("none".to_owned(), |count| count.to_string());
     let hosts = host_names(cluster, &wave.hosts);
-    format!("wave {hosts}: {tolerates} may fail meanwhile; {doubt}")
+    format!("wave {hosts}: {tolerates} may fail meanwhile; {status}")
 }
 
 fn step(answers: &Answers, step: &Step) -> String {
     let cluster = &answers.cluster;
-    let way = match step.way {
-        Way::Live => "live".to_owned(),
-        Way::Stopped => "stopped".to_owned(),
-        Way::Quick(why) => format!("quick ({why:?})"),
-        Way::ShutDown(why) => format!("shut down ({why:?})"),
+    let kind = match step.way {
+        MoveKind::Live => "live".to_owned(),
+        MoveKind::Stopped => "stopped".to_owned(),
+        MoveKind::Quick(reason) => format!("quick ({reason:?})"),
+        MoveKind::ShutDown(reason) => format!("shut down ({reason:?})"),
     };
     format!(
-        "{} {} to {}, {way}: from {} to {}, away {}",
+        "{} {} to {}, {kind}: from {} to {}, away {}",
         cluster.vm_name(step.vm),
         cluster.host_name(step.from),
         cluster.host_name(step.to),
@@ -104,11 +109,12 @@ fn step(answers: &Answers, step: &Step) -> String {
     )
 }
 
-fn losses(plan: &Plan, answers: &Answers) -> Vec<String> {
+/// The first, median and last restart time of each priority class, for each failure.
+fn outage_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
     let mut lines = Vec::new();
-    for loss in timelines(plan, answers, Effort::THOROUGH) {
-        let failed = loss.failed_name(&answers.cluster);
-        let class = |class: &Class| {
+    for outage in timelines(plan, answers, Effort::THOROUGH) {
+        let failed = outage.failed_name(&answers.cluster);
+        let class = |class: &PriorityRecovery| {
             format!(
                 "loss of {failed}, {:?}: {} VMs, {} / {} / {}",
                 class.priority,
@@ -118,29 +124,32 @@ fn losses(plan: &Plan, answers: &Answers) -> Vec<String> {
                 duration(class.last.likely)
             )
         };
-        lines.extend(loss.classes().iter().map(class));
-        if let Err(why) = loss.restarts {
-            lines.push(format!("loss of {failed}: never ({why:?})"));
+        lines.extend(outage.classes().iter().map(class));
+        if let Err(reason) = outage.restarts {
+            lines.push(format!("loss of {failed}: never ({reason:?})"));
         }
     }
     lines
 }
 
-fn a_year(plan: &Plan, answers: &Answers) -> Vec<String> {
-    let losses = timelines(plan, answers, Effort::THOROUGH);
-    let year = year(plan, answers, &losses);
+/// The planned and unplanned downtime per year for each availability method.
+fn availability_lines(plan: &Plan, answers: &Answers) -> Vec<String> {
+    let outages = timelines(plan, answers, Effort::THOROUGH);
+    let year = year(plan, answers, &outages);
     let name = |method: Method| format!("{method:?}").to_lowercase();
     let methods = year.methods.iter().map(|(method, answer)| match answer {
-        Ok(one) => format!(
+        Ok(downtime) => format!(
             "year {}: planned {}, unplanned {}",
             name(*method),
-            duration(one.planned.likely),
-            duration(one.unplanned.likely)
+            duration(downtime.planned.likely),
+            duration(downtime.unplanned.likely)
         ),
-        Err(why) => format!("year {}: {why:?}", name(*method)),
+        Err(reason) => format!("year {}: {reason:?}", name(*method)),
     });
     let mut lines: Vec<String> = methods.collect();
-    let beyond = year.beyond.map_or("not known".to_owned(), chance);
-    lines.push(format!("more down at once than tolerated: {beyond}"));
+    let excess_failure_risk = year.beyond.map_or("not known".to_owned(), chance);
+    lines.push(format!(
+        "more down at once than tolerated: {excess_failure_risk}"
+    ));
     lines
 }

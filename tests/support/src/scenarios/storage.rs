@@ -11,11 +11,14 @@ pub fn lines(answers: &Answers) -> Vec<String> {
 }
 
 fn pool(pool: &Pool) -> String {
-    let survived = |in_turn| {
-        let survived = pool.in_order(in_turn).survived();
-        survived.map_or("nothing".to_owned(), |most| most.to_string())
+    let survived = |is_sequential| {
+        let survived = pool
+            .with_sequential_failures(is_sequential)
+            .tolerated_failures();
+        survived.map_or("nothing".to_owned(), |failures| failures.to_string())
     };
-    let room = |room: Option<DiskSpace>| room.map_or("nothing told".to_owned(), exactly);
+    let capacity =
+        |capacity: Option<DiskSpace>| capacity.map_or("nothing told".to_owned(), exact_size);
     let name = match pool.storage.name.as_str() {
         "" => String::new(),
         name => format!(" in {name}"),
@@ -25,16 +28,16 @@ fn pool(pool: &Pool) -> String {
          drive lost on its host {}; kept free {}",
         survived(false),
         survived(true),
-        exactly(pool.storage.used),
-        room(pool.usable(0)),
-        room(pool.usable(1)),
-        room(pool.usable_with_a_lost_drive()),
-        exactly(pool.reserve(pool.storage.holders.len())),
+        exact_size(pool.storage.used),
+        capacity(pool.usable(0)),
+        capacity(pool.usable(1)),
+        capacity(pool.usable_with_a_lost_drive()),
+        exact_size(pool.reserve(pool.storage.holders.len())),
     )
 }
 
-/// To the byte.
-fn exactly(space: DiskSpace) -> String {
+/// Formats a size without rounding, in GB if it is a whole number of them and otherwise in bytes.
+fn exact_size(space: DiskSpace) -> String {
     const GB: u64 = 1_000_000_000;
     match space.bytes() {
         bytes if bytes.is_multiple_of(GB) => format!("{} GB", count(bytes / GB)),

@@ -3,20 +3,20 @@
 use super::*;
 
 #[test]
-fn the_first_view_is_drawn_without_a_browser() {
-    let page = first_view();
+fn prerendered_view_lists_tasks_and_no_verdict() {
+    let html = first_view();
     for task in [
         "Check my cluster",
         "Estimate migration downtime",
         "Size a new cluster",
     ] {
-        assert!(page.contains(task), "{task}: {page}");
+        assert!(html.contains(task), "{task}: {html}");
     }
-    assert!(!page.contains("class=\"verdict"), "{page}");
+    assert!(!html.contains("class=\"verdict"), "{html}");
 }
 
 #[test]
-fn a_view_without_answers_says_what_to_do() {
+fn views_without_results_prompt_for_hosts_and_vms() {
     let empty = Plan::empty("Empty", PlatformId::Proxmox);
     for view in [
         "hosts",
@@ -26,22 +26,22 @@ fn a_view_without_answers_says_what_to_do() {
         "short",
         "present",
     ] {
-        let page = view_of(&empty, view);
-        assert!(page.contains("Enter hosts and VMs"), "{view}: {page}");
+        let html = render_view(&empty, view);
+        assert!(html.contains("Enter hosts and VMs"), "{view}: {html}");
     }
 }
 
 #[test]
-fn a_report_for_a_decision_says_nothing_twice() {
-    let mut plan = on_one_host();
+fn summary_reports_state_a_finding_only_once() {
+    let mut plan = all_vms_on_one_host();
     plan.vms[0].count = 14;
-    let said = "node1 is over capacity";
+    let message = "node1 is over capacity";
     for view in ["short", "present"] {
-        let page = view_of(&plan, view);
-        let main = page.split("<main").nth(1).expect("a view");
-        // What the chart says is its name as well.
+        let html = render_view(&plan, view);
+        let main = html.split("<main").nth(1).expect("a view");
+        // Match only element text, because the chart's accessible name repeats the message.
         assert_eq!(
-            main.matches(&format!(">{said}")).count(),
+            main.matches(&format!(">{message}")).count(),
             1,
             "{view}: {main}"
         );
@@ -50,7 +50,7 @@ fn a_report_for_a_decision_says_nothing_twice() {
 }
 
 #[test]
-fn every_dialog_says_what_it_is_for_and_can_be_left() {
+fn every_dialog_states_its_purpose_and_can_be_closed() {
     let dialogs = [
         (Opened::Share, "The whole plan, with names"),
         (Opened::Exports, "Copy: Report, Markdown"),
@@ -59,11 +59,11 @@ fn every_dialog_says_what_it_is_for_and_can_be_left() {
         (Opened::Examples, "Three nodes with Ceph"),
         (Opened::Keys, "<kbd>"),
     ];
-    for (opened, expect) in dialogs {
-        let page = drawn::<Above>(move || OpenedProps { opened });
-        assert!(page.contains(expect), "{opened:?}: {page}");
-        let can_be_left = ["Close", "Cancel"].iter().any(|word| page.contains(word));
-        assert!(can_be_left, "{opened:?}: {page}");
+    for (opened, expected) in dialogs {
+        let html = render::<TestDialog>(move || TestDialogProps { opened });
+        assert!(html.contains(expected), "{opened:?}: {html}");
+        let can_be_closed = ["Close", "Cancel"].iter().any(|label| html.contains(label));
+        assert!(can_be_closed, "{opened:?}: {html}");
     }
 }
 
@@ -80,7 +80,7 @@ fn views_name_their_subject() {
 #[test]
 fn answers_explain_their_charts() {
     let plan = example::plan();
-    for (about, expect) in [
+    for (topic, expected) in [
         ("times", "The longest downtime of a VM is"),
         (
             "rules",
@@ -88,7 +88,7 @@ fn answers_explain_their_charts() {
         ),
         ("curves", "Chart data"),
     ] {
-        let page = topic(&plan, about);
-        assert!(page.contains(expect), "{about}: {page}");
+        let html = render_topic(&plan, topic);
+        assert!(html.contains(expected), "{topic}: {html}");
     }
 }

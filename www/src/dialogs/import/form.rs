@@ -1,4 +1,5 @@
-//! The content of the import dialog: the result, the questions, and options and details on demand.
+//! The content of the import dialog: the result, the questions (inputs that the user should
+//! review), and collapsed options and details.
 
 use headroom::CheckState;
 use headroom::base::words::counted;
@@ -9,13 +10,13 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::ask::inventory::{Group, Preview};
-use crate::ask::tables::EACH_CLUSTER;
-use crate::kit::answer::{Piece, pieces};
+use crate::kit::answer::{AnswerBlock, render_blocks};
 use crate::kit::{Icon, check_class, check_icon};
+use crate::requests::inventory::{ImportPreview, InputGroup};
+use crate::requests::tables::EACH_CLUSTER;
 
 /// Adds the legends of a preview's questions.
-pub fn add_questions(legends: &mut Vec<String>, preview: &Preview) {
+pub fn add_questions(legends: &mut Vec<String>, preview: &ImportPreview) {
     for group in preview.groups.iter().filter(|group| group.is_question) {
         if !legends.contains(&group.controls.legend) {
             legends.push(group.controls.legend.clone());
@@ -24,8 +25,11 @@ pub fn add_questions(legends: &mut Vec<String>, preview: &Preview) {
 }
 
 /// Whether the form selects every cluster separately.
-pub fn imports_each(preview: &Preview) -> bool {
-    let mut inputs = preview.groups.iter().flat_map(|one| &one.controls.inputs);
+pub fn imports_each_cluster(preview: &ImportPreview) -> bool {
+    let mut inputs = preview
+        .groups
+        .iter()
+        .flat_map(|input_group| &input_group.controls.inputs);
     inputs.any(|input| {
         input.name == "cluster"
             && matches!(&input.choice, Choice::One(_, key) if key == EACH_CLUSTER)
@@ -33,9 +37,14 @@ pub fn imports_each(preview: &Preview) -> bool {
 }
 
 /// Everything above the buttons. `questions` are the legends of the groups that are always shown.
-pub fn content(preview: &Preview, what: &str, questions: &[String], details: &[Piece]) -> Html {
-    let is_question = |group: &&Group| questions.contains(&group.controls.legend);
-    let (asked, optional): (Vec<_>, Vec<_>) = preview.groups.iter().partition(is_question);
+pub fn content(
+    preview: &ImportPreview,
+    source_name: &str,
+    questions: &[String],
+    details: &[AnswerBlock],
+) -> Html {
+    let is_question = |group: &&InputGroup| questions.contains(&group.controls.legend);
+    let (prominent, optional): (Vec<_>, Vec<_>) = preview.groups.iter().partition(is_question);
     let (icon, tone) = if preview.can_import {
         (Icon::Servers, None)
     } else {
@@ -43,9 +52,9 @@ pub fn content(preview: &Preview, what: &str, questions: &[String], details: &[P
     };
     let summary = match preview.warnings {
         0 => "Details".to_owned(),
-        number => format!(
+        count => format!(
             "Details and {}",
-            counted(number as u64, "warning", "warnings")
+            counted(count as u64, "warning", "warnings")
         ),
     };
     html! {
@@ -56,10 +65,10 @@ pub fn content(preview: &Preview, what: &str, questions: &[String], details: &[P
                 <div>
                     <p><b>{ &preview.headline }</b></p>
                     { for preview.notes.iter().map(|text| html! { <p>{ text }</p> }) }
-                    <small>{ format!("Read from {what}") }</small>
+                    <small>{ format!("Read from {source_name}") }</small>
                 </div>
             </div>
-            <div class="import-groups">{ for asked.into_iter().map(|one| group(preview, one, false)) }</div>
+            <div class="import-groups">{ for prominent.into_iter().map(|input_group| group(preview, input_group, false)) }</div>
             <section>
                 if !preview.findings.is_empty() {
                     <h3>{ "Notes that affect the verdict" }</h3>
@@ -69,11 +78,11 @@ pub fn content(preview: &Preview, what: &str, questions: &[String], details: &[P
             <div>
                 <details class="import-more">
                     <summary>{ "Options" }</summary>
-                    <div class="import-groups">{ for optional.into_iter().map(|one| group(preview, one, true)) }</div>
+                    <div class="import-groups">{ for optional.into_iter().map(|input_group| group(preview, input_group, true)) }</div>
                 </details>
                 <details class="import-more">
                     <summary>{ summary }</summary>
-                    <div class="import-details">{ pieces(details) }</div>
+                    <div class="import-details">{ render_blocks(details) }</div>
                 </details>
             </div>
         </>
@@ -97,12 +106,15 @@ pub fn finding(note: &ImportNote) -> Html {
 }
 
 /// A group of inputs. Only a column mapping has a visible legend, and an optional one is folded.
-fn group(preview: &Preview, group: &Group, is_optional: bool) -> Html {
+fn group(preview: &ImportPreview, group: &InputGroup, is_optional: bool) -> Html {
     let (legend, inputs) = (&group.controls.legend, &group.controls.inputs);
     let is_mapping = inputs.iter().any(|input| input.name.starts_with("table-"));
-    let field = |one: &Input| {
-        let error = preview.errors.iter().find(|(name, _)| *name == one.name);
-        input(one, error.map(|(_, error)| error.as_str()))
+    let field = |control: &Input| {
+        let error = preview
+            .errors
+            .iter()
+            .find(|(name, _)| *name == control.name);
+        input(control, error.map(|(_, error)| error.as_str()))
     };
     let fields = html! { <div class="import-fields">{ for inputs.iter().map(field) }</div> };
     if is_mapping && is_optional {
@@ -152,19 +164,19 @@ fn input(input: &Input, error: Option<&str>) -> Html {
     }
 }
 
-/// The preview with the value of an input event.
-pub fn with_input(preview: &Preview, event: &InputEvent) -> Preview {
+/// Returns a copy of the preview in which the edited input has its new value.
+pub fn with_input(preview: &ImportPreview, event: &InputEvent) -> ImportPreview {
     let mut preview = preview.clone();
     let target = event.target();
     let text = target
         .as_ref()
         .and_then(JsCast::dyn_ref::<HtmlInputElement>);
-    let list = target
+    let select = target
         .as_ref()
         .and_then(JsCast::dyn_ref::<HtmlSelectElement>);
-    let (name, entered, is_set) = match (text, list) {
+    let (name, entered, is_set) = match (text, select) {
         (Some(input), _) => (input.name(), input.value(), input.checked()),
-        (None, Some(list)) => (list.name(), list.value(), true),
+        (None, Some(select)) => (select.name(), select.value(), true),
         (None, None) => return preview,
     };
     let groups = preview.groups.iter_mut();

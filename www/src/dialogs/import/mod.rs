@@ -10,47 +10,49 @@ mod progress;
 use std::rc::Rc;
 
 use headroom::base::words::counted;
-use headroom::format::import::own_part;
+use headroom::format::import::without_example_data;
 use headroom::model::Plan;
 use headroom::report::blocks::TextSection;
 use js_sys::Array;
 use yew::prelude::*;
 
-use super::unsaved::not_saved;
-use crate::ask::Plans;
-use crate::ask::fleet::{Export, TakeEach};
-use crate::ask::inventory::{Choose, CompareSlots, Look, Preview, Seen, Take};
-use crate::browser::files::form_text;
+use super::unsaved::save_failure_notice;
+use crate::browser::files::encode_form;
 use crate::browser::storage;
-use crate::browser::worker::{Heard, Worker, ask_alone, prepare_each};
-use crate::kit::answer::Piece;
+use crate::browser::worker::{Worker, WorkerResponse, prestart_pool, send_pooled};
+use crate::kit::answer::AnswerBlock;
 use crate::kit::dialog::close;
 use crate::kit::{Dialog, Shared};
-use crate::library::Item;
-use crate::state::open::{Arrived, Refusal};
+use crate::library::SavedItem;
+use crate::requests::MainModule;
+use crate::requests::fleet::{Export, ImportEachCluster};
+use crate::requests::inventory::{
+    CompareSlots, ImportPlan, ImportPreview, ImportProgress, ReadFiles, UpdatePreview,
+};
+use crate::state::open::{OpenError, OpenResult};
 use crate::state::place::Id;
-use crate::state::{self, Action, Clusters, FleetAction, Model, Notice, Offer, example};
+use crate::state::{self, Action, FleetAction, FleetState, Model, Notice, NoticeButton, example};
 pub use form::finding;
-use progress::Working;
+use progress::ProgressBar;
 
 /// The input of an import.
 #[derive(Properties, Clone)]
 pub struct ImportProps {
-    /// The files and texts.
-    pub texts: Array,
-    /// Their name in messages.
-    pub what: String,
+    /// The files and pasted texts.
+    pub sources: Array,
+    /// The name of the sources, for messages.
+    pub source_name: String,
     /// The open plan, which may change while the files are read.
     pub plan: Rc<Plan>,
     pub revision: Option<Revision>,
-    /// The source of the open fleet.
-    pub fleet: Option<Rc<str>>,
+    /// The source name of the open fleet, if there is one.
+    pub open_fleet_name: Option<Rc<str>>,
     pub dispatch: Callback<Action>,
 }
 
 impl PartialEq for ImportProps {
     fn eq(&self, other: &ImportProps) -> bool {
-        self.texts == other.texts
+        self.sources == other.sources
             && Rc::ptr_eq(&self.plan, &other.plan)
             && self.revision == other.revision
     }
@@ -59,136 +61,161 @@ impl PartialEq for ImportProps {
 /// The earlier import of the same files, whose options the user wants to change.
 #[derive(Clone, PartialEq)]
 pub struct Revision {
+    /// The options of that import, as URL-encoded form fields.
     form: Rc<str>,
     fleet: Id,
     has_edits: bool,
 }
 
 /// The earlier import, if these files are the source of the fleet.
-pub fn revision(model: &Model, texts: &Array) -> Option<Revision> {
+pub fn revision(model: &Model, sources: &Array) -> Option<Revision> {
     let clusters = model.clusters.as_ref()?;
     let (files, form) = clusters.source.as_ref()?;
-    (files == texts).then(|| Revision {
+    (files == sources).then(|| Revision {
         form: form.clone(),
         fleet: clusters.id.clone(),
-        has_edits: !clusters.report.is_empty()
+        has_edits: !clusters.report_settings.is_empty()
             || clusters.entries.iter().any(|entry| entry.is_edited()),
     })
 }
 
 /// The details of a preview. Another worker adds the comparison of HA slots, if there is one.
 #[hook]
-fn use_details(preview: Option<&Preview>) -> Option<Shared<Vec<Piece>>> {
-    let wanted = preview.and_then(|preview| {
+fn use_details(preview: Option<&ImportPreview>) -> Option<Shared<Vec<AnswerBlock>>> {
+    let slot_request = preview.and_then(|preview| {
         let (outcome, slots) = (preview.details.clone(), preview.slots.clone()?);
         Some(Shared::new(CompareSlots { outcome, slots }))
     });
-    let made = use_state(|| None::<(Shared<CompareSlots>, Shared<Vec<Piece>>)>);
-    let setter = made.setter();
-    use_effect_with(wanted.clone(), move |wanted| {
-        let job = wanted.clone().map(|request| {
-            ask_alone(CompareSlots::clone(&request), None, move |heard| {
-                if let Heard::Answer(Some(outcome)) = heard {
-                    setter.set(Some((request.clone(), unfolded(outcome))));
+    let completed = use_state(|| None::<(Shared<CompareSlots>, Shared<Vec<AnswerBlock>>)>);
+    let setter = completed.setter();
+    use_effect_with(slot_request.clone(), move |slot_request| {
+        let job = slot_request.clone().map(|request| {
+            send_pooled(CompareSlots::clone(&request), None, move |response| {
+                if let WorkerResponse::Final(Some(outcome)) = response {
+                    setter.set(Some((request.clone(), to_blocks(outcome))));
                 }
             })
         });
         move || drop(job)
     });
-    match &*made {
-        Some((request, details)) if Some(request) == wanted.as_ref() => Some(details.clone()),
-        _ => preview.map(|preview| unfolded(preview.details.clone())),
+    match &*completed {
+        Some((request, details)) if Some(request) == slot_request.as_ref() => Some(details.clone()),
+        _ => preview.map(|preview| to_blocks(preview.details.clone())),
     }
 }
 
-/// The blocks of a text. The dialog already folds them as a whole.
-fn unfolded(text: TextSection) -> Shared<Vec<Piece>> {
-    Shared::new(text.blocks.into_iter().map(Piece::from).collect())
+/// Converts a section without collapsing its notes, because the dialog collapses all details.
+fn to_blocks(text: TextSection) -> Shared<Vec<AnswerBlock>> {
+    Shared::new(text.blocks.into_iter().map(AnswerBlock::from).collect())
 }
 
-/// The progress of reading, and then the dialog if one is needed.
+/// Reads the sources while showing a progress bar, and then shows the preview dialog if one is
+/// needed.
 #[component]
 pub fn Import(props: &ImportProps) -> Html {
     let worker = use_memo((), |()| Worker::start());
-    let preview = use_state(|| None::<Rc<Preview>>);
+    let preview = use_state(|| None::<Rc<ImportPreview>>);
     let details = use_details(preview.as_deref());
-    // The share of the running request that is done.
-    let part = use_state(|| Some(0.0));
+    // The completed fraction of the running request, or `None` if no request is running.
+    let progress = use_state(|| Some(0.0));
     // The plan that the preview is based on.
-    let asked = use_mut_ref(|| props.plan.clone());
-    // An answered question stays in place, so these legends are only ever added to.
+    let previewed_plan = use_mut_ref(|| props.plan.clone());
+    // The legends of the groups that are always shown. The list only grows, so that a group stays
+    // in place after the user has filled it in.
     let questions = use_mut_ref(Vec::<String>::new);
-    let own = use_memo(Shared(props.plan.clone()), |Shared(plan)| {
-        own_part(plan, &example::all()).map(Rc::new)
+    // The open plan without unchanged example data.
+    let user_plan = use_memo(Shared(props.plan.clone()), |Shared(plan)| {
+        without_example_data(plan, &example::all()).map(Rc::new)
     });
-    let own = Option::clone(&own);
-    // Clusters that wait for the choice between adding and replacing.
-    let waiting = use_state(|| None::<Clusters>);
-    let hear = {
-        let wait = waiting.setter();
-        let (preview, part, props) = (preview.setter(), part.setter(), props.clone());
+    let user_plan = Option::clone(&user_plan);
+    // Imported clusters, until the user chooses to add them to the open fleet or to replace it.
+    let pending_fleet = use_state(|| None::<FleetState>);
+    let on_update = {
+        let set_pending_fleet = pending_fleet.setter();
+        let (preview, progress, props) = (preview.setter(), progress.setter(), props.clone());
         let questions = questions.clone();
-        move |seen: Option<Seen>| match seen {
-            Some(Seen::Reading(done)) => part.set(Some(done)),
-            Some(Seen::Preview(new)) => {
-                if new.separate_clusters.is_some() {
-                    prepare_each::<Plans>();
+        move |update: Option<ImportProgress>| match update {
+            Some(ImportProgress::Reading(fraction)) => progress.set(Some(fraction)),
+            Some(ImportProgress::Preview(new_preview)) => {
+                if new_preview.separate_clusters.is_some() {
+                    prestart_pool::<MainModule>();
                 }
-                form::add_questions(&mut questions.borrow_mut(), &new);
-                part.set(None);
-                preview.set(Some(Rc::from(new)));
+                form::add_questions(&mut questions.borrow_mut(), &new_preview);
+                progress.set(None);
+                preview.set(Some(Rc::from(new_preview)));
             }
-            Some(Seen::Fleet(export)) => open_fleet(export, &props, None, &wait),
-            Some(Seen::Clusters(export)) => open_fleet(export, &props, Some(""), &wait),
-            Some(Seen::Plans(texts)) => end(&props, [restore(&texts)]),
-            Some(Seen::Opened(arrived)) => end(&props, [arrived.into_action(&props.what)]),
-            None => end(&props, [Arrived::unanswered().into_action(&props.what)]),
+            Some(ImportProgress::Fleet(export)) => {
+                open_fleet(export, &props, None, &set_pending_fleet)
+            }
+            Some(ImportProgress::Clusters(export)) => {
+                open_fleet(export, &props, Some(""), &set_pending_fleet)
+            }
+            Some(ImportProgress::Backup(texts)) => finish(&props, [restore_backup(&texts)]),
+            Some(ImportProgress::Opened(result)) => {
+                finish(&props, [result.into_action(&props.source_name)])
+            }
+            None => finish(
+                &props,
+                [OpenResult::worker_failed().into_action(&props.source_name)],
+            ),
         }
     };
     {
-        let (worker, own, props) = (worker.clone(), own.clone(), props.clone());
-        let hear = hear.clone();
+        // Start reading after the first render.
+        let (worker, user_plan, props) = (worker.clone(), user_plan.clone(), props.clone());
+        let on_update = on_update.clone();
         use_effect_with((), move |()| {
-            let request = Look {
-                remembered: storage::columns(),
-                has_own: own.is_some(),
+            let request = ReadFiles {
+                saved_mappings: storage::column_mappings(),
+                has_user_plan: user_plan.is_some(),
                 form: props.revision.map(|revision| revision.form.to_string()),
             };
-            let hear = move |heard| match heard {
-                Heard::Part(seen) => hear(Some(seen)),
-                Heard::Answer(seen) => hear(seen),
+            let on_response = move |response| match response {
+                WorkerResponse::Partial(update) => on_update(Some(update)),
+                WorkerResponse::Final(update) => on_update(update),
             };
-            worker.follow(request, own.as_ref(), Some(&props.texts), hear);
+            worker.send_streaming(
+                request,
+                user_plan.as_ref(),
+                Some(&props.sources),
+                on_response,
+            );
         });
     }
     // Counts input events, so that a late preview does not overwrite newer input.
-    let inputs = use_mut_ref(|| 0_u32);
+    let input_count = use_mut_ref(|| 0_u32);
     let form = use_node_ref();
     let refresh = {
-        let (worker, own, form) = (worker.clone(), own.clone(), form.clone());
-        let (hear, part) = (hear.clone(), part.setter());
-        let (asked, plan, inputs) = (asked.clone(), props.plan.clone(), inputs.clone());
+        let (worker, user_plan, form) = (worker.clone(), user_plan.clone(), form.clone());
+        let (on_update, progress) = (on_update.clone(), progress.setter());
+        let (previewed_plan, plan, input_count) = (
+            previewed_plan.clone(),
+            props.plan.clone(),
+            input_count.clone(),
+        );
         move || {
-            asked.replace(plan.clone());
-            part.set(Some(0.0));
-            let request = Choose {
-                form: form_text(&form),
-                has_own: own.is_some(),
+            previewed_plan.replace(plan.clone());
+            progress.set(Some(0.0));
+            let request = UpdatePreview {
+                form: encode_form(&form),
+                has_user_plan: user_plan.is_some(),
             };
-            let (hear, part, inputs) = (hear.clone(), part.clone(), inputs.clone());
-            let number = *inputs.borrow();
-            worker.ask(request, own.as_ref(), move |seen| {
-                if *inputs.borrow() == number {
-                    hear(seen);
+            let (on_update, progress, input_count) =
+                (on_update.clone(), progress.clone(), input_count.clone());
+            let count_at_request = *input_count.borrow();
+            worker.send(request, user_plan.as_ref(), move |update| {
+                if *input_count.borrow() == count_at_request {
+                    on_update(update);
                 } else {
-                    part.set(None);
+                    progress.set(None);
                 }
             });
         }
     };
     {
+        // Refresh the preview if the open plan has changed since it was requested.
         let refresh = refresh.clone();
-        let is_outdated = !Rc::ptr_eq(&asked.borrow(), &props.plan);
+        let is_outdated = !Rc::ptr_eq(&previewed_plan.borrow(), &props.plan);
         use_effect_with((preview.is_some(), is_outdated), move |state| {
             if *state == (true, true) {
                 refresh();
@@ -197,114 +224,141 @@ pub fn Import(props: &ImportProps) -> Html {
     }
     let cancel = {
         let props = props.clone();
-        Callback::from(move |()| end(&props, []))
+        Callback::from(move |()| finish(&props, []))
     };
-    if let Some((imported, open)) = waiting.as_ref().zip(props.fleet.as_ref()) {
+    if let Some((imported, open_fleet_name)) =
+        pending_fleet.as_ref().zip(props.open_fleet_name.as_ref())
+    {
         let props = props.clone();
-        let choose = move |choice: Option<FleetAction>| end(&props, choice.map(Action::Fleet));
-        return destination::dialog(imported, open, &choose.into());
+        let choose = move |choice: Option<FleetAction>| finish(&props, choice.map(Action::Fleet));
+        return destination::dialog(imported, open_fleet_name, &choose.into());
     }
-    let Some((shown, details)) = (*preview).clone().zip(details) else {
-        return html! { <Working what="Reading" part={*part} cancel={Some(cancel)} /> };
+    let Some((current_preview, details)) = (*preview).clone().zip(details) else {
+        return html! { <ProgressBar label="Reading" fraction={*progress} cancel={Some(cancel)} /> };
     };
     let onsubmit = {
-        let (form, part, props) = (form.clone(), part.setter(), props.clone());
-        let is_each = form::imports_each(&shown);
+        let (form, progress, props) = (form.clone(), progress.setter(), props.clone());
+        let imports_separately = form::imports_each_cluster(&current_preview);
         move |event: SubmitEvent| {
             event.prevent_default();
-            part.set(Some(0.0));
-            let (props, form) = (props.clone(), form_text(&form));
-            if is_each {
-                take_each(&worker, props, form, waiting.setter());
+            progress.set(Some(0.0));
+            let (props, form) = (props.clone(), encode_form(&form));
+            if imports_separately {
+                import_each_cluster(&worker, props, form, pending_fleet.setter());
             } else {
-                take(&worker, props, form, own.as_ref());
+                import_plan(&worker, props, form, user_plan.as_ref());
             }
         }
     };
-    // The inputs show a new value before the worker has answered.
+    // Show the new value immediately, without waiting for the worker.
     let oninput = {
-        let (preview, shown) = (preview.setter(), shown.clone());
+        let (preview, current_preview) = (preview.setter(), current_preview.clone());
         move |event: InputEvent| {
-            *inputs.borrow_mut() += 1;
-            preview.set(Some(Rc::new(form::with_input(&shown, &event))));
+            *input_count.borrow_mut() += 1;
+            preview.set(Some(Rc::new(form::with_input(&current_preview, &event))));
         }
     };
-    let replaces_edits =
-        form::imports_each(&shown) && props.revision.as_ref().is_some_and(|one| one.has_edits);
+    let replaces_edits = form::imports_each_cluster(&current_preview)
+        && props
+            .revision
+            .as_ref()
+            .is_some_and(|revision| revision.has_edits);
     html! {
         <Dialog title="Import this inventory?" class="import" on_close={cancel.clone()}>
             <form ref={form} {oninput} onchange={move |_| refresh()} {onsubmit}>
-                { form::content(&shown, &props.what, &questions.borrow(), &details) }
+                { form::content(&current_preview, &props.source_name, &questions.borrow(), &details) }
                 if replaces_edits {
                     <p class="soft">{ "The new import does not have your edits. The edited clusters stay under “Plans in this browser”." }</p>
                 }
                 <div class="dialog-buttons">
-                    <Working what="Working" part={*part} />
+                    <ProgressBar label="Working" fraction={*progress} />
                     <button type="button" class="end" onclick={cancel.reform(|_: MouseEvent| ())}>{ "Cancel" }</button>
-                    <button class="primary" disabled={!shown.can_import}>{ "Import" }</button>
+                    <button class="primary" disabled={!current_preview.can_import}>{ "Import" }</button>
                 </div>
             </form>
         </Dialog>
     }
 }
 
-type Reader = Worker<crate::ask::Files>;
+type InventoryWorker = Worker<crate::requests::InventoryModule>;
 
 /// Imports one plan, and opens its overview.
-fn take(worker: &Reader, props: ImportProps, form: String, own: Option<&Rc<Plan>>) {
-    let has_own = own.is_some();
-    worker.ask(Take { form, has_own }, own, move |taken| {
-        let arrived = taken.map_or_else(Arrived::unanswered, |taken| {
-            storage::keep_columns(&taken.remembered);
-            taken.arrived
-        });
-        let overview = Action::Look(state::Look::default().with_view("overview"));
-        let overview = arrived.outcome.is_ok().then_some(overview);
-        end(
-            &props,
-            [arrived.into_action(&props.what)]
-                .into_iter()
-                .chain(overview),
-        );
-    });
-}
-
-/// Imports every cluster separately. The open plan is unchanged.
-fn take_each(worker: &Reader, props: ImportProps, form: String, wait: Waiting) {
-    worker.ask(
-        TakeEach { form: form.clone() },
-        None,
-        move |taken| match taken.unwrap_or_else(|| Err(Refusal::unanswered())) {
-            Ok((export, remembered)) => {
-                storage::keep_columns(&remembered);
-                open_fleet(export, &props, Some(&form), &wait);
-            }
-            Err(refusal) => end(&props, [Action::Notify(Notice::refused(&refusal))]),
+fn import_plan(
+    worker: &InventoryWorker,
+    props: ImportProps,
+    form: String,
+    user_plan: Option<&Rc<Plan>>,
+) {
+    let has_user_plan = user_plan.is_some();
+    worker.send(
+        ImportPlan {
+            form,
+            has_user_plan,
+        },
+        user_plan,
+        move |response| {
+            let result = response.map_or_else(OpenResult::worker_failed, |response| {
+                storage::save_column_mappings(&response.saved_mappings);
+                response.result
+            });
+            let overview = Action::Navigate(state::ViewState::default().with_view("overview"));
+            let overview = result.outcome.is_ok().then_some(overview);
+            finish(
+                &props,
+                [result.into_action(&props.source_name)]
+                    .into_iter()
+                    .chain(overview),
+            );
         },
     );
 }
 
-type Waiting = UseStateSetter<Option<Clusters>>;
+/// Imports every cluster separately. The open plan is unchanged.
+fn import_each_cluster(
+    worker: &InventoryWorker,
+    props: ImportProps,
+    form: String,
+    set_pending_fleet: PendingFleetSetter,
+) {
+    worker.send(
+        ImportEachCluster { form: form.clone() },
+        None,
+        move |response| match response.unwrap_or_else(|| Err(OpenError::worker_failed())) {
+            Ok((export, mappings)) => {
+                storage::save_column_mappings(&mappings);
+                open_fleet(export, &props, Some(&form), &set_pending_fleet);
+            }
+            Err(refusal) => finish(&props, [Action::Notify(Notice::open_failed(&refusal))]),
+        },
+    );
+}
 
-/// Shows the fleet table, after a question if another fleet is open. `form` has the import options,
+type PendingFleetSetter = UseStateSetter<Option<FleetState>>;
+
+/// Shows the fleet table, prompting first if another fleet is open. `form` has the import options,
 /// unless the source is a fleet file.
-fn open_fleet(export: Export, props: &ImportProps, form: Option<&str>, wait: &Waiting) {
+fn open_fleet(
+    export: Export,
+    props: &ImportProps,
+    form: Option<&str>,
+    set_pending_fleet: &PendingFleetSetter,
+) {
     if export.members.is_empty() {
         let notice = Notice::failure("The file contains no clusters.");
-        return end(props, [Action::Notify(notice)]);
+        return finish(props, [Action::Notify(notice)]);
     }
-    let source = form.map(|form| (props.texts.clone(), form.into()));
-    let clusters = Clusters::new(export, &props.what, source);
-    if props.fleet.is_some() && props.revision.is_none() {
-        return wait.set(Some(clusters));
+    let source = form.map(|form| (props.sources.clone(), form.into()));
+    let clusters = FleetState::new(export, &props.source_name, source);
+    if props.open_fleet_name.is_some() && props.revision.is_none() {
+        return set_pending_fleet.set(Some(clusters));
     }
     // An import of the same files supersedes one that contains none of the user's work.
     let superseded = props.revision.as_ref().filter(|old| !old.has_edits);
     let deleted = superseded.map(|old| {
-        storage::library(|library| library.delete(&Item::Fleet(old.fleet.clone())));
+        storage::with_library(|library| library.delete(&SavedItem::Fleet(old.fleet.clone())));
         Action::Deleted(old.fleet.clone())
     });
-    end(
+    finish(
         props,
         [Action::Fleet(FleetAction::Import(clusters))]
             .into_iter()
@@ -313,7 +367,7 @@ fn open_fleet(export: Export, props: &ImportProps, form: Option<&str>, wait: &Wa
 }
 
 /// Ends the import with these actions.
-fn end(props: &ImportProps, actions: impl IntoIterator<Item = Action>) {
+fn finish(props: &ImportProps, actions: impl IntoIterator<Item = Action>) {
     close();
     props.dispatch.emit(Action::EndImport);
     for action in actions {
@@ -322,14 +376,14 @@ fn end(props: &ImportProps, actions: impl IntoIterator<Item = Action>) {
 }
 
 /// Adds a backup's plans and fleets to those in this browser.
-fn restore(texts: &[String]) -> Action {
-    let count = storage::library(|library| library.restore(texts, storage::random()));
+fn restore_backup(texts: &[String]) -> Action {
+    let count = storage::with_library(|library| library.restore(texts, storage::random()));
     let text = match count as u64 {
         0 => "This browser already has every plan in the file.".to_owned(),
         count => format!("Added {} to this browser.", counted(count, "plan", "plans")),
     };
     Action::Notify(match storage::flush() {
-        Ok(()) => Notice::note(text).offering(Offer::Versions),
-        Err(cause) => not_saved(cause),
+        Ok(()) => Notice::note(text).with_button(NoticeButton::Versions),
+        Err(cause) => save_failure_notice(cause),
     })
 }

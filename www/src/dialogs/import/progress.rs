@@ -4,57 +4,58 @@ use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
 /// The milliseconds after which the bar appears.
-const DELAY: u32 = 500;
+const SHOW_DELAY_MS: u32 = 500;
 
 /// The milliseconds without progress after which a warning appears.
-const STALL: u32 = 30_000;
+const STALL_TIMEOUT_MS: u32 = 30_000;
 
 /// A task and its progress.
 #[derive(Properties, PartialEq)]
-pub struct WorkingProps {
-    pub what: AttrValue,
+pub struct ProgressBarProps {
+    pub label: AttrValue,
     /// The share that is done. `None` if no task is running.
-    pub part: Option<f64>,
+    pub fraction: Option<f64>,
     #[prop_or_default]
     pub cancel: Option<Callback<()>>,
 }
 
 /// A progress bar that appears after a delay, with a warning if the task stalls.
 #[component]
-pub fn Working(props: &WorkingProps) -> Html {
-    let is_late = use_state(|| false);
-    let is_stuck = use_state(|| false);
+pub fn ProgressBar(props: &ProgressBarProps) -> Html {
+    let is_visible = use_state(|| false);
+    let is_stalled = use_state(|| false);
     {
-        let is_stuck = is_stuck.setter();
-        use_effect_with(props.part, move |part| {
-            is_stuck.set(false);
-            let timer = part.map(|_| Timeout::new(STALL, move || is_stuck.set(true)));
+        let is_stalled = is_stalled.setter();
+        use_effect_with(props.fraction, move |fraction| {
+            is_stalled.set(false);
+            let timer =
+                fraction.map(|_| Timeout::new(STALL_TIMEOUT_MS, move || is_stalled.set(true)));
             move || drop(timer)
         });
     }
     {
-        let is_late = is_late.setter();
-        use_effect_with(props.part.is_some(), move |is_working| {
+        let is_visible = is_visible.setter();
+        use_effect_with(props.fraction.is_some(), move |is_working| {
             let timer = is_working.then(|| {
-                let is_late = is_late.clone();
-                Timeout::new(DELAY, move || is_late.set(true))
+                let is_visible = is_visible.clone();
+                Timeout::new(SHOW_DELAY_MS, move || is_visible.set(true))
             });
             move || {
                 drop(timer);
-                is_late.set(false);
+                is_visible.set(false);
             }
         });
     }
-    let Some(part) = props.part.filter(|_| *is_late) else {
+    let Some(fraction) = props.fraction.filter(|_| *is_visible) else {
         return Html::default();
     };
     // Without a value, the bar is indeterminate.
-    let value = (part > 0.0).then(|| part.to_string());
+    let value = (fraction > 0.0).then(|| fraction.to_string());
     html! {
         <div class="reading" role="status">
-            { format!("{}… ", props.what) }
-            <progress max="1" {value} aria-label={props.what.clone()} />
-            if *is_stuck {
+            { format!("{}… ", props.label) }
+            <progress max="1" {value} aria-label={props.label.clone()} />
+            if *is_stalled {
                 { " This is taking longer than expected. Check your connection, or cancel and \
                    open the file again. " }
             }

@@ -1,6 +1,6 @@
 //! A paginated table.
 //!
-//! Printable views provide the [`Paper`] context, which renders every row when printing starts.
+//! Printable views provide the [`PrintMode`] context, which renders every row when printing starts.
 
 use std::rc::Rc;
 
@@ -10,85 +10,89 @@ use headroom::units::count;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{Details, inside};
-use crate::kit::how::About;
-pub use crate::kit::printing::Paper;
-use crate::kit::printing::use_paper;
-use crate::kit::{How, Icon, Shared, toned};
+use super::{Details, shared_blocks};
+use crate::kit::explain::ShownPlan;
+pub use crate::kit::printing::PrintMode;
+use crate::kit::printing::use_print_mode;
+use crate::kit::{ExplainButton, Icon, Shared, status_text};
 
 /// The most columns that fit on a phone.
 const MAX_PHONE_COLUMNS: usize = 4;
 
 /// The rows on one page.
-const PAGE: usize = 50;
+const PAGE_SIZE: usize = 50;
 
 /// The rows that the preview of a report shows.
-const FIRST: usize = 8;
+const PREVIEW_ROWS: usize = 8;
 
 /// The context that receives the change of a row when its button is pressed.
 #[derive(Clone, PartialEq)]
-pub struct Applies(pub Callback<Applied>);
+pub struct PreviewHandler(pub Callback<ProposedChange>);
 
 /// A proposed change.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Applied {
+pub struct ProposedChange {
     /// The plan for which the change was calculated.
     pub before: Rc<Plan>,
     /// The plan with the change.
     pub after: Rc<Plan>,
 }
 
-/// What a table shows.
+/// Properties of [`DataTable`].
 #[derive(Properties, PartialEq)]
 pub struct DataTableProps {
     /// The table.
     pub table: Shared<Table>,
     /// The rows on one page. Longer tables get a search field.
-    #[prop_or(PAGE)]
+    #[prop_or(PAGE_SIZE)]
     pub page_size: usize,
 }
 
 /// A table that scrolls sideways inside its frame. The first column names the row.
 #[component]
 pub fn DataTable(props: &DataTableProps) -> Html {
-    let size = props.page_size.max(1);
+    let page_size = props.page_size.max(1);
     let numeric = use_memo(props.table.clone(), |table| numeric_columns(table));
     let table = &*props.table;
     let page = use_state(|| 0_usize);
-    let wanted = use_state(String::new);
-    let paper = use_paper();
-    let found = found(table, &wanted);
-    let last_page = found.len().saturating_sub(1) / size;
+    let query = use_state(String::new);
+    let print_mode = use_print_mode();
+    let matches = matching_rows(table, &query);
+    let last_page = matches.len().saturating_sub(1) / page_size;
     let shown_page = (*page).min(last_page);
-    let (from, most) = match paper {
-        None => (shown_page * size, size),
-        Some(Paper::Preview) => (0, FIRST),
-        Some(Paper::Printed) => (0, found.len()),
+    let (first_row, max_rows) = match print_mode {
+        None => (shown_page * page_size, page_size),
+        Some(PrintMode::Preview) => (0, PREVIEW_ROWS),
+        Some(PrintMode::Printing) => (0, matches.len()),
     };
-    let has_how = table.rows.iter().any(|row| !row.explained.is_empty());
-    let can_be_done = table.rows.iter().any(|row| row.changed.is_some());
-    let applies = use_context::<Applies>().zip(use_context::<About>());
-    let applies = applies.filter(|_| can_be_done);
-    let more = [has_how, applies.is_some()];
-    let is_long = |row: &Row| row.cells.iter().any(is_long);
+    let has_explanations = table.rows.iter().any(|row| !row.explained.is_empty());
+    let has_changes = table.rows.iter().any(|row| row.changed.is_some());
+    let preview_context = use_context::<PreviewHandler>().zip(use_context::<ShownPlan>());
+    let preview_context = preview_context.filter(|_| has_changes);
+    let extra_columns = [has_explanations, preview_context.is_some()];
+    let has_long_cell = |row: &Row| row.cells.iter().any(is_long);
     let is_wide = table.heads.len() > MAX_PHONE_COLUMNS
-        || (table.heads.len() > 2 && table.rows.iter().any(is_long));
-    let columns = table.heads.len() + more.into_iter().filter(|is_there| *is_there).count();
-    let button = |at: usize| {
-        let (applies, about) = applies.as_ref()?;
-        Some(apply(&props.table, at, applies, about))
+        || (table.heads.len() > 2 && table.rows.iter().any(has_long_cell));
+    let column_count = table.heads.len()
+        + extra_columns
+            .into_iter()
+            .filter(|is_present| *is_present)
+            .count();
+    let button = |index: usize| {
+        let (handler, shown_plan) = preview_context.as_ref()?;
+        Some(preview_button(&props.table, index, handler, shown_plan))
     };
-    let go = {
+    let on_page = {
         let page = page.clone();
-        Callback::from(move |to| page.set(to))
+        Callback::from(move |new_page| page.set(new_page))
     };
     let search = Callback::from(move |event: InputEvent| {
-        wanted.set(event.target_unchecked_into::<HtmlInputElement>().value());
+        query.set(event.target_unchecked_into::<HtmlInputElement>().value());
         page.set(0);
     });
-    let is_paged = paper.is_none() && table.rows.len() > size;
-    let head = |(head, is_numeric): (&String, &bool)| {
-        html! { <th scope="col" class={is_numeric.then_some("is-number")}>{ head }</th> }
+    let is_paged = print_mode.is_none() && table.rows.len() > page_size;
+    let header = |(header, is_numeric): (&String, &bool)| {
+        html! { <th scope="col" class={is_numeric.then_some("is-number")}>{ header }</th> }
     };
     html! {
         <div class="data-table">
@@ -106,32 +110,32 @@ pub fn DataTable(props: &DataTableProps) -> Html {
                 <table role="table" aria-label={table.caption.clone()}>
                     <thead>
                         <tr>
-                            { for table.heads.iter().zip(numeric.iter()).map(head) }
-                            if has_how {
+                            { for table.heads.iter().zip(numeric.iter()).map(header) }
+                            if has_explanations {
                                 <th scope="col" class="no-print">{ "Method" }</th>
                             }
-                            if applies.is_some() {
+                            if preview_context.is_some() {
                                 <th scope="col" class="no-print">{ "Change" }</th>
                             }
                         </tr>
                     </thead>
                     <tbody>
-                        { for found.iter().skip(from).take(most).map(|at| {
-                            row(&table.rows[*at], (table, &numeric), columns, button(*at))
+                        { for matches.iter().skip(first_row).take(max_rows).map(|index| {
+                            row(&table.rows[*index], (table, &numeric), column_count, button(*index))
                         }) }
                     </tbody>
                 </table>
             </div>
-            if paper == Some(Paper::Preview) && table.rows.len() > FIRST {
-                // This stays on paper if the browser prints before the table has been expanded.
+            if print_mode == Some(PrintMode::Preview) && table.rows.len() > PREVIEW_ROWS {
+                // This note is printed if the browser prints before the table has been expanded.
                 <p class="soft">
-                    { format!("Showing the first {FIRST} of {} rows.", count(table.rows.len() as u64)) }
+                    { format!("Showing the first {PREVIEW_ROWS} of {} rows.", count(table.rows.len() as u64)) }
                     <span class="no-print">{ " All rows are printed." }</span>
                 </p>
             }
             if is_paged {
                 <div class="pager">
-                    <Pager of={table.rows.len()} found={found.len()} page={shown_page} {size} {go} />
+                    <Pager total={table.rows.len()} match_count={matches.len()} page={shown_page} {page_size} {on_page} />
                 </div>
             }
         </div>
@@ -158,27 +162,32 @@ fn numeric_columns(table: &Table) -> Vec<bool> {
         .collect()
 }
 
-/// The rows in which some cell contains a text.
-fn found(table: &Table, wanted: &str) -> Vec<usize> {
-    let wanted = wanted.trim().to_lowercase();
-    let is_found = |row: &Row| {
+/// The indices of the rows in which some cell contains `query`, ignoring case.
+fn matching_rows(table: &Table, query: &str) -> Vec<usize> {
+    let query = query.trim().to_lowercase();
+    let is_match = |row: &Row| {
         let mut cells = row.cells.iter();
-        wanted.is_empty() || cells.any(|cell| cell.text.to_lowercase().contains(&wanted))
+        query.is_empty() || cells.any(|cell| cell.text.to_lowercase().contains(&query))
     };
     let rows = table.rows.iter().enumerate();
-    rows.filter(|(_, row)| is_found(row))
-        .map(|(at, _)| at)
+    rows.filter(|(_, row)| is_match(row))
+        .map(|(index, _)| index)
         .collect()
 }
 
 /// The button that previews the change of a row.
-fn apply(table: &Shared<Table>, at: usize, applies: &Applies, about: &About) -> Html {
-    let row = &table.rows[at];
-    let (table, applies, about) = (table.clone(), applies.0.clone(), about.0.clone());
+fn preview_button(
+    table: &Shared<Table>,
+    index: usize,
+    handler: &PreviewHandler,
+    shown_plan: &ShownPlan,
+) -> Html {
+    let row = &table.rows[index];
+    let (table, handler, shown_plan) = (table.clone(), handler.0.clone(), shown_plan.0.clone());
     let onclick = Callback::from(move |_: MouseEvent| {
-        if let Some(changed) = &table.rows[at].changed {
-            applies.emit(Applied {
-                before: about.clone(),
+        if let Some(changed) = &table.rows[index].changed {
+            handler.emit(ProposedChange {
+                before: shown_plan.clone(),
                 after: Rc::new(Plan::clone(changed)),
             });
         }
@@ -191,10 +200,11 @@ fn apply(table: &Shared<Table>, at: usize, applies: &Applies, about: &About) -> 
     }
 }
 
+/// Renders a row, followed by a full-width row with its details if it has any.
 fn row(
     row: &Row,
     (table, numeric): (&Table, &[bool]),
-    columns: usize,
+    column_count: usize,
     button: Option<Html>,
 ) -> Html {
     let name = row.cells.first().map(|cell| cell.text.clone());
@@ -203,12 +213,12 @@ fn row(
         .cells
         .iter()
         .enumerate()
-        .map(|(position, shown)| match position {
-            0 => html! { <th scope="row" role="rowheader">{ cell(shown) }</th> },
+        .map(|(position, content)| match position {
+            0 => html! { <th scope="row" role="rowheader">{ cell(content) }</th> },
             _ => html! {
                 <td role="cell" data-head={table.heads.get(position).cloned()}
-                    class={classes!(is_long(shown).then_some("long"), (numeric.get(position) == Some(&true)).then_some("is-number"))}>
-                    { cell(shown) }
+                    class={classes!(is_long(content).then_some("long"), (numeric.get(position) == Some(&true)).then_some("is-number"))}>
+                    { cell(content) }
                 </td>
             },
         });
@@ -218,7 +228,7 @@ fn row(
                 { for cells }
                 if !row.explained.is_empty() {
                     <td role="cell" data-head="Method" class="no-print">
-                        <How of={name.clone()} asked={row.explained.clone()} is_short={true} />
+                        <ExplainButton subject={name.clone()} derivation_key={row.explained.clone()} is_short={true} />
                     </td>
                 }
                 if let Some(button) = button {
@@ -227,8 +237,8 @@ fn row(
             </tr>
             if let Some(details) = &row.details {
                 <tr role="row" class="more">
-                    <td role="cell" colspan={columns.to_string()}>
-                        <Details summary={details.summary.clone()} inside={inside(&details.blocks)} name={table.caption.clone()} />
+                    <td role="cell" colspan={column_count.to_string()}>
+                        <Details summary={details.summary.clone()} content={shared_blocks(&details.blocks)} name={table.caption.clone()} />
                     </td>
                 </tr>
             }
@@ -238,15 +248,15 @@ fn row(
 
 /// Whether a cell contains a sentence, which needs a minimum width.
 fn is_long(cell: &Cell) -> bool {
-    const SENTENCE: usize = 30;
-    cell.text.chars().count() > SENTENCE
+    const MAX_SHORT_CHARS: usize = 30;
+    cell.text.chars().count() > MAX_SHORT_CHARS
 }
 
 fn cell(cell: &Cell) -> Html {
     html! {
         <>
             if let Some(tone) = cell.tone {
-                { toned(tone, &cell.text) }
+                { status_text(tone, &cell.text) }
             } else {
                 { &cell.text }
             }
@@ -260,44 +270,48 @@ fn cell(cell: &Cell) -> Html {
 /// The position in a long table.
 #[derive(Properties, PartialEq)]
 struct PagerProps {
-    /// All rows.
-    of: usize,
-    /// The rows that match the search.
-    found: usize,
+    /// The number of rows in the table.
+    total: usize,
+    /// The number of rows that match the search.
+    match_count: usize,
     /// The page, from 0.
     page: usize,
     /// The rows on one page.
-    size: usize,
+    page_size: usize,
     /// Opens another page.
-    go: Callback<usize>,
+    on_page: Callback<usize>,
 }
 
 /// The range of shown rows, with buttons for the adjacent pages.
 #[component]
 fn Pager(props: &PagerProps) -> Html {
-    let (of, found, page) = (props.of, props.found, props.page);
-    let first = page * props.size;
-    let last = (first + props.size).min(found);
-    let text = match found {
-        0 => format!("No matches in {} rows.", count(of as u64)),
+    let (total, match_count, page) = (props.total, props.match_count, props.page);
+    let first = page * props.page_size;
+    let last = (first + props.page_size).min(match_count);
+    let text = match match_count {
+        0 => format!("No matches in {} rows.", count(total as u64)),
         _ => format!(
             "{}–{} of {} {}",
             count(first as u64 + 1),
             count(last as u64),
-            count(found as u64),
-            if found == of { "shown" } else { "found" }
+            count(match_count as u64),
+            if match_count == total {
+                "shown"
+            } else {
+                "found"
+            }
         ),
     };
-    let to = |page: usize| {
-        let go = props.go.clone();
-        Callback::from(move |_: MouseEvent| go.emit(page))
+    let go_to = |page: usize| {
+        let on_page = props.on_page.clone();
+        Callback::from(move |_: MouseEvent| on_page.emit(page))
     };
     html! {
         <>
             <output>{ text }</output>
-            if found > props.size {
-                <button type="button" disabled={page == 0} onclick={to(page.saturating_sub(1))}>{ "Previous" }</button>
-                <button type="button" disabled={last >= found} onclick={to(page + 1)}>{ "Next" }</button>
+            if match_count > props.page_size {
+                <button type="button" disabled={page == 0} onclick={go_to(page.saturating_sub(1))}>{ "Previous" }</button>
+                <button type="button" disabled={last >= match_count} onclick={go_to(page + 1)}>{ "Next" }</button>
             }
         </>
     }

@@ -1,4 +1,4 @@
-//! Follows the link of each assumed or unconfirmed check, and verifies that its target settles it.
+//! Tests that each assumed or unconfirmed check links to an input that decides it.
 
 use headroom::model::{
     CheckKind, FailureUnit, HostGroup, HostState, ImportNote, NoteResult, Plan, PlatformId,
@@ -7,15 +7,15 @@ use headroom::model::{
 use headroom::units::{DiskSpace, Memory, Percent};
 use headroom::{Check, CheckState};
 
-use super::{NOTES, Target, settles};
-use crate::ask::assess::Assess;
-use crate::ask::at_once;
+use super::{NOTES, Target, resolution_link};
+use crate::requests::assess::Assess;
+use crate::requests::run_sync;
 use crate::state::{Edit, Field};
 
 /// Lightly loaded hosts with one group of VMs.
 fn cluster(platform: PlatformId, hosts: u32) -> Plan {
     let mut plan = Plan::empty("", platform);
-    let host = |at| HostGroup::new(&format!("h{at}"), Memory::from_gib(256), 16);
+    let host = |index| HostGroup::new(&format!("h{index}"), Memory::from_gib(256), 16);
     plan.hosts = (1..=hosts).map(host).collect();
     plan.vms.push(VmGroup {
         count: 2,
@@ -25,7 +25,7 @@ fn cluster(platform: PlatformId, hosts: u32) -> Plan {
 }
 
 /// Four hosts in two sites, either of which may fail.
-fn stretched(platform: PlatformId) -> Plan {
+fn stretched_cluster(platform: PlatformId) -> Plan {
     let mut plan = cluster(platform, 4);
     for (host, site) in plan.hosts.iter_mut().zip(["a", "a", "b", "b"]) {
         host.site = Some(site.to_owned());
@@ -35,8 +35,8 @@ fn stretched(platform: PlatformId) -> Plan {
 }
 
 #[track_caller]
-fn result(plan: &Plan, kind: CheckKind) -> Check {
-    let report = at_once(Assess, plan);
+fn run_check(plan: &Plan, kind: CheckKind) -> Check {
+    let report = run_sync(Assess, plan);
     let answers = report.answers.as_ref();
     let answers = answers.unwrap_or_else(|| panic!("{:?}", report.problems));
     let mut checks = answers.verdict.summary.checks.iter();
@@ -44,9 +44,9 @@ fn result(plan: &Plan, kind: CheckKind) -> Check {
 }
 
 #[track_caller]
-fn target(plan: &Plan, kind: CheckKind) -> Target {
-    let check = result(plan, kind);
-    settles(plan, &check)
+fn link_target(plan: &Plan, kind: CheckKind) -> Target {
+    let check = run_check(plan, kind);
+    resolution_link(plan, &check)
         .unwrap_or_else(|| panic!("{check:?}"))
         .1
 }
@@ -57,23 +57,23 @@ fn check_edits(mut plan: Plan, kind: CheckKind, edits: &[Edit]) {
     for edit in edits {
         assert_eq!(edit.apply(&mut plan), Ok(()));
     }
-    let after = result(&plan, kind);
+    let after = run_check(&plan, kind);
     let is_decided = matches!(after.state, CheckState::Pass | CheckState::Fail);
     assert!(is_decided, "{after:?}");
-    assert_eq!(settles(&plan, &after), None);
+    assert_eq!(resolution_link(&plan, &after), None);
 }
 
-/// Asserts that the link leads to a field in which `text` decides the check.
+/// Asserts that the check links to a field, and that entering `text` there decides the check.
 #[track_caller]
 fn check_field(plan: Plan, kind: CheckKind, text: &str) {
-    let Target::Field(field) = target(&plan, kind) else {
-        panic!("no field settles {:?}", result(&plan, kind));
+    let Target::Field(field) = link_target(&plan, kind) else {
+        panic!("no field settles {:?}", run_check(&plan, kind));
     };
     check_edits(plan, kind, &[Edit::Text(field, text.to_owned())]);
 }
 
 #[test]
-fn ha_cpu_and_restart_are_settled_by_their_settings() {
+fn ha_cpu_and_restart_link_to_their_settings() {
     let plan = cluster(PlatformId::HyperV2022, 3);
     check_field(plan.clone(), CheckKind::Ha, "yes");
     let mut busy = plan.clone();
@@ -85,13 +85,13 @@ fn ha_cpu_and_restart_are_settled_by_their_settings() {
 }
 
 #[test]
-fn quorum_is_settled_by_the_witness_its_location_or_two_node() {
+fn quorum_links_to_witness_location_or_two_node() {
     check_field(
         cluster(PlatformId::HyperV2022, 2),
         CheckKind::Quorum,
         "cloud",
     );
-    let mut sites = stretched(PlatformId::HyperV2022);
+    let mut sites = stretched_cluster(PlatformId::HyperV2022);
     sites.policy.witness = Some(Witness::FileShare);
     check_field(sites, CheckKind::Quorum, "elsewhere");
     let mut pair = cluster(PlatformId::Proxmox, 2);
@@ -100,8 +100,8 @@ fn quorum_is_settled_by_the_witness_its_location_or_two_node() {
 }
 
 #[test]
-fn storage_is_settled_by_the_field_for_each_cause() {
-    let with = |mut plan: Plan, kind| {
+fn storage_links_to_the_field_for_each_cause() {
+    let with_storage = |mut plan: Plan, kind| {
         plan.storage.kind = Some(kind);
         plan
     };
@@ -109,20 +109,23 @@ fn storage_is_settled_by_the_field_for_each_cause() {
     let (proxmox, vsphere) = (PlatformId::Proxmox, PlatformId::Vsphere9);
     check(cluster(proxmox, 3), "external");
     check(
-        with(cluster(proxmox, 3), StorageKind::Replicated),
+        with_storage(cluster(proxmox, 3), StorageKind::Replicated),
         "h1, h2, h3",
     );
     check(
-        with(cluster(vsphere, 2), StorageKind::VsanOriginal),
+        with_storage(cluster(vsphere, 2), StorageKind::VsanOriginal),
         "elsewhere",
     );
-    check(with(stretched(vsphere), StorageKind::External), "elsewhere");
+    check(
+        with_storage(stretched_cluster(vsphere), StorageKind::External),
+        "elsewhere",
+    );
 
-    let mut rebuilding = with(cluster(vsphere, 5), StorageKind::VsanOriginal);
+    let mut rebuilding = with_storage(cluster(vsphere, 5), StorageKind::VsanOriginal);
     rebuilding.hosts[4].state = HostState::Offline;
     check(rebuilding, "0");
 
-    let mut thin = with(cluster(proxmox, 3), StorageKind::External);
+    let mut thin = with_storage(cluster(proxmox, 3), StorageKind::External);
     thin.storage.usable = Some(DiskSpace::from_gigabytes(1_000));
     thin.vms[0].disk = Some(DiskSpace::from_gigabytes(2_000));
     thin.import_notes
@@ -131,20 +134,30 @@ fn storage_is_settled_by_the_field_for_each_cause() {
 }
 
 #[test]
-fn rules_services_and_import_notes_are_settled_on_their_tabs() {
+fn rules_services_and_import_notes_link_to_their_tabs() {
     let mut plan = cluster(PlatformId::Proxmox, 3);
-    assert_eq!(target(&plan, CheckKind::Inventory), NOTES);
-    assert_eq!(target(&plan, CheckKind::Rules), Target::View("affinity"));
-    let join = Edit::Text(Field::Vm(0, "vms[].rules"), "rule1".to_owned());
-    check_edits(plan.clone(), CheckKind::Rules, &[Edit::AddRule, join]);
+    assert_eq!(link_target(&plan, CheckKind::Inventory), NOTES);
+    assert_eq!(
+        link_target(&plan, CheckKind::Rules),
+        Target::View("affinity")
+    );
+    let add_to_rule = Edit::Text(Field::Vm(0, "vms[].rules"), "rule1".to_owned());
+    check_edits(
+        plan.clone(),
+        CheckKind::Rules,
+        &[Edit::AddRule, add_to_rule],
+    );
 
-    let mut bound = plan.clone();
-    bound.policy.ha_enabled = Some(true);
-    bound.vms[0].host_bound = true;
-    bound.vms[0].current_hosts = vec!["h1".to_owned(), "h2".to_owned()];
-    assert_eq!(target(&bound, CheckKind::Ha), Target::View("plan/policy"));
+    let mut host_bound = plan.clone();
+    host_bound.policy.ha_enabled = Some(true);
+    host_bound.vms[0].host_bound = true;
+    host_bound.vms[0].current_hosts = vec!["h1".to_owned(), "h2".to_owned()];
+    assert_eq!(
+        link_target(&host_bound, CheckKind::Ha),
+        Target::View("plan/policy")
+    );
     let members = Edit::Text(Field::Service(0, "services[].vms"), "vm1".to_owned());
-    check_edits(bound, CheckKind::Ha, &[Edit::AddService, members]);
+    check_edits(host_bound, CheckKind::Ha, &[Edit::AddService, members]);
 
     let note = ImportNote::new(
         CheckKind::Quorum,
@@ -152,14 +165,14 @@ fn rules_services_and_import_notes_are_settled_on_their_tabs() {
         "A vote was not read.",
     );
     plan.import_notes.push(note);
-    assert_eq!(target(&plan, CheckKind::Quorum), NOTES);
+    assert_eq!(link_target(&plan, CheckKind::Quorum), NOTES);
     check_edits(plan, CheckKind::Quorum, &[Edit::RemoveNote(0)]);
 }
 
 #[test]
-fn an_undecided_search_leads_to_the_search_budget() {
+fn undecided_search_links_to_the_search_budget() {
     let check = Check::new(CheckKind::Capacity, CheckState::Unconfirmed, "");
-    let link = settles(&cluster(PlatformId::Proxmox, 3), &check);
+    let link = resolution_link(&cluster(PlatformId::Proxmox, 3), &check);
     let budget = Target::Field(Field::Setting("policy.searchBudget"));
     assert_eq!(link.map(|(_, target)| target), Some(budget));
 }

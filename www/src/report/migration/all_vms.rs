@@ -2,18 +2,21 @@
 
 use headroom::base::Status;
 use headroom::base::words::{counted, list};
-use headroom::migration::band::{Away, Bands, Range};
+use headroom::migration::band::{Downtime, Range, RangeSampler};
 use headroom::migration::{Outcome, StaysDown, VmInputs, VmTimes};
 use headroom::model::{Plan, VmGroup};
 use headroom::report::blocks::{Cell, Row, Table};
 use headroom::report::migration::{outcome, slowest, takeaway, time_cell};
 use headroom::report::words::named;
-use headroom::settings::NetworkInForce;
+use headroom::settings::EffectiveNetwork;
 use headroom::units::count;
 use serde::{Deserialize, Serialize};
 
 use super::bars::{TimeBar, TimeChart};
-use super::{FAILURE, LIVE, ResultCard, ethernet, quick_name, quick_text, whole_memory};
+use super::{
+    FAILURE, LIVE, ResultCard, ethernet_label, quick_migration_name, quick_migration_text,
+    rounded_memory,
+};
 use crate::kit::Shared;
 
 const MAX_BARS: usize = 6;
@@ -30,61 +33,65 @@ pub struct ClusterTimes {
     pub table: Shared<Table>,
 }
 
-/// VM groups whose displayed values are equal.
-struct Batch<'a> {
+/// Consecutive VM groups that share a table row, because their displayed values are equal.
+struct MergedRow<'a> {
     /// The position of the first group in the plan.
     position: usize,
     groups: Vec<&'a VmGroup>,
     times: &'a VmTimes,
-    ranges: Away,
+    ranges: Downtime,
     cells: Vec<Cell>,
 }
 
 /// Describes the times of every VM group. `None` if the plan has no VMs.
 pub fn describe(plan: &Plan, times: &[VmTimes]) -> Option<ClusterTimes> {
-    let batches = batches(plan, times);
-    batches.first()?;
-    let network = NetworkInForce::of(plan);
+    let rows = merged_rows(plan, times);
+    rows.first()?;
+    let network = EffectiveNetwork::from_plan(plan);
     let links = counted(network.links.value.into(), "link", "links");
-    let links = format!("{links} of {}", ethernet(network.link_speed.value));
+    let links = format!("{links} of {}", ethernet_label(network.link_speed.value));
     let is_live = times.iter().any(|times| times.live.is_some());
-    let bars = batches.iter().filter_map(|batch| batch.bar(is_live));
-    let heads = [
+    let bars = rows.iter().filter_map(|row| row.bar(is_live));
+    let headers = [
         "VMs",
         "Count",
         "Memory in use",
         "Live total",
         "Live downtime",
-        quick_name(plan),
+        quick_migration_name(plan),
         FAILURE,
     ];
     let caption = "Each VM migrating or restarting alone, slowest first";
     Some(ClusterTimes {
-        cards: cards(plan, &batches, &links),
+        cards: cards(plan, &rows, &links),
         conditions: if is_live {
             format!("Live migration of one VM over {links}.")
         } else {
-            format!("{} of one VM.", quick_name(plan))
+            format!("{} of one VM.", quick_migration_name(plan))
         },
         chart: TimeChart::new(bars.take(MAX_BARS).collect()),
         takeaway: takeaway(plan, times),
-        table: Shared::new(Table::new(caption, heads, batches.iter().map(Batch::row))),
+        table: Shared::new(Table::new(
+            caption,
+            headers,
+            rows.iter().map(MergedRow::table_row),
+        )),
     })
 }
 
 /// The VM groups, slowest first, with equal neighbors merged.
-fn batches<'a>(plan: &'a Plan, times: &'a [VmTimes]) -> Vec<Batch<'a>> {
-    let mut bands = Bands::of(plan);
-    let mut batches: Vec<Batch> = Vec::new();
+fn merged_rows<'a>(plan: &'a Plan, times: &'a [VmTimes]) -> Vec<MergedRow<'a>> {
+    let mut sampler = RangeSampler::from_plan(plan);
+    let mut rows: Vec<MergedRow> = Vec::new();
     for position in slowest(times) {
         let Some((group, times)) = plan.vms.get(position).zip(times.get(position)) else {
             continue;
         };
-        let ranges = bands.away(group);
+        let ranges = sampler.downtime(group);
         let cells = cells(plan, group, times, &ranges);
-        match batches.last_mut() {
+        match rows.last_mut() {
             Some(last) if last.cells == cells => last.groups.push(group),
-            _ => batches.push(Batch {
+            _ => rows.push(MergedRow {
                 position,
                 groups: vec![group],
                 times,
@@ -93,43 +100,52 @@ fn batches<'a>(plan: &'a Plan, times: &'a [VmTimes]) -> Vec<Batch<'a>> {
             }),
         }
     }
-    batches
+    rows
 }
 
-fn cells(plan: &Plan, group: &VmGroup, times: &VmTimes, ranges: &Away) -> Vec<Cell> {
+/// The cells for memory in use, live total, live downtime, quick migration and host failure.
+fn cells(plan: &Plan, group: &VmGroup, times: &VmTimes, ranges: &Downtime) -> Vec<Cell> {
     let impossible = || Cell::from("not possible");
     let (total, downtime) = match (&times.live, ranges.live) {
         (None, _) => (impossible(), Cell::from("–")),
-        (Some(end), None) => (Cell::toned(outcome(end), Status::Broken), Cell::from("–")),
-        (Some(Outcome::Converged(_)), Some(band)) => {
-            (time_cell(&band.total), time_cell(&band.downtime))
-        }
-        (Some(end), Some(band)) => {
-            let mut total = time_cell(&band.total);
-            total.text = format!("{}, {}", total.text, outcome(end));
+        (Some(live_outcome), None) => (
+            Cell::with_status(outcome(live_outcome), Status::Broken),
+            Cell::from("–"),
+        ),
+        (Some(Outcome::Converged(_)), Some(live_ranges)) => (
+            time_cell(&live_ranges.total),
+            time_cell(&live_ranges.downtime),
+        ),
+        (Some(live_outcome), Some(live_ranges)) => {
+            let mut total = time_cell(&live_ranges.total);
+            total.text = format!("{}, {}", total.text, outcome(live_outcome));
             total.tone = Some(Status::Tight);
-            (total, time_cell(&band.downtime))
+            (total, time_cell(&live_ranges.downtime))
         }
     };
     vec![
-        Cell::from(whole_memory(VmInputs::of(group, plan.platform).in_use)),
+        Cell::from(rounded_memory(
+            VmInputs::from_group(group, plan.platform).in_use,
+        )),
         total,
         downtime,
         ranges.quick.as_ref().map_or_else(impossible, time_cell),
         match times.unplanned {
             Ok(_) => time_cell(&ranges.outage),
-            Err(why) if is_shortfall(why) => Cell::toned(why.word(), Status::Broken),
-            Err(why) => Cell::from(why.word()),
+            Err(reason) if is_restart_failure(reason) => {
+                Cell::with_status(reason.label(), Status::Broken)
+            }
+            Err(reason) => Cell::from(reason.label()),
         },
     ]
 }
 
 /// Whether a VM stays down although it should restart.
-fn is_shortfall(why: StaysDown) -> bool {
-    !matches!(why, StaysDown::NotRestarted | StaysDown::DoesNotRun)
+fn is_restart_failure(reason: StaysDown) -> bool {
+    !matches!(reason, StaysDown::NotRestarted | StaysDown::DoesNotRun)
 }
 
-impl Batch<'_> {
+impl MergedRow<'_> {
     fn names(&self) -> impl Iterator<Item = &str> {
         self.groups.iter().map(|group| named(&group.name))
     }
@@ -143,15 +159,15 @@ impl Batch<'_> {
         let first = self.names().next().unwrap_or_default();
         match self.count() {
             0 | 1 => first.to_owned(),
-            all => format!("{first} and {} more", count(all - 1)),
+            total => format!("{first} and {} more", count(total - 1)),
         }
     }
 
-    fn row(&self) -> Row {
-        let first = [list(self.names(), 3), count(self.count())].map(Cell::from);
+    fn table_row(&self) -> Row {
+        let leading_cells = [list(self.names(), 3), count(self.count())].map(Cell::from);
         Row {
             explained: format!("vm {}", self.position),
-            ..Row::from([&first[..], &self.cells].concat())
+            ..Row::from([&leading_cells[..], &self.cells].concat())
         }
     }
 
@@ -159,34 +175,46 @@ impl Batch<'_> {
         if is_live {
             return Some(TimeBar::live(self.label(), self.times.live.as_ref()?));
         }
-        Some(TimeBar::down(self.label(), "", self.ranges.quick?.likely))
+        Some(TimeBar::offline(
+            self.label(),
+            "",
+            self.ranges.quick?.likely,
+        ))
     }
 }
 
-fn cards(plan: &Plan, batches: &[Batch], links: &str) -> Vec<ResultCard> {
-    let longest = |title: &str, range: fn(&Batch) -> Option<Range>, text: String, none: &str| {
-        // Reversed, so that the slowest migration wins among equal downtimes.
-        let ranges = batches.iter().rev().filter_map(range);
-        match ranges.max_by_key(|range| range.likely) {
-            Some(range) => ResultCard::timed(title, &range, "down (longest)", text),
-            None => ResultCard::untimed(title, "Not possible", none),
-        }
-    };
-    let mut live = longest(
+/// The cards with the longest downtime for live migration, quick migration and host failure.
+fn cards(plan: &Plan, rows: &[MergedRow], links: &str) -> Vec<ResultCard> {
+    let longest_card =
+        |title: &str, range: fn(&MergedRow) -> Option<Range>, text: String, fallback_text: &str| {
+            // Reversed, so that the slowest migration wins among equal downtimes.
+            let ranges = rows.iter().rev().filter_map(range);
+            match ranges.max_by_key(|range| range.likely) {
+                Some(range) => ResultCard::timed(title, &range, "down (longest)", text),
+                None => ResultCard::untimed(title, "Not possible", fallback_text),
+            }
+        };
+    let mut live = longest_card(
         LIVE,
-        |batch| Some(batch.ranges.live?.downtime),
+        |row| Some(row.ranges.live?.downtime),
         format!("The VM keeps running while it is copied over {links}."),
         "No VM completes a live migration.",
     );
-    let vms_that = |ends: fn(&Outcome) -> bool| -> u64 {
-        let matching = batches
+    let count_vms = |predicate: fn(&Outcome) -> bool| -> u64 {
+        let matching = rows
             .iter()
-            .filter(|batch| batch.times.live.as_ref().is_some_and(ends));
-        matching.map(Batch::count).sum()
+            .filter(|row| row.times.live.as_ref().is_some_and(predicate));
+        matching.map(MergedRow::count).sum()
     };
-    let stuck = vms_that(|end| matches!(end, Outcome::DoesNotConverge(_)));
-    let forced = vms_that(|end| matches!(end, Outcome::Forced { .. } | Outcome::Slowed { .. }));
-    live.warning = match (stuck, forced) {
+    let nonconverging =
+        count_vms(|live_outcome| matches!(live_outcome, Outcome::DoesNotConverge(_)));
+    let forced = count_vms(|live_outcome| {
+        matches!(
+            live_outcome,
+            Outcome::Forced { .. } | Outcome::Slowed { .. }
+        )
+    });
+    live.warning = match (nonconverging, forced) {
         (0, 0) => None,
         (0, _) => Some((
             Status::Tight,
@@ -194,24 +222,24 @@ fn cards(plan: &Plan, batches: &[Batch], links: &str) -> Vec<ResultCard> {
         )),
         _ => Some((
             Status::Broken,
-            counted(stuck, "does not converge", "do not converge"),
+            counted(nonconverging, "does not converge", "do not converge"),
         )),
     };
-    let quick = longest(
-        quick_name(plan),
-        |batch| batch.ranges.quick,
-        quick_text(plan),
+    let quick = longest_card(
+        quick_migration_name(plan),
+        |row| row.ranges.quick,
+        quick_migration_text(plan),
         "No VM can move to another host.",
     );
-    let mut failure = longest(
+    let mut failure = longest_card(
         FAILURE,
-        |batch| batch.times.unplanned.is_ok().then_some(batch.ranges.outage),
+        |row| row.times.unplanned.is_ok().then_some(row.ranges.outage),
         "The time for one VM to restart alone. Many at once take longer.".to_owned(),
         "No VM restarts on another host.",
     );
-    let stays_down = |batch: &Batch| batch.times.unplanned.is_err_and(is_shortfall);
+    let stays_down = |row: &MergedRow| row.times.unplanned.is_err_and(is_restart_failure);
     let warning = (Status::Broken, "Not all VMs restart".to_owned());
-    failure.warning = batches.iter().any(stays_down).then_some(warning);
+    failure.warning = rows.iter().any(stays_down).then_some(warning);
     vec![live, quick, failure]
 }
 
@@ -224,11 +252,11 @@ mod tests {
     fn equal_vms_share_a_row_and_the_links_are_stated() {
         let mut plan = Plan::empty("", PlatformId::HyperV2022);
         plan.network.links = Some(2);
-        let vm = |at: u64| VmGroup::new(&format!("web{at}"), Memory::from_gib(2), 2);
+        let vm = |index: u64| VmGroup::new(&format!("web{index}"), Memory::from_gib(2), 2);
         plan.vms.extend((0..12).map(vm));
         plan.vms.push(VmGroup::new("db", Memory::from_gib(64), 8));
-        let found = super::describe(&plan, &migration_times(&plan)).expect("VMs");
-        let rows = found
+        let result = super::describe(&plan, &migration_times(&plan)).expect("VMs");
+        let rows = result
             .table
             .rows
             .iter()
@@ -238,7 +266,7 @@ mod tests {
             ["db: 1", "web0, web1 and 10 more: 12"]
         );
         assert_eq!(
-            found.conditions,
+            result.conditions,
             "Live migration of one VM over 2 links of 10 GbE."
         );
     }

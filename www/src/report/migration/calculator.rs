@@ -5,7 +5,7 @@ mod takeaway;
 use std::time::Duration;
 
 use headroom::base::Status;
-use headroom::migration::band::Bands;
+use headroom::migration::band::RangeSampler;
 use headroom::migration::basis::Basis;
 use headroom::migration::estimate::Scenario;
 use headroom::migration::{Environment, Outcome, VmInputs, goodput, migration_times};
@@ -17,8 +17,11 @@ use headroom_text::report::migration::{evidence, rounded_time};
 use serde::{Deserialize, Serialize};
 
 use super::bars::{TimeBar, TimeChart};
-use super::inputs::{Errors, Input, Texts, Values};
-use super::{FAILURE, LIVE, ResultCard, ethernet, quick_name, quick_text, whole_memory};
+use super::inputs::{Input, InputErrors, InputTexts, ParsedInputs};
+use super::{
+    FAILURE, LIVE, ResultCard, ethernet_label, quick_migration_name, quick_migration_text,
+    rounded_memory,
+};
 
 /// The link speeds that the chart always has, in Gbit/s.
 const SPEEDS: [u64; 4] = [1, 10, 25, 100];
@@ -35,76 +38,81 @@ pub struct Calculation {
     pub takeaway: String,
     /// Other changes that would each make the live migration converge.
     pub remedies: Vec<String>,
-    /// What the live migration times rest on, and the input to measure next.
+    /// The evidence behind the live migration times, and the input to measure next.
     pub evidence: Vec<String>,
     /// The effective value of each assumption.
     pub assumptions: Vec<(Input, String)>,
-    /// A plan with this one VM, from which the derivations are written.
+    /// A plan with only this VM, used to explain the calculation step by step.
     pub plan: Plan,
 }
 
 /// The estimate for one link speed.
-struct AtSpeed {
+struct SpeedEstimate {
     speed: BitRate,
     plan: Plan,
     scenario: Scenario,
 }
 
 /// Estimates the times for these inputs, or reports the invalid ones.
-pub fn calculate(texts: &Texts) -> Result<Calculation, Errors> {
+pub fn calculate(texts: &InputTexts) -> Result<Calculation, InputErrors> {
     let values = texts.parse()?;
-    let own = values.request.link_speed.unwrap_or_default();
+    let selected_speed = values.request.link_speed.unwrap_or_default();
     let mut speeds = SPEEDS.map(BitRate::from_gigabits).to_vec();
-    let position = speeds.binary_search(&own).unwrap_or_else(|position| {
-        speeds.insert(position, own);
-        position
-    });
-    let all = speeds.into_iter().map(|speed| AtSpeed::new(&values, speed));
-    let all = all.collect::<Result<Vec<AtSpeed>, Errors>>()?;
-    let own = &all[position];
+    let position = speeds
+        .binary_search(&selected_speed)
+        .unwrap_or_else(|position| {
+            speeds.insert(position, selected_speed);
+            position
+        });
+    let estimates = speeds
+        .into_iter()
+        .map(|speed| SpeedEstimate::new(&values, speed));
+    let estimates = estimates.collect::<Result<Vec<SpeedEstimate>, InputErrors>>()?;
+    let selected = &estimates[position];
     Ok(Calculation {
-        subject: own.subject(),
-        cards: own.cards(),
-        chart: chart(&all, own),
-        takeaway: takeaway::takeaway(&all, own),
-        remedies: takeaway::remedies(own),
-        evidence: own.evidence(),
-        assumptions: own.assumptions(),
-        plan: own.plan.clone(),
+        subject: selected.subject(),
+        cards: selected.cards(),
+        chart: chart(&estimates, selected),
+        takeaway: takeaway::takeaway(&estimates, selected),
+        remedies: takeaway::remedies(selected),
+        evidence: selected.evidence(),
+        assumptions: selected.assumptions(),
+        plan: selected.plan.clone(),
     })
 }
 
-impl AtSpeed {
-    fn new(values: &Values, speed: BitRate) -> Result<AtSpeed, Errors> {
+impl SpeedEstimate {
+    fn new(values: &ParsedInputs, speed: BitRate) -> Result<SpeedEstimate, InputErrors> {
         let request = values.request.with_link_speed(speed);
-        let found = estimate(&request).map_err(|problem| vec![(Input::Link, problem.cause)])?;
-        let (mut plan, mut scenario) = (request.plan(), found.main);
+        let result = estimate(&request).map_err(|problem| vec![(Input::Link, problem.cause)])?;
+        let (mut plan, mut scenario) = (request.plan(), result.main);
         scenario.vm.workload.boot_seconds = values.boot_seconds;
         plan.vms.push(scenario.vm.clone());
-        // A small VM must fit beside the host reserve, or its restart has no derivation.
+        // Add memory so that even a small VM fits in addition to the host reserve. Otherwise its
+        // restart time could not be explained.
         for host in &mut plan.hosts {
             host.memory = host.memory.plus(Memory::from_gib(256));
         }
-        // A request has no boot time, so the same functions run again on its plan.
+        // `EstimateRequest` has no boot time, so recalculate the times from the plan.
         if values.boot_seconds.is_some() {
-            scenario.inputs = VmInputs::of(&scenario.vm, plan.platform);
+            scenario.inputs = VmInputs::from_group(&scenario.vm, plan.platform);
             scenario.times = migration_times(&plan).pop().unwrap_or(scenario.times);
-            scenario.ranges = Bands::of(&plan).away(&scenario.vm);
+            scenario.ranges = RangeSampler::from_plan(&plan).downtime(&scenario.vm);
         }
-        Ok(AtSpeed {
+        Ok(SpeedEstimate {
             speed,
             plan,
             scenario,
         })
     }
 
-    fn live(&self) -> Option<Outcome> {
+    fn live_outcome(&self) -> Option<Outcome> {
         self.scenario.times.live
     }
 
-    /// The total time and the downtime of a live migration that ends.
+    /// The total time and the downtime of the live migration, if it finishes.
     fn live_times(&self) -> Option<(Duration, Duration)> {
-        let times = self.live()?.times()?;
+        let times = self.live_outcome()?.times()?;
         Some((times.total, times.downtime))
     }
 
@@ -118,21 +126,24 @@ impl AtSpeed {
 
     fn subject(&self) -> String {
         let Scenario { inputs, vm, .. } = &self.scenario;
-        let links = Environment::of(&self.plan).network.links.value;
+        let links = Environment::from_plan(&self.plan).network.links.value;
         let workload = vm.workload.profile.word().phrase;
         format!(
             "{} VM, {workload} workload, {links} × {}",
             inputs.assigned,
-            ethernet(self.speed)
+            ethernet_label(self.speed)
         )
     }
 
+    /// The three result cards. The migration method with the shorter downtime is highlighted.
     fn cards(&self) -> Vec<ResultCard> {
         let (mut live, mut quick) = (self.live_card(), self.quick_card());
         match (self.live_times(), self.quick_time()) {
-            (Some((_, downtime)), Some(other)) if other < downtime => quick.is_highlighted = true,
+            (Some((_, downtime)), Some(quick_time)) if quick_time < downtime => {
+                quick.is_highlighted = true
+            }
             (Some(_), _) => live.is_highlighted = true,
-            (None, other) => quick.is_highlighted = other.is_some(),
+            (None, quick_time) => quick.is_highlighted = quick_time.is_some(),
         }
         let failure = match self.scenario.times.unplanned {
             Ok(_) => {
@@ -149,7 +160,7 @@ impl AtSpeed {
 
     fn live_card(&self) -> ResultCard {
         let platform = self.plan.platform_facts();
-        let Some(outcome) = self.live() else {
+        let Some(outcome) = self.live_outcome() else {
             let text = if platform.live_migration.value {
                 format!(
                     "{} moves local disks only while the VM is stopped.",
@@ -160,7 +171,7 @@ impl AtSpeed {
             };
             return ResultCard::untimed(LIVE, "Not available", text);
         };
-        let Some(band) = self.scenario.ranges.live else {
+        let Some(ranges) = self.scenario.ranges.live else {
             let text = "The VM writes faster than it is copied. It stays on its host, and the \
                         migration runs until it is aborted.";
             return ResultCard {
@@ -168,7 +179,7 @@ impl AtSpeed {
                 ..ResultCard::untimed(LIVE, "Does not converge", text)
             };
         };
-        let (warning, how) = match outcome {
+        let (warning, explanation) = match outcome {
             Outcome::Slowed { speed, .. } => (
                 Some("Throttled"),
                 format!("It finishes only because the VM is slowed to {speed} of its speed."),
@@ -177,24 +188,27 @@ impl AtSpeed {
                 Some("Forced"),
                 "It does not converge, so the platform pauses the VM for longer.".to_owned(),
             ),
-            _ if band.total.high.is_none() => (
+            _ if ranges.total.high.is_none() => (
                 None,
                 "If the VM is busier than assumed, it may not converge.".to_owned(),
             ),
             _ => (None, "The VM keeps running while it is copied.".to_owned()),
         };
         let text = format!(
-            "Takes about {} in total. {how}",
-            rounded_time(band.total.likely)
+            "Takes about {} in total. {explanation}",
+            rounded_time(ranges.total.likely)
         );
         ResultCard {
-            warning: warning.map(|word| (Status::Tight, word.to_owned())),
-            ..ResultCard::timed(LIVE, &band.downtime, "down", text)
+            warning: warning.map(|label| (Status::Tight, label.to_owned())),
+            ..ResultCard::timed(LIVE, &ranges.downtime, "down", text)
         }
     }
 
     fn quick_card(&self) -> ResultCard {
-        let (title, text) = (quick_name(&self.plan), quick_text(&self.plan));
+        let (title, text) = (
+            quick_migration_name(&self.plan),
+            quick_migration_text(&self.plan),
+        );
         match &self.scenario.ranges.quick {
             Some(range) => ResultCard::timed(title, range, "down", text),
             None => ResultCard::untimed(title, "Not possible", "The VM's state cannot be copied."),
@@ -202,89 +216,102 @@ impl AtSpeed {
     }
 
     fn evidence(&self) -> Vec<String> {
-        let environment = Environment::of(&self.plan);
+        let environment = Environment::from_plan(&self.plan);
         let basis = self
-            .live()
+            .live_outcome()
             .map(|_| evidence::basis(Basis::new(&environment)));
-        let next = self.scenario.narrowing.map(|next| {
+        let narrowing = self.scenario.narrowing.map(|narrowing| {
             format!(
                 "To narrow the range most, enter the {} under “Assumptions”. {}",
-                evidence::name(next.input),
-                evidence::effect_and_method(environment.platform.move_tool, &next)
+                evidence::name(narrowing.input),
+                evidence::effect_and_method(environment.platform.move_tool, &narrowing)
             )
         });
-        basis.into_iter().chain(next).collect()
+        basis.into_iter().chain(narrowing).collect()
     }
 
     fn assumptions(&self) -> Vec<(Input, String)> {
         let Environment {
             network, storage, ..
-        } = Environment::of(&self.plan);
+        } = Environment::from_plan(&self.plan);
         let Scenario { inputs, vm, .. } = &self.scenario;
         let disk = vm
             .disk
             .map_or("None (shared)".to_owned(), |disk| disk.to_string());
-        let on_wire = goodput::alone(&network).bytes_per_second() as f64
+        let wire_rate = goodput::alone(&network).bytes_per_second() as f64
             / network.compression_ratio.value.factor();
         vec![
             (Input::Links, count(network.links.value.into())),
-            (Input::InUse, whole_memory(inputs.in_use)),
+            (Input::InUse, rounded_memory(inputs.in_use)),
             (
                 Input::Storage,
-                megabytes(storage.write.value.bytes_per_second()),
+                format_megabytes_per_second(storage.write.value.bytes_per_second()),
             ),
             (Input::Boot, rounded_time(inputs.boot)),
             (Input::Disk, disk),
             (
                 Input::DirtyRate,
-                megabytes(inputs.writer.rate.bytes_per_second()),
+                format_megabytes_per_second(inputs.writer.rate.bytes_per_second()),
             ),
             (Input::Streams, count(network.streams.value.into())),
-            (Input::WorkingSet, whole_memory(inputs.writer.working_set)),
-            (Input::Throughput, megabytes(on_wire as u64)),
+            (Input::WorkingSet, rounded_memory(inputs.writer.working_set)),
+            (
+                Input::Throughput,
+                format_megabytes_per_second(wire_rate as u64),
+            ),
             (Input::Setup, rounded_time(network.setup.value)),
         ]
     }
 }
 
-fn chart(all: &[AtSpeed], own: &AtSpeed) -> TimeChart {
+/// Charts live migration at each link speed, followed by quick migration and host failure.
+fn chart(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> TimeChart {
     let mut bars = Vec::new();
-    let mut slower = None;
-    for one in all {
-        let Some(outcome) = one.live() else { continue };
-        let mut bar = TimeBar::live(format!("Live, {}", ethernet(one.speed)), &outcome);
-        bar.is_selected = one.speed == own.speed;
-        if bar.note.is_empty() && slower == one.live_times() {
-            bar.note = format!("No gain: {}", takeaway::bottleneck(one));
+    let mut previous_times = None;
+    for at_speed in estimates {
+        let Some(outcome) = at_speed.live_outcome() else {
+            continue;
+        };
+        let mut bar = TimeBar::live(
+            format!("Live, {}", ethernet_label(at_speed.speed)),
+            &outcome,
+        );
+        bar.is_selected = at_speed.speed == selected.speed;
+        if bar.note.is_empty() && previous_times == at_speed.live_times() {
+            bar.note = format!("No gain: {}", takeaway::bottleneck(at_speed));
         }
-        slower = one.live_times();
+        previous_times = at_speed.live_times();
         bars.push(bar);
     }
-    let note = if own.has_local_disks() {
-        format!("Includes the disk copy at {}", ethernet(own.speed))
+    let note = if selected.has_local_disks() {
+        format!(
+            "Includes the disk copy at {}",
+            ethernet_label(selected.speed)
+        )
     } else {
         "Set by storage speed, not by the link".to_owned()
     };
-    let name = quick_name(&own.plan).to_owned();
+    let name = quick_migration_name(&selected.plan).to_owned();
     bars.extend(
-        own.quick_time()
-            .map(|time| TimeBar::down(name, &note, time)),
+        selected
+            .quick_time()
+            .map(|time| TimeBar::offline(name, &note, time)),
     );
-    let outage = own.scenario.times.unplanned.ok().map(|outage| {
+    let outage = selected.scenario.times.unplanned.ok().map(|outage| {
         let note = format!(
             "Detect {}, start {}, boot {}",
             rounded_time(outage.detection),
             rounded_time(outage.start_up),
             rounded_time(outage.boot)
         );
-        TimeBar::down(FAILURE.to_owned(), &note, outage.total())
+        TimeBar::offline(FAILURE.to_owned(), &note, outage.total())
     });
     bars.extend(outage);
     TimeChart::new(bars)
 }
 
-/// A rate in the unit in which its field reads a bare number.
-fn megabytes(bytes_per_second: u64) -> String {
+/// Formats a rate in MB/s, the default unit of the rate inputs.
+fn format_megabytes_per_second(bytes_per_second: u64) -> String {
     format!("{} MB/s", significant(bytes_per_second as f64 / 1e6))
 }
 
@@ -294,14 +321,14 @@ mod tests {
     use headroom::report::migration::rounded_time;
     use headroom::{EstimateRequest, Memory, estimate};
 
-    use super::{Calculation, Texts, calculate};
+    use super::{Calculation, InputTexts, calculate};
 
-    fn result(platform: PlatformId, address: &str) -> Calculation {
-        let params = address.split('&').filter_map(|part| part.split_once('='));
+    fn calculate_query(platform: PlatformId, query: &str) -> Calculation {
+        let params = query.split('&').filter_map(|part| part.split_once('='));
         let params: Vec<_> = params
             .map(|(name, value)| (name.into(), value.into()))
             .collect();
-        calculate(&Texts::from_params(&params, platform)).expect("valid inputs")
+        calculate(&InputTexts::from_params(&params, platform)).expect("valid inputs")
     }
 
     #[test]
@@ -316,10 +343,11 @@ mod tests {
                 ranges.quick,
                 Some(ranges.outage),
             ];
-            // Entering the default boot time takes the second code path.
+            // An explicit boot time equal to the default must give the same times after
+            // recalculation.
             for boot in ["", "180"] {
-                let address = format!("memory=64&workload=database-write&boot={boot}");
-                for (card, range) in result(platform, &address).cards.iter().zip(ranges) {
+                let query = format!("memory=64&workload=database-write&boot={boot}");
+                for (card, range) in calculate_query(platform, &query).cards.iter().zip(ranges) {
                     let shown = (!card.unit.is_empty()).then(|| card.value.clone());
                     assert_eq!(
                         shown,
@@ -333,17 +361,19 @@ mod tests {
 
     #[test]
     fn storage_and_boot_time_change_their_results() {
-        let found = result(PlatformId::HyperV2022, "memory=64&storage=100&boot=60min");
-        assert_eq!(found.cards[1].value, "23 min");
-        assert_eq!(found.cards[2].value, "64 min");
+        let calculation =
+            calculate_query(PlatformId::HyperV2022, "memory=64&storage=100&boot=60min");
+        assert_eq!(calculation.cards[1].value, "23 min");
+        assert_eq!(calculation.cards[2].value, "64 min");
     }
 
     #[test]
     fn a_migration_that_does_not_converge_has_no_time() {
-        let found = result(PlatformId::KvmPacemaker, "memory=64&link=1&workload=cache");
-        assert_eq!(found.cards[0].value, "Does not converge");
-        assert!(found.cards[1].text.contains("has no quick migration"));
-        assert_eq!(found.chart.bars[0].parts, None);
-        assert!(!found.remedies.is_empty());
+        let calculation =
+            calculate_query(PlatformId::KvmPacemaker, "memory=64&link=1&workload=cache");
+        assert_eq!(calculation.cards[0].value, "Does not converge");
+        assert!(calculation.cards[1].text.contains("has no quick migration"));
+        assert_eq!(calculation.chart.bars[0].segments, None);
+        assert!(!calculation.remedies.is_empty());
     }
 }

@@ -1,4 +1,4 @@
-//! The inputs of the migration calculator: their texts, their place in an address, and parsing.
+//! Parses the inputs of the migration calculator, and converts them to and from URL parameters.
 
 use std::time::Duration;
 
@@ -6,7 +6,8 @@ use headroom::model::bounds::MAX_VM_MEMORY;
 use headroom::model::{PlatformId, WorkloadProfile};
 use headroom::settings::choices::Choice;
 use headroom::units::{
-    DiskSpace, parse_bit_rate, parse_byte_rate, parse_count, parse_disk_space, parse_memory, shown,
+    DiskSpace, excerpt, parse_bit_rate, parse_byte_rate, parse_count, parse_disk_space,
+    parse_memory,
 };
 use headroom::{EstimateRequest, Memory};
 use serde::{Deserialize, Serialize};
@@ -51,9 +52,9 @@ impl Input {
         Input::REQUIRED.into_iter().chain(Input::ASSUMPTIONS)
     }
 
-    /// The name in addresses, the label, and the unit of a bare number. Shared addresses depend on
-    /// the name and the unit.
-    pub fn words(self) -> (&'static str, &'static str, &'static str) {
+    /// Returns the URL parameter key, the label and the unit of a bare number. Shared URLs depend
+    /// on the key and the unit.
+    pub fn key_label_unit(self) -> (&'static str, &'static str, &'static str) {
         match self {
             Input::Platform => ("platform", "Platform", ""),
             Input::Memory => ("memory", "VM memory", "GiB"),
@@ -75,25 +76,27 @@ impl Input {
 
 /// The text of each input, as it was typed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Texts([String; 14]);
+pub struct InputTexts([String; 14]);
 
 /// Valid inputs.
-pub(super) struct Values {
+pub(super) struct ParsedInputs {
     pub request: EstimateRequest,
     pub boot_seconds: Option<u32>,
 }
 
 /// A message for each invalid input.
-pub type Errors = Vec<(Input, String)>;
+pub type InputErrors = Vec<(Input, String)>;
 
 const MAX_BOOT_SECONDS: f64 = 86_400.0;
 
-impl Texts {
-    /// Reads the parameters of an address. `platform` applies if they name none.
-    pub fn from_params(params: &[(String, String)], platform: PlatformId) -> Texts {
-        let mut texts = Texts(Default::default());
+impl InputTexts {
+    /// Reads the inputs from URL parameters. `platform` is the default if they specify none.
+    pub fn from_params(params: &[(String, String)], platform: PlatformId) -> InputTexts {
+        let mut texts = InputTexts(Default::default());
         for input in Input::all() {
-            let given = params.iter().find(|(name, _)| name == input.words().0);
+            let param = params
+                .iter()
+                .find(|(name, _)| name == input.key_label_unit().0);
             let default = match input {
                 Input::Platform => platform.facts().key,
                 Input::Memory => "32",
@@ -101,45 +104,47 @@ impl Texts {
                 Input::Workload => WorkloadProfile::General.word().key,
                 _ => "",
             };
-            let text = given.map_or_else(|| default.to_owned(), |(_, text)| decode(text));
+            let text = param.map_or_else(|| default.to_owned(), |(_, text)| decode(text));
             texts = texts.with(input, text);
         }
         texts
     }
 
-    /// The parameters of an address that gives the same result with any cluster open.
+    /// Encodes the inputs as URL parameters. Required inputs are always included, so the result
+    /// does not depend on the open cluster.
     pub fn params(&self) -> Vec<(String, String)> {
-        let is_given =
+        let is_included =
             |input: &Input| Input::REQUIRED.contains(input) || !self.get(*input).is_empty();
-        let param = |input: Input| (input.words().0.to_owned(), encode(self.get(input)));
-        Input::all().filter(is_given).map(param).collect()
+        let param = |input: Input| (input.key_label_unit().0.to_owned(), encode(self.get(input)));
+        Input::all().filter(is_included).map(param).collect()
     }
 
     pub fn get(&self, input: Input) -> &str {
         &self.0[input as usize]
     }
 
-    pub fn with(mut self, input: Input, text: String) -> Texts {
+    pub fn with(mut self, input: Input, text: String) -> InputTexts {
         self.0[input as usize] = text;
         self
     }
 
-    pub(super) fn parse(&self) -> Result<Values, Errors> {
-        // If the memory is invalid, any memory in use passes.
-        let mut values = Values {
+    pub(super) fn parse(&self) -> Result<ParsedInputs, InputErrors> {
+        // Start from the maximum, so that an invalid memory size does not also invalidate the
+        // memory in use.
+        let mut values = ParsedInputs {
             request: EstimateRequest::new(MAX_VM_MEMORY),
             boot_seconds: None,
         };
         values.request.workload = Some(WorkloadProfile::General);
-        let mut errors = Errors::new();
+        let mut errors = InputErrors::new();
         for input in Input::all() {
             let text = self.get(input).trim();
             if text.is_empty() && !Input::REQUIRED.contains(&input) {
                 continue;
             }
-            let before = values.request;
+            let last_valid = values.request;
             if let Err(message) = values.set(input, text) {
-                values.request = before;
+                values.request = last_valid;
                 errors.push((input, message));
             }
         }
@@ -151,18 +156,20 @@ impl Texts {
     }
 }
 
-impl Values {
+impl ParsedInputs {
     fn set(&mut self, input: Input, text: &str) -> Result<(), String> {
-        fn read<T>(parsed: Result<T, impl ToString>) -> Result<T, String> {
+        fn stringify_error<T>(parsed: Result<T, impl ToString>) -> Result<T, String> {
             parsed.map_err(|error| error.to_string())
         }
-        let memory = || read(parse_memory(text, Memory::from_gib(1)));
-        let number =
-            || read(parse_count(text)).map(|number| u32::try_from(number).unwrap_or(u32::MAX));
-        let unknown = |what| {
+        let memory = || stringify_error(parse_memory(text, Memory::from_gib(1)));
+        let number = || {
+            stringify_error(parse_count(text))
+                .map(|number| u32::try_from(number).unwrap_or(u32::MAX))
+        };
+        let unknown = |noun| {
             format!(
-                "The {what} “{}” is unknown. Choose one from the list.",
-                shown(text)
+                "The {noun} “{}” is unknown. Choose one from the list.",
+                excerpt(text)
             )
         };
         let request = &mut self.request;
@@ -174,26 +181,26 @@ impl Values {
                 }
             }
             Input::Workload => {
-                let found = WorkloadProfile::of_key(text);
-                request.workload = Some(found.ok_or_else(|| unknown("workload"))?);
+                let profile = WorkloadProfile::of_key(text);
+                request.workload = Some(profile.ok_or_else(|| unknown("workload"))?);
             }
             Input::Memory => request.memory = memory()?,
-            Input::Link => request.link_speed = Some(read(parse_bit_rate(text))?),
+            Input::Link => request.link_speed = Some(stringify_error(parse_bit_rate(text))?),
             Input::Links => request.links = Some(number()?),
             Input::Streams => request.streams = Some(number()?),
             Input::InUse => request.memory_in_use = Some(memory()?),
-            Input::DirtyRate => request.dirty_rate = Some(read(parse_byte_rate(text))?),
+            Input::DirtyRate => request.dirty_rate = Some(stringify_error(parse_byte_rate(text))?),
             Input::WorkingSet => request.working_set = Some(memory()?),
-            Input::Throughput => request.throughput = Some(read(parse_byte_rate(text))?),
+            Input::Throughput => request.throughput = Some(stringify_error(parse_byte_rate(text))?),
             Input::Setup => {
                 let seconds = parse_seconds(text).ok_or("Enter a time such as 5 s.")?;
                 request.setup = Some(Duration::from_secs_f64(seconds.abs()));
             }
             Input::Disk => {
-                let disk = read(parse_disk_space(text, DiskSpace::from_gigabytes(1)))?;
+                let disk = stringify_error(parse_disk_space(text, DiskSpace::from_gigabytes(1)))?;
                 request.disk = (disk.bytes() > 0).then_some(disk);
             }
-            Input::Storage => request.storage = Some(read(parse_byte_rate(text))?),
+            Input::Storage => request.storage = Some(stringify_error(parse_byte_rate(text))?),
             Input::Boot => {
                 let invalid = "Enter a time such as 90 s or 3 min, up to one day.";
                 self.boot_seconds = Some(parse_seconds(text).ok_or(invalid)?.round() as u32);
@@ -217,7 +224,7 @@ fn parse_seconds(text: &str) -> Option<f64> {
         .then_some(seconds)
 }
 
-/// Percent-encodes a text, so that any typed character survives in an address.
+/// Percent-encodes text for use in a URL.
 fn encode(text: &str) -> String {
     let encoded = |byte: u8| match byte {
         b'.' | b'-' | b'0'..=b'9' | b'a'..=b'z' | b'A'..=b'Z' => char::from(byte).to_string(),
@@ -242,28 +249,35 @@ fn decode(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{Input, PlatformId, Texts};
+    use super::{Input, InputTexts, PlatformId};
 
-    fn defaults() -> Texts {
-        Texts::from_params(&[], PlatformId::Proxmox)
+    fn defaults() -> InputTexts {
+        InputTexts::from_params(&[], PlatformId::Proxmox)
     }
 
     #[test]
-    fn an_address_restores_every_text_on_another_platform() {
-        let typed = |texts: Texts, input| texts.with(input, format!("{input:?} 1,5 &#=%ü"));
-        for texts in [defaults(), Input::all().fold(defaults(), typed)] {
+    fn url_params_round_trip_regardless_of_default_platform() {
+        let with_special_chars =
+            |texts: InputTexts, input| texts.with(input, format!("{input:?} 1,5 &#=%ü"));
+        for texts in [
+            defaults(),
+            Input::all().fold(defaults(), with_special_chars),
+        ] {
             let params = texts.params();
             assert!(
                 params
                     .iter()
                     .all(|(_, value)| !value.contains(['&', '#', ' ']))
             );
-            assert_eq!(Texts::from_params(&params, PlatformId::HyperV2022), texts);
+            assert_eq!(
+                InputTexts::from_params(&params, PlatformId::HyperV2022),
+                texts
+            );
         }
     }
 
     #[test]
-    fn an_error_belongs_to_its_input() {
+    fn errors_are_reported_for_the_invalid_input() {
         for (input, text, expected) in [
             (Input::Platform, "esx", "“esx” is unknown"),
             (Input::Memory, "", "Enter the VM's memory"),
@@ -280,7 +294,7 @@ mod tests {
             let errors = defaults().with(input, text.to_owned()).parse().err();
             let errors = errors.unwrap_or_default();
             assert!(
-                matches!(&errors[..], [(at, message)] if *at == input && message.contains(expected)),
+                matches!(&errors[..], [(actual, message)] if *actual == input && message.contains(expected)),
                 "{text}: {errors:?}"
             );
         }

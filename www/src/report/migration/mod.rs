@@ -1,4 +1,4 @@
-//! The results of the Migration section, as workers prepare them for drawing.
+//! View data for the Migration section, built in workers.
 
 pub mod all_vms;
 pub mod bars;
@@ -15,13 +15,13 @@ use headroom::report::migration::time_cell;
 use headroom::units::{BitRate, Memory, count, fixed, significant};
 use serde::{Deserialize, Serialize};
 
-/// One large value, with its range and an explanation.
+/// A card with one prominent value, its range and an explanation.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct ResultCard {
     pub title: String,
     /// A time, or a few words if there is none.
     pub value: String,
-    /// What the time measures. Empty if the value is not a time.
+    /// The words after the time, such as "in total". Empty if the value is not a time.
     pub unit: String,
     pub range: String,
     pub text: String,
@@ -35,7 +35,7 @@ impl ResultCard {
         let cell = time_cell(range);
         let range = match cell.between.as_str() {
             "" => String::new(),
-            between => format!("Likely {between}"),
+            bounds => format!("Likely {bounds}"),
         };
         ResultCard {
             unit: unit.to_owned(),
@@ -59,7 +59,7 @@ const QUICK: &str = "Quick migration";
 const FAILURE: &str = "Host failure";
 
 /// The name of a saved-state move. Only Microsoft's platforms have a quick migration.
-fn quick_name(plan: &Plan) -> &'static str {
+fn quick_migration_name(plan: &Plan) -> &'static str {
     match plan.platform_facts().move_tool {
         MoveTool::ClusterExe | MoveTool::FirstPowerShell | MoveTool::PowerShell => QUICK,
         _ => "Suspend and resume",
@@ -67,8 +67,8 @@ fn quick_name(plan: &Plan) -> &'static str {
 }
 
 /// Explains a saved-state move, and states if the platform has no quick migration.
-fn quick_text(plan: &Plan) -> String {
-    match quick_name(plan) {
+fn quick_migration_text(plan: &Plan) -> String {
+    match quick_migration_name(plan) {
         QUICK => "The VM is saved to disk and restored. Connections drop.".to_owned(),
         _ => format!(
             "{} has no quick migration. This is the time to save a VM to disk and restore it.",
@@ -83,12 +83,12 @@ fn gigabits(speed: BitRate) -> String {
 }
 
 /// A link speed such as `25 GbE`.
-fn ethernet(speed: BitRate) -> String {
+fn ethernet_label(speed: BitRate) -> String {
     format!("{} GbE", gigabits(speed))
 }
 
 /// Memory in whole GiB, or with two significant digits below 10 GiB.
-fn whole_memory(memory: Memory) -> String {
+fn rounded_memory(memory: Memory) -> String {
     match memory.gib() {
         gib if gib < 0.1 => memory.to_string(),
         gib if gib < 10.0 => format!("{} GiB", fixed(gib, 1)),

@@ -9,7 +9,7 @@ use headroom::report::blocks::{Block, Table, TextSection};
 use headroom::report::migration::{curves_takeaway, outcome, rounded_time, typical_workload};
 use headroom::report::words::exact_memory;
 
-use super::{ethernet, gigabits};
+use super::{ethernet_label, gigabits};
 
 /// A tone for each speed. `migration.css` gives them their own colors and dashes in this chart.
 const TONES: [Tone; 5] = [
@@ -24,7 +24,7 @@ const TONES: [Tone; 5] = [
 pub fn describe(plan: &Plan, times: &[VmTimes]) -> Option<TextSection> {
     let workload = typical_workload(plan);
     let grid = curves(plan, workload, times)?;
-    let series = series(&grid);
+    let series = series_labels(&grid);
     let names = series
         .iter()
         .zip(TONES)
@@ -35,7 +35,7 @@ pub fn describe(plan: &Plan, times: &[VmTimes]) -> Option<TextSection> {
         rows: grid
             .rows
             .iter()
-            .map(|row| recolored(row, &grid, &series))
+            .map(|row| recolor_plot(row, &grid, &series))
             .collect(),
         legend: names
             .chain([(Tone::Point, "Your VMs".to_owned())])
@@ -65,48 +65,48 @@ fn is_line(mark: &Mark) -> bool {
     )
 }
 
-/// The label of each speed. Speeds with identical lines share the label of the slowest, and the
-/// others have none.
-fn series(grid: &Curves) -> Vec<Option<String>> {
-    let shapes = |speed: usize| -> Vec<&Shape> {
+/// The label of each speed. If consecutive speeds have identical lines, the slowest gets a label
+/// for the whole run and the others get `None`.
+fn series_labels(grid: &Curves) -> Vec<Option<String>> {
+    let shapes = |speed_index: usize| -> Vec<&Shape> {
         let lines = grid
             .rows
             .iter()
             .map(|row| row.marks.iter().filter(|mark| is_line(mark)));
         lines
-            .filter_map(|mut lines| Some(&lines.nth(speed)?.shape))
+            .filter_map(|mut lines| Some(&lines.nth(speed_index)?.shape))
             .collect()
     };
     let speeds: Vec<_> = grid.speeds.iter().copied().enumerate().collect();
-    let runs = speeds.chunk_by(|one, next| shapes(one.0) == shapes(next.0));
+    let runs = speeds.chunk_by(|previous, next| shapes(previous.0) == shapes(next.0));
     let labels = runs.flat_map(|run| {
         let label = match run {
             [(_, first), .., (_, last)] => {
-                Some(format!("{}–{}", gigabits(*first), ethernet(*last)))
+                Some(format!("{}–{}", gigabits(*first), ethernet_label(*last)))
             }
-            _ => run.first().map(|(_, speed)| ethernet(*speed)),
+            _ => run.first().map(|(_, speed)| ethernet_label(*speed)),
         };
         [label].into_iter().chain(run.iter().skip(1).map(|_| None))
     });
     labels.collect()
 }
 
-/// A plot with the tone and label of each series, and without the lines that another one covers.
-fn recolored(row: &Row, grid: &Curves, series: &[Option<String>]) -> Row {
-    let mut lines = 0..;
+/// Applies the tone and label of each series to a plot, and removes duplicate lines.
+fn recolor_plot(row: &Row, grid: &Curves, series: &[Option<String>]) -> Row {
+    let mut line_indices = 0..;
     let recolor = |mark: &Mark| {
         let mut mark = mark.clone();
-        let speed = match &mark.shape {
+        let speed_index = match &mark.shape {
             Shape::Text { text, .. } => grid
                 .speeds
                 .iter()
                 .position(|speed| speed.to_string() == *text),
-            _ if is_line(&mark) => lines.next(),
+            _ if is_line(&mark) => line_indices.next(),
             _ => None,
         };
-        if let Some(speed) = speed {
-            let label = series.get(speed)?.as_ref()?;
-            mark.tone = *TONES.get(speed)?;
+        if let Some(speed_index) = speed_index {
+            let label = series.get(speed_index)?.as_ref()?;
+            mark.tone = *TONES.get(speed_index)?;
             if let Shape::Text { text, .. } = &mut mark.shape {
                 text.clone_from(label);
             }
@@ -125,8 +125,9 @@ fn table(grid: &Curves) -> Table {
         let cells = points.map(|point| match point.live {
             Some(live) => match live.times() {
                 Some(times) if live.converges() => {
-                    let (total, down) = (rounded_time(times.total), rounded_time(times.downtime));
-                    format!("{total}, downtime {down}")
+                    let (total, downtime) =
+                        (rounded_time(times.total), rounded_time(times.downtime));
+                    format!("{total}, downtime {downtime}")
                 }
                 _ => outcome(&live).to_owned(),
             },
@@ -140,7 +141,7 @@ fn table(grid: &Curves) -> Table {
     let mut table = Table::new("Live migration by memory and link speed", ["Memory"], rows);
     table
         .heads
-        .extend(grid.speeds.iter().copied().map(ethernet));
+        .extend(grid.speeds.iter().copied().map(ethernet_label));
     table
 }
 

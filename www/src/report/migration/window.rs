@@ -1,4 +1,4 @@
-//! The patch window: its duration, its timeline, and the core's tables as details.
+//! View data for the Patch window tab, with the duration, timeline and details of a rolling update.
 
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use headroom::base::words::{counted, vms};
 use headroom::chart::Drawing;
 use headroom::chart::drawing::Row;
 use headroom::cluster::HostIndex;
-use headroom::migration::schedule::{Lane, PatchNight, Way};
+use headroom::migration::schedule::{Lane, MoveKind, RollingUpdate};
 use headroom::report::blocks::Block;
 use headroom::report::operations::rolling_update;
 use headroom_text::report::migration::{effects, rounded_time};
@@ -26,11 +26,11 @@ const MAX_HOST_ROWS: usize = 24;
 pub struct WindowTimes {
     /// Whether the update fits the user's window, or else how long it takes.
     pub answer: String,
-    /// The tone of the answer. `None`: the plan has no window.
+    /// The tone of the answer, or `None` if the plan specifies no maintenance window.
     pub fit: Option<Status>,
     /// The hosts per wave of a faster update, and the label of its button.
     pub parallel: Option<(String, String)>,
-    /// Ways to make it shorter, or to fit the window.
+    /// Ways to shorten the update or make it fit the window.
     pub options: Vec<String>,
     /// The duration, the longest downtime and the slowest drain.
     pub cards: Vec<ResultCard>,
@@ -48,21 +48,23 @@ pub struct WindowTimes {
 pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
     let analysis = analysis.scoped(Scope::Maintenance);
     let text = rolling_update(&analysis)?;
-    let (cluster, night) = (&analysis.answers()?.cluster, analysis.patch_night()?);
+    let (cluster, update) = (&analysis.answers()?.cluster, analysis.rolling_update()?);
     let maintenance = analysis.maintenance()?;
-    let name = |host| cluster.host_label(host);
+    let host_label = |host| cluster.host_label(host);
     let total = &maintenance.ranges.total;
     let mut cards = vec![ResultCard {
         is_highlighted: true,
-        ..ResultCard::timed("Patch window", total, "in total", waves(night))
+        ..ResultCard::timed("Patch window", total, "in total", waves_sentence(update))
     }];
-    let steps = &night.schedule.steps;
+    let steps = &update.schedule.steps;
     let shuts_down = steps
         .iter()
-        .any(|step| matches!(step.way, Way::ShutDown(_)));
-    let saves = steps.iter().any(|step| matches!(step.way, Way::Quick(_)));
-    let stops = night.waves.iter().any(|wave| wave.stops());
-    let (warning, cause) = match (stops, shuts_down) {
+        .any(|step| matches!(step.way, MoveKind::ShutDown(_)));
+    let uses_quick_migration = steps
+        .iter()
+        .any(|step| matches!(step.way, MoveKind::Quick(_)));
+    let stops_cluster = update.waves.iter().any(|wave| wave.stops());
+    let (warning, cause) = match (stops_cluster, shuts_down) {
         (true, _) => (
             Some("Cluster stops"),
             "Every VM is down while the cluster is stopped.",
@@ -71,14 +73,14 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
             Some("VMs shut down"),
             "A VM that cannot move is down while its host is patched.",
         ),
-        _ if saves => (
+        _ if uses_quick_migration => (
             None,
             "The sum for one VM. Some VMs are saved and restored instead of migrating live.",
         ),
         _ => (None, "The sum for one VM, which moves away and back."),
     };
     cards.push(ResultCard {
-        warning: warning.map(|word| (Status::Broken, word.to_owned())),
+        warning: warning.map(|label| (Status::Broken, label.to_owned())),
         ..ResultCard::timed(
             "VM downtime",
             &maintenance.ranges.longest(),
@@ -93,7 +95,7 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
         .rev();
     let slowest = drains.max_by_key(|(_, ranges)| ranges.total.likely);
     cards.extend(slowest.and_then(|(drain, ranges)| {
-        let host = name(*drain.wave.hosts.first()?);
+        let host = host_label(*drain.wave.hosts.first()?);
         let text = format!(
             "Draining {host} alone, with {}.",
             vms(drain.schedule.steps.len() as u64)
@@ -107,9 +109,9 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
     }));
 
     let (mut notes, mut details) = (Vec::new(), Vec::new());
-    let mut timeline = rounded(text.timeline, name, &night.schedule.lanes);
-    if night.schedule.lanes.len() > MAX_HOST_ROWS && night.hosts_at_once > 1 {
-        let waves = by_wave(&timeline, night);
+    let mut timeline = with_rounded_times(text.timeline, host_label, &update.schedule.lanes);
+    if update.schedule.lanes.len() > MAX_HOST_ROWS && update.hosts_at_once > 1 {
+        let waves = timeline_by_wave(&timeline, update);
         details.push(Block::details(
             "Timeline of every host",
             vec![Block::Picture(timeline)],
@@ -118,7 +120,7 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
     }
     for block in text.details {
         match block {
-            // Its caption repeats the drain card.
+            // Drop the caption, which repeats the drain card.
             Block::Picture(drawing) => {
                 let drawing = Drawing {
                     caption: String::new(),
@@ -143,7 +145,7 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
         _ => Status::Ok,
     });
     let time = rounded_time(total.likely);
-    let outage = match (stops, shuts_down) {
+    let outage = match (stops_cluster, shuts_down) {
         (true, _) => " and stops the cluster",
         (_, true) => " and shuts down VMs",
         _ => "",
@@ -155,8 +157,11 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
             Some(answer) => format!("{answer} It takes about {time}{outage}."),
             None => format!("Patching takes about {time}{outage}."),
         },
-        parallel: maintenance.parallel.as_ref().map(|update| {
-            let (hosts, time) = (update.hosts_at_once, rounded_time(update.schedule.total));
+        parallel: maintenance.parallel.as_ref().map(|parallel| {
+            let (hosts, time) = (
+                parallel.hosts_at_once,
+                rounded_time(parallel.schedule.total),
+            );
             (
                 hosts.to_string(),
                 format!("Patch {hosts} hosts per wave: {time}"),
@@ -165,31 +170,36 @@ pub fn describe(analysis: &Analysis) -> Option<WindowTimes> {
         options: text.options,
         findings: text.findings.join(" "),
         is_uneventful: !shuts_down
-            && effects::of_update(&analysis).is_none()
+            && effects::update_warning(&analysis).is_none()
             && maintenance.service_outages.is_empty()
-            && night.waves.iter().all(|wave| wave.is_proved()),
+            && update.waves.iter().all(|wave| wave.is_proved()),
         timeline: Shared::new(timeline),
         notes,
         details,
     })
 }
 
-fn waves(night: &PatchNight) -> String {
-    let hosts = counted(night.schedule.lanes.len() as u64, "host", "hosts");
-    match night.hosts_at_once {
+fn waves_sentence(update: &RollingUpdate) -> String {
+    let hosts = counted(update.schedule.lanes.len() as u64, "host", "hosts");
+    match update.hosts_at_once {
         0 | 1 => format!("Patching {hosts}, one at a time."),
-        most => format!(
-            "Patching {hosts} in {} of at most {most}.",
-            counted(night.waves.len() as u64, "wave", "waves")
+        wave_size => format!(
+            "Patching {hosts} in {} of at most {wave_size}.",
+            counted(update.waves.len() as u64, "wave", "waves")
         ),
     }
 }
 
-/// The timeline with two significant digits. Its last rows are the hosts.
-fn rounded(mut timeline: Drawing, name: impl Fn(HostIndex) -> String, lanes: &[Lane]) -> Drawing {
-    let between = |from: Duration, to: Duration| rounded_time(to.saturating_sub(from));
+/// Rounds the timeline's times to two significant digits, and names the slowest host in its
+/// caption. The last rows of the timeline correspond to `lanes`.
+fn with_rounded_times(
+    mut timeline: Drawing,
+    host_label: impl Fn(HostIndex) -> String,
+    lanes: &[Lane],
+) -> Drawing {
+    let elapsed = |from: Duration, to: Duration| rounded_time(to.saturating_sub(from));
     for (row, lane) in timeline.rows.iter_mut().rev().zip(lanes.iter().rev()) {
-        row.figure = between(lane.start, lane.refilled);
+        row.figure = elapsed(lane.start, lane.refilled);
     }
     let slowest = lanes
         .iter()
@@ -198,22 +208,23 @@ fn rounded(mut timeline: Drawing, name: impl Fn(HostIndex) -> String, lanes: &[L
     timeline.caption = slowest.map_or(String::new(), |lane| {
         format!(
             "{} takes longest, with {} to drain, {} to patch and {} to refill.",
-            name(lane.host),
-            between(lane.start, lane.empty),
-            between(lane.empty, lane.patched),
-            between(lane.patched, lane.refilled)
+            host_label(lane.host),
+            elapsed(lane.start, lane.empty),
+            elapsed(lane.empty, lane.patched),
+            elapsed(lane.patched, lane.refilled)
         )
     });
     timeline
 }
 
-/// The timeline with one row for each wave, that of its slowest host. Its last rows are the hosts.
-fn by_wave(timeline: &Drawing, night: &PatchNight) -> Drawing {
-    let lanes = &night.schedule.lanes;
+/// Replaces the host rows at the end of the timeline with one row per wave, which shows the wave's
+/// slowest host.
+fn timeline_by_wave(timeline: &Drawing, update: &RollingUpdate) -> Drawing {
+    let lanes = &update.schedule.lanes;
     let first_host = timeline.rows.len().saturating_sub(lanes.len());
-    let (above, hosts) = timeline.rows.split_at(first_host);
-    let waves = (1..).zip(&night.waves).filter_map(|(number, wave)| {
-        let rows = hosts.iter().zip(lanes);
+    let (header_rows, host_rows) = timeline.rows.split_at(first_host);
+    let waves = (1..).zip(&update.waves).filter_map(|(number, wave)| {
+        let rows = host_rows.iter().zip(lanes);
         let (slowest, _) = rows
             .filter(|(_, lane)| wave.hosts.contains(&lane.host))
             .max_by_key(|(_, lane)| lane.refilled.saturating_sub(lane.start))?;
@@ -225,23 +236,23 @@ fn by_wave(timeline: &Drawing, night: &PatchNight) -> Drawing {
     });
     Drawing {
         caption: format!("Each wave shows its slowest host. {}", timeline.caption),
-        rows: above.iter().cloned().chain(waves).collect(),
+        rows: header_rows.iter().cloned().chain(waves).collect(),
         ..timeline.clone()
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use crate::ask::{at_once, migration::PatchWindow};
+    use crate::requests::{migration::PatchWindow, run_sync};
     use crate::state::example;
 
     #[test]
     fn the_duration_is_stated_once_and_times_have_no_zero_parts() {
-        let found = at_once(PatchWindow, &example::plan()).expect("a schedule");
-        assert!(found.cards[0].text.starts_with("Patching 12 hosts"));
-        assert!(!found.findings.is_empty() && !found.findings.contains("Patching"));
-        let shown = format!("{found:?}");
-        assert!(!shown.contains(" 00 s"), "{shown}");
+        let window = run_sync(PatchWindow, &example::plan()).expect("a schedule");
+        assert!(window.cards[0].text.starts_with("Patching 12 hosts"));
+        assert!(!window.findings.is_empty() && !window.findings.contains("Patching"));
+        let debug_text = format!("{window:?}");
+        assert!(!debug_text.contains(" 00 s"), "{debug_text}");
     }
 
     #[test]
@@ -257,9 +268,9 @@ mod tests {
             ..VmGroup::new("vm", Memory::from_gib(4), 2)
         });
         plan.operations.hosts_at_once = Some(5);
-        let found = at_once(PatchWindow, &plan).expect("a schedule");
-        let rows = &found.timeline.rows;
+        let window = run_sync(PatchWindow, &plan).expect("a schedule");
+        let rows = &window.timeline.rows;
         assert!(rows.len() < 30 && rows.iter().any(|row| row.name.starts_with("Wave 1 (")));
-        assert!(format!("{:?}", found.details).contains("Timeline of every host"));
+        assert!(format!("{:?}", window.details).contains("Timeline of every host"));
     }
 }

@@ -4,68 +4,71 @@ use std::time::Duration;
 
 use headroom::Summary;
 use headroom::advice::moves::MoveMethod;
-use headroom::assess::checks::words::memory_up;
+use headroom::assess::checks::words::memory_rounded_up;
 use headroom::base::Status;
 use headroom::base::words::{counted, list, vms};
 use headroom::cluster::{Cluster, VmIndex};
 use headroom::format::export::what_if_script;
 use headroom::model::{CheckKind, Priority};
-use headroom::report::Loss;
+use headroom::report::FailureModel;
 use headroom::report::migration::rounded_time;
 use headroom::report::utilization::Utilization;
 use headroom::settings::Effort;
-use headroom::units::shown;
+use headroom::units::excerpt;
 use headroom::what_if::{Obstacle, WhatIf};
 use serde::{Deserialize, Serialize};
 
-use super::locations::Location;
-use super::parts::{Headline, Instruction, assumption, chart, moves, requirements, timed_moves};
-use crate::report::change::Line;
+use super::locations::VmLocation;
+use super::parts::{
+    Headline, Instruction, assumed_placement_note, memory_chart, move_instructions, requirements,
+    timed_moves,
+};
+use crate::report::change::ChangeLine;
 use crate::report::load::{Arrival, LoadChart};
 
-/// The most names in a sentence.
+/// The maximum number of names in a sentence.
 const MAX_NAMES: usize = 3;
 
 /// How hosts leave the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Event {
+pub enum DepartureKind {
     Fail,
     Drain,
     Retire,
 }
 
-/// What to do when hosts leave the cluster.
+/// The result and the required steps when hosts leave the cluster.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Departure {
-    pub event: Event,
+    pub event: DepartureKind,
     pub headline: Headline,
-    /// What to know before the first step.
+    /// Warnings to show before the first step.
     pub cautions: Vec<String>,
     pub steps: Vec<Instruction>,
     /// The script of the steps, if it would run any command.
     pub script: Option<String>,
     /// The VMs that a failure affects.
-    pub locations: Vec<Location>,
+    pub locations: Vec<VmLocation>,
     /// Whether the plan specifies the host of every VM.
     pub is_placement_known: bool,
     /// The memory after the steps, if every VM then runs.
     pub chart: Option<LoadChart>,
-    /// What the cluster tolerates afterward, each with a title.
+    /// The status of the cluster after the steps and during a reboot, as `(title, summary)` pairs.
     pub risks: Vec<(String, Summary)>,
     /// The running VMs of low priority, with their memory and host.
-    pub low_priority: Vec<Line>,
+    pub low_priority: Vec<ChangeLine>,
 }
 
 impl Departure {
     /// Describes a what-if in which the hosts with these labels leave.
     pub fn new(
         result: &WhatIf,
-        event: Event,
+        event: DepartureKind,
         hosts: &[String],
-        locations: Vec<Location>,
+        locations: Vec<VmLocation>,
         effort: Effort,
     ) -> Departure {
-        let hosts = names(hosts);
+        let hosts = name_list(hosts);
         let moved = result.steps.iter().flat_map(|steps| {
             let units = steps
                 .moves
@@ -74,32 +77,35 @@ impl Departure {
                 .map(|step| steps.answers.cluster.unit(step.unit));
             units.flat_map(|unit| unit.vms.iter().copied())
         });
-        let reboot = result
+        let reboot_warnings = result
             .reboot_obstacle
             .iter()
             .map(|check| format!("Do not reboot or power off {hosts}. {}", check.finding));
         Departure {
             event,
             headline: match event {
-                Event::Fail => recovery(result, &locations),
-                Event::Drain => evacuation(result, &format!("drain {hosts}")),
-                Event::Retire => evacuation(result, &format!("retire {hosts}")),
+                DepartureKind::Fail => recovery_headline(result, &locations),
+                DepartureKind::Drain => evacuation_headline(result, &format!("drain {hosts}")),
+                DepartureKind::Retire => evacuation_headline(result, &format!("retire {hosts}")),
             },
-            cautions: assumption(result).into_iter().chain(reboot).collect(),
-            steps: steps(result),
-            script: what_if_script(result).filter(|_| leading_moves(result) > 0),
+            cautions: assumed_placement_note(result)
+                .into_iter()
+                .chain(reboot_warnings)
+                .collect(),
+            steps: build_steps(result),
+            script: what_if_script(result).filter(|_| leading_move_count(result) > 0),
             locations,
             is_placement_known: result.is_placement_known(),
             chart: result
                 .is_possible()
-                .then(|| chart(&result.after, moved, Arrival::Moved)),
+                .then(|| memory_chart(&result.after, moved, Arrival::Moved)),
             risks: risks(result, event, &hosts, effort),
-            low_priority: low_priority(result, event),
+            low_priority: low_priority_vms(result, event),
         }
     }
 
     /// The answer and the steps as plain text.
-    pub fn ticket(&self) -> String {
+    pub fn ticket_text(&self) -> String {
         let Headline {
             lead, rest, reason, ..
         } = &self.headline;
@@ -119,36 +125,36 @@ impl Departure {
     }
 }
 
-fn names(all: &[String]) -> String {
-    list(all.iter().map(|name| shown(name)), MAX_NAMES)
+fn name_list(names: &[String]) -> String {
+    list(names.iter().map(|name| excerpt(name)), MAX_NAMES)
 }
 
-/// The number of moves before the first start, at which a script stops.
-fn leading_moves(result: &WhatIf) -> u64 {
+/// Counts the moves before the first VM start. The generated script stops at that start.
+fn leading_move_count(result: &WhatIf) -> u64 {
     let steps = result.steps.iter().flat_map(|steps| &steps.moves.steps);
     steps
         .take_while(|step| step.time.way != MoveMethod::Start)
         .count() as u64
 }
 
-fn steps(result: &WhatIf) -> Vec<Instruction> {
-    let mut all = moves(result);
+fn build_steps(result: &WhatIf) -> Vec<Instruction> {
+    let mut instructions = move_instructions(result);
     if result.is_possible() {
         let shutdowns = result.shut_down.iter();
-        all.extend(
-            shutdowns
-                .map(|vm| Instruction::new(format!("Shut down {vm}"), "No other host can run it.")),
-        );
+        instructions
+            .extend(shutdowns.map(|vm| {
+                Instruction::new(format!("Shut down {vm}"), "No other host can run it.")
+            }));
         let stopped = result.left_behind.iter();
-        all.extend(stopped.map(|vm| {
+        instructions.extend(stopped.map(|vm| {
             Instruction::new(format!("Move {vm} to another host"), "It is powered off.")
         }));
     }
-    all
+    instructions
 }
 
 /// How long the steps take, if all their times are known.
-fn duration(result: &WhatIf) -> Option<String> {
+fn duration_sentence(result: &WhatIf) -> Option<String> {
     let times = timed_moves(result.steps.as_ref()?)
         .into_iter()
         .map(|step| step.time.total);
@@ -156,43 +162,48 @@ fn duration(result: &WhatIf) -> Option<String> {
     Some(format!("That takes about {}.", rounded_time(total)))
 }
 
-fn effort_needed(result: &WhatIf) -> String {
-    let required = requirements(result).map(|all| format!("You must {all}."));
-    Vec::from_iter(required.into_iter().chain(duration(result))).join(" ")
+fn required_work(result: &WhatIf) -> String {
+    let required = requirements(result).map(|clauses| format!("You must {clauses}."));
+    Vec::from_iter(required.into_iter().chain(duration_sentence(result))).join(" ")
 }
 
-/// The shortfall of all remaining hosts together. The capacity check may name that of only one.
+/// Describes the combined memory shortfall of all remaining hosts, if any. The capacity check may
+/// report the shortfall of only one host.
 fn missing_memory(cluster: &Cluster) -> Option<String> {
-    let mut as_it_is = cluster.clone();
-    as_it_is.failures = 0;
-    let usage = Utilization::new(&as_it_is);
+    let mut without_reserve = cluster.clone();
+    without_reserve.failures = 0;
+    let usage = Utilization::new(&without_reserve);
     let missing = usage.needed_kib - usage.available_kib;
     (missing > 0).then(|| {
         format!(
             "The remaining hosts are {} short of memory for the protected VMs.",
-            memory_up(missing)
+            memory_rounded_up(missing)
         )
     })
 }
 
-fn reason(result: &WhatIf, obstacle: &Obstacle) -> String {
+fn obstacle_reason(result: &WhatIf, obstacle: &Obstacle) -> String {
     match obstacle {
         Obstacle::Check(check) => {
-            let total = (check.kind == CheckKind::Capacity).then(|| missing_memory(&result.after.cluster));
-            total.flatten().unwrap_or_else(|| check.reason())
+            let total_shortfall = (check.kind == CheckKind::Capacity).then(|| missing_memory(&result.after.cluster));
+            total_shortfall.flatten().unwrap_or_else(|| check.reason())
         }
-        Obstacle::LostVms(lost) => format!("No remaining host can run {}.", names(lost)),
+        Obstacle::LostVms(lost) => format!("No remaining host can run {}.", name_list(lost)),
         Obstacle::NoMoves => "No order of moves was found that respects capacity and rules.".to_owned(),
         _ => "The search ended before it found a host for every VM. A longer search budget may decide it.".to_owned(),
     }
 }
 
-fn recovery(result: &WhatIf, locations: &[Location]) -> Headline {
-    let down: Vec<&Location> = locations.iter().filter(|one| one.host.is_none()).collect();
-    let (lead, them) = match down[..] {
+/// The headline for a host failure, which states the VMs that are down and the next action.
+fn recovery_headline(result: &WhatIf, locations: &[VmLocation]) -> Headline {
+    let down: Vec<&VmLocation> = locations
+        .iter()
+        .filter(|location| location.host.is_none())
+        .collect();
+    let (lead, pronoun) = match down[..] {
         [] if locations.is_empty() => ("No VM ran there.".to_owned(), ""),
         [] => ("HA restarts every VM.".to_owned(), ""),
-        [only] => (format!("{} is down.", shown(&only.name)), "it"),
+        [vm] => (format!("{} is down.", excerpt(&vm.name)), "it"),
         _ => (format!("{} are down.", vms(down.len() as u64)), "them"),
     };
     if let Some(obstacle) = &result.obstacle {
@@ -215,11 +226,16 @@ fn recovery(result: &WhatIf, locations: &[Location]) -> Headline {
             _ if down.is_empty() => ("The cluster may not recover.", ""),
             _ => (lead.as_str(), "No way to run every VM was found."),
         };
-        return Headline::new(Status::Broken, lead, rest, &reason(result, obstacle));
+        return Headline::new(
+            Status::Broken,
+            lead,
+            rest,
+            &obstacle_reason(result, obstacle),
+        );
     }
-    let moves = leading_moves(result);
-    let make = format!("Make {}", counted(moves, "move", "moves"));
-    let (tone, rest) = match (down.is_empty(), moves) {
+    let move_count = leading_move_count(result);
+    let make_moves = format!("Make {}", counted(move_count, "move", "moves"));
+    let (tone, rest) = match (down.is_empty(), move_count) {
         (true, 0) if result.steps.is_none() => {
             return Headline::new(
                 Status::Ok,
@@ -231,82 +247,94 @@ fn recovery(result: &WhatIf, locations: &[Location]) -> Headline {
         (true, 0) => (Status::Tight, "Follow the steps below.".to_owned()),
         (true, _) => (
             Status::Tight,
-            format!("{make} to meet all limits and rules."),
+            format!("{make_moves} to meet all limits and rules."),
         ),
         (false, 0) if down.len() > 1 => (
             Status::Broken,
             "Follow these steps to start them.".to_owned(),
         ),
-        (false, 0) => (Status::Broken, format!("Start {them}.")),
-        (false, _) => (Status::Broken, format!("{make}, then start {them}.")),
+        (false, 0) => (Status::Broken, format!("Start {pronoun}.")),
+        (false, _) => (
+            Status::Broken,
+            format!("{make_moves}, then start {pronoun}."),
+        ),
     };
-    Headline::new(tone, &lead, &rest, &effort_needed(result))
+    Headline::new(tone, &lead, &rest, &required_work(result))
 }
 
-/// The answer to a drain or a retirement. `task` follows "you can".
-fn evacuation(result: &WhatIf, task: &str) -> Headline {
+/// The headline for a drain or a retirement. `task` completes "you can …".
+fn evacuation_headline(result: &WhatIf, task: &str) -> Headline {
     let after = result.after.summary();
-    let effort = effort_needed(result);
+    let work = required_work(result);
     match &result.obstacle {
         Some(obstacle @ Obstacle::OverBudget) => Headline::new(
             Status::Unknown,
             "Unconfirmed.",
             &format!("Do not {task} yet."),
-            &reason(result, obstacle),
+            &obstacle_reason(result, obstacle),
         ),
         Some(obstacle) => Headline::new(
             Status::Broken,
             "No,",
             &format!("you cannot {task}."),
-            &reason(result, obstacle),
+            &obstacle_reason(result, obstacle),
         ),
         None if result.reboot_obstacle.is_some() => Headline::new(
             Status::Tight,
             "Yes,",
             &format!("you can {task}, but a reboot would stop VMs."),
-            &effort,
+            &work,
         ),
         None if !after.status.recovers() => Headline::new(
             Status::Tight,
             "Yes,",
             &format!("you can {task}, but the status is then {}.", after.label),
-            &effort,
+            &work,
         ),
         None if requirements(result).is_some() => Headline::new(
             Status::Tight,
             "Yes,",
             &format!("you can {task}, with conditions."),
-            &effort,
+            &work,
         ),
-        None => Headline::new(Status::Ok, "Yes,", &format!("you can {task}."), &effort),
+        None => Headline::new(Status::Ok, "Yes,", &format!("you can {task}."), &work),
     }
 }
 
-fn risks(result: &WhatIf, event: Event, hosts: &str, effort: Effort) -> Vec<(String, Summary)> {
+fn risks(
+    result: &WhatIf,
+    event: DepartureKind,
+    hosts: &str,
+    effort: Effort,
+) -> Vec<(String, Summary)> {
     if !result.is_possible() {
         return Vec::new();
     }
     let after = &result.after;
-    let first = match event {
+    let main_risk = match event {
         // The plan's target may be more or less than one failure.
-        Event::Fail => (
-            format!("If another {} fails", Loss::of(&after.cluster).noun(1)),
+        DepartureKind::Fail => (
+            format!(
+                "If another {} fails",
+                FailureModel::from_cluster(&after.cluster).noun(1)
+            ),
             after.summary_for(&result.plan, 1, effort),
         ),
-        Event::Drain => (format!("With {hosts} drained"), after.summary()),
-        Event::Retire => (format!("Without {hosts}"), after.summary()),
+        DepartureKind::Drain => (format!("With {hosts} drained"), after.summary()),
+        DepartureKind::Retire => (format!("Without {hosts}"), after.summary()),
     };
-    let reboot = result
+    let reboot_risk = result
         .during_reboot
         .clone()
         .map(|summary| ("During the reboot".to_owned(), summary));
-    [first].into_iter().chain(reboot).collect()
+    [main_risk].into_iter().chain(reboot_risk).collect()
 }
 
-/// What could be stopped, if capacity is short now or after another failure.
-fn low_priority(result: &WhatIf, event: Event) -> Vec<Line> {
+/// Lists the running low-priority VMs that could be stopped after a host failure. Empty unless
+/// capacity is short, now or after another failure.
+fn low_priority_vms(result: &WhatIf, event: DepartureKind) -> Vec<ChangeLine> {
     let cluster = &result.after.cluster;
-    if event != Event::Fail
+    if event != DepartureKind::Fail
         || result
             .after
             .summary()
@@ -315,11 +343,11 @@ fn low_priority(result: &WhatIf, event: Event) -> Vec<Line> {
     {
         return Vec::new();
     }
-    let all = (0..).map(VmIndex).zip(&cluster.vms);
-    let low = all.filter(|(_, vm)| vm.priority == Priority::Low && !vm.is_stopped);
-    let lines = low.filter_map(|(index, vm)| {
+    let all_vms = (0..).map(VmIndex).zip(&cluster.vms);
+    let candidates = all_vms.filter(|(_, vm)| vm.priority == Priority::Low && !vm.is_stopped);
+    let lines = candidates.filter_map(|(index, vm)| {
         let memory = result.plan.vms.get(vm.group)?.memory.assigned();
-        Some(Line {
+        Some(ChangeLine {
             subject: cluster.vm_name(index),
             detail: format!("{memory} on {}", cluster.host_label(vm.home?)),
         })

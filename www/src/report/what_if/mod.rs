@@ -1,4 +1,4 @@
-//! View data for the core's what-if.
+//! View data for what-if analyses.
 //!
 //! | Module | Content |
 //! |---|---|

@@ -12,10 +12,10 @@ use headroom::what_if::{Steps, WhatIf};
 use headroom_text::report::what_if::conditions;
 use serde::{Deserialize, Serialize};
 
-use crate::report::change::Line;
-use crate::report::load::{Arrival, Changes, LoadChart, Loads};
+use crate::report::change::ChangeLine;
+use crate::report::load::{Arrival, LoadChart, Loads, PlacementChanges};
 
-/// The most hosts in the chart.
+/// The maximum number of hosts in the chart.
 const MAX_BARS: usize = 12;
 
 /// The answer in one line, and its reason.
@@ -24,6 +24,7 @@ pub struct Headline {
     pub tone: Status,
     /// The first words, which have the color of the tone.
     pub lead: String,
+    /// The remainder of the line after `lead`.
     pub rest: String,
     pub reason: String,
 }
@@ -39,14 +40,14 @@ impl Headline {
     }
 }
 
-/// Something that the administrator does.
+/// A step for the administrator to perform.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
 pub struct Instruction {
     pub title: String,
-    /// What to know before doing it.
+    /// A precaution or consequence to read first.
     pub note: String,
     /// The hosts or VMs that it concerns.
-    pub lines: Vec<Line>,
+    pub lines: Vec<ChangeLine>,
     /// The estimated duration.
     pub time: Option<String>,
 }
@@ -94,20 +95,20 @@ impl Instruction {
     }
 }
 
-/// The steps, with a time also for the start of a VM that HA would leave down.
+/// Returns the moves, with a time filled in for starting each VM that HA would leave down.
 pub(super) fn timed_moves(steps: &Steps) -> Vec<Move> {
     let times = move_times(&steps.answers.cluster, &migration_times(&steps.plan));
-    let mut all = steps.moves.steps.clone();
-    for step in &mut all {
+    let mut moves = steps.moves.steps.clone();
+    for step in &mut moves {
         if [step.time.way, times[step.unit].way] == [MoveMethod::Start; 2] {
             step.time = times[step.unit];
         }
     }
-    all
+    moves
 }
 
 /// The moves and starts of a what-if, in their order.
-pub(super) fn moves(result: &WhatIf) -> Vec<Instruction> {
+pub(super) fn move_instructions(result: &WhatIf) -> Vec<Instruction> {
     let Some(steps) = &result.steps else {
         return Vec::new();
     };
@@ -117,19 +118,19 @@ pub(super) fn moves(result: &WhatIf) -> Vec<Instruction> {
         .collect()
 }
 
-/// What the changes require, as a clause that follows "if you".
+/// The conditions of the change, as a clause that follows "if you". `None` if there are none.
 pub(super) fn requirements(result: &WhatIf) -> Option<String> {
-    Some(list(conditions(result), usize::MAX)).filter(|all| !all.is_empty())
+    Some(list(conditions(result), usize::MAX)).filter(|clause| !clause.is_empty())
 }
 
 /// The note for a result that does not start from the real placement.
-pub(super) fn assumption(result: &WhatIf) -> Option<String> {
+pub(super) fn assumed_placement_note(result: &WhatIf) -> Option<String> {
     let text = "This assumes that VMs are spread evenly. Enter or import the host of each VM to get steps for your cluster.";
     (!result.is_placement_known()).then(|| text.to_owned())
 }
 
 /// The memory of each host, with some VMs highlighted.
-pub(super) fn chart(
+pub(super) fn memory_chart(
     answers: &Answers,
     highlighted: impl Iterator<Item = VmIndex>,
     arrival: Arrival,
@@ -137,12 +138,12 @@ pub(super) fn chart(
     let (cluster, placement) = (&answers.cluster, answers.assumed_placement());
     let moves = highlighted
         .filter_map(|vm| Some((vm, placement.host_of(cluster.vms.get(vm.position())?.unit?))));
-    let changes = Changes {
+    let changes = PlacementChanges {
         moves: moves.collect(),
         arrival,
-        ..Changes::default()
+        ..PlacementChanges::default()
     };
-    let loads = Loads::after(cluster, placement, changes);
+    let loads = Loads::with_changes(cluster, placement, changes);
     let mut chart = loads.chart(loads.scale());
     chart.keep_most_relevant(MAX_BARS);
     chart

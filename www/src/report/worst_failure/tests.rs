@@ -1,16 +1,17 @@
-//! Tests that the picture of a failure agrees with the verdict, whatever the cause.
+//! Tests that the failure chart agrees with the verdict for every cause of failure.
 
 use headroom::model::{FailureUnit, Scheduler, VmOverhead, Witness};
 use headroom::{HostGroup, Memory, Plan, PlatformId, Status, VmGroup};
 
 use super::WorstFailure;
-use crate::ask::assess::{Assess, Simulate};
-use crate::ask::at_once;
-use crate::ask::failure::DrawFailure;
 use crate::report::{BarState, LoadBar};
+use crate::requests::assess::{Assess, Simulate};
+use crate::requests::failure::DrawFailure;
+use crate::requests::run_sync;
 use crate::state::{Edit, Field};
 
-/// A cluster without reserves or overhead. Each host has its memory and its VMs, in GiB.
+/// A cluster without reserves or overhead. Each entry of `hosts` is `(host memory, VM sizes)` in
+/// GiB.
 fn cluster(platform: PlatformId, hosts: &[(u64, &[u64])]) -> Plan {
     let mut plan = Plan::empty("", platform);
     plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
@@ -28,16 +29,17 @@ fn cluster(platform: PlatformId, hosts: &[(u64, &[u64])]) -> Plan {
     plan
 }
 
-fn picture(plan: &Plan, failed: &[u32]) -> WorstFailure {
+/// Requests the chart for these 1-based host numbers, or the default chart if `failed` is empty.
+fn draw_failure(plan: &Plan, failed: &[u32]) -> WorstFailure {
     let request = DrawFailure {
         failed: failed.to_vec(),
         is_pooled: false,
     };
-    at_once(request, plan).expect("a valid plan")
+    run_sync(request, plan).expect("a valid plan")
 }
 
-fn values(picture: &WorstFailure) -> Vec<&str> {
-    picture
+fn bar_values(failure: &WorstFailure) -> Vec<&str> {
+    failure
         .chart
         .bars
         .iter()
@@ -56,10 +58,10 @@ fn the_vm_that_does_not_fit_is_drawn_on_its_closest_host() {
             (100, &[30, 30]),
         ],
     );
-    let worst = picture(&plan, &[]);
+    let worst = draw_failure(&plan, &[]);
     assert_eq!(worst.title, "What happens if h1 fails");
     assert_eq!(
-        values(&worst),
+        bar_values(&worst),
         ["Failed", "45 GiB", "10 GiB short", "40 GiB"]
     );
     let bar = &worst.chart.bars[2];
@@ -74,12 +76,17 @@ fn the_vm_that_does_not_fit_is_drawn_on_its_closest_host() {
         .scenarios
         .list
         .iter()
-        .filter(|one| one.finding().tone == Status::Broken);
+        .filter(|scenario| scenario.finding().tone == Status::Broken);
     assert_eq!(
-        failing.map(|one| one.hosts.clone()).collect::<Vec<_>>(),
+        failing
+            .map(|scenario| scenario.hosts.clone())
+            .collect::<Vec<_>>(),
         [[1]]
     );
-    assert_eq!(picture(&plan, &[3]).outcome, "Both of its VMs restart.");
+    assert_eq!(
+        draw_failure(&plan, &[3]).outcome,
+        "Both of its VMs restart."
+    );
 }
 
 #[test]
@@ -88,7 +95,7 @@ fn unequal_hosts_have_their_own_limits_and_the_largest_is_the_tightest_failure()
         PlatformId::HyperV2022,
         &[(100, &[20]), (200, &[10]), (100, &[10])],
     );
-    let worst = picture(&plan, &[]);
+    let worst = draw_failure(&plan, &[]);
     assert_eq!((worst.failed, worst.chart.limit), (vec![2], None));
     let limits: Vec<f32> = worst.chart.bars.iter().map(|bar| bar.limit).collect();
     assert_eq!(limits, [0.5, 1.0, 0.5]);
@@ -106,7 +113,7 @@ fn nothing_restarts_without_quorum_or_without_ha() {
         (no_witness, "Quorum", BarState::Stopped),
         (no_ha, "HA", BarState::Serving),
     ] {
-        let worst = picture(&plan, &[]);
+        let worst = draw_failure(&plan, &[]);
         assert!(worst.outcome.contains(cause), "{}", worst.outcome);
         assert!(worst.chart.bars.iter().any(|bar| bar.state == survivor));
         assert!(worst.chart.bars.iter().all(|bar| bar.restarted.is_none()));
@@ -120,9 +127,9 @@ fn lost_storage_stops_the_vms_of_the_other_hosts() {
     let mut plan = cluster(PlatformId::Vsphere8, &[(200, &[10][..]); 3]);
     let storage = Edit::Text(Field::Setting("storage.kind"), "vsan".to_owned());
     assert_eq!(storage.apply(&mut plan), Ok(()));
-    let pair = picture(&plan, &[1, 2]);
+    let pair = draw_failure(&plan, &[1, 2]);
     assert!(pair.outcome.starts_with("Storage"), "{}", pair.outcome);
-    assert_eq!(values(&pair), ["Failed", "Failed", "VMs stop"]);
+    assert_eq!(bar_values(&pair), ["Failed", "Failed", "VMs stop"]);
 }
 
 #[test]
@@ -134,45 +141,42 @@ fn a_limit_other_than_memory_is_named() {
     plan.vms.iter_mut().for_each(|vm| vm.vcpus = 10);
     let ratio = Field::Setting("policy.vcpusPerCore");
     assert_eq!(Edit::Text(ratio, "1".to_owned()).apply(&mut plan), Ok(()));
-    let worst = picture(&plan, &[]);
+    let worst = draw_failure(&plan, &[]);
     assert!(
-        values(&worst).contains(&"4 vCPUs short"),
+        bar_values(&worst).contains(&"4 vCPUs short"),
         "{:?}",
-        values(&worst)
+        bar_values(&worst)
     );
-    assert!(
-        worst.remarks[0].text.contains("vCPU"),
-        "{:?}",
-        worst.remarks
-    );
+    assert!(worst.notes[0].text.contains("vCPU"), "{:?}", worst.notes);
 }
 
 #[test]
-fn a_cluster_that_is_already_over_capacity_is_shown_as_it_is() {
+fn overloaded_cluster_is_shown_without_a_failure() {
     let plan = cluster(
         PlatformId::HyperV2022,
         &[(100, &[60, 52]), (100, &[10]), (100, &[10])],
     );
-    let now = picture(&plan, &[]);
+    let current = draw_failure(&plan, &[]);
     assert!(
-        now.failed.is_empty() && now.outcome.starts_with("h1 is over capacity"),
-        "{now:?}"
+        current.failed.is_empty() && current.outcome.starts_with("h1 is over capacity"),
+        "{current:?}"
     );
-    assert_eq!(values(&now), ["12 GiB over", "90 GiB", "90 GiB"]);
+    assert_eq!(bar_values(&current), ["12 GiB over", "90 GiB", "90 GiB"]);
     assert!(
-        now.scenarios
+        current
+            .scenarios
             .list
             .iter()
-            .all(|one| one.finding().tone == Status::Broken)
+            .all(|scenario| scenario.finding().tone == Status::Broken)
     );
 }
 
 #[test]
-fn the_target_decides_what_fails() {
+fn scenarios_use_the_failure_target_and_unit() {
     let mut plan = cluster(PlatformId::HyperV2022, &[(100, &[10][..]); 6]);
-    assert!(picture(&plan, &[1, 2]).is_beyond_target);
+    assert!(draw_failure(&plan, &[1, 2]).is_beyond_target);
     plan.policy.tolerate = Some(2);
-    let pair = picture(&plan, &[]);
+    let pair = draw_failure(&plan, &[]);
     assert_eq!(
         (
             pair.failed.len(),
@@ -183,10 +187,10 @@ fn the_target_decides_what_fails() {
     );
     plan.policy.tolerate = Some(1);
     plan.policy.failure_unit = Some(FailureUnit::FaultDomain);
-    for (at, host) in plan.hosts.iter_mut().enumerate() {
-        host.fault_domain = Some(format!("rack{}", at / 2 + 1));
+    for (index, host) in plan.hosts.iter_mut().enumerate() {
+        host.fault_domain = Some(format!("rack{}", index / 2 + 1));
     }
-    let rack = picture(&plan, &[]);
+    let rack = draw_failure(&plan, &[]);
     assert_eq!(
         (rack.title.as_str(), rack.failed),
         ("What happens if rack1 fails", vec![1, 2])
@@ -198,7 +202,7 @@ fn the_target_decides_what_fails() {
 }
 
 #[test]
-fn a_scheduler_that_misses_the_arrangement_is_shown_beside_it() {
+fn scheduler_overcommit_is_shown_alongside_the_best_case() {
     let mut plan = cluster(
         PlatformId::Proxmox,
         &[
@@ -209,34 +213,34 @@ fn a_scheduler_that_misses_the_arrangement_is_shown_beside_it() {
         ],
     );
     plan.policy.scheduler = Some(Scheduler::ProxmoxBasic);
-    let worst = picture(&plan, &[1]);
+    let worst = draw_failure(&plan, &[1]);
     assert_eq!(
         worst.outcome,
         "Its only VM restarts. Memory is overcommitted."
     );
-    assert_eq!(values(&worst)[1], "10 GiB over");
-    assert_eq!(worst.remarks[0].failed, [1]);
+    assert_eq!(bar_values(&worst)[1], "10 GiB over");
+    assert_eq!(worst.notes[0].failed, [1]);
     let request = Simulate {
         failed: vec![1],
         is_planned: false,
     };
-    let simulated = at_once(request, &plan).expect("a valid plan");
-    let fallout = simulated.fallout.expect("a failure");
+    let simulated = run_sync(request, &plan).expect("a valid plan");
+    let impact = simulated.impact.expect("a failure");
     assert_eq!(
-        (fallout.fit.finding.tone, fallout.scheduler.finding.tone),
+        (impact.best_case.finding.tone, impact.scheduler.finding.tone),
         (Status::Ok, Status::Broken)
     );
     let is_short = |bar: &&LoadBar| bar.is_short;
     assert_eq!(simulated.hosts.chart.bars.iter().find(is_short), None);
-    let over = fallout
+    let overloaded = impact
         .scheduler_chart
         .bars
         .iter()
         .find(is_short)
         .expect("a host");
     assert!(
-        over.name == "h2" && over.value.ends_with("GiB over"),
-        "{over:?}"
+        overloaded.name == "h2" && overloaded.value.ends_with("GiB over"),
+        "{overloaded:?}"
     );
 }
 
@@ -245,14 +249,14 @@ fn a_large_cluster_shows_the_failed_and_the_closest_host() {
     let mut hosts: Vec<(u64, &[u64])> = vec![(100, &[30, 30]); 64];
     hosts[40] = (100, &[70]);
     hosts[50] = (100, &[25, 25]);
-    let worst = picture(&cluster(PlatformId::HyperV2022, &hosts), &[]);
+    let worst = draw_failure(&cluster(PlatformId::HyperV2022, &hosts), &[]);
     assert_eq!((worst.chart.bars.len(), worst.chart.omitted), (8, 56));
-    assert_eq!(values(&worst)[6..], ["Failed", "20 GiB short"]);
+    assert_eq!(bar_values(&worst)[6..], ["Failed", "20 GiB short"]);
 }
 
 #[test]
-fn the_shortfall_is_the_one_that_the_verdict_states() {
-    let placed = cluster(
+fn chart_shortfall_matches_the_verdict() {
+    let plan = cluster(
         PlatformId::HyperV2022,
         &[
             (100, &[60, 10, 10]),
@@ -261,22 +265,22 @@ fn the_shortfall_is_the_one_that_the_verdict_states() {
             (100, &[58]),
         ],
     );
-    let summary = at_once(Assess, &placed)
+    let summary = run_sync(Assess, &plan)
         .answers
         .expect("a valid plan")
         .verdict
         .summary;
-    let worst = picture(&placed, &[]);
+    let worst = draw_failure(&plan, &[]);
     let bar = worst
         .chart
         .bars
         .iter()
         .find(|bar| bar.is_short)
         .expect("a host");
-    let stated = format!("{}, is {}", bar.name, bar.value);
+    let expected = format!("{}, is {}", bar.name, bar.value);
     assert!(
-        summary.checks[0].detail.contains(&stated),
-        "{stated}: {summary:?}"
+        summary.checks[0].detail.contains(&expected),
+        "{expected}: {summary:?}"
     );
 }
 
@@ -284,9 +288,9 @@ fn the_shortfall_is_the_one_that_the_verdict_states() {
 fn the_views_agree_whichever_check_fails() {
     for case in test_support::failing_checks::failing_checks() {
         let (plan, kind) = (&case.plan, case.kind);
-        let answers = at_once(Assess, plan).answers.expect("a valid plan");
+        let answers = run_sync(Assess, plan).answers.expect("a valid plan");
         assert_eq!(answers.tolerated, (0, false), "{kind:?}");
-        let worst = picture(plan, &[]);
+        let worst = draw_failure(plan, &[]);
         assert_eq!(worst.title, format!("What happens if {} fails", case.worst));
         assert_eq!(
             worst.scenarios.list[0].finding().tone == Status::Broken,
@@ -294,11 +298,12 @@ fn the_views_agree_whichever_check_fails() {
             "{kind:?}"
         );
         let has_restarts = worst.chart.bars.iter().any(|bar| bar.restarted.is_some());
-        let outage = at_once(crate::ask::failure::EstimateOutage, plan).expect("a valid plan");
+        let outage =
+            run_sync(crate::requests::failure::EstimateOutage, plan).expect("a valid plan");
         let has_times = outage
             .estimates
             .iter()
-            .any(|one| one.title == "Last VM to restart");
+            .any(|estimate| estimate.title == "Last VM to restart");
         assert_eq!(
             [has_restarts, has_times],
             [!case.restarted.is_empty(); 2],
@@ -313,17 +318,20 @@ fn the_views_agree_whichever_check_fails() {
 }
 
 #[test]
-fn only_host_names_lose_their_domain_and_exports_keep_it() {
+fn domain_is_stripped_from_displayed_host_names_only() {
     let mut plan = cluster(
         PlatformId::HyperV2022,
         &[(100, &[60]), (100, &[25, 25]), (100, &[25, 25])],
     );
     plan.vms[0].name = "db.lab.example.org".to_owned();
-    let answers = at_once(Assess, &plan).answers.expect("a valid plan");
+    let answers = run_sync(Assess, &plan).answers.expect("a valid plan");
     assert_eq!(
         answers.verdict.headline,
         "If h1 fails, db.lab.example.org cannot restart."
     );
-    let export = at_once(crate::ask::texts::ToExport("restarts".to_owned()), &plan);
+    let export = run_sync(
+        crate::requests::plan_io::ToExport("restarts".to_owned()),
+        &plan,
+    );
     assert!(export.expect("a file").text.contains("h1.lab.example,"));
 }

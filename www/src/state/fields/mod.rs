@@ -4,11 +4,11 @@
 //! the core. Clearing an optional field restores its default.
 
 #[cfg(test)]
-mod complete;
+mod coverage_tests;
 
 use headroom::base::sorting::sort_by_key;
 use headroom::model::{HostGroup, PlacementRule, Plan, Pool, Service, VmGroup, VmMemory};
-use headroom::settings::value::{Kind, NO_YES, Value, Word};
+use headroom::settings::value::{ChoiceOption, Kind, NO_YES, Value};
 use headroom::settings::{
     COSTS, HasSettings, NETWORK, OPERATIONS, Origin, POLICY, STORAGE, fields,
 };
@@ -26,15 +26,18 @@ const VM_STARTUP: Path = "vms[].dynamicMemory.startupMib";
 /// Whether a VM's memory is dynamic.
 pub const IS_DYNAMIC: Path = "vms[].dynamicMemory";
 
-/// The settings of a plan that have inputs on the page.
+/// The plan-wide settings that have inputs in the form.
 const SETTINGS: [&[fields::Field<Plan>]; 5] = [POLICY, NETWORK, STORAGE, OPERATIONS, COSTS];
 
 /// The paths of these settings, with those in `first` in front and the others in plan file order.
-pub fn inputs<Of>(rows: &[fields::Field<Of>], first: &[Path]) -> Vec<Path> {
-    let mut paths: Vec<Path> = rows.iter().map(|row| row.path).collect();
+pub fn input_paths<T>(definitions: &[fields::Field<T>], first: &[Path]) -> Vec<Path> {
+    let mut paths: Vec<Path> = definitions
+        .iter()
+        .map(|definition| definition.path)
+        .collect();
     paths.retain(|path| *path != VM_STARTUP);
-    let place = |path: &Path| first.iter().position(|known| known == path);
-    sort_by_key(&mut paths, |path| place(path).unwrap_or(first.len()));
+    let rank = |path: &Path| first.iter().position(|listed| listed == path);
+    sort_by_key(&mut paths, |path| rank(path).unwrap_or(first.len()));
     paths
 }
 
@@ -49,7 +52,7 @@ pub enum Field {
     Host(usize, Path),
     /// A field of a VM group, by position.
     Vm(usize, Path),
-    /// A field of a pool beside the first one, by position.
+    /// A field of an additional storage pool, by position.
     Pool(usize, Path),
     /// A field of a service, by position.
     Service(usize, Path),
@@ -59,9 +62,9 @@ pub enum Field {
     Setting(Path),
 }
 
-/// What an input shows.
+/// The value that an input displays.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct Shown {
+pub struct DisplayValue {
     /// The effective value, or the key of the chosen option.
     pub text: String,
     /// The exact value, if `text` is rounded.
@@ -72,22 +75,24 @@ pub struct Shown {
 
 /// The texts of an input that do not depend on the plan.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
-pub struct Words {
+pub struct FieldLabels {
     /// The label.
     pub label: &'static str,
     /// The help text, or empty.
     pub help: &'static str,
-    /// What an empty text means.
+    /// The text that describes the meaning of an empty input.
     pub placeholder: &'static str,
     /// The options of a choice. A text input has none.
-    pub choices: &'static [Word],
+    pub choices: &'static [ChoiceOption],
     /// Whether the core lists it for the main form, and not only for the settings dialog.
-    pub is_on_page: bool,
+    pub is_in_main_form: bool,
 }
 
-/// An imported size such as 2096603 MiB, in whole GiB. Sizes that people enter, and small ones that
-/// rounding would change by more than 1%, stay exact.
-fn rounded(kind: Kind, value: Value<'_>) -> Option<String> {
+/// Formats an imported size such as 2096603 MiB in whole GiB.
+///
+/// Returns `None` if the size should stay exact. That applies to round sizes that users enter, and
+/// to sizes below 10 GiB that rounding would change by more than 1%.
+fn rounded_size(kind: Kind, value: Value<'_>) -> Option<String> {
     const GIB: u64 = 1 << 30;
     let bytes = match (kind, value) {
         (Kind::Memory, Value::Number(kib)) => kib.checked_mul(1024)?,
@@ -99,28 +104,30 @@ fn rounded(kind: Kind, value: Value<'_>) -> Option<String> {
     (!bytes.is_multiple_of(GIB / 4) && is_close).then(|| format!("{gib} GiB"))
 }
 
-/// At least 1 GiB of memory, with one decimal below 10 GiB and none above.
-fn estimate(kib: u64) -> Option<String> {
+/// Formats memory with one decimal below 10 GiB and none above. Returns `None` for whole GiB and
+/// for less than 1 GiB.
+fn rounded_default_memory(kib: u64) -> Option<String> {
     let gib = Memory::from_kib(kib).gib();
     let is_round = kib.is_multiple_of(1 << 20);
     let number = fixed(gib, usize::from(gib < 10.0));
     (gib > 1.0 && !is_round).then(|| format!("{number} GiB"))
 }
 
-impl Shown {
-    fn entered(text: impl Into<String>) -> Shown {
-        Shown {
+impl DisplayValue {
+    fn from_text(text: impl Into<String>) -> DisplayValue {
+        DisplayValue {
             text: text.into(),
-            ..Shown::default()
+            ..DisplayValue::default()
         }
     }
 
-    fn of<Of: HasSettings>(path: Path, of: &Of, plan: &Plan) -> Shown {
-        let Some(field) = row::<Of>(path) else {
-            return Shown::default();
+    /// Formats the effective value of a setting of a host, VM, pool, service, rule or plan.
+    fn item<T: HasSettings>(path: Path, setting: &T, plan: &Plan) -> DisplayValue {
+        let Some(field) = find_definition::<T>(path) else {
+            return DisplayValue::default();
         };
-        let setting = field.in_force(of, plan);
-        let is_text = field.kind.words().is_empty();
+        let setting = field.effective(setting, plan);
+        let is_text = field.kind.options().is_empty();
         let text = if setting.is_default() && is_text {
             field.default_text(setting.value)
         } else {
@@ -128,10 +135,12 @@ impl Shown {
         };
         let rounded = match (field.kind, setting.value) {
             // A calculated default, such as a host reserve of 6.375 GiB, is an estimate.
-            (Kind::Memory, Value::Number(kib)) if setting.is_default() => estimate(kib),
-            (kind, value) => rounded(kind, value),
+            (Kind::Memory, Value::Number(kib)) if setting.is_default() => {
+                rounded_default_memory(kib)
+            }
+            (kind, value) => rounded_size(kind, value),
         };
-        Shown {
+        DisplayValue {
             exact: rounded.is_some().then(|| text.clone()),
             text: rounded.unwrap_or(text),
             origin: field.has_default().then_some(setting.origin),
@@ -149,92 +158,97 @@ impl Shown {
     }
 }
 
-/// The row with this path.
-fn row<Of: HasSettings>(path: Path) -> Option<&'static fields::Field<Of>> {
-    Of::fields().find(|field| field.path == path)
+/// Looks up the core's definition of the setting at `path`.
+fn find_definition<T: HasSettings>(path: Path) -> Option<&'static fields::Field<T>> {
+    T::fields().find(|field| field.path == path)
 }
 
 /// Whether a value differs from that of a plan file which omits the field.
-fn has_value<Of: HasSettings>(path: Path, of: Option<&Of>) -> bool {
-    let found = row::<Of>(path).zip(of);
-    found.is_some_and(|(field, of)| field.entered(of) != field.entered(&Of::plain()))
+fn has_value<T: HasSettings>(path: Path, setting: Option<&T>) -> bool {
+    let field_and_owner = find_definition::<T>(path).zip(setting);
+    field_and_owner
+        .is_some_and(|(field, setting)| field.entered(setting) != field.entered(&T::plain()))
 }
 
-/// The static path that equals a path from a worker.
-fn known<Of: HasSettings>(path: &str) -> Option<Path> {
-    let mut rows = Of::fields();
-    rows.find(|row| row.path == path).map(|row| row.path)
+/// Converts a path received from a worker to the equal `'static` path, if the setting exists.
+fn static_path<T: HasSettings>(path: &str) -> Option<Path> {
+    let mut definitions = T::fields();
+    definitions
+        .find(|definition| definition.path == path)
+        .map(|definition| definition.path)
 }
 
 /// The path that stores an input's value for this VM.
-fn path_in(group: &VmGroup, path: Path) -> Path {
+fn storage_path(group: &VmGroup, path: Path) -> Path {
     match path {
         VM_MEMORY if is_dynamic(group) => VM_STARTUP,
         path => path,
     }
 }
 
-/// Whether a VM's memory changes with its need.
+/// Whether a VM has dynamic memory.
 pub fn is_dynamic(group: &VmGroup) -> bool {
     matches!(group.memory, VmMemory::Dynamic { .. })
 }
 
 /// Switches between static and dynamic memory, and keeps the startup amount.
-fn make_dynamic(group: &mut VmGroup, is_wanted: bool) {
+fn set_dynamic(group: &mut VmGroup, enable: bool) {
     group.memory = match group.memory {
-        VmMemory::Static(amount) if is_wanted => VmMemory::Dynamic {
+        VmMemory::Static(amount) if enable => VmMemory::Dynamic {
             startup: amount,
             minimum: amount,
             maximum: amount,
             assigned: None,
         },
-        VmMemory::Dynamic { startup, .. } if !is_wanted => VmMemory::Static(startup),
+        VmMemory::Dynamic { startup, .. } if !enable => VmMemory::Static(startup),
         unchanged => unchanged,
     };
 }
 
-fn write<Of: HasSettings>(path: Path, of: Option<&mut Of>, text: &str) -> Result<(), String> {
-    match (row::<Of>(path), of) {
-        (Some(field), Some(of)) => field.read(of, text),
+fn write<T: HasSettings>(path: Path, setting: Option<&mut T>, text: &str) -> Result<(), String> {
+    match (find_definition::<T>(path), setting) {
+        (Some(field), Some(setting)) => field.read(setting, text),
         _ => Ok(()),
     }
 }
 
 /// The inputs of a placement rule.
-pub fn rule_inputs(at: usize) -> impl Iterator<Item = Field> {
-    PlacementRule::fields().map(move |row| Field::Rule(at, row.path))
+pub fn rule_inputs(index: usize) -> impl Iterator<Item = Field> {
+    PlacementRule::fields().map(move |definition| Field::Rule(index, definition.path))
 }
 
-/// Changes a rule. Its VMs follow a new name, which must not be empty or belong to another rule.
-fn write_rule(plan: &mut Plan, at: usize, path: Path, text: &str) -> Result<(), String> {
-    let Some(before) = plan.rules.get(at) else {
+/// Sets a field of a rule. Renaming also updates the rule's VMs, and fails if the name is empty or
+/// already in use.
+fn write_rule(plan: &mut Plan, index: usize, path: Path, text: &str) -> Result<(), String> {
+    let Some(before) = plan.rules.get(index) else {
         return Ok(());
     };
     let mut rule = before.clone();
     write(path, Some(&mut rule), text)?;
     if rule.name != before.name {
-        let uses = |name: &str| plan.rules.iter().filter(|rule| rule.name == name).count();
-        if rule.name.is_empty() || uses(&rule.name) > 0 {
+        let count_rules_named =
+            |name: &str| plan.rules.iter().filter(|rule| rule.name == name).count();
+        if rule.name.is_empty() || count_rules_named(&rule.name) > 0 {
             return Err("Enter a name that no other rule has.".to_owned());
         }
-        if uses(&before.name) == 1 {
+        if count_rules_named(&before.name) == 1 {
             let names = plan.vms.iter_mut().flat_map(|vm| &mut vm.rules);
             for name in names.filter(|name| **name == before.name) {
                 name.clone_from(&rule.name);
             }
         }
     }
-    plan.rules[at] = rule;
+    plan.rules[index] = rule;
     Ok(())
 }
 
-fn words<Of: HasSettings>(path: Path) -> Words {
-    row::<Of>(path).map_or(Words::default(), |field| Words {
+fn labels<T: HasSettings>(path: Path) -> FieldLabels {
+    find_definition::<T>(path).map_or(FieldLabels::default(), |field| FieldLabels {
         label: field.label,
         help: field.help,
-        is_on_page: field.is_on_page,
+        is_in_main_form: field.is_on_page,
         placeholder: field.empty,
-        choices: field.kind.words(),
+        choices: field.kind.options(),
     })
 }
 
@@ -253,45 +267,50 @@ impl Field {
         }
     }
 
-    /// Whether the plan specifies a value for it.
+    /// Whether the plan specifies a value for this field.
     pub fn has_value(self, plan: &Plan) -> bool {
         match self {
             Field::Name | Field::Platform => true,
-            Field::Host(at, path) => has_value(path, plan.hosts.get(at)),
-            Field::Vm(at, IS_DYNAMIC) => plan.vms.get(at).is_some_and(is_dynamic),
-            Field::Vm(at, path) => has_value(path, plan.vms.get(at)),
-            Field::Pool(at, path) => has_value(path, plan.pools.get(at)),
-            Field::Service(at, path) => has_value(path, plan.services.get(at)),
-            Field::Rule(at, path) => has_value(path, plan.rules.get(at)),
+            Field::Host(index, path) => has_value(path, plan.hosts.get(index)),
+            Field::Vm(index, IS_DYNAMIC) => plan.vms.get(index).is_some_and(is_dynamic),
+            Field::Vm(index, path) => has_value(path, plan.vms.get(index)),
+            Field::Pool(index, path) => has_value(path, plan.pools.get(index)),
+            Field::Service(index, path) => has_value(path, plan.services.get(index)),
+            Field::Rule(index, path) => has_value(path, plan.rules.get(index)),
             Field::Setting(path) => has_value(path, Some(plan)),
         }
     }
 
-    /// What the input shows; nothing for a group that does not exist.
-    pub fn show(self, plan: &Plan) -> Shown {
-        let vm = |at: usize| plan.vms.get(at);
+    /// The value to display in the input. It is empty if the row does not exist.
+    pub fn display_value(self, plan: &Plan) -> DisplayValue {
+        let vm = |index: usize| plan.vms.get(index);
         let shown = match self {
-            Field::Name => Some(Shown::entered(&plan.name)),
-            Field::Platform => Some(Shown::entered(plan.platform_key())),
-            Field::Host(at, path) => {
-                let group = plan.hosts.get(at);
-                group.map(|group| Shown::of(path, group, plan))
+            Field::Name => Some(DisplayValue::from_text(&plan.name)),
+            Field::Platform => Some(DisplayValue::from_text(plan.platform_key())),
+            Field::Host(index, path) => {
+                let group = plan.hosts.get(index);
+                group.map(|group| DisplayValue::item(path, group, plan))
             }
-            Field::Vm(at, IS_DYNAMIC) => {
-                let is_so = |group| Kind::YesNo.exact(is_dynamic(group).into());
-                vm(at).map(|group| Shown::entered(is_so(group)))
+            Field::Vm(index, IS_DYNAMIC) => {
+                let yes_or_no = |group| Kind::YesNo.exact(is_dynamic(group).into());
+                vm(index).map(|group| DisplayValue::from_text(yes_or_no(group)))
             }
-            Field::Vm(at, path) => vm(at).map(|group| Shown::of(path_in(group, path), group, plan)),
-            Field::Pool(at, path) => {
-                let pool = plan.pools.get(at);
-                pool.map(|pool| Shown::of(path, pool, plan))
+            Field::Vm(index, path) => {
+                vm(index).map(|group| DisplayValue::item(storage_path(group, path), group, plan))
             }
-            Field::Service(at, path) => {
-                let service = plan.services.get(at);
-                service.map(|service| Shown::of(path, service, plan))
+            Field::Pool(index, path) => {
+                let pool = plan.pools.get(index);
+                pool.map(|pool| DisplayValue::item(path, pool, plan))
             }
-            Field::Rule(at, path) => plan.rules.get(at).map(|rule| Shown::of(path, rule, plan)),
-            Field::Setting(path) => Some(Shown::of(path, plan, plan)),
+            Field::Service(index, path) => {
+                let service = plan.services.get(index);
+                service.map(|service| DisplayValue::item(path, service, plan))
+            }
+            Field::Rule(index, path) => plan
+                .rules
+                .get(index)
+                .map(|rule| DisplayValue::item(path, rule, plan)),
+            Field::Setting(path) => Some(DisplayValue::item(path, plan, plan)),
         };
         shown.unwrap_or_default()
     }
@@ -305,77 +324,81 @@ impl Field {
                     return Err("Choose a platform from the list.".to_owned());
                 }
             }
-            Field::Host(at, path) => write(path, plan.hosts.get_mut(at), text)?,
-            Field::Vm(at, IS_DYNAMIC) => {
-                if let Some(group) = plan.vms.get_mut(at) {
-                    make_dynamic(group, text == NO_YES[1].key);
+            Field::Host(index, path) => write(path, plan.hosts.get_mut(index), text)?,
+            Field::Vm(index, IS_DYNAMIC) => {
+                if let Some(group) = plan.vms.get_mut(index) {
+                    set_dynamic(group, text == NO_YES[1].key);
                 }
             }
-            Field::Vm(at, path) => {
-                let group = plan.vms.get_mut(at);
-                let path = group.as_deref().map_or(path, |group| path_in(group, path));
+            Field::Vm(index, path) => {
+                let group = plan.vms.get_mut(index);
+                let path = group
+                    .as_deref()
+                    .map_or(path, |group| storage_path(group, path));
                 write(path, group, text)?;
             }
-            Field::Pool(at, path) => write(path, plan.pools.get_mut(at), text)?,
-            Field::Service(at, path) => write(path, plan.services.get_mut(at), text)?,
-            Field::Rule(at, path) => write_rule(plan, at, path, text)?,
+            Field::Pool(index, path) => write(path, plan.pools.get_mut(index), text)?,
+            Field::Service(index, path) => write(path, plan.services.get_mut(index), text)?,
+            Field::Rule(index, path) => write_rule(plan, index, path, text)?,
             Field::Setting(path) => write(path, Some(plan), text)?,
         }
         Ok(())
     }
 
     /// A warning if accepted text is ambiguous.
-    pub fn doubt(self, text: &str) -> Option<String> {
+    pub fn ambiguity_warning(self, text: &str) -> Option<String> {
         match self {
             Field::Name | Field::Platform => None,
-            Field::Host(_, path) => row::<HostGroup>(path)?.doubt(text),
-            Field::Vm(_, path) => row::<VmGroup>(path)?.doubt(text),
-            Field::Pool(_, path) => row::<Pool>(path)?.doubt(text),
-            Field::Service(_, path) => row::<Service>(path)?.doubt(text),
-            Field::Rule(_, path) => row::<PlacementRule>(path)?.doubt(text),
-            Field::Setting(path) => row::<Plan>(path)?.doubt(text),
+            Field::Host(_, path) => find_definition::<HostGroup>(path)?.input_warning(text),
+            Field::Vm(_, path) => find_definition::<VmGroup>(path)?.input_warning(text),
+            Field::Pool(_, path) => find_definition::<Pool>(path)?.input_warning(text),
+            Field::Service(_, path) => find_definition::<Service>(path)?.input_warning(text),
+            Field::Rule(_, path) => find_definition::<PlacementRule>(path)?.input_warning(text),
+            Field::Setting(path) => find_definition::<Plan>(path)?.input_warning(text),
         }
     }
 
     /// The label, help text and options.
-    pub fn words(self) -> Words {
+    pub fn labels(self) -> FieldLabels {
         match self {
-            Field::Name => Words {
+            Field::Name => FieldLabels {
                 label: "Plan name",
                 placeholder: "Untitled plan",
-                ..Words::default()
+                ..FieldLabels::default()
             },
-            Field::Vm(_, IS_DYNAMIC) => Words {
+            Field::Vm(_, IS_DYNAMIC) => FieldLabels {
                 label: "Dynamic memory",
                 choices: NO_YES,
-                ..Words::default()
+                ..FieldLabels::default()
             },
-            Field::Platform => Words {
+            Field::Platform => FieldLabels {
                 label: "Platform",
-                ..Words::default()
+                ..FieldLabels::default()
             },
-            Field::Host(_, path) => words::<HostGroup>(path),
-            Field::Vm(_, path) => words::<VmGroup>(path),
-            Field::Pool(_, path) => words::<Pool>(path),
-            Field::Service(_, path) => words::<Service>(path),
-            Field::Rule(_, path) => words::<PlacementRule>(path),
-            Field::Setting(path) => words::<Plan>(path),
+            Field::Host(_, path) => labels::<HostGroup>(path),
+            Field::Vm(_, path) => labels::<VmGroup>(path),
+            Field::Pool(_, path) => labels::<Pool>(path),
+            Field::Service(_, path) => labels::<Service>(path),
+            Field::Rule(_, path) => labels::<PlacementRule>(path),
+            Field::Setting(path) => labels::<Plan>(path),
         }
     }
 
-    /// The input that a problem is about, if the page has it.
-    pub fn at(place: &InputPlace) -> Option<Field> {
+    /// The input at a problem's location, if the form has one.
+    pub fn from_place(place: &InputPlace) -> Option<Field> {
         Some(match place {
-            InputPlace::Host(at, path) => Field::Host(*at, known::<HostGroup>(path)?),
-            InputPlace::Vm(at, path) if path == VM_STARTUP => Field::Vm(*at, VM_MEMORY),
-            InputPlace::Vm(at, path) => Field::Vm(*at, known::<VmGroup>(path)?),
-            InputPlace::Pool(at, path) => Field::Pool(*at, known::<Pool>(path)?),
-            InputPlace::Service(at, path) => Field::Service(*at, known::<Service>(path)?),
+            InputPlace::Host(index, path) => Field::Host(*index, static_path::<HostGroup>(path)?),
+            InputPlace::Vm(index, path) if path == VM_STARTUP => Field::Vm(*index, VM_MEMORY),
+            InputPlace::Vm(index, path) => Field::Vm(*index, static_path::<VmGroup>(path)?),
+            InputPlace::Pool(index, path) => Field::Pool(*index, static_path::<Pool>(path)?),
+            InputPlace::Service(index, path) => {
+                Field::Service(*index, static_path::<Service>(path)?)
+            }
             InputPlace::Setting(path) if path == "platform" => Field::Platform,
             InputPlace::Setting(path) => {
-                let mut rows = SETTINGS.into_iter().flatten();
-                let row = rows.find(|row| row.path == path)?;
-                Field::Setting(row.path)
+                let mut definitions = SETTINGS.into_iter().flatten();
+                let definition = definitions.find(|definition| definition.path == path)?;
+                Field::Setting(definition.path)
             }
         })
     }
@@ -385,11 +408,11 @@ impl Field {
         let id = match self {
             Field::Name => "plan-name".to_owned(),
             Field::Platform => "platform".to_owned(),
-            Field::Host(at, path) => format!("host-{at}-{path}"),
-            Field::Vm(at, path) => format!("vm-{at}-{path}"),
-            Field::Pool(at, path) => format!("pool-{at}-{path}"),
-            Field::Service(at, path) => format!("service-{at}-{path}"),
-            Field::Rule(at, path) => format!("rule-{at}-{path}"),
+            Field::Host(index, path) => format!("host-{index}-{path}"),
+            Field::Vm(index, path) => format!("vm-{index}-{path}"),
+            Field::Pool(index, path) => format!("pool-{index}-{path}"),
+            Field::Service(index, path) => format!("service-{index}-{path}"),
+            Field::Rule(index, path) => format!("rule-{index}-{path}"),
             Field::Setting(path) => format!("setting-{path}"),
         };
         id.replace(['.', '[', ']'], "-")
@@ -414,7 +437,7 @@ mod tests {
         ] {
             let memory = Memory::from_mib(mib);
             plan.hosts = vec![HostGroup::new("host", memory, 8)];
-            let shown = Field::Host(0, "hosts[].memoryMib").show(&plan);
+            let shown = Field::Host(0, "hosts[].memoryMib").display_value(&plan);
             assert_eq!(shown.exact, is_rounded.then(|| memory.exact()));
             assert_eq!(
                 Kind::Memory.parse(&shown.text, memory),
@@ -424,23 +447,23 @@ mod tests {
     }
 
     #[test]
-    fn a_choice_shows_what_was_chosen_and_its_default_when_it_is_reset() {
+    fn choice_shows_selected_option_and_default_after_reset() {
         // The memory basis applies only on a platform that overcommits memory.
         let mut plan = Plan::empty("", PlatformId::Proxmox);
-        for field in inputs(POLICY, &[]).into_iter().map(Field::Setting) {
-            let default = field.show(&plan);
+        for field in input_paths(POLICY, &[]).into_iter().map(Field::Setting) {
+            let default = field.display_value(&plan);
             // A choice without a default, such as the scheduler, is empty instead.
             let has_default = default.origin.is_some();
-            for Word { key, .. } in field.words().choices {
+            for ChoiceOption { key, .. } in field.labels().choices {
                 assert_eq!(field.write(&mut plan, key), Ok(()));
-                let shown = field.show(&plan);
+                let shown = field.display_value(&plan);
                 assert_eq!(
                     (shown.text.as_str(), shown.is_pinned()),
                     (*key, has_default)
                 );
             }
             assert_eq!(field.write(&mut plan, ""), Ok(()));
-            assert_eq!(field.show(&plan), default);
+            assert_eq!(field.display_value(&plan), default);
             assert!(default.is_default() || default.text.is_empty());
         }
     }

@@ -6,7 +6,7 @@ use headroom::model::Plan;
 
 use super::Model;
 use crate::state::place::{Id, id_from, split_cluster_id};
-use crate::state::{Document, Look, Notice, Origin};
+use crate::state::{Document, Notice, Origin, ViewState};
 
 impl Model {
     /// The open plan with its identity.
@@ -16,15 +16,15 @@ impl Model {
 
     /// Every plan that was opened in this tab, the most recent first.
     pub fn documents(&self) -> impl Iterator<Item = &Document> {
-        let others = self.others.iter().rev().map(|other| &**other);
+        let others = self.other_documents.iter().rev().map(|other| &**other);
         std::iter::once(&self.document).chain(others)
     }
 
     /// The plan with this ID, if it was opened in this tab or belongs to the open fleet.
     pub fn find_plan(&self, id: &str) -> Option<&Rc<Plan>> {
-        let opened = self.documents().find(|one| &*one.id == id);
-        let listed = || self.clusters.as_ref()?.entry(id)?.plan.as_ref();
-        opened.map(Document::plan).or_else(listed)
+        let opened = self.documents().find(|document| &*document.id == id);
+        let from_fleet = || self.clusters.as_ref()?.entry(id)?.plan.as_ref();
+        opened.map(Document::plan).or_else(from_fleet)
     }
 
     /// Whether a cluster is open.
@@ -37,21 +37,26 @@ impl Model {
         self.document.origin == Origin::Shared
     }
 
-    /// The most recent plan that did not come from a link; `None`: it could not be read.
+    /// The most recent plan that did not come from a link. Returns `None` instead of the example if
+    /// a saved plan could not be read.
     pub fn own_plan(&self) -> Option<&Rc<Plan>> {
-        let own = self.own()?;
-        (own.origin == Origin::Own || !self.has_unreadable).then(|| own.plan())
+        let document = self.own_document()?;
+        (document.origin == Origin::Own || !self.has_unreadable).then(|| document.plan())
     }
 
-    fn own(&self) -> Option<&Document> {
-        self.documents().find(|one| one.origin != Origin::Shared)
+    fn own_document(&self) -> Option<&Document> {
+        self.documents()
+            .find(|document| document.origin != Origin::Shared)
     }
 
     pub(super) fn document_mut(&mut self, id: &str) -> Option<&mut Document> {
         if &*self.document.id == id {
             return Some(&mut self.document);
         }
-        let other = self.others.iter_mut().find(|one| &*one.id == id);
+        let other = self
+            .other_documents
+            .iter_mut()
+            .find(|document| &*document.id == id);
         other.map(Rc::make_mut)
     }
 
@@ -60,12 +65,13 @@ impl Model {
         id_from(self.last_id)
     }
 
+    /// Makes `document` the open plan, and keeps the previous one in memory.
     pub(super) fn show(&mut self, document: Document) {
-        let mut left = std::mem::replace(&mut self.document, document);
-        left.history.end_typing();
-        self.others.push(Rc::new(left));
-        self.warning = None;
-        self.begin_afresh();
+        let mut previous = std::mem::replace(&mut self.document, document);
+        previous.history.end_typing();
+        self.other_documents.push(Rc::new(previous));
+        self.address_warning = None;
+        self.reset_plan_state();
     }
 
     /// Shows a plan that is in memory, and returns whether there is one with this ID.
@@ -73,14 +79,18 @@ impl Model {
         if self.document.id == *id {
             return true;
         }
-        let document = match self.others.iter().position(|one| one.id == *id) {
-            Some(at) => Some(Rc::unwrap_or_clone(self.others.remove(at))),
+        let document = match self
+            .other_documents
+            .iter()
+            .position(|document| document.id == *id)
+        {
+            Some(index) => Some(Rc::unwrap_or_clone(self.other_documents.remove(index))),
             None => self.cluster_document(id),
         };
         document.map(|document| self.show(document)).is_some()
     }
 
-    /// Shows no cluster.
+    /// Closes the open cluster by switching to a blank document.
     pub(super) fn close(&mut self) {
         if self.has_cluster() {
             let id = self.new_id();
@@ -101,13 +111,14 @@ impl Model {
         };
         self.show(document);
         // The inputs of the view describe the previous plan.
-        self.look.params.clear();
+        self.view_state.params.clear();
         if !self.route().needs_cluster {
-            self.look = self.look.with_view("overview");
+            self.view_state = self.view_state.with_view("overview");
         }
     }
 
-    /// Shows the plan of a link. A pasted link has no text until a worker has written it.
+    /// Shows the plan from a link. For a pasted link, `link` is `None` until a worker has encoded
+    /// it.
     pub(super) fn open_link(&mut self, plan: Rc<Plan>, link: Option<Rc<str>>) {
         let document = Document {
             loaded: link.as_ref().map(|_| plan.clone()),
@@ -120,14 +131,14 @@ impl Model {
     /// Makes the shared plan one of the user's own.
     pub(super) fn keep_copy(&mut self) {
         if self.is_shared() {
-            self.document.previous = self.own().map(|own| own.id.clone());
+            self.document.previous = self.own_document().map(|document| document.id.clone());
             self.document.origin = Origin::Own;
             (self.document.loaded, self.document.link) = (None, None);
         }
     }
 
-    pub(super) fn back_to_mine(&mut self) {
-        match self.own().map(|own| own.id.clone()) {
+    pub(super) fn close_shared(&mut self) {
+        match self.own_document().map(|document| document.id.clone()) {
             Some(id) => drop(self.switch_to(&id)),
             None => self.close(),
         }
@@ -135,9 +146,9 @@ impl Model {
 
     /// Undoes the opening of a plan. The plan stays saved.
     pub(super) fn return_to_previous(&mut self) {
-        let (left, previous) = (self.document.id.clone(), self.document.previous.clone());
+        let (current_id, previous) = (self.document.id.clone(), self.document.previous.clone());
         if previous.is_some_and(|id| self.switch_to(&id)) {
-            self.document.next = Some(left);
+            self.document.next = Some(current_id);
         }
     }
 
@@ -145,40 +156,42 @@ impl Model {
     pub(super) fn merge(&mut self, id: &str, plan: Rc<Plan>) {
         let before = self.plan().clone();
         match self.document_mut(id) {
-            Some(document) if *document.plan() != plan => document.history.take_over(plan),
+            Some(document) if *document.plan() != plan => document.history.apply_remote_edit(plan),
             Some(_) => {}
             None => self
                 .clusters
                 .iter_mut()
-                .for_each(|all| all.update(id, &plan)),
+                .for_each(|fleet| fleet.update(id, &plan)),
         }
         if !Rc::ptr_eq(&before, self.plan()) {
-            self.follow_rows(&before);
+            self.remap_invalid_inputs(&before);
             self.refresh_messages();
         }
     }
 
     /// Drops a deleted plan, or a deleted fleet with its clusters.
     pub(super) fn remove(&mut self, id: &str) {
-        let is_deleted = |one: &Document| {
-            &*one.id == id || split_cluster_id(&one.id).is_some_and(|(fleet, _)| fleet == id)
+        let is_deleted = |document: &Document| {
+            &*document.id == id
+                || split_cluster_id(&document.id).is_some_and(|(fleet, _)| fleet == id)
         };
         if is_deleted(&self.document) {
             self.close();
-            self.look = Look::default();
+            self.view_state = ViewState::default();
         }
-        self.others.retain(|one| !is_deleted(one));
+        self.other_documents
+            .retain(|document| !is_deleted(document));
         self.clusters.take_if(|fleet| &*fleet.id == id);
     }
 
     /// Returns to the state of a first visit.
-    pub(super) fn forget(&mut self) {
+    pub(super) fn reset(&mut self) {
         self.close();
-        self.others.clear();
-        (self.clusters, self.warning) = (None, None);
+        self.other_documents.clear();
+        (self.clusters, self.address_warning) = (None, None);
         self.has_unreadable = false;
-        self.look = Look::default();
-        self.inputs = Rc::default();
+        self.view_state = ViewState::default();
+        self.last_inputs = Rc::default();
         self.notices = Rc::default();
         self.notify(Notice::note("Deleted all plans from this browser."));
     }

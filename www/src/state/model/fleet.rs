@@ -1,70 +1,70 @@
-//! Applies fleet actions, and keeps each cluster's row in step with its plan.
+//! Applies fleet actions, and keeps each cluster's row in sync with its plan.
 
 use std::rc::Rc;
 
-use super::{Age, Model};
-use crate::ask::fleet::Rating;
+use super::{Freshness, Model};
 use crate::kit::Shared;
-use crate::state::fleet::{Advice, FleetAction};
+use crate::requests::fleet::Rating;
+use crate::state::fleet::{FixSearch, FleetAction};
 use crate::state::place::{Id, cluster_id, split_cluster_id};
-use crate::state::{Clusters, Document};
+use crate::state::{Document, FleetState};
 
 impl Model {
-    pub(super) fn change_fleet(&mut self, action: FleetAction) {
+    pub(super) fn reduce_fleet(&mut self, action: FleetAction) {
         match (action, &mut self.clusters) {
             (FleetAction::Add(added), Some(clusters)) => {
                 clusters.append(added);
-                self.look_at(self.look.with_view("clusters"));
+                self.navigate(self.view_state.with_view("clusters"));
             }
             (FleetAction::Import(clusters) | FleetAction::Add(clusters), _) => {
                 self.set_fleet(clusters);
-                self.look_at(self.look.with_view("clusters"));
+                self.navigate(self.view_state.with_view("clusters"));
             }
             (FleetAction::Reloaded(stored), Some(clusters)) if stored.id == clusters.id => {
-                let known = clusters.entries.len();
+                let existing_count = clusters.entries.len();
                 clusters
                     .entries
-                    .extend(stored.entries.into_iter().skip(known));
-                (clusters.what, clusters.loaded, clusters.source) =
-                    (stored.what, stored.loaded, None);
+                    .extend(stored.entries.into_iter().skip(existing_count));
+                (clusters.source_name, clusters.loaded_count, clusters.source) =
+                    (stored.source_name, stored.loaded_count, None);
             }
-            (FleetAction::Open(index, look), Some(clusters)) => {
+            (FleetAction::Open(index, view_state), Some(clusters)) => {
                 clusters.table.shows_notes = false;
                 let id = cluster_id(&clusters.id, index);
                 if self.switch_to(&id) {
-                    self.look_at(look);
+                    self.navigate(view_state);
                 }
             }
             (FleetAction::Rated(plan, rating), Some(clusters)) => {
-                if let Some(entry) = clusters.with_plan(&plan) {
+                if let Some(entry) = clusters.entry_for_plan_mut(&plan) {
                     let cause = "The calculation failed. Reload the page.";
-                    let failed = || Shared::new(Rating::unanswered(&entry.name, cause));
+                    let failed = || Shared::new(Rating::unassessed(&entry.name, cause));
                     entry.rating = Some(rating.unwrap_or_else(failed));
                 }
             }
             (FleetAction::Advised(plan, step), Some(clusters)) => {
-                if let Some(entry) = clusters.with_plan(&plan) {
-                    entry.advice = step.map_or(Advice::NoFix, Advice::Fix);
+                if let Some(entry) = clusters.entry_for_plan_mut(&plan) {
+                    entry.advice = step.map_or(FixSearch::NoFix, FixSearch::Fix);
                 }
             }
             (FleetAction::Compare(baseline), Some(clusters)) => {
-                // A result counts only while its comparison is still awaited.
+                // Ignore a result whose comparison was canceled or replaced.
                 let is_stale = baseline.as_ref().is_some_and(|new| {
-                    let mut awaited = clusters.baseline.iter();
-                    new.result.is_some() && !awaited.any(|old| old.what == new.what)
+                    let mut pending = clusters.baseline.iter();
+                    new.result.is_some() && !pending.any(|old| old.source_name == new.source_name)
                 });
                 if !is_stale {
                     clusters.baseline = baseline;
                 }
             }
             (FleetAction::Table(table), Some(clusters)) => clusters.table = table,
-            (FleetAction::Report(report), Some(clusters)) => clusters.report = report,
+            (FleetAction::Report(report), Some(clusters)) => clusters.report_settings = report,
             _ => {}
         }
     }
 
     /// Opens a fleet, and closes a cluster that belongs to another one.
-    pub(super) fn set_fleet(&mut self, mut clusters: Clusters) {
+    pub(super) fn set_fleet(&mut self, mut clusters: FleetState) {
         if clusters.id.is_empty() {
             clusters.id = self.new_id();
         }
@@ -72,37 +72,40 @@ impl Model {
             self.close();
         }
         self.clusters = Some(clusters);
-        self.warning = None;
+        self.address_warning = None;
     }
 
-    /// A cluster of the open fleet as a plan.
+    /// Creates a document for the cluster with this ID in the open fleet.
     pub(super) fn cluster_document(&self, id: &Id) -> Option<Document> {
         let clusters = self.clusters.as_ref()?;
         let entry = clusters.entry(id)?;
         let mut document = Document::from_storage(id.clone(), entry.plan.clone()?);
-        let remarks = [entry.remarks.as_slice(), &clusters.remarks].concat();
-        document.history.set_remarks(Some(Rc::new(remarks)));
+        let warnings = [entry.warnings.as_slice(), &clusters.warnings].concat();
+        document
+            .history
+            .set_import_warnings(Some(Rc::new(warnings)));
         Some(document)
     }
 
-    /// Copies the plans that were opened into their rows.
-    pub(super) fn follow_cluster(&mut self) {
-        let is_final = self.age() == Age::Current && !self.report().is_open;
+    /// Updates the fleet's rows from the plans that were opened in this tab.
+    pub(super) fn sync_fleet(&mut self) {
+        let is_final = self.freshness() == Freshness::Current && !self.report().can_refine;
         let (plan, report) = (self.plan().clone(), self.report().clone());
         let Some(clusters) = &mut self.clusters else {
             return;
         };
-        for other in &self.others {
+        for other in &self.other_documents {
             clusters.update(&other.id, other.plan());
         }
         clusters.update(&self.document.id, &plan);
-        clusters.open = clusters.index_of(&self.document.id);
+        clusters.open_index = clusters.index_of(&self.document.id);
         // The overview searches longer than the table, so its result takes precedence.
-        let shown = report.answers.as_ref().filter(|_| is_final);
-        let shown = shown.map(|answers| &answers.verdict.summary);
-        let listed = clusters.open_entry().and_then(|entry| entry.status());
-        if let Some(summary) = shown.filter(|shown| listed.is_some_and(|one| one != shown.status))
-            && let Some(entry) = clusters.with_plan(&plan)
+        let overview = report.answers.as_ref().filter(|_| is_final);
+        let overview = overview.map(|answers| &answers.verdict.summary);
+        let table_status = clusters.open_entry().and_then(|entry| entry.status());
+        if let Some(summary) =
+            overview.filter(|overview| table_status.is_some_and(|status| status != overview.status))
+            && let Some(entry) = clusters.entry_for_plan_mut(&plan)
             && let Some(Shared(rating)) = &mut entry.rating
         {
             let row = &mut Rc::make_mut(rating).row;
@@ -121,11 +124,11 @@ mod tests {
     use yew::Reducible;
 
     use super::Model;
-    use crate::ask::at_once;
-    use crate::ask::fleet::Judge;
-    use crate::ask::fleet::export;
     use crate::kit::Shared;
-    use crate::state::{Action, Clusters, Edit, FleetAction, Look, example};
+    use crate::requests::fleet::RateCluster;
+    use crate::requests::fleet::two_cluster_export;
+    use crate::requests::run_sync;
+    use crate::state::{Action, Edit, FleetAction, FleetState, ViewState, example};
 
     impl Model {
         fn apply(&mut self, action: Action) {
@@ -133,15 +136,18 @@ mod tests {
         }
     }
 
-    fn with_fleet() -> Model {
+    fn model_with_fleet() -> Model {
         let mut model = Model::new(Rc::new(example::plan()), Rc::default(), 0);
-        let clusters = Clusters::new(export(), "the test", None);
+        let clusters = FleetState::new(two_cluster_export(), "the test", None);
         model.apply(Action::Fleet(FleetAction::Import(clusters)));
         model
     }
 
     fn open(model: &mut Model, index: usize) {
-        model.apply(Action::Fleet(FleetAction::Open(index, Look::default())));
+        model.apply(Action::Fleet(FleetAction::Open(
+            index,
+            ViewState::default(),
+        )));
     }
 
     fn rename(model: &mut Model, name: &str) {
@@ -152,15 +158,17 @@ mod tests {
         model.apply(Action::Edit(Edit::Replace(Rc::new(plan))));
     }
 
-    /// The name and the edit mark of each cluster.
+    /// `(name, is_edited)` for each cluster.
     fn rows(model: &Model) -> Vec<(&str, bool)> {
-        let entries = model.clusters.iter().flat_map(|all| &all.entries);
-        entries.map(|one| (&*one.name, one.is_edited())).collect()
+        let entries = model.clusters.iter().flat_map(|fleet| &fleet.entries);
+        entries
+            .map(|entry| (&*entry.name, entry.is_edited()))
+            .collect()
     }
 
     #[test]
     fn edits_stay_with_their_cluster_through_switches_and_undo() {
-        let mut model = with_fleet();
+        let mut model = model_with_fleet();
         open(&mut model, 0);
         rename(&mut model, "A2");
         open(&mut model, 1);
@@ -179,7 +187,7 @@ mod tests {
 
     #[test]
     fn another_plan_never_replaces_a_cluster() {
-        let mut model = with_fleet();
+        let mut model = model_with_fleet();
         open(&mut model, 0);
         model.apply(Action::open(Plan::clone(model.plan()), "a copy"));
         rename(&mut model, "Mine");
@@ -194,22 +202,22 @@ mod tests {
 
     #[test]
     fn another_tab_changes_only_the_cluster_with_the_same_id() {
-        let mut model = with_fleet();
+        let mut model = model_with_fleet();
         open(&mut model, 0);
-        let named = |name| Rc::new(Plan::empty(name, example::plan().platform));
-        model.apply(Action::Merge("other".into(), named("A")));
+        let plan_named = |name| Rc::new(Plan::empty(name, example::plan().platform));
+        model.apply(Action::Merge("other".into(), plan_named("A")));
         assert_eq!(rows(&model), [("A", false), ("B", false)]);
         let second = super::cluster_id(&model.place().fleet_id().unwrap(), 1);
-        model.apply(Action::Merge(second, named("B2")));
+        model.apply(Action::Merge(second, plan_named("B2")));
         assert_eq!(rows(&model), [("A", false), ("B2", true)]);
         assert_eq!(model.plan().name, "A");
     }
 
     #[test]
     fn added_clusters_get_unused_names() {
-        let mut model = with_fleet();
-        model.apply(Action::Fleet(FleetAction::Add(Clusters::new(
-            export(),
+        let mut model = model_with_fleet();
+        model.apply(Action::Fleet(FleetAction::Add(FleetState::new(
+            two_cluster_export(),
             "again",
             None,
         ))));
@@ -221,11 +229,11 @@ mod tests {
 
     #[test]
     fn undoing_into_an_invalid_plan_drops_the_status_of_the_other_plan() {
-        let mut model = with_fleet();
+        let mut model = model_with_fleet();
         let invalid = Plan::empty("Invalid", model.plan().platform);
         let assess = |model: &mut Model| {
-            let report = Rc::new(at_once(crate::ask::assess::Assess, model.plan()));
-            model.apply(Action::Answered(model.plan().clone(), report));
+            let report = Rc::new(run_sync(crate::requests::assess::Assess, model.plan()));
+            model.apply(Action::Assessed(model.plan().clone(), report));
         };
         model.apply(Action::open(invalid, "a plan"));
         model.apply(Action::open(example::plan(), "the example"));
@@ -238,12 +246,12 @@ mod tests {
 
     #[test]
     fn an_edit_discards_the_rating_and_late_results() {
-        let mut model = with_fleet();
+        let mut model = model_with_fleet();
         open(&mut model, 0);
         let plan = model.plan().clone();
-        let rating = Some(Shared::new(at_once(Judge, &plan)));
+        let rating = Some(Shared::new(run_sync(RateCluster, &plan)));
         let rated = Action::Fleet(FleetAction::Rated(plan, rating));
-        let pending = |model: &Model| model.clusters.as_ref().map(Clusters::pending);
+        let pending = |model: &Model| model.clusters.as_ref().map(FleetState::pending_count);
         model.apply(rated.clone());
         assert_eq!(pending(&model), Some(1));
         rename(&mut model, "A2");

@@ -1,32 +1,34 @@
-//! Follows addresses, and remembers the last inputs of each view.
+//! Handles navigation by URL, and remembers the last inputs of each view.
 
 use std::rc::Rc;
 
 use super::Model;
 use crate::state::place::Place;
-use crate::state::{AddressWarning, Document, Look, Origin, Subject, Visit};
+use crate::state::{AddressWarning, Document, Origin, ViewState, ViewSubject, Visit};
 
 impl Model {
-    /// The IDs that belong in the address.
+    /// The plan and fleet IDs to put in the URL.
     pub fn place(&self) -> Place {
-        if let Some(AddressWarning::Unknown(place)) = &self.warning {
+        if let Some(AddressWarning::Unknown(place)) = &self.address_warning {
             return place.clone();
         }
         let plan = (self.document.origin == Origin::Own).then(|| self.document.id.clone());
-        let is_named = !self.is_shared() || self.subject() == Subject::Fleet;
+        let includes_fleet = !self.is_shared() || self.subject() == ViewSubject::Fleet;
         let fleet = self.clusters.as_ref();
-        let fleet = fleet.filter(|fleet| is_named && fleet.open.is_none());
+        let fleet = fleet.filter(|fleet| includes_fleet && fleet.open_index.is_none());
         let fleet = fleet.map(|fleet| fleet.id.clone());
         Place { plan, fleet }
     }
 
-    /// Whether the address names a plan or a fleet that this browser does not have.
+    /// Whether the URL refers to a plan or a fleet that this browser does not have.
     pub fn is_unknown_address(&self) -> bool {
-        matches!(self.warning, Some(AddressWarning::Unknown(_)))
+        matches!(self.address_warning, Some(AddressWarning::Unknown(_)))
     }
 
+    /// Opens the fleet, plan and view of a URL. Sets a warning if the view needs data that the URL
+    /// does not identify or this browser does not have.
     pub(super) fn visit(&mut self, visit: Visit) {
-        self.visits += 1;
+        self.visit_count += 1;
         if let Some(fleet) = visit.fleet {
             self.set_fleet(fleet);
         }
@@ -44,69 +46,74 @@ impl Model {
             (None, _) => true,
         };
         let open_fleet = self.clusters.as_ref().map(|fleet| fleet.id.clone());
-        let wanted_fleet = visit.place.fleet_id();
-        let has_fleet = wanted_fleet.is_none() || wanted_fleet == open_fleet;
-        let is_home = visit.look == Look::default();
-        self.look_at(visit.look);
+        let requested_fleet = visit.place.fleet_id();
+        let has_fleet = requested_fleet.is_none() || requested_fleet == open_fleet;
+        let is_home = visit.view_state == ViewState::default();
+        self.navigate(visit.view_state);
         let subject = self.subject();
         let is_found = match subject {
-            Subject::Plan if visit.place.plan.is_none() && !has_link => has_fleet,
-            Subject::Plan => has_plan,
-            Subject::Fleet => has_fleet,
-            Subject::Inputs => true,
+            ViewSubject::Plan if visit.place.plan.is_none() && !has_link => has_fleet,
+            ViewSubject::Plan => has_plan,
+            ViewSubject::Fleet => has_fleet,
+            ViewSubject::Inputs => true,
         };
         if !is_found {
             self.close();
-            self.warning = Some(AddressWarning::Unknown(visit.place));
+            self.address_warning = Some(AddressWarning::Unknown(visit.place));
             return;
         }
         self.reveal_example();
-        if subject == Subject::Plan && visit.lacks_plan && !is_home && self.has_cluster() {
-            self.warning = Some(AddressWarning::NoPlan(self.document.origin));
-        } else if subject == Subject::Fleet && visit.lacks_fleet && open_fleet.is_some() {
-            self.warning = Some(AddressWarning::NoFleet);
+        if subject == ViewSubject::Plan && visit.lacks_plan && !is_home && self.has_cluster() {
+            self.address_warning = Some(AddressWarning::NoPlan(self.document.origin));
+        } else if subject == ViewSubject::Fleet && visit.lacks_fleet && open_fleet.is_some() {
+            self.address_warning = Some(AddressWarning::NoFleet);
         }
     }
 
-    pub(super) fn look_at(&mut self, look: Look) {
+    pub(super) fn navigate(&mut self, view_state: ViewState) {
         // The warning about the example applies to all of its views.
-        let is_left = look.view != self.look.view && self.document.origin != Origin::Example;
-        if is_left || self.is_unknown_address() {
-            self.warning = None;
+        let leaves_view =
+            view_state.view != self.view_state.view && self.document.origin != Origin::Example;
+        if leaves_view || self.is_unknown_address() {
+            self.address_warning = None;
         }
-        self.look.view = look.view;
-        self.look.params = look.params;
-        self.aim = None;
-        self.fail(look.failed);
+        self.view_state.view = view_state.view;
+        self.view_state.params = view_state.params;
+        self.focus_target = None;
+        self.set_failed_hosts(view_state.failed);
     }
 
     /// Restores the last inputs of a view that was opened without any, and otherwise records them.
-    pub(super) fn follow_inputs(&mut self, before: &Model) {
-        // The inputs of “A host is down” describe one incident.
-        if self.is_unknown_address() || self.look.view == "down" {
+    pub(super) fn sync_view_inputs(&mut self, before: &Model) {
+        // The inputs of “A host is down” describe one incident, so they are not remembered.
+        if self.is_unknown_address() || self.view_state.view == "down" {
             return;
         }
         let key = self.inputs_key();
-        let last = self.inputs.iter().find(|(known, _)| *known == key);
-        let last = last.map_or(&[][..], |(_, params)| params);
-        if last == self.look.params {
+        let last_params = self
+            .last_inputs
+            .iter()
+            .find(|(entry_key, _)| *entry_key == key);
+        let last_params = last_params.map_or(&[][..], |(_, params)| params);
+        if last_params == self.view_state.params {
             return;
         }
-        if self.look.params.is_empty() && key != before.inputs_key() {
-            self.look.params = last.to_vec();
+        if self.view_state.params.is_empty() && key != before.inputs_key() {
+            self.view_state.params = last_params.to_vec();
         } else {
-            let inputs = Rc::make_mut(&mut self.inputs);
-            inputs.retain(|(known, _)| *known != key);
-            inputs.push((key, self.look.params.clone()));
+            let inputs = Rc::make_mut(&mut self.last_inputs);
+            inputs.retain(|(entry_key, _)| *entry_key != key);
+            inputs.push((key, self.view_state.params.clone()));
         }
     }
 
-    /// Inputs may refer to hosts and clusters, so each plan and fleet has its own.
+    /// The key under which the view's inputs are remembered. It includes the plan and fleet IDs,
+    /// because inputs may refer to hosts and clusters.
     fn inputs_key(&self) -> String {
         let view = match self.route().key {
-            // The report keeps its parts with and without details.
+            // The short and the detailed report share their selection of parts.
             "short" => "short",
-            _ => &self.look.view,
+            _ => &self.view_state.view,
         };
         if view == "new" {
             return view.to_owned();

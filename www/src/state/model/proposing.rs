@@ -3,41 +3,43 @@
 use std::rc::Rc;
 
 use super::Model;
-use crate::kit::table::Applied;
-use crate::state::{Edit, Notice, Offer, PREVIEW_ROUTE, Proposal, ProposalAction};
+use crate::kit::table::ProposedChange;
+use crate::state::{Edit, Notice, NoticeButton, PREVIEW_ROUTE, Proposal, ProposalAction};
 
 impl Model {
     /// The proposed change of the plan. An edit hides it, and undoing that edit brings it back.
     pub fn proposal(&self) -> Option<&Proposal> {
         let proposal = self.proposal.as_ref();
-        proposal.filter(|proposal| Rc::ptr_eq(&proposal.today, self.plan()))
+        proposal.filter(|proposal| Rc::ptr_eq(&proposal.base_plan, self.plan()))
     }
 
     /// Proposes a change and opens its preview.
-    pub(super) fn preview(&mut self, change: Applied) {
+    pub(super) fn preview(&mut self, change: ProposedChange) {
         if self.propose(change) {
-            self.look = self.look.with_view(PREVIEW_ROUTE);
+            self.view_state = self.view_state.with_view(PREVIEW_ROUTE);
         }
     }
 
     pub(super) fn reduce_proposal(&mut self, action: ProposalAction) {
         match action {
-            ProposalAction::Try(change) => drop(self.propose(change)),
-            ProposalAction::Read(_) if self.is_unknown_address() => {}
-            ProposalAction::Read(text) => {
+            ProposalAction::Propose(change) => drop(self.propose(change)),
+            ProposalAction::FromUrl(_) if self.is_unknown_address() => {}
+            ProposalAction::FromUrl(text) => {
                 self.proposal = None;
-                self.unread_proposal = Some(text);
+                self.encoded_proposal = Some(text);
             }
-            ProposalAction::Decoded(before, read) => {
-                self.unread_proposal = None;
-                match read {
-                    Ok(after) => drop(self.propose(Applied { before, after })),
-                    Err(refusal) => self.notify(Notice::refused(&refusal)),
+            ProposalAction::Decoded(before, result) => {
+                self.encoded_proposal = None;
+                match result {
+                    Ok(after) => drop(self.propose(ProposedChange { before, after })),
+                    Err(error) => self.notify(Notice::open_failed(&error)),
                 }
             }
             ProposalAction::Assessed(plan, preview) => {
                 let proposal = self.proposal.as_mut();
-                if let Some(proposal) = proposal.filter(|one| Rc::ptr_eq(&one.plan, &plan)) {
+                if let Some(proposal) =
+                    proposal.filter(|proposal| Rc::ptr_eq(&proposal.plan, &plan))
+                {
                     proposal.has_failed = preview.is_none();
                     proposal.preview = preview;
                 }
@@ -53,12 +55,12 @@ impl Model {
                 self.edit(&Edit::Replace(plan));
                 self.epoch += 1;
                 self.leave_preview();
-                self.notify(Notice::note("Updated the inventory.").offering(Offer::Undo));
+                self.notify(Notice::note("Updated the inventory.").with_button(NoticeButton::Undo));
             }
         }
     }
 
-    /// Tells the user if an edit has just hidden the proposal.
+    /// Notifies the user if an edit has just hidden the proposal.
     pub(super) fn report_closed_preview(&mut self, before: &Model) {
         if before.proposal().is_some() && self.proposal().is_none() {
             self.notify(Notice::note(
@@ -67,17 +69,18 @@ impl Model {
         }
     }
 
-    /// Returns whether there is a proposal now.
-    fn propose(&mut self, change: Applied) -> bool {
+    /// Makes `change` the proposal. Returns `false` if it is based on an outdated plan or changes
+    /// nothing.
+    fn propose(&mut self, change: ProposedChange) -> bool {
         if change.before != *self.plan() {
             self.notify(Notice::failure(
                 "The plan has changed since this advice was calculated. Wait for the updated list.",
             ));
             return false;
         }
-        self.unread_proposal = None;
+        self.encoded_proposal = None;
         self.proposal = (change.after != change.before).then(|| Proposal {
-            today: self.plan().clone(),
+            base_plan: self.plan().clone(),
             plan: change.after,
             preview: None,
             has_failed: false,
@@ -86,8 +89,8 @@ impl Model {
     }
 
     fn leave_preview(&mut self) {
-        if self.look.view.starts_with(PREVIEW_ROUTE) {
-            self.look = self.look.with_view("overview");
+        if self.view_state.view.starts_with(PREVIEW_ROUTE) {
+            self.view_state = self.view_state.with_view("overview");
         }
     }
 }
@@ -100,10 +103,10 @@ mod tests {
     use crate::report::change::tests::{cluster, enlarged};
     use crate::state::{Action, Field};
 
-    fn previewing() -> Rc<Model> {
+    fn model_with_preview() -> Rc<Model> {
         let model = Rc::new(Model::new(Rc::new(cluster()), Rc::default(), 0));
         let (before, after) = (model.plan().clone(), Rc::new(enlarged()));
-        model.reduce(Action::Apply(Applied { before, after }))
+        model.reduce(Action::Preview(ProposedChange { before, after }))
     }
 
     fn proposed(model: &Model) -> Option<&headroom::model::Plan> {
@@ -112,10 +115,10 @@ mod tests {
 
     #[test]
     fn a_preview_changes_the_plan_only_when_it_is_marked_as_done() {
-        let model = previewing();
+        let model = model_with_preview();
         assert_eq!((&**model.plan(), model.can_undo()), (&cluster(), false));
         assert_eq!(proposed(&model), Some(&enlarged()));
-        assert_eq!(model.look.view, PREVIEW_ROUTE);
+        assert_eq!(model.view_state.view, PREVIEW_ROUTE);
 
         let discarded = model
             .clone()
@@ -135,12 +138,12 @@ mod tests {
     }
 
     #[test]
-    fn an_edit_closes_the_preview_and_outdates_earlier_advice() {
+    fn edit_closes_the_preview_and_invalidates_earlier_advice() {
         let rename = Edit::Text(Field::Name, "Renamed".to_owned());
-        let edited = previewing().reduce(Action::Edit(rename));
+        let edited = model_with_preview().reduce(Action::Edit(rename));
         assert_eq!((proposed(&edited), edited.notices.len()), (None, 1));
         let (before, after) = (Rc::new(cluster()), Rc::new(enlarged()));
-        let refused = edited.reduce(Action::Apply(Applied { before, after }));
+        let refused = edited.reduce(Action::Preview(ProposedChange { before, after }));
         assert_eq!(proposed(&refused), None);
         assert_eq!(refused.plan().name, "Renamed");
     }

@@ -6,29 +6,30 @@ use yew::Reducible;
 
 use super::Model;
 use crate::plan::route_of;
-use crate::state::rows::follow_hosts;
-use crate::state::{Action, Notice, Offer, Origin};
+use crate::state::rows::remap_host_numbers;
+use crate::state::{Action, Notice, NoticeButton, Origin};
 
 impl Reducible for Model {
     type Action = Action;
 
     fn reduce(self: Rc<Self>, action: Action) -> Rc<Self> {
         let mut model = (*self).clone();
-        let is_not_typed = match &action {
-            Action::Edit(edit) => edit.typing().is_none(),
+        // A change other than typing overrides the draft text in the inputs.
+        let discards_drafts = match &action {
+            Action::Edit(edit) => edit.typed_field().is_none(),
             Action::Undo | Action::Redo => true,
             Action::Merge(id, _) => *id == self.document.id,
             _ => false,
         };
-        if is_not_typed {
+        if discards_drafts {
             model.epoch += 1;
             model.is_typing = false;
-            model.aim = None;
+            model.focus_target = None;
         }
         let is_edit = matches!(action, Action::Edit(_) | Action::Merge(..) | Action::Undo);
         match action {
             Action::Edit(edit) => model.edit(&edit),
-            Action::Apply(change) => model.preview(change),
+            Action::Preview(change) => model.preview(change),
             Action::Proposal(action) => model.reduce_proposal(action),
             Action::EndTyping => {
                 model.document.history.end_typing();
@@ -40,78 +41,90 @@ impl Reducible for Model {
                 model.open(plan);
                 model.notify(notice);
             }
-            Action::OpenTexts(texts, what) => model.importing = Some((texts, what)),
+            Action::Import(texts, source_name) => model.importing = Some((texts, source_name)),
             Action::EndImport => model.importing = None,
-            Action::Fleet(action) => model.change_fleet(action),
+            Action::Fleet(action) => model.reduce_fleet(action),
             Action::OpenLink(Ok(plan)) => model.open_link(plan, None),
-            Action::Linked(id, link) => {
+            Action::LinkEncoded(id, link) => {
                 let document = model.document_mut(&id);
-                if let Some(document) = document.filter(|one| one.origin == Origin::Shared) {
+                if let Some(document) =
+                    document.filter(|document| document.origin == Origin::Shared)
+                {
                     document.link = Some(link);
                 }
             }
             Action::Visit(visit) => model.visit(*visit),
-            Action::DismissWarning => model.warning = None,
-            Action::Unreadable(refusal) => {
+            Action::DismissWarning => model.address_warning = None,
+            Action::Unreadable(error) => {
                 model.has_unreadable = true;
-                model.notify(Notice::unreadable(&refusal));
+                model.notify(Notice::unreadable(&error));
             }
             Action::Saved => Rc::make_mut(&mut model.notices)
-                .retain(|notice| notice.offer != Some(Offer::Download)),
+                .retain(|notice| notice.button != Some(NoticeButton::Download)),
             Action::Deleted(id) => model.remove(&id),
-            Action::OpenLink(Err(refusal)) => model.notify(Notice::refused(&refusal)),
+            Action::OpenLink(Err(error)) => model.notify(Notice::open_failed(&error)),
             Action::KeepCopy => model.keep_copy(),
-            Action::BackToMine => model.back_to_mine(),
-            Action::Forget => model.forget(),
+            Action::CloseShared => model.close_shared(),
+            Action::Reset => model.reset(),
             Action::Notify(notice) => model.notify(notice),
-            Action::RestoreRemarks(remarks) => model.document.history.set_remarks(Some(remarks)),
-            Action::Dismiss(at) => {
-                if at < model.notices.len() {
-                    Rc::make_mut(&mut model.notices).remove(at);
+            Action::RestoreImportWarnings(warnings) => {
+                model.document.history.set_import_warnings(Some(warnings))
+            }
+            Action::DismissNotice(index) => {
+                if index < model.notices.len() {
+                    Rc::make_mut(&mut model.notices).remove(index);
                 }
             }
-            Action::Answered(plan, report) => model.answer(plan, report),
-            Action::GaveUp(plan) => {
-                model.given_up = Some(plan);
-                if model.is_given_up() {
+            Action::Assessed(plan, report) => model.set_report(plan, report),
+            Action::AssessmentFailed(plan) => {
+                model.failed_plan = Some(plan);
+                if model.has_assessment_failed() {
                     model.notify(Notice::failure(
                         "The calculation failed after this change. Undo it, or reload the page.",
                     ));
                 }
             }
             Action::Counting(failures) => model.counting = failures,
-            Action::Fail(host) => {
-                let mut failed = model.look.failed.clone();
-                match failed.iter().position(|known| *known == host) {
+            Action::ToggleFailedHost(host) => {
+                let mut failed = model.view_state.failed.clone();
+                match failed.iter().position(|other| *other == host) {
                     Some(position) => drop(failed.remove(position)),
                     None => failed.push(host),
                 }
-                model.fail(failed);
+                model.set_failed_hosts(failed);
             }
-            Action::FailOnly(hosts) => model.fail(hosts),
-            Action::Look(look) => model.look_at(look),
-            Action::Aim(field) => {
-                model.look = model.look.with_view(route_of(field));
-                model.aim = Some((field, model.aim.map_or(0, |(_, times)| times + 1)));
+            Action::SetFailedHosts(hosts) => model.set_failed_hosts(hosts),
+            Action::Navigate(view_state) => model.navigate(view_state),
+            Action::FocusField(field) => {
+                model.view_state = model.view_state.with_view(route_of(field));
+                model.focus_target =
+                    Some((field, model.focus_target.map_or(0, |(_, count)| count + 1)));
             }
             Action::ShowPlanned(is_planned) => {
-                model.is_planned = is_planned;
-                model.fail(model.look.failed.clone());
+                model.shows_planned = is_planned;
+                model.set_failed_hosts(model.view_state.failed.clone());
             }
             Action::Simulated(simulated) => model.simulated = simulated,
             Action::Merge(id, plan) => model.merge(&id, plan),
         }
+        // Keep the same hosts failed if the action has renumbered them.
         let is_same_plan = self.document.id == model.document.id;
-        if is_same_plan && !model.look.failed.is_empty() && self.plan().hosts != model.plan().hosts
+        if is_same_plan
+            && !model.view_state.failed.is_empty()
+            && self.plan().hosts != model.plan().hosts
         {
-            model.fail(follow_hosts(&model.look.failed, self.plan(), model.plan()));
+            model.set_failed_hosts(remap_host_numbers(
+                &model.view_state.failed,
+                self.plan(),
+                model.plan(),
+            ));
         }
         if is_edit {
             model.report_closed_preview(&self);
         }
         model.reveal_example();
-        model.follow_cluster();
-        model.follow_inputs(&self);
+        model.sync_fleet();
+        model.sync_view_inputs(&self);
         Rc::new(model)
     }
 }

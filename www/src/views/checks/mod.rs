@@ -11,71 +11,73 @@ use yew::prelude::*;
 use super::Page;
 use super::readiness::readiness;
 use crate::kit::answer::blocks;
-use crate::kit::{Card, Folded, How, check_state, check_style, sends};
-use crate::plan::settles;
-use crate::report::{Answered, PlacementOffer};
+use crate::kit::{Card, CollapsibleCard, ExplainButton, check_state, check_style, sends};
+use crate::plan::resolution_link;
+use crate::report::{PlacementOffer, ReportAnswers};
 use crate::state::{Action, Edit, Field};
 
 pub use rules::vendor_rules;
 pub use storage::{storage, storage_results};
 
-/// A part of the tab that has an address of its own.
-struct Part {
+/// A section of the tab that has its own URL.
+struct Subsection {
     key: &'static str,
     title: &'static str,
     subtitle: &'static str,
-    draw: fn(Page<'_>) -> Html,
+    render: fn(Page<'_>) -> Html,
 }
 
-const PARTS: [Part; 2] = [
-    Part {
+const SUBSECTIONS: [Subsection; 2] = [
+    Subsection {
         key: "readiness",
         title: "Readiness",
         subtitle: "Hardware, network and services. These do not affect the status.",
-        draw: readiness,
+        render: readiness,
     },
-    Part {
+    Subsection {
         key: "rules",
         title: "Vendor rules",
         subtitle: "Admission rules compared with the proved result.",
-        draw: vendor_rules,
+        render: vendor_rules,
     },
 ];
 
-/// All checks with their reasons and evidence. A part that the address names comes first, and the others are folded.
+/// Renders all checks with their reasons and evidence. A subsection that the URL selects comes
+/// first, and the others are collapsed.
 pub fn all_checks(page: Page<'_>) -> Html {
     let Some(answers) = page.model.answers() else {
-        return page.without_answers();
+        return page.no_results();
     };
     let summary = &answers.verdict.summary;
-    let is_named = |part: &&Part| part.key == page.model.look.view;
-    let folded = |part: &Part| {
+    let is_selected = |subsection: &&Subsection| subsection.key == page.model.view_state.view;
+    let folded = |subsection: &Subsection| {
         html! {
-            <Folded key={part.key} title={part.title} subtitle={part.subtitle}><div class="stack">{ (part.draw)(page) }</div></Folded>
+            <CollapsibleCard key={subsection.key} title={subsection.title} subtitle={subsection.subtitle}><div class="stack">{ (subsection.render)(page) }</div></CollapsibleCard>
         }
     };
     html! {
         <>
-            if let Some(part) = PARTS.iter().find(is_named) {
-                <div><h2>{ part.title }</h2><p class="caption">{ part.subtitle }</p></div>
-                { (part.draw)(page) }
+            if let Some(subsection) = SUBSECTIONS.iter().find(is_selected) {
+                <div><h2>{ subsection.title }</h2><p class="caption">{ subsection.subtitle }</p></div>
+                { (subsection.render)(page) }
             }
             <section class="card all-checks" aria-label="Checks">
-                <h2 class="big">{ title(summary) }</h2>
+                <h2 class="big">{ headline(summary) }</h2>
                 // The capacity check itself states that it uses the proposed placement.
                 if answers.offer != PlacementOffer::Adopt {
                     <p class="soft">{ answers.basis.clone() }</p>
                 }
-                <ul>{ for summary.checks.iter().map(|check| row(page, answers, check)) }</ul>
+                <ul>{ for summary.checks.iter().map(|check| check_row(page, answers, check)) }</ul>
             </section>
-            { evidence(answers) }
-            <>{ for PARTS.iter().filter(|part| !is_named(part)).map(folded) }</>
+            { evidence_card(answers) }
+            <>{ for SUBSECTIONS.iter().filter(|subsection| !is_selected(subsection)).map(folded) }</>
         </>
     }
 }
 
-fn title(summary: &Summary) -> String {
-    let number = |state| {
+/// A heading that counts the checks in the worst state that occurs.
+fn headline(summary: &Summary) -> String {
+    let count_in_state = |state| {
         summary
             .checks
             .iter()
@@ -88,11 +90,15 @@ fn title(summary: &Summary) -> String {
         CheckState::Unconfirmed,
         CheckState::Assumed,
     ]
-    .map(number)
+    .map(count_in_state)
     {
         [0, 0, 0] => "No check fails".to_owned(),
         [0, 0, assumed] => format!("No check fails, and {assumed} {} assumed", are(assumed)),
-        [0, open, _] => format!("{} {} confirmation", checks(open), verb(open, "need")),
+        [0, unconfirmed, _] => format!(
+            "{} {} confirmation",
+            checks(unconfirmed),
+            verb(unconfirmed, "need")
+        ),
         [failed, ..] => format!("{} {}", checks(failed), verb(failed, "fail")),
     }
 }
@@ -110,17 +116,17 @@ fn question(kind: CheckKind) -> &'static str {
     }
 }
 
-fn row(page: Page<'_>, answers: &Answered, check: &Check) -> Html {
+/// Renders a check's state and finding, with a link to the input or fix that resolves it.
+fn check_row(page: Page<'_>, answers: &ReportAnswers, check: &Check) -> Html {
     let action = match check.state {
-        CheckState::Assumed | CheckState::Unconfirmed => {
-            settles(page.model.plan(), check).map(|(text, target)| page.link_to(target, text))
-        }
+        CheckState::Assumed | CheckState::Unconfirmed => resolution_link(page.model.plan(), check)
+            .map(|(text, target)| page.link_to(target, text)),
         CheckState::Fail => Some(page.link("overview", html! { "See the fixes" })),
         CheckState::Pass | CheckState::NotApplicable => None,
     };
     let other_basis =
         (answers.other_memory_basis.as_ref()).filter(|_| check.kind == CheckKind::Capacity);
-    let switch = other_basis.map(|basis| {
+    let basis_button = other_basis.map(|basis| {
         let edit = Edit::Text(Field::Setting("policy.memoryBasis"), basis.clone());
         html! {
             <button type="button" class="plain" onclick={sends(page.dispatch, Action::Edit(edit))}>
@@ -136,17 +142,22 @@ fn row(page: Page<'_>, answers: &Answered, check: &Check) -> Html {
                 { check.finding.clone() }{ " " }
                 <span class="soft">{ check.detail.clone() }</span>
             </p>
-            <div class="no-print">{ for action }{ for switch }</div>
+            <div class="no-print">{ for action }{ for basis_button }</div>
         </li>
     }
 }
 
-fn evidence(answers: &Answered) -> Html {
-    let text = &answers.verdict;
-    let sentences = text.why.iter().chain(&text.next).chain(&text.besides);
-    let how = html! { <How of="Failover capacity" asked="capacity" /> };
+fn evidence_card(answers: &ReportAnswers) -> Html {
+    let verdict = &answers.verdict;
+    let sentences = verdict
+        .why
+        .iter()
+        .chain(&verdict.next)
+        .chain(&verdict.besides);
+    let explain_button =
+        html! { <ExplainButton subject="Failover capacity" derivation_key="capacity" /> };
     html! {
-        <Card title="Evidence" subtitle={text.label.clone()} actions={how} class="evidence">
+        <Card title="Evidence" subtitle={verdict.label.clone()} actions={explain_button} class="evidence">
             { for sentences.map(|sentence| html! { <p>{ sentence.to_owned() }</p> }) }
             { blocks(&answers.proof) }
         </Card>

@@ -3,16 +3,17 @@
 use headroom::model::StorageKind;
 use yew::prelude::*;
 
-use crate::ask::checks::{PoolUse, SpaceUse, StorageUse};
 use crate::kit::{Card, meter, use_request};
 use crate::page::Page;
 use crate::plan;
+use crate::requests::checks::{PoolUse, SpaceUse, StorageUse};
 use crate::views::topic::Topic;
 
-/// The tab. Results follow the form, so that nothing moves during typing, unless the address asks for them.
+/// Renders the tab. Results go below the form, so that it does not shift during typing. The
+/// `storage` URL puts them first.
 pub fn storage(page: Page<'_>) -> Html {
     let results = storage_results(page);
-    let (above, below) = match page.model.look.view.as_str() {
+    let (above, below) = match page.model.view_state.view.as_str() {
         "storage" => (results, None),
         _ => (None, results),
     };
@@ -22,7 +23,7 @@ pub fn storage(page: Page<'_>) -> Html {
 /// The utilization and the redundancy, if the plan has results and a storage type.
 pub fn storage_results(page: Page<'_>) -> Option<Html> {
     page.model.answers()?;
-    (page.model.answered_plan().storage_kind() != StorageKind::NotTold).then(|| {
+    (page.model.assessed_plan().storage_kind() != StorageKind::NotTold).then(|| {
         html! {
             <>
                 <Capacity />
@@ -35,45 +36,47 @@ pub fn storage_results(page: Page<'_>) -> Option<Html> {
 
 #[component]
 fn Capacity() -> Html {
-    let requested = use_request(StorageUse);
-    let pools = requested.value.as_deref();
+    let request = use_request(StorageUse);
+    let pools = request.value.as_deref();
     html! {
-        <Card title="Storage capacity" class={classes!("with-progress", requested.classes())}>
+        <Card title="Storage capacity" class={classes!("with-progress", request.classes())}>
             <div>
                 if pools.is_some_and(Vec::is_empty) {
                     <p class="soft">{ "The size of the storage is not specified, so its free space is not checked." }</p>
                 }
                 { for pools.into_iter().flatten().map(pool) }
             </div>
-            { requested.state() }
+            { request.status_line() }
         </Card>
     }
 }
 
+/// Renders a pool's current utilization, followed by a meter for each scenario.
 fn pool(pool: &PoolUse) -> Html {
-    let now = pool.meters.first().and_then(|now| now.share);
+    let current = pool.meters.first().and_then(|current| current.share);
     html! {
         <div class="pool-use">
             if !pool.name.is_empty() {
                 <h3>{ &pool.name }</h3>
             }
-            if now == Some(0.0) {
+            if current == Some(0.0) {
                 <p>{ "Enter disk sizes to check the space." }</p>
-            } else if let Some(share) = now {
+            } else if let Some(share) = current {
                 <p class="hero">{ percent(share) }{ " " }<span>{ "of the usable space is in use" }</span></p>
             }
             <ul>{ for pool.meters.iter().map(space) }</ul>
-            if now.is_some() {
+            if current.is_some() {
                 <p class="caption">{ "The tick on each meter marks 100% of the usable space." }</p>
             }
         </div>
     }
 }
 
+/// Renders the meter of the space used in one scenario.
 fn space(space: &SpaceUse) -> Html {
     html! {
         <li>
-            <b>{ &space.situation }</b>
+            <b>{ &space.scenario }</b>
             if let Some(share) = space.share {
                 { meter(share) }
                 <span><b class={(share > 1.0).then_some("broken")}>{ percent(share) }</b>{ " · " }{ &space.amounts }</span>

@@ -4,64 +4,77 @@ use js_sys::Array;
 use web_sys::FileList;
 use yew::prelude::*;
 
-use super::{Page, open};
-use crate::ask::fleet::{Earlier, JudgeAll};
+use super::{Page, open_cluster};
 use crate::browser::storage;
-use crate::browser::worker::{Heard, Worker, ask_aside};
+use crate::browser::worker::{Worker, WorkerResponse, send_detached};
 use crate::kit::{Card, FileButton, Shared, sends};
+use crate::requests::fleet::{ImportEarlierExport, RateFleet};
 use crate::state::fleet::Baseline;
-use crate::state::open::Refusal;
-use crate::state::{Action, Clusters, FleetAction};
+use crate::state::open::OpenError;
+use crate::state::{Action, FleetAction, FleetState};
 use crate::views::compare::{self, Source};
 
-/// The number of changes that are shown without a request.
-const SHOWN: usize = 6;
+/// Any further changes are collapsed.
+const MAX_VISIBLE_CHANGES: usize = 6;
 
 /// The button that chooses the earlier export.
-pub fn button(page: Page<'_>, clusters: &Clusters) -> Html {
+pub fn button(page: Page<'_>, clusters: &FleetState) -> Html {
     let dispatch = page.dispatch.clone();
     let form = clusters.source.as_ref().map(|(_, form)| form.clone());
     let on_files = Callback::from(move |files: FileList| {
         let form = form.as_deref().unwrap_or_default();
-        read(&files, format!("{form}&{}", storage::columns()), &dispatch);
+        load_baseline(
+            &files,
+            format!("{form}&{}", storage::column_mappings()),
+            &dispatch,
+        );
     });
     html! { <FileButton label="Compare with earlier export" multiple={true} {on_files} /> }
 }
 
-/// Imports and assesses the earlier export.
-fn read(files: &FileList, form: String, dispatch: &Callback<Action>) {
-    let what = match files.get(0) {
+/// Imports and assesses the earlier export. `form` contains the import options, joined by `&`.
+fn load_baseline(files: &FileList, form: String, dispatch: &Callback<Action>) {
+    let label = match files.get(0) {
         Some(file) if files.length() == 1 => format!("“{}”", file.name()),
         _ => "the earlier export".to_owned(),
     };
-    let show = dispatch.reform(move |result| {
-        let what = what.clone();
-        let baseline = Shared::new(Baseline { what, result });
+    let set_baseline = dispatch.reform(move |result| {
+        let label = label.clone();
+        let baseline = Shared::new(Baseline {
+            source_name: label,
+            result,
+        });
         Action::Fleet(FleetAction::Compare(Some(baseline)))
     });
-    show.emit(None);
+    set_baseline.emit(None);
     let worker = Worker::start();
-    let running = worker.clone();
-    let hear = move |heard: Heard<Result<Vec<_>, Refusal>>| {
-        // The worker ends with its last handle, which is dropped after the answer.
-        let _ = &running;
-        let Heard::Answer(members) = heard else {
+    let keep_alive = worker.clone();
+    let on_response = move |response: WorkerResponse<Result<Vec<_>, OpenError>>| {
+        // Dropping the last handle terminates the worker, so the closure keeps one until the
+        // response arrives.
+        let _ = &keep_alive;
+        let WorkerResponse::Final(members) = response else {
             return;
         };
-        let show = show.clone();
-        match members.unwrap_or_else(|| Err(Refusal::unanswered())) {
-            Ok(members) => ask_aside(JudgeAll(members.clone()), None, move |fleet| {
-                let fleet = fleet.ok_or_else(Refusal::unanswered);
-                show.emit(Some(fleet.map(|fleet| (members, fleet))));
+        let set_baseline = set_baseline.clone();
+        match members.unwrap_or_else(|| Err(OpenError::worker_failed())) {
+            Ok(members) => send_detached(RateFleet(members.clone()), None, move |fleet| {
+                let fleet = fleet.ok_or_else(OpenError::worker_failed);
+                set_baseline.emit(Some(fleet.map(|fleet| (members, fleet))));
             }),
-            Err(refusal) => show.emit(Some(Err(refusal))),
+            Err(refusal) => set_baseline.emit(Some(Err(refusal))),
         }
     };
-    worker.follow(Earlier { form }, None, Some(&Array::from(files)), hear);
+    worker.send_streaming(
+        ImportEarlierExport { form },
+        None,
+        Some(&Array::from(files)),
+        on_response,
+    );
 }
 
 /// The changes since the earlier export, if one was chosen.
-pub fn card(page: Page<'_>, clusters: &Clusters) -> Html {
+pub fn card(page: Page<'_>, clusters: &FleetState) -> Html {
     let Some(baseline) = &clusters.baseline else {
         return Html::default();
     };
@@ -72,28 +85,32 @@ pub fn card(page: Page<'_>, clusters: &Clusters) -> Html {
         (Some(Err(refusal)), _) => {
             html! { <p class="error">{ format!("{} {}", refusal.cause, refusal.action) }</p> }
         }
-        (Some(Ok((_, before))), Some(now)) => {
-            changes(page, clusters, baseline, &now.changes_by_cluster(before))
-        }
+        (Some(Ok((_, before))), Some(current)) => change_list(
+            page,
+            clusters,
+            baseline,
+            &current.changes_by_cluster(before),
+        ),
         _ => html! { <p class="state soft">{ "Calculating…" }</p> },
     };
     html! {
-        <Card title={format!("Changes since {}", baseline.what)} class="fleet-changes" {actions}>
+        <Card title={format!("Changes since {}", baseline.source_name)} class="fleet-changes" {actions}>
             <div role="status">{ body }</div>
         </Card>
     }
 }
 
-fn changes(
+/// Renders `changes`, which are pairs of a cluster name and a description.
+fn change_list(
     page: Page<'_>,
-    clusters: &Clusters,
+    clusters: &FleetState,
     baseline: &Baseline,
-    all: &[(String, String)],
+    changes: &[(String, String)],
 ) -> Html {
-    if all.is_empty() {
+    if changes.is_empty() {
         return html! { <p>{ "No cluster has changed its status, its hosts or its VMs." }</p> };
     }
-    let change = |(name, sentence): &(String, String)| {
+    let item = |(name, sentence): &(String, String)| {
         let mut entries = clusters.entries.iter();
         let index = entries.position(|entry| entry.name == *name && entry.plan.is_some());
         html! {
@@ -101,17 +118,17 @@ fn changes(
                 <span>{ sentence }</span>
                 if let Some(index) = index.filter(|_| baseline.plan(name).is_some()) {
                     <button type="button" class="plain no-print" aria-label={format!("Compare {name}")}
-                        onclick={open(page, index, compare::look(Source::Earlier))}>{ "Compare" }</button>
+                        onclick={open_cluster(page, index, compare::view_state(Source::EarlierExport))}>{ "Compare" }</button>
                 }
             </li>
         }
     };
-    let (first, rest) = all.split_at(all.len().min(SHOWN));
+    let (visible, rest) = changes.split_at(changes.len().min(MAX_VISIBLE_CHANGES));
     html! {
         <>
-            <ul>{ for first.iter().map(change) }</ul>
+            <ul>{ for visible.iter().map(item) }</ul>
             if !rest.is_empty() {
-                <details><summary>{ format!("Show {} more", rest.len()) }</summary><ul>{ for rest.iter().map(change) }</ul></details>
+                <details><summary>{ format!("Show {} more", rest.len()) }</summary><ul>{ for rest.iter().map(item) }</ul></details>
             }
         </>
     }

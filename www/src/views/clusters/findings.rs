@@ -7,37 +7,37 @@ use headroom::report::blocks::{Cell, Table};
 use headroom::units::{Memory, count};
 use headroom::{Check, CheckState, SummaryStatus};
 
-use crate::ask::fleet::NextStep;
 use crate::report::grouped::grouped;
-use crate::state::Clusters;
-use crate::state::fleet::table::risk;
-use crate::state::fleet::{Advice, Entry};
+use crate::requests::fleet::NextStep;
+use crate::state::FleetState;
+use crate::state::fleet::table::risk_key;
+use crate::state::fleet::{ClusterEntry, FixSearch};
 
-/// The most clusters that a summary sentence names.
+/// The maximum number of clusters that a summary sentence names.
 pub const MAX_NAMES: usize = 6;
 
 /// Whether every cluster has its status and its next step.
-pub fn is_complete(clusters: &Clusters) -> bool {
-    clusters.pending() == 0 && clusters.unadvised().is_empty()
+pub fn is_complete(clusters: &FleetState) -> bool {
+    clusters.pending_count() == 0 && clusters.plans_awaiting_advice().is_empty()
 }
 
 /// Every cluster, highest risk first.
-pub fn by_risk(clusters: &Clusters) -> Vec<&Entry> {
-    let mut entries: Vec<&Entry> = clusters.entries.iter().map(|entry| &**entry).collect();
-    sort_by_key(&mut entries, |entry| risk(entry));
+pub fn by_risk(clusters: &FleetState) -> Vec<&ClusterEntry> {
+    let mut entries: Vec<&ClusterEntry> = clusters.entries.iter().map(|entry| &**entry).collect();
+    sort_by_key(&mut entries, |entry| risk_key(entry));
     entries
 }
 
 /// The recommended fix, if the cluster needs one and one was found.
-pub fn fix(entry: &Entry) -> Option<&NextStep> {
+pub fn recommended_fix(entry: &ClusterEntry) -> Option<&NextStep> {
     match &entry.advice {
-        Advice::Fix(step) if entry.needs_fix() => Some(step),
+        FixSearch::Fix(step) if entry.needs_fix() => Some(step),
         _ => None,
     }
 }
 
 /// The next step in a few words. `None` while it is being calculated.
-pub fn next_step(entry: &Entry) -> Option<String> {
+pub fn next_step(entry: &ClusterEntry) -> Option<String> {
     let row = entry.row()?;
     Some(match (entry.status(), &entry.advice) {
         (None, _) => "Complete the inventory".to_owned(),
@@ -53,15 +53,15 @@ pub fn next_step(entry: &Entry) -> Option<String> {
             ),
             _ => "Review before adding VMs".to_owned(),
         },
-        (_, Advice::Pending) => return None,
-        (_, Advice::NoFix) => "Review the checks".to_owned(),
-        (_, Advice::Fix(step)) => step.title.clone(),
+        (_, FixSearch::Pending) => return None,
+        (_, FixSearch::NoFix) => "Review the checks".to_owned(),
+        (_, FixSearch::Fix(step)) => step.title.clone(),
     })
 }
 
 /// The status, the size, the memory use and the next step of each cluster.
-pub fn overview(clusters: &Clusters) -> Table {
-    let row = |entry: &Entry| {
+pub fn overview_table(clusters: &FleetState) -> Table {
+    let row = |entry: &ClusterEntry| {
         let (rating, row) = (entry.rating.as_ref()?, entry.row()?);
         let platform = entry
             .plan
@@ -83,10 +83,10 @@ pub fn overview(clusters: &Clusters) -> Table {
             next_step(entry)?,
         ];
         let mut cells = texts.map(Cell::from).to_vec();
-        cells.insert(1, Cell::toned(row.label(), row.status));
+        cells.insert(1, Cell::with_status(row.label(), row.status));
         Some(cells)
     };
-    let heads = [
+    let headers = [
         "Cluster",
         "Status",
         "Platform",
@@ -97,17 +97,17 @@ pub fn overview(clusters: &Clusters) -> Table {
     ];
     Table::new(
         "Clusters and next steps",
-        heads,
+        headers,
         by_risk(clusters).into_iter().filter_map(row),
     )
 }
 
-fn is_platform_guessed(entry: &Entry) -> bool {
+fn is_platform_guessed(entry: &ClusterEntry) -> bool {
     let mut notes = entry.plan.iter().flat_map(|plan| &plan.import_notes);
     notes.any(|note| note.is_platform_guess())
 }
 
-fn checks_of(entry: &Entry) -> &[Check] {
+fn checks_of(entry: &ClusterEntry) -> &[Check] {
     entry
         .row()
         .and_then(|row| row.summary.as_ref())
@@ -115,7 +115,7 @@ fn checks_of(entry: &Entry) -> &[Check] {
 }
 
 /// A table of checks for each assessed cluster.
-pub fn checks(clusters: &Clusters) -> impl Iterator<Item = Table> {
+pub fn check_tables(clusters: &FleetState) -> impl Iterator<Item = Table> {
     let row = |check: &Check| {
         vec![
             check.label().to_owned(),
@@ -133,18 +133,19 @@ pub fn checks(clusters: &Clusters) -> impl Iterator<Item = Table> {
     tables.filter(|table| !table.rows.is_empty())
 }
 
-/// The hardware that the recommended fixes take, and the clusters that may need more.
-pub fn purchases(clusters: &Clusters) -> Vec<String> {
+/// Sentences on the hardware that the recommended fixes require, and on the clusters that may need
+/// more.
+pub fn purchases(clusters: &FleetState) -> Vec<String> {
     let entries = by_risk(clusters);
     let added = || {
         entries
             .iter()
-            .filter_map(|entry| fix(entry))
+            .filter_map(|entry| recommended_fix(entry))
             .map(|step| step.added)
     };
     let hosts: u64 = added().map(|(hosts, _)| hosts).sum();
     let memory = added().fold(Memory::ZERO, |sum, (_, memory)| sum.plus(memory));
-    let names = |include: fn(&Entry) -> bool| {
+    let names_and_count = |include: fn(&ClusterEntry) -> bool| {
         let names: Vec<_> = entries
             .iter()
             .filter(|entry| include(entry))
@@ -165,21 +166,26 @@ pub fn purchases(clusters: &Clusters) -> Vec<String> {
             counted(hosts, "host", "hosts")
         ),
     };
-    let buyers = names(|entry| fix(entry).is_some_and(|step| step.is_purchase));
-    let buyers =
-        buyers.map(|(names, number)| format!("{names} {} a purchase.", verb(number, "need")));
-    let open = names(|entry| {
+    let need_purchase =
+        names_and_count(|entry| recommended_fix(entry).is_some_and(|step| step.is_purchase));
+    let need_purchase = need_purchase
+        .map(|(names, number)| format!("{names} {} a purchase.", verb(number, "need")));
+    let unresolved = names_and_count(|entry| {
         entry.status().is_none()
-            || entry.needs_fix() && !fix(entry).is_some_and(|step| step.is_complete)
+            || entry.needs_fix() && !recommended_fix(entry).is_some_and(|step| step.is_complete)
     });
-    let open = open.map(|(names, _)| {
+    let unresolved = unresolved.map(|(names, _)| {
         format!("No complete fix is confirmed for {names}, so the total may be higher.")
     });
-    [total].into_iter().chain(buyers).chain(open).collect()
+    [total]
+        .into_iter()
+        .chain(need_purchase)
+        .chain(unresolved)
+        .collect()
 }
 
-/// What the statuses rest on, with each sentence once.
-pub fn assumptions(clusters: &Clusters) -> Vec<String> {
+/// The assumptions behind the statuses. One that applies to several clusters is listed once.
+pub fn assumptions(clusters: &FleetState) -> Vec<String> {
     let entries = by_risk(clusters);
     let edited = "The inventory was edited after the import.".to_owned();
     let guessed =
@@ -200,7 +206,7 @@ pub fn assumptions(clusters: &Clusters) -> Vec<String> {
         sentences.map(|text| (&entry.name, text))
     });
     let method = [
-        format!("The inventory comes from {}, and is assumed to be complete unless noted. VMs restart only within their own cluster.", clusters.what),
+        format!("The inventory comes from {}, and is assumed to be complete unless noted. VMs restart only within their own cluster.", clusters.source_name),
         "N+1 memory is the capacity left after the largest host fails. A cluster below 100% can still be unsafe, because each VM must fit on one host.".to_owned(),
     ];
     method

@@ -5,27 +5,34 @@ use headroom::report::blocks::Block;
 use headroom::report::summary::Section;
 
 use super::findings;
-use crate::state::Clusters;
-use crate::state::fleet::Entry;
+use crate::state::FleetState;
+use crate::state::fleet::ClusterEntry;
 
 /// The text of the file. `None` while clusters are being assessed.
-pub fn text(clusters: &Clusters) -> Option<String> {
+pub fn render(clusters: &FleetState) -> Option<String> {
     let fleet = clusters.fleet()?;
     let table = fleet.text();
-    let before = clusters.baseline.as_ref().and_then(|one| one.fleet());
+    let before = clusters
+        .baseline
+        .as_ref()
+        .and_then(|baseline| baseline.fleet());
     let changes = before.into_iter().flat_map(|before| fleet.changes(before));
     let summary = [table.headline].into_iter().chain(changes).map(Block::Note);
     let steps = findings::purchases(clusters)
         .into_iter()
         .map(Block::Note)
-        .chain([Block::Table(findings::overview(clusters))])
-        .chain(findings::by_risk(clusters).into_iter().filter_map(fix));
+        .chain([Block::Table(findings::overview_table(clusters))])
+        .chain(
+            findings::by_risk(clusters)
+                .into_iter()
+                .filter_map(fix_details),
+        );
     let sections = [
         ("Clusters", summary.chain(table.blocks).collect()),
         ("Next steps", steps.collect()),
         (
             "Checks",
-            findings::checks(clusters).map(Block::Table).collect(),
+            findings::check_tables(clusters).map(Block::Table).collect(),
         ),
         (
             "Assumptions",
@@ -41,8 +48,9 @@ pub fn text(clusters: &Clusters) -> Option<String> {
     ))
 }
 
-fn fix(entry: &Entry) -> Option<Block> {
-    let step = findings::fix(entry)?;
+/// A collapsible block with the cluster's recommended fix and its VM moves, if it has one.
+fn fix_details(entry: &ClusterEntry) -> Option<Block> {
+    let step = findings::recommended_fix(entry)?;
     let fixes = &step.fixes;
     let moves = step.moves.as_deref().cloned().map(Block::Table);
     let best = fixes.options.first()?;
@@ -52,7 +60,7 @@ fn fix(entry: &Entry) -> Option<Block> {
         .iter()
         .map(|line| format!("{}: {}", line.subject, line.detail));
     let notes = lines
-        .chain(best.remarks.iter().cloned())
+        .chain(best.notes.iter().cloned())
         .chain([format!("After this change: {}.", best.result)])
         .chain(fixes.notes.iter().chain(&fixes.confirmations).cloned());
     Some(Block::details(

@@ -23,19 +23,19 @@ use yew::prelude::*;
 
 use super::routes::CLIENT_REPORT;
 use super::{Page, sizing};
-use crate::browser::page::pick_files;
+use crate::browser::dom::pick_files;
 use crate::kit::{Icon, empty_state, sends};
 use crate::state::fleet::table::TableState;
-use crate::state::{Action, Clusters, FleetAction, Look};
+use crate::state::{Action, FleetAction, FleetState, ViewState};
 
 pub use report::title as report_title;
 
-/// The view.
+/// Renders the fleet (all imported clusters), or its client report if the URL selects that.
 pub fn clusters(page: Page<'_>) -> Html {
     let Some(clusters) = &page.model.clusters else {
         return nothing_imported();
     };
-    if page.model.look.view == CLIENT_REPORT {
+    if page.model.view_state.view == CLIENT_REPORT {
         return report::report(page, clusters);
     }
     html! {
@@ -44,13 +44,13 @@ pub fn clusters(page: Page<'_>) -> Html {
                 { summary::headline(clusters) }
                 <div class="inline no-print">
                     if let Some((files, _)) = &clusters.source {
-                        <button type="button" onclick={sends(page.dispatch, Action::OpenTexts(files.clone(), clusters.what.to_string()))}>
+                        <button type="button" onclick={sends(page.dispatch, Action::Import(files.clone(), clusters.source_name.to_string()))}>
                             { "Import options" }
                         </button>
                     }
                     <button type="button" onclick={|_| pick_files()}>{ Icon::Add.html() }{ "Import" }</button>
-                    <button type="button" onclick={sends(page.dispatch, Action::Look(sizing::for_fleet(&clusters.report)))}>{ "Size a replacement" }</button>
-                    <button type="button" class="primary" onclick={page.go(CLIENT_REPORT)}>{ Icon::Report.html() }{ "Client report" }</button>
+                    <button type="button" onclick={sends(page.dispatch, Action::Navigate(sizing::fleet_view_state(&clusters.report_settings)))}>{ "Size a replacement" }</button>
+                    <button type="button" class="primary" onclick={page.go_to(CLIENT_REPORT)}>{ Icon::Report.html() }{ "Client report" }</button>
                 </div>
             </div>
             { summary::cards(page, clusters) }
@@ -75,18 +75,25 @@ fn nothing_imported() -> Html {
     }
 }
 
-/// A view without simulated failures, which belong to the previous cluster.
-fn look_at(view: &str) -> Look {
-    Look::default().with_view(view)
+/// The default state of a view. It drops simulated failures, which belong to the previous cluster.
+fn fresh_view(view: &str) -> ViewState {
+    ViewState::default().with_view(view)
 }
 
-/// Opens a cluster in a view.
-fn open<E>(page: Page<'_>, index: usize, look: Look) -> Callback<E> {
-    sends(page.dispatch, Action::Fleet(FleetAction::Open(index, look)))
+/// Returns a callback that opens the cluster at `index` in a view.
+fn open_cluster<E>(page: Page<'_>, index: usize, view_state: ViewState) -> Callback<E> {
+    sends(
+        page.dispatch,
+        Action::Fleet(FleetAction::Open(index, view_state)),
+    )
 }
 
-/// Changes the state of the table.
-fn change<E>(page: Page<'_>, clusters: &Clusters, edit: impl Fn(&mut TableState)) -> Callback<E> {
+/// Returns a callback that applies `edit` to the state of the table.
+fn update_table<E>(
+    page: Page<'_>,
+    clusters: &FleetState,
+    edit: impl Fn(&mut TableState),
+) -> Callback<E> {
     let mut table = clusters.table.clone();
     edit(&mut table);
     sends(page.dispatch, Action::Fleet(FleetAction::Table(table)))

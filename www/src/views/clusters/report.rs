@@ -6,55 +6,60 @@ use yew::prelude::*;
 
 use super::{findings, summary};
 use crate::kit::answer::blocks;
-use crate::kit::how::About;
-use crate::kit::table::{DataTable, Paper};
+use crate::kit::explain::ShownPlan;
+use crate::kit::table::{DataTable, PrintMode};
 use crate::kit::{Card, Shared, sends, status_pill};
 use crate::page::Page;
-use crate::state::fleet::Entry;
-use crate::state::{Action, Clusters, FleetAction, Look};
-use crate::views::failure::FailurePicture;
+use crate::state::fleet::ClusterEntry;
+use crate::state::{Action, FleetAction, FleetState, ViewState};
+use crate::views::failure::FailureChart;
 use crate::views::fixes::{BestFix, best_fix};
-use crate::views::sheets::{PrintButton, bullets, include, letterhead, part};
+use crate::views::report_layout::{
+    PrintButton, bullets, include_checkbox, letterhead, report_section,
+};
 use crate::views::sizing::options::{ReportOption, use_options};
 use crate::views::sizing::{self, Inventory, option_assumptions, option_table};
-use crate::views::start::inputs::{Errors, Input};
+use crate::views::start::inputs::{FormErrors, TextInput};
 
-const TITLE: &str = "title";
-const AUTHOR: &str = "author";
-const APPENDIX: &str = "appendix";
+const TITLE_KEY: &str = "title";
+const AUTHOR_KEY: &str = "author";
+const APPENDIX_KEY: &str = "appendix";
 const DEFAULT_TITLE: &str = "Failover capacity report";
 
 /// The report with its controls.
-pub fn report(page: Page<'_>, clusters: &Clusters) -> Html {
+pub fn report(page: Page<'_>, clusters: &FleetState) -> Html {
     html! { <Report clusters={clusters.clone()} inventory={Inventory::new(page.model)} dispatch={page.dispatch.clone()} /> }
 }
 
 /// The name of the fleet on printed pages.
-pub fn title(clusters: &Clusters) -> String {
-    match setting(clusters, TITLE).trim() {
-        "" => format!("Clusters from {}", clusters.what),
+pub fn title(clusters: &FleetState) -> String {
+    match setting(clusters, TITLE_KEY).trim() {
+        "" => format!("Clusters from {}", clusters.source_name),
         title => title.to_owned(),
     }
 }
 
-fn setting<'a>(clusters: &'a Clusters, name: &str) -> &'a str {
-    let found = clusters.report.iter().find(|(own, _)| own == name);
-    found.map_or("", |(_, value)| value)
+/// The value of a report setting, or an empty string if it is not set.
+fn setting<'a>(clusters: &'a FleetState, name: &str) -> &'a str {
+    let entry = clusters.report_settings.iter().find(|(key, _)| key == name);
+    entry.map_or("", |(_, value)| value)
 }
 
 #[derive(Properties, PartialEq)]
 struct ReportProps {
-    clusters: Clusters,
+    clusters: FleetState,
     inventory: Inventory,
     dispatch: Callback<Action>,
 }
 
 impl ReportProps {
-    fn edit<T: 'static>(
+    /// Returns a callback that applies `change` to the report's settings, which are name-value
+    /// pairs.
+    fn edit_settings<T: 'static>(
         &self,
         change: impl Fn(&mut Vec<(String, String)>, T) + 'static,
     ) -> Callback<T> {
-        let before = self.clusters.report.clone();
+        let before = self.clusters.report_settings.clone();
         self.dispatch.reform(move |value| {
             let mut settings = before.clone();
             change(&mut settings, value);
@@ -62,9 +67,10 @@ impl ReportProps {
         })
     }
 
-    fn set(&self, name: &'static str) -> Callback<String> {
-        self.edit(move |settings, text: String| {
-            settings.retain(|(own, _)| own != name);
+    /// Returns a callback that stores a setting. An empty value removes it.
+    fn setter(&self, name: &'static str) -> Callback<String> {
+        self.edit_settings(move |settings, text: String| {
+            settings.retain(|(key, _)| key != name);
             settings.extend((!text.is_empty()).then(|| (name.to_owned(), text)));
         })
     }
@@ -73,9 +79,9 @@ impl ReportProps {
 #[component]
 fn Report(props: &ReportProps) -> Html {
     let clusters = &props.clusters;
-    let (options, jobs) = use_options(&clusters.report, &props.inventory);
-    let pending = clusters.pending()
-        + clusters.unadvised().len()
+    let (options, jobs) = use_options(&clusters.report_settings, &props.inventory);
+    let pending = clusters.pending_count()
+        + clusters.plans_awaiting_advice().len()
         + options.iter().filter(|option| option.is_pending()).count();
     html! {
         <>
@@ -84,7 +90,7 @@ fn Report(props: &ReportProps) -> Html {
                 <p class="state soft" role="status">{ format!("Calculating… {} left", counted(pending as u64, "result", "results")) }</p>
             }
             if findings::is_complete(clusters) {
-                <ContextProvider<Paper> context={Paper::Printed}>{ document(props, &options) }</ContextProvider<Paper>>
+                <ContextProvider<PrintMode> context={PrintMode::Printing}>{ document(props, &options) }</ContextProvider<PrintMode>>
             }
             { jobs }
         </>
@@ -93,106 +99,108 @@ fn Report(props: &ReportProps) -> Html {
 
 fn toolbar(props: &ReportProps, is_pending: bool) -> Html {
     let input = |name, label, placeholder| {
-        Input::new(
+        TextInput::new(
             &format!("report-{name}"),
             label,
             setting(&props.clusters, name),
-            props.set(name),
+            props.setter(name),
         )
         .for_text()
         .placeholder(placeholder)
-        .labeled(&Errors::default())
+        .labeled(&FormErrors::default())
     };
-    let show = |look| sends(&props.dispatch, Action::Look(look));
-    let has_appendix = !setting(&props.clusters, APPENDIX).is_empty();
+    let navigate = |view_state| sends(&props.dispatch, Action::Navigate(view_state));
+    let has_appendix = !setting(&props.clusters, APPENDIX_KEY).is_empty();
     let toggle = sends(
-        &props.set(APPENDIX),
+        &props.setter(APPENDIX_KEY),
         if has_appendix { "" } else { "yes" }.to_owned(),
     );
     html! {
         <div class="report-tools no-print">
             <h1>{ "Client report" }</h1>
-            <div class="entries">{ input(TITLE, "Title", DEFAULT_TITLE) }{ input(AUTHOR, "Author", "Optional") }</div>
+            <div class="entries">{ input(TITLE_KEY, "Title", DEFAULT_TITLE) }{ input(AUTHOR_KEY, "Author", "Optional") }</div>
             <div class="inline">
                 <PrintButton disabled={is_pending} />
-                <button type="button" onclick={show(sizing::for_fleet(&props.clusters.report))}>{ "Add a replacement option" }</button>
-                <button type="button" onclick={show(Look::default().with_view("clusters"))}>{ "Back to the table" }</button>
-                { include("Technical appendices", has_appendix, toggle) }
+                <button type="button" onclick={navigate(sizing::fleet_view_state(&props.clusters.report_settings))}>{ "Add a replacement option" }</button>
+                <button type="button" onclick={navigate(ViewState::default().with_view("clusters"))}>{ "Back to the table" }</button>
+                { include_checkbox("Technical appendices", has_appendix, toggle) }
             </div>
         </div>
     }
 }
 
+/// Renders the printable part of the report.
 fn document(props: &ReportProps, options: &[ReportOption]) -> Html {
     let clusters = &props.clusters;
-    let title = Some(setting(clusters, TITLE).trim()).filter(|title| !title.is_empty());
-    let byline = match setting(clusters, AUTHOR).trim() {
+    let title = Some(setting(clusters, TITLE_KEY).trim()).filter(|title| !title.is_empty());
+    let byline = match setting(clusters, AUTHOR_KEY).trim() {
         "" => "Prepared with Headroom".to_owned(),
         author => format!("Prepared by {author}"),
     };
     let risks: Vec<Html> = findings::by_risk(clusters)
         .into_iter()
-        .filter_map(risk)
+        .filter_map(risk_card)
         .collect();
-    let remove = props.edit(|settings, index| drop(settings.remove(index)));
+    let remove = props.edit_settings(|settings, index| drop(settings.remove(index)));
     let assumptions = html! { <><div class="card">{ bullets(findings::assumptions(clusters)) }</div>{ option_assumptions(options) }</> };
     html! {
         <article class="whole-report client-report">
             <div class="card stack">
                 { letterhead(title.unwrap_or(DEFAULT_TITLE), &byline) }
                 <div><h2>{ summary::title(clusters) }</h2><p>{ summary::reasons(clusters) }</p></div>
-                <DataTable table={Shared::new(findings::overview(clusters))} />
+                <DataTable table={Shared::new(findings::overview_table(clusters))} />
                 <section class="purchases">
                     <h2>{ "What to buy" }</h2>
                     <p>{ findings::purchases(clusters).join(" ") }</p>
                     if !options.is_empty() {
                         <p>{ "Replacing the hardware instead would take:" }</p>
-                        { bullets(options.iter().filter_map(purchase)) }
-                        if options.iter().filter_map(ReportOption::count).any(|one| !one.warnings.is_empty()) {
+                        { bullets(options.iter().filter_map(purchase_summary)) }
+                        if options.iter().filter_map(ReportOption::sizing).any(|sizing| !sizing.warnings.is_empty()) {
                             <p><b>{ "These counts may be too low. " }</b>{ "See the warnings under Replacement options." }</p>
                         }
                     }
                 </section>
             </div>
             if !risks.is_empty() {
-                { part("Clusters at risk", risks.into_iter().collect()) }
+                { report_section("Clusters at risk", risks.into_iter().collect()) }
             }
             if !options.is_empty() {
-                { part("Replacement options", option_table(options, &remove)) }
+                { report_section("Replacement options", option_table(options, &remove)) }
             }
-            <>{ part("Assumptions", assumptions) }</>
-            if !setting(clusters, APPENDIX).is_empty() {
+            <>{ report_section("Assumptions", assumptions) }</>
+            if !setting(clusters, APPENDIX_KEY).is_empty() {
                 { appendices(clusters, options) }
             }
         </article>
     }
 }
 
-fn purchase(option: &ReportOption) -> Option<String> {
-    let Some(one) = option.count() else {
+/// A sentence on the hosts to buy for an option. `None` while it is being calculated.
+fn purchase_summary(option: &ReportOption) -> Option<String> {
+    let Some(sizing) = option.sizing() else {
         return option
             .error()
             .map(|_| format!("{} has no result.", option.name));
     };
     let (hosts, scope) = (
-        counted(one.hosts, "host", "hosts"),
+        counted(sizing.hosts, "host", "hosts"),
         option.scope(findings::MAX_NAMES),
     );
     Some(format!(
         "{}: {hosts} for {scope} ({}).",
-        option.name, one.title
+        option.name, sizing.title
     ))
 }
 
 /// The cause, the chart and the fix, if the cluster is at risk or could not be assessed.
-fn risk(entry: &Entry) -> Option<Html> {
+fn risk_card(entry: &ClusterEntry) -> Option<Html> {
     let row = entry.row()?;
     let Some((summary, plan)) = row.summary.as_ref().zip(entry.plan.as_ref()) else {
         return Some(html! {
             <Card title={entry.name.clone()} class="cluster-risk"><p><b>{ "This cluster could not be assessed. " }</b>{ &row.verdict }</p></Card>
         });
     };
-    // The chart shows memory, so it would look reassuring beside any other cause.
+    // The chart shows only memory, so it would be falsely reassuring for any other cause.
     let has_chart = summary
         .concerns()
         .any(|check| matches!(check.kind, CheckKind::Capacity | CheckKind::Restart));
@@ -200,32 +208,32 @@ fn risk(entry: &Entry) -> Option<Html> {
         <Card title={entry.name.clone()} actions={status_pill(summary)} class="cluster-risk">
             <p><b>{ &row.verdict }</b>{ " " }{ &row.reason }</p>
             if has_chart {
-                <FailurePicture plan={plan.clone()} />
+                <FailureChart plan={plan.clone()} />
             }
-            if let Some(step) = findings::fix(entry) {
+            if let Some(step) = findings::recommended_fix(entry) {
                 <div>{ best_fix(summary.status, &step.fixes) }</div>
             } else {
-                <ContextProvider<About> context={About(plan.clone())}><BestFix status={summary.status} /></ContextProvider<About>>
+                <ContextProvider<ShownPlan> context={ShownPlan(plan.clone())}><BestFix status={summary.status} /></ContextProvider<ShownPlan>>
             }
         </Card>
     })
 }
 
-fn appendices(clusters: &Clusters, options: &[ReportOption]) -> Html {
-    let checks =
-        findings::checks(clusters).map(|table| html! { <DataTable table={Shared::new(table)} /> });
+fn appendices(clusters: &FleetState, options: &[ReportOption]) -> Html {
+    let checks = findings::check_tables(clusters)
+        .map(|table| html! { <DataTable table={Shared::new(table)} /> });
     let fixes = findings::by_risk(clusters)
         .into_iter()
-        .filter_map(findings::fix);
+        .filter_map(findings::recommended_fix);
     let moves = fixes
         .filter_map(|step| step.moves.clone())
         .map(|table| html! { <DataTable {table} /> });
     let calculations = options.iter().filter_map(|option| {
-        let tables = blocks(&option.count()?.tables);
-        Some(part(
+        let tables = blocks(&option.sizing()?.tables);
+        Some(report_section(
             &format!("Appendix: {}", option.name),
             html! { <div class="card">{ tables }</div> },
         ))
     });
-    html! { <>{ part("Appendix: Checks and moves", html! { <div class="card">{ for checks.chain(moves) }</div> }) }{ for calculations }</> }
+    html! { <>{ report_section("Appendix: Checks and moves", html! { <div class="card">{ for checks.chain(moves) }</div> }) }{ for calculations }</> }
 }

@@ -7,16 +7,16 @@ use headroom::report::fleet::FleetCluster;
 use headroom::settings::choices::Choice;
 use yew::prelude::*;
 
-use super::{Page, findings, look_at, open};
-use crate::ask::fleet::Rating;
+use super::{Page, findings, fresh_view, open_cluster};
 use crate::kit::{check_style, meter, sends, status_pill};
-use crate::state::fleet::table::Found;
-use crate::state::{Action, Clusters};
+use crate::requests::fleet::Rating;
+use crate::state::fleet::table::VisibleRow;
+use crate::state::{Action, FleetState};
 use crate::views::compare::{self, Source};
 
-/// The row.
-pub fn row(page: Page<'_>, clusters: &Clusters, found: &Found<'_>) -> Html {
-    let cells = match &found.entry.rating {
+/// Renders the row of a cluster that matches the table's search and filter.
+pub fn row(page: Page<'_>, clusters: &FleetState, hit: &VisibleRow<'_>) -> Html {
+    let cells = match &hit.entry.rating {
         None => {
             let columns = (CheckKind::ALL.len() + 3).to_string();
             html! { <td role="cell" class="soft" colspan={columns}>{ "Assessing…" }</td> }
@@ -28,17 +28,17 @@ pub fn row(page: Page<'_>, clusters: &Clusters, found: &Found<'_>) -> Html {
                 <td role="cell" class="fleet-load">{ utilization(rating) }</td>
                 <td role="cell" class="fleet-finding">
                     { finding(&rating.row) }
-                    { next_step(page, clusters, found) }
+                    { next_step(page, clusters, hit) }
                 </td>
             </>
         },
     };
-    let is_unrated = found.entry.status() == Some(SummaryStatus::NotApplicable);
-    html! { <tr role="row" key={found.index} class={is_unrated.then_some("is-unrated")}>{ name(page, found) }{ cells }</tr> }
+    let is_unrated = hit.entry.status() == Some(SummaryStatus::NotApplicable);
+    html! { <tr role="row" key={hit.index} class={is_unrated.then_some("is-unrated")}>{ name_cell(page, hit) }{ cells }</tr> }
 }
 
-fn name(page: Page<'_>, found: &Found<'_>) -> Html {
-    let Found { index, entry, .. } = found;
+fn name_cell(page: Page<'_>, hit: &VisibleRow<'_>) -> Html {
+    let VisibleRow { index, entry, .. } = hit;
     let Some(plan) = &entry.plan else {
         return html! { <th scope="row" role="rowheader"><b>{ &entry.name }</b></th> };
     };
@@ -46,16 +46,16 @@ fn name(page: Page<'_>, found: &Found<'_>) -> Html {
     let hosts = counted(plan.host_count(), "host", "hosts");
     html! {
         <th scope="row" role="rowheader">
-            <button type="button" class="fleet-name" onclick={open(page, *index, look_at("overview"))}>{ &entry.name }</button>
+            <button type="button" class="fleet-name" onclick={open_cluster(page, *index, fresh_view("overview"))}>{ &entry.name }</button>
             if entry.is_edited() && entry.imported.is_some() {
                 <button type="button" class="pill info" title="Show what was changed" aria-label={format!("Edited: {}", entry.name)}
-                    onclick={open(page, *index, compare::look(Source::Imported))}>{ "Edited" }</button>
+                    onclick={open_cluster(page, *index, compare::view_state(Source::Imported))}>{ "Edited" }</button>
             } else if entry.is_edited() {
                 <span class="pill info">{ "Edited" }</span>
             }
             <small>{ format!("{platform} · {hosts} · {}", vms(plan.vm_count())) }</small>
-            if !found.matches.is_empty() {
-                <small class="fleet-match">{ format!("Contains {}", list(&found.matches, 2)) }</small>
+            if !hit.matches.is_empty() {
+                <small class="fleet-match">{ format!("Contains {}", list(&hit.matches, 2)) }</small>
             }
         </th>
     }
@@ -68,6 +68,7 @@ fn status(row: &FleetCluster) -> Html {
     }
 }
 
+/// Renders the cell with the icon of one check.
 fn check(row: &FleetCluster, kind: CheckKind) -> Html {
     let check = row.summary.as_ref().and_then(|summary| summary.check(kind));
     let Some(check) = check else {
@@ -95,17 +96,18 @@ fn utilization(rating: &Rating) -> Html {
     }
 }
 
-/// The reason for the status. The headline of an unconfirmed cluster only repeats the check columns.
+/// The reason for the status. An unconfirmed cluster shows its first concern, because its headline
+/// only repeats the check columns.
 fn finding(row: &FleetCluster) -> Html {
     let summary = row.summary.as_ref();
     let unconfirmed = summary.filter(|summary| summary.status == SummaryStatus::Unconfirmed);
     let concern = unconfirmed.and_then(|summary| summary.concerns().next());
-    let full = concern.map_or(&row.verdict, |check| &check.finding);
-    html! { <p title={full.clone()}>{ full }</p> }
+    let text = concern.map_or(&row.verdict, |check| &check.finding);
+    html! { <p title={text.clone()}>{ text }</p> }
 }
 
-fn next_step(page: Page<'_>, clusters: &Clusters, found: &Found<'_>) -> Html {
-    let Found { index, entry, .. } = found;
+fn next_step(page: Page<'_>, clusters: &FleetState, hit: &VisibleRow<'_>) -> Html {
+    let VisibleRow { index, entry, .. } = hit;
     let link = |text: String, onclick: Callback<MouseEvent>| {
         html! { <button type="button" class="plain fleet-step" {onclick}>{ text }<span aria-hidden="true">{ "\u{a0}→" }</span></button> }
     };
@@ -113,7 +115,7 @@ fn next_step(page: Page<'_>, clusters: &Clusters, found: &Found<'_>) -> Html {
         let Some((files, _)) = &clusters.source else {
             return html! { <small>{ "Correct the export and import it again" }</small> };
         };
-        let revise = Action::OpenTexts(files.clone(), clusters.what.to_string());
+        let revise = Action::Import(files.clone(), clusters.source_name.to_string());
         return link(
             "Check the import options".to_owned(),
             sends(page.dispatch, revise),
@@ -122,5 +124,5 @@ fn next_step(page: Page<'_>, clusters: &Clusters, found: &Found<'_>) -> Html {
     let Some(text) = findings::next_step(entry) else {
         return html! { <small class="state">{ "Calculating the next step…" }</small> };
     };
-    link(text, open(page, *index, look_at("overview")))
+    link(text, open_cluster(page, *index, fresh_view("overview")))
 }

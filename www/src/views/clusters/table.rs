@@ -8,52 +8,52 @@ use headroom::{CheckState, SummaryStatus};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::{Page, change, changes, downloads, row, summary};
+use super::{Page, changes, downloads, row, summary, update_table};
 use crate::kit::{Icon, Segment, check_class, check_icon, segmented};
-use crate::state::fleet::table::{Column, PAGE, TableState};
-use crate::state::{Action, Clusters, FleetAction};
+use crate::state::fleet::table::{Column, PAGE_SIZE, TableState};
+use crate::state::{Action, FleetAction, FleetState};
 
 /// The card with the table.
-pub fn card(page: Page<'_>, clusters: &Clusters) -> Html {
-    let found = clusters.found();
-    let shown = PAGE * (1 + clusters.table.more_pages);
-    let rest = found.len().saturating_sub(shown);
-    let check = |kind: &CheckKind| {
-        html! { <th scope="col" class="fleet-check" title={question(*kind)}>{ kind.word().label }</th> }
+pub fn card(page: Page<'_>, clusters: &FleetState) -> Html {
+    let hits = clusters.visible_rows();
+    let row_limit = PAGE_SIZE * (1 + clusters.table.extra_pages);
+    let remaining = hits.len().saturating_sub(row_limit);
+    let check_header = |kind: &CheckKind| {
+        html! { <th scope="col" class="fleet-check" title={check_tooltip(*kind)}>{ kind.word().label }</th> }
     };
     let clear = |table: &mut TableState| (table.query, table.filter) = (String::new(), None);
     html! {
         <section class="card fleet" id="clusters" aria-label="Clusters">
             <div class="fleet-tools no-print">
                 { filters(page, clusters) }
-                { search(page, clusters) }
+                { search_box(page, clusters) }
                 { changes::button(page, clusters) }
-                { downloads::csv(page, clusters) }
+                { downloads::csv_button(page, clusters) }
             </div>
             <div class="fleet-frame" role="group" aria-label="Status of each cluster" tabindex="0">
                 // The roles are explicit, because the phone layout changes the display of the cells.
                 <table role="table">
                     <thead>
                         <tr role="row">
-                            { sortable(page, clusters, Column::Name, "Cluster") }
-                            { sortable(page, clusters, Column::Status, "Status") }
-                            { for CheckKind::ALL.iter().map(check) }
-                            { sortable(page, clusters, Column::Utilization, "N+1 memory") }
+                            { sortable_header(page, clusters, Column::Name, "Cluster") }
+                            { sortable_header(page, clusters, Column::Status, "Status") }
+                            { for CheckKind::ALL.iter().map(check_header) }
+                            { sortable_header(page, clusters, Column::Utilization, "N+1 memory") }
                             <th scope="col" class="fleet-finding">{ "Finding and next step" }</th>
                         </tr>
                     </thead>
-                    <tbody>{ for found.iter().take(shown).map(|found| row::row(page, clusters, found)) }</tbody>
+                    <tbody>{ for hits.iter().take(row_limit).map(|hit| row::row(page, clusters, hit)) }</tbody>
                 </table>
             </div>
-            if found.is_empty() {
+            if hits.is_empty() {
                 <p class="fleet-more" role="status">
                     { format!("No cluster, VM or host here matches “{}”. ", clusters.table.query.trim()) }
-                    <button type="button" class="plain" onclick={change(page, clusters, clear)}>{ "Show all clusters" }</button>
+                    <button type="button" class="plain" onclick={update_table(page, clusters, clear)}>{ "Show all clusters" }</button>
                 </p>
-            } else if rest > 0 {
+            } else if remaining > 0 {
                 <p class="fleet-more">
-                    <button type="button" onclick={change(page, clusters, |table| table.more_pages += 1)}>
-                        { format!("Show more ({} remaining)", count(rest as u64)) }
+                    <button type="button" onclick={update_table(page, clusters, |table| table.extra_pages += 1)}>
+                        { format!("Show more ({} remaining)", count(remaining as u64)) }
                     </button>
                 </p>
             }
@@ -62,7 +62,7 @@ pub fn card(page: Page<'_>, clusters: &Clusters) -> Html {
     }
 }
 
-fn question(kind: CheckKind) -> &'static str {
+fn check_tooltip(kind: CheckKind) -> &'static str {
     match kind {
         CheckKind::Capacity => "Do all protected VMs fit after the failure?",
         CheckKind::Restart => "Will the platform's scheduler find a host for each VM?",
@@ -75,7 +75,7 @@ fn question(kind: CheckKind) -> &'static str {
     }
 }
 
-fn filters(page: Page<'_>, clusters: &Clusters) -> Html {
+fn filters(page: Page<'_>, clusters: &FleetState) -> Html {
     let selected = clusters.filter();
     let segment = |filter: Option<SummaryStatus>, number: usize| Segment {
         label: format!(
@@ -85,7 +85,7 @@ fn filters(page: Page<'_>, clusters: &Clusters) -> Html {
         )
         .into(),
         is_selected: filter == selected,
-        onclick: change(page, clusters, |table| table.filter = filter),
+        onclick: update_table(page, clusters, |table| table.filter = filter),
     };
     let statuses = SummaryStatus::ALL.into_iter().filter_map(|status| {
         let number = clusters.with_status(status).count();
@@ -95,7 +95,7 @@ fn filters(page: Page<'_>, clusters: &Clusters) -> Html {
     segmented("Filter by status", [all].into_iter().chain(statuses))
 }
 
-fn search(page: Page<'_>, clusters: &Clusters) -> Html {
+fn search_box(page: Page<'_>, clusters: &FleetState) -> Html {
     let table = clusters.table.clone();
     let oninput = page.dispatch.reform(move |event: InputEvent| {
         Action::Fleet(FleetAction::Table(TableState {
@@ -113,7 +113,12 @@ fn search(page: Page<'_>, clusters: &Clusters) -> Html {
 }
 
 /// A column header that sorts the table, and reverses the order when it is selected again.
-fn sortable(page: Page<'_>, clusters: &Clusters, column: Column, label: &'static str) -> Html {
+fn sortable_header(
+    page: Page<'_>,
+    clusters: &FleetState,
+    column: Column,
+    label: &'static str,
+) -> Html {
     let is_sorted = clusters.table.sort == column;
     let is_ascending = (column == Column::Name) != clusters.table.is_reversed;
     let (order, arrow) = if is_ascending {
@@ -121,7 +126,7 @@ fn sortable(page: Page<'_>, clusters: &Clusters, column: Column, label: &'static
     } else {
         ("descending", "↓")
     };
-    let onclick = change(page, clusters, |table| {
+    let onclick = update_table(page, clusters, |table| {
         (table.sort, table.is_reversed) = (column, is_sorted && !table.is_reversed);
     });
     html! {
@@ -131,7 +136,7 @@ fn sortable(page: Page<'_>, clusters: &Clusters, column: Column, label: &'static
     }
 }
 
-fn footer(page: Page<'_>, clusters: &Clusters) -> Html {
+fn footer(page: Page<'_>, clusters: &FleetState) -> Html {
     let entry = |state: CheckState| {
         let label = match state {
             CheckState::NotApplicable => "Does not apply",
@@ -139,7 +144,7 @@ fn footer(page: Page<'_>, clusters: &Clusters) -> Html {
         };
         html! { <li><span class={check_class(state)}>{ check_icon(state) }</span>{ label }</li> }
     };
-    let total = |of| summary::total(clusters.entries.iter().map(|entry| &**entry), of);
+    let total = |metric| summary::total(clusters.entries.iter().map(|entry| &**entry), metric);
     let hosts = counted(total(Plan::host_count), "host", "hosts");
     html! {
         <div class="fleet-footer">
@@ -148,8 +153,8 @@ fn footer(page: Page<'_>, clusters: &Clusters) -> Html {
                 <li>{ "Meters show the memory in use after a failure, with a tick at 100%" }</li>
             </ul>
             <div>
-                <span>{ format!("{hosts} and {} from {}", vms(total(Plan::vm_count)), clusters.what) }</span>
-                { downloads::others(page, clusters) }
+                <span>{ format!("{hosts} and {} from {}", vms(total(Plan::vm_count)), clusters.source_name) }</span>
+                { downloads::other_format_buttons(page, clusters) }
             </div>
         </div>
     }

@@ -1,6 +1,8 @@
 //! Draws a [`LoadChart`]: named host bars with a scale and a limit line.
+//!
+//! Positions and widths are fractions of the plot's width.
 
-use headroom::base::words::capitalised;
+use headroom::base::words::capitalized;
 use yew::prelude::*;
 
 use crate::kit::chart::width_class;
@@ -9,7 +11,7 @@ use crate::report::{BarState, LoadBar, LoadChart, Segment};
 /// Up to this many hosts get tall bars.
 const MAX_TALL_BARS: usize = 6;
 
-/// A whole chart. The hosts named in `proposed` are marked as not existing yet.
+/// Renders the axis and all bars. The hosts named in `proposed` are marked as not existing yet.
 pub fn load_chart(chart: &LoadChart, proposed: &[String]) -> Html {
     let row = |bar: &LoadBar| {
         let is_proposed = proposed.contains(&bar.name);
@@ -27,14 +29,14 @@ pub fn load_chart(chart: &LoadChart, proposed: &[String]) -> Html {
 /// The classes that size the rows and the name column.
 pub fn chart_class(chart: &LoadChart) -> Classes {
     let longest = chart.bars.iter().map(|bar| bar.name.chars().count()).max();
-    let names = match longest.unwrap_or(0) {
+    let name_width = match longest.unwrap_or(0) {
         ..=6 => None,
         7..=10 => Some("has-medium-names"),
         _ => Some("has-long-names"),
     };
     classes!(
         "load-chart",
-        names,
+        name_width,
         (chart.bars.len() <= MAX_TALL_BARS).then_some("is-tall")
     )
 }
@@ -45,38 +47,43 @@ fn percent(share: f32) -> String {
 
 /// The scale, with the usable memory and the header of the values.
 pub fn axis(chart: &LoadChart) -> Html {
-    // The label of the limit ends at its line, and labels near it give way.
-    let (limit, reach) = chart
+    // The limit's label ends at its line. Tick labels that would overlap it are hidden.
+    let (limit, limit_label) = chart
         .limit
         .as_ref()
-        .map_or((f32::MAX, ""), |(at, label)| (*at, label));
-    let step = chart.ticks.get(1).map_or(1.0, |(at, _)| *at);
-    let tick = |(number, (at, label)): (usize, &(f32, String))| {
-        let (needed, distance) = if *at > limit {
-            (label.clone(), at - limit)
-        } else if limit - at < step * 2.0 {
-            (format!("{reach}{label}"), limit - at)
-        } else if number % 2 == 1 {
+        .map_or((f32::MAX, ""), |(position, label)| (*position, label));
+    let step = chart.ticks.get(1).map_or(1.0, |(position, _)| *position);
+    let tick = |(index, (position, label)): (usize, &(f32, String))| {
+        // A tick label is visible only if `text_to_fit` fits within `distance`. A narrow plot
+        // therefore drops the labels near the limit, and every other one of the rest.
+        let (text_to_fit, distance) = if *position > limit {
+            (label.clone(), position - limit)
+        } else if limit - position < step * 2.0 {
+            (format!("{limit_label}{label}"), limit - position)
+        } else if index % 2 == 1 {
             (format!("0 GiB{label}"), step)
         } else {
             (String::new(), 1.0)
         };
-        let class = width_class(&needed, f64::from(distance))?;
-        let anchor = match at {
+        let class = width_class(&text_to_fit, f64::from(distance))?;
+        let anchor = match position {
             ..0.01 => "start",
             0.96.. => "end",
             _ => "middle",
         };
-        Some(html! { <text {class} x={percent(*at)} y="12" text-anchor={anchor}>{ label }</text> })
+        Some(
+            html! { <text {class} x={percent(*position)} y="12" text-anchor={anchor}>{ label }</text> },
+        )
     };
     html! {
         <div class="load-row load-axis" aria-hidden="true">
             <span class="plot">
-                // The key replaces the labels, so another scale does not count as a layout shift.
+                // The key recreates the labels, so that a new scale does not count as a layout
+                // shift.
                 <svg key={format!("{step} {limit}")}>
                     { for chart.ticks.iter().enumerate().filter_map(tick) }
-                    if let Some((at, label)) = &chart.limit {
-                        <text class="load-usable" x={percent(*at)} y="12" text-anchor={if *at < 0.3 { "start" } else { "end" }}>{ label }</text>
+                    if let Some((position, label)) = &chart.limit {
+                        <text class="load-usable" x={percent(*position)} y="12" text-anchor={if *position < 0.3 { "start" } else { "end" }}>{ label }</text>
                     }
                 </svg>
             </span>
@@ -90,17 +97,19 @@ fn rect(class: &'static str, from: f32, width: f32) -> Html {
 }
 
 /// A label at the start of a span. A narrow span drops the suffix, or the whole label.
-fn label(class: &'static str, from: f32, width: f32, part: &Segment) -> Html {
-    let (start, end) = (&part.label, &part.suffix);
-    let Some(visibility) = width_class(start, f64::from(width)) else {
+fn label(class: &'static str, from: f32, width: f32, segment: &Segment) -> Html {
+    let (text, suffix) = (&segment.label, &segment.suffix);
+    let Some(visibility) = width_class(text, f64::from(width)) else {
         return Html::default();
     };
-    let end = width_class(&part.text(), f64::from(width))
-        .map(|class| html! { <tspan {class}>{ end.to_owned() }</tspan> });
-    html! { <text class={classes!(class, visibility)} x={percent(from)} dx="6" y="50%">{ start.to_owned() }{ for end }</text> }
+    let suffix = width_class(&segment.text(), f64::from(width))
+        .map(|class| html! { <tspan {class}>{ suffix.to_owned() }</tspan> });
+    html! { <text class={classes!(class, visibility)} x={percent(from)} dx="6" y="50%">{ text.to_owned() }{ for suffix }</text> }
 }
 
-fn marks(bar: &LoadBar) -> Html {
+/// Draws a bar's segments from left to right: running VMs, restarted VMs, and the demand that does
+/// not fit.
+fn bar_shapes(bar: &LoadBar) -> Html {
     let running = &bar.running.width;
     match bar.state {
         BarState::Maintenance => return rect("load-empty", 0.0, 1.0),
@@ -114,9 +123,9 @@ fn marks(bar: &LoadBar) -> Html {
     let dividers: String = bar
         .dividers
         .iter()
-        .map(|at| format!("M{at:.3} 0v1"))
+        .map(|position| format!("M{position:.3} 0v1"))
         .collect();
-    let within = |from: f32, to: f32| to.min(bar.limit) - from;
+    let clipped_width = |from: f32, to: f32| to.min(bar.limit) - from;
     html! {
         <>
             { rect("load-track", 0.0, bar.limit) }
@@ -135,9 +144,9 @@ fn marks(bar: &LoadBar) -> Html {
             if !dividers.is_empty() {
                 <svg viewBox="0 0 1 1" preserveAspectRatio="none"><path class="load-dividers" d={dividers} /></svg>
             }
-            { label("load-amount", 0.0, within(0.0, *running), &bar.running) }
-            { for bar.restarted.iter().map(|part| label("load-added", *running, within(*running, used), part)) }
-            { for bar.misfit.iter().map(|part| label("load-missing", used, within(used, end), part)) }
+            { label("load-amount", 0.0, clipped_width(0.0, *running), &bar.running) }
+            { for bar.restarted.iter().map(|segment| label("load-added", *running, clipped_width(*running, used), segment)) }
+            { for bar.misfit.iter().map(|segment| label("load-missing", used, clipped_width(used, end), segment)) }
         </>
     }
 }
@@ -154,9 +163,9 @@ pub fn bar_cells(bar: &LoadBar, is_proposed: bool) -> Html {
             </span>
             <span class="plot">
                 <svg aria-hidden="true">
-                    // The keys replace changed elements, so they do not count as layout shifts.
+                    // The keys recreate changed elements, which avoids layout shifts.
                     <g key={format!("{} {}", bar.limit, bar.description)}>
-                        { marks(bar) }
+                        { bar_shapes(bar) }
                         if bar.state != BarState::Maintenance {
                             <rect class="load-limit" x={percent(bar.limit)} />
                         }
@@ -174,7 +183,7 @@ pub fn unplaced_row(chart: &LoadChart) -> Html {
     let Some(unplaced) = &chart.unplaced else {
         return Html::default();
     };
-    // A short bar has its label beside it.
+    // The label goes to the right of a short bar, and inside a long one.
     let from = if unplaced.width < 0.5 {
         unplaced.width
     } else {
@@ -193,18 +202,18 @@ pub fn unplaced_row(chart: &LoadChart) -> Html {
     }
 }
 
-/// The key of the marks that occur in a chart, with a footnote at its end.
+/// The legend for the marks that occur in a chart, followed by a footnote.
 pub fn load_legend(chart: &LoadChart, footnote: &str) -> Html {
-    let any = |test: fn(&LoadBar) -> bool| chart.bars.iter().any(test);
+    let any_bar = |test: fn(&LoadBar) -> bool| chart.bars.iter().any(test);
     let misfit = chart.bars.iter().find_map(|bar| bar.misfit.as_ref());
     let entries = [
         (
             "is-running",
-            any(|bar| bar.state == BarState::Serving).then(|| "Running".to_owned()),
+            any_bar(|bar| bar.state == BarState::Serving).then(|| "Running".to_owned()),
         ),
         (
             "is-restarted",
-            any(|bar| bar.restarted.is_some()).then(|| capitalised(chart.arrival.phrase())),
+            any_bar(|bar| bar.restarted.is_some()).then(|| capitalized(chart.arrival.phrase())),
         ),
         (
             "is-misfit",
@@ -212,11 +221,11 @@ pub fn load_legend(chart: &LoadChart, footnote: &str) -> Html {
         ),
         (
             "is-misfit",
-            any(|bar| bar.state == BarState::Stopped).then(|| "Stopped".to_owned()),
+            any_bar(|bar| bar.state == BarState::Stopped).then(|| "Stopped".to_owned()),
         ),
         (
             "is-over",
-            any(|bar| bar.is_short && bar.misfit.is_none() && bar.used() > bar.limit)
+            any_bar(|bar| bar.is_short && bar.misfit.is_none() && bar.used() > bar.limit)
                 .then(|| "Over the limit".to_owned()),
         ),
         (
@@ -224,7 +233,7 @@ pub fn load_legend(chart: &LoadChart, footnote: &str) -> Html {
             chart.limit.is_none().then(|| "Usable memory".to_owned()),
         ),
     ];
-    // One kind of mark needs no key.
+    // A single kind of mark needs no legend.
     let is_needed = entries.iter().filter(|(_, text)| text.is_some()).count() > 1;
     let entry =
         |(class, text): (&'static str, Option<String>)| Some(html! { <li {class}>{ text? }</li> });

@@ -10,14 +10,14 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::bars::{load_chart, load_legend};
-use super::notes::{beyond_target, failure_link, restore_button};
+use super::notes::{beyond_target_pill, failure_link, restore_button};
 use super::request::{Revision, use_reply};
-use crate::ask::failure::DrawFailure;
-use crate::kit::how::About;
-use crate::kit::names::is_address;
+use crate::kit::explain::ShownPlan;
+use crate::kit::names::is_ipv4_address;
 use crate::kit::{Card, Segment, icon, note, segmented, sends};
 use crate::page::Page;
-use crate::report::{Answered, Remark, Scenario, WorstFailure};
+use crate::report::{ChartNote, FailureScenario, ReportAnswers, WorstFailure};
+use crate::requests::failure::DrawFailure;
 use crate::state::Action;
 
 /// More failures than this are chosen from a menu.
@@ -26,17 +26,18 @@ const MAX_SEGMENTS: usize = 12;
 const MAX_COMBINATIONS: usize = 4;
 /// If all names together are longer than this, the picker drops their common prefix.
 const MAX_PICKER_CHARS: usize = 36;
-/// The same on a phone.
+/// The equivalent of [`MAX_PICKER_CHARS`] on a phone.
 const MAX_PHONE_CHARS: usize = 18;
 
 /// The card for the open plan.
-pub fn worst_failure(page: Page<'_>, answers: &Answered) -> Html {
-    html! { <FailureCard revision={Revision::new(answers)} failed={page.model.look.failed.clone()} dispatch={page.dispatch.clone()} /> }
+pub fn worst_failure(page: Page<'_>, answers: &ReportAnswers) -> Html {
+    html! { <FailureCard revision={Revision::new(answers)} failed={page.model.view_state.failed.clone()} dispatch={page.dispatch.clone()} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct CardProps {
     revision: Revision,
+    /// The 1-based numbers of the hosts whose failure is simulated.
     failed: Vec<u32>,
     dispatch: Callback<Action>,
 }
@@ -47,18 +48,18 @@ fn FailureCard(props: &CardProps) -> Html {
         failed: props.failed.clone(),
         is_pooled: false,
     };
-    let plan = use_context::<About>();
+    let plan = use_context::<ShownPlan>();
     let reply = use_reply(request, plan, Some(props.revision.clone()));
-    let Some(picture) = &reply.value else {
-        return html! { <Card key="awaited" id="worst-failure" title="What happens if a host fails">{ reply.state() }</Card> };
+    let Some(failure) = &reply.value else {
+        return html! { <Card key="awaited" id="worst-failure" title="What happens if a host fails">{ reply.status_line() }</Card> };
     };
     let dispatch = &props.dispatch;
-    let remark = |remark: &Remark| {
-        let why = (!remark.failed.is_empty())
-            .then(|| failure_link(dispatch, &remark.failed, html! { "Show why" }));
-        note(remark_text(remark), why.unwrap_or_default())
+    let message = |message: &ChartNote| {
+        let link = (!message.failed.is_empty())
+            .then(|| failure_link(dispatch, &message.failed, html! { "Show why" }));
+        note(note_text(message), link.unwrap_or_default())
     };
-    let more = match picture.chart.omitted {
+    let link_text = match failure.chart.omitted {
         0 => "Compare with the best case".to_owned(),
         omitted => format!(
             "Show {}",
@@ -66,44 +67,46 @@ fn FailureCard(props: &CardProps) -> Html {
         ),
     };
     let has_link =
-        picture.chart.omitted > 0 || (!picture.failed.is_empty() && picture.remarks.is_empty());
-    let is_listed = picture.failed.is_empty()
-        || offered(picture)
+        failure.chart.omitted > 0 || (!failure.failed.is_empty() && failure.notes.is_empty());
+    let is_listed = failure.failed.is_empty()
+        || picker_scenarios(failure)
             .iter()
-            .any(|one| one.hosts == picture.failed);
+            .any(|scenario| scenario.hosts == failure.failed);
     html! {
-        <Card key="drawn" id="worst-failure" title={picture.title.clone()} subtitle={picture.outcome.clone()} actions={picker(picture, dispatch)}>
-            { load_chart(&picture.chart, &[]) }
-            { load_legend(&picture.chart, &picture.reserve) }
-            { for picture.remarks.iter().map(remark) }
+        <Card key="drawn" id="worst-failure" title={failure.title.clone()} subtitle={failure.outcome.clone()} actions={picker(failure, dispatch)}>
+            { load_chart(&failure.chart, &[]) }
+            { load_legend(&failure.chart, &failure.reserve_note) }
+            { for failure.notes.iter().map(message) }
             <div class="sim-actions">
-                if picture.is_beyond_target { { beyond_target() } }
+                if failure.is_beyond_target { { beyond_target_pill() } }
                 if !is_listed { { restore_button(dispatch) } }
-                if has_link { <span class="no-print">{ failure_link(dispatch, &picture.failed, html! { more }) }</span> }
+                if has_link { <span class="no-print">{ failure_link(dispatch, &failure.failed, html! { link_text }) }</span> }
             </div>
-            { reply.state() }
+            { reply.status_line() }
         </Card>
     }
 }
 
-fn remark_text(remark: &Remark) -> Html {
-    html! { <><b>{ &remark.lead }</b>{ " " }{ &remark.text }</> }
+fn note_text(message: &ChartNote) -> Html {
+    html! { <><b>{ &message.lead }</b>{ " " }{ &message.text }</> }
 }
 
-/// The failures of the picker: all single ones in the order of the plan, or the worst combinations.
-fn offered(picture: &WorstFailure) -> Vec<&Scenario> {
-    let mut offered: Vec<&Scenario> = picture.scenarios.list.iter().collect();
-    if offered.iter().any(|scenario| scenario.names.len() > 1) {
-        offered.truncate(MAX_COMBINATIONS);
-    } else if offered.len() <= MAX_SEGMENTS {
-        sort_by(&mut offered, |one, other| one.hosts.cmp(&other.hosts));
+/// The failures to choose from: the worst combinations, or else the single failures. Those are in
+/// plan order if they fit on buttons.
+fn picker_scenarios(failure: &WorstFailure) -> Vec<&FailureScenario> {
+    let mut scenarios: Vec<&FailureScenario> = failure.scenarios.list.iter().collect();
+    if scenarios.iter().any(|scenario| scenario.names.len() > 1) {
+        scenarios.truncate(MAX_COMBINATIONS);
+    } else if scenarios.len() <= MAX_SEGMENTS {
+        sort_by(&mut scenarios, |a, b| a.hosts.cmp(&b.hosts));
     }
-    offered
+    scenarios
 }
 
-/// The length in bytes of the prefix that all names share, without any digits at its end.
-fn common_prefix(names: &[&String]) -> usize {
-    let Some(first) = names.first().filter(|name| !is_address(name)) else {
+/// The length in bytes of the common prefix that can be dropped from all names. It ends before a
+/// number or after a separator. IP addresses are not shortened.
+fn common_prefix_len(names: &[&String]) -> usize {
+    let Some(first) = names.first().filter(|name| !is_ipv4_address(name)) else {
         return 0;
     };
     let is_shared = |end: &usize| {
@@ -112,51 +115,52 @@ fn common_prefix(names: &[&String]) -> usize {
             .iter()
             .all(|name| name.len() > *end && name.starts_with(prefix))
     };
-    let ends = first.char_indices().map(|(at, _)| at);
+    let ends = first.char_indices().map(|(offset, _)| offset);
     let prefix = first.get(..ends.take_while(is_shared).last().unwrap_or(0));
     let prefix = prefix
         .unwrap_or_default()
-        .trim_end_matches(|one: char| one.is_ascii_digit());
+        .trim_end_matches(|c: char| c.is_ascii_digit());
     let is_number = |name: &&String| {
         name.get(prefix.len()..)
-            .is_some_and(|rest| rest.starts_with(|one: char| one.is_ascii_digit()))
+            .is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
     };
     if names.iter().all(is_number) {
         prefix.len()
     } else {
-        prefix.rfind(['-', '_', ' ']).map_or(0, |at| at + 1)
+        prefix.rfind(['-', '_', ' ']).map_or(0, |offset| offset + 1)
     }
 }
 
-fn picker(picture: &WorstFailure, dispatch: &Callback<Action>) -> Html {
-    let offered = offered(picture);
-    if offered.is_empty() {
+/// Renders the control that selects a failure, as buttons or as a menu.
+fn picker(failure: &WorstFailure, dispatch: &Callback<Action>) -> Html {
+    let scenarios = picker_scenarios(failure);
+    if scenarios.is_empty() {
         return Html::default();
     }
-    if offered.len() > MAX_SEGMENTS {
-        return menu(picture, &offered, dispatch);
+    if scenarios.len() > MAX_SEGMENTS {
+        return menu(failure, &scenarios, dispatch);
     }
-    let names: Vec<&String> = offered
+    let names: Vec<&String> = scenarios
         .iter()
         .flat_map(|scenario| &scenario.names)
         .collect();
     let chars: usize = names.iter().map(|name| name.len()).sum();
-    let prefix = if chars > MAX_PHONE_CHARS {
-        common_prefix(&names)
+    let prefix_len = if chars > MAX_PHONE_CHARS {
+        common_prefix_len(&names)
     } else {
         0
     };
-    let name = |(at, name): (usize, &String)| {
-        let (start, rest) = name.split_at_checked(prefix).unwrap_or(("", name));
+    let name = |(index, name): (usize, &String)| {
+        let (start, rest) = name.split_at_checked(prefix_len).unwrap_or(("", name));
         html! {
             <>
-                if at > 0 { { " + " } }
+                if index > 0 { { " + " } }
                 if chars <= MAX_PICKER_CHARS { <span class="desktop-only">{ start.to_owned() }</span> }
                 { rest.to_owned() }
             </>
         }
     };
-    let segment = |scenario: &&Scenario| {
+    let segment = |scenario: &&FailureScenario| {
         let description = describe(scenario);
         Segment {
             label: html! {
@@ -166,20 +170,20 @@ fn picker(picture: &WorstFailure, dispatch: &Callback<Action>) -> Html {
                     <span class="hidden">{ description }</span>
                 </>
             },
-            is_selected: scenario.hosts == picture.failed,
-            onclick: sends(dispatch, Action::FailOnly(scenario.hosts.clone())),
+            is_selected: scenario.hosts == failure.failed,
+            onclick: sends(dispatch, Action::SetFailedHosts(scenario.hosts.clone())),
         }
     };
-    let now = picture.starts_without_failure.then(|| Segment {
+    let no_failure = failure.starts_without_failure.then(|| Segment {
         label: html! { "Now" },
-        is_selected: picture.failed.is_empty(),
-        onclick: sends(dispatch, Action::FailOnly(Vec::new())),
+        is_selected: failure.failed.is_empty(),
+        onclick: sends(dispatch, Action::SetFailedHosts(Vec::new())),
     });
-    let segments = now.into_iter().chain(offered.iter().map(segment));
+    let segments = no_failure.into_iter().chain(scenarios.iter().map(segment));
     html! { <div class="failure-picker no-print">{ segmented("Failure to show", segments) }</div> }
 }
 
-fn describe(scenario: &Scenario) -> String {
+fn describe(scenario: &FailureScenario) -> String {
     format!(
         "{}: {}",
         scenario.names.join(" + "),
@@ -188,41 +192,48 @@ fn describe(scenario: &Scenario) -> String {
 }
 
 /// The picker of a large cluster, with the worst failures first.
-fn menu(picture: &WorstFailure, offered: &[&Scenario], dispatch: &Callback<Action>) -> Html {
-    let choices: Vec<Vec<u32>> = offered
+fn menu(
+    failure: &WorstFailure,
+    scenarios: &[&FailureScenario],
+    dispatch: &Callback<Action>,
+) -> Html {
+    let choices: Vec<Vec<u32>> = scenarios
         .iter()
         .map(|scenario| scenario.hosts.clone())
         .collect();
-    let is_listed = choices.contains(&picture.failed);
+    let is_listed = choices.contains(&failure.failed);
     let onchange = dispatch.reform(move |event: Event| {
         let value = event.target_unchecked_into::<HtmlSelectElement>().value();
-        let chosen = value.parse().ok().and_then(|at: usize| choices.get(at));
-        Action::FailOnly(chosen.cloned().unwrap_or_default())
+        let chosen = value
+            .parse()
+            .ok()
+            .and_then(|index: usize| choices.get(index));
+        Action::SetFailedHosts(chosen.cloned().unwrap_or_default())
     });
-    let option = |(at, scenario): (usize, &&Scenario)| {
+    let option = |(index, scenario): (usize, &&FailureScenario)| {
         let mark = match scenario.finding().tone {
             Status::Ok | Status::Tight => '✓',
             Status::Unknown => '?',
             Status::Broken => '✕',
         };
         let text = format!("{mark} {}", describe(scenario));
-        html! { <option key={text.clone()} value={at.to_string()} selected={scenario.hosts == picture.failed}>{ text }</option> }
+        html! { <option key={text.clone()} value={index.to_string()} selected={scenario.hosts == failure.failed}>{ text }</option> }
     };
     html! {
         <select class="no-print" aria-label="Failure to show" {onchange}>
-            if picture.starts_without_failure || !is_listed {
-                <option value="" selected={!is_listed}>{ if picture.failed.is_empty() || is_listed { "No failure" } else { "Choose a failure" } }</option>
+            if failure.starts_without_failure || !is_listed {
+                <option value="" selected={!is_listed}>{ if failure.failed.is_empty() || is_listed { "No failure" } else { "Choose a failure" } }</option>
             }
-            { for offered.iter().enumerate().map(option) }
+            { for scenarios.iter().enumerate().map(option) }
         </select>
     }
 }
 
-/// A failure in any plan.
+/// The plan and the failure to draw.
 #[derive(Properties, PartialEq)]
-pub struct PictureProps {
+pub struct FailureChartProps {
     pub plan: Rc<Plan>,
-    /// The numbers of the failed hosts, from 1. Empty: the worst failure.
+    /// The 1-based numbers of the failed hosts. If empty, the worst failure is shown.
     #[prop_or_default]
     pub failed: Vec<u32>,
     /// The names of the hosts that do not exist yet.
@@ -230,33 +241,33 @@ pub struct PictureProps {
     pub proposed: Vec<String>,
 }
 
-/// The picture of a failure without controls, for a plan that need not be the open one.
+/// The chart of a failure without controls, for a plan that need not be the open one.
 #[component]
-pub fn FailurePicture(props: &PictureProps) -> Html {
+pub fn FailureChart(props: &FailureChartProps) -> Html {
     let request = DrawFailure {
         failed: props.failed.clone(),
         is_pooled: true,
     };
-    let reply = use_reply(request, Some(About(props.plan.clone())), None);
+    let reply = use_reply(request, Some(ShownPlan(props.plan.clone())), None);
     html! {
         <div class="failure-picture">
-            if let Some(picture) = &reply.value {
-                <p><b>{ &picture.title }</b><small>{ &picture.outcome }</small></p>
-                { load_chart(&picture.chart, &props.proposed) }
-                { load_legend(&picture.chart, &match picture.chart.omitted {
+            if let Some(failure) = &reply.value {
+                <p><b>{ &failure.title }</b><small>{ &failure.outcome }</small></p>
+                { load_chart(&failure.chart, &props.proposed) }
+                { load_legend(&failure.chart, &match failure.chart.omitted {
                     0 => String::new(),
                     omitted => format!("{} not shown.", counted(omitted as u64, "more host is", "more hosts are")),
                 }) }
-                { for picture.remarks.iter().map(|remark| note(remark_text(remark), Html::default())) }
+                { for failure.notes.iter().map(|message| note(note_text(message), Html::default())) }
             }
-            { reply.state() }
+            { reply.status_line() }
         </div>
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::common_prefix;
+    use super::common_prefix_len;
 
     #[test]
     fn the_picker_drops_only_whole_words_or_the_text_before_a_number() {
@@ -270,7 +281,7 @@ mod tests {
         ] {
             let names = names.map(str::to_owned);
             assert_eq!(
-                common_prefix(&[&names[0], &names[1]]),
+                common_prefix_len(&[&names[0], &names[1]]),
                 prefix.len(),
                 "{names:?}"
             );

@@ -11,40 +11,46 @@ use crate::kit::chart::{Chart, legend};
 use crate::kit::table::DataTable;
 use crate::kit::{Card, Shared};
 use crate::page::Page;
-use crate::report::Answered;
+use crate::report::ReportAnswers;
 use crate::views::matrix::PairMatrix;
 
-/// All combinations of failures.
-pub fn combinations(page: Page<'_>, answers: &Answered) -> Html {
-    let (target, _) = answers.wanted;
-    let rows = answers.levels.rows.len();
-    let beyond = rows.min(target as usize + 1);
-    // The state without any failure matters only if it is the target or a problem.
-    let is_sound = answers
-        .levels
+/// Renders how many combinations of failures the cluster survives.
+pub fn combinations(page: Page<'_>, answers: &ReportAnswers) -> Html {
+    let (target, _) = answers.target_and_max_failures;
+    // Row `n` contains the results for `n` simultaneous failures.
+    let row_count = answers.survival_chart.rows.len();
+    let first_beyond_target = row_count.min(target as usize + 1);
+    // Show the row for zero failures only if that is the target, or if it has a problem.
+    let fits_without_failure = answers
+        .survival_chart
         .rows
         .first()
         .is_some_and(|row| row.marks.iter().any(|mark| mark.tone == Tone::Good));
-    let first = usize::from(target > 0 && is_sound).min(beyond);
-    let (most, may_be_more) = answers.tolerated;
-    let tolerated = counted(most.into(), &answers.noun, &format!("{}s", answers.noun));
-    let is_conditional = most > 0 && !answers.verdict.summary.status.recovers() && most >= target;
+    let first = usize::from(target > 0 && fits_without_failure).min(first_beyond_target);
+    let (max_failures, may_be_more) = answers.tolerated;
+    let tolerated = counted(
+        max_failures.into(),
+        &answers.failure_unit_noun,
+        &format!("{}s", answers.failure_unit_noun),
+    );
+    let is_conditional =
+        max_failures > 0 && !answers.verdict.summary.status.recovers() && max_failures >= target;
     let unit = match (may_be_more, is_conditional) {
         (true, true) => "or more, if the other checks pass",
         (true, false) => "or more can fail",
         (false, true) => "if the other checks pass",
         (false, false) => "can fail",
     };
-    let mut keys = answers.levels.legend.clone();
+    let mut legend_entries = answers.survival_chart.legend.clone();
     let marks = || {
         answers
-            .levels
+            .survival_chart
             .rows
             .iter()
             .skip(first)
             .flat_map(|row| &row.marks)
     };
-    keys.retain(|(tone, _)| marks().any(|mark| mark.tone == *tone));
+    legend_entries.retain(|(tone, _)| marks().any(|mark| mark.tone == *tone));
     let lead = "The bars cover only capacity, quorum and storage.";
     html! {
         <>
@@ -52,35 +58,35 @@ pub fn combinations(page: Page<'_>, answers: &Answered) -> Html {
             <div class="failure-combinations">
                 <Card id="survived" class="levels" title="Failures survived" subtitle="The bars are for capacity, quorum and storage.">
                     <p key={tolerated.clone()} class="hero">{ tolerated }{ " " }<span>{ unit }</span></p>
-                    { levels(page, answers, "Combinations within the target", first..beyond) }
-                    <div class="levels-beyond">{ levels(page, answers, "Combinations beyond the target", beyond..rows) }</div>
-                    { legend(&keys) }
+                    { level_chart(page, answers, "Combinations within the target", first..first_beyond_target) }
+                    <div class="levels-beyond">{ level_chart(page, answers, "Combinations beyond the target", first_beyond_target..row_count) }</div>
+                    { legend(&legend_entries) }
                 </Card>
-                <PairMatrix dispatch={page.dispatch.clone()} failed={page.model.look.failed.clone()}
-                    are_pairs_beyond_target={target < 2 && answers.noun == "host"} note={simulated_note(page)} />
+                <PairMatrix dispatch={page.dispatch.clone()} failed={page.model.view_state.failed.clone()}
+                    are_pairs_beyond_target={target < 2 && answers.failure_unit_noun == "host"} note={simulated_note(page)} />
             </div>
             <details class="card failure-details">
                 <summary>{ "Worst case for each number of failures" }</summary>
-                <DataTable table={answers.survived.clone()} />
+                <DataTable table={answers.survival_table.clone()} />
             </details>
         </>
     }
 }
 
-/// The bars of some numbers of failures, and a link to the first of their worst cases.
-fn levels(
+/// Renders a bar for each failure count in a range, with links that simulate their worst cases.
+fn level_chart(
     page: Page<'_>,
-    answers: &Answered,
+    answers: &ReportAnswers,
     title: &str,
     failures: std::ops::Range<usize>,
 ) -> Html {
     if failures.is_empty() {
         return Html::default();
     }
-    let plural = format!("{}s", answers.noun);
-    let name = |failures: usize| counted(failures as u64, &answers.noun, &plural);
+    let plural = format!("{}s", answers.failure_unit_noun);
+    let name = |failures: usize| counted(failures as u64, &answers.failure_unit_noun, &plural);
     let row = |failures: usize| {
-        let row = answers.levels.rows.get(failures)?;
+        let row = answers.survival_chart.rows.get(failures)?;
         Some(Row {
             name: name(failures),
             note: String::new(),
@@ -94,7 +100,7 @@ fn levels(
     };
     let link = |failures: usize| {
         let worst = answers
-            .worst
+            .worst_failures
             .get(failures)
             .filter(|worst| !worst.is_empty())?;
         Some(failure_link(page.dispatch, worst, html! { name(failures) }))

@@ -6,14 +6,14 @@ use yew::prelude::*;
 
 use super::notes::caveat;
 use super::request::use_reply;
-use crate::ask::failure::EstimateOutage;
-use crate::kit::how::About;
+use crate::kit::explain::ShownPlan;
 use crate::kit::{Answer, Card, answer};
 use crate::page::Page;
-use crate::report::{Answered, Estimate};
+use crate::report::{OutageEstimate, ReportAnswers};
+use crate::requests::failure::EstimateOutage;
 
-/// The outage times.
-pub fn outage(page: Page<'_>, answers: &Answered) -> Html {
+/// Renders the outage estimates, with a caveat if some VMs may not restart.
+pub fn outage(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let checks = [
         CheckKind::Ha,
         CheckKind::Capacity,
@@ -31,7 +31,7 @@ pub fn outage(page: Page<'_>, answers: &Answered) -> Html {
 
 #[component]
 fn OutageTimes() -> Html {
-    let plan = use_context::<About>();
+    let plan = use_context::<ShownPlan>();
     let reply = use_reply(EstimateOutage, plan, None);
     let sections = use_memo(reply.value.clone(), |outage| {
         let section =
@@ -43,7 +43,7 @@ fn OutageTimes() -> Html {
             .collect::<Vec<_>>()
     });
     let Some(outage) = &reply.value else {
-        return reply.state();
+        return reply.status_line();
     };
     let section = |(title, text): &(String, Answer)| html! { <Card title={title.clone()}>{ answer(text) }</Card> };
     html! {
@@ -52,12 +52,12 @@ fn OutageTimes() -> Html {
                 <div class="cols3">{ for outage.estimates.iter().map(estimate) }</div>
             }
             { for sections.iter().map(section) }
-            { reply.state() }
+            { reply.status_line() }
         </div>
     }
 }
 
-fn estimate(estimate: &Estimate) -> Html {
+fn estimate(estimate: &OutageEstimate) -> Html {
     html! {
         <Card title={estimate.title.clone()} class="outage-estimate">
             <p class="hero">{ &estimate.time }{ " " }<span>{ &estimate.unit }</span></p>

@@ -6,19 +6,20 @@ use std::rc::Rc;
 use headroom::Summary;
 use yew::prelude::*;
 
-use crate::ask::{Ask, Listed, Plans};
-use crate::browser::worker::{self, Heard, ask_alone};
-use crate::kit::how::About;
-use crate::kit::{FAILURE, Shared};
-use crate::report::{Answered, Hosts};
+use crate::browser::worker::{self, WorkerResponse, send_pooled};
+use crate::kit::explain::ShownPlan;
+use crate::kit::{Shared, WORKER_FAILED};
+use crate::report::{HostLoadReport, ReportAnswers};
+use crate::requests::{MainModule, Routed, WorkerRequest};
 
-/// The results that a longer search can change while the plan stays the same.
+/// The results that a longer search can change while the plan stays the same. [`use_reply`] repeats
+/// its request when they change.
 #[derive(Clone, PartialEq)]
-pub struct Revision(Summary, Shared<Hosts>);
+pub struct Revision(Summary, Shared<HostLoadReport>);
 
 impl Revision {
     /// The revision of these results.
-    pub fn new(answers: &Answered) -> Revision {
+    pub fn new(answers: &ReportAnswers) -> Revision {
         Revision(answers.verdict.summary.clone(), answers.hosts.clone())
     }
 }
@@ -30,61 +31,69 @@ pub struct Reply<T> {
 }
 
 impl<T> Reply<T> {
-    /// The progress or the error. It is visible only in the place of a value.
-    pub fn state(&self) -> Html {
+    /// Renders the progress or the error. It is visible only while there is no value.
+    pub fn status_line(&self) -> Html {
         let text = match (&self.value, self.is_working) {
             (_, true) => "Calculating…",
-            (None, false) => FAILURE,
+            (None, false) => WORKER_FAILED,
             (Some(_), false) => "",
         };
-        let is_first = self.value.is_none() && self.is_working;
+        let awaits_first_value = self.value.is_none() && self.is_working;
         let class = classes!(
             "state",
             "soft",
-            is_first.then_some("is-awaited"),
+            awaits_first_value.then_some("is-awaited"),
             self.value.is_some().then_some("hidden")
         );
         html! { <p key={self.value.is_some().to_string()} {class} role="status">{ text }</p> }
     }
 }
 
-/// Sends a request whenever it or its plan changes. With a revision, the worker that has the verdict
-/// answers, so both agree. Without one, a pool worker answers.
+/// Sends a request whenever it, its plan or the revision changes.
+///
+/// With a revision, the request goes to the worker that calculated the verdict, so that the two
+/// results agree. Without one, it goes to a pool worker.
 #[hook]
-pub fn use_reply<Q, T>(request: Q, plan: Option<About>, revision: Option<Revision>) -> Reply<T>
+pub fn use_reply<Q, T>(request: Q, plan: Option<ShownPlan>, revision: Option<Revision>) -> Reply<T>
 where
-    Q: Ask<Answer = Option<T>> + Listed<Module = Plans> + Clone + PartialEq,
+    Q: WorkerRequest<Response = Option<T>> + Routed<Module = MainModule> + Clone + PartialEq,
     T: 'static,
 {
     let inputs = (request, plan, revision);
+    // The most recent reply, paired with the inputs that produced it.
     let latest = use_state(|| None);
     let setter = latest.setter();
     use_effect_with(inputs.clone(), move |inputs| {
-        let is_wanted = Rc::new(Cell::new(true));
-        let (still_wanted, asked) = (is_wanted.clone(), inputs.clone());
+        let is_active = Rc::new(Cell::new(true));
+        let (still_active, sent_inputs) = (is_active.clone(), inputs.clone());
         let receive = move |reply: Option<Option<T>>| {
-            if still_wanted.get() {
-                setter.set(Some((asked.clone(), reply.flatten().map(Shared::new))));
+            if still_active.get() {
+                setter.set(Some((
+                    sent_inputs.clone(),
+                    reply.flatten().map(Shared::new),
+                )));
             }
         };
         let (request, plan) = (inputs.0.clone(), inputs.1.as_ref().map(|plan| &plan.0));
         let job = if inputs.2.is_some() {
-            worker::ask(request, plan, receive);
+            worker::send(request, plan, receive);
             None
         } else {
-            Some(ask_alone(request, plan, move |heard| {
-                if let Heard::Answer(reply) = heard {
+            Some(send_pooled(request, plan, move |response| {
+                if let WorkerResponse::Final(reply) = response {
                     receive(reply);
                 }
             }))
         };
         move || {
-            is_wanted.set(false);
+            is_active.set(false);
             drop(job);
         }
     });
     Reply {
         value: latest.as_ref().and_then(|(_, value)| value.clone()),
-        is_working: latest.as_ref().is_none_or(|(asked, _)| *asked != inputs),
+        is_working: latest
+            .as_ref()
+            .is_none_or(|(sent_inputs, _)| *sent_inputs != inputs),
     }
 }

@@ -1,15 +1,16 @@
-//! The table of failures, with what would fit beside what the scheduler would do.
+//! The table of failure scenarios, which compares the best possible restart placement with the
+//! scheduler's.
 
 use headroom::Status;
 use headroom::units::count;
 use yew::prelude::*;
 
-use super::notes::{beyond_target, failure_link};
+use super::notes::{beyond_target_pill, failure_link};
 use super::request::{Revision, use_reply};
-use crate::ask::failure::ListFailures;
-use crate::kit::how::About;
-use crate::kit::{icon, toned};
-use crate::report::{Finding, Scenario, Scenarios};
+use crate::kit::explain::ShownPlan;
+use crate::kit::{icon, status_text};
+use crate::report::{FailureScenario, FailureScenarios, Finding};
+use crate::requests::failure::ListFailures;
 use crate::state::Action;
 
 const MAX_ROWS: usize = 12;
@@ -28,18 +29,18 @@ pub fn ScenarioTable(props: &TableProps) -> Html {
     let request = ListFailures {
         is_planned: props.is_planned,
     };
-    let plan = use_context::<About>();
+    let plan = use_context::<ShownPlan>();
     let reply = use_reply(request, plan, Some(props.revision.clone()));
     let Some(scenarios) = &reply.value else {
-        return reply.state();
+        return reply.status_line();
     };
     let cell =
         |finding: &Finding| html! { <td><span>{ icon(finding.tone) }{ &finding.text }</span></td> };
-    let row = |scenario: &Scenario| {
+    let row = |scenario: &FailureScenario| {
         html! {
             <tr>
                 <th scope="row">{ failure_link(&props.dispatch, &scenario.hosts, html! { scenario.names.join(" + ") }) }</th>
-                { cell(&scenario.fit) }
+                { cell(&scenario.best_case) }
                 { cell(&scenario.scheduler) }
             </tr>
         }
@@ -49,7 +50,7 @@ pub fn ScenarioTable(props: &TableProps) -> Html {
     let stale = reply.is_working.then_some("is-stale");
     html! {
         <>
-            <h3>{ format!("Failure of {}", scenarios.size) }{ " " }if scenarios.is_beyond_target { { beyond_target() } }</h3>
+            <h3>{ format!("Failure of {}", scenarios.size) }{ " " }if scenarios.is_beyond_target { { beyond_target_pill() } }</h3>
             <p class={classes!("sim-finding", stale)}>{ summary(scenarios) }</p>
             <table class={classes!("sim-table", stale)}>
                 <thead>
@@ -62,41 +63,42 @@ pub fn ScenarioTable(props: &TableProps) -> Html {
             } else if shown > 1 {
                 <p class="caption">{ "The most demanding failures come first." }</p>
             }
-            { reply.state() }
+            { reply.status_line() }
         </>
     }
 }
 
-/// How many failures are a problem. If the list is incomplete, the result covers only its entries.
-fn summary(scenarios: &Scenarios) -> Html {
-    let with = |tone| {
+/// Summarizes in how many scenarios recovery fails or is uncertain. If the list is truncated, only
+/// its entries count.
+fn summary(scenarios: &FailureScenarios) -> Html {
+    let count_with = |tone| {
         scenarios
             .list
             .iter()
-            .filter(|one| one.finding().tone == tone)
+            .filter(|scenario| scenario.finding().tone == tone)
             .count()
     };
-    let all = scenarios.list.len();
-    let which = if (all as u64) < scenarios.total {
+    let listed = scenarios.list.len();
+    let noun = if (listed as u64) < scenarios.total {
         "most demanding cases"
     } else {
         "cases"
     };
-    match (with(Status::Broken), with(Status::Unknown)) {
-        (0, 0) if all as u64 >= scenarios.total => {
-            toned(Status::Ok, "The cluster recovers in every case")
+    match (count_with(Status::Broken), count_with(Status::Unknown)) {
+        (0, 0) if listed as u64 >= scenarios.total => {
+            status_text(Status::Ok, "The cluster recovers in every case")
         }
-        (0, 0) => toned(
+        (0, 0) => status_text(
             Status::Ok,
-            &format!("The cluster recovers in the {all} {which}"),
+            &format!("The cluster recovers in the {listed} {noun}"),
         ),
-        (0, open) => toned(
+        (0, uncertain) => status_text(
             Status::Unknown,
-            &format!("Recovery is uncertain in {open} of {all} {which}"),
+            &format!("Recovery is uncertain in {uncertain} of {listed} {noun}"),
         ),
-        (failed, _) => toned(
+        (failed, _) => status_text(
             Status::Broken,
-            &format!("Recovery fails in {failed} of {all} {which}"),
+            &format!("Recovery fails in {failed} of {listed} {noun}"),
         ),
     }
 }

@@ -1,8 +1,8 @@
-//! The banner that announces a proposal on the views of today's plan.
+//! The banner that announces a proposed change on the views of the current plan.
 
 use yew::prelude::*;
 
-use super::sides::pending;
+use super::before_after::pending_message;
 use crate::kit::{sends, status_pill};
 use crate::page::Page;
 use crate::state::{Action, PREVIEW_ROUTE, ProposalAction};
@@ -25,7 +25,7 @@ pub fn proposal_banner(page: Page<'_>) -> Html {
             if let Some(answers) = proposal.answers() {
                 <p>{ "After this change: " }{ status_pill(&answers.verdict.summary) }</p>
             } else {
-                { pending(proposal) }
+                { pending_message(proposal) }
             }
             <div class="inline end">
                 <a class="button" href={page.href("preview")} onclick={page.on_link(PREVIEW_ROUTE)}>{ "Open preview" }</a>

@@ -11,43 +11,43 @@ use yew::prelude::*;
 use super::change::{lines, script_buttons};
 use super::search::use_fixes;
 use super::what_if::what_if;
-use crate::kit::how::About;
-use crate::kit::table::Applied;
+use crate::kit::explain::ShownPlan;
+use crate::kit::table::ProposedChange;
 use crate::kit::{Card, note, sends};
 use crate::page::Page;
-use crate::plan::settles;
-use crate::report::Answered;
-use crate::report::fixes::{Fixes, Remedy};
+use crate::plan::resolution_link;
+use crate::report::ReportAnswers;
+use crate::report::fixes::{FixOption, Fixes};
 use crate::state::Action;
 
-/// The number of fixes that are visible at first.
-const VISIBLE: usize = 3;
+/// Any further fixes are collapsed.
+const MAX_VISIBLE_FIXES: usize = 3;
 
-/// The card.
-pub fn fixes(page: Page<'_>, answers: &Answered) -> Html {
-    let (plan, summary) = (page.model.answered_plan(), &answers.verdict.summary);
-    let open = summary.concerns();
-    let open = open.filter(|check| check.state == CheckState::Unconfirmed);
-    let links = open.filter_map(|check| settles(plan, check));
+/// Renders the card of fixes for the open plan.
+pub fn fixes(page: Page<'_>, answers: &ReportAnswers) -> Html {
+    let (plan, summary) = (page.model.assessed_plan(), &answers.verdict.summary);
+    let unconfirmed = summary.concerns();
+    let unconfirmed = unconfirmed.filter(|check| check.state == CheckState::Unconfirmed);
+    let links = unconfirmed.filter_map(|check| resolution_link(plan, check));
     let links: Html = links
         .map(|(text, target)| page.link_to(target, text))
         .collect();
-    let outlook = answers
+    let beyond_target = answers
         .verdict
         .besides
         .first()
         .filter(|_| summary.status.recovers());
-    let outlook = outlook.map(|text| text.to_owned());
+    let beyond_target = beyond_target.map(|text| text.to_owned());
     html! {
-        <FixCard plan={About(plan.clone())} status={summary.status} {links} {outlook} recovery={recovery(page)} dispatch={page.dispatch.clone()}>
+        <FixCard plan={ShownPlan(plan.clone())} status={summary.status} {links} {beyond_target} recovery={recovery_note(page)} dispatch={page.dispatch.clone()}>
             { what_if(page) }
         </FixCard>
     }
 }
 
-/// Leads to the recovery steps if the inventory has hosts that are down.
-fn recovery(page: Page<'_>) -> Html {
-    let hosts = page.model.answered_plan().hosts.iter();
+/// A note that links to the recovery steps if the inventory has offline hosts.
+fn recovery_note(page: Page<'_>) -> Html {
+    let hosts = page.model.assessed_plan().hosts.iter();
     let offline = hosts.filter(|host| host.state == HostState::Offline);
     match offline.map(|host| u64::from(host.count)).sum() {
         0 => Html::default(),
@@ -60,13 +60,13 @@ fn recovery(page: Page<'_>) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct FixCardProps {
-    plan: About,
+    plan: ShownPlan,
     status: SummaryStatus,
-    /// Links to the inputs that settle unconfirmed checks.
+    /// Links to the inputs that resolve unconfirmed checks.
     links: Html,
-    /// What a cluster that meets its target survives beyond it.
-    outlook: Option<String>,
-    /// What comes before any fix.
+    /// A sentence on failures beyond the target, if the cluster meets its target.
+    beyond_target: Option<String>,
+    /// The note about offline hosts, shown above the fixes.
     recovery: Html,
     dispatch: Callback<Action>,
     /// The what-if controls.
@@ -81,13 +81,14 @@ fn FixCard(props: &FixCardProps) -> Html {
     html! {
         <Card {title} {subtitle} id="fixes" class={classes!("fix-card", (!search.is_done).then_some("is-searching"))}>
             { props.recovery.clone() }
-            // Each result is a new element, so that nothing of the previous one shifts.
+            // The key recreates the element for each result, which avoids layout shifts.
             <div class="fix-list" key={format!("{:?}", search.fixes.as_ref().map(Rc::as_ptr))}>
-                { for search.fixes.iter().map(|fixes| found(props, fixes)) }
-                { search.state() }
-                // A new result would close the controls, so they wait for the last one.
+                { for search.fixes.iter().map(|fixes| fix_list(props, fixes)) }
+                { search.status_line() }
+                // A new result would collapse the controls, so they appear only after the search
+                // ends.
                 if search.is_done {
-                    { for props.outlook.iter().filter(|_| is_empty).map(|text| html! { <p class="fix-note">{ text }</p> }) }
+                    { for props.beyond_target.iter().filter(|_| is_empty).map(|text| html! { <p class="fix-note">{ text }</p> }) }
                     <details class="what-if-details no-print" open={is_empty}>
                         <summary>{ "What if I add hosts or VMs?" }</summary>
                         { props.children.clone() }
@@ -98,8 +99,9 @@ fn FixCard(props: &FixCardProps) -> Html {
     }
 }
 
+/// The card's title and subtitle. `fixes` is `None` until the search has a result.
 fn heading(status: SummaryStatus, fixes: Option<&Fixes>) -> (&'static str, &'static str) {
-    let has_none = fixes.is_some_and(|fixes| fixes.options.is_empty());
+    let has_no_fixes = fixes.is_some_and(|fixes| fixes.options.is_empty());
     let has_gaps = fixes.is_some_and(|fixes| fixes.has_gaps);
     match status {
         SummaryStatus::NotSafe | SummaryStatus::Unconfirmed
@@ -114,18 +116,19 @@ fn heading(status: SummaryStatus, fixes: Option<&Fixes>) -> (&'static str, &'sta
             "What to improve",
             "The target is met, but other risks remain.",
         ),
-        _ if has_none => ("Nothing needs fixing", "The cluster meets its target."),
+        _ if has_no_fixes => ("Nothing needs fixing", "The cluster meets its target."),
         _ => ("Nothing needs fixing", "These improvements are optional."),
     }
 }
 
-fn found(props: &FixCardProps, fixes: &Fixes) -> Html {
+/// Renders the fixes in rank order. If the cluster needs a fix, the best one is expanded.
+fn fix_list(props: &FixCardProps, fixes: &Fixes) -> Html {
     let is_needed = props.status <= SummaryStatus::Unconfirmed;
-    let option = |(at, remedy): (usize, &Remedy)| {
-        if at == 0 && is_needed {
-            expanded(props, remedy)
+    let option = |(index, remedy): (usize, &FixOption)| {
+        if index == 0 && is_needed {
+            expanded_fix(props, remedy)
         } else {
-            alternative(remedy, &props.plan, &props.dispatch)
+            compact_fix(remedy, &props.plan, &props.dispatch)
         }
     };
     let (optional, listed): (Vec<_>, Vec<_>) = fixes
@@ -133,20 +136,20 @@ fn found(props: &FixCardProps, fixes: &Fixes) -> Html {
         .iter()
         .partition(|remedy| is_needed && remedy.is_optional);
     let options = || listed.iter().copied().enumerate();
-    let more = listed.len().saturating_sub(VISIBLE) as u64;
+    let hidden_count = listed.len().saturating_sub(MAX_VISIBLE_FIXES) as u64;
     html! {
         <>
-            { for options().take(VISIBLE).map(option) }
-            if more > 0 {
+            { for options().take(MAX_VISIBLE_FIXES).map(option) }
+            if hidden_count > 0 {
                 <details class="fix-more">
-                    <summary>{ counted(more, "more option", "more options") }</summary>
-                    { for options().skip(VISIBLE).map(option) }
+                    <summary>{ counted(hidden_count, "more option", "more options") }</summary>
+                    { for options().skip(MAX_VISIBLE_FIXES).map(option) }
                 </details>
             }
             if !optional.is_empty() {
                 <details class="fix-more">
                     <summary>{ "Optional improvements" }</summary>
-                    { for optional.iter().map(|remedy| alternative(remedy, &props.plan, &props.dispatch)) }
+                    { for optional.iter().map(|remedy| compact_fix(remedy, &props.plan, &props.dispatch)) }
                 </details>
             }
             { for fixes.notes.iter().map(|note| html! { <p class="fix-note">{ note }</p> }) }
@@ -160,16 +163,20 @@ fn found(props: &FixCardProps, fixes: &Fixes) -> Html {
     }
 }
 
-fn preview(
-    remedy: &Remedy,
-    today: &About,
+/// Returns a callback that previews a fix, or `None` if the fix has no changed plan.
+fn on_preview(
+    remedy: &FixOption,
+    current: &ShownPlan,
     dispatch: &Callback<Action>,
 ) -> Option<Callback<MouseEvent>> {
-    let (before, after) = (today.0.clone(), remedy.plan.as_ref()?.0.clone());
-    Some(sends(dispatch, Action::Apply(Applied { before, after })))
+    let (before, after) = (current.0.clone(), remedy.plan.as_ref()?.0.clone());
+    Some(sends(
+        dispatch,
+        Action::Preview(ProposedChange { before, after }),
+    ))
 }
 
-fn expanded(props: &FixCardProps, remedy: &Remedy) -> Html {
+fn expanded_fix(props: &FixCardProps, remedy: &FixOption) -> Html {
     let change = &remedy.change;
     html! {
         <div class="fix is-best">
@@ -178,11 +185,11 @@ fn expanded(props: &FixCardProps, remedy: &Remedy) -> Html {
                 <span class={classes!("pill", remedy.is_free.then_some("ok"))}>{ &remedy.cost }</span>
             </div>
             { lines(&change.lines) }
-            { for remedy.remarks.iter().map(|remark| html! { <p>{ remark }</p> }) }
+            { for remedy.notes.iter().map(|text| html! { <p>{ text }</p> }) }
             <p class="caption">{ for remedy.duration.iter() }{ " After this change: " }{ &remedy.result }{ "." }</p>
             <div class="inline no-print">
                 if let Some(proposed) = &remedy.plan {
-                    <button type="button" class="primary" onclick={preview(remedy, &props.plan, &props.dispatch)}>{ "Preview this fix" }</button>
+                    <button type="button" class="primary" onclick={on_preview(remedy, &props.plan, &props.dispatch)}>{ "Preview this fix" }</button>
                     { script_buttons(change, [&props.plan.0, &proposed.0], &props.dispatch) }
                 } else {
                     { props.links.clone() }
@@ -193,16 +200,16 @@ fn expanded(props: &FixCardProps, remedy: &Remedy) -> Html {
 }
 
 /// A fix in a few lines, with a button that previews it.
-pub fn alternative(remedy: &Remedy, today: &About, dispatch: &Callback<Action>) -> Html {
+pub fn compact_fix(remedy: &FixOption, current: &ShownPlan, dispatch: &Callback<Action>) -> Html {
     let title = &remedy.change.title;
     html! {
         <div class="fix">
             <div>
                 <h3>{ title }</h3>
-                { for remedy.remarks.iter().map(|remark| html! { <p class="caption">{ remark }</p> }) }
+                { for remedy.notes.iter().map(|text| html! { <p class="caption">{ text }</p> }) }
                 <p class="caption">{ "After this change: " }{ &remedy.result }</p>
             </div>
-            if let Some(onclick) = preview(remedy, today, dispatch) {
+            if let Some(onclick) = on_preview(remedy, current, dispatch) {
                 <button type="button" class="plain" aria-label={format!("Preview: {title}")} {onclick}>{ "Preview" }</button>
             }
         </div>

@@ -6,20 +6,20 @@ use headroom::model::Plan;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::ask::fixes::{ScriptKind, ToScript};
-use crate::ask::texts::Exported;
 use crate::browser::{clipboard, files, worker};
 use crate::kit::Shared;
-use crate::report::change::{Change, Line};
-use crate::state::open::Refusal;
+use crate::report::change::{ChangeLine, ChangeSummary};
+use crate::requests::fixes::{ScriptKind, ToScript};
+use crate::requests::plan_io::Exported;
+use crate::state::open::OpenError;
 use crate::state::{Action, Notice};
 
-/// What follows the confirmation that a script was copied.
+/// The warning that is appended to the confirmation of a copied script.
 pub const SCRIPT_CAUTION: &str = "Read it and try its dry run first.";
 
-/// What the change consists of.
-pub fn lines(lines: &[Line]) -> Html {
-    let line = |line: &Line| {
+/// Renders the parts of a change as a list.
+pub fn lines(lines: &[ChangeLine]) -> Html {
+    let line = |line: &ChangeLine| {
         html! { <li><span>{ &line.subject }</span>{ " " }<span class="soft">{ &line.detail }</span></li> }
     };
     html! {
@@ -29,8 +29,13 @@ pub fn lines(lines: &[Line]) -> Html {
     }
 }
 
-/// A button for each script that leads from today's plan to the proposed one.
-pub fn script_buttons(change: &Change, plans: [&Rc<Plan>; 2], dispatch: &Callback<Action>) -> Html {
+/// Renders a button for each script that implements the change. `plans` are the current and the
+/// proposed plan.
+pub fn script_buttons(
+    change: &ChangeSummary,
+    plans: [&Rc<Plan>; 2],
+    dispatch: &Callback<Action>,
+) -> Html {
     let scripts: &[(ScriptKind, &str)] = match (change.has_moves, change.has_preferences) {
         (true, true) => &[
             (ScriptKind::Moves, "Copy move commands"),
@@ -41,11 +46,11 @@ pub fn script_buttons(change: &Change, plans: [&Rc<Plan>; 2], dispatch: &Callbac
         (false, false) => &[],
     };
     let button = |&(kind, label): &(ScriptKind, &'static str)| {
-        let ([today, proposed], dispatch) = (plans.map(Rc::clone), dispatch.clone());
+        let ([current, proposed], dispatch) = (plans.map(Rc::clone), dispatch.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             let (proposed, dispatch) = (Shared(proposed.clone()), dispatch.clone());
             dispatch.emit(Action::Notify(Notice::note("Writing the script…")));
-            worker::ask_aside(ToScript { kind, proposed }, Some(&today), move |script| {
+            worker::send_detached(ToScript { kind, proposed }, Some(&current), move |script| {
                 spawn_local(async move { dispatch.emit(Action::Notify(deliver(script).await)) });
             });
         });
@@ -54,10 +59,11 @@ pub fn script_buttons(change: &Change, plans: [&Rc<Plan>; 2], dispatch: &Callbac
     scripts.iter().map(button).collect()
 }
 
-/// Hands over the script that a worker wrote. Returns the message for the user.
+/// Copies or saves a generated script, and returns the message for the user. `script` is `None` if
+/// the worker failed, and `Some(None)` if the change has no script.
 async fn deliver(script: Option<Option<Exported>>) -> Notice {
     match script {
-        None => Notice::refused(&Refusal::unanswered()),
+        None => Notice::open_failed(&OpenError::worker_failed()),
         Some(None) => Notice::failure(
             "There is no script for this change. Enter the current host of every VM, or make the \
              listed changes manually.",
@@ -67,14 +73,14 @@ async fn deliver(script: Option<Option<Exported>>) -> Notice {
 }
 
 /// Copies a file's text, or saves it if the browser refuses that. Returns the message for the user.
-pub async fn copy_or_save(file: &Exported, what: &str, caution: &str) -> Notice {
+pub async fn copy_or_save(file: &Exported, noun: &str, caution: &str) -> Notice {
     if clipboard::copy(&file.text).await {
-        Notice::note(format!("Copied the {what}. {caution}"))
+        Notice::note(format!("Copied the {noun}. {caution}"))
     } else if files::save(&file.name, &file.media_type, &file.text) {
-        Notice::note(format!("Saved the {what} as {}. {caution}", file.name))
+        Notice::note(format!("Saved the {noun} as {}. {caution}", file.name))
     } else {
         Notice::failure(format!(
-            "The browser could neither copy nor save the {what}."
+            "The browser could neither copy nor save the {noun}."
         ))
     }
 }

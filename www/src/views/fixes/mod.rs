@@ -5,22 +5,22 @@
 //! | [`card`] | The overview's card of fixes |
 //! | [`what_if`] | Controls that propose more hosts or another link speed |
 //! | [`preview`], [`banner`] | The view of a proposal, and its banner on other views |
-//! | [`sides`] | Today's status beside the status after the change |
+//! | [`before_after`] | The status before and after the change |
 //! | [`next_step`] | The proposal or the best fix, for reports |
 //! | [`change`], [`search`] | The parts of a change with its scripts, and the request for fixes |
 
 mod banner;
+mod before_after;
 mod card;
 mod change;
 mod next_step;
 mod preview;
 mod search;
-mod sides;
 mod what_if;
 
 pub use banner::proposal_banner;
-pub use card::{alternative, fixes};
+pub use before_after::comparison;
+pub use card::{compact_fix, fixes};
 pub use change::{SCRIPT_CAUTION, copy_or_save, lines, script_buttons};
 pub use next_step::{BestFix, best as best_fix, next_step};
-pub use preview::{changed_vms, failure_after, preview};
-pub use sides::comparison;
+pub use preview::{changed_vms, failure_after_change, preview};

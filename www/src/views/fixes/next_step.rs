@@ -1,34 +1,34 @@
-//! What a report recommends: the proposal, or else the best fix.
+//! The recommendation in a report: the proposed change if there is one, or else the best fix.
 
 use headroom::assess::checks::SummaryStatus;
 use yew::prelude::*;
 
+use super::before_after::pending_message;
 use super::change::lines;
 use super::search::use_fixes;
-use super::sides::pending;
 use crate::page::Page;
-use crate::report::Answered;
-use crate::report::change::Change;
+use crate::report::ReportAnswers;
+use crate::report::change::ChangeSummary;
 use crate::report::fixes::Fixes;
 
-/// The most alternatives and notes that a report names.
-const MAX_OTHERS: usize = 2;
-/// The most lines of a change that fit on the one-page report.
+/// The maximum number of alternatives, and of notes, that a report lists.
+const MAX_EXTRAS: usize = 2;
+/// The maximum number of lines of a change that fit on the one-page report.
 const MAX_LINES: usize = 6;
 
 /// The next step, without controls.
-pub fn next_step(page: Page<'_>, answers: &Answered) -> Html {
+pub fn next_step(page: Page<'_>, answers: &ReportAnswers) -> Html {
     let Some(proposal) = page.model.proposal() else {
         return html! { <BestFix status={answers.verdict.summary.status} /> };
     };
     match &proposal.preview {
-        Some(preview) => step(&preview.change, "Proposed, not done yet"),
-        None => pending(proposal),
+        Some(preview) => change_summary(&preview.change, "Proposed, not done yet"),
+        None => pending_message(proposal),
     }
 }
 
-fn step(change: &Change, label: &'static str) -> Html {
-    let (shown, others) = change.lines.split_at(change.lines.len().min(MAX_LINES));
+fn change_summary(change: &ChangeSummary, label: &'static str) -> Html {
+    let (shown, omitted) = change.lines.split_at(change.lines.len().min(MAX_LINES));
     html! {
         <div class="next-step">
             <div class="fix-title"><h3>{ &change.title }</h3><span class="pill info">{ label }</span></div>
@@ -36,7 +36,7 @@ fn step(change: &Change, label: &'static str) -> Html {
             if change.is_unordered {
                 <p class="caption">{ "This summary does not give the order of the moves." }</p>
             }
-            if !others.is_empty() {
+            if !omitted.is_empty() {
                 <p class="caption">{ "The preview in the web app lists the other parts of this change." }</p>
             }
         </div>
@@ -59,17 +59,19 @@ pub fn BestFix(props: &BestFixProps) -> Html {
             if let Some(fixes) = fixes {
                 { best(props.status, fixes) }
             } else {
-                { search.state() }
+                { search.status_line() }
             }
         </div>
     }
 }
 
-/// The best fix, with its alternatives and what it leaves open.
+/// Renders the best fix, its alternatives and the remaining concerns.
 pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
     let is_needed = status <= SummaryStatus::Unconfirmed || fixes.has_gaps;
-    let others = fixes.options.iter().skip(1).take(MAX_OTHERS);
-    let others: Vec<&str> = others.map(|other| other.change.title.as_str()).collect();
+    let alternatives = fixes.options.iter().skip(1).take(MAX_EXTRAS);
+    let alternatives: Vec<&str> = alternatives
+        .map(|remedy| remedy.change.title.as_str())
+        .collect();
     let notes = fixes.notes.iter().chain(&fixes.confirmations);
     html! {
         <>
@@ -79,16 +81,16 @@ pub fn best(status: SummaryStatus, fixes: &Fixes) -> Html {
                 <p>{ "No complete fix was found." }</p>
             }
             if let Some(best) = fixes.options.first() {
-                { step(&best.change, if is_needed { "Recommended" } else { "Optional" }) }
+                { change_summary(&best.change, if is_needed { "Recommended" } else { "Optional" }) }
                 <p>
-                    { for best.remarks.iter().map(|remark| format!("{remark} ")) }
+                    { for best.notes.iter().map(|note| format!("{note} ")) }
                     { "After this change: " }{ &best.result }{ "." }
                 </p>
             }
-            if !others.is_empty() {
-                <p class="soft">{ "Alternatives: " }{ others.join("; ") }{ "." }</p>
+            if !alternatives.is_empty() {
+                <p class="soft">{ "Alternatives: " }{ alternatives.join("; ") }{ "." }</p>
             }
-            { for notes.take(MAX_OTHERS).map(|note| html! { <p>{ note }</p> }) }
+            { for notes.take(MAX_EXTRAS).map(|note| html! { <p>{ note }</p> }) }
         </>
     }
 }

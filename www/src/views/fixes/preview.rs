@@ -1,35 +1,35 @@
-//! The view that compares a proposed change with today's plan.
+//! The view that compares a proposed change with the current plan.
 
 use yew::prelude::*;
 
+use super::before_after::comparison;
 use super::change::{lines, script_buttons};
-use super::sides::comparison;
 use super::what_if::{WHAT_IF_ROUTE, what_if};
-use crate::ask::fixes::Preview;
 use crate::kit::table::DataTable;
 use crate::kit::{Card, Icon, empty_state, sends};
 use crate::page::Page;
-use crate::report::Answered;
+use crate::report::ReportAnswers;
+use crate::requests::fixes::ProposalPreview;
 use crate::state::{Action, Proposal, ProposalAction};
-use crate::views::failure::FailurePicture;
+use crate::views::failure::FailureChart;
 
-/// The preview.
+/// Renders the Preview view, with the what-if controls if the URL selects them.
 pub fn preview(page: Page<'_>) -> Html {
     let Some(answers) = page.model.answers() else {
-        return page.without_answers();
+        return page.no_results();
     };
-    let is_what_if = page.model.look.view == WHAT_IF_ROUTE;
+    let is_what_if = page.model.view_state.view == WHAT_IF_ROUTE;
     let body = match page.model.proposal() {
         Some(proposal) => html! {
             <div class="split preview">
                 <div class="stack">
                     { comparison(page, answers) }
-                    { failure_after(proposal, answers) }
+                    { failure_after_change(proposal, answers) }
                 </div>
-                { change(page, proposal) }
+                { proposal_card(page, proposal) }
             </div>
         },
-        None if page.model.unread_proposal.is_some() => {
+        None if page.model.encoded_proposal.is_some() => {
             html! { <p class="state soft" role="status">{ "Calculating…" }</p> }
         }
         None if is_what_if => comparison(page, answers),
@@ -40,7 +40,10 @@ pub fn preview(page: Page<'_>) -> Html {
             html! { <a class="button" href={page.href("overview")} onclick={page.on_link("overview")}>{ "Open the overview" }</a> },
         ),
     };
-    let preview = page.model.proposal().and_then(|one| one.preview.as_deref());
+    let preview = page
+        .model
+        .proposal()
+        .and_then(|proposal| proposal.preview.as_deref());
     html! {
         <>
             if is_what_if {
@@ -52,8 +55,8 @@ pub fn preview(page: Page<'_>) -> Html {
     }
 }
 
-/// What to do, and the buttons that end the preview.
-fn change(page: Page<'_>, proposal: &Proposal) -> Html {
+/// Renders the steps of the change, and the buttons that complete or discard it.
+fn proposal_card(page: Page<'_>, proposal: &Proposal) -> Html {
     let send = |action| sends(page.dispatch, Action::Proposal(action));
     let change = proposal.preview.as_ref().map(|preview| &preview.change);
     let title = change.map_or("Proposed change".to_owned(), |change| change.title.clone());
@@ -64,7 +67,7 @@ fn change(page: Page<'_>, proposal: &Proposal) -> Html {
                 { lines(&change.lines) }
                 <div class="inline no-print">
                     <a class="button primary" href={page.href("short")} onclick={page.on_link("short")}>{ "Create a report" }</a>
-                    { script_buttons(change, [&proposal.today, &proposal.plan], page.dispatch) }
+                    { script_buttons(change, [&proposal.base_plan, &proposal.plan], page.dispatch) }
                 </div>
             }
             <div class="proposal-end no-print">
@@ -80,8 +83,9 @@ fn change(page: Page<'_>, proposal: &Proposal) -> Html {
     }
 }
 
-/// The failure that today's cluster does not survive, or else the worst one, after the change.
-pub fn failure_after(proposal: &Proposal, today: &Answered) -> Html {
+/// Charts a failure in the proposed plan. It uses the failure that the current cluster does not
+/// survive, or else the worst one.
+pub fn failure_after_change(proposal: &Proposal, current: &ReportAnswers) -> Html {
     let Some(preview) = proposal
         .preview
         .as_ref()
@@ -89,24 +93,28 @@ pub fn failure_after(proposal: &Proposal, today: &Answered) -> Html {
     else {
         return Html::default();
     };
-    let mut within_target = today.worst.iter().take(today.wanted.0 as usize + 1);
+    let mut within_target = current
+        .worst_failures
+        .iter()
+        .take(current.target_and_max_failures.0 as usize + 1);
     let worst = within_target.find(|hosts| !hosts.is_empty());
+    // The change may renumber the hosts, so map their 1-based numbers by name.
     let failed = worst.into_iter().flatten().filter_map(|number| {
-        let name = proposal.today.host_name(number.checked_sub(1)?)?;
-        Some(proposal.plan.host_called(&name)? + 1)
+        let name = proposal.base_plan.host_name(number.checked_sub(1)?)?;
+        Some(proposal.plan.host_index(&name)? + 1)
     });
     html! {
         <Card title="A failure after this change">
-            <FailurePicture plan={proposal.plan.clone()} failed={failed.collect::<Vec<u32>>()} proposed={preview.new_hosts.clone()} />
+            <FailureChart plan={proposal.plan.clone()} failed={failed.collect::<Vec<u32>>()} proposed={preview.new_hosts.clone()} />
         </Card>
     }
 }
 
 /// The table of all changed VMs, if the lines of the change cannot name them all.
-pub fn changed_vms(preview: &Preview) -> Html {
-    const ALWAYS_NAMED: usize = 3;
+pub fn changed_vms(preview: &ProposalPreview) -> Html {
+    const MAX_NAMED_VMS: usize = 3;
     html! {
-        if preview.vms.rows.len() > ALWAYS_NAMED {
+        if preview.vms.rows.len() > MAX_NAMED_VMS {
             <div class="card"><DataTable table={preview.vms.clone()} /></div>
         }
     }

@@ -1,27 +1,27 @@
-//! The hook that has a pool worker search for fixes.
+//! A hook that searches for fixes in a pool worker.
 
 use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::ask::fixes::FindFixes;
-use crate::kit::{FAILURE, use_progressive_request};
+use crate::kit::{WORKER_FAILED, use_progressive_request};
 use crate::report::fixes::Fixes;
+use crate::requests::fixes::FindFixes;
 
 /// The state of a search.
-pub struct Search {
+pub struct FixSearch {
     /// The fixes found so far.
     pub fixes: Option<Rc<Fixes>>,
     /// Whether the search has ended.
     pub is_done: bool,
 }
 
-impl Search {
+impl FixSearch {
     /// The line that shows progress or a failure.
-    pub fn state(&self) -> Html {
+    pub fn status_line(&self) -> Html {
         let text = match (self.is_done, &self.fixes) {
             (true, Some(_)) => "",
-            (true, None) => FAILURE,
+            (true, None) => WORKER_FAILED,
             (false, Some(_)) => "Calculating more options…",
             (false, None) => "Calculating…",
         };
@@ -32,10 +32,10 @@ impl Search {
 /// The fixes of the shown plan. Those of an earlier plan could contradict its status, so they are
 /// never returned.
 #[hook]
-pub fn use_fixes() -> Search {
+pub fn use_fixes() -> FixSearch {
     let request = use_progressive_request(FindFixes);
-    Search {
+    FixSearch {
         fixes: request.value.filter(|_| !request.is_stale),
-        is_done: !request.is_working,
+        is_done: !request.is_loading,
     }
 }

@@ -8,93 +8,98 @@ use headroom::units::BitRate;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::browser::page::focus_soon;
-use crate::kit::table::Applied;
+use crate::browser::dom::focus_soon;
+use crate::kit::table::ProposedChange;
 use crate::kit::{Segment, segmented};
 use crate::page::Page;
 use crate::state::{Action, Edit, Field, ProposalAction};
 
-/// The address of the preview with these controls.
+/// The route of the preview that includes these controls.
 pub const WHAT_IF_ROUTE: &str = "preview/what-if";
-/// The link speeds on offer, in Gbit/s.
+/// The preset link speeds, in Gbit/s.
 const SPEEDS: [u32; 4] = [1, 10, 25, 100];
 const LINK_SPEED: Field = Field::Setting("network.linkGigabitsPerSecond");
-const MAX_HOSTS: u32 = 100;
+const MAX_ADDED_HOSTS: u32 = 100;
 
 /// The values of the controls.
 #[derive(Clone, Copy)]
-struct Trial {
+struct WhatIf {
+    /// The number of hosts to add.
     hosts: u32,
-    /// `None`: today's link speed.
+    /// The link speed in Gbit/s. `None` keeps the current speed.
     gigabits: Option<u32>,
 }
 
-impl Trial {
-    /// What a proposed plan adds to today's.
-    fn between(today: &Plan, proposed: &Plan) -> Trial {
-        let added = proposed.host_count().saturating_sub(today.host_count());
-        Trial {
-            hosts: added.min(MAX_HOSTS.into()) as u32,
-            gigabits: speed_of(proposed),
+impl WhatIf {
+    /// Derives the values of the controls from a proposed plan.
+    fn from_plans(current: &Plan, proposed: &Plan) -> WhatIf {
+        let added = proposed.host_count().saturating_sub(current.host_count());
+        WhatIf {
+            hosts: added.min(MAX_ADDED_HOSTS.into()) as u32,
+            gigabits: preset_speed(proposed),
         }
     }
 
-    fn applied_to(self, today: &Plan) -> Plan {
-        let mut plan = today.clone();
-        if let Some(like) = last_host(today) {
-            plan = with_hosts(&plan, like, self.hosts);
+    fn applied_to(self, current: &Plan) -> Plan {
+        let mut plan = current.clone();
+        if let Some(template) = last_host_in_service(current) {
+            plan = with_hosts(&plan, template, self.hosts);
         }
         if let Some(gigabits) = self
             .gigabits
-            .filter(|speed| Some(*speed) != speed_of(today))
+            .filter(|speed| Some(*speed) != preset_speed(current))
         {
-            // Every speed on offer is a valid value.
+            // Every preset is a valid value, so the edit cannot fail.
             let _ = Edit::Text(LINK_SPEED, gigabits.to_string()).apply(&mut plan);
         }
         plan
     }
 }
 
-fn speed_of(plan: &Plan) -> Option<u32> {
+/// The plan's link speed in Gbit/s, if it is one of [`SPEEDS`].
+fn preset_speed(plan: &Plan) -> Option<u32> {
     let speed = plan.network.link_speed?;
     SPEEDS.into_iter().find(|gigabits| {
         speed == BitRate::from_bits_per_second(u64::from(*gigabits) * 1_000_000_000)
     })
 }
 
-fn last_host(plan: &Plan) -> Option<&HostGroup> {
+fn last_host_in_service(plan: &Plan) -> Option<&HostGroup> {
     let mut hosts = plan.hosts.iter();
     hosts.rfind(|host| host.state == HostState::InService)
 }
 
-/// The controls.
+/// Renders the controls. Each edit proposes a change and opens its preview.
 pub fn what_if(page: Page<'_>) -> Html {
-    let today = page.model.answered_plan();
-    let proposed = page.model.proposal().map_or(today, |one| &one.plan);
-    let trial = Trial::between(today, proposed);
+    let current = page.model.assessed_plan();
+    let proposed = page
+        .model
+        .proposal()
+        .map_or(current, |proposal| &proposal.plan);
+    let values = WhatIf::from_plans(current, proposed);
     let propose = {
-        let (before, dispatch) = (today.clone(), page.dispatch.clone());
-        let look = page.model.look.with_view(WHAT_IF_ROUTE);
-        Callback::from(move |trial: Trial| {
-            let (before, after) = (before.clone(), Rc::new(trial.applied_to(&before)));
-            let change = Applied { before, after };
-            dispatch.emit(Action::Proposal(ProposalAction::Try(change)));
-            dispatch.emit(Action::Look(look.clone()));
+        let (before, dispatch) = (current.clone(), page.dispatch.clone());
+        let view_state = page.model.view_state.with_view(WHAT_IF_ROUTE);
+        Callback::from(move |values: WhatIf| {
+            let (before, after) = (before.clone(), Rc::new(values.applied_to(&before)));
+            let change = ProposedChange { before, after };
+            dispatch.emit(Action::Proposal(ProposalAction::Propose(change)));
+            dispatch.emit(Action::Navigate(view_state.clone()));
         })
     };
     let speed = |gigabits: u32| Segment {
         label: html! { gigabits },
-        is_selected: trial.gigabits == Some(gigabits),
-        onclick: propose.reform(move |_| Trial {
+        is_selected: values.gigabits == Some(gigabits),
+        onclick: propose.reform(move |_| WhatIf {
             gigabits: Some(gigabits),
-            ..trial
+            ..values
         }),
     };
     html! {
         <div class="what-if">
-            if let Some(like) = last_host(today) {
-                <Stepper id="what-if-hosts" label={format!("More hosts like {}", today.short_host_name(&like.name))}
-                    value={trial.hosts} most={MAX_HOSTS} onchange={propose.reform(move |hosts| Trial { hosts, ..trial })} />
+            if let Some(template) = last_host_in_service(current) {
+                <Stepper id="what-if-hosts" label={format!("More hosts like {}", current.short_host_name(&template.name))}
+                    value={values.hosts} max={MAX_ADDED_HOSTS} onchange={propose.reform(move |hosts| WhatIf { hosts, ..values })} />
             }
             <div>
                 <span aria-hidden="true">{ "Link speed (Gbit/s)" }</span>
@@ -110,37 +115,38 @@ struct StepperProps {
     id: &'static str,
     label: AttrValue,
     value: u32,
-    most: u32,
+    max: u32,
     onchange: Callback<u32>,
 }
 
-/// A whole number that can be typed or stepped.
+/// An integer input with decrement and increment buttons.
 #[component]
 fn Stepper(props: &StepperProps) -> Html {
-    // The text that is being typed, and whether it was refused. Without it, any rendering would reset the field.
+    // The text being typed, and whether it was rejected. Without this state, each render would
+    // reset the field.
     let draft = use_state(|| None::<(String, bool)>);
-    let is_invalid = draft.as_ref().is_some_and(|(_, is_refused)| *is_refused);
-    let (id, most) = (props.id, props.most);
+    let is_invalid = draft.as_ref().is_some_and(|(_, is_rejected)| *is_rejected);
+    let (id, max) = (props.id, props.max);
     let button = |sign: &'static str, name: &str, value: Option<u32>| {
-        let own = format!("{id}-{name}");
+        let button_id = format!("{id}-{name}");
         let onclick = value.map(|value| {
-            let (draft, own) = (draft.setter(), own.clone());
+            let (draft, button_id) = (draft.setter(), button_id.clone());
             props.onchange.reform(move |_: MouseEvent| {
                 draft.set(None);
                 // The first step opens the preview, which has its own copy of this button.
-                focus_soon(own.clone());
+                focus_soon(button_id.clone());
                 value
             })
         });
         html! {
-            <button type="button" id={own} aria-label={format!("{name}: {}", props.label)} disabled={value.is_none()} {onclick}>{ sign }</button>
+            <button type="button" id={button_id} aria-label={format!("{name}: {}", props.label)} disabled={value.is_none()} {onclick}>{ sign }</button>
         }
     };
     let onchange = {
         let (draft, onchange) = (draft.setter(), props.onchange.clone());
         Callback::from(move |event: Event| {
             let text = event.target_unchecked_into::<HtmlInputElement>().value();
-            let number = text.trim().parse().ok().filter(|number| *number <= most);
+            let number = text.trim().parse().ok().filter(|number| *number <= max);
             draft.set(number.is_none().then_some((text, true)));
             number.into_iter().for_each(|number| onchange.emit(number));
         })
@@ -162,9 +168,9 @@ fn Stepper(props: &StepperProps) -> Html {
             <label for={id}>{ &props.label }</label>
             { button("−", "Fewer", props.value.checked_sub(1)) }
             <input {id} inputmode="numeric" value={text} aria-invalid={is_invalid.to_string()} {oninput} {onchange} />
-            { button("+", "More", (props.value < most).then(|| props.value + 1)) }
+            { button("+", "More", (props.value < max).then(|| props.value + 1)) }
             if is_invalid {
-                <p class="error" role="alert">{ format!("Enter a whole number from 0 to {}.", headroom::units::count(most.into())) }</p>
+                <p class="error" role="alert">{ format!("Enter a whole number from 0 to {}.", headroom::units::count(max.into())) }</p>
             }
         </div>
     }

@@ -1,6 +1,6 @@
 //! The inputs of the headroom and the forecast: two VM sizes and the monthly growth.
 
-use headroom::base::form_text::{Holder, doubt_about_memory};
+use headroom::base::form_text::{MemoryOwner, ambiguous_memory_warning};
 use headroom::model::{Plan, ProbeVm};
 use headroom::units::{Memory, Percent, parse_count, parse_memory, parse_percent};
 use web_sys::HtmlInputElement;
@@ -9,19 +9,20 @@ use yew::prelude::*;
 use crate::kit::sends;
 use crate::state::{Action, Edit};
 
-/// The end of the growth slider, in percent.
+/// The maximum of the growth slider, in percent.
 const MAX_SLIDER_PERCENT: u64 = 20;
 
 /// The values in the form.
 #[derive(Clone, Copy, PartialEq)]
-struct Values {
+struct GrowthValues {
+    /// The VM size in which headroom is counted.
     size: ProbeVm,
-    second: Option<ProbeVm>,
+    second_size: Option<ProbeVm>,
     growth: Option<Percent>,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Input {
+enum GrowthInput {
     Memory,
     Vcpus,
     SecondMemory,
@@ -29,15 +30,15 @@ enum Input {
     Growth,
 }
 
-impl Input {
+impl GrowthInput {
     /// The element id, the visible label and the accessible name.
     fn names(self) -> (&'static str, &'static str, &'static str) {
         match self {
-            Input::Memory => ("growth-memory", "Memory", "VM size: memory"),
-            Input::Vcpus => ("growth-vcpus", "vCPUs", "VM size: vCPUs"),
-            Input::SecondMemory => ("growth-second-memory", "Memory", "Second size: memory"),
-            Input::SecondVcpus => ("growth-second-vcpus", "vCPUs", "Second size: vCPUs"),
-            Input::Growth => (
+            GrowthInput::Memory => ("growth-memory", "Memory", "VM size: memory"),
+            GrowthInput::Vcpus => ("growth-vcpus", "vCPUs", "VM size: vCPUs"),
+            GrowthInput::SecondMemory => ("growth-second-memory", "Memory", "Second size: memory"),
+            GrowthInput::SecondVcpus => ("growth-second-vcpus", "vCPUs", "Second size: vCPUs"),
+            GrowthInput::Growth => (
                 "growth-rate",
                 "Percent of VMs",
                 "Monthly growth, in percent of VMs",
@@ -46,41 +47,49 @@ impl Input {
     }
 }
 
-impl Values {
-    /// The edit for a text. An empty text restores the default.
-    fn parse(self, input: Input, text: &str) -> Result<Edit, String> {
+impl GrowthValues {
+    /// Parses the text of an input into a plan edit. An empty text restores the default.
+    fn parse(self, input: GrowthInput, text: &str) -> Result<Edit, String> {
         let is_empty = text.trim().is_empty();
-        let second = self.second.unwrap_or(self.size);
+        let second_size = self.second_size.unwrap_or(self.size);
         Ok(match input {
-            Input::Memory | Input::Vcpus if is_empty => Edit::SetProbe(None),
-            Input::SecondMemory | Input::SecondVcpus if is_empty => Edit::SetSecondProbe(None),
-            Input::Growth if is_empty => Edit::SetGrowth(None),
-            Input::Memory => Edit::SetProbe(Some(with_memory(self.size, text)?)),
-            Input::Vcpus => Edit::SetProbe(Some(with_vcpus(self.size, text)?)),
-            Input::SecondMemory => Edit::SetSecondProbe(Some(with_memory(second, text)?)),
-            Input::SecondVcpus => Edit::SetSecondProbe(Some(with_vcpus(second, text)?)),
-            Input::Growth => {
+            GrowthInput::Memory | GrowthInput::Vcpus if is_empty => Edit::SetProbe(None),
+            GrowthInput::SecondMemory | GrowthInput::SecondVcpus if is_empty => {
+                Edit::SetSecondProbe(None)
+            }
+            GrowthInput::Growth if is_empty => Edit::SetGrowth(None),
+            GrowthInput::Memory => Edit::SetProbe(Some(with_memory(self.size, text)?)),
+            GrowthInput::Vcpus => Edit::SetProbe(Some(with_vcpus(self.size, text)?)),
+            GrowthInput::SecondMemory => {
+                Edit::SetSecondProbe(Some(with_memory(second_size, text)?))
+            }
+            GrowthInput::SecondVcpus => Edit::SetSecondProbe(Some(with_vcpus(second_size, text)?)),
+            GrowthInput::Growth => {
                 let growth = parse_percent(text).map_err(|error| error.to_string())?;
                 Edit::SetGrowth(Some(growth))
             }
         })
     }
 
-    fn text(self, input: Input) -> String {
-        let second = self.second;
+    fn text(self, input: GrowthInput) -> String {
+        let second_size = self.second_size;
         match input {
-            Input::Memory => self.size.memory.exact(),
-            Input::Vcpus => self.size.vcpus.to_string(),
-            Input::SecondMemory => second.map_or_else(String::new, |size| size.memory.exact()),
-            Input::SecondVcpus => second.map_or_else(String::new, |size| size.vcpus.to_string()),
-            Input::Growth => self.growth.map_or_else(String::new, Percent::exact),
+            GrowthInput::Memory => self.size.memory.exact(),
+            GrowthInput::Vcpus => self.size.vcpus.to_string(),
+            GrowthInput::SecondMemory => {
+                second_size.map_or_else(String::new, |size| size.memory.exact())
+            }
+            GrowthInput::SecondVcpus => {
+                second_size.map_or_else(String::new, |size| size.vcpus.to_string())
+            }
+            GrowthInput::Growth => self.growth.map_or_else(String::new, Percent::exact),
         }
     }
 }
 
 /// The inputs of one card.
 #[derive(Clone, Copy)]
-pub enum Group {
+pub enum InputGroup {
     Size,
     Growth,
     SecondSize,
@@ -88,18 +97,19 @@ pub enum Group {
 
 /// A group of inputs. `default_size` applies if the plan specifies no VM size.
 pub fn fields(
-    group: Group,
+    group: InputGroup,
     plan: &Plan,
     default_size: ProbeVm,
     dispatch: &Callback<Action>,
 ) -> Html {
-    let values = Values {
+    let values = GrowthValues {
         size: plan.probe.unwrap_or(default_size),
-        second: plan.second_probe,
+        second_size: plan.second_probe,
         growth: plan.growth_per_month,
     };
-    let field = |input: Input| html! { <TextField {input} {values} dispatch={dispatch.clone()} /> };
-    let origin = |is_set: bool, default: &str, reset: Edit| {
+    let field =
+        |input: GrowthInput| html! { <TextField {input} {values} dispatch={dispatch.clone()} /> };
+    let default_hint = |is_set: bool, default: &str, reset: Edit| {
         html! {
             <p class="caption">
                 if is_set {
@@ -112,47 +122,47 @@ pub fn fields(
             </p>
         }
     };
-    let (legend, first, second, origin) = match group {
-        Group::Size => (
+    let (legend, first, second, default_hint) = match group {
+        InputGroup::Size => (
             "VM size",
-            Input::Memory,
-            field(Input::Vcpus),
-            origin(
+            GrowthInput::Memory,
+            field(GrowthInput::Vcpus),
+            default_hint(
                 plan.probe.is_some(),
                 "the most frequent size",
                 Edit::SetProbe(None),
             ),
         ),
-        Group::Growth => (
+        InputGroup::Growth => (
             "Monthly growth",
-            Input::Growth,
+            GrowthInput::Growth,
             slider(values, dispatch),
-            origin(
+            default_hint(
                 values.growth.is_some(),
                 "no forecast",
                 Edit::SetGrowth(None),
             ),
         ),
-        Group::SecondSize => (
+        InputGroup::SecondSize => (
             "Second size",
-            Input::SecondMemory,
-            field(Input::SecondVcpus),
-            origin(
-                values.second.is_some(),
+            GrowthInput::SecondMemory,
+            field(GrowthInput::SecondVcpus),
+            default_hint(
+                values.second_size.is_some(),
                 "the next most frequent size",
                 Edit::SetSecondProbe(None),
             ),
         ),
     };
     html! {
-        <fieldset class="growth-inputs"><legend class="label">{ legend }</legend>{ field(first) }{ second }{ origin }</fieldset>
+        <fieldset class="growth-inputs"><legend class="label">{ legend }</legend>{ field(first) }{ second }{ default_hint }</fieldset>
     }
 }
 
 #[derive(Properties, PartialEq)]
 struct TextFieldProps {
-    input: Input,
-    values: Values,
+    input: GrowthInput,
+    values: GrowthValues,
     dispatch: Callback<Action>,
 }
 
@@ -165,12 +175,12 @@ fn TextField(props: &TextFieldProps) -> Html {
     let warning = use_state_eq(|| None::<String>);
     {
         let (draft, error) = (draft.setter(), error.setter());
-        let group = match input {
-            Input::Memory | Input::Vcpus => (Some(values.size), None),
-            Input::SecondMemory | Input::SecondVcpus => (values.second, None),
-            Input::Growth => (None, values.growth),
+        let group_values = match input {
+            GrowthInput::Memory | GrowthInput::Vcpus => (Some(values.size), None),
+            GrowthInput::SecondMemory | GrowthInput::SecondVcpus => (values.second_size, None),
+            GrowthInput::Growth => (None, values.growth),
         };
-        use_effect_with(group, move |_| {
+        use_effect_with(group_values, move |_| {
             draft.set(None);
             error.set(None);
         });
@@ -190,8 +200,11 @@ fn TextField(props: &TextFieldProps) -> Html {
             let text = event.target_unchecked_into::<HtmlInputElement>().value();
             match values.parse(input, &text) {
                 Ok(edit) => {
-                    let is_memory = matches!(input, Input::Memory | Input::SecondMemory);
-                    warning.set(doubt_about_memory(&text, Holder::Vm).filter(|_| is_memory));
+                    let is_memory =
+                        matches!(input, GrowthInput::Memory | GrowthInput::SecondMemory);
+                    warning.set(
+                        ambiguous_memory_warning(&text, MemoryOwner::Vm).filter(|_| is_memory),
+                    );
                     error.set(None);
                     draft.set(None);
                     dispatch.emit(Action::Edit(edit));
@@ -221,12 +234,12 @@ fn TextField(props: &TextFieldProps) -> Html {
     }
 }
 
-fn slider(values: Values, dispatch: &Callback<Action>) -> Html {
+fn slider(values: GrowthValues, dispatch: &Callback<Action>) -> Html {
     let value = (values.growth).map_or(0.0, |growth| growth.hundredths() as f64 / 100.0);
     let dispatch = dispatch.clone();
     let onchange = Callback::from(move |event: Event| {
         let text = event.target_unchecked_into::<HtmlInputElement>().value();
-        if let Ok(edit) = values.parse(Input::Growth, &text) {
+        if let Ok(edit) = values.parse(GrowthInput::Growth, &text) {
             dispatch.emit(Action::Edit(edit));
         }
     });

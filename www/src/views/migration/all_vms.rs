@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::results;
-use crate::ask::migration::AllVmTimes;
-use crate::kit::how::About;
-use crate::kit::table::{DataTable, Paper};
+use crate::kit::explain::ShownPlan;
+use crate::kit::table::{DataTable, PrintMode};
 use crate::kit::{Card, Icon, empty_state, note, use_request};
+use crate::requests::migration::AllVmTimes;
 use crate::views::topic::Topic;
 
 /// The parts of the tab that act on the plan.
@@ -18,29 +18,29 @@ pub struct AllVmsProps {
     pub add_vms: Html,
 }
 
-/// The tab. A report omits its settings.
+/// Renders the tab. In a report, the settings are omitted.
 #[component]
 pub fn AllVms(props: &AllVmsProps) -> Html {
     let response = use_request(AllVmTimes);
-    let is_report = use_context::<Paper>().is_some();
-    let content = match (response.value.as_deref(), &response.about) {
-        (Some(Some(found)), Some(about)) => html! {
+    let is_report = use_context::<PrintMode>().is_some();
+    let content = match (response.value.as_deref(), &response.plan) {
+        (Some(Some(times)), Some(shown_plan)) => html! {
             <>
-                { results::cards(&found.cards, None) }
+                { results::cards(&times.cards, None) }
                 <div class={if is_report { "stack" } else { "split" }}>
-                    <Card title="Slowest migrations" subtitle={found.conditions.clone()} class="time-chart-card"
+                    <Card title="Slowest migrations" subtitle={times.conditions.clone()} class="time-chart-card"
                         actions={results::legend()}>
-                        { results::chart(&found.chart, "VMs") }
-                        { note(html! { &found.takeaway }, Html::default()) }
+                        { results::chart(&times.chart, "VMs") }
+                        { note(html! { &times.takeaway }, Html::default()) }
                     </Card>
                     if !is_report {
                         { props.settings.clone() }
                     }
                 </div>
                 <Card title="Times per VM" class="migration-table">
-                    <ContextProvider<About> context={about.clone()}>
-                        <DataTable table={found.table.clone()} />
-                    </ContextProvider<About>>
+                    <ContextProvider<ShownPlan> context={shown_plan.clone()}>
+                        <DataTable table={times.table.clone()} />
+                    </ContextProvider<ShownPlan>>
                 </Card>
                 <Topic topic="curves" title="Effect of memory and link speed" on_demand={true} />
                 <Topic topic="times" title="Downtime ranges by method" on_demand={true} />
@@ -59,7 +59,7 @@ pub fn AllVms(props: &AllVmsProps) -> Html {
         _ => Html::default(),
     };
     html! {
-        <div id="vm-times" class="stack migration-view" aria-busy={response.is_working.to_string()}>
+        <div id="vm-times" class="stack migration-view" aria-busy={response.is_loading.to_string()}>
             { content }
             { results::progress(&response) }
         </div>

@@ -1,4 +1,4 @@
-//! The migration calculator. Its inputs live in the address, and never touch the plan.
+//! The migration calculator. Its inputs are stored in the URL, and never change the plan.
 
 use std::rc::Rc;
 
@@ -9,18 +9,18 @@ use yew::prelude::*;
 
 use super::form::Form;
 use super::{Page, results};
-use crate::ask::migration::EstimateVm;
 use crate::browser::{address, clipboard};
-use crate::kit::how::About;
-use crate::kit::{Card, How, Icon, empty_state, note, use_request};
+use crate::kit::explain::ShownPlan;
+use crate::kit::{Card, ExplainButton, Icon, empty_state, note, use_request};
 use crate::report::migration::calculator::Calculation;
-use crate::report::migration::inputs::{Errors, Texts};
-use crate::state::{Action, Look};
+use crate::report::migration::inputs::{InputErrors, InputTexts};
+use crate::requests::migration::EstimateVm;
+use crate::state::{Action, ViewState};
 
-/// The platform without an open cluster. It has all three methods.
+/// The platform to use if no cluster is open. It supports all three migration methods.
 const DEFAULT_PLATFORM: PlatformId = PlatformId::HyperV2022;
 
-/// The calculator, with the inputs of the address.
+/// Renders the calculator with the inputs in the URL.
 pub fn calculator(page: Page<'_>) -> Html {
     let model = page.model;
     let platform = if model.has_cluster() {
@@ -35,7 +35,7 @@ pub fn calculator(page: Page<'_>) -> Html {
     };
     html! {
         <>
-            <Calculator look={model.look.clone()} {platform} dispatch={page.dispatch.clone()} />
+            <Calculator view_state={model.view_state.clone()} {platform} dispatch={page.dispatch.clone()} />
             <p class="soft no-print">{ "Does patching every host fit your maintenance window? " }{ page.link(view, html! { text }) }</p>
         </>
     }
@@ -43,29 +43,29 @@ pub fn calculator(page: Page<'_>) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct CalculatorProps {
-    look: Look,
-    /// The platform if the address names none.
+    view_state: ViewState,
+    /// The platform to use if the URL specifies none.
     platform: PlatformId,
     dispatch: Callback<Action>,
 }
 
 #[component]
 fn Calculator(props: &CalculatorProps) -> Html {
-    let texts = Texts::from_params(&props.look.params, props.platform);
+    let texts = InputTexts::from_params(&props.view_state.params, props.platform);
     let response = use_request(EstimateVm(texts.clone()));
     let on_change = {
-        let look = props.look.clone();
-        props.dispatch.reform(move |texts: Texts| {
-            Action::Look(Look {
+        let view_state = props.view_state.clone();
+        props.dispatch.reform(move |texts: InputTexts| {
+            Action::Navigate(ViewState {
                 params: texts.params(),
-                ..look.clone()
+                ..view_state.clone()
             })
         })
     };
     {
-        // The address bar is complete even before the first edit.
+        // Write the defaults to the URL, so that it is complete even before the first edit.
         let (on_change, texts) = (on_change.clone(), texts.clone());
-        let is_incomplete = !response.is_working && texts.params() != props.look.params;
+        let is_incomplete = !response.is_loading && texts.params() != props.view_state.params;
         use_effect_with(is_incomplete, move |is_incomplete| {
             if *is_incomplete {
                 on_change.emit(texts);
@@ -73,21 +73,25 @@ fn Calculator(props: &CalculatorProps) -> Html {
         });
     }
     let (assumptions, errors, result) = match response.value.as_deref() {
-        Some(Ok(found)) => (found.assumptions.clone(), Errors::new(), result(found)),
-        Some(Err(errors)) => (Vec::new(), errors.clone(), invalid(errors)),
-        None => (Vec::new(), Errors::new(), Html::default()),
+        Some(Ok(calculation)) => (
+            calculation.assumptions.clone(),
+            InputErrors::new(),
+            result_cards(calculation),
+        ),
+        Some(Err(errors)) => (Vec::new(), errors.clone(), invalid_inputs_notice(errors)),
+        None => (Vec::new(), InputErrors::new(), Html::default()),
     };
     let params = texts
         .params()
         .into_iter()
         .map(|(name, value)| format!("&{name}={value}"));
-    let fragment = format!("#/{}{}", props.look.view, params.collect::<String>());
+    let fragment = format!("#/{}{}", props.view_state.view, params.collect::<String>());
     html! {
         <div class="calc migration-calc">
             <Form {texts} {assumptions} {errors} {on_change}>
                 <CopyLink {fragment} />
             </Form>
-            <div class="migration-result" aria-busy={response.is_working.to_string()}>
+            <div class="migration-result" aria-busy={response.is_loading.to_string()}>
                 { result }
                 { results::progress(&response) }
             </div>
@@ -95,57 +99,58 @@ fn Calculator(props: &CalculatorProps) -> Html {
     }
 }
 
-fn result(found: &Calculation) -> Html {
-    let how = html! {
-        <ContextProvider<About> context={About(Rc::new(found.plan.clone()))}>
-            <How of="Migration times" asked="vm 0" />
-        </ContextProvider<About>>
+fn result_cards(calculation: &Calculation) -> Html {
+    let explain_button = html! {
+        <ContextProvider<ShownPlan> context={ShownPlan(Rc::new(calculation.plan.clone()))}>
+            <ExplainButton subject="Migration times" derivation_key="vm 0" />
+        </ContextProvider<ShownPlan>>
     };
     html! {
         <>
-            <p class="migration-subject">{ &found.subject }</p>
-            { results::cards(&found.cards, Some("Best")) }
+            <p class="migration-subject">{ &calculation.subject }</p>
+            { results::cards(&calculation.cards, Some("Best")) }
             <Card title="Would a faster link help?" class="time-chart-card" actions={results::legend()}>
-                { results::chart(&found.chart, "Method and link") }
-                { note(html! { <b aria-live="polite">{ &found.takeaway }</b> }, how) }
-                if !found.remedies.is_empty() {
+                { results::chart(&calculation.chart, "Method and link") }
+                { note(html! { <b aria-live="polite">{ &calculation.takeaway }</b> }, explain_button) }
+                if !calculation.remedies.is_empty() {
                     <details>
                         <summary>{ "Other ways to make it converge" }</summary>
-                        <ul class="migration-notes">{ for found.remedies.iter().map(|text| html! { <li>{ text }</li> }) }</ul>
+                        <ul class="migration-notes">{ for calculation.remedies.iter().map(|text| html! { <li>{ text }</li> }) }</ul>
                     </details>
                 }
             </Card>
-            if !found.evidence.is_empty() {
+            if !calculation.evidence.is_empty() {
                 <Card title="How reliable is this estimate?" class="migration-evidence">
-                    <ul class="migration-notes">{ for found.evidence.iter().map(|text| html! { <li>{ text }</li> }) }</ul>
+                    <ul class="migration-notes">{ for calculation.evidence.iter().map(|text| html! { <li>{ text }</li> }) }</ul>
                 </Card>
             }
         </>
     }
 }
 
-fn invalid(errors: &Errors) -> Html {
+fn invalid_inputs_notice(errors: &InputErrors) -> Html {
     let labels = errors
         .iter()
-        .map(|(input, _)| format!("“{}”", input.words().1));
+        .map(|(input, _)| format!("“{}”", input.key_label_unit().1));
     let text = format!("Correct {} to see the times.", list(labels, errors.len()));
     empty_state(Icon::Migrate, "No estimate yet", &text, Html::default())
 }
 
 #[derive(Properties, PartialEq)]
 struct CopyLinkProps {
-    /// The address from its `#`. It contains no plan.
+    /// The URL fragment, including the `#`. It contains no plan.
     fragment: String,
 }
 
-/// Copies the calculator's address, or shows it if the browser has no clipboard.
+/// Copies the calculator's URL, or shows it if the browser has no clipboard.
 #[component]
 fn CopyLink(props: &CopyLinkProps) -> Html {
+    // The link of the last click, and whether copying it succeeded.
     let attempt = use_state(|| None::<(String, bool)>);
     let onclick = {
         let (attempt, fragment) = (attempt.setter(), props.fragment.clone());
         Callback::from(move |_: MouseEvent| {
-            let (attempt, link) = (attempt.clone(), address::page() + &fragment);
+            let (attempt, link) = (attempt.clone(), address::base_url() + &fragment);
             spawn_local(async move {
                 let is_copied = clipboard::copy(&link).await;
                 attempt.set(Some((link, is_copied)));

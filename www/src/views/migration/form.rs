@@ -2,25 +2,25 @@
 
 use headroom::model::{PlatformId, WorkloadProfile};
 use headroom::settings::choices::Choice;
-use headroom::units::{parse_bit_rate, shown};
+use headroom::units::{excerpt, parse_bit_rate};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::kit::{Segment, facts, segmented};
-use crate::plan::use_chosen;
-use crate::report::migration::inputs::{Errors, Input, Texts};
+use crate::plan::use_selected_option;
+use crate::report::migration::inputs::{Input, InputErrors, InputTexts};
 
 const MEMORY_SIZES: [&str; 6] = ["8", "16", "32", "64", "128", "256"];
 const LINK_SPEEDS: [&str; 5] = ["1", "10", "25", "40", "100"];
 
-/// The texts of the form, with the worker's values and errors.
+/// The typed inputs, with the effective values and the errors from the worker.
 #[derive(Properties, PartialEq)]
 pub struct FormProps {
-    pub texts: Texts,
+    pub texts: InputTexts,
     /// The effective value of each assumption.
     pub assumptions: Vec<(Input, String)>,
-    pub errors: Errors,
-    pub on_change: Callback<Texts>,
+    pub errors: InputErrors,
+    pub on_change: Callback<InputTexts>,
     /// Actions below the inputs.
     pub children: Html,
 }
@@ -28,14 +28,14 @@ pub struct FormProps {
 /// The four main inputs, and the assumptions as a list that can be edited.
 #[component]
 pub fn Form(props: &FormProps) -> Html {
-    let platforms = use_node_ref();
-    use_chosen(&platforms, props.texts.get(Input::Platform));
+    let platform_ref = use_node_ref();
+    use_selected_option(&platform_ref, props.texts.get(Input::Platform));
     let is_editing = use_state_eq(|| false);
     let has_error = Input::ASSUMPTIONS
         .into_iter()
         .any(|input| props.error(input).is_some());
     {
-        // An invalid assumption is shown, and stays in view while it is corrected.
+        // Expand the assumptions if one is invalid, and keep them expanded while it is corrected.
         let is_editing = is_editing.setter();
         use_effect_with(has_error, move |has_error| {
             if *has_error {
@@ -47,7 +47,7 @@ pub fn Form(props: &FormProps) -> Html {
     let toggle = Callback::from(move |_: MouseEvent| is_editing.set(!is_open || has_error));
     html! {
         <section class="card migration-form" aria-label="Inputs">
-            { props.platform(platforms) }
+            { props.platform(platform_ref) }
             <div>
                 { props.text_field(Input::Memory) }
                 { props.presets(Input::Memory, "Common memory sizes in GiB", &MEMORY_SIZES) }
@@ -65,7 +65,8 @@ pub fn Form(props: &FormProps) -> Html {
                     <p class="caption">{ "An empty field uses the value in gray." }</p>
                     { for Input::ASSUMPTIONS.map(|input| props.text_field(input)) }
                 } else {
-                    // A new element for the first values, so that no text shifts.
+                    // The key recreates the element when the first values arrive, which avoids a
+                    // layout shift.
                     <div key={props.assumptions.len()}>{ props.assumption_list() }</div>
                 }
             </div>
@@ -75,13 +76,13 @@ pub fn Form(props: &FormProps) -> Html {
 }
 
 fn id(input: Input) -> String {
-    format!("estimate-{}", input.words().0)
+    format!("estimate-{}", input.key_label_unit().0)
 }
 
 impl FormProps {
     fn error(&self, input: Input) -> Option<&str> {
-        let found = self.errors.iter().find(|(at, _)| *at == input);
-        found.map(|(_, message)| message.as_str())
+        let entry = self.errors.iter().find(|(key, _)| *key == input);
+        entry.map(|(_, message)| message.as_str())
     }
 
     fn message_id(&self, input: Input) -> Option<String> {
@@ -96,34 +97,38 @@ impl FormProps {
         }
     }
 
-    fn assumed(&self, input: Input) -> Option<&str> {
-        let found = self.assumptions.iter().find(|(at, _)| *at == input);
-        found.map(|(_, value)| value.as_str())
+    fn assumed_value(&self, input: Input) -> Option<&str> {
+        let entry = self.assumptions.iter().find(|(key, _)| *key == input);
+        entry.map(|(_, value)| value.as_str())
     }
 
-    /// Sets an input to the text that `read` takes from an event.
-    fn set<E: 'static>(&self, input: Input, read: impl Fn(E) -> String + 'static) -> Callback<E> {
+    /// Returns a callback that sets an input to the text that `read` extracts from an event.
+    fn setter<E: 'static>(
+        &self,
+        input: Input,
+        read: impl Fn(E) -> String + 'static,
+    ) -> Callback<E> {
         let texts = self.texts.clone();
         self.on_change
             .reform(move |event| texts.clone().with(input, read(event)))
     }
 
-    fn platform(&self, list: NodeRef) -> Html {
+    fn platform(&self, select_ref: NodeRef) -> Html {
         let input = Input::Platform;
-        let all: Vec<_> = PlatformId::all().flat_map(PlatformId::choices).collect();
-        let families = all.chunk_by(|one, next| one.1.family == next.1.family).map(|members| {
+        let choices: Vec<_> = PlatformId::all().flat_map(PlatformId::choices).collect();
+        let families = choices.chunk_by(|previous, next| previous.1.family == next.1.family).map(|members| {
             let options = members.iter().map(|&(key, platform)| html! {
                 <option value={key} selected={key == self.texts.get(input)}>{ platform.name }</option>
             });
             html! { <optgroup label={members.first().map(|first| first.1.family)}>{ for options }</optgroup> }
         });
-        let onchange = self.set(input, |event: Event| {
+        let onchange = self.setter(input, |event: Event| {
             event.target_unchecked_into::<HtmlSelectElement>().value()
         });
         html! {
             <div>
-                <label class="label" for={id(input)}>{ input.words().1 }</label>
-                <select id={id(input)} ref={list} {onchange} aria-invalid={self.error(input).map(|_| "true")}
+                <label class="label" for={id(input)}>{ input.key_label_unit().1 }</label>
+                <select id={id(input)} ref={select_ref} {onchange} aria-invalid={self.error(input).map(|_| "true")}
                     aria-describedby={self.message_id(input)}>
                     { for families }
                 </select>
@@ -133,13 +138,13 @@ impl FormProps {
     }
 
     fn text_field(&self, input: Input) -> Html {
-        let (_, label, unit) = input.words();
+        let (_, label, unit) = input.key_label_unit();
         let text = self.texts.get(input);
-        let placeholder = self.assumed(input).map(str::to_owned);
+        let placeholder = self.assumed_value(input).map(str::to_owned);
         // A typed text or a placeholder may have its own unit.
-        let is_bare =
+        let shows_unit =
             !text.contains(char::is_alphabetic) && (!text.is_empty() || placeholder.is_none());
-        let oninput = self.set(input, |event: InputEvent| {
+        let oninput = self.setter(input, |event: InputEvent| {
             event.target_unchecked_into::<HtmlInputElement>().value()
         });
         html! {
@@ -154,7 +159,7 @@ impl FormProps {
                     <input type="text" id={id(input)} value={text.to_owned()} {placeholder} {oninput}
                         autocomplete="off" spellcheck="false" aria-invalid={self.error(input).map(|_| "true")}
                         aria-describedby={self.message_id(input)} />
-                    <span class="soft" aria-hidden="true">{ if is_bare { unit } else { "" } }</span>
+                    <span class="soft" aria-hidden="true">{ if shows_unit { unit } else { "" } }</span>
                 </span>
                 { self.message(input) }
             </div>
@@ -165,9 +170,9 @@ impl FormProps {
         let segment = |value: &&str| {
             let value = (*value).to_owned();
             Segment {
-                label: html! { shown(&value) },
+                label: html! { excerpt(&value) },
                 is_selected: self.texts.get(input) == value,
-                onclick: self.set(input, move |_| value.clone()),
+                onclick: self.setter(input, move |_| value.clone()),
             }
         };
         segmented(label, values.iter().map(segment))
@@ -176,10 +181,10 @@ impl FormProps {
     fn link_speed(&self) -> Html {
         let (input, label) = (Input::Link, "Link speed (GbE)");
         let text = self.texts.get(input);
-        // An address may have any other speed.
-        let other =
+        // The URL may specify a speed that is not a preset.
+        let custom_speed =
             Some(text).filter(|text| !LINK_SPEEDS.contains(text) && parse_bit_rate(text).is_ok());
-        let speeds: Vec<&str> = LINK_SPEEDS.into_iter().chain(other).collect();
+        let speeds: Vec<&str> = LINK_SPEEDS.into_iter().chain(custom_speed).collect();
         html! {
             <div>
                 <span class="label">{ label }</span>
@@ -192,25 +197,26 @@ impl FormProps {
     fn workload(&self) -> Html {
         let input = Input::Workload;
         let option = |profile: &WorkloadProfile| {
-            let word = profile.word();
-            let onchange = self.set(input, move |_: Event| word.key.to_owned());
+            let choice = profile.word();
+            let onchange = self.setter(input, move |_: Event| choice.key.to_owned());
             html! {
                 <label>
-                    <input type="radio" name={id(input)} checked={self.texts.get(input) == word.key} {onchange} />
-                    { word.label }
+                    <input type="radio" name={id(input)} checked={self.texts.get(input) == choice.key} {onchange} />
+                    { choice.label }
                 </label>
             }
         };
         html! {
             <fieldset aria-describedby={self.message_id(input)}>
-                <legend class="label">{ input.words().1 }</legend>
+                <legend class="label">{ input.key_label_unit().1 }</legend>
                 <div class="migration-workloads">{ for WorkloadProfile::ALL.iter().map(option) }</div>
                 { self.message(input) }
             </fieldset>
         }
     }
 
-    /// The assumptions with their values. Those for experts appear only if they are entered.
+    /// Lists the assumptions with their values. Advanced ones appear only if the user has entered
+    /// them.
     fn assumption_list(&self) -> Html {
         let is_listed = |input: &Input| {
             !matches!(
@@ -224,8 +230,8 @@ impl FormProps {
         };
         let row = |input: Input| {
             (
-                input.words().1.to_owned(),
-                self.assumed(input).unwrap_or("–").to_owned(),
+                input.key_label_unit().1.to_owned(),
+                self.assumed_value(input).unwrap_or("–").to_owned(),
             )
         };
         facts(Input::ASSUMPTIONS.into_iter().filter(is_listed).map(row))

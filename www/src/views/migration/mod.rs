@@ -12,7 +12,7 @@ use yew::prelude::*;
 use super::Page;
 use crate::kit::{Card, sends};
 use crate::page::Opened;
-use crate::plan::inputs::Inputs;
+use crate::plan::inputs::FormInputs;
 use crate::state::Field;
 
 pub use calculator::calculator;
@@ -20,7 +20,7 @@ pub use calculator::calculator;
 /// The migration times of the cluster's VMs.
 pub fn all_vms(page: Page<'_>) -> Html {
     if page.model.answers().is_none() {
-        return page.without_answers();
+        return page.no_results();
     }
     let paths = [
         "network.linkGigabitsPerSecond",
@@ -28,7 +28,7 @@ pub fn all_vms(page: Page<'_>) -> Html {
         "network.sharePercent",
     ];
     let add_vms = html! { <a class="button" href={page.href("plan/vms")} onclick={page.on_link("plan/vms")}>{ "Add VMs" }</a> };
-    let is_calibrating = page.model.look.view == "calibrate";
+    let is_calibrating = page.model.view_state.view == "calibrate";
     let button = html! {
         if !is_calibrating {
             <button type="button" onclick={calibrate::open(page)}>{ "Calibrate from logs" }</button>
@@ -39,7 +39,7 @@ pub fn all_vms(page: Page<'_>) -> Html {
             if is_calibrating {
                 { calibrate::calibrate(page) }
             }
-            <all_vms::AllVms settings={settings(page, "Migration network", &paths, button)} {add_vms} />
+            <all_vms::AllVms settings={settings_card(page, "Migration network", &paths, button)} {add_vms} />
         </>
     }
 }
@@ -47,19 +47,24 @@ pub fn all_vms(page: Page<'_>) -> Html {
 /// The rolling update of all hosts.
 pub fn patch_window(page: Page<'_>) -> Html {
     if page.model.answers().is_none() {
-        return page.without_answers();
+        return page.no_results();
     }
     let paths = [
         "operations.patchMinutes",
         "operations.hostsAtOnce",
         "network.concurrent",
     ];
-    html! { <window::Window inputs={Inputs::of(page)} settings={settings(page, "Update settings", &paths, Html::default())} /> }
+    html! { <window::Window inputs={FormInputs::from_page(page)} settings={settings_card(page, "Update settings", &paths, Html::default())} /> }
 }
 
-/// The settings of the plan that affect a view most.
-fn settings(page: Page<'_>, title: &'static str, paths: &[&'static str], actions: Html) -> Html {
-    let inputs = Inputs::of(page);
+/// A card that edits the plan settings at `paths`, which are those that affect the view most.
+fn settings_card(
+    page: Page<'_>,
+    title: &'static str,
+    paths: &[&'static str],
+    actions: Html,
+) -> Html {
+    let inputs = FormInputs::from_page(page);
     let input = |path: &&'static str| inputs.input(Field::Setting(path), false);
     html! {
         <Card {title} subtitle="Edits here are saved in the plan." class="migration-settings">

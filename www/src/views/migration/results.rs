@@ -2,22 +2,22 @@
 
 use yew::prelude::*;
 
-use crate::kit::{Requested, pill};
+use crate::kit::{RequestState, pill};
 use crate::report::migration::ResultCard;
 use crate::report::migration::bars::{TimeBar, TimeChart};
 
 /// The status line of a request. It takes no space once there is a result.
-pub fn progress<T>(request: &Requested<T>) -> Html {
+pub fn progress<T>(request: &RequestState<T>) -> Html {
     let class = if request.value.is_some() {
         classes!("migration-progress")
     } else {
         request.classes()
     };
-    html! { <div key={request.is_awaited.to_string()} {class}>{ request.state() }</div> }
+    html! { <div key={request.is_first_load.to_string()} {class}>{ request.status_line() }</div> }
 }
 
-/// A row of result cards. `best` labels the highlighted one, unless it has a warning.
-pub fn cards(cards: &[ResultCard], best: Option<&'static str>) -> Html {
+/// A row of result cards. `badge` labels the highlighted one, unless it has a warning.
+pub fn cards(cards: &[ResultCard], badge: Option<&'static str>) -> Html {
     let card = |card: &ResultCard| {
         let class = classes!(
             "card",
@@ -30,8 +30,8 @@ pub fn cards(cards: &[ResultCard], best: Option<&'static str>) -> Html {
                     <h2>{ &card.title }</h2>
                     if let Some((tone, text)) = &card.warning {
                         { pill(*tone, text) }
-                    } else if let Some(best) = best.filter(|_| card.is_highlighted) {
-                        <span class="pill info">{ best }</span>
+                    } else if let Some(badge) = badge.filter(|_| card.is_highlighted) {
+                        <span class="pill info">{ badge }</span>
                     }
                 </div>
                 if card.unit.is_empty() {
@@ -47,7 +47,7 @@ pub fn cards(cards: &[ResultCard], best: Option<&'static str>) -> Html {
     html! { <div class="cols3 time-cards">{ for cards.iter().map(card) }</div> }
 }
 
-/// The colors of [`chart`].
+/// The legend for the colors of [`chart`].
 pub fn legend() -> Html {
     html! {
         <ul class="time-legend caption">
@@ -57,21 +57,21 @@ pub fn legend() -> Html {
     }
 }
 
-/// A table with a bar in each row. `first` is the header of the names.
-pub fn chart(chart: &TimeChart, first: &'static str) -> Html {
-    let tick = |(at, label): &(f64, String)| {
-        let anchor = if *at == 0.0 { "start" } else { "middle" };
+/// A table with a bar in each row. `name_header` is the header of the first column.
+pub fn chart(chart: &TimeChart, name_header: &'static str) -> Html {
+    let tick = |(position, label): &(f64, String)| {
+        let anchor = if *position == 0.0 { "start" } else { "middle" };
         html! {
             <>
-                <text x={percent(*at)} y="12" text-anchor={anchor}>{ label }</text>
-                <rect x={percent(*at)} y="17" width="1" height="5" />
+                <text x={percent(*position)} y="12" text-anchor={anchor}>{ label }</text>
+                <rect x={percent(*position)} y="17" width="1" height="5" />
             </>
         }
     };
     html! {
         <div class="time-chart" role="table" aria-label="Total time and downtime">
             <div class="time-row is-head" role="row">
-                <span role="columnheader">{ first }</span>
+                <span role="columnheader">{ name_header }</span>
                 <span role="columnheader" class="time-plot">
                     <span class="hidden">{ "Notes" }</span>
                     <svg height="22" aria-hidden="true">{ for chart.ticks.iter().map(tick) }</svg>
@@ -84,13 +84,15 @@ pub fn chart(chart: &TimeChart, first: &'static str) -> Html {
     }
 }
 
+/// Renders a bar of copy time followed by downtime. A migration that never converges fills the
+/// width.
 fn row(bar: &TimeBar) -> Html {
-    let marks = match bar.parts {
+    let marks = match bar.segments {
         None => html! { <rect class="endless" x="0.5" y="3.5" width="100%" height="17" rx="3" /> },
         Some((0.0, down)) => {
             html! { <rect class="down" y="3" width={percent(down.max(0.5))} height="18" rx="3" /> }
         }
-        // The second mark keeps a short downtime visible.
+        // The last rectangle has a fixed width, which keeps a short downtime visible.
         Some((running, down)) => html! {
             <>
                 <rect class="running" y="3" width={percent(running)} height="18" rx="3" />
@@ -115,5 +117,5 @@ fn row(bar: &TimeBar) -> Html {
 }
 
 fn percent(share: f64) -> String {
-    format!("{}%", headroom::chart::at(share))
+    format!("{}%", headroom::chart::format_position(share))
 }

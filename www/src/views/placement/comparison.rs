@@ -3,35 +3,35 @@
 use headroom::Summary;
 use yew::prelude::*;
 
-use super::{Links, moves, preview, recommendation, result};
-use crate::ask::assess::Adopt;
-use crate::ask::placement::ComparePlacements;
+use super::{Links, moves, on_preview, recommendation, result_line};
 use crate::browser::worker;
 use crate::dialogs::exports::save;
 use crate::kit::answer::blocks;
-use crate::kit::how::About;
-use crate::kit::table::{DataTable, Paper};
-use crate::kit::{Card, Folded, Segment, segmented, status_pill, use_request};
+use crate::kit::explain::ShownPlan;
+use crate::kit::table::{DataTable, PrintMode};
+use crate::kit::{Card, CollapsibleCard, Segment, segmented, status_pill, use_request};
 use crate::page::Page;
-use crate::report::placement::{Comparison, Method, Proposal};
-use crate::report::{Answered, LoadChart, PlacementOffer};
-use crate::state::open::Refusal;
+use crate::report::placement::{PlacementMethod, PlacementReport, ProposedPlacement};
+use crate::report::{LoadChart, PlacementOffer, ReportAnswers};
+use crate::requests::assess::PlannedHosts;
+use crate::requests::placement::ComparePlacements;
+use crate::state::open::OpenError;
 use crate::state::{Action, Edit, Notice};
 use crate::views::failure::load_chart;
-use crate::views::topic::{Topic, applying};
+use crate::views::topic::{Topic, with_preview_buttons};
 
-/// The VMs on one page of the table.
+/// The number of VMs on one page of the table.
 const PAGE_SIZE: usize = 10;
 
-/// The view.
+/// Renders the comparison, followed by advice and, if no placement works, the proof of that.
 pub fn placement(page: Page<'_>) -> Html {
     let Some(answers) = page.model.answers() else {
-        return page.without_answers();
+        return page.no_results();
     };
     let can_adopt = answers.offer == PlacementOffer::Adopt;
     let has_current = page
         .model
-        .answered_plan()
+        .assessed_plan()
         .vms
         .iter()
         .any(|vm| !vm.current_hosts.is_empty());
@@ -46,71 +46,71 @@ pub fn placement(page: Page<'_>) -> Html {
     html! {
         <>
             if can_adopt {
-                { adoption(page, answers) }
+                { adoption_card(page, answers) }
             }
-            <Compared links={Links::new(page)} summary={answers.verdict.summary.clone()}
+            <PlacementComparison links={Links::new(page)} summary={answers.verdict.summary.clone()}
                 with_recommendation={!can_adopt} />
             if has_current {
-                { applying(page, advice) }
+                { with_preview_buttons(page, advice) }
             }
             if !answers.refutation.is_empty() {
-                <Folded title="Why no placement works" subtitle="A proof that you can check by hand.">
+                <CollapsibleCard title="Why no placement works" subtitle="A proof that you can check by hand.">
                     { blocks(&answers.refutation) }
-                </Folded>
+                </CollapsibleCard>
             }
         </>
     }
 }
 
 /// The result for a plan without a current placement, with a button that writes the proposal into the plan.
-fn adoption(page: Page<'_>, answers: &Answered) -> Html {
-    let (plan, dispatch) = (page.model.answered_plan().clone(), page.dispatch.clone());
+fn adoption_card(page: Page<'_>, answers: &ReportAnswers) -> Html {
+    let (plan, dispatch) = (page.model.assessed_plan().clone(), page.dispatch.clone());
     let text = &answers.placement;
     let sentences = [&text.sentence].into_iter().chain(&text.spares);
     let explanation = sentences.cloned().collect::<Vec<_>>().join(" ");
     let onclick = Callback::from(move |_: MouseEvent| {
         let dispatch = dispatch.clone();
-        worker::ask(Adopt, Some(&plan), move |hosts| {
+        worker::send(PlannedHosts, Some(&plan), move |hosts| {
             dispatch.emit(match hosts {
-                Some(Some(hosts)) => Action::Edit(Edit::Place(hosts)),
+                Some(Some(hosts)) => Action::Edit(Edit::SetPlacement(hosts)),
                 Some(None) => Action::Notify(Notice::failure("There is no placement to adopt.")),
-                None => Action::Notify(Notice::refused(&Refusal::unanswered())),
+                None => Action::Notify(Notice::open_failed(&OpenError::worker_failed())),
             });
         });
     });
     let adopt = html! { <button type="button" class="primary" {onclick}>{ "Adopt this placement" }</button> };
-    html! { <section class="card">{ result("Every VM has a proposed host", &explanation, adopt) }</section> }
+    html! { <section class="card">{ result_line("Every VM has a proposed host", &explanation, adopt) }</section> }
 }
 
 #[derive(Properties, PartialEq)]
-struct ComparedProps {
+struct PlacementComparisonProps {
     links: Links,
-    /// The plan's own verdict.
+    /// The verdict for the unchanged plan.
     summary: Summary,
     with_recommendation: bool,
 }
 
 #[component]
-fn Compared(props: &ComparedProps) -> Html {
-    let method = use_state(|| Method::FewestMoves);
+fn PlacementComparison(props: &PlacementComparisonProps) -> Html {
+    let method = use_state(|| PlacementMethod::FewestMoves);
     let shows_all = use_state(|| false);
-    let is_report = use_context::<Paper>().is_some();
-    let requested = use_request(ComparePlacements(*method));
-    let found = requested.value.as_deref().and_then(Option::as_ref);
-    let Some((comparison, about)) = found.zip(requested.about.as_ref()) else {
-        return html! { <div key="waiting" class={classes!("card", requested.classes())}>{ requested.state() }</div> };
+    let is_report = use_context::<PrintMode>().is_some();
+    let request = use_request(ComparePlacements(*method));
+    let response = request.value.as_deref().and_then(Option::as_ref);
+    let Some((comparison, plan)) = response.zip(request.plan.as_ref()) else {
+        return html! { <div key="waiting" class={classes!("card", request.classes())}>{ request.status_line() }</div> };
     };
     let links = &props.links;
     let is_large = !comparison.main_hosts.is_empty() && !is_report;
-    let charts = Charts {
-        about,
-        only: (is_large && !*shows_all).then_some(&comparison.main_hosts),
+    let charts = ChartOptions {
+        plan,
+        host_filter: (is_large && !*shows_all).then_some(&comparison.main_hosts),
     };
     let toggle = {
         let shows_all = shows_all.clone();
         Callback::from(move |_: MouseEvent| shows_all.set(!*shows_all))
     };
-    let segment = |(option, label): (Method, &'static str)| {
+    let segment = |(option, label): (PlacementMethod, &'static str)| {
         let method = method.clone();
         Segment {
             label: html! { label },
@@ -119,11 +119,11 @@ fn Compared(props: &ComparedProps) -> Html {
         }
     };
     let options = [
-        (Method::FewestMoves, "Fewest moves"),
-        (Method::Rebalance, "Full rebalance"),
+        (PlacementMethod::FewestMoves, "Fewest moves"),
+        (PlacementMethod::Rebalance, "Full rebalance"),
     ];
     let has_both = comparison.current.is_some() && comparison.proposal.is_some();
-    let restarts = if comparison.proposal.is_some() {
+    let restart_hint = if comparison.proposal.is_some() {
         "The last column shows where the VM fits if its host fails in the proposed placement. Your scheduler may choose another host."
     } else {
         "The last column shows where the VM fits if its host fails. Your scheduler may choose another host."
@@ -132,22 +132,22 @@ fn Compared(props: &ComparedProps) -> Html {
         .has_choice
         .then(|| segmented("Proposal", options.map(segment)));
     html! {
-        <div key="result" class={classes!("stack", "with-progress", requested.classes())}>
+        <div key="result" class={classes!("stack", "with-progress", request.classes())}>
             if props.with_recommendation {
                 <section class="card">
-                    { recommendation(&comparison.recommendation, about, links) }
+                    { recommendation(&comparison.recommendation, plan, links) }
                     { for comparison.moves.iter().map(|list| moves::steps(list, PAGE_SIZE)) }
                 </section>
             }
             <div class={classes!(has_both.then_some("cols2"), "placements")}>
-                { current(props, comparison, charts) }
+                { current_card(props, comparison, charts) }
                 if let Some(proposal) = &comparison.proposal {
-                    { proposed(props, proposal, charts, choice) }
+                    { proposed_card(props, proposal, charts, choice) }
                 }
             </div>
             if is_large {
                 <p class="soft">
-                    if let Some(hosts) = charts.only {
+                    if let Some(hosts) = charts.host_filter {
                         { format!("The charts show the {} hosts that change most or are fullest. ", hosts.len()) }
                     }
                     <button type="button" class="plain" onclick={toggle}>
@@ -156,16 +156,20 @@ fn Compared(props: &ComparedProps) -> Html {
                 </p>
             }
             if comparison.current.is_some() || comparison.proposal.is_some() {
-                <Card title="Host of each VM" subtitle={restarts}>
+                <Card title="Host of each VM" subtitle={restart_hint}>
                     <DataTable table={comparison.vms.clone()} page_size={PAGE_SIZE} />
                 </Card>
             }
-            { requested.state() }
+            { request.status_line() }
         </div>
     }
 }
 
-fn current(props: &ComparedProps, comparison: &Comparison, charts: Charts<'_>) -> Html {
+fn current_card(
+    props: &PlacementComparisonProps,
+    comparison: &PlacementReport,
+    charts: ChartOptions<'_>,
+) -> Html {
     let Some(load) = &comparison.current else {
         return html! {
             <Card title="Current placement" subtitle="Not specified" class="placement-missing">
@@ -183,54 +187,56 @@ fn current(props: &ComparedProps, comparison: &Comparison, charts: Charts<'_>) -
     }
 }
 
-fn proposed(
-    props: &ComparedProps,
-    proposal: &Proposal,
-    charts: Charts<'_>,
+/// Renders the proposed placement. `choice` is the control that selects how it is calculated.
+fn proposed_card(
+    props: &PlacementComparisonProps,
+    proposal: &ProposedPlacement,
+    charts: ChartOptions<'_>,
     choice: Option<Html>,
 ) -> Html {
-    let (dispatch, about) = (&props.links.dispatch, charts.about);
-    let (label, summary) = match (&proposal.summary, &proposal.moved) {
+    let (dispatch, plan) = (&props.links.dispatch, charts.plan);
+    let (label, summary) = match (&proposal.summary, &proposal.moved_plan) {
         (Some(summary), _) => ("After this change", Some(summary)),
         (None, None) => ("With this placement", Some(&props.summary)),
         (None, Some(_)) => ("", None),
     };
-    let is_optional = proposal.moved.is_some() && props.summary.status.recovers();
-    let title = if is_optional && proposal.method == Method::Rebalance {
+    let is_optional = proposal.moved_plan.is_some() && props.summary.status.recovers();
+    let title = if is_optional && proposal.method == PlacementMethod::Rebalance {
         "Proposed placement (optional)"
     } else {
         "Proposed placement"
     };
     let actions = html! { <div class="no-print">{ for choice }</div> };
-    let is_unchanged = proposal.method == Method::FewestMoves && proposal.moved.is_none();
+    let is_unchanged =
+        proposal.method == PlacementMethod::FewestMoves && proposal.moved_plan.is_none();
     let class = classes!(is_unchanged.then_some("placement-unchanged"));
     html! {
         <Card {title} subtitle={proposal.description.clone()} {actions} {class}>
             { summary.map_or_else(|| charts.load(&proposal.load), |summary| {
                 charts.with_status(label, summary, &proposal.load)
             }) }
-            if proposal.method == Method::Rebalance {
+            if proposal.method == PlacementMethod::Rebalance {
                 <div class="row-buttons no-print">
-                    if let Some(moved) = &proposal.moved {
-                        <button type="button" onclick={preview(dispatch, about, moved)}>{ "Preview the rebalance" }</button>
-                        <button type="button" onclick={save(&about.0, "moves", dispatch)}>{ "Save its script" }</button>
+                    if let Some(moved) = &proposal.moved_plan {
+                        <button type="button" onclick={on_preview(dispatch, plan, moved)}>{ "Preview the rebalance" }</button>
+                        <button type="button" onclick={save(&plan.0, "moves", dispatch)}>{ "Save its script" }</button>
                     }
-                    <button type="button" onclick={save(&about.0, "placement", dispatch)}>{ "Download as CSV" }</button>
+                    <button type="button" onclick={save(&plan.0, "placement", dispatch)}>{ "Download as CSV" }</button>
                 </div>
             }
         </Card>
     }
 }
 
-/// How both placements are drawn.
+/// The options that the charts of both placements share.
 #[derive(Clone, Copy)]
-struct Charts<'a> {
-    about: &'a About,
-    /// The hosts to show, if not all.
-    only: Option<&'a Vec<u32>>,
+struct ChartOptions<'a> {
+    plan: &'a ShownPlan,
+    /// The hosts to show. `None` shows all.
+    host_filter: Option<&'a Vec<u32>>,
 }
 
-impl Charts<'_> {
+impl ChartOptions<'_> {
     fn with_status(self, label: &'static str, summary: &Summary, load: &LoadChart) -> Html {
         let headline = summary.short_headline.as_ref().unwrap_or(&summary.headline);
         html! {
@@ -244,11 +250,13 @@ impl Charts<'_> {
         }
     }
 
+    /// Renders the memory chart with its legend.
     fn load(self, load: &LoadChart) -> Html {
         let mut shown = load.clone();
-        shown
-            .bars
-            .retain(|bar| self.only.is_none_or(|hosts| hosts.contains(&bar.host)));
+        shown.bars.retain(|bar| {
+            self.host_filter
+                .is_none_or(|hosts| hosts.contains(&bar.host))
+        });
         let has_moves = shown.bars.iter().any(|bar| bar.restarted.is_some());
         html! {
             <div>

@@ -1,4 +1,5 @@
-//! The Placement section: the current placement beside a proposed one, and the fewest moves.
+//! The Placement section, which compares the current placement with a proposed one and lists the
+//! fewest moves.
 
 mod comparison;
 mod moves;
@@ -7,8 +8,8 @@ use yew::prelude::*;
 
 use super::Page;
 use super::fixes::script_buttons;
-use crate::kit::how::About;
-use crate::kit::table::Applied;
+use crate::kit::explain::ShownPlan;
+use crate::kit::table::ProposedChange;
 use crate::kit::{Shared, sends};
 use crate::report::placement::Recommendation;
 use crate::state::Action;
@@ -17,7 +18,7 @@ use headroom::model::Plan;
 pub use comparison::placement;
 
 /// A result in a few words, with its explanation and actions.
-fn result(title: &str, explanation: &str, actions: Html) -> Html {
+fn result_line(title: &str, explanation: &str, actions: Html) -> Html {
     html! {
         <div class="result-line">
             <div><h2 class="big">{ title.to_owned() }</h2><p class="soft">{ explanation.to_owned() }</p></div>
@@ -26,38 +27,38 @@ fn result(title: &str, explanation: &str, actions: Html) -> Html {
     }
 }
 
-/// Opens the preview of a plan with another placement.
-fn preview(
+/// Returns a callback that previews a plan with another placement.
+fn on_preview(
     dispatch: &Callback<Action>,
-    about: &About,
-    moved: &Shared<Plan>,
+    current: &ShownPlan,
+    proposed: &Shared<Plan>,
 ) -> Callback<MouseEvent> {
-    let change = Applied {
-        before: about.0.clone(),
-        after: moved.0.clone(),
+    let change = ProposedChange {
+        before: current.0.clone(),
+        after: proposed.0.clone(),
     };
-    sends(dispatch, Action::Apply(change))
+    sends(dispatch, Action::Preview(change))
 }
 
 /// The recommendation, with a button that previews it and links to further views.
-fn recommendation(shown: &Recommendation, about: &About, links: &Links) -> Html {
+fn recommendation(advice: &Recommendation, current: &ShownPlan, links: &Links) -> Html {
     let actions = html! {
         <>
-            if let Some(moved) = &shown.moved {
-                <button type="button" class="primary" onclick={preview(&links.dispatch, about, moved)}>
+            if let Some(proposed) = &advice.moved_plan {
+                <button type="button" class="primary" onclick={on_preview(&links.dispatch, current, proposed)}>
                     { "Preview this change" }
                 </button>
-                { script_buttons(&shown.change, [&about.0, &moved.0], &links.dispatch) }
+                { script_buttons(&advice.change, [&current.0, &proposed.0], &links.dispatch) }
             }
-            if shown.needs_other_fix {
+            if advice.needs_other_fix {
                 { links.fixes.clone() }
             }
         </>
     };
-    result(&shown.title, &shown.explanation, actions)
+    result_line(&advice.title, &advice.explanation, actions)
 }
 
-/// What the components of this section need from the page.
+/// The links and the dispatcher that the components of this section share.
 #[derive(Clone, PartialEq)]
 struct Links {
     dispatch: Callback<Action>,

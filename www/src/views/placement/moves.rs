@@ -11,7 +11,7 @@ use crate::report::placement::MoveList;
 pub fn steps(list: &MoveList, page_size: usize) -> Html {
     html! {
         <>
-            { figures(list) }
+            { totals(list) }
             if !list.table.rows.is_empty() {
                 <DataTable table={list.table.clone()} {page_size} />
             }
@@ -20,7 +20,7 @@ pub fn steps(list: &MoveList, page_size: usize) -> Html {
     }
 }
 
-fn figures(list: &MoveList) -> Html {
+fn totals(list: &MoveList) -> Html {
     let time = |label: &'static str, cell: &Cell| {
         html! { <div><dt>{ label }</dt><dd class="big">{ &cell.text }{ " " }<span>{ &cell.between }</span></dd></div> }
     };

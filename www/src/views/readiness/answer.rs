@@ -6,7 +6,7 @@ use headroom::model::{Plan, Readiness};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::ask::checks::{ChecklistItem, Outcome};
+use crate::requests::checks::{CheckOutcome, ChecklistItem};
 use crate::state::{Action, Edit};
 
 /// The key and the label of each answer.
@@ -17,11 +17,12 @@ const ANSWERS: [(&str, &str); 4] = [
     ("accepted", "Accept the risk"),
 ];
 
-/// The controls for a check. A result that follows from the plan can only be accepted.
+/// Renders the controls for a check. If the plan determines the result, the user can only accept
+/// the risk.
 pub fn controls(item: &ChecklistItem, plan: &Rc<Plan>, dispatch: &Callback<Action>) -> Html {
     let code = &item.code;
-    let (answer, reason) = answer_in(&plan.readiness, code);
-    if answer.is_empty() && item.outcome == Outcome::Passed {
+    let (answer, reason) = stored_answer(&plan.readiness, code);
+    if answer.is_empty() && item.outcome == CheckOutcome::Passed {
         return Html::default();
     }
     let store = {
@@ -32,19 +33,20 @@ pub fn controls(item: &ChecklistItem, plan: &Rc<Plan>, dispatch: &Callback<Actio
             Action::Edit(Edit::Replace(Rc::new(changed)))
         })
     };
-    let kept_reason = reason.to_owned();
-    let choose = store.reform(move |event: Event| {
+    let current_reason = reason.to_owned();
+    let on_answer = store.reform(move |event: Event| {
         let answer = event.target_unchecked_into::<HtmlSelectElement>().value();
-        (answer, kept_reason.clone())
+        (answer, current_reason.clone())
     });
-    let explain = store.reform(move |event: Event| {
+    let on_reason = store.reform(move |event: Event| {
         let reason = event.target_unchecked_into::<HtmlInputElement>().value();
         (answer.to_owned(), reason)
     });
-    let is_open = !answer.is_empty() || item.outcome == Outcome::Unanswered;
-    let options = (ANSWERS.iter()).filter(|(key, _)| is_open || matches!(*key, "" | "accepted"));
+    let is_answerable = !answer.is_empty() || item.outcome == CheckOutcome::Unanswered;
+    let options =
+        (ANSWERS.iter()).filter(|(key, _)| is_answerable || matches!(*key, "" | "accepted"));
     let option = |(key, label): &(&'static str, &'static str)| {
-        let label = if key.is_empty() && !is_open {
+        let label = if key.is_empty() && !is_answerable {
             "Not accepted"
         } else {
             label
@@ -53,11 +55,11 @@ pub fn controls(item: &ChecklistItem, plan: &Rc<Plan>, dispatch: &Callback<Actio
     };
     html! {
         <>
-            <Choice label={format!("{code}: {}", item.requirement)} value={answer} onchange={choose}>
+            <Choice label={format!("{code}: {}", item.requirement)} value={answer} onchange={on_answer}>
                 { for options.map(option) }
             </Choice>
             if answer == "accepted" {
-                <input type="text" value={reason.to_owned()} onchange={explain} placeholder="Reason"
+                <input type="text" value={reason.to_owned()} onchange={on_reason} placeholder="Reason"
                     aria-label={format!("Why {code} is accepted")} />
             }
         </>
@@ -72,7 +74,7 @@ struct ChoiceProps {
     children: Html,
 }
 
-/// A menu that follows its value, for example after an undo.
+/// A `<select>` that stays in sync with `value`, for example after an undo.
 #[component]
 fn Choice(props: &ChoiceProps) -> Html {
     let node = use_node_ref();
@@ -87,27 +89,28 @@ fn Choice(props: &ChoiceProps) -> Html {
 }
 
 /// The key of a check's answer, and the reason if its risk is accepted.
-fn answer_in<'a>(readiness: &'a Readiness, code: &str) -> (&'static str, &'a str) {
-    let accepted = readiness.accepted.iter().find_map(|one| {
-        let (accepted, reason) = one.split_once(':')?;
-        (accepted == code).then(|| reason.trim())
+fn stored_answer<'a>(readiness: &'a Readiness, code: &str) -> (&'static str, &'a str) {
+    let accepted = readiness.accepted.iter().find_map(|entry| {
+        let (entry_code, reason) = entry.split_once(':')?;
+        (entry_code == code).then(|| reason.trim())
     });
-    let has = |codes: &[String]| codes.iter().any(|one| one == code);
+    let contains_code = |codes: &[String]| codes.iter().any(|entry| entry == code);
     match accepted {
         Some(reason) => ("accepted", reason),
-        None if has(&readiness.met) => ("met", ""),
-        None if has(&readiness.missing) => ("missing", ""),
+        None if contains_code(&readiness.met) => ("met", ""),
+        None if contains_code(&readiness.missing) => ("missing", ""),
         None => ("", ""),
     }
 }
 
-/// Replaces the answer to a check.
+/// Replaces the answer to a check. An accepted risk is stored as `CODE: reason`, and also counts as
+/// missing.
 pub fn set_answer(readiness: &mut Readiness, code: &str, answer: &str, reason: &str) {
-    readiness.met.retain(|one| one != code);
-    readiness.missing.retain(|one| one != code);
+    readiness.met.retain(|entry| entry != code);
+    readiness.missing.retain(|entry| entry != code);
     readiness
         .accepted
-        .retain(|one| one.split(':').next() != Some(code));
+        .retain(|entry| entry.split(':').next() != Some(code));
     match answer {
         "met" => readiness.met.push(code.to_owned()),
         "missing" => readiness.missing.push(code.to_owned()),
@@ -123,7 +126,7 @@ pub fn set_answer(readiness: &mut Readiness, code: &str, answer: &str, reason: &
 mod tests {
     use headroom::model::Readiness;
 
-    use super::{answer_in, set_answer};
+    use super::{set_answer, stored_answer};
 
     #[test]
     fn an_answer_replaces_the_previous_one() {
@@ -135,7 +138,7 @@ mod tests {
             ("", ""),
         ] {
             set_answer(&mut readiness, "H2", answer, reason);
-            assert_eq!(answer_in(&readiness, "H2"), (answer, reason));
+            assert_eq!(stored_answer(&readiness, "H2"), (answer, reason));
         }
         assert_eq!(readiness, Readiness::default());
     }

@@ -11,10 +11,10 @@ use headroom::base::words::list;
 use headroom::model::Plan;
 use yew::prelude::*;
 
-use super::{Page, to_input};
-use crate::ask::checks::{CheckReadiness, Checklist, ChecklistItem, Outcome};
+use super::{Page, focus_field};
 use crate::kit::table::DataTable;
-use crate::kit::{Card, Folded, note, toned, use_request};
+use crate::kit::{Card, CollapsibleCard, note, status_text, use_request};
+use crate::requests::checks::{CheckOutcome, CheckReadiness, Checklist, ChecklistItem};
 use crate::state::{Action, Edit, Field, Path};
 
 #[cfg(test)]
@@ -22,23 +22,25 @@ pub use answer::set_answer;
 
 /// The part of the view that lists a check.
 #[derive(Clone, Copy, PartialEq)]
-enum Group {
+enum CheckGroup {
     Failed,
-    Open,
-    Settled,
+    Unanswered,
+    Resolved,
 }
 
-impl From<Outcome> for Group {
-    fn from(outcome: Outcome) -> Group {
+impl From<CheckOutcome> for CheckGroup {
+    fn from(outcome: CheckOutcome) -> CheckGroup {
         match outcome {
-            Outcome::Error | Outcome::Warning | Outcome::Advice => Group::Failed,
-            Outcome::Unanswered => Group::Open,
-            Outcome::Accepted | Outcome::Passed => Group::Settled,
+            CheckOutcome::Error | CheckOutcome::Warning | CheckOutcome::Advice => {
+                CheckGroup::Failed
+            }
+            CheckOutcome::Unanswered => CheckGroup::Unanswered,
+            CheckOutcome::Accepted | CheckOutcome::Passed => CheckGroup::Resolved,
         }
     }
 }
 
-/// The checklist.
+/// Renders the readiness checklist for the open plan.
 pub fn readiness(page: Page<'_>) -> Html {
     html! { <Results plan={page.model.plan().clone()} dispatch={page.dispatch.clone()} /> }
 }
@@ -57,11 +59,11 @@ impl PartialEq for ResultsProps {
 
 #[component]
 fn Results(props: &ResultsProps) -> Html {
-    let requested = use_request(CheckReadiness);
+    let request = use_request(CheckReadiness);
     // A check stays where it was first listed, so that answering it moves neither the row nor the focus.
-    let first_outcomes = use_mut_ref(BTreeMap::<String, Outcome>::new);
-    let Some(checklist) = requested.value.as_deref().and_then(Option::as_ref) else {
-        return html! { <div key="waiting" class={classes!("card", requested.classes())}>{ requested.state() }</div> };
+    let first_outcomes = use_mut_ref(BTreeMap::<String, CheckOutcome>::new);
+    let Some(checklist) = request.value.as_deref().and_then(Option::as_ref) else {
+        return html! { <div key="waiting" class={classes!("card", request.classes())}>{ request.status_line() }</div> };
     };
     let mut first_outcomes = first_outcomes.borrow_mut();
     for item in &checklist.items {
@@ -69,18 +71,23 @@ fn Results(props: &ResultsProps) -> Html {
             .entry(item.code.clone())
             .or_insert(item.outcome);
     }
-    let listed_as = |item: &ChecklistItem| *first_outcomes.get(&item.code).unwrap_or(&item.outcome);
-    let of = |group: Group| {
+    let first_outcome =
+        |item: &ChecklistItem| *first_outcomes.get(&item.code).unwrap_or(&item.outcome);
+    let items_in = |group: CheckGroup| {
         let items = checklist.items.iter();
         items
-            .filter(|item| Group::from(listed_as(item)) == group)
+            .filter(|item| CheckGroup::from(first_outcome(item)) == group)
             .collect::<Vec<_>>()
     };
-    let (mut failed, open, settled) = (of(Group::Failed), of(Group::Open), of(Group::Settled));
-    sort_by_key(&mut failed, |item| listed_as(item));
+    let (mut failed, unanswered, resolved) = (
+        items_in(CheckGroup::Failed),
+        items_in(CheckGroup::Unanswered),
+        items_in(CheckGroup::Resolved),
+    );
+    sort_by_key(&mut failed, |item| first_outcome(item));
     html! {
-        <div key="result" class="stack with-progress" aria-busy={requested.is_working.to_string()}>
-            { counts(checklist) }
+        <div key="result" class="stack with-progress" aria-busy={request.is_loading.to_string()}>
+            { count_tiles(checklist) }
             if !checklist.unknown_codes.is_empty() {
                 { note(html! {
                     format!("The plan has answers for unknown checks ({}), which are ignored.", list(&checklist.unknown_codes, 6))
@@ -91,55 +98,55 @@ fn Results(props: &ResultsProps) -> Html {
                     <ul class="checklist">{ for failed.iter().map(|item| row(props, item, true)) }</ul>
                 </Card>
             }
-            if !open.is_empty() {
+            if !unanswered.is_empty() {
                 <Card title="Open questions" subtitle="Your answers are saved in the plan and included in its links.">
-                    { by_area(props, &open) }
+                    { by_area(props, &unanswered) }
                 </Card>
             }
-            { services(props, checklist) }
-            if !settled.is_empty() {
-                <Folded title="Passed checks and accepted risks">{ by_area(props, &settled) }</Folded>
+            { services_card(props, checklist) }
+            if !resolved.is_empty() {
+                <CollapsibleCard title="Passed checks and accepted risks">{ by_area(props, &resolved) }</CollapsibleCard>
             }
-            <Folded title="Number of checks in each area"><DataTable table={checklist.areas.clone()} /></Folded>
-            { requested.state() }
+            <CollapsibleCard title="Number of checks in each area"><DataTable table={checklist.areas.clone()} /></CollapsibleCard>
+            { request.status_line() }
         </div>
     }
 }
 
-fn counts(checklist: &Checklist) -> Html {
-    let number = |is: fn(Outcome) -> bool| {
+fn count_tiles(checklist: &Checklist) -> Html {
+    let count_where = |predicate: fn(CheckOutcome) -> bool| {
         checklist
             .items
             .iter()
-            .filter(|item| is(item.outcome))
+            .filter(|item| predicate(item.outcome))
             .count()
     };
     let tiles = [
         (
             Status::Broken,
             "Failed",
-            number(|outcome| Group::from(outcome) == Group::Failed),
+            count_where(|outcome| CheckGroup::from(outcome) == CheckGroup::Failed),
         ),
         (
             Status::Unknown,
             "Unanswered",
-            number(|outcome| outcome == Outcome::Unanswered),
+            count_where(|outcome| outcome == CheckOutcome::Unanswered),
         ),
         (
             Status::Tight,
             "Accepted",
-            number(|outcome| outcome == Outcome::Accepted),
+            count_where(|outcome| outcome == CheckOutcome::Accepted),
         ),
         (
             Status::Ok,
             "Passed",
-            number(|outcome| outcome == Outcome::Passed),
+            count_where(|outcome| outcome == CheckOutcome::Passed),
         ),
     ];
     let tile = |(tone, label, number): (Status, &'static str, usize)| {
         html! {
             <li class="card">
-                if number > 0 { { toned(tone, label) } } else { <b class="soft">{ label }</b> }
+                if number > 0 { { status_text(tone, label) } } else { <b class="soft">{ label }</b> }
                 <p class="big">{ number }{ " " }<span>{ if number == 1 { "check" } else { "checks" } }</span></p>
             </li>
         }
@@ -147,6 +154,7 @@ fn counts(checklist: &Checklist) -> Html {
     html! { <ul class="cols4 checklist-counts" aria-label="Results">{ for tiles.map(tile) }</ul> }
 }
 
+/// Renders checks under a heading for each area. The items of an area must be adjacent.
 fn by_area(props: &ResultsProps, items: &[&ChecklistItem]) -> Html {
     let area = |items: &[&ChecklistItem]| {
         html! {
@@ -157,36 +165,37 @@ fn by_area(props: &ResultsProps, items: &[&ChecklistItem]) -> Html {
         }
     };
     items
-        .chunk_by(|one, next| one.area == next.area)
+        .chunk_by(|previous, next| previous.area == next.area)
         .map(area)
         .collect()
 }
 
+/// Renders a check. Its finding and its fix are collapsed unless `shows_fix` is set.
 fn row(props: &ResultsProps, item: &ChecklistItem, shows_fix: bool) -> Html {
-    let (tone, word) = match item.outcome {
-        Outcome::Error => (Status::Broken, "Error"),
-        Outcome::Warning => (Status::Tight, "Warning"),
-        Outcome::Advice => (Status::Tight, "Advice"),
-        Outcome::Unanswered => (Status::Unknown, "Open"),
-        Outcome::Accepted => (Status::Tight, "Accepted"),
-        Outcome::Passed => (Status::Ok, "Passed"),
+    let (tone, label) = match item.outcome {
+        CheckOutcome::Error => (Status::Broken, "Error"),
+        CheckOutcome::Warning => (Status::Tight, "Warning"),
+        CheckOutcome::Advice => (Status::Tight, "Advice"),
+        CheckOutcome::Unanswered => (Status::Unknown, "Open"),
+        CheckOutcome::Accepted => (Status::Tight, "Accepted"),
+        CheckOutcome::Passed => (Status::Ok, "Passed"),
     };
     let finding = (!item.finding.is_empty())
         .then(|| html! { <p><b>{ "Finding: " }</b>{ &item.finding }</p> });
     let advice = html! { <>{ for finding }<p><b>{ "Fix: " }</b>{ &item.fix }</p></> };
-    let (shown, folded) = if shows_fix {
+    let (shown, collapsed) = if shows_fix {
         (advice, Html::default())
     } else {
         (Html::default(), advice)
     };
     html! {
         <li key={item.code.clone()} data-code={item.code.clone()}>
-            <div>{ toned(tone, word) }</div>
+            <div>{ status_text(tone, label) }</div>
             <div>
                 <details>
                     <summary><span class="soft">{ &item.code }</span>{ " " }{ &item.requirement }</summary>
                     <p><b>{ "Risk: " }</b>{ &item.risk }</p>
-                    { folded }
+                    { collapsed }
                     <p>{ format!("Source: {}.", item.source) }</p>
                 </details>
                 { shown }
@@ -200,19 +209,20 @@ fn row(props: &ResultsProps, item: &ChecklistItem, shows_fix: bool) -> Html {
 
 /// A link to the field that decides a check.
 fn field_link(props: &ResultsProps, item: &ChecklistItem) -> Html {
-    let onclick = match item.input.as_ref().and_then(Field::at) {
+    let onclick = match item.input.as_ref().and_then(Field::from_place) {
         None => return Html::default(),
-        Some(Field::Service(at, path)) => to_service(props, at, path),
-        Some(field) => to_input(props.dispatch.clone(), field),
+        Some(Field::Service(index, path)) => go_to_service(props, index, path),
+        Some(field) => focus_field(props.dispatch.clone(), field),
     };
     let label = format!("Go to field for {}", item.code);
     html! { <button type="button" class="plain" aria-label={label} {onclick}>{ "Go to field" }</button> }
 }
 
-/// Opens a field of a service, and first adds the service if it does not exist.
-fn to_service(props: &ResultsProps, at: usize, path: Path) -> Callback<MouseEvent> {
-    let (dispatch, is_new) = (props.dispatch.clone(), at >= props.plan.services.len());
-    let to_field = to_input(dispatch.clone(), Field::Service(at, path));
+/// Returns a callback that opens a field of a service, after adding the service if it does not
+/// exist.
+fn go_to_service(props: &ResultsProps, index: usize, path: Path) -> Callback<MouseEvent> {
+    let (dispatch, is_new) = (props.dispatch.clone(), index >= props.plan.services.len());
+    let to_field = focus_field(dispatch.clone(), Field::Service(index, path));
     Callback::from(move |event| {
         if is_new {
             dispatch.emit(Action::Edit(Edit::AddService));
@@ -221,8 +231,8 @@ fn to_service(props: &ResultsProps, at: usize, path: Path) -> Callback<MouseEven
     })
 }
 
-fn services(props: &ResultsProps, checklist: &Checklist) -> Html {
-    let onclick = to_service(props, props.plan.services.len(), "services[].name");
+fn services_card(props: &ResultsProps, checklist: &Checklist) -> Html {
+    let onclick = go_to_service(props, props.plan.services.len(), "services[].name");
     let actions =
         html! { <button type="button" class="no-print" {onclick}>{ "Add a service" }</button> };
     html! {
@@ -236,27 +246,27 @@ fn services(props: &ResultsProps, checklist: &Checklist) -> Html {
 mod tests {
     use headroom::model::Service;
 
-    use crate::ask::at_once;
-    use crate::ask::checks::CheckReadiness;
+    use crate::requests::checks::CheckReadiness;
+    use crate::requests::run_sync;
     use crate::state::{Field, example};
 
     #[test]
     fn every_input_of_a_check_is_a_field_of_the_app() {
         let mut plan = example::plan();
-        for (at, host) in plan.hosts.iter_mut().enumerate() {
-            host.site = Some(format!("site {at}"));
+        for (index, host) in plan.hosts.iter_mut().enumerate() {
+            host.site = Some(format!("site {index}"));
         }
         plan.services.push(Service {
             vms: vec!["web01".to_owned()],
             ..Service::default()
         });
-        let items = at_once(CheckReadiness, &plan).unwrap().items;
+        let items = run_sync(CheckReadiness, &plan).unwrap().items;
         let inputs: Vec<_> = items
             .iter()
             .filter_map(|item| item.input.as_ref())
             .collect();
         for input in &inputs {
-            assert!(Field::at(input).is_some(), "{input:?}");
+            assert!(Field::from_place(input).is_some(), "{input:?}");
         }
         assert!(inputs.len() > 15);
     }

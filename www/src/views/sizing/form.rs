@@ -10,14 +10,14 @@ use yew::prelude::*;
 
 use super::group::Group;
 use super::inventory::Inventory;
-use super::numbers::{CORE_PRICE, SPECS, Spec, core_price_param, input_id};
+use super::numbers::{CORE_PRICE, NumberSpec, SPECS, core_price_param, input_id};
 use super::request::{
-    DEFAULT_STORAGE, HOST_SIZES, Inputs, PlatformChoice, Source, id, param, platform_choices,
-    sample_rows,
+    DEFAULT_STORAGE, HOST_SIZES, PlatformChoice, SizingInputs, VmSource, id, param,
+    platform_choices, sample_rows,
 };
-use crate::ask::size::Number;
 use crate::kit::{Segment, Shared, segmented};
-use crate::views::start::inputs::{Errors, Input, host_memory};
+use crate::requests::size::NumericInput;
+use crate::views::start::inputs::{FormErrors, TextInput, host_memory};
 use crate::views::start::vm_rows;
 
 /// The platforms that always have a checkbox.
@@ -30,21 +30,22 @@ const COMMON_PLATFORMS: [PlatformId; 6] = [
     PlatformId::NutanixAhv,
 ];
 
-struct Form<'a> {
-    inputs: &'a Inputs,
+/// The state that the sections of the form are rendered from.
+struct SizingForm<'a> {
+    inputs: &'a SizingInputs,
     inventory: &'a Inventory,
-    errors: &'a Errors,
-    onchange: &'a Callback<Inputs>,
+    errors: &'a FormErrors,
+    onchange: &'a Callback<SizingInputs>,
 }
 
-/// The card.
+/// Renders the form. `onchange` receives all inputs after each edit.
 pub fn card(
-    inputs: &Inputs,
+    inputs: &SizingInputs,
     inventory: &Inventory,
-    errors: &Errors,
-    onchange: &Callback<Inputs>,
+    errors: &FormErrors,
+    onchange: &Callback<SizingInputs>,
 ) -> Html {
-    let form = Form {
+    let form = SizingForm {
         inputs,
         inventory,
         errors,
@@ -52,14 +53,15 @@ pub fn card(
     };
     html! {
         <section class="card stack sizing-inputs" aria-label="Inputs">
-            { form.vms() }{ form.host() }{ form.platforms() }{ form.target() }{ form.numbers(&[Number::Ratio]) }{ form.storage() }{ form.growth() }
+            { form.vms() }{ form.host() }{ form.platforms() }{ form.target() }{ form.number_inputs(&[NumericInput::Ratio]) }{ form.storage() }{ form.growth() }
             <div>{ form.storage_details() }{ form.margins() }{ form.prices() }</div>
         </section>
     }
 }
 
-impl Form<'_> {
-    fn edit<T: 'static>(&self, change: impl Fn(&mut Inputs, T) + 'static) -> Callback<T> {
+impl SizingForm<'_> {
+    /// Returns a callback that applies `change` to a copy of the inputs and emits it.
+    fn edit<T: 'static>(&self, change: impl Fn(&mut SizingInputs, T) + 'static) -> Callback<T> {
         let before = self.inputs.clone();
         self.onchange.reform(move |value| {
             let mut inputs = before.clone();
@@ -72,7 +74,7 @@ impl Form<'_> {
         &self,
         label: &str,
         is_selected: bool,
-        change: impl Fn(&mut Inputs) + 'static,
+        change: impl Fn(&mut SizingInputs) + 'static,
     ) -> Segment {
         Segment {
             label: html! { label.to_owned() },
@@ -90,38 +92,39 @@ impl Form<'_> {
         html! { <div><span class="label">{ label }</span>{ segmented(label, segments) }{ self.errors.message(id) }</div> }
     }
 
-    /// The callback of an optional input.
-    fn set(&self, name: &str) -> Callback<String> {
+    /// Returns a callback that sets the optional input `name`.
+    fn setter(&self, name: &str) -> Callback<String> {
         let name = name.to_owned();
         self.edit(move |inputs, text| inputs.set(&name, text))
     }
 
-    fn number(&self, spec: &Spec, name: &str, label: &str) -> Html {
+    fn number_input(&self, spec: &NumberSpec, name: &str, label: &str) -> Html {
         let id = input_id(name);
-        let input = Input::new(&id, label, self.inputs.get(name), self.set(name));
+        let input = TextInput::new(&id, label, self.inputs.get(name), self.setter(name));
         input
             .unit(spec.unit())
             .placeholder(spec.placeholder)
             .labeled(self.errors)
     }
 
-    fn numbers(&self, numbers: &[Number]) -> Html {
+    /// Renders the inputs for those `numbers` that apply to the selected VM source.
+    fn number_inputs(&self, numbers: &[NumericInput]) -> Html {
         let specs = SPECS
             .iter()
             .filter(|spec| numbers.contains(&spec.number) && self.inputs.uses(spec.number));
         specs
-            .map(|spec| self.number(spec, spec.param, spec.label))
+            .map(|spec| self.number_input(spec, spec.param, spec.label))
             .collect()
     }
 
-    fn has_any(&self, numbers: &[Number]) -> bool {
+    fn has_any_value(&self, numbers: &[NumericInput]) -> bool {
         SPECS
             .iter()
             .any(|spec| numbers.contains(&spec.number) && !self.inputs.get(spec.param).is_empty())
     }
 
-    /// A selection list of keys and labels.
-    fn list(
+    /// Renders a `<select>`. Each option is a key and a label.
+    fn select(
         &self,
         name: &str,
         label: &'static str,
@@ -146,51 +149,52 @@ impl Form<'_> {
         }
     }
 
+    /// Renders the choice of the VM source, and the inputs of that source.
     fn vms(&self) -> Html {
-        use Number::{TotalDisk, TotalLoad, TotalMemory, TotalVcpus, TotalVms};
+        use NumericInput::{TotalDisk, TotalLoad, TotalMemory, TotalVcpus, TotalVms};
         let inputs = self.inputs;
-        let segment = |(label, source): (&str, Source)| {
+        let segment = |(label, source): (&str, VmSource)| {
             self.segment(label, inputs.source == source, move |inputs| {
-                inputs.select(source)
+                inputs.select_source(source)
             })
         };
-        let own = self
+        let cluster = self
             .inventory
             .cluster
             .as_ref()
-            .map(|_| ("This cluster", Source::Cluster));
+            .map(|_| ("This cluster", VmSource::Cluster));
         let fleet = self
             .inventory
             .fleet
             .first()
-            .map(|_| ("Clusters", Source::Fleet));
-        let sources = own
+            .map(|_| ("Clusters", VmSource::Fleet));
+        let sources = cluster
             .into_iter()
             .chain(fleet)
-            .chain([("VM sizes", Source::Rows), ("Totals", Source::Totals)]);
-        let is_sample = inputs.source == Source::Rows && inputs.rows == sample_rows();
-        let exclude = Input::new(
+            .chain([("VM sizes", VmSource::Rows), ("Totals", VmSource::Totals)]);
+        let is_sample = inputs.source == VmSource::Rows && inputs.rows == sample_rows();
+        let exclude = TextInput::new(
             "sizing-exclude",
             "Exclude VMs by name",
             inputs.get(param::EXCLUDE),
-            self.set(param::EXCLUDE),
+            self.setter(param::EXCLUDE),
         );
         html! {
             <div class="sizing-vms">
                 <span class="label">{ "VMs" }if is_sample { <span class="soft">{ " (example values)" }</span> }</span>
                 { segmented("VMs", sources.map(segment)) }
                 { self.errors.message(id::SOURCE) }
-                if inputs.source == Source::Fleet {
+                if inputs.source == VmSource::Fleet {
                     { self.clusters() }
                 }
-                if inputs.source == Source::Rows {
+                if inputs.source == VmSource::Rows {
                     { vm_rows::table(&inputs.rows, self.errors, &self.edit(|inputs, rows| inputs.rows = rows)) }
                 }
                 <div class="sizing-fields">
                     if inputs.source.is_inventory() {
                         { exclude.for_text().placeholder("Such as test-*, old-db").labeled(self.errors) }
                     } else {
-                        { self.numbers(&[TotalVms, TotalVcpus, TotalMemory, TotalDisk, TotalLoad]) }
+                        { self.number_inputs(&[TotalVms, TotalVcpus, TotalMemory, TotalDisk, TotalLoad]) }
                     }
                 </div>
             </div>
@@ -202,7 +206,7 @@ impl Form<'_> {
         let checkbox = |(number, plan): &(usize, Shared<Plan>)| {
             let (number, checked) = (*number, is_selected(number));
             let onchange = self.edit(move |inputs, _: Event| {
-                inputs.clusters.retain(|own| *own != number);
+                inputs.clusters.retain(|selected| *selected != number);
                 inputs.clusters.extend((!checked).then_some(number));
             });
             html! {
@@ -211,7 +215,7 @@ impl Form<'_> {
                 </label>
             }
         };
-        let (label, numbers) = match self.inventory.numbers() {
+        let (label, numbers) = match self.inventory.cluster_numbers() {
             all if all.iter().all(is_selected) => ("Select none", Vec::new()),
             all => ("Select all", all),
         };
@@ -226,13 +230,13 @@ impl Form<'_> {
 
     fn host(&self) -> Html {
         let inputs = self.inputs;
-        let memory = Input::new(
+        let memory = TextInput::new(
             id::MEMORY,
             "Memory per host",
             &inputs.memory,
             self.edit(|inputs, text| inputs.memory = text),
         );
-        let cores = Input::new(
+        let cores = TextInput::new(
             id::CORES,
             "Cores per host",
             &inputs.cores,
@@ -256,28 +260,30 @@ impl Form<'_> {
         }
     }
 
+    /// Renders checkboxes for the common, selected and current platforms, and a menu for the
+    /// others.
     fn platforms(&self) -> Html {
-        let is_selected = |key: &str| self.inputs.platforms.iter().any(|own| own == key);
-        let own = self.inventory.cluster.as_deref().map(Plan::platform_key);
+        let is_selected = |key: &str| self.inputs.platforms.iter().any(|selected| selected == key);
+        let cluster_platform = self.inventory.cluster.as_deref().map(Plan::platform_key);
         let (listed, others): (Vec<_>, Vec<_>) = platform_choices().partition(|&(key, _)| {
             COMMON_PLATFORMS
                 .iter()
                 .any(|common| common.facts().key == key)
                 || is_selected(key)
-                || own == Some(key)
+                || cluster_platform == Some(key)
         });
         let checkbox = |(key, facts): PlatformChoice| {
             let checked = is_selected(key);
             let onchange = self.edit(move |inputs, _: Event| {
-                inputs.platforms.retain(|own| own != key);
+                inputs.platforms.retain(|selected| selected != key);
                 inputs.platforms.extend((!checked).then(|| key.to_owned()));
             });
             html! { <label {key} class="sizing-platform"><input type="checkbox" {checked} {onchange} />{ facts.name }</label> }
         };
         let add = self.edit(|inputs, event: Event| {
-            let list = event.target_unchecked_into::<HtmlSelectElement>();
-            inputs.platforms.push(list.value());
-            list.set_value("");
+            let select = event.target_unchecked_into::<HtmlSelectElement>();
+            inputs.platforms.push(select.value());
+            select.set_value("");
         });
         let option = |&(key, facts): &PlatformChoice| html! { <option {key} value={key}>{ facts.name }</option> };
         html! {
@@ -295,13 +301,14 @@ impl Form<'_> {
         }
     }
 
+    /// Renders the choice of how many host failures to survive.
     fn target(&self) -> Html {
         let chosen = self
             .inputs
             .failures
             .parse()
             .ok()
-            .filter(|_| self.errors.of(id::FAILURES).is_none());
+            .filter(|_| self.errors.get(id::FAILURES).is_none());
         let segment = |failures: u64| {
             let label = match failures {
                 0 => "None".to_owned(),
@@ -329,7 +336,7 @@ impl Form<'_> {
             ("Default", DEFAULT_STORAGE),
             ("Hyperconverged", HYPERCONVERGED),
         ];
-        let meaning = match self.inputs.storage.as_str() {
+        let hint = match self.inputs.storage.as_str() {
             HYPERCONVERGED => "Ceph, vSAN or Storage Spaces Direct, where the platform has one.",
             DEFAULT_STORAGE => {
                 "A SAN or NAS, unless you enter drives, or the platform or this cluster uses them."
@@ -338,21 +345,24 @@ impl Form<'_> {
         };
         html! {
             <div class="sizing-storage">
-                { self.choice(id::STORAGE, "Storage", choices.map(segment)) }<small>{ meaning }</small>
-                <div class="sizing-fields">{ self.numbers(&[Number::Drives, Number::DriveSize]) }</div>
+                { self.choice(id::STORAGE, "Storage", choices.map(segment)) }<small>{ hint }</small>
+                <div class="sizing-fields">{ self.number_inputs(&[NumericInput::Drives, NumericInput::DriveSize]) }</div>
             </div>
         }
     }
 
     fn storage_details(&self) -> Html {
-        let (inputs, numbers) = (self.inputs, [Number::Reduction, Number::StorageTarget]);
+        let (inputs, numbers) = (
+            self.inputs,
+            [NumericInput::Reduction, NumericInput::StorageTarget],
+        );
         let kinds = STORAGE_KINDS
             .iter()
             .map(|kind| (kind.word().key, kind.word().label));
         let protections = Protection::ALL
             .iter()
-            .map(|one| (one.word().key, one.word().label));
-        let is_used = self.has_any(&numbers)
+            .map(|protection| (protection.word().key, protection.word().label));
+        let is_used = self.has_any_value(&numbers)
             || kinds.clone().any(|(key, _)| key == inputs.storage)
             || [param::PROTECTION, param::DISK_SPACE]
                 .iter()
@@ -365,20 +375,20 @@ impl Form<'_> {
         .chain(kinds);
         let optional = |name, label, mut options: Vec<_>| {
             options.insert(0, ("", "Default"));
-            self.list(name, label, options, inputs.get(name), &self.set(name))
+            self.select(name, label, options, inputs.get(name), &self.setter(name))
         };
         html! {
             <Group title="Storage details" {is_used}>
-                { self.list("type", "Storage type", kinds, &inputs.storage, &self.edit(|inputs, key| inputs.storage = key)) }
+                { self.select("type", "Storage type", kinds, &inputs.storage, &self.edit(|inputs, key| inputs.storage = key)) }
                 { optional(param::PROTECTION, "Data protection", protections.collect()) }
-                { self.numbers(&numbers) }
+                { self.number_inputs(&numbers) }
                 { optional(param::DISK_SPACE, "Disk space", vec![("used", "Used"), ("provisioned", "Provisioned")]) }
             </Group>
         }
     }
 
     fn margins(&self) -> Html {
-        use Number::{
+        use NumericInput::{
             Clock, CpuTarget, HostReserve, MaxUtilization, MemoryTarget, MinHosts, ReservedCores,
         };
         let numbers = [
@@ -391,8 +401,8 @@ impl Form<'_> {
             MinHosts,
         ];
         html! {
-            <Group title="CPU and margins" is_used={self.has_any(&numbers)}>
-                { self.numbers(&numbers) }
+            <Group title="CPU and margins" is_used={self.has_any_value(&numbers)}>
+                { self.number_inputs(&numbers) }
                 <small>{ "Targets are averages after the failures. Each result lists the defaults and their sources." }</small>
             </Group>
         }
@@ -400,18 +410,18 @@ impl Form<'_> {
 
     fn prices(&self) -> Html {
         let (platforms, numbers) = (
-            self.inputs.known_platforms(),
-            [Number::HostPrice, Number::LicenseYears],
+            self.inputs.selected_platforms(),
+            [NumericInput::HostPrice, NumericInput::LicenseYears],
         );
         let has_price =
             |(key, _): &PlatformChoice| !self.inputs.get(&core_price_param(key)).is_empty();
         let price = |&(key, facts): &PlatformChoice| {
             let label = format!("Yearly price per core, {}", facts.name);
-            html! { <div {key} class="is-wide">{ self.number(&CORE_PRICE, &core_price_param(key), &label) }</div> }
+            html! { <div {key} class="is-wide">{ self.number_input(&CORE_PRICE, &core_price_param(key), &label) }</div> }
         };
         html! {
-            <Group title="Prices" is_used={self.has_any(&numbers) || platforms.iter().any(has_price)}>
-                { self.numbers(&numbers) }
+            <Group title="Prices" is_used={self.has_any_value(&numbers) || platforms.iter().any(has_price)}>
+                { self.number_inputs(&numbers) }
                 <>{ for platforms.iter().map(price) }</>
             </Group>
         }
@@ -419,13 +429,13 @@ impl Form<'_> {
 
     fn growth(&self) -> Html {
         let (inputs, errors) = (self.inputs, self.errors);
-        let growth = Input::new(
+        let growth = TextInput::new(
             id::GROWTH,
             "Yearly growth",
             &inputs.growth,
             self.edit(|inputs, text| inputs.growth = text),
         );
-        let years = Input::new(
+        let years = TextInput::new(
             id::YEARS,
             "Years",
             &inputs.years,

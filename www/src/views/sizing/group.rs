@@ -1,4 +1,4 @@
-//! A group of optional inputs that opens on demand.
+//! A collapsible group of optional inputs.
 
 use yew::prelude::*;
 

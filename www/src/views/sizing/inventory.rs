@@ -10,12 +10,12 @@ use crate::state::Model;
 pub struct Inventory {
     /// The open cluster, if it has VMs.
     pub cluster: Option<Shared<Plan>>,
-    /// The fleet's clusters that have VMs, each with its position in the fleet, from 1.
+    /// The fleet's clusters that have VMs, each with its 1-based position in the fleet.
     pub fleet: Vec<(usize, Shared<Plan>)>,
 }
 
 impl Inventory {
-    /// What is open now.
+    /// Collects the open clusters that have VMs.
     pub fn new(model: &Model) -> Inventory {
         let entries = model.clusters.iter().flat_map(|fleet| &fleet.entries);
         let fleet = (1..).zip(entries).filter_map(|(number, entry)| {
@@ -29,8 +29,8 @@ impl Inventory {
         }
     }
 
-    /// The positions of all clusters of the fleet.
-    pub fn numbers(&self) -> Vec<usize> {
+    /// The positions of the clusters in `fleet`.
+    pub fn cluster_numbers(&self) -> Vec<usize> {
         self.fleet.iter().map(|(number, _)| *number).collect()
     }
 }

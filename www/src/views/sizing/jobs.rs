@@ -8,74 +8,79 @@ use headroom::base::sorting::sort_by_key;
 use yew::prelude::*;
 
 use super::request::PlatformChoice;
-use crate::ask::size::{HostCount, Number, Size};
-use crate::browser::worker::{Heard, ask_alone};
-use crate::state::open::Refusal;
+use crate::browser::worker::{WorkerResponse, send_pooled};
+use crate::requests::size::{HostCount, NumericInput, SizeCluster};
+use crate::state::open::OpenError;
 
-/// The pause before a request starts. Canceling a running one ends its worker, which is too costly for each keystroke.
+/// The debounce delay before a request starts. Canceling a running request terminates its worker,
+/// which is too costly for each keystroke.
 const DELAY_MS: u32 = 150;
 
 /// A request with its result.
 #[derive(PartialEq)]
-pub struct Finished {
-    pub request: Size,
-    pub outcome: Result<HostCount, Refusal>,
+pub struct FinishedJob {
+    pub request: SizeCluster,
+    pub outcome: Result<HostCount, OpenError>,
 }
 
 /// The latest result for each platform.
 #[derive(Default)]
-pub struct Results(Vec<Rc<Finished>>);
+pub struct LatestResults(Vec<Rc<FinishedJob>>);
 
-impl Reducible for Results {
-    type Action = Finished;
+impl Reducible for LatestResults {
+    type Action = FinishedJob;
 
-    fn reduce(self: Rc<Self>, new: Finished) -> Rc<Self> {
-        let mut all = self.0.clone();
-        all.retain(|old| old.request.platform != new.request.platform);
-        all.push(Rc::new(new));
-        Rc::new(Results(all))
+    fn reduce(self: Rc<Self>, new: FinishedJob) -> Rc<Self> {
+        let mut jobs = self.0.clone();
+        jobs.retain(|old| old.request.platform != new.request.platform);
+        jobs.push(Rc::new(new));
+        Rc::new(LatestResults(jobs))
     }
 }
 
-/// What is shown for a platform.
-pub struct Column<'a> {
+/// The displayed state of one platform.
+pub struct PlatformColumn<'a> {
     pub name: &'static str,
     /// Whether other platforms have a core price, and this one has none.
-    pub lacks_price: bool,
-    /// The latest result; `None`: there is none yet, or the inputs are invalid.
-    pub outcome: Option<&'a Result<HostCount, Refusal>>,
+    pub is_unpriced: bool,
+    /// The latest result. `None` if there is none yet, or if the inputs are invalid.
+    pub outcome: Option<&'a Result<HostCount, OpenError>>,
     /// Whether the result for the current inputs is still being calculated.
     pub is_pending: bool,
 }
 
-impl<'a> Column<'a> {
+impl<'a> PlatformColumn<'a> {
     /// The cost, if it can be compared with that of the other platforms.
     pub fn cost(&self) -> Option<u64> {
-        self.count()?.cost.filter(|_| !self.lacks_price)
+        self.sizing()?.cost.filter(|_| !self.is_unpriced)
     }
 
-    /// The latest result, if it is a design.
-    pub fn count(&self) -> Option<&'a HostCount> {
+    /// The latest result, if the sizing succeeded.
+    pub fn sizing(&self) -> Option<&'a HostCount> {
         self.outcome?.as_ref().ok()
     }
 }
 
-impl Results {
+impl LatestResults {
     /// The state of each platform for these requests. With prices, the cheapest is first.
-    pub fn columns(&self, platforms: &[PlatformChoice], requests: &[Size]) -> Vec<Column<'_>> {
-        let has_price = |request: &Size| request.number(Number::CorePrice).is_some();
+    pub fn columns(
+        &self,
+        platforms: &[PlatformChoice],
+        requests: &[SizeCluster],
+    ) -> Vec<PlatformColumn<'_>> {
+        let has_price = |request: &SizeCluster| request.number(NumericInput::CorePrice).is_some();
         let column = |&(platform, facts): &PlatformChoice| {
             let request = requests.iter().find(|request| request.platform == platform);
-            let latest = request.and(self.0.iter().find(|one| one.request.platform == platform));
-            let is_current = latest.is_some_and(|one| Some(&one.request) == request);
-            Column {
+            let latest = request.and(self.0.iter().find(|job| job.request.platform == platform));
+            let is_current = latest.is_some_and(|job| Some(&job.request) == request);
+            PlatformColumn {
                 name: facts.name,
-                lacks_price: requests.iter().any(has_price) && !request.is_some_and(has_price),
-                outcome: latest.map(|one| &one.outcome),
+                is_unpriced: requests.iter().any(has_price) && !request.is_some_and(has_price),
+                outcome: latest.map(|job| &job.outcome),
                 is_pending: request.is_some() && !is_current,
             }
         };
-        let mut columns: Vec<Column<'_>> = platforms.iter().map(column).collect();
+        let mut columns: Vec<PlatformColumn<'_>> = platforms.iter().map(column).collect();
         sort_by_key(&mut columns, |column| column.cost().unwrap_or(u64::MAX));
         columns
     }
@@ -84,8 +89,8 @@ impl Results {
 /// A request, and the receiver of its result.
 #[derive(Properties, PartialEq)]
 pub struct JobProps {
-    pub request: Size,
-    pub on_result: Callback<Finished>,
+    pub request: SizeCluster,
+    pub on_result: Callback<FinishedJob>,
 }
 
 /// Runs a request and renders nothing. Changing or removing it cancels only this platform's work.
@@ -95,14 +100,14 @@ pub fn Job(props: &JobProps) -> Html {
     use_effect_with(props.request.clone(), move |request| {
         let request = request.clone();
         let job = Rc::new(RefCell::new(None));
-        let started = job.clone();
+        let job_slot = job.clone();
         let timer = Timeout::new(DELAY_MS, move || {
-            started.replace(Some(ask_alone(request.clone(), None, move |heard| {
-                if let Heard::Answer(outcome) = heard {
-                    on_result.emit(Finished {
+            job_slot.replace(Some(send_pooled(request.clone(), None, move |response| {
+                if let WorkerResponse::Final(outcome) = response {
+                    on_result.emit(FinishedJob {
                         request: request.clone(),
 
-                        outcome: outcome.unwrap_or_else(|| Err(Refusal::unanswered())),
+                        outcome: outcome.unwrap_or_else(|| Err(OpenError::worker_failed())),
                     });
                 }
             })));

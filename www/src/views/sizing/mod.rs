@@ -1,4 +1,5 @@
-//! The sizing calculator. Its inputs are part of the address, and it never edits the plan.
+//! The sizing calculator, which counts the hosts that a workload needs on each platform. Its inputs
+//! are stored in the URL, and it never edits the plan.
 
 mod copy_link;
 mod form;
@@ -15,33 +16,36 @@ mod totals;
 use yew::prelude::*;
 
 use super::Page;
-use crate::kit::how::About;
-use crate::state::{Action, Look};
+use crate::kit::explain::ShownPlan;
+use crate::state::{Action, ViewState};
 use copy_link::CopyLink;
 pub use inventory::Inventory;
-use jobs::{Job, Results};
+use jobs::{Job, LatestResults};
 pub use option_tables::{option_assumptions, option_table, replacement};
-use request::{Inputs, Source};
+use request::{SizingInputs, VmSource};
 
 /// The sizing calculator.
 pub fn sizing(page: Page<'_>) -> Html {
     let fleet = page.model.clusters.as_ref();
     html! {
-        <Calculator inventory={Inventory::new(page.model)} report={fleet.map(|fleet| fleet.report.clone())}
-            look={page.model.look.clone()} dispatch={page.dispatch.clone()} />
+        <Calculator inventory={Inventory::new(page.model)} report={fleet.map(|fleet| fleet.report_settings.clone())}
+            view_state={page.model.view_state.clone()} dispatch={page.dispatch.clone()} />
     }
 }
 
-/// The calculator with the inputs of the report's last option for the fleet, or else with every cluster.
-pub fn for_fleet(report: &[(String, String)]) -> Look {
+/// The state that opens the calculator for the fleet. It reuses the inputs of the last fleet option
+/// in the `report` settings, or else selects every cluster.
+pub fn fleet_view_state(report: &[(String, String)]) -> ViewState {
     let source = ("vms".to_owned(), "fleet".to_owned());
-    let stored = report.iter().filter(|(name, _)| name == options::OPTION);
+    let stored = report
+        .iter()
+        .filter(|(name, _)| name == options::OPTION_KEY);
     let last = stored
-        .map(|(_, text)| options::params(text))
+        .map(|(_, text)| options::parse_params(text))
         .rfind(|params| params.contains(&source));
-    Look {
+    ViewState {
         params: last.unwrap_or_else(|| vec![source]),
-        ..Look::default().with_view("size")
+        ..ViewState::default().with_view("size")
     }
 }
 
@@ -50,45 +54,46 @@ struct CalculatorProps {
     inventory: Inventory,
     /// The settings of the client report, if a fleet is open.
     report: Option<Vec<(String, String)>>,
-    look: Look,
+    view_state: ViewState,
     dispatch: Callback<Action>,
 }
 
 #[component]
 fn Calculator(props: &CalculatorProps) -> Html {
-    let results = use_reducer(Results::default);
-    let has_reasons = use_mut_ref(|| false);
+    let results = use_reducer(LatestResults::default);
+    let shows_reasons = use_mut_ref(|| false);
     let inventory = &props.inventory;
-    let inputs = Inputs::from_params(&props.look.params, inventory);
+    let inputs = SizingInputs::from_params(&props.view_state.params, inventory);
     let source = inventory
         .cluster
         .clone()
-        .map(|plan| About(plan.0))
-        .filter(|_| inputs.source == Source::Cluster);
+        .map(|plan| ShownPlan(plan.0))
+        .filter(|_| inputs.source == VmSource::Cluster);
     let (requests, errors) = inputs.requests(inventory);
     let onchange = {
-        let look = props.look.clone();
-        props.dispatch.reform(move |inputs: Inputs| {
-            Action::Look(Look {
+        let view_state = props.view_state.clone();
+        props.dispatch.reform(move |inputs: SizingInputs| {
+            Action::Navigate(ViewState {
                 params: inputs.params(),
-                ..look.clone()
+                ..view_state.clone()
             })
         })
     };
     let dispatcher = results.dispatcher();
     let on_result = Callback::from(move |result| dispatcher.dispatch(result));
-    let job = |request: &crate::ask::size::Size| {
+    let job = |request: &crate::requests::size::SizeCluster| {
         html! { <Job key={request.platform.clone()} request={request.clone()} on_result={&on_result} /> }
     };
-    let columns = results.columns(&inputs.known_platforms(), &requests);
-    // The reasons first appear together, so that one platform's do not push down another's.
-    *has_reasons.borrow_mut() |= columns.iter().all(|column| column.outcome.is_some());
-    let is_valid = errors.first().is_none();
+    let columns = results.columns(&inputs.selected_platforms(), &requests);
+    // Show the reasons only once every platform has a result, so that a late one does not shift the
+    // others.
+    *shows_reasons.borrow_mut() |= columns.iter().all(|column| column.outcome.is_some());
+    let is_valid = errors.first_id().is_none();
     let add = options::add_to_report(&inputs, inventory, props.report.as_deref(), &props.dispatch);
     let actions = html! {
         <>
             // A fleet is shared from the top bar.
-            if inputs.source != Source::Fleet {
+            if inputs.source != VmSource::Fleet {
                 <CopyLink params={inputs.params()} {source} with_names={!inputs.exclusions().is_empty()}
                     disabled={!is_valid} dispatch={&props.dispatch} />
             }
@@ -101,7 +106,7 @@ fn Calculator(props: &CalculatorProps) -> Html {
         <div class="calc sizing">
             { form::card(&inputs, inventory, &errors, &onchange) }
             { totals::cards(&columns, is_valid, actions, &props.dispatch) }
-            if is_valid && *has_reasons.borrow() {
+            if is_valid && *shows_reasons.borrow() {
                 { reasons::cards(&columns) }
             }
             <>{ for requests.iter().map(job) }</>

@@ -4,32 +4,32 @@ use headroom::model::bounds::MAX_VMS;
 use headroom::settings::value::Kind;
 use headroom::units::{Memory, count};
 
-use crate::ask::size::Number;
+use crate::requests::size::NumericInput;
 
-/// The description of an input.
+/// The definition of a numeric input.
 #[derive(Clone, Copy)]
-pub struct Spec {
-    pub number: Number,
-    /// The name in the address.
+pub struct NumberSpec {
+    pub number: NumericInput,
+    /// The name of its URL parameter.
     pub param: &'static str,
     pub label: &'static str,
-    /// What an empty input means.
+    /// The text shown while the input is empty. An input without a placeholder is required.
     pub placeholder: &'static str,
     kind: Kind,
-    /// The least and the most, in the unit of a bare number.
+    /// The inclusive minimum and maximum, in [`Self::unit`].
     range: [f64; 2],
 }
 
-const PERCENT: [f64; 2] = [1.0, 100.0];
-const PRICE: [f64; 2] = [0.0, 4e9];
+const PERCENT_RANGE: [f64; 2] = [1.0, 100.0];
+const PRICE_RANGE: [f64; 2] = [0.0, 4e9];
 
 const fn spec(
-    number: Number,
+    number: NumericInput,
     [param, label, placeholder]: [&'static str; 3],
     kind: Kind,
     range: [f64; 2],
-) -> Spec {
-    Spec {
+) -> NumberSpec {
+    NumberSpec {
         number,
         param,
         label,
@@ -39,50 +39,50 @@ const fn spec(
     }
 }
 
-/// The price of a core, which each platform has under a name of its own.
-pub const CORE_PRICE: Spec = spec(
-    Number::CorePrice,
+/// The price per core. Each platform has its own URL parameter, named by [`core_price_param`].
+pub const CORE_PRICE: NumberSpec = spec(
+    NumericInput::CorePrice,
     ["coreprice", "", "None"],
     Kind::Whole,
-    PRICE,
+    PRICE_RANGE,
 );
 
 /// The numbers that apply to all platforms.
 #[rustfmt::skip]
-pub const SPECS: [Spec; 19] = [
-    spec(Number::TotalVms, ["totalvms", "Number of VMs", ""], Kind::Whole, [1.0, MAX_VMS as f64]),
-    spec(Number::TotalVcpus, ["totalvcpus", "Total vCPUs", ""], Kind::Whole, [1.0, 1e7]),
-    spec(Number::TotalMemory, ["totalmemory", "Total memory", ""], Kind::Memory, [1.0, 1e8]),
-    spec(Number::TotalDisk, ["totaldisk", "Total disk space", "Unknown"], Kind::Drive, [0.001, 1e6]),
-    spec(Number::TotalLoad, ["totalload", "Total CPU load", "Unknown"], Kind::Clock, [0.1, 1e6]),
-    spec(Number::Clock, ["clock", "Clock speed", "Default"], Kind::Clock, [0.1, 100.0]),
-    spec(Number::Drives, ["drives", "Drives per host", "Optional"], Kind::Whole, [1.0, 1e3]),
-    spec(Number::DriveSize, ["drivesize", "Drive size", "Optional"], Kind::Drive, [0.001, 500.0]),
-    spec(Number::Reduction, ["reduction", "Data reduction", "Default"], Kind::Ratio, [1.0, 100.0]),
-    spec(Number::StorageTarget, ["storagetarget", "Storage target", "Default"], Kind::Share, PERCENT),
-    spec(Number::Ratio, ["ratio", "Maximum vCPUs per core", "Default"], Kind::Ratio, [0.1, 1e3]),
-    spec(Number::ReservedCores, ["reservedcores", "Reserved cores", "Default"], Kind::Whole, [0.0, 1e3]),
-    spec(Number::CpuTarget, ["cputarget", "CPU load target", "Default"], Kind::Share, PERCENT),
-    spec(Number::MemoryTarget, ["memorytarget", "Memory target", "Default"], Kind::Share, PERCENT),
-    spec(Number::HostReserve, ["reserve", "Host reserve", "Default"], Kind::Memory, [0.0, 1e4]),
-    spec(Number::MaxUtilization, ["max", "Host memory limit", "No limit"], Kind::Share, PERCENT),
-    spec(Number::MinHosts, ["minhosts", "Minimum hosts", "Default"], Kind::Whole, [1.0, 1e3]),
-    spec(Number::HostPrice, ["hostprice", "Price per host", "None"], Kind::Whole, PRICE),
-    spec(Number::LicenseYears, ["licenseyears", "Years of licenses", "1"], Kind::Whole, [1.0, 30.0]),
+pub const SPECS: [NumberSpec; 19] = [
+    spec(NumericInput::TotalVms, ["totalvms", "Number of VMs", ""], Kind::Whole, [1.0, MAX_VMS as f64]),
+    spec(NumericInput::TotalVcpus, ["totalvcpus", "Total vCPUs", ""], Kind::Whole, [1.0, 1e7]),
+    spec(NumericInput::TotalMemory, ["totalmemory", "Total memory", ""], Kind::Memory, [1.0, 1e8]),
+    spec(NumericInput::TotalDisk, ["totaldisk", "Total disk space", "Unknown"], Kind::Drive, [0.001, 1e6]),
+    spec(NumericInput::TotalLoad, ["totalload", "Total CPU load", "Unknown"], Kind::Clock, [0.1, 1e6]),
+    spec(NumericInput::Clock, ["clock", "Clock speed", "Default"], Kind::Clock, [0.1, 100.0]),
+    spec(NumericInput::Drives, ["drives", "Drives per host", "Optional"], Kind::Whole, [1.0, 1e3]),
+    spec(NumericInput::DriveSize, ["drivesize", "Drive size", "Optional"], Kind::Drive, [0.001, 500.0]),
+    spec(NumericInput::Reduction, ["reduction", "Data reduction", "Default"], Kind::Ratio, [1.0, 100.0]),
+    spec(NumericInput::StorageTarget, ["storagetarget", "Storage target", "Default"], Kind::Share, PERCENT_RANGE),
+    spec(NumericInput::Ratio, ["ratio", "Maximum vCPUs per core", "Default"], Kind::Ratio, [0.1, 1e3]),
+    spec(NumericInput::ReservedCores, ["reservedcores", "Reserved cores", "Default"], Kind::Whole, [0.0, 1e3]),
+    spec(NumericInput::CpuTarget, ["cputarget", "CPU load target", "Default"], Kind::Share, PERCENT_RANGE),
+    spec(NumericInput::MemoryTarget, ["memorytarget", "Memory target", "Default"], Kind::Share, PERCENT_RANGE),
+    spec(NumericInput::HostReserve, ["reserve", "Host reserve", "Default"], Kind::Memory, [0.0, 1e4]),
+    spec(NumericInput::MaxUtilization, ["max", "Host memory limit", "No limit"], Kind::Share, PERCENT_RANGE),
+    spec(NumericInput::MinHosts, ["minhosts", "Minimum hosts", "Default"], Kind::Whole, [1.0, 1e3]),
+    spec(NumericInput::HostPrice, ["hostprice", "Price per host", "None"], Kind::Whole, PRICE_RANGE),
+    spec(NumericInput::LicenseYears, ["licenseyears", "Years of licenses", "1"], Kind::Whole, [1.0, 30.0]),
 ];
 
-/// The name in the address of a platform's core price.
+/// The URL parameter for a platform's core price.
 pub fn core_price_param(platform: &str) -> String {
     format!("{}-{platform}", CORE_PRICE.param)
 }
 
-/// The id of the input for a name in the address.
+/// The element id of the input for a URL parameter.
 pub fn input_id(param: &str) -> String {
     format!("sizing-{param}")
 }
 
-impl Spec {
-    /// The unit of a bare number.
+impl NumberSpec {
+    /// The unit that applies if the user types none.
     pub fn unit(&self) -> &'static str {
         match self.kind {
             Kind::Memory => "GiB",
@@ -93,26 +93,26 @@ impl Spec {
         }
     }
 
-    /// Parses a text into the smallest unit of its kind.
+    /// Parses a text into the smallest unit of its kind, and checks its range.
     pub fn parse(&self, text: &str) -> Result<u64, String> {
-        let amount = |text: &str| {
+        let parse_amount = |text: &str| {
             let has_unit = text.contains(|letter: char| letter.is_alphabetic() || letter == '%');
             let unit = if has_unit { "" } else { self.unit() };
             self.kind
                 .parse(&format!("{text}{unit}"), Memory::from_gib(1))
         };
-        let ([least, most], one) = (self.range, amount("1")? as f64);
-        let found = amount(text)
+        let ([min, max], unit_size) = (self.range, parse_amount("1")? as f64);
+        let value = parse_amount(text)
             .ok()
-            .filter(|found| (least..=most).contains(&(*found as f64 / one)));
-        found.ok_or_else(|| {
-            let (most, unit) = (count(most as u64), self.unit());
-            let least = headroom::units::significant(least);
+            .filter(|value| (min..=max).contains(&(*value as f64 / unit_size)));
+        value.ok_or_else(|| {
+            let (max, unit) = (count(max as u64), self.unit());
+            let min = headroom::units::significant(min);
             match self.kind {
-                Kind::Whole => format!("Enter a whole number from {least} to {most}."),
-                Kind::Share => format!("Enter a percentage from {least} to {most}."),
-                Kind::Ratio => format!("Enter a ratio from {least} to {most}."),
-                _ => format!("Enter {least} to {most} {unit}."),
+                Kind::Whole => format!("Enter a whole number from {min} to {max}."),
+                Kind::Share => format!("Enter a percentage from {min} to {max}."),
+                Kind::Ratio => format!("Enter a ratio from {min} to {max}."),
+                _ => format!("Enter {min} to {max} {unit}."),
             }
         })
     }

@@ -1,4 +1,5 @@
-//! The sizings that a report contains. Each is stored as its inputs, and calculated for today's VMs.
+//! The replacement options of a report. Each is a sizing that is stored as its inputs, and
+//! recalculated for the current VMs.
 
 use std::rc::Rc;
 
@@ -6,20 +7,21 @@ use headroom::base::words::list;
 use yew::prelude::*;
 
 use super::inventory::Inventory;
-use super::jobs::{Finished, Job};
-use super::request::{Inputs, Source};
-use crate::ask::size::{HostCount, Size};
-use crate::state::{Action, FleetAction, Look};
+use super::jobs::{FinishedJob, Job};
+use super::request::{SizingInputs, VmSource};
+use crate::requests::size::{HostCount, SizeCluster};
+use crate::state::{Action, FleetAction, ViewState};
 use crate::views::routes::CLIENT_REPORT;
 
-/// The name of an option among the settings of a report. It may repeat.
-pub const OPTION: &str = "option";
+/// The key of an option in a report's settings. It may repeat.
+pub const OPTION_KEY: &str = "option";
 
-/// Adds an option for each platform to the fleet's report, or else to the cluster's, and opens it.
+/// Returns a callback that adds an option for each platform to the fleet's report, or else to the
+/// cluster's, and opens that report. Returns `None` if neither a fleet nor a cluster is open.
 pub(super) fn add_to_report(
-    inputs: &Inputs,
+    inputs: &SizingInputs,
     inventory: &Inventory,
-    of_fleet: Option<&[(String, String)]>,
+    fleet_settings: Option<&[(String, String)]>,
     dispatch: &Callback<Action>,
 ) -> Option<Callback<MouseEvent>> {
     let mut inputs = inputs.clone();
@@ -29,33 +31,34 @@ pub(super) fn add_to_report(
             .as_ref()
             .is_some_and(|open| Rc::ptr_eq(&open.0, plan))
     };
-    if inputs.source == Source::Cluster
+    // If the open cluster belongs to the fleet, its option goes into the fleet's report.
+    if inputs.source == VmSource::Cluster
         && let Some((number, _)) = inventory.fleet.iter().find(|(_, plan)| is_open(&plan.0))
     {
-        (inputs.source, inputs.clusters) = (Source::Fleet, vec![*number]);
+        (inputs.source, inputs.clusters) = (VmSource::Fleet, vec![*number]);
     }
-    let of_fleet = of_fleet.filter(|_| inputs.source != Source::Cluster);
-    let mut params = of_fleet.unwrap_or_default().to_vec();
+    let fleet_settings = fleet_settings.filter(|_| inputs.source != VmSource::Cluster);
+    let mut params = fleet_settings.unwrap_or_default().to_vec();
     for platform in std::mem::take(&mut inputs.platforms) {
         inputs.platforms = vec![platform];
         let pairs = inputs
             .params()
             .into_iter()
             .map(|(name, value)| format!("{name}={value}"));
-        let option = (OPTION.to_owned(), pairs.collect::<Vec<_>>().join(";"));
+        let option = (OPTION_KEY.to_owned(), pairs.collect::<Vec<_>>().join(";"));
         if !params.contains(&option) {
             params.push(option);
         }
     }
-    let look = |view| Look::default().with_view(view);
-    let actions = match (of_fleet, &inventory.cluster) {
+    let view_state = |view| ViewState::default().with_view(view);
+    let actions = match (fleet_settings, &inventory.cluster) {
         (Some(_), _) => vec![
             Action::Fleet(FleetAction::Report(params)),
-            Action::Look(look(CLIENT_REPORT)),
+            Action::Navigate(view_state(CLIENT_REPORT)),
         ],
-        (None, Some(_)) => vec![Action::Look(Look {
+        (None, Some(_)) => vec![Action::Navigate(ViewState {
             params,
-            ..look("short")
+            ..view_state("short")
         })],
         (None, None) => return None,
     };
@@ -67,20 +70,20 @@ pub(super) fn add_to_report(
     }))
 }
 
-/// One platform and host model for some VMs.
+/// A sizing in a report, for one platform and one host model.
 pub struct ReportOption {
     /// For example, `Option 2`.
     pub name: String,
     /// The position among the settings of the report.
     pub index: usize,
     /// The request, or why the stored inputs are invalid.
-    pub request: Result<Size, String>,
-    finished: Option<Rc<Finished>>,
+    pub request: Result<SizeCluster, String>,
+    finished: Option<Rc<FinishedJob>>,
 }
 
 impl ReportOption {
     /// The result, if there is one.
-    pub fn count(&self) -> Option<&HostCount> {
+    pub fn sizing(&self) -> Option<&HostCount> {
         self.finished.as_ref()?.outcome.as_ref().ok()
     }
 
@@ -97,71 +100,73 @@ impl ReportOption {
         })
     }
 
-    /// The clusters that it replaces, naming at most `most`.
-    pub fn scope(&self, most: usize) -> String {
+    /// Describes the workload that was sized, naming at most `max_names` clusters.
+    pub fn scope(&self, max_names: usize) -> String {
         match &self.request {
             Ok(request) if request.vms.is_none() => {
-                list(request.clusters.iter().map(|plan| &plan.name), most)
+                list(request.clusters.iter().map(|plan| &plan.name), max_names)
             }
             _ => "the entered VMs".to_owned(),
         }
     }
 }
 
-/// The calculator's parameters in a stored option.
-pub(super) fn params(text: &str) -> Vec<(String, String)> {
+/// Splits a stored option, `name=value;name=value`, into the calculator's parameters.
+pub(super) fn parse_params(text: &str) -> Vec<(String, String)> {
     let pairs = text.split(';').filter_map(|pair| pair.split_once('='));
     pairs
         .map(|(name, value)| (name.to_owned(), value.to_owned()))
         .collect()
 }
 
-fn read(text: &str, inventory: &Inventory) -> Result<Size, String> {
-    let params = params(text);
-    let (mut requests, errors) = Inputs::from_params(&params, inventory).requests(inventory);
-    // Missing inputs would silently get defaults. This is the last one that every option has.
+fn parse_request(text: &str, inventory: &Inventory) -> Result<SizeCluster, String> {
+    let params = parse_params(text);
+    let (mut requests, errors) = SizingInputs::from_params(&params, inventory).requests(inventory);
+    // A truncated option would silently get defaults. Detect it by `years`, the last parameter that
+    // every option has.
     let is_complete = params.iter().any(|(name, _)| name == "years");
     requests.pop().filter(|_| is_complete).ok_or_else(|| {
         let cause = errors
-            .first()
-            .and_then(|id| errors.of(id))
+            .first_id()
+            .and_then(|id| errors.get(id))
             .unwrap_or("Its inputs are incomplete.");
         format!("{cause} Remove this option, and add it again.")
     })
 }
 
 #[derive(Default)]
-struct Outcomes(Vec<Rc<Finished>>);
+struct FinishedJobs(Vec<Rc<FinishedJob>>);
 
-impl Reducible for Outcomes {
-    type Action = Finished;
+impl Reducible for FinishedJobs {
+    type Action = FinishedJob;
 
-    fn reduce(self: Rc<Self>, new: Finished) -> Rc<Self> {
-        Rc::new(Outcomes(
+    fn reduce(self: Rc<Self>, new: FinishedJob) -> Rc<Self> {
+        Rc::new(FinishedJobs(
             self.0.iter().cloned().chain([Rc::new(new)]).collect(),
         ))
     }
 }
 
-/// The options among a report's settings, and the jobs that calculate them while they are rendered.
+/// Returns the options in a report's settings, and the invisible [`Job`] components that calculate
+/// them. The caller must render those.
 #[hook]
 pub fn use_options(
     settings: &[(String, String)],
     inventory: &Inventory,
 ) -> (Vec<ReportOption>, Html) {
-    let outcomes = use_reducer(Outcomes::default);
-    let dispatcher = outcomes.dispatcher();
+    let results = use_reducer(FinishedJobs::default);
+    let dispatcher = results.dispatcher();
     let on_result = Callback::from(move |result| dispatcher.dispatch(result));
     let stored = settings
         .iter()
         .enumerate()
-        .filter(|(_, (name, _))| name == OPTION);
+        .filter(|(_, (name, _))| name == OPTION_KEY);
     let options = (1..).zip(stored).map(|(number, (index, (_, text)))| {
-        let request = read(text, inventory);
-        let finished = outcomes
+        let request = parse_request(text, inventory);
+        let finished = results
             .0
             .iter()
-            .find(|one| request.as_ref() == Ok(&one.request))
+            .find(|job| request.as_ref() == Ok(&job.request))
             .cloned();
         ReportOption {
             name: format!("Option {number}"),

@@ -3,22 +3,28 @@
 use headroom::units::count;
 use yew::prelude::*;
 
-use super::jobs::Column;
-use crate::ask::size::{DETAILS, HostCount, Minimum};
+use super::jobs::PlatformColumn;
 use crate::kit::Card;
-use crate::kit::answer::{Details, inside};
+use crate::kit::answer::{Details, shared_blocks};
+use crate::requests::size::{DETAILS, HostCount, Minimum};
 
-/// The most intervals on the axis.
+/// The maximum number of intervals on the axis.
 const MAX_TICKS: u64 = 6;
 
 /// The cards below the totals.
-pub fn cards(columns: &[Column<'_>]) -> Html {
+pub fn cards(columns: &[PlatformColumn<'_>]) -> Html {
     let is_pending = columns.iter().any(|column| column.is_pending);
-    let counts: Vec<(&'static str, &HostCount)> = columns
+    let sizings: Vec<(&'static str, &HostCount)> = columns
         .iter()
-        .filter_map(|column| Some((column.name, column.count()?)))
+        .filter_map(|column| Some((column.name, column.sizing()?)))
         .collect();
-    let axis = Axis::up_to(counts.iter().map(|(_, one)| one.hosts).max().unwrap_or(1));
+    let axis = Axis::up_to(
+        sizings
+            .iter()
+            .map(|(_, sizing)| sizing.hosts)
+            .max()
+            .unwrap_or(1),
+    );
     let legend = html! {
         <ul class="sizing-legend caption">
             <li class="is-limit">{ "Sets the count" }</li><li>{ "Needs fewer" }</li><li class="is-total">{ "Total" }</li>
@@ -26,14 +32,14 @@ pub fn cards(columns: &[Column<'_>]) -> Html {
     };
     html! {
         <div class={classes!("stack", "sizing-reasons", is_pending.then_some("is-pending"))}>
-            if counts.is_empty() {
-                <Card title="Why is there no result?">{ for columns.iter().map(|column| platform(column, axis)) }</Card>
+            if sizings.is_empty() {
+                <Card title="Why is there no result?">{ for columns.iter().map(|column| platform_chart(column, axis)) }</Card>
             } else {
                 <Card title="What sets the host count?" subtitle="Hosts per resource, including spares and margins." actions={legend}>
                     { axis.labels() }
-                    { for columns.iter().map(|column| platform(column, axis)) }
+                    { for columns.iter().map(|column| platform_chart(column, axis)) }
                 </Card>
-                { details(&counts) }
+                { details_card(&sizings) }
             }
         </div>
     }
@@ -47,6 +53,7 @@ struct Axis {
 }
 
 impl Axis {
+    /// An axis that covers `hosts`, with a step of 1, 2 or 5 times a power of ten.
     fn up_to(hosts: u64) -> Axis {
         let steps = (0..6).flat_map(|power| [1, 2, 5].map(|digit| digit * 10u64.pow(power)));
         let step = { steps }
@@ -75,25 +82,26 @@ impl Axis {
     }
 }
 
-fn platform(column: &Column<'_>, axis: Axis) -> Html {
+fn platform_chart(column: &PlatformColumn<'_>, axis: Axis) -> Html {
     let body = match column.outcome {
         None => return Html::default(),
         Some(Err(refusal)) => {
             html! { <p class="error">{ format!("{} {}", refusal.cause, refusal.action) }</p> }
         }
-        Some(Ok(one)) => html! {
+        Some(Ok(sizing)) => html! {
             <>
-                <ul>{ for one.minimums.iter().map(|minimum| bar(minimum, one, axis)) }</ul>
-                <p class="soft">{ one.explanation.join(" ") }</p>
-                <Details summary="Calculation, overheads and settings" inside={inside(&one.tables)} />
+                <ul>{ for sizing.minimums.iter().map(|minimum| bar(minimum, sizing, axis)) }</ul>
+                <p class="soft">{ sizing.explanation.join(" ") }</p>
+                <Details summary="Calculation, overheads and settings" content={shared_blocks(&sizing.tables)} />
             </>
         },
     };
     html! { <div class="sizing-minimums"><h3>{ column.name }</h3>{ body }</div> }
 }
 
-fn bar(minimum: &Minimum, design: &HostCount, axis: Axis) -> Html {
-    let total = axis.position(design.hosts);
+/// Draws the hosts that one resource needs, with a line at the total host count.
+fn bar(minimum: &Minimum, sizing: &HostCount, axis: Axis) -> Html {
+    let total = axis.position(sizing.hosts);
     html! {
         <li class={classes!("sizing-bar", minimum.is_limit.then_some("is-limit"))}>
             <span>{ &minimum.resource }</span>
@@ -106,14 +114,13 @@ fn bar(minimum: &Minimum, design: &HostCount, axis: Axis) -> Html {
     }
 }
 
-fn details(counts: &[(&'static str, &HostCount)]) -> Html {
-    let row = |(name, one): &(&'static str, &HostCount)| {
-        let cell =
-            |(head, text): (&'static str, &String)| html! { <td data-head={head}>{ text }</td> };
-        html! { <tr><th scope="row">{ *name }</th>{ for DETAILS.into_iter().zip(&one.details).map(cell) }</tr> }
+fn details_card(sizings: &[(&'static str, &HostCount)]) -> Html {
+    let row = |(name, sizing): &(&'static str, &HostCount)| {
+        let cell = |(header, text): (&'static str, &String)| html! { <td data-head={header}>{ text }</td> };
+        html! { <tr><th scope="row">{ *name }</th>{ for DETAILS.into_iter().zip(&sizing.details).map(cell) }</tr> }
     };
     let mut assumptions: Vec<&String> = Vec::new();
-    for assumption in counts.iter().flat_map(|(_, one)| &one.assumptions) {
+    for assumption in sizings.iter().flat_map(|(_, sizing)| &sizing.assumptions) {
         if !assumptions.contains(&assumption) {
             assumptions.push(assumption);
         }
@@ -123,7 +130,7 @@ fn details(counts: &[(&'static str, &HostCount)]) -> Html {
             <div class="table wide" role="region" aria-label="Details by platform" tabindex="0">
                 <table>
                     <thead><tr><th scope="col">{ "Platform" }</th>{ for DETAILS.map(|header| html! { <th scope="col">{ header }</th> }) }</tr></thead>
-                    <tbody>{ for counts.iter().map(row) }</tbody>
+                    <tbody>{ for sizings.iter().map(row) }</tbody>
                 </table>
             </div>
             <ul class="soft">{ for assumptions.into_iter().map(|text| html! { <li>{ text }</li> }) }</ul>

@@ -1,23 +1,24 @@
-//! The inputs of the sizing calculator: their defaults, their form in the address, and their validation.
+//! The inputs of the sizing calculator: their defaults, URL encoding and validation.
 //!
-//! The address contains each input as it was typed, so a bad value in a link appears in its field with an error.
+//! The URL contains each input as it was typed, so an invalid value in a link appears in its field
+//! with an error.
 
 use std::collections::BTreeMap;
 
 use headroom::model::platform::Platform;
 use headroom::model::{FailureUnit, Plan, PlatformId, Protection};
-use headroom::settings::PolicyInForce;
+use headroom::settings::EffectivePolicy;
 use headroom::settings::choices::Choice;
 use headroom::sizing::Request;
-use headroom::units::{Memory, Percent, parse_percent, shown};
+use headroom::units::{Memory, Percent, excerpt, parse_percent};
 
 use super::inventory::Inventory;
 use super::numbers::{CORE_PRICE, SPECS, core_price_param, input_id};
-use crate::ask::size::{Number, Size};
 use crate::kit::Shared;
+use crate::requests::size::{NumericInput, SizeCluster};
 use crate::state::{escape, unescape};
-use crate::views::start::inputs::{self, Errors};
-use crate::views::start::vm_rows::{self, ALL_ROWS, MAX_ROWS, Row};
+use crate::views::start::inputs::{self, FormErrors};
+use crate::views::start::vm_rows::{self, MAX_ROWS, Row, TABLE_ID};
 
 /// The ids of the inputs.
 pub mod id {
@@ -31,7 +32,7 @@ pub mod id {
     pub const YEARS: &str = "sizing-years";
 }
 
-/// The names in the address of the optional inputs that are not numbers.
+/// The URL parameters of the optional inputs that are not numbers.
 pub mod param {
     pub const EXCLUDE: &str = "exclude";
     pub const PROTECTION: &str = "protection";
@@ -40,7 +41,8 @@ pub mod param {
 
 /// Common amounts of host memory, in GiB.
 pub const HOST_SIZES: [u64; 5] = [256, 512, 768, 1024, 2048];
-/// The storage of the open cluster on its own platform, and otherwise the platform's default.
+/// The key that selects the open cluster's storage on its own platform, and the platform's default
+/// storage elsewhere.
 pub const DEFAULT_STORAGE: &str = "default";
 
 const MAX_FAILURES: u32 = 32;
@@ -61,26 +63,29 @@ pub fn platform_choices() -> impl Iterator<Item = PlatformChoice> {
 
 /// Where the VMs come from.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub enum Source {
+pub enum VmSource {
+    /// The open cluster.
     Cluster,
     /// The selected clusters of the fleet.
     Fleet,
+    /// VM sizes and counts that the user enters.
     Rows,
+    /// Totals of VMs, vCPUs and memory that the user enters.
     Totals,
 }
 
-impl Source {
+impl VmSource {
     /// Whether the VMs are those of existing clusters.
     pub fn is_inventory(self) -> bool {
-        matches!(self, Source::Cluster | Source::Fleet)
+        matches!(self, VmSource::Cluster | VmSource::Fleet)
     }
 }
 
-/// The inputs as texts.
+/// The unparsed inputs of the calculator.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Inputs {
-    pub source: Source,
-    /// The positions of the selected clusters in the fleet.
+pub struct SizingInputs {
+    pub source: VmSource,
+    /// The 1-based positions of the selected clusters in the fleet.
     pub clusters: Vec<usize>,
     pub rows: Vec<Row>,
     pub memory: String,
@@ -91,22 +96,23 @@ pub struct Inputs {
     pub storage: String,
     pub growth: String,
     pub years: String,
-    /// The optional inputs that are not empty, by their names in the address.
+    /// The optional inputs that are not empty, by URL parameter.
     optional: BTreeMap<String, String>,
-    /// What is wrong with parts of the address that no input can show. The next edit drops those parts.
-    pub address_errors: Errors,
+    /// Errors in URL values that no input can display. The next edit drops those values.
+    pub url_errors: FormErrors,
 }
 
-impl Inputs {
-    /// The defaults. With clusters, they are their VMs, platforms and highest target, and a host like their largest.
-    fn new(inventory: &Inventory, prefers_fleet: bool) -> Inputs {
-        let (source, plans): (Source, Vec<&Plan>) = match &inventory.cluster {
+impl SizingInputs {
+    /// The default inputs. If clusters are open, the defaults use their VMs, their platforms, their
+    /// highest failure target and a host like their largest.
+    fn new(inventory: &Inventory, prefers_fleet: bool) -> SizingInputs {
+        let (source, plans): (VmSource, Vec<&Plan>) = match &inventory.cluster {
             Some(plan) if !prefers_fleet || inventory.fleet.is_empty() => {
-                (Source::Cluster, vec![plan])
+                (VmSource::Cluster, vec![plan])
             }
-            _ if inventory.fleet.is_empty() => (Source::Rows, Vec::new()),
+            _ if inventory.fleet.is_empty() => (VmSource::Rows, Vec::new()),
             _ => (
-                Source::Fleet,
+                VmSource::Fleet,
                 inventory.fleet.iter().map(|(_, plan)| &**plan).collect(),
             ),
         };
@@ -127,19 +133,19 @@ impl Inputs {
             .iter()
             .copied()
             .filter(counts_hosts)
-            .map(|plan| PolicyInForce::of(plan).tolerate.value)
+            .map(|plan| EffectivePolicy::from_plan(plan).tolerate.value)
             .max();
-        let usual = PLATFORMS_WITHOUT_CLUSTER.map(|platform| platform.facts().key);
+        let default_platforms = PLATFORMS_WITHOUT_CLUSTER.map(|platform| platform.facts().key);
         let platforms = if plans.is_empty() {
-            usual.to_vec()
+            default_platforms.to_vec()
         } else {
             let keys = platform_choices().map(|(key, _)| key);
             keys.filter(|key| plans.iter().any(|plan| plan.platform_key() == *key))
                 .collect()
         };
-        Inputs {
+        SizingInputs {
             source,
-            clusters: inventory.numbers(),
+            clusters: inventory.cluster_numbers(),
             rows: sample_rows(),
             memory: memory.unwrap_or(largest.next_multiple_of(1024)).to_string(),
             cores: cores.unwrap_or(32).to_string(),
@@ -149,27 +155,27 @@ impl Inputs {
             growth: "0".to_owned(),
             years: "3".to_owned(),
             optional: BTreeMap::new(),
-            address_errors: Errors::default(),
+            url_errors: FormErrors::default(),
         }
     }
 
-    /// Reads the parameters of an address. Missing ones get their defaults.
-    pub fn from_params(params: &[(String, String)], inventory: &Inventory) -> Inputs {
+    /// Reads the URL parameters. Missing ones get their defaults.
+    pub fn from_params(params: &[(String, String)], inventory: &Inventory) -> SizingInputs {
         let param = |name: &str| {
-            let found = params.iter().find(|(own, _)| own == name);
-            found.map(|(_, value)| value.as_str())
+            let entry = params.iter().find(|(key, _)| key == name);
+            entry.map(|(_, value)| value.as_str())
         };
-        let mut inputs = Inputs::new(inventory, param("vms") == Some("fleet"));
-        for (name, text) in inputs.texts() {
+        let mut inputs = SizingInputs::new(inventory, param("vms") == Some("fleet"));
+        for (name, text) in inputs.text_fields() {
             if let Some(value) = param(name) {
                 *text = unescape(value);
             }
         }
-        let others = [param::EXCLUDE, param::PROTECTION, param::DISK_SPACE];
+        let text_params = [param::EXCLUDE, param::PROTECTION, param::DISK_SPACE];
         let names = SPECS
             .iter()
             .map(|spec| spec.param)
-            .chain(others)
+            .chain(text_params)
             .map(str::to_owned);
         for name in names.chain(platform_choices().map(|(key, _)| core_price_param(key))) {
             inputs.set(&name, unescape(param(&name).unwrap_or_default()));
@@ -181,23 +187,23 @@ impl Inputs {
             inputs.read_rows(rows);
         }
         match param("vms") {
-            None if param("totalvms").is_some() => inputs.source = Source::Totals,
+            None if param("totalvms").is_some() => inputs.source = VmSource::Totals,
             None if param("rows").is_none() => {}
-            None | Some("rows") => inputs.source = Source::Rows,
-            Some("totals") => inputs.source = Source::Totals,
-            Some("fleet") if inventory.fleet.is_empty() => inputs.address_errors.add(
+            None | Some("rows") => inputs.source = VmSource::Rows,
+            Some("totals") => inputs.source = VmSource::Totals,
+            Some("fleet") if inventory.fleet.is_empty() => inputs.url_errors.add(
                 id::SOURCE,
                 "This address needs an export with several clusters, but none is open. Import it, or enter the VMs here.",
             ),
             Some("fleet") => inputs.read_clusters(param("clusters")),
             Some("cluster") if inventory.cluster.is_some() => {}
-            Some("cluster") => inputs.address_errors.add(
+            Some("cluster") => inputs.url_errors.add(
                 id::SOURCE,
                 "This address needs the VMs of a cluster, but none is open. Open the cluster, or enter the VMs here.",
             ),
-            Some(other) => inputs.address_errors.add(
+            Some(other) => inputs.url_errors.add(
                 id::SOURCE,
-                format!("The address has the unknown VM source “{}”. Select or enter the VMs.", shown(&unescape(other))),
+                format!("The address has the unknown VM source “{}”. Select or enter the VMs.", excerpt(&unescape(other))),
             ),
         }
         inputs
@@ -215,31 +221,31 @@ impl Inputs {
     }
 
     /// Changes the source of the VMs. Totals start with example values.
-    pub fn select(&mut self, source: Source) {
+    pub fn select_source(&mut self, source: VmSource) {
         self.source = source;
         for (name, example) in [
             ("totalvms", "100"),
             ("totalvcpus", "400"),
             ("totalmemory", "1600"),
         ] {
-            if source == Source::Totals && self.get(name).is_empty() {
+            if source == VmSource::Totals && self.get(name).is_empty() {
                 self.set(name, example.to_owned());
             }
         }
     }
 
     /// Whether a number applies to the source of the VMs.
-    pub fn uses(&self, number: Number) -> bool {
+    pub fn uses(&self, number: NumericInput) -> bool {
         match number {
-            Number::TotalVms | Number::TotalVcpus | Number::TotalMemory => {
-                self.source == Source::Totals
+            NumericInput::TotalVms | NumericInput::TotalVcpus | NumericInput::TotalMemory => {
+                self.source == VmSource::Totals
             }
-            Number::TotalDisk | Number::TotalLoad => !self.source.is_inventory(),
+            NumericInput::TotalDisk | NumericInput::TotalLoad => !self.source.is_inventory(),
             _ => true,
         }
     }
 
-    /// The patterns of the cluster's VMs to omit.
+    /// The name patterns of the VMs to exclude.
     pub fn exclusions(&self) -> Vec<String> {
         let patterns = self.get(param::EXCLUDE).split(',').map(str::trim);
         patterns
@@ -255,23 +261,29 @@ impl Inputs {
             .iter()
             .filter(|(number, _)| self.clusters.contains(number));
         match self.source {
-            Source::Cluster => inventory.cluster.iter().cloned().collect(),
-            Source::Fleet => selected.map(|(_, plan)| plan.clone()).collect(),
-            Source::Rows | Source::Totals => Vec::new(),
+            VmSource::Cluster => inventory.cluster.iter().cloned().collect(),
+            VmSource::Fleet => selected.map(|(_, plan)| plan.clone()).collect(),
+            VmSource::Rows | VmSource::Totals => Vec::new(),
         }
     }
 
+    /// Narrows the selection to a comma-separated list of cluster numbers. `None` keeps all
+    /// clusters selected.
     fn read_clusters(&mut self, numbers: Option<&str>) {
         let Some(numbers) = numbers else { return };
-        let known = std::mem::take(&mut self.clusters);
+        let available = std::mem::take(&mut self.clusters);
         for text in unescape(numbers).split(',').filter(|text| !text.is_empty()) {
-            match text.parse().ok().filter(|number| known.contains(number)) {
+            match text
+                .parse()
+                .ok()
+                .filter(|number| available.contains(number))
+            {
                 Some(number) => self.clusters.push(number),
-                None => self.address_errors.add(
+                None => self.url_errors.add(
                     id::SOURCE,
                     format!(
                         "There is no cluster number “{}” with VMs. Select the clusters again.",
-                        shown(text)
+                        excerpt(text)
                     ),
                 ),
             }
@@ -286,18 +298,19 @@ impl Inputs {
             .filter(|key| !key.is_empty())
             .map(str::to_owned)
         {
-            if platform_choices().all(|(known, _)| known != key) {
+            if platform_choices().all(|(known_key, _)| known_key != key) {
                 let message = format!(
                     "The address has the unknown platform “{}”. Select the platforms here.",
-                    shown(&key)
+                    excerpt(&key)
                 );
-                self.address_errors.add(id::PLATFORMS, message);
+                self.url_errors.add(id::PLATFORMS, message);
             } else if !self.platforms.contains(&key) {
                 self.platforms.push(key);
             }
         }
     }
 
+    /// Reads comma-separated rows of the form `count:memory:vcpus`.
     fn read_rows(&mut self, rows: &str) {
         let row = |row: &str| {
             let mut cells = row.splitn(3, ':').map(unescape);
@@ -309,12 +322,12 @@ impl Inputs {
             let message = format!(
                 "The address has more than {MAX_ROWS} VM sizes. Edit a row to use only these, or import the VMs."
             );
-            self.address_errors.add(ALL_ROWS, message);
+            self.url_errors.add(TABLE_ID, message);
         }
     }
 
-    /// The inputs that are a single text, with their names in the address.
-    fn texts(&mut self) -> [(&'static str, &mut String); 6] {
+    /// The plain text inputs, each with its URL parameter.
+    fn text_fields(&mut self) -> [(&'static str, &mut String); 6] {
         [
             ("memory", &mut self.memory),
             ("cores", &mut self.cores),
@@ -325,20 +338,21 @@ impl Inputs {
         ]
     }
 
-    /// The parameters of the address. They include defaults, which would differ for a recipient's cluster.
+    /// The URL parameters. Defaults are included, because they would differ for a recipient's
+    /// cluster.
     pub fn params(&self) -> Vec<(String, String)> {
         let source = match self.source {
-            Source::Cluster => "cluster",
-            Source::Fleet => "fleet",
-            Source::Rows => "rows",
-            Source::Totals => "totals",
+            VmSource::Cluster => "cluster",
+            VmSource::Fleet => "fleet",
+            VmSource::Rows => "rows",
+            VmSource::Totals => "totals",
         };
         let mut params = vec![("vms", source.to_owned())];
-        if self.source == Source::Fleet {
+        if self.source == VmSource::Fleet {
             let numbers: Vec<String> = self.clusters.iter().map(usize::to_string).collect();
             params.push(("clusters", numbers.join(",")));
         }
-        if self.source == Source::Rows || self.rows != sample_rows() {
+        if self.source == VmSource::Rows || self.rows != sample_rows() {
             let rows = self
                 .rows
                 .iter()
@@ -348,7 +362,7 @@ impl Inputs {
         params.push(("platforms", self.platforms.join(",")));
         params.extend(
             self.clone()
-                .texts()
+                .text_fields()
                 .map(|(name, text)| (name, escape(text))),
         );
         let is_used = |name: &str| name != param::EXCLUDE || self.source.is_inventory();
@@ -361,55 +375,56 @@ impl Inputs {
     }
 
     /// The selected platforms.
-    pub fn known_platforms(&self) -> Vec<PlatformChoice> {
+    pub fn selected_platforms(&self) -> Vec<PlatformChoice> {
         self.platforms
             .iter()
-            .filter_map(|key| platform_choices().find(|(known, _)| known == key))
+            .filter_map(|key| platform_choices().find(|(known_key, _)| known_key == key))
             .collect()
     }
 
-    /// A request for each platform, or none and the errors.
-    pub fn requests(&self, inventory: &Inventory) -> (Vec<Size>, Errors) {
-        let mut errors = self.address_errors.clone();
+    /// Returns a request for each platform, and the validation errors. If there is an error, there
+    /// are no requests.
+    pub fn requests(&self, inventory: &Inventory) -> (Vec<SizeCluster>, FormErrors) {
+        let mut errors = self.url_errors.clone();
         let requests = self
             .parse(inventory, &mut errors)
-            .filter(|_| errors.first().is_none());
+            .filter(|_| errors.first_id().is_none());
         (requests.unwrap_or_default(), errors)
     }
 
-    fn parse(&self, inventory: &Inventory, errors: &mut Errors) -> Option<Vec<Size>> {
+    fn parse(&self, inventory: &Inventory, errors: &mut FormErrors) -> Option<Vec<SizeCluster>> {
         let clusters = self.plans(inventory);
-        if self.source == Source::Fleet && clusters.is_empty() {
+        if self.source == VmSource::Fleet && clusters.is_empty() {
             errors.add(id::SOURCE, "Select at least one cluster.");
         }
         let vms = match self.source {
-            Source::Cluster | Source::Fleet => None,
-            Source::Rows => Some(vm_rows::parse(&self.rows, None, errors)),
-            Source::Totals => Some(Vec::new()),
+            VmSource::Cluster | VmSource::Fleet => None,
+            VmSource::Rows => Some(vm_rows::parse(&self.rows, None, errors)),
+            VmSource::Totals => Some(Vec::new()),
         };
         let memory = errors.check(id::MEMORY, inputs::host_memory(&self.memory));
-        let cores = errors.check(id::CORES, inputs::processors(&self.cores));
+        let cores = errors.check(id::CORES, inputs::cpu_count(&self.cores));
         if self.platforms.is_empty() {
             errors.add(id::PLATFORMS, "Select at least one platform.");
         }
-        let unknown = |what: &str, text: &str| {
+        let invalid_message = |noun: &str, text: &str| {
             format!(
-                "The address has the invalid {what} “{}”. Select one here.",
-                shown(text)
+                "The address has the invalid {noun} “{}”. Select one here.",
+                excerpt(text)
             )
         };
-        let failures = inputs::whole(&self.failures, 0..=MAX_FAILURES);
+        let failures = inputs::integer(&self.failures, 0..=MAX_FAILURES);
         let failures = errors.check(
             id::FAILURES,
-            failures.map_err(|_| unknown("target", &self.failures)),
+            failures.map_err(|_| invalid_message("target", &self.failures)),
         );
         if self.storage != DEFAULT_STORAGE
             && !Request::storage_keys().contains(&self.storage.as_str())
         {
-            errors.add(id::STORAGE, unknown("storage", &self.storage));
+            errors.add(id::STORAGE, invalid_message("storage", &self.storage));
         }
-        let growth = errors.check(id::GROWTH, percent(&self.growth, 0, 1_000));
-        let years = errors.check(id::YEARS, inputs::whole(&self.years, 0..=MAX_YEARS));
+        let growth = errors.check(id::GROWTH, parse_optional_percent(&self.growth, 0, 1_000));
+        let years = errors.check(id::YEARS, inputs::integer(&self.years, 0..=MAX_YEARS));
         let protection = Protection::of_key(self.get(param::PROTECTION));
         let count_provisioned = match self.get(param::DISK_SPACE) {
             "used" => Some(false),
@@ -421,19 +436,19 @@ impl Inputs {
             (param::DISK_SPACE, count_provisioned.is_some()),
         ] {
             if !is_known && !self.get(name).is_empty() {
-                errors.add(&input_id(name), unknown("value", self.get(name)));
+                errors.add(&input_id(name), invalid_message("value", self.get(name)));
             }
         }
-        let numbers = self.numbers(errors);
+        let numbers = self.parse_numbers(errors);
         let request = |(platform, _): PlatformChoice| {
             let (mut numbers, name) = (numbers.clone(), core_price_param(platform));
             if !self.get(&name).trim().is_empty() {
                 numbers.push((
-                    Number::CorePrice,
+                    NumericInput::CorePrice,
                     errors.check(&input_id(&name), CORE_PRICE.parse(self.get(&name)))?,
                 ));
             }
-            Some(Size {
+            Some(SizeCluster {
                 vms: vms.clone(),
                 clusters: clusters.clone(),
                 platform: platform.to_owned(),
@@ -449,15 +464,17 @@ impl Inputs {
                 numbers,
             })
         };
-        self.known_platforms().into_iter().map(request).collect()
+        self.selected_platforms().into_iter().map(request).collect()
     }
 
-    fn numbers(&self, errors: &mut Errors) -> Vec<(Number, u64)> {
+    /// Parses the numeric inputs that are filled in or required. A drive size requires a drive
+    /// count.
+    fn parse_numbers(&self, errors: &mut FormErrors) -> Vec<(NumericInput, u64)> {
         let mut numbers = Vec::new();
         for spec in SPECS.iter().filter(|spec| self.uses(spec.number)) {
             let text = self.get(spec.param).trim();
             let is_required = spec.placeholder.is_empty()
-                || spec.number == Number::Drives && !self.get("drivesize").trim().is_empty();
+                || spec.number == NumericInput::Drives && !self.get("drivesize").trim().is_empty();
             if is_required || !text.is_empty() {
                 let value = errors.check(&input_id(spec.param), spec.parse(text));
                 numbers.extend(value.map(|value| (spec.number, value)));
@@ -473,17 +490,17 @@ pub fn sample_rows() -> Vec<Row> {
 }
 
 /// Parses an optional percentage within a range.
-fn percent(text: &str, least: u64, most: u64) -> Result<Option<Percent>, String> {
+fn parse_optional_percent(text: &str, min: u64, max: u64) -> Result<Option<Percent>, String> {
     if text.trim().is_empty() {
         return Ok(None);
     }
-    let range = Percent::new(least)..=Percent::new(most);
+    let range = Percent::new(min)..=Percent::new(max);
     let share = parse_percent(text)
         .ok()
         .filter(|share| range.contains(share));
     share
         .map(Some)
-        .ok_or_else(|| format!("Enter a percentage from {least} to {most}."))
+        .ok_or_else(|| format!("Enter a percentage from {min} to {max}."))
 }
 
 #[cfg(test)]
@@ -491,12 +508,12 @@ mod tests {
     use super::*;
     use crate::state::example;
 
-    fn read(address: &str, inventory: &Inventory) -> Inputs {
-        let pairs = address.split('&').filter_map(|part| part.split_once('='));
+    fn parse_query(query: &str, inventory: &Inventory) -> SizingInputs {
+        let pairs = query.split('&').filter_map(|part| part.split_once('='));
         let params: Vec<_> = pairs
             .map(|(name, value)| (name.to_owned(), value.to_owned()))
             .collect();
-        Inputs::from_params(&params, inventory)
+        SizingInputs::from_params(&params, inventory)
     }
 
     #[test]
@@ -510,22 +527,25 @@ mod tests {
             cluster: None,
             fleet: [1, 2, 4].map(cluster).into(),
         };
-        let sized = |address| {
-            let (requests, errors) = read(address, &inventory).requests(&inventory);
-            assert_eq!(requests.is_empty(), errors.of(id::SOURCE).is_some());
+        let clusters_and_target = |query| {
+            let (requests, errors) = parse_query(query, &inventory).requests(&inventory);
+            assert_eq!(requests.is_empty(), errors.get(id::SOURCE).is_some());
             requests
                 .first()
-                .map(|one| (one.clusters.len(), one.failures))
+                .map(|request| (request.clusters.len(), request.failures))
         };
-        assert_eq!(sized(""), Some((3, 4)));
-        assert_eq!(sized("vms=fleet&clusters=4,1,4"), Some((2, 4)));
-        assert_eq!(sized("vms=fleet&clusters=1,3"), None);
-        assert_eq!(sized("vms=fleet&clusters="), None);
+        assert_eq!(clusters_and_target(""), Some((3, 4)));
+        assert_eq!(
+            clusters_and_target("vms=fleet&clusters=4,1,4"),
+            Some((2, 4))
+        );
+        assert_eq!(clusters_and_target("vms=fleet&clusters=1,3"), None);
+        assert_eq!(clusters_and_target("vms=fleet&clusters="), None);
     }
 
     #[test]
-    fn typed_inputs_survive_the_address_whatever_cluster_is_open() {
-        let mut inputs = Inputs::new(&Inventory::default(), false);
+    fn inputs_round_trip_through_the_url_whatever_cluster_is_open() {
+        let mut inputs = SizingInputs::new(&Inventory::default(), false);
         inputs.memory = "1,5 TiB & #é".to_owned();
         inputs.growth = "10%".to_owned();
         inputs.set("reduction", "1,5:1".to_owned());
@@ -535,13 +555,16 @@ mod tests {
                 cluster,
                 ..Inventory::default()
             };
-            assert_eq!(Inputs::from_params(&inputs.params(), &inventory), inputs);
+            assert_eq!(
+                SizingInputs::from_params(&inputs.params(), &inventory),
+                inputs
+            );
         }
     }
 
     #[test]
-    fn a_bad_value_in_the_address_is_an_error_of_its_input() {
-        for (address, input) in [
+    fn an_invalid_url_value_is_reported_at_its_input() {
+        for (query, input) in [
             ("memory=lots", id::MEMORY),
             ("cores=0", id::CORES),
             ("platforms=proxmox-ve,unknown", id::PLATFORMS),
@@ -561,11 +584,11 @@ mod tests {
             ("rows=5:8", "size-1-vcpus"),
         ] {
             let inventory = Inventory::default();
-            let (requests, errors) = read(address, &inventory).requests(&inventory);
+            let (requests, errors) = parse_query(query, &inventory).requests(&inventory);
             assert_eq!(
-                (requests.len(), errors.first()),
+                (requests.len(), errors.first_id()),
                 (0, Some(input)),
-                "{address}"
+                "{query}"
             );
         }
     }

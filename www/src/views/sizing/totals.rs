@@ -1,22 +1,22 @@
-//! The answer of the sizing calculator: a card with the host count for each platform.
+//! The result of the sizing calculator: a card with the host count for each platform.
 
 use headroom::units::count;
 use yew::prelude::*;
 
-use super::jobs::Column;
-use crate::ask::size::HostCount;
+use super::jobs::PlatformColumn;
+use crate::requests::size::HostCount;
 use crate::state::Action;
 
-/// The cards below a line about the VMs. Warnings come before the counts that they qualify.
+/// Renders a status line and the cards. Warnings come before the counts that they qualify.
 pub fn cards(
-    columns: &[Column<'_>],
+    columns: &[PlatformColumn<'_>],
     is_valid: bool,
     action: Html,
     dispatch: &Callback<Action>,
 ) -> Html {
     let pending = columns.iter().filter(|column| column.is_pending).count();
-    let counts = || columns.iter().filter_map(Column::count);
-    let line = match (is_valid, counts().next()) {
+    let sizings = || columns.iter().filter_map(PlatformColumn::sizing);
+    let status_text = match (is_valid, sizings().next()) {
         (false, _) => "Correct the marked input to see the host counts.".to_owned(),
         _ if pending > 0 && columns.len() == 1 => "Calculating…".to_owned(),
         _ if pending > 0 => format!(
@@ -28,18 +28,20 @@ pub fn cards(
         (_, None) => "These inputs have no result.".to_owned(),
     };
     let has_costs = columns.iter().any(|column| column.cost().is_some());
-    let rank = |column: &Column<'_>| {
+    // Rank by cost if there are prices, and otherwise by host count. Only a sole winner gets a
+    // badge.
+    let rank = |column: &PlatformColumn<'_>| {
         if has_costs {
             column.cost()
         } else {
-            column.count().map(|one| one.hosts)
+            column.sizing().map(|sizing| sizing.hosts)
         }
     };
     let ranks = || columns.iter().filter_map(rank);
-    let is_only = |least: &u64| ranks().filter(|one| one == least).count() == 1;
+    let is_unique = |min: &u64| ranks().filter(|other| other == min).count() == 1;
     let best = ranks()
         .min()
-        .filter(|least| pending == 0 && ranks().count() > 1 && is_only(least));
+        .filter(|min| pending == 0 && ranks().count() > 1 && is_unique(min));
     let badge = if has_costs { "Cheapest" } else { "Fewest" };
     let card = |column| {
         card(
@@ -48,11 +50,11 @@ pub fn cards(
             dispatch,
         )
     };
-    let warnings = counts().take(1).flat_map(|one| &one.warnings);
+    let warnings = sizings().take(1).flat_map(|sizing| &sizing.warnings);
     html! {
         <div class="sizing-totals">
             <div class="sizing-line">
-                <p class={classes!("state", (!is_valid).then_some("error"))} role="status"><span key={line.clone()}>{ &line }</span></p>
+                <p class={classes!("state", (!is_valid).then_some("error"))} role="status"><span key={status_text.clone()}>{ &status_text }</span></p>
                 { action }
             </div>
             <>{ for warnings.map(|text| html! { <p class="sizing-warning"><b>{ "Warning: " }</b>{ text }</p> }) }</>
@@ -61,9 +63,13 @@ pub fn cards(
     }
 }
 
-fn card(column: &Column<'_>, badge: Option<&'static str>, dispatch: &Callback<Action>) -> Html {
+fn card(
+    column: &PlatformColumn<'_>,
+    badge: Option<&'static str>,
+    dispatch: &Callback<Action>,
+) -> Html {
     let (total, reason, footer) = match column.outcome {
-        Some(Ok(one)) => (total(one), one.set_by.clone(), footer(column, one)),
+        Some(Ok(sizing)) => (total(sizing), sizing.set_by.clone(), footer(column, sizing)),
         Some(Err(_)) => (
             html! { "–" },
             "No result".to_owned(),
@@ -81,7 +87,7 @@ fn card(column: &Column<'_>, badge: Option<&'static str>, dispatch: &Callback<Ac
     html! {
         <section key={column.name} {class}>
             <h2>{ column.name }</h2>
-            <div class="sizing-figure"><p class="hero" key={column.count().map_or(0, |one| one.hosts)}>{ total }</p></div>
+            <div class="sizing-figure"><p class="hero" key={column.sizing().map_or(0, |sizing| sizing.hosts)}>{ total }</p></div>
             <div class="sizing-reason"><p>{ reason }</p>if let Some(badge) = badge { <span class="pill info">{ badge }</span> }</div>
             <p class="sizing-used">{ footer }</p>
             <div class="inline sizing-open no-print">{ open_buttons(column, dispatch) }</div>
@@ -90,8 +96,8 @@ fn card(column: &Column<'_>, badge: Option<&'static str>, dispatch: &Callback<Ac
 }
 
 /// A button for each new cluster, which opens it as a plan.
-fn open_buttons(column: &Column<'_>, dispatch: &Callback<Action>) -> Html {
-    let plans = column.count().map_or(&[][..], |one| &one.clusters);
+fn open_buttons(column: &PlatformColumn<'_>, dispatch: &Callback<Action>) -> Html {
+    let plans = column.sizing().map_or(&[][..], |sizing| &sizing.clusters);
     let buttons = (1..).zip(plans).map(|(number, plan)| {
         let label = match plans.len() {
             1 => "Open as a plan".to_owned(),
@@ -109,20 +115,21 @@ fn open_buttons(column: &Column<'_>, dispatch: &Callback<Action>) -> Html {
 }
 
 /// The number of hosts with its unit.
-pub fn total(one: &HostCount) -> Html {
-    let unit = match (one.hosts, one.clusters.len()) {
+pub fn total(sizing: &HostCount) -> Html {
+    let unit = match (sizing.hosts, sizing.clusters.len()) {
         (1, _) => "host".to_owned(),
         (_, 1) => "hosts".to_owned(),
         (_, clusters) => format!("hosts in {clusters} clusters"),
     };
-    html! { <>{ count(one.hosts) }{ " " }<span>{ unit }</span></> }
+    html! { <>{ count(sizing.hosts) }{ " " }<span>{ unit }</span></> }
 }
 
-fn footer(column: &Column<'_>, one: &HostCount) -> String {
-    let san = if one.needs_san { " + SAN" } else { "" };
-    let mut parts = vec![one.status.clone()];
+fn footer(column: &PlatformColumn<'_>, sizing: &HostCount) -> String {
+    let san = if sizing.needs_san { " + SAN" } else { "" };
+    let mut parts = vec![sizing.status.clone()];
     parts.extend(
-        one.bare_minimum
+        sizing
+            .bare_minimum
             .map(|hosts| format!("Bare minimum {}", count(hosts))),
     );
     parts.extend(
@@ -130,6 +137,6 @@ fn footer(column: &Column<'_>, one: &HostCount) -> String {
             .cost()
             .map(|cost| format!("Cost {}{san}", count(cost))),
     );
-    parts.extend(column.lacks_price.then(|| "No core price".to_owned()));
+    parts.extend(column.is_unpriced.then(|| "No core price".to_owned()));
     parts.join(" · ")
 }

@@ -5,7 +5,7 @@ use headroom::model::{HostGroup, Plan, PlatformId, PlatformVersion, StorageKind}
 use headroom::settings::host::host_reserve;
 use headroom::units::{DiskSpace, Memory, parse_disk_space};
 
-use super::inputs::{self, Errors};
+use super::inputs::{self, FormErrors};
 use super::vm_rows::{self, Row};
 
 /// The ids of the inputs.
@@ -24,23 +24,24 @@ const MAX_DRIVE_SIZE: DiskSpace = TERABYTE.times(500);
 
 /// A cluster as the user has typed it.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Description {
-    /// It has no default, because the platform decides reserves, quorum and restart behavior.
+pub struct ClusterDescription {
+    /// `None` until the user selects one. There is no default, because the platform determines
+    /// reserves, quorum and restart behavior.
     pub platform: Option<PlatformId>,
     pub version: Option<PlatformVersion>,
     pub hosts: String,
     pub memory: String,
     pub cores: String,
-    /// The storage type that the user has chosen; see [`Description::storage`].
+    /// The storage type that the user has chosen; see [`Self::storage`].
     pub chosen_storage: Option<StorageKind>,
     pub drives: String,
     pub drive_size: String,
     pub vms: Vec<Row>,
 }
 
-impl Default for Description {
-    fn default() -> Description {
-        Description {
+impl Default for ClusterDescription {
+    fn default() -> ClusterDescription {
+        ClusterDescription {
             platform: None,
             version: None,
             hosts: "3".to_owned(),
@@ -55,7 +56,7 @@ impl Default for Description {
     }
 }
 
-impl Description {
+impl ClusterDescription {
     /// The storage types that suit the platform. The first one is the default.
     pub fn storage_choices(&self) -> Vec<StorageKind> {
         let Some(platform) = self.platform else {
@@ -93,34 +94,37 @@ impl Description {
 
     /// The memory that the platform and its storage take from each host, if the hosts are valid.
     pub fn host_reserve(&self) -> Option<Memory> {
-        let plan = self.without_vms(&mut Errors::default())?;
+        let plan = self.plan_without_vms(&mut FormErrors::default())?;
         Some(host_reserve(&plan, plan.hosts.first()?).value)
     }
 
     /// The plan, or the errors of all inputs.
-    pub fn plan(&self) -> Result<Plan, Errors> {
-        let mut errors = Errors::default();
-        let plan = self.without_vms(&mut errors);
+    pub fn plan(&self) -> Result<Plan, FormErrors> {
+        let mut errors = FormErrors::default();
+        let plan = self.plan_without_vms(&mut errors);
         let host_memory = inputs::host_memory(&self.memory).ok();
         let vms = vm_rows::parse(&self.vms, host_memory, &mut errors);
         match plan {
-            Some(plan) if errors.first().is_none() => Ok(Plan { vms, ..plan }),
+            Some(plan) if errors.first_id().is_none() => Ok(Plan { vms, ..plan }),
             _ => Err(errors),
         }
     }
 
-    fn without_vms(&self, errors: &mut Errors) -> Option<Plan> {
+    fn plan_without_vms(&self, errors: &mut FormErrors) -> Option<Plan> {
         let platform = self.platform.ok_or_else(|| "Select a platform.".to_owned());
         let platform = errors.check(id::PLATFORM, platform);
-        let count = errors.check(id::HOSTS, inputs::whole(&self.hosts, 1..=MAX_HOSTS as u32));
+        let count = errors.check(
+            id::HOSTS,
+            inputs::integer(&self.hosts, 1..=MAX_HOSTS as u32),
+        );
         let memory = errors.check(id::MEMORY, inputs::host_memory(&self.memory));
-        let cores = errors.check(id::CORES, inputs::processors(&self.cores));
+        let cores = errors.check(id::CORES, inputs::cpu_count(&self.cores));
         let mut plan = Plan::empty("My cluster", platform?);
         plan.platform_version = self.version;
         plan.storage.kind = self.storage();
         if self.has_drives() {
-            let drives = errors.check(id::DRIVES, inputs::whole(&self.drives, 1..=MAX_DRIVES));
-            let size = errors.check(id::DRIVE_SIZE, drive_size(&self.drive_size));
+            let drives = errors.check(id::DRIVES, inputs::integer(&self.drives, 1..=MAX_DRIVES));
+            let size = errors.check(id::DRIVE_SIZE, parse_drive_size(&self.drive_size));
             (plan.storage.drives, plan.storage.drive_size) = (Some(drives?), Some(size?));
         }
         plan.hosts.push(HostGroup {
@@ -131,7 +135,7 @@ impl Description {
     }
 }
 
-fn drive_size(text: &str) -> Result<DiskSpace, String> {
+fn parse_drive_size(text: &str) -> Result<DiskSpace, String> {
     let sizes = DiskSpace::from_gigabytes(1)..=MAX_DRIVE_SIZE;
     let size = parse_disk_space(text, TERABYTE)
         .ok()
@@ -143,22 +147,25 @@ fn drive_size(text: &str) -> Result<DiskSpace, String> {
 mod tests {
     use super::*;
 
-    fn on(platform: PlatformId) -> Description {
-        Description {
+    fn description_for(platform: PlatformId) -> ClusterDescription {
+        ClusterDescription {
             platform: Some(platform),
             vms: vm_rows::presets(["10", "", "1"]),
-            ..Description::default()
+            ..ClusterDescription::default()
         }
     }
 
     #[test]
     fn every_offered_storage_gives_a_valid_plan() {
         for platform in PlatformId::all() {
-            for kind in on(platform).storage_choices() {
-                let mut description = on(platform);
+            for kind in description_for(platform).storage_choices() {
+                let mut description = description_for(platform);
                 description.chosen_storage = Some(kind);
                 let plan = description.plan().expect("valid inputs");
-                assert_eq!((plan.storage_kind(), plan.foreign_storage()), (kind, None));
+                assert_eq!(
+                    (plan.storage_kind(), plan.unsupported_storage()),
+                    (kind, None)
+                );
                 assert_eq!((plan.vms.len(), plan.vm_count()), (2, 11));
                 let checked = headroom::validate::check(&plan);
                 assert!(checked.cluster.is_some(), "{:?}", checked.problems);
@@ -172,7 +179,7 @@ mod tests {
             (PlatformId::NutanixAhv, StorageKind::Nutanix),
             (PlatformId::AzureLocal, StorageKind::StorageSpacesDirect),
         ] {
-            let mut description = on(platform);
+            let mut description = description_for(platform);
             description.chosen_storage = Some(StorageKind::External);
             assert_eq!(description.storage(), Some(implied));
             assert!(description.has_drives());
@@ -181,7 +188,7 @@ mod tests {
 
     #[test]
     fn rows_with_the_same_memory_get_distinct_names() {
-        let mut description = on(PlatformId::Proxmox);
+        let mut description = description_for(PlatformId::Proxmox);
         description.vms.push(["3", "4", "8"].map(str::to_owned));
         let plan = description.plan().expect("valid inputs");
         let names: Vec<&str> = plan.vms.iter().map(|vm| vm.name.as_str()).collect();

@@ -2,14 +2,14 @@
 
 use yew::prelude::*;
 
-use crate::ask::collect::Script;
-use crate::browser::page::pick_files;
+use crate::browser::dom::pick_files;
 use crate::browser::{files, worker};
 use crate::kit::{Card, Icon};
-use crate::state::open::Refusal;
+use crate::requests::collect::Script;
+use crate::state::open::OpenError;
 use crate::state::{Action, Notice};
 
-/// For each platform, its collection script between two parts of a sentence.
+/// The collection script of each platform, as `(platform, text before, script, text after)`.
 const SCRIPTS: [(&str, &str, Script, &str); 5] = [
     (
         "VMware vSphere",
@@ -65,7 +65,7 @@ pub fn hints(dispatch: &Callback<Action>) -> Html {
                 <dt>{ platform }</dt>
                 <dd>
                     { before }
-                    <button type="button" class="plain" aria-label={format!("Save {name}")} onclick={save(script, dispatch)}>{ name }</button>
+                    <button type="button" class="plain" aria-label={format!("Save {name}")} onclick={save_script(script, dispatch)}>{ name }</button>
                     { after }
                 </dd>
             </div>
@@ -85,15 +85,15 @@ pub fn hints(dispatch: &Callback<Action>) -> Html {
     }
 }
 
-fn save(script: Script, dispatch: &Callback<Action>) -> Callback<MouseEvent> {
+fn save_script(script: Script, dispatch: &Callback<Action>) -> Callback<MouseEvent> {
     let dispatch = dispatch.clone();
     Callback::from(move |_| {
         let dispatch = dispatch.clone();
-        worker::ask_aside(script, None, move |text| {
+        worker::send_detached(script, None, move |text| {
             let notice = match text {
                 Some(text) if files::save(script.file_name(), "text/plain", &text) => return,
                 Some(_) => Notice::failure("The browser could not save the file."),
-                None => Notice::refused(&Refusal::unanswered()),
+                None => Notice::open_failed(&OpenError::worker_failed()),
             };
             dispatch.emit(Action::Notify(notice));
         });

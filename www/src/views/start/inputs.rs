@@ -7,11 +7,11 @@ use headroom::units::{Memory, count, parse_count, parse_memory};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The messages about invalid inputs, by the id of the input and in the order of the form.
+/// Validation errors as pairs of an input id and a message, in form order.
 #[derive(Debug, Clone, Default, PartialEq)]
-pub struct Errors(Vec<(String, String)>);
+pub struct FormErrors(Vec<(String, String)>);
 
-impl Errors {
+impl FormErrors {
     /// Returns the value of an input, or records its error.
     pub fn check<T>(&mut self, id: &str, value: Result<T, String>) -> Option<T> {
         value.map_err(|message| self.add(id, message)).ok()
@@ -23,49 +23,49 @@ impl Errors {
     }
 
     /// The id of the first invalid input.
-    pub fn first(&self) -> Option<&str> {
+    pub fn first_id(&self) -> Option<&str> {
         self.0.first().map(|(id, _)| id.as_str())
     }
 
-    /// The message about an input.
-    pub fn of(&self, id: &str) -> Option<&str> {
-        let found = self.0.iter().find(|(own, _)| own == id);
-        found.map(|(_, message)| message.as_str())
+    /// The error message of an input.
+    pub fn get(&self, id: &str) -> Option<&str> {
+        let entry = self.0.iter().find(|(key, _)| key == id);
+        entry.map(|(_, message)| message.as_str())
     }
 
-    /// The id of the element that [`Errors::message`] renders, if the input has an error.
+    /// The id of the element that [`Self::message`] renders, if the input has an error.
     pub fn message_id(&self, id: &str) -> Option<String> {
-        self.of(id).map(|_| format!("{id}-error"))
+        self.get(id).map(|_| format!("{id}-error"))
     }
 
-    /// The message about an input as an element, or nothing.
+    /// Renders the error message of an input, if it has one.
     pub fn message(&self, id: &str) -> Html {
         let element = |message: &str| html! { <p class="entry-error" id={self.message_id(id)} role="alert">{ message.to_owned() }</p> };
-        self.of(id).map(element).unwrap_or_default()
+        self.get(id).map(element).unwrap_or_default()
     }
 }
 
 /// A text input with a unit at its end.
-pub struct Input<'a> {
+pub struct TextInput<'a> {
     pub id: &'a str,
     pub label: &'a str,
     pub unit: &'static str,
     pub placeholder: &'static str,
-    /// The keyboard that a phone shows.
+    /// The HTML `inputmode`, which selects the on-screen keyboard.
     pub mode: &'static str,
     pub value: &'a str,
     pub oninput: Callback<String>,
 }
 
-impl<'a> Input<'a> {
+impl<'a> TextInput<'a> {
     /// An input without a unit or a placeholder.
     pub fn new(
         id: &'a str,
         label: &'a str,
         value: &'a str,
         oninput: Callback<String>,
-    ) -> Input<'a> {
-        Input {
+    ) -> TextInput<'a> {
+        TextInput {
             id,
             label,
             unit: "",
@@ -76,46 +76,46 @@ impl<'a> Input<'a> {
         }
     }
 
-    /// Sets the unit of a bare number.
-    pub fn unit(self, unit: &'static str) -> Input<'a> {
-        Input { unit, ..self }
+    /// Sets the unit that applies if the user types none.
+    pub fn unit(self, unit: &'static str) -> TextInput<'a> {
+        TextInput { unit, ..self }
     }
 
-    /// Makes it an input for words instead of numbers.
-    pub fn for_text(self) -> Input<'a> {
-        Input {
+    /// Selects the text keyboard instead of the numeric one.
+    pub fn for_text(self) -> TextInput<'a> {
+        TextInput {
             mode: "text",
             ..self
         }
     }
 
-    /// Sets what an empty input means.
-    pub fn placeholder(self, placeholder: &'static str) -> Input<'a> {
-        Input {
+    /// Sets the text that is shown while the input is empty.
+    pub fn placeholder(self, placeholder: &'static str) -> TextInput<'a> {
+        TextInput {
             placeholder,
             ..self
         }
     }
 
     /// The input below its label, followed by its error.
-    pub fn labeled(self, errors: &Errors) -> Html {
+    pub fn labeled(self, errors: &FormErrors) -> Html {
         let message = errors.message(self.id);
         html! { <div class="entry">{ self.control("label", errors) }{ message }</div> }
     }
 
     /// The input for a table row. Only screen readers get its label, and the row shows its error.
-    pub fn in_row(self, errors: &Errors) -> Html {
+    pub fn in_row(self, errors: &FormErrors) -> Html {
         html! { <div class="entry">{ self.control("hidden", errors) }</div> }
     }
 
-    fn control(self, label_class: &'static str, errors: &Errors) -> Html {
+    fn control(self, label_class: &'static str, errors: &FormErrors) -> Html {
         let oninput = self
             .oninput
             .reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
         // A unit that the user types replaces the default one.
-        let has_unit =
+        let shows_unit =
             !self.unit.is_empty() && !self.value.contains(|c: char| c.is_alphabetic() || c == '%');
-        let unit_id = has_unit.then(|| format!("{}-unit", self.id));
+        let unit_id = shows_unit.then(|| format!("{}-unit", self.id));
         let description: Vec<String> = unit_id
             .clone()
             .into_iter()
@@ -126,9 +126,9 @@ impl<'a> Input<'a> {
                 <label class={label_class} for={self.id.to_owned()}>{ self.label.to_owned() }</label>
                 <div class="entry-box">
                     <input id={self.id.to_owned()} value={self.value.to_owned()} {oninput} inputmode={self.mode} autocomplete="off"
-                        placeholder={self.placeholder} aria-invalid={errors.of(self.id).map(|_| "true")}
+                        placeholder={self.placeholder} aria-invalid={errors.get(self.id).map(|_| "true")}
                         aria-describedby={(!description.is_empty()).then(|| description.join(" "))} />
-                    if has_unit {
+                    if shows_unit {
                         <span id={unit_id}>{ self.unit }</span>
                     }
                 </div>
@@ -138,33 +138,33 @@ impl<'a> Input<'a> {
 }
 
 /// Parses a whole number within a range.
-pub fn whole(text: &str, range: RangeInclusive<u32>) -> Result<u32, String> {
+pub fn integer(text: &str, range: RangeInclusive<u32>) -> Result<u32, String> {
     let number = parse_count(text)
         .ok()
         .and_then(|number| u32::try_from(number).ok());
     number
         .filter(|number| range.contains(number))
         .ok_or_else(|| {
-            let (least, most) = (range.start(), count((*range.end()).into()));
-            format!("Enter a whole number from {least} to {most}.")
+            let (min, max) = (range.start(), count((*range.end()).into()));
+            format!("Enter a whole number from {min} to {max}.")
         })
 }
 
 /// Parses a number of cores or vCPUs.
-pub fn processors(text: &str) -> Result<u32, String> {
-    whole(text, 1..=MAX_CPUS)
+pub fn cpu_count(text: &str) -> Result<u32, String> {
+    integer(text, 1..=MAX_CPUS)
 }
 
-/// Parses an amount of memory from 1 MiB to `most`. A bare number is in GiB.
-pub fn memory(text: &str, most: Memory) -> Result<Memory, String> {
+/// Parses an amount of memory from 1 MiB to `max`. A number without a unit is in GiB.
+pub fn memory(text: &str, max: Memory) -> Result<Memory, String> {
     if text.trim().is_empty() {
         return Err("Enter the memory in GiB.".to_owned());
     }
     let memory = parse_memory(text, Memory::from_gib(1)).map_err(|error| error.to_string())?;
     if memory < Memory::from_mib(1) {
         Err("Enter at least 1 MiB of memory.".to_owned())
-    } else if memory > most {
-        Err(format!("Enter at most {most} of memory."))
+    } else if memory > max {
+        Err(format!("Enter at most {max} of memory."))
     } else {
         Ok(memory)
     }

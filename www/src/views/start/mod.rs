@@ -1,4 +1,4 @@
-//! The first visit, and the ways to enter a cluster.
+//! The start page, and the views that import or describe a cluster.
 
 mod description;
 mod exports;
@@ -15,18 +15,18 @@ use crate::kit::{Icon, empty_state};
 use quick_form::QuickForm;
 pub use tasks::start;
 
-/// The import beside the quick form.
+/// Renders the import card next to the quick form.
 pub fn check_my_cluster(page: Page<'_>) -> Html {
     html! {
         <div class="start-ways">
             { exports::drop_zone() }
-            <QuickForm look={page.model.look.clone()} dispatch={page.dispatch.clone()} />
+            <QuickForm view_state={page.model.view_state.clone()} dispatch={page.dispatch.clone()} />
             { exports::hints(page.dispatch) }
         </div>
     }
 }
 
-/// What the overview shows below its heading for a plan without hosts and VMs.
+/// The overview's empty state, for a plan without hosts and VMs.
 pub fn empty_plan(page: Page<'_>) -> Html {
     let action = html! {
         <a class="button primary" href={page.href("new")} onclick={page.on_link("new")}>{ "Check my cluster" }</a>

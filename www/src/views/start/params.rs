@@ -1,14 +1,14 @@
-//! The content of the quick form as address parameters, so that it survives Back and a reload.
+//! Stores the quick form in URL parameters, so that it survives back navigation and reloads.
 
 use headroom::model::{PlatformId, PlatformVersion, StorageKind};
 use headroom::settings::choices::Choice;
 
-use super::description::Description;
+use super::description::ClusterDescription;
 use super::vm_rows::{MAX_ROWS, Row};
 use crate::state::{escape, unescape};
 
-/// The parameters for a form.
-pub fn write(form: &Description) -> Vec<(String, String)> {
+/// Encodes the form as URL parameters.
+pub fn write(form: &ClusterDescription) -> Vec<(String, String)> {
     let version = form.version.map(PlatformVersion::key);
     let platform = version.or(form.platform.map(|platform| platform.facts().key));
     let storage = form.chosen_storage.map(|kind| kind.word().key);
@@ -26,9 +26,9 @@ pub fn write(form: &Description) -> Vec<(String, String)> {
     params.map(|(name, value)| (name.to_owned(), value)).into()
 }
 
-/// The form for these parameters. Missing ones keep their defaults.
-pub fn read(params: &[(String, String)]) -> Description {
-    let mut form = Description::default();
+/// Decodes the form from URL parameters. Missing ones keep their defaults.
+pub fn read(params: &[(String, String)]) -> ClusterDescription {
+    let mut form = ClusterDescription::default();
     for (name, value) in params {
         match name.as_str() {
             "platform" => {
@@ -60,15 +60,15 @@ mod tests {
 
     #[test]
     fn any_typed_text_is_restored() {
-        let form = Description {
+        let form = ClusterDescription {
             platform: Some(PlatformId::Proxmox),
             chosen_storage: Some(StorageKind::Ceph),
             hosts: "4 & 5".to_owned(),
             drive_size: "1,92 TB".to_owned(),
             vms: vec![["", "1,5", "a:ü%"].map(str::to_owned)],
-            ..Description::default()
+            ..ClusterDescription::default()
         };
-        for form in [form, Description::default()] {
+        for form in [form, ClusterDescription::default()] {
             assert_eq!(read(&write(&form)), form);
         }
     }

@@ -1,44 +1,48 @@
 //! The form that creates a plan from a platform, hosts, a storage type and VM sizes.
 
-use headroom::assess::checks::words::memory_up;
+use headroom::assess::checks::words::memory_rounded_up;
 use headroom::model::platform::Platform;
 use headroom::model::{PlatformId, PlatformVersion, StorageKind};
 use headroom::settings::choices::Choice;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use super::description::{Description, id};
-use super::inputs::{Errors, Input};
+use super::description::{ClusterDescription, id};
+use super::inputs::{FormErrors, TextInput};
 use super::{params, vm_rows};
-use crate::browser::page::focus_soon;
+use crate::browser::dom::focus_soon;
 use crate::browser::storage;
 use crate::kit::{Card, Segment, segmented};
-use crate::state::{Action, Look, Notice, Offer};
+use crate::state::{Action, Notice, NoticeButton, ViewState};
 
-/// The context of the form.
+/// The properties of [`QuickForm`].
 #[derive(Properties, PartialEq)]
 pub struct QuickFormProps {
-    /// The view, whose parameters are the content of the form.
-    pub look: Look,
+    /// The view state, whose URL parameters store the content of the form.
+    pub view_state: ViewState,
     pub dispatch: Callback<Action>,
 }
 
 /// The content of the form, and the callback that changes it.
 #[derive(Clone)]
-struct Form {
-    content: Description,
-    onchange: Callback<Description>,
+struct FormHandle {
+    content: ClusterDescription,
+    onchange: Callback<ClusterDescription>,
 }
 
-impl std::ops::Deref for Form {
-    type Target = Description;
+impl std::ops::Deref for FormHandle {
+    type Target = ClusterDescription;
 
-    fn deref(&self) -> &Description {
+    fn deref(&self) -> &ClusterDescription {
         &self.content
     }
 }
 
-fn edit<T>(form: &Form, change: impl Fn(&mut Description, T) + 'static) -> Callback<T> {
+/// Returns a callback that applies `change` to a copy of the form's content and emits it.
+fn edit<T>(
+    form: &FormHandle,
+    change: impl Fn(&mut ClusterDescription, T) + 'static,
+) -> Callback<T> {
     let form = form.clone();
     Callback::from(move |value| {
         let mut changed = (*form).clone();
@@ -47,16 +51,17 @@ fn edit<T>(form: &Form, change: impl Fn(&mut Description, T) + 'static) -> Callb
     })
 }
 
-/// The form. Errors appear with the first attempt to submit it, and then follow each edit.
+/// Renders the form. Errors appear after the first attempt to submit it, and then update with each
+/// edit.
 #[component]
 pub fn QuickForm(props: &QuickFormProps) -> Html {
-    let look = props.look.clone();
-    let form = Form {
-        content: params::read(&look.params),
+    let view_state = props.view_state.clone();
+    let form = FormHandle {
+        content: params::read(&view_state.params),
         onchange: props.dispatch.reform(move |content| {
-            Action::Look(Look {
+            Action::Navigate(ViewState {
                 params: params::write(&content),
-                ..look.clone()
+                ..view_state.clone()
             })
         }),
     };
@@ -75,28 +80,31 @@ pub fn QuickForm(props: &QuickFormProps) -> Html {
                 Ok(mut plan) => {
                     plan.name = storage::unused_name(&plan.name);
                     let notice = Notice::note("Created your cluster. Add details in Inventory.");
-                    dispatch.emit(Action::Open(plan.into(), notice.offering(Offer::Undo)));
+                    dispatch.emit(Action::Open(
+                        plan.into(),
+                        notice.with_button(NoticeButton::Undo),
+                    ));
                 }
                 Err(errors) => {
                     was_submitted.set(true);
-                    focus_soon(errors.first().unwrap_or_default().to_owned());
+                    focus_soon(errors.first_id().unwrap_or_default().to_owned());
                 }
             }
         })
     };
-    let hosts = Input::new(
+    let hosts = TextInput::new(
         id::HOSTS,
         "Hosts",
         &form.hosts,
         edit(&form, |form, text| form.hosts = text),
     );
-    let memory = Input::new(
+    let memory = TextInput::new(
         id::MEMORY,
         "Memory per host",
         &form.memory,
         edit(&form, |form, text| form.memory = text),
     );
-    let cores = Input::new(
+    let cores = TextInput::new(
         id::CORES,
         "Cores per host",
         &form.cores,
@@ -105,11 +113,11 @@ pub fn QuickForm(props: &QuickFormProps) -> Html {
     html! {
         <Card title="Or describe the cluster" subtitle="The prefilled values are assumptions. Change those that differ.">
             <form class="stack quick-form" {onsubmit}>
-                { platform(&form, &errors) }
+                { platform_select(&form, &errors) }
                 <div class="entries">
                     { hosts.labeled(&errors) }{ memory.unit("GiB").labeled(&errors) }{ cores.labeled(&errors) }
                 </div>
-                { storage(&form, &errors) }
+                { storage_inputs(&form, &errors) }
                 <fieldset>
                     <legend class="label">{ "VM sizes" }</legend>
                     { vm_rows::table(&form.vms, &errors, &edit(&form, |form, rows| form.vms = rows)) }
@@ -122,13 +130,13 @@ pub fn QuickForm(props: &QuickFormProps) -> Html {
     }
 }
 
-fn platform(form: &Form, errors: &Errors) -> Html {
+fn platform_select(form: &FormHandle, errors: &FormErrors) -> Html {
     let onchange = edit(form, |form, event: Event| {
         let key = event.target_unchecked_into::<HtmlSelectElement>().value();
         form.version = PlatformVersion::from_key(&key);
         form.platform = PlatformId::from_key(&key).or(form.version.map(PlatformVersion::base));
     });
-    let all: Vec<PlatformId> = PlatformId::all().collect();
+    let platforms: Vec<PlatformId> = PlatformId::all().collect();
     let chosen = form
         .version
         .map(PlatformVersion::key)
@@ -143,17 +151,17 @@ fn platform(form: &Form, errors: &Errors) -> Html {
     html! {
         <div class="entry">
             <label class="label" for={id::PLATFORM}>{ "Platform" }</label>
-            <select id={id::PLATFORM} {onchange} aria-invalid={errors.of(id::PLATFORM).map(|_| "true")}
+            <select id={id::PLATFORM} {onchange} aria-invalid={errors.get(id::PLATFORM).map(|_| "true")}
                 aria-describedby={errors.message_id(id::PLATFORM)}>
                 <option value="" disabled={true} selected={form.platform.is_none()}>{ "Select…" }</option>
-                { for all.chunk_by(|one, next| one.facts().family == next.facts().family).map(family) }
+                { for platforms.chunk_by(|previous, next| previous.facts().family == next.facts().family).map(family) }
             </select>
             { errors.message(id::PLATFORM) }
         </div>
     }
 }
 
-fn storage(form: &Form, errors: &Errors) -> Html {
+fn storage_inputs(form: &FormHandle, errors: &FormErrors) -> Html {
     let segment = |kind: &StorageKind| {
         let kind = *kind;
         Segment {
@@ -176,13 +184,13 @@ fn storage(form: &Form, errors: &Errors) -> Html {
         },
         (_, choices) => segmented("Storage type", choices.iter().map(segment)),
     };
-    let drives = Input::new(
+    let drives = TextInput::new(
         id::DRIVES,
         "Drives per host",
         &form.drives,
         edit(form, |form, text| form.drives = text),
     );
-    let size = Input::new(
+    let size = TextInput::new(
         id::DRIVE_SIZE,
         "Drive size",
         &form.drive_size,
@@ -190,7 +198,7 @@ fn storage(form: &Form, errors: &Errors) -> Html {
     );
     let reserve = form
         .host_reserve()
-        .map(|reserve| memory_up(reserve.kib() as i64));
+        .map(|reserve| memory_rounded_up(reserve.kib() as i64));
     html! {
         <div class="stack">
             <div><span class="label">{ "Storage type" }</span>{ choice }</div>

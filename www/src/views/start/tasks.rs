@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::kit::{Icon, sends};
 use crate::page::{Opened, Page};
 
+/// A card that links to a view, and describes its result and the input it needs.
 struct Task {
     view: &'static str,
     icon: Icon,

@@ -6,25 +6,25 @@ use headroom::model::{VmGroup, fresh_name};
 use headroom::units::Memory;
 use yew::prelude::*;
 
-use super::inputs::{self, Errors, Input};
-use crate::browser::page::focus_soon;
+use super::inputs::{self, FormErrors, TextInput};
+use crate::browser::dom::focus_soon;
 use crate::kit::Icon;
 
-/// The most rows in a form. An import suits more sizes.
+/// The maximum number of rows in a form. For more VM sizes, an import is more practical.
 pub const MAX_ROWS: usize = 12;
 
 /// The texts of a row, in the order of [`COLUMNS`].
 pub type Row = [String; 3];
 
-/// The part of an input's id, the column header and the unit.
+/// Each column's input id suffix, header and unit.
 const COLUMNS: [(&str, &str, &str); 3] = [
     ("count", "Count", ""),
     ("memory", "Memory", "GiB"),
     ("vcpus", "vCPUs", ""),
 ];
 
-/// The id of the message about the rows as a whole.
-pub const ALL_ROWS: &str = "vm-rows";
+/// The id for errors that concern the table as a whole.
+pub const TABLE_ID: &str = "vm-rows";
 
 /// A small, a medium and a large size, with these counts.
 pub fn presets([small, medium, large]: [&str; 3]) -> Vec<Row> {
@@ -37,14 +37,15 @@ fn id(row: usize, column: usize) -> String {
 }
 
 /// Converts the rows to VM groups. Rows without a count are skipped, and no VM may exceed `host_memory`.
-pub fn parse(rows: &[Row], host_memory: Option<Memory>, errors: &mut Errors) -> Vec<VmGroup> {
+pub fn parse(rows: &[Row], host_memory: Option<Memory>, errors: &mut FormErrors) -> Vec<VmGroup> {
     let mut groups: Vec<VmGroup> = Vec::new();
     let mut is_blank = true;
     for (row, [count, memory, vcpus]) in rows.iter().enumerate() {
-        let count = inputs::whole(count, 0..=MAX_VMS as u32).or_else(|error| match count.trim() {
-            "" => Ok(0),
-            _ => Err(error),
-        });
+        let count =
+            inputs::integer(count, 0..=MAX_VMS as u32).or_else(|error| match count.trim() {
+                "" => Ok(0),
+                _ => Err(error),
+            });
         if count == Ok(0) {
             continue;
         }
@@ -57,11 +58,11 @@ pub fn parse(rows: &[Row], host_memory: Option<Memory>, errors: &mut Errors) -> 
         });
         let count = errors.check(&id(row, 0), count);
         let memory = errors.check(&id(row, 1), memory);
-        let vcpus = errors.check(&id(row, 2), inputs::processors(vcpus));
+        let vcpus = errors.check(&id(row, 2), inputs::cpu_count(vcpus));
         if let (Some(count), Some(memory), Some(vcpus)) = (count, memory, vcpus) {
-            let taken = groups.iter().map(|vm| (vm.name.as_str(), vm.count));
+            let used_names = groups.iter().map(|vm| (vm.name.as_str(), vm.count));
             let name = fresh_name(
-                taken,
+                used_names,
                 &format!("vm-{}g-01", memory.gib().ceil() as u64),
                 count,
             );
@@ -83,7 +84,7 @@ pub fn parse(rows: &[Row], host_memory: Option<Memory>, errors: &mut Errors) -> 
 }
 
 /// The rows as inputs, and a button that adds one.
-pub fn table(rows: &[Row], errors: &Errors, onchange: &Callback<Vec<Row>>) -> Html {
+pub fn table(rows: &[Row], errors: &FormErrors, onchange: &Callback<Vec<Row>>) -> Html {
     let cell = |row: usize, column: usize| {
         let (_, header, unit) = COLUMNS[column];
         let before = rows.to_vec();
@@ -93,7 +94,7 @@ pub fn table(rows: &[Row], errors: &Errors, onchange: &Callback<Vec<Row>>) -> Ht
             rows
         });
         let (id, label) = (id(row, column), format!("VM size {}: {header}", row + 1));
-        let input = Input::new(&id, &label, &rows[row][column], oninput).unit(unit);
+        let input = TextInput::new(&id, &label, &rows[row][column], oninput).unit(unit);
         input
             .placeholder(if column == 0 { "0" } else { "" })
             .in_row(errors)
@@ -120,7 +121,7 @@ pub fn table(rows: &[Row], errors: &Errors, onchange: &Callback<Vec<Row>>) -> Ht
         <div class="vm-sizes">
             <div class="vm-sizes-row" aria-hidden="true">{ count }<span />{ memory }{ vcpus }</div>
             { for (0..rows.len()).map(line) }
-            { errors.message(ALL_ROWS) }
+            { errors.message(TABLE_ID) }
             if rows.len() < MAX_ROWS {
                 <button type="button" class="plain" onclick={add}>{ Icon::Add.html() }{ "Add a VM size" }</button>
             }

@@ -2,71 +2,71 @@
 
 use yew::prelude::*;
 
-use super::parts::{headline, memory, outcome, steps};
-use super::vm_form::{Rows, form};
-use crate::ask::what_if::AddVms;
+use super::parts::{headline, memory_card, result_panel, steps};
+use super::vm_form::{VmRows, form};
 use crate::browser::address;
-use crate::kit::how::About;
-use crate::kit::table::{Applied, DataTable};
+use crate::kit::explain::ShownPlan;
+use crate::kit::table::{DataTable, ProposedChange};
 use crate::kit::{Card, sends, status_pill, use_progressive_request};
 use crate::page::{Opened, Page};
 use crate::report::what_if::addition::{Addition, Procedure};
-use crate::state::{Action, Look, ProposalAction};
-use crate::views::fixes::{alternative, script_buttons};
+use crate::requests::what_if::AddVms;
+use crate::state::{Action, ProposalAction, ViewState};
+use crate::views::fixes::{compact_fix, script_buttons};
 use crate::views::growth;
 
-/// The view.
+/// Renders the form and its result, with the headroom and the forecast.
 pub fn view(page: Page<'_>) -> Html {
     let Some(answers) = page.model.answers() else {
         return growth::without_hosts(page);
     };
-    // A report describes the cluster, and has no VMs to add.
+    // As an appendix of the report, the view has no form.
     if page.model.route().key != "add" {
-        return html! { <>{ growth::headroom(page, answers) }{ growth::outlook(page, answers) }</> };
+        return html! { <>{ growth::headroom_card(page, answers) }{ growth::forecast_and_advice(page, answers) }</> };
     }
-    let look = page.model.look.clone();
-    let rows = Rows::from_look(&look, answers.size);
+    let view_state = page.model.view_state.clone();
+    let rows = VmRows::from_view_state(&view_state, answers.probe_vm);
     let (vms, errors) = rows.parse();
-    let leads_with_headroom = look.view == "growth";
-    let onchange = page.dispatch.reform(move |rows: Rows| {
-        Action::Look(Look {
+    let leads_with_headroom = view_state.view == "growth";
+    let onchange = page.dispatch.reform(move |rows: VmRows| {
+        Action::Navigate(ViewState {
             params: rows.params(),
-            ..look.clone()
+            ..view_state.clone()
         })
     });
     html! {
         <>
             <div class="calc add-vms">
-                if leads_with_headroom { { growth::headroom(page, answers) } }
+                if leads_with_headroom { { growth::headroom_card(page, answers) } }
                 { form(&rows, &vms, &errors, &onchange) }
-                if errors.first().is_none() {
-                    <Answer request={AddVms(vms)} dispatch={page.dispatch} open={page.open} />
+                if errors.first_id().is_none() {
+                    <AdditionResult request={AddVms(vms)} dispatch={page.dispatch} open={page.open} />
                 } else {
                     <p class="card soft what-if-result">{ "Correct the marked fields to get an answer." }</p>
                 }
-                if !leads_with_headroom { { growth::headroom(page, answers) } }
+                if !leads_with_headroom { { growth::headroom_card(page, answers) } }
             </div>
-            { growth::outlook(page, answers) }
+            { growth::forecast_and_advice(page, answers) }
         </>
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct AnswerProps {
+struct AdditionResultProps {
     request: AddVms,
     dispatch: Callback<Action>,
     open: Callback<Opened>,
 }
 
 #[component]
-fn Answer(props: &AnswerProps) -> Html {
+fn AdditionResult(props: &AdditionResultProps) -> Html {
     let request = use_progressive_request(props.request.clone());
-    outcome(&request, |addition: &Addition| {
-        let Some(today) = &request.about else {
+    result_panel(&request, |addition: &Addition| {
+        let Some(current) = &request.plan else {
             return Html::default();
         };
         let procedure = addition.procedure.as_ref();
-        let others = if procedure.is_some() {
+        let alternatives_title = if procedure.is_some() {
             "Other options"
         } else {
             "What makes them fit"
@@ -80,14 +80,14 @@ fn Answer(props: &AnswerProps) -> Html {
                         if let Some(table) = &procedure.preferences {
                             <details><summary>{ "Show the restart preferences" }</summary><DataTable table={table.clone()} /></details>
                         }
-                        <fieldset class="row-buttons" disabled={request.is_working}>{ buttons(props, today, procedure) }</fieldset>
+                        <fieldset class="row-buttons" disabled={request.is_loading}>{ buttons(props, current, procedure) }</fieldset>
                     }
                 </section>
-                { for procedure.map(|procedure| memory("Memory with the new VMs", &procedure.chart)) }
+                { for procedure.map(|procedure| memory_card("Memory with the new VMs", &procedure.chart)) }
                 if !addition.alternatives.is_empty() {
-                    <Card title={others} subtitle="Each preview includes the new VMs.">
+                    <Card title={alternatives_title} subtitle="Each preview includes the new VMs.">
                         <fieldset class="fix-list" disabled={request.is_stale}>
-                            { for addition.alternatives.iter().map(|remedy| alternative(remedy, today, &props.dispatch)) }
+                            { for addition.alternatives.iter().map(|remedy| compact_fix(remedy, current, &props.dispatch)) }
                         </fieldset>
                     </Card>
                 }
@@ -96,19 +96,19 @@ fn Answer(props: &AnswerProps) -> Html {
     })
 }
 
-fn buttons(props: &AnswerProps, today: &About, procedure: &Procedure) -> Html {
-    let change = Applied {
-        before: today.0.clone(),
+fn buttons(props: &AdditionResultProps, current: &ShownPlan, procedure: &Procedure) -> Html {
+    let change = ProposedChange {
+        before: current.0.clone(),
         after: procedure.plan.0.clone(),
     };
     let dispatch = props.dispatch.clone();
-    let record = Callback::from(move |_: MouseEvent| {
-        // The form must not offer the same VMs again.
-        dispatch.emit(Action::Look(Look {
+    let apply = Callback::from(move |_: MouseEvent| {
+        // Clear the form, so that it does not offer the same VMs again.
+        dispatch.emit(Action::Navigate(ViewState {
             params: Vec::new(),
-            ..address::look()
+            ..address::view_state()
         }));
-        dispatch.emit(Action::Apply(change.clone()));
+        dispatch.emit(Action::Preview(change.clone()));
         dispatch.emit(Action::Proposal(ProposalAction::Complete));
     });
     let label = if procedure.steps.len() > 1 {
@@ -118,8 +118,8 @@ fn buttons(props: &AnswerProps, today: &About, procedure: &Procedure) -> Html {
     };
     html! {
         <>
-            <button type="button" class="primary" onclick={record}>{ label }</button>
-            { script_buttons(&procedure.change, [&today.0, &procedure.plan.0], &props.dispatch) }
+            <button type="button" class="primary" onclick={apply}>{ label }</button>
+            { script_buttons(&procedure.change, [&current.0, &procedure.plan.0], &props.dispatch) }
             <button type="button" onclick={sends(&props.open, Opened::Share)}>{ "Get a link" }</button>
             <div class="inline end">
                 <small>{ "Today " }{ status_pill(&procedure.before) }</small>

@@ -1,30 +1,43 @@
-//! The selection of hosts that leave the cluster, which the address stores: `failed=1&action=drain`, or
-//! `failed=1&on=7:2,8:0` if VM 7 runs on host 2 and VM 8 is down.
+//! Selects the hosts that fail, are drained or are retired.
+//!
+//! The URL stores the selection, as in `failed=1&action=drain`. It also stores *corrections*, with
+//! which the user overrides a VM's predicted host. For example, `failed=1&on=7:2,8:0` means that VM
+//! 7 runs on host 2 and VM 8 is down.
 
 use headroom::model::{HostState, Plan};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::ask::what_if::RemoveHosts;
 use crate::kit::{Segment, segmented, sends};
 use crate::report::change::hosts_of;
-use crate::report::what_if::departure::Event;
-use crate::state::Look;
+use crate::report::what_if::departure::DepartureKind;
+use crate::requests::what_if::RemoveHosts;
+use crate::state::ViewState;
 
 /// More hosts than this are chosen from a menu.
 const MAX_BUTTONS: usize = 16;
 
-/// Each event with its value in the address, its button and the label of the hosts.
-const EVENTS: [(Event, &str, &str, &str); 3] = [
-    (Event::Fail, "fail", "It failed", "Hosts that are down"),
-    (Event::Drain, "drain", "Drain it", "Hosts to drain"),
-    (Event::Retire, "retire", "Retire it", "Hosts to retire"),
+/// Each event with its URL value, its button label and the label of the host selector.
+const EVENTS: [(DepartureKind, &str, &str, &str); 3] = [
+    (
+        DepartureKind::Fail,
+        "fail",
+        "It failed",
+        "Hosts that are down",
+    ),
+    (DepartureKind::Drain, "drain", "Drain it", "Hosts to drain"),
+    (
+        DepartureKind::Retire,
+        "retire",
+        "Retire it",
+        "Hosts to retire",
+    ),
 ];
 
 /// A host of the plan.
 #[derive(Clone, PartialEq)]
 pub struct Host {
-    /// Its number, from 1.
+    /// The 1-based position in the plan.
     pub number: u32,
     pub label: String,
     pub is_offline: bool,
@@ -32,21 +45,22 @@ pub struct Host {
 
 /// All hosts of a plan.
 pub fn hosts(plan: &Plan) -> Vec<Host> {
-    let all = (1..).zip(hosts_of(plan));
-    all.map(|(number, (name, group))| Host {
-        number,
-        label: plan.short_host_name(&name).to_owned(),
-        is_offline: group.state == HostState::Offline,
-    })
-    .collect()
+    let numbered = (1..).zip(hosts_of(plan));
+    numbered
+        .map(|(number, (name, group))| Host {
+            number,
+            label: plan.short_host_name(&name).to_owned(),
+            is_offline: group.state == HostState::Offline,
+        })
+        .collect()
 }
 
-/// Reads the address.
-pub fn from_look(look: &Look) -> RemoveHosts {
+/// Decodes the selection from the URL parameters.
+pub fn from_view_state(view_state: &ViewState) -> RemoveHosts {
     let event = EVENTS
         .iter()
-        .find(|(_, key, ..)| look.param("action") == Some(key));
-    let correction = |text: &str| {
+        .find(|(_, key, ..)| view_state.param("action") == Some(key));
+    let parse_correction = |text: &str| {
         let (vm, host) = text.split_once(':')?;
         Some((
             vm.parse().ok()?,
@@ -54,19 +68,19 @@ pub fn from_look(look: &Look) -> RemoveHosts {
         ))
     };
     RemoveHosts {
-        event: event.map_or(Event::Fail, |(event, ..)| *event),
-        hosts: look.failed.clone(),
-        corrections: look
+        event: event.map_or(DepartureKind::Fail, |(event, ..)| *event),
+        hosts: view_state.failed.clone(),
+        corrections: view_state
             .param("on")
             .unwrap_or_default()
             .split(',')
-            .filter_map(correction)
+            .filter_map(parse_correction)
             .collect(),
     }
 }
 
-/// The address of a selection.
-pub fn to_look(choice: RemoveHosts) -> Look {
+/// Encodes a selection for the URL. The first event is the default, and is omitted.
+pub fn to_view_state(choice: RemoveHosts) -> ViewState {
     let event = EVENTS
         .iter()
         .skip(1)
@@ -74,30 +88,31 @@ pub fn to_look(choice: RemoveHosts) -> Look {
     let mut params =
         Vec::from_iter(event.map(|(_, key, ..)| ("action".to_owned(), (*key).to_owned())));
     if !choice.corrections.is_empty() {
-        let each = choice
+        let entries = choice
             .corrections
             .iter()
             .map(|(vm, host)| format!("{vm}:{}", host.unwrap_or(0)));
-        params.push(("on".to_owned(), Vec::from_iter(each).join(",")));
+        params.push(("on".to_owned(), Vec::from_iter(entries).join(",")));
     }
-    Look {
+    ViewState {
         view: "down".to_owned(),
         failed: choice.hosts,
         params,
     }
 }
 
-/// The selection with the hosts that the inventory already lists as down.
+/// Adds the inventory's offline hosts to the selection, if the event is a failure.
 pub fn with_offline(mut choice: RemoveHosts, hosts: &[Host]) -> RemoveHosts {
     for host in hosts.iter().filter(|host| host.is_offline) {
-        if choice.event == Event::Fail && !choice.hosts.contains(&host.number) {
+        if choice.event == DepartureKind::Fail && !choice.hosts.contains(&host.number) {
             choice.hosts.push(host.number);
         }
     }
     choice
 }
 
-/// The controls. Any change drops the corrections, which apply to one failure.
+/// Renders the event and host selectors. Any change drops the corrections, which apply to only one
+/// failure.
 pub fn controls(choice: &RemoveHosts, hosts: &[Host], onchange: &Callback<RemoveHosts>) -> Html {
     let event = choice.event;
     let selected: Vec<u32> = hosts
@@ -105,13 +120,13 @@ pub fn controls(choice: &RemoveHosts, hosts: &[Host], onchange: &Callback<Remove
         .map(|host| host.number)
         .filter(|host| choice.hosts.contains(host))
         .collect();
-    let segments = EVENTS.map(|(own, _, label, _)| Segment {
+    let segments = EVENTS.map(|(option, _, label, _)| Segment {
         label: html! { label },
-        is_selected: own == event,
+        is_selected: option == event,
         onclick: sends(
             onchange,
             RemoveHosts {
-                event: own,
+                event: option,
                 hosts: selected.clone(),
                 corrections: Vec::new(),
             },
@@ -127,15 +142,15 @@ pub fn controls(choice: &RemoveHosts, hosts: &[Host], onchange: &Callback<Remove
             corrections: Vec::new(),
         }
     });
-    let is_fixed = |host: &Host| host.is_offline && event == Event::Fail;
-    let is_selected = |host: &Host| is_fixed(host) || choice.hosts.contains(&host.number);
-    let (shown, listed): (Vec<&Host>, Vec<&Host>) = hosts
+    let is_locked = |host: &Host| host.is_offline && event == DepartureKind::Fail;
+    let is_selected = |host: &Host| is_locked(host) || choice.hosts.contains(&host.number);
+    let (as_buttons, in_menu): (Vec<&Host>, Vec<&Host>) = hosts
         .iter()
         .partition(|host| hosts.len() <= MAX_BUTTONS || is_selected(host));
     let button = |host: &&Host| {
         html! {
-            <button type="button" aria-pressed={is_selected(host).to_string()} disabled={is_fixed(host)}
-                title={is_fixed(host).then_some("Offline in the inventory")} onclick={sends(&toggle, host.number)}>{ &host.label }</button>
+            <button type="button" aria-pressed={is_selected(host).to_string()} disabled={is_locked(host)}
+                title={is_locked(host).then_some("Offline in the inventory")} onclick={sends(&toggle, host.number)}>{ &host.label }</button>
         }
     };
     let add = toggle.reform(|event: web_sys::Event| {
@@ -146,7 +161,7 @@ pub fn controls(choice: &RemoveHosts, hosts: &[Host], onchange: &Callback<Remove
     });
     let label = EVENTS
         .iter()
-        .find(|(own, ..)| *own == event)
+        .find(|(option, ..)| *option == event)
         .map_or("", |(.., label)| *label);
     html! {
         <section class="card host-choice" aria-label="Selection">
@@ -154,13 +169,13 @@ pub fn controls(choice: &RemoveHosts, hosts: &[Host], onchange: &Callback<Remove
             <div>
                 <small aria-hidden="true">{ label }</small>
                 <div class="inline" role="group" aria-label={label}>
-                    if !listed.is_empty() {
+                    if !in_menu.is_empty() {
                         <select aria-label="Select a host" onchange={add}>
                             <option value="" selected=true>{ "Select a host" }</option>
-                            { for listed.iter().map(|host| html! { <option value={host.number.to_string()}>{ &host.label }</option> }) }
+                            { for in_menu.iter().map(|host| html! { <option value={host.number.to_string()}>{ &host.label }</option> }) }
                         </select>
                     }
-                    if !shown.is_empty() { <div class="seg">{ for shown.iter().map(button) }</div> }
+                    if !as_buttons.is_empty() { <div class="seg">{ for as_buttons.iter().map(button) }</div> }
                 </div>
             </div>
         </section>

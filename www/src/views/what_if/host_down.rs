@@ -1,7 +1,7 @@
 //! The view “A host is down”, which also drains or retires hosts.
 
 use headroom::base::words::counted;
-use headroom::format::export::commands::ending;
+use headroom::format::export::commands::file_extension;
 use headroom::model::CheckKind;
 use headroom::{Check, Summary};
 use wasm_bindgen_futures::spawn_local;
@@ -9,34 +9,34 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::host_choice::{self, Host};
-use super::parts::{headline, memory, outcome, steps};
-use crate::ask::texts::Exported;
-use crate::ask::what_if::RemoveHosts;
+use super::parts::{headline, memory_card, result_panel, steps};
 use crate::kit::{
-    Card, Folded, Icon, check_state, empty_state, facts, sends, status_pill, use_request,
+    Card, CollapsibleCard, Icon, check_state, empty_state, facts, sends, status_pill, use_request,
 };
 use crate::page::{Opened, Page};
-use crate::report::what_if::departure::{Departure, Event};
-use crate::report::what_if::locations::Location;
+use crate::report::what_if::departure::{Departure, DepartureKind};
+use crate::report::what_if::locations::VmLocation;
+use crate::requests::plan_io::Exported;
+use crate::requests::what_if::RemoveHosts;
 use crate::state::Action;
 use crate::views::fixes::{SCRIPT_CAUTION, copy_or_save, lines};
 
 /// The number of VMs whose location is shown at first.
-const FIRST_LOCATIONS: usize = 8;
+const INITIAL_LOCATION_ROWS: usize = 8;
 
-/// The view.
+/// Renders the host selector, and the steps for the selected hosts.
 pub fn view(page: Page<'_>) -> Html {
     if page.model.answers().is_none() {
-        return page.without_answers();
+        return page.no_results();
     }
-    let plan = page.model.answered_plan();
+    let plan = page.model.assessed_plan();
     let (hosts, choice) = (
         host_choice::hosts(plan),
-        host_choice::from_look(&page.model.look),
+        host_choice::from_view_state(&page.model.view_state),
     );
     let onchange = page
         .dispatch
-        .reform(|choice| Action::Look(host_choice::to_look(choice)));
+        .reform(|choice| Action::Navigate(host_choice::to_view_state(choice)));
     let controls = host_choice::controls(&choice, &hosts, &onchange);
     let request = host_choice::with_offline(choice.clone(), &hosts);
     let oncorrect = onchange.reform(move |(vm, host): (u32, Option<u32>)| {
@@ -52,17 +52,17 @@ pub fn view(page: Page<'_>) -> Html {
             if request.hosts.is_empty() {
                 { empty_state(Icon::Servers, "Select a host", hint, Html::default()) }
             } else {
-                <Answer {request} {hosts} {oncorrect} extension={ending(plan.platform)} dispatch={page.dispatch} open={page.open} />
+                <DepartureResult {request} {hosts} {oncorrect} extension={file_extension(plan.platform)} dispatch={page.dispatch} open={page.open} />
             }
         </>
     }
 }
 
 #[derive(Properties, PartialEq)]
-struct AnswerProps {
+struct DepartureResultProps {
     request: RemoveHosts,
     hosts: Vec<Host>,
-    /// Receives a VM and the host on which it really runs.
+    /// Receives a VM and the host on which it actually runs, or `None` if it is down.
     oncorrect: Callback<(u32, Option<u32>)>,
     /// The file name extension of the platform's scripts.
     extension: &'static str,
@@ -71,12 +71,12 @@ struct AnswerProps {
 }
 
 #[component]
-fn Answer(props: &AnswerProps) -> Html {
+fn DepartureResult(props: &DepartureResultProps) -> Html {
     let request = use_request(props.request.clone());
-    let shown = use_state(|| FIRST_LOCATIONS);
-    outcome(&request, |result: &Departure| {
+    let row_limit = use_state(|| INITIAL_LOCATION_ROWS);
+    result_panel(&request, |result: &Departure| {
         let has_steps = !result.steps.is_empty();
-        let title = if result.event == Event::Fail {
+        let title = if result.event == DepartureKind::Fail {
             "Do this now"
         } else {
             "Steps"
@@ -98,12 +98,12 @@ fn Answer(props: &AnswerProps) -> Html {
                 <div class="host-down">
                     <div class="stack">
                         if has_steps { <Card {title} class="is-answer">{ instructions }</Card> }
-                        { result.chart.as_ref().map_or_else(|| low_priority(result), |chart| memory(chart_title, chart)) }
+                        { result.chart.as_ref().map_or_else(|| low_priority_card(result), |chart| memory_card(chart_title, chart)) }
                     </div>
                     <div class="stack">
-                        if !result.locations.is_empty() { { locations(props, result, &shown) } }
-                        { for result.risks.iter().map(|(title, summary)| risk(title, summary)) }
-                        if result.chart.is_some() { { low_priority(result) } }
+                        if !result.locations.is_empty() { { locations_card(props, result, &row_limit) } }
+                        { for result.risks.iter().map(|(title, summary)| risk_card(title, summary)) }
+                        if result.chart.is_some() { { low_priority_card(result) } }
                     </div>
                 </div>
             </>
@@ -111,8 +111,8 @@ fn Answer(props: &AnswerProps) -> Html {
     })
 }
 
-fn buttons(props: &AnswerProps, result: &Departure) -> Html {
-    let copy = |text: String, extension: &str, what: &'static str, caution: &'static str| {
+fn buttons(props: &DepartureResultProps, result: &Departure) -> Html {
+    let copy = |text: String, extension: &str, noun: &'static str, caution: &'static str| {
         let file = Exported {
             name: format!("steps.{extension}"),
             media_type: "text/plain;charset=utf-8".to_owned(),
@@ -122,7 +122,7 @@ fn buttons(props: &AnswerProps, result: &Departure) -> Html {
         Callback::from(move |_: MouseEvent| {
             let (file, dispatch) = (file.clone(), dispatch.clone());
             spawn_local(async move {
-                dispatch.emit(Action::Notify(copy_or_save(&file, what, caution).await))
+                dispatch.emit(Action::Notify(copy_or_save(&file, noun, caution).await))
             });
         })
     };
@@ -131,15 +131,19 @@ fn buttons(props: &AnswerProps, result: &Departure) -> Html {
             if let Some(script) = &result.script {
                 <button type="button" class="primary" onclick={copy(script.clone(), props.extension, "script", SCRIPT_CAUTION)}>{ "Copy commands" }</button>
             }
-            <button type="button" onclick={copy(result.ticket(), "txt", "text", "")}>{ "Copy as text for a ticket" }</button>
+            <button type="button" onclick={copy(result.ticket_text(), "txt", "text", "")}>{ "Copy as text for a ticket" }</button>
             <button type="button" onclick={sends(&props.open, Opened::Share)}>{ "Get a link" }</button>
         </>
     }
 }
 
 /// The affected VMs, each with a menu that corrects its location.
-fn locations(props: &AnswerProps, result: &Departure, shown: &UseStateHandle<usize>) -> Html {
-    let row = |location: &Location| {
+fn locations_card(
+    props: &DepartureResultProps,
+    result: &Departure,
+    row_limit: &UseStateHandle<usize>,
+) -> Html {
+    let row = |location: &VmLocation| {
         let vm = location.vm;
         let onchange = props.oncorrect.reform(move |event: web_sys::Event| {
             (
@@ -151,11 +155,12 @@ fn locations(props: &AnswerProps, result: &Departure, shown: &UseStateHandle<usi
                     .ok(),
             )
         });
-        let running = props
+        let remaining_hosts = props
             .hosts
             .iter()
             .filter(|host| !props.request.hosts.contains(&host.number));
-        // An option that the user has chosen ignores its attribute, so a changed one is replaced.
+        // Browsers ignore `selected` after a manual choice, so the key recreates an option when
+        // that changes.
         let option = |host: Option<u32>, text: String| {
             let (value, selected) = (
                 host.map(|host| host.to_string()).unwrap_or_default(),
@@ -163,7 +168,8 @@ fn locations(props: &AnswerProps, result: &Departure, shown: &UseStateHandle<usi
             );
             html! { <option key={format!("{value} {selected}")} value={value.clone()} {selected}>{ text }</option> }
         };
-        let options = running.map(|host| option(Some(host.number), format!("On {}", host.label)));
+        let options =
+            remaining_hosts.map(|host| option(Some(host.number), format!("On {}", host.label)));
         html! {
             <li key={vm}>
                 <span><b>{ &location.name }</b>{ " " }<small>{ &location.detail }</small></span>
@@ -174,10 +180,10 @@ fn locations(props: &AnswerProps, result: &Departure, shown: &UseStateHandle<usi
             </li>
         }
     };
-    let hidden = result.locations.len().saturating_sub(**shown) as u64;
+    let hidden = result.locations.len().saturating_sub(**row_limit) as u64;
     let show_more = {
-        let shown = shown.clone();
-        Callback::from(move |_: MouseEvent| shown.set(*shown * 4))
+        let row_limit = row_limit.clone();
+        Callback::from(move |_: MouseEvent| row_limit.set(*row_limit * 4))
     };
     let subtitle = if result.is_placement_known {
         "This is a prediction. Correct it before you follow any step."
@@ -186,7 +192,7 @@ fn locations(props: &AnswerProps, result: &Departure, shown: &UseStateHandle<usi
     };
     html! {
         <Card title="Where are the VMs now?" {subtitle}>
-            <ul class="vm-locations">{ for result.locations.iter().take(**shown).map(row) }</ul>
+            <ul class="vm-locations">{ for result.locations.iter().take(**row_limit).map(row) }</ul>
             if hidden > 0 {
                 <div class="row-buttons">
                     <button type="button" onclick={show_more}>{ "Show more" }</button>
@@ -198,19 +204,21 @@ fn locations(props: &AnswerProps, result: &Departure, shown: &UseStateHandle<usi
 }
 
 /// The VMs to consider stopping. The card starts open if some VMs cannot run now.
-fn low_priority(result: &Departure) -> Html {
+fn low_priority_card(result: &Departure) -> Html {
     let number = result.low_priority.len() as u64;
     html! {
         if number > 0 {
-            <Folded title="If you must free memory" open={result.chart.is_none()}
+            <CollapsibleCard title="If you must free memory" open={result.chart.is_none()}
                 subtitle={counted(number, "running VM has low priority.", "running VMs have low priority.")}>
                 { lines(&result.low_priority) }
-            </Folded>
+            </CollapsibleCard>
         }
     }
 }
 
-fn risk(title: &str, summary: &Summary) -> Html {
+/// Renders the status for a further failure after the steps. It lists the checks up to storage, and
+/// any others that need attention.
+fn risk_card(title: &str, summary: &Summary) -> Html {
     let is_shown =
         |check: &&Check| check.kind <= CheckKind::Storage || !check.state.is_acceptable();
     let checks = summary.checks.iter().filter(is_shown);

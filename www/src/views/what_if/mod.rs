@@ -1,4 +1,4 @@
-//! The views of the core's what-if. Their inputs are part of the address.
+//! The views for what-if analyses. Their inputs are stored in the URL.
 //!
 //! | Module | Content |
 //! |---|---|

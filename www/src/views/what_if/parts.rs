@@ -1,27 +1,30 @@
-//! Draws the headline, the numbered steps and the memory chart of a what-if.
+//! Renders the headline, the numbered steps and the memory chart of a what-if analysis.
 
 use headroom::base::words::counted;
 use yew::prelude::*;
 
-use crate::kit::{Card, Requested, note};
+use crate::kit::{Card, RequestState, note};
 use crate::report::LoadChart;
-use crate::report::change::Line;
+use crate::report::change::ChangeLine;
 use crate::report::what_if::parts::{Headline, Instruction};
 use crate::views::failure::{load_chart, load_legend};
 
 /// A result, its progress or its error. An outdated result is dimmed.
-pub fn outcome<T>(request: &Requested<Result<T, String>>, draw: impl FnOnce(&T) -> Html) -> Html {
+pub fn result_panel<T>(
+    request: &RequestState<Result<T, String>>,
+    render: impl FnOnce(&T) -> Html,
+) -> Html {
     let content = match request.value.as_deref() {
         None => {
-            return html! { <div key="awaited" class={classes!("card", "what-if-result", request.classes())}>{ request.state() }</div> };
+            return html! { <div key="awaited" class={classes!("card", "what-if-result", request.classes())}>{ request.status_line() }</div> };
         }
-        Some(Ok(result)) => draw(result),
+        Some(Ok(result)) => render(result),
         Some(Err(message)) => html! { <p class="card error" role="alert">{ message }</p> },
     };
     html! {
         <div key="result" class="what-if-result with-progress">
             <div class={classes!("stack", request.is_stale.then_some("is-stale"))}>{ content }</div>
-            { request.state() }
+            { request.status_line() }
         </div>
     }
 }
@@ -38,8 +41,7 @@ pub fn headline(headline: &Headline) -> Html {
 
 /// The cautions, followed by the numbered steps.
 pub fn steps(cautions: &[String], steps: &[Instruction]) -> Html {
-    let line =
-        |line: &Line| html! { <div><dt>{ &line.subject }</dt><dd>{ &line.detail }</dd></div> };
+    let line = |line: &ChangeLine| html! { <div><dt>{ &line.subject }</dt><dd>{ &line.detail }</dd></div> };
     let step = |step: &Instruction| {
         html! {
             <li>
@@ -62,8 +64,8 @@ pub fn steps(cautions: &[String], steps: &[Instruction]) -> Html {
     }
 }
 
-/// The memory of each host.
-pub fn memory(title: &'static str, chart: &LoadChart) -> Html {
+/// A card that charts the memory use of each host.
+pub fn memory_card(title: &'static str, chart: &LoadChart) -> Html {
     let omitted = match chart.omitted {
         0 => String::new(),
         number => format!(

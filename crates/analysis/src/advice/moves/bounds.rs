@@ -1,7 +1,10 @@
 //! Lower bounds on the number of moves, by counting the units that must leave each host.
 //!
-//! An overloaded host loses all units that it must not run, and at least as many as its largest
-//! units need to cover the excess.
+//! A *unit* is a set of VMs that move together. A *failure unit* is a host, fault domain or site
+//! that fails as a whole, and a *slot* is enough free capacity on one host to restart a given unit.
+//!
+//! Forced moves: every unit must leave a host that is not permitted for it. An overloaded host must
+//! lose at least as many units as it takes to cover the excess with its largest ones.
 //!
 //! Capacity bound: let k failure units fail simultaneously, followed only by restarts. A unit v
 //! that restarts needs free capacity in k failure units other than its own. If v stays, each such
@@ -10,17 +13,20 @@
 //! origin, so again k other failure units lose as many. The k cheapest slots therefore bound the
 //! number of moves. If v needs more to restart than to run, the slot at its destination may be
 //! smaller, and v yields no bound.
+//!
+//! Invariant: no sequence that reaches the goal is shorter than the bound.
 
-use super::state::State;
+use super::state::MoveState;
 use crate::base::sorting::{sort_by, sort_by_key};
 use crate::cluster::{AfterFailure, Dimension, FailureUnit, HostIndex, KindIndex, Size, UnitIndex};
 
-/// Why fewer moves are certainly not enough.
+/// The reason for a lower bound on the number of moves.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Proof {
     /// Nothing is proved: it is undecided whether any move is needed.
     Nothing,
-    /// Something certainly stays down after some loss, or a rule is broken now.
+    /// At least one move is needed, because some failure leaves a VM down or a rule is currently
+    /// violated.
     NotSafe,
     /// Units must leave hosts that are overloaded or not permitted.
     Mending,
@@ -31,94 +37,98 @@ pub enum Proof {
         /// On how many other hosts, or fault domains, it needs capacity.
         places: u32,
     },
-    /// Every way to move fewer was tried.
+    /// An exhaustive search ruled out every shorter sequence.
     Tried {
-        /// Placements looked at.
+        /// The number of placements that it visited.
         placements: u64,
     },
 }
 
 /// Finds the fewest units that free a given amount on a host.
-pub(super) struct Outflow {
+pub(super) struct EvictionTable {
     /// For each host and dimension the sums of the largest 0, 1, 2, … demands.
-    sums: Vec<[Vec<i64>; Dimension::COUNT]>,
+    prefix_sums: Vec<[Vec<i64>; Dimension::COUNT]>,
 }
 
-impl Outflow {
-    /// Counts what units need while they run, or once something has failed.
-    pub(super) fn of(state: &State, demand: impl Fn(UnitIndex) -> Size) -> Outflow {
+impl EvictionTable {
+    /// Builds the table for the units that can leave their host. `demand` selects a unit's demand
+    /// before or after a failure.
+    pub(super) fn new(state: &MoveState, demand: impl Fn(UnitIndex) -> Size) -> EvictionTable {
         let cluster = state.cluster;
         let sums_on = |host: HostIndex| {
-            let leaving: Vec<Size> = state
+            let movable: Vec<Size> = state
                 .units_on(host)
                 .iter()
                 .filter(|unit| cluster.bound_to(cluster.unit(**unit).kind) != Some(host))
                 .map(|unit| demand(*unit))
                 .collect();
-            std::array::from_fn(|d| {
-                let mut amounts: Vec<i64> = leaving.iter().map(|size| -size.0[d]).collect();
-                sort_by(&mut amounts, Ord::cmp);
-                let mut sums = vec![0];
+            std::array::from_fn(|dimension| {
+                // Negation sorts the largest demand first.
+                let mut negated: Vec<i64> = movable.iter().map(|size| -size.0[dimension]).collect();
+                sort_by(&mut negated, Ord::cmp);
+                let mut prefix_sums = vec![0];
                 let mut sum: i64 = 0;
-                for amount in amounts {
+                for amount in negated {
                     sum = sum.saturating_sub(amount);
-                    sums.push(sum);
+                    prefix_sums.push(sum);
                 }
-                sums
+                prefix_sums
             })
         };
-        Outflow {
-            sums: cluster.host_indices().map(sums_on).collect(),
+        EvictionTable {
+            prefix_sums: cluster.host_indices().map(sums_on).collect(),
         }
     }
 
-    /// The least number of units with at least this much together; `None`: all have less.
-    pub(super) fn least(&self, host: HostIndex, freed: &Size) -> Option<u32> {
-        let mut least = 0;
-        for (sums, needed) in self.sums[host].iter().zip(freed.0) {
-            let number = sums.partition_point(|sum| *sum < needed);
-            if number == sums.len() {
+    /// A lower bound on the units that must leave `host` to free this much. `None` if all of them
+    /// together free less.
+    pub(super) fn min_units(&self, host: HostIndex, freed: &Size) -> Option<u32> {
+        let mut min_units = 0;
+        for (prefix_sums, needed) in self.prefix_sums[host].iter().zip(freed.0) {
+            let count = prefix_sums.partition_point(|sum| *sum < needed);
+            if count == prefix_sums.len() {
                 return None;
             }
-            least = least.max(number as u32);
+            min_units = min_units.max(count as u32);
         }
-        Some(least)
+        Some(min_units)
     }
 }
 
-/// A number of moves that is certainly needed where the goal is not reached, and why.
-pub(super) fn least_moves(state: &State, failures: u32) -> (u32, Proof) {
-    let mending = mending(state);
-    let mended: u32 = mending.iter().sum();
-    let mut best = match mended {
+/// A lower bound on the moves from a state that misses the goal, and its reason.
+pub(super) fn lower_bound(state: &MoveState, failures: u32) -> (u32, Proof) {
+    let forced = forced_moves(state);
+    let total_forced: u32 = forced.iter().sum();
+    let mut best = match total_forced {
         0 | 1 => (1, Proof::NotSafe),
-        more => (more, Proof::Mending),
+        count => (count, Proof::Mending),
     };
     let cluster = state.cluster;
-    let needs_room = cluster.after_failure == AfterFailure::RestartOnly && failures > 0;
-    if !needs_room {
+    let needs_restart_slots = cluster.after_failure == AfterFailure::RestartOnly && failures > 0;
+    if !needs_restart_slots {
         return best;
     }
-    let outflow = Outflow::of(state, |unit| cluster.kind_of(unit).kept.demand);
+    // `kept` is a unit's claim on a host that survives the failure.
+    let evictions = EvictionTable::new(state, |unit| cluster.kind_of(unit).kept.demand);
     let kinds = (0..cluster.kinds.len() as u32).map(KindIndex);
-    let needs_no_more = |kind: &KindIndex| {
+    let yields_bound = |kind: &KindIndex| {
         let kind = cluster.kind(*kind);
         kind.restarts && kind.restart.demand.fits(&kind.running.demand)
     };
-    for kind in kinds.filter(needs_no_more) {
-        let costs = room_costs(state, kind, &outflow, &mending);
-        for (place, unit) in hosts_of(state, kind) {
-            let mut others: Vec<u32> = costs
+    for kind in kinds.filter(yields_bound) {
+        let costs = slot_costs(state, kind, &evictions, &forced);
+        for (failure_unit, unit) in sample_units(state, kind) {
+            let mut other_costs: Vec<u32> = costs
                 .iter()
                 .enumerate()
-                .filter(|(other, _)| Some(*other) != place)
+                .filter(|(other, _)| Some(*other) != failure_unit)
                 .filter_map(|(_, cost)| *cost)
                 .collect();
-            if others.len() < failures as usize {
+            if other_costs.len() < failures as usize {
                 continue;
             }
-            sort_by(&mut others, Ord::cmp);
-            let needed: u32 = mended + others[..failures as usize].iter().sum::<u32>();
+            sort_by(&mut other_costs, Ord::cmp);
+            let needed: u32 = total_forced + other_costs[..failures as usize].iter().sum::<u32>();
             if needed > best.0 {
                 let places = failures;
                 best = (needed, Proof::Room { unit, places });
@@ -128,97 +138,120 @@ pub(super) fn least_moves(state: &State, failures: u32) -> (u32, Proof) {
     best
 }
 
-/// The failure units that run units of a kind, with one of them each.
-fn hosts_of(state: &State, kind: KindIndex) -> Vec<(Option<usize>, UnitIndex)> {
+/// One unit of this kind from each host that runs any, with the index of the host's failure unit.
+fn sample_units(state: &MoveState, kind: KindIndex) -> Vec<(Option<usize>, UnitIndex)> {
     let cluster = state.cluster;
-    let mut found: Vec<(Option<usize>, UnitIndex)> = Vec::new();
+    let mut samples: Vec<(Option<usize>, UnitIndex)> = Vec::new();
     for host in cluster.hosts_in_service() {
-        if let Some(unit) = state.choice(host, kind) {
-            let mut units = cluster.failure_units.iter();
-            let place = units.position(|unit| unit.hosts.contains(&host));
-            found.push((place, unit));
+        if let Some(unit) = state.mover_of_kind(host, kind) {
+            let mut failure_units = cluster.failure_units.iter();
+            let failure_unit = failure_units.position(|domain| domain.hosts.contains(&host));
+            samples.push((failure_unit, unit));
         }
     }
-    found
+    samples
 }
 
-/// How many units must leave each failure unit, beyond those that must in any case, before a
-/// unit of this kind fits somewhere in it; `None`: it never does.
-fn room_costs(
-    state: &State,
+/// For each failure unit, the moves beyond the `forced` ones that free a restart slot for this kind
+/// on one of its hosts. `None` if no moves do.
+fn slot_costs(
+    state: &MoveState,
     kind: KindIndex,
-    outflow: &Outflow,
-    mending: &[u32],
+    evictions: &EvictionTable,
+    forced: &[u32],
 ) -> Vec<Option<u32>> {
     let cluster = state.cluster;
     let cost = |host: HostIndex| {
-        let missing = ejection(state, kind, host)?;
-        let least = outflow.least(host, &missing)?;
-        Some(least.saturating_sub(mending[host]))
+        let missing = restart_shortfall(state, kind, host)?;
+        let min_units = evictions.min_units(host, &missing)?;
+        Some(min_units.saturating_sub(forced[host]))
     };
     cluster
         .failure_units
         .iter()
-        .map(|unit| unit.hosts.iter().filter_map(|host| cost(*host)).min())
+        .map(|failure_unit| {
+            failure_unit
+                .hosts
+                .iter()
+                .filter_map(|host| cost(*host))
+                .min()
+        })
         .collect()
 }
 
-/// Sets of failure units in which freeing capacity for a unit to restart takes fewest moves, the cheapest
-/// first.
-pub(super) fn cheapest_rooms(state: &State, unit: UnitIndex, failures: u32) -> Vec<Vec<HostIndex>> {
-    const MAX: usize = 3;
+/// The hosts of the sets of failure units in which restart slots for `unit` take the fewest moves,
+/// the cheapest set first.
+pub(super) fn cheapest_drain_sets(
+    state: &MoveState,
+    unit: UnitIndex,
+    failures: u32,
+) -> Vec<Vec<HostIndex>> {
+    const MAX_SETS: usize = 3;
     let cluster = state.cluster;
-    let outflow = Outflow::of(state, |unit| cluster.kind_of(unit).kept.demand);
-    let nothing = vec![0; cluster.hosts.len()];
-    let costs = room_costs(state, cluster.unit(unit).kind, &outflow, &nothing);
+    let evictions = EvictionTable::new(state, |unit| cluster.kind_of(unit).kept.demand);
+    let no_forced_moves = vec![0; cluster.hosts.len()];
+    let costs = slot_costs(state, cluster.unit(unit).kind, &evictions, &no_forced_moves);
     let home = state.host_of(unit);
-    let places = cluster.failure_units.iter().zip(costs);
-    let mut places: Vec<(u32, &FailureUnit)> = places
-        .filter(|(place, _)| !place.hosts.contains(&home))
-        .filter_map(|(place, cost)| Some((cost?, place)))
+    let candidates = cluster.failure_units.iter().zip(costs);
+    let mut candidates: Vec<(u32, &FailureUnit)> = candidates
+        .filter(|(failure_unit, _)| !failure_unit.hosts.contains(&home))
+        .filter_map(|(failure_unit, cost)| Some((cost?, failure_unit)))
         .collect();
-    sort_by_key(&mut places, |(cost, _)| *cost);
-    let number = (failures as usize).max(1);
-    let sets = places.windows(number).take(MAX);
+    sort_by_key(&mut candidates, |(cost, _)| *cost);
+    let count = (failures as usize).max(1);
+    let sets = candidates.windows(count).take(MAX_SETS);
     let hosts = |set: &[(u32, &FailureUnit)]| {
-        let hosts = set.iter().flat_map(|(_, place)| &place.hosts);
+        let hosts = set.iter().flat_map(|(_, failure_unit)| &failure_unit.hosts);
         hosts.copied().collect()
     };
     sets.map(hosts).collect()
 }
 
-/// What must be freed on a host before a unit of a kind can restart there; `None`: it may not.
-pub(super) fn ejection(state: &State, kind: KindIndex, host: HostIndex) -> Option<Size> {
+/// The capacity to free on `host` before a unit of this kind can restart there. `None` if the host
+/// is not permitted.
+pub(super) fn restart_shortfall(
+    state: &MoveState,
+    kind: KindIndex,
+    host: HostIndex,
+) -> Option<Size> {
     let claim = &state.cluster.kind(kind).restart;
-    let free = state.situation.after.obeyed.free(host);
-    let missing = |d: usize| claim.demand.0[d].saturating_sub(free.0[d]).max(0);
+    let free = state.placement.after.obeyed.on_host(host);
+    let missing = |dimension: usize| {
+        claim.demand.0[dimension]
+            .saturating_sub(free.0[dimension])
+            .max(0)
+    };
     state
         .cluster
         .is_allowed(claim, host)
         .then(|| Size(std::array::from_fn(missing)))
 }
 
-/// How many units must leave each host because it is overloaded or not permitted.
-fn mending(state: &State) -> Vec<u32> {
+/// The number of units that must leave each host because of an overload, a host restriction or an
+/// anti-affinity conflict.
+fn forced_moves(state: &MoveState) -> Vec<u32> {
     let cluster = state.cluster;
-    let outflow = Outflow::of(state, |unit| cluster.kind_of(unit).running.demand);
-    let on_host = |host: HostIndex| {
+    let evictions = EvictionTable::new(state, |unit| cluster.kind_of(unit).running.demand);
+    let forced_on = |host: HostIndex| {
         let units = state.units_on(host);
         let forbidden = units.iter().filter(|unit| state.is_forbidden(**unit));
         let excess = Size(Dimension::ALL.map(|dimension| state.excess(host, dimension)));
-        let too_much = outflow.least(host, &excess).unwrap_or(0);
-        let clashing = if state.has_clashes() {
-            most_clashing(state, host)
+        let for_overload = evictions.min_units(host, &excess).unwrap_or(0);
+        let for_conflicts = if state.has_conflicts() {
+            surplus_members(state, host)
         } else {
             0
         };
-        too_much.max(forbidden.count() as u32).max(clashing)
+        for_overload
+            .max(forbidden.count() as u32)
+            .max(for_conflicts)
     };
-    cluster.host_indices().map(on_host).collect()
+    cluster.host_indices().map(forced_on).collect()
 }
 
-/// Members beside the first of the hard anti-affinity group that has most members on a host.
-fn most_clashing(state: &State, host: HostIndex) -> u32 {
+/// The largest number of members that any hard anti-affinity group has on `host`, minus the one
+/// that may stay.
+fn surplus_members(state: &MoveState, host: HostIndex) -> u32 {
     let units = state.units_on(host);
     let groups = 0..state.cluster.exclusion_groups.len() as u32;
     let groups = groups.filter(|group| state.cluster.is_hard(*group));

@@ -3,84 +3,94 @@
 //! Placements with the same number of units of each kind on each host are equivalent. Every step
 //! must fit when it is made, so the result is executable and the search covers every order and
 //! detour. The number of placements is limited.
+//!
+//! Invariant: the lower bound rises past a depth only if every placement up to that depth is proved
+//! to miss the goal.
 
 use super::goal::Goal;
-use super::state::State;
+use super::state::MoveState;
 use crate::base::Interner;
 use crate::base::sorting::sort_by;
 use crate::cluster::{HostIndex, UnitIndex};
 use crate::survival::Verdict;
 
-/// What an exact search has shown.
-pub(super) struct Shown {
-    /// Steps that reach the goal, as few as were found.
+/// The solution and lower bound from a breadth-first search.
+pub(super) struct ExactResult {
+    /// The shortest sequence found that reaches the goal, as `(unit, destination)` pairs.
     pub(super) steps: Option<Vec<(UnitIndex, HostIndex)>>,
-    /// Fewer moves than this are certainly not enough.
+    /// A proved lower bound on the number of moves.
     pub(super) at_least: u32,
-    /// Placements looked at.
+    /// The number of placements visited.
     pub(super) placements: u64,
 }
 
-/// How many units of a kind a host runs more than at first: `(kind, host, more)`.
+/// The canonical key of a placement: sorted `(kind, host, change in unit count)` entries, relative
+/// to the start.
 type Difference = Vec<(u32, u32, i32)>;
 
-/// A placement, by the step that led to it.
+/// A placement, stored as the step from its parent. The root has neither.
 struct Node {
-    before: Option<usize>,
+    parent: Option<usize>,
     step: Option<(UnitIndex, HostIndex)>,
 }
 
-struct Search<'a, 'g> {
+struct BreadthFirstSearch<'a, 'g> {
     goal: &'g mut Goal<'a>,
     nodes: Vec<Node>,
-    known: Interner<Difference>,
-    /// Placements that may still be looked at.
-    left: u64,
+    visited: Interner<Difference>,
+    /// The remaining budget of placements.
+    placements_left: u64,
     placements: u64,
-    /// Whether every placement looked at certainly misses the goal.
+    /// Whether every visited placement is proved to miss the goal.
     is_proved: bool,
 }
 
-enum Layer {
-    Shown(usize),
+enum LayerResult {
+    /// The node at this index reaches the goal.
+    Solved(usize),
     /// The nodes that one more move leads to.
     Next(Vec<usize>),
-    Limit,
+    OverBudget,
 }
 
-/// Tries all ways with fewer than `most` moves, from a state that has not reached the goal.
-pub(super) fn search(state: &mut State, goal: &mut Goal, most: u32, placements: u64) -> Shown {
-    if first_moves(state) > placements {
-        // Not even all single moves could be tried: nothing would be proved.
-        return Shown {
+/// Searches all sequences shorter than `upper_bound`, from a state that misses the goal.
+pub(super) fn search(
+    state: &mut MoveState,
+    goal: &mut Goal,
+    upper_bound: u32,
+    max_placements: u64,
+) -> ExactResult {
+    if max_first_moves(state) > max_placements {
+        // The budget does not cover even the first layer, so the search could prove nothing.
+        return ExactResult {
             steps: None,
             at_least: 1,
             placements: 0,
         };
     }
-    let mut search = Search {
+    let mut search = BreadthFirstSearch {
         goal,
         nodes: vec![Node {
-            before: None,
+            parent: None,
             step: None,
         }],
-        known: Interner::default(),
-        left: placements,
+        visited: Interner::default(),
+        placements_left: max_placements,
         placements: 0,
         is_proved: true,
     };
-    search.known.insert_full(Difference::new());
+    search.visited.insert_full(Difference::new());
     let mut frontier = vec![0];
     let (mut at_least, mut steps) = (1, None);
-    for moves in 1..most {
-        match search.layer(state, &frontier) {
-            Layer::Shown(node) => {
+    for moves in 1..upper_bound {
+        match search.expand_layer(state, &frontier) {
+            LayerResult::Solved(node) => {
                 steps = Some(search.steps_to(node));
                 break;
             }
-            // No placement is left that moves can lead to.
-            Layer::Next(next) if next.is_empty() => break,
-            Layer::Next(next) => {
+            // Every reachable placement has been visited.
+            LayerResult::Next(next) if next.is_empty() => break,
+            LayerResult::Next(next) => {
                 frontier = next;
                 at_least = if search.is_proved {
                     moves + 1
@@ -88,61 +98,69 @@ pub(super) fn search(state: &mut State, goal: &mut Goal, most: u32, placements: 
                     at_least
                 };
             }
-            Layer::Limit => break,
+            LayerResult::OverBudget => break,
         }
     }
-    Shown {
+    ExactResult {
         steps,
         at_least,
         placements: search.placements,
     }
 }
 
-/// Most placements that may be one move away.
-fn first_moves(state: &State) -> u64 {
+/// An upper bound on the size of the first layer.
+fn max_first_moves(state: &MoveState) -> u64 {
     let hosts = state.cluster.host_indices();
-    let kinds: u64 = hosts.map(|host| state.choices(host).len() as u64).sum();
+    let kinds: u64 = hosts.map(|host| state.movers(host).len() as u64).sum();
     kinds.saturating_mul(state.cluster.hosts.len() as u64)
 }
 
-impl Search<'_, '_> {
-    /// Makes each possible move from each of these placements.
-    fn layer(&mut self, state: &mut State, frontier: &[usize]) -> Layer {
+impl BreadthFirstSearch<'_, '_> {
+    /// Expands each node of the frontier, by replaying its steps on `state` and undoing them
+    /// afterward.
+    fn expand_layer(&mut self, state: &mut MoveState, frontier: &[usize]) -> LayerResult {
         let mut next = Vec::new();
         for node in frontier {
             let steps = self.steps_to(*node);
-            let mut back = Vec::new();
+            let mut undo = Vec::new();
             for (unit, to) in &steps {
-                back.push((*unit, state.host_of(*unit)));
-                state.step(*unit, *to);
+                undo.push((*unit, state.host_of(*unit)));
+                state.move_unit(*unit, *to);
             }
-            let found = self.expand(state, *node, &mut next);
-            for (unit, from) in back.into_iter().rev() {
-                state.step(unit, from);
+            let result = self.expand(state, *node, &mut next);
+            for (unit, from) in undo.into_iter().rev() {
+                state.move_unit(unit, from);
             }
-            match found {
-                Some(Layer::Next(_)) | None => {}
-                Some(end) => return end,
+            match result {
+                Some(LayerResult::Next(_)) | None => {}
+                Some(result) => return result,
             }
         }
-        Layer::Next(next)
+        LayerResult::Next(next)
     }
 
-    fn expand(&mut self, state: &mut State, node: usize, next: &mut Vec<usize>) -> Option<Layer> {
-        let hosts: Vec<HostIndex> = state.cluster.hosts_in_service().collect();
+    /// Visits every placement that is one move from `node`. Returns `Some` if the search must stop.
+    fn expand(
+        &mut self,
+        state: &mut MoveState,
+        node: usize,
+        next: &mut Vec<usize>,
+    ) -> Option<LayerResult> {
+        let destinations: Vec<HostIndex> = state.cluster.hosts_in_service().collect();
         // Units also leave hosts that are out of service.
-        let all: Vec<HostIndex> = state.cluster.host_indices().collect();
-        // Moves that obey soft rules first: of equally many they are preferred.
+        let sources: Vec<HostIndex> = state.cluster.host_indices().collect();
+        // Try moves that obey soft rules first, so that they win ties.
         for breaks_soft_rules in [false, true] {
-            for from in &all {
-                for unit in state.choices(*from) {
-                    for to in &hosts {
-                        let wanted = state.meets_excluded(unit, *to) == breaks_soft_rules;
-                        if !wanted || !state.may_step(unit, *to) {
+            for from in &sources {
+                for unit in state.movers(*from) {
+                    for to in &destinations {
+                        let is_in_pass =
+                            state.would_break_anti_affinity(unit, *to) == breaks_soft_rules;
+                        if !is_in_pass || !state.can_move(unit, *to) {
                             continue;
                         }
-                        if let Some(end) = self.look(state, node, (unit, *to), next) {
-                            return Some(end);
+                        if let Some(result) = self.visit(state, node, (unit, *to), next) {
+                            return Some(result);
                         }
                     }
                 }
@@ -151,64 +169,66 @@ impl Search<'_, '_> {
         None
     }
 
-    fn look(
+    /// Tests the placement after one move and adds it to `next`, unless it was already visited.
+    /// Returns `Some` if the search must stop.
+    fn visit(
         &mut self,
-        state: &mut State,
+        state: &mut MoveState,
         node: usize,
         (unit, to): (UnitIndex, HostIndex),
         next: &mut Vec<usize>,
-    ) -> Option<Layer> {
+    ) -> Option<LayerResult> {
         let from = state.host_of(unit);
-        state.step(unit, to);
-        let mut end = None;
-        if self.known.insert_full(difference(state)).1 {
-            if self.left == 0 || self.goal.tests == 0 {
-                end = Some(Layer::Limit);
+        state.move_unit(unit, to);
+        let mut result = None;
+        if self.visited.insert_full(difference(state)).1 {
+            if self.placements_left == 0 || self.goal.tests_left == 0 {
+                result = Some(LayerResult::OverBudget);
             } else {
-                self.left -= 1;
+                self.placements_left -= 1;
                 self.placements += 1;
                 self.nodes.push(Node {
-                    before: Some(node),
+                    parent: Some(node),
                     step: Some((unit, to)),
                 });
-                let last = self.nodes.len() - 1;
-                next.push(last);
+                let child = self.nodes.len() - 1;
+                next.push(child);
                 match self.goal.verdict(state) {
-                    Verdict::Survives => end = Some(Layer::Shown(last)),
+                    Verdict::Survives => result = Some(LayerResult::Solved(child)),
                     Verdict::Fails => {}
                     Verdict::Undecided => self.is_proved = false,
                 }
             }
         }
-        state.step(unit, from);
-        end
+        state.move_unit(unit, from);
+        result
     }
 
     fn steps_to(&self, node: usize) -> Vec<(UnitIndex, HostIndex)> {
         let mut steps = Vec::new();
-        let mut at = Some(node);
-        while let Some(node) = at {
+        let mut cursor = Some(node);
+        while let Some(node) = cursor {
             steps.extend(self.nodes[node].step);
-            at = self.nodes[node].before;
+            cursor = self.nodes[node].parent;
         }
         steps.reverse();
         steps
     }
 }
 
-fn difference(state: &State) -> Difference {
+fn difference(state: &MoveState) -> Difference {
     let mut changes: Difference = Vec::new();
-    let mut note = |kind: u32, host: HostIndex, more: i32| {
-        let same = |change: &&mut (u32, u32, i32)| change.0 == kind && change.1 == host.0;
-        match changes.iter_mut().find(same) {
-            Some(change) => change.2 += more,
-            None => changes.push((kind, host.0, more)),
+    let mut record = |kind: u32, host: HostIndex, delta: i32| {
+        let is_same = |change: &&mut (u32, u32, i32)| change.0 == kind && change.1 == host.0;
+        match changes.iter_mut().find(is_same) {
+            Some(change) => change.2 += delta,
+            None => changes.push((kind, host.0, delta)),
         }
     };
     for unit in state.moved() {
         let kind = state.cluster.unit(unit).kind.0;
-        note(kind, state.home_of(unit), -1);
-        note(kind, state.host_of(unit), 1);
+        record(kind, state.home_of(unit), -1);
+        record(kind, state.host_of(unit), 1);
     }
     changes.retain(|change| change.2 != 0);
     sort_by(&mut changes, Ord::cmp);

@@ -1,47 +1,54 @@
 //! The goal test of the move search: every failure is survived and no rule is violated.
+//!
+//! A failure set is a set of hosts that fail together. The sets are tested in move-to-front order,
+//! so that most bad placements are rejected early.
+//!
+//! Invariant: an exhausted test budget gives `Undecided`, never `Survives`.
 
-use super::state::State;
+use super::state::MoveState;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{AfterFailure, Cluster, FailureOrder, HostIndex};
 use crate::settings::Effort;
 use crate::survival::{self, LeftOver, PrefixCache, Restart, Sets, Verdict, sizes};
 
-/// More failure sets are not listed: then nothing guides the search.
+/// The maximum number of failure sets to list. With more, the greedy search has no failing sets to
+/// guide it.
 const MAX_SETS: u64 = 50_000;
-/// Sets that are tested by themselves before the others are tested from common states: those that told a placement
-/// to fail lately are likely to do so again.
-const LATELY: usize = 8;
+/// The number of leading sets that are tested directly, without the prefix cache. They recently
+/// rejected a placement, and are likely to do so again.
+const RECENT_SETS: usize = 8;
 
 /// The failures to survive, prepared for testing many placements.
 pub(super) struct Goal<'a> {
     cluster: &'a Cluster,
-    /// How many fail, at most all.
+    /// The number of failures to tolerate, capped at the number of failure units.
     pub(super) failures: u32,
-    /// For proofs.
+    /// The effort for a full verdict.
     effort: Effort,
-    /// Every set that may fail; empty: they are too many, or a set alone does not decide.
+    /// Every failure set. Empty if there are too many to list.
     sets: Vec<Vec<HostIndex>>,
     /// Positions of the sets, those that recently rejected a placement first.
     order: Vec<usize>,
-    /// Tests of sets that may still be made.
-    pub(super) tests: u64,
+    /// The remaining budget of failure set tests.
+    pub(super) tests_left: u64,
 }
 
-/// A set of hosts whose loss leaves something down.
-pub(super) struct Failing {
-    /// Its position.
+/// A failure set after which some units do not restart.
+pub(super) struct FailingSet {
+    /// The index of the set in the [`Goal`].
     pub(super) set: usize,
-    /// How much: memory, then how much is missing for the first unit, in millionths of it.
-    pub(super) weight: (i64, i64),
-    /// What is left over.
-    pub(super) left: LeftOver,
+    /// The unplaced memory in KiB, and the first unplaced unit's shortfall in millionths of its
+    /// demand.
+    pub(super) severity: (i64, i64),
+    /// The units that do not restart.
+    pub(super) unplaced: LeftOver,
 }
 
 impl<'a> Goal<'a> {
-    pub(super) fn of(cluster: &'a Cluster, effort: Effort, tests: u64) -> Goal<'a> {
+    pub(super) fn new(cluster: &'a Cluster, effort: Effort, tests_left: u64) -> Goal<'a> {
         let units = &cluster.failure_units;
         let failures = cluster.failures.min(units.len() as u32);
-        let sets = sizes(cluster, failures).map(|size| Sets::of(units, size as usize));
+        let sets = sizes(cluster, failures).map(|size| Sets::new(units, size as usize));
         let total = sets
             .clone()
             .fold(0, |sum: u64, sets| sum.saturating_add(sets.total()));
@@ -56,7 +63,7 @@ impl<'a> Goal<'a> {
             effort,
             order: (0..sets.len()).collect(),
             sets,
-            tests,
+            tests_left,
         }
     }
 
@@ -65,8 +72,9 @@ impl<'a> Goal<'a> {
         &self.sets[set]
     }
 
-    /// Whether sets fail each by itself, with nothing but restarts.
-    fn is_plain(&self) -> bool {
+    /// Whether testing each listed set separately decides the goal. That requires simultaneous
+    /// failures that only restarts follow.
+    fn sets_are_independent(&self) -> bool {
         let in_sequence = self.failures > 1
             && self.cluster.failure_order == FailureOrder::OneAfterAnother
             && self.cluster.after_failure == AfterFailure::RestartOnly;
@@ -75,43 +83,43 @@ impl<'a> Goal<'a> {
             && !self.sets.is_empty()
     }
 
-    /// Whether the goal is reached, by all means there are.
-    pub(super) fn verdict(&mut self, state: &State) -> Verdict {
+    /// Tests the goal with full effort.
+    pub(super) fn verdict(&mut self, state: &MoveState) -> Verdict {
         self.verdict_with(state, self.effort)
     }
 
-    /// Whether it is certainly reached, without searching long.
-    pub(super) fn is_reached(&mut self, state: &State) -> bool {
-        let quick = Effort {
+    /// Whether a short search proves that the goal is reached.
+    pub(super) fn is_reached(&mut self, state: &MoveState) -> bool {
+        let quick_effort = Effort {
             steps: self.effort.steps.min(500),
             ..self.effort
         };
-        self.verdict_with(state, quick) == Verdict::Survives
+        self.verdict_with(state, quick_effort) == Verdict::Survives
     }
 
-    fn verdict_with(&mut self, state: &State, effort: Effort) -> Verdict {
+    fn verdict_with(&mut self, state: &MoveState, effort: Effort) -> Verdict {
         if !state.is_legal() {
             return Verdict::Fails;
         }
-        if !self.is_plain() {
-            let tests = survival::tests(&state.situation, self.failures).max(1);
-            if self.tests < tests {
+        if !self.sets_are_independent() {
+            let tests = survival::test_count(&state.placement, self.failures).max(1);
+            if self.tests_left < tests {
                 return Verdict::Undecided;
             }
-            self.tests -= tests;
-            return survival::survives(&state.situation, self.failures, effort);
+            self.tests_left -= tests;
+            return survival::survives(&state.placement, self.failures, effort);
         }
-        let mut beginnings = PrefixCache::of(&state.situation);
+        let mut prefix_cache = PrefixCache::new(&state.placement);
         for position in 0..self.order.len() {
-            if self.tests == 0 {
+            if self.tests_left == 0 {
                 return Verdict::Undecided;
             }
-            self.tests -= 1;
+            self.tests_left -= 1;
             let failed = &self.sets[self.order[position]];
-            if position >= LATELY && beginnings.survive(failed) {
+            if position >= RECENT_SETS && prefix_cache.proves_survival(failed) {
                 continue;
             }
-            let verdict = match survival::test(&state.situation, failed, effort) {
+            let verdict = match survival::test(&state.placement, failed, effort) {
                 Restart::Complete(_) => continue,
                 Restart::Impossible(..) => Verdict::Fails,
                 Restart::Undecided(_) => Verdict::Undecided,
@@ -122,71 +130,72 @@ impl<'a> Goal<'a> {
         Verdict::Survives
     }
 
-    /// What the loss of a set leaves down, by simple rules.
-    pub(super) fn failing(&mut self, state: &State, set: usize) -> Option<Failing> {
-        const QUICK: u64 = 20;
+    /// Tests one set with a very short search. Returns `None` if all units restart.
+    pub(super) fn test_set(&mut self, state: &MoveState, set: usize) -> Option<FailingSet> {
+        const MAX_STEPS: u64 = 20;
         let effort = Effort {
-            steps: QUICK,
+            steps: MAX_STEPS,
             rounds: 0,
             ..self.effort
         };
-        self.tests = self.tests.saturating_sub(1);
-        match survival::test(&state.situation, &self.sets[set], effort) {
+        self.tests_left = self.tests_left.saturating_sub(1);
+        match survival::test(&state.placement, &self.sets[set], effort) {
             Restart::Complete(_) => None,
-            Restart::Impossible(left, _) | Restart::Undecided(left) => Some(Failing {
+            Restart::Impossible(unplaced, _) | Restart::Undecided(unplaced) => Some(FailingSet {
                 set,
-                weight: weight(self.cluster, &left),
-                left,
+                severity: severity(self.cluster, &unplaced),
+                unplaced,
             }),
         }
     }
 
-    /// What the loss of each of these sets leaves down, the worst first.
-    pub(super) fn all_failing(&mut self, state: &State, sets: &[usize]) -> Vec<Failing> {
-        let mut failing: Vec<Failing> = Vec::new();
-        // Of all sets most are survived, of a few most are not.
-        let is_every = sets.len() == self.sets.len();
-        let mut beginnings = is_every.then(|| PrefixCache::of(&state.situation));
+    /// Those of `sets` after which some units do not restart, the worst first.
+    pub(super) fn failing_sets(&mut self, state: &MoveState, sets: &[usize]) -> Vec<FailingSet> {
+        let mut failing: Vec<FailingSet> = Vec::new();
+        // The cache can only prove survival. That pays off for the full list, but a subset consists
+        // mostly of failing sets.
+        let tests_all_sets = sets.len() == self.sets.len();
+        let mut prefix_cache = tests_all_sets.then(|| PrefixCache::new(&state.placement));
         for set in sets {
             let hosts = &self.sets[*set];
-            if beginnings
+            if prefix_cache
                 .as_mut()
-                .is_some_and(|known| known.survive(hosts))
+                .is_some_and(|cache| cache.proves_survival(hosts))
             {
-                self.tests = self.tests.saturating_sub(1);
+                self.tests_left = self.tests_left.saturating_sub(1);
             } else {
-                failing.extend(self.failing(state, *set));
+                failing.extend(self.test_set(state, *set));
             }
         }
-        sort_by_key(&mut failing, |one| std::cmp::Reverse(one.weight));
+        sort_by_key(&mut failing, |failure| std::cmp::Reverse(failure.severity));
         failing
     }
 
-    /// Whether a placement after which no set leaves anything down reaches the goal.
-    pub(super) fn is_reached_without_failing(&mut self, state: &State) -> bool {
-        if self.is_plain() {
+    /// Completes the goal test for a state that is known to have no failing set.
+    pub(super) fn confirm_reached(&mut self, state: &MoveState) -> bool {
+        if self.sets_are_independent() {
             state.is_legal()
         } else {
             self.is_reached(state)
         }
     }
 
-    /// The position of every set.
-    pub(super) fn every_set(&self) -> Vec<usize> {
+    /// The indices of all failure sets.
+    pub(super) fn all_sets(&self) -> Vec<usize> {
         (0..self.sets.len()).collect()
     }
 }
 
-fn weight(cluster: &Cluster, left: &LeftOver) -> (i64, i64) {
-    let memory = left
+fn severity(cluster: &Cluster, unplaced: &LeftOver) -> (i64, i64) {
+    let memory = unplaced
         .lots
         .iter()
-        .map(|lot| cluster.kind(lot.kind).restart.demand.times(lot.count).0[0].max(1))
+        .map(|batch| cluster.kind(batch.kind).restart.demand.times(batch.count).0[0].max(1))
         .fold(0, i64::saturating_add);
-    let lack = left.shortage.map_or(i64::MAX, |shortage| {
-        let demand = cluster.kind(left.kind).restart.demand[shortage.dimension].max(1);
+    let shortfall = unplaced.shortage.map_or(i64::MAX, |shortage| {
+        let demand = cluster.kind(unplaced.kind).restart.demand[shortage.dimension].max(1);
         let millionths = i128::from(shortage.missing) * 1_000_000 / i128::from(demand);
         millionths.min(i128::from(i64::MAX)) as i64
     });
-    (memory, lack)
+    (memory, shortfall)
 }

@@ -4,111 +4,140 @@
 //! separated, and an overloaded host loses the smallest unit that is enough, or else its largest.
 //! It then repeatedly takes the worst failure and makes the move that leaves the least down.
 //! Candidates are the units on the failed hosts and on a host where the first unplaced VM nearly
-//! fits. No unit returns to a host.
+//! fits.
+//!
+//! Invariant: every move fits when it is made, and no unit returns to a host that it has left, so
+//! the search cannot cycle.
 
-use super::bounds::{Outflow, ejection};
-use super::goal::{Failing, Goal};
-use super::places::{Taste, destination, weight};
-use super::state::State;
+use super::bounds::{EvictionTable, restart_shortfall};
+use super::destinations::{FitStrategy, destination, relative_size};
+use super::goal::{FailingSet, Goal};
+use super::state::MoveState;
 use crate::base::Interner;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, HostIndex, UnitIndex};
 
-/// Most hosts that are searched for capacity.
+/// The maximum number of hosts on which a step tries to free capacity.
 const MAX_HOSTS: usize = 6;
-/// Most kinds of units that are looked at on a host.
+/// The maximum number of unit kinds to consider on each host.
 const MAX_KINDS: usize = 8;
-/// Most moves that are tried with more than the worst loss.
-const MAX_MOVES: usize = 6;
-/// Most losses with which such a move is tried.
-const MAX_LOSSES: usize = 8;
-/// Most failure sets that are all tested after each move: of more, the worst are.
-const ALL_SETS: usize = 128;
-/// Most moves that are made without the best sum of what stays down becoming less.
-const MAX_IDLE: u32 = 12;
+/// The maximum number of moves that are scored on several failure sets, after ranking on the worst
+/// one.
+const MAX_FINALISTS: usize = 6;
+/// The maximum number of failure sets on which such a move is scored.
+const MAX_SCORED_SETS: usize = 8;
+/// The maximum number of failure sets to retest after each move. If there are more, the worst are
+/// chosen.
+const MAX_ACTIVE_SETS: usize = 128;
+/// The maximum number of consecutive moves without a new minimum of unplaced memory.
+const MAX_STALLED_MOVES: u32 = 12;
 
-/// A move: which unit, and where to.
+/// A unit and its destination.
 type Relocation = (UnitIndex, HostIndex);
 
-/// Moves units until the goal is reached; whether it is with at most this number of moves.
-pub(super) fn settle(state: &mut State, goal: &mut Goal, taste: Taste, most: usize) -> bool {
+/// Moves units greedily. Returns whether the goal was reached with at most `max_moves` units moved.
+pub(super) fn search(
+    state: &mut MoveState,
+    goal: &mut Goal,
+    strategy: FitStrategy,
+    max_moves: usize,
+) -> bool {
     let mut visited: Interner<Relocation> = Interner::default();
-    if !mend(state, taste, &mut visited) {
+    if !repair(state, strategy, &mut visited) {
         return false;
     }
-    let every_set = goal.every_set();
-    let mut active = every_set.clone();
-    let mut least = i64::MAX;
-    let mut idle = 0;
-    while goal.tests > 0 && state.moved().len() <= most {
-        let mut failing = goal.all_failing(state, &active);
+    let all_sets = goal.all_sets();
+    let mut active = all_sets.clone();
+    let mut min_unplaced = i64::MAX;
+    let mut stalled = 0;
+    while goal.tests_left > 0 && state.moved().len() <= max_moves {
+        let mut failing = goal.failing_sets(state, &active);
         if failing.is_empty() {
-            if active.len() == every_set.len() {
-                return goal.is_reached_without_failing(state);
+            if active.len() == all_sets.len() {
+                return goal.confirm_reached(state);
             }
-            active = every_set.clone();
-            least = i64::MAX;
+            // The active sets are all survived, so recheck the full list.
+            active = all_sets.clone();
+            min_unplaced = i64::MAX;
             continue;
         }
-        if every_set.len() > ALL_SETS {
-            active = failing.iter().take(ALL_SETS).map(|one| one.set).collect();
+        if all_sets.len() > MAX_ACTIVE_SETS {
+            active = failing
+                .iter()
+                .take(MAX_ACTIVE_SETS)
+                .map(|failure| failure.set)
+                .collect();
         }
-        let sum = sum_of(&failing).0;
-        idle = if sum < least { 0 } else { idle + 1 };
-        least = least.min(sum);
-        failing.truncate(MAX_LOSSES);
-        let step = (idle <= MAX_IDLE)
+        let unplaced_memory = total_severity(&failing).0;
+        stalled = if unplaced_memory < min_unplaced {
+            0
+        } else {
+            stalled + 1
+        };
+        min_unplaced = min_unplaced.min(unplaced_memory);
+        failing.truncate(MAX_SCORED_SETS);
+        let step = (stalled <= MAX_STALLED_MOVES)
             .then(|| best_step(state, goal, &failing, &visited))
             .flatten();
         let Some((unit, to)) = step else {
             return false;
         };
         visited.insert_full((unit, state.host_of(unit)));
-        state.step(unit, to);
+        state.move_unit(unit, to);
     }
     false
 }
 
-fn sum_of(failing: &[Failing]) -> (i64, i64) {
-    failing.iter().fold((0, 0), |sum, one| {
+fn total_severity(failing: &[FailingSet]) -> (i64, i64) {
+    failing.iter().fold((0, 0), |sum, failure| {
         (
-            sum.0.saturating_add(one.weight.0),
-            sum.1.saturating_add(one.weight.1),
+            sum.0.saturating_add(failure.severity.0),
+            sum.1.saturating_add(failure.severity.1),
         )
     })
 }
 
 /// Fixes violations that exist before any failure. Returns whether it succeeded.
-pub(super) fn mend(state: &mut State, taste: Taste, visited: &mut Interner<Relocation>) -> bool {
+pub(super) fn repair(
+    state: &mut MoveState,
+    strategy: FitStrategy,
+    visited: &mut Interner<Relocation>,
+) -> bool {
     while !state.is_legal() {
-        let Some((unit, to)) = mending_step(state, taste, visited) else {
+        let Some((unit, to)) = repair_step(state, strategy, visited) else {
             return false;
         };
         visited.insert_full((unit, state.host_of(unit)));
-        state.step(unit, to);
+        state.move_unit(unit, to);
     }
     true
 }
 
-fn mending_step(state: &State, taste: Taste, visited: &Interner<Relocation>) -> Option<Relocation> {
+/// A move against the first fixable violation: a forbidden host, then an anti-affinity conflict,
+/// then an overload.
+fn repair_step(
+    state: &MoveState,
+    strategy: FitStrategy,
+    visited: &Interner<Relocation>,
+) -> Option<Relocation> {
     let cluster = state.cluster;
-    let with_place = |unit: UnitIndex| {
+    let with_destination = |unit: UnitIndex| {
         let avoid = hosts_visited(state, unit, visited);
-        Some((unit, destination(state, unit, taste, &avoid)?))
+        Some((unit, destination(state, unit, strategy, &avoid)?))
     };
     let forbidden = cluster
         .unit_indices()
         .filter(|unit| state.is_forbidden(*unit));
-    if let Some(step) = forbidden.filter_map(with_place).next() {
+    if let Some(step) = forbidden.filter_map(with_destination).next() {
         return Some(step);
     }
-    if state.has_clashes() {
-        let mut clashing: Vec<UnitIndex> = cluster
+    if state.has_conflicts() {
+        let mut conflicting: Vec<UnitIndex> = cluster
             .unit_indices()
-            .filter(|unit| state.clashes(*unit))
+            .filter(|unit| state.is_in_conflict(*unit))
             .collect();
-        sort_by_key(&mut clashing, |unit| weight(state, *unit));
-        if let Some(step) = clashing.into_iter().filter_map(with_place).next() {
+        sort_by_key(&mut conflicting, |unit| relative_size(state, *unit));
+        if let Some(step) = conflicting.into_iter().filter_map(with_destination).next() {
             return Some(step);
         }
     }
@@ -116,87 +145,106 @@ fn mending_step(state: &State, taste: Taste, visited: &Interner<Relocation>) -> 
         .hosts_in_service()
         .filter(|host| state.is_overfull(*host))
         .find_map(|host| {
-            let mut leaving = state.choices(host);
+            let mut leaving = state.movers(host);
             sort_by_key(&mut leaving, |unit| {
-                (lack_without(state, host, *unit), weight(state, *unit))
+                (
+                    overload_without(state, host, *unit),
+                    relative_size(state, *unit),
+                )
             });
-            leaving.into_iter().filter_map(with_place).next()
+            leaving.into_iter().filter_map(with_destination).next()
         })
 }
 
-/// A host's remaining overload after a unit has left, in millionths of the unit.
-fn lack_without(state: &State, host: HostIndex, unit: UnitIndex) -> i64 {
+/// A host's remaining overload after a unit has left, in millionths of its capacity.
+fn overload_without(state: &MoveState, host: HostIndex, unit: UnitIndex) -> i64 {
     let demand = &state.cluster.kind_of(unit).running.demand;
-    let lack = |dimension: Dimension| {
+    let overload = |dimension: Dimension| {
         let excess = state.excess(host, dimension);
-        let left = i128::from(excess.saturating_sub(demand[dimension]).max(0));
+        let remaining = i128::from(excess.saturating_sub(demand[dimension]).max(0));
         let capacity = i128::from(state.cluster.host(host).capacity[dimension].max(1));
-        (left * 1_000_000 / capacity).min(i64::MAX.into()) as i64
+        (remaining * 1_000_000 / capacity).min(i64::MAX.into()) as i64
     };
-    Dimension::ALL.into_iter().map(lack).max().unwrap_or(0)
+    Dimension::ALL.into_iter().map(overload).max().unwrap_or(0)
 }
 
-fn hosts_visited(state: &State, unit: UnitIndex, visited: &Interner<Relocation>) -> Vec<HostIndex> {
+fn hosts_visited(
+    state: &MoveState,
+    unit: UnitIndex,
+    visited: &Interner<Relocation>,
+) -> Vec<HostIndex> {
     let hosts = state.cluster.hosts_in_service();
     hosts
         .filter(|host| visited.get_index_of(&(unit, *host)).is_some())
         .collect()
 }
 
-/// The move after which least stays down.
+/// The candidate move with the lowest total severity over the `failing` sets, which are sorted
+/// worst first.
 fn best_step(
-    state: &mut State,
+    state: &mut MoveState,
     goal: &mut Goal,
-    failing: &[Failing],
+    failing: &[FailingSet],
     visited: &Interner<Relocation>,
 ) -> Option<Relocation> {
     let worst = failing.first()?;
     let mut steps: Vec<((i64, i64), Relocation)> = Vec::new();
     for step in candidates(state, goal, worst, visited) {
-        let left = after(state, goal, step, &[worst.set]);
-        steps.push((left, step));
+        let severity = severity_after(state, goal, step, &[worst.set]);
+        steps.push((severity, step));
     }
-    sort_by_key(&mut steps, |(left, (unit, _))| (*left, state.cost(*unit)));
-    steps.truncate(MAX_MOVES);
-    let sets: Vec<usize> = failing.iter().map(|one| one.set).collect();
+    sort_by_key(&mut steps, |(severity, (unit, _))| {
+        (*severity, state.cost(*unit))
+    });
+    steps.truncate(MAX_FINALISTS);
+    let sets: Vec<usize> = failing.iter().map(|failure| failure.set).collect();
     let mut best: Option<((i64, i64), Relocation)> = None;
     for (_, step) in steps {
-        let left = after(state, goal, step, &sets);
-        if best.as_ref().is_none_or(|(least, _)| left < *least) {
-            best = Some((left, step));
+        let severity = severity_after(state, goal, step, &sets);
+        if best
+            .as_ref()
+            .is_none_or(|(best_severity, _)| severity < *best_severity)
+        {
+            best = Some((severity, step));
         }
     }
     best.map(|(_, step)| step)
 }
 
-/// What the losses of these sets leave down after a move.
-fn after(state: &mut State, goal: &mut Goal, (unit, to): Relocation, sets: &[usize]) -> (i64, i64) {
+/// The total severity of these failure sets after a move. Leaves the placement unchanged.
+fn severity_after(
+    state: &mut MoveState,
+    goal: &mut Goal,
+    (unit, to): Relocation,
+    sets: &[usize],
+) -> (i64, i64) {
     let from = state.host_of(unit);
-    state.step(unit, to);
-    let left = sum_of(&goal.all_failing(state, sets));
-    state.step(unit, from);
-    left
+    state.move_unit(unit, to);
+    let severity = total_severity(&goal.failing_sets(state, sets));
+    state.move_unit(unit, from);
+    severity
 }
 
-/// Moves that might help against a loss.
+/// Moves that may help to survive `failure`, by freeing capacity on a survivor or by taking units
+/// off a failed host.
 fn candidates(
-    state: &State,
+    state: &MoveState,
     goal: &Goal,
-    loss: &Failing,
+    failure: &FailingSet,
     visited: &Interner<Relocation>,
 ) -> Vec<Relocation> {
     let cluster = state.cluster;
-    let failed = goal.hosts(loss.set);
+    let failed = goal.hosts(failure.set);
     let mut leaving: Vec<UnitIndex> = Vec::new();
-    for host in hosts_to_clear(state, failed, loss) {
-        leaving.extend(worth_moving(state, host, loss));
+    for host in hosts_to_clear(state, failed, failure) {
+        leaving.extend(units_to_evict(state, host, failure));
     }
     for host in failed {
-        let mut units = state.choices(*host);
+        let mut units = state.movers(*host);
         sort_by_key(&mut units, |unit| {
             let kind = cluster.unit(*unit).kind;
-            let stays_down = loss.left.lots.iter().any(|lot| lot.kind == kind);
-            (!stays_down, -weight(state, *unit))
+            let stays_down = failure.unplaced.lots.iter().any(|batch| batch.kind == kind);
+            (!stays_down, -relative_size(state, *unit))
         });
         units.truncate(MAX_KINDS);
         leaving.append(&mut units);
@@ -205,21 +253,25 @@ fn candidates(
     for unit in leaving {
         let mut avoid = hosts_visited(state, unit, visited);
         avoid.extend(failed);
-        let tight = destination(state, unit, Taste::Tight, &avoid);
-        let roomy = destination(state, unit, Taste::Roomy, &avoid);
-        steps.extend(tight.map(|host| (unit, host)));
-        steps.extend(roomy.filter(|_| roomy != tight).map(|host| (unit, host)));
+        let best_fit = destination(state, unit, FitStrategy::BestFit, &avoid);
+        let worst_fit = destination(state, unit, FitStrategy::WorstFit, &avoid);
+        steps.extend(best_fit.map(|host| (unit, host)));
+        steps.extend(
+            worst_fit
+                .filter(|_| worst_fit != best_fit)
+                .map(|host| (unit, host)),
+        );
     }
     steps
 }
 
-/// The hosts that the first unit left over could restart on after the fewest moves.
-fn hosts_to_clear(state: &State, failed: &[HostIndex], loss: &Failing) -> Vec<HostIndex> {
+/// The surviving hosts on which the first unplaced unit could restart after the fewest moves.
+fn hosts_to_clear(state: &MoveState, failed: &[HostIndex], failure: &FailingSet) -> Vec<HostIndex> {
     let cluster = state.cluster;
-    let outflow = Outflow::of(state, |unit| cluster.kind_of(unit).kept.demand);
+    let outflow = EvictionTable::new(state, |unit| cluster.kind_of(unit).kept.demand);
     let cost = |host: HostIndex| {
-        let missing = ejection(state, loss.left.kind, host)?;
-        Some((outflow.least(host, &missing)?, missing, host))
+        let missing = restart_shortfall(state, failure.unplaced.kind, host)?;
+        Some((outflow.min_units(host, &missing)?, missing, host))
     };
     let mut hosts: Vec<_> = cluster
         .hosts_in_service()
@@ -231,28 +283,31 @@ fn hosts_to_clear(state: &State, failed: &[HostIndex], loss: &Failing) -> Vec<Ho
     hosts.into_iter().map(|(_, _, host)| host).collect()
 }
 
-/// The units on a host that free capacity for the first unit left over: the smallest that alone
-/// suffices, and the largest below it.
-fn worth_moving(state: &State, host: HostIndex, loss: &Failing) -> Vec<UnitIndex> {
+/// The units on `host` to move for the first unplaced unit. Those that free enough come first, from
+/// the smallest, followed by those that come closest.
+fn units_to_evict(state: &MoveState, host: HostIndex, failure: &FailingSet) -> Vec<UnitIndex> {
     let cluster = state.cluster;
-    let Some(missing) = ejection(state, loss.left.kind, host) else {
+    let Some(missing) = restart_shortfall(state, failure.unplaced.kind, host) else {
         return Vec::new();
     };
-    let lack = |unit: UnitIndex| {
+    let shortfall_without = |unit: UnitIndex| {
         let demand = &cluster.kind_of(unit).kept.demand;
-        let rest = missing
+        let by_dimension = missing
             .0
             .iter()
             .zip(demand.0)
             .zip(&cluster.host(host).capacity.0);
-        rest.map(|((missing, freed), capacity)| {
-            let left = i128::from((missing - freed).max(0)) * 1_000_000;
-            (left / i128::from((*capacity).max(1))).min(i64::MAX.into()) as i64
-        })
-        .fold(0, i64::max)
+        by_dimension
+            .map(|((missing, freed), capacity)| {
+                let remaining = i128::from((missing - freed).max(0)) * 1_000_000;
+                (remaining / i128::from((*capacity).max(1))).min(i64::MAX.into()) as i64
+            })
+            .fold(0, i64::max)
     };
-    let mut units = state.choices(host);
-    sort_by_key(&mut units, |unit| (lack(*unit), weight(state, *unit)));
+    let mut units = state.movers(host);
+    sort_by_key(&mut units, |unit| {
+        (shortfall_without(*unit), relative_size(state, *unit))
+    });
     units.truncate(MAX_KINDS);
     units
 }

@@ -4,26 +4,30 @@
 //! and violate no hard rule. In the end no host is overloaded, no rule is violated, and any k
 //! failures are survived.
 //!
-//! Lower bounds come from counting ([`bounds`]) and, for small clusters, from exhaustive search
-//! ([`exact`]). Upper bounds come from greedy moves ([`local`]), and from draining spare hosts or
-//! adopting the proposed placement with its hosts permuted so that most units stay ([`whole`]).
-//! Unnecessary moves are then undone ([`reduce`]).
+//! A unit is a set of VMs that move together. Lower bounds come from counting ([`bounds`]) and, for
+//! small clusters, from breadth-first search ([`exact`]). Upper bounds come from greedy local
+//! search ([`local`]), and from draining spare hosts or adopting the proposed placement with its
+//! hosts permuted so that most units stay ([`targets`]). Unnecessary moves are then undone
+//! ([`reduce`]).
+//!
+//! Invariant: the ordered steps pass the independent audit, and are called the fewest only if their
+//! number equals a proved lower bound.
 
 mod bounds;
+mod destinations;
 mod exact;
 mod goal;
 mod local;
-mod places;
 mod reduce;
 mod sequence;
 mod state;
+mod targets;
 mod times;
 mod towards;
-mod whole;
 
 pub use bounds::Proof;
 #[doc(hidden)]
-pub use times::between;
+pub use times::time_between_hosts;
 pub use times::{MoveMethod, MoveTime, move_times};
 pub use towards::moves_towards;
 
@@ -36,20 +40,20 @@ use crate::migration::VmTimes;
 use crate::placement::{self, Answer, Refutation};
 use crate::settings::Effort;
 use crate::survival::Verdict;
+use destinations::FitStrategy;
 use goal::Goal;
-use places::Taste;
-use sequence::{Sequence, sequence};
-use state::State;
+use sequence::{Sequence, order_moves};
+use state::MoveState;
 
-/// What is known about the moves that make the cluster safe.
+/// The result of the search for moves that make the cluster safe.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Advice {
     /// The plan does not specify where these units run, so there is nothing to move from.
     NotKnown {
-        /// VMs, or VMs that must share a host, without a known host.
+        /// The number of units without a known host.
         units: u32,
     },
-    /// Everything survives as it is, and no rule is broken.
+    /// The current placement survives every failure and violates no rule.
     Safe,
     /// These moves make it safe.
     Moves(Moves),
@@ -57,9 +61,9 @@ pub enum Advice {
     Impossible(Refutation),
     /// No moves were found that help, and no proof that there are none.
     NotFound {
-        /// Fewer moves are certainly not enough.
+        /// A proved lower bound on the number of moves.
         at_least: u32,
-        /// Why fewer moves are not enough.
+        /// The reason for that bound.
         proof: Proof,
     },
 }
@@ -67,27 +71,27 @@ pub enum Advice {
 /// Moves that make the cluster safe.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Moves {
-    /// In this order, each of them fits.
+    /// The moves, in an order in which each one fits.
     pub steps: Vec<Move>,
     /// Moves that no order was found for; usually none.
     pub stuck: Vec<Move>,
-    /// Fewer moves are certainly not enough.
+    /// A proved lower bound on the number of moves.
     pub at_least: u32,
-    /// Why fewer moves are not enough.
+    /// The reason for that bound.
     pub proof: Proof,
-    /// All migrations one after another, without those that no time is known for.
+    /// The total time of the steps in sequence, excluding those of unknown duration.
     pub total: Duration,
-    /// The longest time that a VM does not answer.
+    /// The longest downtime of any VM.
     pub longest_downtime: Duration,
-    /// Why no placement survives the failures to tolerate, where that is so: then every VM only has its place
-    /// after the moves.
+    /// The proof that no placement survives the failures to tolerate, if there is one. The moves
+    /// then only make the placement legal.
     pub refuted: Option<Refutation>,
 }
 
-/// One migration, or the start of what was on a host that is off.
+/// One migration, or the start of a unit whose host is offline.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Move {
-    /// What moves as a whole.
+    /// The VMs that move together.
     pub unit: UnitIndex,
     /// The host on which the unit runs before the move.
     pub from: HostIndex,
@@ -103,21 +107,21 @@ impl Moves {
         self.stuck.is_empty() && self.at_least as usize == self.steps.len()
     }
 
-    /// Where every unit runs then.
+    /// The placement after all moves, including the stuck ones.
     pub fn leads_to(&self, cluster: &Cluster) -> Placement {
         let mut placement = Placement::given(cluster);
-        for one in self.steps.iter().chain(&self.stuck) {
-            placement.0[one.unit] = Some(one.to);
+        for step in self.steps.iter().chain(&self.stuck) {
+            placement.0[step.unit] = Some(step.to);
         }
         placement
     }
 }
 
-/// The moves that make the cluster survive its failures, from where its VMs run now; where no placement does,
-/// those after which every VM has its place.
+/// Finds the moves from the current placement to one that survives the cluster's failures. If there
+/// is no such placement, finds the moves to a legal one.
 ///
-/// `planned` is the best placement known, `times` has an entry for each VM group. VMs that
-/// must share a host and run apart count one by one, as they do where they run now.
+/// `planned` is the best known placement, and `times` has an entry for each VM group. Members of an
+/// affinity group that currently run on different hosts count as separate units.
 pub fn fewest_moves(
     cluster: &Cluster,
     planned: &Answer,
@@ -126,26 +130,27 @@ pub fn fewest_moves(
 ) -> Advice {
     let advice = moves_to_survive(cluster, planned, times, effort);
     let advice = keeping_soft_affinity(cluster, advice, times, effort);
-    let Advice::Impossible(why) = &advice else {
+    let Advice::Impossible(refutation) = &advice else {
         return advice;
     };
-    if cluster.failures == 0 || why.is_without_failure() {
+    if cluster.failures == 0 || refutation.is_without_failure() {
         return advice;
     }
     // A unit on an unavailable or overloaded host must leave, whatever fails later.
-    let mut calm = cluster.clone();
-    calm.failures = 0;
-    let planned = placement::plan(&calm, 0, effort);
-    match moves_to_survive(&calm, &planned, times, effort) {
+    let mut without_failures = cluster.clone();
+    without_failures.failures = 0;
+    let planned = placement::plan(&without_failures, 0, effort);
+    match moves_to_survive(&without_failures, &planned, times, effort) {
         Advice::Moves(moves) => Advice::Moves(Moves {
-            refuted: Some(why.clone()),
+            refuted: Some(refutation.clone()),
             ..moves
         }),
         _ => advice,
     }
 }
 
-/// The advice, or other moves if it breaks a soft affinity rule and they do not. They may be more.
+/// Replaces moves that break a soft affinity rule with moves that do not, if there are any. The
+/// replacement may be longer.
 fn keeping_soft_affinity(
     cluster: &Cluster,
     advice: Advice,
@@ -155,45 +160,52 @@ fn keeping_soft_affinity(
     let Advice::Moves(moves) = &advice else {
         return advice;
     };
-    let breaks = |moves: &Moves| {
-        let (now, then) = (Placement::given(cluster), moves.leads_to(cluster));
+    let breaks_rule = |moves: &Moves| {
+        let (before, after) = (Placement::given(cluster), moves.leads_to(cluster));
         let mut rules = cluster.soft_affinity.iter();
-        rules.any(|rule| rule.is_kept(cluster, &now) && !rule.is_kept(cluster, &then))
+        rules.any(|rule| rule.is_satisfied(cluster, &before) && !rule.is_satisfied(cluster, &after))
     };
-    if cluster.soft_affinity.is_empty() || !breaks(moves) {
+    if cluster.soft_affinity.is_empty() || !breaks_rule(moves) {
         return advice;
     }
-    let staying = cluster.staying_with_soft_affinity();
-    let planned = placement::plan(&staying, cluster.failures, effort);
-    match moves_to_survive(&staying, &planned, times, effort) {
-        Advice::Moves(other) if other.stuck.is_empty() && !breaks(&other) => Advice::Moves(Moves {
-            at_least: moves.at_least,
-            proof: moves.proof,
-            ..other
-        }),
+    let pinned = cluster.restricted_by_soft_affinity();
+    let planned = placement::plan(&pinned, cluster.failures, effort);
+    match moves_to_survive(&pinned, &planned, times, effort) {
+        Advice::Moves(alternative)
+            if alternative.stuck.is_empty() && !breaks_rule(&alternative) =>
+        {
+            Advice::Moves(Moves {
+                at_least: moves.at_least,
+                proof: moves.proof,
+                ..alternative
+            })
+        }
         _ => advice,
     }
 }
 
+/// Searches with currently split affinity groups treated as separate units. Falls back to the
+/// planned placement if the result conflicts with those groups.
 fn moves_to_survive(
     cluster: &Cluster,
     planned: &Answer,
     times: &[VmTimes],
     effort: Effort,
 ) -> Advice {
+    // `apart` lists the affinity groups whose members currently run on different hosts.
     if cluster.apart.is_empty() {
-        return moves_apart(cluster, planned, times, effort);
+        return moves_keeping_spread(cluster, planned, times, effort);
     }
-    let mut one_by_one = cluster.clone();
-    one_by_one.apart.clear();
-    let others = placement::plan(&one_by_one, cluster.failures, effort);
-    let advice = moves_apart(&one_by_one, &others, times, effort);
+    let mut split = cluster.clone();
+    split.apart.clear();
+    let split_answer = placement::plan(&split, cluster.failures, effort);
+    let advice = moves_keeping_spread(&split, &split_answer, times, effort);
     match advice {
-        Advice::Moves(moves) if !survives_together(cluster, &moves, effort) => {
-            moves_to_the_rules(cluster, planned, times, moves.at_least, moves.proof)
+        Advice::Moves(moves) if !survives_after_rejoining(cluster, &moves, effort) => {
+            moves_to_planned(cluster, planned, times, moves.at_least, moves.proof)
         }
-        // Nothing has to move for what fails, but their rule wants them on one host.
-        Advice::Safe => match moves_to_the_rules(cluster, planned, times, 1, Proof::NotSafe) {
+        // The failures require no move, but the affinity rule still requires a common host.
+        Advice::Safe => match moves_to_planned(cluster, planned, times, 1, Proof::NotSafe) {
             Advice::Moves(moves) if moves.stuck.is_empty() => Advice::Moves(moves),
             _ => Advice::Safe,
         },
@@ -201,31 +213,32 @@ fn moves_to_survive(
     }
 }
 
-/// Whether these moves make the cluster safe although VMs that come together restart together then.
-fn survives_together(cluster: &Cluster, moves: &Moves, effort: Effort) -> bool {
+/// Whether the cluster is still safe after these moves, given that a reunited affinity group
+/// restarts as one unit.
+fn survives_after_rejoining(cluster: &Cluster, moves: &Moves, effort: Effort) -> bool {
     let end = moves.leads_to(cluster);
-    let Some(cluster) = cluster.together_in(&end) else {
+    let Some(cluster) = cluster.with_affinity_merged_in(&end) else {
         return true;
     };
     let hosts: Vec<HostIndex> = end.0.iter().flatten().copied().collect();
     let costs = vec![1; hosts.len()];
-    let end = State::new(&cluster, &hosts, &costs);
-    Goal::of(&cluster, effort, u64::MAX).verdict(&end) == Verdict::Survives
+    let end = MoveState::new(&cluster, &hosts, &costs);
+    Goal::new(&cluster, effort, u64::MAX).verdict(&end) == Verdict::Survives
 }
 
-/// The moves to the planned placement, which keeps to all rules, and what is proved about fewer.
-fn moves_to_the_rules(
+/// The moves to the planned placement, which obeys all rules, with the given lower bound.
+fn moves_to_planned(
     cluster: &Cluster,
     planned: &Answer,
     times: &[VmTimes],
     at_least: u32,
     proof: Proof,
 ) -> Advice {
-    let towards = match planned {
+    let ordered = match planned {
         Answer::Placed(planned) => moves_towards(cluster, &planned.placement, times),
         Answer::Impossible(_) | Answer::Undecided => None,
     };
-    match towards {
+    match ordered {
         Some(moves) => Advice::Moves(Moves {
             at_least,
             proof,
@@ -235,24 +248,30 @@ fn moves_to_the_rules(
     }
 }
 
-/// Moves after which members of a group are in different fault domains that are in different
-/// ones now, if there are such; they may be more than the fewest.
-fn moves_apart(cluster: &Cluster, planned: &Answer, times: &[VmTimes], effort: Effort) -> Advice {
-    let advice = moves_of_units(cluster, planned, times, effort);
+/// Prefers moves that leave the members of an anti-affinity group in their separate fault domains,
+/// even if that takes more moves.
+fn moves_keeping_spread(
+    cluster: &Cluster,
+    planned: &Answer,
+    times: &[VmTimes],
+    effort: Effort,
+) -> Advice {
+    let advice = search_moves(cluster, planned, times, effort);
     let Advice::Moves(moves) = &advice else {
         return advice;
     };
-    let joins = |moves: &Moves| placement::joined(cluster, &moves.leads_to(cluster)).len();
-    for staying in placement::with_groups_in_place(cluster, &moves.leads_to(cluster)) {
-        match moves_of_units(&staying, planned, times, effort) {
-            Advice::Moves(others)
-                if others.stuck.len() <= moves.stuck.len() && joins(&others) < joins(moves) =>
+    let joined_groups = |moves: &Moves| placement::joined(cluster, &moves.leads_to(cluster)).len();
+    for pinned in placement::clusters_preserving_spread(cluster, &moves.leads_to(cluster)) {
+        match search_moves(&pinned, planned, times, effort) {
+            Advice::Moves(alternative)
+                if alternative.stuck.len() <= moves.stuck.len()
+                    && joined_groups(&alternative) < joined_groups(moves) =>
             {
-                // What certainly takes more moves does so under a further rule.
+                // Keep the original lower bound, which does not depend on the added constraint.
                 return Advice::Moves(Moves {
                     at_least: moves.at_least,
                     proof: moves.proof,
-                    ..others
+                    ..alternative
                 });
             }
             _ => {}
@@ -261,24 +280,21 @@ fn moves_apart(cluster: &Cluster, planned: &Answer, times: &[VmTimes], effort: E
     advice
 }
 
-fn moves_of_units(
-    cluster: &Cluster,
-    planned: &Answer,
-    times: &[VmTimes],
-    effort: Effort,
-) -> Advice {
-    let given = where_they_run(cluster);
-    let homes: Vec<HostIndex> = given.0.iter().flatten().copied().collect();
-    if homes.len() < given.0.len() {
+/// The core search. Computes a lower bound, runs the heuristics, and tries to close the gap by
+/// exhaustive search.
+fn search_moves(cluster: &Cluster, planned: &Answer, times: &[VmTimes], effort: Effort) -> Advice {
+    let current = current_locations(cluster);
+    let homes: Vec<HostIndex> = current.0.iter().flatten().copied().collect();
+    if homes.len() < current.0.len() {
         return Advice::NotKnown {
-            units: (given.0.len() - homes.len()) as u32,
+            units: (current.0.len() - homes.len()) as u32,
         };
     }
-    let moved = move_times(cluster, times);
-    let costs: Vec<u64> = moved.iter().map(MoveTime::cost).collect();
-    let start = State::new(cluster, &homes, &costs);
-    let tests = tests_for(cluster, effort);
-    let mut goal = Goal::of(cluster, effort, u64::MAX);
+    let unit_times = move_times(cluster, times);
+    let costs: Vec<u64> = unit_times.iter().map(MoveTime::cost).collect();
+    let start = MoveState::new(cluster, &homes, &costs);
+    let tests = test_budget(cluster, effort);
+    let mut goal = Goal::new(cluster, effort, u64::MAX);
     let verdict = goal.verdict(&start);
     if verdict == Verdict::Survives {
         return Advice::Safe;
@@ -287,100 +303,110 @@ fn moves_of_units(
         return Advice::Impossible(refutation.clone());
     }
     let (mut at_least, mut proof) = match verdict {
-        Verdict::Fails => bounds::least_moves(&start, goal.failures),
+        Verdict::Fails => bounds::lower_bound(&start, goal.failures),
         _ => (0, Proof::Nothing),
     };
-    let mut best = Best {
+    let mut heuristics = HeuristicSearch {
         start: &start,
         at_least,
         proof,
-        sequence: None,
+        best: None,
     };
-    best.construct(&mut goal, planned, &given, tests);
-    let mut found = best.sequence;
-    let most = found.as_ref().map_or(u32::MAX, |found| count(found) as u32);
-    if verdict == Verdict::Fails && at_least < most {
-        goal.tests = tests;
-        let placements = placements_for(cluster, effort);
-        let tried = exact::search(&mut start.clone(), &mut goal, most, placements);
-        if tried.at_least > at_least {
-            let placements = tried.placements;
-            (at_least, proof) = (tried.at_least, Proof::Tried { placements });
+    heuristics.run(&mut goal, planned, &current, tests);
+    let mut solution = heuristics.best;
+    let upper_bound = solution
+        .as_ref()
+        .map_or(u32::MAX, |solution| move_count(solution) as u32);
+    if verdict == Verdict::Fails && at_least < upper_bound {
+        goal.tests_left = tests;
+        let placements = placement_budget(cluster, effort);
+        let exhaustive = exact::search(&mut start.clone(), &mut goal, upper_bound, placements);
+        if exhaustive.at_least > at_least {
+            let placements = exhaustive.placements;
+            (at_least, proof) = (exhaustive.at_least, Proof::Tried { placements });
         }
-        let fewer = tried.steps.map(|steps| Sequence {
+        let shorter = exhaustive.steps.map(|steps| Sequence {
             steps,
             stuck: Vec::new(),
         });
-        found = fewer.or(found);
+        solution = shorter.or(solution);
     }
-    // What does not pass the independent checker is withheld.
-    match found.filter(|found| passes(cluster, &homes, found)) {
-        Some(found) => Advice::Moves(describe(cluster, &homes, &found, times, (at_least, proof))),
+    // Discard a solution that fails the independent audit.
+    match solution.filter(|solution| passes_audit(cluster, &homes, solution)) {
+        Some(solution) => Advice::Moves(timed_moves(
+            cluster,
+            &homes,
+            &solution,
+            times,
+            (at_least, proof),
+        )),
         None => Advice::NotFound { at_least, proof },
     }
 }
 
-/// Where each unit is now, hosts out of service included: it has to leave one in maintenance, and to start
-/// elsewhere if its host is off.
-fn where_they_run(cluster: &Cluster) -> Placement {
-    Placement(cluster.units.iter().map(Unit::now).collect())
+/// The current host of each unit, even if it is out of service. A unit must migrate off a host in
+/// maintenance, and start elsewhere if its host is offline.
+fn current_locations(cluster: &Cluster) -> Placement {
+    Placement(cluster.units.iter().map(Unit::current_host).collect())
 }
 
-/// Whether the independent checker finds nothing wrong with the steps, nor with what they lead
-/// to.
-fn passes(cluster: &Cluster, homes: &[HostIndex], found: &Sequence) -> bool {
+/// Whether the independent audit accepts both the steps and the resulting placement.
+fn passes_audit(cluster: &Cluster, homes: &[HostIndex], solution: &Sequence) -> bool {
     let mut end = Placement(homes.iter().copied().map(Some).collect());
-    for (unit, host) in found.steps.iter().chain(&found.stuck) {
+    for (unit, host) in solution.steps.iter().chain(&solution.stuck) {
         end.0[*unit] = Some(*host);
     }
-    let steps = found.steps.iter().copied();
+    let steps = solution.steps.iter().copied();
     audit::moves(cluster, homes, steps).is_empty() && audit::placement(cluster, &end).is_empty()
 }
 
-/// Tests of failure sets that may be made for each attempt: a number of placements times every set,
-/// or a part of the sets where there are many.
-fn tests_for(cluster: &Cluster, effort: Effort) -> u64 {
+/// The number of failure set tests for each attempt. It allows `joint_steps` placements, with up to
+/// eight sets each.
+fn test_budget(cluster: &Cluster, effort: Effort) -> u64 {
     let sets = (cluster.failure_units.len() as u64).max(1);
     effort.joint_steps.saturating_mul(sets.min(8)).max(1_000)
 }
 
-/// Placements that are looked at where every way is tried: fewer, the longer each takes.
-fn placements_for(cluster: &Cluster, effort: Effort) -> u64 {
-    const SMALL: u64 = 64;
-    effort.joint_steps / (cluster.units.len() as u64 / SMALL).max(1)
+/// The number of placements that the exhaustive search may visit. Large clusters get fewer, because
+/// each takes longer.
+fn placement_budget(cluster: &Cluster, effort: Effort) -> u64 {
+    const FULL_BUDGET_UNITS: u64 = 64;
+    effort.joint_steps / (cluster.units.len() as u64 / FULL_BUDGET_UNITS).max(1)
 }
 
-/// How many moves, those without an order counted as one each.
-fn count(sequence: &Sequence) -> usize {
+/// The number of moves, counting each stuck move once.
+fn move_count(sequence: &Sequence) -> usize {
     sequence.steps.len() + sequence.stuck.len()
 }
 
-struct Best<'s, 'a> {
-    start: &'s State<'a>,
+/// Runs the heuristics, and keeps the best sequence that they find.
+struct HeuristicSearch<'s, 'a> {
+    start: &'s MoveState<'a>,
+    /// The proved lower bound, at which the search can stop.
     at_least: u32,
     proof: Proof,
-    sequence: Option<Sequence>,
+    best: Option<Sequence>,
 }
 
-impl<'a> Best<'_, 'a> {
-    /// Constructs moves in several ways, until no fewer are possible.
-    fn construct(&mut self, goal: &mut Goal, planned: &Answer, given: &Placement, tests: u64) {
+impl<'a> HeuristicSearch<'_, 'a> {
+    /// Tries each heuristic in turn, until a sequence reaches the lower bound.
+    fn run(&mut self, goal: &mut Goal, planned: &Answer, current: &Placement, tests: u64) {
         let mut units = self.start.cluster.units.iter();
         if units.any(|unit| unit.home.is_none()) {
-            // Who has to leave goes where the tested placement has it, if that is enough.
+            // First try the assessed placement, which relocates the units of unavailable hosts.
             let target = tested_placement(self.start.cluster, planned).placement;
             self.offer_target(&target, goal, tests);
-            if self.is_least() {
+            if self.is_optimal() {
                 return;
             }
         }
-        for taste in [Taste::Tight, Taste::Roomy] {
-            goal.tests = tests;
+        for strategy in [FitStrategy::BestFit, FitStrategy::WorstFit] {
+            goal.tests_left = tests;
             let mut state = self.start.clone();
-            if local::settle(&mut state, goal, taste, self.worth_reducing()) {
+            if local::search(&mut state, goal, strategy, self.max_candidate_moves()) {
                 self.offer(state, goal);
             }
-            if self.is_least() {
+            if self.is_optimal() {
                 return;
             }
             // The strategies differ only in how they fix existing violations.
@@ -388,104 +414,116 @@ impl<'a> Best<'_, 'a> {
                 break;
             }
         }
-        let mut to_empty = match self.proof {
-            Proof::Room { unit, .. } => bounds::cheapest_rooms(self.start, unit, goal.failures),
+        // Drain some hosts as spares, and continue greedily from there.
+        let mut drain_sets = match self.proof {
+            Proof::Room { unit, .. } => {
+                bounds::cheapest_drain_sets(self.start, unit, goal.failures)
+            }
             _ => Vec::new(),
         };
-        to_empty.extend(whole::hosts_to_empty(self.start, goal.failures));
-        for hosts in to_empty {
-            goal.tests = tests;
+        drain_sets.extend(targets::drain_candidates(self.start, goal.failures));
+        for hosts in drain_sets {
+            goal.tests_left = tests;
             let mut state = self.start.clone();
-            whole::empty(&mut state, &hosts, Taste::Tight);
-            if local::settle(&mut state, goal, Taste::Tight, self.worth_reducing()) {
+            targets::drain(&mut state, &hosts, FitStrategy::BestFit);
+            if local::search(
+                &mut state,
+                goal,
+                FitStrategy::BestFit,
+                self.max_candidate_moves(),
+            ) {
                 self.offer(state, goal);
             }
-            if self.is_least() {
+            if self.is_optimal() {
                 return;
             }
         }
         if let Answer::Placed(planned) = planned {
-            let target = whole::matched(self.start.cluster, given, &planned.placement);
+            let target =
+                targets::align_with_current(self.start.cluster, current, &planned.placement);
             self.offer_target(&target, goal, tests);
         }
     }
 
-    /// The most moves of which so many may be taken back that fewer remain than are known. With thousands of VMs that
-    /// takes too long.
-    fn worth_reducing(&self) -> usize {
-        const MANY: usize = 1_000;
-        let is_large = self.start.cluster.units.len() > MANY;
-        let times = if is_large { 1 } else { 4 };
-        let known = self.sequence.as_ref().map(count);
-        known.map_or(usize::MAX, |known| known.saturating_mul(times))
+    /// The most moves that a candidate may have. It may exceed the best sequence, because undoing
+    /// moves can still shorten it, except with thousands of units, where that takes too long.
+    fn max_candidate_moves(&self) -> usize {
+        const LARGE_CLUSTER_UNITS: usize = 1_000;
+        let is_large = self.start.cluster.units.len() > LARGE_CLUSTER_UNITS;
+        let factor = if is_large { 1 } else { 4 };
+        let best = self.best.as_ref().map(move_count);
+        best.map_or(usize::MAX, |best| best.saturating_mul(factor))
     }
 
-    /// Takes a placement over, if it reaches the goal.
+    /// Offers `target` as a candidate if it reaches the goal.
     fn offer_target(&mut self, target: &Placement, goal: &mut Goal, tests: u64) {
-        goal.tests = tests;
+        goal.tests_left = tests;
         let mut state = self.start.clone();
         for unit in state.cluster.unit_indices() {
             if let Some(host) = target
                 .host_of(unit)
                 .filter(|host| *host != state.host_of(unit))
             {
-                state.step(unit, host);
+                state.move_unit(unit, host);
             }
         }
-        if state.moved().len() <= self.worth_reducing() && goal.is_reached(&state) {
+        if state.moved().len() <= self.max_candidate_moves() && goal.is_reached(&state) {
             self.offer(state, goal);
         }
     }
 
-    fn is_least(&self) -> bool {
-        let known = self.sequence.as_ref();
-        known.is_some_and(|known| known.stuck.is_empty() && count(known) <= self.at_least as usize)
+    fn is_optimal(&self) -> bool {
+        let best = self.best.as_ref();
+        best.is_some_and(|best| best.stuck.is_empty() && move_count(best) <= self.at_least as usize)
     }
 
-    /// Takes a placement that reaches the goal, if it takes fewer moves.
-    fn offer(&mut self, mut state: State<'a>, goal: &mut Goal) {
+    /// Reduces and orders the moves of a state that reaches the goal, and keeps them if they beat
+    /// the best sequence.
+    fn offer(&mut self, mut state: MoveState<'a>, goal: &mut Goal) {
         reduce::reduce(&mut state, goal);
-        let found = sequence(self.start.clone(), &state);
+        let candidate = order_moves(self.start.clone(), &state);
         let rank = |sequence: &Sequence| (sequence.stuck.len(), sequence.steps.len());
         if self
-            .sequence
+            .best
             .as_ref()
-            .is_none_or(|known| rank(&found) < rank(known))
+            .is_none_or(|best| rank(&candidate) < rank(best))
         {
-            self.sequence = Some(found);
+            self.best = Some(candidate);
         }
     }
 }
 
-fn describe(
+/// Builds the public result by adding the source host and duration to each move.
+fn timed_moves(
     cluster: &Cluster,
     homes: &[HostIndex],
-    found: &Sequence,
+    solution: &Sequence,
     times: &[VmTimes],
     (at_least, proof): (u32, Proof),
 ) -> Moves {
-    let moved = move_times(cluster, times);
-    let mut at = homes.to_vec();
-    let mut describe = |steps: &[(UnitIndex, HostIndex)]| -> Vec<Move> {
-        let mut one = |(unit, to): &(UnitIndex, HostIndex)| {
+    let unit_times = move_times(cluster, times);
+    let mut unit_hosts = homes.to_vec();
+    let mut with_times = |steps: &[(UnitIndex, HostIndex)]| -> Vec<Move> {
+        let mut to_move = |(unit, to): &(UnitIndex, HostIndex)| {
             let position = unit.position();
-            let from = std::mem::replace(&mut at[position], *to);
+            let from = std::mem::replace(&mut unit_hosts[position], *to);
             Move {
                 unit: *unit,
                 from,
                 to: *to,
-                time: between(cluster, (*unit, from, *to), moved[position], times),
+                time: time_between_hosts(cluster, (*unit, from, *to), unit_times[position], times),
             }
         };
-        steps.iter().map(&mut one).collect()
+        steps.iter().map(&mut to_move).collect()
     };
-    let steps = describe(&found.steps);
-    let total = |sum: Duration, one: &Move| sum.saturating_add(one.time.total.unwrap_or_default());
-    let downtimes = steps.iter().filter_map(|one| one.time.downtime);
+    let steps = with_times(&solution.steps);
+    let add_time =
+        |sum: Duration, step: &Move| sum.saturating_add(step.time.total.unwrap_or_default());
+    let downtimes = steps.iter().filter_map(|step| step.time.downtime);
     Moves {
-        total: steps.iter().fold(Duration::ZERO, total),
+        total: steps.iter().fold(Duration::ZERO, add_time),
         longest_downtime: downtimes.max().unwrap_or_default(),
-        stuck: describe(&found.stuck),
+        stuck: with_times(&solution.stuck),
         steps,
         at_least,
         proof,

@@ -1,44 +1,47 @@
-//! Undoes moves for as long as the goal is still reached.
+//! Removes unnecessary moves by undoing them in chunks of halving size, as in delta debugging.
+//!
+//! Invariant: the state still reaches the goal afterward.
 
+use super::destinations::relative_size;
 use super::goal::Goal;
-use super::places::weight;
-use super::state::State;
+use super::state::MoveState;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::UnitIndex;
 
-/// Undoes what it can, batches of moves and then single ones, small units first: what
-/// remains are few large ones.
-pub(super) fn reduce(state: &mut State, goal: &mut Goal) {
-    let mut chunk = state.moved().len().div_ceil(2);
-    while chunk > 0 {
+/// Undoes as many moves as the test budget allows. Small units return first, so that a few large
+/// moves remain.
+pub(super) fn reduce(state: &mut MoveState, goal: &mut Goal) {
+    let mut chunk_size = state.moved().len().div_ceil(2);
+    while chunk_size > 0 {
         let mut moved = state.moved();
-        sort_by_key(&mut moved, |unit| (weight(state, *unit), *unit));
+        sort_by_key(&mut moved, |unit| (relative_size(state, *unit), *unit));
         let mut reduced = false;
-        for units in moved.chunks(chunk) {
-            if goal.tests == 0 {
+        for units in moved.chunks(chunk_size) {
+            if goal.tests_left == 0 {
                 return;
             }
-            reduced |= take_back(state, goal, units);
+            reduced |= try_undo(state, goal, units);
         }
-        // Single moves are tried again, for the others may have freed capacity.
-        if chunk > 1 || !reduced {
-            chunk /= 2;
+        // Repeat single moves until none can be undone, because each may free capacity for another.
+        if chunk_size > 1 || !reduced {
+            chunk_size /= 2;
         }
     }
 }
 
-/// Takes these moves back if the goal stays reached; whether any was.
-fn take_back(state: &mut State, goal: &mut Goal, units: &[UnitIndex]) -> bool {
-    let mut back = Vec::new();
+/// Returns these units to their original hosts if the goal is still reached then. Returns whether
+/// it did.
+fn try_undo(state: &mut MoveState, goal: &mut Goal, units: &[UnitIndex]) -> bool {
+    let mut redo = Vec::new();
     for unit in units {
-        back.push((*unit, state.host_of(*unit)));
-        state.step(*unit, state.home_of(*unit));
+        redo.push((*unit, state.host_of(*unit)));
+        state.move_unit(*unit, state.home_of(*unit));
     }
     if state.is_legal() && goal.is_reached(state) {
         return true;
     }
-    for (unit, host) in back.into_iter().rev() {
-        state.step(unit, host);
+    for (unit, host) in redo.into_iter().rev() {
+        state.move_unit(unit, host);
     }
     false
 }

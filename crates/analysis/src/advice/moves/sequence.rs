@@ -1,117 +1,125 @@
-//! Orders moves so that each fits when it is made.
+//! Orders moves by greedy list scheduling.
 //!
 //! A unit moves as soon as its destination has capacity. A deadlock is broken by a detour through a
 //! third host, which adds one move, or several if a large unit waits for small ones.
+//!
+//! Invariant: each step fits when it is made, and each unit makes at most one detour.
 
-use super::places::weight;
-use super::state::State;
+use super::destinations::relative_size;
+use super::state::MoveState;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{HostIndex, UnitIndex};
 
 /// An order of moves.
 pub(super) struct Sequence {
-    /// Each unit, and where it goes, in this order.
+    /// The `(unit, destination)` pairs, in execution order.
     pub(super) steps: Vec<(UnitIndex, HostIndex)>,
     /// Moves that no order was found for.
     pub(super) stuck: Vec<(UnitIndex, HostIndex)>,
 }
 
 /// A move that is still to be made.
-struct Waiting {
+struct PendingMove {
     unit: UnitIndex,
     to: HostIndex,
-    weight: i64,
+    size: i64,
     has_detoured: bool,
 }
 
-/// Orders the moves that lead from the units' homes, where `state` has them, to the `target`.
-pub(super) fn sequence(mut state: State, target: &State) -> Sequence {
+/// Orders the moves from `state`, in which all units are on their original hosts, to `target`.
+pub(super) fn order_moves(mut state: MoveState, target: &MoveState) -> Sequence {
     let moved = target.moved().into_iter();
-    let mut waiting: Vec<Waiting> = moved
-        .map(|unit| Waiting {
+    let mut waiting: Vec<PendingMove> = moved
+        .map(|unit| PendingMove {
             unit,
             to: target.host_of(unit),
-            weight: weight(&state, unit),
+            size: relative_size(&state, unit),
             has_detoured: false,
         })
         .collect();
     // Small units make detours first.
-    sort_by_key(&mut waiting, |one| (one.weight, one.unit));
+    sort_by_key(&mut waiting, |pending| (pending.size, pending.unit));
     let mut steps = Vec::new();
     while !waiting.is_empty() {
         if let Some(next) = next_step(&state, &waiting) {
-            let Waiting { unit, to, .. } = waiting.remove(next);
-            state.step(unit, to);
+            let PendingMove { unit, to, .. } = waiting.remove(next);
+            state.move_unit(unit, to);
             steps.push((unit, to));
             continue;
         }
-        let one = detour(&mut state, &waiting).map(|one| vec![one]);
-        let Some(detours) = one.or_else(|| detours(&mut state, &waiting)) else {
+        let single = single_detour(&mut state, &waiting).map(|single| vec![single]);
+        let Some(detours) = single.or_else(|| multiple_detours(&mut state, &waiting)) else {
             break;
         };
-        for (at, over) in detours {
-            let unit = waiting[at].unit;
-            state.step(unit, over);
-            steps.push((unit, over));
-            waiting[at].has_detoured = true;
+        for (index, via) in detours {
+            let unit = waiting[index].unit;
+            state.move_unit(unit, via);
+            steps.push((unit, via));
+            waiting[index].has_detoured = true;
         }
     }
-    sort_by_key(&mut waiting, |one| one.unit);
+    sort_by_key(&mut waiting, |pending| pending.unit);
     Sequence {
         steps,
-        stuck: waiting.iter().map(|one| (one.unit, one.to)).collect(),
+        stuck: waiting
+            .iter()
+            .map(|pending| (pending.unit, pending.to))
+            .collect(),
     }
 }
 
-/// Which of the waiting moves comes next: away from what is broken first, large units first.
-fn next_step(state: &State, waiting: &[Waiting]) -> Option<usize> {
+/// The index of the next move that fits now. Moves that fix a violation come first, and then larger
+/// units.
+fn next_step(state: &MoveState, waiting: &[PendingMove]) -> Option<usize> {
     let possible =
-        (0..waiting.len()).filter(|at| state.may_step(waiting[*at].unit, waiting[*at].to));
-    possible.min_by_key(|at| {
-        let Waiting { unit, weight, .. } = waiting[*at];
-        let mends = state.is_forbidden(unit)
+        (0..waiting.len()).filter(|index| state.can_move(waiting[*index].unit, waiting[*index].to));
+    possible.min_by_key(|index| {
+        let PendingMove { unit, size, .. } = waiting[*index];
+        let fixes_violation = state.is_forbidden(unit)
             || state.is_overfull(state.host_of(unit))
-            || state.clashes(unit);
-        (!mends, -weight, unit)
+            || state.is_in_conflict(unit);
+        (!fixes_violation, -size, unit)
     })
 }
 
-/// The smallest unit that waits, and a third host that it can wait on, so that another one can move.
+/// Finds the smallest waiting unit whose detour unblocks another move. Returns its index in
+/// `waiting` and the temporary host.
 ///
-/// No unit can move before it. Then only one that goes to the host that it has left can, whichever host it
-/// waits on; but where VMs are kept apart by more than hosts, those around that host as well.
-fn detour(state: &mut State, waiting: &[Waiting]) -> Option<(usize, HostIndex)> {
-    let parts_places = state.cluster.parts_places();
+/// All moves are blocked on entry. A detour can therefore only unblock moves to the host that it
+/// leaves, and the choice of temporary host does not matter. With anti-affinity by fault domain or
+/// site, neither is true, so all combinations are tried.
+fn single_detour(state: &mut MoveState, waiting: &[PendingMove]) -> Option<(usize, HostIndex)> {
+    let has_domain_rules = state.cluster.has_location_exclusion();
     let hosts: Vec<HostIndex> = state.cluster.hosts_in_service().collect();
-    let mut going_to: Vec<Vec<usize>> = vec![Vec::new(); state.cluster.hosts.len()];
-    for (at, one) in waiting.iter().enumerate() {
-        going_to[one.to].push(at);
+    let mut inbound: Vec<Vec<usize>> = vec![Vec::new(); state.cluster.hosts.len()];
+    for (index, pending) in waiting.iter().enumerate() {
+        inbound[pending.to].push(index);
     }
-    let everybody: Vec<usize> = (0..waiting.len()).collect();
-    for (at, one) in waiting
+    let all_moves: Vec<usize> = (0..waiting.len()).collect();
+    for (index, pending) in waiting
         .iter()
         .enumerate()
-        .filter(|(_, one)| !one.has_detoured)
+        .filter(|(_, pending)| !pending.has_detoured)
     {
-        let home = state.host_of(one.unit);
-        let others = if parts_places {
-            &everybody
+        let origin = state.host_of(pending.unit);
+        let others = if has_domain_rules {
+            &all_moves
         } else {
-            &going_to[home]
+            &inbound[origin]
         };
-        let mut over = hosts
+        let mut candidates = hosts
             .iter()
-            .filter(|host| !others.is_empty() && **host != home);
-        while let Some(host) = over.find(|host| state.may_step(one.unit, **host)) {
-            state.step(one.unit, *host);
-            let mut others = others.iter().filter(|other| **other != at);
-            let helps =
-                others.any(|other| state.may_step(waiting[*other].unit, waiting[*other].to));
-            state.step(one.unit, home);
-            if helps {
-                return Some((at, *host));
+            .filter(|host| !others.is_empty() && **host != origin);
+        while let Some(host) = candidates.find(|host| state.can_move(pending.unit, **host)) {
+            state.move_unit(pending.unit, *host);
+            let mut others = others.iter().filter(|other| **other != index);
+            let unblocks =
+                others.any(|other| state.can_move(waiting[*other].unit, waiting[*other].to));
+            state.move_unit(pending.unit, origin);
+            if unblocks {
+                return Some((index, *host));
             }
-            if !parts_places {
+            if !has_domain_rules {
                 break;
             }
         }
@@ -119,36 +127,45 @@ fn detour(state: &mut State, waiting: &[Waiting]) -> Option<(usize, HostIndex)> 
     None
 }
 
-/// The fewest units that wait on the host where another one is to go, each with a third host that it can
-/// wait on, so that there is capacity for the other one.
-fn detours(state: &mut State, waiting: &[Waiting]) -> Option<Vec<(usize, HostIndex)>> {
-    // Of many that wait only the smallest are tried: any move frees capacity for the others.
-    const MAX: usize = 64;
-    let found = (0..waiting.len().min(MAX)).filter_map(|at| make_room(state, waiting, at));
-    found.min_by_key(Vec::len)
+/// The shortest list of detours that clears the destination of some waiting move, as `(index in
+/// waiting, temporary host)` pairs.
+fn multiple_detours(
+    state: &mut MoveState,
+    waiting: &[PendingMove],
+) -> Option<Vec<(usize, HostIndex)>> {
+    // Try only the smallest units, because any completed move frees capacity for the others.
+    const MAX_CANDIDATES: usize = 64;
+    let options = (0..waiting.len().min(MAX_CANDIDATES))
+        .filter_map(|index| clear_destination(state, waiting, index));
+    options.min_by_key(Vec::len)
 }
 
-/// Units that go to a third host, the largest first, until there is capacity for one that waits.
-fn make_room(state: &mut State, waiting: &[Waiting], at: usize) -> Option<Vec<(usize, HostIndex)>> {
-    let Waiting { unit, to, .. } = waiting[at];
+/// The detours, largest unit first, after which `waiting[index]` fits on its destination. Returns
+/// `None` if they are not enough. Leaves the placement unchanged.
+fn clear_destination(
+    state: &mut MoveState,
+    waiting: &[PendingMove],
+    index: usize,
+) -> Option<Vec<(usize, HostIndex)>> {
+    let PendingMove { unit, to, .. } = waiting[index];
     let hosts: Vec<HostIndex> = state.cluster.hosts_in_service().collect();
     let mut moved: Vec<(usize, HostIndex)> = Vec::new();
-    for (other, one) in waiting.iter().enumerate().rev() {
-        if state.may_step(unit, to) {
+    for (other, pending) in waiting.iter().enumerate().rev() {
+        if state.can_move(unit, to) {
             break;
         }
-        if other == at || one.has_detoured || state.host_of(one.unit) != to {
+        if other == index || pending.has_detoured || state.host_of(pending.unit) != to {
             continue;
         }
-        let mut over = hosts.iter().copied();
-        if let Some(over) = over.find(|host| state.may_step(one.unit, *host)) {
-            state.step(one.unit, over);
-            moved.push((other, over));
+        let mut candidates = hosts.iter().copied();
+        if let Some(via) = candidates.find(|host| state.can_move(pending.unit, *host)) {
+            state.move_unit(pending.unit, via);
+            moved.push((other, via));
         }
     }
-    let fits = state.may_step(unit, to);
+    let fits = state.can_move(unit, to);
     for (other, _) in moved.iter().rev() {
-        state.step(waiting[*other].unit, to);
+        state.move_unit(waiting[*other].unit, to);
     }
     fits.then_some(moved)
 }

@@ -5,44 +5,50 @@ use crate::cluster::{Cluster, Dimension, HostIndex, KindIndex, UnitIndex};
 use crate::packing::Assignment;
 use crate::survival::PlacementState;
 
-/// A cluster on its way from one placement to another, one live migration after another.
+/// A placement that changes one move at a time, with incrementally updated counts of its
+/// violations.
 #[derive(Clone)]
-pub(super) struct State<'a> {
+pub(super) struct MoveState<'a> {
     pub(super) cluster: &'a Cluster,
-    /// Where units ran at first.
+    /// The original host of each unit.
     homes: Vec<HostIndex>,
     /// The host on which each unit runs now.
-    at: Vec<HostIndex>,
+    unit_hosts: Vec<HostIndex>,
     /// The units on each host.
     on_host: Vec<Vec<UnitIndex>>,
-    /// How many of them have come from elsewhere.
-    arrived: Vec<u32>,
-    /// How many members of each anti-affinity group are in the place that they must not share, a row for
-    /// its first host.
-    members: Vec<u32>,
-    /// Members beside the first of their hard group in a place.
-    clashes: u32,
-    /// Units on hosts that they must not run on.
+    /// For each host, the number of its units that came from another host.
+    arrivals: Vec<u32>,
+    /// The number of members of each anti-affinity group in each host, fault domain or site that
+    /// the group separates. See `member_index` for the layout.
+    member_counts: Vec<u32>,
+    /// The number of hard anti-affinity conflicts. Each member after the first in one location
+    /// counts once.
+    conflicts: u32,
+    /// The number of units on hosts that are not permitted for them.
     forbidden: u32,
     /// The placement, prepared for testing failures.
-    pub(super) situation: PlacementState<'a>,
-    /// What it costs to move each unit: its migration in microseconds.
+    pub(super) placement: PlacementState<'a>,
+    /// The cost of moving each unit, based on its migration time in microseconds.
     costs: &'a [u64],
 }
 
-impl<'a> State<'a> {
-    /// The units at home. `homes` and `costs` have an entry for each unit.
-    pub(super) fn new(cluster: &'a Cluster, homes: &[HostIndex], costs: &'a [u64]) -> State<'a> {
-        let mut state = State {
+impl<'a> MoveState<'a> {
+    /// Starts with each unit on its original host. `homes` and `costs` have an entry for each unit.
+    pub(super) fn new(
+        cluster: &'a Cluster,
+        homes: &[HostIndex],
+        costs: &'a [u64],
+    ) -> MoveState<'a> {
+        let mut state = MoveState {
             cluster,
             homes: homes.to_vec(),
-            at: homes.to_vec(),
+            unit_hosts: homes.to_vec(),
             on_host: vec![Vec::new(); cluster.hosts.len()],
-            arrived: vec![0; cluster.hosts.len()],
-            members: vec![0; cluster.hosts.len() * cluster.exclusion_groups.len()],
-            clashes: 0,
+            arrivals: vec![0; cluster.hosts.len()],
+            member_counts: vec![0; cluster.hosts.len() * cluster.exclusion_groups.len()],
+            conflicts: 0,
             forbidden: 0,
-            situation: PlacementState::of_puts(cluster, []),
+            placement: PlacementState::from_assignments(cluster, []),
             costs,
         };
         for (unit, home) in cluster.unit_indices().zip(homes) {
@@ -50,58 +56,62 @@ impl<'a> State<'a> {
             state.join_groups(unit, *home);
             state.forbidden += u32::from(!state.may_run(unit, *home));
         }
-        state.situation = state.prepared();
+        state.placement = state.build_placement();
         state
     }
 
-    fn prepared(&self) -> PlacementState<'a> {
+    fn build_placement(&self) -> PlacementState<'a> {
         let cluster = self.cluster;
-        let kinds = |units: &Vec<UnitIndex>| {
+        let batches = |units: &Vec<UnitIndex>| {
             let kinds = units.iter().map(|unit| cluster.unit(*unit).kind);
-            crate::packing::into_lots(kinds.collect())
+            crate::packing::into_batches(kinds.collect())
         };
-        let puts = self.on_host.iter().zip(0..).flat_map(|(units, host)| {
-            kinds(units).into_iter().map(move |lot| Assignment {
-                kind: lot.kind,
+        let assignments = self.on_host.iter().zip(0..).flat_map(|(units, host)| {
+            batches(units).into_iter().map(move |batch| Assignment {
+                kind: batch.kind,
                 host: HostIndex(host),
-                count: lot.count,
+                count: batch.count,
             })
         });
-        PlacementState::of_puts(cluster, puts.collect::<Vec<Assignment>>())
+        PlacementState::from_assignments(cluster, assignments.collect::<Vec<Assignment>>())
     }
 
-    fn group_at(&self, host: HostIndex, group: u32) -> usize {
-        let place = self.cluster.place_of(group, host);
-        place.position() * self.cluster.exclusion_groups.len() + group as usize
+    /// The index into `member_counts`, which has a row per host and a column per group. A fault
+    /// domain or site uses the row of its first host.
+    fn member_index(&self, host: HostIndex, group: u32) -> usize {
+        let domain = self.cluster.group_location(group, host);
+        domain.position() * self.cluster.exclusion_groups.len() + group as usize
     }
 
     fn join_groups(&mut self, unit: UnitIndex, host: HostIndex) {
         for group in &self.cluster.kind_of(unit).running.exclusions {
-            let at = self.group_at(host, *group);
-            self.clashes += u32::from(self.members[at] > 0 && self.cluster.is_hard(*group));
-            self.members[at] += 1;
+            let index = self.member_index(host, *group);
+            self.conflicts +=
+                u32::from(self.member_counts[index] > 0 && self.cluster.is_hard(*group));
+            self.member_counts[index] += 1;
         }
     }
 
     fn leave_groups(&mut self, unit: UnitIndex, host: HostIndex) {
         for group in &self.cluster.kind_of(unit).running.exclusions {
-            let at = self.group_at(host, *group);
-            self.members[at] -= 1;
-            self.clashes -= u32::from(self.members[at] > 0 && self.cluster.is_hard(*group));
+            let index = self.member_index(host, *group);
+            self.member_counts[index] -= 1;
+            self.conflicts -=
+                u32::from(self.member_counts[index] > 0 && self.cluster.is_hard(*group));
         }
     }
 
-    /// Where a unit runs.
+    /// The current host of a unit.
     pub(super) fn host_of(&self, unit: UnitIndex) -> HostIndex {
-        self.at[unit]
+        self.unit_hosts[unit]
     }
 
-    /// Where a unit ran at first.
+    /// The original host of a unit.
     pub(super) fn home_of(&self, unit: UnitIndex) -> HostIndex {
         self.homes[unit]
     }
 
-    /// What it costs to move a unit.
+    /// The cost of moving a unit.
     pub(super) fn cost(&self, unit: UnitIndex) -> u64 {
         self.costs[unit]
     }
@@ -111,7 +121,7 @@ impl<'a> State<'a> {
         &self.on_host[host]
     }
 
-    /// The units that are not at home.
+    /// The units that are not on their original host.
     pub(super) fn moved(&self) -> Vec<UnitIndex> {
         let units = self.cluster.unit_indices();
         units
@@ -119,21 +129,20 @@ impl<'a> State<'a> {
             .collect()
     }
 
-    /// Whether a unit may run on a host by its owners and the host's state.
+    /// Whether the unit's possible owners and the host's state permit it to run there.
     fn may_run(&self, unit: UnitIndex, host: HostIndex) -> bool {
         self.cluster
             .is_allowed(&self.cluster.kind_of(unit).running, host)
     }
 
-    /// Whether a unit is where it must not be.
+    /// Whether a unit's current host is not permitted for it.
     pub(super) fn is_forbidden(&self, unit: UnitIndex) -> bool {
         !self.may_run(unit, self.host_of(unit))
     }
 
-    /// Whether the unit would meet another member of one of its anti-affinity groups on this other
-    /// host, or in the place around it.
-    pub(super) fn meets_excluded(&self, unit: UnitIndex, host: HostIndex) -> bool {
-        self.meets_in(&self.cluster.kind_of(unit).running.exclusions, unit, host)
+    /// Whether moving the unit to `host` would break a hard or soft anti-affinity rule.
+    pub(super) fn would_break_anti_affinity(&self, unit: UnitIndex, host: HostIndex) -> bool {
+        self.would_conflict(&self.cluster.kind_of(unit).running.exclusions, unit, host)
     }
 
     fn hard_groups(&self, unit: UnitIndex) -> &'a [u32] {
@@ -141,69 +150,75 @@ impl<'a> State<'a> {
         cluster.hard_exclusions(&cluster.kind_of(unit).running)
     }
 
-    fn meets_in(&self, groups: &[u32], unit: UnitIndex, host: HostIndex) -> bool {
+    /// Whether another member of one of these groups is on `host`, or in its fault domain or site
+    /// if the group separates those.
+    fn would_conflict(&self, groups: &[u32], unit: UnitIndex, host: HostIndex) -> bool {
         groups.iter().any(|group| {
-            let (now, then) = (self.host_of(unit), self.group_at(host, *group));
-            self.members[then] > u32::from(self.group_at(now, *group) == then)
+            let (from, target_index) = (self.host_of(unit), self.member_index(host, *group));
+            // The unit does not conflict with itself when it moves within a domain.
+            self.member_counts[target_index]
+                > u32::from(self.member_index(from, *group) == target_index)
         })
     }
 
-    /// Whether another member of its hard groups is where the unit is.
-    pub(super) fn clashes(&self, unit: UnitIndex) -> bool {
+    /// Whether the unit currently violates a hard anti-affinity rule.
+    pub(super) fn is_in_conflict(&self, unit: UnitIndex) -> bool {
         let groups = self.hard_groups(unit);
         let host = self.host_of(unit);
         groups
             .iter()
-            .any(|group| self.members[self.group_at(host, *group)] > 1)
+            .any(|group| self.member_counts[self.member_index(host, *group)] > 1)
     }
 
     /// Whether any hard anti-affinity group is broken.
-    pub(super) fn has_clashes(&self) -> bool {
-        self.clashes > 0
+    pub(super) fn has_conflicts(&self) -> bool {
+        self.conflicts > 0
     }
 
-    /// Whether a unit can be migrated to a host now: it has capacity and permission there, and
-    /// violates no anti-affinity rule.
-    pub(super) fn may_step(&self, unit: UnitIndex, to: HostIndex) -> bool {
+    /// Whether a unit can migrate to another host now. The host must be permitted and have
+    /// capacity, and no hard anti-affinity rule may be violated.
+    pub(super) fn can_move(&self, unit: UnitIndex, to: HostIndex) -> bool {
         let demand = &self.cluster.kind_of(unit).running.demand;
         self.host_of(unit) != to
             && self.may_run(unit, to)
-            && demand.fits(self.situation.before.obeyed.free(to))
-            && !self.meets_in(self.hard_groups(unit), unit, to)
+            && demand.fits(self.placement.before.obeyed.on_host(to))
+            && !self.would_conflict(self.hard_groups(unit), unit, to)
     }
 
-    /// Moves a unit, wherever to.
-    pub(super) fn step(&mut self, unit: UnitIndex, to: HostIndex) {
+    /// Moves a unit without checking that the move is allowed.
+    pub(super) fn move_unit(&mut self, unit: UnitIndex, to: HostIndex) {
         let from = self.host_of(unit);
         let home = self.home_of(unit);
         self.forbidden -= u32::from(!self.may_run(unit, from));
         self.forbidden += u32::from(!self.may_run(unit, to));
         self.leave_groups(unit, from);
         let mut groups = self.cluster.kind_of(unit).running.exclusions.iter();
-        let was_alone = groups.all(|group| self.members[self.group_at(from, *group)] == 0);
+        let was_alone =
+            groups.all(|group| self.member_counts[self.member_index(from, *group)] == 0);
         self.join_groups(unit, to);
-        self.arrived[from] -= u32::from(from != home);
-        self.arrived[to] += u32::from(to != home);
+        self.arrivals[from] -= u32::from(from != home);
+        self.arrivals[to] += u32::from(to != home);
         self.on_host[from].retain(|other| *other != unit);
         self.on_host[to].push(unit);
-        self.at[unit] = to;
+        self.unit_hosts[unit] = to;
         let kind = self.cluster.unit(unit).kind;
+        // Update incrementally only if no other member of the unit's groups stays behind.
         if was_alone {
-            self.situation.shift(kind, from, to);
+            self.placement.move_unit(kind, from, to);
         } else {
-            self.situation = self.prepared();
+            self.placement = self.build_placement();
         }
     }
 
-    /// How much more of a dimension a host uses than it may: what already ran there may
-    /// use what is kept free at a start, as long as nothing starts there.
+    /// The host's overload in one dimension, or 0. The memory that must stay free when a VM starts
+    /// counts as usable until a unit arrives.
     pub(super) fn excess(&self, host: HostIndex, dimension: Dimension) -> i64 {
         let entry = self.cluster.host(host);
         let kept_free = match dimension {
-            Dimension::Memory if self.arrived[host] == 0 => entry.kept_free_at_start,
+            Dimension::Memory if self.arrivals[host] == 0 => entry.kept_free_at_start,
             _ => 0,
         };
-        let free = self.situation.before.obeyed.free(host)[dimension];
+        let free = self.placement.before.obeyed.on_host(host)[dimension];
         (-free.saturating_add(kept_free)).max(0)
     }
 
@@ -214,19 +229,20 @@ impl<'a> State<'a> {
             .any(|dimension| self.excess(host, dimension) > 0)
     }
 
-    /// Whether no host is overloaded or runs a unit that it must not.
+    /// Whether no host is overloaded, and no unit violates a host restriction or a hard
+    /// anti-affinity rule.
     pub(super) fn is_legal(&self) -> bool {
         self.forbidden == 0
-            && self.clashes == 0
+            && self.conflicts == 0
             && !self
                 .cluster
                 .hosts_in_service()
                 .any(|host| self.is_overfull(host))
     }
 
-    /// One unit of each kind on a host: the one to move first. Those that have been moved
-    /// already cost no further move, of the others the quickest.
-    pub(super) fn choices(&self, host: HostIndex) -> Vec<UnitIndex> {
+    /// For each kind on a host, the unit to move first. A unit that has already moved is preferred,
+    /// because it adds no move, and then the cheapest.
+    pub(super) fn movers(&self, host: HostIndex) -> Vec<UnitIndex> {
         let key = |unit: UnitIndex| {
             let kind = self.cluster.unit(unit).kind;
             (kind, self.home_of(unit) == host, self.cost(unit), unit)
@@ -237,8 +253,8 @@ impl<'a> State<'a> {
         units
     }
 
-    /// The unit of one kind on a host that is to move first.
-    pub(super) fn choice(&self, host: HostIndex, kind: KindIndex) -> Option<UnitIndex> {
+    /// The unit of this kind that should leave the host first, if there is one.
+    pub(super) fn mover_of_kind(&self, host: HostIndex, kind: KindIndex) -> Option<UnitIndex> {
         let of_kind = self.units_on(host).iter().copied();
         of_kind
             .filter(|unit| self.cluster.unit(*unit).kind == kind)

@@ -10,75 +10,76 @@ use crate::migration::VmTimes;
 pub enum MoveMethod {
     /// By live migration: the VM keeps running.
     Live,
-    /// Saved and restored: some of it cannot move while it runs.
+    /// By save and restore, because at least one of its VMs cannot migrate live.
     Quick,
-    /// Not at all: its host is off, and it starts on another one.
+    /// By starting on another host, because its own is offline.
     Start,
-    /// Shut down and started: the new host has another processor.
+    /// By shutdown and restart, because the destination has an incompatible CPU.
     Restart,
-    /// No time is known: it can neither move while it runs nor be saved.
+    /// It can neither migrate live nor be saved, so no time is known.
     Unknown,
 }
 
-/// How long it takes to move a unit: its VMs one after another.
+/// The time to move all VMs of a unit in sequence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct MoveTime {
-    /// How it moves.
+    /// The method by which the unit moves.
     pub way: MoveMethod,
-    /// From the order to the last VM running elsewhere; `None`: not known.
+    /// The time from the command until the last VM runs on the destination, if known.
     pub total: Option<Duration>,
-    /// The longest time that one of its VMs does not answer; `None`: not known.
+    /// The longest downtime of any of its VMs, if known.
     pub downtime: Option<Duration>,
 }
 
 impl MoveTime {
-    const NOTHING: MoveTime = MoveTime {
+    const ZERO: MoveTime = MoveTime {
         way: MoveMethod::Live,
         total: Some(Duration::ZERO),
         downtime: Some(Duration::ZERO),
     };
 
-    /// What is minimised among equally many moves, in microseconds.
+    /// The cost that breaks ties between equally many moves, in microseconds.
     pub(super) fn cost(&self) -> u64 {
-        let longest = u64::MAX >> 16;
-        let micros = |time: Duration| u64::try_from(time.as_micros()).unwrap_or(longest);
-        let total = self.total.map_or(longest, micros).min(longest);
+        let max_cost = u64::MAX >> 16;
+        let micros = |time: Duration| u64::try_from(time.as_micros()).unwrap_or(max_cost);
+        let total = self.total.map_or(max_cost, micros).min(max_cost);
         match self.way {
             MoveMethod::Live | MoveMethod::Start | MoveMethod::Restart => total,
             // A unit that must be stopped to move does so only if no other can.
-            MoveMethod::Quick => total.saturating_add(longest / 2),
-            MoveMethod::Unknown => longest,
+            MoveMethod::Quick => total.saturating_add(max_cost / 2),
+            MoveMethod::Unknown => max_cost,
         }
     }
 
-    fn and(self, vm: MoveTime) -> MoveTime {
-        let way = match (self.way, vm.way) {
+    fn followed_by(self, vm: MoveTime) -> MoveTime {
+        let method = match (self.way, vm.way) {
             (MoveMethod::Unknown, _) | (_, MoveMethod::Unknown) => MoveMethod::Unknown,
             (MoveMethod::Start, _) | (_, MoveMethod::Start) => MoveMethod::Start,
             (MoveMethod::Quick, _) | (_, MoveMethod::Quick) => MoveMethod::Quick,
             _ => MoveMethod::Live,
         };
-        let both = |one: Option<Duration>, other: Option<Duration>| Some((one?, other?));
+        let both = |first: Option<Duration>, second: Option<Duration>| Some((first?, second?));
         MoveTime {
-            way,
-            total: both(self.total, vm.total).map(|(one, other)| one.saturating_add(other)),
-            downtime: both(self.downtime, vm.downtime).map(|(one, other)| one.max(other)),
+            way: method,
+            total: both(self.total, vm.total).map(|(first, second)| first.saturating_add(second)),
+            downtime: both(self.downtime, vm.downtime).map(|(first, second)| first.max(second)),
         }
     }
 }
 
 /// How long it takes to move each unit, given the times of each VM group.
 pub fn move_times(cluster: &Cluster, times: &[VmTimes]) -> Vec<MoveTime> {
-    let of_unit = |unit: UnitIndex| match cluster.unit(unit).off {
-        Some(_) => sum(cluster, unit, times, start),
-        None => sum(cluster, unit, times, time_of),
+    let time_for = |unit: UnitIndex| match cluster.unit(unit).off {
+        Some(_) => unit_time(cluster, unit, times, startup_time),
+        None => unit_time(cluster, unit, times, migration_time),
     };
-    cluster.unit_indices().map(of_unit).collect()
+    cluster.unit_indices().map(time_for).collect()
 }
 
-/// The time of a move between two hosts: what cannot go on with the other processor is started there.
+/// Adjusts `time` for a specific source and destination. A unit must restart if their CPUs are
+/// incompatible.
 #[doc(hidden)]
-pub fn between(
+pub fn time_between_hosts(
     cluster: &Cluster,
     (unit, from, to): (UnitIndex, HostIndex, HostIndex),
     time: MoveTime,
@@ -89,28 +90,28 @@ pub fn between(
         _ if cluster.keeps_running(unit, from, to) => time,
         _ => MoveTime {
             way: MoveMethod::Restart,
-            ..sum(cluster, unit, times, start)
+            ..unit_time(cluster, unit, times, startup_time)
         },
     }
 }
 
-/// The VMs of a unit, one after another.
-fn sum(
+/// Combines the times of a unit's VMs, which move in sequence.
+fn unit_time(
     cluster: &Cluster,
     unit: UnitIndex,
     times: &[VmTimes],
     time_of: fn(&VmTimes) -> MoveTime,
 ) -> MoveTime {
-    let of_vm = |vm: &VmIndex| {
+    let vm_time = |vm: &VmIndex| {
         let group = cluster.vms[*vm].group;
-        times.get(group).map_or(MoveTime::NOTHING, time_of)
+        times.get(group).map_or(MoveTime::ZERO, time_of)
     };
-    let vms = cluster.unit(unit).vms.iter().map(of_vm);
-    vms.fold(MoveTime::NOTHING, MoveTime::and)
+    let vms = cluster.unit(unit).vms.iter().map(vm_time);
+    vms.fold(MoveTime::ZERO, MoveTime::followed_by)
 }
 
-/// A VM whose host is off: it is down until it has started.
-fn start(times: &VmTimes) -> MoveTime {
+/// The time to start and boot a VM, all of which is downtime.
+fn startup_time(times: &VmTimes) -> MoveTime {
     let outage = times.unplanned.as_ref().ok();
     let total = outage.map(|outage| outage.start_up.saturating_add(outage.boot));
     MoveTime {
@@ -120,7 +121,8 @@ fn start(times: &VmTimes) -> MoveTime {
     }
 }
 
-fn time_of(times: &VmTimes) -> MoveTime {
+/// The time of a live migration, or of a quick migration if a live one does not finish.
+fn migration_time(times: &VmTimes) -> MoveTime {
     if let Some(live) = times.live.and_then(|live| live.times()) {
         return MoveTime {
             way: MoveMethod::Live,

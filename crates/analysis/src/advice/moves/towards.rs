@@ -1,44 +1,48 @@
 //! Orders the moves that lead to a given placement.
 
-use super::sequence::sequence;
-use super::state::State;
-use super::{MoveTime, Moves, Proof, describe, move_times, where_they_run};
+use super::sequence::order_moves;
+use super::state::MoveState;
+use super::{MoveTime, Moves, Proof, current_locations, move_times, timed_moves};
 use crate::audit;
 use crate::cluster::{Cluster, HostIndex, Placement};
 use crate::migration::VmTimes;
 
-/// The moves that lead from where the VMs run now to `target`, each when it fits; `times` has
-/// an entry for each VM group. `None`: where some VM runs now, or should run, is not known.
+/// Orders the moves from the current placement to `target` so that each fits. `times` has an entry
+/// for each VM group. Returns `None` if a VM's current or target host is unknown.
 ///
-/// Detours are among the steps where nothing else fits; what no order was found for is `stuck`.
+/// The steps include detours where they are needed. Moves that cannot be ordered are listed as
+/// `stuck`.
 pub fn moves_towards(cluster: &Cluster, target: &Placement, times: &[VmTimes]) -> Option<Moves> {
     let mut cluster = cluster.clone();
-    // Units that are to come together count one by one until they are.
+    // The members of a split affinity group move as separate units.
     cluster.apart.clear();
-    let all = |placement: Placement| placement.0.into_iter().collect::<Option<Vec<HostIndex>>>();
-    let homes = all(where_they_run(&cluster))?;
-    let goals = all(target.clone())?;
-    let moved = move_times(&cluster, times);
-    let costs: Vec<u64> = moved.iter().map(MoveTime::cost).collect();
-    let start = State::new(&cluster, &homes, &costs);
+    let all_hosts =
+        |placement: Placement| placement.0.into_iter().collect::<Option<Vec<HostIndex>>>();
+    let homes = all_hosts(current_locations(&cluster))?;
+    let destinations = all_hosts(target.clone())?;
+    let unit_times = move_times(&cluster, times);
+    let costs: Vec<u64> = unit_times.iter().map(MoveTime::cost).collect();
+    let start = MoveState::new(&cluster, &homes, &costs);
     let mut end = start.clone();
-    for (unit, host) in cluster.unit_indices().zip(&goals) {
+    for (unit, host) in cluster.unit_indices().zip(&destinations) {
         if end.host_of(unit) != *host {
-            end.step(unit, *host);
+            end.move_unit(unit, *host);
         }
     }
-    let mut found = sequence(start, &end);
-    // Steps that do not pass the independent checker have no order.
-    if !audit::moves(&cluster, &homes, found.steps.iter().copied()).is_empty() {
-        let targets = cluster.unit_indices().zip(&goals).zip(&homes);
-        let moved = targets.filter(|((_, goal), home)| goal != home);
-        found.stuck = moved.map(|((unit, goal), _)| (unit, *goal)).collect();
-        found.steps.clear();
+    let mut ordered = order_moves(start, &end);
+    // If the independent audit rejects the order, report all moves as stuck.
+    if !audit::moves(&cluster, &homes, ordered.steps.iter().copied()).is_empty() {
+        let targets = cluster.unit_indices().zip(&destinations).zip(&homes);
+        let moved = targets.filter(|((_, destination), home)| destination != home);
+        ordered.stuck = moved
+            .map(|((unit, destination), _)| (unit, *destination))
+            .collect();
+        ordered.steps.clear();
     }
-    Some(describe(
+    Some(timed_moves(
         &cluster,
         &homes,
-        &found,
+        &ordered,
         times,
         (0, Proof::Nothing),
     ))

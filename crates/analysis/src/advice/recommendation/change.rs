@@ -22,7 +22,7 @@ pub enum Change {
     },
     /// Migrates a VM, with those that must share its host.
     MoveVm { vm: String, host: String },
-    /// Adds hosts of one size, which are otherwise like the usual host of the plan.
+    /// Adds hosts of one size, which are otherwise like the plan's most common host.
     AddHosts {
         count: u32,
         memory_mib: u32,
@@ -38,7 +38,7 @@ pub enum Change {
     Drain { host: String },
     /// Empties a host and removes it from the cluster, with its vote and its storage.
     Retire { host: String },
-    /// Loses a host without warning.
+    /// Fails a host without warning.
     Fail { host: String },
     /// Empties a host and turns it off.
     PowerOff { host: String },

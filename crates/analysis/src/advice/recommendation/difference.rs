@@ -6,7 +6,7 @@
 use std::slice::from_ref;
 
 use super::change::Change;
-use super::edit::Edited;
+use super::edit::EditedPlan;
 use super::names::{members, vm_labels};
 use super::setting::{Entry, labels};
 use crate::cluster::{Cluster, Placement};
@@ -15,26 +15,28 @@ use crate::settings::choices::Choice;
 
 /// The changes that lead from one plan to another, which may have more hosts but has the same VMs.
 pub(crate) fn between(before: &Plan, after: &Plan) -> Vec<Change> {
-    let mut changes = settings(from_ref(before), from_ref(after), |_, _| true);
-    changes.extend(settings(&before.pools, &after.pools, |_, _| true));
-    changes.extend(settings(
+    let mut changes = setting_changes(from_ref(before), from_ref(after), |_, _| true);
+    changes.extend(setting_changes(&before.pools, &after.pools, |_, _| true));
+    changes.extend(setting_changes(
         &before.import_notes,
         &after.import_notes,
         |_, _| true,
     ));
-    changes.extend(settings(&before.services, &after.services, |path, _| {
-        path != "services[].vms"
-    }));
+    changes.extend(setting_changes(
+        &before.services,
+        &after.services,
+        |path, _| path != "services[].vms",
+    ));
     let removed = before
         .rules
         .iter()
-        .filter(|rule| after.rules.iter().all(|kept| kept.name != rule.name));
+        .filter(|rule| after.rules.iter().all(|other| other.name != rule.name));
     changes.extend(removed.map(|rule| Change::RemoveRule {
         rule: rule.name.clone(),
     }));
-    changes.extend(hosts(before, after));
+    changes.extend(host_changes(before, after));
     if before.vms.len() == after.vms.len() {
-        changes.extend(settings(
+        changes.extend(setting_changes(
             &before.vms,
             &after.vms,
             |path, value| match path {
@@ -48,7 +50,7 @@ pub(crate) fn between(before: &Plan, after: &Plan) -> Vec<Change> {
             },
         ));
     }
-    changes.extend(vms(before, after));
+    changes.extend(vm_changes(before, after));
     changes
 }
 
@@ -58,8 +60,8 @@ pub(crate) fn moves_to(plan: &Plan, cluster: &Cluster, placement: &Placement) ->
         .host_indices()
         .map(|host| cluster.host_name(host))
         .collect();
-    let all = members(plan).zip(vm_labels(plan)).zip(&cluster.vms);
-    let moves = all.filter_map(|(((group, member), label), vm)| {
+    let vms = members(plan).zip(vm_labels(plan)).zip(&cluster.vms);
+    let moves = vms.filter_map(|(((group, member), label), vm)| {
         let host = &hosts[placement.host_of(vm.unit?)?];
         (group.current_host(member) != Some(host)).then(|| Change::MoveVm {
             vm: label,
@@ -69,10 +71,10 @@ pub(crate) fn moves_to(plan: &Plan, cluster: &Cluster, placement: &Placement) ->
     moves.collect()
 }
 
-/// Sets each field that differs and that `includes` accepts, by its path and its new value.
-fn settings<Of: Entry>(
-    before: &[Of],
-    after: &[Of],
+/// A `Set` change for each field that differs, if `includes` accepts its path and new value.
+fn setting_changes<T: Entry>(
+    before: &[T],
+    after: &[T],
     includes: impl Fn(&str, &str) -> bool,
 ) -> Vec<Change> {
     let mut changes = Vec::new();
@@ -80,7 +82,7 @@ fn settings<Of: Entry>(
         if old == new {
             continue;
         }
-        for field in Of::fields().filter(|field| field.entered(old) != field.entered(new)) {
+        for field in T::fields().filter(|field| field.entered(old) != field.entered(new)) {
             let value = field
                 .entered(new)
                 .map_or_else(String::new, |value| field.text(value));
@@ -97,13 +99,14 @@ fn settings<Of: Entry>(
     changes
 }
 
-/// Edits the existing hosts, and adds each new group with what distinguishes it from the usual host.
-fn hosts(before: &Plan, after: &Plan) -> Vec<Change> {
-    let mut changes = settings(&before.hosts, &after.hosts, |_, _| true);
+/// The changes that edit existing hosts and add new ones. A new group starts as the most common
+/// host, followed by settings for its differences.
+fn host_changes(before: &Plan, after: &Plan) -> Vec<Change> {
+    let mut changes = setting_changes(&before.hosts, &after.hosts, |_, _| true);
     for (position, group) in after.hosts.iter().enumerate().skip(before.hosts.len()) {
         let add = |count| {
             let (change, hosts) = (add_hosts(group, count), after.hosts[..position].to_vec());
-            let added = Edited::new(
+            let added = EditedPlan::new(
                 Plan {
                     hosts,
                     ..after.clone()
@@ -118,22 +121,23 @@ fn hosts(before: &Plan, after: &Plan) -> Vec<Change> {
         // Several new hosts may be distributed over racks, but one is always a single group.
         if let Some((change, added)) = add(group.count).or_else(|| add(1)) {
             changes.push(change);
-            changes.extend(settings(&added, &after.hosts, |_, _| true));
+            changes.extend(setting_changes(&added, &after.hosts, |_, _| true));
         }
     }
     changes
 }
 
-fn add_hosts(like: &HostGroup, count: u32) -> Change {
-    let memory_mib = u32::try_from(like.memory.kib() / 1024).unwrap_or(u32::MAX);
+fn add_hosts(template: &HostGroup, count: u32) -> Change {
+    let memory_mib = u32::try_from(template.memory.kib() / 1024).unwrap_or(u32::MAX);
     Change::AddHosts {
         count,
         memory_mib,
-        cores: like.cores,
+        cores: template.cores,
     }
 }
 
-fn vms(before: &Plan, after: &Plan) -> Vec<Change> {
+/// The moves of individual VMs, followed by their changes of priority and owners.
+fn vm_changes(before: &Plan, after: &Plan) -> Vec<Change> {
     let (mut moves, mut others) = (Vec::new(), Vec::new());
     for (((old, old_member), (new, member)), label) in
         members(before).zip(members(after)).zip(vm_labels(before))

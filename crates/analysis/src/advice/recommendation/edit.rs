@@ -6,13 +6,13 @@ use super::change::Change;
 use super::names;
 use super::setting::Assignment;
 use crate::advice::change::{move_to, with_hosts, with_vms};
-use crate::advice::grown::{MAX_MONTHS, grown};
-use crate::advice::hosts::usual_host;
+use crate::advice::hosts::most_common_host;
+use crate::advice::projection::{MAX_MONTHS, grown};
 use crate::base::problem::{Place, Problem};
 use crate::base::{Interner, code};
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
 use crate::model::{HostGroup, HostState, Plan, ProbeVm, VmGroup, VmMemory, fresh_name};
-use crate::units::{Memory, shown};
+use crate::units::{Memory, excerpt};
 
 /// How a host leaves the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -25,16 +25,17 @@ pub(crate) enum Departure {
 
 /// A plan with its new sizes and hosts, before any VM has moved or started.
 #[derive(Clone)]
-pub(crate) struct Edited {
+pub(crate) struct EditedPlan {
     pub(crate) plan: Plan,
     pub(crate) new_vms: Vec<VmGroup>,
-    /// Each of these hosts has a group of its own.
+    /// The hosts that leave, by name. Each has been split into a group of its own.
     pub(crate) departures: BTreeMap<String, Departure>,
-    /// The requested host of some VMs.
+    /// The requested destination of each moved VM, by name.
     pub(crate) targets: BTreeMap<String, String>,
     /// Whether hosts or existing VMs are added, resized or removed.
     pub(crate) changes_capacity: bool,
-    /// The VMs that can move without a group of their own. It is filled for each run of moves.
+    /// The VMs that can move without splitting their group. Cached across consecutive moves, and
+    /// cleared by any other change.
     movable: Option<Interner<String>>,
 }
 
@@ -60,9 +61,9 @@ fn resize(host: &mut HostGroup, memory_mib: u32, cores: u32) {
     (host.memory, host.cores) = (Memory::from_mib(memory_mib.into()), cores);
 }
 
-impl Edited {
-    pub(crate) fn new(plan: Plan, changes: &[Change]) -> Result<Edited, Problem> {
-        let mut edited = Edited {
+impl EditedPlan {
+    pub(crate) fn new(plan: Plan, changes: &[Change]) -> Result<EditedPlan, Problem> {
+        let mut edited = EditedPlan {
             plan,
             new_vms: Vec::new(),
             departures: BTreeMap::new(),
@@ -97,12 +98,12 @@ impl Edited {
                 vcpus,
             } => {
                 check_count(*count, plan.vm_count(), MAX_VMS, "VMs")?;
-                let taken = plan
+                let used_names = plan
                     .vms
                     .iter()
                     .chain(&self.new_vms)
                     .map(|vm| (vm.name.as_str(), vm.count));
-                let name = fresh_name(taken, "new-vm1", *count);
+                let name = fresh_name(used_names, "new-vm1", *count);
                 let size = ProbeVm {
                     memory: Memory::from_mib((*memory_mib).into()),
                     vcpus: *vcpus,
@@ -111,7 +112,7 @@ impl Edited {
                 self.new_vms.extend(added.map(|vm| VmGroup { name, ..vm }));
             }
             Change::RemoveVm { vm } => {
-                let position = names::vm(plan, vm)?;
+                let position = names::isolate_vm(plan, vm)?;
                 plan.vms.remove(position);
                 for service in &mut plan.services {
                     service.vms.retain(|name| name != vm);
@@ -127,22 +128,25 @@ impl Edited {
                 memory_mib,
                 vcpus,
             } => {
-                let (position, memory) =
-                    (names::vm(plan, vm)?, Memory::from_mib((*memory_mib).into()));
+                let (position, memory) = (
+                    names::isolate_vm(plan, vm)?,
+                    Memory::from_mib((*memory_mib).into()),
+                );
                 let vm = &mut plan.vms[position];
                 (vm.memory, vm.vcpus, vm.memory_in_use) = (VmMemory::Static(memory), *vcpus, None);
                 vm.memory_reservation = vm.memory_reservation.min(memory);
             }
             Change::MoveVm { vm, host } => {
+                // These lookups split the VM's group if necessary, and report unknown names.
                 if !self
                     .movable
                     .insert(movable.unwrap_or_else(|| movable_in_group(plan)))
                     .contains(vm)
                 {
-                    names::vm(plan, vm)?;
+                    names::isolate_vm(plan, vm)?;
                 }
-                if plan.host_called(host).is_none() {
-                    names::host(plan, host)?;
+                if plan.host_index(host).is_none() {
+                    names::isolate_host(plan, host)?;
                 }
                 self.targets.insert(vm.clone(), host.clone());
             }
@@ -152,17 +156,17 @@ impl Edited {
                 cores,
             } => {
                 check_count(*count, plan.host_count(), MAX_HOSTS, "hosts")?;
-                let mut like =
-                    usual_host(plan).unwrap_or_else(|| HostGroup::new("", Memory::ZERO, 0));
-                resize(&mut like, *memory_mib, *cores);
-                *plan = with_hosts(plan, &like, *count);
+                let mut template =
+                    most_common_host(plan).unwrap_or_else(|| HostGroup::new("", Memory::ZERO, 0));
+                resize(&mut template, *memory_mib, *cores);
+                *plan = with_hosts(plan, &template, *count);
             }
             Change::ResizeHost {
                 host,
                 memory_mib,
                 cores,
             } => {
-                let position = names::host(plan, host)?;
+                let position = names::isolate_host(plan, host)?;
                 resize(&mut plan.hosts[position], *memory_mib, *cores);
             }
             Change::Drain { host } => self.depart(host, Departure::Drain)?,
@@ -170,31 +174,34 @@ impl Edited {
             Change::Fail { host } => self.depart(host, Departure::Fail)?,
             Change::PowerOff { host } => self.depart(host, Departure::PowerOff)?,
             Change::Set { key, value } => {
-                let changed =
-                    Assignment::new(key, value).and_then(|one| one.require_match(one.apply(plan)?));
+                let changed = Assignment::new(key, value)
+                    .and_then(|assignment| assignment.require_match(assignment.apply(plan)?));
                 changed.map_err(|action| {
-                    invalid(format!("“{}” cannot be set.", shown(key)), &action)
+                    invalid(format!("“{}” cannot be set.", excerpt(key)), &action)
                 })?;
             }
             Change::SetPriority { vm, priority } => {
-                let position = names::vm(plan, vm)?;
+                let position = names::isolate_vm(plan, vm)?;
                 let entered = Assignment::new("vms[].priority", priority)
-                    .and_then(|one| one.enter(&mut plan.vms[position..=position]));
+                    .and_then(|assignment| assignment.apply_to(&mut plan.vms[position..=position]));
                 entered.map_err(|action| {
-                    invalid(format!("“{}” is not a priority.", shown(priority)), &action)
+                    invalid(
+                        format!("“{}” is not a priority.", excerpt(priority)),
+                        &action,
+                    )
                 })?;
             }
             Change::PreferHosts { vm, hosts } => {
-                let position = names::vm(plan, vm)?;
+                let position = names::isolate_vm(plan, vm)?;
                 plan.vms[position].preferred_owners.clone_from(hosts);
             }
             Change::RestrictHosts { vm, hosts } => {
-                let position = names::vm(plan, vm)?;
+                let position = names::isolate_vm(plan, vm)?;
                 plan.vms[position].possible_owners.clone_from(hosts);
             }
             Change::RemoveRule { rule } => {
                 let (position, _) =
-                    names::find("rule", rule, plan.rules.iter().map(|one| (&one.name, 1)))?;
+                    names::find("rule", rule, plan.rules.iter().map(|rule| (&rule.name, 1)))?;
                 plan.rules.remove(position);
                 for vm in &mut plan.vms {
                     vm.rules.retain(|name| name != rule);
@@ -213,7 +220,8 @@ impl Edited {
         Ok(())
     }
 
-    /// The plan with exactly these changes. VMs that they give no host are left to the assessment.
+    /// Applies the collected moves, new VMs and departures. The assessment places any VM that is
+    /// left without a host.
     pub(crate) fn finish(self) -> Plan {
         let mut plan = self.plan;
         if !self.targets.is_empty() {
@@ -238,8 +246,8 @@ impl Edited {
             }
         }
         plan.vms.extend(self.new_vms);
-        for (host, how) in &self.departures {
-            match how {
+        for (host, departure) in &self.departures {
+            match departure {
                 Departure::Drain => set_state(&mut plan, &[host], HostState::Maintenance),
                 Departure::Fail | Departure::PowerOff => {
                     set_state(&mut plan, &[host], HostState::Offline)
@@ -250,13 +258,13 @@ impl Edited {
         plan
     }
 
-    fn depart(&mut self, host: &str, how: Departure) -> Result<(), Problem> {
-        names::host(&mut self.plan, host)?;
-        match self.departures.insert(host.to_owned(), how) {
-            Some(other) if other != how => Err(invalid(
+    fn depart(&mut self, host: &str, departure: Departure) -> Result<(), Problem> {
+        names::isolate_host(&mut self.plan, host)?;
+        match self.departures.insert(host.to_owned(), departure) {
+            Some(other) if other != departure => Err(invalid(
                 format!(
                     "The changes take “{}” out of service in two different ways.",
-                    shown(host)
+                    excerpt(host)
                 ),
                 "Either drain, retire or fail it.",
             )),
@@ -265,17 +273,18 @@ impl Edited {
     }
 
     /// The hosts that leave in this way.
-    pub(crate) fn hosts(&self, how: Departure) -> Vec<&String> {
-        let all = self.departures.iter();
-        all.filter_map(|(host, own)| (*own == how).then_some(host))
+    pub(crate) fn departing_hosts(&self, departure: Departure) -> Vec<&String> {
+        let departures = self.departures.iter();
+        departures
+            .filter_map(|(host, kind)| (*kind == departure).then_some(host))
             .collect()
     }
 }
 
 /// The members of a group share one list of replicas, so a VM with replicas can move only in a group of its own.
 fn movable_in_group(plan: &Plan) -> Interner<String> {
-    let all = names::members(plan).zip(names::vm_labels(plan));
-    all.filter_map(|((group, _), label)| {
+    let vms = names::members(plan).zip(names::vm_labels(plan));
+    vms.filter_map(|((group, _), label)| {
         (group.count == 1 || group.copies_on.is_empty()).then_some(label)
     })
     .collect()

@@ -12,7 +12,7 @@ mod setting;
 pub use change::Change;
 pub use setting::Assignment;
 
-use super::judge::{decide, decide_with_restart};
+use super::judge::{assess_status, assess_status_with_restart};
 use crate::assess::checks::{Summary, SummaryStatus};
 use crate::assess::{Answers, Assessment, assess_checks};
 use crate::base::code;
@@ -49,7 +49,7 @@ impl Recommendation {
         changes: Vec<Change>,
         effort: Effort,
     ) -> Result<Recommendation, Problem> {
-        Recommendation::by(&decide, plan, changes, effort)
+        Recommendation::assessed_with(&assess_status, plan, changes, effort)
     }
 
     /// A faster variant for searches, which runs only the checks. Its Safe may really be Tight.
@@ -58,25 +58,26 @@ impl Recommendation {
         changes: Vec<Change>,
         effort: Effort,
     ) -> Result<Recommendation, Problem> {
-        Recommendation::by(&assess_checks, plan, changes, effort)
+        Recommendation::assessed_with(&assess_checks, plan, changes, effort)
     }
 
     /// The full verdict for a plan that specifies the placement and the scheduler of this result.
     pub(crate) fn completed(&self, plan: &Plan, effort: Effort) -> Result<Recommendation, Problem> {
-        let assess =
-            |plan: &Plan, effort| decide_with_restart(plan, effort, Some(&self.answers.restart));
-        Recommendation::by(&assess, plan, Vec::new(), effort)
+        let assess = |plan: &Plan, effort| {
+            assess_status_with_restart(plan, effort, Some(&self.answers.restart))
+        };
+        Recommendation::assessed_with(&assess, plan, Vec::new(), effort)
     }
 
-    fn by(
+    fn assessed_with(
         assess: &dyn Fn(&Plan, Effort) -> Assessment,
         plan: &Plan,
         changes: Vec<Change>,
         effort: Effort,
     ) -> Result<Recommendation, Problem> {
-        let plan = edit::Edited::new(plan.clone(), &changes)?.finish();
+        let plan = edit::EditedPlan::new(plan.clone(), &changes)?.finish();
         let assessment = budget::trial(|| assess(&plan, effort));
-        let (problems, answers) = (assessment.problems.clone(), answers(assessment)?);
+        let (problems, answers) = (assessment.problems.clone(), answers_or_error(assessment)?);
         Ok(Recommendation {
             summary: answers.summary(),
             changes,
@@ -101,7 +102,7 @@ impl Recommendation {
 }
 
 /// The answers, or the first error.
-pub(crate) fn answers(assessment: Assessment) -> Result<Answers, Problem> {
+pub(crate) fn answers_or_error(assessment: Assessment) -> Result<Answers, Problem> {
     assessment.answers.ok_or_else(|| {
         assessment.problems.into_iter().next().unwrap_or_else(|| {
             let cause = "The plan cannot be assessed.".to_owned();

@@ -2,15 +2,16 @@
 
 use crate::base::problem::{Place, Problem};
 use crate::base::{Lookup, code};
-use crate::model::{HostGroup, Plan, VmGroup, member_called, member_name};
-use crate::units::shown;
+use crate::model::{HostGroup, Plan, VmGroup, member_index, member_name};
+use crate::units::excerpt;
 
-/// Longer names are compared by their first characters.
-const MAX_COMPARED: usize = 64;
+/// Spelling suggestions compare only this many characters of each name.
+const MAX_COMPARED_CHARS: usize = 64;
 
 /// The names, with `#1`, `#2` and so on after those that occur more than once.
-pub(super) fn unique(names: impl Iterator<Item = String>) -> Vec<String> {
+pub(super) fn unique_labels(names: impl Iterator<Item = String>) -> Vec<String> {
     let names: Vec<String> = names.collect();
+    // For each name, its total occurrences and those labeled so far.
     let mut counts: Lookup<&str, (u32, u32)> = Lookup::default();
     counts.reserve(names.len());
     for name in &names {
@@ -40,15 +41,17 @@ pub(super) fn members(plan: &Plan) -> impl Iterator<Item = (&VmGroup, u32)> {
 
 /// The name by which changes refer to each VM, in the order of the plan.
 pub(crate) fn vm_labels(plan: &Plan) -> Vec<String> {
-    unique(members(plan).map(|(group, member)| member_name(&group.name, group.count, member)))
+    unique_labels(
+        members(plan).map(|(group, member)| member_name(&group.name, group.count, member)),
+    )
 }
 
-/// The position of the host's group, which then has no other member.
-pub(super) fn host(plan: &mut Plan, name: &str) -> Result<usize, Problem> {
+/// Splits the named host's group into single hosts, and returns the index of the host's new group.
+pub(super) fn isolate_host(plan: &mut Plan, name: &str) -> Result<usize, Problem> {
     let (position, member) = find(
         "host",
         name,
-        plan.hosts.iter().map(|one| (&one.name, one.count)),
+        plan.hosts.iter().map(|group| (&group.name, group.count)),
     )?;
     let group = plan.hosts[position].clone();
     let singles = (0..group.count).map(|member| HostGroup {
@@ -60,12 +63,12 @@ pub(super) fn host(plan: &mut Plan, name: &str) -> Result<usize, Problem> {
     Ok(position + member as usize)
 }
 
-/// The position of the VM's group, which then has no other member.
-pub(super) fn vm(plan: &mut Plan, name: &str) -> Result<usize, Problem> {
+/// Splits the named VM's group into single VMs, and returns the index of the VM's new group.
+pub(super) fn isolate_vm(plan: &mut Plan, name: &str) -> Result<usize, Problem> {
     let (position, member) = find(
         "VM",
         name,
-        plan.vms.iter().map(|one| (&one.name, one.count)),
+        plan.vms.iter().map(|group| (&group.name, group.count)),
     )?;
     let group = plan.vms[position].clone();
     let name_of = |member: u32| member_name(&group.name, group.count, member);
@@ -76,7 +79,7 @@ pub(super) fn vm(plan: &mut Plan, name: &str) -> Result<usize, Problem> {
             .retain(|name| *name != group.name && !members.contains(name));
         service.vms.extend(members);
     }
-    let shared = VmGroup {
+    let template = VmGroup {
         count: 1,
         current_hosts: Vec::new(),
         ids: Vec::new(),
@@ -86,13 +89,14 @@ pub(super) fn vm(plan: &mut Plan, name: &str) -> Result<usize, Problem> {
         name: name_of(member),
         current_hosts: Vec::from_iter(group.current_host(member).map(str::to_owned)),
         ids: Vec::from_iter(group.id(member).map(str::to_owned)),
-        ..shared.clone()
+        ..template.clone()
     });
     plan.vms.splice(position..=position, singles);
     Ok(position + member as usize)
 }
 
-/// The group and the member with this name, among groups that are given by name and count.
+/// Finds the `(group, member)` indices for a name, among `(name, count)` groups. `name#2` selects
+/// the second match. `kind` is the noun for the error if the name is unknown or ambiguous.
 pub(super) fn find<'a>(
     kind: &str,
     name: &str,
@@ -106,48 +110,49 @@ pub(super) fn find<'a>(
         present
             .clone()
             .filter_map(move |(position, (group, count))| {
-                Some((position, member_called(group, count, name)?))
+                Some((position, member_index(group, count, name)?))
             })
     };
-    let mut found = named(name);
+    let mut matches = named(name);
     let numbered = || {
         let (name, number) = name.rsplit_once('#')?;
         named(name).nth(number.parse::<usize>().ok()?.checked_sub(1)?)
     };
-    let (how_many, action) = match (found.next().or_else(numbered), found.next()) {
+    let (how_many, action) = match (matches.next().or_else(numbered), matches.next()) {
         (Some(only), None) => return Ok(only),
         (Some(_), Some(_)) => (
             "more than one",
-            format!("Write “{}#1” for the first of them.", shown(name)),
+            format!("Write “{}#1” for the first of them.", excerpt(name)),
         ),
         (None, _) => {
             let folded = |text: &str| {
                 text.chars()
-                    .take(MAX_COMPARED)
+                    .take(MAX_COMPARED_CHARS)
                     .collect::<String>()
                     .to_lowercase()
             };
             let wanted = folded(name);
-            let distance = |known: &String| {
-                let known = folded(known);
+            // Prefer a name that matches up to its first dot, and then the smallest edit distance.
+            let distance = |candidate: &String| {
+                let candidate = folded(candidate);
                 (
-                    known.split('.').next() != Some(&wanted),
-                    strsim::osa_distance(&known, &wanted),
+                    candidate.split('.').next() != Some(&wanted),
+                    strsim::osa_distance(&candidate, &wanted),
                 )
             };
-            let all = groups.flat_map(|(group, count)| {
+            let all_names = groups.flat_map(|(group, count)| {
                 (0..count).map(move |member| member_name(group, count, member))
             });
-            let nearest = all
+            let nearest = all_names
                 .min_by_key(distance)
-                .map(|known| format!("Did you mean “{}”?", shown(&known)));
+                .map(|candidate| format!("Did you mean “{}”?", excerpt(&candidate)));
             (
                 "no",
                 nearest.unwrap_or_else(|| "Remove this change.".to_owned()),
             )
         }
     };
-    let cause = format!("The plan has {how_many} {kind} named “{}”.", shown(name));
+    let cause = format!("The plan has {how_many} {kind} named “{}”.", excerpt(name));
     Err(Problem::error(
         code::INVALID_CHANGE,
         Place::Text,

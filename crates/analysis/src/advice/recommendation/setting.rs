@@ -1,6 +1,6 @@
 //! Sets a field of a plan by its key in the plan file.
 
-use super::names::unique;
+use super::names::unique_labels;
 use crate::model::{HostGroup, ImportNote, Plan, Pool, Service, VmGroup};
 use crate::settings::HasSettings;
 use crate::settings::choices::Choice;
@@ -31,8 +31,8 @@ impl Entry for ImportNote {
 }
 
 /// The names that select one entry each.
-pub(super) fn labels<Of: Entry>(entries: &[Of]) -> Vec<String> {
-    unique(entries.iter().map(|entry| entry.name().to_owned()))
+pub(super) fn labels<T: Entry>(entries: &[T]) -> Vec<String> {
+    unique_labels(entries.iter().map(|entry| entry.name().to_owned()))
 }
 
 /// A value for a field, such as `hosts[node1].reserveMib=8GiB`. Errors are messages for the user.
@@ -62,7 +62,7 @@ impl Assignment {
             Some((format!("{list}[]{field}"), name.to_owned()))
         });
         let (path, name) = selected.unwrap_or_else(|| (key.to_owned(), String::new()));
-        let known = || {
+        let known_paths = || {
             paths::<Plan>()
                 .chain(paths::<HostGroup>())
                 .chain(paths::<VmGroup>())
@@ -70,16 +70,16 @@ impl Assignment {
                 .chain(paths::<Service>())
                 .chain(paths::<ImportNote>())
         };
-        if known().any(|one| one == path) {
+        if known_paths().any(|candidate| candidate == path) {
             return Ok(Assignment {
                 path,
                 name,
                 value: value.trim().to_owned(),
             });
         }
-        let word = path.rsplit('.').next().unwrap_or_default().to_lowercase();
-        let similar: Vec<_> = known()
-            .filter(|one| one.to_lowercase().contains(&word))
+        let field_name = path.rsplit('.').next().unwrap_or_default().to_lowercase();
+        let similar: Vec<_> = known_paths()
+            .filter(|candidate| candidate.to_lowercase().contains(&field_name))
             .take(4)
             .collect();
         Err(match similar.as_slice() {
@@ -92,14 +92,14 @@ impl Assignment {
         })
     }
 
-    /// Returns the number of entries that were changed.
+    /// Sets the field, and returns the number of entries that were changed.
     pub fn apply(&self, plan: &mut Plan) -> Result<usize, String> {
-        Ok(self.enter(&mut plan.hosts)?
-            + self.enter(&mut plan.vms)?
-            + self.enter(&mut plan.pools)?
-            + self.enter(&mut plan.services)?
-            + self.enter(&mut plan.import_notes)?
-            + self.enter(std::slice::from_mut(plan))?)
+        Ok(self.apply_to(&mut plan.hosts)?
+            + self.apply_to(&mut plan.vms)?
+            + self.apply_to(&mut plan.pools)?
+            + self.apply_to(&mut plan.services)?
+            + self.apply_to(&mut plan.import_notes)?
+            + self.apply_to(std::slice::from_mut(plan))?)
     }
 
     /// Fails if the key names an entry, but none was changed.
@@ -113,8 +113,10 @@ impl Assignment {
         ))
     }
 
-    pub(super) fn enter<Of: Entry>(&self, entries: &mut [Of]) -> Result<usize, String> {
-        let Some(field) = Of::fields().find(|field| field.path == self.path) else {
+    /// Sets the field in the selected entries, and returns their number. That is 0 if the field
+    /// belongs to another type.
+    pub(super) fn apply_to<T: Entry>(&self, entries: &mut [T]) -> Result<usize, String> {
+        let Some(field) = T::fields().find(|field| field.path == self.path) else {
             return Ok(0);
         };
         let text = form_text(field, &self.value);
@@ -129,13 +131,15 @@ impl Assignment {
         let changed = selected.try_fold(0, |count, (_, entry)| {
             field.read(entry, &text).map(|()| count + 1)
         });
-        changed.map_err(|error| match field.kind.words() {
-            words if words.is_empty() || words.iter().any(|word| word.key == text) => error,
-            words => format!(
+        changed.map_err(|error| match field.kind.options() {
+            choices if choices.is_empty() || choices.iter().any(|choice| choice.key == text) => {
+                error
+            }
+            choices => format!(
                 "Choose one of these: {}.",
-                words
+                choices
                     .iter()
-                    .map(|word| word.key)
+                    .map(|choice| choice.key)
                     .collect::<Vec<_>>()
                     .join(", ")
             ),
@@ -143,12 +147,12 @@ impl Assignment {
     }
 }
 
-fn paths<Of: HasSettings>() -> impl Iterator<Item = &'static str> {
-    Of::fields().map(|field| field.path)
+fn paths<T: HasSettings>() -> impl Iterator<Item = &'static str> {
+    T::fields().map(|field| field.path)
 }
 
 /// Converts a value from the notation of plan files to that of forms, where bare numbers have other units.
-fn form_text<Of>(field: &Field<Of>, value: &str) -> String {
+fn form_text<T>(field: &Field<T>, value: &str) -> String {
     let unit = match field.kind {
         Kind::Memory | Kind::Disk => " MiB",
         Kind::Drive => " GB",

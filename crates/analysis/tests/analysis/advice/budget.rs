@@ -64,28 +64,32 @@ fn every_analysis_stays_within_its_budget() {
     assert!(seeds.count() < 4 || steps > 0);
 }
 
-/// The bounds of each point of the frontier, and the steps that they took within this limit.
+/// Each point of the frontier as `(first, at_least, at_most)`, and the steps taken under this
+/// limit.
 fn bounds(plan: &Plan, limit: u64) -> (Vec<(u32, u32, u32)>, u64) {
-    let (found, usage) = budget::separate(limit, || frontier(plan, Effort::QUICK).unwrap());
-    let points = found.points.iter();
+    let (result, usage) = budget::separate(limit, || frontier(plan, Effort::QUICK).unwrap());
+    let points = result.points.iter();
     let points = points.map(|point| (point.first, point.at_least, point.at_most));
     (points.collect(), usage.steps)
 }
 
 #[test]
-fn a_spent_budget_leaves_results_open_but_not_wrong() {
-    const SMALL: u64 = 2_000;
-    let mut limited = 0;
+fn exhausted_budget_gives_consistent_bounds() {
+    const SMALL_LIMIT: u64 = 2_000;
+    let mut limited_cases = 0;
     for seed in 0..16 {
         let mut plan = valid_plan(seed);
         plan.policy.after_failure = Some(AfterFailure::Rearrange);
-        let ((full, needed), (cut, _)) = (bounds(&plan, 200_000), bounds(&plan, SMALL));
-        limited += u32::from(needed > SMALL);
-        for (first, at_least, at_most) in cut {
-            for (_, known, possible) in full.iter().filter(|point| point.0 == first) {
-                assert!(at_least <= *possible && *known <= at_most, "seed {seed}");
+        let ((full, needed), (truncated, _)) = (bounds(&plan, 200_000), bounds(&plan, SMALL_LIMIT));
+        limited_cases += u32::from(needed > SMALL_LIMIT);
+        for (first, at_least, at_most) in truncated {
+            for (_, full_at_least, full_at_most) in full.iter().filter(|point| point.0 == first) {
+                assert!(
+                    at_least <= *full_at_most && *full_at_least <= at_most,
+                    "seed {seed}"
+                );
             }
         }
     }
-    assert!(limited > 0);
+    assert!(limited_cases > 0);
 }

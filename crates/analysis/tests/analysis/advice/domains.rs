@@ -1,7 +1,7 @@
 //! Hosts to buy, with fault domains and quorum.
 
-use headroom::advice::next::Step;
-use headroom::advice::{next, purchases};
+use headroom::advice::fixes::Step;
+use headroom::advice::{purchases, recommend_actions};
 use headroom::model::{
     Disk, FailureUnit, Plan, PlatformId, Pool, StorageKind, VmGroup, Witness, WitnessPlace,
 };
@@ -10,19 +10,20 @@ use headroom::report::advice::advice;
 use headroom::settings::Effort;
 use headroom::units::{DiskSpace, Memory};
 
-use test_support::sites::{roomy, sites};
+use test_support::sites::{lightly_loaded, sites};
 use test_support::wording;
 
-/// What must be bought for the failures that are to be tolerated: hosts, and for which domains.
+/// The hosts to buy to tolerate one failure, as `(largest insufficient count, smallest sufficient
+/// count, new hosts per fault domain)`.
 #[track_caller]
-fn bought(plan: &Plan) -> (Option<u32>, Option<u32>, Vec<(String, u32)>) {
-    let bought = purchases(plan, 1, Effort::THOROUGH).unwrap();
-    let hosts = &bought.classes[0].hosts;
+fn purchase_bounds(plan: &Plan) -> (Option<u32>, Option<u32>, Vec<(String, u32)>) {
+    let result = purchases(plan, 1, Effort::THOROUGH).unwrap();
+    let hosts = &result.classes[0].hosts;
     let above = hosts.above.as_ref();
     (
-        hosts.below.as_ref().map(|at| at.number),
-        above.map(|at| at.number),
-        above.map_or_else(Vec::new, |at| at.tried.domains.clone()),
+        hosts.below.as_ref().map(|end| end.number),
+        above.map(|end| end.number),
+        above.map_or_else(Vec::new, |end| end.tried.domains.clone()),
     )
 }
 
@@ -31,7 +32,7 @@ fn domain(site: usize, hosts: u32) -> (String, u32) {
 }
 
 #[test]
-fn hosts_are_bought_for_the_fault_domains_that_lack_them() {
+fn buys_hosts_for_undersized_fault_domains() {
     let _wording = wording::snapshot!();
     // Six VMs of 16 GiB need two hosts of 64 GiB in each site; there is one.
     let mut plan = sites(PlatformId::Vsphere8, &[1, 1]);
@@ -40,36 +41,37 @@ fn hosts_are_bought_for_the_fault_domains_that_lack_them() {
         ..VmGroup::new("vm", Memory::from_gib(16), 1)
     }];
     assert_eq!(
-        bought(&plan),
+        purchase_bounds(&plan),
         (Some(1), Some(2), vec![domain(0, 1), domain(1, 1)])
     );
     let text = advice(&plan, "hosts", Effort::THOROUGH).unwrap();
     wording::check(&text.headline, &["2", "64 GiB", "16", "site0", "site1"]);
-    // No single host is large enough: the other site has to carry everything alone.
+    // One new host of any size is not enough, because the other site must also run all VMs alone.
     let smallest = purchases(&plan, 1, Effort::THOROUGH).unwrap().smallest;
     assert!(smallest.unwrap().is_impossible());
     // The second site has two already.
-    let mut second = plan.clone();
-    second.hosts.push(headroom::model::HostGroup {
+    let mut larger_second_site = plan.clone();
+    larger_second_site.hosts.push(headroom::model::HostGroup {
         name: "more".to_owned(),
         ..plan.hosts[1].clone()
     });
     assert_eq!(
-        bought(&second),
+        purchase_bounds(&larger_second_site),
         (Some(0), Some(1), vec![domain(0, 1), domain(1, 0)])
     );
-    // With three sites the two others carry everything together.
-    let mut third = plan.clone();
-    third.hosts.push(headroom::model::HostGroup {
+    // With three sites, the two survivors can run all VMs together.
+    let mut three_sites = plan.clone();
+    three_sites.hosts.push(headroom::model::HostGroup {
         name: "third".to_owned(),
         fault_domain: Some("site2".to_owned()),
         ..plan.hosts[1].clone()
     });
-    let now = purchases(&third, 1, Effort::THOROUGH).unwrap();
-    assert!(matches!(now.now.answer, Answer::Placed(_)));
-    // Both can only fail if there is a third, and then each of the three has to carry everything alone.
-    let both = purchases(&plan, 2, Effort::THOROUGH).unwrap();
-    let enough = both.classes[0].hosts.above.as_ref().unwrap();
+    let result = purchases(&three_sites, 1, Effort::THOROUGH).unwrap();
+    assert!(matches!(result.now.answer, Answer::Placed(_)));
+    // Tolerating two site failures needs a third site, and each of the three must be able to run
+    // all VMs.
+    let two_failures = purchases(&plan, 2, Effort::THOROUGH).unwrap();
+    let enough = two_failures.classes[0].hosts.above.as_ref().unwrap();
     let new = (new_domain(&enough.tried.domains), 2);
     assert_eq!(
         (enough.number, enough.tried.domains.as_slice()),
@@ -77,9 +79,10 @@ fn hosts_are_bought_for_the_fault_domains_that_lack_them() {
     );
 }
 
-/// Three VMs that must not share a rack, and three racks: when one fails, a fourth has to be there.
+/// Three VMs must not share a rack, and there are three racks. Surviving a rack failure needs a
+/// fourth.
 #[test]
-fn a_new_fault_domain_is_bought_for_where_no_number_in_the_others_is_enough() {
+fn adds_a_fault_domain_if_existing_ones_cannot_suffice() {
     let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::Vsphere8, &[2, 1, 1]);
     plan.vms = vec![VmGroup {
@@ -88,38 +91,39 @@ fn a_new_fault_domain_is_bought_for_where_no_number_in_the_others_is_enough() {
         anti_affinity_by: FailureUnit::FaultDomain,
         ..VmGroup::new("node", Memory::from_gib(4), 1)
     }];
-    let (below, above, domains) = bought(&plan);
+    let (below, above, domains) = purchase_bounds(&plan);
     assert_eq!((below, above), (Some(0), Some(1)));
     assert_eq!(domains.last(), Some(&(new_domain(&domains), 1)));
-    let first = &next(&plan, Effort::THOROUGH).unwrap().actions[0];
+    let first = &recommend_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
     assert!(matches!(first.steps.as_slice(), [Step::Buy(_)]));
     assert!(first.then.is_settled());
 }
 
-/// With a witness in a third place either of two sites may fail if both have as many votes: of 1 and 3 hosts
-/// the second keeps the majority alone, and so it does of 2 and 3. One host more than it takes is too many.
+/// With a witness at a third site, either site may fail only if both have equal votes. Against 1 or
+/// 2 hosts, the site with 3 is essential for quorum. Exactly two new hosts are needed, since a
+/// third would unbalance the votes again.
 #[test]
-fn hosts_make_the_votes_of_fault_domains_equal() {
+fn buys_hosts_to_equalize_site_votes() {
     let mut plan = sites(PlatformId::HyperV2022, &[1, 3]);
     plan.policy.witness = Some(Witness::Cloud);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
     assert_eq!(
-        bought(&plan),
+        purchase_bounds(&plan),
         (Some(1), Some(2), vec![domain(0, 2), domain(1, 0)])
     );
-    let first = &next(&plan, Effort::THOROUGH).unwrap().actions[0];
+    let first = &recommend_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
     assert!(first.then.survives(1));
 }
 
-/// No host makes up for a storage that fails with a site.
+/// More hosts cannot compensate for storage that fails with a site.
 #[test]
-fn no_host_is_bought_for_a_storage_that_stands_in_a_site() {
+fn relocates_single_site_storage_instead_of_buying_hosts() {
     let mut plan = sites(PlatformId::Vsphere8, &[2, 2]);
     plan.storage.kind = Some(StorageKind::External);
     plan.storage.place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
-    let now = purchases(&plan, 1, Effort::THOROUGH).unwrap();
-    assert!(now.holds_now());
-    let first = &next(&plan, Effort::THOROUGH).unwrap().actions[0];
+    let result = purchases(&plan, 1, Effort::THOROUGH).unwrap();
+    assert!(result.needs_no_purchase());
+    let first = &recommend_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
     assert!(matches!(
         first.steps.as_slice(),
         [Step::StorageElsewhere(_)]
@@ -127,7 +131,7 @@ fn no_host_is_bought_for_a_storage_that_stands_in_a_site() {
     assert!(first.then.survives(1));
 }
 
-/// The first pool stands in a third place already.
+/// The first pool is already at a third site.
 #[test]
 fn the_pool_that_fails_with_a_site_is_named() {
     let _wording = wording::snapshot!();
@@ -148,46 +152,49 @@ fn the_pool_that_fails_with_a_site_is_named() {
             })
             .to_vec();
     }
-    let next = next(&plan, Effort::THOROUGH).unwrap();
+    let next = recommend_actions(&plan, Effort::THOROUGH).unwrap();
     assert!(next.actions[0].then.survives(1));
-    let text = headroom::report::advice::next(&next).headline;
+    let text = headroom::report::advice::recommendations(&next).headline;
     wording::check_line(&text, &["Archive"]);
 }
 
 #[test]
-fn hosts_are_bought_for_votes_as_well() {
+fn buys_a_host_for_quorum() {
     let _wording = wording::snapshot!();
-    // Room for everything, but two votes: a third host makes it three.
-    let plan = roomy(PlatformId::Proxmox, 2);
-    assert_eq!(bought(&plan), (Some(0), Some(1), Vec::new()));
+    // Capacity is sufficient, but quorum needs a third vote.
+    let plan = lightly_loaded(PlatformId::Proxmox, 2);
+    assert_eq!(purchase_bounds(&plan), (Some(0), Some(1), Vec::new()));
     let text = advice(&plan, "hosts", Effort::THOROUGH).unwrap();
     wording::record_advice(&text);
 }
 
 /// Nine VMs fill three hosts. Two more in two of three racks are enough, or a single one in a fourth.
 #[test]
-fn what_to_do_next_has_each_purchase_that_is_told() {
+fn next_actions_include_every_purchase_option() {
     let mut plan = sites(PlatformId::Vsphere8, &[1, 1, 1]);
     plan.vms = vec![VmGroup {
         count: 9,
         ..VmGroup::new("vm", Memory::from_gib(16), 1)
     }];
-    let told = purchases(&plan, 1, Effort::THOROUGH).unwrap();
-    let told = [&told.classes[0], told.in_new_places.as_ref().unwrap()];
-    let next = next(&plan, Effort::THOROUGH).unwrap();
+    let result = purchases(&plan, 1, Effort::THOROUGH).unwrap();
+    let options = [&result.classes[0], result.in_new_places.as_ref().unwrap()];
+    let next = recommend_actions(&plan, Effort::THOROUGH).unwrap();
     assert_eq!(next.actions.len(), 3);
     // More memory comes first.
-    for ((action, told), hosts) in next.actions[1..].iter().zip(told).zip([2, 1]) {
+    for ((action, option), hosts) in next.actions[1..].iter().zip(options).zip([2, 1]) {
         let [Step::Buy(bought)] = action.steps.as_slice() else {
             panic!("{:?}", action.steps);
         };
-        let told = &told.hosts.above.as_ref().unwrap().tried.domains;
-        assert_eq!((bought[0].hosts(), &bought[0].domains), (hosts, told));
+        let expected_domains = &option.hosts.above.as_ref().unwrap().tried.domains;
+        assert_eq!(
+            (bought[0].hosts(), &bought[0].domains),
+            (hosts, expected_domains)
+        );
         assert!(action.then.survives(1));
     }
 }
 
-/// The name of the last fault domain, which must not be one of the plan.
+/// The name of the last fault domain. Asserts that it is not in the original plan.
 fn new_domain(domains: &[(String, u32)]) -> String {
     let (name, _) = domains.last().unwrap();
     assert!(!name.starts_with("site"), "{name}");

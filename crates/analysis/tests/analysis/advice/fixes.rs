@@ -1,8 +1,8 @@
 //! Each failed or unconfirmed check gets its own first action.
 
+use headroom::advice::fixes::{Fix, RecommendedActions, Step, recommend_actions};
 use headroom::advice::growth::growth;
-use headroom::advice::next::{Fix, Next, Step, next};
-use headroom::advice::off::off;
+use headroom::advice::power_off::hosts_to_power_off;
 use headroom::assess::checks::SummaryStatus;
 use headroom::model::{
     CheckKind, HostGroup, HostState, ImportNote, NoteResult, Plan, PlatformId, QuorumRule,
@@ -11,17 +11,18 @@ use headroom::model::{
 use headroom::report::advice::advice;
 use headroom::settings::Effort;
 use headroom::units::{CpuRatio, Memory, Percent};
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 use test_support::wording;
 
-fn roomy() -> Plan {
-    plain(&[64; 4], &[(4, 0), (4, 1), (4, 2)])
+/// Four hosts of 64 GiB with three VMs of 4 GiB.
+fn lightly_loaded() -> Plan {
+    simple_plan(&[64; 4], &[(4, 0), (4, 1), (4, 2)])
 }
 
 /// The actions for a plan with this status. The first must make it safe, and the headline must contain `names`.
 #[track_caller]
-fn fixed(plan: &Plan, status: SummaryStatus, names: &[&str]) -> Next {
-    let next = next(plan, Effort::QUICK).unwrap();
+fn assert_fixable(plan: &Plan, status: SummaryStatus, names: &[&str]) -> RecommendedActions {
+    let next = recommend_actions(plan, Effort::QUICK).unwrap();
     assert_eq!(next.now.summary.status, status);
     assert!(next.actions[0].then.summary.status.recovers());
     wording::check(
@@ -34,16 +35,21 @@ fn fixed(plan: &Plan, status: SummaryStatus, names: &[&str]) -> Next {
 #[test]
 fn ha_is_enabled_before_anything_else() {
     let _wording = wording::snapshot!();
-    let mut plan = roomy();
+    let mut plan = lightly_loaded();
     plan.policy.ha_enabled = Some(false);
-    let next = fixed(&plan, SummaryStatus::NotSafe, &["HA"]);
+    let next = assert_fixable(&plan, SummaryStatus::NotSafe, &["HA"]);
     assert_eq!(next.actions[0].fixes, [Fix::EnableHa]);
-    assert!(off(&plan, Effort::QUICK).unwrap().hosts.is_empty());
+    assert!(
+        hosts_to_power_off(&plan, Effort::QUICK)
+            .unwrap()
+            .hosts
+            .is_empty()
+    );
 
     // A fix contains all steps that are needed.
-    let mut plan = plain(&[16; 3], &[(12, 0), (6, 1), (6, 2)]);
+    let mut plan = simple_plan(&[16; 3], &[(12, 0), (6, 1), (6, 2)]);
     plan.policy.ha_enabled = Some(false);
-    for action in fixed(&plan, SummaryStatus::NotSafe, &["HA"]).actions {
+    for action in assert_fixable(&plan, SummaryStatus::NotSafe, &["HA"]).actions {
         assert!(action.fixes[0] == Fix::EnableHa && action.steps.len() + action.fixes.len() > 1);
     }
 }
@@ -51,19 +57,19 @@ fn ha_is_enabled_before_anything_else() {
 #[test]
 fn the_host_of_a_vm_that_is_down_is_named() {
     let _wording = wording::snapshot!();
-    let mut plan = roomy();
+    let mut plan = lightly_loaded();
     plan.hosts[2].state = HostState::Offline;
     plan.hosts[3].state = HostState::Offline;
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     plan.vms[2].possible_owners = vec![plan.hosts[2].name.clone()];
     let (host, vm) = (plan.hosts[2].name.clone(), plan.vms[2].name.clone());
-    let next = fixed(&plan, SummaryStatus::NotSafe, &[&host, &vm]);
+    let next = assert_fixable(&plan, SummaryStatus::NotSafe, &[&host, &vm]);
     let (hosts, vms) = (vec![host], vec![vm]);
     assert_eq!(next.actions[0].fixes[0], Fix::RestoreHosts { hosts, vms });
 }
 
 #[test]
-fn a_rebuild_is_awaited() {
+fn advises_waiting_for_a_storage_rebuild() {
     let _wording = wording::snapshot!();
     let mut plan = Plan::empty("", PlatformId::NutanixAhv);
     for name in ["a", "b", "c", "lost"] {
@@ -73,22 +79,22 @@ fn a_rebuild_is_awaited() {
     plan.hosts[3].state = HostState::Offline;
     plan.storage.kind = Some(StorageKind::Nutanix);
     plan.vms.push(VmGroup::new("vm", Memory::from_gib(8), 2));
-    let next = fixed(&plan, SummaryStatus::Unconfirmed, &["lost"]);
+    let next = assert_fixable(&plan, SummaryStatus::Unconfirmed, &["lost"]);
     let wait = [Fix::AwaitRebuild(vec!["lost".to_owned()])];
     assert!(next.actions.iter().any(|action| action.fixes == wait));
 }
 
 #[test]
-fn what_an_import_could_not_read_is_asked_for() {
+fn requests_input_that_the_import_could_not_read() {
     let _wording = wording::snapshot!();
-    let mut plan = roomy();
+    let mut plan = lightly_loaded();
     let note = ImportNote::new(
         CheckKind::Rules,
         NoteResult::Unread,
         "Two rules were not read.",
     );
     plan.import_notes.push(note);
-    let next = fixed(&plan, SummaryStatus::Unconfirmed, &[]);
+    let next = assert_fixable(&plan, SummaryStatus::Unconfirmed, &[]);
     assert_eq!(next.actions[0].fixes, [Fix::SupplyInput(CheckKind::Rules)]);
 }
 
@@ -104,7 +110,7 @@ fn a_high_cpu_ratio_is_lowered_or_accepted() {
         count: 48,
         ..VmGroup::new("vm1", Memory::from_gib(2), 2)
     });
-    let next = fixed(&plan, SummaryStatus::Unconfirmed, &["8:1"]);
+    let next = assert_fixable(&plan, SummaryStatus::Unconfirmed, &["8:1"]);
     // 96 vCPUs need three hosts of 32, and one may fail.
     assert_eq!(next.actions[0].plan.host_count(), 4);
     let accept = [Fix::AcceptCpuRatio(CpuRatio::new(13))];
@@ -124,12 +130,12 @@ fn a_high_cpu_ratio_is_lowered_or_accepted() {
 fn restart_fixes_are_listed_cheapest_first() {
     let _wording = wording::snapshot!();
     // The first VM goes to the host with the fewest guests, which is nearly full.
-    let mut plan = plain(&[32; 3], &[(10, 0), (26, 1), (2, 2), (2, 2)]);
+    let mut plan = simple_plan(&[32; 3], &[(10, 0), (26, 1), (2, 2), (2, 2)]);
     plan.platform = PlatformId::Proxmox;
     plan.policy.scheduler = Some(Scheduler::ProxmoxBasic);
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     plan.policy.witness = None;
-    let next = fixed(&plan, SummaryStatus::NotSafe, &["static"]);
+    let next = assert_fixable(&plan, SummaryStatus::NotSafe, &["static"]);
     let kinds = next
         .actions
         .iter()
@@ -150,14 +156,14 @@ fn restart_fixes_are_listed_cheapest_first() {
 
 #[test]
 fn hosts_stay_on_for_the_nodes_of_a_service_without_a_rule() {
-    let mut plan = plain(&[64; 6], &[(4, 0)]);
+    let mut plan = simple_plan(&[64; 6], &[(4, 0)]);
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     (plan.vms[0].name, plan.vms[0].count) = ("node1".to_owned(), 5);
     plan.vms[0].current_hosts = plan.hosts[..5]
         .iter()
         .map(|host| host.name.clone())
         .collect();
-    let hosts_off = |plan: &Plan| off(plan, Effort::QUICK).unwrap().hosts.len();
+    let hosts_off = |plan: &Plan| hosts_to_power_off(plan, Effort::QUICK).unwrap().hosts.len();
     assert_eq!(hosts_off(&plan), 4);
     plan.services.push(Service {
         name: "etcd".to_owned(),
@@ -166,27 +172,30 @@ fn hosts_stay_on_for_the_nodes_of_a_service_without_a_rule() {
         ..Service::default()
     });
     assert_eq!(hosts_off(&plan), 3);
-    let (night, _) = off(&plan, Effort::QUICK).unwrap().then.unwrap();
-    let hosts = (1..4).map(|member| night.vms[0].current_host(member));
+    let (consolidated, _) = hosts_to_power_off(&plan, Effort::QUICK)
+        .unwrap()
+        .then
+        .unwrap();
+    let hosts = (1..4).map(|member| consolidated.vms[0].current_host(member));
     assert_eq!(hosts.collect::<std::collections::BTreeSet<_>>().len(), 3);
-    assert!(night.rules.is_empty());
+    assert!(consolidated.rules.is_empty());
 }
 
 #[test]
 fn a_large_vm_gets_a_priority_before_anything_moves() {
     // If the small VMs start first and on different hosts, neither has 20 GiB left.
-    let mut plan = plain(
+    let mut plan = simple_plan(
         &[48; 3],
         &[(20, 0), (6, 0), (6, 0), (12, 1), (12, 1), (12, 2), (12, 2)],
     );
     plan.vms[1].name = plan.vms[0].name.clone();
-    let found = next(&plan, Effort::QUICK).unwrap();
-    assert_eq!(found.now.summary.status, SummaryStatus::Unconfirmed);
+    let result = recommend_actions(&plan, Effort::QUICK).unwrap();
+    assert_eq!(result.now.summary.status, SummaryStatus::Unconfirmed);
     assert_eq!(
-        found.actions[0].fixes,
+        result.actions[0].fixes,
         [Fix::RaisePriority(vec!["v0#1".to_owned()])]
     );
-    assert!(found.actions[0].then.summary.status.recovers());
+    assert!(result.actions[0].then.summary.status.recovers());
 }
 
 #[test]
@@ -194,17 +203,17 @@ fn a_placement_and_a_scheduler_mode_together_come_before_a_purchase() {
     let sizes = [
         12, 16, 48, 16, 8, 12, 8, 16, 4, 16, 4, 32, 24, 12, 4, 8, 4, 24, 24, 48, 6, 16, 6, 32,
     ];
-    let mut plan = plain(
+    let mut plan = simple_plan(
         &[68, 68, 68, 73, 68, 69, 68, 68],
         &sizes.map(|gib| (gib, 0)),
     );
     plan.platform = PlatformId::KvmPacemaker;
     (plan.policy.scheduler, plan.policy.anti_affinity_is_hard) = (None, Some(true));
-    for (at, vm) in plan.vms.iter_mut().enumerate() {
+    for (index, vm) in plan.vms.iter_mut().enumerate() {
         vm.current_hosts.clear();
-        vm.anti_affinity = (at < 8).then(|| format!("pair{}", at / 2));
+        vm.anti_affinity = (index < 8).then(|| format!("pair{}", index / 2));
     }
-    let first = &next(&plan, Effort::THOROUGH).unwrap().actions[0];
+    let first = &recommend_actions(&plan, Effort::THOROUGH).unwrap().actions[0];
     assert!(matches!(first.steps[..], [Step::Move(_)]));
     assert!(matches!(first.fixes[..], [Fix::SetScheduler(_)]));
     assert_eq!(first.then.summary.status, SummaryStatus::Safe);

@@ -1,8 +1,8 @@
-//! Never a wrong move: small clusters against every way to move their VMs.
+//! Recommended VM moves: worked cases, and small random clusters compared with exhaustive search.
 //!
-//! The check reads the plan itself and shares no code with the engine: it replays each
-//! migration, and looks for the least number of them by trying all. `HEADROOM_ORACLE_CASES`
-//! sets how many clusters are tried.
+//! The reference implementation shares no code with the engine. It replays each migration, and
+//! finds the minimum number of moves by breadth-first search. `HEADROOM_ORACLE_CASES` sets the
+//! number of random clusters.
 
 use headroom::advice::moves::{Advice, MoveMethod, Moves, Proof, fewest_moves, moves_towards};
 use headroom::assess::{Answers, assess};
@@ -37,19 +37,19 @@ fn moves(plan: &Plan) -> Moves {
     }
 }
 
-/// Hosts of so many GiB, each with VMs of so many GiB.
-fn cluster(hosts: &[(u64, &[u64])]) -> Plan {
+/// Builds a plan from (host memory, memory of each VM on the host), all in GiB.
+fn plan_with_hosts(hosts: &[(u64, &[u64])]) -> Plan {
     let mut plan = Plan::empty("moves", PlatformId::HyperV2022);
     plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
     plan.policy.vcpus_per_core = Some(CpuRatio::new(1000));
-    for (at, (memory, vms)) in hosts.iter().enumerate() {
-        let mut host = HostGroup::new(&format!("h{at}x"), Memory::from_gib(*memory), 16);
+    for (host_index, (memory, vms)) in hosts.iter().enumerate() {
+        let mut host = HostGroup::new(&format!("h{host_index}x"), Memory::from_gib(*memory), 16);
         host.reserve = Some(Memory::ZERO);
         plan.hosts.push(host);
-        for (number, memory) in vms.iter().enumerate() {
-            let name = format!("v{at}-{number}x");
+        for (vm_index, memory) in vms.iter().enumerate() {
+            let name = format!("v{host_index}-{vm_index}x");
             let mut vm = VmGroup::new(&name, Memory::from_gib(*memory), 1);
-            vm.current_hosts = vec![format!("h{at}x")];
+            vm.current_hosts = vec![format!("h{host_index}x")];
             plan.vms.push(vm);
         }
     }
@@ -57,14 +57,18 @@ fn cluster(hosts: &[(u64, &[u64])]) -> Plan {
 }
 
 #[test]
-fn what_is_safe_needs_no_move() {
-    assert_eq!(advice(&cluster(&[(8, &[4]), (8, &[4])])), Advice::Safe);
+fn safe_placement_needs_no_moves() {
+    assert_eq!(
+        advice(&plan_with_hosts(&[(8, &[4]), (8, &[4])])),
+        Advice::Safe
+    );
 }
 
-/// Two VMs that must share a host run apart: whatever fails is survived, but their rule is broken.
+/// Two VMs with an affinity rule run on different hosts. Every failure is survived, but the rule is
+/// violated.
 #[test]
-fn what_must_share_a_host_is_brought_together() {
-    let mut plan = cluster(&[(16, &[4]), (16, &[4]), (16, &[])]);
+fn reunites_split_affinity_group() {
+    let mut plan = plan_with_hosts(&[(16, &[4]), (16, &[4]), (16, &[])]);
     for vm in &mut plan.vms {
         vm.affinity = Some("pair".to_owned());
     }
@@ -72,10 +76,11 @@ fn what_must_share_a_host_is_brought_together() {
     assert_eq!((moves.steps.len(), moves.at_least), (1, 1));
 }
 
-/// The VM of 8 GiB needs a hole. Moving a VM of 2 GiB makes one, but both of those have a partner.
+/// No other host has 8 GiB free for the large VM. Moving one 2 GiB VM would fix that, but each of
+/// them has a soft affinity to the other one on its host.
 #[test]
 fn moves_keep_soft_affinity_where_they_can() {
-    let mut plan = cluster(&[(16, &[8]), (16, &[2, 2, 5]), (16, &[2, 2, 5])]);
+    let mut plan = plan_with_hosts(&[(16, &[8]), (16, &[2, 2, 5]), (16, &[2, 2, 5])]);
     for (name, pair) in [("a", [1, 2]), ("b", [4, 5])] {
         pair.iter()
             .for_each(|vm| plan.vms[*vm].rules.push(name.to_owned()));
@@ -87,27 +92,27 @@ fn moves_keep_soft_affinity_where_they_can() {
         });
     }
     let cluster = answers(&plan).cluster;
-    let end = moves(&plan).leads_to(&cluster);
+    let final_placement = moves(&plan).leads_to(&cluster);
     assert_eq!(cluster.soft_affinity.len(), 2);
     assert!(
         cluster
             .soft_affinity
             .iter()
-            .all(|rule| rule.is_kept(&cluster, &end))
+            .all(|rule| rule.is_satisfied(&cluster, &final_placement))
     );
 }
 
 #[test]
-fn without_homes_there_is_nothing_to_move() {
-    let mut plan = cluster(&[(8, &[4, 2]), (8, &[4])]);
+fn recommends_no_moves_if_a_current_host_is_unknown() {
+    let mut plan = plan_with_hosts(&[(8, &[4, 2]), (8, &[4])]);
     plan.vms[1].current_hosts.clear();
     assert_eq!(advice(&plan), Advice::NotKnown { units: 1 });
 }
 
-/// Its host is off: it starts where it leaves room for others, and nobody else has to move.
+/// The VM starts on a host that leaves enough failover capacity, so no other VM has to move.
 #[test]
-fn what_was_on_a_host_that_is_off_has_to_start() {
-    let mut plan = cluster(&[(16, &[8]), (16, &[4]), (16, &[4]), (16, &[4])]);
+fn vm_on_offline_host_is_started_elsewhere() {
+    let mut plan = plan_with_hosts(&[(16, &[8]), (16, &[4]), (16, &[4]), (16, &[4])]);
     plan.hosts[3].state = HostState::Offline;
     let moves = moves(&plan);
     let [start] = moves.steps.as_slice() else {
@@ -118,21 +123,22 @@ fn what_was_on_a_host_that_is_off_has_to_start() {
         (MoveMethod::Start, HostIndex(3))
     );
     assert!(start.time.total.is_some() && moves.are_fewest());
-    // A VM that stays down has not to start.
+    // A host-bound VM stays down, so it needs no start.
     plan.vms[3].host_bound = true;
     assert_eq!(advice(&plan), Advice::Safe);
 }
 
 #[test]
-fn where_no_placement_survives_no_move_helps() {
-    let plan = cluster(&[(8, &[5]), (8, &[5])]);
+fn reports_impossible_if_no_placement_is_safe() {
+    let plan = plan_with_hosts(&[(8, &[5]), (8, &[5])]);
     assert!(matches!(advice(&plan), Advice::Impossible(_)));
 }
 
 #[test]
-fn one_large_vm_needs_a_hole() {
-    // 8 GiB fit nowhere else: 6 and 6 are free. One VM of 2 makes room for it.
-    let plan = cluster(&[(16, &[8]), (16, &[8, 2]), (16, &[8, 2])]);
+fn one_move_frees_capacity_for_a_large_vm() {
+    // The 8 GiB VM of the first host cannot restart, because the others have 6 GiB free each.
+    // Moving one 2 GiB VM frees enough.
+    let plan = plan_with_hosts(&[(16, &[8]), (16, &[8, 2]), (16, &[8, 2])]);
     let moves = moves(&plan);
     assert_eq!(moves.steps.len(), 1, "{moves:?}");
     assert!(moves.are_fewest());
@@ -140,9 +146,9 @@ fn one_large_vm_needs_a_hole() {
 }
 
 #[test]
-fn room_on_two_other_hosts_takes_as_many_moves_as_leave_them() {
-    // The VM of 12 has 8 free at most; three of 4 must leave one host, or make 12 on another.
-    let plan = cluster(&[(16, &[12]), (16, &[2, 2, 2, 2]), (16, &[2, 2, 2, 2])]);
+fn capacity_bound_proves_two_moves_are_needed() {
+    // The 12 GiB VM finds at most 8 GiB free, so two 2 GiB VMs must leave one of the other hosts.
+    let plan = plan_with_hosts(&[(16, &[12]), (16, &[2, 2, 2, 2]), (16, &[2, 2, 2, 2])]);
     let moves = moves(&plan);
     assert_eq!(moves.steps.len(), 2, "{moves:?}");
     assert_eq!(moves.at_least, 2);
@@ -150,8 +156,8 @@ fn room_on_two_other_hosts_takes_as_many_moves_as_leave_them() {
 }
 
 #[test]
-fn an_overfull_host_loses_the_smallest_vm_that_cures_it() {
-    let plan = cluster(&[(16, &[10, 6, 4]), (16, &[]), (16, &[])]);
+fn one_move_relieves_an_overfull_host() {
+    let plan = plan_with_hosts(&[(16, &[10, 6, 4]), (16, &[]), (16, &[])]);
     let moves = moves(&plan);
     assert_eq!(moves.steps.len(), 1);
     assert!(moves.are_fewest());
@@ -160,8 +166,8 @@ fn an_overfull_host_loses_the_smallest_vm_that_cures_it() {
 }
 
 #[test]
-fn a_forbidden_home_is_left() {
-    let mut plan = cluster(&[(16, &[2]), (16, &[2]), (16, &[])]);
+fn moves_vm_off_a_host_that_is_not_a_possible_owner() {
+    let mut plan = plan_with_hosts(&[(16, &[2]), (16, &[2]), (16, &[])]);
     plan.vms[0].possible_owners = vec!["h1x".to_owned(), "h2x".to_owned()];
     let moves = moves(&plan);
     assert_eq!(moves.steps.len(), 1);
@@ -169,15 +175,15 @@ fn a_forbidden_home_is_left() {
 }
 
 #[test]
-fn two_that_must_change_places_use_a_third_host() {
-    // Each may only run where the other one is, and both fill their hosts.
-    let mut plan = cluster(&[(8, &[8]), (8, &[8]), (8, &[])]);
+fn mutually_blocking_vms_use_a_third_host() {
+    // Both VMs fill their hosts and must leave them. Only one of them may use the empty third host.
+    let mut plan = plan_with_hosts(&[(8, &[8]), (8, &[8]), (8, &[])]);
     plan.policy.tolerate = Some(0);
     plan.vms[0].possible_owners = vec!["h1x".to_owned(), "h2x".to_owned()];
     plan.vms[1].possible_owners = vec!["h0x".to_owned()];
-    let moves_ = moves(&plan);
+    let result = moves(&plan);
     assert_eq!(
-        moves_.steps.len(),
+        result.steps.len(),
         2,
         "to the third host, and then the other"
     );
@@ -187,8 +193,8 @@ fn two_that_must_change_places_use_a_third_host() {
 }
 
 #[test]
-fn moves_that_wait_for_each_other_are_named() {
-    let mut plan = cluster(&[(8, &[8]), (8, &[8])]);
+fn reports_deadlocked_moves_as_stuck() {
+    let mut plan = plan_with_hosts(&[(8, &[8]), (8, &[8])]);
     plan.policy.tolerate = Some(0);
     plan.vms[0].possible_owners = vec!["h1x".to_owned()];
     plan.vms[1].possible_owners = vec!["h0x".to_owned()];
@@ -197,46 +203,50 @@ fn moves_that_wait_for_each_other_are_named() {
     assert!(!moves.are_fewest());
 }
 
-fn text(plan: &Plan) -> MovesText {
+fn moves_text(plan: &Plan) -> MovesText {
     report::moves::moves(&answers(plan).cluster, &advice(plan))
 }
 
 #[test]
-fn the_sentences_say_what_is_proved() {
+fn report_describes_each_result() {
     let _wording = wording::snapshot!();
-    let safe = text(&cluster(&[(8, &[4]), (8, &[4])]));
+    let safe = moves_text(&plan_with_hosts(&[(8, &[4]), (8, &[4])]));
     assert_eq!(safe.status, Status::Ok);
     wording::record(&safe.headline);
-    let two = text(&cluster(&[
+    let two_moves = moves_text(&plan_with_hosts(&[
         (16, &[12]),
         (16, &[2, 2, 2, 2]),
         (16, &[2, 2, 2, 2]),
     ]));
-    wording::check(&two.headline, &["2"]);
-    wording::check(&two.why.unwrap(), &["v0-0x", "2"]);
-    wording::record(&two.times.unwrap());
-    assert_eq!(two.notes, Vec::<String>::new());
-    assert_eq!((two.rows.len(), two.rows[1].step.as_str()), (2, "2"));
-    let impossible = text(&cluster(&[(8, &[5]), (8, &[5])]));
+    wording::check(&two_moves.headline, &["2"]);
+    wording::check(&two_moves.why.unwrap(), &["v0-0x", "2"]);
+    wording::record(&two_moves.times.unwrap());
+    assert_eq!(two_moves.notes, Vec::<String>::new());
+    assert_eq!(
+        (two_moves.rows.len(), two_moves.rows[1].step.as_str()),
+        (2, "2")
+    );
+    let impossible = moves_text(&plan_with_hosts(&[(8, &[5]), (8, &[5])]));
     assert_eq!(impossible.status, Status::Broken);
     wording::record(&impossible.headline);
-    let mut silent = cluster(&[(8, &[4, 2]), (8, &[4])]);
-    silent.vms[1].current_hosts.clear();
-    wording::check(&text(&silent).headline, &["3"]);
+    let mut unknown_placement = plan_with_hosts(&[(8, &[4, 2]), (8, &[4])]);
+    unknown_placement.vms[1].current_hosts.clear();
+    wording::check(&moves_text(&unknown_placement).headline, &["3"]);
 }
 
 #[test]
-fn a_large_cluster_is_answered() {
-    // 64 hosts with 31 VMs each, about 190 GiB of 256; and 16 VMs more on the first, 313 GiB.
+fn finds_minimal_moves_for_2000_vms() {
+    // 64 hosts with 31 VMs each, which use about 190 of 256 GiB. The first host has 16 more VMs and
+    // is overfull.
     const SIZES: [u64; 8] = [2, 4, 8, 8, 4, 16, 2, 4];
     let vms: Vec<Vec<u64>> = (0..64)
         .map(|host: usize| {
-            let number = if host == 0 { 47 } else { 31 };
-            (0..number).map(|vm| SIZES[(vm + host) % 8]).collect()
+            let vm_count = if host == 0 { 47 } else { 31 };
+            (0..vm_count).map(|vm| SIZES[(vm + host) % 8]).collect()
         })
         .collect();
     let hosts: Vec<(u64, &[u64])> = vms.iter().map(|vms| (256, &vms[..])).collect();
-    let plan = cluster(&hosts);
+    let plan = plan_with_hosts(&hosts);
     assert_eq!(plan.vms.len(), 2_000);
     let moves = moves(&plan);
     assert!(
@@ -249,31 +259,32 @@ fn a_large_cluster_is_answered() {
     assert!(moves.steps.iter().all(|step| step.from == HostIndex(0)));
 }
 
-/// Where each VM runs.
-type Homes = Vec<usize>;
+/// The host index of each VM.
+type VmHosts = Vec<usize>;
 
-fn start(case: &Case) -> Homes {
-    case.vms.iter().map(|vm| vm.home.unwrap()).collect()
+fn initial_hosts(case: &Case) -> VmHosts {
+    case.vms.iter().map(|vm| vm.current_host.unwrap()).collect()
 }
 
-/// The VMs that move as one, but for those that cannot move.
-fn parts(case: &Case) -> Vec<Vec<usize>> {
-    let mut parts: Vec<Vec<usize>> = Vec::new();
-    for (at, vm) in case.vms.iter().enumerate() {
-        let tied = |part: &&mut Vec<usize>| {
-            vm.together.is_some() && case.vms[part[0]].together == vm.together
+/// Groups the VM indices into units that move together. Omits units with a host-bound VM.
+fn movable_units(case: &Case) -> Vec<Vec<usize>> {
+    let mut units: Vec<Vec<usize>> = Vec::new();
+    for (index, vm) in case.vms.iter().enumerate() {
+        let shares_affinity = |unit: &&mut Vec<usize>| {
+            vm.affinity.is_some() && case.vms[unit[0]].affinity == vm.affinity
         };
-        match parts.iter_mut().find(tied) {
-            Some(part) => part.push(at),
-            None => parts.push(vec![at]),
+        match units.iter_mut().find(shares_affinity) {
+            Some(unit) => unit.push(index),
+            None => units.push(vec![index]),
         }
     }
-    parts.retain(|part| part.iter().all(|vm| !case.vms[*vm].bound));
-    parts
+    units.retain(|unit| unit.iter().all(|vm| !case.vms[*vm].host_bound));
+    units
 }
 
-fn load(case: &Case, homes: &Homes, host: usize) -> (u64, u64, u64) {
-    let on_host = || (0..homes.len()).filter(|vm| homes[*vm] == host);
+/// The (memory, vCPUs, VM count) in use on `host`.
+fn load(case: &Case, vm_hosts: &VmHosts, host: usize) -> (u64, u64, u64) {
+    let on_host = || (0..vm_hosts.len()).filter(|vm| vm_hosts[*vm] == host);
     (
         on_host().map(|vm| case.vms[vm].memory).sum(),
         on_host().map(|vm| case.vms[vm].vcpus).sum(),
@@ -281,66 +292,72 @@ fn load(case: &Case, homes: &Homes, host: usize) -> (u64, u64, u64) {
     )
 }
 
-fn is_overfull(case: &Case, homes: &Homes, host: usize) -> bool {
-    let (memory, vcpus, number) = load(case, homes, host);
-    let size = &case.hosts[host];
-    let most = case.most_vms.unwrap_or(u64::MAX);
-    memory > size.memory || vcpus > size.cores || number > most
+fn is_overfull(case: &Case, vm_hosts: &VmHosts, host: usize) -> bool {
+    let (memory, vcpus, vm_count) = load(case, vm_hosts, host);
+    let capacity = &case.hosts[host];
+    let max_vms = case.max_vms_per_host.unwrap_or(u64::MAX);
+    memory > capacity.memory || vcpus > capacity.cores || vm_count > max_vms
 }
 
 fn is_permitted(case: &Case, vm: usize, host: usize) -> bool {
     let vm = &case.vms[vm];
-    let mut sets = vm.allowed.iter().chain(vm.places.first());
-    vm.bound || sets.all(|set| set.contains(&host))
+    let mut host_sets = vm.allowed.iter().chain(vm.affinity_domains.first());
+    vm.host_bound || host_sets.all(|set| set.contains(&host))
 }
 
-/// Whether a VM is beside a member of its group, that being forbidden.
-fn clashes(case: &Case, homes: &Homes, vm: usize) -> bool {
-    (0..homes.len()).any(|other| case.clash((vm, homes[vm]), (other, homes[other])))
+/// Whether `vm` violates a hard anti-affinity rule with any other VM.
+fn violates_anti_affinity(case: &Case, vm_hosts: &VmHosts, vm: usize) -> bool {
+    (0..vm_hosts.len())
+        .any(|other| case.violates_anti_affinity((vm, vm_hosts[vm]), (other, vm_hosts[other])))
 }
 
-/// What the VMs' homes are after a step, if the step is legal.
-fn step(case: &Case, homes: &Homes, part: &[usize], to: usize) -> Option<Homes> {
-    let mut next = homes.clone();
-    for vm in part {
+/// Returns the placement after moving `unit` to host `to`, or `None` if the move is illegal.
+fn try_move(case: &Case, vm_hosts: &VmHosts, unit: &[usize], to: usize) -> Option<VmHosts> {
+    let mut next = vm_hosts.clone();
+    for vm in unit {
         next[*vm] = to;
     }
-    let moves = part.iter().all(|vm| homes[*vm] != to);
-    let permitted = part.iter().all(|vm| is_permitted(case, *vm, to));
-    let meets = part.iter().any(|vm| clashes(case, &next, *vm));
-    (moves && permitted && !meets && !is_overfull(case, &next, to)).then_some(next)
+    let changes_host = unit.iter().all(|vm| vm_hosts[*vm] != to);
+    let permitted = unit.iter().all(|vm| is_permitted(case, *vm, to));
+    let has_conflict = unit
+        .iter()
+        .any(|vm| violates_anti_affinity(case, &next, *vm));
+    (changes_host && permitted && !has_conflict && !is_overfull(case, &next, to)).then_some(next)
 }
 
-fn is_reached(case: &Case, homes: &Homes, failures: u32) -> bool {
+/// Whether the placement keeps all rules, overfills no host and survives `failures` failures.
+fn is_safe(case: &Case, vm_hosts: &VmHosts, failures: u32) -> bool {
     let mut placed = case.clone();
-    for (vm, home) in placed.vms.iter_mut().zip(homes) {
-        vm.home = Some(*home);
+    for (vm, host) in placed.vms.iter_mut().zip(vm_hosts) {
+        vm.current_host = Some(*host);
     }
-    let all_legal =
-        (0..homes.len()).all(|vm| is_permitted(case, vm, homes[vm]) && !clashes(case, homes, vm));
-    let overfull = (0..case.hosts.len()).any(|host| is_overfull(case, homes, host));
-    let survived = || Oracle::of(&placed).survived(failures);
+    let all_legal = (0..vm_hosts.len()).all(|vm| {
+        is_permitted(case, vm, vm_hosts[vm]) && !violates_anti_affinity(case, vm_hosts, vm)
+    });
+    let overfull = (0..case.hosts.len()).any(|host| is_overfull(case, vm_hosts, host));
+    let survived = || Oracle::new(&placed).survived(failures);
     all_legal && !overfull && survived().iter().all(|survived| *survived)
 }
 
-/// The least number of moves, up to `most`.
-fn minimum(case: &Case, failures: u32, most: usize) -> Option<usize> {
-    let parts = parts(case);
-    let mut known = std::collections::BTreeSet::from([start(case)]);
-    let mut frontier = vec![start(case)];
-    for moves in 0..=most {
+/// Finds the fewest moves to a safe placement by breadth-first search. Returns `None` if
+/// `max_moves` are not enough.
+fn min_move_count(case: &Case, failures: u32, max_moves: usize) -> Option<usize> {
+    let units = movable_units(case);
+    let mut visited = std::collections::BTreeSet::from([initial_hosts(case)]);
+    let mut frontier = vec![initial_hosts(case)];
+    for moves in 0..=max_moves {
         if frontier
             .iter()
-            .any(|homes| is_reached(case, homes, failures))
+            .any(|vm_hosts| is_safe(case, vm_hosts, failures))
         {
             return Some(moves);
         }
         let mut next = Vec::new();
-        for homes in &frontier {
-            for part in &parts {
+        for vm_hosts in &frontier {
+            for unit in &units {
                 for to in 0..case.hosts.len() {
-                    let after = step(case, homes, part, to);
-                    next.extend(after.filter(|after| known.insert(after.clone())));
+                    let after = try_move(case, vm_hosts, unit, to);
+                    next.extend(after.filter(|after| visited.insert(after.clone())));
                 }
             }
         }
@@ -349,22 +366,26 @@ fn minimum(case: &Case, failures: u32, most: usize) -> Option<usize> {
     None
 }
 
-/// Replays the moves; whether every one is legal and the last reaches the goal.
+/// Replays the moves and checks that each is legal. The final placement must be safe unless some
+/// moves are stuck.
 fn replay(case: &Case, answers: &Answers, moves: &Moves, failures: u32) -> Result<(), String> {
-    let mut homes = start(case);
-    for one in &moves.steps {
-        let unit = answers.cluster.unit(one.unit);
-        let part: Vec<usize> = unit.vms.iter().map(|vm| vm.position()).collect();
-        if part.iter().any(|vm| homes[*vm] != one.from.position()) {
-            return Err(format!("{one:?} does not begin where the unit is"));
+    let mut vm_hosts = initial_hosts(case);
+    for step in &moves.steps {
+        let unit = answers.cluster.unit(step.unit);
+        let unit_vms: Vec<usize> = unit.vms.iter().map(|vm| vm.position()).collect();
+        if unit_vms
+            .iter()
+            .any(|vm| vm_hosts[*vm] != step.from.position())
+        {
+            return Err(format!("{step:?} does not begin where the unit is"));
         }
-        if !parts(case).contains(&part) {
-            return Err(format!("{one:?} cannot move, or not alone"));
+        if !movable_units(case).contains(&unit_vms) {
+            return Err(format!("{step:?} cannot move, or not alone"));
         }
-        let after = step(case, &homes, &part, one.to.position());
-        homes = after.ok_or_else(|| format!("{one:?} does not fit"))?;
+        let after = try_move(case, &vm_hosts, &unit_vms, step.to.position());
+        vm_hosts = after.ok_or_else(|| format!("{step:?} does not fit"))?;
     }
-    if is_reached(case, &homes, failures) || !moves.stuck.is_empty() {
+    if is_safe(case, &vm_hosts, failures) || !moves.stuck.is_empty() {
         Ok(())
     } else {
         Err("the goal is not reached".to_owned())
@@ -372,16 +393,17 @@ fn replay(case: &Case, answers: &Answers, moves: &Moves, failures: u32) -> Resul
 }
 
 #[test]
-fn moves_agree_with_trying_all() {
-    const MAX: usize = 3;
+fn moves_match_exhaustive_search() {
+    const MAX_MOVES: usize = 3;
     let seeds = test_support::oracle::sample(1_500);
     let total = seeds.len() as u64;
-    let (mut moved, mut few, mut fewest, mut not_found) = (0u64, 0u64, 0u64, 0u64);
+    let (mut with_moves, mut within_limit, mut proved_minimal, mut not_found) =
+        (0u64, 0u64, 0u64, 0u64);
     for seed in seeds {
         let mut random = Random::new(seed ^ 0x00f0_5e70);
         let mut case = Case::random(&mut random, true);
         if seed % 3 == 0 {
-            case.vary_places(&mut random);
+            case.vary_domains(&mut random);
         }
         if seed % 4 == 1 {
             case.add_rules(&mut random);
@@ -391,104 +413,117 @@ fn moves_agree_with_trying_all() {
         let failures = case
             .failures
             .min(answers.cluster.failure_units.len() as u32);
-        let case = case.in_force().as_it_runs();
-        // VMs that must share a host and run apart may stay so for what fails, but not for their rule.
-        let apart = &answers.cluster.apart;
-        let one_at_least = |least: usize| least.max(usize::from(!apart.is_empty()));
-        let least = minimum(&case, failures, MAX).map(one_at_least);
+        let case = case.effective().with_current_affinity();
+        // The reference treats the VMs of a split affinity group as independent, but reuniting them
+        // takes at least one move.
+        let split_groups = &answers.cluster.apart;
+        let allow_for_split_groups =
+            |minimum: usize| minimum.max(usize::from(!split_groups.is_empty()));
+        let minimum = min_move_count(&case, failures, MAX_MOVES).map(allow_for_split_groups);
         let times = &answers.migration;
         let advice = fewest_moves(&answers.cluster, &answers.planned, times, Effort::THOROUGH);
         match &advice {
             Advice::Safe => {
-                let asked = Some(usize::from(!apart.is_empty()));
-                assert_eq!(least, asked, "seed {seed}: {plan:?}");
+                let expected = Some(usize::from(!split_groups.is_empty()));
+                assert_eq!(minimum, expected, "seed {seed}: {plan:?}");
             }
-            Advice::Impossible(_) => assert_eq!(least, None, "seed {seed}: {plan:?}"),
-            Advice::NotKnown { .. } => panic!("seed {seed}: every home is known"),
+            Advice::Impossible(_) => assert_eq!(minimum, None, "seed {seed}: {plan:?}"),
+            Advice::NotKnown { .. } => panic!("seed {seed}: every current host is known"),
             Advice::NotFound { at_least, .. } => {
                 not_found += 1;
                 assert!(
-                    least.is_none_or(|least| *at_least as usize <= least),
-                    "seed {seed}: {advice:?}, least {least:?}: {plan:?}"
+                    minimum.is_none_or(|minimum| *at_least as usize <= minimum),
+                    "seed {seed}: {advice:?}, least {minimum:?}: {plan:?}"
                 );
             }
             Advice::Moves(moves) => {
-                // Where no placement survives, every VM has only its place after them.
-                let (failures, least) = match moves.refuted {
-                    None => (failures, least),
+                // If no placement survives the failures, the moves only have to reach a legal
+                // placement.
+                let (failures, minimum) = match moves.refuted {
+                    None => (failures, minimum),
                     Some(_) => {
-                        assert_eq!(least, None, "seed {seed}: {plan:?}");
-                        (0, minimum(&case, 0, MAX).map(one_at_least))
+                        assert_eq!(minimum, None, "seed {seed}: {plan:?}");
+                        (
+                            0,
+                            min_move_count(&case, 0, MAX_MOVES).map(allow_for_split_groups),
+                        )
                     }
                 };
                 let replayed = replay(&case, &answers, moves, failures);
                 assert_eq!(replayed, Ok(()), "seed {seed}: {advice:?} {case:?}");
-                let known = least.unwrap_or(MAX + 1);
+                let lower_bound = minimum.unwrap_or(MAX_MOVES + 1);
                 assert!(
-                    moves.steps.len() >= known || !moves.stuck.is_empty(),
-                    "seed {seed}: {advice:?}, least {least:?}"
+                    moves.steps.len() >= lower_bound || !moves.stuck.is_empty(),
+                    "seed {seed}: {advice:?}, least {minimum:?}"
                 );
                 assert!(
-                    least.is_none_or(|least| moves.at_least as usize <= least),
-                    "seed {seed}: {advice:?}, least {least:?} {case:?}"
+                    minimum.is_none_or(|minimum| moves.at_least as usize <= minimum),
+                    "seed {seed}: {advice:?}, least {minimum:?} {case:?}"
                 );
-                moved += 1;
-                if apart.is_empty() {
-                    few += u64::from(least.is_some());
-                    fewest += u64::from(least.is_some() && moves.are_fewest());
+                with_moves += 1;
+                if split_groups.is_empty() {
+                    within_limit += u64::from(minimum.is_some());
+                    proved_minimal += u64::from(minimum.is_some() && moves.are_fewest());
                 }
             }
         }
     }
-    println!("{total} clusters, {moved} with moves, {not_found} open");
-    println!("{few} with at most {MAX} moves, of {fewest} these are proved the fewest");
-    assert!(moved > total / 25, "{moved}");
-    assert!(fewest * 100 >= few * 98, "{fewest} of {few}");
+    println!("{total} clusters, {with_moves} with moves, {not_found} open");
+    println!(
+        "{within_limit} with at most {MAX_MOVES} moves, of {proved_minimal} these are proved the fewest"
+    );
+    // The sample must exercise moves, nearly all short solutions must be proved minimal, and at
+    // most 5% of the cases may stay undecided.
+    assert!(with_moves > total / 25, "{with_moves}");
+    assert!(
+        proved_minimal * 100 >= within_limit * 98,
+        "{proved_minimal} of {within_limit}"
+    );
     assert!(not_found * 20 <= total, "{not_found}");
 }
 
-/// Where each VM is to run, as moves.
-fn towards(plan: &Plan, hosts: &[u32]) -> (Answers, Moves) {
+/// Plans the moves that take VM `i` to `hosts[i]`.
+fn moves_to_hosts(plan: &Plan, hosts: &[u32]) -> (Answers, Moves) {
     let answers = answers(plan);
     let target = Placement(hosts.iter().map(|host| Some(HostIndex(*host))).collect());
     let moves = moves_towards(&answers.cluster, &target, &answers.migration).unwrap();
     (answers, moves)
 }
 
-/// 8 GiB on each of two hosts change places; the third one has 8 for a while.
+/// Two 8 GiB VMs swap full hosts. One of them is parked on the third host in between.
 #[test]
-fn vms_change_places_by_way_of_a_third_host() {
+fn swaps_vms_via_a_third_host() {
     let _wording = wording::snapshot!();
-    let plan = cluster(&[(8, &[8]), (8, &[8]), (8, &[])]);
-    let (answers, moves) = towards(&plan, &[1, 0]);
+    let plan = plan_with_hosts(&[(8, &[8]), (8, &[8]), (8, &[])]);
+    let (answers, moves) = moves_to_hosts(&plan, &[1, 0]);
     let steps: Vec<[u32; 3]> = moves
         .steps
         .iter()
-        .map(|one| [one.unit.0, one.from.0, one.to.0])
+        .map(|step| [step.unit.0, step.from.0, step.to.0])
         .collect();
     assert_eq!(steps, [[0, 0, 2], [1, 1, 0], [0, 2, 1]]);
     let advice = Advice::Moves(moves);
     let text = report::moves::moves(&answers.cluster, &advice);
     wording::check(&text.notes.join("\n"), &["v0-0x", "h1x", "h2x"]);
-    // Without a third host there is no way.
-    let (_, moves) = towards(&cluster(&[(8, &[8]), (8, &[8]), (7, &[])]), &[1, 0]);
+    // The swap is impossible if the third host is too small.
+    let (_, moves) = moves_to_hosts(&plan_with_hosts(&[(8, &[8]), (8, &[8]), (7, &[])]), &[1, 0]);
     assert_eq!((moves.steps.len(), moves.stuck.len()), (0, 2));
 }
 
-/// 8 GiB wait for 4 and 4, which have 4 on each of two other hosts: neither of them alone makes room.
+/// The 8 GiB VM can move only after both 4 GiB VMs are parked, each on a different host.
 #[test]
-fn a_large_vm_changes_places_with_two_small_ones() {
-    let plan = cluster(&[(8, &[8]), (8, &[4, 4]), (4, &[]), (4, &[])]);
-    let (answers, moves) = towards(&plan, &[1, 0, 0]);
+fn swaps_a_large_vm_with_two_small_ones() {
+    let plan = plan_with_hosts(&[(8, &[8]), (8, &[4, 4]), (4, &[]), (4, &[])]);
+    let (answers, moves) = moves_to_hosts(&plan, &[1, 0, 0]);
     assert_eq!((moves.steps.len(), moves.stuck.len()), (5, 0), "{moves:?}");
-    let steps = moves.steps.iter().map(|one| (one.unit, one.to));
-    let homes = [0, 1, 1].map(HostIndex);
-    assert_eq!(audit::moves(&answers.cluster, &homes, steps), []);
+    let steps = moves.steps.iter().map(|step| (step.unit, step.to));
+    let vm_hosts = [0, 1, 1].map(HostIndex);
+    assert_eq!(audit::moves(&answers.cluster, &vm_hosts, steps), []);
     assert_eq!(
         moves.leads_to(&answers.cluster).0,
         [1, 0, 0].map(|host| Some(HostIndex(host)))
     );
-    // One of the two has nowhere to wait.
-    let plan = cluster(&[(8, &[8]), (8, &[4, 4]), (4, &[]), (3, &[])]);
-    assert_eq!(towards(&plan, &[1, 0, 0]).1.stuck.len(), 3);
+    // One of the small VMs cannot be parked anywhere.
+    let plan = plan_with_hosts(&[(8, &[8]), (8, &[4, 4]), (4, &[]), (3, &[])]);
+    assert_eq!(moves_to_hosts(&plan, &[1, 0, 0]).1.stuck.len(), 3);
 }

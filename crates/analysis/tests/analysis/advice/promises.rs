@@ -23,11 +23,12 @@ struct Promise {
     summary: Summary,
 }
 
-fn promises(analysis: &Analysis) -> Vec<Promise> {
-    let mut all = Vec::new();
+/// Collects every plan that any advice topic proposes.
+fn collect_promises(analysis: &Analysis) -> Vec<Promise> {
+    let mut promises = Vec::new();
     let mut add = |topic, plan: &Plan, summary: &Summary| {
         let (plan, summary) = (plan.clone(), summary.clone());
-        all.push(Promise {
+        promises.push(Promise {
             topic,
             plan,
             summary,
@@ -67,8 +68,8 @@ fn promises(analysis: &Analysis) -> Vec<Promise> {
             &level.summary,
         );
     }
-    if let Some((plan, then)) = &analysis.hosts_off().unwrap().then {
-        add("off", plan, &then.summary());
+    if let Some((plan, answers)) = &analysis.hosts_off().unwrap().then {
+        add("off", plan, &answers.summary());
     }
     let starts = analysis
         .starts()
@@ -77,31 +78,32 @@ fn promises(analysis: &Analysis) -> Vec<Promise> {
     for start in starts.filter(|start| start.stars > 0) {
         add("start", &start.plan, &start.then.summary());
     }
-    all
+    promises
 }
 
 #[test]
 fn advice_gives_the_promised_status_and_breaks_no_check() {
-    let mut seen = std::collections::BTreeMap::<&str, u32>::new();
+    let mut count_by_topic = std::collections::BTreeMap::<&str, u32>::new();
     let seeds = cases(64);
     for seed in seeds.clone() {
         let plan = valid_plan(seed);
         let (analysis, before) = (Analysis::new(&plan, EFFORT), verdict(&plan));
-        let next = analysis.next_actions(&mut |_| {}).unwrap();
-        assert_eq!(next.now.summary.status, before.status, "seed {seed}");
+        let fixes = analysis.next_actions(&mut |_| {}).unwrap();
+        assert_eq!(fixes.now.summary.status, before.status, "seed {seed}");
         let headline = describe(&analysis, "next").unwrap().headline;
         assert!(
             before.status.recovers() || !headline.contains("No action is needed"),
             "seed {seed}"
         );
-        for promise in promises(&analysis) {
+        for promise in collect_promises(&analysis) {
             let (topic, after) = (promise.topic, verdict(&promise.plan));
-            *seen.entry(topic).or_default() += 1;
+            *count_by_topic.entry(topic).or_default() += 1;
             assert_eq!(after.status, promise.summary.status, "seed {seed}, {topic}");
             if ["next", "growth", "off"].contains(&topic) {
                 assert_ne!(after.status, SummaryStatus::NotSafe, "seed {seed}, {topic}");
             }
-            // The checks for one more failure answer another question.
+            // The plan for one more failure has a stricter target, so its checks are not
+            // comparable.
             for check in after.concerns().filter(|_| topic != "one more failure") {
                 assert_ne!(
                     before.state(check.kind),
@@ -111,24 +113,31 @@ fn advice_gives_the_promised_status_and_breaks_no_check() {
             }
         }
     }
-    assert!(seeds.count() < 64 || seen.len() == 8, "{seen:?}");
+    // A full run must cover all eight topics.
+    assert!(
+        seeds.count() < 64 || count_by_topic.len() == 8,
+        "{count_by_topic:?}"
+    );
 }
 
-/// While a wave is out, the tolerated failures cost neither quorum nor storage if the schedule says that it is proved.
+/// If a rolling update claims that a wave tolerates failures, quorum and storage survive them while
+/// the wave's hosts are down.
 #[test]
 fn a_proved_wave_keeps_quorum_and_storage() {
-    let mut proved = 0;
+    let mut proved_waves = 0;
     for seed in cases(96) {
         let plan = valid_plan(seed);
         let analysis = Analysis::new(&plan, EFFORT);
-        let ground = &analysis.answers().unwrap().ground;
-        for wave in &analysis.patch_night().unwrap().waves {
+        let quorum_and_storage = &analysis.answers().unwrap().ground;
+        for wave in &analysis.rolling_update().unwrap().waves {
             if let Some(failures) = wave.tolerates {
-                proved += 1;
-                let footing = ground.survives_beside(&wave.hosts, failures).footing();
-                assert_eq!(footing, Health::Kept, "seed {seed}");
+                proved_waves += 1;
+                let health = quorum_and_storage
+                    .survives_capped(&wave.hosts, failures)
+                    .overall();
+                assert_eq!(health, Health::Kept, "seed {seed}");
             }
         }
     }
-    assert!(proved > 0);
+    assert!(proved_waves > 0);
 }

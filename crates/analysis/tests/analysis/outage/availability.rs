@@ -4,22 +4,23 @@ use std::time::Duration;
 
 use headroom::model::{Plan, PlatformId, Power, Witness, WitnessPlace};
 use headroom::outage::availability::{
-    Method, MethodYear, NoYear, Year, allowed_downtime, availability, chance, nines, year,
+    Method, MethodYear, NoEstimate, Year, allowed_downtime, availability, chance, nines, year,
 };
 use headroom::outage::timelines;
 use headroom::settings::Effort;
 use headroom::units::{BitRate, ByteRate};
 
-use super::{answers, check_seconds};
-use test_support::plain::{plain, told};
+use super::{answers, assert_seconds};
+use test_support::simple::{simple_plan, with_fixed_timings};
 use test_support::sites::sites;
 use test_support::wording;
 
-/// Proxmox's documentation on high availability: what each number of nines allows in a year.
+/// The yearly downtime allowed by each number of nines, from the Proxmox documentation on high
+/// availability.
 #[test]
-fn the_published_table_of_nines() {
+fn matches_published_table_of_nines() {
     let minute = 60.0;
-    for (percent, expected, digits) in [
+    for (percent, expected, expected_nines) in [
         (99.0, 3.65 * 86_400.0, 2.0),
         (99.9, 8.76 * 3_600.0, 3.0),
         (99.99, 52.56 * minute, 4.0),
@@ -33,16 +34,16 @@ fn the_published_table_of_nines() {
             error < 0.002,
             "{percent} %: {allowed:?}, published {expected} s"
         );
-        assert!((nines(allowed).unwrap() - digits).abs() < 1e-4);
+        assert!((nines(allowed).unwrap() - expected_nines).abs() < 1e-4);
         assert!((100.0 * availability(allowed) - percent).abs() < 1e-9);
     }
     assert_eq!(nines(Duration::ZERO), None);
     assert_eq!(allowed_downtime(100.0), Duration::ZERO);
 }
 
-/// Three hosts with a VM of 4 GiB each that changes nothing, on 1 GbE.
-fn three() -> Plan {
-    let mut plan = told(plain(&[16, 16, 16], &[(4, 0), (4, 1), (4, 2)]));
+/// Three hosts on 1 GbE, each with a 4 GiB VM that dirties no memory.
+fn three_hosts() -> Plan {
+    let mut plan = with_fixed_timings(simple_plan(&[16, 16, 16], &[(4, 0), (4, 1), (4, 2)]));
     plan.platform = PlatformId::HyperV2019;
     plan.network.link_speed = Some(BitRate::from_gigabits(1));
     for vm in &mut plan.vms {
@@ -57,7 +58,7 @@ fn three() -> Plan {
     plan
 }
 
-fn asked(plan: &Plan) -> Year {
+fn yearly_downtime(plan: &Plan) -> Year {
     let answers = answers(plan);
     year(
         plan,
@@ -66,132 +67,143 @@ fn asked(plan: &Plan) -> Year {
     )
 }
 
-fn of(year: &Year, wanted: Method) -> Result<MethodYear, NoYear> {
+fn for_method(year: &Year, wanted: Method) -> Result<MethodYear, NoEstimate> {
     let mut methods = year.methods.iter();
-    let found = methods.find(|(method, _)| *method == wanted);
-    found.map(|(_, answer)| answer.clone()).unwrap()
+    let entry = methods.find(|(method, _)| *method == wanted);
+    entry.map(|(_, answer)| answer.clone()).unwrap()
 }
 
-/// One failure a year (8,736 h + 24 h = 8,760 h), twelve patches.
+/// Each host has one failure a year (8,736 h up + 24 h repair = 8,760 h) and twelve patches. A
+/// patch takes two migrations.
 #[test]
-fn a_year_by_hand() {
-    let year = asked(&three());
+fn yearly_downtime_matches_worked_example() {
+    let year = yearly_downtime(&three_hosts());
     let check = |method, planned: f64, unplanned: f64| {
-        let found = of(&year, method).unwrap();
-        check_seconds(found.planned.likely, planned);
-        check_seconds(found.unplanned.likely, unplanned);
+        let downtime = for_method(&year, method).unwrap();
+        assert_seconds(downtime.planned.likely, planned);
+        assert_seconds(downtime.unplanned.likely, unplanned);
     };
     check(Method::Alone, 12.0 * (1_800.0 + 60.0), 86_400.0 + 60.0);
-    // 4 GiB written and read at 1,000 MB/s, and 60 ms; a restart takes 10 + 5 + 60 s.
-    let quick = 2.0 * 4.294967296 + 0.06;
-    check(Method::Quick, 24.0 * quick, 75.0);
+    // A quick migration writes and reads 4 GiB at 1,000 MB/s, plus 60 ms. A restart takes 10 + 5 +
+    // 60 s.
+    let quick_migration_seconds = 2.0 * 4.294967296 + 0.06;
+    check(Method::Quick, 24.0 * quick_migration_seconds, 75.0);
     check(Method::Live, 24.0 * 1.0, 75.0);
-    // Live migration empties the hosts of guest clusters, too: no application fails over for that.
+    // Guest cluster nodes are also live-migrated, so a host patch causes no application failover.
     check(Method::Guests, 24.0 * 1.0, 20.0 + 30.0);
     assert_eq!(year.mean_restart.unwrap().likely, Duration::from_secs(75));
 }
 
-/// One of three VMs can run on no other host: for each patch it is off for half an hour and its boot, and
-/// after a failure until the host is repaired.
+/// One of three VMs is host-bound. It is down for 30 minutes plus its boot time per patch, and
+/// until the repair after a failure.
 #[test]
-fn a_vm_that_can_run_on_no_other_host_waits_for_its_own() {
-    let mut plan = three();
+fn host_bound_vm_is_down_with_its_host() {
+    let mut plan = three_hosts();
     plan.vms[0].host_bound = true;
-    let found = of(&asked(&plan), Method::Live).unwrap();
-    check_seconds(
-        found.planned.likely,
+    let downtime = for_method(&yearly_downtime(&plan), Method::Live).unwrap();
+    assert_seconds(
+        downtime.planned.likely,
         12.0 * (2.0 * 2.0 * 1.0 + 1_860.0) / 3.0,
     );
-    check_seconds(found.unplanned.likely, (2.0 * 75.0 + 86_460.0) / 3.0);
+    assert_seconds(downtime.unplanned.likely, (2.0 * 75.0 + 86_460.0) / 3.0);
 }
 
-/// Guests are patched and fail as well: four patches of 5 min and one crash a year. The one method that
-/// helps is a second guest, which takes over within 30 s, or 50 s after a crash.
+/// Each guest has four 5-minute patches and one crash a year. Only a guest cluster helps, with a
+/// failover of 30 s for a patch and 50 s after a crash.
 #[test]
-fn patches_and_crashes_of_guests_are_what_a_second_guest_is_for() {
-    let mut plan = three();
+fn guest_cluster_shortens_guest_patch_and_crash_downtime() {
+    let mut plan = three_hosts();
     plan.operations.guest_patches_per_year = Some(4);
     plan.operations.guest_patch_minutes = Some(5);
     plan.operations.guest_mtbf_hours = Some(8_760);
-    let year = asked(&plan);
+    let year = yearly_downtime(&plan);
     let check = |method, planned: f64, unplanned: f64| {
-        let found = of(&year, method).unwrap();
-        check_seconds(found.planned.likely, planned);
-        check_seconds(found.unplanned.likely, unplanned);
+        let downtime = for_method(&year, method).unwrap();
+        assert_seconds(downtime.planned.likely, planned);
+        assert_seconds(downtime.unplanned.likely, unplanned);
     };
     check(Method::Live, 24.0 + 4.0 * 300.0, 75.0 + 60.0);
     check(Method::Guests, 24.0 + 4.0 * 30.0, 50.0 + 50.0);
     plan.platform = PlatformId::HyperV2008;
     // Without live migration the application fails over for each patch of a host, and back.
-    let found = of(&asked(&plan), Method::Guests).unwrap();
-    check_seconds(found.planned.likely, 24.0 * 30.0 + 4.0 * 30.0);
+    let downtime = for_method(&yearly_downtime(&plan), Method::Guests).unwrap();
+    assert_seconds(downtime.planned.likely, 24.0 * 30.0 + 4.0 * 30.0);
 }
 
-/// Three hosts that are each down for 24 of 8,760 hours: more than one of them for
-/// 3·u²·(1 − u) + u³ of the time.
+/// Each of three hosts has an unavailability u of 24 in 8,760 hours. More than one is down with
+/// probability 3·u²·(1 − u) + u³.
 #[test]
-fn the_chance_beyond_what_is_tolerated() {
-    let year = asked(&three());
-    // There is room after the loss of two, but of three votes two must be left.
+fn computes_probability_of_exceeding_tolerated_failures() {
+    let year = yearly_downtime(&three_hosts());
+    // Capacity would allow two failures, but quorum needs two of three votes.
     assert_eq!((year.units, year.tolerated), (3, Some(1)));
-    let u: f64 = 24.0 / 8_760.0;
-    let expected = 3.0 * u.powi(2) * (1.0 - u) + u.powi(3);
+    let unavailability: f64 = 24.0 / 8_760.0;
+    let expected = 3.0 * unavailability.powi(2) * (1.0 - unavailability) + unavailability.powi(3);
     assert!((year.beyond.unwrap() - expected).abs() < 1e-12 * expected);
-    let tight = plain(&[8, 8, 8], &[(5, 0), (5, 1), (5, 2)]);
-    let year = asked(&tight);
+    let tight = simple_plan(&[8, 8, 8], &[(5, 0), (5, 1), (5, 2)]);
+    let year = yearly_downtime(&tight);
     assert_eq!(year.tolerated, Some(0));
-    // The defaults: 24 h of 43,824 h; at least one of three is down.
-    let u: f64 = 24.0 / 43_824.0;
-    let expected = 1.0 - (1.0 - u).powi(3);
+    // The probability that any of the three hosts is down, at the default of 24 in 43,824 hours.
+    let unavailability: f64 = 24.0 / 43_824.0;
+    let expected = 1.0 - (1.0 - unavailability).powi(3);
     assert!((year.beyond.unwrap() - expected).abs() < 1e-9);
 }
 
 #[test]
-fn a_cluster_that_stops_with_one_host_has_no_year() {
-    let mut plan = three();
+fn no_estimate_if_one_host_failure_stops_the_cluster() {
+    let mut plan = three_hosts();
     plan.hosts.truncate(2);
     plan.vms.truncate(2);
     plan.policy.witness = Some(Witness::None);
-    let year = asked(&plan);
+    let year = yearly_downtime(&plan);
     for method in [Method::Quick, Method::Live, Method::Guests] {
-        assert_eq!(of(&year, method), Err(NoYear::ClusterStops));
+        assert_eq!(for_method(&year, method), Err(NoEstimate::ClusterStops));
     }
-    assert!(of(&year, Method::Alone).is_ok());
+    assert!(for_method(&year, Method::Alone).is_ok());
     assert_eq!(year.tolerated, Some(0));
     plan.policy.witness = Some(Witness::Disk);
-    let year = asked(&plan);
-    assert!(of(&year, Method::Live).is_ok());
+    let year = yearly_downtime(&plan);
+    assert!(for_method(&year, Method::Live).is_ok());
     assert_eq!(year.tolerated, Some(1));
 }
 
 #[test]
-fn what_has_no_year_says_why() {
-    let mut plan = three();
+fn reports_why_there_is_no_estimate() {
+    let mut plan = three_hosts();
     plan.platform = PlatformId::HyperV2008;
     assert_eq!(
-        of(&asked(&plan), Method::Live),
-        Err(NoYear::NoLiveMigration)
+        for_method(&yearly_downtime(&plan), Method::Live),
+        Err(NoEstimate::NoLiveMigration)
     );
     plan.storage.write = Some(ByteRate::from_bytes_per_second(0));
     assert_eq!(
-        of(&asked(&plan), Method::Quick),
-        Err(NoYear::SomeCannotMove)
+        for_method(&yearly_downtime(&plan), Method::Quick),
+        Err(NoEstimate::SomeCannotMove)
     );
     plan.operations.starts_at_once = Some(0);
     plan.storage.write = None;
-    assert_eq!(of(&asked(&plan), Method::Quick), Err(NoYear::NeverStarts));
+    assert_eq!(
+        for_method(&yearly_downtime(&plan), Method::Quick),
+        Err(NoEstimate::NeverStarts)
+    );
     plan.operations.host_mtbf_hours = Some(0);
-    let year = asked(&plan);
-    assert_eq!(of(&year, Method::Alone), Err(NoYear::NoTimeBetweenFailures));
+    let year = yearly_downtime(&plan);
+    assert_eq!(
+        for_method(&year, Method::Alone),
+        Err(NoEstimate::NoTimeBetweenFailures)
+    );
     assert_eq!(year.beyond, None);
     for vm in &mut plan.vms {
         vm.power = Power::Stopped;
     }
-    assert_eq!(of(&asked(&plan), Method::Alone), Err(NoYear::NothingRuns));
+    assert_eq!(
+        for_method(&yearly_downtime(&plan), Method::Alone),
+        Err(NoEstimate::NothingRuns)
+    );
 }
 
 #[test]
-fn chances_are_told_in_words() {
+fn formats_probabilities() {
     let _wording = wording::snapshot!();
     assert_eq!(chance(0.0), "0");
     assert_eq!(chance(1.0), "100%");
@@ -200,22 +212,25 @@ fn chances_are_told_in_words() {
     wording::check(&chance(1e-30), &["1,000,000,000,000,000"]);
 }
 
-/// A disk is the witness, and stands in one of two fault domains: with that the cluster stops, so it has no year.
+/// If the witness is in one of two fault domains, the failure of that domain loses quorum.
 #[test]
-fn a_fault_domain_that_stops_the_cluster_ends_the_year() {
-    let year_of = |place: WitnessPlace| {
+fn no_estimate_if_a_fault_domain_failure_stops_the_cluster() {
+    let error_with_witness_at = |place: WitnessPlace| {
         let mut plan = sites(PlatformId::HyperV2022, &[2, 2]);
         plan.policy.witness = Some(Witness::FileShare);
         plan.policy.witness_place = Some(place);
         let answers = answers(&plan);
-        let losses = timelines(&plan, &answers, Effort::INTERACTIVE);
-        let methods = year(&plan, &answers, &losses).methods;
+        let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
+        let methods = year(&plan, &answers, &failures).methods;
         let live = methods
             .into_iter()
             .find(|(method, _)| *method == Method::Live);
         live.unwrap().1.err()
     };
-    assert_eq!(year_of(WitnessPlace::Elsewhere), None);
-    let in_one = WitnessPlace::FaultDomain("site0".to_owned());
-    assert_eq!(year_of(in_one), Some(NoYear::ClusterStops));
+    assert_eq!(error_with_witness_at(WitnessPlace::Elsewhere), None);
+    let in_first_site = WitnessPlace::FaultDomain("site0".to_owned());
+    assert_eq!(
+        error_with_witness_at(in_first_site),
+        Some(NoEstimate::ClusterStops)
+    );
 }

@@ -1,7 +1,7 @@
 //! Outages after a host failure, and yearly downtime: worked cases and property tests.
 
 mod availability;
-mod bands;
+mod ranges;
 mod service;
 mod timeline;
 
@@ -11,17 +11,19 @@ use headroom::model::Plan;
 use headroom::outage::{Timeline, timelines};
 use headroom::settings::Effort;
 
-use test_support::plain::answers;
+use test_support::simple::answers;
 
-fn losses(plan: &Plan) -> Vec<Timeline> {
+/// The recovery timeline of each failure scenario, starting with the single hosts in order.
+fn failure_timelines(plan: &Plan) -> Vec<Timeline> {
     timelines(plan, &answers(plan), Effort::INTERACTIVE)
 }
 
+/// Asserts that `actual` is `expected` seconds, within 0.01% or 0.1 ms, whichever is larger.
 #[track_caller]
-fn check_seconds(found: Duration, expected: f64) {
-    let found = found.as_secs_f64();
+fn assert_seconds(actual: Duration, expected: f64) {
+    let actual = actual.as_secs_f64();
     assert!(
-        (found - expected).abs() < 1e-4 * expected.abs().max(1.0),
-        "found {found} s, expected {expected} s"
+        (actual - expected).abs() < 1e-4 * expected.abs().max(1.0),
+        "found {actual} s, expected {expected} s"
     );
 }

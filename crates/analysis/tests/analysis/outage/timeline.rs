@@ -1,27 +1,27 @@
 //! The recovery time of each VM after a host failure.
 //!
-//! vSphere HA notices after 18 s, Headroom counts 5 s from the order to power-on. A boot of 60 s,
-//! of which half waits for storage, that reads 1 GiB asks for 1 GiB / 30 s = 35,791,394 bytes a
-//! second.
+//! vSphere HA detects a failure after 18 s, and Headroom assumes 5 s from the restart request to
+//! power-on. Half of a 60 s boot waits for storage, so reading 1 GiB demands 1 GiB / 30 s =
+//! 35,791,394 bytes per second.
 
 use headroom::cluster::Priority;
 use headroom::migration::Detection;
 use headroom::model::{FailureUnit, Plan, PlatformId, Power, QuorumRule, Witness};
 use headroom::outage::storm::NeverStarts;
 use headroom::outage::{Timeline, timelines, worst};
-use headroom::settings::{Effort, OperationsInForce};
+use headroom::settings::{EffectiveOperations, Effort};
 use headroom::units::{ByteRate, Memory, Percent};
 use proptest::prelude::*;
 
-use super::{answers, check_seconds, losses};
+use super::{answers, assert_seconds, failure_timelines};
 use test_support::arbitrary;
-use test_support::laws::{clusters, tamed};
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
+use test_support::strategies::{clusters, mostly_valid};
 use test_support::wording;
 
 /// Four VMs on the first of two hosts, on vSphere, booting for 60 s.
-fn four() -> Plan {
-    let mut plan = plain(&[32, 32], &[(2, 0), (2, 0), (2, 0), (2, 0)]);
+fn four_vms() -> Plan {
+    let mut plan = simple_plan(&[32, 32], &[(2, 0), (2, 0), (2, 0), (2, 0)]);
     plan.platform = PlatformId::Vsphere8;
     for vm in &mut plan.vms {
         vm.workload.boot_seconds = Some(60);
@@ -29,46 +29,50 @@ fn four() -> Plan {
     plan
 }
 
-fn answered(plan: &Plan) -> Vec<f64> {
-    let losses = losses(plan);
-    let restarted = losses[0].restarted().iter();
-    restarted.map(|one| one.answers.as_secs_f64()).collect()
+/// The time until each VM responds again after the first host fails.
+fn recovery_seconds(plan: &Plan) -> Vec<f64> {
+    let failures = failure_timelines(plan);
+    let restarted = failures[0].restarted().iter();
+    restarted
+        .map(|restart| restart.answers.as_secs_f64())
+        .collect()
 }
 
 #[test]
-fn alone_it_is_the_sum_of_its_parts() {
-    let mut plan = four();
+fn single_vm_recovers_after_detection_power_on_and_boot() {
+    let mut plan = four_vms();
     plan.vms.truncate(1);
-    assert_eq!(answered(&plan), [18.0 + 5.0 + 60.0]);
+    assert_eq!(recovery_seconds(&plan), [18.0 + 5.0 + 60.0]);
 }
 
-/// Two hosts without a witness: whichever rule counts, one of them may stop the cluster.
-fn two(rule: QuorumRule, witness: Witness) -> Plan {
-    let mut plan = plain(&[32, 32], &[(2, 0), (2, 1)]);
+/// Two hosts with one VM each. Without a witness, one failure can stop the cluster under any
+/// majority rule.
+fn two_hosts(rule: QuorumRule, witness: Witness) -> Plan {
+    let mut plan = simple_plan(&[32, 32], &[(2, 0), (2, 1)]);
     plan.policy.quorum = Some(rule);
     plan.policy.witness = Some(witness);
     plan
 }
 
 #[test]
-fn nothing_answers_in_a_cluster_that_has_lost_its_votes() {
+fn nothing_restarts_without_quorum() {
     for rule in [
         QuorumRule::Majority,
         QuorumRule::Dynamic,
         QuorumRule::DynamicWithPool,
     ] {
-        for loss in losses(&two(rule, Witness::None)) {
-            assert_eq!(loss.restarts, Err(NeverStarts::NoMajority), "{rule:?}");
+        for failure in failure_timelines(&two_hosts(rule, Witness::None)) {
+            assert_eq!(failure.restarts, Err(NeverStarts::NoMajority), "{rule:?}");
         }
-        for loss in losses(&two(rule, Witness::Cloud)) {
-            assert_eq!(loss.restarted().len(), 1, "{rule:?}");
+        for failure in failure_timelines(&two_hosts(rule, Witness::Cloud)) {
+            assert_eq!(failure.restarted().len(), 1, "{rule:?}");
         }
     }
     for rule in [QuorumRule::NotNeeded, QuorumRule::DiskOnly] {
-        let losses = losses(&two(rule, Witness::None));
-        assert!(losses.iter().all(|loss| loss.restarts.is_ok()));
+        let failures = failure_timelines(&two_hosts(rule, Witness::None));
+        assert!(failures.iter().all(|failure| failure.restarts.is_ok()));
     }
-    let answers = answers(&two(QuorumRule::Majority, Witness::None));
+    let answers = answers(&two_hosts(QuorumRule::Majority, Witness::None));
     let stops = headroom::migration::StaysDown::ClusterStops;
     assert!(
         answers
@@ -78,90 +82,101 @@ fn nothing_answers_in_a_cluster_that_has_lost_its_votes() {
     );
 }
 
-/// Four boots ask for twice what the storage reads: half of each boot takes twice as long, so
-/// 90 s instead of 60.
+/// Four boots demand twice the storage throughput. The I/O half of each boot doubles, so it takes
+/// 90 s instead of 60 s.
 #[test]
 fn boots_share_the_storage() {
-    let mut plan = four();
+    let mut plan = four_vms();
     plan.operations.storage_read = Some(ByteRate::from_bytes_per_second(71_582_788));
-    for time in answered(&plan) {
+    for time in recovery_seconds(&plan) {
         assert!((time - (18.0 + 5.0 + 90.0)).abs() < 1e-3, "{time}");
     }
 }
 
-/// Two cores for four boots: the half that waits for CPU takes twice as long.
+/// Four boots share two cores, so the CPU half of each boot takes twice as long.
 #[test]
 fn boots_share_the_cores() {
-    let mut plan = four();
+    let mut plan = four_vms();
     plan.hosts[1].cores = 2;
     plan.operations.boot_storage_share = Some(Percent::from_hundredths(5_000));
-    for time in answered(&plan) {
+    for time in recovery_seconds(&plan) {
         assert!((time - (18.0 + 5.0 + 90.0)).abs() < 1e-3, "{time}");
     }
     plan.operations.boot_storage_share = Some(Percent::HUNDRED);
-    for time in answered(&plan) {
+    for time in recovery_seconds(&plan) {
         assert!((time - 83.0).abs() < 1e-3, "{time}");
     }
 }
 
-/// Two at once: the others begin when the first two answer, those of high priority first.
+/// With two concurrent starts, the VMs of highest priority boot first, and the others start when
+/// those respond.
 #[test]
-fn the_queue_goes_by_priority() {
-    let mut plan = four();
+fn restarts_are_queued_by_priority() {
+    let mut plan = four_vms();
     plan.operations.starts_at_once = Some(2);
     plan.vms[0].priority = Priority::Low;
     plan.vms[3].priority = Priority::High;
-    let losses = losses(&plan);
-    let loss = &losses[0];
-    let names: Vec<u32> = loss.restarted().iter().map(|one| one.vm.0).collect();
-    assert_eq!(names, [1, 3, 0, 2]);
-    let classes = loss.classes();
-    let seen: Vec<(Priority, u32)> = classes.iter().map(|c| (c.priority, c.vms)).collect();
+    let failures = failure_timelines(&plan);
+    let failure = &failures[0];
+    let vm_order: Vec<u32> = failure
+        .restarted()
+        .iter()
+        .map(|restart| restart.vm.0)
+        .collect();
+    assert_eq!(vm_order, [1, 3, 0, 2]);
+    let classes = failure.classes();
+    let class_sizes: Vec<(Priority, u32)> = classes
+        .iter()
+        .map(|class| (class.priority, class.vms))
+        .collect();
     assert_eq!(
-        seen,
+        class_sizes,
         [
             (Priority::High, 1),
             (Priority::Medium, 2),
             (Priority::Low, 1)
         ]
     );
-    check_seconds(classes[0].last.likely, 83.0);
-    check_seconds(classes[1].first.likely, 83.0);
-    check_seconds(classes[1].median.likely, 83.0);
-    check_seconds(classes[1].last.likely, 148.0);
-    check_seconds(classes[2].first.likely, 148.0);
+    assert_seconds(classes[0].last.likely, 83.0);
+    assert_seconds(classes[1].first.likely, 83.0);
+    assert_seconds(classes[1].median.likely, 83.0);
+    assert_seconds(classes[1].last.likely, 148.0);
+    assert_seconds(classes[2].first.likely, 148.0);
 }
 
 #[test]
-fn what_nobody_restarts_waits_for_the_repair() {
-    let mut plan = four();
+fn unprotected_vms_wait_for_the_repair() {
+    let mut plan = four_vms();
     plan.vms[0].highly_available = false;
     plan.vms[1].power = Power::Stopped;
     plan.vms[2].host_bound = true;
-    let losses = losses(&plan);
-    assert_eq!(losses[0].restarted().len(), 1);
-    let waiting: Vec<u32> = losses[0].not_restarted.iter().map(|vm| vm.0).collect();
+    let failures = failure_timelines(&plan);
+    assert_eq!(failures[0].restarted().len(), 1);
+    let waiting: Vec<u32> = failures[0].not_restarted.iter().map(|vm| vm.0).collect();
     assert_eq!(waiting, [0, 2]);
 }
 
 #[test]
-fn the_worst_loss_leaves_most_down_or_takes_longest() {
-    let plan = plain(&[8, 8], &[(6, 0), (1, 1), (1, 1)]);
-    let losses = losses(&plan);
-    let worst = worst(&losses).unwrap();
+fn worst_failure_leaves_most_vms_down_or_takes_longest() {
+    let plan = simple_plan(&[8, 8], &[(6, 0), (1, 1), (1, 1)]);
+    let failures = failure_timelines(&plan);
+    let worst = worst(&failures).unwrap();
     assert_eq!(worst.failed.hosts[0].0, 0);
-    // 6 GiB beside 2 GiB fit exactly; a host less full is no worse.
+    // The 6 GiB VM fits exactly on the other host, which uses 2 of 8 GiB.
     assert!(worst.left_over.is_empty());
-    let tight = plain(&[8, 8], &[(7, 0), (1, 1), (1, 1)]);
-    let losses = super::losses(&tight);
-    assert_eq!(headroom::outage::worst(&losses).unwrap().left_over.len(), 1);
+    let tight = simple_plan(&[8, 8], &[(7, 0), (1, 1), (1, 1)]);
+    let failures = super::failure_timelines(&tight);
+    assert_eq!(
+        headroom::outage::worst(&failures).unwrap().left_over.len(),
+        1
+    );
 }
 
 /// Two hosts in each of two sites, a VM on each host of the first.
 #[test]
-fn a_site_dies_like_a_host_with_all_its_vms_at_once() {
+fn site_failure_restarts_the_vms_of_all_its_hosts() {
     let _wording = wording::snapshot!();
-    let mut plan = plain(&[32, 32, 32, 32], &[(2, 0), (2, 1)]);
+    let mut plan = simple_plan(&[32, 32, 32, 32], &[(2, 0), (2, 1)]);
     plan.platform = PlatformId::Vsphere8;
     plan.policy.failure_unit = Some(FailureUnit::Site);
     for (host, site) in plan.hosts.iter_mut().zip(["east", "east", "west", "west"]) {
@@ -172,20 +187,24 @@ fn a_site_dies_like_a_host_with_all_its_vms_at_once() {
     }
     plan.operations.boot_read = Some(Memory::ZERO);
     let answers = answers(&plan);
-    let losses = timelines(&plan, &answers, Effort::INTERACTIVE);
-    let name = |loss: &Timeline| loss.failed_name(&answers.cluster);
-    let names: Vec<String> = losses.iter().map(name).collect();
+    let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
+    let name = |failure: &Timeline| failure.failed_name(&answers.cluster);
+    let names: Vec<String> = failures.iter().map(name).collect();
     assert_eq!(names[4..], ["east", "west"]);
-    let restarted: Vec<usize> = losses.iter().map(|loss| loss.restarted().len()).collect();
+    let restarted: Vec<usize> = failures
+        .iter()
+        .map(|failure| failure.restarted().len())
+        .collect();
     assert_eq!(restarted, [1, 1, 0, 0, 2, 0]);
-    for one in losses[4].restarted() {
-        assert!(one.host.0 >= 2, "{one:?}");
-        check_seconds(one.answers, 18.0 + 5.0 + 60.0);
+    for restart in failures[4].restarted() {
+        assert!(restart.host.0 >= 2, "{restart:?}");
+        assert_seconds(restart.answers, 18.0 + 5.0 + 60.0);
     }
-    // A year counts each host once, whatever else may fail.
-    let year = |losses: &[Timeline]| headroom::outage::availability::year(&plan, &answers, losses);
-    assert_eq!(year(&losses), year(&losses[..4]));
-    let text = headroom::report::operations::outage(&plan, &answers, &losses);
+    // Yearly downtime counts each host once and ignores the site scenarios.
+    let year =
+        |failures: &[Timeline]| headroom::outage::availability::year(&plan, &answers, failures);
+    assert_eq!(year(&failures), year(&failures[..4]));
+    let text = headroom::report::operations::outage(&plan, &answers, &failures);
     wording::check(&text.headline, &["east", "2"]);
 }
 
@@ -193,8 +212,8 @@ fn a_site_dies_like_a_host_with_all_its_vms_at_once() {
 #[test]
 fn corosync_waits_longer_in_a_larger_cluster() {
     let milliseconds = |platform, hosts| {
-        let plan = test_support::sites::roomy(platform, hosts);
-        Detection::of(&plan).total().as_millis()
+        let plan = test_support::sites::lightly_loaded(platform, hosts);
+        Detection::from_plan(&plan).total().as_millis()
     };
     assert_eq!(
         milliseconds(PlatformId::KvmPacemaker, 2),
@@ -213,15 +232,18 @@ fn corosync_waits_longer_in_a_larger_cluster() {
 /// The documented timers of each platform.
 #[test]
 fn detection_follows_the_platforms_timers() {
-    let check = |platform, cross: Option<bool>, dead: u64, isolated: Option<u64>| {
+    let check = |platform,
+                 cross_subnet: Option<bool>,
+                 failed_seconds: u64,
+                 isolated_seconds: Option<u64>| {
         let mut plan = Plan::empty("test", platform);
-        plan.operations.cross_subnet = cross;
-        let detection = Detection::of(&plan);
-        let found = (
+        plan.operations.cross_subnet = cross_subnet;
+        let detection = Detection::from_plan(&plan);
+        let actual = (
             detection.total().as_secs(),
             detection.when_isolated().map(|time| time.as_secs()),
         );
-        assert_eq!(found, (dead, isolated), "{platform:?}");
+        assert_eq!(actual, (failed_seconds, isolated_seconds), "{platform:?}");
     };
     check(PlatformId::HyperV2012, None, 5, Some(5));
     check(PlatformId::HyperV2012R2, None, 10, Some(10));
@@ -236,79 +258,85 @@ fn detection_follows_the_platforms_timers() {
 }
 
 #[test]
-fn nothing_starts_without_storage_or_starts() {
-    let mut plan = four();
+fn nothing_restarts_with_zero_throughput_or_concurrency() {
+    let mut plan = four_vms();
     plan.operations.storage_read = Some(ByteRate::from_bytes_per_second(0));
-    assert_eq!(losses(&plan)[0].restarts, Err(NeverStarts::NoStorage));
+    assert_eq!(
+        failure_timelines(&plan)[0].restarts,
+        Err(NeverStarts::NoStorage)
+    );
     plan.operations.boot_read = Some(Memory::ZERO);
-    assert_eq!(losses(&plan)[0].restarted().len(), 4);
+    assert_eq!(failure_timelines(&plan)[0].restarted().len(), 4);
     plan.operations.starts_at_once = Some(0);
-    assert_eq!(losses(&plan)[0].restarts, Err(NeverStarts::NoStarts));
-    // Where nothing has to start, nothing is missing.
-    assert_eq!(losses(&plan)[1].restarts, Ok(Vec::new()));
+    assert_eq!(
+        failure_timelines(&plan)[0].restarts,
+        Err(NeverStarts::NoStarts)
+    );
+    // The second host has no VMs to restart, so its failure gives no error.
+    assert_eq!(failure_timelines(&plan)[1].restarts, Ok(Vec::new()));
 }
 
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// Nobody answers sooner than alone, and every VM of the host is accounted for.
+    /// No VM recovers sooner than it would alone, and every VM of the failed hosts is accounted
+    /// for.
     #[test]
-    fn a_storm_is_never_faster_than_alone(
+    fn boot_storm_is_never_faster_than_a_single_boot(
         plan in clusters(),
-        at_once in 1u32..5,
+        concurrent_starts in 1u32..5,
         megabytes in 20u64..500,
     ) {
         let mut plan = plan;
-        plan.operations.starts_at_once = Some(at_once);
+        plan.operations.starts_at_once = Some(concurrent_starts);
         plan.operations.storage_read = Some(ByteRate::from_megabytes(megabytes));
         let answers = answers(&plan);
-        let losses = timelines(&plan, &answers, Effort::INTERACTIVE);
-        for loss in &losses {
-            for one in loss.restarted() {
-                let group = &plan.vms[answers.cluster.vms[one.vm.position()].group];
-                let boot = headroom::migration::VmInputs::of(group, plan.platform).boot;
-                let alone = loss.detection.total() + std::time::Duration::from_secs(5) + boot;
-                prop_assert!(one.answers + std::time::Duration::from_millis(1) >= alone);
-                prop_assert!(one.begins < one.answers);
+        let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
+        for failure in &failures {
+            for restart in failure.restarted() {
+                let group = &plan.vms[answers.cluster.vms[restart.vm.position()].group];
+                let boot = headroom::migration::VmInputs::from_group(group, plan.platform).boot;
+                let uncontended = failure.detection.total() + std::time::Duration::from_secs(5) + boot;
+                prop_assert!(restart.answers + std::time::Duration::from_millis(1) >= uncontended);
+                prop_assert!(restart.begins < restart.answers);
             }
             let units = answers.cluster.unit_indices();
-            let is_lost = |host| loss.failed.hosts.contains(&host);
-            let here = units.filter(|unit| answers.assumed_placement().host_of(*unit).is_some_and(is_lost));
-            let vms: usize = here.map(|unit| answers.cluster.unit(unit).vms.len()).sum();
-            let accounted = loss.restarted().len() + loss.left_over.len() + loss.not_restarted.len();
+            let is_failed = |host| failure.failed.hosts.contains(&host);
+            let affected_units = units.filter(|unit| answers.assumed_placement().host_of(*unit).is_some_and(is_failed));
+            let vms: usize = affected_units.map(|unit| answers.cluster.unit(unit).vms.len()).sum();
+            let accounted = failure.restarted().len() + failure.left_over.len() + failure.not_restarted.len();
             prop_assert_eq!(vms, accounted);
         }
     }
 
-    /// More storage throughput, and all answer no later.
     #[test]
-    fn faster_storage_is_never_later(plan in clusters(), megabytes in 20u64..500) {
+    fn faster_storage_never_delays_recovery(plan in clusters(), megabytes in 20u64..500) {
         let mut plan = plan;
-        let mut last = |rate| {
+        let mut last_recovery = |rate| {
             plan.operations.storage_read = Some(ByteRate::from_megabytes(rate));
-            losses(&plan).iter().map(|loss| loss.last()).max()
+            failure_timelines(&plan).iter().map(|failure| failure.last()).max()
         };
-        let slow = last(megabytes);
-        let fast = last(2 * megabytes);
+        let slow = last_recovery(megabytes);
+        let fast = last_recovery(2 * megabytes);
         prop_assert!(fast <= slow);
     }
 
     #[test]
-    fn any_plan_has_an_answer(plan in tamed(arbitrary::plans())) {
+    fn arbitrary_plans_give_consistent_results(plan in mostly_valid(arbitrary::plans())) {
         if let Some(answers) = headroom::assess::assess(&plan, Effort::INTERACTIVE).answers {
-            let losses = timelines(&plan, &answers, Effort::INTERACTIVE);
-            let of_hosts = losses.iter().filter(|loss| loss.is_of_host()).count();
-            prop_assert_eq!(of_hosts, answers.cluster.hosts_in_service().count());
-            let year = headroom::outage::availability::year(&plan, &answers, &losses);
-            let at_once = OperationsInForce::of(&plan).starts_at_once.value;
-            for loss in losses.iter().filter(|loss| !loss.restarted().is_empty()) {
-                prop_assert!(at_once > 0 && loss.last() >= loss.detection.total());
+            let failures = timelines(&plan, &answers, Effort::INTERACTIVE);
+            let host_failures = failures.iter().filter(|failure| failure.is_host_failure()).count();
+            prop_assert_eq!(host_failures, answers.cluster.hosts_in_service().count());
+            let year = headroom::outage::availability::year(&plan, &answers, &failures);
+            let concurrent_starts = EffectiveOperations::from_plan(&plan).starts_at_once.value;
+            for failure in failures.iter().filter(|failure| !failure.restarted().is_empty()) {
+                prop_assert!(concurrent_starts > 0 && failure.last() >= failure.detection.total());
             }
             prop_assert!(year.beyond.is_none_or(|chance| (0.0..=1.0).contains(&chance)));
             for (_, method) in &year.methods {
                 if let Ok(method) = method {
-                    let up = headroom::outage::availability::availability(method.downtime().likely);
-                    prop_assert!((0.0..=1.0).contains(&up));
+                    let availability = headroom::outage::availability::availability(method.downtime().likely);
+                    prop_assert!((0.0..=1.0).contains(&availability));
                 }
             }
         }

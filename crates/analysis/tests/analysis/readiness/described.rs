@@ -14,7 +14,7 @@ in the web app or in the plan's [`readiness`](document.md#readiness) object, whe
 An **error** means that a single fault can stop VMs. A **warning** means lost work or delays, and **advice** is optional.
 ";
 
-fn document() -> String {
+fn render_page() -> String {
     let mut text = INTRODUCTION.to_owned();
     for level in Level::ALL {
         text += &format!(
@@ -41,24 +41,24 @@ fn document() -> String {
 }
 
 #[test]
-fn the_checks_are_described_as_they_are() {
+fn readiness_page_is_up_to_date() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/readiness.md");
     if std::env::var_os("HEADROOM_BLESS").is_some() {
-        std::fs::write(path, document()).unwrap();
+        std::fs::write(path, render_page()).unwrap();
     }
-    let written = std::fs::read_to_string(path).unwrap_or_default();
+    let on_disk = std::fs::read_to_string(path).unwrap_or_default();
     assert!(
-        written == document(),
+        on_disk == render_page(),
         "docs/readiness.md is out of date; regenerate it with HEADROOM_BLESS=1"
     );
 }
 
 #[test]
-fn each_code_stands_for_one_check() {
+fn check_codes_are_unique() {
     let checks = Level::ALL.into_iter().flat_map(|level| level.checks());
     let mut codes: Vec<&str> = checks.map(|check| check.code).collect();
-    let number = codes.len();
+    let check_count = codes.len();
     codes.sort_unstable();
     codes.dedup();
-    assert_eq!((codes.len(), number > 20), (number, true));
+    assert_eq!((codes.len(), check_count > 20), (check_count, true));
 }

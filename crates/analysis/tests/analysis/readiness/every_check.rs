@@ -9,14 +9,15 @@ use headroom::model::{
 use headroom::readiness::{Check, Level, State};
 use headroom::units::{BitRate, ByteRate, Memory};
 
-use super::ports::with;
-use super::{check, state, three, with_service};
-use test_support::plain::plain;
+use super::ports::with_ports;
+use super::{assert_state, state, three_hosts, with_service};
+use test_support::simple::simple_plan;
 
-/// The code of a check that the plan answers, a plan that it fails, one that it holds for, and one that does not say it.
-type Plans = (&'static str, fn() -> Plan, fn() -> Plan, fn() -> Plan);
+/// A check that is evaluated from the plan, as (code, failing plan, passing plan, plan that leaves
+/// it unanswered). `docs/readiness.md` lists the codes.
+type CheckCase = (&'static str, fn() -> Plan, fn() -> Plan, fn() -> Plan);
 
-const PLANS: [Plans; 27] = [
+const CASES: [CheckCase; 27] = [
     (
         "H3",
         || with_processors(["Intel Ice Lake", "AMD Milan"]),
@@ -29,42 +30,42 @@ const PLANS: [Plans; 27] = [
         || with_larger_vm(Some(1)),
         || with_larger_vm(None),
     ),
-    ("H6", || with_gpus(1), || with_gpus(2), three),
+    ("H6", || with_gpus(1), || with_gpus(2), three_hosts),
     (
         "N1",
-        || changed(|plan| plan.hosts.truncate(1)),
-        three,
-        // Nobody has written how many are too many.
+        || three_hosts_with(|plan| plan.hosts.truncate(1)),
+        three_hosts,
+        // Proxmox documents no host limit.
         || {
-            let mut plan = plain(&[64; 51], &[(8, 0)]);
+            let mut plan = simple_plan(&[64; 51], &[(8, 0)]);
             plan.platform = PlatformId::Proxmox;
             plan
         },
     ),
     (
         "N2",
-        || changed(|plan| plan.policy.tolerate = Some(3)),
-        three,
-        || plain(&[64; 301], &[(8, 0)]),
+        || three_hosts_with(|plan| plan.policy.tolerate = Some(3)),
+        three_hosts,
+        || simple_plan(&[64; 301], &[(8, 0)]),
     ),
     (
         "N3",
-        || two(|plan| plan.policy.witness = Some(Witness::None)),
-        || two(|plan| plan.policy.witness = Some(Witness::Disk)),
-        || two(|_| {}),
+        || two_hosts_with(|plan| plan.policy.witness = Some(Witness::None)),
+        || two_hosts_with(|plan| plan.policy.witness = Some(Witness::Disk)),
+        || two_hosts_with(|_| {}),
     ),
     (
         "N4",
-        || changed(|plan| plan.vms[0].host_bound = true),
-        three,
+        || three_hosts_with(|plan| plan.vms[0].host_bound = true),
+        three_hosts,
         || with_processors(["Intel Ice Lake", "Intel Cascade Lake"]),
     ),
     (
         "N5",
-        three,
-        || changed(|plan| plan.hosts.iter_mut().for_each(|host| host.reserve = None)),
+        three_hosts,
+        || three_hosts_with(|plan| plan.hosts.iter_mut().for_each(|host| host.reserve = None)),
         || {
-            changed(|plan| {
+            three_hosts_with(|plan| {
                 plan.platform = PlatformId::Vsphere8;
                 plan.hosts.iter_mut().for_each(|host| host.reserve = None);
             })
@@ -72,47 +73,57 @@ const PLANS: [Plans; 27] = [
     ),
     (
         "N8",
-        || changed(|plan| plan.policy.quorum = Some(QuorumRule::DiskOnly)),
-        || changed(|plan| plan.policy.quorum = Some(QuorumRule::Dynamic)),
-        three,
+        || three_hosts_with(|plan| plan.policy.quorum = Some(QuorumRule::DiskOnly)),
+        || three_hosts_with(|plan| plan.policy.quorum = Some(QuorumRule::Dynamic)),
+        three_hosts,
     ),
     (
         "N9",
-        || with_letters(Some(true)),
-        || with_letters(Some(false)),
-        || with_letters(None),
+        || with_drive_letters(Some(true)),
+        || with_drive_letters(Some(false)),
+        || with_drive_letters(None),
     ),
-    ("P1", || with("1"), || in_place("P1"), three),
+    (
+        "P1",
+        || with_ports("1"),
+        || marked_as_passed("P1"),
+        three_hosts,
+    ),
     (
         "P2",
-        || changed(|plan| plan.readiness.missing.push("P2".to_owned())),
-        || with("management, heartbeat: 2; migration: 2; guests: 2"),
-        three,
+        || three_hosts_with(|plan| plan.readiness.missing.push("P2".to_owned())),
+        || with_ports("management, heartbeat: 2; migration: 2; guests: 2"),
+        three_hosts,
     ),
-    ("P9", || with("guests: 1 sr-iov"), || in_place("P9"), three),
+    (
+        "P9",
+        || with_ports("guests: 1 sr-iov"),
+        || marked_as_passed("P9"),
+        three_hosts,
+    ),
     (
         "P10",
-        || with("guests: 2 lbfo"),
-        || with("guests: 2 switch-embedded"),
-        three,
+        || with_ports("guests: 2 lbfo"),
+        || with_ports("guests: 2 switch-embedded"),
+        three_hosts,
     ),
     (
         "P4",
-        || changed(|plan| plan.network.link_speed = Some(BitRate::from_megabits(100))),
-        || changed(|plan| plan.network.link_speed = Some(BitRate::from_gigabits(1))),
-        three,
+        || three_hosts_with(|plan| plan.network.link_speed = Some(BitRate::from_megabits(100))),
+        || three_hosts_with(|plan| plan.network.link_speed = Some(BitRate::from_gigabits(1))),
+        three_hosts,
     ),
     (
         "P5",
-        || with_own_disks(Some(1)),
-        || with_own_disks(Some(10)),
-        || with_own_disks(None),
+        || with_hyperconverged_storage(Some(1)),
+        || with_hyperconverged_storage(Some(10)),
+        || with_hyperconverged_storage(None),
     ),
     (
         "P6",
-        || changed(|plan| plan.network.vm_ports = Some(0)),
-        || changed(|plan| plan.network.vm_ports = Some(1)),
-        three,
+        || three_hosts_with(|plan| plan.network.vm_ports = Some(0)),
+        || three_hosts_with(|plan| plan.network.vm_ports = Some(1)),
+        three_hosts,
     ),
     (
         "S1",
@@ -131,7 +142,7 @@ const PLANS: [Plans; 27] = [
             }
             plan
         },
-        three,
+        three_hosts,
     ),
     (
         "S2",
@@ -154,13 +165,13 @@ const PLANS: [Plans; 27] = [
             })
         },
         || with_service(|service| service.takeover = Some(Takeover::LoadBalancer)),
-        three,
+        three_hosts,
     ),
     (
         "S6",
-        || with_physical(Some(1)),
-        || with_physical(Some(0)),
-        || with_physical(None),
+        || with_physical_nodes(Some(1)),
+        || with_physical_nodes(Some(0)),
+        || with_physical_nodes(None),
     ),
     (
         "S7",
@@ -183,7 +194,7 @@ const PLANS: [Plans; 27] = [
             })
         },
         || in_sites(2, |_| {}),
-        // More than are looked at.
+        // Too many sites to evaluate.
         || in_sites(301, |_| {}),
     ),
     (
@@ -210,76 +221,76 @@ const PLANS: [Plans; 27] = [
     ),
 ];
 
-fn changed(change: fn(&mut Plan)) -> Plan {
-    let mut plan = three();
+fn three_hosts_with(change: fn(&mut Plan)) -> Plan {
+    let mut plan = three_hosts();
     change(&mut plan);
     plan
 }
 
-/// What an administrator has said of it.
-fn in_place(code: &str) -> Plan {
-    let mut plan = three();
+/// A plan in which the administrator has marked check `code` as passed.
+fn marked_as_passed(code: &str) -> Plan {
+    let mut plan = three_hosts();
     plan.readiness.met.push(code.to_owned());
     plan
 }
 
 fn with_processors(processors: [&str; 2]) -> Plan {
-    let mut plan = two(|_| {});
+    let mut plan = two_hosts_with(|_| {});
     for (host, processor) in plan.hosts.iter_mut().zip(processors) {
         host.processor = Some(processor.to_owned());
     }
     plan
 }
 
-/// A VM of 24 GiB on hosts of 64 GiB with so many processors.
+/// A 24 GiB VM on 64 GiB hosts with the given number of CPU sockets.
 fn with_larger_vm(processors: Option<u32>) -> Plan {
-    let mut plan = three();
+    let mut plan = three_hosts();
     plan.vms[0].memory = VmMemory::Static(Memory::from_gib(24));
     plan.costs.processors = processors;
     plan
 }
 
-/// A cluster of guests with a node outside of this cluster, of which so many are physical.
-fn with_physical(nodes: Option<u32>) -> Plan {
+/// A guest cluster with one external node and the given number of physical nodes.
+fn with_physical_nodes(nodes: Option<u32>) -> Plan {
     let mut plan = with_service(|service| service.elsewhere = Some(1));
     plan.services[0].physical = nodes;
     plan
 }
 
-/// A cluster of guests with four nodes.
+/// A guest cluster with four nodes.
 fn with_guest_witness(has_witness: Option<bool>) -> Plan {
     let mut plan = with_service(|service| service.elsewhere = Some(1));
     plan.services[0].has_witness = has_witness;
     plan
 }
 
-/// More VMs than letters, where no volumes are shared.
-fn with_letters(each_has_one: Option<bool>) -> Plan {
-    let mut plan = three();
+/// More VMs than drive letters, on a platform without Cluster Shared Volumes.
+fn with_drive_letters(letter_per_vm: Option<bool>) -> Plan {
+    let mut plan = three_hosts();
     plan.platform = PlatformId::HyperV2008;
     plan.vms[0].count = 20;
     plan.vms[0].memory = VmMemory::Static(Memory::from_gib(1));
     plan.vms[0].current_hosts.clear();
-    plan.storage.drive_letter_per_vm = each_has_one;
+    plan.storage.drive_letter_per_vm = letter_per_vm;
     plan
 }
 
-/// Copies in two sites, so many milliseconds apart.
-fn mirrored(milliseconds: u64) -> Plan {
+/// Storage that is mirrored between two sites.
+fn mirrored(round_trip_ms: u64) -> Plan {
     let mut plan = in_sites(2, |plan| {
         plan.storage.apart = Some(FailureUnit::Site);
         plan.storage.written = Some(ByteRate::from_megabytes(100));
         plan.network.site_speed = Some(BitRate::from_gigabits(1));
     });
-    plan.network.site_round_trip = Some(Duration::from_millis(milliseconds));
+    plan.network.site_round_trip = Some(Duration::from_millis(round_trip_ms));
     plan
 }
 
-/// Each of three hosts has so many parts of GPUs, and a VM that needs one.
-fn with_gpus(parts: u32) -> Plan {
-    let mut plan = three();
+/// Three hosts, each with the given number of GPU partitions and a VM that needs one.
+fn with_gpus(partitions: u32) -> Plan {
+    let mut plan = three_hosts();
     for host in &mut plan.hosts {
-        host.gpu_parts = Some(parts);
+        host.gpu_parts = Some(partitions);
     }
     for vm in &mut plan.vms {
         vm.gpu_parts = 1;
@@ -287,25 +298,25 @@ fn with_gpus(parts: u32) -> Plan {
     plan
 }
 
-fn two(change: fn(&mut Plan)) -> Plan {
-    let mut plan = plain(&[64, 64], &[(8, 0), (8, 1)]);
+fn two_hosts_with(change: fn(&mut Plan)) -> Plan {
+    let mut plan = simple_plan(&[64, 64], &[(8, 0), (8, 1)]);
     change(&mut plan);
     plan
 }
 
-fn with_own_disks(gigabits: Option<u64>) -> Plan {
-    let mut plan = three();
+fn with_hyperconverged_storage(gigabits: Option<u64>) -> Plan {
+    let mut plan = three_hosts();
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     plan.network.link_speed = gigabits.map(BitRate::from_gigabits);
     plan.network.links = Some(2);
     plan
 }
 
-/// Two hosts in each of so many sites, and a witness in another one.
+/// Two hosts per site, with the witness and the storage in a separate location.
 fn in_sites(sites: usize, change: fn(&mut Plan)) -> Plan {
-    let mut plan = plain(&vec![64; 2 * sites], &[(8, 0), (8, 1), (8, 2)]);
-    for (at, host) in plan.hosts.iter_mut().enumerate() {
-        host.site = Some(format!("site {}", at % sites));
+    let mut plan = simple_plan(&vec![64; 2 * sites], &[(8, 0), (8, 1), (8, 2)]);
+    for (index, host) in plan.hosts.iter_mut().enumerate() {
+        host.site = Some(format!("site {}", index % sites));
     }
     plan.policy.witness = Some(Witness::FileShare);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
@@ -315,50 +326,54 @@ fn in_sites(sites: usize, change: fn(&mut Plan)) -> Plan {
     plan
 }
 
-fn all() -> impl Iterator<Item = &'static Check> {
+fn all_checks() -> impl Iterator<Item = &'static Check> {
     Level::ALL.into_iter().flat_map(Level::checks)
 }
 
 #[test]
-fn each_check_fails_holds_and_is_not_told() {
-    for asked in all() {
-        let plans = PLANS.iter().find(|(code, ..)| *code == asked.code);
-        match plans {
-            Some((code, missing, met, open)) => {
-                assert_eq!(state(&missing(), code), Some(State::Missing), "{code}");
-                assert_eq!(state(&met(), code), Some(State::Met), "{code}");
-                assert_eq!(state(&open(), code), Some(State::NotTold), "{code}");
+fn each_check_can_fail_pass_or_be_unanswered() {
+    for definition in all_checks() {
+        let case = CASES.iter().find(|(code, ..)| *code == definition.code);
+        match case {
+            Some((code, failing, passing, unanswered)) => {
+                assert_eq!(state(&failing(), code), Some(State::Missing), "{code}");
+                assert_eq!(state(&passing(), code), Some(State::Met), "{code}");
+                assert_eq!(state(&unanswered(), code), Some(State::NotTold), "{code}");
             }
-            // Whoever knows it is believed, where the plan says nothing.
-            None => told(asked.code),
+            // The remaining checks can only be answered by the administrator.
+            None => assert_manual_answers_apply(definition.code),
         }
     }
 }
 
-/// What an administrator says about a check, and what becomes of a risk that is accepted.
-fn told(code: &str) {
+/// Asserts that check `code` starts unanswered, and can be marked as passed, failed or an accepted
+/// risk.
+fn assert_manual_answers_apply(code: &str) {
     let plan = in_sites(2, |_| {});
     let code = code.to_owned();
-    check(&code, &plan, |_| {}, Some(State::NotTold));
-    let met = |plan: &mut Plan| plan.readiness.met.push(code.clone());
-    check(&code, &plan, met, Some(State::Met));
-    let missing = |plan: &mut Plan| plan.readiness.missing.push(code.clone());
-    check(&code, &plan, missing, Some(State::Missing));
+    assert_state(&code, &plan, |_| {}, Some(State::NotTold));
+    let mark_passed = |plan: &mut Plan| plan.readiness.met.push(code.clone());
+    assert_state(&code, &plan, mark_passed, Some(State::Met));
+    let mark_failed = |plan: &mut Plan| plan.readiness.missing.push(code.clone());
+    assert_state(&code, &plan, mark_failed, Some(State::Missing));
     let accept = |plan: &mut Plan| {
         plan.readiness.missing.push(code.clone());
-        let why = format!("{code}: until spring");
-        plan.readiness.accepted.push(why);
+        let entry = format!("{code}: until spring");
+        plan.readiness.accepted.push(entry);
     };
     let accepted = Some(State::Accepted("until spring".to_owned()));
-    check(&code, &plan, accept, accepted);
+    assert_state(&code, &plan, accept, accepted);
 }
 
 #[test]
-fn each_finding_of_a_plan_leads_to_its_field() {
-    for (code, missing, ..) in PLANS {
-        let plan = missing();
-        let findings = headroom::readiness::readiness(&plan, &test_support::plain::answers(&plan));
-        let found = findings.iter().find(|one| one.check.code == code);
-        assert!(found.is_some_and(|one| one.place.is_some()), "{code}");
+fn each_failed_check_points_to_a_plan_field() {
+    for (code, failing, ..) in CASES {
+        let plan = failing();
+        let findings = headroom::readiness::readiness(&plan, &test_support::simple::answers(&plan));
+        let finding = findings.iter().find(|finding| finding.check.code == code);
+        assert!(
+            finding.is_some_and(|finding| finding.place.is_some()),
+            "{code}"
+        );
     }
 }

@@ -4,15 +4,16 @@ use headroom::format::document;
 use headroom::model::Plan;
 use headroom::readiness::{State, readiness};
 
-use test_support::plain::answers;
+use test_support::simple::answers;
 
-/// The plan in a file of the repository.
-fn read(path: &str) -> Plan {
+/// Reads a plan file, given its path from the repository root.
+fn read_plan(path: &str) -> Plan {
     let path = format!("{}/{path}", test_support::ROOT);
     document::decode(&std::fs::read_to_string(path).unwrap()).unwrap()
 }
 
-/// The name of an example, what is wrong with it, and what it would be worth to say.
+/// (Example name, all failed checks, some of the unanswered checks). `docs/readiness.md` lists the
+/// codes.
 type Example = (
     &'static str,
     &'static [&'static str],
@@ -20,9 +21,9 @@ type Example = (
 );
 
 const EXAMPLES: [Example; 10] = [
-    // A single server is nobody's cluster, and what fails with it stays down.
+    // A single server is not a cluster, so its VMs stay down if it fails.
     ("ten-workloads-on-one-server", &["N1", "N2", "N4"], &["P4"]),
-    // A drain saves the desktops, which have low priority.
+    // The desktops have low priority, so a drain saves their state instead of live-migrating them.
     ("120-servers-on-12-hosts", &["N4"], &["H3", "N3", "P1"]),
     ("sixteen-nodes-2008", &["N2", "N4", "N9"], &["N3", "P6"]),
     ("sixteen-nodes-2008-r2", &[], &["N3", "P6"]),
@@ -35,32 +36,34 @@ const EXAMPLES: [Example; 10] = [
 ];
 
 #[test]
-fn the_examples_are_wrong_in_what_they_are_known_for() {
-    for (name, missing, open) in EXAMPLES {
-        let plan = read(&format!("examples/plans/{name}.json"));
+fn examples_fail_the_expected_checks() {
+    for (name, expected_failed, expected_unanswered) in EXAMPLES {
+        let plan = read_plan(&format!("examples/plans/{name}.json"));
         let findings = readiness(&plan, &answers(&plan));
         let codes = |state: State| -> Vec<&str> {
-            let found = findings.iter().filter(|one| one.state == state);
-            found.map(|one| one.check.code).collect()
+            let matching = findings.iter().filter(|finding| finding.state == state);
+            matching.map(|finding| finding.check.code).collect()
         };
-        assert_eq!(codes(State::Missing), missing, "{name}");
-        let not_told = codes(State::NotTold);
+        assert_eq!(codes(State::Missing), expected_failed, "{name}");
+        let unanswered = codes(State::NotTold);
         assert!(
-            open.iter().all(|code| not_told.contains(code)),
-            "{name}: {not_told:?}"
+            expected_unanswered
+                .iter()
+                .all(|code| unanswered.contains(code)),
+            "{name}: {unanswered:?}"
         );
     }
 }
 
 #[test]
-fn there_are_21_drive_letters_until_volumes_can_be_shared() {
+fn drive_letter_limit_applies_only_without_shared_volumes() {
     for (name, has_too_many) in [
         ("sixteen-nodes-2008", true),
         ("sixteen-nodes-2008-r2", false),
     ] {
-        let plan = read(&format!("examples/plans/{name}.json"));
+        let plan = read_plan(&format!("examples/plans/{name}.json"));
         let problems = headroom::validate::check(&plan).problems;
-        let found = problems.iter().any(|problem| problem.code.0 == 2005);
-        assert_eq!(found, has_too_many, "{name}: {problems:?}");
+        let is_reported = problems.iter().any(|problem| problem.code.0 == 2005);
+        assert_eq!(is_reported, has_too_many, "{name}: {problems:?}");
     }
 }

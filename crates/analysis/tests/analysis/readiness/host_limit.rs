@@ -4,17 +4,22 @@ use headroom::assess::assess;
 use headroom::model::{PlatformId, StorageKind};
 use headroom::readiness::readiness;
 use headroom::settings::Effort;
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 
 /// The finding of N1 and the text of E2001 for 20 hosts.
 fn messages(platform: PlatformId, storage: StorageKind) -> (String, Option<String>) {
-    let mut plan = plain(&[64; 20], &[(8, 0)]);
+    let mut plan = simple_plan(&[64; 20], &[(8, 0)]);
     plan.platform = platform;
     plan.storage.kind = Some(storage);
     let assessment = assess(&plan, Effort::INTERACTIVE);
     let findings = readiness(&plan, &assessment.answers.unwrap());
-    let finding = findings.into_iter().find(|one| one.check.code == "N1");
-    let warning = assessment.problems.iter().find(|one| one.code.0 == 2001);
+    let finding = findings
+        .into_iter()
+        .find(|finding| finding.check.code == "N1");
+    let warning = assessment
+        .problems
+        .iter()
+        .find(|problem| problem.code.0 == 2001);
     (finding.unwrap().found, warning.map(ToString::to_string))
 }
 

@@ -1,4 +1,7 @@
-//! The link between sites, GPU partitions, and answers for unknown checks.
+//! Edge cases of the readiness checks: inter-site links, replicas, GPUs, CPUs, offline hosts and
+//! manual answers.
+//!
+//! `docs/readiness.md` lists the checks by code.
 
 use std::time::Duration;
 
@@ -12,50 +15,51 @@ use headroom::report::blocks::Block;
 use headroom::settings::Effort;
 use headroom::units::{BitRate, ByteRate, Memory};
 
-use super::{check, state, three};
-use test_support::plain::{answers, plain};
+use super::{assert_state, state, three_hosts};
+use test_support::simple::{answers, simple_plan};
 use test_support::wording;
 
-/// A mirror over 20 ms is too slow; one over 2 ms is fast enough, and nobody has said that there is one. 9 GB an hour
-/// are 20 Mbit/s.
+/// A 20 ms round trip is too slow for a mirror (L6). At 2 ms the check is unanswered, because the
+/// plan specifies no mirror. Replicating 9 GB per hour (L4) needs 20 Mbit/s.
 #[test]
-fn the_link_between_sites_carries_what_it_must() {
-    let mut plan = plain(&[64, 64], &[(8, 0), (8, 1)]);
+fn checks_site_link_latency_and_bandwidth() {
+    let mut plan = simple_plan(&[64, 64], &[(8, 0), (8, 1)]);
     plan.hosts[0].site = Some("north".to_owned());
     plan.hosts[1].site = Some("south".to_owned());
-    let far = |milliseconds| {
+    let with_round_trip = |milliseconds| {
         move |plan: &mut Plan| {
             plan.network.site_round_trip = Some(Duration::from_millis(milliseconds))
         }
     };
-    check("L6", &plan, far(20), Some(State::Missing));
-    check("L6", &plan, far(2), Some(State::NotTold));
+    assert_state("L6", &plan, with_round_trip(20), Some(State::Missing));
+    assert_state("L6", &plan, with_round_trip(2), Some(State::NotTold));
     plan.services.push(Service {
         vms: vec!["v0".to_owned()],
         replica_seconds: Some(300),
         changed_gigabytes: Some(9),
         ..Service::default()
     });
-    let link = |megabits| {
+    let with_bandwidth = |megabits| {
         move |plan: &mut Plan| plan.network.site_speed = Some(BitRate::from_megabits(megabits))
     };
-    check("L4", &plan, |_| {}, Some(State::NotTold));
-    check("L4", &plan, link(19), Some(State::Missing));
-    check("L4", &plan, link(20), Some(State::Met));
+    assert_state("L4", &plan, |_| {}, Some(State::NotTold));
+    assert_state("L4", &plan, with_bandwidth(19), Some(State::Missing));
+    assert_state("L4", &plan, with_bandwidth(20), Some(State::Met));
 }
 
 #[test]
-fn answers_about_no_check_are_named() {
-    let mut plan = three();
+fn reports_unknown_check_codes() {
+    let mut plan = three_hosts();
     plan.readiness.met = vec!["H1".to_owned(), "H99".to_owned()];
     plan.readiness.accepted = vec!["P12: in spring".to_owned()];
     assert_eq!(unknown_codes(&plan), ["H99", "P12"]);
 }
 
-/// Whatever else is open: 9 GB an hour are more than 19 Mbit/s carry.
+/// 9 GB per hour overload a 19 Mbit/s link, even if another service would leave the check
+/// unanswered.
 #[test]
 fn a_service_without_a_replica_hides_no_overload() {
-    let mut plan = three();
+    let mut plan = three_hosts();
     plan.network.site_speed = Some(BitRate::from_megabits(19));
     for (name, replica_seconds) in [("Mail", None), ("Shop", Some(300))] {
         plan.services.push(Service {
@@ -66,118 +70,130 @@ fn a_service_without_a_replica_hides_no_overload() {
             ..Service::default()
         });
     }
-    check("L4", &plan, |_| {}, Some(State::Missing));
+    assert_state("L4", &plan, |_| {}, Some(State::Missing));
     let faster = |plan: &mut Plan| plan.network.site_speed = Some(BitRate::from_megabits(20));
-    check("L4", &plan, faster, Some(State::NotTold));
-    // What keeps no data needs none.
+    assert_state("L4", &plan, faster, Some(State::NotTold));
+    // A stateless service needs no replica.
     plan.services[0].keeps_data = Some(false);
-    check("L4", &plan, faster, Some(State::Met));
+    assert_state("L4", &plan, faster, Some(State::Met));
 }
 
-/// 100 MB/s are 800 Mbit/s. Storage Spaces Direct bears 1 ms, and vSAN asks for 10 Gbit/s.
+/// Writing 100 MB/s needs 800 Mbit/s. Storage Spaces Direct allows a 1 ms round trip, and vSAN
+/// requires 10 Gbit/s.
 #[test]
-fn a_mirror_needs_a_link_that_is_short_and_wide() {
-    let state_of = |kind, milliseconds, megabits, apart| {
-        let mut plan = plain(&[64, 64], &[(8, 0), (8, 1)]);
+fn mirror_needs_low_latency_and_enough_bandwidth() {
+    let state_of = |kind, milliseconds, megabits, mirror_across| {
+        let mut plan = simple_plan(&[64, 64], &[(8, 0), (8, 1)]);
         plan.hosts[0].site = Some("north".to_owned());
         plan.hosts[1].site = Some("south".to_owned());
         plan.storage.kind = Some(kind);
-        plan.storage.apart = apart;
+        plan.storage.apart = mirror_across;
         plan.storage.written = Some(ByteRate::from_megabytes(100));
         plan.network.site_round_trip = Some(Duration::from_millis(milliseconds));
         plan.network.site_speed = Some(BitRate::from_megabits(megabits));
         state(&plan, "L6").unwrap()
     };
-    let (direct, vsan, ceph) = (
+    let (s2d, vsan, ceph) = (
         StorageKind::StorageSpacesDirect,
         StorageKind::VsanOriginal,
         StorageKind::Ceph,
     );
     let by_site = Some(FailureUnit::Site);
-    for (kind, milliseconds, megabits, apart, expected) in [
+    for (kind, milliseconds, megabits, mirror_across, expected) in [
         (ceph, 5, 800, by_site, State::Met),
         (ceph, 5, 799, by_site, State::Missing),
         (ceph, 6, 800, by_site, State::Missing),
         (ceph, 5, 800, None, State::NotTold),
-        (direct, 1, 800, by_site, State::Met),
-        (direct, 2, 800, by_site, State::Missing),
+        (s2d, 1, 800, by_site, State::Met),
+        (s2d, 2, 800, by_site, State::Missing),
         (vsan, 5, 9_000, by_site, State::Missing),
         (vsan, 5, 10_000, by_site, State::Met),
     ] {
-        let found = state_of(kind, milliseconds, megabits, apart);
+        let actual = state_of(kind, milliseconds, megabits, mirror_across);
         assert_eq!(
-            found, expected,
+            actual, expected,
             "{kind:?}, {milliseconds} ms, {megabits} Mbit/s"
         );
     }
 }
 
-/// Enough parts are free, but not as many on each host.
+/// Enough GPU partitions are free, but their number differs between hosts.
 #[test]
-fn hosts_with_other_parts_of_gpus_are_named() {
+fn reports_hosts_with_unequal_gpu_partitions() {
     let _wording = wording::snapshot!();
-    let mut plan = three();
+    let mut plan = three_hosts();
     plan.vms[0].gpu_parts = 1;
-    let found = |plan: &Plan| {
+    let gpu_finding = |plan: &Plan| {
         let findings = readiness(plan, &answers(plan)).into_iter();
-        let mut found = findings.filter(|one| one.check.code == "H6");
-        found.next().map(|one| (one.state, one.found)).unwrap()
+        let mut matching = findings.filter(|finding| finding.check.code == "H6");
+        matching
+            .next()
+            .map(|finding| (finding.state, finding.found))
+            .unwrap()
     };
     for host in &mut plan.hosts {
         host.gpu_parts = Some(4);
     }
-    assert_eq!(found(&plan).0, State::Met);
+    assert_eq!(gpu_finding(&plan).0, State::Met);
     plan.hosts[1].gpu_parts = Some(8);
     plan.hosts[2].gpu_parts = None;
-    let (state, text) = found(&plan);
+    let (state, text) = gpu_finding(&plan);
     assert_eq!(state, State::Missing);
     wording::check(&text, &["h0", "4", "h1", "8", "h2"]);
-    // What is out of service is no matter.
+    // Hosts that are out of service are ignored.
     plan.hosts[2].state = HostState::Maintenance;
     plan.hosts[1].gpu_parts = Some(4);
-    assert_eq!(found(&plan).0, State::Met);
+    assert_eq!(gpu_finding(&plan).0, State::Met);
 }
 
-/// A drain of Windows saves VMs of low priority, though they could move while they run.
+/// A Windows drain saves the state of low-priority VMs, although they could be live-migrated.
 #[test]
-fn what_does_not_move_is_named_with_the_reason() {
+fn reports_why_vms_are_not_live_migrated() {
     let _wording = wording::snapshot!();
-    let mut plan = three();
+    let mut plan = three_hosts();
     plan.vms[1].priority = Priority::Low;
     plan.vms[2].host_bound = true;
     let findings = readiness(&plan, &answers(&plan));
-    let found = findings.iter().find(|one| one.check.code == "N4").unwrap();
-    wording::check(&found.found, &["v2", "v1"]);
+    let finding = findings
+        .iter()
+        .find(|finding| finding.check.code == "N4")
+        .unwrap();
+    wording::check(&finding.found, &["v2", "v1"]);
 }
 
-/// Compatibility mode helps between generations, not between vendors, however much room there is.
+/// Compatibility mode works between CPU generations but not between vendors, regardless of free
+/// capacity.
 #[test]
-fn unlike_processors_lead_to_the_field_that_says_so() {
+fn cpu_mismatch_points_to_the_responsible_field() {
     let _wording = wording::snapshot!();
-    let mut plan = plain(&[64, 64], &[(8, 0)]);
-    let mut check = |other: &str, mode, place: Place| {
+    let mut plan = simple_plan(&[64, 64], &[(8, 0)]);
+    let mut check = |second_cpu: &str, compatibility_mode, place: Place| {
         plan.hosts[0].processor = Some("Intel Ice Lake".to_owned());
-        plan.hosts[1].processor = Some(other.to_owned());
-        plan.policy.processor_compatibility = Some(mode);
+        plan.hosts[1].processor = Some(second_cpu.to_owned());
+        plan.policy.processor_compatibility = Some(compatibility_mode);
         let findings = readiness(&plan, &answers(&plan));
         for code in ["H3", "N4"] {
-            let found = findings.iter().find(|one| one.check.code == code).unwrap();
-            assert_eq!(found.place.as_ref(), Some(&place), "{code}: {other}");
-            assert_eq!(found.state, State::Missing, "{code}: {other}");
+            let finding = findings
+                .iter()
+                .find(|finding| finding.check.code == code)
+                .unwrap();
+            assert_eq!(finding.place.as_ref(), Some(&place), "{code}: {second_cpu}");
+            assert_eq!(finding.state, State::Missing, "{code}: {second_cpu}");
         }
-        let moves = findings.iter().find(|one| one.check.code == "N4");
-        wording::check(&moves.unwrap().found, &["v0"]);
+        let migration_finding = findings.iter().find(|finding| finding.check.code == "N4");
+        wording::check(&migration_finding.unwrap().found, &["v0"]);
     };
     check("AMD Milan", true, Place::Host(1, "hosts[].processor"));
-    let mode = Place::Field("policy.processorCompatibility");
-    check("Intel Cascade Lake", false, mode);
+    let mode_field = Place::Field("policy.processorCompatibility");
+    check("Intel Cascade Lake", false, mode_field);
 }
 
-/// Of five hosts four vote while one is off, and may part into halves; where votes stay what they are there are five.
+/// With one of five hosts offline, dynamic quorum has four votes, which can split evenly. Static
+/// quorum still has five.
 #[test]
-fn a_host_that_is_off_makes_votes_even_or_odd() {
-    let with_one_off = |hosts: usize, rule| {
-        let mut plan = plain(&vec![64; hosts], &[(8, 0)]);
+fn offline_host_changes_the_dynamic_vote_count() {
+    let with_offline_host = |hosts: usize, rule| {
+        let mut plan = simple_plan(&vec![64; hosts], &[(8, 0)]);
         plan.hosts[4].state = HostState::Offline;
         plan.policy.witness = Some(Witness::None);
         plan.policy.quorum = Some(rule);
@@ -189,18 +205,18 @@ fn a_host_that_is_off_makes_votes_even_or_odd() {
         (5, QuorumRule::Majority, State::Met),
         (6, QuorumRule::Majority, State::Missing),
     ] {
-        let plan = with_one_off(hosts, rule);
+        let plan = with_offline_host(hosts, rule);
         assert_eq!(state(&plan, "N3"), Some(expected), "{hosts} {rule:?}");
     }
-    // Nobody has to say what a host keeps for itself that is off.
-    let mut plan = with_one_off(5, QuorumRule::Dynamic);
+    // The memory reserve of an offline host is ignored.
+    let mut plan = with_offline_host(5, QuorumRule::Dynamic);
     plan.hosts.iter_mut().for_each(|host| host.reserve = None);
     plan.hosts[4].reserve = Some(Memory::ZERO);
     assert_eq!(state(&plan, "N5"), Some(State::Met));
-    // Two, one and one in three sites.
-    let mut plan = with_one_off(5, QuorumRule::Dynamic);
-    for (at, host) in plan.hosts.iter_mut().enumerate() {
-        host.site = Some(["north", "south", "west"][at % 3].to_owned());
+    // The three sites have two, one and one voting hosts.
+    let mut plan = with_offline_host(5, QuorumRule::Dynamic);
+    for (index, host) in plan.hosts.iter_mut().enumerate() {
+        host.site = Some(["north", "south", "west"][index % 3].to_owned());
     }
     assert_eq!(state(&plan, "L3"), Some(State::Missing));
     plan.hosts[4].state = HostState::InService;
@@ -208,14 +224,14 @@ fn a_host_that_is_off_makes_votes_even_or_odd() {
 }
 
 #[test]
-fn a_replica_has_an_interval_that_the_platform_offers() {
+fn replica_interval_must_be_supported() {
     for (platform, seconds, is_offered) in [
         (PlatformId::AzureLocal, 45, false),
         (PlatformId::AzureLocal, 30, true),
         (PlatformId::HyperV2012, 30, false),
         (PlatformId::Proxmox, 90, true),
     ] {
-        let mut plan = three();
+        let mut plan = three_hosts();
         plan.platform = platform;
         plan.services.push(Service {
             vms: vec!["v0".to_owned()],
@@ -223,30 +239,29 @@ fn a_replica_has_an_interval_that_the_platform_offers() {
             changed_gigabytes: Some(0),
             ..Service::default()
         });
-        let found = state(&plan, "L4") == Some(State::Met);
-        assert_eq!(found, is_offered, "{platform:?}, {seconds} s");
+        let passes = state(&plan, "L4") == Some(State::Met);
+        assert_eq!(passes, is_offered, "{platform:?}, {seconds} s");
     }
 }
 
-/// A risk without a reason is none that anybody has accepted.
 #[test]
-fn a_risk_is_accepted_for_a_reason() {
+fn accepting_a_risk_requires_a_reason() {
     for (risk, is_accepted) in [("H2: until May", true), ("H2:", false), ("H2", false)] {
-        let mut plan = three();
+        let mut plan = three_hosts();
         plan.readiness.missing.push("H2".to_owned());
         plan.readiness.accepted.push(risk.to_owned());
-        let found = state(&plan, "H2");
-        assert_eq!(found != Some(State::Missing), is_accepted, "{risk}");
+        let actual = state(&plan, "H2");
+        assert_eq!(actual != Some(State::Missing), is_accepted, "{risk}");
         let problems = headroom::validate::check(&plan).problems;
-        let told = problems.iter().find(|problem| problem.code.0 == 1061);
-        assert_eq!(told.is_none(), is_accepted, "{risk}");
+        let missing_reason = problems.iter().find(|problem| problem.code.0 == 1061);
+        assert_eq!(missing_reason.is_none(), is_accepted, "{risk}");
     }
 }
 
-/// By severity, then by code; P10 comes after P9.
+/// Findings are sorted by severity, then by code in numeric order.
 #[test]
-fn the_gravest_come_first() {
-    let mut plan = super::ports::with("1 lbfo sr-iov");
+fn most_severe_findings_come_first() {
+    let mut plan = super::ports::with_ports("1 lbfo sr-iov");
     (plan.vms[0].host_bound, plan.vms[0].highly_available) = (true, false);
     let text = advice(&plan, "readiness", Effort::INTERACTIVE).unwrap();
     let table = text.blocks.iter().find_map(|block| match block {
@@ -254,7 +269,7 @@ fn the_gravest_come_first() {
         _ => None,
     });
     let rows = &table.unwrap().rows;
-    // The page draws a link beside each code.
+    // The web app links each code to its input.
     assert_eq!(table.unwrap().heads[0], "Code");
     assert!(rows.iter().all(|row| row.input.is_some()));
     let codes: Vec<String> = rows.iter().map(|row| row.texts()[0].clone()).collect();

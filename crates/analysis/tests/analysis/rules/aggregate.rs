@@ -2,16 +2,20 @@
 
 use headroom::rules::Agreement;
 
-use test_support::plain::plain;
-use test_support::rules::{all_reserved, ask};
+use test_support::rules::{all_reserved, evaluate_rule};
+use test_support::simple::simple_plan;
 use test_support::wording;
 
-/// Four hosts of 10 with a VM of 6 each: 40 − 24 = 16 are 40 %, more than 25 %; 24 / 10 are 3
-/// hosts and one more is there; 24 ≤ 30. But 4 are free everywhere.
+/// Four 10 GiB hosts run one 6 GiB VM each. No host has more than 4 GiB free, yet all three rules
+/// accept:
+///
+/// - The 24 GiB of VMs are less than the 30 GiB of three hosts.
+/// - 24 / 10 rounds up to three hosts, which leaves a spare.
+/// - 16 of 40 GiB are free, and 40% exceeds the required 25%.
 #[test]
-fn sums_mislead() {
+fn totals_hide_fragmentation() {
     let _wording = wording::snapshot!();
-    let plan = all_reserved(&plain(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]));
+    let plan = all_reserved(&simple_plan(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]));
     for (rule, line) in [
         ("aggregate", "memory | 24 GiB | 40 GiB | 30 GiB | yes"),
         ("node-count", "24 GiB | 10 GiB | 3 | 4 | 4"),
@@ -20,9 +24,9 @@ fn sums_mislead() {
             "memory | 24 GiB | 40 GiB | 40% | 25% | 15% | yes",
         ),
     ] {
-        let asked = ask(&plan, rule);
-        assert_eq!(asked.agreement, Agreement::YesThoughNo, "{rule}");
-        wording::check(&asked.why, &["h0", "v0"]);
-        asked.has(&[line]);
+        let result = evaluate_rule(&plan, rule);
+        assert_eq!(result.agreement, Agreement::YesThoughNo, "{rule}");
+        wording::check(&result.explanation, &["h0", "v0"]);
+        result.assert_lines(&[line]);
     }
 }

@@ -1,17 +1,19 @@
-//! Ganeti with DRBD: each instance may go to one other node only.
+//! Ganeti with DRBD, where each instance can fail over only to its secondary node.
 
-use headroom::rules::{Agreement, Says};
+use headroom::rules::{Agreement, RuleVerdict};
 
-use test_support::rules::{ask, read};
+use test_support::rules::{evaluate_rule, read_plan_file};
 
-/// Ganeti's test n1-failure: four full nodes, of which each pair of instances may go to the
-/// next only: 4 bad nodes, 8 instances. On shared storage every node can be evacuated.
+/// Ganeti's `n1-failure` test has four full nodes, each with two instances whose secondary is the
+/// next full node. All 4 nodes and 8 instances fail the check. On shared storage, every node can be
+/// evacuated.
 #[test]
 fn drbd_ties_instances_to_full_nodes() {
-    let drbd = read("tests/scenarios/ganeti-n1-failure-drbd/plan.json");
-    let asked = ask(&drbd, "ganeti-global");
+    let drbd = read_plan_file("tests/scenarios/ganeti-n1-failure-drbd/plan.json");
+    let result = evaluate_rule(&drbd, "ganeti-global");
+    // Columns: node, instances, unplaced instances.
     assert_eq!(
-        asked.lines,
+        result.lines,
         [
             "full1 | 2 | 2",
             "full2 | 2 | 2",
@@ -19,11 +21,20 @@ fn drbd_ties_instances_to_full_nodes() {
             "full4 | 2 | 2"
         ]
     );
-    assert_eq!((asked.says, asked.agreement), (Says::No, Agreement::Right));
-    let pairs = ask(&drbd, "ganeti-drbd");
-    assert_eq!((pairs.says, pairs.agreement), (Says::No, Agreement::Right));
-    pairs.has(&["full1, full2, full3 and full4 | 0 GiB | 0.25 GiB | no"]);
-    let shared = read("tests/scenarios/ganeti-n1-failure-shared/plan.json");
-    let asked = ask(&shared, "ganeti-global");
-    assert_eq!((asked.says, asked.agreement), (Says::Yes, Agreement::Right));
+    assert_eq!(
+        (result.verdict, result.agreement),
+        (RuleVerdict::No, Agreement::Right)
+    );
+    let drbd_result = evaluate_rule(&drbd, "ganeti-drbd");
+    assert_eq!(
+        (drbd_result.verdict, drbd_result.agreement),
+        (RuleVerdict::No, Agreement::Right)
+    );
+    drbd_result.assert_lines(&["full1, full2, full3 and full4 | 0 GiB | 0.25 GiB | no"]);
+    let shared = read_plan_file("tests/scenarios/ganeti-n1-failure-shared/plan.json");
+    let result = evaluate_rule(&shared, "ganeti-global");
+    assert_eq!(
+        (result.verdict, result.agreement),
+        (RuleVerdict::Yes, Agreement::Right)
+    );
 }

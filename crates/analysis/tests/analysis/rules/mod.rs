@@ -1,15 +1,19 @@
-//! The vendors' rules on clusters whose figures are published, or derived by hand.
+//! Vendor admission rules, tested against published examples and worked calculations.
+//!
+//! Each rule is compared with the proved result. `YesThoughNo` means that it accepts an unsafe
+//! cluster, and `NoThoughYes` that it rejects a safe one. Strings such as `"C | 1 | 1"` are
+//! expected rows of the rule's report tables.
 
 mod aggregate;
+mod agreement;
 mod ganeti_drbd;
 mod ganeti_global;
-mod judgement;
-mod laws;
+mod guarantees;
 mod no_admission;
 mod nutanix;
-mod played;
 mod power_off;
 mod scvmm;
+mod simulators;
 mod vmm_2008;
 mod vsphere_degradation;
 mod vsphere_failover_hosts;
@@ -19,100 +23,125 @@ mod vsphere_slots;
 use headroom::assess::assess;
 use headroom::model::{FailureUnit, HostGroup, HostState, Plan, PlatformId, VmGroup, WitnessPlace};
 use headroom::report;
-use headroom::rules::{Agreement, RULES, Says, compare, hosts_to_lose};
+use headroom::rules::{Agreement, RULES, RuleVerdict, compare, target_host_failures};
 use headroom::settings::Effort;
 use headroom::units::Memory;
 use headroom::validate::check;
 
-use test_support::plain::plain;
-use test_support::rules::{all_reserved, ask, read, tolerating};
+use test_support::rules::{all_reserved, evaluate_rule, read_plan_file, tolerating};
+use test_support::simple::simple_plan;
 use test_support::wording;
 
 /// VMware vSphere Availability 6.0.1, page 26: hosts of 9 GHz / 9 GB, 9 / 6 and 6 / 6.
-fn vsphere() -> Plan {
-    all_reserved(&read("tests/scenarios/vsphere-slot-example/plan.json"))
+fn vsphere_guide_plan() -> Plan {
+    all_reserved(&read_plan_file(
+        "tests/scenarios/vsphere-slot-example/plan.json",
+    ))
 }
 
-/// The same cluster is said to survive 0, 1 or 2 failures: Microsoft KB 3023928.
+/// The cluster from Microsoft KB 3023928. It tolerates 0, 1 or 2 failures, depending on the rule.
 fn four_hosts() -> Plan {
-    read("examples/plans/zero-one-or-two-failures.json")
+    read_plan_file("examples/plans/zero-one-or-two-failures.json")
 }
 
-/// Who says how many: vSphere's slots of 8 GiB are 2, 2, 1 and 2 for 7 VMs, so none; xapi's
-/// approximation has 1 + 1 + 0 + 1 places, of which 2 are left for 2 VMs without one host, and 1
-/// for 4 without two; SCVMM, exact xapi and the proof say 2. Three failures survive by no rule.
+/// - vSphere counts 2 + 2 + 1 + 2 slots of 8 GiB for 7 VMs, so it tolerates no failure.
+/// - xapi's approximation counts 1 + 1 + 0 + 1 free slots. One failure leaves 2 slots for 2 VMs,
+///   and two failures leave 1 slot for 4 VMs.
+/// - SCVMM, xapi's exact mode and the proof tolerate two failures.
+///
+/// No rule accepts three failures.
 #[test]
 fn one_cluster_survives_zero_one_or_two_failures() {
     let plan = four_hosts();
-    let slots = ask(&plan, "vsphere-slots");
-    assert_eq!((slots.says, slots.largest), (Says::No, Some(0)));
+    let slots = evaluate_rule(&plan, "vsphere-slots");
+    assert_eq!(
+        (slots.verdict, slots.max_failures),
+        (RuleVerdict::No, Some(0))
+    );
     assert_eq!(slots.agreement, Agreement::NoThoughYes);
-    slots.has(&["A, B and D | 2 | 2", "C | 1 | 1"]);
-    let xapi = ask(&plan, "xapi");
-    assert_eq!((xapi.says, xapi.largest), (Says::Yes, Some(2)));
-    xapi.has(&[
+    slots.assert_lines(&["A, B and D | 2 | 2", "C | 1 | 1"]);
+    let xapi = evaluate_rule(&plan, "xapi");
+    assert_eq!(
+        (xapi.verdict, xapi.max_failures),
+        (RuleVerdict::Yes, Some(2))
+    );
+    xapi.assert_lines(&[
         "exact | – |  |  |  | yes",
         "approximate |  | 8 GiB | 4 | 1 | no",
     ]);
-    let one = ask(&tolerating(&plan, 1), "xapi");
-    one.has(&[
+    let one_failure = evaluate_rule(&tolerating(&plan, 1), "xapi");
+    one_failure.assert_lines(&[
         "exact | – |  |  |  | yes",
         "approximate |  | 8 GiB | 2 | 2 | yes",
     ]);
-    assert_eq!(ask(&plan, "scvmm").agreement, Agreement::Right);
-    // Slots of 8, shared by small VMs: free 1, 1, 0 and 1, used 1 each. 3 > 2, but not 3 > 4.
-    let old = ask(&plan, "vmm-2008");
-    assert_eq!((old.says, old.largest), (Says::No, Some(1)));
+    assert_eq!(evaluate_rule(&plan, "scvmm").agreement, Agreement::Right);
+    // Small VMs share 8 GiB slots. The hosts have 1, 1, 0 and 1 free, and use 1 each. The 3 free
+    // slots exceed the 2 slots of one host, but not the 4 of two.
+    let vmm_2008 = evaluate_rule(&plan, "vmm-2008");
+    assert_eq!(
+        (vmm_2008.verdict, vmm_2008.max_failures),
+        (RuleVerdict::No, Some(1))
+    );
     for rule in ["xapi", "scvmm", "vsphere-slots", "vmm-2008"] {
-        let asked = ask(&tolerating(&plan, 3), rule);
+        let result = evaluate_rule(&tolerating(&plan, 3), rule);
         assert_eq!(
-            (asked.says, asked.agreement),
-            (Says::No, Agreement::Right),
+            (result.verdict, result.agreement),
+            (RuleVerdict::No, Agreement::Right),
             "{rule}"
         );
     }
 }
 
-/// xapi-project/xen-api, `compute_corosync_max_host_failures`: of 4 hosts 3 / 2 = 1 may fail; with 1 of them off
-/// 2 / 2 + 1 = 2. One in maintenance still runs the cluster stack.
+/// `compute_corosync_max_host_failures` in xapi-project/xen-api allows (hosts − offline − 1) / 2 +
+/// offline failures. That is 1 for four hosts, or 2 if one is offline. A host in maintenance still
+/// runs the cluster stack.
 #[test]
-fn xapi_adds_hosts_that_are_off_to_the_failures_of_corosync() {
-    let with_last = |state| {
-        let mut plan = plain(&[9, 9, 9, 9], &[(1, 0)]);
+fn xapi_corosync_limit_includes_offline_hosts() {
+    let with_last_host = |state| {
+        let mut plan = simple_plan(&[9, 9, 9, 9], &[(1, 0)]);
         plan.hosts.last_mut().unwrap().state = state;
-        ask(&plan, "xapi")
+        evaluate_rule(&plan, "xapi")
     };
-    with_last(HostState::InService).has(&["4 | 0 | 1"]);
-    with_last(HostState::Maintenance).has(&["4 | 0 | 1"]);
-    with_last(HostState::Offline).has(&["4 | 1 | 2"]);
+    with_last_host(HostState::InService).assert_lines(&["4 | 0 | 1"]);
+    with_last_host(HostState::Maintenance).assert_lines(&["4 | 0 | 1"]);
+    with_last_host(HostState::Offline).assert_lines(&["4 | 1 | 2"]);
 }
 
-/// F carries 4, 3 and 2 and is full, X has 5 free and Y 4. Greedily 4 goes to X and 3 to Y, and
-/// 2 is left over; 4 to Y and 3 + 2 to X works.
+/// h0 runs VMs of 4, 3 and 2 GiB, while h1 has 5 GiB free and h2 has 4. A greedy restart puts 4 on
+/// h1 and 3 on h2, which strands the last VM. Putting 4 on h2 and 3 + 2 on h1 works.
 #[test]
-fn greedy_is_not_enough() {
+fn greedy_rules_reject_a_feasible_cluster() {
     let _wording = wording::snapshot!();
-    let plan = plain(&[9, 5, 4], &[(4, 0), (3, 0), (2, 0)]);
-    let xapi = ask(&plan, "xapi");
+    let plan = simple_plan(&[9, 5, 4], &[(4, 0), (3, 0), (2, 0)]);
+    let xapi = evaluate_rule(&plan, "xapi");
     // A restart plan exists, but both rules guard against the order that strands a VM.
-    assert_eq!((xapi.says, xapi.agreement), (Says::No, Agreement::Right));
-    wording::check(&xapi.why, &["h0", "v0"]);
-    assert_eq!(ask(&plan, "scvmm").agreement, Agreement::Right);
-    let ganeti = ask(&plan, "ganeti-global");
+    assert_eq!(
+        (xapi.verdict, xapi.agreement),
+        (RuleVerdict::No, Agreement::Right)
+    );
+    wording::check(&xapi.explanation, &["h0", "v0"]);
+    assert_eq!(evaluate_rule(&plan, "scvmm").agreement, Agreement::Right);
+    let ganeti = evaluate_rule(&plan, "ganeti-global");
     assert_eq!(ganeti.agreement, Agreement::NoThoughYes);
-    wording::check(&ganeti.why, &["3", "h0", "2", "v0", "h2", "v1", "h1", "v2"]);
+    wording::check(
+        &ganeti.explanation,
+        &["3", "h0", "2", "v0", "h2", "v1", "h1", "v2"],
+    );
 }
 
 #[test]
 fn every_platform_has_a_rule_of_its_own() {
     for platform in PlatformId::all() {
-        let own = RULES.iter().filter(|rule| rule.is_of(platform)).count();
-        assert!(own > 0, "{platform:?}");
+        let rule_count = RULES
+            .iter()
+            .filter(|rule| rule.is_for_platform(platform))
+            .count();
+        assert!(rule_count > 0, "{platform:?}");
     }
 }
 
 #[test]
-fn every_rule_says_what_it_assumes_and_where_it_is_from() {
+fn every_rule_has_a_unique_key_assumptions_and_source() {
     let mut keys: Vec<&str> = RULES.iter().map(|rule| rule.key).collect();
     keys.sort_unstable();
     keys.dedup();
@@ -126,63 +155,72 @@ fn every_rule_says_what_it_assumes_and_where_it_is_from() {
     }
 }
 
-/// Racks of a small host and a large one that is half full: either rack takes the other's VM.
-/// A rule has to be asked about any two hosts, and the large ones are in different racks.
+/// Each rack has a small host and a half-full large one, and can take the other rack's VM. Vendor
+/// rules ignore racks, so they are evaluated for any two hosts, including the two large ones.
 #[test]
-fn rules_are_asked_about_as_many_hosts_as_a_fault_domain_has() {
+fn fault_domain_counts_as_its_number_of_hosts() {
     let _wording = wording::snapshot!();
-    let mut plan = plain(&[1, 16, 16, 1], &[(8, 1), (8, 2)]);
+    let mut plan = simple_plan(&[1, 16, 16, 1], &[(8, 1), (8, 2)]);
     plan.policy.failure_unit = Some(FailureUnit::FaultDomain);
-    // Of five votes three are left without a rack, unless the disk stands in it.
+    // A rack failure leaves three of five votes, provided that the witness is elsewhere.
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
     for (host, rack) in plan.hosts.iter_mut().zip(["r1", "r1", "r2", "r2"]) {
         host.fault_domain = Some(rack.to_owned());
     }
     for rule in ["xapi", "aggregate"] {
-        let asked = ask(&all_reserved(&plan), rule);
-        assert_eq!((asked.says, asked.largest), (Says::No, Some(1)), "{rule}");
-        assert_eq!(asked.agreement, Agreement::NoThoughYes, "{rule}");
-        wording::check(&asked.why, &["h1", "h2"]);
+        let result = evaluate_rule(&all_reserved(&plan), rule);
+        assert_eq!(
+            (result.verdict, result.max_failures),
+            (RuleVerdict::No, Some(1)),
+            "{rule}"
+        );
+        assert_eq!(result.agreement, Agreement::NoThoughYes, "{rule}");
+        wording::check(&result.explanation, &["h1", "h2"]);
     }
-    // Two racks are all hosts; a third is more than there are.
+    // Two racks contain all four hosts. Three racks map to more hosts than exist.
     let cluster = |failures| check(&tolerating(&plan, failures)).cluster.unwrap();
     assert_eq!(
-        [0, 1, 2, 3].map(|k| hosts_to_lose(&cluster(k))),
+        [0, 1, 2, 3].map(|k| target_host_failures(&cluster(k))),
         [0, 2, 4, 5]
     );
     let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
-    let said = report::rules::rules(&answers, &compare(&plan, &answers));
-    wording::record_advice(&said);
+    let text = report::rules::rules(&answers, &compare(&plan, &answers));
+    wording::record_advice(&text);
 }
 
-/// Nothing to be asked about, or too much: without VMs every loss is survived that leaves a host,
-/// and a VM that fits no host survives none.
+/// A cluster without VMs survives any failure that leaves a host. One with a VM that fits no host
+/// survives none.
 #[test]
-fn strange_clusters_have_answers() {
-    let empty = plain(&[8, 8], &[]);
-    let mut homeless = plain(&[4], &[]);
-    homeless
+fn handles_degenerate_clusters() {
+    let empty = simple_plan(&[8, 8], &[]);
+    let mut oversized_vm = simple_plan(&[4], &[]);
+    oversized_vm
         .vms
         .push(VmGroup::new("large", Memory::from_gib(8), 1));
-    let mut crowd = Plan::empty("crowd", PlatformId::Vsphere8);
-    crowd.hosts.push(HostGroup {
+    let mut many_hosts = Plan::empty("crowd", PlatformId::Vsphere8);
+    many_hosts.hosts.push(HostGroup {
         count: 200,
         ..HostGroup::new("h", Memory::from_gib(64), 16)
     });
-    for (plan, failures, wrong) in [
-        (&empty, 0, Says::No),
-        (&empty, 1, Says::No),
-        (&crowd, 5, Says::No),
-        (&crowd, 199, Says::No),
-        (&homeless, 1, Says::Yes),
-        (&homeless, 300, Says::Yes),
+    for (plan, failures, wrong_verdict) in [
+        (&empty, 0, RuleVerdict::No),
+        (&empty, 1, RuleVerdict::No),
+        (&many_hosts, 5, RuleVerdict::No),
+        (&many_hosts, 199, RuleVerdict::No),
+        (&oversized_vm, 1, RuleVerdict::Yes),
+        (&oversized_vm, 300, RuleVerdict::Yes),
     ] {
         for rule in RULES {
-            let asked = ask(&tolerating(plan, failures), rule.key);
-            assert_ne!(asked.says, wrong, "{}, {failures} failures", rule.key);
-            // Places for nothing have no number.
-            let has_places = |line: &String| line.contains(",294,967,") || line.contains(",143,98");
-            assert!(!asked.lines.iter().any(has_places), "{asked:?}");
+            let result = evaluate_rule(&tolerating(plan, failures), rule.key);
+            assert_ne!(
+                result.verdict, wrong_verdict,
+                "{}, {failures} failures",
+                rule.key
+            );
+            // Without VMs the slot count is unbounded, and must not be printed as a huge number.
+            let has_huge_count =
+                |line: &String| line.contains(",294,967,") || line.contains(",143,98");
+            assert!(!result.lines.iter().any(has_huge_count), "{result:?}");
         }
     }
 }

@@ -2,16 +2,16 @@
 
 use headroom::rules::Agreement;
 
-use test_support::plain::plain;
-use test_support::rules::ask;
+use test_support::rules::evaluate_rule;
+use test_support::simple::simple_plan;
 use test_support::wording;
 
 #[test]
-fn who_has_no_admission_control_says_so() {
+fn reports_absence_of_admission_control() {
     let _wording = wording::snapshot!();
     for rule in ["wsfc", "proxmox", "pacemaker"] {
-        let asked = ask(&plain(&[8, 8], &[(4, 0)]), rule);
-        assert_eq!(asked.agreement, Agreement::Silent);
-        wording::record(&asked.why);
+        let result = evaluate_rule(&simple_plan(&[8, 8], &[(4, 0)]), rule);
+        assert_eq!(result.agreement, Agreement::Silent);
+        wording::record(&result.explanation);
     }
 }

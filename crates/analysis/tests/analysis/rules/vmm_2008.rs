@@ -1,23 +1,26 @@
 //! The cluster reserve of VMM 2008.
 
-use headroom::rules::{Agreement, Says};
+use headroom::rules::{Agreement, RuleVerdict};
 
-use test_support::plain::plain;
-use test_support::rules::ask;
+use test_support::rules::evaluate_rule;
+use test_support::simple::simple_plan;
 
-/// A slot of 4: free 1, 1 and 2, used 1 each. One host: 4 > 3. Two: 4 > 3 + 2 is false.
+/// With 4 GiB slots, the hosts have 0, 1 and 2 free. The rule requires strictly more free slots
+/// than the 3 slots of the largest host.
 #[test]
-fn vmm_2008_wants_more_than_enough() {
-    let plan = plain(&[8, 8, 12], &[(4, 0), (1, 0), (2, 1), (2, 1), (4, 2)]);
-    let asked = ask(&plan, "vmm-2008");
-    asked.has(&[
+fn vmm_2008_requires_one_extra_slot() {
+    let plan = simple_plan(&[8, 8, 12], &[(4, 0), (1, 0), (2, 1), (2, 1), (4, 2)]);
+    let result = evaluate_rule(&plan, "vmm-2008");
+    // Host rows: name, free slots, used slots. Last row: slot size, total free slots, slots of the
+    // largest host, enough.
+    result.assert_lines(&[
         "h0 | 0 | 2",
         "h1 | 1 | 1",
         "h2 | 2 | 1",
         "4 GiB | 3 | 3 | no",
     ]);
     assert_eq!(
-        (asked.says, asked.agreement),
-        (Says::No, Agreement::NoThoughYes)
+        (result.verdict, result.agreement),
+        (RuleVerdict::No, Agreement::NoThoughYes)
     );
 }

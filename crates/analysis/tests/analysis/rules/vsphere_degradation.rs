@@ -1,29 +1,33 @@
 //! The performance degradation that vSphere tolerates.
 
-use headroom::rules::{Agreement, RuleOptions, Says};
+use headroom::rules::{Agreement, RuleOptions, RuleVerdict};
 use headroom::units::Percent;
 
-use test_support::plain::plain;
-use test_support::rules::{ask, ask_with, tolerating};
+use test_support::rules::{evaluate_rule, evaluate_rule_with, tolerating};
+use test_support::simple::simple_plan;
 
-/// Use of 24 and 20 left without one host: 4 of 24 are 16.67 %. Below that it warns.
+/// The VMs use 24 GiB and a failure leaves 20 GiB, a shortfall of 16.67%.
 #[test]
-fn degradation_warns_below_what_is_missing() {
-    let plan = tolerating(&plain(&[10; 3], &[(8, 0), (8, 1), (8, 2)]), 1);
-    let tolerated = |percent| RuleOptions {
+fn warns_if_the_shortfall_exceeds_the_tolerance() {
+    let plan = tolerating(&simple_plan(&[10; 3], &[(8, 0), (8, 1), (8, 2)]), 1);
+    let with_tolerance = |percent| RuleOptions {
         degradation: Percent::new(percent),
         ..RuleOptions::default()
     };
-    let asked = ask_with(&plan, "vsphere-degradation", tolerated(16));
-    assert_eq!((asked.says, asked.largest), (Says::No, Some(0)));
-    asked.has(&["24 GiB | 20 GiB | 16% | 16.7% | no"]);
-    let quiet = ask_with(&plan, "vsphere-degradation", tolerated(17));
+    let result = evaluate_rule_with(&plan, "vsphere-degradation", with_tolerance(16));
     assert_eq!(
-        (quiet.says, quiet.agreement),
-        (Says::Yes, Agreement::YesThoughNo)
+        (result.verdict, result.max_failures),
+        (RuleVerdict::No, Some(0))
+    );
+    // Columns: in use, remaining, tolerance, tolerance needed, passes.
+    result.assert_lines(&["24 GiB | 20 GiB | 16% | 16.7% | no"]);
+    let no_warning = evaluate_rule_with(&plan, "vsphere-degradation", with_tolerance(17));
+    assert_eq!(
+        (no_warning.verdict, no_warning.agreement),
+        (RuleVerdict::Yes, Agreement::YesThoughNo)
     );
     assert!(matches!(
-        ask(&plan, "vsphere-degradation").says,
-        Says::Nothing(_)
+        evaluate_rule(&plan, "vsphere-degradation").verdict,
+        RuleVerdict::Nothing(_)
     ));
 }

@@ -1,16 +1,22 @@
-//! Hosts that vSphere keeps free for failures.
+//! The dedicated failover hosts policy of vSphere HA.
 
-use headroom::rules::{Agreement, Says};
+use headroom::rules::{Agreement, RuleVerdict};
 
-use test_support::plain::plain;
-use test_support::rules::ask;
+use test_support::rules::evaluate_rule;
+use test_support::simple::simple_plan;
 
 #[test]
 fn a_dedicated_host_counts_however_small_it_is() {
-    let plan = plain(&[8, 8, 2], &[(6, 0), (6, 1)]);
-    let asked = ask(&plan, "vsphere-failover-hosts");
-    assert_eq!((asked.says, asked.largest), (Says::Yes, Some(1)));
-    assert_eq!(asked.agreement, Agreement::YesThoughNo);
-    let none = ask(&plain(&[8, 8], &[(3, 0), (3, 1)]), "vsphere-failover-hosts");
-    assert_eq!(none.agreement, Agreement::Silent);
+    let plan = simple_plan(&[8, 8, 2], &[(6, 0), (6, 1)]);
+    let result = evaluate_rule(&plan, "vsphere-failover-hosts");
+    assert_eq!(
+        (result.verdict, result.max_failures),
+        (RuleVerdict::Yes, Some(1))
+    );
+    assert_eq!(result.agreement, Agreement::YesThoughNo);
+    let no_empty_host = evaluate_rule(
+        &simple_plan(&[8, 8], &[(3, 0), (3, 1)]),
+        "vsphere-failover-hosts",
+    );
+    assert_eq!(no_empty_host.agreement, Agreement::Silent);
 }

@@ -5,8 +5,9 @@ use headroom::sizing::{Constraint, HostDetails, Request};
 use headroom::units::{CpuRatio, DiskSpace, Megahertz};
 use headroom::{Plan, PlatformId, SummaryStatus};
 
-use super::{assert_passes, design, request, vms};
+use super::{assert_passes, first_design, host_request, workload};
 
+/// Gives each host `drives` data drives of 3.84 TB.
 pub fn with_drives(mut request: Request, drives: u32) -> Request {
     let mut details = HostDetails::default();
     (details.drives, details.drive_size) = (Some(drives), Some(DiskSpace::from_gigabytes(3840)));
@@ -14,15 +15,16 @@ pub fn with_drives(mut request: Request, drives: u32) -> Request {
     request
 }
 
+/// A plan with one VM group, given as (count, GiB, vCPUs), and a disk of `gigabytes` per VM.
 pub fn with_disks(platform: PlatformId, group: (u32, u64, u32), gigabytes: u64) -> Plan {
-    let mut plan = vms(platform, &[group]);
+    let mut plan = workload(platform, &[group]);
     plan.policy.vm_overhead = None;
     plan.vms[0].disk = Some(DiskSpace::from_gigabytes(gigabytes));
     plan
 }
 
 #[test]
-fn azure_local_gets_the_counts_of_odin() {
+fn azure_local_matches_the_odin_sizer() {
     for (group, gigabytes, (gib, cores, drives), hosts) in [
         ((120, 8, 4), 100, (1024, 32, 8), 6),
         ((60, 8, 2), 900, (512, 32, 6), 9),
@@ -31,35 +33,35 @@ fn azure_local_gets_the_counts_of_odin() {
         // ODIN adds up the memory and gets 4, but each host takes only one of these VMs.
         ((5, 250, 8), 100, (512, 32, 6), 6),
     ] {
-        let found = design(
+        let sized = first_design(
             &with_disks(AzureLocal, group, gigabytes),
-            &with_drives(request(gib, cores), drives),
+            &with_drives(host_request(gib, cores), drives),
         );
-        assert_eq!(found.hosts(), hosts, "{group:?}: {:#?}", found.needs);
+        assert_eq!(sized.hosts(), hosts, "{group:?}: {:#?}", sized.needs);
         assert_eq!(
-            found.clusters[0].vm_count(),
+            sized.clusters[0].vm_count(),
             u64::from(group.0) + 1,
             "the resource bridge"
         );
-        assert_passes(&found);
+        assert_passes(&sized);
     }
 }
 
 #[test]
-fn the_assumptions_of_presizion_give_its_counts() {
-    let mut request = request(1024, 32);
+fn matches_the_presizion_sizer_under_its_assumptions() {
+    let mut request = host_request(1024, 32);
     request.reserved_cores = Some(0);
     assert_eq!(
-        design(&with_disks(AzureLocal, (120, 8, 4), 100), &request).hosts(),
+        first_design(&with_disks(AzureLocal, (120, 8, 4), 100), &request).hosts(),
         5
     );
 
     // 216 GHz on hosts that offer 80% of 80 GHz.
-    let mut plan = vms(Vsphere8, &[(100, 8, 4)]);
+    let mut plan = workload(Vsphere8, &[(100, 8, 4)]);
     plan.set_cpu_load(Megahertz::new(216_000), false);
     request.vcpus_per_core = Some(CpuRatio::new(8));
-    let found = design(&plan, &request);
-    let needs: Vec<_> = found
+    let sized = first_design(&plan, &request);
+    let needs: Vec<_> = sized
         .needs
         .iter()
         .map(|need| (need.constraint, need.hosts))
@@ -72,16 +74,16 @@ fn the_assumptions_of_presizion_give_its_counts() {
             (Constraint::CpuLoad, 5)
         ]
     );
-    assert_eq!((found.hosts(), found.bare_minimum), (5, Some(4)));
+    assert_eq!((sized.hosts(), sized.bare_minimum), (5, Some(4)));
     request.host_details.push(HostDetails::default());
     request.host_details[0].clock = Some(Megahertz::new(3000));
-    assert_eq!(design(&plan, &request).hosts(), 4);
+    assert_eq!(first_design(&plan, &request).hosts(), 4);
 }
 
 #[test]
 fn storage_has_space_to_rebuild_a_failed_host() {
     for (platform, kind, protection, hosts) in [
-        // 1 + ceil(54 × 3 / 0.85 / 23.04)
+        // 1 spare + ceil(54 TB × 3 copies / 0.85 maximum fill / 23.04 TB per host)
         (Proxmox, StorageKind::Ceph, Protection::ThreeCopies, 10),
         (NutanixAhv, StorageKind::Nutanix, Protection::TwoCopies, 7),
         (
@@ -97,11 +99,11 @@ fn storage_has_space_to_rebuild_a_failed_host() {
             7,
         ),
     ] {
-        let mut request = with_drives(request(512, 32), 6);
+        let mut request = with_drives(host_request(512, 32), 6);
         (request.storage, request.protection) = (Some(kind), Some(protection));
-        let found = design(&with_disks(platform, (60, 8, 2), 900), &request);
+        let sized = first_design(&with_disks(platform, (60, 8, 2), 900), &request);
         assert_eq!(
-            (found.hosts(), found.summary.status),
+            (sized.hosts(), sized.summary.status),
             (hosts, SummaryStatus::Safe),
             "{kind:?}"
         );
@@ -111,24 +113,26 @@ fn storage_has_space_to_rebuild_a_failed_host() {
 #[test]
 fn without_drives_the_raw_space_is_reported() {
     let mut plan = with_disks(Vsphere8, (99, 16, 4), 800);
-    let external = design(&plan, &request(2048, 64)).storage.external;
+    let external = first_design(&plan, &host_request(2048, 64))
+        .storage
+        .external;
     assert_eq!(external, Some(DiskSpace::from_gigabytes(79_200)));
     (plan.storage.kind, plan.storage.protection) = (
         Some(StorageKind::VsanOriginal),
         Some(Protection::DualParity),
     );
-    let found = design(&plan, &request(2048, 64));
+    let sized = first_design(&plan, &host_request(2048, 64));
     // With one more VM, 80 TB × 1.5 / 0.8 on the six hosts of RAID-6.
     assert_eq!(
-        (found.hosts(), found.storage.raw_per_host),
+        (sized.hosts(), sized.storage.raw_per_host),
         (6, Some(DiskSpace::from_gigabytes(25_000)))
     );
-    assert_eq!(found.clusters[0].storage.raw, found.storage.raw_per_host);
+    assert_eq!(sized.clusters[0].storage.raw, sized.storage.raw_per_host);
 }
 
 #[test]
 fn two_failures_raise_the_protection_of_the_plan() {
-    for (platform, kind, own, needed) in [
+    for (platform, kind, specified, required) in [
         (Proxmox, StorageKind::Ceph, None, Protection::FourCopies),
         (
             Vsphere8,
@@ -137,15 +141,17 @@ fn two_failures_raise_the_protection_of_the_plan() {
             Protection::DualParity,
         ),
     ] {
-        let mut plan = vms(platform, &[(10, 8, 2)]);
+        let mut plan = workload(platform, &[(10, 8, 2)]);
         (
             plan.storage.kind,
             plan.storage.protection,
             plan.policy.tolerate,
-        ) = (Some(kind), own, Some(2));
+        ) = (Some(kind), specified, Some(2));
         assert_eq!(
-            design(&plan, &request(512, 32)).storage.protection,
-            Some(needed)
+            first_design(&plan, &host_request(512, 32))
+                .storage
+                .protection,
+            Some(required)
         );
     }
 }
@@ -153,20 +159,20 @@ fn two_failures_raise_the_protection_of_the_plan() {
 #[test]
 fn vendor_minimums_apply_unless_they_are_replaced() {
     for platform in [XcpNg, NutanixAhv] {
-        let (plan, mut request) = (vms(platform, &[(4, 2, 1)]), request(512, 32));
-        let found = design(&plan, &request);
-        assert_eq!((found.hosts(), found.bare_minimum), (3, Some(2)));
+        let (plan, mut request) = (workload(platform, &[(4, 2, 1)]), host_request(512, 32));
+        let sized = first_design(&plan, &request);
+        assert_eq!((sized.hosts(), sized.bare_minimum), (3, Some(2)));
         request.min_hosts = Some(2);
-        assert_eq!(design(&plan, &request).hosts(), 2);
+        assert_eq!(first_design(&plan, &request).hosts(), 2);
     }
 }
 
 #[test]
-fn disk_space_beyond_the_cluster_limit_is_divided() {
-    let found = design(
+fn splits_storage_that_exceeds_one_cluster() {
+    let sized = first_design(
         &with_disks(AzureLocal, (200, 4, 1), 900),
-        &with_drives(request(512, 32), 6),
+        &with_drives(host_request(512, 32), 6),
     );
-    assert_eq!((found.clusters.len(), found.hosts()), (2, 28));
-    assert_passes(&found);
+    assert_eq!((sized.clusters.len(), sized.hosts()), (2, 28));
+    assert_passes(&sized);
 }

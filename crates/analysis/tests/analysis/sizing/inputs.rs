@@ -6,7 +6,7 @@ use headroom::units::{DiskSpace, Megahertz, Percent};
 use headroom::{Effort, Memory, Plan, SummaryStatus};
 
 use super::examples::{with_disks, with_drives};
-use super::{design, request, vms};
+use super::{first_design, host_request, workload};
 
 fn sizing(plan: &Plan, request: &Request) -> Sizing {
     size(std::slice::from_ref(plan), request, Effort::QUICK).unwrap()
@@ -15,30 +15,33 @@ fn sizing(plan: &Plan, request: &Request) -> Sizing {
 #[test]
 fn totals_are_exact_and_grow_together() {
     let (mut request, mut totals) = (
-        request(512, 32),
+        host_request(512, 32),
         Totals::new(70, 250, Memory::from_gib(1000)),
     );
     totals.storage = Some(DiskSpace::from_gigabytes(7000));
     request.totals = Some(totals);
     assert!(request.add_platform("xenserver-9"));
     (request.growth, request.years) = (Percent::new(50), 1);
-    let found = size(&[], &request, Effort::QUICK).unwrap();
+    let result = size(&[], &request, Effort::QUICK).unwrap();
     assert_eq!(
-        (found.vms, found.vcpus, found.memory),
+        (result.vms, result.vcpus, result.memory),
         (105, 375, Memory::from_gib(1500))
     );
-    assert_eq!(found.storage, Some(DiskSpace::from_gigabytes(10_500)));
-    assert_eq!(found.options[0].platform_facts().name, "XenServer 9");
+    assert_eq!(result.storage, Some(DiskSpace::from_gigabytes(10_500)));
+    assert_eq!(result.options[0].platform_facts().name, "XenServer 9");
 }
 
 #[test]
 fn an_excluded_vm_takes_its_load_with_it() {
-    let (mut plan, mut request) = (vms(Vsphere8, &[(12, 8, 2), (1, 8, 2)]), request(512, 32));
+    let (mut plan, mut request) = (
+        workload(Vsphere8, &[(12, 8, 2), (1, 8, 2)]),
+        host_request(512, 32),
+    );
     plan.vms[0].cpu_load = Some(Megahertz::new(100));
     plan.vms[1].cpu_load = Some(Megahertz::new(3800));
     plan.policy.cpu_load = Some(Megahertz::new(10_000));
     request.exclude = vec!["G1*".to_owned(), "g0-1?".to_owned()];
-    let saved = &design(&plan, &request).clusters[0];
+    let saved = &first_design(&plan, &request).clusters[0];
     assert_eq!(
         (saved.vm_count(), saved.running_cpu_load()),
         (9, Some(Megahertz::new(1800)))
@@ -46,52 +49,52 @@ fn an_excluded_vm_takes_its_load_with_it() {
 }
 
 #[test]
-fn the_basis_the_reduction_and_stopped_vms_decide_the_space() {
+fn space_depends_on_provisioning_data_reduction_and_stopped_vms() {
     let (mut plan, mut request) = (
         with_disks(Proxmox, (30, 8, 2), 1800),
-        with_drives(request(512, 32), 6),
+        with_drives(host_request(512, 32), 6),
     );
     plan.vms[0].disk_used = Some(DiskSpace::from_gigabytes(900));
     let mut stopped = plan.vms[0].clone();
     (stopped.name, stopped.power, stopped.vcpus) = ("off".to_owned(), Power::Stopped, 2000);
     plan.vms.push(stopped);
-    assert_eq!(design(&plan, &request).hosts(), 10);
+    assert_eq!(first_design(&plan, &request).hosts(), 10);
     request.count_provisioned = Some(true);
-    assert_eq!(design(&plan, &request).hosts(), 18);
+    assert_eq!(first_design(&plan, &request).hosts(), 18);
     request.data_reduction = Some(Percent::new(200));
-    assert_eq!(design(&plan, &request).hosts(), 10);
+    assert_eq!(first_design(&plan, &request).hosts(), 10);
 }
 
 #[test]
 fn unprotected_vms_get_a_spare_host_and_a_dropped_target_is_stated() {
-    let mut plan = vms(Proxmox, &[(1, 2, 2), (120, 16, 2)]);
+    let mut plan = workload(Proxmox, &[(1, 2, 2), (120, 16, 2)]);
     plan.vms[1].highly_available = false;
     plan.policy.failure_unit = Some(FailureUnit::Site);
-    let found = sizing(&plan, &request(512, 32));
+    let result = sizing(&plan, &host_request(512, 32));
     assert_eq!(
-        found.options[0].design.as_ref().unwrap().bare_minimum,
+        result.options[0].design.as_ref().unwrap().bare_minimum,
         Some(5)
     );
     assert!(
-        found
+        result
             .assumptions
             .iter()
             .any(|text| text.contains("including 120 VMs"))
     );
-    assert!(found.warnings[0].contains("site failure is dropped"));
+    assert!(result.warnings[0].contains("site failure is dropped"));
 }
 
 #[test]
 fn an_option_without_its_price_is_not_ranked() {
-    let mut request = with_drives(request(512, 32), 4);
+    let mut request = with_drives(host_request(512, 32), 4);
     request.platforms = vec![XcpNg, Vsphere8, Proxmox];
     request.host_details[0].price = Some(1000);
     request.core_prices = vec![(Vsphere8, 100), (Proxmox, 0)];
-    let options = sizing(&vms(Vsphere8, &[(4, 2, 1)]), &request)
+    let options = sizing(&workload(Vsphere8, &[(4, 2, 1)]), &request)
         .options
         .into_iter();
     let costs: Vec<_> = options
-        .map(|one| (one.platform, one.design.unwrap().cost))
+        .map(|option| (option.platform, option.design.unwrap().cost))
         .collect();
     assert_eq!(
         costs,
@@ -104,16 +107,19 @@ fn an_option_without_its_price_is_not_ranked() {
 }
 
 #[test]
-fn running_out_of_steps_adds_no_hosts() {
+fn exhausted_search_budget_adds_no_hosts() {
     // There are millions of ways in which 6 of 43 hosts can fail.
-    let (mut plan, mut request) = (vms(Proxmox, &[(1030, 4, 1), (2, 4, 1)]), request(128, 32));
+    let (mut plan, mut request) = (
+        workload(Proxmox, &[(1030, 4, 1), (2, 4, 1)]),
+        host_request(128, 32),
+    );
     plan.vms[1].anti_affinity = Some("pair".to_owned());
     plan.policy.scheduler = Some(headroom::model::Scheduler::ProxmoxStatic);
     request.tolerate = Some(6);
-    let found = sizing(&plan, &request).options.remove(0).design.unwrap();
-    assert!(found.is_undecided);
+    let result = sizing(&plan, &request).options.remove(0).design.unwrap();
+    assert!(result.is_undecided);
     assert_eq!(
-        (found.hosts(), found.clusters.len(), found.summary.status),
+        (result.hosts(), result.clusters.len(), result.summary.status),
         (43, 1, SummaryStatus::Unconfirmed)
     );
 }
@@ -162,7 +168,7 @@ fn an_impossible_request_names_the_limiting_input() {
         ),
     ];
     for (edit, expected) in cases {
-        let mut request = with_drives(request(512, 32), 4);
+        let mut request = with_drives(host_request(512, 32), 4);
         edit(&mut request);
         let problem = size(
             &[with_disks(AzureLocal, (10, 64, 16), 900)],

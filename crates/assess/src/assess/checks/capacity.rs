@@ -1,9 +1,10 @@
 //! The `capacity` check: all protected VMs fit after the target failures, within the platform's limits.
 
 use super::words::{
-    any_of, failed_clause, failures_clause, memory_up, order, shortfall, vm_names, vms_of,
+    any_of, failed_clause, failures_clause, memory_rounded_up, order_suffix, shortfall, vm_names,
+    vms_of,
 };
-use super::{Check, CheckState, RestartEffect, what_goes_wrong};
+use super::{Check, CheckState, RestartEffect, describe_effect};
 use crate::assess::{Answers, Basis};
 use crate::base::code;
 use crate::base::problem::Problem;
@@ -14,7 +15,7 @@ use crate::packing::bounds::Reason;
 use crate::survival::{FailingSet, Health, Level, Verdict};
 
 /// Whether a problem reports that the VMs exceed a limit of the platform.
-pub(super) fn is_limit(problem: &Problem) -> bool {
+pub(super) fn is_platform_limit(problem: &Problem) -> bool {
     matches!(
         problem.code.0,
         code::CLUSTER_VM_LIMIT
@@ -25,12 +26,13 @@ pub(super) fn is_limit(problem: &Problem) -> bool {
     )
 }
 
+/// Combines the capacity verdict with VMs that are already down and with exceeded platform limits.
 pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
     let (verdict, level) = answers.capacity_in(levels);
     let worst = level.and_then(|level| level.worst.as_ref());
     let fit = match (verdict, worst) {
-        (Verdict::Survives, _) => fits(answers),
-        (Verdict::Fails, Some(worst)) if worst.reason.is_some() => failure(answers, worst),
+        (Verdict::Survives, _) => pass(answers),
+        (Verdict::Fails, Some(worst)) if worst.reason.is_some() => describe_failure(answers, worst),
         (Verdict::Fails, _) => refuted(answers),
         (Verdict::Undecided, _) => undecided(answers),
     };
@@ -46,11 +48,12 @@ pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
     let limit = answers.findings.limits.first();
     let limit =
         limit.map(|problem| fail("The VMs exceed a limit of the platform.").and(&problem.cause));
-    let all = already_down(&answers.cluster)
+    let results = already_down(&answers.cluster)
         .into_iter()
         .chain([fit])
         .chain(limit);
-    all.reduce(Check::worst_of)
+    results
+        .reduce(Check::worst_of)
         .unwrap_or_else(|| undecided(answers))
 }
 
@@ -58,7 +61,8 @@ fn fail(finding: impl Into<String>) -> Check {
     Check::new(CheckKind::Capacity, CheckState::Fail, finding)
 }
 
-fn fits(answers: &Answers) -> Check {
+/// The passing result, which names the VMs that the policy allows to stay down.
+fn pass(answers: &Answers) -> Check {
     let (cluster, target) = (&answers.cluster, answers.target());
     let finding = match target {
         0 => "All VMs fit. The target is to survive no failure.".to_owned(),
@@ -67,7 +71,7 @@ fn fits(answers: &Answers) -> Check {
             "All protected VMs fit if {} {}{}.",
             any_of(cluster, target),
             verb(target.into(), "fail"),
-            order(cluster, target)
+            order_suffix(cluster, target)
         ),
     };
     let check = Check::new(CheckKind::Capacity, CheckState::Pass, finding);
@@ -83,25 +87,28 @@ fn fits(answers: &Answers) -> Check {
     ))
 }
 
-/// Protected VMs that are down now, because no host that may run them is in service.
+/// Returns a failed check if protected VMs are down now, because no host that may run them is in
+/// service.
 fn already_down(cluster: &Cluster) -> Option<Check> {
     let indexed = (0..).map(VmIndex).zip(&cluster.vms);
     let down = indexed.filter(|(_, vm)| {
         vm.restarts && !vm.is_stopped && vm.unit.is_none() && vm.leaves.is_none()
     });
     let down: Vec<VmIndex> = down.map(|(index, _)| index).collect();
-    let them = if down.len() == 1 { "it" } else { "them" };
+    let pronoun = if down.len() == 1 { "it" } else { "them" };
     (!down.is_empty()).then(|| {
-        let (names, is) = (vm_names(cluster, &down), are(down.len() as u64));
-        fail(format!("{names} {is} down and cannot restart."))
-            .and(format!("No host that may run {them} is in service."))
+        let (names, is_or_are) = (vm_names(cluster, &down), are(down.len() as u64));
+        fail(format!("{names} {is_or_are} down and cannot restart."))
+            .and(format!("No host that may run {pronoun} is in service."))
     })
 }
 
-pub(super) fn failure(answers: &Answers, worst: &FailingSet) -> Check {
+/// The failed result for `worst`. A set without hosts means that capacity is short before any
+/// failure.
+pub(super) fn describe_failure(answers: &Answers, worst: &FailingSet) -> Check {
     let cluster = &answers.cluster;
-    let first = worst.left_over.first();
-    let is_placed = first.is_some_and(|unit| answers.placement.host_of(*unit).is_some());
+    let first_unplaced = worst.left_over.first();
+    let is_placed = first_unplaced.is_some_and(|unit| answers.placement.host_of(*unit).is_some());
     let names = vm_names(cluster, &vms_of(cluster, &worst.left_over));
     let finding = match (worst.hosts.as_slice(), worst.shortage) {
         ([], Some(shortage)) if is_placed => {
@@ -110,7 +117,7 @@ pub(super) fn failure(answers: &Answers, worst: &FailingSet) -> Check {
             return fail(format!("{host} is over capacity before any host fails."))
                 .and(format!("It is {excess} short."));
         }
-        (_, _) if first.is_none() => return refuted(answers),
+        (_, _) if first_unplaced.is_none() => return refuted(answers),
         ([], _) => format!("{names} cannot be placed even if no host fails."),
         (failed, _) => {
             let clause = failed_clause(cluster, failed);
@@ -118,12 +125,12 @@ pub(super) fn failure(answers: &Answers, worst: &FailingSet) -> Check {
             let keeps_running = answers
                 .ground
                 .after(failures.units(failed).len() as u32)
-                .footing()
+                .overall()
                 != Health::Lost;
             if failures.ha_blocker().is_some() {
                 format!("If {clause}, there is no capacity for {names}.")
             } else if keeps_running
-                && let Some(check) = as_scheduled(answers, worst, &clause, &names)
+                && let Some(check) = scheduler_finding(answers, worst, &clause, &names)
             {
                 return check;
             } else {
@@ -137,27 +144,35 @@ pub(super) fn failure(answers: &Answers, worst: &FailingSet) -> Check {
     fail(finding).and(evidence(cluster, worst))
 }
 
-/// What the cluster lacks in total, or else on the best host, in KiB.
+/// The memory shortfall in KiB, of the entire cluster or else of the closest-fitting host.
 fn missing_memory(worst: &FailingSet) -> i64 {
     match worst.reason {
         Some(Reason::Sum {
             dimension: Dimension::Memory,
             needed,
-            room,
+            room: available,
             hosts: None,
-        }) if needed > room => needed - room,
-        _ => worst.shortage.map_or(0, |one| one.missing),
+        }) if needed > available => needed - available,
+        _ => worst.shortage.map_or(0, |shortage| shortage.missing),
     }
 }
 
-/// The finding if the scheduler starts a VM that does not fit, by overcommitting memory or at the cost of others.
-fn as_scheduled(answers: &Answers, worst: &FailingSet, clause: &str, names: &str) -> Option<Check> {
+/// The finding if the scheduler starts a VM that does not fit, by overcommitting memory or at the
+/// cost of other VMs. Returns `None` if the general capacity finding applies.
+///
+/// `clause` describes the failure, and `names` lists the VMs that do not fit.
+fn scheduler_finding(
+    answers: &Answers,
+    worst: &FailingSet,
+    clause: &str,
+    names: &str,
+) -> Option<Check> {
     let (cluster, failures) = (&answers.cluster, answers.tested_failures());
     let predicted = failures
         .scheduler_matters()
         .then(|| failures.predictor()(&worst.hosts))?;
     if failures.overcommits(&predicted, worst.shortage) {
-        let missing = memory_up(missing_memory(worst));
+        let missing = memory_rounded_up(missing_memory(worst));
         let risk = if answers.simulator.admits_by_reservation {
             "slow down"
         } else {
@@ -191,11 +206,11 @@ fn as_scheduled(answers: &Answers, worst: &FailingSet, clause: &str, names: &str
     let shortage =
         format!("If {clause}, there is no capacity for {names} unless other VMs make way.");
     let mut predictions = [&predicted].into_iter().chain(&answers.restart.finding);
-    let check = match predictions.find(|one| !one.stranded.is_empty()) {
+    let check = match predictions.find(|prediction| !prediction.stranded.is_empty()) {
         Some(prediction) => {
-            let what = what_goes_wrong(cluster, prediction, &|stem| verb(1, stem));
+            let effect = describe_effect(cluster, prediction, &|stem| verb(1, stem));
             fail(format!(
-                "If {}, Pacemaker {what}.",
+                "If {}, Pacemaker {effect}.",
                 failed_clause(cluster, &prediction.failed)
             ))
             .and(shortage)
@@ -205,16 +220,16 @@ fn as_scheduled(answers: &Answers, worst: &FailingSet, clause: &str, names: &str
     Some(check.and(evidence(cluster, worst)))
 }
 
-/// The amount that is missing after a failure.
+/// A sentence that states the shortfall after a failure.
 fn evidence(cluster: &Cluster, worst: &FailingSet) -> String {
-    let first = worst.left_over.get(..1).unwrap_or_default();
-    let name = vm_names(cluster, &vms_of(cluster, first));
-    let needs = verb(vms_of(cluster, first).len() as u64, "need");
+    let first_unplaced = worst.left_over.get(..1).unwrap_or_default();
+    let name = vm_names(cluster, &vms_of(cluster, first_unplaced));
+    let needs = verb(vms_of(cluster, first_unplaced).len() as u64, "need");
     let Some(shortage) = worst.shortage else {
-        let is_last = cluster
+        let all_hosts_fail = cluster
             .hosts_in_service()
             .all(|host| worst.hosts.contains(&host));
-        return if is_last {
+        return if all_hosts_fail {
             "No host would be left.".to_owned()
         } else {
             format!("No remaining host may run {name}.")
@@ -223,31 +238,32 @@ fn evidence(cluster: &Cluster, worst: &FailingSet) -> String {
     if let Some(Reason::Sum {
         dimension,
         needed,
-        room,
+        room: available,
         hosts: None,
     }) = worst.reason
-        && needed > room
+        && needed > available
     {
         return format!(
             "The cluster is {} short.",
-            shortfall(dimension, needed - room)
+            shortfall(dimension, needed - available)
         );
     }
     let host = cluster.host_label(shortage.host);
     let missing = shortfall(shortage.dimension, shortage.missing);
-    let demand = first
+    let demand = first_unplaced
         .iter()
         .map(|unit| cluster.restarted_claim(cluster.unit(*unit).kind));
     match shortage.dimension {
         Dimension::Memory => format!(
             "{name} {needs} {}, and the closest fit, {host}, is {} short.",
-            memory_up(demand.map(|claim| claim.demand[Dimension::Memory]).sum()),
-            memory_up(shortage.missing)
+            memory_rounded_up(demand.map(|claim| claim.demand[Dimension::Memory]).sum()),
+            memory_rounded_up(shortage.missing)
         ),
         _ => format!("The closest fit for {name}, {host}, is {missing} short."),
     }
 }
 
+/// The failed result if no placement at all can survive.
 fn refuted(answers: &Answers) -> Check {
     let failures = answers.refuted().unwrap_or(answers.target());
     let clause = failures_clause(&answers.cluster, failures);

@@ -5,18 +5,18 @@ use serde::{Deserialize, Serialize};
 use crate::model::{CheckKind, ImportNote, NoteResult};
 use crate::settings::choices::Choice;
 
-/// What is known about the question of a check.
+/// The outcome of a check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum CheckState {
     /// Shown to be true.
     Pass,
     /// Shown to be false.
     Fail,
-    /// There is a specific reason for doubt.
+    /// There is a specific reason why the check may fail.
     Unconfirmed,
-    /// The input is silent, and the usual case is assumed.
+    /// The input does not specify it, and the typical case is assumed.
     Assumed,
-    /// The platform or the plan has no such thing.
+    /// The check does not apply to this platform or plan.
     NotApplicable,
 }
 
@@ -41,7 +41,7 @@ impl CheckState {
         }
     }
 
-    /// The word for people.
+    /// The display label.
     pub fn label(self) -> &'static str {
         match self {
             CheckState::Pass => "Pass",
@@ -72,11 +72,12 @@ pub struct Check {
     pub detail: String,
     /// Whether `--require` fails because of this check, even without `--strict`.
     pub blocks_requirement: bool,
-    /// What the finding means for the VMs, if it is about their restart.
+    /// The effect on the VMs, if the finding is about their restart.
     pub effect: Option<RestartEffect>,
 }
 
-/// What a failure within the target does to the VMs, in the order of precedence for the headline.
+/// The effect on the VMs of a failure within the target, in the order of precedence for the
+/// headline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum RestartEffect {
@@ -91,7 +92,8 @@ pub enum RestartEffect {
 }
 
 impl Check {
-    /// A result. Only a failed check blocks a requirement; see [`Check::blocking`].
+    /// Creates a result. By default, only a failed check blocks a requirement; see
+    /// [`Check::blocking`].
     #[doc(hidden)]
     pub fn new(kind: CheckKind, state: CheckState, finding: impl Into<String>) -> Check {
         Check {
@@ -115,7 +117,7 @@ impl Check {
         self.kind == CheckKind::Restart && self.effect == Some(RestartEffect::Overcommitted)
     }
 
-    /// The result for people.
+    /// The display label of the result.
     pub fn state_label(&self) -> &'static str {
         if self.is_overcommitted() {
             "Overcommitted"
@@ -150,7 +152,7 @@ impl Check {
         }
     }
 
-    /// The name of the check for people.
+    /// The display name of the check.
     pub fn label(&self) -> &'static str {
         self.kind.word().label
     }
@@ -187,23 +189,23 @@ impl Check {
     /// Applies the import notes that concern this check.
     pub(super) fn with_notes(self, notes: &[ImportNote]) -> Check {
         let kind = self.kind;
-        let own = notes.iter().filter(|note| note.check == kind);
-        let worst = own
+        let relevant_notes = notes.iter().filter(|note| note.check == kind);
+        let worst = relevant_notes
             .clone()
             .filter_map(from_note)
             .fold(self, Check::worst_of);
         // A note about input that was read can still state an assumption.
-        let assumptions = own.filter(|note| note.result == NoteResult::Read);
+        let assumptions = relevant_notes.filter(|note| note.result == NoteResult::Read);
         assumptions
             .filter_map(|note| note.text.as_deref())
             .fold(worst, Check::and)
     }
 }
 
-/// The result that a note stands for, unless it only reports that the input was read.
+/// Converts a note to a result. Returns `None` if it only reports that the input was read.
 fn from_note(note: &ImportNote) -> Option<Check> {
     let subject = note.check.word().phrase;
-    let (state, generic) = match note.result {
+    let (state, fallback_text) = match note.result {
         NoteResult::Read => return None,
         NoteResult::NotExported => (
             CheckState::Unconfirmed,
@@ -219,7 +221,9 @@ fn from_note(note: &ImportNote) -> Option<Check> {
         ),
     };
     let text = note.text.as_deref().map(str::trim);
-    let text = text.filter(|text| !text.is_empty()).unwrap_or(&generic);
+    let text = text
+        .filter(|text| !text.is_empty())
+        .unwrap_or(&fallback_text);
     let check = Check::new(note.check, state, text);
     Some(match note.result {
         NoteResult::Unread => check.blocking(),

@@ -5,10 +5,10 @@ use std::cmp::Reverse;
 use super::words::failures_clause;
 use super::{Check, CheckState};
 use crate::base::sorting::sort_by_key;
-use crate::cluster::sizing::counts;
+use crate::cluster::sizing::is_counted;
 use crate::cluster::{Cluster, FailureUnit};
 use crate::model::{CheckKind, HostGroup, Plan};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 use crate::units::{CpuRatio, Megahertz, Percent, significant};
 
 /// Without a limit in the plan, more vCPUs per core than this are unconfirmed.
@@ -23,20 +23,20 @@ pub fn vcpus_and_cores(plan: &Plan, cluster: &Cluster) -> (u64, u64) {
     let vcpus = counted.map(|vm| u64::from(plan.vms[vm.group].vcpus)).sum();
     (
         vcpus,
-        remaining(plan, cluster, |host| plan.cores_for_vms(host).into()),
+        min_remaining(plan, cluster, |host| plan.cores_for_vms(host).into()),
     )
 }
 
-/// The least that the target failures leave of an amount that each host has.
-fn remaining(plan: &Plan, cluster: &Cluster, amount: impl Fn(&HostGroup) -> u64) -> u64 {
-    let of_unit = |unit: &FailureUnit| {
+/// Sums `amount` over the hosts that remain if the target failures hit the largest failure units.
+fn min_remaining(plan: &Plan, cluster: &Cluster, amount: impl Fn(&HostGroup) -> u64) -> u64 {
+    let unit_total = |unit: &FailureUnit| {
         let hosts = unit
             .hosts
             .iter()
             .map(|host| &plan.hosts[cluster.host(*host).group]);
         hosts.map(&amount).fold(0, u64::saturating_add)
     };
-    let mut amounts: Vec<u64> = cluster.failure_units.iter().map(of_unit).collect();
+    let mut amounts: Vec<u64> = cluster.failure_units.iter().map(unit_total).collect();
     sort_by_key(&mut amounts, |amount| Reverse(*amount));
     amounts
         .into_iter()
@@ -45,15 +45,15 @@ fn remaining(plan: &Plan, cluster: &Cluster, amount: impl Fn(&HostGroup) -> u64)
 }
 
 fn remaining_capacity(plan: &Plan, cluster: &Cluster) -> Megahertz {
-    Megahertz::new(remaining(plan, cluster, |host| {
+    Megahertz::new(min_remaining(plan, cluster, |host| {
         host.clock.times(plan.cores_for_vms(host).into()).mhz()
     }))
 }
 
 /// The measured load of all VMs that count, and the capacity that the worst target failure leaves.
 pub fn load_and_capacity(plan: &Plan, cluster: &Cluster) -> Option<(Megahertz, Megahertz)> {
-    let policy = PolicyInForce::of(plan);
-    let load = plan.cpu_load_of_vms(plan.vms.iter().filter(|vm| counts(&policy, vm)))?;
+    let policy = EffectivePolicy::from_plan(plan);
+    let load = plan.cpu_load_of_vms(plan.vms.iter().filter(|vm| is_counted(&policy, vm)))?;
     Some((load, remaining_capacity(plan, cluster)))
 }
 
@@ -63,15 +63,16 @@ pub fn allowed_load(plan: &Plan, capacity: Megahertz) -> Megahertz {
     Megahertz::new(capacity.times(target.hundredths()).mhz() / Percent::HUNDRED.hundredths())
 }
 
-/// The most vCPUs whose measured load fits after the target failures. `None`: no load was measured.
+/// The maximum number of vCPUs whose measured load fits after the target failures. `None` if no
+/// load was measured.
 #[doc(hidden)]
 pub fn vcpus_by_load(plan: &Plan, cluster: &Cluster) -> Option<u64> {
     let (load, capacity) = load_and_capacity(plan, cluster)?;
     let allowed = allowed_load(plan, capacity);
-    let present = vcpus_and_cores(plan, cluster).0;
+    let current_vcpus = vcpus_and_cores(plan, cluster).0;
     Some(match allowed.mhz().checked_sub(load.mhz()) {
-        Some(free) => present.saturating_add(plan.vcpus_within(Megahertz::new(free))?),
-        None => plan.vcpus_within(allowed)?.min(present),
+        Some(free) => current_vcpus.saturating_add(plan.vcpus_within(Megahertz::new(free))?),
+        None => plan.vcpus_within(allowed)?.min(current_vcpus),
     })
 }
 
@@ -80,7 +81,10 @@ pub fn vcpus_by_load(plan: &Plan, cluster: &Cluster) -> Option<u64> {
 pub fn uses_default_ratio(plan: &Plan) -> bool {
     plan.policy.vcpu_target.is_none()
         && !has_peak(plan)
-        && PolicyInForce::of(plan).vcpus_per_core.value.is_none()
+        && EffectivePolicy::from_plan(plan)
+            .vcpus_per_core
+            .value
+            .is_none()
 }
 
 /// The average ratio above which the check is unconfirmed.
@@ -104,7 +108,8 @@ pub(super) fn check(plan: &Plan, cluster: &Cluster) -> Check {
     }
 }
 
-/// An overload is unconfirmed and not failed, because the VMs still restart.
+/// Checks the measured load, if there is one. An overload is unconfirmed and not failed, because
+/// the VMs still restart.
 fn check_load(plan: &Plan, cluster: &Cluster) -> Option<Check> {
     let (load, capacity) = load_and_capacity(plan, cluster)?;
     let is_within_target = load <= allowed_load(plan, capacity);
@@ -131,6 +136,8 @@ fn check_load(plan: &Plan, cluster: &Cluster) -> Option<Check> {
     }))
 }
 
+/// Checks the vCPU-to-core ratio. Exceeding the hard limit fails, and exceeding the target or the
+/// default ratio is unconfirmed.
 fn check_ratio(plan: &Plan, cluster: &Cluster) -> Check {
     let (vcpus, cores) = vcpus_and_cores(plan, cluster);
     if cores == 0 {
@@ -147,8 +154,8 @@ fn check_ratio(plan: &Plan, cluster: &Cluster) -> Check {
     };
     let clause = failures_clause(cluster, cluster.failures);
     let finding = format!("The vCPU-to-core ratio is {ratio} if {clause}.");
-    let new = |state| Check::new(CheckKind::Cpu, state, finding.as_str());
-    let limit = PolicyInForce::of(plan).vcpus_per_core.value;
+    let result = |state| Check::new(CheckKind::Cpu, state, finding.as_str());
+    let limit = EffectivePolicy::from_plan(plan).vcpus_per_core.value;
     let is_above = |ratio: &CpuRatio| {
         u128::from(vcpus) * 1000 > u128::from(cores) * u128::from(ratio.thousandths())
     };
@@ -156,33 +163,36 @@ fn check_ratio(plan: &Plan, cluster: &Cluster) -> Check {
         plan.policy.vcpu_target.filter(is_above),
         limit.filter(is_above),
     ) {
-        return new(CheckState::Unconfirmed).and(format!("That is above the target of {target}."));
+        return result(CheckState::Unconfirmed)
+            .and(format!("That is above the target of {target}."));
     }
     let Some(limit) = limit else {
         return if vcpus > cores * MAX_VCPUS_PER_CORE && uses_default_ratio(plan) {
-            new(CheckState::Unconfirmed).and(format!(
+            result(CheckState::Unconfirmed).and(format!(
                 "That is above {MAX_VCPUS_PER_CORE}:1, and the plan sets no limit. Set one to confirm it."
             ))
         } else {
-            new(CheckState::Pass)
+            result(CheckState::Pass)
         };
     };
     // VMs that stay down after a failure need no CPU then.
-    let staying = cluster
+    let protected = cluster
         .vms
         .iter()
         .filter(|vm| vm.unit.is_some() && vm.restarts);
-    let needed: u64 = staying.map(|vm| u64::from(plan.vms[vm.group].vcpus)).sum();
+    let needed: u64 = protected
+        .map(|vm| u64::from(plan.vms[vm.group].vcpus))
+        .sum();
     let allowed = u128::from(cores) * u128::from(limit.thousandths());
     let exceeds = |vcpus: u64| u128::from(vcpus) * 1000 > allowed;
     let limit = significant(limit.thousandths() as f64 / 1000.0);
     if exceeds(needed) {
-        new(CheckState::Fail).and(format!("The limit is {limit}:1."))
+        result(CheckState::Fail).and(format!("The limit is {limit}:1."))
     } else if exceeds(vcpus) {
-        new(CheckState::Pass).and(format!(
+        result(CheckState::Pass).and(format!(
             "The protected VMs are within the limit of {limit}:1."
         ))
     } else {
-        new(CheckState::Pass).and(format!("The limit is {limit}:1."))
+        result(CheckState::Pass).and(format!("The limit is {limit}:1."))
     }
 }

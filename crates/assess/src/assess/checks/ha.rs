@@ -6,20 +6,20 @@ use crate::assess::RestartBlocker;
 use crate::cluster::{Cluster, VmIndex};
 use crate::model::{CheckKind, ImportNote, NoteResult, Plan, Priority};
 
-/// The restarts that the plan expects and HA does not make.
+/// The restarts that the plan expects but HA does not perform.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub(in crate::assess) struct Gaps {
+pub(in crate::assess) struct HaGaps {
     /// Why HA restarts nothing.
     pub blocker: Option<RestartBlocker>,
     /// The VMs that are marked as highly available, but need their host or its disks.
     pub stuck: Vec<VmIndex>,
 }
 
-impl Gaps {
-    pub(super) fn new(plan: &Plan, cluster: &Cluster, notes: &[ImportNote]) -> Gaps {
-        let (mut stuck, is_all) = unprotected(cluster);
+impl HaGaps {
+    pub(super) fn result(plan: &Plan, cluster: &Cluster, notes: &[ImportNote]) -> HaGaps {
+        let (mut stuck, all_unprotected) = unprotected_vms(cluster);
         // The nodes of a guest cluster are bound to their hosts by design.
-        let protects_none = is_all
+        let protects_none = all_unprotected
             && !stuck
                 .iter()
                 .all(|vm| plan.vms[cluster.vms[*vm].group].is_bound());
@@ -28,9 +28,10 @@ impl Gaps {
             .any(|note| note.check == CheckKind::Ha && note.result == NoteResult::Failed);
         stuck.retain(|index| {
             let (vm, group) = (&cluster.vms[*index], &plan.vms[cluster.vms[*index].group]);
-            let is_requested = group.highly_available && group.priority != Priority::NoAutoStart;
-            // One whose host is out of service is down already, so no failure affects it.
-            is_requested
+            let is_ha_requested = group.highly_available && group.priority != Priority::NoAutoStart;
+            // A VM without a unit is already down because its host is out of service, so no failure
+            // affects it.
+            is_ha_requested
                 && vm.unit.is_some()
                 && !group.restarts()
                 && !plan
@@ -43,12 +44,12 @@ impl Gaps {
         } else {
             has_fault.then_some(RestartBlocker::HaFault)
         };
-        Gaps { blocker, stuck }
+        HaGaps { blocker, stuck }
     }
 }
 
-/// The running VMs that HA does not restart, and whether they are all running VMs.
-fn unprotected(cluster: &Cluster) -> (Vec<VmIndex>, bool) {
+/// Returns the running VMs that HA does not restart, and whether that includes every running VM.
+fn unprotected_vms(cluster: &Cluster) -> (Vec<VmIndex>, bool) {
     let running = (0..)
         .map(VmIndex)
         .zip(&cluster.vms)
@@ -57,33 +58,33 @@ fn unprotected(cluster: &Cluster) -> (Vec<VmIndex>, bool) {
         .clone()
         .filter(|(_, vm)| !vm.restarts && !vm.sheddable);
     let unprotected: Vec<VmIndex> = unprotected.map(|(index, _)| index).collect();
-    let is_all = !unprotected.is_empty() && unprotected.len() == running.count();
-    (unprotected, is_all)
+    let all_unprotected = !unprotected.is_empty() && unprotected.len() == running.count();
+    (unprotected, all_unprotected)
 }
 
-pub(super) fn check(plan: &Plan, cluster: &Cluster, gaps: &Gaps) -> Check {
-    let new = |state, finding: &str| Check::new(CheckKind::Ha, state, finding);
+pub(super) fn check(plan: &Plan, cluster: &Cluster, gaps: &HaGaps) -> Check {
+    let result = |state, finding: &str| Check::new(CheckKind::Ha, state, finding);
     if cluster.failures == 0 {
-        return new(
+        return result(
             CheckState::NotApplicable,
             "The target is to survive no failure.",
         );
     }
     if plan.policy.ha_enabled == Some(false) {
-        return new(
+        return result(
             CheckState::Fail,
             "HA is off, so no VM restarts after a host failure.",
         );
     }
     if gaps.blocker == Some(RestartBlocker::HaOff) {
-        return new(
+        return result(
             CheckState::Fail,
             "No VM is protected by HA, so none restarts after a host failure.",
         );
     }
-    let (unprotected, is_all) = unprotected(cluster);
-    if is_all && plan.services.is_empty() {
-        return new(
+    let (unprotected, all_unprotected) = unprotected_vms(cluster);
+    if all_unprotected && plan.services.is_empty() {
+        return result(
             CheckState::Unconfirmed,
             "Every VM is bound to its host, so none restarts after a host failure.",
         )
@@ -106,7 +107,7 @@ pub(super) fn check(plan: &Plan, cluster: &Cluster, gaps: &Gaps) -> Check {
         let host = cluster.vms[*first]
             .home
             .map_or_else(|| "its host".to_owned(), |host| cluster.host_label(host));
-        return new(CheckState::Fail, &format!("If {host} fails, {} cannot restart.", vm_names(cluster, &[*first])))
+        return result(CheckState::Fail, &format!("If {host} fails, {} cannot restart.", vm_names(cluster, &[*first])))
             .and(format!("These VMs are marked as highly available, but need their host or its disks: {}.", vm_names(cluster, &stuck)))
             .and("Move them to shared storage and devices, or set highlyAvailable to false to accept the outage.");
     }
@@ -115,8 +116,8 @@ pub(super) fn check(plan: &Plan, cluster: &Cluster, gaps: &Gaps) -> Check {
         None => (CheckState::Assumed, "HA is assumed to be enabled"),
     };
     if unprotected.is_empty() {
-        return new(state, &format!("{enabled}."));
+        return result(state, &format!("{enabled}."));
     }
     let names = vm_names(cluster, &unprotected);
-    new(state, &format!("{enabled}, but will not restart {names}."))
+    result(state, &format!("{enabled}, but will not restart {names}."))
 }

@@ -6,17 +6,17 @@ use crate::assess::Answers;
 use crate::base::code;
 use crate::base::words::{counted, vms};
 use crate::model::{CheckKind, ImportNote, NoteResult, Plan};
-use crate::settings::PolicyInForce;
+use crate::settings::EffectivePolicy;
 
 pub(super) fn check(answers: &Answers) -> Check {
     let hosts = counted(answers.cluster.hosts.len() as u64, "host", "hosts");
     let vms = vms(answers.cluster.vms.len() as u64);
     let notes = &answers.findings.notes;
     let mut check = if was_read(notes, CheckKind::Inventory) {
-        let mut own = notes
+        let mut inventory_notes = notes
             .iter()
             .filter(|note| note.check == CheckKind::Inventory);
-        let skipped = if own.any(ImportNote::is_about_stopped_vms) {
+        let skipped = if inventory_notes.any(ImportNote::is_about_stopped_vms) {
             "no running VM"
         } else {
             "nothing"
@@ -38,22 +38,23 @@ pub(super) fn check(answers: &Answers) -> Check {
 pub(super) fn effective_notes(plan: &Plan) -> Vec<ImportNote> {
     let mut notes = plan.import_notes.clone();
     for note in &mut notes {
-        if note.is_about_stopped_vms() && PolicyInForce::of(plan).count_stopped.value {
+        if note.is_about_stopped_vms() && EffectivePolicy::from_plan(plan).count_stopped.value {
             note.result = NoteResult::Unread;
         }
     }
     notes
 }
 
+/// The name of the platform, if the import guessed it.
 pub(super) fn guessed_platform(plan: &Plan) -> Option<&'static str> {
     let is_guessed = plan.import_notes.iter().any(ImportNote::is_platform_guess);
     is_guessed.then(|| plan.platform.facts().name)
 }
 
 /// Whether the plan has no VMs although its export is known to be incomplete.
-pub(super) fn lacks_all_vms(answers: &Answers) -> bool {
-    let is_shortfall = |note: &ImportNote| {
+pub(super) fn is_missing_all_vms(answers: &Answers) -> bool {
+    let is_incomplete = |note: &ImportNote| {
         note.code == Some(code::INCOMPLETE.into()) && note.result != NoteResult::Read
     };
-    answers.cluster.vms.is_empty() && answers.findings.notes.iter().any(is_shortfall)
+    answers.cluster.vms.is_empty() && answers.findings.notes.iter().any(is_incomplete)
 }

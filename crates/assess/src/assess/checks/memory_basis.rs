@@ -2,10 +2,10 @@
 
 use crate::assess::{Answers, Basis, tested_placement};
 use crate::cluster::Placement;
-use crate::cluster::sizing::{consumed_memory, counts};
+use crate::cluster::sizing::{consumed_memory, is_counted};
 use crate::model::{MemoryBasis, Plan};
 use crate::placement::{self, Answer};
-use crate::settings::{Effort, PolicyInForce};
+use crate::settings::{EffectivePolicy, Effort};
 use crate::survival::{self, PlacementState, Verdict};
 use crate::validate;
 
@@ -20,9 +20,10 @@ pub struct MemoryComparison {
 }
 
 impl MemoryComparison {
-    /// States which basis the verdict uses and what the other one gives. `own` is the verdict's result.
-    pub(super) fn sentence(self, own: Verdict) -> &'static str {
-        match (self.basis, own, self.other) {
+    /// States which basis is used and the result under the other one. `verdict` is the result under
+    /// the basis in use.
+    pub(super) fn sentence(self, verdict: Verdict) -> &'static str {
+        match (self.basis, verdict, self.other) {
             (MemoryBasis::Configured, Verdict::Survives, _) => "This counts configured memory.",
             (MemoryBasis::Configured, _, Verdict::Survives) => {
                 "This counts configured memory. By consumed memory, all VMs fit."
@@ -48,8 +49,8 @@ impl MemoryComparison {
 
 /// The comparison, if the platform overcommits memory and the plan specifies consumed memory.
 pub(super) fn compare(plan: &Plan, answers: &Answers, effort: Effort) -> Option<MemoryComparison> {
-    let policy = PolicyInForce::of(plan);
-    let mut counted = plan.vms.iter().filter(|vm| counts(&policy, vm));
+    let policy = EffectivePolicy::from_plan(plan);
+    let mut counted = plan.vms.iter().filter(|vm| is_counted(&policy, vm));
     if !plan.platform.overcommits_memory() || counted.all(|vm| consumed_memory(vm).is_none()) {
         return None;
     }
@@ -64,6 +65,7 @@ pub(super) fn compare(plan: &Plan, answers: &Answers, effort: Effort) -> Option<
     Some(MemoryComparison { basis, other })
 }
 
+/// Recomputes the capacity verdict under `basis`. Returns `None` if the plan is then invalid.
 fn capacity_by(
     basis: MemoryBasis,
     plan: &Plan,
@@ -84,10 +86,10 @@ fn capacity_by(
         _ => {}
     }
     let placement = tested_placement(&cluster, &planned).placement;
-    let situation = PlacementState::new(&cluster, &placement);
+    let state = PlacementState::new(&cluster, &placement);
     let effort = Effort {
         counts: false,
         ..effort
     };
-    Some(survival::level(&situation, answers.target(), effort).verdict)
+    Some(survival::level(&state, answers.target(), effort).verdict)
 }

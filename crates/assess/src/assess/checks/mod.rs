@@ -21,13 +21,13 @@ pub mod words;
 pub use check::{Check, CheckState, RestartEffect};
 pub use memory_basis::MemoryComparison;
 #[doc(hidden)]
-pub use restart::{impossible_overcommit, what_goes_wrong, what_is_short};
+pub use restart::{describe_effect, describe_shortfall, impossible_overcommit};
 pub use summary::{Summary, SummaryStatus, WITH_PROPOSED};
 
 use super::{Answers, Basis};
 use crate::base::code;
 use crate::base::problem::Problem;
-use crate::base::words::capitalised;
+use crate::base::words::capitalized;
 use crate::cluster::{Cluster, Placement};
 use crate::model::{CheckKind, ImportNote, Plan};
 use crate::scheduler::RestartCheck;
@@ -50,18 +50,23 @@ pub struct Findings {
     /// The codes of all warnings.
     warnings: Vec<u16>,
     /// The checks that do not depend on the failure levels.
-    settled: Vec<Check>,
-    pub(super) ha: ha::Gaps,
+    precomputed: Vec<Check>,
+    /// The restarts that HA does not perform.
+    pub(super) ha: ha::HaGaps,
+    /// The capacity result under the other memory basis, if the plan has both amounts.
     memory: Option<MemoryComparison>,
+    /// The result of an even spread, if it does not pass.
     spread: Option<spread::FailedSpread>,
     /// If restarts may break a soft rule of a plan with soft affinity, the rules known to be affected.
     soft_affinity: Option<Vec<String>>,
 }
 
 impl Findings {
-    /// Keeps what the checks need from a plan and its problems.
+    /// Collects the inputs of the checks from a plan and its problems.
     pub(super) fn new(plan: &Plan, problems: &[Problem]) -> Findings {
-        let limits = problems.iter().filter(|one| capacity::is_limit(one));
+        let limits = problems
+            .iter()
+            .filter(|problem| capacity::is_platform_limit(problem));
         Findings {
             notes: inventory::effective_notes(plan),
             guessed_platform: inventory::guessed_platform(plan),
@@ -95,34 +100,42 @@ impl Answers {
     pub fn summary_in(&self, levels: &[Level]) -> Summary {
         let exemption = self.exemption();
         let check = |kind: &CheckKind| match exemption {
-            Some(exemption) if *kind != CheckKind::Inventory => exempt(self, *kind, exemption),
+            Some(exemption) if *kind != CheckKind::Inventory => {
+                exempt_check(self, *kind, exemption)
+            }
             _ => self
                 .with_spread(self.check(*kind, levels))
                 .with_notes(&self.findings.notes),
         };
         let mut checks: Vec<Check> = CheckKind::ALL.iter().map(check).collect();
         restart::reconcile(self, &mut checks);
-        if let Some(exemption) = exemption.filter(|_| !inventory::lacks_all_vms(self)) {
+        if let Some(exemption) = exemption.filter(|_| !inventory::is_missing_all_vms(self)) {
             return Summary::exempt(checks, exemption);
         }
         let assumptions = Assumptions {
             is_spread: self.basis == Basis::Planned,
             platform: self.findings.guessed_platform,
         };
-        Summary::new(checks, &self.success(), self.why_tight(levels), assumptions)
+        Summary::new(
+            checks,
+            &self.success_headline(),
+            self.tight_reason(levels),
+            assumptions,
+        )
     }
 
-    /// Why a level's failures are not survived, if capacity, quorum or storage is known to prevent it.
+    /// Returns the first of the capacity, quorum and storage checks that does not pass at this
+    /// level. Returns `None` if all pass, or if every host fails.
     #[doc(hidden)]
     pub fn obstacle_at(&self, level: &Level) -> Option<Check> {
         let worst = level.worst.as_ref().filter(|worst| worst.reason.is_some());
-        let is_last = level.failures as usize >= self.cluster.failure_units.len();
+        let all_hosts_fail = level.failures as usize >= self.cluster.failure_units.len();
         let checks = [
-            worst.map(|worst| capacity::failure(self, worst)),
+            worst.map(|worst| capacity::describe_failure(self, worst)),
             Some(quorum::check(self, level.failures)),
             storage::availability(self, level.failures),
         ];
-        let mut checks = checks.into_iter().flatten().filter(|_| !is_last);
+        let mut checks = checks.into_iter().flatten().filter(|_| !all_hosts_fail);
         checks.find(|check| !check.state.is_acceptable())
     }
 
@@ -135,16 +148,24 @@ impl Answers {
         }
         let mut plan = plan.clone();
         plan.policy.tolerate = Some(failures);
-        let mut other = self.clone();
-        other.cluster.failures = failures;
-        other.planned = crate::placement::Answer::Undecided;
-        other.findings = Findings::new(&plan, &validate::check(&plan).problems);
-        let target = other.target();
-        if other.levels.iter().all(|level| level.failures != target) {
-            other.levels = vec![survival::level(&other.situation(), target, effort)];
+        let mut retargeted = self.clone();
+        retargeted.cluster.failures = failures;
+        retargeted.planned = crate::placement::Answer::Undecided;
+        retargeted.findings = Findings::new(&plan, &validate::check(&plan).problems);
+        let target = retargeted.target();
+        if retargeted
+            .levels
+            .iter()
+            .all(|level| level.failures != target)
+        {
+            retargeted.levels = vec![survival::level(
+                &retargeted.placement_state(),
+                target,
+                effort,
+            )];
         }
-        other.settle_checks(&plan, effort);
-        other.summary()
+        retargeted.evaluate_checks(&plan, effort);
+        retargeted.summary()
     }
 
     /// The failures that capacity, quorum and storage tolerate in these levels, reduced if a check fails.
@@ -168,23 +189,24 @@ impl Answers {
 
     /// Evaluates the checks that need the plan. Call it again after the placement changes.
     #[doc(hidden)]
-    pub fn settle_checks(&mut self, plan: &Plan, effort: Effort) {
-        self.settle_checks_with(plan, None, effort);
+    pub fn evaluate_checks(&mut self, plan: &Plan, effort: Effort) {
+        self.evaluate_checks_with(plan, None, effort);
     }
 
-    /// The same, with the restart check of the tested placement if it has already run.
-    pub(super) fn settle_checks_with(
+    /// Like [`Answers::evaluate_checks`], but reuses the restart check of the tested placement if
+    /// it has already run.
+    pub(super) fn evaluate_checks_with(
         &mut self,
         plan: &Plan,
         restart: Option<RestartCheck>,
         effort: Effort,
     ) {
-        self.findings.ha = ha::Gaps::new(plan, &self.cluster, &self.findings.notes);
+        self.findings.ha = ha::HaGaps::result(plan, &self.cluster, &self.findings.notes);
         self.findings.memory = memory_basis::compare(plan, self, effort);
         self.findings.soft_affinity = rules::affinity_broken_by_failure(plan, self, effort);
         self.restart =
             restart.unwrap_or_else(|| self.simulator.check(&self.cluster, &self.placement));
-        self.findings.settled = vec![
+        self.findings.precomputed = vec![
             (restart::impossible_overcommit(plan).into_iter())
                 .fold(restart::check(plan, self), Check::worst_of),
             storage::check(plan, self),
@@ -203,12 +225,12 @@ impl Answers {
     /// Where the VMs are assumed to run: the tested placement, unless an even spread gives a worse result.
     #[doc(hidden)]
     pub fn assumed_placement(&self) -> &Placement {
-        let even = self
+        let even_spread = self
             .findings
             .spread
             .as_ref()
             .and_then(|spread| spread.placement.as_ref());
-        even.unwrap_or(&self.placement)
+        even_spread.unwrap_or(&self.placement)
     }
 
     /// The capacity and restart results of an even spread that does not pass.
@@ -216,15 +238,17 @@ impl Answers {
         self.findings.spread.as_ref()?.results.as_ref()
     }
 
+    /// Replaces an acceptable `check` with its unconfirmed result for an even spread, if there is
+    /// one.
     fn with_spread(&self, check: Check) -> Check {
-        let applies = |even: &&Check| even.kind == check.kind && check.state.is_acceptable();
+        let applies = |concern: &&Check| concern.kind == check.kind && check.state.is_acceptable();
         self.spread_concern()
             .filter(applies)
             .cloned()
             .unwrap_or(check)
     }
 
-    /// The number of failures to survive, which is at most the number of things that can fail.
+    /// The number of failures to survive, capped at the number of failure units.
     pub fn target(&self) -> u32 {
         let units = self.cluster.failure_units.len() as u32;
         self.cluster.failures.min(units)
@@ -234,17 +258,18 @@ impl Answers {
     #[doc(hidden)]
     pub fn capacity_in<'a>(&self, levels: &'a [Level]) -> (Verdict, Option<&'a Level>) {
         let target = self.target();
-        let within = || levels.iter().filter(|level| level.failures <= target);
-        let failing = within().find(|level| level.verdict == Verdict::Fails);
-        let own = within().find(|level| level.failures == target);
-        match (failing, own) {
+        let levels_within_target = || levels.iter().filter(|level| level.failures <= target);
+        let failing = levels_within_target().find(|level| level.verdict == Verdict::Fails);
+        let target_level = levels_within_target().find(|level| level.failures == target);
+        match (failing, target_level) {
             (Some(level), _) => (Verdict::Fails, Some(level)),
-            (None, Some(level)) => (self.verdict_on_room(level), Some(level)),
+            (None, Some(level)) => (self.capacity_verdict(level), Some(level)),
             (None, None) if self.refuted().is_some() => (Verdict::Fails, None),
             (None, None) => (Verdict::Undecided, None),
         }
     }
 
+    /// The reason why the plan gets no status, if any.
     fn exemption(&self) -> Option<Exemption> {
         if self.cluster.vms.is_empty() {
             Some(Exemption::NoVms)
@@ -253,6 +278,7 @@ impl Answers {
         }
     }
 
+    /// Evaluates one check, or looks it up if it was precomputed.
     fn check(&self, kind: CheckKind, levels: &[Level]) -> Check {
         match kind {
             CheckKind::Capacity => capacity::check(self, levels),
@@ -260,8 +286,12 @@ impl Answers {
             CheckKind::Rules => rules::check(self, levels),
             CheckKind::Inventory => inventory::check(self),
             _ => {
-                let settled = self.findings.settled.iter().find(|one| one.kind == kind);
-                settled.cloned().unwrap_or_else(|| {
+                let precomputed = self
+                    .findings
+                    .precomputed
+                    .iter()
+                    .find(|check| check.kind == kind);
+                precomputed.cloned().unwrap_or_else(|| {
                     Check::new(kind, CheckState::Unconfirmed, "This was not evaluated.").blocking()
                 })
             }
@@ -269,31 +299,31 @@ impl Answers {
     }
 
     /// The headline of a cluster that meets its target, without a period.
-    fn success(&self) -> String {
+    fn success_headline(&self) -> String {
         let (cluster, target) = (&self.cluster, self.target());
         if target == 0 {
             let clause = words::failures_clause(cluster, 0);
             return format!("All VMs fit as long as {clause}");
         }
-        let any = capitalised(&words::any_of(cluster, target));
+        let subject = capitalized(&words::any_of(cluster, target));
         let running = cluster.vms.iter().filter(|vm| !vm.is_stopped);
-        let (all, protected) = (
+        let (running_count, protected_count) = (
             running.clone().count(),
             running
                 .filter(|vm| vm.restarts || vm.restarts_if_room)
                 .count(),
         );
-        let mut success = format!("{any} can fail{}", words::order(cluster, target));
-        if (1..all).contains(&protected) {
-            success += &format!(" (HA protects only {protected} of {all} VMs)");
+        let mut headline = format!("{subject} can fail{}", words::order_suffix(cluster, target));
+        if (1..running_count).contains(&protected_count) {
+            headline += &format!(" (HA protects only {protected_count} of {running_count} VMs)");
         }
-        success
+        headline
     }
 
     /// Why a cluster that meets its target is only tight, as a clause.
-    fn why_tight(&self, levels: &[Level]) -> Option<&'static str> {
+    fn tight_reason(&self, levels: &[Level]) -> Option<&'static str> {
         let headroom = &self.headroom;
-        let data = self.ground.data.as_ref();
+        let storage = self.ground.data.as_ref();
         let survives_more = |level: &Level| {
             level.failures > self.cluster.failures && level.verdict == Verdict::Survives
         };
@@ -301,7 +331,7 @@ impl Answers {
         let is_limited_otherwise = headroom.limit.is_none();
         if rules::breaks_soft_rule(self, levels) {
             Some("a soft rule is broken")
-        } else if data.is_some_and(|data| !data.holds(self.cluster.failures)) {
+        } else if storage.is_some_and(|storage| !storage.data_fits(self.cluster.failures)) {
             Some("the storage is too full")
         } else if is_full && (is_limited_otherwise || !levels.iter().any(survives_more)) {
             Some("no further VM fits")
@@ -312,7 +342,7 @@ impl Answers {
 }
 
 /// A check of a plan that gets no status. A standalone host still fails a requirement.
-fn exempt(answers: &Answers, kind: CheckKind, exemption: Exemption) -> Check {
+fn exempt_check(answers: &Answers, kind: CheckKind, exemption: Exemption) -> Check {
     match (exemption, kind) {
         (Exemption::NoVms, _) => Check::new(kind, CheckState::NotApplicable, "There are no VMs."),
         (Exemption::Standalone, CheckKind::Capacity) => capacity::check(answers, &answers.levels),

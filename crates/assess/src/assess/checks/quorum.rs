@@ -13,25 +13,25 @@ use crate::units::count;
 
 pub(super) fn check(answers: &Answers, target: u32) -> Check {
     let (cluster, quorum) = (&answers.cluster, &answers.ground.quorum);
-    let new = |state, finding: String| Check::new(CheckKind::Quorum, state, finding);
+    let result = |state, finding: String| Check::new(CheckKind::Quorum, state, finding);
     if !quorum.counts_votes() {
-        return new(
+        return result(
             CheckState::NotApplicable,
             "This cluster needs no quorum.".to_owned(),
         );
     }
     if quorum.after(0) == Health::Lost {
-        return new(CheckState::Fail, "The cluster has no quorum.".to_owned())
-            .and(votes(quorum.short(&[], 0), "available"));
+        return result(CheckState::Fail, "The cluster has no quorum.".to_owned())
+            .and(describe_votes(quorum.failing_tally(&[], 0), "available"));
     }
     let clause = failures_clause(cluster, target);
     match quorum.after(target) {
-        Health::Lost => new(
+        Health::Lost => result(
             CheckState::Fail,
             format!("The cluster can lose quorum if {clause}."),
         )
-        .and(votes(quorum.short(&[], target), "left")),
-        Health::IfElsewhere => new(
+        .and(describe_votes(quorum.failing_tally(&[], target), "left")),
+        Health::IfElsewhere => result(
             CheckState::Unconfirmed,
             format!(
                 "The cluster keeps quorum only if the witness is outside every {}.",
@@ -40,46 +40,49 @@ pub(super) fn check(answers: &Answers, target: u32) -> Check {
         )
         .and("Enter the location of the witness.")
         .blocking(),
-        Health::Kept if answers.findings.has_warning(code::TWO_NODE_WITHOUT_FENCING) => new(
+        Health::Kept if answers.findings.has_warning(code::TWO_NODE_WITHOUT_FENCING) => result(
             CheckState::Unconfirmed,
             "With two_node, both hosts keep quorum if the network splits, so a VM can start twice."
                 .to_owned(),
         )
         .and("Use a quorum device instead."),
         Health::Kept => {
-            let unaided = quorum.without_assumed_witness();
-            if unaided.is_some_and(|unaided| unaided.after(target) == Health::Lost) {
+            let without_witness = quorum.without_assumed_witness();
+            if without_witness
+                .is_some_and(|without_witness| without_witness.after(target) == Health::Lost)
+            {
                 let witness = quorum.voting.witness.word().phrase;
                 let finding =
                     format!("A witness is assumed ({witness}), because the plan names none.");
-                new(CheckState::Assumed, finding).and(format!(
+                result(CheckState::Assumed, finding).and(format!(
                     "Without it, the cluster can lose quorum if {clause}."
                 ))
             } else {
-                new(
+                result(
                     CheckState::Pass,
                     format!("The cluster keeps quorum if {clause}."),
                 )
-                .and(votes(quorum.tally(target), "left"))
+                .and(describe_votes(quorum.tally(target), "left"))
             }
         }
     }
 }
 
-/// "4 of 5 votes are left, and 3 are needed."
-fn votes(tally: Option<Tally>, state: &str) -> String {
+/// Formats a tally, as in "4 of 5 votes are left, and 3 are needed." Returns an empty string for
+/// `None`.
+fn describe_votes(tally: Option<Tally>, adjective: &str) -> String {
     tally.map_or(String::new(), |tally| {
-        let (one, many) = if tally.is_of_pool {
+        let (singular, plural) = if tally.is_of_pool {
             ("storage pool vote", "storage pool votes")
         } else {
             ("vote", "votes")
         };
-        let (left, needed) = (u64::from(tally.left), u64::from(tally.needed()));
+        let (remaining, needed) = (u64::from(tally.left), u64::from(tally.needed()));
         format!(
-            "{} of {} {} {state}, and {} {} needed.",
-            count(left),
-            counted(tally.all.into(), one, many),
-            are(left),
+            "{} of {} {} {adjective}, and {} {} needed.",
+            count(remaining),
+            counted(tally.all.into(), singular, plural),
+            are(remaining),
             count(needed),
             are(needed)
         )

@@ -1,6 +1,6 @@
 //! The `restart` check: the platform's scheduler finds a host for every protected VM.
 
-use super::words::{failed_clause, host_names, memory_up, shortfall, vm_name};
+use super::words::{failed_clause, host_names, memory_rounded_up, shortfall, vm_name};
 use super::{Check, CheckState, RestartEffect};
 use crate::assess::{Answers, RestartBlocker};
 use crate::base::words::{counted, verb};
@@ -10,12 +10,13 @@ use crate::scheduler::{Evidence, Prediction, PredictionKind, RestartState, restr
 use crate::settings::choices::Choice;
 use crate::units::Percent;
 
-const BY_RESERVATION: &str =
+const RESERVATION_NOTE: &str =
     "vSphere HA admits a VM by its reservation plus overhead, not by its configured memory.";
 
-const BY_VERSION: &str = "It depends on the version, because pve-ha-manager counts guests outside HA only since 5.1.2. \
+const VERSION_NOTE: &str = "It depends on the version, because pve-ha-manager counts guests outside HA only since 5.1.2. \
     Choose your version as the platform, or collect the cluster with the current proxmox-ve.sh.";
 
+/// Converts the result of the scheduler simulation to a check.
 pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
     let (result, simulator) = (&answers.restart, &answers.simulator);
     let state = match (result.state, result.evidence) {
@@ -24,39 +25,40 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
         (RestartState::Fail, _) => CheckState::Fail,
         (RestartState::Unconfirmed, _) => CheckState::Unconfirmed,
     };
-    let new = |finding: &str| Check::new(CheckKind::Restart, state, finding);
+    let new_check = |finding: &str| Check::new(CheckKind::Restart, state, finding);
     let scheduler = simulator.effective.scheduler;
     let name = scheduler.word().phrase;
     let check = match (&result.finding, result.evidence) {
-        (Some(prediction), _) => failure(answers, prediction, state),
-        (_, Evidence::NothingToRestart) => return new("No VM has to restart."),
-        // The finding must stay true beside a failed capacity check, which counts configured memory.
+        (Some(prediction), _) => describe_failure(answers, prediction, state),
+        (_, Evidence::NothingToRestart) => return new_check("No VM has to restart."),
+        // The finding must stay true even if the capacity check, which counts configured memory,
+        // fails.
         (_, Evidence::Guarantee) if simulator.admits_by_reservation => {
-            return new("vSphere HA admits every VM, counting only reservations and overhead.")
+            return new_check("vSphere HA admits every VM, counting only reservations and overhead.")
                 .and("The capacity check shows whether the VMs get their memory.");
         }
         (_, Evidence::Guarantee) if scheduler == Scheduler::Any => {
-            new("Every VM restarts in any order, with any scheduler that checks capacity.")
+            new_check("Every VM restarts in any order, with any scheduler that checks capacity.")
         }
-        (_, Evidence::Guarantee) => new("Every VM restarts in any order."),
-        (_, Evidence::Simulation) => new(&format!("Every VM restarts in a simulation of {name}."))
-            .and(missing_rules(plan, answers)),
+        (_, Evidence::Guarantee) => new_check("Every VM restarts in any order."),
+        (_, Evidence::Simulation) => new_check(&format!("Every VM restarts in a simulation of {name}."))
+            .and(missing_rules_warning(plan, answers)),
         (_, Evidence::NotModeled) if plan.platform == PlatformId::Proxmox && scheduler != Scheduler::Any => {
-            new("A failure splits an affinity group, so HA may migrate running guests afterward.")
+            new_check("A failure splits an affinity group, so HA may migrate running guests afterward.")
                 .and("Check the anti-affinity rules of its members, including stopped ones.")
         }
-        (_, Evidence::NotModeled) if !simulator.is_pacemaker => new("Whether every VM restarts depends on the preferred owners.")
+        (_, Evidence::NotModeled) if !simulator.is_pacemaker => new_check("Whether every VM restarts depends on the preferred owners.")
             .and("Some restart orders leave a VM down, and the preferences were not shown to prevent all of them.")
             .and("Replace them with the exported restart preferences, or add capacity."),
-        (_, Evidence::NotModeled) => new("Pacemaker's choice of hosts cannot be predicted exactly.")
+        (_, Evidence::NotModeled) => new_check("Pacemaker's choice of hosts cannot be predicted exactly.")
             .and("Every VM restarts in the simulation, but the result depends on constraint scores or ties that the plan does not contain.")
             .and("Confirm it with crm_simulate."),
-        _ => new("The restart check reached its step limit before it covered every failure.")
+        _ => new_check("The restart check reached its step limit before it covered every failure.")
             .and("It found no failure that leaves a VM down.")
             .and("Set the search budget to long. If that is not enough, add capacity or check fewer failures."),
     };
     if simulator.admits_by_reservation {
-        check.and(BY_RESERVATION)
+        check.and(RESERVATION_NOTE)
     } else if simulator.effective.is_stated || !has_modes(scheduler) {
         check
     } else {
@@ -72,16 +74,16 @@ pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
     let shortage = capacity
         .filter(|check| check.state == CheckState::Fail)
         .and_then(|check| check.effect);
-    let is_off = answers.findings.ha.blocker == Some(RestartBlocker::HaOff);
-    let new = |state, finding| Check::new(CheckKind::Restart, state, finding);
+    let is_ha_off = answers.findings.ha.blocker == Some(RestartBlocker::HaOff);
+    let new_check = |state, finding| Check::new(CheckKind::Restart, state, finding);
     for check in checks {
         match (check.kind, check.state, shortage) {
-            (CheckKind::Ha, CheckState::Fail, _) if is_off => {
+            (CheckKind::Ha, CheckState::Fail, _) if is_ha_off => {
                 check.effect = Some(RestartEffect::NoRestarts)
             }
             (CheckKind::Restart, CheckState::NotApplicable, _) => {}
-            (CheckKind::Restart, ..) if is_off => {
-                *check = new(
+            (CheckKind::Restart, ..) if is_ha_off => {
+                *check = new_check(
                     CheckState::NotApplicable,
                     "The scheduler does not run while HA is off.",
                 )
@@ -96,7 +98,7 @@ pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
                 if answers.simulator.checks_capacity()
                     && !answers.simulator.admits_by_reservation =>
             {
-                *check = new(CheckState::Fail, "No restart order starts every VM.")
+                *check = new_check(CheckState::Fail, "No restart order starts every VM.")
                     .with_notes(&answers.findings.notes);
             }
             _ => {}
@@ -105,7 +107,7 @@ pub(super) fn reconcile(answers: &Answers, checks: &mut [Check]) {
 }
 
 /// A warning about guests that reach a node with their disks only because of the present load.
-fn missing_rules(plan: &Plan, answers: &Answers) -> String {
+fn missing_rules_warning(plan: &Plan, answers: &Answers) -> String {
     match restrictions::find(
         plan,
         &answers.simulator,
@@ -123,9 +125,10 @@ fn missing_rules(plan: &Plan, answers: &Answers) -> String {
     }
 }
 
-/// The doubt about a plan that overcommits static memory, which Hyper-V and Xen allocate in full.
+/// Returns an unconfirmed check if the plan overcommits static memory, which Hyper-V and Xen
+/// allocate in full.
 pub fn impossible_overcommit(plan: &Plan) -> Option<Check> {
-    let allocates_all = plan.platform.is_of_windows()
+    let allocates_all = plan.platform.is_windows()
         || matches!(plan.platform, PlatformId::XenServer8 | PlatformId::XcpNg);
     let is_static = |vm: &VmGroup| matches!(vm.memory, VmMemory::Static(_));
     let share = plan
@@ -148,11 +151,12 @@ fn has_modes(default: Scheduler) -> bool {
     )
 }
 
-fn failure(answers: &Answers, prediction: &Prediction, state: CheckState) -> Check {
+/// Builds the check for a prediction that leaves a VM down or overloads a host.
+fn describe_failure(answers: &Answers, prediction: &Prediction, state: CheckState) -> Check {
     let (cluster, earlier) = (&answers.cluster, &answers.restart.earlier);
-    let mut last: Vec<HostIndex> = prediction.failed.clone();
-    last.retain(|host| !earlier.contains(host));
-    let mut clause = failed_clause(cluster, &last);
+    let mut last_failed: Vec<HostIndex> = prediction.failed.clone();
+    last_failed.retain(|host| !earlier.contains(host));
+    let mut clause = failed_clause(cluster, &last_failed);
     if !earlier.is_empty() {
         clause += &format!(" after {}", host_names(cluster, earlier));
     }
@@ -163,20 +167,20 @@ fn failure(answers: &Answers, prediction: &Prediction, state: CheckState) -> Che
         (_, Scheduler::Any) => "Pacemaker".to_owned(),
         _ => scheduler.word().phrase.to_owned(),
     };
-    let action = |stem: &str| match (prediction.kind, is_certain) {
+    let inflect = |stem: &str| match (prediction.kind, is_certain) {
         (PredictionKind::StrandingOrder, _) => stem.to_owned(),
         (_, true) if state == CheckState::Fail => verb(1, stem),
         _ => format!("may {stem}"),
     };
-    let what = what_goes_wrong(cluster, prediction, &action);
-    let finding = format!("If {clause}, {subject} {what}.");
+    let predicate = describe_effect(cluster, prediction, &inflect);
+    let finding = format!("If {clause}, {subject} {predicate}.");
     let effect = if prediction.stranded.is_empty() {
         RestartEffect::HostOverloaded
     } else {
         RestartEffect::VmsDown
     };
     let check = Check::new(CheckKind::Restart, state, finding).with_effect(effect);
-    let mut check = check.and(what_is_short(cluster, prediction));
+    let mut check = check.and(describe_shortfall(cluster, prediction));
     if answers.simulator.needs_manual_shutdowns(cluster) {
         check = check.and("This platform does not stop VMs of a lower priority, so someone must shut them down first.");
     }
@@ -188,7 +192,7 @@ fn failure(answers: &Answers, prediction: &Prediction, state: CheckState) -> Che
             &prediction.failed,
         ) =>
         {
-            BY_VERSION
+            VERSION_NOTE
         }
         Scheduler::FewestGroups => "It depends on the order in which the VMs start.",
         Scheduler::ProxmoxDynamic => "It depends on the load at the time of the failure.",
@@ -196,36 +200,40 @@ fn failure(answers: &Answers, prediction: &Prediction, state: CheckState) -> Che
     })
 }
 
-/// The worst effect of a prediction, as a predicate: "leaves db1 down". `action` inflects the verb.
-pub fn what_goes_wrong(
+/// The worst effect of a prediction, as a predicate: "leaves db1 down". `inflect` conjugates the
+/// verb.
+pub fn describe_effect(
     cluster: &Cluster,
     prediction: &Prediction,
-    action: &dyn Fn(&str) -> String,
+    inflect: &dyn Fn(&str) -> String,
 ) -> String {
     if let Some((first, others)) = prediction.stranded.split_first() {
         let name = vm_name(cluster, *first);
         let others = match others.len() as u64 {
             0 => String::new(),
-            more => format!(" and {}", counted(more, "other VM", "other VMs")),
+            count => format!(" and {}", counted(count, "other VM", "other VMs")),
         };
         return if prediction.displaced.contains(&(*first, None)) {
-            format!("{} the running VM {name}{others}", action("stop"))
+            format!("{} the running VM {name}{others}", inflect("stop"))
         } else {
-            format!("{} {name}{others} down", action("leave"))
+            format!("{} {name}{others} down", inflect("leave"))
         };
     }
     prediction
         .overcommitted
         .first()
         .map_or_else(String::new, |worst| {
-            let (host, excess) = (cluster.host_label(worst.host), memory_up(worst.excess_kib));
-            format!("{} {host} by {excess}", action("overcommit"))
+            let (host, excess) = (
+                cluster.host_label(worst.host),
+                memory_rounded_up(worst.excess_kib),
+            );
+            format!("{} {host} by {excess}", inflect("overcommit"))
         })
 }
 
-/// The VM and the amount behind [`what_goes_wrong`], as a sentence.
-pub fn what_is_short(cluster: &Cluster, prediction: &Prediction) -> String {
-    if let (Some(vm), Some(lack)) = (prediction.stranded.first(), prediction.shortfall) {
+/// A sentence with the VM and the amount behind [`describe_effect`].
+pub fn describe_shortfall(cluster: &Cluster, prediction: &Prediction) -> String {
+    if let (Some(vm), Some(deficit)) = (prediction.stranded.first(), prediction.shortfall) {
         let name = vm_name(cluster, *vm);
         if let Some(host) = prediction.wrong_host(*vm) {
             return format!(
@@ -234,11 +242,11 @@ pub fn what_is_short(cluster: &Cluster, prediction: &Prediction) -> String {
                 cluster.host_label(host)
             );
         }
-        let needed = shortfall(lack.dimension, lack.needed);
-        return match lack.most_free {
+        let needed = shortfall(deficit.dimension, deficit.needed);
+        return match deficit.most_free {
             Some(free) => format!(
                 "Once the other VMs have started, the best host for {name} ({needed}) lacks {}.",
-                shortfall(lack.dimension, lack.needed - free)
+                shortfall(deficit.dimension, deficit.needed - free)
             ),
             None => format!("Placement rules leave no host for {name} ({needed})."),
         };

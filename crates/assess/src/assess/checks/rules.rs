@@ -11,32 +11,32 @@ use crate::model::{CheckKind, FailureUnit, Plan, PlatformId};
 use crate::settings::Effort;
 use crate::settings::choices::Choice;
 use crate::survival::{Level, Verdict};
-use crate::units::shown;
+use crate::units::excerpt;
 
 pub(super) fn check(answers: &Answers, levels: &[Level]) -> Check {
     let cluster = &answers.cluster;
-    let new = |state, finding: &str| Check::new(CheckKind::Rules, state, finding);
+    let result = |state, finding: &str| Check::new(CheckKind::Rules, state, finding);
     if answers.basis != Basis::Planned && cluster.breaks_rules() {
-        return new(CheckState::Fail, &violation(cluster));
+        return result(CheckState::Fail, &describe_violation(cluster));
     }
-    if let Some(finding) = blocking_rule(answers, levels) {
-        return new(CheckState::Fail, &finding);
+    if let Some(finding) = describe_blocking_rules(answers, levels) {
+        return result(CheckState::Fail, &finding);
     }
     let has_rules = !cluster.exclusion_groups.is_empty()
         || !cluster.soft_affinity.is_empty()
         || cluster.units.iter().any(|unit| unit.vms.len() > 1)
         || cluster.vms.iter().any(|vm| vm.claim.allowed.is_some());
-    if let Some(finding) = broken_soft_rule(answers, levels) {
+    if let Some(finding) = describe_broken_soft_rule(answers, levels) {
         if answers.findings.may_enforce_affinity && answers.findings.soft_affinity.is_some() {
-            return new(CheckState::Unconfirmed, &finding).and("vSphere HA ignores VM affinity rules in version 6, which is not verified for later versions.");
+            return result(CheckState::Unconfirmed, &finding).and("vSphere HA ignores VM affinity rules in version 6, which is not verified for later versions.");
         }
-        new(CheckState::Pass, &finding)
+        result(CheckState::Pass, &finding)
     } else if has_rules {
-        new(CheckState::Pass, "No placement rule is violated.")
+        result(CheckState::Pass, "No placement rule is violated.")
     } else if was_read(&answers.findings.notes, CheckKind::Rules) {
-        new(CheckState::Pass, "The inventory has no placement rules.")
+        result(CheckState::Pass, "The inventory has no placement rules.")
     } else {
-        new(
+        result(
             CheckState::Assumed,
             "The plan specifies no placement rules.",
         )
@@ -54,7 +54,7 @@ pub(super) fn may_enforce_affinity(plan: &Plan) -> bool {
 
 /// Whether a soft rule is broken now, or after a failure within the target.
 pub(super) fn breaks_soft_rule(answers: &Answers, levels: &[Level]) -> bool {
-    broken_soft_rule(answers, levels).is_some()
+    describe_broken_soft_rule(answers, levels).is_some()
 }
 
 impl Answers {
@@ -65,7 +65,8 @@ impl Answers {
     }
 }
 
-/// The part of this check that needs a search.
+/// Runs [`soft_affinity::broken_by_failure`] for the tested placement. It needs a search, so the
+/// result is stored in the findings.
 pub(super) fn affinity_broken_by_failure(
     plan: &Plan,
     answers: &Answers,
@@ -76,7 +77,7 @@ pub(super) fn affinity_broken_by_failure(
 }
 
 /// Describes the first hard rule that the current placement violates.
-fn violation(cluster: &Cluster) -> String {
+fn describe_violation(cluster: &Cluster) -> String {
     let clashes = cluster.clashes(|vm| vm.home);
     if let Some(clash) = clashes.iter().find(|clash| cluster.is_hard(clash.group)) {
         return describe_clash(cluster, clash);
@@ -93,27 +94,27 @@ fn violation(cluster: &Cluster) -> String {
     match misplaced {
         Some((unit, host)) => format!(
             "{} runs on {}, which is not one of its allowed hosts.",
-            shown(&cluster.unit_name(unit)),
-            shown(&cluster.host_label(host))
+            excerpt(&cluster.unit_name(unit)),
+            excerpt(&cluster.host_label(host))
         ),
         None => "The current placement violates a hard rule.".to_owned(),
     }
 }
 
 /// Describes a soft rule that is broken in the tested placement, or else after a failure.
-fn broken_soft_rule(answers: &Answers, levels: &[Level]) -> Option<String> {
+fn describe_broken_soft_rule(answers: &Answers, levels: &[Level]) -> Option<String> {
     let (cluster, placement) = (&answers.cluster, &answers.placement);
     let clashes = cluster.clashes(|vm| placement.host_of(vm.unit?));
     if let Some(clash) = clashes.iter().find(|clash| !cluster.is_hard(clash.group)) {
         return Some(describe_clash(cluster, clash));
     }
     let mut affinity = cluster.soft_affinity.iter();
-    if let Some(rule) = affinity.find(|rule| !rule.is_kept(cluster, placement)) {
+    if let Some(rule) = affinity.find(|rule| !rule.is_satisfied(cluster, placement)) {
         return Some(format!(
             "{} do not share {}, which breaks the soft affinity rule “{}”.",
             vm_names(cluster, &rule.vms),
             rule.by.word().phrase,
-            shown(&rule.name)
+            excerpt(&rule.name)
         ));
     }
     let breaks = |level: &Level| level.failures <= cluster.failures && level.breaks_soft_exclusion;
@@ -129,16 +130,17 @@ fn broken_soft_rule(answers: &Answers, levels: &[Level]) -> Option<String> {
     Some(match rules.first() {
         Some(rule) => format!(
             "Restarts after a failure may break the soft affinity rule “{}”.",
-            shown(rule)
+            excerpt(rule)
         ),
         None => "Restarts after a failure may break a soft rule.".to_owned(),
     })
 }
 
+/// Describes VMs of an anti-affinity group that share a host, fault domain or site.
 fn describe_clash(cluster: &Cluster, clash: &Clash) -> String {
     let group = &cluster.exclusion_groups[clash.group as usize];
     let location = match group.by {
-        FailureUnit::Host => format!("run on {}", shown(&cluster.host_label(clash.place))),
+        FailureUnit::Host => format!("run on {}", excerpt(&cluster.host_label(clash.place))),
         by => format!("share {}", by.word().phrase),
     };
     let effect = if cluster.is_hard(clash.group) {
@@ -149,17 +151,17 @@ fn describe_clash(cluster: &Cluster, clash: &Clash) -> String {
     format!(
         "{} {location}, which {effect} anti-affinity rule “{}”.",
         vm_names(cluster, &clash.vms),
-        shown(&group.name)
+        excerpt(&group.name)
     )
 }
 
 fn vm_names<'a>(cluster: &Cluster, vms: impl IntoIterator<Item = &'a VmIndex>) -> String {
-    let names = vms.into_iter().map(|vm| shown(&vm_name(cluster, *vm)));
+    let names = vms.into_iter().map(|vm| excerpt(&vm_name(cluster, *vm)));
     list(names, 3)
 }
 
 /// Names the hard rules without which a failure within the target would be survived.
-fn blocking_rule(answers: &Answers, levels: &[Level]) -> Option<String> {
+fn describe_blocking_rules(answers: &Answers, levels: &[Level]) -> Option<String> {
     let (Verdict::Fails, Some(level)) = answers.capacity_in(levels) else {
         return None;
     };
@@ -168,8 +170,10 @@ fn blocking_rule(answers: &Answers, levels: &[Level]) -> Option<String> {
         .rules
         .iter()
         .filter_map(|rule| match rule {
-            VmRule::AntiAffinity(name) => Some(format!("the anti-affinity rule “{}”", shown(name))),
-            VmRule::Affinity(name) => Some(format!("the affinity rule “{}”", shown(name))),
+            VmRule::AntiAffinity(name) => {
+                Some(format!("the anti-affinity rule “{}”", excerpt(name)))
+            }
+            VmRule::Affinity(name) => Some(format!("the affinity rule “{}”", excerpt(name))),
             VmRule::PossibleOwners(_) => Some("a list of possible owners".to_owned()),
             VmRule::HostBound | VmRule::CopiesOn | VmRule::VmsPerHost => None,
         });

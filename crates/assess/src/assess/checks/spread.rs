@@ -1,6 +1,7 @@
 //! Repeats the capacity and restart checks for an even spread, if the plan has no current placement.
 //!
-//! The cluster may or may not run in the proposed placement, so a result that only it achieves is unconfirmed.
+//! The cluster may not actually use the proposed placement, so a check that passes only with that
+//! placement is unconfirmed.
 
 use super::{Check, CheckState, capacity, restart};
 use crate::assess::{Answers, Basis};
@@ -13,13 +14,15 @@ use crate::survival::{self, Level, Verdict};
 /// An even spread that does not pass a check.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct FailedSpread {
-    /// `None`: the VMs do not fit when they are spread evenly.
+    /// The even spread. `None` if the VMs do not fit that way.
     pub(super) placement: Option<Placement>,
+    /// The unconfirmed result that replaces the passing one.
     pub(super) check: Check,
     /// The capacity and restart results of `placement`.
     pub(super) results: Option<(Vec<Level>, RestartCheck)>,
 }
 
+/// Tests an even spread. Returns `None` if it passes, or if testing it cannot change the verdict.
 pub(super) fn check(plan: &Plan, answers: &Answers) -> Option<FailedSpread> {
     let (cluster, target) = (&answers.cluster, answers.target());
     if answers.basis != Basis::Planned
@@ -30,11 +33,11 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Option<FailedSpread> {
     }
     let placement = even_spread(cluster);
     let mut results = None;
-    let found = match &placement {
-        Some(even) if *even == answers.placement => return None,
-        Some(even) => {
-            let (check, even) = first_concern(plan, answers, even)?;
-            results = Some((even.levels, even.restart));
+    let concern = match &placement {
+        Some(spread) if *spread == answers.placement => return None,
+        Some(spread) => {
+            let (check, spread_answers) = first_concern(plan, answers, spread)?;
+            results = Some((spread_answers.levels, spread_answers.restart));
             check
         }
         None => Check::new(
@@ -43,18 +46,20 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Option<FailedSpread> {
             "They do not all fit in that way.",
         ),
     };
-    let check = Check::new(found.kind, CheckState::Unconfirmed, format!("An even spread of the VMs may not be enough. {}", found.finding))
+    let check = Check::new(concern.kind, CheckState::Unconfirmed, format!("An even spread of the VMs may not be enough. {}", concern.finding))
         .and("The proposed placement passes this check, so adopt it or enter the current host of each VM.");
     Some(FailedSpread {
         placement,
         results,
         check: Check {
-            effect: found.effect,
+            effect: concern.effect,
             ..check
         },
     })
 }
 
+/// Runs the capacity and restart checks for `placement`. Returns the first that does not pass, with
+/// the results for that placement.
 fn first_concern(
     plan: &Plan,
     answers: &Answers,
@@ -65,16 +70,22 @@ fn first_concern(
         counts: false,
         ..Effort::thorough(plan).to_decide(plan)
     };
-    let mut even = answers.clone();
-    even.placement.clone_from(placement);
-    even.levels = vec![survival::level(&even.situation(), even.target(), effort)];
-    even.restart = even.simulator.check(&even.cluster, placement);
+    let mut spread_answers = answers.clone();
+    spread_answers.placement.clone_from(placement);
+    spread_answers.levels = vec![survival::level(
+        &spread_answers.placement_state(),
+        spread_answers.target(),
+        effort,
+    )];
+    spread_answers.restart = spread_answers
+        .simulator
+        .check(&spread_answers.cluster, placement);
     let checks = [
-        capacity::check(&even, &even.levels),
-        restart::check(plan, &even),
+        capacity::check(&spread_answers, &spread_answers.levels),
+        restart::check(plan, &spread_answers),
     ];
     checks
         .into_iter()
         .find(|check| !check.state.is_acceptable())
-        .map(|check| (check, even))
+        .map(|check| (check, spread_answers))
 }

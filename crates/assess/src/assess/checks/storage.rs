@@ -7,31 +7,31 @@ use crate::base::words::{are, counted};
 use crate::model::{CheckKind, FailureUnit, Plan, StorageKind, VmGroup};
 use crate::settings::choices::Choice;
 use crate::survival::Health;
-use crate::survival::storage::{Data, Pool};
-use crate::units::{DiskSpace, shown};
+use crate::survival::storage::{Pool, StorageModel};
+use crate::units::{DiskSpace, excerpt};
 
 pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
-    let Some(data) = &answers.ground.data else {
+    let Some(model) = &answers.ground.data else {
         if answers.cluster.failure_unit == FailureUnit::Site && answers.target() > 0 {
             let finding = "The plan specifies no storage, so the disks may fail with a site.";
-            return new(CheckState::Unconfirmed, finding)
+            return new_check(CheckState::Unconfirmed, finding)
                 .and("Enter the storage type and its location.");
         }
         let storage = match failure_noun(&answers.cluster, 1).as_str() {
             "host" => "Shared storage".to_owned(),
             noun => format!("Shared storage that survives a {noun} failure"),
         };
-        return new(
+        return new_check(
             CheckState::Assumed,
             format!("{storage} is assumed, because the plan specifies no storage type."),
         );
     };
     let availability = match availability(answers, answers.target()) {
-        Some(lost) if lost.state == CheckState::Fail => return lost,
+        Some(failed) if failed.state == CheckState::Fail => return failed,
         Some(unconfirmed) => unconfirmed,
-        None => available(plan, answers, data),
+        None => available(plan, answers, model),
     };
-    let pools = || data.pools.iter().filter(|pool| pool.storage.is_needed);
+    let pools = || model.pools.iter().filter(|pool| pool.storage.is_needed);
     let rebuilds = pools().filter_map(|pool| rebuild_unconfirmed(answers, pool));
     let overfull = pools().filter_map(|pool| overfull(plan, pool));
     rebuilds.chain(overfull).fold(availability, Check::worst_of)
@@ -39,37 +39,37 @@ pub(super) fn check(plan: &Plan, answers: &Answers) -> Check {
 
 /// The result for a number of failures, unless the disks are certain to stay available.
 pub(super) fn availability(answers: &Answers, failures: u32) -> Option<Check> {
-    let data = answers.ground.data.as_ref()?;
-    match data.survives(&[], failures) {
-        Health::Lost => Some(lost(answers, data, failures)),
-        Health::IfElsewhere => Some(location_unknown(answers, data, failures)),
+    let model = answers.ground.data.as_ref()?;
+    match model.survives(&[], failures) {
+        Health::Lost => Some(unavailable(answers, model, failures)),
+        Health::IfElsewhere => Some(location_unknown(answers, model, failures)),
         Health::Kept => None,
     }
 }
 
-fn new(state: CheckState, finding: impl Into<String>) -> Check {
+fn new_check(state: CheckState, finding: impl Into<String>) -> Check {
     Check::new(CheckKind::Storage, state, finding)
 }
 
 /// A pool as the object of a sentence.
-fn name(pool: &Pool) -> String {
+fn pool_phrase(pool: &Pool) -> String {
     match pool.storage.name.as_str() {
         "" => "the storage".to_owned(),
-        name => format!("the pool “{}”", shown(name)),
+        name => format!("the pool “{}”", excerpt(name)),
     }
 }
 
-/// "Nutanix with two copies tolerates 1 host failure."
-fn tolerance(answers: &Answers, pool: &Pool) -> String {
+/// Describes a pool's fault tolerance, as in "Nutanix with two copies tolerates 1 host failure."
+fn describe_tolerance(answers: &Answers, pool: &Pool) -> String {
     let cluster = &answers.cluster;
     let noun = failure_noun(cluster, 1);
-    if pool.is_outside() {
+    if pool.is_external() {
         return format!("The external storage can fail with a {noun}.");
     }
-    let failures = match pool.survived() {
+    let failures = match pool.tolerated_failures() {
         None | Some(0) => format!("no {noun} failure"),
-        Some(most) => counted(
-            most.into(),
+        Some(max_failures) => counted(
+            max_failures.into(),
             &format!("{noun} failure"),
             &format!("{noun} failures"),
         ),
@@ -94,112 +94,121 @@ fn tolerance(answers: &Answers, pool: &Pool) -> String {
     )
 }
 
-fn lost(answers: &Answers, data: &Data, target: u32) -> Check {
-    if let Some(pool) = data.foreign() {
+/// The failed result for storage that is unsupported, too small, or unavailable after `target`
+/// failures.
+fn unavailable(answers: &Answers, model: &StorageModel, target: u32) -> Check {
+    if let Some(pool) = model.unsupported_pool() {
         let kind = pool.storage.kind.word().label;
-        return new(
+        return new_check(
             CheckState::Fail,
             format!("This platform does not support {kind}."),
         );
     }
-    if let Some((pool, capacity)) = data.too_small() {
+    if let Some((pool, capacity)) = model.overfull_pool() {
         return does_not_fit(CheckState::Fail, pool, pool.storage.written, capacity);
     }
-    let is_lost_now = data.survives(&[], 0) == Health::Lost;
-    let check = if is_lost_now {
-        new(
+    let is_unavailable_now = model.survives(&[], 0) == Health::Lost;
+    let check = if is_unavailable_now {
+        new_check(
             CheckState::Fail,
             "Some disks are unavailable before any host fails.",
         )
     } else {
         let clause = failures_clause(&answers.cluster, target);
-        new(
+        new_check(
             CheckState::Fail,
             format!("Disks can become unavailable if {clause}."),
         )
     };
-    match data.weakest(target) {
-        _ if data.lacks_monitors(&[], target) => check.and("Ceph's monitors need a majority."),
-        Some(pool) if is_lost_now && pool.is_outside() => {
+    match model.weakest(target) {
+        _ if model.lacks_monitors(&[], target) => check.and("Ceph's monitors need a majority."),
+        Some(pool) if is_unavailable_now && pool.is_external() => {
             check.and("All hosts at the location of the external storage are offline.")
         }
-        Some(_) if is_lost_now => check.and("Too many hosts with a copy are missing."),
-        Some(pool) if data.pools.len() > 1 && !pool.storage.name.is_empty() => check
-            .and(format!("The limit is {}.", name(pool)))
-            .and(tolerance(answers, pool)),
-        Some(pool) => check.and(tolerance(answers, pool)),
+        Some(_) if is_unavailable_now => check.and("Too many hosts with a copy are missing."),
+        Some(pool) if model.pools.len() > 1 && !pool.storage.name.is_empty() => check
+            .and(format!("The limit is {}.", pool_phrase(pool)))
+            .and(describe_tolerance(answers, pool)),
+        Some(pool) => check.and(describe_tolerance(answers, pool)),
         None => check,
     }
 }
 
-fn location_unknown(answers: &Answers, data: &Data, target: u32) -> Check {
-    let subject = match data.weakest(target) {
-        Some(pool) if !pool.is_outside() => format!("the witness of {}", name(pool)),
-        Some(pool) => name(pool),
+/// The unconfirmed result if availability depends on the unspecified location of external storage
+/// or a witness.
+fn location_unknown(answers: &Answers, model: &StorageModel, target: u32) -> Check {
+    let subject = match model.weakest(target) {
+        Some(pool) if !pool.is_external() => format!("the witness of {}", pool_phrase(pool)),
+        Some(pool) => pool_phrase(pool),
         None => "the storage".to_owned(),
     };
     let noun = failure_noun(&answers.cluster, 1);
     let finding = format!("Disks stay available only if {subject} is outside every {noun}.");
-    new(CheckState::Unconfirmed, finding)
+    new_check(CheckState::Unconfirmed, finding)
         .and("Enter its location.")
         .blocking()
 }
 
-fn available(plan: &Plan, answers: &Answers, data: &Data) -> Check {
+/// The result for disks that stay available. It describes the least tolerant pool on the hosts, and
+/// any shortage of space.
+fn available(plan: &Plan, answers: &Answers, model: &StorageModel) -> Check {
     let is_replicated = |pool: &Pool| pool.storage.kind == StorageKind::Replicated;
     let mut protected = plan.vms.iter().filter(|vm| vm.count > 0 && vm.restarts());
     let is_witness_assumed = plan.policy.witness.is_none() && plan.policy.witness_place.is_none();
-    let on_hosts = data
+    let host_pools = model
         .pools
         .iter()
-        .filter(|pool| pool.storage.is_needed && !pool.is_outside());
-    let check = match on_hosts.min_by_key(|pool| pool.survived()) {
-        Some(pool) if is_replicated(pool) && protected.any(|vm| vm.copies_on.is_empty()) => new(
-            CheckState::Assumed,
-            "VMs without specified replica hosts are assumed to have a replica on every host.",
-        ),
-        Some(pool) if pool.storage.witness.is_some() && is_witness_assumed => new(
+        .filter(|pool| pool.storage.is_needed && !pool.is_external());
+    let check = match host_pools.min_by_key(|pool| pool.tolerated_failures()) {
+        Some(pool) if is_replicated(pool) && protected.any(|vm| vm.copies_on.is_empty()) => {
+            new_check(
+                CheckState::Assumed,
+                "VMs without specified replica hosts are assumed to have a replica on every host.",
+            )
+        }
+        Some(pool) if pool.storage.witness.is_some() && is_witness_assumed => new_check(
             CheckState::Assumed,
             "A storage witness is assumed, because two hosts or sites need one.",
         )
-        .and(tolerance(answers, pool)),
-        Some(pool) => new(CheckState::Pass, tolerance(answers, pool)),
-        None if plan.vms.iter().any(VmGroup::has_only_local_disks) => new(
+        .and(describe_tolerance(answers, pool)),
+        Some(pool) => new_check(CheckState::Pass, describe_tolerance(answers, pool)),
+        None if plan.vms.iter().any(VmGroup::has_only_local_disks) => new_check(
             CheckState::Pass,
             "The disks of the protected VMs are on external storage. Local disks fail with their host.",
         ),
-        None => new(CheckState::Pass, "The disks are on external storage."),
+        None => new_check(CheckState::Pass, "The disks are on external storage."),
     };
-    if !data.holds(0) {
+    if !model.data_fits(0) {
         check.and("The disks exceed the recommended fill level.")
-    } else if !data.holds(answers.target()) {
+    } else if !model.data_fits(answers.target()) {
         check.and("There is too little free space to rebuild the lost copies.")
     } else {
         check
     }
 }
 
-/// A pool that meets the target only if the copies of its absent hosts have been rebuilt.
+/// Returns an unconfirmed check if the pool meets the target only after the copies on its absent
+/// hosts have been rebuilt.
 fn rebuild_unconfirmed(answers: &Answers, pool: &Pool) -> Option<Check> {
     let absent = pool.rebuilt_hosts();
     let needed = answers.target().saturating_add(absent.len() as u32);
-    let is_certain = pool.in_order(false).survived() >= Some(needed);
+    let is_certain = pool.with_sequential_failures(false).tolerated_failures() >= Some(needed);
     (!absent.is_empty() && !is_certain && answers.target() > 0).then(|| {
         let names = host_names(&answers.cluster, &absent);
         let finding =
             format!("Disks stay available only if the copies on {names} have been rebuilt.");
-        new(CheckState::Unconfirmed, finding)
+        new_check(CheckState::Unconfirmed, finding)
             .and("When the rebuild has finished, set the drives of each absent host to 0.")
             .blocking()
     })
 }
 
-/// Disks of unknown usage that are larger than their pool. An imported cluster runs with them, so
-/// they are probably thin.
+/// Reports disks of unknown usage that are larger than their pool. An imported cluster evidently
+/// runs with them, so they are probably thin provisioned and the result is only unconfirmed.
 fn overfull(plan: &Plan, pool: &Pool) -> Option<Check> {
     let capacity = pool
-        .holds_at_most()
-        .filter(|most| pool.storage.used > *most)?;
+        .max_capacity()
+        .filter(|capacity| pool.storage.used > *capacity)?;
     let state = if plan.import_notes.is_empty() {
         CheckState::Fail
     } else {
@@ -211,7 +220,11 @@ fn overfull(plan: &Plan, pool: &Pool) -> Option<Check> {
 
 fn does_not_fit(state: CheckState, pool: &Pool, needed: DiskSpace, capacity: DiskSpace) -> Check {
     let [needed, capacity] = DiskSpace::compared([needed, capacity]);
-    new(state, format!("The disks do not fit in {}.", name(pool))).and(format!(
+    new_check(
+        state,
+        format!("The disks do not fit in {}.", pool_phrase(pool)),
+    )
+    .and(format!(
         "They need {needed}, and its usable capacity is {capacity}."
     ))
 }

@@ -69,7 +69,7 @@ impl SummaryStatus {
 pub struct Summary {
     /// The overall result.
     pub status: SummaryStatus,
-    /// The status for people, such as "Not safe" or "Standalone".
+    /// The display label of the status, such as "Not safe" or "Standalone".
     pub label: String,
     /// The result for the plan's target, in one sentence.
     pub headline: String,
@@ -86,7 +86,7 @@ pub(super) enum Exemption {
     NoVms,
 }
 
-/// What the headline of a cluster that recovers must mention.
+/// The assumptions that the headline of a Safe or Tight cluster must mention.
 #[derive(Clone, Copy)]
 pub(super) struct Assumptions {
     /// Whether the plan has no current placement.
@@ -96,33 +96,41 @@ pub(super) struct Assumptions {
 }
 
 impl Summary {
-    /// Derives the status. `success` states the target without a period, and `tight` is a clause that
-    /// explains why the cluster is tight.
+    /// Derives the status from the checks. `success` states the target without a period, and
+    /// `tight_reason` is a clause that explains why the cluster is tight.
     pub(super) fn new(
         checks: Vec<Check>,
         success: &str,
-        tight: Option<&str>,
-        assumed: Assumptions,
+        tight_reason: Option<&str>,
+        assumptions: Assumptions,
     ) -> Summary {
-        let but = tight.map_or(String::new(), |why| format!(", but {why}"));
-        let platform = assumed
+        let caveat = tight_reason.map_or(String::new(), |reason| format!(", but {reason}"));
+        let platform = assumptions
             .platform
             .map_or(String::new(), |name| format!(", if the platform is {name}"));
-        let sentence = |spread: &str| format!("{success}{spread}{but}{platform}.");
-        let recovers = sentence(if assumed.is_spread { WITH_PROPOSED } else { "" });
+        let sentence = |spread: &str| format!("{success}{spread}{caveat}{platform}.");
+        let success_headline = sentence(if assumptions.is_spread {
+            WITH_PROPOSED
+        } else {
+            ""
+        });
         let in_state = |state| checks.iter().find(|check| check.state == state);
-        let is_open = in_state(CheckState::Unconfirmed).is_some();
-        let (status, label, headline) = match (leading_failure(&checks), tight) {
+        let is_unconfirmed = in_state(CheckState::Unconfirmed).is_some();
+        let (status, label, headline) = match (leading_failure(&checks), tight_reason) {
             (Some(failed), _) => (SummaryStatus::NotSafe, "Not safe", failed.finding.clone()),
-            _ if is_open => (SummaryStatus::Unconfirmed, "Unconfirmed", open(&checks)),
-            (_, Some(_)) => (SummaryStatus::Tight, "Tight", recovers),
-            (_, None) => (SummaryStatus::Safe, "Safe", recovers),
+            _ if is_unconfirmed => (
+                SummaryStatus::Unconfirmed,
+                "Unconfirmed",
+                unconfirmed_headline(&checks),
+            ),
+            (_, Some(_)) => (SummaryStatus::Tight, "Tight", success_headline),
+            (_, None) => (SummaryStatus::Safe, "Safe", success_headline),
         };
         Summary {
             status,
             label: label.to_owned(),
             headline,
-            short_headline: (assumed.is_spread && status.recovers()).then(|| sentence("")),
+            short_headline: (assumptions.is_spread && status.recovers()).then(|| sentence("")),
             checks,
         }
     }
@@ -151,7 +159,7 @@ impl Summary {
             .map_or(CheckState::NotApplicable, |check| check.state)
     }
 
-    /// One check.
+    /// Returns the check of this kind.
     pub fn check(&self, kind: CheckKind) -> Option<&Check> {
         self.checks.iter().find(|check| check.kind == kind)
     }
@@ -181,26 +189,30 @@ fn leading_failure(checks: &[Check]) -> Option<&Check> {
     })
 }
 
-/// The headline of an unconfirmed cluster: what the scheduler may do, or else what passed and what is open.
-fn open(checks: &[Check]) -> String {
+/// The headline of an unconfirmed cluster. It is a finding about restarts if there is one, and
+/// otherwise lists the passed and unconfirmed checks.
+fn unconfirmed_headline(checks: &[Check]) -> String {
     if let Some(check) = checks.iter().find(|check| check.effect.is_some()) {
         return check.finding.clone();
     }
-    let named = |include: &dyn Fn(&Check) -> bool| {
+    let list_checks = |include: &dyn Fn(&Check) -> bool| {
         let names = checks.iter().filter(|check| include(check));
         let names: Vec<&str> = names.map(|check| check.kind.word().phrase).collect();
-        let number = names.len() as u64;
-        let noun = if number == 1 { "check" } else { "checks" };
-        (format!("{} {noun}", list(names, usize::MAX)), number)
+        let count = names.len() as u64;
+        let noun = if count == 1 { "check" } else { "checks" };
+        (format!("{} {noun}", list(names, usize::MAX)), count)
     };
-    // The first four checks are those about a failure; naming the others would bury the open ones.
+    // Only the first four checks concern a failure. Listing other passes would obscure the
+    // unconfirmed checks.
     let is_main_pass =
         |check: &Check| check.state == CheckState::Pass && check.kind <= CheckKind::Storage;
-    let (open, number) = named(&|check| check.state == CheckState::Unconfirmed);
-    let is = are(number);
-    match named(&is_main_pass) {
-        (_, 0) => format!("The {open} {is} unconfirmed."),
-        (passed, 1) => format!("The {passed} passes, but the {open} {is} unconfirmed."),
-        (passed, _) => format!("The {passed} pass, but the {open} {is} unconfirmed."),
+    let (unconfirmed, count) = list_checks(&|check| check.state == CheckState::Unconfirmed);
+    let is_or_are = are(count);
+    match list_checks(&is_main_pass) {
+        (_, 0) => format!("The {unconfirmed} {is_or_are} unconfirmed."),
+        (passed, 1) => {
+            format!("The {passed} passes, but the {unconfirmed} {is_or_are} unconfirmed.")
+        }
+        (passed, _) => format!("The {passed} pass, but the {unconfirmed} {is_or_are} unconfirmed."),
     }
 }

@@ -5,10 +5,10 @@ use crate::cluster::{Cluster, Dimension, FailureOrder, HostIndex, UnitIndex, VmI
 use crate::model::FailureUnit;
 use crate::units::{Memory, count};
 
-/// The most hosts or VMs that a sentence names.
+/// The maximum number of hosts or VMs that a sentence names.
 pub const MAX_NAMES: usize = 3;
 
-/// What fails as one, in the singular or the plural.
+/// The noun for the cluster's failure unit, such as "host" or "sites", inflected for `number`.
 pub fn failure_noun(cluster: &Cluster, number: u64) -> String {
     let has_domains = cluster.failure_units.iter().any(|unit| unit.name.is_some());
     let noun = match cluster.failure_unit {
@@ -19,15 +19,15 @@ pub fn failure_noun(cluster: &Cluster, number: u64) -> String {
     format!("{noun}{}", if number == 1 { "" } else { "s" })
 }
 
-/// Any set of this size: "any 2 of 12 hosts".
+/// The phrase for any failure set of this size: "any 2 of 12 hosts".
 pub fn any_of(cluster: &Cluster, failures: u32) -> String {
-    let all = cluster.failure_units.len() as u64;
-    let noun = failure_noun(cluster, all);
-    format!("any {} of {} {noun}", count(failures.into()), count(all))
+    let total = cluster.failure_units.len() as u64;
+    let noun = failure_noun(cluster, total);
+    format!("any {} of {} {noun}", count(failures.into()), count(total))
 }
 
 /// The suffix " one after another", if several failures happen in that way.
-pub fn order(cluster: &Cluster, failures: u32) -> &'static str {
+pub fn order_suffix(cluster: &Cluster, failures: u32) -> &'static str {
     if failures > 1 && cluster.failure_order == FailureOrder::OneAfterAnother {
         " one after another"
     } else {
@@ -45,7 +45,7 @@ pub fn failures_clause(cluster: &Cluster, failures: u32) -> String {
             "{} {noun} {}{}",
             count(number),
             verb(number, "fail"),
-            order(cluster, failures)
+            order_suffix(cluster, failures)
         ),
     }
 }
@@ -53,20 +53,20 @@ pub fn failures_clause(cluster: &Cluster, failures: u32) -> String {
 /// The failure of these hosts as a clause: "h1 and h2 fail". Whole fault domains go by their name.
 pub fn failed_clause(cluster: &Cluster, failed: &[HostIndex]) -> String {
     let mut names = Vec::new();
-    let mut rest = failed.to_vec();
+    let mut single_hosts = failed.to_vec();
     for unit in &cluster.failure_units {
-        let is_whole = unit.hosts.iter().all(|host| failed.contains(host));
-        if let Some(name) = unit.name.as_ref().filter(|_| is_whole) {
+        let fails_entirely = unit.hosts.iter().all(|host| failed.contains(host));
+        if let Some(name) = unit.name.as_ref().filter(|_| fails_entirely) {
             names.push(name.clone());
-            rest.retain(|host| !unit.hosts.contains(host));
+            single_hosts.retain(|host| !unit.hosts.contains(host));
         }
     }
-    names.extend(rest.iter().map(|host| cluster.host_label(*host)));
+    names.extend(single_hosts.iter().map(|host| cluster.host_label(*host)));
     let fail = verb(names.len() as u64, "fail");
     format!("{} {fail}", list(names, MAX_NAMES + 1))
 }
 
-/// The first names of these hosts, and the number of the others.
+/// Lists up to [`MAX_NAMES`] of these hosts by name, and counts the rest.
 pub fn host_names(cluster: &Cluster, hosts: &[HostIndex]) -> String {
     list(
         hosts.iter().map(|host| cluster.host_label(*host)),
@@ -84,7 +84,7 @@ pub fn vm_name(cluster: &Cluster, vm: VmIndex) -> String {
     }
 }
 
-/// The first names of these VMs, and the number of the others.
+/// Lists up to [`MAX_NAMES`] of these VMs by name, and counts the rest.
 pub fn vm_names(cluster: &Cluster, vms: &[VmIndex]) -> String {
     list(vms.iter().map(|vm| vm_name(cluster, *vm)), MAX_NAMES)
 }
@@ -96,7 +96,7 @@ pub fn vms_of(cluster: &Cluster, units: &[UnitIndex]) -> Vec<VmIndex> {
 }
 
 /// Memory rounded up to whole GiB, or to whole MiB below 1 GiB.
-pub fn memory_up(kib: i64) -> String {
+pub fn memory_rounded_up(kib: i64) -> String {
     let kib = kib.max(0) as u64;
     let gib = Memory::from_gib(1).kib();
     if kib >= gib {
@@ -110,7 +110,7 @@ pub fn memory_up(kib: i64) -> String {
 pub fn shortfall(dimension: Dimension, missing: i64) -> String {
     let number = missing.max(0) as u64;
     match dimension {
-        Dimension::Memory => format!("{} of memory", memory_up(missing)),
+        Dimension::Memory => format!("{} of memory", memory_rounded_up(missing)),
         Dimension::Vcpus => counted(number.div_ceil(1000), "vCPU", "vCPUs"),
         Dimension::Megahertz => format!("{} of reserved CPU", dimension.show(missing)),
         Dimension::Vms => counted(number, "VM slot", "VM slots"),

@@ -1,6 +1,7 @@
-//! Evaluates a failure: what blocks all restarts, what would fit, and what the platform does.
+//! Evaluates a failure in three steps: conditions that block all restarts, the best restart plan,
+//! and the predicted behavior of the platform's scheduler.
 //!
-//! Outages, yearly downtime, charts, exports and the web app all read [`Failures::evaluate`].
+//! Outages, yearly downtime, charts, exports and the web app all use [`Failures::evaluate`].
 
 mod expected;
 mod ranking;
@@ -42,7 +43,8 @@ pub struct FailureResult {
     pub best_case: FailureOutcome,
     /// The decisions of the platform's scheduler. `None` if there is a blocker.
     pub predicted: Option<Prediction>,
-    /// What happens to each VM. It equals `best_case` where the prediction adds no knowledge.
+    /// The expected outcome for each VM. It equals `best_case` if neither a blocker nor the
+    /// prediction changes it.
     pub expected: FailureOutcome,
     /// Whether `expected` is the scheduler's result.
     pub follows_scheduler: bool,
@@ -50,7 +52,7 @@ pub struct FailureResult {
     pub down: Vec<VmIndex>,
     /// Whether VMs start on hosts that lack the memory for them.
     pub is_overcommitted: bool,
-    /// The position among other failures. The greatest is the worst.
+    /// The severity relative to other failures. The greatest is the worst.
     pub rank: FailureRank,
 }
 
@@ -62,7 +64,7 @@ pub struct Failures<'a> {
     pub answers: &'a Answers,
     /// Where the VMs run before the failure.
     pub placement: &'a Placement,
-    /// The capacity results of the verdict. They are empty unless it is about this placement.
+    /// The capacity results for this placement. Empty if the verdict describes another placement.
     pub levels: &'a [Level],
     /// The verdict's restart check.
     pub restart: &'a RestartCheck,
@@ -79,14 +81,14 @@ impl Answers {
         Failures::new(self, &self.levels, &self.placement)
     }
 
-    /// What happens if these hosts fail simultaneously.
+    /// Evaluates the simultaneous failure of these hosts.
     pub fn failure(&self, hosts: &[HostIndex], effort: Effort) -> FailureResult {
-        self.failures().of_hosts(hosts, effort)
+        self.failures().evaluate_hosts(hosts, effort)
     }
 }
 
 impl<'a> Failures<'a> {
-    /// Prepares failures in any placement. `levels` belong to the tested one.
+    /// Creates an evaluator for any placement. `levels` must be those of the tested placement.
     pub fn new(answers: &'a Answers, levels: &'a [Level], placement: &'a Placement) -> Self {
         let (levels, restart) = match answers.spread_results() {
             _ if *placement == answers.placement => (levels, &answers.restart),
@@ -108,25 +110,26 @@ impl<'a> Failures<'a> {
         &self.answers.cluster
     }
 
-    /// The failure of these hosts. A fault domain or site fails as a whole if all its hosts do.
-    pub fn of_hosts(&self, hosts: &[HostIndex], effort: Effort) -> FailureResult {
+    /// Evaluates the failure of these hosts. A fault domain or site fails as a whole if all its
+    /// hosts do.
+    pub fn evaluate_hosts(&self, hosts: &[HostIndex], effort: Effort) -> FailureResult {
         let health = self.health(hosts);
         let mut best_case =
-            FailureOutcome::of(self.cluster(), self.placement, hosts, health, effort);
+            FailureOutcome::simulate(self.cluster(), self.placement, hosts, health, effort);
         if let [unit] = self.units(hosts)[..]
-            && is_same(&unit.hosts, hosts)
+            && is_same_host_set(&unit.hosts, hosts)
         {
             best_case.domain.clone_from(&unit.name);
         }
         self.evaluate(best_case)
     }
 
-    /// The failure of one host alone, or of one fault domain or site.
-    pub fn of_unit(&self, unit: &FailureUnit, effort: Effort) -> FailureResult {
+    /// Evaluates the failure of one host, fault domain or site.
+    pub fn evaluate_unit(&self, unit: &FailureUnit, effort: Effort) -> FailureResult {
         self.evaluator(effort)(unit)
     }
 
-    /// [`Failures::of_unit`] for many failures. The placement is prepared only once.
+    /// [`Failures::evaluate_unit`] for many failures. The placement is prepared only once.
     pub fn evaluator(self, effort: Effort) -> impl Fn(&FailureUnit) -> FailureResult + 'a {
         let (state, predict) = (
             PlacementState::new(self.cluster(), self.placement),
@@ -135,7 +138,7 @@ impl<'a> Failures<'a> {
         move |unit| {
             let best_case = self
                 .answers
-                .lose_in_state(&state, self.placement, unit, effort);
+                .fail_unit_in_state(&state, self.placement, unit, effort);
             self.evaluate_with(best_case, &predict)
         }
     }
@@ -145,19 +148,20 @@ impl<'a> Failures<'a> {
         self.evaluate_with(best_case, &self.predictor())
     }
 
+    /// Like [`Failures::evaluate`], with a predictor that can be reused across failures.
     pub(super) fn evaluate_with(
         &self,
         mut best_case: FailureOutcome,
         predict: &dyn Fn(&[HostIndex]) -> Prediction,
     ) -> FailureResult {
-        // The verdict may have had a longer search.
-        if let Some(named) = self
-            .named_by_capacity()
-            .filter(|set| is_same(&set.hosts, &best_case.failed))
-            && named.reason.is_some()
+        // The capacity check may have decided this failure with a longer search.
+        if let Some(reported) = self
+            .capacity_finding()
+            .filter(|set| is_same_host_set(&set.hosts, &best_case.failed))
+            && reported.reason.is_some()
             && best_case.verdict == Verdict::Undecided
         {
-            (best_case.verdict, best_case.reason) = (Verdict::Fails, named.reason.clone());
+            (best_case.verdict, best_case.reason) = (Verdict::Fails, reported.reason.clone());
         }
         let blocker = match best_case.standing.cause().filter(|_| best_case.stops()) {
             Some(Cause::Votes) => Some(RestartBlocker::QuorumLost),
@@ -167,7 +171,7 @@ impl<'a> Failures<'a> {
         let predicted = blocker.is_none().then(|| predict(&best_case.failed));
         let scheduled = predicted
             .as_ref()
-            .and_then(|one| self.scheduled(&best_case, one));
+            .and_then(|prediction| self.scheduler_outcome(&best_case, prediction));
         let follows_scheduler = scheduled.is_some();
         let (expected, is_overcommitted) = match scheduled {
             Some(scheduled) => scheduled,
@@ -176,18 +180,21 @@ impl<'a> Failures<'a> {
             }
             None => (best_case.clone(), false),
         };
-        let is_required =
+        let should_run =
             |vm: &VmIndex| blocker.is_some() || self.answers.findings.ha.stuck.contains(vm);
         let mut down: Vec<VmIndex> = expected
             .vms(VmOutcome::NotRestarted)
-            .filter(is_required)
+            .filter(should_run)
             .collect();
         // The cluster may run in a better placement than the assumed even spread.
-        let is_assumed = !self.levels.is_empty() && *self.placement != self.answers.placement;
-        let verdict = match predicted.as_ref().filter(|one| !one.succeeds()) {
+        let is_even_spread = !self.levels.is_empty() && *self.placement != self.answers.placement;
+        let verdict = match predicted
+            .as_ref()
+            .filter(|prediction| !prediction.succeeds())
+        {
             _ if !down.is_empty() || best_case.stops() => Verdict::Fails,
             None if best_case.verdict != Verdict::Fails => best_case.overall(),
-            _ if is_assumed && !self.is_beyond_target(&best_case.failed) => Verdict::Undecided,
+            _ if is_even_spread && !self.is_beyond_target(&best_case.failed) => Verdict::Undecided,
             Some(prediction)
                 if best_case.verdict != Verdict::Fails && !self.is_certain(prediction) =>
             {
@@ -228,24 +235,26 @@ impl<'a> Failures<'a> {
             .collect()
     }
 
-    /// Whether the plan does not have to survive a failure.
+    /// Whether these hosts span more failure units than the plan must tolerate.
     pub fn is_beyond_target(&self, hosts: &[HostIndex]) -> bool {
         self.units(hosts).len() > self.answers.target() as usize
     }
 
     /// The running VMs of these hosts.
     pub fn vms_on(&self, hosts: &[HostIndex]) -> Vec<VmIndex> {
-        let all = (0..).map(VmIndex).zip(&self.cluster().vms);
-        let running = all.filter(|(vm, facts)| !facts.is_stopped && self.is_on(*vm, hosts));
+        let vms = (0..).map(VmIndex).zip(&self.cluster().vms);
+        let running = vms.filter(|(vm, details)| !details.is_stopped && self.is_on(*vm, hosts));
         running.map(|(vm, _)| vm).collect()
     }
 
-    /// The failure that the capacity check names. It has no hosts if capacity is short already.
-    pub fn named_by_capacity(&self) -> Option<&'a FailingSet> {
+    /// The failure that the capacity check reports. It has no hosts if capacity is short before any
+    /// failure.
+    pub fn capacity_finding(&self) -> Option<&'a FailingSet> {
         self.answers.capacity_in(self.levels).1?.worst.as_ref()
     }
 
-    fn named_by_restart(&self) -> Option<&'a Prediction> {
+    /// The failure that the restart check reports, if that check describes this placement.
+    fn restart_finding(&self) -> Option<&'a Prediction> {
         self.restart
             .finding
             .as_ref()
@@ -266,26 +275,30 @@ impl<'a> Failures<'a> {
             unit.name.is_some() && unit.hosts.iter().all(|host| hosts.contains(host))
         });
         if let ([host], []) = (hosts, domains.as_slice()) {
-            return self.answers.ground.may_die(*host);
+            return self.answers.ground.after_host_failure(*host);
         }
         let members = domains
             .iter()
             .flat_map(|unit| self.cluster().failing_with(unit));
-        let mut all: Vec<HostIndex> = members.chain(hosts.iter().copied()).collect();
-        sort_by_key(&mut all, |host| *host);
-        all.dedup();
-        self.answers.ground.may_fail(&[], &all)
+        let mut failed_hosts: Vec<HostIndex> = members.chain(hosts.iter().copied()).collect();
+        sort_by_key(&mut failed_hosts, |host| *host);
+        failed_hosts.dedup();
+        self.answers.ground.after_failure_of(&[], &failed_hosts)
     }
 
-    /// The restart check's finding takes precedence, because that check also tries other readings of the plan.
+    /// Returns a function that predicts the scheduler's decisions for a set of failed hosts. The
+    /// restart check's finding takes precedence, because that check also tries other
+    /// interpretations of the plan.
     pub(super) fn predictor(self) -> impl Fn(&[HostIndex]) -> Prediction + 'a {
         let predict = self
             .answers
             .simulator
             .predictor(self.cluster(), self.placement);
-        move |hosts| match self.named_by_restart() {
-            Some(found) if self.restart.earlier.is_empty() && is_same(&found.failed, hosts) => {
-                found.clone()
+        move |hosts| match self.restart_finding() {
+            Some(finding)
+                if self.restart.earlier.is_empty() && is_same_host_set(&finding.failed, hosts) =>
+            {
+                finding.clone()
             }
             _ => predict(hosts),
         }
@@ -300,6 +313,6 @@ impl<'a> Failures<'a> {
 }
 
 /// Whether two lists contain the same hosts, in any order.
-fn is_same(one: &[HostIndex], other: &[HostIndex]) -> bool {
-    one.len() == other.len() && one.iter().all(|host| other.contains(host))
+fn is_same_host_set(a: &[HostIndex], b: &[HostIndex]) -> bool {
+    a.len() == b.len() && a.iter().all(|host| b.contains(host))
 }

@@ -1,28 +1,34 @@
-//! Orders failures from the worst to the most harmless.
+//! Ranks failures by severity, worst first.
+//!
+//! The candidates are the failures that the checks report, and a greedy selection of those that
+//! cost the most free memory. They are sorted by [`FailureRank`].
+//!
+//! Invariant: the ranking never changes the verdict. It does not cover every failure set.
 
 use std::cmp::Reverse;
 
-use super::{FailureResult, Failures, is_same};
+use super::{FailureResult, Failures, is_same_host_set};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, FailureUnit, HostIndex};
 use crate::scheduler::RestartState;
 use crate::settings::Effort;
 use crate::survival::{Health, Verdict};
 
-/// The most failures that are ranked, in addition to those that the checks name.
+/// The maximum number of ranked failures, in addition to those that the checks report.
 const MAX_CANDIDATES: usize = 64;
 
-/// The severity of a failure. All failures from which the cluster recovers have the default, lowest rank.
+/// The severity of a failure, compared field by field in declaration order. All failures from which
+/// the cluster recovers have the default, lowest rank.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct FailureRank {
     stops_cluster: bool,
     certainly_leaves_vms_down: bool,
     fails: bool,
-    is_named_by_capacity: bool,
-    is_named_by_restart: bool,
+    is_capacity_finding: bool,
+    is_restart_finding: bool,
     vms_down: usize,
     memory_down: i64,
-    hosts: usize,
+    host_count: usize,
     first_host: Option<Reverse<HostIndex>>,
 }
 
@@ -37,7 +43,8 @@ pub struct RankedFailure {
 }
 
 impl Failures<'_> {
-    /// The number of simultaneous failures to rank: the target, or fewer if those already lack capacity.
+    /// The number of simultaneous failures to rank. It is the target, or fewer if capacity is
+    /// already insufficient for those.
     pub fn ranked_size(&self) -> u32 {
         let level = self.answers.capacity_in(self.levels).1;
         level
@@ -47,32 +54,35 @@ impl Failures<'_> {
 
     /// The most demanding failures, the worst first. Among equals, the one that leaves least memory is first.
     pub fn ranked(&self) -> Vec<RankedFailure> {
-        self.sorted(self.candidates())
+        self.evaluate_and_sort(self.candidates())
     }
 
     /// The hosts of the worst failure within the target. Empty if the target is 0 or capacity is short already.
     pub fn worst(&self) -> Vec<HostIndex> {
         if self.answers.target() == 0
             || self
-                .named_by_capacity()
+                .capacity_finding()
                 .is_some_and(|set| set.hosts.is_empty())
         {
             return Vec::new();
         }
         let candidates = self.candidates();
-        let named = candidates.iter().filter(|hosts| {
-            self.is_named(hosts).contains(&true) || self.health(hosts).footing() == Health::Lost
+        let reported = candidates.iter().filter(|hosts| {
+            self.is_reported(hosts).contains(&true) || self.health(hosts).overall() == Health::Lost
         });
-        // No other failure can outrank a named one that leaves VMs down.
-        if let Some(first) = self.sorted(named.cloned().collect()).into_iter().next()
+        // No other failure can outrank a reported one that leaves VMs down.
+        if let Some(first) = self
+            .evaluate_and_sort(reported.cloned().collect())
+            .into_iter()
+            .next()
             && first
                 .result
                 .is_some_and(|result| result.rank.certainly_leaves_vms_down)
         {
             return first.hosts;
         }
-        let first = self.sorted(candidates).into_iter().next();
-        first.map(|one| one.hosts).unwrap_or_default()
+        let first = self.evaluate_and_sort(candidates).into_iter().next();
+        first.map(|failure| failure.hosts).unwrap_or_default()
     }
 
     /// Whether the checks prove that the cluster recovers from this failure.
@@ -82,7 +92,7 @@ impl Failures<'_> {
             && self.ha_blocker().is_none()
             && self.answers.findings.ha.stuck.is_empty()
             && !self.is_beyond_target(hosts)
-            && self.health(hosts).footing() == Health::Kept
+            && self.health(hosts).overall() == Health::Kept
     }
 
     pub(super) fn rank(&self, result: &FailureResult) -> FailureRank {
@@ -90,7 +100,7 @@ impl Failures<'_> {
             return FailureRank::default();
         }
         let (hosts, fails) = (&result.expected.failed, result.verdict == Verdict::Fails);
-        let [is_named_by_capacity, is_named_by_restart] = self.is_named(hosts);
+        let [is_capacity_finding, is_restart_finding] = self.is_reported(hosts);
         let memory = result
             .down
             .iter()
@@ -99,40 +109,45 @@ impl Failures<'_> {
             stops_cluster: result.expected.stops(),
             certainly_leaves_vms_down: fails && !result.down.is_empty(),
             fails,
-            is_named_by_capacity,
-            is_named_by_restart,
+            is_capacity_finding,
+            is_restart_finding,
             vms_down: result.down.len(),
             memory_down: memory.fold(0, i64::saturating_add),
-            hosts: hosts.len(),
+            host_count: hosts.len(),
             first_host: hosts.iter().copied().min().map(Reverse),
         }
     }
 
-    /// The failures that the capacity and restart checks name. Without HA, they are no worse than others.
-    fn named(&self) -> [Option<&Vec<HostIndex>>; 2] {
-        let named = [
-            self.named_by_capacity().map(|set| &set.hosts),
-            self.named_by_restart().map(|finding| &finding.failed),
+    /// The failed hosts that the `[capacity, restart]` checks report. Both are `None` without HA,
+    /// because those failures are then no worse than others.
+    fn reported_failures(&self) -> [Option<&Vec<HostIndex>>; 2] {
+        let reported = [
+            self.capacity_finding().map(|set| &set.hosts),
+            self.restart_finding().map(|finding| &finding.failed),
         ];
-        named.map(|hosts| hosts.filter(|hosts| !hosts.is_empty() && self.ha_blocker().is_none()))
+        reported.map(|hosts| hosts.filter(|hosts| !hosts.is_empty() && self.ha_blocker().is_none()))
     }
 
-    fn is_named(&self, hosts: &[HostIndex]) -> [bool; 2] {
-        self.named()
-            .map(|named| named.is_some_and(|named| is_same(named, hosts)))
+    /// Whether the `[capacity, restart]` checks report the failure of exactly these hosts.
+    fn is_reported(&self, hosts: &[HostIndex]) -> [bool; 2] {
+        self.reported_failures()
+            .map(|reported| reported.is_some_and(|reported| is_same_host_set(reported, hosts)))
     }
 
-    fn sorted(&self, candidates: Vec<Vec<HostIndex>>) -> Vec<RankedFailure> {
+    /// Evaluates the candidates that are not proved safe, and sorts all by descending rank. Ties
+    /// keep their order.
+    fn evaluate_and_sort(&self, candidates: Vec<Vec<HostIndex>>) -> Vec<RankedFailure> {
         let evaluate = |hosts: Vec<HostIndex>| RankedFailure {
             result: (!self.is_proved_safe(&hosts))
-                .then(|| self.of_hosts(&hosts, Effort::INTERACTIVE)),
+                .then(|| self.evaluate_hosts(&hosts, Effort::INTERACTIVE)),
             hosts,
         };
         let mut ranked: Vec<_> = candidates.into_iter().map(evaluate).enumerate().collect();
-        sort_by_key(&mut ranked, |(position, one)| {
+        sort_by_key(&mut ranked, |(position, failure)| {
             (
                 Reverse(
-                    one.result
+                    failure
+                        .result
                         .as_ref()
                         .map(|result| result.rank)
                         .unwrap_or_default(),
@@ -140,10 +155,11 @@ impl Failures<'_> {
                 *position,
             )
         });
-        ranked.into_iter().map(|(_, one)| one).collect()
+        ranked.into_iter().map(|(_, failure)| failure).collect()
     }
 
-    /// The named failures, then each failure unit together with the most demanding others.
+    /// The host sets to rank: the reported failures, then each failure unit together with the most
+    /// demanding others.
     fn candidates(&self) -> Vec<Vec<HostIndex>> {
         let units = self.units_by_demand();
         let with_others = |unit: &&FailureUnit| {
@@ -156,9 +172,9 @@ impl Failures<'_> {
                 .flat_map(|unit| unit.hosts.clone())
                 .collect()
         };
-        let named = self.named().into_iter().flatten().cloned();
+        let reported = self.reported_failures().into_iter().flatten().cloned();
         let mut candidates = Vec::new();
-        for mut hosts in named.chain(units.iter().take(MAX_CANDIDATES).map(with_others)) {
+        for mut hosts in reported.chain(units.iter().take(MAX_CANDIDATES).map(with_others)) {
             sort_by_key(&mut hosts, |host| *host);
             if !candidates.contains(&hosts) {
                 candidates.push(hosts);
@@ -167,9 +183,11 @@ impl Failures<'_> {
         candidates
     }
 
-    /// The failure units, by the free memory that their failure takes and then by the memory that must restart.
+    /// The failure units in descending order of the free memory that their failure costs, and then
+    /// of the memory that must restart.
     fn units_by_demand(&self) -> Vec<&FailureUnit> {
         let cluster = self.cluster();
+        // For each host, the memory of its VMs as `(while running, to restart)`.
         let mut loads = vec![(0_i64, 0_i64); cluster.hosts.len()];
         for unit in cluster.unit_indices() {
             if let Some(host) = self.placement.host_of(unit) {
@@ -180,13 +198,14 @@ impl Failures<'_> {
         }
         let mut units: Vec<&FailureUnit> = cluster.failure_units.iter().collect();
         sort_by_key(&mut units, |unit| {
-            let (mut taken, mut restarting) = (0_i64, 0_i64);
+            let (mut free_memory_drop, mut restarting) = (0_i64, 0_i64);
             for host in &unit.hosts {
                 let (running, restart) = loads[*host];
-                taken += cluster.host(*host).capacity[Dimension::Memory] - running + restart;
+                free_memory_drop +=
+                    cluster.host(*host).capacity[Dimension::Memory] - running + restart;
                 restarting += restart;
             }
-            (-taken, -restarting, unit.hosts.first().copied())
+            (-free_memory_drop, -restarting, unit.hosts.first().copied())
         });
         units
     }

@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use super::request::EstimateRequest;
-use crate::migration::band::{self, Band, Range};
+use crate::migration::ranges::{self, MigrationRanges, Range};
 use crate::migration::{Environment, VmInputs, tunables};
 use crate::model::VmGroup;
-use crate::settings::network::USUAL_SPEEDS;
+use crate::settings::network::STANDARD_SPEEDS;
 use crate::units::{BitRate, ByteRate};
 
 /// A live migration at one link speed.
@@ -16,7 +16,7 @@ pub struct LinkResult {
     /// The speed of one link.
     pub speed: BitRate,
     /// The times. `None` if the migration is impossible or does not converge.
-    pub live: Option<Band>,
+    pub live: Option<MigrationRanges>,
 }
 
 /// The slowest of the compared link speeds that meet the requested limits.
@@ -27,23 +27,25 @@ pub struct RequiredLink {
     pub likely: Option<BitRate>,
     /// The speed at which the upper ends of the ranges meet them too.
     pub whole_range: Option<BitRate>,
-    /// If no speed is enough, a lower downtime limit for the hypervisor and the speed that then is.
+    /// If no speed is sufficient, a lower downtime limit for the hypervisor and the speed that
+    /// suffices with it.
     pub with_downtime_limit: Option<(Duration, BitRate)>,
-    /// If no speed is enough, a number of parallel connections and the speed that then is.
+    /// If no speed is sufficient, a higher number of connections and the speed that suffices with
+    /// it.
     pub with_streams: Option<(u32, BitRate)>,
 }
 
 /// The migration at each standard speed and at the requested one, slowest first.
 pub(super) fn compare(request: &EstimateRequest, vm: &VmGroup) -> Vec<LinkResult> {
-    let mut speeds = USUAL_SPEEDS.map(BitRate::from_gigabits).to_vec();
-    if let Some(own) = request.link_speed
-        && let Err(position) = speeds.binary_search(&own)
+    let mut speeds = STANDARD_SPEEDS.map(BitRate::from_gigabits).to_vec();
+    if let Some(requested_speed) = request.link_speed
+        && let Err(position) = speeds.binary_search(&requested_speed)
     {
-        speeds.insert(position, own);
+        speeds.insert(position, requested_speed);
     }
     let result = |speed| {
         let plan = request.with_link_speed(speed).plan();
-        let live = band::live(&Environment::of(&plan), vm);
+        let live = ranges::live(&Environment::from_plan(&plan), vm);
         LinkResult { speed, live }
     };
     speeds.into_iter().map(result).collect()
@@ -56,15 +58,15 @@ pub(super) fn required(
     results: &[LinkResult],
 ) -> Option<RequiredLink> {
     request.max_downtime.or(request.max_duration)?;
-    let likely = slowest(request, results, |range| Some(range.likely));
+    let likely = slowest_sufficient(request, results, |range| Some(range.likely));
     let retry = |changed: EstimateRequest| {
         let results = likely.is_none().then(|| compare(&changed, vm))?;
-        slowest(request, &results, |range| Some(range.likely))
+        slowest_sufficient(request, &results, |range| Some(range.likely))
     };
     let Environment {
         network, platform, ..
-    } = Environment::of(&request.plan());
-    let scan = VmInputs::of(vm, platform.id).dirty_scan;
+    } = Environment::from_plan(&request.plan());
+    let scan = VmInputs::from_group(vm, platform.id).dirty_scan;
     let lower_limit = request
         .max_downtime
         .filter(|_| tunables::has_downtime_limit(platform))
@@ -78,7 +80,7 @@ pub(super) fn required(
         .filter(|streams| tunables::has_streams(platform) && *streams > network.streams.value);
     Some(RequiredLink {
         likely,
-        whole_range: slowest(request, results, |range| range.high),
+        whole_range: slowest_sufficient(request, results, |range| range.high),
         with_downtime_limit: lower_limit.and_then(|limit| {
             let downtime_limit = Some(limit);
             let changed = EstimateRequest {
@@ -93,8 +95,9 @@ pub(super) fn required(
                 streams,
                 // Each added connection is assumed to be as fast as the measured ones.
                 throughput: request.throughput.map(|rate| {
-                    let each = rate.bytes_per_second() / u64::from(network.streams.value.max(1));
-                    ByteRate::from_bytes_per_second(each.saturating_mul(count.into()))
+                    let per_stream =
+                        rate.bytes_per_second() / u64::from(network.streams.value.max(1));
+                    ByteRate::from_bytes_per_second(per_stream.saturating_mul(count.into()))
                 }),
                 ..*request
             };
@@ -104,7 +107,7 @@ pub(super) fn required(
 }
 
 /// The slowest speed at which the selected value of each range is within its limit.
-fn slowest(
+fn slowest_sufficient(
     request: &EstimateRequest,
     results: &[LinkResult],
     value: fn(&Range) -> Option<Duration>,
@@ -112,9 +115,11 @@ fn slowest(
     let within = |range: &Range, max: Option<Duration>| {
         max.is_none_or(|max| value(range).is_some_and(|time| time <= max))
     };
-    let meets = |live: Band| {
+    let meets_limits = |live: MigrationRanges| {
         within(&live.downtime, request.max_downtime) && within(&live.total, request.max_duration)
     };
-    let found = results.iter().find(|one| one.live.is_some_and(meets));
-    found.map(|one| one.speed)
+    let first_sufficient = results
+        .iter()
+        .find(|result| result.live.is_some_and(meets_limits));
+    first_sufficient.map(|result| result.speed)
 }

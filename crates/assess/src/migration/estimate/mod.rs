@@ -3,12 +3,12 @@
 mod links;
 mod request;
 
-use super::band::{self, Away, Bands, Unsure};
 use super::basis::Basis;
+use super::convergence::{self, Change};
 use super::disks::DiskCopy;
-use super::help::{self, Change};
 use super::narrowing::{self, Narrowing};
-use super::{Environment, VmInputs, VmTimes, times_of};
+use super::ranges::{self, Downtime, RangeSampler, UncertainInput};
+use super::{Environment, VmInputs, VmTimes, vm_times};
 use crate::base::problem::Problem;
 use crate::model::{VmGroup, WorkloadProfile};
 
@@ -42,9 +42,9 @@ pub struct Scenario {
     /// The likely times, and how the live migration ends.
     pub times: VmTimes,
     /// The ranges of those times.
-    pub ranges: Away,
+    pub ranges: Downtime,
     /// The input that widens the range of the total time most.
-    pub matters_most: Option<Unsure>,
+    pub matters_most: Option<UncertainInput>,
     /// The measurement that would narrow that range most.
     pub narrowing: Option<Narrowing>,
     /// Changes that would each make the live migration converge. Empty if it does.
@@ -79,7 +79,7 @@ pub fn estimate(request: &EstimateRequest) -> Result<Estimate, Problem> {
     let extremes = [WorkloadProfile::Idle, WorkloadProfile::DatabaseWrite];
     Ok(Estimate {
         request: *request,
-        basis: Basis::new(&Environment::of(&request.plan())),
+        basis: Basis::new(&Environment::from_plan(&request.plan())),
         main: scenario(request.workload.unwrap_or_default()),
         idle_and_busy: request.workload.is_none().then(|| extremes.map(scenario)),
     })
@@ -98,16 +98,19 @@ impl Estimate {
 impl Scenario {
     fn new(request: &EstimateRequest, workload: WorkloadProfile) -> Scenario {
         let (plan, vm) = (request.plan(), request.vm(workload));
-        let (environment, inputs) = (Environment::of(&plan), VmInputs::of(&vm, plan.platform));
+        let (environment, inputs) = (
+            Environment::from_plan(&plan),
+            VmInputs::from_group(&vm, plan.platform),
+        );
         let links = links::compare(request, &vm);
         Scenario {
             inputs,
             disk_copy: environment.disk_copy(&inputs, 1),
-            times: times_of(&environment, &inputs),
-            ranges: Bands::of(&plan).away(&vm),
-            matters_most: band::matters_most(&environment, &vm),
+            times: vm_times(&environment, &inputs),
+            ranges: RangeSampler::from_plan(&plan).downtime(&vm),
+            matters_most: ranges::most_influential_input(&environment, &vm),
             narrowing: narrowing::best(&environment, &vm),
-            helps: help::changes(&environment, &inputs),
+            helps: convergence::changes(&environment, &inputs),
             required_link: links::required(request, &vm, &links),
             links,
             vm,

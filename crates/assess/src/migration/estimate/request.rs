@@ -1,4 +1,4 @@
-//! The input of an estimate, its validation, and the plan that it stands for.
+//! The input of an estimate, its validation, and its conversion to a plan.
 
 use std::time::Duration;
 
@@ -7,7 +7,7 @@ use crate::base::problem::{Place, Problem};
 use crate::model::bounds::MAX_VM_MEMORY;
 use crate::model::platform::PlatformVersion;
 use crate::model::{HostGroup, Plan, PlatformId, VmGroup, WorkloadProfile};
-use crate::settings::NetworkInForce;
+use crate::settings::EffectiveNetwork;
 use crate::units::{BitRate, ByteRate, DiskSpace, Memory};
 
 /// The platform whose model is validated against measurements.
@@ -21,7 +21,7 @@ const MAX_RATE: ByteRate = ByteRate::from_megabytes(1_000_000);
 const MAX_SETUP: Duration = Duration::from_secs(3_600);
 const MAX_DOWNTIME_LIMIT: Duration = Duration::from_secs(86_400);
 /// A throughput above this share of the link speed was limited by the link.
-const SATURATED: f64 = 0.85;
+const SATURATION_THRESHOLD: f64 = 0.85;
 
 /// One VM, its migration network, and optional limits. `None` selects the default.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -103,24 +103,26 @@ impl EstimateRequest {
         self.platform.is_some()
     }
 
-    /// This request on other links. A throughput that filled the present links does not limit faster ones.
+    /// This request with another link speed. A measured throughput that saturated the original
+    /// links does not limit faster ones.
     pub fn with_link_speed(&self, speed: BitRate) -> EstimateRequest {
         let mut changed = EstimateRequest {
             link_speed: Some(speed),
             ..*self
         };
         if let Some(rate) = self.throughput {
-            let (before, after) = (self.line_rate(), changed.line_rate());
-            let was_full =
-                rate.bytes_per_second() as f64 >= SATURATED * before.bytes_per_second() as f64;
-            changed.throughput = (!was_full || after <= before).then(|| rate.min(after));
+            let (old_line_rate, new_line_rate) = (self.line_rate(), changed.line_rate());
+            let was_saturated = rate.bytes_per_second() as f64
+                >= SATURATION_THRESHOLD * old_line_rate.bytes_per_second() as f64;
+            changed.throughput =
+                (!was_saturated || new_line_rate <= old_line_rate).then(|| rate.min(new_line_rate));
         }
         changed
     }
 
     /// The speed of the links that one migration uses.
     fn line_rate(&self) -> ByteRate {
-        let network = NetworkInForce::of(&self.plan());
+        let network = EffectiveNetwork::from_plan(&self.plan());
         let links = network.links.value.min(network.streams.value);
         ByteRate::from_bytes_per_second(
             (network.link_speed.value.bits_per_second() / 8).saturating_mul(links.into()),
@@ -160,7 +162,7 @@ impl EstimateRequest {
             plan.set_platform_key(version.key());
         }
         if let Some(rate) = self.throughput {
-            let network = NetworkInForce::of(&plan);
+            let network = EffectiveNetwork::from_plan(&plan);
             let bits =
                 rate.bytes_per_second().saturating_mul(8) / u64::from(network.streams.value.max(1));
             plan.network.stream_limit = Some(BitRate::from_bits_per_second(bits));
@@ -171,9 +173,10 @@ impl EstimateRequest {
                 .filter(|cap| *cap < rate)
                 .map(|_| rate);
             let ratio = network.compression_ratio.value.factor();
-            let needed = ByteRate::from_bytes_per_second((bits as f64 / 8.0 * ratio) as u64);
-            plan.network.compression_speed =
-                (ratio > 1.0 && needed > network.compression_speed.value).then_some(needed);
+            let needed_speed = ByteRate::from_bytes_per_second((bits as f64 / 8.0 * ratio) as u64);
+            plan.network.compression_speed = (ratio > 1.0
+                && needed_speed > network.compression_speed.value)
+                .then_some(needed_speed);
         }
         plan
     }
@@ -234,6 +237,7 @@ impl EstimateRequest {
     }
 }
 
+/// Checks that a specified value is positive and at most `max`.
 fn check<T>(name: &str, value: Option<T>, max: T) -> Result<(), Problem>
 where
     T: Copy + Default + PartialOrd + std::fmt::Display,

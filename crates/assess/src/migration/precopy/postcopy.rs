@@ -1,7 +1,7 @@
 //! Models post-copy migration, in which the VM moves first and its memory follows.
 //!
-//! downtime = device state + handover, independent of memory size; total = setup + downtime + V₀ /
-//! B
+//! - downtime = device state + handover, independent of memory size
+//! - total = setup + downtime + V₀ / B
 //!
 //! Each page is sent once. The VM depends on both hosts until the last page arrives, so the risk
 //! window is V₀ / B. Delays from page faults are not modeled.
@@ -14,34 +14,36 @@
 
 use std::time::Duration;
 
-use super::{Migration, Outcome, StallReason, Times, goodput, in_bytes, left_of, stall};
+use super::{
+    Migration, Outcome, StallReason, Times, bytes_to_memory, dirtied_while_sending, goodput, stall,
+};
 use crate::units::{Memory, seconds};
 
-/// Bytes in sockets when the VM changes over.
+/// The bytes in the socket buffers at the switchover.
 const IN_FLIGHT: f64 = 2.4e6;
 
-/// The VM moves after a first pass through all of its memory.
+/// The outcome of post-copy after one full pre-copy pass.
 pub(super) fn after_pass(migration: &Migration) -> Outcome {
     if migration.in_use > Memory::ZERO && migration.goodput.bytes_per_second() == 0 {
         return stall(StallReason::NoGoodput);
     }
-    let changed = in_bytes(left_of(
+    let dirtied = bytes_to_memory(dirtied_while_sending(
         migration.in_use.bytes(),
         migration,
         &migration.writer,
     ));
-    let rest = Migration {
-        in_use: changed.min(migration.in_use),
+    let postcopy_phase = Migration {
+        in_use: dirtied.min(migration.in_use),
         ..*migration
     };
-    match outcome(&rest) {
+    match outcome(&postcopy_phase) {
         Outcome::PostCopy { times, at_risk } => {
-            let pass = migration.in_use.bytes() / goodput(migration).max(1.0);
-            let after = |time: Duration| seconds(pass + time.as_secs_f64());
+            let pass_seconds = migration.in_use.bytes() / goodput(migration).max(1.0);
+            let plus_pass = |time: Duration| seconds(pass_seconds + time.as_secs_f64());
             let times = Times {
                 rounds: 1,
-                total: after(times.total),
-                source_total: after(times.source_total),
+                total: plus_pass(times.total),
+                source_total: plus_pass(times.source_total),
                 sent: times.sent.plus(migration.in_use),
                 ..times
             };
@@ -51,6 +53,7 @@ pub(super) fn after_pass(migration: &Migration) -> Outcome {
     }
 }
 
+/// The outcome of post-copy without a pre-copy pass.
 pub(super) fn outcome(migration: &Migration) -> Outcome {
     let speed = goodput(migration);
     let bytes = migration.in_use.bytes();

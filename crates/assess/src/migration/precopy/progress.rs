@@ -1,49 +1,50 @@
 //! Detects that QEMU's loop makes no progress, so that its simulation can stop early.
 //!
-//! That is the case if its state repeats, or if pending memory shrinks at a falling rate that is
-//! too low for the remaining passes.
+//! That is the case if its state repeats, which Brent's cycle detection finds, or if pending memory
+//! shrinks at a falling rate that is too low for the remaining passes.
 
-/// What the next passes depend on: bytes pending, bytes that a cap still permits, how far the guest is slowed,
-/// and how many times smaller pages become.
-pub(super) type State = (f64, f64, u32, f64);
+/// The state that determines the next passes: pending bytes, the remaining quota of the bandwidth
+/// cap in bytes, the throttle in percent, and the delta compression ratio.
+pub(super) type LoopState = (f64, f64, u32, f64);
 
-/// What is remembered of earlier passes.
-pub(super) struct Progress {
-    /// The state after 1, 2, 4, … passes: a cycle returns to it.
-    mark: State,
-    before: f64,
-    /// By how much what is pending changed in each of the last passes.
-    steps: [f64; 2],
+/// The history of earlier passes that is needed to detect a stall.
+pub(super) struct StallDetector {
+    /// The state after pass 1, 2, 4, and so on. A cycle eventually returns to it.
+    checkpoint: LoopState,
+    previous_pending: f64,
+    /// The change in pending bytes in each of the last two passes, latest first.
+    recent_changes: [f64; 2],
 }
 
-impl Progress {
+impl StallDetector {
     /// Before the first pass.
-    pub const NONE: Progress = Progress {
-        mark: (f64::INFINITY, 0.0, 0, 0.0),
-        before: 0.0,
-        steps: [0.0; 2],
+    pub const INITIAL: StallDetector = StallDetector {
+        checkpoint: (f64::INFINITY, 0.0, 0, 0.0),
+        previous_pending: 0.0,
+        recent_changes: [0.0; 2],
     };
 
-    /// Notes the state after so many passes; whether it has been there before.
+    /// Records the state after `passes` passes. Returns whether it equals the checkpoint, to within
+    /// a byte.
     #[inline(always)]
-    pub fn has_returned(&mut self, state: State, passes: u32) -> bool {
-        let mark = self.mark;
+    pub fn detects_cycle(&mut self, state: LoopState, passes: u32) -> bool {
+        let checkpoint = self.checkpoint;
         if passes.is_power_of_two() {
-            self.mark = state;
+            self.checkpoint = state;
         }
-        let is_same = (state.0 - mark.0).abs() < 1.0 && (state.1 - mark.1).abs() < 1.0;
-        is_same && state.2 == mark.2 && state.3 == mark.3
+        let is_same = (state.0 - checkpoint.0).abs() < 1.0 && (state.1 - checkpoint.1).abs() < 1.0;
+        is_same && state.2 == checkpoint.2 && state.3 == checkpoint.3
     }
 
-    /// Records the pending memory. Returns the most that it can shrink per pass from now on, if the
-    /// last steps determine that.
-    pub fn shrinks_by(&mut self, pending: f64) -> f64 {
-        let [second, third] = self.steps;
-        let first = (self.before - pending).abs();
-        self.before = pending;
-        self.steps = [first, second];
-        if first <= second && second <= third {
-            first
+    /// Records the pending bytes, and returns the most that they can shrink per pass from now on.
+    /// That is infinite if the change per pass grew within the last three passes.
+    pub fn max_shrink_per_pass(&mut self, pending: f64) -> f64 {
+        let [previous, oldest] = self.recent_changes;
+        let latest = (self.previous_pending - pending).abs();
+        self.previous_pending = pending;
+        self.recent_changes = [latest, previous];
+        if latest <= previous && previous <= oldest {
+            latest
         } else {
             f64::INFINITY
         }

@@ -4,57 +4,60 @@
 //! limit allows a larger final copy. On a platform without a round limit, each round must be at
 //! least 1% smaller than the previous one, so that the migration ends in a reasonable time.
 //!
-//! QEMU's loop is not simulated here. It ends soon if the guest dirties at least 3% less during the
-//! shortest pass than is sent. The first downtime limit tried covers all memory that the guest
-//! dirties, and the second covers its whole memory.
+//! The goodput search does not simulate QEMU's loop. That loop ends soon if the guest dirties at
+//! least 3% less during the shortest pass than is sent. The first downtime limit tried for it
+//! covers all memory that the guest dirties, and the second covers its whole memory.
+//!
+//! Invariant: each result has passed a sufficient test for convergence, but need not be the
+//! minimum.
 
 use std::time::Duration;
 
-use super::textbook::ends_by_itself as ends;
-use super::{Migration, goodput, outcome, windows};
-use crate::migration::threshold::least;
+use super::textbook::converges_unaided as ends;
+use super::{Migration, goodput, outcome, qemu_loop};
+use crate::migration::threshold::find_threshold;
 use crate::model::platform::MigrationLoop;
 use crate::units::{ByteRate, Memory, seconds};
 
-/// How much less than is sent the guest changes where QEMU's loop ends soon.
-const SAFE: f64 = 1.03;
+/// QEMU's loop ends soon if it sends this many times what the guest dirties.
+const SAFETY_FACTOR: f64 = 1.03;
 
-/// What would make a live migration converge, each on its own.
+/// Two settings, either of which would make a live migration converge.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct Remedy {
-    /// The goodput from which it converges; `None`: no goodput is enough.
+    /// The goodput from which it converges. `None` if no goodput is sufficient.
     pub goodput: Option<ByteRate>,
-    /// The permitted downtime from which it converges; `None`: the platform has no such
-    /// limit, or it would not help.
+    /// The downtime limit from which it converges. `None` if the platform has no such limit, or if
+    /// raising it would not help.
     pub downtime_limit: Option<Duration>,
 }
 
-/// What would make this migration converge without slowing the guest.
+/// Finds the settings that would make this migration converge without throttling.
 ///
-/// For one that converges already, the bounds that it keeps.
+/// For a migration that already converges, these are thresholds that it meets.
 pub fn remedy(migration: &Migration) -> Remedy {
     Remedy {
-        goodput: least_goodput(migration),
-        downtime_limit: least_downtime(migration),
+        goodput: min_goodput(migration),
+        downtime_limit: min_downtime_limit(migration),
     }
 }
 
-fn least_goodput(migration: &Migration) -> Option<ByteRate> {
-    let at = |speed| migration.with_goodput(ByteRate::from_bytes_per_second(speed));
-    let found = match migration.passes {
-        MigrationLoop::Rounds => least(0, u64::MAX, |speed| ends(&at(speed))),
-        MigrationLoop::Windows => nearly_least(goodput(migration) as u64, |speed| {
-            windows::must_end(&at(speed), SAFE)
+fn min_goodput(migration: &Migration) -> Option<ByteRate> {
+    let with_speed = |speed| migration.with_goodput(ByteRate::from_bytes_per_second(speed));
+    let min_speed = match migration.passes {
+        MigrationLoop::Rounds => find_threshold(0, u64::MAX, |speed| ends(&with_speed(speed))),
+        MigrationLoop::Windows => approximate_threshold(goodput(migration) as u64, |speed| {
+            qemu_loop::must_converge(&with_speed(speed), SAFETY_FACTOR)
         }),
     };
-    found.map(ByteRate::from_bytes_per_second)
+    min_speed.map(ByteRate::from_bytes_per_second)
 }
 
-/// A value at most a thousandth larger than the least above `low` that satisfies a condition
-/// which, once true, stays true.
-fn nearly_least(low: u64, holds: impl Fn(u64) -> bool) -> Option<u64> {
+/// Finds the smallest value from `low` on that satisfies a monotonic predicate, by doubling and
+/// then bisection. The result is at most 0.1% too high.
+fn approximate_threshold(low: u64, predicate: impl Fn(u64) -> bool) -> Option<u64> {
     let (mut low, mut high) = (low.max(1), low.max(1));
-    while !holds(high) {
+    while !predicate(high) {
         if high == u64::MAX {
             return None;
         }
@@ -62,7 +65,7 @@ fn nearly_least(low: u64, holds: impl Fn(u64) -> bool) -> Option<u64> {
     }
     while high - low > (high / 1000).max(1) {
         let middle = low + (high - low) / 2;
-        if holds(middle) {
+        if predicate(middle) {
             high = middle;
         } else {
             low = middle;
@@ -71,30 +74,33 @@ fn nearly_least(low: u64, holds: impl Fn(u64) -> bool) -> Option<u64> {
     Some(high)
 }
 
-fn least_downtime(migration: &Migration) -> Option<Duration> {
-    /// A day: longer is no live migration.
-    const LONGEST: u64 = 86_400_000;
+fn min_downtime_limit(migration: &Migration) -> Option<Duration> {
+    /// One day. A longer downtime does not count as live migration.
+    const MAX_LIMIT_MILLIS: u64 = 86_400_000;
     migration.rule.remaining_fits?;
-    let at = |limit| {
+    let with_limit = |limit| {
         let mut changed = *migration;
         changed.rule.remaining_fits = Some(Duration::from_millis(limit));
         changed
     };
-    let found = match migration.passes {
-        MigrationLoop::Rounds => least(0, LONGEST, |limit| ends(&at(limit))),
+    let min_millis = match migration.passes {
+        MigrationLoop::Rounds => {
+            find_threshold(0, MAX_LIMIT_MILLIS, |limit| ends(&with_limit(limit)))
+        }
         MigrationLoop::Windows => {
             let speed = goodput(migration) / migration.compression.factor().max(1.0);
             let limit_for = |memory: Memory| {
-                let limit = seconds(memory.bytes() * SAFE / speed);
-                u64::try_from(limit.as_millis()).unwrap_or(LONGEST) + 1
+                let limit = seconds(memory.bytes() * SAFETY_FACTOR / speed);
+                u64::try_from(limit.as_millis()).unwrap_or(MAX_LIMIT_MILLIS) + 1
             };
-            // What the guest writes again may keep the rest of its memory waiting: then all has to fit.
-            let all = [migration.writer.working_set, migration.in_use].map(limit_for);
-            let mut all = all
+            // Rewritten pages may keep the other pages from being sent. All memory in use must then
+            // fit the limit.
+            let candidates = [migration.writer.working_set, migration.in_use].map(limit_for);
+            let mut candidates = candidates
                 .into_iter()
-                .filter(|limit| speed > 0.0 && *limit <= LONGEST);
-            all.find(|limit| outcome(&at(*limit)).converges())
+                .filter(|limit| speed > 0.0 && *limit <= MAX_LIMIT_MILLIS);
+            candidates.find(|limit| outcome(&with_limit(*limit)).converges())
         }
     };
-    found.map(Duration::from_millis)
+    min_millis.map(Duration::from_millis)
 }

@@ -6,65 +6,74 @@
 
 use std::time::Duration;
 
-use super::{Limit, Migration, Outcome, Pass, Times, Watch};
-use super::{goodput, in_bytes, windows, with_one_limit};
-use crate::model::platform::{Each, MigrationLoop, Rising, Steps};
+use super::{Limit, Migration, Outcome, Pass, PassObserver, Times};
+use super::{bytes_to_memory, goodput, outcome_with_fixed_limit, qemu_loop};
+use crate::model::platform::{LimitSteps, MigrationLoop, RaiseCondition, RisingLimit};
 use crate::units::{Memory, seconds};
 
-/// Doublings that are tried: from 30 ms to a week.
+/// The maximum number of doublings, enough to get from 30 ms to a week.
 const MAX_DOUBLINGS: u32 = 25;
-/// Tools look once in a second whether more is left than before, so a shorter pass is not seen.
-const LOOK: f64 = 1.0;
+/// Management tools poll the remaining memory once per second, so a shorter pass counts as this
+/// long.
+const POLL_SECONDS: f64 = 1.0;
 
-/// How the migration ends, with its own permitted downtime or a later one.
-pub(super) fn ends(migration: &Migration, rises: &Rising) -> Outcome {
-    let mut watch = Watch::noting();
-    let first = with_one_limit(migration, &mut watch);
+/// The outcome with the downtime limit that finishes the migration first, whether initial or
+/// raised.
+pub(super) fn outcome_with_rising_limit(migration: &Migration, rises: &RisingLimit) -> Outcome {
+    let mut observer = PassObserver::recording();
+    let initial_outcome = outcome_with_fixed_limit(migration, &mut observer);
     let total = |outcome: &Outcome| outcome.times().map(|times| times.total);
-    let is_before = |times: Times| match rises.each {
-        Each::Stall => true,
-        Each::Passes(number) => times.rounds <= number,
-        Each::Time(_) | Each::ForGib(..) => false,
+    let ends_before_raise = |times: Times| match rises.each {
+        RaiseCondition::Stall => true,
+        RaiseCondition::Passes(passes_per_step) => times.rounds <= passes_per_step,
+        RaiseCondition::Time(_) | RaiseCondition::ForGib(..) => false,
     };
-    if first.times().is_some_and(is_before) {
-        return first;
+    if initial_outcome.times().is_some_and(ends_before_raise) {
+        return initial_outcome;
     }
-    let least = match migration.passes {
-        MigrationLoop::Windows => windows::least_limit(migration),
+    let min_limit = match migration.passes {
+        MigrationLoop::Windows => qemu_loop::min_downtime_limit(migration),
         MigrationLoop::Rounds => Duration::ZERO,
     };
-    let (mut best, mut known) = (first, total(&first));
-    let passes = known.and(watch.passes).unwrap_or_default();
-    let mut turns = Turns::of(migration, rises.each, passes);
-    for turn in 0.. {
-        let Some(limit) = limit_of(turn, migration, &rises.steps) else {
+    let (mut best, mut best_total) = (initial_outcome, total(&initial_outcome));
+    // Reuse the recorded passes only if the migration finished. A stalled simulation stops early.
+    let passes = best_total.and(observer.passes).unwrap_or_default();
+    let mut schedule = RaiseSchedule::new(migration, rises.each, passes);
+    for step in 0.. {
+        let Some(limit) = limit_at_step(step, migration, &rises.steps) else {
             break;
         };
-        let begin = turns.next();
-        if known.is_some_and(|known| known <= begin) {
+        let raised_at = schedule.next_raise();
+        if best_total.is_some_and(|best_total| best_total <= raised_at) {
             break;
         }
-        if limit < least {
+        if limit < min_limit {
             continue;
         }
-        let mut permitted = *migration;
-        permitted.rule.remaining_fits = Some(limit);
-        let mut sooner = Watch::until(known.map_or(f64::INFINITY, |known| known.as_secs_f64()));
-        let found = no_sooner(with_one_limit(&permitted, &mut sooner), begin, migration);
-        if let Some(total) = total(&found)
-            && known.is_none_or(|known| total < known)
+        let mut with_limit = *migration;
+        with_limit.rule.remaining_fits = Some(limit);
+        let mut bounded_observer = PassObserver::until(
+            best_total.map_or(f64::INFINITY, |best_total| best_total.as_secs_f64()),
+        );
+        let candidate = delay_until(
+            outcome_with_fixed_limit(&with_limit, &mut bounded_observer),
+            raised_at,
+            migration,
+        );
+        if let Some(total) = total(&candidate)
+            && best_total.is_none_or(|best_total| total < best_total)
         {
-            (best, known) = (raised(found, limit), Some(total));
+            (best, best_total) = (mark_as_forced(candidate, limit), Some(total));
         }
-        if known.is_some() && rises.each == Each::Stall {
+        if best_total.is_some() && rises.each == RaiseCondition::Stall {
             break;
         }
     }
     best
 }
 
-/// A migration that ends by itself, but only with this permitted downtime.
-fn raised(outcome: Outcome, limit: Duration) -> Outcome {
+/// Marks a migration that converges only with the raised `limit` as forced.
+fn mark_as_forced(outcome: Outcome, limit: Duration) -> Outcome {
     match outcome {
         Outcome::Converged(times) => Outcome::Forced {
             times,
@@ -74,103 +83,109 @@ fn raised(outcome: Outcome, limit: Duration) -> Outcome {
     }
 }
 
-/// When each permitted downtime begins to hold, in seconds from the order.
-struct Turns {
-    /// When the last turn began, or from when the first one is counted.
-    begin: f64,
-    /// What a turn takes by the clock.
-    each: f64,
-    /// The passes with the first limit, how many of them belong to a turn, and how many are past.
+/// The times at which the downtime limit is raised, in seconds from the migration request.
+struct RaiseSchedule {
+    /// The time of the last raise, or the time from which the first one is counted.
+    raised_at: f64,
+    /// The time between raises. Zero unless a timer triggers them.
+    step_seconds: f64,
+    /// The passes with the initial limit.
     passes: Vec<Pass>,
-    number: usize,
-    past: usize,
+    /// The number of passes between raises. Zero unless passes trigger them.
+    passes_per_step: usize,
+    elapsed_passes: usize,
 }
 
-impl Turns {
-    /// Of a migration that ends after these passes with its first limit; none: they are not known.
-    fn of(migration: &Migration, each: Each, passes: Vec<Pass>) -> Turns {
-        let mut turns = Turns {
-            begin: migration.fixed.setup.as_secs_f64(),
-            each: 0.0,
+impl RaiseSchedule {
+    /// Creates the schedule. `passes` are those with the initial limit. If it is empty, they are
+    /// simulated when needed.
+    fn new(migration: &Migration, condition: RaiseCondition, passes: Vec<Pass>) -> RaiseSchedule {
+        let mut schedule = RaiseSchedule {
+            raised_at: migration.fixed.setup.as_secs_f64(),
+            step_seconds: 0.0,
             passes,
-            number: 0,
-            past: 0,
+            passes_per_step: 0,
+            elapsed_passes: 0,
         };
-        match each {
-            Each::Stall => {}
-            Each::Time(each) => {
-                turns.begin += migration.in_use.bytes() / goodput(migration).max(1.0);
-                turns.each = each.as_secs_f64();
+        match condition {
+            RaiseCondition::Stall => {}
+            RaiseCondition::Time(interval) => {
+                schedule.raised_at += migration.in_use.bytes() / goodput(migration).max(1.0);
+                schedule.step_seconds = interval.as_secs_f64();
             }
-            Each::ForGib(each, least) => {
-                turns.begin = 0.0;
-                turns.each = for_memory(each, least, migration).as_secs_f64();
+            RaiseCondition::ForGib(per_gib, min_gib) => {
+                schedule.raised_at = 0.0;
+                schedule.step_seconds = for_memory(per_gib, min_gib, migration).as_secs_f64();
             }
-            Each::Passes(number) => {
-                turns.number = number as usize;
-                if turns.passes.is_empty() {
-                    let most = MAX_DOUBLINGS.saturating_mul(number);
-                    turns.passes = super::passes(migration, most as usize);
+            RaiseCondition::Passes(passes_per_step) => {
+                schedule.passes_per_step = passes_per_step as usize;
+                if schedule.passes.is_empty() {
+                    let max_passes = MAX_DOUBLINGS.saturating_mul(passes_per_step);
+                    schedule.passes = super::passes(migration, max_passes as usize);
                 }
             }
         }
-        turns
+        schedule
     }
 
-    /// When the next limit holds.
-    fn next(&mut self) -> Duration {
-        let end = self.past.saturating_add(self.number);
-        while self.past < end.min(self.passes.len()) {
-            self.begin += self.passes[self.past].time.max(LOOK);
-            self.past += 1;
+    /// Advances to the next raise, and returns its time.
+    fn next_raise(&mut self) -> Duration {
+        let end = self.elapsed_passes.saturating_add(self.passes_per_step);
+        while self.elapsed_passes < end.min(self.passes.len()) {
+            self.raised_at += self.passes[self.elapsed_passes].time.max(POLL_SECONDS);
+            self.elapsed_passes += 1;
         }
-        // Those that are not counted repeat the last one.
-        let last = self.passes.last().map_or(0.0, |pass| pass.time.max(LOOK));
-        self.begin += last * (end - self.past) as f64 + self.each;
-        self.past = end;
-        seconds(self.begin)
+        // Passes beyond the simulated ones take as long as the last one.
+        let last_pass_seconds = self
+            .passes
+            .last()
+            .map_or(0.0, |pass| pass.time.max(POLL_SECONDS));
+        self.raised_at +=
+            last_pass_seconds * (end - self.elapsed_passes) as f64 + self.step_seconds;
+        self.elapsed_passes = end;
+        seconds(self.raised_at)
     }
 }
 
-/// A time for each GiB of memory, and the least number of GiB that is counted.
-pub(crate) fn for_memory(each_gib: Duration, least: u64, migration: &Migration) -> Duration {
-    for_size(each_gib, least, migration.assigned)
+/// [`for_size`] for the assigned memory of a migrating VM.
+pub(crate) fn for_memory(per_gib: Duration, min_gib: u64, migration: &Migration) -> Duration {
+    for_size(per_gib, min_gib, migration.assigned)
 }
 
-/// A time per GiB of memory, counting at least `least` GiB.
-pub(crate) fn for_size(each_gib: Duration, least: u64, memory: Memory) -> Duration {
+/// Multiplies `per_gib` by the memory in GiB, rounded up, but by at least `min_gib`.
+pub(crate) fn for_size(per_gib: Duration, min_gib: u64, memory: Memory) -> Duration {
     let gib = memory.kib().div_ceil(1 << 20);
-    let times = u32::try_from(gib.max(least)).unwrap_or(u32::MAX);
-    each_gib.saturating_mul(times)
+    let counted_gib = u32::try_from(gib.max(min_gib)).unwrap_or(u32::MAX);
+    per_gib.saturating_mul(counted_gib)
 }
 
-/// The permitted downtime of a turn, counted from 0; `None`: there are no more.
-fn limit_of(turn: u32, migration: &Migration, steps: &Steps) -> Option<Duration> {
+/// The downtime limit after a step, counted from 0. `None` if there are no more steps.
+fn limit_at_step(step: u32, migration: &Migration, steps: &LimitSteps) -> Option<Duration> {
     match steps {
-        Steps::Listed(steps) => steps.get(turn as usize).copied().map(Duration::from_millis),
-        Steps::Doubled => {
-            let first = migration.rule.remaining_fits.unwrap_or_default();
-            (turn < MAX_DOUBLINGS).then(|| first.saturating_mul(2 << turn))
+        LimitSteps::Listed(steps) => steps.get(step as usize).copied().map(Duration::from_millis),
+        LimitSteps::Doubled => {
+            let initial_limit = migration.rule.remaining_fits.unwrap_or_default();
+            (step < MAX_DOUBLINGS).then(|| initial_limit.saturating_mul(2 << step))
         }
     }
 }
 
-/// The outcome, ending no sooner than `begin` and the downtime after it.
-fn no_sooner(mut outcome: Outcome, begin: Duration, migration: &Migration) -> Outcome {
+/// Delays the switchover until at least `raised_at`. The migration keeps sending meanwhile.
+fn delay_until(mut outcome: Outcome, raised_at: Duration, migration: &Migration) -> Outcome {
     if let Outcome::Converged(times)
     | Outcome::Slowed { times, .. }
     | Outcome::Forced { times, .. }
     | Outcome::PostCopy { times, .. } = &mut outcome
-        && !begin.is_zero()
+        && !raised_at.is_zero()
     {
-        let end = begin.saturating_add(times.downtime);
-        let waited = end.saturating_sub(times.total);
+        let end = raised_at.saturating_add(times.downtime);
+        let delay = end.saturating_sub(times.total);
         *times = Times {
-            total: times.total.saturating_add(waited),
-            source_total: times.source_total.saturating_add(waited),
+            total: times.total.saturating_add(delay),
+            source_total: times.source_total.saturating_add(delay),
             sent: times
                 .sent
-                .plus(in_bytes(waited.as_secs_f64() * goodput(migration))),
+                .plus(bytes_to_memory(delay.as_secs_f64() * goodput(migration))),
             ..*times
         };
     }

@@ -1,12 +1,14 @@
 //! The textbook model of pre-copy.
 //!
-//! V₀ = memory in use; round i takes Tᵢ = Vᵢ / B and leaves Vᵢ₊₁ = u(Tᵢ). The rounds end when
-//! Vᵢ₊₁ ≤ θ, or when the platform's limit is reached. θ, the largest permitted rest, is the
-//! largest of B·L, the permitted pages, and one page.
+//! V₀ = memory in use; round i takes Tᵢ = Vᵢ / B and leaves Vᵢ₊₁ = u(Tᵢ). The rounds end when Vᵢ₊₁
+//! ≤ θ, or when the platform's limit is reached. θ, the largest allowed final copy, is the largest
+//! of B·L for a downtime limit L, the allowed number of pages, and one page. [`Migration`] defines
+//! the other symbols.
 //!
 //! total = setup + Σ Vᵢ / B + V_last / C + resume;  downtime = V_last / C + resume
 //!
-//! Convergence is decided, not tried. u is concave and u(0) = 0, so u(T)/T never grows:
+//! Invariant: convergence is decided analytically. u is concave and u(0) = 0, so u(T)/T never
+//! grows:
 //! - u(θ/B) < θ: every V ≥ θ shrinks at least by the factor u(θ/B)/θ, so the rounds end;
 //! - u(θ/B) ≥ θ: every V ≥ θ leaves u(V/B) ≥ u(θ/B) ≥ θ, so only the very first round can
 //!   still end at exactly θ, and the rounds of a platform without limits never end.
@@ -14,14 +16,16 @@
 //! Sources: Clark et al., Live Migration of Virtual Machines (NSDI 2005); Akoush et al.
 //! (MASCOTS 2010); Liu et al. (HPDC 2011); notation of SpringerPlus 10.1186/s40064-016-2642-2.
 
-use super::{Limit, Migration, Outcome, Pass, StallReason, Times, has_limit};
-use super::{changes_faster, goodput, left_of, limit_reached, permitted_rest, stall};
+use super::{Limit, Migration, Outcome, Pass, StallReason, Times, has_forced_stop};
+use super::{
+    dirtied_while_sending, dirty_rate_stall, goodput, limit_reached, max_final_copy, stall,
+};
+use crate::migration::bytes_to_memory;
 use crate::migration::dirtying::Writer;
-use crate::migration::in_bytes;
 use crate::model::platform::Fact;
 use crate::units::{ByteRate, Percent, seconds};
 
-/// Rounds that are counted before a migration is called too slow.
+/// The number of simulated rounds after which a migration is reported as too slow.
 pub const MAX_ROUNDS: u32 = 10_000;
 
 /// The dirty rate of a throttled guest, as a share of the goodput.
@@ -32,189 +36,203 @@ pub const SLOWED_RATE: Fact<Percent> = Fact::unverified(
 
 /// How this migration ends.
 pub(super) fn outcome(migration: &Migration) -> Outcome {
-    let walk = Walk::at_full_speed(migration);
-    match walk.end {
-        End::Small => sooner_slowed(migration)
-            .filter(|slowed| {
-                slowed
+    let simulation = RoundSimulation::unthrottled(migration);
+    match simulation.stop_reason {
+        StopReason::Converged => early_throttled_outcome(migration)
+            .filter(|throttled| {
+                throttled
                     .times()
-                    .is_some_and(|slowed| slowed.total < walk.times(migration).total)
+                    .is_some_and(|times| times.total < simulation.times(migration).total)
             })
-            .unwrap_or_else(|| Outcome::Converged(walk.times(migration))),
+            .unwrap_or_else(|| Outcome::Converged(simulation.times(migration))),
         _ if migration.goodput.bytes_per_second() == 0 => stall(StallReason::NoGoodput),
-        _ if migration.rule.slows_guest => slowed(migration),
-        End::Limit(limit) => Outcome::Forced {
-            times: walk.times(migration),
+        _ if migration.rule.slows_guest => throttled_outcome(migration),
+        StopReason::Limit(limit) => Outcome::Forced {
+            times: simulation.times(migration),
             limit,
         },
-        End::Never => stall(changes_faster(migration)),
-        End::TooMany => stall(StallReason::TooSlow {
-            rounds: walk.rounds,
-            rest: in_bytes(walk.left),
+        StopReason::Stalled => stall(dirty_rate_stall(migration)),
+        StopReason::TooManyRounds => stall(StallReason::TooSlow {
+            rounds: simulation.rounds,
+            rest: bytes_to_memory(simulation.remaining),
         }),
     }
 }
 
-/// The rounds of this migration, at most `most`.
-pub(super) fn passes(migration: &Migration, most: usize) -> Vec<Pass> {
-    let mut table = Vec::new();
-    let note = |sent, time, left| table.push(Pass { sent, time, left });
-    let later = match outcome(migration) {
-        Outcome::Slowed { .. } => slowed_writer(migration),
+/// The first `max_rounds` rounds of this migration.
+pub(super) fn passes(migration: &Migration, max_rounds: usize) -> Vec<Pass> {
+    let mut passes = Vec::new();
+    let on_round = |sent, time, remaining| {
+        passes.push(Pass {
+            sent,
+            time,
+            remaining,
+        })
+    };
+    let later_writer = match outcome(migration) {
+        Outcome::Slowed { .. } => throttled_writer(migration),
         _ => migration.writer,
     };
-    let counted = u32::try_from(most).unwrap_or(u32::MAX).min(MAX_ROUNDS);
-    Walk::through(migration, &later, counted, note);
-    table
+    let round_limit = u32::try_from(max_rounds)
+        .unwrap_or(u32::MAX)
+        .min(MAX_ROUNDS);
+    RoundSimulation::run(migration, &later_writer, round_limit, on_round);
+    passes
 }
 
-/// Whether the rounds end with a small rest before any limit of the platform, and without
-/// slowing the guest; on a platform without limits also whether they end soon.
-pub(super) fn ends_by_itself(migration: &Migration) -> bool {
+/// Whether the migration converges without throttling, before any limit of the platform. On a
+/// platform without limits, each round must also shrink by about 1%, so that it ends soon.
+pub(super) fn converges_unaided(migration: &Migration) -> bool {
     if migration.goodput.bytes_per_second() == 0 {
         return false;
     }
-    if has_limit(migration) {
-        return matches!(Walk::at_full_speed(migration).end, End::Small);
+    if has_forced_stop(migration) {
+        return matches!(
+            RoundSimulation::unthrottled(migration).stop_reason,
+            StopReason::Converged
+        );
     }
-    // From 2^64 KiB down to a page in steps of a hundredth: fewer than `MAX_ROUNDS`.
-    let permitted = permitted_rest(migration);
-    left_of(permitted, migration, &migration.writer) * 1.01 <= permitted
+    // Shrinking by 1% per round takes fewer than `MAX_ROUNDS` from 2^64 KiB down to one page.
+    let max_final_bytes = max_final_copy(migration);
+    dirtied_while_sending(max_final_bytes, migration, &migration.writer) * 1.01 <= max_final_bytes
 }
 
-/// Whether every rest that is too large shrinks, so that the rounds end, however many.
+/// Whether dirty memory above θ always shrinks, so that the rounds end eventually.
 fn keeps_up(migration: &Migration, writer: &Writer) -> bool {
-    let permitted = permitted_rest(migration);
-    writer.changes_less(permitted / goodput(migration), permitted)
+    let max_final_bytes = max_final_copy(migration);
+    writer.dirties_less_than(max_final_bytes / goodput(migration), max_final_bytes)
 }
 
-/// The rounds, condensed.
-struct Walk {
+/// The totals of the simulated rounds. Amounts are in bytes.
+struct RoundSimulation {
     rounds: u32,
     sent: f64,
-    left: f64,
-    end: End,
+    remaining: f64,
+    stop_reason: StopReason,
 }
 
 /// Why the rounds ended.
-enum End {
-    /// The rest is small enough.
-    Small,
+enum StopReason {
+    /// The dirty memory fits the final copy.
+    Converged,
     /// The platform's limit is reached.
     Limit(Limit),
     /// The rounds never end.
-    Never,
-    /// Too many rounds were counted.
-    TooMany,
+    Stalled,
+    /// The simulation reached its maximum number of rounds.
+    TooManyRounds,
 }
 
-impl Walk {
-    fn at_full_speed(migration: &Migration) -> Walk {
-        Walk::through(migration, &migration.writer, MAX_ROUNDS, |_, _, _| {})
+impl RoundSimulation {
+    fn unthrottled(migration: &Migration) -> RoundSimulation {
+        RoundSimulation::run(migration, &migration.writer, MAX_ROUNDS, |_, _, _| {})
     }
 
-    /// At most `most` rounds; `later` is the guest from the second round on.
-    fn through(
+    /// Simulates at most `max_rounds` rounds. `later_writer` is the guest from the second round on.
+    /// `on_round` receives the bytes sent, the seconds taken and the bytes remaining.
+    fn run(
         migration: &Migration,
-        later: &Writer,
-        most: u32,
-        mut note: impl FnMut(f64, f64, f64),
-    ) -> Walk {
-        let (goodput, permitted) = (goodput(migration), permitted_rest(migration));
-        let ends = has_limit(migration) || keeps_up(migration, later);
-        let mut walk = Walk {
+        later_writer: &Writer,
+        max_rounds: u32,
+        mut on_round: impl FnMut(f64, f64, f64),
+    ) -> RoundSimulation {
+        let (goodput, max_final_bytes) = (goodput(migration), max_final_copy(migration));
+        let terminates = has_forced_stop(migration) || keeps_up(migration, later_writer);
+        let mut simulation = RoundSimulation {
             rounds: 0,
             sent: 0.0,
-            left: migration.in_use.bytes(),
-            end: End::TooMany,
+            remaining: migration.in_use.bytes(),
+            stop_reason: StopReason::TooManyRounds,
         };
-        if walk.left <= 0.0 {
-            walk.end = End::Small;
-            return walk;
+        if simulation.remaining <= 0.0 {
+            simulation.stop_reason = StopReason::Converged;
+            return simulation;
         }
         if goodput <= 0.0 {
-            walk.end = End::Never;
-            return walk;
+            simulation.stop_reason = StopReason::Stalled;
+            return simulation;
         }
-        while walk.rounds < most {
-            let writer = if walk.rounds == 0 {
+        while simulation.rounds < max_rounds {
+            let writer = if simulation.rounds == 0 {
                 &migration.writer
             } else {
-                later
+                later_writer
             };
-            let (bytes, time) = (walk.left, walk.left / goodput);
-            walk.rounds += 1;
-            walk.sent += bytes;
-            walk.left = writer.distinct_bytes(time);
-            note(bytes, time, walk.left);
-            let end = match limit_reached(migration, walk.rounds, walk.sent) {
-                _ if walk.left <= permitted => Some(End::Small),
-                Some(limit) => Some(End::Limit(limit)),
-                None => (!ends).then_some(End::Never),
+            let (bytes, time) = (simulation.remaining, simulation.remaining / goodput);
+            simulation.rounds += 1;
+            simulation.sent += bytes;
+            simulation.remaining = writer.distinct_bytes(time);
+            on_round(bytes, time, simulation.remaining);
+            let stop_reason = match limit_reached(migration, simulation.rounds, simulation.sent) {
+                _ if simulation.remaining <= max_final_bytes => Some(StopReason::Converged),
+                Some(limit) => Some(StopReason::Limit(limit)),
+                None => (!terminates).then_some(StopReason::Stalled),
             };
-            if let Some(end) = end {
-                walk.end = end;
+            if let Some(stop_reason) = stop_reason {
+                simulation.stop_reason = stop_reason;
                 break;
             }
         }
-        walk
+        simulation
     }
 
     fn times(&self, migration: &Migration) -> Times {
         let fixed = migration.fixed;
         let resume = fixed.resume.as_secs_f64();
-        let (rounds, rest) = match goodput(migration) {
-            goodput if goodput > 0.0 => (self.sent / goodput, self.rest_time(migration)),
+        let (rounds_seconds, final_seconds) = match goodput(migration) {
+            goodput if goodput > 0.0 => (self.sent / goodput, self.final_copy_seconds(migration)),
             _ => (0.0, 0.0),
         };
         Times {
             rounds: self.rounds,
-            total: seconds(fixed.setup.as_secs_f64() + rounds + (rest + resume)),
-            downtime: seconds(rest + resume),
-            source_total: seconds(fixed.setup.as_secs_f64() + rounds + (rest + resume)),
-            source_downtime: seconds(rest + resume),
-            sent: in_bytes(self.sent + self.left),
-            rest: in_bytes(self.left),
+            total: seconds(fixed.setup.as_secs_f64() + rounds_seconds + (final_seconds + resume)),
+            downtime: seconds(final_seconds + resume),
+            source_total: seconds(
+                fixed.setup.as_secs_f64() + rounds_seconds + (final_seconds + resume),
+            ),
+            source_downtime: seconds(final_seconds + resume),
+            sent: bytes_to_memory(self.sent + self.remaining),
+            rest: bytes_to_memory(self.remaining),
         }
     }
 
-    fn rest_time(&self, migration: &Migration) -> f64 {
+    fn final_copy_seconds(&self, migration: &Migration) -> f64 {
         match migration.final_goodput.bytes_per_second() {
-            0 => self.left / goodput(migration),
-            speed => self.left / speed as f64,
+            0 => self.remaining / goodput(migration),
+            speed => self.remaining / speed as f64,
         }
     }
 }
 
-/// How it ends if the guest is slowed: platforms do so as soon as it changes more than is sent, even where the
-/// rounds would end without, late.
-fn sooner_slowed(migration: &Migration) -> Option<Outcome> {
-    let is_faster = migration.writer.rate > migration.goodput;
-    (migration.rule.slows_guest && is_faster).then(|| slowed(migration))
+/// The outcome with throttling, if the guest dirties memory faster than it is sent. Platforms that
+/// throttle do so then, even if the rounds would eventually end without it.
+fn early_throttled_outcome(migration: &Migration) -> Option<Outcome> {
+    let outpaces_link = migration.writer.rate > migration.goodput;
+    (migration.rule.slows_guest && outpaces_link).then(|| throttled_outcome(migration))
 }
 
-fn slowed(migration: &Migration) -> Outcome {
-    let writer = slowed_writer(migration);
-    let walk = Walk::through(migration, &writer, MAX_ROUNDS, |_, _, _| {});
-    let kept = writer.rate.bytes_per_second() as f64
+fn throttled_outcome(migration: &Migration) -> Outcome {
+    let writer = throttled_writer(migration);
+    let simulation = RoundSimulation::run(migration, &writer, MAX_ROUNDS, |_, _, _| {});
+    let rate_fraction = writer.rate.bytes_per_second() as f64
         / (migration.writer.rate.bytes_per_second() as f64).max(1.0);
-    let times = walk.times(migration);
-    match walk.end {
-        End::Limit(limit) => Outcome::Forced { times, limit },
+    let times = simulation.times(migration);
+    match simulation.stop_reason {
+        StopReason::Limit(limit) => Outcome::Forced { times, limit },
         _ => Outcome::Slowed {
             times,
-            speed: Percent::from_hundredths((kept * 10_000.0 + 0.5) as u64),
+            speed: Percent::from_hundredths((rate_fraction * 10_000.0 + 0.5) as u64),
         },
     }
 }
 
-fn slowed_writer(migration: &Migration) -> Writer {
-    let slow = goodput(migration) * SLOWED_RATE.value.factor();
+fn throttled_writer(migration: &Migration) -> Writer {
+    let throttled_rate = goodput(migration) * SLOWED_RATE.value.factor();
     Writer {
         rate: migration
             .writer
             .rate
-            .min(ByteRate::from_bytes_per_second(slow as u64)),
+            .min(ByteRate::from_bytes_per_second(throttled_rate as u64)),
         ..migration.writer
     }
 }

@@ -14,36 +14,38 @@ use super::Migration;
 use crate::migration::dirtying::Writer;
 use crate::units::ByteRate;
 
-const FIRST: u32 = 20;
-const STEP: u32 = 10;
-const MAX: u32 = 99;
-/// What the CPUs run between two sleeps, in seconds.
-const RUN: f64 = 0.01;
+const INITIAL_PERCENT: u32 = 20;
+const STEP_PERCENT: u32 = 10;
+const MAX_PERCENT: u32 = 99;
+/// How long the vCPUs run between two sleeps.
+const RUN_SECONDS: f64 = 0.01;
 
-/// How far the guest is slowed.
+/// The state of auto-converge. Times are in seconds, and amounts in bytes.
 pub(super) struct Throttle {
     /// Share of the time for which the guest's CPUs sleep, in percent.
     pub percent: u32,
-    /// The guest as it is now.
+    /// The guest with its throttled dirty rate.
     pub writer: Writer,
-    times_high: u32,
-    looked: f64,
-    pushed: f64,
-    changed: f64,
-    tick: f64,
+    /// The number of checks since the last step that found the dirty rate too high.
+    high_dirty_count: u32,
+    last_check: f64,
+    sent_at_last_check: f64,
+    dirtied_since_check: f64,
+    /// The period of the guest's timer. Zero if the guest is always busy.
+    tick_seconds: f64,
 }
 
 impl Throttle {
-    /// The guest of this migration at its full speed.
-    pub fn of(migration: &Migration) -> Throttle {
+    /// Starts with an unthrottled guest.
+    pub fn new(migration: &Migration) -> Throttle {
         Throttle {
             percent: 0,
             writer: migration.writer,
-            times_high: 0,
-            looked: 0.0,
-            pushed: 0.0,
-            changed: 0.0,
-            tick: migration.tick.map_or(0.0, |tick| tick.as_secs_f64()),
+            high_dirty_count: 0,
+            last_check: 0.0,
+            sent_at_last_check: 0.0,
+            dirtied_since_check: 0.0,
+            tick_seconds: migration.tick.map_or(0.0, |tick| tick.as_secs_f64()),
         }
     }
 
@@ -52,42 +54,44 @@ impl Throttle {
         let awake = 1.0 - f64::from(self.percent) / 100.0;
         match self.percent {
             0 => 1.0,
-            _ if self.tick > 0.0 => (awake * (RUN + self.tick) / RUN).min(1.0),
+            _ if self.tick_seconds > 0.0 => {
+                (awake * (RUN_SECONDS + self.tick_seconds) / RUN_SECONDS).min(1.0)
+            }
             _ => awake,
         }
     }
 
-    /// Whether the guest may still be slowed further.
-    pub fn may_grow(&self, migration: &Migration) -> bool {
-        migration.rule.slows_guest && self.percent < MAX
+    /// Whether the guest can be throttled further.
+    pub fn can_increase(&self, migration: &Migration) -> bool {
+        migration.rule.slows_guest && self.percent < MAX_PERCENT
     }
 
-    /// Takes note of what was changed and sent, and slows the guest if that is too much.
+    /// Records the bytes dirtied in one pass, and throttles the guest if it dirties too much.
     #[inline(always)]
-    pub fn look(&mut self, migration: &Migration, now: f64, changed: f64, pushed: f64) {
+    pub fn update(&mut self, migration: &Migration, now: f64, dirtied: f64, total_sent: f64) {
         if !migration.rule.slows_guest {
             return;
         }
-        self.changed += changed;
-        if now <= self.looked + 1.0 {
+        self.dirtied_since_check += dirtied;
+        if now <= self.last_check + 1.0 {
             return;
         }
-        if self.changed > 0.5 * (pushed - self.pushed) {
-            self.times_high += 1;
-            if self.times_high >= 2 {
-                self.times_high = 0;
+        if self.dirtied_since_check > 0.5 * (total_sent - self.sent_at_last_check) {
+            self.high_dirty_count += 1;
+            if self.high_dirty_count >= 2 {
+                self.high_dirty_count = 0;
                 self.slow_down(migration);
             }
         }
-        self.looked = now;
-        self.pushed = pushed;
-        self.changed = 0.0;
+        self.last_check = now;
+        self.sent_at_last_check = total_sent;
+        self.dirtied_since_check = 0.0;
     }
 
     fn slow_down(&mut self, migration: &Migration) {
         self.percent = match self.percent {
-            0 => FIRST,
-            percent => (percent + STEP).min(MAX),
+            0 => INITIAL_PERCENT,
+            percent => (percent + STEP_PERCENT).min(MAX_PERCENT),
         };
         let rate = migration.writer.rate.bytes_per_second() as f64 * self.speed();
         self.writer.rate = ByteRate::from_bytes_per_second(rate as u64);

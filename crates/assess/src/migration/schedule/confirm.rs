@@ -1,7 +1,7 @@
 //! Confirms a wave with all checks of the verdict, and tries other destinations if one does not pass.
 
-use super::wave::Planner;
-use super::{Doubt, Wave};
+use super::wave::WavePlanner;
+use super::{Wave, WaveObstacle};
 use crate::cluster::{HostIndex, Placement};
 use crate::survival::Verdict;
 
@@ -25,35 +25,45 @@ impl WaveConcern {
     }
 }
 
-/// Runs the checks for a placement and a number of failures, while some hosts are down.
+/// Runs the checks, given the hosts that are down, a placement and a number of failures. Returns
+/// `None` if all pass.
 pub type WaveCheck<'a> = &'a dyn Fn(&[HostIndex], &Placement, u32) -> Option<WaveConcern>;
 
-impl Planner<'_> {
-    /// The wave with the most failures for which all checks pass.
+impl WavePlanner<'_> {
+    /// Lowers the wave's tolerated failures until all checks pass, unless other destinations make
+    /// them pass.
     pub(super) fn confirm(&self, mut wave: Wave, check: WaveCheck) -> Wave {
         while let Some(failures @ 1..) = wave.tolerates {
             let Some(concern) = check(&wave.hosts, &wave.placement, failures) else {
                 break;
             };
             if concern.depends_on_placement
-                && let Some(placement) = self.passing(&wave, failures, check)
+                && let Some(placement) = self.find_passing_placement(&wave, failures, check)
             {
                 return Wave { placement, ..wave };
             }
             wave.tolerates = Some(failures - 1);
-            (wave.doubt, wave.concern) = (Some(Doubt::Undecided), Some(concern));
+            (wave.doubt, wave.concern) = (Some(WaveObstacle::Undecided), Some(concern));
         }
         wave
     }
 
-    fn passing(&self, wave: &Wave, failures: u32, check: WaveCheck) -> Option<Placement> {
-        let (rest, down) = self.without(&wave.hosts);
+    /// Finds other destinations for the drained VMs that survive `failures` failures and pass all
+    /// checks.
+    fn find_passing_placement(
+        &self,
+        wave: &Wave,
+        failures: u32,
+        check: WaveCheck,
+    ) -> Option<Placement> {
+        let (remaining, down) = self.without(&wave.hosts);
         let mut tried = vec![wave.placement.clone()];
-        for attempt in self.attempts(&wave.hosts, &rest, &down) {
-            let is_candidate = attempt.left_over.is_empty()
+        for attempt in self.attempts(&wave.hosts, &remaining, &down) {
+            let is_candidate = attempt.unplaced.is_empty()
                 && attempt.breaks_soft_rules == wave.breaks_soft_rules
                 && !tried.contains(&attempt.placement)
-                && self.verdict(&rest, &attempt.placement, &down, failures) == Verdict::Survives;
+                && self.verdict(&remaining, &attempt.placement, &down, failures)
+                    == Verdict::Survives;
             if is_candidate && check(&wave.hosts, &attempt.placement, failures).is_none() {
                 return Some(attempt.placement);
             }

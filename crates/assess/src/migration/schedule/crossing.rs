@@ -7,33 +7,39 @@
 use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex};
 use crate::model::FailureUnit;
 
-/// The units that would come to a site, or to a fault domain, from which another one that they must not meet
-/// there is on its way out.
-pub(super) fn crossing(cluster: &Cluster, before: &Placement, after: &Placement) -> Vec<UnitIndex> {
-    if !cluster.has_hard_place_exclusion() {
+/// The units that would enter a site or fault domain while an anti-affinity partner is still
+/// leaving it.
+pub(super) fn crossing_units(
+    cluster: &Cluster,
+    before: &Placement,
+    after: &Placement,
+) -> Vec<UnitIndex> {
+    if !cluster.has_hard_location_exclusion() {
         return Vec::new();
     }
-    let leaving = cluster.unit_indices().filter(|unit| {
+    let moving_units = cluster.unit_indices().filter(|unit| {
         let (from, to) = (before.host_of(*unit), after.host_of(*unit));
         from.is_some() && from != to
     });
-    let mut left: Vec<(u32, HostIndex, UnitIndex)> = Vec::new();
-    let mut entered: Vec<(u32, HostIndex, UnitIndex)> = Vec::new();
-    for unit in leaving {
+    // Each entry is an anti-affinity group, the host that represents a site or fault domain, and a
+    // unit.
+    let mut departures: Vec<(u32, HostIndex, UnitIndex)> = Vec::new();
+    let mut arrivals: Vec<(u32, HostIndex, UnitIndex)> = Vec::new();
+    for unit in moving_units {
         for group in cluster.hard_exclusions(&cluster.kind_of(unit).running) {
             if cluster.exclusion_groups[*group as usize].by == FailureUnit::Host {
                 continue;
             }
-            let place = |host: HostIndex| (*group, cluster.place_of(*group, host), unit);
-            left.extend(before.host_of(unit).map(place));
-            entered.extend(after.host_of(unit).map(place));
+            let entry = |host: HostIndex| (*group, cluster.group_location(*group, host), unit);
+            departures.extend(before.host_of(unit).map(entry));
+            arrivals.extend(after.host_of(unit).map(entry));
         }
     }
-    entered.retain(|(group, place, unit)| {
-        let mut others = left.iter();
-        others.any(|other| (other.0, other.1) == (*group, *place) && other.2 != *unit)
+    arrivals.retain(|(group, location, unit)| {
+        let mut others = departures.iter();
+        others.any(|other| (other.0, other.1) == (*group, *location) && other.2 != *unit)
     });
-    let mut units: Vec<UnitIndex> = entered.into_iter().map(|(.., unit)| unit).collect();
+    let mut units: Vec<UnitIndex> = arrivals.into_iter().map(|(.., unit)| unit).collect();
     units.dedup();
     units
 }

@@ -1,41 +1,41 @@
 //! The derivation of a maintenance window's duration.
 
-use super::{Limits, PatchNight, Schedule, Way};
+use super::{Limits, MoveKind, RollingUpdate, Schedule};
 use crate::base::explain::{Explanation, Input};
 use crate::migration::{Environment, goodput};
 use crate::model::Plan;
-use crate::settings::OperationsInForce;
+use crate::settings::EffectiveOperations;
 use crate::units::{Memory, count, duration};
 
 /// The derivation of a maintenance window's total time.
-pub fn explain(plan: &Plan, night: &PatchNight) -> Explanation {
+pub fn explain(plan: &Plan, update: &RollingUpdate) -> Explanation {
     let (network, storage) = {
-        let environment = Environment::of(plan);
+        let environment = Environment::from_plan(plan);
         (environment.network, environment.storage)
     };
-    let schedule = &night.schedule;
-    let patch = OperationsInForce::of(plan).patch_minutes;
-    let mut inputs = waves(schedule);
+    let schedule = &update.schedule;
+    let patch = EffectiveOperations::from_plan(plan).patch_minutes;
+    let mut inputs = wave_inputs(schedule);
     inputs.push(Input::new(
         "patch",
         format!("{} min", count(patch.value.into())),
         patch.origin,
     ));
-    if !night.limits.repair.is_zero() {
+    if !update.limits.repair.is_zero() {
         inputs.push(Input::new(
             "between waves",
-            duration(night.limits.repair),
+            duration(update.limits.repair),
             "storage resynchronizes the patched hosts",
         ));
     }
-    inputs.extend(at_once(&night.limits, schedule));
-    if let Some(bytes) = sent(schedule, |way| way == Way::Live) {
-        let together = goodput::together(&network, schedule.at_once.into());
+    inputs.extend(concurrency_inputs(&update.limits, schedule));
+    if let Some(bytes) = bytes_moved(schedule, |kind| kind == MoveKind::Live) {
+        let total_goodput = goodput::together(&network, schedule.at_once.into());
         inputs.push(Input::new("sent live", bytes, "migration model"));
-        let from = "link speed, links, share and MTU of the migration network";
-        inputs.push(Input::new("goodput, B", together, from));
+        let origin = "link speed, links, share and MTU of the migration network";
+        inputs.push(Input::new("goodput, B", total_goodput, origin));
     }
-    if let Some(bytes) = sent(schedule, |way| matches!(way, Way::Quick(_))) {
+    if let Some(bytes) = bytes_moved(schedule, |kind| matches!(kind, MoveKind::Quick(_))) {
         inputs.push(Input::new("saved", bytes, "migration model"));
         inputs.push(storage.write.input("write"));
         inputs.push(storage.read.input("read"));
@@ -55,9 +55,9 @@ pub fn explain(plan: &Plan, night: &PatchNight) -> Explanation {
     }
 }
 
-/// How long each wave takes; of many the first ones.
-fn waves(schedule: &Schedule) -> Vec<Input> {
-    const SHOWN: usize = 12;
+/// The duration of each wave. Waves beyond the first twelve are summed in one row.
+fn wave_inputs(schedule: &Schedule) -> Vec<Input> {
+    const MAX_LISTED_WAVES: usize = 12;
     let mut starts: Vec<_> = Vec::new();
     for lane in &schedule.lanes {
         match starts.last() {
@@ -69,24 +69,24 @@ fn waves(schedule: &Schedule) -> Vec<Input> {
     let ends: Vec<_> = ends.chain([schedule.total]).collect();
     let rows = starts.iter().zip(ends).map(|((wave, start), end)| {
         let number = count(u64::from(*wave) + 1);
-        let lasts = duration(end.saturating_sub(*start));
-        Input::new(&format!("wave {number}"), lasts, "simulated")
+        let length = duration(end.saturating_sub(*start));
+        Input::new(&format!("wave {number}"), length, "simulated")
     });
     let mut rows: Vec<Input> = rows.collect();
-    let more = rows.len().saturating_sub(SHOWN);
-    if more > 0 {
-        rows.truncate(SHOWN);
-        let since = starts
-            .get(SHOWN)
+    let unlisted = rows.len().saturating_sub(MAX_LISTED_WAVES);
+    if unlisted > 0 {
+        rows.truncate(MAX_LISTED_WAVES);
+        let unlisted_start = starts
+            .get(MAX_LISTED_WAVES)
             .map_or(schedule.total, |(_, start)| *start);
-        let rest = duration(schedule.total.saturating_sub(since));
-        let name = format!("{} more waves", count(more as u64));
-        rows.push(Input::new(&name, rest, "simulated"));
+        let unlisted_time = duration(schedule.total.saturating_sub(unlisted_start));
+        let name = format!("{} more waves", count(unlisted as u64));
+        rows.push(Input::new(&name, unlisted_time, "simulated"));
     }
     rows
 }
 
-fn at_once(limits: &Limits, schedule: &Schedule) -> [Input; 2] {
+fn concurrency_inputs(limits: &Limits, schedule: &Schedule) -> [Input; 2] {
     let number = |number: u32| count(number.into());
     [
         Input::new(
@@ -102,9 +102,13 @@ fn at_once(limits: &Limits, schedule: &Schedule) -> [Input; 2] {
     ]
 }
 
-/// What passes in all steps of such a way; `None`: there is none.
-fn sent(schedule: &Schedule, is: impl Fn(Way) -> bool) -> Option<Memory> {
-    let mut steps = schedule.steps.iter().filter(|step| is(step.way)).peekable();
+/// The data transferred by all steps whose kind of move matches. `None` if there are none.
+fn bytes_moved(schedule: &Schedule, is_match: impl Fn(MoveKind) -> bool) -> Option<Memory> {
+    let mut steps = schedule
+        .steps
+        .iter()
+        .filter(|step| is_match(step.way))
+        .peekable();
     steps.peek()?;
     let bytes = steps.fold(0u64, |sum, step| sum.saturating_add(step.bytes));
     Some(Memory::from_bytes_up(bytes))

@@ -1,9 +1,11 @@
 //! Groups hosts into waves, by bisection on the wave size and first fit.
 //!
-//! The first goal is to shut down no VM that another grouping would keep running, and the second is
-//! to have few waves. The caller simulates tied groupings and picks the least downtime. No wave
-//! loses quorum or storage, unless a wave of one host does. Hosts that together would stop a
-//! service or an anti-affinity group are in different waves.
+//! A *grouping* is a partition of the hosts into waves. The first goal is to shut down no VM that
+//! another grouping would keep running, and the second is to have few waves. The caller simulates
+//! tied groupings and picks the least downtime.
+//!
+//! Invariant: no wave loses quorum or storage, unless a wave of one host does. Hosts that together
+//! would stop a service or an anti-affinity group are in different waves.
 //!
 //! The wave size comes from the plan. The parallel option has the largest size proved as safe as one host
 //! at a time: capacity and quorum must tolerate as many failures as with the wave's least safe host
@@ -18,97 +20,101 @@
 //! Single hosts also fail in plans that tolerate the failure of sites or fault domains. A wave must
 //! therefore tolerate one more host failure if each of its hosts does when it is down alone.
 //!
-//! Search budgets are counted in proofs: at most [`MAX_PROOFS`] or [`MAX_MOVES`], and one per wave
-//! examined during bisection.
+//! Search budgets are counted in proofs: at most [`MAX_PROOFS`] or [`MAX_MERGE_PROOFS`], and one
+//! per wave examined during bisection.
 
 use std::collections::BTreeMap;
 
 use super::Wave;
-use super::elsewhere::Searched;
-use super::services::Services;
-use super::wave::{Planner, Target};
+use super::destinations::WaveSearchResult;
+use super::services::ServiceConstraints;
+use super::wave::{Tolerance, WavePlanner};
 use crate::base::sorting::{sort_by, sort_by_key};
 use crate::cluster::{Cluster, HostIndex, HostSet};
 
-/// Most hosts of which every way to divide them is compared.
-const MAX_DIVIDED: usize = 8;
-/// Numbers of waves over which hosts are spread evenly, to find out whether they are enough.
-const MAX_SPREAD: usize = 8;
-/// Waves that are tried for the sake of fewer waves.
+/// The maximum number of hosts for which all partitions are compared.
+const MAX_EXHAUSTIVE_HOSTS: usize = 8;
+/// The maximum number of wave counts for which an even spread is tried.
+const MAX_SPREAD_ATTEMPTS: usize = 8;
+/// The maximum number of waves that the exhaustive search examines.
 const MAX_PROOFS: usize = 256;
-/// Waves that are tried to empty small ones into others.
-const MAX_MOVES: usize = 32;
-/// Waves that may be left open until no more is looked through.
-const MAX_OPEN: usize = 32;
-/// Nights with equally many waves that are played.
-const MAX_NIGHTS: usize = 4;
+/// The maximum number of waves examined while merging small waves into others.
+const MAX_MERGE_PROOFS: usize = 32;
+/// The number of undecided waves beyond which exhaustive placement searches are skipped.
+const MAX_UNDECIDED: usize = 32;
+/// The maximum number of minimal groupings that are collected for simulation.
+const MAX_CANDIDATES: usize = 4;
 
-/// Divides hosts into waves: prepared once.
+/// Partitions hosts into waves, and caches the proof for each wave.
 pub(super) struct Grouping<'a> {
-    planner: &'a Planner<'a>,
-    /// The planner for single hosts that fail, where others than these are to be tolerated.
-    by_host: Option<&'a Planner<'a>>,
-    services: &'a Services,
+    planner: &'a WavePlanner<'a>,
+    /// The planner for single host failures, if the plan's failure unit is a fault domain or site.
+    host_planner: Option<&'a WavePlanner<'a>>,
+    services: &'a ServiceConstraints,
     hosts: Vec<HostIndex>,
-    /// For each host the sets of hosts that it belongs to and that must not all be out.
-    together: Vec<Vec<HostSet>>,
-    /// What is proved while each host is out by itself.
-    alone: BTreeMap<HostIndex, Option<Target>>,
-    /// Waves that were looked at, with their proofs.
-    known: BTreeMap<Vec<HostIndex>, Option<Wave>>,
+    /// For each host, the sets that contain it and must not be down entirely.
+    forbidden_sets: Vec<Vec<HostSet>>,
+    /// The tolerance proved while each host alone is down. `None` if nothing is proved.
+    single_host_targets: BTreeMap<HostIndex, Option<Tolerance>>,
+    /// The result for each examined set of hosts. `None` if it was rejected.
+    wave_cache: BTreeMap<Vec<HostIndex>, Option<Wave>>,
     /// How many waves are neither proved nor refuted.
-    open: usize,
-    /// Whether every way to divide the hosts was compared, and none takes fewer waves.
+    undecided_count: usize,
+    /// Whether all partitions were compared, and none has fewer waves.
     pub(super) are_fewest: bool,
 }
 
 impl<'a> Grouping<'a> {
-    pub(super) fn of(
-        planner: &'a Planner<'a>,
-        by_host: Option<&'a Planner<'a>>,
-        services: &'a Services,
+    pub(super) fn new(
+        planner: &'a WavePlanner<'a>,
+        host_planner: Option<&'a WavePlanner<'a>>,
+        services: &'a ServiceConstraints,
     ) -> Grouping<'a> {
         Grouping {
             planner,
-            by_host,
+            host_planner,
             services,
             hosts: planner.cluster.hosts_in_service().collect(),
-            together: never_together(planner),
-            alone: BTreeMap::new(),
-            known: BTreeMap::new(),
-            open: 0,
+            forbidden_sets: forbidden_host_sets(planner),
+            single_host_targets: BTreeMap::new(),
+            wave_cache: BTreeMap::new(),
+            undecided_count: 0,
             are_fewest: false,
         }
     }
 
-    /// Nights with the fewest waves of at most `hosts` hosts, of which none shuts down more than it
-    /// must.
-    pub(super) fn of_at_most(&self, hosts: u32) -> Vec<Wave> {
-        let most = (hosts as usize).clamp(1, self.hosts.len().max(1));
-        if most == 1 {
+    /// A grouping with at most `max_hosts` hosts per wave. It uses the largest size that minimizes
+    /// shutdowns.
+    pub(super) fn waves_of_at_most(&self, max_hosts: u32) -> Vec<Wave> {
+        let max_size = (max_hosts as usize).clamp(1, self.hosts.len().max(1));
+        if max_size == 1 {
             return self
                 .hosts
                 .iter()
                 .map(|host| self.planner.wave(&[*host]))
                 .collect();
         }
+        // The lowest number of shutdowns so far, and the partition that has it.
         let mut best: Option<(usize, Vec<Vec<HostIndex>>)> = None;
-        for size in sizes_from(most) {
-            let groups = self.divided(size);
-            let down: usize = groups
+        for size in candidate_sizes(max_size) {
+            let groups = self.partition(size);
+            let shutdowns: usize = groups
                 .iter()
-                .map(|hosts| self.planner.left_over(hosts))
+                .map(|hosts| self.planner.avoidable_shutdowns(hosts))
                 .sum();
             // Nodes of a service can also be down for lack of capacity. Waves of one host always pass.
             let is_allowed = |hosts: &Vec<HostIndex>| {
                 hosts.len() == 1 || self.services.allow_wave(&self.planner.wave(hosts))
             };
-            let is_better = best.as_ref().is_none_or(|(least, _)| down < *least);
-            if is_better && (down == 0 || self.services.is_empty() || groups.iter().all(is_allowed))
+            let is_better = best
+                .as_ref()
+                .is_none_or(|(min_shutdowns, _)| shutdowns < *min_shutdowns);
+            if is_better
+                && (shutdowns == 0 || self.services.is_empty() || groups.iter().all(is_allowed))
             {
-                best = Some((down, groups));
+                best = Some((shutdowns, groups));
             }
-            if down == 0 {
+            if shutdowns == 0 {
                 break;
             }
         }
@@ -119,96 +125,113 @@ impl<'a> Grouping<'a> {
 
     /// Records that the target is already proved for each host alone.
     pub(super) fn assume_single_hosts_pass(&mut self) {
-        let target = Some(Target::all(self.planner.cluster.failures));
-        self.alone = self.hosts.iter().map(|host| (*host, target)).collect();
+        let target = Some(Tolerance::uniform(self.planner.cluster.failures));
+        self.single_host_targets = self.hosts.iter().map(|host| (*host, target)).collect();
     }
 
-    /// Nights with the fewest waves that are all proved to be as safe as one host at a time.
-    pub(super) fn safe(&mut self) -> Vec<Vec<Wave>> {
+    /// The groupings with the fewest waves that are proved as safe as patching one host at a time.
+    pub(super) fn safe_groupings(&mut self) -> Vec<Vec<Wave>> {
         for host in &self.hosts {
-            self.alone
+            self.single_host_targets
                 .entry(*host)
-                .or_insert_with(|| self.planner.alone(*host));
+                .or_insert_with(|| self.planner.single_host_tolerance(*host));
         }
-        let Some(found) = self.largest_proved() else {
-            return vec![self.of_at_most(1)];
+        let Some(initial) = self.bisect_wave_size() else {
+            return vec![self.waves_of_at_most(1)];
         };
-        let nights = self.fewest_from(found).into_iter();
-        nights
-            .map(|waves| waves.into_iter().map(|wave| self.told(wave)).collect())
+        let groupings = self.minimize_waves(initial).into_iter();
+        groupings
+            .map(|waves| {
+                waves
+                    .into_iter()
+                    .map(|wave| self.with_obstacle(wave))
+                    .collect()
+            })
             .collect()
     }
 
-    /// A wave with what speaks against more failures where fewer than wanted are proved.
-    fn told(&self, wave: Wave) -> Wave {
+    /// Adds the obstacle to a wave that tolerates fewer failures than the plan's target.
+    fn with_obstacle(&self, wave: Wave) -> Wave {
         if wave.tolerates == Some(self.planner.cluster.failures) {
             return wave;
         }
-        let told = self.planner.wave(&wave.hosts);
-        if told.tolerates < wave.tolerates {
-            // What is proved took a longer search.
+        let replanned = self.planner.wave(&wave.hosts);
+        if replanned.tolerates < wave.tolerates {
+            // Keep the better placement, which came from the exhaustive search.
             Wave {
-                doubt: Some(self.planner.doubts(&wave.hosts, wave.first_unproved())),
+                doubt: Some(
+                    self.planner
+                        .non_capacity_obstacle(&wave.hosts, wave.first_unproved()),
+                ),
                 ..wave
             }
         } else {
-            told
+            replanned
         }
     }
 
-    /// Nights with the fewest waves, this one among them if no other has fewer.
-    fn fewest_from(&mut self, found: Vec<Wave>) -> Vec<Vec<Wave>> {
-        if self.hosts.len() > MAX_DIVIDED {
-            return vec![self.with_fewer(found)];
+    /// The groupings with the fewest waves found. They include `initial` unless another has fewer.
+    fn minimize_waves(&mut self, initial: Vec<Wave>) -> Vec<Vec<Wave>> {
+        if self.hosts.len() > MAX_EXHAUSTIVE_HOSTS {
+            return vec![self.merge_small_waves(initial)];
         }
-        let fewest = self.fewest(found.len());
-        // All hosts are never out at once, so two waves are the fewest whatever is open.
-        let is_decided =
-            |nights: &Vec<Vec<Wave>>| self.open == 0 || nights.iter().all(|waves| waves.len() <= 2);
-        self.are_fewest = fewest.as_ref().is_some_and(is_decided);
-        match fewest {
-            Some(nights) if nights.iter().any(|waves| waves.len() < found.len()) => nights,
-            Some(nights) => [found].into_iter().chain(nights).collect(),
-            None => vec![found],
+        let minimal = self.minimal_groupings(initial.len());
+        // The hosts are never all down together, so two waves are minimal even if some waves are
+        // undecided.
+        let is_decided = |groupings: &Vec<Vec<Wave>>| {
+            self.undecided_count == 0 || groupings.iter().all(|waves| waves.len() <= 2)
+        };
+        self.are_fewest = minimal.as_ref().is_some_and(is_decided);
+        match minimal {
+            Some(groupings) if groupings.iter().any(|waves| waves.len() < initial.len()) => {
+                groupings
+            }
+            Some(groupings) => [initial].into_iter().chain(groupings).collect(),
+            None => vec![initial],
         }
     }
 
-    /// Waves of at most `size` hosts: in their order, unless it takes fewer waves to spread them
-    /// evenly.
-    fn divided(&self, size: usize) -> Vec<Vec<HostIndex>> {
-        let in_order = self.in_order(size);
-        let fewest = self.hosts.len().div_ceil(size);
-        let mut fewer = (fewest..in_order.len()).take(MAX_SPREAD);
-        fewer
-            .find_map(|number| self.spread(number, size))
-            .unwrap_or(in_order)
+    /// Partitions the hosts into groups of at most `size` by first fit, unless an even spread needs
+    /// fewer groups.
+    fn partition(&self, size: usize) -> Vec<Vec<HostIndex>> {
+        let first_fit = self.first_fit(size);
+        let min_waves = self.hosts.len().div_ceil(size);
+        let mut wave_counts = (min_waves..first_fit.len()).take(MAX_SPREAD_ATTEMPTS);
+        wave_counts
+            .find_map(|wave_count| self.spread_evenly(wave_count, size))
+            .unwrap_or(first_fit)
     }
 
-    /// Hosts in the order of the plan, each in the smallest of `number` waves that may take it.
-    fn spread(&self, number: usize, size: usize) -> Option<Vec<Vec<HostIndex>>> {
-        let mut groups: Vec<Vec<HostIndex>> = vec![Vec::new(); number];
+    /// Adds each host, in plan order, to the smallest of `wave_count` groups that accepts it.
+    /// Returns `None` if a host fits none.
+    fn spread_evenly(&self, wave_count: usize, size: usize) -> Option<Vec<Vec<HostIndex>>> {
+        let mut groups: Vec<Vec<HostIndex>> = vec![Vec::new(); wave_count];
         for host in &self.hosts {
-            let mut open: Vec<usize> = (0..number).filter(|at| groups[*at].len() < size).collect();
-            sort_by_key(&mut open, |at| (groups[*at].len(), *at));
-            let takes = |at: &usize| {
-                let with: Vec<HostIndex> = groups[*at].iter().chain([host]).copied().collect();
-                self.may_be_out(&with, &[*host])
+            let mut candidates: Vec<usize> = (0..wave_count)
+                .filter(|index| groups[*index].len() < size)
+                .collect();
+            sort_by_key(&mut candidates, |index| (groups[*index].len(), *index));
+            let accepts = |index: &usize| {
+                let extended: Vec<HostIndex> =
+                    groups[*index].iter().chain([host]).copied().collect();
+                self.may_share_wave(&extended, &[*host])
             };
-            let at = open.into_iter().find(takes)?;
-            groups[at].push(*host);
+            let index = candidates.into_iter().find(accepts)?;
+            groups[index].push(*host);
         }
         Some(groups)
     }
 
-    /// Hosts in the order of the plan, each in the first wave below `size` hosts that may take it.
-    fn in_order(&self, size: usize) -> Vec<Vec<HostIndex>> {
+    /// Adds each host, in plan order, to the first group with fewer than `size` hosts that accepts
+    /// it.
+    fn first_fit(&self, size: usize) -> Vec<Vec<HostIndex>> {
         let mut groups: Vec<Vec<HostIndex>> = Vec::new();
         for host in &self.hosts {
-            let open = groups.iter_mut().find(|group| {
-                let with = || group.iter().chain([host]).copied().collect::<Vec<_>>();
-                group.len() < size && self.may_be_out(&with(), &[*host])
+            let accepting_group = groups.iter_mut().find(|group| {
+                let extended = || group.iter().chain([host]).copied().collect::<Vec<_>>();
+                group.len() < size && self.may_share_wave(&extended(), &[*host])
             });
-            match open {
+            match accepting_group {
                 Some(group) => group.push(*host),
                 None => groups.push(vec![*host]),
             }
@@ -216,146 +239,154 @@ impl<'a> Grouping<'a> {
         groups
     }
 
-    /// Whether these hosts may be out together: the cluster and its services go on, and no unit is
-    /// stranded that would not be with one host after another. Of the hosts those are looked at
-    /// that are `new`.
-    fn may_be_out(&self, hosts: &[HostIndex], new: &[HostIndex]) -> bool {
-        let out = HostSet::of(self.planner.cluster.hosts.len(), hosts.iter().copied());
-        let mut sets = new.iter().flat_map(|host| &self.together[*host]);
-        let strands = sets.any(|set| set.is_within(&out));
-        let goes_on = || self.services.allow(hosts) && self.planner.stands_without(hosts);
-        !strands && (hosts.len() == 1 || goes_on())
+    /// Whether the cluster and its services keep running without these hosts, and no movable unit
+    /// loses all its allowed hosts. Only the forbidden sets of the `added` hosts are checked.
+    fn may_share_wave(&self, hosts: &[HostIndex], added: &[HostIndex]) -> bool {
+        let down_hosts =
+            HostSet::from_hosts(self.planner.cluster.hosts.len(), hosts.iter().copied());
+        let mut sets = added.iter().flat_map(|host| &self.forbidden_sets[*host]);
+        let strands_unit = sets.any(|set| set.is_within(&down_hosts));
+        let keeps_running =
+            || self.services.allow(hosts) && self.planner.keeps_running_without(hosts);
+        !strands_unit && (hosts.len() == 1 || keeps_running())
     }
 
-    /// Waves of as many hosts as are proved to be safe.
-    fn largest_proved(&mut self) -> Option<Vec<Wave>> {
+    /// The grouping with the largest wave size that bisection proves safe, if any.
+    fn bisect_wave_size(&mut self) -> Option<Vec<Wave>> {
         let mut best = None;
-        let (mut proved, mut refuted) = (0, self.hosts.len());
-        if refuted == 1 {
-            return self.all_proved(&self.divided(1));
+        let (mut proved_size, mut rejected_size) = (0, self.hosts.len());
+        if rejected_size == 1 {
+            return self.prove_all(&self.partition(1));
         }
-        while proved + 1 < refuted {
-            let between = proved + (refuted - proved) / 2;
-            match self.all_proved(&self.divided(between)) {
-                Some(waves) => (best, proved) = (Some(waves), between),
-                None => refuted = between,
+        while proved_size + 1 < rejected_size {
+            let size = proved_size + (rejected_size - proved_size) / 2;
+            match self.prove_all(&self.partition(size)) {
+                Some(waves) => (best, proved_size) = (Some(waves), size),
+                None => rejected_size = size,
             }
         }
         best
     }
 
-    /// The waves of these hosts; nothing as soon as one is not proved.
-    fn all_proved(&mut self, groups: &[Vec<HostIndex>]) -> Option<Vec<Wave>> {
+    /// Proves a wave for each group. Returns `None` as soon as one is rejected.
+    fn prove_all(&mut self, groups: &[Vec<HostIndex>]) -> Option<Vec<Wave>> {
         groups.iter().map(|hosts| self.prove(hosts)).collect()
     }
 
-    /// What is proved while these hosts are out; each set of hosts is looked at once.
+    /// The wave of these hosts, if it is proved as safe as patching them one at a time. Results are
+    /// cached.
     fn prove(&mut self, hosts: &[HostIndex]) -> Option<Wave> {
-        if !self.may_be_out(hosts, hosts) {
+        if !self.may_share_wave(hosts, hosts) {
             return None;
         }
-        if let Some(known) = self.known.get(hosts) {
-            return known.clone();
+        if let Some(cached) = self.wave_cache.get(hosts) {
+            return cached.clone();
         }
         let mut wave = match (self.target(hosts), hosts) {
             (Some(target), _) => {
-                let proved = self.planner.proved(hosts, target);
+                let proved = self.planner.proved_wave(hosts, target);
                 proved.or_else(|| self.search(hosts, target))
             }
-            // Nothing is proved while this host is out, so no other one is out with it.
+            // Nothing is proved while this host is down, so it gets a wave of its own.
             (None, [_]) => Some(self.planner.wave(hosts)),
             (None, _) => None,
         };
         if hosts.len() > 1 && wave.as_ref().is_some_and(|wave| wave.breaks_soft_rules) {
-            // One host after another may keep the rules that keep VMs apart.
-            let breaks = |wave: Option<Wave>| wave.is_none_or(|wave| wave.breaks_soft_rules);
-            let is_needed = hosts.iter().any(|host| breaks(self.prove(&[*host])));
-            wave = wave.filter(|_| is_needed);
-            self.open += usize::from(wave.is_none());
+            // Reject the wave if patching its hosts one at a time would keep the soft anti-affinity
+            // rules.
+            let breaks_rules = |wave: Option<Wave>| wave.is_none_or(|wave| wave.breaks_soft_rules);
+            let is_unavoidable = hosts.iter().any(|host| breaks_rules(self.prove(&[*host])));
+            wave = wave.filter(|_| is_unavoidable);
+            self.undecided_count += usize::from(wave.is_none());
         }
-        wave = wave.filter(|wave| hosts.len() == 1 || self.goes_on(wave));
+        wave = wave.filter(|wave| hosts.len() == 1 || self.adds_no_cluster_outage(wave));
         if hosts.len() > 1
             && wave
                 .as_ref()
-                .is_some_and(|wave| !self.is_safe_from_hosts(wave))
+                .is_some_and(|wave| !self.keeps_host_tolerance(wave))
         {
-            // It may be if its VMs go elsewhere.
-            self.open += 1;
+            // The wave is undecided, because other destinations for its VMs might pass.
+            self.undecided_count += 1;
             wave = None;
         }
-        self.known.insert(hosts.to_vec(), wave.clone());
+        self.wave_cache.insert(hosts.to_vec(), wave.clone());
         wave
     }
 
-    /// The wave that no simple rule proves; looked for where every way to divide the hosts is compared.
-    fn search(&mut self, hosts: &[HostIndex], target: Target) -> Option<Wave> {
-        if self.hosts.len() > MAX_DIVIDED || self.open > MAX_OPEN {
+    /// Searches exhaustively for a wave that the heuristics could not prove. Only small clusters
+    /// are searched.
+    fn search(&mut self, hosts: &[HostIndex], target: Tolerance) -> Option<Wave> {
+        if self.hosts.len() > MAX_EXHAUSTIVE_HOSTS || self.undecided_count > MAX_UNDECIDED {
             return None;
         }
         match self.planner.search(hosts, target) {
-            Searched::Wave(wave) => Some(wave),
-            Searched::Nothing => None,
-            Searched::Open => {
-                self.open += 1;
+            WaveSearchResult::Found(wave) => Some(wave),
+            WaveSearchResult::Infeasible => None,
+            WaveSearchResult::Undecided => {
+                self.undecided_count += 1;
                 None
             }
         }
     }
 
-    /// Whether one more host may fail while a wave is out, if it may while each of its hosts is out alone.
-    fn is_safe_from_hosts(&mut self, wave: &Wave) -> bool {
-        let Some(by_host) = self.by_host else {
+    /// Whether the wave tolerates one more host failure, or one of its hosts would not either when
+    /// down alone.
+    fn keeps_host_tolerance(&mut self, wave: &Wave) -> bool {
+        let Some(host_planner) = self.host_planner else {
             return true;
         };
-        let survives_one = |wave: &Wave| by_host.holds(wave, 1);
+        let survives_one = |wave: &Wave| host_planner.tolerates(wave, 1);
         let mut hosts = wave.hosts.iter();
         survives_one(wave)
             || hosts.any(|host| {
-                let alone = self.prove(&[*host]);
-                alone.is_none_or(|alone| !survives_one(&alone))
+                let single_wave = self.prove(&[*host]);
+                single_wave.is_none_or(|single_wave| !survives_one(&single_wave))
             })
     }
 
-    /// Whether the cluster goes on when one more host dies while a wave is out, if it does while one of its hosts
-    /// is out alone. Where further failures are proved to be survived, that is no question.
-    fn goes_on(&self, wave: &Wave) -> bool {
-        let is_asked = self.planner.cluster.failures > 0 && wave.tolerates == Some(0);
-        let stops = |out: &[HostIndex], dies: HostIndex| {
-            out.len() + 1 >= self.hosts.len() || self.planner.stops_when(out, dies)
+    /// Whether each host failure that stops the cluster during this wave would also stop it with
+    /// one of the wave's hosts down alone. The test applies only to waves that tolerate no failure.
+    fn adds_no_cluster_outage(&self, wave: &Wave) -> bool {
+        let applies = self.planner.cluster.failures > 0 && wave.tolerates == Some(0);
+        let stops = |down_hosts: &[HostIndex], failed_host: HostIndex| {
+            down_hosts.len() + 1 >= self.hosts.len()
+                || self.planner.stops_after_failure(down_hosts, failed_host)
         };
         let mut others = self.hosts.iter().filter(|host| !wave.hosts.contains(host));
-        !is_asked
-            || others.all(|dies| {
-                let mut alone = wave.hosts.iter();
-                !stops(&wave.hosts, *dies) || alone.any(|host| stops(&[*host], *dies))
+        !applies
+            || others.all(|failed_host| {
+                let mut wave_hosts = wave.hosts.iter();
+                !stops(&wave.hosts, *failed_host)
+                    || wave_hosts.any(|host| stops(&[*host], *failed_host))
             })
     }
 
-    /// What has to be proved while these hosts are out: what is while the least safe of them is out
+    /// The tolerance required of a wave, which is the minimum over its hosts when each is down
     /// alone.
-    fn target(&self, hosts: &[HostIndex]) -> Option<Target> {
+    fn target(&self, hosts: &[HostIndex]) -> Option<Tolerance> {
         let mut targets = hosts
             .iter()
-            .map(|host| self.alone.get(host).copied().flatten());
+            .map(|host| self.single_host_targets.get(host).copied().flatten());
         let first = targets.next()??;
-        targets.try_fold(first, |least, target| Some(least.least(target?)))
+        targets.try_fold(first, |weakest, target| Some(weakest.min(target?)))
     }
 
-    /// Empties small waves into others, as long as that is proved.
-    fn with_fewer(&mut self, mut waves: Vec<Wave>) -> Vec<Wave> {
-        let most = self.known.len() + MAX_MOVES;
-        while waves.len() > 1 && self.known.len() < most {
-            let smallest = (0..waves.len()).min_by_key(|at| (waves[*at].hosts.len(), *at));
+    /// Repeatedly distributes the smallest wave among the others, as long as the result is proved
+    /// safe.
+    fn merge_small_waves(&mut self, mut waves: Vec<Wave>) -> Vec<Wave> {
+        let cache_limit = self.wave_cache.len() + MAX_MERGE_PROOFS;
+        while waves.len() > 1 && self.wave_cache.len() < cache_limit {
+            let smallest = (0..waves.len()).min_by_key(|index| (waves[*index].hosts.len(), *index));
             let Some(smallest) = smallest else { break };
             let mut others = waves.clone();
-            let leaving = others.remove(smallest).hosts;
-            let finds_a_wave = leaving.iter().all(|host| {
+            let hosts_to_move = others.remove(smallest).hosts;
+            let all_moved = hosts_to_move.iter().all(|host| {
                 others.iter_mut().any(|wave| {
-                    let mut with = wave.hosts.clone();
-                    with.push(*host);
-                    sort_by(&mut with, Ord::cmp);
-                    let joined = if self.known.len() < most {
-                        self.prove(&with)
+                    let mut extended = wave.hosts.clone();
+                    extended.push(*host);
+                    sort_by(&mut extended, Ord::cmp);
+                    let joined = if self.wave_cache.len() < cache_limit {
+                        self.prove(&extended)
                     } else {
                         None
                     };
@@ -366,7 +397,7 @@ impl<'a> Grouping<'a> {
                     true
                 })
             });
-            if !finds_a_wave {
+            if !all_moved {
                 break;
             }
             waves = others;
@@ -374,73 +405,82 @@ impl<'a> Grouping<'a> {
         waves
     }
 
-    /// The first few nights with the fewest waves, by comparing every way to divide the hosts;
-    /// nothing if that takes too many proofs. At most `enough` waves are needed.
-    fn fewest(&mut self, enough: usize) -> Option<Vec<Vec<Wave>>> {
-        let most = self.known.len() + MAX_PROOFS;
-        for number in 1..=enough {
-            let mut nights = Vec::new();
+    /// Finds the first few groupings with the fewest waves, by iterative deepening up to
+    /// `max_waves`. Returns `None` if there are none or the proof budget runs out.
+    fn minimal_groupings(&mut self, max_waves: usize) -> Option<Vec<Vec<Wave>>> {
+        let cache_limit = self.wave_cache.len() + MAX_PROOFS;
+        for wave_count in 1..=max_waves {
+            let mut groupings = Vec::new();
             let hosts = self.hosts.clone();
-            self.divide(&hosts, &mut Vec::new(), number, most, &mut nights)?;
-            if !nights.is_empty() {
-                return Some(nights);
+            self.enumerate_partitions(
+                &hosts,
+                &mut Vec::new(),
+                wave_count,
+                cache_limit,
+                &mut groupings,
+            )?;
+            if !groupings.is_empty() {
+                return Some(groupings);
             }
         }
         None
     }
 
-    /// Puts one host after another into each wave that may take it. `None`: too many proofs.
-    fn divide(
+    /// Tries each unassigned host in each of up to `wave_count` waves, by backtracking, and
+    /// collects the complete groupings. Returns `None` once the cache has `cache_limit` entries.
+    fn enumerate_partitions(
         &mut self,
-        rest: &[HostIndex],
+        unassigned: &[HostIndex],
         waves: &mut Vec<Wave>,
-        number: usize,
-        most: usize,
-        nights: &mut Vec<Vec<Wave>>,
+        wave_count: usize,
+        cache_limit: usize,
+        groupings: &mut Vec<Vec<Wave>>,
     ) -> Option<()> {
-        let Some((host, rest)) = rest.split_first() else {
-            nights.push(waves.clone());
+        let Some((host, unassigned)) = unassigned.split_first() else {
+            groupings.push(waves.clone());
             return Some(());
         };
-        for at in 0..=waves.len() {
-            if nights.len() >= MAX_NIGHTS || at >= number {
+        for index in 0..=waves.len() {
+            if groupings.len() >= MAX_CANDIDATES || index >= wave_count {
                 break;
             }
-            if self.known.len() >= most {
+            if self.wave_cache.len() >= cache_limit {
                 return None;
             }
-            let mut with = waves
-                .get(at)
+            let mut extended = waves
+                .get(index)
                 .map_or_else(Vec::new, |wave| wave.hosts.clone());
-            with.push(*host);
-            let Some(wave) = self.prove(&with) else {
+            extended.push(*host);
+            let Some(wave) = self.prove(&extended) else {
                 continue;
             };
-            let before = if at < waves.len() {
-                Some(std::mem::replace(&mut waves[at], wave))
+            let previous_wave = if index < waves.len() {
+                Some(std::mem::replace(&mut waves[index], wave))
             } else {
                 waves.push(wave);
                 None
             };
-            let went_on = self.divide(rest, waves, number, most, nights);
-            match before {
-                Some(before) => waves[at] = before,
+            let within_budget =
+                self.enumerate_partitions(unassigned, waves, wave_count, cache_limit, groupings);
+            match previous_wave {
+                Some(previous_wave) => waves[index] = previous_wave,
                 None => {
                     waves.pop();
                 }
             }
-            went_on?;
+            within_budget?;
         }
         Some(())
     }
 }
 
-/// Sizes of waves, from the largest down to 1: large ones are halved.
-fn sizes_from(most: usize) -> Vec<usize> {
-    const ONE_BY_ONE: usize = 16;
+/// The wave sizes to try, from `max_size` down to 1. Sizes above 16 are halved instead of
+/// decremented.
+fn candidate_sizes(max_size: usize) -> Vec<usize> {
+    const MAX_CONSECUTIVE_SIZE: usize = 16;
     let mut sizes = Vec::new();
-    let mut size = most;
-    while size > ONE_BY_ONE {
+    let mut size = max_size;
+    while size > MAX_CONSECUTIVE_SIZE {
         sizes.push(size);
         size /= 2;
     }
@@ -448,10 +488,11 @@ fn sizes_from(most: usize) -> Vec<usize> {
     sizes
 }
 
-/// For each host the sets that it belongs to and that must not all be out: all hosts that may
-/// run a unit, the one where it runs among them, and some other.
-fn never_together(planner: &Planner) -> Vec<Vec<HostSet>> {
+/// For each host, the sets that contain it and must not be down entirely. Each set has at least two
+/// hosts, and consists of a unit's current host and its allowed hosts in service.
+fn forbidden_host_sets(planner: &WavePlanner) -> Vec<Vec<HostSet>> {
     let cluster: &Cluster = &planner.cluster;
+    // Each pair is the index of a unit's allowed set, and its current host.
     let mut pairs: Vec<(usize, HostIndex)> = cluster
         .unit_indices()
         .filter_map(|unit| {
@@ -461,19 +502,19 @@ fn never_together(planner: &Planner) -> Vec<Vec<HostSet>> {
         .collect();
     sort_by(&mut pairs, Ord::cmp);
     pairs.dedup();
-    let number = cluster.hosts.len();
+    let host_count = cluster.hosts.len();
     let mut sets: Vec<HostSet> = Vec::new();
     for (set, home) in pairs {
         let owners = cluster.allowed_sets[set].iter();
         let owners = owners.filter(|host| cluster.host(*host).in_service);
-        let with_home = HostSet::of(number, owners.chain([home]));
+        let with_home = HostSet::from_hosts(host_count, owners.chain([home]));
         if with_home.len() > 1 {
             sets.push(with_home);
         }
     }
     sort_by(&mut sets, Ord::cmp);
     sets.dedup();
-    let mut by_host = vec![Vec::new(); number];
+    let mut by_host = vec![Vec::new(); host_count];
     for set in sets {
         for host in set.iter() {
             by_host[host].push(set.clone());

@@ -1,10 +1,11 @@
 //! Schedules host drains and rolling updates.
 //!
-//! Hosts are patched in waves: drain, patch, refill. While a wave is down, its VMs run on hosts
-//! chosen by the solver, and the remaining hosts are proved to have the capacity and quorum for the
-//! tolerated failures ([`wave`]). [`grouping`] chooses the hosts of each wave, and [`way`] the
-//! migration method of each VM. [`simulate`] is a discrete-event simulation, in integer
-//! microseconds, of migrations that share links and storage.
+//! Hosts are patched in *waves*. The hosts of a wave are drained, patched and refilled together.
+//! While a wave is down, its VMs run on hosts chosen by the solver, and the remaining hosts are
+//! proved to have the capacity and quorum for the tolerated failures ([`wave`]). [`grouping`]
+//! chooses the hosts of each wave, and [`move_model`] the migration method of each VM. [`simulate`]
+//! is a discrete-event simulation, in integer microseconds, of migrations that share links and
+//! storage.
 //!
 //! The proof for a fully drained wave also covers the drain. VMs that are still on a host A of the
 //! wave can follow the proved placement after any failure. If A fails, they restart on their
@@ -12,28 +13,29 @@
 //! proof needs. The proof includes that A may run its VMs. A test fails hosts at every moment of
 //! the schedule.
 //!
-//! [`bands`] repeats the simulation with favorable and unfavorable values of the uncertain inputs.
+//! [`time_ranges`] repeats the simulation with favorable and unfavorable values of the uncertain
+//! inputs.
 
-pub mod bands;
 mod confirm;
 mod crossing;
-mod elsewhere;
+mod deferred_return;
+mod destinations;
+mod down_sets;
+mod drain_packing;
 mod events;
 mod explain;
 mod grouping;
-mod leaving;
 mod limits;
-mod moments;
-mod places;
+mod move_model;
 mod regroup;
 mod remaining;
-mod returning;
 mod services;
 mod sharing;
 mod simulate;
+mod slots;
+pub mod time_ranges;
 mod update;
 mod wave;
-mod way;
 
 use std::time::Duration;
 
@@ -41,111 +43,112 @@ use super::Environment;
 use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
 use crate::model::Plan;
 use crate::placement::Refutation;
-use crate::settings::ranges::{Case, Unsure};
-use crate::settings::{Effort, OperationsInForce};
+use crate::settings::ranges::{Case, UncertainInput};
+use crate::settings::{EffectiveOperations, Effort};
 use crate::survival::Cause;
 
 pub use confirm::{WaveCheck, WaveConcern};
+pub use deferred_return::{StuckDrain, stuck_without_return};
+pub use down_sets::weakest_moment;
+pub use drain_packing::vms_without_destination;
 pub use explain::explain;
-pub use leaving::no_room_elsewhere;
-pub use limits::{Limits, MAX_AT_ONCE};
-pub use moments::weakest_moment;
-pub use returning::{Stuck, stuck_without_return};
+pub use limits::{Limits, MAX_CONCURRENCY};
+pub use move_model::{MoveKind, QuickReason, ShutdownReason};
 #[doc(hidden)]
 pub use services::spare_nodes;
 pub use services::{ServiceOutage, service_outages};
 #[doc(hidden)]
 pub use update::{explain_waves, parallel_update, rolling_update};
-pub use way::{Way, WhyDown, WhyQuick};
 
-/// Migrations at once that are looked at even where the limit is lower.
-const LOOKED_AT: u32 = 4;
+/// Concurrencies up to this value are simulated even if the limit is lower.
+const MIN_TRIALS: u32 = 4;
 
-/// Hosts that are out at the same time, and what is known about the others meanwhile.
+/// Hosts that are patched together, and the fault tolerance of the cluster while they are down.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Wave {
     /// The hosts, ascending.
     pub hosts: Vec<HostIndex>,
-    /// Where each unit runs while they are out; `None`: it is shut down, or ran nowhere before.
+    /// The host of each unit during the wave. A unit has none if it is shut down or was unplaced.
     pub placement: Placement,
     /// Units that are shut down, and why.
-    pub down: Vec<(UnitIndex, WhyDown)>,
-    /// How many of the other hosts may fail meanwhile: the largest proved number, at most the
-    /// failures to tolerate; `None`: none is proved.
+    pub down: Vec<(UnitIndex, ShutdownReason)>,
+    /// The number of other hosts whose failure is proved survivable during the wave, up to the
+    /// plan's target. `None` if even the wave alone is not proved survivable.
     pub tolerates: Option<u32>,
-    /// Why it is not as many as are to be tolerated: what speaks against one more.
-    pub doubt: Option<Doubt>,
+    /// The obstacle to tolerating one more failure. `None` if the target is met.
+    pub doubt: Option<WaveObstacle>,
     /// Whether soft anti-affinity rules are ignored meanwhile.
     pub breaks_soft_rules: bool,
     /// The check that rules out one more failure, although capacity, quorum and storage suffice.
     pub concern: Option<WaveConcern>,
 }
 
-/// Why the failures to tolerate are not proved to be survived while hosts are out.
+/// Why a wave is not proved to tolerate the target number of failures.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Doubt {
-    /// The votes or the data do not survive them.
-    Ground(Cause, Short),
-    /// Without these hosts no placement survives them.
+pub enum WaveObstacle {
+    /// Quorum or storage does not survive the failures.
+    Ground(Cause, QuorumOrStorageRisk),
+    /// No placement on the remaining hosts survives the failures.
     Impossible(Refutation),
-    /// A placement survives, but others than the drained VMs would have to move for it.
+    /// A placement survives, but VMs other than the drained ones would have to move.
     OthersWouldMove,
-    /// Nothing was found, and nothing refuted.
+    /// The search found neither a placement nor a refutation.
     Undecided,
-    /// Before anything moves, a host carries more than it may or what it must not, or a VM has
-    /// no host: it will be so again.
+    /// The initial placement overloads a host, violates a rule or leaves a VM unplaced. The update
+    /// restores that placement.
     NotSoundBefore,
 }
 
-/// Why votes or data do not allow what has to be tolerated.
+/// How quorum or storage falls short of the target during a wave.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Short {
+pub enum QuorumOrStorageRisk {
     /// Without these hosts the cluster stops.
     Stops,
-    /// It goes on, but not after one failure more than [`Wave::tolerates`] says.
+    /// The cluster keeps running, but stops after one more failure than [`Wave::tolerates`].
     NoFurtherFailure,
-    /// After them only if the witness, or the storage, stands in a third place, which the plan does
-    /// not say.
+    /// The cluster survives only if the witness or the storage is at a third location, which the
+    /// plan does not specify.
     PlaceNotTold,
 }
 
 /// Migrations with their times.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Schedule {
-    /// Live migrations at once on one host.
+    /// The number of concurrent live migrations per host.
     pub at_once: u32,
-    /// Every VM that moves or is shut down, by its start.
+    /// Every move or shutdown of a VM, sorted by start time.
     pub steps: Vec<Step>,
-    /// Every host that is emptied, by its start.
+    /// The timeline of each drained host, sorted by start time.
     pub lanes: Vec<Lane>,
-    /// From the first order to the last VM at home.
+    /// The time from the start until the last VM is on its final host.
     pub total: Duration,
 }
 
-/// One VM moves, or is shut down.
+/// The move or shutdown of one VM. Times count from the start of the schedule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Step {
-    /// Which wave it belongs to.
+    /// The index of its wave.
     pub wave: u32,
-    /// Which VM.
+    /// The VM.
     pub vm: VmIndex,
-    /// What it moves with.
+    /// The VM's unit, whose members move together.
     pub unit: UnitIndex,
-    /// Where it ran.
+    /// The source host.
     pub from: HostIndex,
-    /// Where it runs then; the same host for one that is shut down.
+    /// The target host. For a shutdown, it equals the source.
     pub to: HostIndex,
     /// How the VM moves.
-    pub way: Way,
-    /// Whether it comes home.
+    pub way: MoveKind,
+    /// Whether the VM returns to its original host in this step.
     pub back: bool,
-    /// The order.
+    /// When the step is requested.
     pub start: Duration,
-    /// It runs on the target.
+    /// When the VM runs on the target.
     pub end: Duration,
-    /// From when until when it is one of the migrations at once: before it is prepared, and after it resumes.
+    /// The start and end of the period in which it occupies a migration slot. Setup may come before
+    /// it, and resume after it.
     pub held: [Duration; 2],
-    /// How long it does not answer in between.
+    /// How long the VM is unavailable during the step.
     pub downtime: Duration,
     /// Bytes sent over links, or written to storage and read from it.
     pub bytes: u64,
@@ -154,15 +157,15 @@ pub struct Step {
 /// The timeline of one host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Lane {
-    /// Which host.
+    /// The host.
     pub host: HostIndex,
-    /// Which wave it belongs to.
+    /// The index of its wave.
     pub wave: u32,
-    /// The first VM leaves.
+    /// When its drain starts.
     pub start: Duration,
-    /// Nothing runs there any more: it is patched from now on.
+    /// When it is empty and patching starts.
     pub empty: Duration,
-    /// It is back in service.
+    /// When it is back in service.
     pub patched: Duration,
     /// When all VMs of the host are back.
     pub refilled: Duration,
@@ -171,48 +174,50 @@ pub struct Lane {
 /// The result of a maintenance window with a given number of concurrent live migrations per host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Trial {
-    /// Live migrations at once on a host.
+    /// The number of concurrent live migrations per host.
     pub at_once: u32,
-    /// How long the night takes.
+    /// The duration of the update.
     pub total: Duration,
-    /// VMs that are saved because their live migration would never end beside as many others.
+    /// The number of moves that fall back to quick migration, because live migration would not
+    /// converge at this concurrency.
     pub saved: u32,
 }
 
-/// Patching the whole cluster.
+/// The waves and the schedule for patching the whole cluster.
 #[derive(Debug, Clone, PartialEq)]
-pub struct PatchNight {
-    /// Hosts at once, and what is proved meanwhile.
+pub struct RollingUpdate {
+    /// The waves, in order.
     pub waves: Vec<Wave>,
-    /// Hosts at once, at most.
+    /// The number of hosts in the largest wave.
     pub hosts_at_once: u32,
-    /// Whether every way to divide the hosts was compared, and none with fewer waves is proved as safe.
+    /// Whether all partitions of the hosts were compared, and none with fewer waves is proved as
+    /// safe.
     pub are_fewest: bool,
-    /// The fastest schedule of those that keep most VMs running while they move.
+    /// The fastest of the schedules with the fewest fallbacks to quick migration.
     pub schedule: Schedule,
-    /// What becomes of it with 1, 2, 3, … live migrations at once on a host; a low limit is
-    /// exceeded by a few, so that it is seen what it costs.
+    /// The results for 1, 2, 3, … concurrent live migrations per host. They extend beyond a low
+    /// limit to show its cost.
     pub by_concurrency: Vec<Trial>,
-    /// What limits migrations.
+    /// The effective migration limits.
     pub limits: Limits,
 }
 
-/// Emptying one host.
+/// The drain of one host.
 #[derive(Debug, Clone, PartialEq)]
 pub struct HostSchedule {
-    /// Where its VMs go, and what is proved then.
+    /// The targets of its VMs, and the fault tolerance while it is down.
     pub wave: Wave,
     /// When each VM moves.
     pub schedule: Schedule,
 }
 
-/// Patches every host in service, from where `placement` has the VMs, and brings them back.
+/// Plans the patching of every host in service. The VMs start from `placement` and return to it.
 ///
 /// It patches one host at a time, unless the plan allows more. The tolerance of the waves covers capacity, quorum
-/// and storage. `Analysis::patch_night` also runs the other checks.
+/// and storage. `Analysis::rolling_update` also runs the other checks.
 ///
 /// ```
-/// use headroom::migration::schedule::patch_night;
+/// use headroom::migration::schedule::plan_rolling_update;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
 /// // Three hosts of 64 GiB, twelve VMs of 8 GiB.
@@ -222,19 +227,26 @@ pub struct HostSchedule {
 /// # use headroom::assess::assess;
 /// # use headroom::settings::Effort;
 /// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
-/// let night = patch_night(&plan, &answers.cluster, &answers.placement, Effort::THOROUGH);
+/// let update = patch_night(&plan, &answers.cluster, &answers.placement, Effort::THOROUGH);
 /// // Three hosts with votes: one after another.
-/// assert_eq!((night.waves.len(), night.hosts_at_once), (3, 1));
+/// assert_eq!((update.waves.len(), update.hosts_at_once), (3, 1));
 /// # Ok::<(), &str>(())
 /// ```
-pub fn patch_night(
+pub fn plan_rolling_update(
     plan: &Plan,
     cluster: &Cluster,
     placement: &Placement,
     effort: Effort,
-) -> PatchNight {
-    let hosts = OperationsInForce::of(plan).hosts_at_once.value;
-    let update = rolling_update(plan, cluster, placement, hosts, &|_, _, _| None, effort);
+) -> RollingUpdate {
+    let max_wave_size = EffectiveOperations::from_plan(plan).hosts_at_once.value;
+    let update = rolling_update(
+        plan,
+        cluster,
+        placement,
+        max_wave_size,
+        &|_, _, _| None,
+        effort,
+    );
     explain_waves(cluster, placement, update, effort)
 }
 
@@ -243,121 +255,124 @@ pub fn patch_night(
 pub fn survives_one_more(
     cluster: &Cluster,
     placement: &Placement,
-    night: &PatchNight,
+    update: &RollingUpdate,
     effort: Effort,
 ) -> Vec<bool> {
-    let planner = wave::Planner::of(cluster, placement, effort);
-    let waves = night.waves.iter();
-    waves.map(|wave| planner.holds(wave, 1)).collect()
+    let planner = wave::WavePlanner::new(cluster, placement, effort);
+    let waves = update.waves.iter();
+    waves.map(|wave| planner.tolerates(wave, 1)).collect()
 }
 
-/// How long an empty host is patched.
-fn patch_time(operations: &OperationsInForce, case: &Case) -> Duration {
+/// The time to patch a drained host.
+fn patch_time(operations: &EffectiveOperations, case: &Case) -> Duration {
     let minutes = operations.patch_minutes;
     let likely = Duration::from_secs(u64::from(minutes.value) * 60);
-    case.time(Unsure::PatchTime, likely, !minutes.is_default())
+    case.time(UncertainInput::PatchTime, likely, !minutes.is_default())
 }
 
-/// Drains one host without moving its VMs back. `at_once` is the number of concurrent migrations,
-/// which is the same as in the maintenance window.
+/// Drains one host without moving its VMs back. `concurrency` is the number of concurrent
+/// migrations, as in the maintenance window.
 pub fn drain_host(
     plan: &Plan,
     cluster: &Cluster,
     placement: &Placement,
-    (host, at_once): (HostIndex, u32),
+    (host, concurrency): (HostIndex, u32),
     effort: Effort,
 ) -> HostSchedule {
-    let planner = wave::Planner::of(cluster, placement, effort);
-    let ways = way::Ways::of(plan, cluster, &Case::LIKELY);
+    let planner = wave::WavePlanner::new(cluster, placement, effort);
+    let moves = move_model::MoveModel::from_plan(plan, cluster, &Case::LIKELY);
     drain(
         &planner,
-        &ways,
-        Limits::of(plan),
+        &moves,
+        Limits::from_plan(plan),
         single_wave(&planner, host),
-        at_once,
+        concurrency,
     )
 }
 
-/// Empties each host in service, as if it were the only one; see [`drain_host`].
+/// Drains each host in service independently. See [`drain_host`].
 pub fn drain_each(
     plan: &Plan,
     cluster: &Cluster,
     placement: &Placement,
-    at_once: u32,
+    concurrency: u32,
     effort: Effort,
 ) -> Vec<HostSchedule> {
-    drain_each_with(plan, cluster, placement, (at_once, &[]), effort)
+    drain_each_with(plan, cluster, placement, (concurrency, &[]), effort)
 }
 
-/// [`drain_each`], which reuses the waves of one host among those that are `known`.
+/// Like [`drain_each`], but reuses the single-host waves among `planned_waves`.
 #[doc(hidden)]
 pub fn drain_each_with(
     plan: &Plan,
     cluster: &Cluster,
     placement: &Placement,
-    (at_once, known): (u32, &[Wave]),
+    (concurrency, planned_waves): (u32, &[Wave]),
     effort: Effort,
 ) -> Vec<HostSchedule> {
-    let planner = wave::Planner::of(cluster, placement, effort);
-    let ways = way::Ways::of(plan, cluster, &Case::LIKELY);
-    let limits = Limits::of(plan);
+    let planner = wave::WavePlanner::new(cluster, placement, effort);
+    let moves = move_model::MoveModel::from_plan(plan, cluster, &Case::LIKELY);
+    let limits = Limits::from_plan(plan);
     let hosts = cluster.hosts_in_service();
     let wave = |host: HostIndex| {
-        let known = known.iter().find(|wave| wave.hosts == [host]);
-        known
+        let planned_wave = planned_waves.iter().find(|wave| wave.hosts == [host]);
+        planned_wave
             .cloned()
             .unwrap_or_else(|| single_wave(&planner, host))
     };
     hosts
-        .map(|host| drain(&planner, &ways, limits, wave(host), at_once))
+        .map(|host| drain(&planner, &moves, limits, wave(host), concurrency))
         .collect()
 }
 
-fn single_wave(planner: &wave::Planner, host: HostIndex) -> Wave {
+fn single_wave(planner: &wave::WavePlanner, host: HostIndex) -> Wave {
     let mut wave = planner.wave(&[host]);
     planner.explain(&mut wave);
     wave
 }
 
 fn drain(
-    planner: &wave::Planner,
-    ways: &way::Ways,
+    planner: &wave::WavePlanner,
+    moves: &move_model::MoveModel,
     limits: Limits,
     wave: Wave,
-    at_once: u32,
+    concurrency: u32,
 ) -> HostSchedule {
     let waves = [wave];
-    let work = simulate::Work {
+    let input = simulate::SimulationInput {
         cluster: &planner.cluster,
         placement: planner.placement,
         waves: &waves,
-        patch: None,
+        patch_time: None,
         limits,
     };
-    let schedule = simulate::play(&work, ways, at_once.clamp(1, limits.at_once));
+    let schedule = simulate::simulate_waves(&input, moves, concurrency.clamp(1, limits.at_once));
     let [wave] = waves;
     HostSchedule { wave, schedule }
 }
 
-/// The best schedule within the limit, and what becomes of each number at once, a few beyond the
-/// limit among them.
+/// Simulates each concurrency, and returns the best schedule within the limit along with all
+/// trials.
 ///
-/// Best is where the fewest VMs are saved for the sake of the others' share of the links: saving
-/// is often faster than moving live, and is what live migration is there to avoid. Of those it is
-/// the shortest, then the one with the fewest migrations at once.
-fn fastest(work: &simulate::Work, ways: &way::Ways) -> (Schedule, Vec<Trial>) {
+/// The best schedule has the fewest fallbacks to quick migration, which is often faster but causes
+/// the downtime that live migration is meant to avoid. Ties go to the shortest schedule, then to
+/// the lowest concurrency.
+fn best_schedule(
+    input: &simulate::SimulationInput,
+    moves: &move_model::MoveModel,
+) -> (Schedule, Vec<Trial>) {
     let mut best: Option<Schedule> = None;
-    let mut tried = Vec::new();
-    let most = work.limits.at_once;
-    for at_once in 1..=most.max(LOOKED_AT) {
-        let schedule = simulate::play(work, ways, at_once);
-        tried.push(Trial {
-            at_once,
+    let mut trials = Vec::new();
+    let max_concurrency = input.limits.at_once;
+    for concurrency in 1..=max_concurrency.max(MIN_TRIALS) {
+        let schedule = simulate::simulate_waves(input, moves, concurrency);
+        trials.push(Trial {
+            at_once: concurrency,
             total: schedule.total,
-            saved: schedule.saved(),
+            saved: schedule.quick_fallbacks(),
         });
-        let cost = |schedule: &Schedule| (schedule.saved(), schedule.total);
-        let is_allowed = at_once <= most;
+        let cost = |schedule: &Schedule| (schedule.quick_fallbacks(), schedule.total);
+        let is_allowed = concurrency <= max_concurrency;
         if is_allowed
             && best
                 .as_ref()
@@ -366,33 +381,38 @@ fn fastest(work: &simulate::Work, ways: &way::Ways) -> (Schedule, Vec<Trial>) {
             best = Some(schedule);
         }
     }
-    (best.unwrap_or_default(), tried)
+    (best.unwrap_or_default(), trials)
 }
 
 impl Wave {
-    /// Whether the failures to tolerate are proved to be survived while the hosts are out.
+    /// Whether the wave is proved to tolerate the target number of failures.
     pub fn is_proved(&self) -> bool {
         self.doubt.is_none() && self.tolerates.is_some()
     }
 
-    /// The smallest number of other hosts that is not proved to may fail meanwhile. A doubt is about it.
+    /// The smallest number of additional failures that is not proved survivable. [`Wave::doubt`]
+    /// refers to it.
     pub fn first_unproved(&self) -> u32 {
-        self.tolerates.map_or(0, |most| most.saturating_add(1))
+        self.tolerates
+            .map_or(0, |failures| failures.saturating_add(1))
     }
 
-    /// Whether the cluster stops while the hosts are out, whatever else fails.
+    /// Whether the cluster stops during the wave even without a failure.
     pub fn stops(&self) -> bool {
-        matches!(self.doubt, Some(Doubt::Ground(_, Short::Stops)))
+        matches!(
+            self.doubt,
+            Some(WaveObstacle::Ground(_, QuorumOrStorageRisk::Stops))
+        )
     }
 }
 
-impl PatchNight {
-    /// Whether the failures to tolerate are proved to be survived all the time.
+impl RollingUpdate {
+    /// Whether every wave is proved to tolerate the target number of failures.
     pub fn is_proved(&self) -> bool {
         self.waves.iter().all(Wave::is_proved)
     }
 
-    /// How many of the other hosts may fail at any time during the work, as far as is proved.
+    /// The number of additional failures that is proved survivable throughout the update.
     pub fn tolerates(&self) -> Option<u32> {
         self.waves.iter().map(|wave| wave.tolerates).min().flatten()
     }
@@ -401,29 +421,29 @@ impl PatchNight {
 impl Schedule {
     /// The total downtime of each VM, by index. Zero for a VM that is never down.
     pub fn downtime_by_vm(&self, cluster: &Cluster) -> Vec<Duration> {
-        let mut away = vec![Duration::ZERO; cluster.vms.len()];
+        let mut downtimes = vec![Duration::ZERO; cluster.vms.len()];
         for step in &self.steps {
-            if let Some(sum) = away.get_mut(step.vm.position()) {
+            if let Some(sum) = downtimes.get_mut(step.vm.position()) {
                 *sum = sum.saturating_add(step.downtime);
             }
         }
-        away
+        downtimes
     }
 
     /// The total downtime of all VMs.
     pub fn downtime(&self) -> Duration {
-        let each = self.steps.iter().map(|step| step.downtime);
-        each.fold(Duration::ZERO, Duration::saturating_add)
+        let downtimes = self.steps.iter().map(|step| step.downtime);
+        downtimes.fold(Duration::ZERO, Duration::saturating_add)
     }
 
-    /// Moves of VMs that are saved because their live migration would never end.
-    pub fn saved(&self) -> u32 {
+    /// The number of moves that use quick migration because live migration would not converge.
+    pub fn quick_fallbacks(&self) -> u32 {
         let steps = self.steps.iter();
-        let saved = steps.filter(|step| step.way == Way::Quick(WhyQuick::NeverEnds));
-        saved.count() as u32
+        let fallbacks = steps.filter(|step| step.way == MoveKind::Quick(QuickReason::NeverEnds));
+        fallbacks.count() as u32
     }
 
-    /// Bytes over links and storage in all.
+    /// The total bytes transferred over links and storage.
     pub fn bytes(&self) -> u64 {
         let bytes = self.steps.iter().map(|step| step.bytes);
         bytes.fold(0, u64::saturating_add)

@@ -3,25 +3,25 @@
 use crate::cluster::{Cluster, HostIndex, Placement, SoftAffinity, UnitIndex};
 use crate::survival::PlacementState;
 
-/// Most broken rules that one wave tries to restore.
+/// The maximum number of violated rules that one wave tries to restore.
 const MAX_RULES: usize = 16;
 
 /// The placement with other hosts for some of the `drained` units, if that keeps more soft affinity rules.
-pub(super) fn regrouped(
+pub(super) fn restore_soft_affinity(
     cluster: &Cluster,
     placement: &Placement,
     drained: &[UnitIndex],
 ) -> Option<Placement> {
     let rules = &cluster.soft_affinity;
-    let kept = |placement: &Placement| {
+    let satisfied_count = |placement: &Placement| {
         rules
             .iter()
-            .filter(|rule| rule.is_kept(cluster, placement))
+            .filter(|rule| rule.is_satisfied(cluster, placement))
             .count()
     };
     let broken = rules
         .iter()
-        .filter(|rule| !rule.is_kept(cluster, placement));
+        .filter(|rule| !rule.is_satisfied(cluster, placement));
     let movable = broken.filter_map(|rule| {
         let is_member = |unit: &UnitIndex| {
             let mut vms = rule.vms.iter();
@@ -33,14 +33,16 @@ pub(super) fn regrouped(
     let mut best: Option<Placement> = None;
     for (rule, units) in movable.take(MAX_RULES) {
         let before = best.as_ref().unwrap_or(placement);
-        let after = joined(cluster, before, rule, &units);
-        best = after.filter(|after| kept(after) > kept(before)).or(best);
+        let after = colocate(cluster, before, rule, &units);
+        best = after
+            .filter(|after| satisfied_count(after) > satisfied_count(before))
+            .or(best);
     }
     best
 }
 
 /// The placement with these units on one host that has capacity for them and satisfies the rule.
-fn joined(
+fn colocate(
     cluster: &Cluster,
     placement: &Placement,
     rule: &SoftAffinity,
@@ -50,24 +52,25 @@ fn joined(
     for unit in units {
         others.0[*unit] = None;
     }
-    let rooms = PlacementState::new(cluster, &others).before.obeyed;
+    let free = PlacementState::new(cluster, &others).before.obeyed;
     let is_with_others = |host: &HostIndex| {
         let mut hosts = rule.hosts(cluster, &others);
-        hosts.all(|other| cluster.place_by(rule.by, other) == cluster.place_by(rule.by, *host))
+        hosts
+            .all(|other| cluster.location_of(rule.by, other) == cluster.location_of(rule.by, *host))
     };
-    let takes_all = |host: &HostIndex| {
-        let mut rooms = rooms.clone();
+    let fits_all = |host: &HostIndex| {
+        let mut free = free.clone();
         units.iter().all(|unit| {
             let claim = &cluster.kind_of(*unit).running;
-            let accepts = rooms.accepts(claim, *host);
-            rooms.put(claim, *host, 1);
+            let accepts = free.accepts(claim, *host);
+            free.put(claim, *host, 1);
             accepts
         })
     };
-    let host = rooms.open_hosts().filter(is_with_others).find(takes_all)?;
-    let mut joined = others.clone();
+    let host = free.open_hosts().filter(is_with_others).find(fits_all)?;
+    let mut colocated = others.clone();
     for unit in units {
-        joined.0[*unit] = Some(host);
+        colocated.0[*unit] = Some(host);
     }
-    Some(joined)
+    Some(colocated)
 }

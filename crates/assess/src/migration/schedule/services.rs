@@ -5,12 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::wave::Planner;
-use super::way::Ways;
-use super::{Schedule, Step, Wave, Way};
+use super::move_model::MoveModel;
+use super::wave::WavePlanner;
+use super::{MoveKind, Schedule, Step, Wave};
 use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
 use crate::model::{Plan, Power, Service, Takeover};
-use crate::settings::service::{ServiceInForce, has_wrong_disk};
+use crate::settings::service::{EffectiveService, has_unsupported_disk};
 
 /// The number of a service's running nodes that may be down simultaneously, or `None` if too few
 /// run. A guest cluster also needs a majority, in which a witness votes if the number of nodes is
@@ -34,17 +34,22 @@ struct Node {
 }
 
 /// The running nodes of a service.
-struct Members {
-    /// Those in this cluster, by VM index.
+struct ServiceNodes {
+    /// The nodes in this cluster, sorted by VM index.
     nodes: Vec<Node>,
-    /// Their number, with the nodes outside this cluster.
+    /// The number of running nodes, including those outside this cluster.
     running: u32,
     /// The result of [`spare_nodes`].
     spare: Option<u32>,
 }
 
-impl Members {
-    fn of(plan: &Plan, cluster: &Cluster, placement: &Placement, service: &Service) -> Members {
+impl ServiceNodes {
+    fn from_plan(
+        plan: &Plan,
+        cluster: &Cluster,
+        placement: &Placement,
+        service: &Service,
+    ) -> ServiceNodes {
         let groups = plan.vms.iter();
         let members: Vec<Vec<u32>> = groups.map(|group| service.members(group)).collect();
         let nodes = cluster.vms.iter().zip(0..).filter_map(|(vm, index)| {
@@ -58,17 +63,21 @@ impl Members {
             })
         });
         let nodes: Vec<Node> = nodes.collect();
-        let settings = ServiceInForce::of(service);
-        let (takeover, needed) = if has_wrong_disk(plan, service) {
+        let settings = EffectiveService::from_service(service);
+        let (takeover, needed) = if has_unsupported_disk(plan, service) {
             (Takeover::HostCluster, service.needed)
         } else {
             (settings.takeover.value, settings.needed.value)
         };
-        let with_outside = |here: usize| settings.elsewhere.value.saturating_add(here as u32);
-        let all = with_outside(members.iter().map(Vec::len).sum());
-        let (running, needed) = (with_outside(nodes.len()), needed.unwrap_or(all).max(1));
+        let plus_external =
+            |local_count: usize| settings.elsewhere.value.saturating_add(local_count as u32);
+        let total_nodes = plus_external(members.iter().map(Vec::len).sum());
+        let (running, needed) = (
+            plus_external(nodes.len()),
+            needed.unwrap_or(total_nodes).max(1),
+        );
         let witness = service.has_witness != Some(false);
-        Members {
+        ServiceNodes {
             nodes,
             running,
             spare: spare_nodes(takeover, running, needed, witness),
@@ -76,12 +85,12 @@ impl Members {
     }
 
     /// The running VMs of each anti-affinity group that is not part of one of the `services`.
-    fn of_groups(
+    fn from_anti_affinity_groups(
         plan: &Plan,
         cluster: &Cluster,
         placement: &Placement,
-        services: &[Members],
-    ) -> Vec<Members> {
+        services: &[ServiceNodes],
+    ) -> Vec<ServiceNodes> {
         let mut groups = vec![Vec::new(); cluster.exclusion_groups.len()];
         for (vm, index) in cluster.vms.iter().zip(0..) {
             let unit = vm
@@ -99,24 +108,26 @@ impl Members {
                 });
             }
         }
-        // A service specifies how many nodes it needs.
-        groups.retain(|nodes| !services.iter().any(|service| service.contains(nodes)));
-        let each = groups.into_iter().map(|nodes| {
+        // A service takes precedence over a group of its nodes, because it specifies how many it
+        // needs.
+        groups.retain(|nodes| !services.iter().any(|service| service.covers(nodes)));
+        let members = groups.into_iter().map(|nodes| {
             let running = nodes.len() as u32;
             let spare = spare_nodes(Takeover::GuestCluster, running, 1, false);
-            Members {
+            ServiceNodes {
                 nodes,
                 running,
                 spare,
             }
         });
-        each.collect()
+        members.collect()
     }
 
-    fn contains(&self, nodes: &[Node]) -> bool {
+    /// Whether this service has a spare node and includes all of `nodes`.
+    fn covers(&self, nodes: &[Node]) -> bool {
         let is_member = |node: &Node| {
             self.nodes
-                .binary_search_by_key(&node.vm, |own| own.vm)
+                .binary_search_by_key(&node.vm, |member| member.vm)
                 .is_ok()
         };
         self.spare.is_some_and(|spare| spare > 0) && nodes.iter().all(is_member)
@@ -124,40 +135,50 @@ impl Members {
 
     /// How many nodes one wave may interrupt. A service without a spare node stops in any order, but still keeps
     /// one node running.
-    fn limit(&self) -> usize {
+    fn max_interrupted(&self) -> usize {
         let spare = self.spare.filter(|spare| *spare > 0);
         spare.unwrap_or(self.running.saturating_sub(1)) as usize
     }
 }
 
 /// Decides which hosts the services allow in one wave.
-pub(super) struct Services {
-    all: Vec<Members>,
+pub(super) struct ServiceConstraints {
+    services: Vec<ServiceNodes>,
     /// The nodes that cannot migrate live, whatever capacity the other hosts have.
     interrupted: BTreeSet<VmIndex>,
 }
 
-impl Services {
-    /// `at_once` is the largest number of migrations that share a link.
-    pub(super) fn of(plan: &Plan, planner: &Planner, ways: &Ways, at_once: u32) -> Services {
+impl ServiceConstraints {
+    /// `concurrency` is the largest number of migrations that share a link.
+    pub(super) fn from_plan(
+        plan: &Plan,
+        planner: &WavePlanner,
+        moves: &MoveModel,
+        concurrency: u32,
+    ) -> ServiceConstraints {
         let cluster: &Cluster = &planner.cluster;
-        let all = plan.services.iter();
-        let all = all.map(|service| Members::of(plan, cluster, planner.placement, service));
-        let mut all: Vec<Members> = all.collect();
-        all.extend(Members::of_groups(
+        let services = plan.services.iter();
+        let services = services
+            .map(|service| ServiceNodes::from_plan(plan, cluster, planner.placement, service));
+        let mut services: Vec<ServiceNodes> = services.collect();
+        services.extend(ServiceNodes::from_anti_affinity_groups(
             plan,
-            planner.known,
+            planner.original,
             planner.placement,
-            &all,
+            &services,
         ));
-        all.retain(|members| members.nodes.len() > 1);
-        let mut known = BTreeMap::new();
-        let mut way = |vm: VmIndex| {
-            let shape = ways.shape(vm);
-            let find = || ways.sharing(shape, at_once).map(|moving| moving.way);
-            *known.entry(shape).or_insert_with(find)
+        services.retain(|members| members.nodes.len() > 1);
+        let mut kind_cache = BTreeMap::new();
+        let mut move_kind = |vm: VmIndex| {
+            let shape = moves.shape(vm);
+            let find = || {
+                moves
+                    .staged_move(shape, concurrency)
+                    .map(|staged_move| staged_move.kind)
+            };
+            *kind_cache.entry(shape).or_insert_with(find)
         };
-        let nodes = all.iter().flat_map(|members| &members.nodes);
+        let nodes = services.iter().flat_map(|members| &members.nodes);
         let interrupted = nodes.filter(|node| {
             let claim = &cluster.kind_of(node.unit).running;
             let mut hosts = cluster.hosts_in_service();
@@ -167,15 +188,18 @@ impl Services {
                 .unit(node.unit)
                 .vms
                 .iter()
-                .all(|vm| way(*vm).is_some());
-            !has_target || !can_move || way(node.vm) != Some(Way::Live)
+                .all(|vm| move_kind(*vm).is_some());
+            !has_target || !can_move || move_kind(node.vm) != Some(MoveKind::Live)
         });
         let interrupted = interrupted.map(|node| node.vm).collect();
-        Services { all, interrupted }
+        ServiceConstraints {
+            services,
+            interrupted,
+        }
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.all.is_empty()
+        self.services.is_empty()
     }
 
     /// Whether these hosts may share a wave, if the other hosts have capacity for their VMs.
@@ -190,14 +214,15 @@ impl Services {
     }
 
     fn allow_with(&self, hosts: &[HostIndex], is_down: impl Fn(UnitIndex) -> bool) -> bool {
-        self.all.iter().all(|members| {
+        self.services.iter().all(|members| {
             let nodes = members.nodes.iter();
-            let lost = nodes
+            let interrupted_nodes = nodes
                 .filter(|node| hosts.contains(&node.host))
                 .filter(|node| self.interrupted.contains(&node.vm) || is_down(node.unit));
-            let lost: Vec<HostIndex> = lost.map(|node| node.host).collect();
-            // No order separates the nodes of one host.
-            lost.len() <= members.limit() || lost.iter().all(|host| *host == lost[0])
+            let affected_hosts: Vec<HostIndex> = interrupted_nodes.map(|node| node.host).collect();
+            // Nodes on a single host go down together in any grouping, so they rule out no wave.
+            affected_hosts.len() <= members.max_interrupted()
+                || affected_hosts.iter().all(|host| *host == affected_hosts[0])
         })
     }
 }
@@ -223,25 +248,26 @@ pub fn service_outages(
 ) -> Vec<ServiceOutage> {
     let services = plan.services.iter().enumerate();
     let outages = services.filter_map(|(index, service)| {
-        let members = Members::of(plan, cluster, placement, service);
+        let members = ServiceNodes::from_plan(plan, cluster, placement, service);
         let spare = members.spare? as usize;
         let node = |step: &Step| {
-            let at = members.nodes.binary_search_by_key(&step.vm, |node| node.vm);
-            at.ok().map(|at| &members.nodes[at])
+            let index = members.nodes.binary_search_by_key(&step.vm, |node| node.vm);
+            index.ok().map(|index| &members.nodes[index])
         };
         let steps = schedule.steps.iter();
-        let steps = steps.filter(|step| matches!(step.way, Way::Quick(_) | Way::ShutDown(_)));
+        let steps =
+            steps.filter(|step| matches!(step.way, MoveKind::Quick(_) | MoveKind::ShutDown(_)));
         let down: Vec<(&Step, &Node)> =
             steps.filter_map(|step| Some((step, node(step)?))).collect();
         let (mut hosts, mut vms) = (BTreeSet::new(), BTreeSet::new());
         // The steps are sorted by their start.
-        let mut now: Vec<(&Step, &Node)> = Vec::new();
+        let mut overlapping: Vec<(&Step, &Node)> = Vec::new();
         for (step, node) in down {
-            now.retain(|(earlier, _)| earlier.end > step.start);
-            now.push((step, node));
-            if now.len() > spare {
-                hosts.extend(now.iter().map(|(_, node)| node.host));
-                vms.extend(now.iter().map(|(_, node)| node.vm));
+            overlapping.retain(|(earlier, _)| earlier.end > step.start);
+            overlapping.push((step, node));
+            if overlapping.len() > spare {
+                hosts.extend(overlapping.iter().map(|(_, node)| node.host));
+                vms.extend(overlapping.iter().map(|(_, node)| node.vm));
             }
         }
         (!vms.is_empty()).then(|| ServiceOutage {

@@ -5,60 +5,61 @@
 
 use std::time::Duration;
 
-use super::way::Stage;
+use super::move_model::Stage;
 
-/// What a migration goes through now, and between which hosts.
-pub(super) struct Passage {
+/// The current stage of a migration, with the indices of its source and target hosts.
+pub(super) struct Activity {
     pub(super) stage: Stage,
     pub(super) from: usize,
     pub(super) to: usize,
 }
 
 /// How many migrations use the links and the storage of each host now.
-pub(super) struct Users {
+pub(super) struct ResourceUsage {
     sending: Vec<u64>,
     receiving: Vec<u64>,
     writing: Vec<u64>,
     reading: Vec<u64>,
 }
 
-impl Users {
-    pub(super) fn none(hosts: usize) -> Users {
-        Users {
-            sending: vec![0; hosts],
-            receiving: vec![0; hosts],
-            writing: vec![0; hosts],
-            reading: vec![0; hosts],
+impl ResourceUsage {
+    pub(super) fn new(host_count: usize) -> ResourceUsage {
+        ResourceUsage {
+            sending: vec![0; host_count],
+            receiving: vec![0; host_count],
+            writing: vec![0; host_count],
+            reading: vec![0; host_count],
         }
     }
 
-    /// Counts a passage that begins, or no longer counts one that has ended.
-    pub(super) fn count(&mut self, one: &Passage, begins: bool) {
-        let count = |users: &mut u64| *users = if begins { *users + 1 } else { *users - 1 };
-        match one.stage {
+    /// Records the start of an activity, or its end if `begins` is false.
+    pub(super) fn record(&mut self, activity: &Activity, begins: bool) {
+        let adjust = |users: &mut u64| *users = if begins { *users + 1 } else { *users - 1 };
+        match activity.stage {
             Stage::Wait(_) => {}
             Stage::Send(..) => {
-                count(&mut self.sending[one.from]);
-                count(&mut self.receiving[one.to]);
+                adjust(&mut self.sending[activity.from]);
+                adjust(&mut self.receiving[activity.to]);
             }
-            Stage::Write(..) => count(&mut self.writing[one.from]),
-            Stage::Read(..) => count(&mut self.reading[one.to]),
+            Stage::Write(..) => adjust(&mut self.writing[activity.from]),
+            Stage::Read(..) => adjust(&mut self.reading[activity.to]),
         }
     }
 
-    /// The capacity that a migration goes through, and how many share it; nobody: it waits.
-    fn share(&self, one: &Passage) -> (u64, u64) {
-        let (from, to) = (one.from, one.to);
-        let (capacity, users) = match one.stage {
+    /// Returns the capacity of an activity's resource in bytes per second, and the number of
+    /// migrations that share it. A wait has `(0, 0)`.
+    fn share(&self, activity: &Activity) -> (u64, u64) {
+        let (from, to) = (activity.from, activity.to);
+        let (capacity, users) = match activity.stage {
             Stage::Wait(_) => return (0, 0),
-            Stage::Send(_, alone, all) => {
+            Stage::Send(_, single_rate, total_rate) => {
                 let users = self.sending[from].max(self.receiving[to]);
                 // One migration cannot use more links than it has connections.
-                let most = alone.bytes_per_second().saturating_mul(users);
-                if all.bytes_per_second() < most {
-                    (all, users)
+                let demanded_rate = single_rate.bytes_per_second().saturating_mul(users);
+                if total_rate.bytes_per_second() < demanded_rate {
+                    (total_rate, users)
                 } else {
-                    (alone, 1)
+                    (single_rate, 1)
                 }
             }
             Stage::Write(_, capacity) => (capacity, self.writing[from]),
@@ -68,43 +69,45 @@ impl Users {
     }
 }
 
-/// A passage under way. Its remaining work is recalculated only when its share changes.
-pub(super) struct Progress {
-    pub(super) passage: Passage,
+/// An activity in progress. Its remaining work is recalculated only when its share changes.
+pub(super) struct StageProgress {
+    pub(super) activity: Activity,
     /// The work that remained at the time `since`.
-    left: u128,
+    remaining_work: u128,
     since: u64,
+    /// The capacity and the number of users, from [`ResourceUsage::share`].
     share: (u64, u64),
     /// When it ends with that share.
     end: u128,
 }
 
-impl Progress {
-    pub(super) fn new(passage: Passage, now: u64) -> Progress {
-        let left = work_of(passage.stage);
-        Progress {
-            passage,
-            left,
+impl StageProgress {
+    pub(super) fn new(activity: Activity, now: u64) -> StageProgress {
+        let remaining_work = stage_work(activity.stage);
+        StageProgress {
+            activity,
+            remaining_work,
             since: now,
             share: (0, 0),
-            end: left.saturating_add(now.into()),
+            end: remaining_work.saturating_add(now.into()),
         }
     }
 
-    /// Applies the present share, and returns the time at which the passage ends with it.
-    pub(super) fn update(&mut self, users: &Users, now: u64) -> u128 {
-        let share = users.share(&self.passage);
+    /// Applies the current share, and returns the time at which the activity ends with it.
+    pub(super) fn update(&mut self, usage: &ResourceUsage, now: u64) -> u128 {
+        let share = usage.share(&self.activity);
         if share != self.share {
-            let done = done_in((now - self.since).into(), self.share);
-            (self.left, self.since, self.share) = (self.left.saturating_sub(done), now, share);
-            self.end = time_for(self.left, share).saturating_add(now.into());
+            let done = work_done_in((now - self.since).into(), self.share);
+            (self.remaining_work, self.since, self.share) =
+                (self.remaining_work.saturating_sub(done), now, share);
+            self.end = time_for(self.remaining_work, share).saturating_add(now.into());
         }
         self.end
     }
 }
 
-/// Microseconds, or millionths of bytes.
-pub(super) fn work_of(stage: Stage) -> u128 {
+/// The work of a stage, in microseconds for a wait and in millionths of a byte for a transfer.
+pub(super) fn stage_work(stage: Stage) -> u128 {
     match stage {
         Stage::Wait(wait) => u128::from(micros(wait)),
         Stage::Send(bytes, ..) | Stage::Write(bytes, _) | Stage::Read(bytes, _) => {
@@ -114,18 +117,18 @@ pub(super) fn work_of(stage: Stage) -> u128 {
 }
 
 /// Microseconds for an amount of work at capacity / users; without users the work is time itself.
-fn time_for(left: u128, (capacity, users): (u64, u64)) -> u128 {
+fn time_for(remaining_work: u128, (capacity, users): (u64, u64)) -> u128 {
     match (capacity, users) {
-        (_, 0) => left,
+        (_, 0) => remaining_work,
         (0, _) => u128::from(u64::MAX),
-        (capacity, users) => left
+        (capacity, users) => remaining_work
             .saturating_mul(u128::from(users))
             .div_ceil(u128::from(capacity)),
     }
 }
 
 /// Work done in a number of microseconds.
-fn done_in(time: u128, (capacity, users): (u64, u64)) -> u128 {
+fn work_done_in(time: u128, (capacity, users): (u64, u64)) -> u128 {
     match users {
         0 => time,
         users => time.saturating_mul(u128::from(capacity)) / u128::from(users),

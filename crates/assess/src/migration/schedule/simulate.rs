@@ -2,9 +2,11 @@
 //!
 //! A migration gets capacity / n of each resource that it uses, where n counts the migrations at
 //! the busier of its two ends. The resources are the source's outgoing links and writes, and the
-//! target's incoming links and reads. Capacity is never exceeded and unused shares are not
-//! redistributed, so times are not understated. Time is in whole microseconds, and work in whole
-//! millionths of a byte.
+//! target's incoming links and reads. Time is in whole microseconds, and work in whole millionths
+//! of a byte.
+//!
+//! Invariant: capacity is never exceeded and unused shares are not redistributed, so times are not
+//! understated.
 //!
 //! Assumptions:
 //! 1. Links are full duplex.
@@ -18,136 +20,143 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 use std::time::Duration;
 
-use super::events::Events;
-use super::places::{Holds, Places};
-use super::sharing::{Passage, micros, work_of};
-use super::way::{Moving, RESUME, Ways};
-use super::{Lane, Limits, Schedule, Step, Wave, Way, WhyDown};
+use super::events::EventQueue;
+use super::move_model::{MoveModel, RESUME_STAGE, StagedMove};
+use super::sharing::{Activity, micros, stage_work};
+use super::slots::{MigrationSlots, MoveClaim};
+use super::{Lane, Limits, MoveKind, Schedule, ShutdownReason, Step, Wave};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, HostIndex, Placement, UnitIndex, VmIndex};
 
-/// The waves that are played, and the limits that they keep.
-pub(super) struct Work<'a> {
+/// The waves to simulate, and the limits that apply to them.
+pub(super) struct SimulationInput<'a> {
     pub(super) cluster: &'a Cluster,
-    /// Where the units run before and after.
+    /// The placement before and after each wave.
     pub(super) placement: &'a Placement,
     pub(super) waves: &'a [Wave],
-    /// How long an empty host is patched; `None`: it is emptied, and stays so.
-    pub(super) patch: Option<Duration>,
+    /// The time to patch a drained host. `None` for a drain, after which the host stays empty.
+    pub(super) patch_time: Option<Duration>,
     pub(super) limits: Limits,
 }
 
-/// Plays all waves, with at most `at_once` migrations at once on a host.
-pub(super) fn play(work: &Work, ways: &Ways, at_once: u32) -> Schedule {
-    let hosts = work.cluster.hosts.len();
-    let mut at_home = vec![Vec::new(); hosts];
-    for unit in work.cluster.unit_indices() {
-        if let Some(host) = work.placement.host_of(unit) {
-            at_home[host].push(unit);
+/// Simulates all waves, with at most `concurrency` concurrent migrations per host.
+pub(super) fn simulate_waves(
+    input: &SimulationInput,
+    move_model: &MoveModel,
+    concurrency: u32,
+) -> Schedule {
+    let host_count = input.cluster.hosts.len();
+    let mut units_by_host = vec![Vec::new(); host_count];
+    for unit in input.cluster.unit_indices() {
+        if let Some(host) = input.placement.host_of(unit) {
+            units_by_host[host].push(unit);
         }
     }
-    let mut player = Player {
-        work,
-        ways,
-        moving: vec![OnceCell::new(); ways.number()],
-        at_once,
-        at_home,
+    let mut simulation = UpdateSimulation {
+        input,
+        move_model,
+        move_cache: vec![OnceCell::new(); move_model.shape_count()],
+        concurrency,
+        units_by_host,
         now: 0,
         wave: 0,
-        waiting: vec![Vec::new(); hosts],
+        waiting: vec![Vec::new(); host_count],
         senders: Vec::new(),
-        places: Places::new(hosts, at_once, &work.limits),
+        slots: MigrationSlots::new(host_count, concurrency, &input.limits),
         prepared: Vec::new(),
-        blocked: 0,
-        to_leave: vec![0; hosts],
-        to_return: vec![0; hosts],
-        active: Events::new(hosts),
+        blocked_count: 0,
+        pending_departures: vec![0; host_count],
+        pending_returns: vec![0; host_count],
+        events: EventQueue::new(host_count),
         may_start: true,
         patching: Vec::new(),
         down: Vec::new(),
-        all_started: 0,
+        last_boot_end: 0,
         steps: Vec::new(),
         lanes: Vec::new(),
     };
-    for (number, wave) in work.waves.iter().enumerate() {
-        player.wave = number as u32;
-        if number > 0 {
-            player.now += micros(work.limits.repair);
+    for (index, wave) in input.waves.iter().enumerate() {
+        simulation.wave = index as u32;
+        if index > 0 {
+            simulation.now += micros(input.limits.repair);
         }
-        player.play(wave);
+        simulation.run_wave(wave);
     }
-    let mut steps = player.steps;
+    let mut steps = simulation.steps;
     sort_by_key(&mut steps, |step| (step.start, step.end, step.vm));
     Schedule {
-        at_once,
+        at_once: concurrency,
         steps,
-        lanes: player.lanes,
-        total: time(player.now),
+        lanes: simulation.lanes,
+        total: to_duration(simulation.now),
     }
 }
 
-/// A unit that moves, VM after VM.
+/// The move of one unit, whose VMs migrate sequentially.
 #[derive(Clone, Copy)]
 struct Job {
     unit: UnitIndex,
     from: HostIndex,
     to: HostIndex,
-    back: bool,
-    holds: Holds,
+    is_return: bool,
+    claim: MoveClaim,
 }
 
 /// A job under way.
-struct Active {
+struct ActiveJob {
     job: Job,
-    /// Position of the VM that moves now.
-    vm: usize,
-    moving: Rc<Moving>,
+    /// The position of the migrating VM in its unit.
+    member: usize,
+    staged_move: Rc<StagedMove>,
+    /// The index of the current stage.
     stage: usize,
     start: u64,
-    /// From when until when it was one of the migrations at once.
-    held: [u64; 2],
+    /// The start and end of the period in which the VM occupied a migration slot.
+    slot_period: [u64; 2],
 }
 
-struct Player<'a> {
-    work: &'a Work<'a>,
-    ways: &'a Ways<'a>,
-    /// How each shape moves, of those that do: a drain moves few.
-    moving: Vec<OnceCell<Option<Rc<Moving>>>>,
-    at_once: u32,
-    /// The units of each host.
-    at_home: Vec<Vec<UnitIndex>>,
-    /// Microseconds from the first order.
+/// The state of the simulation. Times are in microseconds from its start.
+struct UpdateSimulation<'a> {
+    input: &'a SimulationInput<'a>,
+    move_model: &'a MoveModel<'a>,
+    /// The move of each VM shape. It is computed lazily, because a drain involves few shapes.
+    move_cache: Vec<OnceCell<Option<Rc<StagedMove>>>>,
+    concurrency: u32,
+    /// The units of each host in the original placement.
+    units_by_host: Vec<Vec<UnitIndex>>,
     now: u64,
     wave: u32,
     /// Units that wait to leave each host, the next one last.
     waiting: Vec<Vec<Job>>,
     /// The hosts that have waiting units, ascending.
     senders: Vec<usize>,
-    places: Places,
-    /// What is prepared, and waits for its place.
-    prepared: Vec<Active>,
-    /// How many of those are known to have no free slot.
-    blocked: usize,
-    /// Units of each host that have not left, or have not come home.
-    to_leave: Vec<u32>,
-    to_return: Vec<u32>,
-    active: Events<Active>,
+    slots: MigrationSlots,
+    /// Jobs that have finished their setup and wait for a migration slot.
+    prepared: Vec<ActiveJob>,
+    /// The number of jobs at the front of `prepared` that are known to have no free slot.
+    blocked_count: usize,
+    /// The number of units that have yet to leave each host.
+    pending_departures: Vec<u32>,
+    /// The number of units that have yet to return to each host.
+    pending_returns: Vec<u32>,
+    events: EventQueue<ActiveJob>,
     /// Whether a job may be able to start that could not at the last event.
     may_start: bool,
-    /// Hosts that are being patched, and until when.
+    /// The end time and the host of each patch in progress.
     patching: Vec<(u64, HostIndex)>,
     /// Units of the wave that are shut down.
-    down: Vec<(UnitIndex, WhyDown)>,
-    /// When all that was shut down runs again.
-    all_started: u64,
+    down: Vec<(UnitIndex, ShutdownReason)>,
+    /// The time at which all VMs that were shut down are running again.
+    last_boot_end: u64,
     steps: Vec<Step>,
     lanes: Vec<Lane>,
 }
 
-impl Player<'_> {
-    fn play(&mut self, wave: &Wave) {
+impl UpdateSimulation<'_> {
+    /// Drains, patches and refills the hosts of one wave.
+    fn run_wave(&mut self, wave: &Wave) {
         self.down = wave.down.clone();
-        let start = time(self.now);
+        let start = to_duration(self.now);
         for host in &wave.hosts {
             self.lanes.push(Lane {
                 host: *host,
@@ -158,8 +167,8 @@ impl Player<'_> {
                 refilled: start,
             });
         }
-        self.order_away(wave);
-        self.list_senders();
+        self.queue_departures(wave);
+        self.refresh_senders();
         self.may_start = true;
         for host in &wave.hosts {
             self.patch_if_empty(*host);
@@ -167,91 +176,97 @@ impl Player<'_> {
         let mut ended = Vec::new();
         loop {
             self.start_waiting(wave);
-            if self.active.is_empty() && self.patching.is_empty() {
+            if self.events.is_empty() && self.patching.is_empty() {
                 break;
             }
             self.advance(&mut ended);
             self.finish_patches(wave);
         }
-        self.now = self.now.max(self.all_started);
+        self.now = self.now.max(self.last_boot_end);
     }
 
-    /// Orders every unit of the wave's hosts away.
-    fn order_away(&mut self, wave: &Wave) {
+    /// Queues the moves of all units on the wave's hosts.
+    fn queue_departures(&mut self, wave: &Wave) {
         for from in &wave.hosts {
-            for unit in self.at_home[*from].clone() {
-                self.order(wave, unit, *from);
+            for unit in self.units_by_host[*from].clone() {
+                self.queue_departure(wave, unit, *from);
             }
             self.waiting[*from].reverse();
         }
     }
 
-    /// Orders a unit away from its host, if it has somewhere to go.
-    fn order(&mut self, wave: &Wave, unit: UnitIndex, from: HostIndex) {
+    /// Queues the move of a unit that has a destination, or marks it for shutdown if it cannot
+    /// move.
+    fn queue_departure(&mut self, wave: &Wave, unit: UnitIndex, from: HostIndex) {
         let Some(to) = wave.placement.host_of(unit).filter(|to| *to != from) else {
             return;
         };
-        if let Some(why) = self.cannot_move(unit) {
-            self.down.push((unit, why));
+        if let Some(reason) = self.shutdown_reason(unit) {
+            self.down.push((unit, reason));
             return;
         }
-        self.to_leave[from] += 1;
+        self.pending_departures[from] += 1;
         self.waiting[from].push(Job {
             unit,
             from,
             to,
-            back: false,
-            holds: Holds::Nothing,
+            is_return: false,
+            claim: MoveClaim::Nothing,
         });
     }
 
-    /// Why a unit cannot be moved, if it cannot.
-    fn cannot_move(&self, unit: UnitIndex) -> Option<WhyDown> {
-        let vms = &self.work.cluster.unit(unit).vms;
-        let all_move = vms.iter().all(|vm| self.moving_of(*vm).is_some());
-        (!all_move).then_some(WhyDown::CannotMove)
+    /// The reason why a unit cannot move. `None` if it can.
+    fn shutdown_reason(&self, unit: UnitIndex) -> Option<ShutdownReason> {
+        let vms = &self.input.cluster.unit(unit).vms;
+        let all_move = vms.iter().all(|vm| self.staged_move(*vm).is_some());
+        (!all_move).then_some(ShutdownReason::CannotMove)
     }
 
-    fn moving_of(&self, vm: VmIndex) -> Option<Rc<Moving>> {
-        let shape = self.ways.shape(vm);
-        let moving = self.moving.get(shape)?;
-        moving
-            .get_or_init(|| self.ways.sharing(shape, self.at_once).map(Rc::new))
+    fn staged_move(&self, vm: VmIndex) -> Option<Rc<StagedMove>> {
+        let shape = self.move_model.shape(vm);
+        let cached = self.move_cache.get(shape)?;
+        cached
+            .get_or_init(|| {
+                self.move_model
+                    .staged_move(shape, self.concurrency)
+                    .map(Rc::new)
+            })
             .clone()
     }
 
-    /// Starts what the limits allow: first what is prepared.
+    /// Starts as many jobs as the slots allow, prepared jobs first.
     fn start_waiting(&mut self, wave: &Wave) {
         if !std::mem::take(&mut self.may_start) {
             return;
         }
-        // Jobs that found no slot before need not be tried until one is released.
-        let mut at = std::mem::replace(&mut self.blocked, usize::MAX);
-        let mut unseen = self.prepared.len() - at;
-        while unseen > 0 {
-            unseen -= 1;
-            let job = &self.prepared[at].job;
-            if !self.places.are_free(Holds::Place, job.from, job.to) {
-                at += 1;
+        // Skip the jobs that found no slot before. If the loop releases a slot, `set_claim` resets
+        // `blocked_count` to 0, and the `min` below preserves that.
+        let mut index = std::mem::replace(&mut self.blocked_count, usize::MAX);
+        let mut unchecked = self.prepared.len() - index;
+        while unchecked > 0 {
+            unchecked -= 1;
+            let job = &self.prepared[index].job;
+            if !self.slots.are_free(MoveClaim::Migration, job.from, job.to) {
+                index += 1;
                 continue;
             }
-            let mut one = self.prepared.remove(at);
-            self.hold(&mut one.job, Holds::Place);
-            one.held[0] = self.now;
-            if one.moving.way != Way::Live {
-                // Nothing of it was to be prepared.
-                one.start = self.now;
+            let mut active = self.prepared.remove(index);
+            self.set_claim(&mut active.job, MoveClaim::Migration);
+            active.slot_period[0] = self.now;
+            if active.staged_move.kind != MoveKind::Live {
+                // Only live migration has a setup stage, so other moves start now.
+                active.start = self.now;
             }
-            self.next_stage(one);
+            self.next_stage(active);
         }
-        self.blocked = self.blocked.min(at);
-        let (mut position, mut is_open) = (0, self.has_free_slot(wave));
-        while is_open && let Some(&host) = self.senders.get(position) {
-            while let Some(next) = self.next_of(host) {
+        self.blocked_count = self.blocked_count.min(index);
+        let (mut position, mut has_slot) = (0, self.has_free_slot(wave));
+        while has_slot && let Some(&host) = self.senders.get(position) {
+            while let Some(next) = self.next_startable(host) {
                 let mut job = self.waiting[host].remove(next);
-                self.hold(&mut job, self.places.first);
-                self.begin(job, 0);
-                is_open = self.has_free_slot(wave);
+                self.set_claim(&mut job, self.slots.initial_claim);
+                self.start_member(job, 0);
+                has_slot = self.has_free_slot(wave);
             }
             if self.waiting[host].is_empty() {
                 self.senders.remove(position);
@@ -264,125 +279,143 @@ impl Player<'_> {
     /// Whether a migration may be able to start. Each one leaves or enters a host of the wave.
     fn has_free_slot(&self, wave: &Wave) -> bool {
         wave.hosts.iter().map(|host| host.position()).any(|host| {
-            !self.waiting[host].is_empty() && self.places.may_begin(host)
-                || self.to_return[host] > 0 && self.places.may_receive(host)
+            !self.waiting[host].is_empty() && self.slots.may_send(host)
+                || self.pending_returns[host] > 0 && self.slots.may_receive(host)
         })
     }
 
-    fn list_senders(&mut self) {
+    fn refresh_senders(&mut self) {
         self.senders = (0..self.waiting.len())
             .filter(|host| !self.waiting[*host].is_empty())
             .collect();
     }
 
-    fn hold(&mut self, job: &mut Job, new: Holds) {
-        if job.holds == Holds::Place {
-            self.blocked = 0;
+    /// Changes the slot that a job occupies. Releasing one lets waiting jobs try again.
+    fn set_claim(&mut self, job: &mut Job, claim: MoveClaim) {
+        if job.claim == MoveClaim::Migration {
+            self.blocked_count = 0;
         }
-        self.may_start |= job.holds != Holds::Nothing;
-        (self.places).exchange(&mut job.holds, new, job.from, job.to);
+        self.may_start |= job.claim != MoveClaim::Nothing;
+        (self.slots).replace_claim(&mut job.claim, claim, job.from, job.to);
     }
 
-    /// The next unit that may leave a host.
-    fn next_of(&self, host: usize) -> Option<usize> {
-        if !self.places.may_begin(host) {
+    /// The position in a host's queue of the next job that has a free slot at both ends.
+    fn next_startable(&self, host: usize) -> Option<usize> {
+        if !self.slots.may_send(host) {
             return None;
         }
-        let first = self.places.first;
-        let may_go = |job: &Job| self.places.are_free(first, job.from, job.to);
-        self.waiting[host].iter().rposition(may_go)
+        let initial_claim = self.slots.initial_claim;
+        let can_start = |job: &Job| self.slots.are_free(initial_claim, job.from, job.to);
+        self.waiting[host].iter().rposition(can_start)
     }
 
-    /// Begins to move the VM at this position of a unit, or ends the unit's move.
-    fn begin(&mut self, job: Job, vm: usize) {
-        let vms = &self.work.cluster.unit(job.unit).vms;
-        let moving = vms.get(vm).and_then(|vm| self.moving_of(*vm));
-        match moving {
-            Some(moving) => self.activate(Active {
+    /// Starts to move the VM at position `member` of a unit, or finishes the job after its last VM.
+    fn start_member(&mut self, job: Job, member: usize) {
+        let vms = &self.input.cluster.unit(job.unit).vms;
+        let staged_move = vms.get(member).and_then(|vm| self.staged_move(*vm));
+        match staged_move {
+            Some(staged_move) => self.activate(ActiveJob {
                 job,
-                vm,
-                moving,
+                member,
+                staged_move,
                 stage: 0,
                 start: self.now,
-                held: [self.now; 2],
+                slot_period: [self.now; 2],
             }),
-            None => self.end(job),
+            None => self.finish_job(job),
         }
     }
 
-    fn activate(&mut self, one: Active) {
-        self.active.start(one.passage(), self.now, one);
+    fn activate(&mut self, active: ActiveJob) {
+        self.events.start(active.activity(), self.now, active);
     }
 
-    /// A unit has moved.
-    fn end(&mut self, mut job: Job) {
-        self.hold(&mut job, Holds::Nothing);
-        if job.back {
-            self.to_return[job.to] -= 1;
-            self.note_refilled(job.to);
+    /// Releases the slot of a unit that has arrived, and updates the timeline of its original host.
+    fn finish_job(&mut self, mut job: Job) {
+        self.set_claim(&mut job, MoveClaim::Nothing);
+        if job.is_return {
+            self.pending_returns[job.to] -= 1;
+            self.record_refilled(job.to);
         } else {
-            self.to_leave[job.from] -= 1;
+            self.pending_departures[job.from] -= 1;
             self.patch_if_empty(job.from);
         }
     }
 
-    /// Goes on to the next event. `ended` is an empty buffer.
-    fn advance(&mut self, ended: &mut Vec<Active>) {
-        let patched = self.patching.first().map(|(until, _)| *until).into_iter();
-        self.now = patched
-            .chain(self.active.next_end(self.now))
+    /// Advances the clock to the next event, and handles the stages that end then. `ended` is an
+    /// empty buffer.
+    fn advance(&mut self, ended: &mut Vec<ActiveJob>) {
+        let next_patch_end = self
+            .patching
+            .first()
+            .map(|(patch_end, _)| *patch_end)
+            .into_iter();
+        self.now = next_patch_end
+            .chain(self.events.next_end(self.now))
             .min()
             .unwrap_or(u64::MAX);
-        ended.extend(std::iter::from_fn(|| self.active.pop_ended(self.now)));
-        for one in ended.drain(..) {
-            self.next_stage(one);
+        ended.extend(std::iter::from_fn(|| self.events.pop_ended(self.now)));
+        for active in ended.drain(..) {
+            self.next_stage(active);
         }
     }
 
-    fn next_stage(&mut self, mut one: Active) {
-        if one.job.holds == Holds::Preparation {
-            self.prepared.push(one);
+    /// Starts a job's next nonempty stage. After the last stage, records the step and continues
+    /// with the unit's next VM.
+    fn next_stage(&mut self, mut active: ActiveJob) {
+        if active.job.claim == MoveClaim::Preparation {
+            self.prepared.push(active);
             self.may_start = true;
             return;
         }
-        let vms = &self.work.cluster.unit(one.job.unit).vms;
-        let stages = one.moving.stages.iter().enumerate().skip(one.stage + 1);
-        let mut stages = stages.filter(|(_, stage)| work_of(**stage) > 0);
+        let vms = &self.input.cluster.unit(active.job.unit).vms;
+        let stages = active
+            .staged_move
+            .stages
+            .iter()
+            .enumerate()
+            .skip(active.stage + 1);
+        let mut stages = stages.filter(|(_, stage)| stage_work(**stage) > 0);
         let next = stages.next();
-        // Only the last VM of a unit makes room for others.
-        let is_copied = next.is_none_or(|(at, _)| at == RESUME) && one.vm + 1 >= vms.len();
-        if one.job.holds == Holds::Place {
-            one.held[1] = self.now;
-            let is_ahead = self.places.first == Holds::Preparation;
-            if is_copied && is_ahead && one.moving.way == Way::Live {
-                self.hold(&mut one.job, Holds::Nothing);
+        // Only the last VM of a unit releases the slot.
+        let is_copied =
+            next.is_none_or(|(index, _)| index == RESUME_STAGE) && active.member + 1 >= vms.len();
+        if active.job.claim == MoveClaim::Migration {
+            active.slot_period[1] = self.now;
+            let prepares_ahead = self.slots.initial_claim == MoveClaim::Preparation;
+            if is_copied && prepares_ahead && active.staged_move.kind == MoveKind::Live {
+                self.set_claim(&mut active.job, MoveClaim::Nothing);
             }
         }
-        if let Some((at, _)) = next {
-            one.stage = at;
-            self.activate(one);
+        if let Some((index, _)) = next {
+            active.stage = index;
+            self.activate(active);
             return;
         }
-        let (start, end) = (time(one.start), time(self.now));
-        let lasts = end.saturating_sub(start);
-        if let Some(vm) = vms.get(one.vm) {
+        let (start, end) = (to_duration(active.start), to_duration(self.now));
+        let elapsed = end.saturating_sub(start);
+        if let Some(vm) = vms.get(active.member) {
             self.steps.push(Step {
                 wave: self.wave,
                 vm: *vm,
-                unit: one.job.unit,
-                from: one.job.from,
-                to: one.job.to,
-                way: one.moving.way,
-                back: one.job.back,
+                unit: active.job.unit,
+                from: active.job.from,
+                to: active.job.to,
+                way: active.staged_move.kind,
+                back: active.job.is_return,
                 start,
                 end,
-                held: one.held.map(time),
-                // Where fewer share the link than it was reckoned for, all of it takes less.
-                downtime: one.moving.downtime.map_or(lasts, |most| most.min(lasts)),
-                bytes: one.moving.bytes,
+                held: active.slot_period.map(to_duration),
+                // With fewer migrations on the link than assumed, the whole move may be shorter
+                // than the modeled downtime.
+                downtime: active
+                    .staged_move
+                    .downtime
+                    .map_or(elapsed, |modeled| modeled.min(elapsed)),
+                bytes: active.staged_move.bytes,
             });
         }
-        self.begin(one.job, one.vm + 1);
+        self.start_member(active.job, active.member + 1);
     }
 
     fn lane(&mut self, host: HostIndex) -> Option<&mut Lane> {
@@ -391,52 +424,52 @@ impl Player<'_> {
         lanes.find(|lane| lane.host == host && lane.wave == wave)
     }
 
-    /// Begins to patch a host of the wave that nothing is left on.
+    /// Starts to patch a host of the wave once its last unit has left.
     fn patch_if_empty(&mut self, host: HostIndex) {
-        if self.to_leave[host] > 0 {
+        if self.pending_departures[host] > 0 {
             return;
         }
         let now = self.now;
-        let patch = self.work.patch;
+        let patch_time = self.input.patch_time;
         let Some(lane) = self.lane(host) else { return };
-        lane.empty = time(now);
+        lane.empty = to_duration(now);
         (lane.patched, lane.refilled) = (lane.empty, lane.empty);
-        let until = now.saturating_add(patch.map_or(0, micros));
-        if patch.is_some() {
-            self.patching.push((until, host));
+        let patch_end = now.saturating_add(patch_time.map_or(0, micros));
+        if patch_time.is_some() {
+            self.patching.push((patch_end, host));
         }
-        self.note_down(host, until);
+        self.record_shutdowns(host, patch_end);
     }
 
-    /// Notes what is shut down on a host until it is patched.
-    fn note_down(&mut self, host: HostIndex, until: u64) {
-        let placement = self.work.placement;
-        let here = |unit: UnitIndex| placement.host_of(unit) == Some(host);
-        let start = time(self.now);
-        for (unit, why) in self.down.clone() {
-            if !here(unit) {
+    /// Records a step for each VM that is shut down while its host is patched.
+    fn record_shutdowns(&mut self, host: HostIndex, patch_end: u64) {
+        let placement = self.input.placement;
+        let is_on_host = |unit: UnitIndex| placement.host_of(unit) == Some(host);
+        let start = to_duration(self.now);
+        for (unit, reason) in self.down.clone() {
+            if !is_on_host(unit) {
                 continue;
             }
-            for vm in &self.work.cluster.unit(unit).vms {
-                let boots = self
-                    .work
-                    .patch
-                    .map_or(Duration::ZERO, |_| self.ways.boot(*vm));
-                let end = time(until).saturating_add(boots);
-                let is_missed = self.ways.runs(*vm);
-                self.all_started = self.all_started.max(micros(end));
+            for vm in &self.input.cluster.unit(unit).vms {
+                let boot_time = self
+                    .input
+                    .patch_time
+                    .map_or(Duration::ZERO, |_| self.move_model.boot_time(*vm));
+                let end = to_duration(patch_end).saturating_add(boot_time);
+                let was_running = self.move_model.is_running(*vm);
+                self.last_boot_end = self.last_boot_end.max(micros(end));
                 self.steps.push(Step {
                     wave: self.wave,
                     vm: *vm,
                     unit,
                     from: host,
                     to: host,
-                    way: Way::ShutDown(why),
+                    way: MoveKind::ShutDown(reason),
                     back: false,
                     start,
                     end,
                     held: [start, end],
-                    downtime: if is_missed {
+                    downtime: if was_running {
                         end.saturating_sub(start)
                     } else {
                         Duration::ZERO
@@ -447,66 +480,70 @@ impl Player<'_> {
         }
     }
 
-    /// Orders the VMs of hosts home that are patched.
+    /// Completes the patches that are due, and queues the return of their hosts' units.
     fn finish_patches(&mut self, wave: &Wave) {
         let now = self.now;
         // All patches take equally long, so the first one ends first.
-        if self.patching.first().is_none_or(|(until, _)| *until > now) {
+        if self
+            .patching
+            .first()
+            .is_none_or(|(patch_end, _)| *patch_end > now)
+        {
             return;
         }
         let ready: Vec<HostIndex> = self
             .patching
             .iter()
-            .filter(|(until, _)| *until <= now)
+            .filter(|(patch_end, _)| *patch_end <= now)
             .map(|(_, host)| *host)
             .collect();
-        self.patching.retain(|(until, _)| *until > now);
+        self.patching.retain(|(patch_end, _)| *patch_end > now);
         for home in ready {
             self.may_start = true;
             if let Some(lane) = self.lane(home) {
-                (lane.patched, lane.refilled) = (time(now), time(now));
+                (lane.patched, lane.refilled) = (to_duration(now), to_duration(now));
             }
-            for unit in self.at_home[home].clone() {
+            for unit in self.units_by_host[home].clone() {
                 let moved_to = wave.placement.host_of(unit).filter(|host| *host != home);
                 if self.down.iter().any(|(other, _)| *other == unit) {
                     continue;
                 }
                 if let Some(from) = moved_to {
-                    self.to_return[home] += 1;
+                    self.pending_returns[home] += 1;
                     self.waiting[from].insert(
                         0,
                         Job {
                             unit,
                             from,
                             to: home,
-                            back: true,
-                            holds: Holds::Nothing,
+                            is_return: true,
+                            claim: MoveClaim::Nothing,
                         },
                     );
                 }
             }
-            self.list_senders();
+            self.refresh_senders();
         }
     }
 
-    fn note_refilled(&mut self, host: HostIndex) {
+    fn record_refilled(&mut self, host: HostIndex) {
         let now = self.now;
         if let Some(lane) = self.lane(host) {
-            lane.refilled = time(now);
+            lane.refilled = to_duration(now);
         }
     }
 }
 
-impl Active {
-    fn passage(&self) -> Passage {
-        Passage {
-            stage: self.moving.stages[self.stage],
+impl ActiveJob {
+    fn activity(&self) -> Activity {
+        Activity {
+            stage: self.staged_move.stages[self.stage],
             from: self.job.from.position(),
             to: self.job.to.position(),
         }
     }
 }
 
-fn time(micros: u64) -> Duration {
+fn to_duration(micros: u64) -> Duration {
     Duration::from_micros(micros)
 }

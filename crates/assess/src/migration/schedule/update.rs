@@ -3,58 +3,61 @@
 use std::cmp::Reverse;
 
 use super::grouping::Grouping;
-use super::services::Services;
-use super::simulate::Work;
-use super::wave::Planner;
-use super::way::Ways;
-use super::{Limits, PatchNight, Wave, WaveCheck, fastest, patch_time};
+use super::move_model::MoveModel;
+use super::services::ServiceConstraints;
+use super::simulate::SimulationInput;
+use super::wave::WavePlanner;
+use super::{Limits, RollingUpdate, Wave, WaveCheck, best_schedule, patch_time};
 use crate::cluster::{Cluster, Placement};
 use crate::model::{FailureUnit, Plan};
 use crate::settings::ranges::Case;
-use crate::settings::{Effort, OperationsInForce};
+use crate::settings::{EffectiveOperations, Effort};
 
-/// The update with waves of at most `hosts_at_once` hosts, each confirmed by `check`. Without that number, waves
-/// are as large as is proved to be as safe as one host at a time. [`explain_waves`] completes the result.
+/// The update with waves of at most `max_wave_size` hosts, each confirmed by `check`. Without a
+/// maximum, waves have the largest size that is proved as safe as one host at a time.
+/// [`explain_waves`] completes the result.
 pub fn rolling_update(
     plan: &Plan,
     cluster: &Cluster,
     placement: &Placement,
-    hosts_at_once: Option<u32>,
+    max_wave_size: Option<u32>,
     check: WaveCheck,
     effort: Effort,
-) -> PatchNight {
+) -> RollingUpdate {
     with_search(plan, cluster, placement, check, effort, |search| {
-        let safe = match hosts_at_once {
+        let safe_groupings = match max_wave_size {
             Some(0 | 1) => Vec::new(),
-            _ => search.grouping.safe(),
+            _ => search.grouping.safe_groupings(),
         };
-        let (candidates, are_fewest) = search.candidates(&safe, hosts_at_once);
+        let (candidates, are_fewest) = search.candidates(&safe_groupings, max_wave_size);
         search.best(candidates, are_fewest)
     })
 }
 
-/// A faster update than `serial` that also meets the target throughout, and shuts down no further VM.
+/// A faster update than `serial` that also meets the target throughout, and shuts down no more VMs.
 pub fn parallel_update(
     plan: &Plan,
     cluster: &Cluster,
     placement: &Placement,
-    serial: &PatchNight,
+    serial: &RollingUpdate,
     check: WaveCheck,
     effort: Effort,
-) -> Option<PatchNight> {
+) -> Option<RollingUpdate> {
     if serial.hosts_at_once > 1 || !serial.is_proved() {
         return None;
     }
     let shutdowns = |waves: &[Wave]| waves.iter().map(|wave| wave.down.len()).sum::<usize>();
     with_search(plan, cluster, placement, check, effort, |search| {
         search.grouping.assume_single_hosts_pass();
-        let (safe, mut limit) = (search.grouping.safe(), None);
-        safe.iter().find(|waves| largest(waves) > 1)?;
+        let (safe_groupings, mut limit) = (search.grouping.safe_groupings(), None);
+        safe_groupings
+            .iter()
+            .find(|waves| largest_wave_size(waves) > 1)?;
         loop {
-            let (mut candidates, are_fewest) = search.candidates(&safe, limit);
+            let (mut candidates, are_fewest) = search.candidates(&safe_groupings, limit);
             let size = candidates
                 .iter()
-                .map(|waves| largest(waves))
+                .map(|waves| largest_wave_size(waves))
                 .max()
                 .filter(|size| *size > 1)?;
             candidates.retain(|waves| {
@@ -64,19 +67,20 @@ pub fn parallel_update(
                 let update = search.best(candidates, are_fewest);
                 return (update.schedule.total < serial.schedule.total).then_some(update);
             }
+            // Retry with waves that are a quarter smaller, unless they would have only one host.
             limit = Some(Some(size * 3 / 4).filter(|size| *size > 1)?);
         }
     })
 }
 
-/// Adds to each wave that lacks capacity whether another placement would have it.
+/// Determines, for each wave that lacks capacity, whether moving other VMs would help.
 pub fn explain_waves(
     cluster: &Cluster,
     placement: &Placement,
-    mut update: PatchNight,
+    mut update: RollingUpdate,
     effort: Effort,
-) -> PatchNight {
-    let planner = Planner::of(cluster, placement, effort);
+) -> RollingUpdate {
+    let planner = WavePlanner::new(cluster, placement, effort);
     update
         .waves
         .iter_mut()
@@ -84,95 +88,105 @@ pub fn explain_waves(
     update
 }
 
-/// The most hosts in one wave.
-fn largest(waves: &[Wave]) -> u32 {
+/// The number of hosts in the largest wave.
+fn largest_wave_size(waves: &[Wave]) -> u32 {
     waves.iter().map(|wave| wave.hosts.len()).max().unwrap_or(0) as u32
 }
 
-/// What all candidate updates of one placement share.
+/// The state that all candidate updates of one placement share.
 struct UpdateSearch<'a> {
     plan: &'a Plan,
-    planner: &'a Planner<'a>,
+    planner: &'a WavePlanner<'a>,
     grouping: Grouping<'a>,
-    methods: &'a Ways<'a>,
+    moves: &'a MoveModel<'a>,
     check: WaveCheck<'a>,
 }
 
+/// Builds an [`UpdateSearch`] and passes it to `run`. It cannot be returned, because it borrows
+/// local planners.
 fn with_search<T>(
     plan: &Plan,
     cluster: &Cluster,
     placement: &Placement,
     check: WaveCheck,
     effort: Effort,
-    work: impl FnOnce(&mut UpdateSearch) -> T,
+    run: impl FnOnce(&mut UpdateSearch) -> T,
 ) -> T {
-    let planner = &Planner::of(cluster, placement, effort);
-    let single = (cluster.failure_unit != FailureUnit::Host)
+    let planner = &WavePlanner::new(cluster, placement, effort);
+    let host_cluster = (cluster.failure_unit != FailureUnit::Host)
         .then(|| Cluster::failing_by(plan, FailureUnit::Host));
-    let by_host = single
+    let host_planner = host_cluster
         .as_ref()
-        .map(|cluster| Planner::of(cluster, placement, effort));
-    let methods = &Ways::of(plan, cluster, &Case::LIKELY);
-    let services = Services::of(plan, planner, methods, Limits::of(plan).at_once);
-    let grouping = Grouping::of(planner, by_host.as_ref(), &services);
-    work(&mut UpdateSearch {
+        .map(|cluster| WavePlanner::new(cluster, placement, effort));
+    let moves = &MoveModel::from_plan(plan, cluster, &Case::LIKELY);
+    let services =
+        ServiceConstraints::from_plan(plan, planner, moves, Limits::from_plan(plan).at_once);
+    let grouping = Grouping::new(planner, host_planner.as_ref(), &services);
+    run(&mut UpdateSearch {
         plan,
         planner,
         grouping,
-        methods,
+        moves,
         check,
     })
 }
 
 impl UpdateSearch<'_> {
-    /// The confirmed waves of the `safe` groupings that have this size, or else of another grouping. The flag is
-    /// [`PatchNight::are_fewest`].
-    fn candidates(&self, safe: &[Vec<Wave>], size: Option<u32>) -> (Vec<Vec<Wave>>, bool) {
+    /// Confirms the safe groupings whose largest wave has this size, or else builds another
+    /// grouping. The flag is [`RollingUpdate::are_fewest`].
+    fn candidates(
+        &self,
+        safe_groupings: &[Vec<Wave>],
+        size: Option<u32>,
+    ) -> (Vec<Vec<Wave>>, bool) {
         let confirm = |waves: Vec<Wave>| {
             waves
                 .into_iter()
                 .map(|wave| self.planner.confirm(wave, self.check))
                 .collect()
         };
-        let matching = safe
+        let matching = safe_groupings
             .iter()
-            .filter(|waves| size.is_none_or(|size| largest(waves) == size));
+            .filter(|waves| size.is_none_or(|size| largest_wave_size(waves) == size));
         let candidates: Vec<Vec<Wave>> = matching.cloned().map(confirm).collect();
         match size {
             Some(size) if candidates.is_empty() => {
-                (vec![confirm(self.grouping.of_at_most(size))], false)
+                (vec![confirm(self.grouping.waves_of_at_most(size))], false)
             }
             _ => (candidates, self.grouping.are_fewest),
         }
     }
 
     /// The candidate that tolerates the most failures, then has the least downtime, then ends first.
-    fn best(&self, candidates: Vec<Vec<Wave>>, are_fewest: bool) -> PatchNight {
+    fn best(&self, candidates: Vec<Vec<Wave>>, are_fewest: bool) -> RollingUpdate {
         let updates = candidates
             .into_iter()
             .map(|waves| self.simulate(waves, are_fewest));
-        let best = updates.min_by_key(|one| {
+        let best = updates.min_by_key(|update| {
             (
-                Reverse(one.tolerates()),
-                one.schedule.downtime(),
-                one.schedule.total,
+                Reverse(update.tolerates()),
+                update.schedule.downtime(),
+                update.schedule.total,
             )
         });
         best.unwrap_or_else(|| self.simulate(Vec::new(), false))
     }
 
-    fn simulate(&self, waves: Vec<Wave>, are_fewest: bool) -> PatchNight {
-        let limits = Limits::of(self.plan);
-        let work = Work {
-            cluster: self.planner.known,
+    fn simulate(&self, waves: Vec<Wave>, are_fewest: bool) -> RollingUpdate {
+        let limits = Limits::from_plan(self.plan);
+        let input = SimulationInput {
+            cluster: self.planner.original,
             placement: self.planner.placement,
             waves: &waves,
-            patch: Some(patch_time(&OperationsInForce::of(self.plan), &Case::LIKELY)),
+            patch_time: Some(patch_time(
+                &EffectiveOperations::from_plan(self.plan),
+                &Case::LIKELY,
+            )),
             limits,
         };
-        let (schedule, by_concurrency) = fastest(&work, self.methods);
-        PatchNight {
-            hosts_at_once: largest(&waves),
+        let (schedule, by_concurrency) = best_schedule(&input, self.moves);
+        RollingUpdate {
+            hosts_at_once: largest_wave_size(&waves),
             are_fewest,
             schedule,
             by_concurrency,

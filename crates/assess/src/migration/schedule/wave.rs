@@ -1,19 +1,23 @@
 //! Places the VMs of one wave, and checks that the cluster stays safe while the wave is down.
 //!
 //! The wave's hosts are removed, and their VMs are packed into the remaining free capacity
-//! (`elsewhere.rs`) without moving other VMs. A packing that survives every failure of k other
+//! (`destinations.rs`) without moving other VMs. A packing that survives every failure of k other
 //! hosts is a proof. If none is found, the solver looks for any such placement, and the result
 //! reports how many fewer failures are tolerated.
 //!
-//! Quorum and storage must survive too, both with the wave down and after k more failures.
+//! Invariant: a wave tolerates k failures only if capacity, quorum and storage are all proved to
+//! survive, both with the wave down and after k more failures.
+//!
+//! Throughout, `hosts` are the wave's hosts, `remaining` is the cluster without them, and `down`
+//! lists the units that no remaining host may run.
 
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-use super::moments::moments;
-use super::remaining::Remaining;
-use super::{Doubt, Short, Wave, WhyDown};
+use super::down_sets::possible_down_sets;
+use super::remaining::RemainingCluster;
+use super::{QuorumOrStorageRisk, ShutdownReason, Wave, WaveObstacle};
 use crate::cluster::{Cluster, HostIndex, KindIndex, Placement, UnitIndex};
 use crate::packing::bounds::Reason;
 use crate::placement::{self, Answer, Refutation};
@@ -22,69 +26,71 @@ use crate::survival::{
     self, Cause, ClusterHealth, Health, PlacementState, QuorumAndStorage, Verdict,
 };
 
-/// One way to place the drained units.
+/// A candidate placement of the drained units, which may be incomplete.
 #[derive(Clone)]
 pub(super) struct Attempt {
     pub(super) placement: Placement,
-    pub(super) left_over: Vec<UnitIndex>,
+    pub(super) unplaced: Vec<UnitIndex>,
     pub(super) breaks_soft_rules: bool,
 }
 
-/// Looks for waves: prepared once.
-pub(super) struct Planner<'a> {
-    /// The cluster, in which whatever runs stays with processors like its own.
+/// Plans and proves waves for one placement.
+pub(super) struct WavePlanner<'a> {
+    /// The cluster, with running VMs restricted to hosts that have a compatible CPU.
     pub(super) cluster: Cow<'a, Cluster>,
-    /// The cluster as others know it.
-    pub(super) known: &'a Cluster,
+    /// The cluster without that restriction.
+    pub(super) original: &'a Cluster,
     pub(super) placement: &'a Placement,
-    ground: QuorumAndStorage,
+    quorum_and_storage: QuorumAndStorage,
     effort: Effort,
-    /// Whether no host carries too much before anything moves, and every rule is kept.
-    is_sound: bool,
-    /// The attempts for each host alone, which several questions need.
-    single: Vec<OnceCell<Vec<Attempt>>>,
-    /// The state from which that of each wave is derived. `None`: it is not legal, or CPU types restrict moves.
-    before: Option<PlacementState<'a>>,
-    remaining: Remaining,
-    remaining_known: Remaining,
+    /// Whether the initial placement is complete, overloads no host and satisfies every rule.
+    is_initially_valid: bool,
+    /// The cached attempts for draining each host alone.
+    single_host_attempts: Vec<OnceCell<Vec<Attempt>>>,
+    /// The state from which each wave's state is derived. `None` if it is not legal, or if CPU
+    /// types restrict moves.
+    initial_state: Option<PlacementState<'a>>,
+    remaining: RemainingCluster,
+    remaining_original: RemainingCluster,
 }
 
-/// The greatest number of failures that are looked at one by one.
-const FEW_FAILURES: u32 = 8;
+/// Up to this many failures, each number is tried in turn. Bisection is used for more.
+const MAX_LINEAR_SEARCH: u32 = 8;
 
-/// How many other hosts may fail while some are out.
+/// The number of additional failures that a wave survives, or is required to survive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Target {
-    /// Failures after which all VMs find room.
-    pub(super) room: u32,
-    /// Failures after which the cluster keeps its votes and its data.
-    pub(super) ground: u32,
+pub(super) struct Tolerance {
+    /// Failures after which all VMs still fit.
+    pub(super) capacity: u32,
+    /// Failures after which the cluster keeps quorum and storage.
+    pub(super) quorum_and_storage: u32,
 }
 
-impl Target {
-    /// One number of failures for both.
-    pub(super) fn all(failures: u32) -> Target {
-        Target {
-            room: failures,
-            ground: failures,
+impl Tolerance {
+    /// The same number of failures for capacity, quorum and storage.
+    pub(super) fn uniform(failures: u32) -> Tolerance {
+        Tolerance {
+            capacity: failures,
+            quorum_and_storage: failures,
         }
     }
 
-    /// What is left of both targets.
-    pub(super) fn least(self, other: Target) -> Target {
-        Target {
-            room: self.room.min(other.room),
-            ground: self.ground.min(other.ground),
+    /// The field-wise minimum.
+    pub(super) fn min(self, other: Tolerance) -> Tolerance {
+        Tolerance {
+            capacity: self.capacity.min(other.capacity),
+            quorum_and_storage: self.quorum_and_storage.min(other.quorum_and_storage),
         }
     }
 }
 
-impl<'a> Planner<'a> {
-    pub(super) fn of(
+impl<'a> WavePlanner<'a> {
+    pub(super) fn new(
         cluster: &'a Cluster,
         placement: &'a Placement,
         effort: Effort,
-    ) -> Planner<'a> {
+    ) -> WavePlanner<'a> {
+        // Cap the effort of each proof, because many waves are tried.
         let effort = Effort {
             rounds: 0,
             samples: false,
@@ -93,105 +99,120 @@ impl<'a> Planner<'a> {
             joint_steps: effort.joint_steps.min(2_000),
             ..effort
         };
-        let staying = cluster.staying_with_processors(placement);
-        let (before, is_sound) = match &staying {
+        let cpu_restricted = cluster.restricted_to_compatible_cpus(placement);
+        let (initial_state, is_initially_valid) = match &cpu_restricted {
             Cow::Borrowed(_) => {
-                let (state, is_legal) = prepared(cluster, placement);
+                let (state, is_legal) = checked_state(cluster, placement);
                 (is_legal.then_some(state), is_legal)
             }
-            Cow::Owned(restricted) => (None, prepared(restricted, placement).1),
+            Cow::Owned(restricted) => (None, checked_state(restricted, placement).1),
         };
-        Planner {
-            before,
-            remaining: Remaining::default(),
-            remaining_known: Remaining::default(),
+        WavePlanner {
+            initial_state,
+            remaining: RemainingCluster::default(),
+            remaining_original: RemainingCluster::default(),
             placement,
-            ground: QuorumAndStorage::of(cluster),
+            quorum_and_storage: QuorumAndStorage::from_cluster(cluster),
             effort,
-            is_sound,
-            cluster: staying,
-            known: cluster,
-            single: vec![OnceCell::new(); cluster.hosts.len()],
+            is_initially_valid,
+            cluster: cpu_restricted,
+            original: cluster,
+            single_host_attempts: vec![OnceCell::new(); cluster.hosts.len()],
         }
     }
 
+    /// The candidate placements for a wave. Those for a single host are cached.
     pub(super) fn attempts(
         &self,
         hosts: &[HostIndex],
-        rest: &Cluster,
+        remaining: &Cluster,
         down: &[UnitIndex],
     ) -> Vec<Attempt> {
-        let find = || self.find_attempts(hosts, rest, down);
+        let find = || self.find_attempts(hosts, remaining, down);
         match hosts {
-            [host] => self.single[host.position()].get_or_init(find).clone(),
+            [host] => self.single_host_attempts[host.position()]
+                .get_or_init(find)
+                .clone(),
             _ => find(),
         }
     }
 
-    /// Whether the cluster has its votes and its data while these hosts are out.
-    pub(super) fn stands_without(&self, hosts: &[HostIndex]) -> bool {
-        self.ground.stands_without(hosts)
+    /// Whether the cluster keeps quorum and storage while these hosts are down.
+    pub(super) fn keeps_running_without(&self, hosts: &[HostIndex]) -> bool {
+        self.quorum_and_storage.is_available_without(hosts)
     }
 
-    /// Whether the cluster loses its votes or its data when a host dies while others are out.
-    pub(super) fn stops_when(&self, out: &[HostIndex], dies: HostIndex) -> bool {
-        self.ground.may_fail(out, &[dies]).footing() == Health::Lost
+    /// Whether the cluster loses quorum or storage if a host fails while others are down.
+    pub(super) fn stops_after_failure(
+        &self,
+        down_hosts: &[HostIndex],
+        failed_host: HostIndex,
+    ) -> bool {
+        self.quorum_and_storage
+            .after_failure_of(down_hosts, &[failed_host])
+            .overall()
+            == Health::Lost
     }
 
-    /// The wave of these hosts, if the target is proved while they are out.
-    pub(super) fn proved(&self, hosts: &[HostIndex], target: Target) -> Option<Wave> {
-        let (rest, down) = self.without(hosts);
-        self.prove(hosts, &rest, &down, target)
+    /// The wave of these hosts, if it is proved to meet the target.
+    pub(super) fn proved_wave(&self, hosts: &[HostIndex], target: Tolerance) -> Option<Wave> {
+        let (remaining, down) = self.without(hosts);
+        self.prove(hosts, &remaining, &down, target)
     }
 
-    /// How many failures are proved to be survived while a host is out alone; nothing: not even none.
-    pub(super) fn alone(&self, host: HostIndex) -> Option<Target> {
-        let (rest, down) = self.without(&[host]);
-        let attempts = self.attempts(&[host], &rest, &down);
-        let (_, room) = self.firmest(&rest, &attempts, &down)?;
-        let ground = self.firm_ground(&[host])?;
-        self.is_sound.then_some(Target { room, ground })
+    /// The tolerance proved while this host alone is down. `None` if even that state is not proved
+    /// safe.
+    pub(super) fn single_host_tolerance(&self, host: HostIndex) -> Option<Tolerance> {
+        let (remaining, down) = self.without(&[host]);
+        let attempts = self.attempts(&[host], &remaining, &down);
+        let (_, capacity) = self.most_tolerant_attempt(&remaining, &attempts, &down)?;
+        let quorum_and_storage = self.quorum_and_storage_tolerance(&[host])?;
+        self.is_initially_valid.then_some(Tolerance {
+            capacity,
+            quorum_and_storage,
+        })
     }
 
-    /// Whether any loss of `failures` others is proved to be survived while a wave is out, with the
-    /// VMs where the wave has them.
-    pub(super) fn holds(&self, wave: &Wave, failures: u32) -> bool {
-        let (rest, down) = self.without(&wave.hosts);
-        let has_place =
+    /// Whether the wave, with its own placement, is proved to survive any `failures` additional
+    /// failures.
+    pub(super) fn tolerates(&self, wave: &Wave, failures: u32) -> bool {
+        let (remaining, down) = self.without(&wave.hosts);
+        let is_placed_or_down =
             |unit: UnitIndex| wave.placement.host_of(unit).is_some() || down.contains(&unit);
-        self.is_sound
-            && self.standing(&wave.hosts, failures).footing() == Health::Kept
-            && rest.unit_indices().all(has_place)
-            && self.survives(&rest, &wave.placement, &down, failures)
+        self.is_initially_valid
+            && self.worst_health(&wave.hosts, failures).overall() == Health::Kept
+            && remaining.unit_indices().all(is_placed_or_down)
+            && self.survives(&remaining, &wave.placement, &down, failures)
     }
 
-    /// How many units are shut down while these hosts are out, beside those that no other host
-    /// may ever run.
-    pub(super) fn left_over(&self, hosts: &[HostIndex]) -> usize {
-        let (rest, down) = self.without(hosts);
-        let attempts = self.attempts(hosts, &rest, &down);
-        let left = attempts.iter().map(|attempt| attempt.left_over.len());
+    /// The number of units that are shut down during the wave, except those that can never leave
+    /// their host.
+    pub(super) fn avoidable_shutdowns(&self, hosts: &[HostIndex]) -> usize {
+        let (remaining, down) = self.without(hosts);
+        let attempts = self.attempts(hosts, &remaining, &down);
+        let unplaced_counts = attempts.iter().map(|attempt| attempt.unplaced.len());
         let stranded = down.iter().filter(|unit| {
             let claim = &self.cluster.kind_of(**unit).running;
             let home = self.placement.host_of(**unit);
             let mut others = self.cluster.hosts_in_service();
             others.any(|host| Some(host) != home && self.cluster.is_allowed(claim, host))
         });
-        left.min().unwrap_or(0) + stranded.count()
+        unplaced_counts.min().unwrap_or(0) + stranded.count()
     }
 
-    /// What happens while these hosts are out.
+    /// Plans the wave of these hosts, whether or not it meets the plan's target.
     pub(super) fn wave(&self, hosts: &[HostIndex]) -> Wave {
-        let (rest, down) = self.without(hosts);
-        let target = Target::all(self.cluster.failures);
-        let attempts = self.attempts(hosts, &rest, &down);
-        match self.firmest(&rest, &attempts, &down) {
+        let (remaining, down) = self.without(hosts);
+        let target = Tolerance::uniform(self.cluster.failures);
+        let attempts = self.attempts(hosts, &remaining, &down);
+        match self.most_tolerant_attempt(&remaining, &attempts, &down) {
             Some((attempt, failures))
-                if failures == target.room && self.may_reach(hosts, &rest, target) =>
+                if failures == target.capacity
+                    && self.may_meet_target(hosts, &remaining, target) =>
             {
-                self.reached(hosts, &down, target, attempt.clone())
+                self.wave_meeting_target(hosts, &down, target, attempt.clone())
             }
-            firmest => self.unproved(hosts, &attempts, firmest, &down),
+            best => self.best_effort_wave(hosts, &attempts, best, &down),
         }
     }
 
@@ -203,14 +224,14 @@ impl<'a> Planner<'a> {
     /// The state of a placement on the remaining hosts, and whether it is complete and legal.
     pub(super) fn state<'b>(
         &'b self,
-        rest: &'b Cluster,
+        remaining: &'b Cluster,
         placement: &'b Placement,
     ) -> (PlacementState<'b>, bool) {
         let drained = self
-            .before
+            .initial_state
             .as_ref()
-            .and_then(|state| state.drained(rest, placement));
-        drained.unwrap_or_else(|| prepared(rest, placement))
+            .and_then(|state| state.drained(remaining, placement));
+        drained.unwrap_or_else(|| checked_state(remaining, placement))
     }
 
     pub(super) fn is_on(&self, unit: UnitIndex, hosts: &[HostIndex]) -> bool {
@@ -218,143 +239,166 @@ impl<'a> Planner<'a> {
         home.is_some_and(|home| hosts.contains(&home))
     }
 
-    /// The wave after which the target is reached, by room and by votes.
+    /// Builds the wave from the first attempt that meets the target for capacity, quorum and
+    /// storage.
     fn prove(
         &self,
         hosts: &[HostIndex],
-        rest: &Cluster,
+        remaining: &Cluster,
         down: &[UnitIndex],
-        target: Target,
+        target: Tolerance,
     ) -> Option<Wave> {
-        if !self.may_reach(hosts, rest, target) {
+        if !self.may_meet_target(hosts, remaining, target) {
             return None;
         }
-        let attempts = self.attempts(hosts, rest, down).into_iter();
-        let mut complete = attempts.filter(|one| one.left_over.is_empty());
-        let attempt =
-            complete.find(|one| self.survives(rest, &one.placement, down, target.room))?;
-        Some(self.reached(hosts, down, target, attempt))
+        let attempts = self.attempts(hosts, remaining, down).into_iter();
+        let mut complete = attempts.filter(|attempt| attempt.unplaced.is_empty());
+        let attempt = complete
+            .find(|attempt| self.survives(remaining, &attempt.placement, down, target.capacity))?;
+        Some(self.wave_meeting_target(hosts, down, target, attempt))
     }
 
-    /// Whether nothing but room may speak against the target while these hosts are out.
-    pub(super) fn may_reach(&self, hosts: &[HostIndex], rest: &Cluster, target: Target) -> bool {
-        let is_firm = self.standing(hosts, target.ground).footing() == Health::Kept;
-        self.is_sound && is_firm && leaves_any(rest, target.room.min(target.ground))
+    /// Whether the wave meets every condition of the target other than capacity.
+    pub(super) fn may_meet_target(
+        &self,
+        hosts: &[HostIndex],
+        remaining: &Cluster,
+        target: Tolerance,
+    ) -> bool {
+        let is_healthy = self
+            .worst_health(hosts, target.quorum_and_storage)
+            .overall()
+            == Health::Kept;
+        self.is_initially_valid
+            && is_healthy
+            && leaves_survivor(remaining, target.capacity.min(target.quorum_and_storage))
     }
 
-    /// The wave whose VMs go where the target is proved.
-    pub(super) fn reached(
+    /// Builds the wave from an attempt that is proved to meet the target.
+    pub(super) fn wave_meeting_target(
         &self,
         hosts: &[HostIndex],
         down: &[UnitIndex],
-        target: Target,
+        target: Tolerance,
         attempt: Attempt,
     ) -> Wave {
         Wave {
             hosts: hosts.to_vec(),
             placement: attempt.placement,
-            down: self.bound(hosts, down),
-            tolerates: Some(target.room.min(target.ground)),
+            down: self.shutdown_reasons(hosts, down),
+            tolerates: Some(target.capacity.min(target.quorum_and_storage)),
             doubt: None,
             concern: None,
             breaks_soft_rules: attempt.breaks_soft_rules,
         }
     }
 
-    /// Whether any loss of `failures` other hosts is proved to be survived, or of all, if they are
-    /// fewer.
+    /// Whether [`Self::verdict`] proves that the placement survives.
     fn survives(
         &self,
-        rest: &Cluster,
+        remaining: &Cluster,
         placement: &Placement,
         down: &[UnitIndex],
         failures: u32,
     ) -> bool {
-        self.verdict(rest, placement, down, failures) == Verdict::Survives
+        self.verdict(remaining, placement, down, failures) == Verdict::Survives
     }
 
-    /// Whether the rest survives these failures: proved, refuted or open.
+    /// The capacity verdict for `failures` failures in the remaining cluster, or for all its
+    /// failure units if there are fewer.
     pub(super) fn verdict(
         &self,
-        rest: &Cluster,
+        remaining: &Cluster,
         placement: &Placement,
         down: &[UnitIndex],
         failures: u32,
     ) -> Verdict {
         let mut placement = placement.clone();
-        // What is down needs nothing, so any host will do.
-        let Some(any) = rest.hosts_in_service().next() else {
+        // Units that are shut down have zero demand, so any host will do.
+        let Some(any_host) = remaining.hosts_in_service().next() else {
             return Verdict::Fails;
         };
         for unit in down {
-            placement.0[*unit] = Some(any);
+            placement.0[*unit] = Some(any_host);
         }
-        let joined = self.joined(rest, &placement, down);
-        let (situation, is_legal) = match &joined {
-            Some(joined) => prepared(joined, &placement),
-            None => self.state(rest, &placement),
+        let merged = self.merge_reunited_groups(remaining, &placement, down);
+        let (state, is_legal) = match &merged {
+            Some(merged) => checked_state(merged, &placement),
+            None => self.state(remaining, &placement),
         };
-        let failures = failures.min(rest.failure_units.len() as u32);
+        let failures = failures.min(remaining.failure_units.len() as u32);
         if !is_legal {
             return Verdict::Fails;
         }
-        survival::survives(&situation, failures, self.effort)
+        survival::survives(&state, failures, self.effort)
     }
 
-    /// The same cluster with those units as one that come together for a while although they run apart
-    /// today: they have to restart together then.
-    fn joined(&self, rest: &Cluster, placement: &Placement, down: &[UnitIndex]) -> Option<Cluster> {
+    /// Merges the units of each split affinity group that `placement` reunites, because they must
+    /// then restart together. Returns `None` if nothing changes.
+    fn merge_reunited_groups(
+        &self,
+        remaining: &Cluster,
+        placement: &Placement,
+        down: &[UnitIndex],
+    ) -> Option<Cluster> {
         let mut groups = self.cluster.apart.clone();
         groups.retain(|group| !group.units.iter().any(|unit| down.contains(unit)));
         if groups.is_empty() {
             return None;
         }
-        let mut cluster = rest.clone();
+        let mut cluster = remaining.clone();
         cluster.apart = groups;
-        cluster.together_in(placement)
+        cluster.with_affinity_merged_in(placement)
     }
 
-    /// Why these units are down while these hosts are out: no other host may run them, or none as they are.
-    fn bound(&self, hosts: &[HostIndex], down: &[UnitIndex]) -> Vec<(UnitIndex, WhyDown)> {
-        let others = self.known.hosts_in_service();
+    /// The reason for each unit in `down`. Either no other host may run it, or none of those has a
+    /// compatible CPU.
+    fn shutdown_reasons(
+        &self,
+        hosts: &[HostIndex],
+        down: &[UnitIndex],
+    ) -> Vec<(UnitIndex, ShutdownReason)> {
+        let others = self.original.hosts_in_service();
         let others: Vec<HostIndex> = others.filter(|host| !hosts.contains(host)).collect();
-        let why = |unit: &UnitIndex| {
-            let claim = &self.known.kind_of(*unit).running;
+        let with_reason = |unit: &UnitIndex| {
+            let claim = &self.original.kind_of(*unit).running;
             let mut others = others.iter();
-            if others.any(|host| self.known.is_allowed(claim, *host)) {
-                (*unit, WhyDown::Unlike)
+            if others.any(|host| self.original.is_allowed(claim, *host)) {
+                (*unit, ShutdownReason::Unlike)
             } else {
-                (*unit, WhyDown::Bound)
+                (*unit, ShutdownReason::Bound)
             }
         };
-        down.iter().map(why).collect()
+        down.iter().map(with_reason).collect()
     }
 
-    /// The way after which most failures are survived, or else the one that leaves least over, and
-    /// what is known about it.
-    fn unproved(
+    /// Builds a wave that misses the target, with its obstacle. It uses the `best` attempt, or else
+    /// the one with the fewest unplaced units.
+    fn best_effort_wave(
         &self,
         hosts: &[HostIndex],
         attempts: &[Attempt],
-        firmest: Option<(&Attempt, u32)>,
+        best: Option<(&Attempt, u32)>,
         down: &[UnitIndex],
     ) -> Wave {
-        let tolerates = firmest.and_then(|(_, room)| Some(room.min(self.firm_ground(hosts)?)));
-        let least = || attempts.iter().min_by_key(|one| one.left_over.len());
-        let Some(attempt) = firmest.map(|(attempt, _)| attempt).or_else(least) else {
+        let tolerates = best.and_then(|(_, capacity)| {
+            Some(capacity.min(self.quorum_and_storage_tolerance(hosts)?))
+        });
+        let fewest_unplaced = || attempts.iter().min_by_key(|attempt| attempt.unplaced.len());
+        let Some(attempt) = best.map(|(attempt, _)| attempt).or_else(fewest_unplaced) else {
             return Wave {
                 hosts: hosts.to_vec(),
                 placement: self.placement.clone(),
-                down: self.bound(hosts, down),
+                down: self.shutdown_reasons(hosts, down),
                 tolerates: None,
-                doubt: Some(Doubt::Undecided),
+                doubt: Some(WaveObstacle::Undecided),
                 concern: None,
                 breaks_soft_rules: false,
             };
         };
-        let left_over = attempt.left_over.iter();
-        let mut all_down = self.bound(hosts, down);
-        all_down.extend(left_over.map(|unit| (*unit, WhyDown::NoRoom)));
+        let unplaced = attempt.unplaced.iter();
+        let mut all_down = self.shutdown_reasons(hosts, down);
+        all_down.extend(unplaced.map(|unit| (*unit, ShutdownReason::NoRoom)));
         let mut wave = Wave {
             hosts: hosts.to_vec(),
             placement: attempt.placement.clone(),
@@ -365,48 +409,55 @@ impl<'a> Planner<'a> {
             breaks_soft_rules: attempt.breaks_soft_rules,
         };
         let failures = wave.first_unproved().min(self.cluster.failures);
-        wave.doubt = Some(self.doubts(hosts, failures));
+        wave.doubt = Some(self.non_capacity_obstacle(hosts, failures));
         wave
     }
 
-    /// The way after which most failures find room, and their number; nothing if each leaves any over.
-    fn firmest<'b>(
+    /// The attempt that has capacity for the most failures, and their number. `None` if no attempt
+    /// is complete and legal.
+    fn most_tolerant_attempt<'b>(
         &self,
-        rest: &Cluster,
+        remaining: &Cluster,
         attempts: &'b [Attempt],
         down: &[UnitIndex],
     ) -> Option<(&'b Attempt, u32)> {
-        let complete = || attempts.iter().filter(|one| one.left_over.is_empty());
-        self.most_failures(|failures| {
-            let survives = |one: &&Attempt| self.survives(rest, &one.placement, down, failures);
-            leaves_any(rest, failures)
+        let complete = || {
+            attempts
+                .iter()
+                .filter(|attempt| attempt.unplaced.is_empty())
+        };
+        self.maximize_failures(|failures| {
+            let survives =
+                |attempt: &&Attempt| self.survives(remaining, &attempt.placement, down, failures);
+            leaves_survivor(remaining, failures)
                 .then(|| complete().find(survives))
                 .flatten()
         })
     }
 
-    /// The most failures after which votes and data are kept while these hosts are out.
-    fn firm_ground(&self, hosts: &[HostIndex]) -> Option<u32> {
-        let is_firm = |failures| self.standing(hosts, failures).footing() == Health::Kept;
-        let (_, most) = self.most_failures(|failures| is_firm(failures).then_some(()))?;
-        Some(most)
+    /// The largest number of failures that quorum and storage survive while these hosts are down.
+    fn quorum_and_storage_tolerance(&self, hosts: &[HostIndex]) -> Option<u32> {
+        let is_healthy = |failures| self.worst_health(hosts, failures).overall() == Health::Kept;
+        let (_, max_failures) =
+            self.maximize_failures(|failures| is_healthy(failures).then_some(()))?;
+        Some(max_failures)
     }
 
-    /// The most failures with which something is found, of those to tolerate. Of many numbers not each is looked
-    /// at: what is found with more of them is there with fewer.
-    fn most_failures<T>(&self, find: impl Fn(u32) -> Option<T>) -> Option<(T, u32)> {
-        // More than all cannot fail.
-        let most = self.cluster.failure_units.len() as u32;
-        let most = most.min(self.cluster.failures);
-        let found = |failures| Some((find(failures)?, failures));
-        if most <= FEW_FAILURES {
-            return (0..=most).rev().find_map(found);
+    /// Finds the largest number of failures, up to the plan's target, for which `find` succeeds.
+    /// Returns the result and that number. Success must imply success for fewer failures.
+    fn maximize_failures<T>(&self, find: impl Fn(u32) -> Option<T>) -> Option<(T, u32)> {
+        // There cannot be more failures than failure units.
+        let max_failures = self.cluster.failure_units.len() as u32;
+        let max_failures = max_failures.min(self.cluster.failures);
+        let try_failures = |failures| Some((find(failures)?, failures));
+        if max_failures <= MAX_LINEAR_SEARCH {
+            return (0..=max_failures).rev().find_map(try_failures);
         }
-        let mut best = found(0)?;
-        let mut too_many = most + 1;
+        let mut best = try_failures(0)?;
+        let mut too_many = max_failures + 1;
         while too_many - best.1 > 1 {
             let middle = best.1 + (too_many - best.1) / 2;
-            match found(middle) {
+            match try_failures(middle) {
                 Some(better) => best = better,
                 None => too_many = middle,
             }
@@ -416,84 +467,103 @@ impl<'a> Planner<'a> {
 
     /// Finds out whether another placement would tolerate one more failure. This search is too slow for trial waves.
     pub(super) fn explain(&self, wave: &mut Wave) {
-        if wave.doubt == Some(Doubt::Undecided) && wave.concern.is_none() {
-            let (rest, _) = self
-                .remaining_known
-                .without(self.known, self.placement, &wave.hosts);
-            wave.doubt = Some(self.doubt(&rest, wave.first_unproved().min(self.cluster.failures)));
+        if wave.doubt == Some(WaveObstacle::Undecided) && wave.concern.is_none() {
+            let (remaining, _) =
+                self.remaining_original
+                    .without(self.original, self.placement, &wave.hosts);
+            wave.doubt =
+                Some(self.capacity_obstacle(
+                    &remaining,
+                    wave.first_unproved().min(self.cluster.failures),
+                ));
         }
     }
 
-    /// What rules out this number of failures while these hosts are out. Capacity is left to [`Planner::explain`].
-    pub(super) fn doubts(&self, hosts: &[HostIndex], failures: u32) -> Doubt {
-        match (self.short(hosts, failures), self.is_sound) {
-            (Some((cause, short)), _) => Doubt::Ground(cause, short),
-            (None, true) => Doubt::Undecided,
-            (None, false) => Doubt::NotSoundBefore,
+    /// The obstacle to this number of failures during the wave. Capacity is left to
+    /// [`WavePlanner::explain`].
+    pub(super) fn non_capacity_obstacle(&self, hosts: &[HostIndex], failures: u32) -> WaveObstacle {
+        match (
+            self.quorum_or_storage_risk(hosts, failures),
+            self.is_initially_valid,
+        ) {
+            (Some((cause, risk)), _) => WaveObstacle::Ground(cause, risk),
+            (None, true) => WaveObstacle::Undecided,
+            (None, false) => WaveObstacle::NotSoundBefore,
         }
     }
 
-    /// What is left after `failures` more failures at every moment of a wave: while all of these
-    /// hosts are out, and while only some of them are.
-    fn standing(&self, hosts: &[HostIndex], failures: u32) -> ClusterHealth {
-        if !self.ground.quorum.counts_votes() && self.ground.data.is_none() {
-            return ClusterHealth::FIRM;
+    /// The worst health of quorum and storage after `failures` more failures, whether all or only
+    /// some of the wave's hosts are down.
+    fn worst_health(&self, hosts: &[HostIndex], failures: u32) -> ClusterHealth {
+        if !self.quorum_and_storage.quorum.counts_votes() && self.quorum_and_storage.data.is_none()
+        {
+            return ClusterHealth::HEALTHY;
         }
-        let Some(moments) = moments(&self.cluster.voters, hosts) else {
+        let Some(down_sets) = possible_down_sets(&self.cluster.voters, hosts) else {
+            // There are too many subsets to check, so assume the worst.
             return ClusterHealth {
                 votes: Health::Lost,
-                ..ClusterHealth::FIRM
+                ..ClusterHealth::HEALTHY
             };
         };
-        let each = moments
-            .iter()
-            .map(|out| self.ground.survives_beside(out, failures));
-        each.fold(ClusterHealth::FIRM, ClusterHealth::worse)
+        let healths = down_sets.iter().map(|down_hosts| {
+            self.quorum_and_storage
+                .survives_capped(down_hosts, failures)
+        });
+        healths.fold(ClusterHealth::HEALTHY, ClusterHealth::worse)
     }
 
-    /// Why votes or data do not allow this number of failures while these hosts are out.
-    fn short(&self, hosts: &[HostIndex], failures: u32) -> Option<(Cause, Short)> {
-        let then = self.standing(hosts, failures);
-        let short = match (then.footing(), failures) {
-            (Health::Lost, 0) => Short::Stops,
-            (Health::Lost, _) => Short::NoFurtherFailure,
-            _ => Short::PlaceNotTold,
+    /// Why quorum or storage rules out this number of failures during the wave. `None` if both
+    /// survive.
+    fn quorum_or_storage_risk(
+        &self,
+        hosts: &[HostIndex],
+        failures: u32,
+    ) -> Option<(Cause, QuorumOrStorageRisk)> {
+        let health = self.worst_health(hosts, failures);
+        let risk = match (health.overall(), failures) {
+            (Health::Lost, 0) => QuorumOrStorageRisk::Stops,
+            (Health::Lost, _) => QuorumOrStorageRisk::NoFurtherFailure,
+            _ => QuorumOrStorageRisk::PlaceNotTold,
         };
-        Some((then.cause()?, short))
+        Some((health.cause()?, risk))
     }
 
-    /// What the placement engine says about the cluster without the wave.
-    fn doubt(&self, rest: &Cluster, failures: u32) -> Doubt {
-        let failures = failures.min(rest.failure_units.len() as u32);
-        if rest.hosts_in_service().next().is_none() {
-            return Doubt::Undecided;
+    /// Runs the solver on the remaining cluster, with all VMs free to move, to classify a capacity
+    /// shortfall.
+    fn capacity_obstacle(&self, remaining: &Cluster, failures: u32) -> WaveObstacle {
+        let failures = failures.min(remaining.failure_units.len() as u32);
+        if remaining.hosts_in_service().next().is_none() {
+            return WaveObstacle::Undecided;
         }
-        match placement::plan(rest, failures, self.effort) {
-            Answer::Impossible(refutation) => Doubt::Impossible(self.about_known(refutation)),
-            Answer::Placed(_) => Doubt::OthersWouldMove,
-            Answer::Undecided => Doubt::Undecided,
+        match placement::plan(remaining, failures, self.effort) {
+            Answer::Impossible(refutation) => {
+                WaveObstacle::Impossible(self.without_placeholder_kind(refutation))
+            }
+            Answer::Placed(_) => WaveObstacle::OthersWouldMove,
+            Answer::Undecided => WaveObstacle::Undecided,
         }
     }
 
-    /// A proof without the kind that only the cluster without the wave has: what is shut
-    /// down needs nothing, so it proves nothing.
-    fn about_known(&self, mut refutation: Refutation) -> Refutation {
+    /// Removes the placeholder kind of shut-down units from a refutation. The original cluster
+    /// lacks that kind, and its zero demand contributes nothing to the proof.
+    fn without_placeholder_kind(&self, mut refutation: Refutation) -> Refutation {
         if let Reason::Prices(proof) = &mut refutation.reason {
-            let is_known = |kind: KindIndex| kind.position() < self.known.kinds.len();
-            proof.kinds.retain(|priced| is_known(priced.kind));
+            let is_original = |kind: KindIndex| kind.position() < self.original.kinds.len();
+            proof.kinds.retain(|priced| is_original(priced.kind));
         }
         refutation
     }
 }
 
-/// Whether anything is left after a number of failures: that all may fail is no promise, even where every VM
-/// may stay down.
-fn leaves_any(rest: &Cluster, failures: u32) -> bool {
-    failures == 0 || (failures as usize) < rest.failure_units.len()
+/// Whether some failure unit remains after this many failures. The failure of all hosts never
+/// counts as tolerated, even if every VM may stay down.
+fn leaves_survivor(remaining: &Cluster, failures: u32) -> bool {
+    failures == 0 || (failures as usize) < remaining.failure_units.len()
 }
 
 /// The state of a placement, and whether it is complete and legal.
-fn prepared<'a>(cluster: &'a Cluster, placement: &'a Placement) -> (PlacementState<'a>, bool) {
+fn checked_state<'a>(cluster: &'a Cluster, placement: &'a Placement) -> (PlacementState<'a>, bool) {
     let state = PlacementState::new(cluster, placement);
     let is_legal = state.homeless.is_empty() && state.is_legal();
     (state, is_legal)

@@ -1,7 +1,8 @@
-//! What follows from an assignment: resources that cannot start, and running ones that restart.
+//! Applies order constraints and fencing to an assignment, to find resources that cannot start and
+//! running ones that restart.
 
 use super::cib::Control;
-use super::imported::Order;
+use super::imported::OrderConstraint;
 use super::transition::Transition;
 use crate::cluster::HostIndex;
 use crate::model::pacemaker::INFINITY;
@@ -15,7 +16,7 @@ impl Transition<'_> {
         };
         let is_unfenced = |host: &HostIndex| {
             let peers = &imported.fenced_by[*host];
-            !peers.is_empty() && !peers.iter().any(|peer| self.rooms.is_open(*peer))
+            !peers.is_empty() && !peers.iter().any(|peer| self.host_state.is_open(*peer))
         };
         // No resource that requires fencing starts while a node is unclean.
         let is_blocked = failed.iter().any(is_unfenced);
@@ -36,15 +37,15 @@ impl Transition<'_> {
             for order in imported.orders.iter().filter(|order| !order.is_optional) {
                 is_changed |= self.apply_order(order);
             }
-            for with in imported
+            for colocation in imported
                 .colocations
                 .iter()
-                .filter(|with| with.score == INFINITY)
+                .filter(|colocation| colocation.score == INFINITY)
             {
-                let dependent = cib.first_member(with.dependent);
+                let dependent = cib.first_member(colocation.dependent);
                 if self
                     .outcome
-                    .nodes(cib, with.primary, with.is_with_promoted)
+                    .nodes(cib, colocation.primary, colocation.is_with_promoted)
                     .is_empty()
                     && cib.resources[dependent].control == Control::Managed
                 {
@@ -55,8 +56,8 @@ impl Transition<'_> {
         Some(())
     }
 
-    /// Returns whether the order changes the outcome.
-    fn apply_order(&mut self, order: &Order) -> bool {
+    /// Applies one order constraint, and returns whether it changes the outcome.
+    fn apply_order(&mut self, order: &OrderConstraint) -> bool {
         let (cib, outcome) = (self.cib, &mut self.outcome);
         let host = outcome.hosts[order.then];
         let stays = host.is_some() && host == cib.home(order.then) && !outcome.starts[order.then];
@@ -69,8 +70,8 @@ impl Transition<'_> {
             return outcome.stop(order.then);
         }
         let first_starts = if cib.is_clone(order.first) {
-            let before = cib.instances[order.first].in_role(order.is_after_promotion);
-            host.is_some_and(|host| nodes.contains(&host) && !before.contains(&host))
+            let previous_nodes = cib.instances[order.first].in_role(order.is_after_promotion);
+            host.is_some_and(|host| nodes.contains(&host) && !previous_nodes.contains(&host))
         } else {
             outcome.starts[order.first]
         };

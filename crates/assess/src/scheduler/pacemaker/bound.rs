@@ -1,5 +1,8 @@
-//! Bounds for a configuration that is derived from a plan, and whose rules are all simple sets. They hold for every
-//! direction of the rules and every way to break ties.
+//! Counting bounds for a configuration that is derived from a plan, and whose rules are all simple
+//! sets (see `simple_sets.rs`).
+//!
+//! Invariant: the bounds hold for every direction of the rules and every way to break ties. They
+//! can prove only that a recovery succeeds.
 //!
 //! # Strategies that check capacity
 //!
@@ -26,23 +29,24 @@ use std::collections::BTreeMap;
 use super::cib::Cib;
 use super::settings::Strategy;
 use crate::cluster::{Dimension, HostIndex};
-use crate::scheduler::balance_bound::Losses;
+use crate::scheduler::balance_bound::BalanceBound;
 use crate::scheduler::bound::{Condition, sum_of_largest};
 use crate::scheduler::layout::Layout;
 
-/// The conditions under which a failure of up to `width` hosts succeeds. `None`: none are known.
+/// The conditions that prove the recovery from a failure of up to `max_failed` hosts. `None` if no
+/// bound applies.
 pub(in crate::scheduler) fn conditions(
     layout: &Layout,
     cib: &Cib,
     strategy: Strategy,
-    width: usize,
+    max_failed: usize,
 ) -> Option<Vec<Condition>> {
-    let rooms = &layout.hard;
-    let survivors = rooms.open_hosts().count().checked_sub(width)?;
+    let free = &layout.hard;
+    let survivors = free.open_hosts().count().checked_sub(max_failed)?;
     let may_stay = cib.profiles.iter().all(|profile| {
         profile
             .home
-            .is_some_and(|home| rooms.is_open(home) && permits(layout, profile.allowed, home))
+            .is_some_and(|home| free.is_open(home) && permits(layout, profile.allowed, home))
     });
     let applies = cib.imported.is_none()
         && !cib.is_approximate
@@ -50,9 +54,9 @@ pub(in crate::scheduler) fn conditions(
         && cib.sets.iter().all(|set| set.has_closed_form(survivors));
     applies.then_some(())?;
     if strategy == Strategy::Default {
-        return Some(vec![by_count(layout, cib, width)?]);
+        return Some(vec![by_count(layout, cib, max_failed)?]);
     }
-    let scarce = (0..Dimension::COUNT).find(|at| runs_out_first(layout, cib, *at))?;
+    let scarce = (0..Dimension::COUNT).find(|attribute| runs_out_first(layout, cib, *attribute))?;
     by_capacity(layout, cib, scarce)
 }
 
@@ -68,49 +72,56 @@ fn partners(cib: &Cib, profile: usize) -> usize {
 /// Whether VMs that fit a node in this attribute also fit it in all others.
 fn runs_out_first(layout: &Layout, cib: &Cib, scarce: usize) -> bool {
     let resources = || 0..cib.resources.len();
-    (0..Dimension::COUNT).filter(|at| *at != scarce).all(|at| {
-        let total: i64 = resources()
-            .map(|resource| cib.demand(resource, true)[at])
-            .sum();
-        let nodes = layout.hard.open_hosts().map(|host| &cib.capacity[host]);
-        let mut limited = nodes.filter(|capacity| capacity[at] < total).peekable();
-        if limited.peek().is_none() {
-            return true;
-        }
-        // The highest ratio of this attribute to the scarce one, as a fraction.
-        let (mut amount, mut per) = (0_i128, 1_i128);
-        for resource in resources() {
-            let own = i128::from(cib.demand(resource, true)[at]);
-            let own_per = i128::from(cib.demand(resource, false)[scarce]);
-            if own * per > amount * own_per {
-                (amount, per) = (own, own_per);
+    (0..Dimension::COUNT)
+        .filter(|attribute| *attribute != scarce)
+        .all(|attribute| {
+            let total: i64 = resources()
+                .map(|resource| cib.demand(resource, true)[attribute])
+                .sum();
+            let nodes = layout.hard.open_hosts().map(|host| &cib.capacity[host]);
+            let mut limited_nodes = nodes
+                .filter(|capacity| capacity[attribute] < total)
+                .peekable();
+            if limited_nodes.peek().is_none() {
+                return true;
             }
-        }
-        per > 0
-            && limited.all(|capacity| {
-                amount * i128::from(capacity[scarce]) <= per * i128::from(capacity[at])
-            })
-    })
+            // The highest ratio of this attribute to the scarce one, as a fraction.
+            let (mut max_numerator, mut max_denominator) = (0_i128, 1_i128);
+            for resource in resources() {
+                let numerator = i128::from(cib.demand(resource, true)[attribute]);
+                let denominator = i128::from(cib.demand(resource, false)[scarce]);
+                if numerator * max_denominator > max_numerator * denominator {
+                    (max_numerator, max_denominator) = (numerator, denominator);
+                }
+            }
+            max_denominator > 0
+                && limited_nodes.all(|capacity| {
+                    max_numerator * i128::from(capacity[scarce])
+                        <= max_denominator * i128::from(capacity[attribute])
+                })
+        })
 }
 
-/// The VMs of one node, in the scarce attribute.
+/// The demand of one node's VMs in the scarce attribute.
 #[derive(Clone, Copy, Default)]
 struct Residents {
     running: i64,
     restarting: i64,
     largest: i64,
-    /// Those that a partner can displace.
+    /// The demand of the VMs that an anti-affinity partner can displace.
     displaceable: i64,
 }
 
+/// The bound for strategies that check capacity, with one condition for each class of VM. The
+/// module documentation defines the gains.
 fn by_capacity(layout: &Layout, cib: &Cib, scarce: usize) -> Option<Vec<Condition>> {
     let mut nodes = vec![Residents::default(); cib.capacity.len()];
     // The largest demand for each combination of possible owners and number of partners.
     let mut victims: BTreeMap<(Option<usize>, usize), i64> = BTreeMap::new();
-    for (at, profile) in cib.profiles.iter().enumerate() {
-        let (node, partners) = (&mut nodes[profile.home?], partners(cib, at));
+    for (index, profile) in cib.profiles.iter().enumerate() {
+        let (node, partners) = (&mut nodes[profile.home?], partners(cib, index));
         let victim = victims.entry((profile.allowed, partners)).or_default();
-        for resource in &cib.by_profile[at] {
+        for resource in &cib.by_profile[index] {
             let (running, restarting) = (
                 cib.demand(*resource, false)[scarce],
                 cib.demand(*resource, true)[scarce],
@@ -125,20 +136,20 @@ fn by_capacity(layout: &Layout, cib: &Cib, scarce: usize) -> Option<Vec<Conditio
     let is_overdrawn = |host: HostIndex| cib.capacity[host].iter().any(|amount| *amount < 0);
     (!layout.hard.open_hosts().any(is_overdrawn)).then_some(())?;
     // An unlimited capacity must not overflow the sums. A lower one only makes the conditions stricter.
-    let ample = 4 * nodes.iter().map(|node| node.restarting).sum::<i64>();
+    let capacity_limit = 4 * nodes.iter().map(|node| node.restarting).sum::<i64>();
     let condition = |((allowed, partners), demand): ((Option<usize>, usize), i64)| {
         let (mut costs, mut savings, mut margin) = (vec![0; nodes.len()], Vec::new(), 0_i64);
         for host in layout.hard.open_hosts() {
             let node = nodes[host];
-            let free = cib.capacity[host][scarce].min(ample) - node.running;
-            let least = (free - node.largest + 1).min(-node.displaceable);
+            let free = cib.capacity[host][scarce].min(capacity_limit) - node.running;
+            let min_gain = (free - node.largest + 1).min(-node.displaceable);
             let gain = if permits(layout, allowed, host) {
-                least.max(free - demand + 1)
+                min_gain.max(free - demand + 1)
             } else {
-                least
+                min_gain
             };
             margin = margin.checked_add(gain)?;
-            savings.push(gain - least);
+            savings.push(gain - min_gain);
             costs[host] = gain + node.restarting;
         }
         margin -= sum_of_largest(savings, partners);
@@ -147,7 +158,8 @@ fn by_capacity(layout: &Layout, cib: &Cib, scarce: usize) -> Option<Vec<Conditio
     victims.into_iter().map(condition).collect()
 }
 
-fn by_count(layout: &Layout, cib: &Cib, width: usize) -> Option<Condition> {
+/// The bound for the default strategy, which balances the number of resources.
+fn by_count(layout: &Layout, cib: &Cib, max_failed: usize) -> Option<Condition> {
     cib.sets
         .iter()
         .all(|set| set.members.len() == 2)
@@ -158,20 +170,22 @@ fn by_count(layout: &Layout, cib: &Cib, width: usize) -> Option<Condition> {
         vec![None; layout.cluster.vms.len()],
     );
     // A member of a set may be assigned ahead of its turn.
-    let (mut counts, mut early) = (vec![0_i32; hosts], vec![0_i32; hosts]);
+    let (mut counts, mut early_counts) = (vec![0_i32; hosts], vec![0_i32; hosts]);
+    // `leads[a][b]` is the most by which the count of node `a` exceeds that of `b` at any point of
+    // the order.
     let mut leads = vec![vec![0_i32; hosts]; hosts];
     for resource in &cib.top_level {
         let (vm, profile) = (cib.resources[*resource].vm?, cib.profile(*resource));
-        let (home, is_member) = (profile.home?, profile.only.is_some());
+        let (home, is_member) = (profile.home?, profile.sole_resource.is_some());
         by_host[home].push(vm);
         blocked[vm] = (!profile.has_owners()).then_some(usize::from(is_member));
-        early[home] += i32::from(is_member);
+        early_counts[home] += i32::from(is_member);
         counts[home] += 1;
-        let own = counts[home];
+        let home_count = counts[home];
         for (lead, count) in leads[home].iter_mut().zip(&counts) {
-            *lead = (own - count).max(*lead);
+            *lead = (home_count - count).max(*lead);
         }
     }
-    Losses::new(layout, width, &by_host, &|vm| blocked[vm])
-        .by_count(&|host, other| i64::from(leads[other][host] + early[other]))
+    BalanceBound::new(layout, max_failed, &by_host, &|vm| blocked[vm])
+        .by_count(&|host, other| i64::from(leads[other][host] + early_counts[other]))
 }

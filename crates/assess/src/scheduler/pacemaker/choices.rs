@@ -1,10 +1,12 @@
 //! Enumerates decisions that the inventory does not determine, such as those that Pacemaker leaves to the order of
 //! a hash table. Each run of the simulation follows one path through them, depth first.
 
+/// The current path through the tree of decisions.
 #[derive(Default)]
 pub(super) struct Choices {
     /// The option taken at each decision, and the number of options.
     path: Vec<(usize, usize)>,
+    /// The position in `path` of this run's next decision.
     next: usize,
 }
 

@@ -1,4 +1,5 @@
-//! The Pacemaker configuration and status that a plan and a placement stand for.
+//! The Pacemaker CIB (cluster information base), or configuration and status, for a plan and a
+//! placement.
 //!
 //! The imported resources come first. Each other HA VM is one primitive with stickiness, in the
 //! order of the plan. Possible owners are bans, preferred owners are location scores below the
@@ -9,7 +10,7 @@ use std::cmp::Reverse;
 use std::rc::Rc;
 
 use super::choices::Choices;
-use super::imported::{Entry, Imported};
+use super::imported::{Entry, ImportedConfig};
 use super::rules::{ColocationSet, colocation_sets};
 use super::shortcuts::Shortcuts;
 use crate::base::Interner;
@@ -24,7 +25,7 @@ const STICKINESS: i32 = 100;
 /// The resources, nodes and constraints before a transition.
 #[derive(Clone, Default)]
 pub(in crate::scheduler) struct Cib<'a> {
-    pub(super) imported: Option<&'a Imported>,
+    pub(super) imported: Option<&'a ImportedConfig>,
     pub(super) resources: Vec<Resource>,
     /// In an imported cluster, each resource has a profile of its own.
     pub(super) profiles: Vec<Profile<'a>>,
@@ -39,7 +40,7 @@ pub(in crate::scheduler) struct Cib<'a> {
     /// The capacity of each host by attribute.
     pub(super) capacity: Vec<Vec<i64>>,
     /// The attributes by which nodes are compared.
-    pub(super) compared: Vec<usize>,
+    pub(super) compared_attributes: Vec<usize>,
     pub(super) sets: Vec<ColocationSet>,
     /// Whether the plan has rules whose constraints cannot be derived from it.
     pub(in crate::scheduler) is_approximate: bool,
@@ -52,6 +53,7 @@ pub(in crate::scheduler) struct Cib<'a> {
     relocated: Vec<usize>,
 }
 
+/// A primitive, group or clone.
 #[derive(Clone, Copy)]
 pub(super) struct Resource {
     pub(super) vm: Option<VmIndex>,
@@ -60,6 +62,7 @@ pub(super) struct Resource {
     pub(super) control: Control,
 }
 
+/// Whether Pacemaker runs a resource, keeps it stopped, or leaves it alone.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Control {
     Managed,
@@ -67,16 +70,18 @@ pub(super) enum Control {
     Unmanaged,
 }
 
-/// What resources with the same node scores have in common.
+/// The properties shared by resources that have the same node scores.
 #[derive(Clone, Default, PartialEq, Eq, Hash)]
 pub(super) struct Profile<'a> {
     pub(super) priority: i32,
     pub(super) stickiness: i32,
+    /// The current node.
     pub(super) home: Option<HostIndex>,
+    /// The possible owners, as an index into the cluster's allowed sets. `None` allows every node.
     pub(super) allowed: Option<usize>,
     pub(super) preferred: &'a [HostIndex],
-    /// The resource, if it has scores of its own.
-    pub(super) only: Option<usize>,
+    /// The profile's only resource, if that resource needs scores of its own.
+    pub(super) sole_resource: Option<usize>,
 }
 
 /// The nodes of a clone, in ascending order.
@@ -145,7 +150,7 @@ impl<'a> Cib<'a> {
     }
 
     /// A managed primitive without constraints needs no scores of its own.
-    fn drop_unneeded_scores(&mut self, imported: &Imported) {
+    fn drop_unneeded_scores(&mut self, imported: &ImportedConfig) {
         let mut constraints = self.set_counts();
         for colocation in &imported.colocations {
             constraints[colocation.dependent] += 1;
@@ -160,20 +165,22 @@ impl<'a> Cib<'a> {
                     .entry(resource)
                     .is_none_or(|entry| entry.group.is_none() && entry.scores.is_empty())
             {
-                self.profiles[resource].only = None;
+                self.profiles[resource].sole_resource = None;
             }
         }
     }
 
+    /// Precomputes the [`Shortcuts`], and marks the simple sets.
     fn add_shortcuts(&mut self) {
         let profiles = || {
             self.resources
                 .iter()
                 .map(|resource| &self.profiles[resource.profile])
         };
-        let unconstrained = |one: &Profile| {
-            one.home
-                .filter(|_| one.only.is_none() && one.allowed.is_none())
+        let unconstrained = |profile: &Profile| {
+            profile
+                .home
+                .filter(|_| profile.sole_resource.is_none() && profile.allowed.is_none())
         };
         let mut shortcuts = Shortcuts {
             homes: profiles().map(|profile| profile.home).collect(),
@@ -181,34 +188,35 @@ impl<'a> Cib<'a> {
             totals: vec![Size::ZERO; self.profiles.len()],
             memberships: vec![None; self.profiles.len()],
         };
-        for (at, resource) in self.resources.iter().enumerate() {
+        for (index, resource) in self.resources.iter().enumerate() {
             for (total, amount) in shortcuts.totals[resource.profile]
                 .0
                 .iter_mut()
-                .zip(self.demand(at, false))
+                .zip(self.demand(index, false))
             {
                 *total += amount;
             }
         }
         let set_counts = self.set_counts();
-        for (number, set) in self.sets.iter_mut().enumerate() {
+        for (set_index, set) in self.sets.iter_mut().enumerate() {
             let mut members = set.members.iter().enumerate();
             set.is_simple = set.separates_hosts()
-                && members.all(|(at, member)| {
+                && members.all(|(index, member)| {
                     let profile = &self.profiles[self.resources[*member].profile];
-                    let is_alone = set.members[..at]
+                    let has_distinct_node = set.members[..index]
                         .iter()
                         .all(|other| shortcuts.homes[*other] != profile.home);
-                    set_counts[*member] == 1 && !profile.has_owners() && is_alone
+                    set_counts[*member] == 1 && !profile.has_owners() && has_distinct_node
                 });
-            for (at, member) in set.members.iter().enumerate().filter(|_| set.is_simple) {
-                shortcuts.memberships[self.resources[*member].profile] = Some((number, at));
+            for (index, member) in set.members.iter().enumerate().filter(|_| set.is_simple) {
+                shortcuts.memberships[self.resources[*member].profile] = Some((set_index, index));
             }
         }
         self.shortcuts = shortcuts;
     }
 
-    /// Changes the preferred hosts of a VM in place. `None`: the configuration must be derived again.
+    /// Changes the preferred hosts of a VM in place. Returns `None` if the configuration must be
+    /// rebuilt instead.
     pub(in crate::scheduler) fn set_preferred(
         &mut self,
         vm: VmIndex,
@@ -217,25 +225,29 @@ impl<'a> Cib<'a> {
         self.imported.is_none().then_some(())?;
         let resource = self
             .resources
-            .binary_search_by_key(&Some(vm), |one| one.vm)
+            .binary_search_by_key(&Some(vm), |resource| resource.vm)
             .ok()?;
-        let shared = self.resources[resource].profile;
-        self.profiles[shared].only.is_none().then_some(())?;
-        if self.by_profile[shared].len() > 1 {
+        let shared_profile = self.resources[resource].profile;
+        self.profiles[shared_profile]
+            .sole_resource
+            .is_none()
+            .then_some(())?;
+        if self.by_profile[shared_profile].len() > 1 {
             let demand = Size(self.demand(resource, false).try_into().ok()?);
             let by_profile = Rc::make_mut(&mut self.by_profile);
-            by_profile[shared].retain(|other| *other != resource);
+            by_profile[shared_profile].retain(|other| *other != resource);
             by_profile.push(vec![resource]);
-            self.shortcuts.totals[shared] -= demand;
+            self.shortcuts.totals[shared_profile] -= demand;
             self.shortcuts.totals.push(demand);
             self.shortcuts.memberships.push(None);
             self.resources[resource].profile = self.profiles.len();
-            self.profiles.push(self.profiles[shared].clone());
+            self.profiles.push(self.profiles[shared_profile].clone());
         }
         self.profiles[self.resources[resource].profile].preferred = preferred;
         Some(())
     }
 
+    /// Derives a configuration with one primitive for each HA VM.
     fn from_plan(layout: &Layout<'a>) -> Cib<'a> {
         let cluster = layout.cluster;
         let mut cib = Cib {
@@ -269,15 +281,17 @@ impl<'a> Cib<'a> {
             let profile = Profile {
                 priority: -(cluster.vms[vm].priority as i32),
                 stickiness: STICKINESS,
-                only: is_colocated[position].then_some(position),
-                ..Profile::of_vm(layout, vm)
+                sole_resource: is_colocated[position].then_some(position),
+                ..Profile::from_vm(layout, vm)
             };
             let priority = profile.priority;
-            let shared = profile
+            let cacheable_home = profile
                 .home
-                .filter(|_| profile.only.is_none() && !profile.has_owners());
-            let profile = match shared.map(|home| &mut previous[home]) {
-                Some(Some((known, number))) if *known == priority => *number,
+                .filter(|_| profile.sole_resource.is_none() && !profile.has_owners());
+            let profile = match cacheable_home.map(|home| &mut previous[home]) {
+                Some(Some((cached_priority, profile_index))) if *cached_priority == priority => {
+                    *profile_index
+                }
                 Some(slot) => slot.insert((priority, profiles.insert_full(profile).0)).1,
                 None => profiles.insert_full(profile).0,
             };
@@ -291,22 +305,26 @@ impl<'a> Cib<'a> {
         }
         cib.profiles = profiles.into_iter().collect();
         cib.capacity = capacity.into_iter().map(|size| size.0.to_vec()).collect();
-        let is_compared = |at: &usize| match Dimension::ALL[*at] {
+        let is_compared = |index: &usize| match Dimension::ALL[*index] {
             Dimension::Memory => true,
-            one @ (Dimension::Vcpus | Dimension::GpuParts) => cluster.dimensions.contains(&one),
+            dimension @ (Dimension::Vcpus | Dimension::GpuParts) => {
+                cluster.dimensions.contains(&dimension)
+            }
             _ => false,
         };
-        cib.compared = (0..cib.attribute_count).filter(is_compared).collect();
+        cib.compared_attributes = (0..cib.attribute_count).filter(is_compared).collect();
         cib
     }
 
-    fn from_import(layout: &Layout<'a>, imported: &'a Imported) -> Cib<'a> {
+    /// Combines an imported configuration with the placement, and with the VMs and rules added
+    /// since the import.
+    fn from_import(layout: &Layout<'a>, imported: &'a ImportedConfig) -> Cib<'a> {
         let cluster = layout.cluster;
         let mut cib = Cib {
             imported: Some(imported),
             capacity: imported.capacity.clone(),
             attribute_count: imported.attribute_count(),
-            compared: (0..imported.attribute_count()).collect(),
+            compared_attributes: (0..imported.attribute_count()).collect(),
             ..Cib::default()
         };
         let mut vms: Vec<Option<VmIndex>> = vec![None; imported.entries.len()];
@@ -325,34 +343,39 @@ impl<'a> Cib<'a> {
         for vm in added {
             let guest = layout.simulator.guest(&cluster.vms[vm]);
             let demand: Vec<i64> = imported
-                .demand_of_new(guest.configured, guest.vcpus)
+                .demand_of_added_vm(guest.configured, guest.vcpus)
                 .collect();
             let profile = Profile {
                 priority: imported.priority_number(cluster.vms[vm].priority),
                 stickiness: imported.stickiness,
-                ..Profile::of_vm(layout, vm)
+                ..Profile::from_vm(layout, vm)
             };
             cib.add(Some(vm), profile, Control::Managed, &demand);
         }
-        if !imported.with_own_rules.is_empty() {
+        if !imported.groups_with_new_rules.is_empty() {
             let mut positions = vec![None; cluster.vms.len()];
             for (position, resource) in cib.resources.iter().enumerate() {
                 if let Some(vm) = resource.vm {
                     positions[vm] = Some(position);
                 }
             }
-            let has_own = |vm: VmIndex| imported.with_own_rules.contains(&cluster.vms[vm].group);
-            (cib.sets, cib.is_approximate) = colocation_sets(cluster, &positions, has_own);
+            let has_plan_rule = |vm: VmIndex| {
+                imported
+                    .groups_with_new_rules
+                    .contains(&cluster.vms[vm].group)
+            };
+            (cib.sets, cib.is_approximate) = colocation_sets(cluster, &positions, has_plan_rule);
         }
         cib.is_approximate |= imported.is_approximate;
         cib.follow_moved_vms(imported);
         let has_left = |host: HostIndex| {
-            let had_vms = layout.counts[host] == 0 && layout.original.0.contains(&Some(host));
+            let had_vms = layout.vm_counts[host] == 0 && layout.original.0.contains(&Some(host));
             had_vms || !layout.hard.is_open(host)
         };
         cib.relocated = (0..imported.entries.len())
-            .filter(|at| {
-                cib.kind(*at) == ResourceKind::Primitive && cib.home(*at).is_some_and(has_left)
+            .filter(|resource| {
+                cib.kind(*resource) == ResourceKind::Primitive
+                    && cib.home(*resource).is_some_and(has_left)
             })
             .collect();
         cib
@@ -366,7 +389,9 @@ impl<'a> Cib<'a> {
             None if stored.disabled || stored.kind == ResourceKind::Vm => Control::Disabled,
             _ => Control::Managed,
         };
-        let mut profile = vm.map(|vm| Profile::of_vm(layout, vm)).unwrap_or_default();
+        let mut profile = vm
+            .map(|vm| Profile::from_vm(layout, vm))
+            .unwrap_or_default();
         (profile.priority, profile.stickiness) = (entry.priority, stored.stickiness);
         if stored.kind != ResourceKind::Vm {
             profile.home = entry.hosts.first().copied();
@@ -390,7 +415,7 @@ impl<'a> Cib<'a> {
     fn add(&mut self, vm: Option<VmIndex>, profile: Profile<'a>, control: Control, demand: &[i64]) {
         let position = self.resources.len();
         self.profiles.push(Profile {
-            only: Some(position),
+            sole_resource: Some(position),
             ..profile
         });
         self.resources.push(Resource {
@@ -402,19 +427,20 @@ impl<'a> Cib<'a> {
     }
 
     /// Moves the primitives that must share a node with a VM that the placement has moved.
-    fn follow_moved_vms(&mut self, imported: &Imported) {
-        let has_moved =
-            |cib: &Cib, at: usize| cib.home(at) != imported.entries[at].hosts.first().copied();
+    fn follow_moved_vms(&mut self, imported: &ImportedConfig) {
+        let has_moved = |cib: &Cib, resource: usize| {
+            cib.home(resource) != imported.entries[resource].hosts.first().copied()
+        };
         let mut is_changed = true;
         while std::mem::take(&mut is_changed) {
             for colocation in imported
                 .colocations
                 .iter()
-                .filter(|one| one.score == INFINITY)
+                .filter(|colocation| colocation.score == INFINITY)
             {
-                let [one, other] =
-                    [colocation.dependent, colocation.primary].map(|at| self.first_member(at));
-                for (leader, follower) in [(one, other), (other, one)] {
+                let [dependent, primary] = [colocation.dependent, colocation.primary]
+                    .map(|resource| self.first_member(resource));
+                for (leader, follower) in [(dependent, primary), (primary, dependent)] {
                     if self.kind(follower) == ResourceKind::Primitive
                         && imported.entries[leader].hosts == imported.entries[follower].hosts
                         && self.home(leader).is_some()
@@ -429,16 +455,21 @@ impl<'a> Cib<'a> {
         }
     }
 
-    /// The same state with one reading of what has become unknown since the import. `None`: nothing has.
+    /// This state with one choice for each fact that edits since the import have left open. `None`
+    /// if there are no such facts.
     pub(super) fn with_chosen_hosts(
         &self,
         layout: &Layout,
         choices: &mut Choices,
     ) -> Option<Cib<'a>> {
-        // Possible owners that stand for bans admit a new host, and those of an opt-in cluster do not.
+        // A new host is allowed if the possible owners came from bans, but not in an opt-in
+        // cluster.
         let new_hosts = &self.imported?.new_hosts;
-        let has_owners =
-            !new_hosts.is_empty() && self.profiles.iter().any(|one| one.allowed.is_some());
+        let has_owners = !new_hosts.is_empty()
+            && self
+                .profiles
+                .iter()
+                .any(|profile| profile.allowed.is_some());
         (has_owners || !self.relocated.is_empty()).then_some(())?;
         let mut chosen = self.clone();
         if has_owners {
@@ -453,26 +484,27 @@ impl<'a> Cib<'a> {
         Some(chosen)
     }
 
-    /// The state of an imported cluster after a transition. `None`: it is unchanged, or not imported.
-    pub(super) fn after(
+    /// The state of an imported cluster after a transition. `None` if it is unchanged or not
+    /// imported.
+    pub(super) fn after_transition(
         &self,
         hosts: &[Option<HostIndex>],
         instances: &[Instances],
     ) -> Option<Cib<'a>> {
         self.imported?;
-        let primitives = (0..self.resources.len()).filter(|at| self.is_primitive(*at));
+        let primitives = (0..self.resources.len()).filter(|resource| self.is_primitive(*resource));
         let moved: Vec<usize> = primitives
-            .filter(|at| self.home(*at) != hosts[*at])
+            .filter(|resource| self.home(*resource) != hosts[*resource])
             .collect();
         if moved.is_empty() && self.instances == instances {
             return None;
         }
-        let mut after = self.clone();
-        after.instances = instances.to_vec();
+        let mut next = self.clone();
+        next.instances = instances.to_vec();
         for resource in moved {
-            after.profiles[resource].home = hosts[resource];
+            next.profiles[resource].home = hosts[resource];
         }
-        for (profile, instances) in after.profiles.iter_mut().zip(instances) {
+        for (profile, instances) in next.profiles.iter_mut().zip(instances) {
             if !profile
                 .home
                 .is_some_and(|home| instances.running.contains(&home))
@@ -480,7 +512,7 @@ impl<'a> Cib<'a> {
                 profile.home = instances.running.first().copied().or(profile.home);
             }
         }
-        Some(after)
+        Some(next)
     }
 
     pub(super) fn entry(&self, resource: usize) -> Option<&'a Entry> {
@@ -529,6 +561,7 @@ impl<'a> Cib<'a> {
         self.profile(self.first_member(resource)).home
     }
 
+    /// The demand of a resource by attribute, either to restart or while it runs.
     pub(super) fn demand(&self, resource: usize, is_restart: bool) -> &[i64] {
         let start = (2 * resource + usize::from(is_restart)) * self.attribute_count;
         &self.demands[start..start + self.attribute_count]
@@ -541,11 +574,11 @@ impl<'a> Cib<'a> {
 
     /// Whether a restarting VM may be assigned before a running one, and so take its place.
     pub(in crate::scheduler) fn may_displace(&self) -> bool {
-        let first = self.profiles.first().map(|profile| profile.priority);
+        let first_priority = self.profiles.first().map(|profile| profile.priority);
         self.profiles.iter().any(|profile| {
-            Some(profile.priority) != first
+            Some(profile.priority) != first_priority
                 || self.imported.is_some()
-                || profile.only.is_some()
+                || profile.sole_resource.is_some()
                 || profile.has_owners()
         })
     }
@@ -565,7 +598,7 @@ impl<'a> Profile<'a> {
         (self.allowed.is_none() && self.home == Some(first) && first != second).then_some(second)
     }
 
-    fn of_vm(layout: &Layout<'a>, index: VmIndex) -> Profile<'a> {
+    fn from_vm(layout: &Layout<'a>, index: VmIndex) -> Profile<'a> {
         let vm = &layout.cluster.vms[index];
         Profile {
             home: layout.host_of(index),

@@ -1,7 +1,7 @@
 //! Assigns and promotes the instances of a clone, at most one on each node.
 
 use super::cib::{Control, Instances};
-use super::constraint::Merge;
+use super::constraint::MergeOptions;
 use super::transition::Transition;
 use crate::base::sorting::sort_by_key;
 use crate::cluster::HostIndex;
@@ -10,15 +10,15 @@ use crate::model::pacemaker::add_scores;
 impl Transition<'_> {
     pub(super) fn assign_clone(&mut self, clone: usize, depth: usize) -> Option<()> {
         let cib = self.cib;
-        let (stored, before) = (&cib.entry(clone)?.stored, &cib.instances[clone]);
+        let (stored, previous) = (&cib.entry(clone)?.stored, &cib.instances[clone]);
         self.apply_primaries(clone, depth)?;
         let control = cib.resources[clone].control;
         let eligible: Vec<HostIndex> = match control {
             Control::Disabled => Vec::new(),
             Control::Unmanaged => self
-                .rooms
+                .host_state
                 .open_hosts()
-                .filter(|host| before.running.contains(host))
+                .filter(|host| previous.running.contains(host))
                 .collect(),
             Control::Managed => {
                 let available = self.available(&self.scored[clone].scores);
@@ -28,7 +28,7 @@ impl Transition<'_> {
             }
         };
         let running = self.select(eligible, stored.clone_max.unwrap_or(u32::MAX), |host| {
-            before.running.contains(&host)
+            previous.running.contains(&host)
         });
         for host in &running {
             self.consume(self.demand(clone), *host, stored.primitives.unwrap_or(1));
@@ -39,34 +39,36 @@ impl Transition<'_> {
             running
                 .iter()
                 .copied()
-                .filter(|host| before.promoted.contains(host))
+                .filter(|host| previous.promoted.contains(host))
                 .collect()
         };
         self.outcome.instances[clone] = Instances { running, promoted };
         Some(())
     }
 
-    /// The instances are ranked by their promotion scores and the scores of the resources that need them.
+    /// Selects the instances to promote, by their promotion scores and the scores of their
+    /// dependents.
     fn promote(&mut self, clone: usize, running: &[HostIndex]) -> Option<Vec<HostIndex>> {
-        let (entry, before) = (self.cib.entry(clone)?, &self.cib.instances[clone]);
-        self.apply_dependents(clone, Merge::DEPENDENTS_OF_CLONE, |_| true)?;
+        let (entry, previous) = (self.cib.entry(clone)?, &self.cib.instances[clone]);
+        self.apply_dependents(clone, MergeOptions::DEPENDENTS_OF_CLONE, |_| true)?;
         let mut eligible = Vec::new();
         for (host, score) in &entry.promotion_scores {
             if *score >= 0 && running.contains(host) {
-                let own = &mut self.scored[clone].scores[*host];
-                *own = add_scores(*own, *score);
+                let node_score = &mut self.scored[clone].scores[*host];
+                *node_score = add_scores(*node_score, *score);
                 eligible.push(*host);
             }
         }
-        self.apply_dependents(clone, Merge::DEPENDENTS_OF_CLONE, |one| {
-            one.is_with_promoted
+        self.apply_dependents(clone, MergeOptions::DEPENDENTS_OF_CLONE, |colocation| {
+            colocation.is_with_promoted
         })?;
         let scores = self.scored[clone].scores.clone();
-        let rank = |host: HostIndex| (scores[host], before.promoted.contains(&host));
+        let rank = |host: HostIndex| (scores[host], previous.promoted.contains(&host));
         Some(self.select(eligible, entry.stored.promoted_max, rank))
     }
 
-    /// The nodes of the highest rank. Pacemaker breaks ties by instance numbers, which are not stored.
+    /// Selects up to `count` nodes of the highest rank. Ties are undetermined choices, because
+    /// Pacemaker breaks them by instance numbers, which are not stored.
     fn select<R: Ord>(
         &mut self,
         mut nodes: Vec<HostIndex>,

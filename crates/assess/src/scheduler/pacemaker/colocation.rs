@@ -1,23 +1,24 @@
 //! How colocations change node scores. A dependent follows its assigned primaries, and a primary takes the scores
 //! of its dependents into account.
 
-use super::constraint::{Colocation, Merge};
+use super::constraint::{Colocation, MergeOptions};
 use super::settings::Strategy;
-use super::transition::{MAX_DEPTH, Progress, Transition};
+use super::transition::{AssignmentState, MAX_DEPTH, Transition};
 use crate::model::pacemaker::{INFINITY, add_scores};
 
 impl Transition<'_> {
-    /// Gives the `scored` resources their colocations.
+    /// Attaches the imported and derived colocations to the `scored` resources, in Pacemaker's
+    /// order.
     pub(super) fn add_colocations(&mut self, scored: &[usize]) -> Option<()> {
-        let (cib, settings, nodes) = (self.cib, self.settings, self.online.len());
+        let (cib, settings, node_count) = (self.cib, self.settings, self.online.len());
         let imported = cib
             .imported
             .iter()
-            .flat_map(|all| all.colocations.iter().copied());
+            .flat_map(|imported| imported.colocations.iter().copied());
         let sets = cib.sets.iter().enumerate();
         let derived = sets
-            .filter(|(_, set)| !set.has_closed_form(nodes))
-            .flat_map(|(number, set)| set.colocations(settings.is_reversed(number)));
+            .filter(|(_, set)| !set.has_closed_form(node_count))
+            .flat_map(|(set_index, set)| set.colocations(settings.is_reversed(set_index)));
         for colocation in imported.chain(derived) {
             self.budget.spend(2)?;
             self.scored[colocation.dependent].primaries.push(colocation);
@@ -37,11 +38,14 @@ impl Transition<'_> {
         let (cib, cluster) = (self.cib, self.layout.cluster);
         for colocation in self.scored[resource].primaries.clone() {
             let Colocation {
-                primary, score, by, ..
+                primary,
+                score,
+                scope: by,
+                ..
             } = colocation;
             self.assign(primary, depth + 1)?;
             self.budget.spend(self.counts.len())?;
-            if self.progress[primary] != Progress::Assigned {
+            if self.progress[primary] != AssignmentState::Assigned {
                 continue;
             }
             let hosts = match score {
@@ -51,13 +55,13 @@ impl Transition<'_> {
                 INFINITY => self.outcome.hosts[cib.last_member(primary)].as_slice(),
                 _ => self.outcome.hosts[cib.first_member(primary)].as_slice(),
             };
-            let mut is_taken = vec![false; self.counts.len()];
+            let mut has_primary = vec![false; self.counts.len()];
             for host in hosts {
-                is_taken[cluster.place_by(by, *host)] = true;
+                has_primary[cluster.location_of(by, *host)] = true;
             }
             let mut scores = self.scored[resource].scores.clone();
             for host in cluster.host_indices() {
-                let added = match (is_taken[cluster.place_by(by, host)], score) {
+                let added = match (has_primary[cluster.location_of(by, host)], score) {
                     (true, INFINITY) => 0,
                     (true, _) => score,
                     (false, INFINITY) => -INFINITY,
@@ -77,7 +81,7 @@ impl Transition<'_> {
     pub(super) fn apply_dependents(
         &mut self,
         resource: usize,
-        how: Merge,
+        options: MergeOptions,
         is_selected: fn(&Colocation) -> bool,
     ) -> Option<()> {
         for colocation in self.scored[resource].dependents.clone() {
@@ -86,7 +90,7 @@ impl Transition<'_> {
                 self.merge(
                     colocation.dependent,
                     &mut scores,
-                    how.through(colocation),
+                    options.through(colocation),
                     0,
                 )?;
                 self.scored[resource].scores = scores;
@@ -99,12 +103,13 @@ impl Transition<'_> {
         colocation.has_influence || self.cib.home(colocation.primary).is_none()
     }
 
-    /// Adds the scores of a resource, and those that it inherits in turn. Empty `scores` start as its own.
+    /// Adds the scores of a resource to `scores`, and recursively those of its colocated resources.
+    /// If `scores` is empty, it is initialized from the resource.
     pub(super) fn merge(
         &mut self,
         resource: usize,
         scores: &mut Vec<i32>,
-        how: Merge,
+        options: MergeOptions,
         depth: usize,
     ) -> Option<()> {
         if self.scored[resource].is_merging {
@@ -120,44 +125,56 @@ impl Transition<'_> {
         let mut merged = scores.clone();
         if first != resource {
             let member = if scores.is_empty() { last } else { first };
-            self.merge(member, &mut merged, how, depth + 1)?;
+            self.merge(member, &mut merged, options, depth + 1)?;
         } else if scores.is_empty() {
             merged.clone_from(&self.scored[resource].scores);
         } else {
-            self.add_weighted(resource, &mut merged, how);
+            self.add_weighted(resource, &mut merged, options);
         }
         let has_node = self.available(&merged).next().is_some();
-        if has_node && how.follows_primaries {
-            for next in self.scored[resource].primaries.clone() {
-                self.merge(next.primary, &mut merged, how.through(next), depth + 1)?;
+        if has_node && options.follows_primaries {
+            for colocation in self.scored[resource].primaries.clone() {
+                self.merge(
+                    colocation.primary,
+                    &mut merged,
+                    options.through(colocation),
+                    depth + 1,
+                )?;
             }
         } else if has_node {
-            for next in self.scored[last].dependents.clone() {
-                if self.has_influence(next) {
-                    self.merge(next.dependent, &mut merged, how.through(next), depth + 1)?;
+            for colocation in self.scored[last].dependents.clone() {
+                if self.has_influence(colocation) {
+                    self.merge(
+                        colocation.dependent,
+                        &mut merged,
+                        options.through(colocation),
+                        depth + 1,
+                    )?;
                 }
             }
         }
-        if has_node || !how.keeps_a_node {
+        if has_node || !options.keeps_a_node {
             *scores = merged;
         }
         self.scored[resource].is_merging = false;
         Some(())
     }
 
-    fn add_weighted(&self, resource: usize, scores: &mut [i32], how: Merge) {
+    /// Adds the weighted scores of one resource. For a colocation by fault domain or site, each
+    /// node gets the best score in its location.
+    fn add_weighted(&self, resource: usize, scores: &mut [i32], options: MergeOptions) {
         let cluster = self.layout.cluster;
-        let own = &self.scored[resource].scores;
+        let resource_scores = &self.scored[resource].scores;
         let mut best = vec![-INFINITY; scores.len()];
-        for host in self.rooms.open_hosts() {
-            let place = cluster.place_by(how.by, host);
-            best[place] = best[place].max(own[host]);
+        for host in self.host_state.open_hosts() {
+            let location = cluster.location_of(options.scope, host);
+            best[location] = best[location].max(resource_scores[host]);
         }
         for host in cluster.host_indices() {
-            let score = best[cluster.place_by(how.by, host)];
-            if how.factor > 0 || score >= 0 {
-                scores[host] = match add_scores(scores[host], how.weigh(score)) {
-                    ..0 if how.keeps_all_nodes && scores[host] >= 0 => scores[host].min(1),
+            let score = best[cluster.location_of(options.scope, host)];
+            if options.factor > 0 || score >= 0 {
+                scores[host] = match add_scores(scores[host], options.weigh(score)) {
+                    ..0 if options.keeps_all_nodes && scores[host] >= 0 => scores[host].min(1),
                     sum => sum,
                 };
             }
@@ -171,30 +188,36 @@ impl Transition<'_> {
         if self.settings.strategy == Strategy::Default {
             return Some(total);
         }
-        let (mut found, mut next) = (vec![resource], 0);
-        while let Some(&one) = found.get(next) {
+        let (mut colocated, mut next) = (vec![resource], 0);
+        while let Some(&current) = colocated.get(next) {
             next += 1;
-            self.budget.spend(found.len())?;
+            self.budget.spend(colocated.len())?;
             // Sharing a clone does not tie resources to each other.
-            if cib.is_clone(one) {
+            if cib.is_clone(current) {
                 continue;
             }
-            let own = &self.scored[one];
-            let primaries = own.primaries.iter().map(|with| (with.score, with.primary));
-            let dependents = own
+            let entry = &self.scored[current];
+            let primaries = entry
+                .primaries
+                .iter()
+                .map(|colocation| (colocation.score, colocation.primary));
+            let dependents = entry
                 .dependents
                 .iter()
-                .map(|with| (with.score, with.dependent));
-            let members = cib.members(one).iter().map(|member| (INFINITY, *member));
+                .map(|colocation| (colocation.score, colocation.dependent));
+            let members = cib
+                .members(current)
+                .iter()
+                .map(|member| (INFINITY, *member));
             for (score, other) in primaries.chain(dependents).chain(members) {
-                if score == INFINITY && !found.contains(&other) {
-                    found.push(other);
+                if score == INFINITY && !colocated.contains(&other) {
+                    colocated.push(other);
                 }
             }
         }
-        for other in found[1..]
+        for other in colocated[1..]
             .iter()
-            .filter(|other| self.progress[**other] != Progress::Assigned)
+            .filter(|other| self.progress[**other] != AssignmentState::Assigned)
         {
             for (sum, amount) in total.iter_mut().zip(self.demand(*other)) {
                 *sum += amount;

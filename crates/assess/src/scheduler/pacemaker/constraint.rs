@@ -3,13 +3,17 @@
 use crate::model::FailureUnit;
 use crate::model::pacemaker::INFINITY;
 
+/// A constraint that places `dependent` with `primary`, or away from it if the score is negative.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) struct Colocation {
     pub(super) dependent: usize,
     pub(super) primary: usize,
     pub(super) score: i32,
-    pub(super) by: FailureUnit,
+    /// Whether the constraint refers to hosts, fault domains or sites.
+    pub(super) scope: FailureUnit,
+    /// Whether the dependent's scores affect a primary that is already running.
     pub(super) has_influence: bool,
+    /// Whether only promoted instances of the primary count.
     pub(super) is_with_promoted: bool,
 }
 
@@ -19,7 +23,7 @@ impl Colocation {
             dependent,
             primary,
             score,
-            by: FailureUnit::Host,
+            scope: FailureUnit::Host,
             has_influence: true,
             is_with_promoted: false,
         }
@@ -28,10 +32,11 @@ impl Colocation {
 
 /// How the scores of a colocated resource are added.
 #[derive(Clone, Copy)]
-pub(super) struct Merge {
+pub(super) struct MergeOptions {
     /// The weight of the scores, where `INFINITY` stands for 1.
     pub(super) factor: i32,
-    pub(super) by: FailureUnit,
+    pub(super) scope: FailureUnit,
+    /// Whether the merge recurses into primaries instead of dependents.
     pub(super) follows_primaries: bool,
     /// Whether scores that would leave no node are rolled back.
     pub(super) keeps_a_node: bool,
@@ -39,29 +44,29 @@ pub(super) struct Merge {
     pub(super) keeps_all_nodes: bool,
 }
 
-impl Merge {
-    pub(super) const DEPENDENTS: Merge = Merge {
+impl MergeOptions {
+    pub(super) const DEPENDENTS: MergeOptions = MergeOptions {
         factor: INFINITY,
-        by: FailureUnit::Host,
+        scope: FailureUnit::Host,
         follows_primaries: false,
         keeps_a_node: true,
         keeps_all_nodes: false,
     };
-    pub(super) const DEPENDENTS_OF_CLONE: Merge = Merge {
+    pub(super) const DEPENDENTS_OF_CLONE: MergeOptions = MergeOptions {
         keeps_all_nodes: true,
-        ..Merge::DEPENDENTS
+        ..MergeOptions::DEPENDENTS
     };
-    pub(super) const PRIMARIES: Merge = Merge {
+    pub(super) const PRIMARIES: MergeOptions = MergeOptions {
         follows_primaries: true,
         keeps_a_node: false,
-        ..Merge::DEPENDENTS
+        ..MergeOptions::DEPENDENTS
     };
 
     /// The settings for the resource at the other end of a colocation.
-    pub(super) fn through(self, colocation: Colocation) -> Merge {
-        Merge {
+    pub(super) fn through(self, colocation: Colocation) -> MergeOptions {
+        MergeOptions {
             factor: self.factor.signum() * colocation.score,
-            by: colocation.by,
+            scope: colocation.scope,
             keeps_a_node: true,
             ..self
         }

@@ -9,29 +9,31 @@ use crate::model::pacemaker::{
 };
 use crate::model::{FailureUnit, PlacementRule, Plan, Priority, RuleKind, VmGroup};
 
-/// An imported configuration by index. It does not depend on a placement.
+/// An imported configuration with its names resolved to indices. It does not depend on a placement.
 #[derive(Debug, Clone, PartialEq)]
-pub(in crate::scheduler) struct Imported {
+pub(in crate::scheduler) struct ImportedConfig {
     pub(super) entries: Vec<Entry>,
     /// The entry of each VM, by its group and its position in that group.
     pub(super) vms: BTreeMap<(usize, u32), usize>,
     /// The capacity of each host by attribute.
     pub(super) capacity: Vec<Vec<i64>>,
-    /// For each host, the only hosts that can fence it. Empty: any other host.
+    /// For each host, the only hosts that can fence it. Empty if any other host can.
     pub(super) fenced_by: Vec<Vec<HostIndex>>,
     /// The hosts that were added to the plan.
     pub(super) new_hosts: Vec<HostIndex>,
     pub(super) colocations: Vec<Colocation>,
-    pub(super) orders: Vec<Order>,
-    /// The VM groups with a rule that no imported constraint stands for.
-    pub(super) with_own_rules: BTreeSet<usize>,
+    pub(super) orders: Vec<OrderConstraint>,
+    /// The VM groups with a rule that no imported constraint represents.
+    pub(super) groups_with_new_rules: BTreeSet<usize>,
     /// Whether a host or VM seems to have been renamed, which detaches it from its constraints.
     pub(super) is_approximate: bool,
     pub(super) stickiness: i32,
+    /// The names of the utilization attributes.
     attributes: Vec<String>,
     /// Whether some VM uses each attribute.
     is_used: Vec<bool>,
-    levels: BTreeMap<i32, Priority>,
+    /// The plan's priority for each numeric Pacemaker priority.
+    priority_levels: BTreeMap<i32, Priority>,
 }
 
 /// One imported resource.
@@ -52,7 +54,7 @@ pub(super) struct Entry {
 
 /// An order constraint between two entries.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
-pub(super) struct Order {
+pub(super) struct OrderConstraint {
     pub(super) first: usize,
     pub(super) then: usize,
     pub(super) is_after_promotion: bool,
@@ -61,22 +63,22 @@ pub(super) struct Order {
 }
 
 /// The position of each host by its name.
-type Hosts = BTreeMap<String, HostIndex>;
+type HostsByName = BTreeMap<String, HostIndex>;
 
-fn find_hosts(hosts: &Hosts, names: &[String]) -> Vec<HostIndex> {
+fn find_hosts(hosts: &HostsByName, names: &[String]) -> Vec<HostIndex> {
     names
         .iter()
         .filter_map(|name| hosts.get(name).copied())
         .collect()
 }
 
-fn find_scores(hosts: &Hosts, scores: &BTreeMap<String, i32>) -> Vec<(HostIndex, i32)> {
-    let find = |(name, score): (&String, &i32)| Some((*hosts.get(name)?, bounded(*score)));
+fn find_scores(hosts: &HostsByName, scores: &BTreeMap<String, i32>) -> Vec<(HostIndex, i32)> {
+    let find = |(name, score): (&String, &i32)| Some((*hosts.get(name)?, clamp_score(*score)));
     scores.iter().filter_map(find).collect()
 }
 
 /// Whether a VM has a rule or group of this name that matches a colocation's score.
-fn states(
+fn has_matching_rule(
     plan: &Plan,
     vm: &VmGroup,
     name: &String,
@@ -100,17 +102,17 @@ fn states(
         && hard.is_none_or(|hard| hard == (score.abs() == INFINITY))
 }
 
-fn bounded(score: i32) -> i32 {
+fn clamp_score(score: i32) -> i32 {
     score.clamp(-INFINITY, INFINITY)
 }
 
-impl Imported {
-    /// `None`: the plan has no imported configuration.
+impl ImportedConfig {
+    /// Returns `None` if the plan has no imported configuration.
     pub(in crate::scheduler) fn new(
         plan: &Plan,
         cluster: &Cluster,
-        hosts: &Hosts,
-    ) -> Option<Imported> {
+        hosts: &HostsByName,
+    ) -> Option<ImportedConfig> {
         let configuration = plan.pacemaker_configuration()?;
         let attributes: Vec<String> = configuration.attributes().into_iter().cloned().collect();
         let is_used = |name| {
@@ -118,7 +120,7 @@ impl Imported {
                 .vms()
                 .any(|vm| vm.utilization.contains_key(name))
         };
-        let mut imported = Imported {
+        let mut imported = ImportedConfig {
             entries: Vec::new(),
             vms: BTreeMap::new(),
             capacity: vec![Vec::new(); cluster.hosts.len()],
@@ -126,12 +128,12 @@ impl Imported {
             new_hosts: Vec::new(),
             colocations: Vec::new(),
             orders: Vec::new(),
-            with_own_rules: BTreeSet::new(),
+            groups_with_new_rules: BTreeSet::new(),
             is_approximate: false,
             stickiness: configuration.stickiness,
             is_used: attributes.iter().map(is_used).collect(),
             attributes,
-            levels: configuration.priority_levels(),
+            priority_levels: configuration.priority_levels(),
         };
         imported.add_nodes(plan, cluster, configuration, hosts);
         let positions = imported.add_entries(plan, cluster, configuration, hosts);
@@ -140,7 +142,8 @@ impl Imported {
         Some(imported)
     }
 
-    /// The amounts of a node or resource. They follow `size`, its memory in KiB and its CPUs in the plan.
+    /// The utilization of a node or resource by attribute. Memory and CPU values are adjusted to
+    /// `size`, which is its memory in KiB and its CPU count in the plan.
     fn amounts(
         &self,
         configuration: &Configuration,
@@ -162,7 +165,11 @@ impl Imported {
     }
 
     /// The demand of a VM that was added to the plan.
-    pub(super) fn demand_of_new(&self, memory_kib: i64, vcpus: u32) -> impl Iterator<Item = i64> {
+    pub(super) fn demand_of_added_vm(
+        &self,
+        memory_kib: i64,
+        vcpus: u32,
+    ) -> impl Iterator<Item = i64> {
         let attributes = self.attributes.iter().zip(&self.is_used);
         attributes.map(move |(name, is_used)| match name.as_str() {
             CPU_ATTRIBUTE if *is_used => vcpus.into(),
@@ -175,39 +182,41 @@ impl Imported {
         self.attributes.len()
     }
 
-    /// The numeric priority that stands for one of the plan.
+    /// Converts a priority of the plan to a numeric Pacemaker priority.
     pub(super) fn priority_number(&self, priority: Priority) -> i32 {
-        let number = |wanted| {
-            let mut levels = self.levels.iter();
-            levels
-                .find(|(_, level)| **level == wanted)
+        let number = |wanted_level| {
+            let mut priority_levels = self.priority_levels.iter();
+            priority_levels
+                .find(|(_, level)| **level == wanted_level)
                 .map(|(number, _)| *number)
         };
         let offset = Priority::Medium as i32 - priority as i32;
         number(priority).unwrap_or(number(Priority::Medium).unwrap_or(0).saturating_add(offset))
     }
 
-    /// A host that was added to the plan is configured like the first node.
+    /// Sets the capacity and fencing of each host. A host that was added to the plan is configured
+    /// like the first node.
     fn add_nodes(
         &mut self,
         plan: &Plan,
         cluster: &Cluster,
         configuration: &Configuration,
-        hosts: &Hosts,
+        hosts: &HostsByName,
     ) {
         let nodes = &configuration.nodes;
-        let has_lost_node = nodes.iter().any(|node| !hosts.contains_key(&node.name));
+        let has_missing_node = nodes.iter().any(|node| !hosts.contains_key(&node.name));
         let empty = stored::Node::default();
         for host in cluster.host_indices() {
             let name = cluster.host_name(host);
-            let own = nodes.iter().find(|node| node.name == name);
-            self.is_approximate |= own.is_none() && has_lost_node;
+            let imported_node = nodes.iter().find(|node| node.name == name);
+            self.is_approximate |= imported_node.is_none() && has_missing_node;
             let group = &plan.hosts[cluster.host(host).group];
-            self.new_hosts.extend(own.is_none().then_some(host));
-            let like = own.or(nodes.first()).unwrap_or(&empty);
+            self.new_hosts
+                .extend(imported_node.is_none().then_some(host));
+            let template = imported_node.or(nodes.first()).unwrap_or(&empty);
             let size = Some((group.memory.kib(), group.cores));
-            self.capacity[host] = self.amounts(configuration, &like.utilization, size);
-            self.fenced_by[host] = find_hosts(hosts, &own.unwrap_or(&empty).fenced_by);
+            self.capacity[host] = self.amounts(configuration, &template.utilization, size);
+            self.fenced_by[host] = find_hosts(hosts, &imported_node.unwrap_or(&empty).fenced_by);
         }
     }
 
@@ -217,20 +226,20 @@ impl Imported {
         plan: &Plan,
         cluster: &Cluster,
         configuration: &'a Configuration,
-        hosts: &Hosts,
+        hosts: &HostsByName,
     ) -> BTreeMap<&'a str, usize> {
         let mut vms: BTreeMap<String, (usize, u32)> = BTreeMap::new();
-        for (at, group) in plan.vms.iter().enumerate() {
+        for (index, group) in plan.vms.iter().enumerate() {
             for member in 0..group.count {
                 let name = crate::model::member_name(&group.name, group.count, member);
-                vms.insert(name, (at, member));
+                vms.insert(name, (index, member));
                 if let Some(id) = group.id(member) {
-                    vms.entry(id.to_owned()).or_insert((at, member));
+                    vms.entry(id.to_owned()).or_insert((index, member));
                 }
             }
         }
         let mut positions: BTreeMap<&str, usize> = BTreeMap::new();
-        let mut has_lost_vm = false;
+        let mut has_missing_vm = false;
         for resource in &configuration.resources {
             let position = self.entries.len();
             let mut vm: Option<&VmGroup> = None;
@@ -245,7 +254,7 @@ impl Imported {
                     }
                     None if resource.hosts.is_empty() => {}
                     None => {
-                        has_lost_vm = true;
+                        has_missing_vm = true;
                         continue;
                     }
                 }
@@ -255,12 +264,15 @@ impl Imported {
                 .group
                 .as_deref()
                 .and_then(|name| positions.get(name).copied());
-            let group = group
-                .filter(|at| is_primitive && self.entries[*at].stored.kind == ResourceKind::Group);
-            let edited = vm.filter(|vm| self.levels.get(&resource.priority) != Some(&vm.priority));
+            let group = group.filter(|index| {
+                is_primitive && self.entries[*index].stored.kind == ResourceKind::Group
+            });
+            let reprioritized =
+                vm.filter(|vm| self.priority_levels.get(&resource.priority) != Some(&vm.priority));
             let size = vm.map(|vm| (vm.memory.assigned().kib(), vm.vcpus));
             self.entries.push(Entry {
-                priority: edited.map_or(resource.priority, |vm| self.priority_number(vm.priority)),
+                priority: reprioritized
+                    .map_or(resource.priority, |vm| self.priority_number(vm.priority)),
                 group,
                 members: Vec::new(),
                 demand: self.amounts(configuration, &resource.utilization, size),
@@ -274,13 +286,14 @@ impl Imported {
             });
             positions.insert(&resource.name, position);
         }
-        let mut all = cluster.vms.iter();
+        let mut cluster_vms = cluster.vms.iter();
         self.is_approximate |=
-            has_lost_vm && all.any(|vm| !self.vms.contains_key(&(vm.group, vm.member)));
+            has_missing_vm && cluster_vms.any(|vm| !self.vms.contains_key(&(vm.group, vm.member)));
         positions
     }
 
-    /// Each member of a group is colocated with the one before it, and starts after it.
+    /// Adds the implicit constraints of groups. Each member is colocated with the previous one, and
+    /// starts after it.
     fn add_groups(&mut self) {
         for member in 0..self.entries.len() {
             let Some(group) = self.entries[member].group else {
@@ -291,16 +304,18 @@ impl Imported {
                     has_influence: !self.entries[member].stored.noncritical,
                     ..Colocation::new(member, previous, INFINITY)
                 });
-                self.orders.push(Order {
+                self.orders.push(OrderConstraint {
                     first: previous,
                     then: member,
-                    ..Order::default()
+                    ..OrderConstraint::default()
                 });
             }
             self.entries[group].members.push(member);
         }
     }
 
+    /// Adds the imported colocations and orders, except colocations whose rule was removed or
+    /// changed in the plan. Also finds the rules that are new.
     fn add_constraints(
         &mut self,
         plan: &Plan,
@@ -311,10 +326,11 @@ impl Imported {
         let groups: BTreeMap<usize, usize> =
             self.vms.iter().map(|(vm, entry)| (*entry, vm.0)).collect();
         let vms_in = |entry: usize| {
-            let all = self.entries[entry].members.iter().copied().chain([entry]);
-            all.filter_map(|entry| groups.get(&entry).copied())
+            let entries = self.entries[entry].members.iter().copied().chain([entry]);
+            entries.filter_map(|entry| groups.get(&entry).copied())
         };
-        // The pairs of a VM group and one of its rules that an imported group or constraint stands for.
+        // The pairs of a VM group and one of its rules that an imported group or constraint
+        // represents.
         let mut covered: BTreeSet<(usize, &String)> = BTreeSet::new();
         let rules: BTreeMap<_, _> = plan.rules.iter().map(|rule| (&rule.name, rule)).collect();
         for colocation in &configuration.colocations {
@@ -323,14 +339,15 @@ impl Imported {
             else {
                 continue;
             };
-            let score = bounded(colocation.score);
+            let score = clamp_score(colocation.score);
             if let Some(name) = &colocation.rule {
                 let vms: Vec<usize> = vms_in(dependent).chain(vms_in(primary)).collect();
-                let has_rule =
-                    |vm: usize| states(plan, &plan.vms[vm], name, rules.get(name).copied(), score);
-                let has_left =
+                let has_rule = |vm: usize| {
+                    has_matching_rule(plan, &plan.vms[vm], name, rules.get(name).copied(), score)
+                };
+                let has_left_rule =
                     |entry| vms_in(entry).next().is_some() && !vms_in(entry).any(has_rule);
-                if has_left(dependent) || has_left(primary) {
+                if has_left_rule(dependent) || has_left_rule(primary) {
                     continue;
                 }
                 covered.extend(vms.into_iter().map(|vm| (vm, name)));
@@ -345,22 +362,22 @@ impl Imported {
             }
         }
         let vms = plan.vms.iter().enumerate();
-        let memberships = vms.flat_map(|(at, vm)| {
+        let memberships = vms.flat_map(|(index, vm)| {
             let names = vm.rules.iter().chain(&vm.affinity).chain(&vm.anti_affinity);
-            names.map(move |name| (at, name))
+            names.map(move |name| (index, name))
         });
-        let own: BTreeSet<&String> = memberships
+        let new_rules: BTreeSet<&String> = memberships
             .clone()
             .filter(|pair| !covered.contains(pair))
             .map(|pair| pair.1)
             .collect();
-        self.with_own_rules = memberships
-            .filter(|pair| own.contains(pair.1))
+        self.groups_with_new_rules = memberships
+            .filter(|pair| new_rules.contains(pair.1))
             .map(|pair| pair.0)
             .collect();
         for order in &configuration.orders {
             if let Some((first, then)) = find(&order.first).zip(find(&order.then)) {
-                self.orders.push(Order {
+                self.orders.push(OrderConstraint {
                     first: self.entries[first].members.last().copied().unwrap_or(first),
                     then: self.entries[then].members.first().copied().unwrap_or(then),
                     is_after_promotion: order.promoted,

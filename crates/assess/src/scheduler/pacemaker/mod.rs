@@ -1,8 +1,20 @@
 //! Pacemaker's scheduler, for its four placement strategies.
 //!
 //! Pacemaker assigns all resources again after a failure, including those that run on healthy
-//! nodes. Source: Pacemaker 2.1.5, `lib/pacemaker/pcmk_sched_*.c`. The tests compare this module
-//! with `crm_simulate`.
+//! nodes. It does so greedily, giving each resource the node with the highest score. This module
+//! uses Pacemaker's terms:
+//!
+//! - The *CIB* (cluster information base) is the configuration and status.
+//! - A *transition* is one run of the scheduler.
+//! - A *primitive* is a single resource, such as a VM. A *clone* runs on several nodes.
+//! - A *colocation* places a *dependent* resource relative to a *primary* one.
+//! - *Stickiness* is the score for staying on the current node.
+//!
+//! Invariant: a prediction is marked exact only if it depends on no undetermined tie and no
+//! approximated rule.
+//!
+//! Source: Pacemaker 2.1.5, `lib/pacemaker/pcmk_sched_*.c`. The tests compare this module with
+//! `crm_simulate`.
 
 mod actions;
 pub(super) mod bound;
@@ -31,12 +43,13 @@ pub(super) use cib::Cib;
 pub(super) use settings::{Settings, Strategy};
 use transition::Transition;
 
-/// The most combinations of open choices that are simulated for one failure.
+/// The maximum number of combinations of undetermined choices that are simulated for one failure.
 const MAX_RUNS: usize = 128;
-/// The most transitions that are followed. Without stickiness, each may cause another.
+/// The maximum number of consecutive transitions. Without stickiness, each may cause another.
 const MAX_TRANSITIONS: usize = 4;
 
-/// The prediction for one failure. If only some outcomes go wrong, it is one of them. `None`: over budget.
+/// Predicts the recovery from one failure. If only some outcomes are unsuccessful, the result is
+/// one of those. Returns `None` if the budget runs out.
 pub(super) fn simulate(
     layout: &Layout,
     cib: &Cib,
@@ -45,37 +58,37 @@ pub(super) fn simulate(
     budget: &mut Budget,
 ) -> Option<Prediction> {
     let mut choices = Choices::default();
-    let mut shown = follow(layout, cib, failed, settings, &mut choices, budget)?.0;
-    let is_modeled = shown.is_exact && !cib.is_approximate;
-    shown.is_exact = is_modeled && choices.is_empty();
+    let mut reported = run_transitions(layout, cib, failed, settings, &mut choices, budget)?.0;
+    let is_modeled = reported.is_exact && !cib.is_approximate;
+    reported.is_exact = is_modeled && choices.is_empty();
     // A configuration that is derived from the plan is too uncertain to justify more runs.
     if cib.imported.is_none() || !is_modeled {
-        return Some(shown);
+        return Some(reported);
     }
     for _ in 0..MAX_RUNS {
         if !choices.advance() {
-            shown.holds_for_all_ties = true;
+            reported.holds_for_all_ties = true;
             break;
         }
-        let mut other = follow(layout, cib, failed, settings, &mut choices, budget)?.0;
-        if !other.is_exact || other.succeeds() != shown.succeeds() {
+        let mut other = run_transitions(layout, cib, failed, settings, &mut choices, budget)?.0;
+        if !other.is_exact || other.succeeds() != reported.succeeds() {
             other.is_exact = false;
-            return Some(if shown.succeeds() { other } else { shown });
+            return Some(if reported.succeeds() { other } else { reported });
         }
     }
-    Some(shown)
+    Some(reported)
 }
 
-/// The state that an imported cluster reaches with all hosts up. `None`: it stays as it is.
+/// The state that an imported cluster reaches with all hosts up. `None` if nothing changes.
 pub(super) fn settle<'a>(layout: &Layout, cib: &Cib<'a>, settings: Settings) -> Option<Cib<'a>> {
     cib.imported?;
     let (choices, budget) = (&mut Choices::default(), &mut Budget::default());
-    follow(layout, cib, &[], settings, choices, budget)?.1
+    run_transitions(layout, cib, &[], settings, choices, budget)?.1
 }
 
-/// Runs transitions until nothing changes, and returns the changed state. The prediction is that of the first
-/// transition, unless only a later one goes wrong.
-fn follow<'a>(
+/// Runs transitions until nothing changes. Returns a prediction, and the final state if it changed.
+/// The prediction is that of the first transition, unless only a later one is unsuccessful.
+fn run_transitions<'a>(
     layout: &Layout,
     cib: &Cib<'a>,
     failed: &[HostIndex],
@@ -84,21 +97,21 @@ fn follow<'a>(
     budget: &mut Budget,
 ) -> Option<(Prediction, Option<Cib<'a>>)> {
     let mut state = cib.with_chosen_hosts(layout, choices);
-    let mut shown: Option<Prediction> = None;
+    let mut reported: Option<Prediction> = None;
     for _ in 0..MAX_TRANSITIONS {
         let before = state.as_ref().unwrap_or(cib);
         let outcome = Transition::run(layout, before, failed, settings, choices, budget)?;
         let prediction = outcome.prediction(layout, before, failed);
-        if shown
+        if reported
             .as_ref()
-            .is_none_or(|shown| shown.succeeds() && !prediction.succeeds())
+            .is_none_or(|reported| reported.succeeds() && !prediction.succeeds())
         {
-            shown = Some(prediction);
+            reported = Some(prediction);
         }
-        match before.after(&outcome.hosts, &outcome.instances) {
+        match before.after_transition(&outcome.hosts, &outcome.instances) {
             Some(after) => state = Some(after),
             None => break,
         }
     }
-    Some((shown?, state))
+    Some((reported?, state))
 }

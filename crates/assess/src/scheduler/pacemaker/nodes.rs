@@ -12,6 +12,7 @@ use crate::cluster::HostIndex;
 use crate::model::pacemaker::INFINITY;
 
 impl Transition<'_> {
+    /// The free capacity of a node by attribute. The slice continues with the following nodes.
     #[inline]
     fn free(&self, host: HostIndex) -> &[i64] {
         &self.free[host.position() * self.cib.attribute_count..]
@@ -20,11 +21,12 @@ impl Transition<'_> {
     /// Whether the strategy lets a node take this demand.
     #[inline]
     pub(super) fn fits(&self, demand: &[i64], host: HostIndex) -> bool {
-        let mut each = demand.iter().zip(self.free(host));
+        let mut amounts = demand.iter().zip(self.free(host));
         self.settings.strategy == Strategy::Default
-            || each.all(|(needed, free)| *needed <= (*free).max(0))
+            || amounts.all(|(needed, free)| *needed <= (*free).max(0))
     }
 
+    /// Charges a demand and a number of primitives to a node, and updates the ranking.
     pub(super) fn consume(&mut self, demand: &[i64], host: HostIndex, primitives: u32) {
         let start = host.position() * self.cib.attribute_count;
         for (free, needed) in self.free[start..].iter_mut().zip(demand) {
@@ -34,7 +36,7 @@ impl Transition<'_> {
         let key = self
             .ranking
             .as_ref()
-            .map(|(_, at)| self.balanced_key(host, *at));
+            .map(|(_, attribute)| self.balanced_key(host, *attribute));
         if let Some(((ranking, _), key)) = self.ranking.as_mut().zip(key) {
             ranking.set(host.position(), key);
         }
@@ -42,7 +44,7 @@ impl Transition<'_> {
 
     /// Orders nodes by free capacity, by their number of primitives, and by name. The low bits are the name's rank.
     fn balanced_key(&self, host: HostIndex, attribute: usize) -> i128 {
-        let free = if self.rooms.is_open(host) {
+        let free = if self.host_state.is_open(host) {
             self.free(host)[attribute]
         } else {
             -i64::MAX
@@ -52,7 +54,7 @@ impl Transition<'_> {
     }
 
     /// The best of all nodes for the balanced strategy with one attribute.
-    fn most_free(&mut self, attribute: usize) -> Option<HostIndex> {
+    fn best_balanced_node(&mut self, attribute: usize) -> Option<HostIndex> {
         if self.ranking.is_none() {
             let hosts = self.layout.cluster.host_indices();
             let keys: Vec<i128> = hosts
@@ -62,11 +64,11 @@ impl Transition<'_> {
         }
         let rank = self.ranking.as_ref()?.0.lowest()? as u16;
         let host = *self.cib.nodes_by_name.get(usize::from(rank))?;
-        self.rooms.is_open(host).then_some(host)
+        self.host_state.is_open(host).then_some(host)
     }
 
     pub(super) fn ban_full_nodes(&self, scores: &mut [i32], demand: &[i64]) {
-        for host in self.rooms.open_hosts() {
+        for host in self.host_state.open_hosts() {
             if scores[host] >= 0 && !self.fits(demand, host) {
                 scores[host] = -INFINITY;
             }
@@ -75,11 +77,13 @@ impl Transition<'_> {
 
     /// The nodes that are up and have no negative score.
     pub(super) fn available(&self, scores: &[i32]) -> impl Iterator<Item = HostIndex> {
-        self.rooms.open_hosts().filter(|host| scores[*host] >= 0)
+        self.host_state
+            .open_hosts()
+            .filter(|host| scores[*host] >= 0)
     }
 
     /// The highest score of an available node, if there is one.
-    pub(super) fn highest(&self, scores: &[i32]) -> Option<i32> {
+    pub(super) fn highest_score(&self, scores: &[i32]) -> Option<i32> {
         self.available(scores).map(|host| scores[host]).max()
     }
 
@@ -89,9 +93,9 @@ impl Transition<'_> {
         scores: &[i32],
         home: Option<HostIndex>,
     ) -> Option<HostIndex> {
-        let highest = self.highest(scores)?;
+        let highest = self.highest_score(scores)?;
         if highest > 0
-            && home.is_some_and(|home| self.rooms.is_open(home) && scores[home] == highest)
+            && home.is_some_and(|home| self.host_state.is_open(home) && scores[home] == highest)
         {
             return home;
         }
@@ -99,7 +103,7 @@ impl Transition<'_> {
             .available(scores)
             .filter(|host| scores[*host] == highest)
             .collect();
-        let winners = possible_winners(&tied, |one, other| self.compare(one, other, home));
+        let winners = possible_winners(&tied, |a, b| self.compare(a, b, home));
         self.choices.pick(&winners)
     }
 
@@ -110,9 +114,10 @@ impl Transition<'_> {
         home: Option<HostIndex>,
         avoided: &[HostIndex],
     ) -> Option<HostIndex> {
-        if let (Strategy::Balanced, [attribute]) = (self.settings.strategy, &self.cib.compared[..])
-            && !home.is_some_and(|home| self.rooms.is_open(home))
-            && let Some(host) = self.most_free(*attribute)
+        if let (Strategy::Balanced, [attribute]) =
+            (self.settings.strategy, &self.cib.compared_attributes[..])
+            && !home.is_some_and(|home| self.host_state.is_open(home))
+            && let Some(host) = self.best_balanced_node(*attribute)
             && self.fits(demand, host)
             && !avoided.contains(&host)
         {
@@ -122,45 +127,47 @@ impl Transition<'_> {
         let (counts, free, stride) = (&self.counts[..], &self.free[..], self.cib.attribute_count);
         let by_count =
             |host: HostIndex| 2 * counts[host.position()] + u64::from(Some(host) != home);
-        match (self.settings.strategy, &self.cib.compared[..]) {
-            (Strategy::Minimal, _) => self.lowest(|_| (), is_usable),
-            (Strategy::Balanced, [at]) => self.lowest(
-                |host| (-free[host.position() * stride + at], by_count(host)),
+        match (self.settings.strategy, &self.cib.compared_attributes[..]) {
+            (Strategy::Minimal, _) => self.min_node_by_key(|_| (), is_usable),
+            (Strategy::Balanced, [attribute]) => self.min_node_by_key(
+                |host| (-free[host.position() * stride + attribute], by_count(host)),
                 is_usable,
             ),
             (Strategy::Balanced, _) => {
                 let mut tied = self.online.clone();
                 tied.retain(is_usable);
-                let winners = possible_winners(&tied, |one, other| self.compare(one, other, home));
+                let winners = possible_winners(&tied, |a, b| self.compare(a, b, home));
                 self.choices.pick(&winners)
             }
-            (Strategy::Default | Strategy::Utilization, _) => self.lowest(by_count, is_usable),
+            (Strategy::Default | Strategy::Utilization, _) => {
+                self.min_node_by_key(by_count, is_usable)
+            }
         }
     }
 
-    /// The usable node with the lowest key, and then the first name.
+    /// The usable node with the lowest key. Ties go to the first name.
     #[inline]
-    fn lowest<K: Ord>(
+    fn min_node_by_key<K: Ord>(
         &self,
         key: impl Fn(HostIndex) -> K,
         is_usable: impl Fn(&HostIndex) -> bool,
     ) -> Option<HostIndex> {
-        let is_usable = |host: &HostIndex| self.rooms.is_open(*host) && is_usable(host);
+        let is_usable = |host: &HostIndex| self.host_state.is_open(*host) && is_usable(host);
         let mut nodes = self.cib.nodes_by_name.iter().copied();
         let mut best = nodes.find(is_usable)?;
-        let mut lowest = key(best);
+        let mut best_key = key(best);
         for host in nodes {
-            let own = key(host);
-            if own < lowest && is_usable(&host) {
-                (best, lowest) = (host, own);
+            let host_key = key(host);
+            if host_key < best_key && is_usable(&host) {
+                (best, best_key) = (host, host_key);
             }
         }
         Some(best)
     }
 
     /// The node with the most free capacity, if there is any node.
-    pub(super) fn roomiest(&mut self, nodes: &[HostIndex]) -> Option<HostIndex> {
-        let winners = possible_winners(nodes, |one, other| self.compare_capacity(one, other));
+    pub(super) fn max_capacity_node(&mut self, nodes: &[HostIndex]) -> Option<HostIndex> {
+        let winners = possible_winners(nodes, |a, b| self.compare_capacity(a, b));
         self.choices.pick(&winners)
     }
 
@@ -171,7 +178,8 @@ impl Transition<'_> {
         nodes
     }
 
-    /// Sorts as GLib does, because the result depends on the algorithm if the order is not transitive.
+    /// Sorts as GLib does, because the result depends on the algorithm if the order is not
+    /// transitive. `left` is a scratch buffer.
     fn merge_sort(&self, nodes: &mut [HostIndex], left: &mut Vec<HostIndex>) {
         if nodes.len() < 2 {
             return;
@@ -180,55 +188,58 @@ impl Transition<'_> {
         self.merge_sort(&mut nodes[..right], left);
         self.merge_sort(&mut nodes[right..], left);
         nodes[..right].clone_into(left);
-        for one in left.iter().copied() {
-            let is_better = |other: &HostIndex| {
-                let by_state = self.rooms.is_open(one).cmp(&self.rooms.is_open(*other));
-                by_state.then(self.compare(*other, one, None)).is_lt()
+        for left_node in left.iter().copied() {
+            let is_better = |right_node: &HostIndex| {
+                let by_state = self
+                    .host_state
+                    .is_open(left_node)
+                    .cmp(&self.host_state.is_open(*right_node));
+                by_state
+                    .then(self.compare(*right_node, left_node, None))
+                    .is_lt()
             };
             while nodes.get(right).is_some_and(is_better) {
                 nodes[next] = nodes[right];
                 (next, right) = (next + 1, right + 1);
             }
-            nodes[next] = one;
+            nodes[next] = left_node;
             next += 1;
         }
     }
 
-    /// Which node has more free capacity in more attributes. `Less`: the first.
-    fn compare_capacity(&self, one: HostIndex, other: HostIndex) -> Ordering {
-        let (one, other) = (self.free(one), self.free(other));
-        let each = self.cib.compared.iter();
-        let votes: i32 = each.map(|at| other[*at].cmp(&one[*at]) as i32).sum();
+    /// Returns `Less` if `a` has more free capacity than `b` in more attributes than the reverse.
+    fn compare_capacity(&self, a: HostIndex, b: HostIndex) -> Ordering {
+        let (a, b) = (self.free(a), self.free(b));
+        let attributes = self.cib.compared_attributes.iter();
+        let votes: i32 = attributes
+            .map(|attribute| b[*attribute].cmp(&a[*attribute]) as i32)
+            .sum();
         votes.cmp(&0)
     }
 
-    /// Compares two nodes of equal score. `Less`: the first is better.
-    fn compare(&self, one: HostIndex, other: HostIndex, home: Option<HostIndex>) -> Ordering {
+    /// Compares two nodes of equal score. `Less` means that `a` is better.
+    fn compare(&self, a: HostIndex, b: HostIndex, home: Option<HostIndex>) -> Ordering {
         let nodes = &self.layout.simulator.nodes;
-        let by_name = nodes[one].name_rank.cmp(&nodes[other].name_rank);
+        let by_name = nodes[a].name_rank.cmp(&nodes[b].name_rank);
         let by_capacity = match self.settings.strategy {
             Strategy::Minimal => return by_name,
-            Strategy::Balanced => self.compare_capacity(one, other),
+            Strategy::Balanced => self.compare_capacity(a, b),
             Strategy::Default | Strategy::Utilization => Ordering::Equal,
         };
         by_capacity
-            .then(self.counts[one].cmp(&self.counts[other]))
-            .then((Some(other) == home).cmp(&(Some(one) == home)))
+            .then(self.counts[a].cmp(&self.counts[b]))
+            .then((Some(b) == home).cmp(&(Some(a) == home)))
             .then(by_name)
     }
 }
 
-/// The smallest set of nodes that each beat all nodes outside of it. Any order of comparisons picks one of them.
+/// The Smith set, which is the smallest set of nodes that each beat all nodes outside it. Any order
+/// of comparisons picks one of them.
 fn possible_winners(
     nodes: &[HostIndex],
     compare: impl Fn(HostIndex, HostIndex) -> Ordering,
 ) -> Vec<HostIndex> {
-    let mut winners = Vec::from_iter(
-        nodes
-            .iter()
-            .copied()
-            .min_by(|one, other| compare(*one, *other)),
-    );
+    let mut winners = Vec::from_iter(nodes.iter().copied().min_by(|a, b| compare(*a, *b)));
     let mut next = 0;
     while let Some(&winner) = winners.get(next) {
         for node in nodes {

@@ -1,29 +1,34 @@
-//! The order of assignment: by priority, by the score on the present node, then by the scores on all nodes from the
-//! best node on. `default` sorts by priority only.
+//! Sorts the resources and assigns them in that order.
+//!
+//! Resources are compared by priority, then by the score on their current node, then by their
+//! scores on all nodes, best node first. The `default` strategy sorts by priority only.
 
-use super::constraint::Merge;
+use super::constraint::MergeOptions;
 use super::settings::Strategy;
-use super::transition::{PREFERENCE, Progress, Transition};
+use super::transition::{AssignmentState, PREFERENCE, Transition};
 use crate::cluster::{HostIndex, Size};
 use crate::model::pacemaker::INFINITY;
 
 /// The sort keys of all profiles. A key lists only the scores other than 0, and compares as the full list does.
-struct Keys {
+struct SortKeys {
     /// For each node, a number that is higher for a better node.
     weights: Vec<i64>,
+    /// All keys, concatenated. Each has the priority and the score on the current node, then one
+    /// value per nonzero score, and a final 0.
     values: Vec<i64>,
+    /// The offset of each key in `values`, followed by the total length.
     starts: Vec<usize>,
 }
 
-impl Keys {
-    fn new(sorted_nodes: &[HostIndex], profiles: usize) -> Keys {
+impl SortKeys {
+    fn new(sorted_nodes: &[HostIndex], profiles: usize) -> SortKeys {
         let mut weights = vec![0; sorted_nodes.len()];
         for (host, weight) in sorted_nodes.iter().rev().zip(1_i64..) {
             weights[*host] = weight << 32;
         }
         let mut starts = Vec::with_capacity(profiles + 1);
         starts.push(0);
-        Keys {
+        SortKeys {
             weights,
             values: Vec::with_capacity(4 * profiles),
             starts,
@@ -34,11 +39,11 @@ impl Keys {
     fn push(
         &mut self,
         priority: i32,
-        at_home: i32,
+        home_score: i32,
         scores: impl Iterator<Item = (HostIndex, i32)>,
     ) {
         self.values
-            .push((i64::from(priority) << 24) + i64::from(at_home));
+            .push((i64::from(priority) << 24) + i64::from(home_score));
         for (host, score) in scores.filter(|(_, score)| *score != 0) {
             self.values
                 .push(i64::from(score.signum()) * self.weights[host] + i64::from(score));
@@ -54,22 +59,23 @@ impl Keys {
 }
 
 impl Transition<'_> {
+    /// Assigns every resource in Pacemaker's order.
     pub(super) fn assign_all(&mut self) -> Option<()> {
         let cib = self.cib;
         if self.settings.strategy == Strategy::Default {
             for resource in &cib.top_level {
                 match cib.shortcuts.unconstrained.get(*resource) {
-                    Some(Some(home)) if self.rooms.is_open(*home) => self.counts[*home] += 1,
+                    Some(Some(home)) if self.host_state.is_open(*home) => self.counts[*home] += 1,
                     _ => self.assign(*resource, 0)?,
                 }
             }
             return Some(());
         }
-        let keys = self.keys()?;
+        let keys = self.sort_keys()?;
         let mut sorted: Vec<usize> = (0..cib.profiles.len()).collect();
-        sorted.sort_unstable_by(|one, other| keys.get(*other).cmp(keys.get(*one)));
+        sorted.sort_unstable_by(|a, b| keys.get(*b).cmp(keys.get(*a)));
         let mut resources: Vec<usize> = Vec::new();
-        for tied in sorted.chunk_by(|one, other| keys.get(*one).iter().eq(keys.get(*other))) {
+        for tied in sorted.chunk_by(|a, b| keys.get(*a).iter().eq(keys.get(*b))) {
             if self.keep_in_place(tied).is_some() {
                 continue;
             }
@@ -85,52 +91,63 @@ impl Transition<'_> {
         Some(())
     }
 
-    /// Assigns all resources of these profiles to their common node in one step. `None`: some may not stay there.
+    /// Assigns all resources of these profiles to their common node in one step. Returns `None`,
+    /// without changes, if some might not stay there.
     fn keep_in_place(&mut self, profiles: &[usize]) -> Option<()> {
         let cib = self.cib;
         let home = cib.profiles[*profiles.first()?]
             .home
-            .filter(|home| self.rooms.is_open(*home))?;
+            .filter(|home| self.host_state.is_open(*home))?;
         let (mut total, mut count) = (Size::ZERO, 0);
-        for at in profiles {
-            let (profile, demand) = (&cib.profiles[*at], cib.shortcuts.totals.get(*at)?);
-            let may_stay = match profile.only {
-                Some(resource) if self.progress[resource] == Progress::Assigned => continue,
-                Some(_) => self.simple_member(*at)?.position == 0,
+        for index in profiles {
+            let (profile, demand) = (&cib.profiles[*index], cib.shortcuts.totals.get(*index)?);
+            let may_stay = match profile.sole_resource {
+                Some(resource) if self.progress[resource] == AssignmentState::Assigned => continue,
+                Some(_) => self.simple_member(*index)?.position == 0,
                 None => self.is_allowed(profile, home),
             };
             (may_stay && profile.home == Some(home)).then_some(())?;
             total += *demand;
-            count += cib.by_profile[*at].len() as u32;
+            count += cib.by_profile[*index].len() as u32;
         }
         self.fits(&total.0, home).then_some(())?;
         self.consume(&total.0, home, count);
-        for resource in profiles.iter().filter_map(|at| cib.profiles[*at].only) {
-            self.progress[resource] = Progress::Assigned;
+        for resource in profiles
+            .iter()
+            .filter_map(|index| cib.profiles[*index].sole_resource)
+        {
+            self.progress[resource] = AssignmentState::Assigned;
         }
         Some(())
     }
 
-    fn keys(&mut self) -> Option<Keys> {
+    /// Builds the sort key of each profile. Only profiles with general constraints are scored on
+    /// every node. The others have a closed form.
+    fn sort_keys(&mut self) -> Option<SortKeys> {
         let (cib, nodes) = (self.cib, self.sorted_nodes());
-        let mut keys = Keys::new(&nodes, cib.profiles.len());
+        let mut keys = SortKeys::new(&nodes, cib.profiles.len());
         self.budget.spend(cib.profiles.len() * nodes.len().min(8))?;
-        for (at, profile) in cib.profiles.iter().enumerate() {
-            let (member, restart) = (self.simple_member(at), profile.restart_host());
+        for (index, profile) in cib.profiles.iter().enumerate() {
+            let (member, restart_host) = (self.simple_member(index), profile.restart_host());
             if member.is_none()
-                && (profile.only.is_some() || (profile.has_owners() && restart.is_none()))
+                && (profile.sole_resource.is_some()
+                    || (profile.has_owners() && restart_host.is_none()))
             {
                 self.budget.spend(nodes.len().saturating_sub(8))?;
                 let mut scores = Vec::new();
-                match profile.only {
-                    Some(resource) => self.merge(resource, &mut scores, Merge::PRIMARIES, 0)?,
+                match profile.sole_resource {
+                    Some(resource) => {
+                        self.merge(resource, &mut scores, MergeOptions::PRIMARIES, 0)?
+                    }
                     None => scores = self.location_scores(profile),
                 }
-                let home = profile.only.map_or(profile.home, |only| cib.home(only));
-                let at_home = home.map_or(-INFINITY, |home| scores[home]);
+                let home = profile
+                    .sole_resource
+                    .map_or(profile.home, |resource| cib.home(resource));
+                let home_score = home.map_or(-INFINITY, |home| scores[home]);
                 keys.push(
                     profile.priority,
-                    at_home,
+                    home_score,
                     nodes.iter().map(|host| (*host, scores[*host])),
                 );
                 continue;
@@ -148,23 +165,23 @@ impl Transition<'_> {
                 .and_then(|member| {
                     cib.shortcuts.homes[member.partner(member.position.checked_sub(1)?)]
                 })
-                .filter(|host| self.rooms.is_open(*host));
+                .filter(|host| self.host_state.is_open(*host));
             let mut scores = [
                 home.map(|host| (host, stickiness)),
                 avoided
                     .map(|host| (host, -stickiness))
-                    .or(restart.map(|host| (host, PREFERENCE))),
+                    .or(restart_host.map(|host| (host, PREFERENCE))),
             ];
             if home.map(|host| keys.weights[host])
-                < avoided.or(restart).map(|host| keys.weights[host])
+                < avoided.or(restart_host).map(|host| keys.weights[host])
             {
                 scores.reverse();
             }
             let bans = banned.iter().map(|host| (*host, -INFINITY));
-            let at_home = home.map_or(-INFINITY, |_| stickiness);
+            let home_score = home.map_or(-INFINITY, |_| stickiness);
             keys.push(
                 profile.priority,
-                at_home,
+                home_score,
                 scores.into_iter().flatten().chain(bans),
             );
         }

@@ -6,8 +6,8 @@ use crate::scheduler::layout::Layout;
 use crate::scheduler::prediction::Prediction;
 
 /// The result of a transition, by resource.
-pub(super) struct Outcome {
-    /// The node of each primitive. `None`: it does not run.
+pub(super) struct TransitionOutcome {
+    /// The node of each primitive. `None` if it does not run.
     pub(super) hosts: Vec<Option<HostIndex>>,
     pub(super) instances: Vec<Instances>,
     /// The primitives in the order of their assignment. Without an import, only those that do not stay.
@@ -16,11 +16,11 @@ pub(super) struct Outcome {
     pub(super) starts: Vec<bool>,
 }
 
-impl Outcome {
-    pub(super) fn new(cib: &Cib) -> Outcome {
+impl TransitionOutcome {
+    pub(super) fn new(cib: &Cib) -> TransitionOutcome {
         let mut hosts = cib.shortcuts.homes.clone();
         hosts.resize(cib.resources.len(), None);
-        Outcome {
+        TransitionOutcome {
             hosts,
             instances: vec![Instances::default(); cib.instances.len()],
             sequence: Vec::with_capacity(cib.resources.len()),
@@ -54,7 +54,7 @@ impl Outcome {
                 waits.extend(
                     self.predecessors(cib, *resource)
                         .into_iter()
-                        .map(|first| (vm, first)),
+                        .map(|predecessor| (vm, predecessor)),
                 );
             }
         }
@@ -74,7 +74,7 @@ impl Outcome {
             hosts.is_some_and(|(home, host)| home != host && !failed.contains(&home))
                 && cib.entry(resource).is_some_and(|entry| entry.can_migrate)
         };
-        let mut orders = cib.imported.iter().flat_map(|all| &all.orders);
+        let mut orders = cib.imported.iter().flat_map(|imported| &imported.orders);
         orders.any(|order| {
             (order.is_optional || order.is_asymmetrical)
                 && self.starts[order.first]
@@ -84,14 +84,15 @@ impl Outcome {
 
     /// The VMs whose start a resource waits for, directly or through other kinds of resources.
     fn predecessors(&self, cib: &Cib, resource: usize) -> Vec<VmIndex> {
-        let (mut vms, mut found, mut next) = (Vec::new(), vec![resource], 0);
-        while let Some(&then) = found.get(next) {
+        let (mut vms, mut queue, mut next) = (Vec::new(), vec![resource], 0);
+        while let Some(&successor) = queue.get(next) {
             next += 1;
-            let orders = cib.imported.iter().flat_map(|all| &all.orders);
-            for order in orders.filter(|order| order.then == then && self.starts[order.first]) {
+            let orders = cib.imported.iter().flat_map(|imported| &imported.orders);
+            for order in orders.filter(|order| order.then == successor && self.starts[order.first])
+            {
                 match cib.resources[order.first].vm {
                     Some(vm) => vms.push(vm),
-                    None if !found.contains(&order.first) => found.push(order.first),
+                    None if !queue.contains(&order.first) => queue.push(order.first),
                     None => {}
                 }
             }
@@ -99,6 +100,8 @@ impl Outcome {
         vms
     }
 
+    /// The nodes on which a resource runs. For a clone, `is_promoted` selects the promoted
+    /// instances.
     pub(super) fn nodes(&self, cib: &Cib, resource: usize, is_promoted: bool) -> &[HostIndex] {
         if cib.is_clone(resource) {
             self.instances[resource].in_role(is_promoted)
@@ -107,10 +110,10 @@ impl Outcome {
         }
     }
 
-    /// Returns whether the resource was running.
+    /// Stops a resource, and returns whether it was running.
     pub(super) fn stop(&mut self, resource: usize) -> bool {
         let instances = self.instances.get_mut(resource).map(std::mem::take);
         self.hosts[resource].take().is_some()
-            || instances.is_some_and(|all| !all.running.is_empty())
+            || instances.is_some_and(|instances| !instances.running.is_empty())
     }
 }

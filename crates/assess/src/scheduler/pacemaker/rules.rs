@@ -5,7 +5,7 @@ use crate::cluster::{Cluster, VmIndex};
 use crate::model::FailureUnit;
 use crate::model::pacemaker::INFINITY;
 
-/// The score that stands in for a soft anti-affinity rule, whose real score a plan does not contain.
+/// The score assumed for a soft anti-affinity rule, whose real score a plan does not contain.
 const SOFT_SCORE: i32 = -1_000;
 /// Up to this size of a set, no sum of its scores reaches infinity.
 const MAX_SIMPLE_MEMBERS: usize = 64;
@@ -15,14 +15,15 @@ const MAX_SIMPLE_MEMBERS: usize = 64;
 pub(super) struct ColocationSet {
     pub(super) members: Vec<usize>,
     score: i32,
-    by: FailureUnit,
+    scope: FailureUnit,
     /// Whether it is a simple set, as `simple_sets` defines it.
     pub(super) is_simple: bool,
 }
 
 impl ColocationSet {
+    /// Whether this is a hard anti-affinity rule between hosts.
     pub(super) fn separates_hosts(&self) -> bool {
-        self.score == -INFINITY && self.by == FailureUnit::Host
+        self.score == -INFINITY && self.scope == FailureUnit::Host
     }
 
     /// Whether `simple_sets` applies while this many nodes are up.
@@ -32,23 +33,23 @@ impl ColocationSet {
     }
 
     #[inline]
-    pub(super) fn member(&self, at: usize, is_reversed: bool) -> usize {
+    pub(super) fn member(&self, position: usize, is_reversed: bool) -> usize {
         self.members[if is_reversed {
-            self.members.len() - 1 - at
+            self.members.len() - 1 - position
         } else {
-            at
+            position
         }]
     }
 
     /// The constraints of a resource set: a chain for affinity, and all pairs for anti-affinity.
     pub(super) fn colocations(&self, is_reversed: bool) -> impl Iterator<Item = Colocation> {
         let count = self.members.len();
-        let member = move |at: usize| self.member(at, is_reversed);
-        (1..count).flat_map(move |at| {
-            let first = if self.score > 0 { at - 1 } else { 0 };
-            (first..at).map(move |earlier| Colocation {
-                by: self.by,
-                ..Colocation::new(member(at), member(earlier), self.score)
+        let member = move |position: usize| self.member(position, is_reversed);
+        (1..count).flat_map(move |position| {
+            let first = if self.score > 0 { position - 1 } else { 0 };
+            (first..position).map(move |earlier| Colocation {
+                scope: self.scope,
+                ..Colocation::new(member(position), member(earlier), self.score)
             })
         })
     }
@@ -60,13 +61,13 @@ pub(super) fn colocation_sets(
     positions: &[Option<usize>],
     is_selected: impl Fn(VmIndex) -> bool,
 ) -> (Vec<ColocationSet>, bool) {
-    let mut apart: Vec<Vec<VmIndex>> = vec![Vec::new(); cluster.exclusion_groups.len()];
+    let mut group_members: Vec<Vec<VmIndex>> = vec![Vec::new(); cluster.exclusion_groups.len()];
     for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
         for group in vm.claim.exclusions.iter().filter(|_| vm.unit.is_some()) {
-            apart[*group as usize].push(index);
+            group_members[*group as usize].push(index);
         }
     }
-    let anti_affinity = apart.iter().zip(0_u32..).map(|(vms, group)| {
+    let anti_affinity = group_members.iter().zip(0_u32..).map(|(vms, group)| {
         let is_hard = cluster.is_hard(group);
         let score = if is_hard { -INFINITY } else { SOFT_SCORE };
         (vms, score, cluster.exclusion_groups[group as usize].by)
@@ -75,7 +76,7 @@ pub(super) fn colocation_sets(
     let affinity = units.map(|unit| (&unit.vms, INFINITY, FailureUnit::Host));
     let mut sets = Vec::new();
     let mut is_approximate = !cluster.soft_affinity.is_empty() || !cluster.apart.is_empty();
-    for (vms, score, by) in anti_affinity
+    for (vms, score, scope) in anti_affinity
         .chain(affinity)
         .filter(|rule| rule.0.len() > 1)
     {
@@ -87,7 +88,7 @@ pub(super) fn colocation_sets(
             sets.push(ColocationSet {
                 members,
                 score,
-                by,
+                scope,
                 is_simple: false,
             });
         }

@@ -9,11 +9,12 @@ pub(in crate::scheduler) enum Strategy {
     Minimal,
 }
 
-/// The strategy, and one reading of what the plan does not specify.
+/// The strategy, and one interpretation of the facts that the plan omits.
 #[derive(Debug, Clone, Copy)]
 pub(in crate::scheduler) struct Settings {
     pub(in crate::scheduler) strategy: Strategy,
-    /// One bit for each rule. Without it, a later VM is colocated with an earlier one.
+    /// One bit per rule. If it is clear, later VMs are dependents of earlier ones. If it is set,
+    /// the direction is reversed.
     pub(in crate::scheduler) reversed: u64,
     /// Whether a VM's preferred hosts have different scores.
     pub(in crate::scheduler) ranks_preferences: bool,

@@ -1,4 +1,5 @@
-//! What all transitions of one configuration share, so that they spend little time on unaffected VMs.
+//! Precomputed data that lets the transitions of one configuration skip most work for unaffected
+//! VMs.
 
 use super::rules::ColocationSet;
 use crate::cluster::{HostIndex, Size};
@@ -10,7 +11,7 @@ pub(super) struct Shortcuts {
     pub(super) homes: Vec<Option<HostIndex>>,
     /// For each resource, its node if it has no colocation and no ban.
     pub(super) unconstrained: Vec<Option<HostIndex>>,
-    /// For each profile, what its resources use while they run.
+    /// For each profile, the total demand of its resources while they run.
     pub(super) totals: Vec<Size>,
     /// For each profile, its simple set and its position in that set.
     pub(super) memberships: Vec<Option<(usize, usize)>>,

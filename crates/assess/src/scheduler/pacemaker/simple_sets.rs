@@ -7,26 +7,31 @@
 //! of `T` from `j` on is therefore `S(j)`. So a member avoids the present node of the next member and the new nodes
 //! of the earlier ones, and no others. In the other direction, its sort key loses the stickiness of the previous one.
 //!
-//! Pacemaker rolls a merge back if it leaves no node. That cannot happen with twice as many nodes as members, because
-//! one node is then neither the present nor the new node of any member.
+//! Pacemaker rolls a merge back if it leaves no node. That cannot happen with twice as many nodes
+//! as members, because one node is then neither the present nor the new node of any member.
+//!
+//! Invariant: the closed form gives the same assignment as the full merge of scores.
 
 use super::shortcuts::Member;
-use super::transition::{Progress, Transition};
+use super::transition::{AssignmentState, Transition};
 use crate::cluster::HostIndex;
 
 impl<'a> Transition<'a> {
-    /// The place of a profile's resource in a set to which the closed form applies.
+    /// The membership of a profile's resource in a set to which the closed form applies, if any.
     #[inline]
     pub(super) fn simple_member(&self, profile: usize) -> Option<Member<'a>> {
-        let (number, at) = (*self.cib.shortcuts.memberships.get(profile)?)?;
-        let (set, is_reversed) = (&self.cib.sets[number], self.settings.is_reversed(number));
+        let (set_index, index) = (*self.cib.shortcuts.memberships.get(profile)?)?;
+        let (set, is_reversed) = (
+            &self.cib.sets[set_index],
+            self.settings.is_reversed(set_index),
+        );
         set.has_closed_form(self.online.len()).then(|| Member {
             set,
             is_reversed,
             position: if is_reversed {
-                set.members.len() - 1 - at
+                set.members.len() - 1 - index
             } else {
-                at
+                index
             },
         })
     }
@@ -35,27 +40,32 @@ impl<'a> Transition<'a> {
     pub(super) fn assign_simple(&mut self, member: Member) -> Option<()> {
         for position in 0..=member.position {
             let resource = member.partner(position);
-            if self.progress[resource] == Progress::Waiting {
+            if self.progress[resource] == AssignmentState::Waiting {
                 let host = self.choose_simple(Member { position, ..member })?;
                 self.place(resource, host);
-                self.progress[resource] = Progress::Assigned;
+                self.progress[resource] = AssignmentState::Assigned;
             }
         }
         Some(())
     }
 
+    /// Chooses the node of a member whose primaries are assigned. Returns `Some(None)` if no node
+    /// can take it.
     fn choose_simple(&mut self, member: Member) -> Option<Option<HostIndex>> {
         let (resource, homes) = (member.partner(member.position), &self.cib.shortcuts.homes);
         let (home, demand) = (homes[resource], self.demand(resource));
         self.budget.spend(member.set.members.len())?;
-        let taken = || (0..member.position).filter_map(|at| self.outcome.hosts[member.partner(at)]);
+        let primary_nodes =
+            || (0..member.position).filter_map(|index| self.outcome.hosts[member.partner(index)]);
         let can_stay = |home| {
-            self.rooms.is_open(home) && self.fits(demand, home) && taken().all(|host| host != home)
+            self.host_state.is_open(home)
+                && self.fits(demand, home)
+                && primary_nodes().all(|host| host != home)
         };
         if home.is_some_and(can_stay) {
             return Some(home);
         }
-        let mut avoided: Vec<HostIndex> = taken().collect();
+        let mut avoided: Vec<HostIndex> = primary_nodes().collect();
         if member.position + 1 < member.set.members.len() {
             avoided.extend(homes[member.partner(member.position + 1)]);
         }

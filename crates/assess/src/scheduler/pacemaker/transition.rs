@@ -4,12 +4,12 @@ use std::ops::{Index, IndexMut};
 
 use super::choices::Choices;
 use super::cib::{Cib, Control, Profile, Resource};
-use super::constraint::{Colocation, Merge};
-use super::outcome::Outcome;
+use super::constraint::{Colocation, MergeOptions};
+use super::outcome::TransitionOutcome;
 use super::settings::Settings;
 use super::tournament::Tournament;
 use crate::base::sorting::sort_by_key;
-use crate::cluster::{Claim, HostIndex, Rooms};
+use crate::cluster::{Claim, FreeCapacity, HostIndex};
 use crate::model::pacemaker::{INFINITY, ResourceKind, add_scores};
 use crate::scheduler::budget::Budget;
 use crate::scheduler::layout::Layout;
@@ -23,48 +23,53 @@ pub(super) const MAX_DEPTH: usize = 128;
 
 /// The scores and colocations of a resource that has a profile of its own.
 #[derive(Clone, Default)]
-pub(super) struct Scored {
+pub(super) struct ResourceScores {
     pub(super) scores: Vec<i32>,
     pub(super) primaries: Vec<Colocation>,
     pub(super) dependents: Vec<Colocation>,
+    /// Whether a merge of its scores is in progress. This breaks cycles of colocations.
     pub(super) is_merging: bool,
 }
 
-/// The entries of such resources, indexed by resource.
+/// The [`ResourceScores`] of such resources, indexed by resource.
 pub(super) struct ScoreTable<'a> {
     resources: &'a [Resource],
-    by_profile: Vec<Scored>,
+    by_profile: Vec<ResourceScores>,
 }
 
 impl Index<usize> for ScoreTable<'_> {
-    type Output = Scored;
+    type Output = ResourceScores;
 
-    fn index(&self, resource: usize) -> &Scored {
+    fn index(&self, resource: usize) -> &ResourceScores {
         &self.by_profile[self.resources[resource].profile]
     }
 }
 
 impl IndexMut<usize> for ScoreTable<'_> {
-    fn index_mut(&mut self, resource: usize) -> &mut Scored {
+    fn index_mut(&mut self, resource: usize) -> &mut ResourceScores {
         &mut self.by_profile[self.resources[resource].profile]
     }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Progress {
+pub(super) enum AssignmentState {
     Waiting,
     Assigning,
     Assigned,
 }
 
-/// Methods that return `None` have exceeded the budget, unless they state otherwise.
+/// The state of one scheduler run.
+///
+/// Methods that return `None` have exceeded the budget, unless documented otherwise. Those that
+/// choose a node return `Some(None)` if no node can take the resource.
 pub(super) struct Transition<'a> {
     pub(super) layout: &'a Layout<'a>,
     pub(super) cib: &'a Cib<'a>,
     pub(super) settings: Settings,
     pub(super) choices: &'a mut Choices,
     pub(super) budget: &'a mut Budget,
-    pub(super) rooms: Rooms<'a>,
+    /// Determines which hosts are up and allowed. Capacity is tracked in `free` instead.
+    pub(super) host_state: FreeCapacity<'a>,
     pub(super) online: Vec<HostIndex>,
     /// The free capacity by attribute, one node after another. The default strategy does not keep it current.
     pub(super) free: Vec<i64>,
@@ -73,11 +78,12 @@ pub(super) struct Transition<'a> {
     /// The nodes in the order of the balanced strategy, with its only attribute. It is built when first needed.
     pub(super) ranking: Option<(Tournament, usize)>,
     pub(super) scored: ScoreTable<'a>,
-    pub(super) progress: Vec<Progress>,
-    pub(super) outcome: Outcome,
+    pub(super) progress: Vec<AssignmentState>,
+    pub(super) outcome: TransitionOutcome,
 }
 
 impl<'a> Transition<'a> {
+    /// Assigns all resources while the `failed` hosts are down.
     pub(super) fn run(
         layout: &'a Layout<'a>,
         cib: &'a Cib<'a>,
@@ -85,18 +91,18 @@ impl<'a> Transition<'a> {
         settings: Settings,
         choices: &'a mut Choices,
         budget: &'a mut Budget,
-    ) -> Option<Outcome> {
+    ) -> Option<TransitionOutcome> {
         budget.spend(cib.resources.len())?;
-        let rooms = layout.hard.after_loss_of(failed);
+        let host_state = layout.hard.after_failure_of(failed);
         let mut online = Vec::with_capacity(cib.capacity.len());
-        online.extend(rooms.open_hosts());
+        online.extend(host_state.open_hosts());
         let mut transition = Transition {
             layout,
             cib,
             settings,
             choices,
             budget,
-            rooms,
+            host_state,
             online,
             free: cib.capacity.concat(),
             counts: vec![0; cib.capacity.len()],
@@ -105,18 +111,18 @@ impl<'a> Transition<'a> {
                 resources: &cib.resources,
                 by_profile: Vec::new(),
             },
-            progress: vec![Progress::Waiting; cib.resources.len()],
-            outcome: Outcome::new(cib),
+            progress: vec![AssignmentState::Waiting; cib.resources.len()],
+            outcome: TransitionOutcome::new(cib),
         };
         let mut scored = Vec::new();
-        for (at, profile) in cib.profiles.iter().enumerate() {
-            if let Some(resource) = profile.only
-                && transition.simple_member(at).is_none()
+        for (index, profile) in cib.profiles.iter().enumerate() {
+            if let Some(resource) = profile.sole_resource
+                && transition.simple_member(index).is_none()
             {
                 transition
                     .scored
                     .by_profile
-                    .resize_with(at + 1, Scored::default);
+                    .resize_with(index + 1, ResourceScores::default);
                 transition.scored[resource].scores = transition.location_scores(profile);
                 scored.push(resource);
             }
@@ -127,10 +133,14 @@ impl<'a> Transition<'a> {
         Some(transition.outcome)
     }
 
+    /// The demand of a resource by attribute. It is the restart demand unless its current node is
+    /// up.
     pub(super) fn demand(&self, resource: usize) -> &'a [i64] {
         let home = self.cib.profile(resource).home;
-        self.cib
-            .demand(resource, !home.is_some_and(|home| self.rooms.is_open(home)))
+        self.cib.demand(
+            resource,
+            !home.is_some_and(|home| self.host_state.is_open(home)),
+        )
     }
 
     pub(super) fn is_allowed(&self, profile: &Profile, host: HostIndex) -> bool {
@@ -141,16 +151,18 @@ impl<'a> Transition<'a> {
             allowed: profile.allowed,
             ..Claim::default()
         };
-        let set = self.rooms.allowed(&owners);
+        let set = self.host_state.allowed(&owners);
         set.is_none_or(|set| self.layout.cluster.allowed_sets[set].contains(host))
     }
 
     /// The scores from stickiness and location constraints. A failed node keeps its score.
     pub(super) fn location_scores(&self, profile: &Profile) -> Vec<i32> {
-        let entry = profile.only.and_then(|only| self.cib.entry(only));
+        let entry = profile
+            .sole_resource
+            .and_then(|resource| self.cib.entry(resource));
         let is_vm = profile
-            .only
-            .is_none_or(|only| self.cib.resources[only].vm.is_some());
+            .sole_resource
+            .is_none_or(|resource| self.cib.resources[resource].vm.is_some());
         let mut scores = vec![0; self.counts.len()];
         for (host, score) in entry.iter().flat_map(|entry| &entry.scores) {
             // A VM's imported ban or preference ends when its owners in the plan no longer show it.
@@ -160,9 +172,9 @@ impl<'a> Transition<'a> {
             scores[*host] = if is_removed { 0 } else { *score };
         }
         // A list that begins with the present host only records that the VM stays there.
-        let others = profile.preferred.strip_prefix(profile.home.as_slice());
-        let is_exported =
-            self.cib.imported.is_some() && others.is_some_and(|others| others.len() == 1);
+        let other_preferred = profile.preferred.strip_prefix(profile.home.as_slice());
+        let is_exported = self.cib.imported.is_some()
+            && other_preferred.is_some_and(|other_preferred| other_preferred.len() == 1);
         let highest = if is_exported {
             RESTART_PREFERENCE
         } else {
@@ -171,7 +183,7 @@ impl<'a> Transition<'a> {
         let was_home = |host| {
             entry.is_some_and(|entry| !entry.scores.is_empty() && entry.hosts.contains(host))
         };
-        for (host, rank) in others.unwrap_or(profile.preferred).iter().zip(0..) {
+        for (host, rank) in other_preferred.unwrap_or(profile.preferred).iter().zip(0..) {
             if scores[*host] == 0 && !was_home(host) {
                 scores[*host] =
                     (highest - rank * i32::from(self.settings.ranks_preferences)).max(1);
@@ -189,10 +201,12 @@ impl<'a> Transition<'a> {
             }
         }
         let is_unmanaged = profile
-            .only
-            .is_some_and(|only| self.cib.resources[only].control == Control::Unmanaged);
+            .sole_resource
+            .is_some_and(|resource| self.cib.resources[resource].control == Control::Unmanaged);
         if let Some(home) = profile.home
-            && profile.only.is_none_or(|only| self.cib.is_primitive(only))
+            && profile
+                .sole_resource
+                .is_none_or(|resource| self.cib.is_primitive(resource))
         {
             let stickiness = if is_unmanaged {
                 INFINITY
@@ -204,30 +218,32 @@ impl<'a> Transition<'a> {
         scores
     }
 
+    /// Assigns a resource after its group and its primaries, unless its assignment has already
+    /// begun.
     pub(super) fn assign(&mut self, resource: usize, depth: usize) -> Option<()> {
         (depth < MAX_DEPTH).then_some(())?;
         if let Some(group) = self.cib.group(resource) {
             self.assign(group, depth + 1)?;
         }
-        if self.progress[resource] != Progress::Waiting {
+        if self.progress[resource] != AssignmentState::Waiting {
             return Some(());
         }
         if let Some(member) = self.simple_member(self.cib.resources[resource].profile) {
             return self.assign_simple(member);
         }
-        self.progress[resource] = Progress::Assigning;
+        self.progress[resource] = AssignmentState::Assigning;
         match self.cib.kind(resource) {
             ResourceKind::Group => self.assign_group(resource, depth)?,
             ResourceKind::Clone => self.assign_clone(resource, depth)?,
             _ => {
-                let host = match self.cib.profile(resource).only {
+                let host = match self.cib.profile(resource).sole_resource {
                     Some(_) => self.choose_with_colocations(resource, depth)?,
-                    None => self.choose_alone(resource)?,
+                    None => self.choose_without_colocations(resource)?,
                 };
                 self.place(resource, host);
             }
         }
-        self.progress[resource] = Progress::Assigned;
+        self.progress[resource] = AssignmentState::Assigned;
         Some(())
     }
 
@@ -242,7 +258,8 @@ impl<'a> Transition<'a> {
         }
     }
 
-    /// The first member takes over the group's primaries, and the last member its dependents.
+    /// Assigns the members of a group. The first inherits the group's primaries, and the last its
+    /// dependents.
     fn assign_group(&mut self, group: usize, depth: usize) -> Option<()> {
         let cib = self.cib;
         let (first, last) = (cib.first_member(group), cib.last_member(group));
@@ -270,29 +287,35 @@ impl<'a> Transition<'a> {
                 stored.map_or(other, |stored| stored.rank as usize),
             )
         };
-        let own = &mut self.scored[resource];
-        if own.primaries.len() > 1 {
-            sort_by_key(&mut own.primaries, |one| key(one.primary));
+        let entry = &mut self.scored[resource];
+        if entry.primaries.len() > 1 {
+            sort_by_key(&mut entry.primaries, |colocation| key(colocation.primary));
         }
-        if own.dependents.len() > 1 {
-            sort_by_key(&mut own.dependents, |one| key(one.dependent));
+        if entry.dependents.len() > 1 {
+            sort_by_key(
+                &mut entry.dependents,
+                |colocation| key(colocation.dependent),
+            );
         }
     }
 
     /// The node of a primitive without scores of its own. Any stickiness outweighs its preferences.
-    fn choose_alone(&mut self, resource: usize) -> Option<Option<HostIndex>> {
+    fn choose_without_colocations(&mut self, resource: usize) -> Option<Option<HostIndex>> {
         let (profile, demand) = (self.cib.profile(resource), self.demand(resource));
         let can_stay = |home| {
-            self.rooms.is_open(home) && self.is_allowed(profile, home) && self.fits(demand, home)
+            self.host_state.is_open(home)
+                && self.is_allowed(profile, home)
+                && self.fits(demand, home)
         };
         if profile.stickiness > 0 && profile.home.is_some_and(can_stay) {
             return Some(profile.home);
         }
-        let restart = profile.restart_host();
-        if restart.is_some_and(|host| self.rooms.is_open(host) && self.fits(demand, host)) {
-            return Some(restart);
+        let restart_host = profile.restart_host();
+        if restart_host.is_some_and(|host| self.host_state.is_open(host) && self.fits(demand, host))
+        {
+            return Some(restart_host);
         }
-        if restart.is_some() || !profile.has_owners() {
+        if restart_host.is_some() || !profile.has_owners() {
             self.budget.spend(self.counts.len())?;
             return Some(self.best_fitting_node(demand, profile.home, &[]));
         }
@@ -309,32 +332,32 @@ impl<'a> Transition<'a> {
         depth: usize,
     ) -> Option<Option<HostIndex>> {
         self.apply_primaries(resource, depth)?;
-        self.apply_dependents(resource, Merge::DEPENDENTS, |_| true)?;
+        self.apply_dependents(resource, MergeOptions::DEPENDENTS, |_| true)?;
         let home = self.cib.home(resource);
         match self.cib.resources[resource].control {
             Control::Managed => {}
-            Control::Unmanaged => return Some(home.filter(|home| self.rooms.is_open(*home))),
+            Control::Unmanaged => return Some(home.filter(|home| self.host_state.is_open(*home))),
             Control::Disabled => self.scored[resource].scores.fill(-INFINITY),
         }
         self.budget.spend(self.counts.len())?;
-        let together = self.colocated_demand(resource)?;
+        let colocated_demand = self.colocated_demand(resource)?;
         let mut scores = std::mem::take(&mut self.scored[resource].scores);
-        let fits_whole = self
+        let fits_with_colocated = self
             .available(&scores)
-            .any(|host| self.fits(&together, host));
-        let mut roomiest = None;
-        if fits_whole {
-            self.ban_full_nodes(&mut scores, &together);
+            .any(|host| self.fits(&colocated_demand, host));
+        let mut max_capacity_node = None;
+        if fits_with_colocated {
+            self.ban_full_nodes(&mut scores, &colocated_demand);
         } else {
             let available: Vec<HostIndex> = self.available(&scores).collect();
             self.ban_full_nodes(&mut scores, self.demand(resource));
-            if let Some(highest) = self.highest(&scores) {
-                roomiest = self
-                    .roomiest(&available)
+            if let Some(highest) = self.highest_score(&scores) {
+                max_capacity_node = self
+                    .max_capacity_node(&available)
                     .filter(|host| scores[*host] == highest);
             }
         }
-        let host = roomiest.or_else(|| self.best_node(&scores, home));
+        let host = max_capacity_node.or_else(|| self.best_node(&scores, home));
         self.scored[resource].scores = scores;
         Some(host)
     }

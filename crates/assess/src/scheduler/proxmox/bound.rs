@@ -11,7 +11,7 @@
 
 use super::usage::Usage;
 use crate::cluster::{Dimension, HostIndex, VmIndex};
-use crate::scheduler::balance_bound::Losses;
+use crate::scheduler::balance_bound::BalanceBound;
 use crate::scheduler::bound::Condition;
 use crate::scheduler::layout::Layout;
 
@@ -22,43 +22,52 @@ const MIN_SHARE: f64 = 1e-6;
 /// Up to this CPU share, a difference of [`MIN_SHARE`] survives squaring.
 const MAX_CPU_SHARE: f64 = 100.0;
 
-pub(super) fn by_shares(layout: &Layout, usage: &[Usage], losses: &Losses) -> Option<Condition> {
+/// The condition that proves a recovery in the TOPSIS modes. `None` if the bound proves nothing, or
+/// if the shares are too extreme for the rounding argument.
+pub(super) fn by_shares(
+    layout: &Layout,
+    usage: &[Usage],
+    balance: &BalanceBound,
+) -> Option<Condition> {
     let nodes = &layout.simulator.nodes;
     let guest = |vm: VmIndex| layout.simulator.guest(&layout.cluster.vms[vm]);
-    let (mut cpus_per_kib, mut configured_per_demand) = (Range::EMPTY, Range::EMPTY);
-    let (mut demands, mut sizes) = (Range::EMPTY, Range::EMPTY);
-    for vm in losses.vms() {
-        let (configured, demand) = (guest(vm).configured as f64, losses.memory(vm) as f64);
+    let (mut cpus_per_kib, mut configured_per_demand) = (MinMax::EMPTY, MinMax::EMPTY);
+    let (mut demands, mut sizes) = (MinMax::EMPTY, MinMax::EMPTY);
+    for vm in balance.vms() {
+        let (configured, demand) = (guest(vm).configured as f64, balance.memory(vm) as f64);
         cpus_per_kib.include(f64::from(guest(vm).vcpus) / configured.max(1.0));
         configured_per_demand.include(configured / demand.max(1.0));
         demands.include(demand);
         sizes.include(configured);
     }
-    let (lost_cpus, lost_memory) = (
-        losses.most(|vm| guest(vm).vcpus.into()),
-        losses.most(|vm| guest(vm).configured),
+    let (displaced_cpus, displaced_memory) = (
+        balance.max_displaced(|vm| guest(vm).vcpus.into()),
+        balance.max_displaced(|vm| guest(vm).configured),
     );
-    let [mut cpus, mut installed, mut cpu_shares, mut memory_shares] = [Range::EMPTY; 4];
+    let [mut cpus, mut installed, mut cpu_shares, mut memory_shares] = [MinMax::EMPTY; 4];
     for host in layout.hard.open_hosts() {
         let [cpu, memory] = usage[host].shares(&nodes[host]);
         cpus.include(nodes[host].cpus.into());
         installed.include(nodes[host].installed as f64);
-        cpu_shares.include(cpu + lost_cpus as f64 / f64::from(nodes[host].cpus));
-        memory_shares.include(memory + lost_memory as f64 / nodes[host].installed as f64);
+        cpu_shares.include(cpu + displaced_cpus as f64 / f64::from(nodes[host].cpus));
+        memory_shares.include(memory + displaced_memory as f64 / nodes[host].installed as f64);
     }
-    (lost_cpus > 0 && sizes.min / installed.max >= MIN_SHARE && cpu_shares.max <= MAX_CPU_SHARE)
+    (displaced_cpus > 0
+        && sizes.min / installed.max >= MIN_SHARE
+        && cpu_shares.max <= MAX_CPU_SHARE)
         .then_some(())?;
     // For each KiB of a guest, `d` is at most `spread`, and `e` at least `slope` times the difference in shares.
     let spread = 3.0 * cpus_per_kib.max / cpus.min + 15.0 / installed.min;
     let slope =
         5.0 / (installed.max * nodes.len() as f64 * memory_shares.max * (1.0 + memory_shares.max));
     let margin = MIN_ADVANTAGE * spread / slope;
-    let needed = |host: HostIndex, other: HostIndex| {
+    // The vCPUs that `other` must have received before `host` can be chosen and overcommitted.
+    let needed_cpus = |host: HostIndex, other: HostIndex| {
         let (node, rival) = (&nodes[host], &nodes[other]);
         if rival.cpus < node.cpus || rival.installed < node.installed {
             return 0;
         }
-        let free = layout.hard.free(host)[Dimension::Memory] as f64;
+        let free = layout.hard.on_host(host)[Dimension::Memory] as f64;
         let received = (free - demands.max).max(0.0) * configured_per_demand.min;
         let cpu_share =
             (usage[host].cpus as f64 + received * cpus_per_kib.min) / f64::from(node.cpus);
@@ -68,18 +77,18 @@ pub(super) fn by_shares(layout: &Layout, usage: &[Usage], losses: &Losses) -> Op
             (memory_share - margin) * rival.installed as f64 - usage[other].memory as f64;
         by_cpu.min(by_memory * cpus_per_kib.min) as i64
     };
-    losses.by_load(lost_cpus, &needed)
+    balance.by_load(displaced_cpus, &needed_cpus)
 }
 
 /// The extremes of some values that are not negative.
 #[derive(Clone, Copy)]
-struct Range {
+struct MinMax {
     min: f64,
     max: f64,
 }
 
-impl Range {
-    const EMPTY: Range = Range {
+impl MinMax {
+    const EMPTY: MinMax = MinMax {
         min: f64::INFINITY,
         max: 0.0,
     };

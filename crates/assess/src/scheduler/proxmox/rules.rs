@@ -5,28 +5,28 @@
 
 use std::collections::BTreeMap;
 
-use crate::cluster::{Claim, Dimension, HostIndex, Rooms, VmIndex};
+use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex, VmIndex};
 use crate::scheduler::layout::Layout;
 
 /// The members of each rule between guests.
 pub(super) struct Rules {
-    together: BTreeMap<usize, Vec<VmIndex>>,
-    separate: Vec<Vec<VmIndex>>,
+    affinity: BTreeMap<usize, Vec<VmIndex>>,
+    anti_affinity: Vec<Vec<VmIndex>>,
 }
 
 impl Rules {
     pub(super) fn new(layout: &Layout) -> Rules {
         let cluster = layout.cluster;
         let mut rules = Rules {
-            together: BTreeMap::new(),
-            separate: vec![Vec::new(); cluster.exclusion_groups.len()],
+            affinity: BTreeMap::new(),
+            anti_affinity: vec![Vec::new(); cluster.exclusion_groups.len()],
         };
         for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
             if let Some(group) = layout.simulator.guest(vm).affinity_group {
-                rules.together.entry(group).or_default().push(index);
+                rules.affinity.entry(group).or_default().push(index);
             }
             for group in cluster.hard_groups(&vm.claim) {
-                rules.separate[group as usize].push(index);
+                rules.anti_affinity[group as usize].push(index);
             }
         }
         rules
@@ -39,7 +39,7 @@ impl Rules {
             .guest(&layout.cluster.vms[*vm])
             .affinity_group;
         group
-            .and_then(|group| self.together.get(&group))
+            .and_then(|group| self.affinity.get(&group))
             .map_or(std::slice::from_ref(vm), Vec::as_slice)
     }
 
@@ -54,7 +54,7 @@ impl Rules {
         let (cluster, group) = (layout.cluster, self.group(layout, &vm));
         for member in group {
             for rule in cluster.hard_groups(&cluster.vms[*member].claim) {
-                for rival in self.separate[rule as usize]
+                for rival in self.anti_affinity[rule as usize]
                     .iter()
                     .filter(|rival| *rival != member)
                 {
@@ -64,14 +64,16 @@ impl Rules {
                     } else {
                         std::slice::from_ref(rival)
                     };
-                    for taken in avoided.iter().filter_map(|other| node_of(*other)) {
+                    for occupied_node in avoided.iter().filter_map(|other| node_of(*other)) {
                         nodes.retain(|node| {
-                            cluster.place_of(rule, *node) != cluster.place_of(rule, taken)
+                            cluster.group_location(rule, *node)
+                                != cluster.group_location(rule, occupied_node)
                         });
                     }
                 }
             }
         }
+        // The guest joins the permitted node that runs the most members of its affinity group.
         let mut partners: BTreeMap<HostIndex, i64> = BTreeMap::new();
         for node in group.iter().filter_map(|member| node_of(*member)) {
             *partners.entry(node).or_default() += 1;
@@ -99,18 +101,18 @@ pub(super) fn may_use_any_node(layout: &Layout, index: VmIndex) -> bool {
 }
 
 /// Whether a guest's node rule permits a node. The manager does not know where its disks are.
-pub(super) fn permits(layout: &Layout, rooms: &Rooms, vm: VmIndex, node: HostIndex) -> bool {
+pub(super) fn permits(layout: &Layout, free: &FreeCapacity, vm: VmIndex, node: HostIndex) -> bool {
     match &layout.simulator.guest(&layout.cluster.vms[vm]).rule_hosts {
         Some(hosts) => hosts.is_empty() || hosts.contains(&node),
-        None => can_run(layout, rooms, vm, node),
+        None => can_run(layout, free, vm, node),
     }
 }
 
 /// Whether a node is permitted for a guest and has its disks.
-pub(super) fn can_run(layout: &Layout, rooms: &Rooms, vm: VmIndex, node: HostIndex) -> bool {
+pub(super) fn can_run(layout: &Layout, free: &FreeCapacity, vm: VmIndex, node: HostIndex) -> bool {
     let allowed = layout.cluster.vms[vm].claim.allowed;
     allowed.is_none()
-        || rooms.is_legal(
+        || free.is_legal(
             &Claim {
                 allowed,
                 ..Claim::default()

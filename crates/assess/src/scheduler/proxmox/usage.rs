@@ -28,20 +28,22 @@ impl Usage {
     }
 }
 
-/// One guest in a key of [`Loads::Guests`].
-const GUEST: u64 = 1 << 32;
+/// The amount that one guest adds to a key of [`Loads::Guests`].
+const GUEST_INCREMENT: u64 = 1 << 32;
 
 /// The loads of the online nodes during a recovery.
 pub(super) enum Loads {
     /// Keys that order the nodes by their number of guests, and then by name.
     Guests(Vec<u64>),
+    /// The CPU and memory shares, for ranking by TOPSIS.
     Shares(Vec<Alternative>),
 }
 
 impl Loads {
     pub(super) fn by_guests<'a>(nodes: impl Iterator<Item = (&'a Node, Usage)>) -> Loads {
-        let keys =
-            nodes.map(|(node, usage)| u64::from(usage.guests) * GUEST + u64::from(node.name_rank));
+        let keys = nodes.map(|(node, usage)| {
+            u64::from(usage.guests) * GUEST_INCREMENT + u64::from(node.name_rank)
+        });
         Loads::Guests(keys.collect())
     }
 
@@ -65,11 +67,11 @@ impl Loads {
     ) -> Option<usize> {
         match self {
             Loads::Guests(keys) => candidates
-                .min_by_key(|at| keys[*at])
-                .inspect(|at| keys[*at] += GUEST),
+                .min_by_key(|index| keys[*index])
+                .inspect(|index| keys[*index] += GUEST_INCREMENT),
             Loads::Shares(nodes) => {
                 let size = [guest.vcpus.into(), guest.configured as f64];
-                topsis::best(nodes, size, candidates).inspect(|at| nodes[*at].add(size))
+                topsis::best(nodes, size, candidates).inspect(|index| nodes[*index].add(size))
             }
         }
     }

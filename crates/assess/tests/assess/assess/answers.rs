@@ -1,4 +1,4 @@
-//! The three questions on small clusters whose answers are known by hand.
+//! Assessments of small clusters whose results can be calculated by hand.
 
 use headroom::assess::{Basis, assess};
 use headroom::audit;
@@ -9,13 +9,13 @@ use headroom::settings::Effort;
 use headroom::survival::Verdict;
 use test_support::replay::{self, Check};
 
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 
-/// Policies, T13: F carries 4, 3, 2 and is full; X has 5 free, Y 4. Greedy rules find no
-/// plan, but 4 → Y, 3 + 2 → X works.
+/// h0 is full with VMs of 4, 3 and 2 GiB. h1 has 5 GiB free, and h2 has 4. Greedy rules find no
+/// restart plan, but 4 → h2 and 3 + 2 → h1 works.
 #[test]
-fn greedy_is_not_enough() {
-    let plan = plain(&[9, 9, 9], &[(4, 0), (3, 0), (2, 0), (4, 1), (5, 2)]);
+fn finds_restart_plan_that_greedy_packing_misses() {
+    let plan = simple_plan(&[9, 9, 9], &[(4, 0), (3, 0), (2, 0), (4, 1), (5, 2)]);
     let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
     assert_eq!(answers.basis, Basis::Given);
     let outcome = answers.fail(&[headroom::cluster::HostIndex(0)], Effort::THOROUGH);
@@ -24,22 +24,25 @@ fn greedy_is_not_enough() {
     assert_eq!(violations, []);
 }
 
-/// Policies, T15: sums say 40 % is free, yet no VM fits anywhere else.
+/// 40% of the total memory is free, yet no VM fits on any other host.
 #[test]
-fn sums_mislead() {
-    let plan = plain(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]);
+fn fragmented_free_capacity_tolerates_no_failure() {
+    let plan = simple_plan(&[10; 4], &[(6, 0), (6, 1), (6, 2), (6, 3)]);
     let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
     assert_eq!(answers.tolerated(), Some(0));
     assert_eq!(answers.levels[1].failed, 4);
-    let Answer::Impossible(why) = &answers.planned else {
+    let Answer::Impossible(refutation) = &answers.planned else {
         panic!("{:?}", answers.planned);
     };
-    assert_eq!(replay::refutation(&answers.cluster, 0, why), Check::Holds);
+    assert_eq!(
+        replay::refutation(&answers.cluster, 0, refutation),
+        Check::Holds
+    );
 }
 
-/// Ganeti's test shared-n1-failure with a node offline: A to D of 4096 with 3 × 1000 each, but
-/// 3000 on C.
-fn offline(node: usize) -> Plan {
+/// Ganeti's test `shared-n1-failure` with one node offline. Nodes A to D have 4096 MiB each. C runs
+/// one instance of 3000 MiB, and the others run three of 1000 MiB.
+fn plan_with_offline_node(node: usize) -> Plan {
     let text = include_str!("../../../../../tests/scenarios/ganeti-shared-n1-failure/plan.json");
     let mut plan = document::decode(text).unwrap();
     plan.hosts[node].state = HostState::Maintenance;
@@ -47,11 +50,12 @@ fn offline(node: usize) -> Plan {
     plan
 }
 
-/// Policies, T16: hbal -O nodeA: B, C and D have 1096 free each and take one instance each: 4,
-/// 2 and 4.
+/// As with `hbal -O nodeA`, nodes B, C and D each have 1096 MiB free and take one instance.
 #[test]
-fn a_node_that_is_taken_offline_is_emptied() {
-    let answers = assess(&offline(0), Effort::THOROUGH).answers.unwrap();
+fn offline_node_is_drained() {
+    let answers = assess(&plan_with_offline_node(0), Effort::THOROUGH)
+        .answers
+        .unwrap();
     assert_eq!(answers.basis, Basis::Completed(3));
     let mut instances = [0; 4];
     for unit in answers.cluster.unit_indices() {
@@ -61,11 +65,13 @@ fn a_node_that_is_taken_offline_is_emptied() {
     assert_eq!(instances, [0, 4, 2, 4]);
 }
 
-/// Policies, T16: hbal -O nodeC finds no solution: 3000 fit into 1096 nowhere. They do once two
-/// others have made room: 3000 + 1000, 4 × 1000 and 4 × 1000 are 4000 on each of three nodes.
+/// `hbal -O nodeC` finds no solution, because 3000 MiB do not fit into 1096. Moving two other
+/// instances gives 3000 + 1000, 4 × 1000 and 4 × 1000 MiB on the three nodes.
 #[test]
-fn a_node_whose_instance_fits_nowhere_is_emptied_only_if_others_move() {
-    let answers = assess(&offline(2), Effort::THOROUGH).answers.unwrap();
+fn draining_large_instance_requires_moving_others() {
+    let answers = assess(&plan_with_offline_node(2), Effort::THOROUGH)
+        .answers
+        .unwrap();
     assert_eq!(answers.levels[0].verdict, Verdict::Fails);
     let worst = answers.levels[0].worst.as_ref().unwrap();
     assert_eq!(worst.left_over.len(), 1);
@@ -73,12 +79,12 @@ fn a_node_whose_instance_fits_nowhere_is_emptied_only_if_others_move() {
     assert!(matches!(answers.planned, Answer::Placed(_)));
 }
 
-/// a (10) and b must share a host; b runs on one in maintenance still. With 4 GiB it joins a on h0 of 16,
-/// with 8 it cannot: it goes to h2, as far from a as today.
+/// v0 (10 GiB, on h0) and v1 must share a host, but v1 is on a host in maintenance. With 4 GiB, v1
+/// joins v0. With 8 GiB it does not fit, so it goes to h2 and the group stays split.
 #[test]
-fn who_leaves_a_host_in_maintenance_joins_its_group_if_there_is_room() {
+fn drained_vm_joins_its_affinity_group_if_it_fits() {
     for (gib, host) in [(4, 0), (8, 2)] {
-        let mut plan = plain(&[16; 3], &[(10, 0), (gib, 1)]);
+        let mut plan = simple_plan(&[16; 3], &[(10, 0), (gib, 1)]);
         plan.hosts[1].state = HostState::Maintenance;
         for vm in &mut plan.vms {
             vm.affinity = Some("together".to_owned());

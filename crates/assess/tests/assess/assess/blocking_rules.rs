@@ -1,14 +1,15 @@
 //! Identification of the rules that make a plan unsafe.
 
-use headroom::assess::blocking_rules::{Blame, VmRule};
+use headroom::assess::blocking_rules::{BlockingRules, VmRule};
 use headroom::model::HostState;
 
-use test_support::plain::{answers, plain};
+use test_support::simple::{answers, simple_plan};
 
-/// Without h0 its VM has room on h1 alone, where it may not run, and not together with the other.
+/// If h0 fails, v0 could restart only on h1. Both its possible owners and its anti-affinity rule
+/// forbid that.
 #[test]
-fn two_rules_that_forbid_the_same_are_to_blame_together() {
-    let mut plan = plain(&[16, 16], &[(8, 0), (1, 1)]);
+fn rules_that_block_the_same_restart_are_reported_together() {
+    let mut plan = simple_plan(&[16, 16], &[(8, 0), (1, 1)]);
     plan.policy.anti_affinity_is_hard = Some(true);
     for vm in &mut plan.vms {
         vm.anti_affinity = Some("apart".to_owned());
@@ -16,7 +17,7 @@ fn two_rules_that_forbid_the_same_are_to_blame_together() {
     plan.vms[0].possible_owners = vec!["h0".to_owned()];
     assert_eq!(
         answers(&plan).blame_for_loss,
-        Blame {
+        BlockingRules {
             rules: vec![
                 VmRule::AntiAffinity("apart".to_owned()),
                 VmRule::PossibleOwners(vec!["h0".to_owned()]),
@@ -26,10 +27,10 @@ fn two_rules_that_forbid_the_same_are_to_blame_together() {
     );
 }
 
-/// Two rules keep v0 on h0, and a third one is about other VMs: to lift it helps nobody.
+/// Two rules keep v0 on h0. A third applies to other VMs, so removing it does not help.
 #[test]
-fn of_all_rules_only_those_are_to_blame_that_matter() {
-    let mut plan = plain(&[16, 16, 16], &[(8, 0), (1, 1), (1, 2)]);
+fn irrelevant_rules_are_not_reported() {
+    let mut plan = simple_plan(&[16, 16, 16], &[(8, 0), (1, 1), (1, 2)]);
     plan.policy.anti_affinity_is_hard = Some(true);
     for vm in &mut plan.vms[1..] {
         vm.anti_affinity = Some("apart".to_owned());
@@ -46,15 +47,15 @@ fn of_all_rules_only_those_are_to_blame_that_matter() {
     );
 }
 
-/// The first VM is bound to a host in maintenance and stays down. Were it free, the one that must
-/// share its host would still take the room that the third one lacks after the loss of h0.
+/// v0 is bound to a host in maintenance and stays down. Even without that rule, its affinity
+/// partner v1 would use the capacity that v2 needs after h0 fails.
 #[test]
-fn a_rule_is_not_to_blame_for_a_vm_that_would_run_without_it() {
-    let mut plan = plain(&[8, 8, 8], &[(1, 2), (6, 1), (3, 0)]);
+fn rule_is_not_reported_if_removing_it_does_not_help() {
+    let mut plan = simple_plan(&[8, 8, 8], &[(1, 2), (6, 1), (3, 0)]);
     plan.hosts[2].state = HostState::Maintenance;
     plan.vms[0].host_bound = true;
     for vm in &mut plan.vms[..2] {
         vm.affinity = Some("together".to_owned());
     }
-    assert_eq!(answers(&plan).blame_for_loss, Blame::default());
+    assert_eq!(answers(&plan).blame_for_loss, BlockingRules::default());
 }

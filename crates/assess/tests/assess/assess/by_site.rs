@@ -5,32 +5,34 @@ use headroom::model::{FailureUnit, Plan};
 use headroom::settings::Effort;
 use headroom::survival::Verdict;
 
-use test_support::plain::{answers, plain};
+use test_support::simple::{answers, simple_plan};
 
-/// Four hosts of 64 GiB in two sites, with VMs of (GiB, host).
+/// Four hosts of 64 GiB that alternate between two sites. Each VM is given as its GiB and its host
+/// index.
 fn in_two_sites(vms: &[(u64, usize)]) -> Plan {
-    let mut plan = plain(&[64; 4], vms);
-    for (at, host) in plan.hosts.iter_mut().enumerate() {
-        host.site = Some(["north", "south"][at % 2].to_owned());
+    let mut plan = simple_plan(&[64; 4], vms);
+    for (index, host) in plan.hosts.iter_mut().enumerate() {
+        host.site = Some(["north", "south"][index % 2].to_owned());
     }
     plan
 }
 
 #[test]
-fn a_site_fails_as_in_a_plan_that_asks_about_sites() {
-    // What runs in the north needs 56 GiB: the south has 72 GiB left, or 8.
-    for south in [28, 60] {
-        let plan = in_two_sites(&[(28, 0), (28, 2), (south, 1), (south, 3)]);
+fn site_analysis_matches_plan_with_site_failure_unit() {
+    // The VMs in the north need 56 GiB. The south has 72 GiB free in the first case, and 8 in the
+    // second.
+    for south_gib in [28, 60] {
+        let plan = in_two_sites(&[(28, 0), (28, 2), (south_gib, 1), (south_gib, 3)]);
         let by_site = answers(&plan).by_site(&plan, Effort::QUICK).unwrap();
-        let mut asked = plan.clone();
-        asked.policy.failure_unit = Some(FailureUnit::Site);
-        let asked = assess(&asked, Effort::QUICK).answers.unwrap();
-        assert_eq!(by_site.verdict_on(1), asked.verdict_on(1), "{south}");
+        let mut site_plan = plan.clone();
+        site_plan.policy.failure_unit = Some(FailureUnit::Site);
+        let expected = assess(&site_plan, Effort::QUICK).answers.unwrap();
+        assert_eq!(by_site.verdict_on(1), expected.verdict_on(1), "{south_gib}");
         let level = |answers: &Answers| {
             let mut levels = answers.levels.iter();
             levels.find(|level| level.failures == 1).cloned()
         };
-        assert_eq!(level(&by_site), level(&asked), "{south}");
+        assert_eq!(level(&by_site), level(&expected), "{south_gib}");
     }
 }
 
@@ -42,8 +44,11 @@ fn vms_without_a_host_are_placed_first() {
     assert_eq!(planned.basis, Basis::Planned);
     let by_site = planned.by_site(&plan, Effort::QUICK).unwrap();
     let mut levels = by_site.levels.iter();
-    let room = levels.find(|level| level.failures == 1).unwrap();
-    assert_eq!(room.verdict, Verdict::Survives);
-    let single = plain(&[64; 2], &[(8, 0)]);
-    assert_eq!(answers(&single).by_site(&single, Effort::QUICK), None);
+    let one_failure = levels.find(|level| level.failures == 1).unwrap();
+    assert_eq!(one_failure.verdict, Verdict::Survives);
+    let without_sites = simple_plan(&[64; 2], &[(8, 0)]);
+    assert_eq!(
+        answers(&without_sites).by_site(&without_sites, Effort::QUICK),
+        None
+    );
 }

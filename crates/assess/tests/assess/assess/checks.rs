@@ -9,22 +9,25 @@ use headroom::settings::choices::Choice;
 use headroom::settings::host::host_reserve;
 use headroom::units::{CpuRatio, DiskSpace};
 use headroom::{CheckState, Summary, SummaryStatus};
-use test_support::plain::{answers, plain};
+use test_support::simple::{answers, simple_plan};
 use test_support::valid_plans::valid_plan;
 
-fn healthy() -> Plan {
-    plain(&[128; 4], &[(8, 0), (8, 1), (8, 2), (8, 3)])
+/// Four hosts of 128 GiB, each with one VM of 8 GiB.
+fn healthy_plan() -> Plan {
+    simple_plan(&[128; 4], &[(8, 0), (8, 1), (8, 2), (8, 3)])
 }
 
-fn changed(change: impl FnOnce(&mut Plan)) -> Summary {
-    let mut plan = healthy();
+/// The summary of the healthy plan after a change.
+fn summary_after(change: impl FnOnce(&mut Plan)) -> Summary {
+    let mut plan = healthy_plan();
     change(&mut plan);
     answers(&plan).summary()
 }
 
-/// The only concern of a summary.
+/// Asserts that a summary has exactly one concern. Returns its kind, its state and whether it
+/// blocks a requirement.
 #[track_caller]
-fn concern(summary: &Summary) -> (CheckKind, CheckState, bool) {
+fn sole_concern(summary: &Summary) -> (CheckKind, CheckState, bool) {
     let concerns: Vec<_> = summary.concerns().collect();
     assert_eq!(concerns.len(), 1, "{summary:#?}");
     (
@@ -35,8 +38,8 @@ fn concern(summary: &Summary) -> (CheckKind, CheckState, bool) {
 }
 
 #[test]
-fn what_a_typed_plan_omits_is_assumed() {
-    let summary = changed(|_| {});
+fn omitted_settings_of_manual_plan_are_assumed() {
+    let summary = summary_after(|_| {});
     assert_eq!(summary.status, SummaryStatus::Safe);
     assert!(
         summary
@@ -53,18 +56,18 @@ fn what_a_typed_plan_omits_is_assumed() {
     ] {
         assert_eq!(summary.state(kind), CheckState::Assumed);
     }
-    let vsphere = changed(|plan| plan.platform = PlatformId::Vsphere8);
+    let vsphere = summary_after(|plan| plan.platform = PlatformId::Vsphere8);
     assert_eq!(vsphere.state(CheckKind::Quorum), CheckState::NotApplicable);
 }
 
 #[test]
 fn a_protected_vm_that_is_down_fails_capacity() {
-    let summary = changed(|plan| {
+    let summary = summary_after(|plan| {
         plan.hosts[3].state = HostState::Offline;
         plan.vms[3].possible_owners = vec!["h3".to_owned()];
     });
     assert_eq!(
-        concern(&summary),
+        sole_concern(&summary),
         (CheckKind::Capacity, CheckState::Fail, true)
     );
     assert!(summary.headline.contains("v3"));
@@ -72,7 +75,7 @@ fn a_protected_vm_that_is_down_fails_capacity() {
 
 #[test]
 fn an_exceeded_platform_limit_fails_capacity() {
-    let summary = changed(|plan| {
+    let summary = summary_after(|plan| {
         plan.platform = PlatformId::HyperV2008R2;
         plan.vms[0].vcpus = 8;
     });
@@ -81,44 +84,57 @@ fn an_exceeded_platform_limit_fails_capacity() {
 
 #[test]
 fn ha_fails_if_it_is_off_or_protects_nothing() {
-    let off = changed(|plan| plan.policy.ha_enabled = Some(false));
-    let empty = changed(|plan| {
+    let disabled = summary_after(|plan| plan.policy.ha_enabled = Some(false));
+    let unprotected = summary_after(|plan| {
         plan.vms
             .iter_mut()
             .for_each(|vm| vm.highly_available = false)
     });
-    for summary in [off, empty] {
-        assert_eq!(concern(&summary), (CheckKind::Ha, CheckState::Fail, true));
+    for summary in [disabled, unprotected] {
+        assert_eq!(
+            sole_concern(&summary),
+            (CheckKind::Ha, CheckState::Fail, true)
+        );
     }
-    let partly = changed(|plan| plan.vms[2].highly_available = false);
-    assert_eq!(partly.status, SummaryStatus::Safe);
-    assert!(partly.check(CheckKind::Ha).unwrap().reason().contains("v2"));
+    let partly_protected = summary_after(|plan| plan.vms[2].highly_available = false);
+    assert_eq!(partly_protected.status, SummaryStatus::Safe);
+    assert!(
+        partly_protected
+            .check(CheckKind::Ha)
+            .unwrap()
+            .reason()
+            .contains("v2")
+    );
 }
 
 #[test]
 fn a_cluster_in_which_no_vm_can_restart_is_not_safe() {
-    let local = changed(|plan| plan.vms.iter_mut().for_each(|vm| vm.local_disks = true));
-    assert_eq!(concern(&local), (CheckKind::Ha, CheckState::Fail, true));
-    let bound = changed(|plan| plan.vms.iter_mut().for_each(|vm| vm.host_bound = true));
+    let local = summary_after(|plan| plan.vms.iter_mut().for_each(|vm| vm.local_disks = true));
     assert_eq!(
-        concern(&bound),
+        sole_concern(&local),
+        (CheckKind::Ha, CheckState::Fail, true)
+    );
+    let bound = summary_after(|plan| plan.vms.iter_mut().for_each(|vm| vm.host_bound = true));
+    assert_eq!(
+        sole_concern(&bound),
         (CheckKind::Ha, CheckState::Unconfirmed, false)
     );
 }
 
 #[test]
 fn static_memory_cannot_be_overcommitted_on_hyper_v() {
-    let summary =
-        changed(|plan| plan.policy.memory_overcommit = Some(headroom::units::Percent::new(150)));
+    let summary = summary_after(|plan| {
+        plan.policy.memory_overcommit = Some(headroom::units::Percent::new(150))
+    });
     assert_eq!(
-        concern(&summary),
+        sole_concern(&summary),
         (CheckKind::Restart, CheckState::Unconfirmed, false)
     );
 }
 
 #[test]
 fn the_witness_of_two_storage_hosts_is_an_assumption() {
-    let mut plan = plain(&[128; 2], &[(8, 0)]);
+    let mut plan = simple_plan(&[128; 2], &[(8, 0)]);
     plan.platform = PlatformId::NutanixAhv;
     assert_eq!(
         answers(&plan).summary().state(CheckKind::Storage),
@@ -129,21 +145,21 @@ fn the_witness_of_two_storage_hosts_is_an_assumption() {
 #[test]
 fn a_high_cpu_ratio_needs_a_limit() {
     let with_limit = |count: u32, limit: Option<u64>| {
-        changed(|plan| {
+        summary_after(|plan| {
             plan.hosts.iter_mut().for_each(|host| host.cores = 1);
             plan.vms
                 .iter_mut()
                 .for_each(|vm| (vm.count, vm.vcpus) = (count, 2));
             (0..)
                 .zip(&mut plan.vms)
-                .for_each(|(at, vm)| vm.name = format!("g{at}-"));
+                .for_each(|(index, vm)| vm.name = format!("g{index}-"));
             plan.policy.vcpus_per_core = limit.map(CpuRatio::new);
         })
     };
-    // Three cores are left for 24, or for 32, vCPUs.
+    // After a failure, three cores remain for 24 vCPUs (3 VMs per group) or 32 vCPUs (4 per group).
     assert_eq!(with_limit(3, None).state(CheckKind::Cpu), CheckState::Pass);
     assert_eq!(
-        concern(&with_limit(4, None)),
+        sole_concern(&with_limit(4, None)),
         (CheckKind::Cpu, CheckState::Unconfirmed, false)
     );
     assert_eq!(
@@ -158,17 +174,17 @@ fn a_high_cpu_ratio_needs_a_limit() {
 
 #[test]
 fn an_unknown_witness_location_blocks_a_requirement() {
-    let summary = changed(|plan| {
+    let summary = summary_after(|plan| {
         (0..)
             .zip(&mut plan.hosts)
-            .for_each(|(at, host)| host.site = Some(format!("s{}", at % 2)));
+            .for_each(|(index, host)| host.site = Some(format!("s{}", index % 2)));
         plan.policy.failure_unit = Some(FailureUnit::Site);
         plan.policy.witness = Some(Witness::FileShare);
         plan.storage.kind = Some(StorageKind::External);
         plan.storage.place = Some(headroom::model::WitnessPlace::Elsewhere);
     });
     assert_eq!(
-        concern(&summary),
+        sole_concern(&summary),
         (CheckKind::Quorum, CheckState::Unconfirmed, true)
     );
 }
@@ -176,14 +192,14 @@ fn an_unknown_witness_location_blocks_a_requirement() {
 #[test]
 fn a_rebuild_is_not_assumed_to_have_finished() {
     let with_drives = |drives| {
-        changed(|plan| {
+        summary_after(|plan| {
             plan.platform = PlatformId::NutanixAhv;
             plan.vms.truncate(3);
             (plan.hosts[3].state, plan.hosts[3].drives) = (HostState::Offline, drives);
         })
     };
     assert_eq!(
-        concern(&with_drives(None)),
+        sole_concern(&with_drives(None)),
         (CheckKind::Storage, CheckState::Unconfirmed, true)
     );
     assert_eq!(with_drives(Some(0)).status, SummaryStatus::Safe);
@@ -192,7 +208,7 @@ fn a_rebuild_is_not_assumed_to_have_finished() {
 #[test]
 fn disks_larger_than_their_pool_fail_unless_they_are_thin() {
     let with_usage = |used: Option<u64>| {
-        changed(|plan| {
+        summary_after(|plan| {
             plan.storage.kind = Some(StorageKind::External);
             plan.storage.usable = Some(DiskSpace::from_gigabytes(1000));
             plan.vms[0].disk = Some(DiskSpace::from_gigabytes(2000));
@@ -200,7 +216,7 @@ fn disks_larger_than_their_pool_fail_unless_they_are_thin() {
         })
     };
     assert_eq!(
-        concern(&with_usage(None)),
+        sole_concern(&with_usage(None)),
         (CheckKind::Storage, CheckState::Fail, true)
     );
     assert_eq!(with_usage(Some(100)).status, SummaryStatus::Safe);
@@ -208,7 +224,7 @@ fn disks_larger_than_their_pool_fail_unless_they_are_thin() {
 
 #[test]
 fn an_import_note_never_improves_a_failed_check() {
-    let summary = changed(|plan| {
+    let summary = summary_after(|plan| {
         plan.policy.ha_enabled = Some(false);
         plan.import_notes = vec![
             ImportNote::read(CheckKind::Ha),
@@ -216,14 +232,17 @@ fn an_import_note_never_improves_a_failed_check() {
             ImportNote::read(CheckKind::Inventory),
         ];
     });
-    assert_eq!(concern(&summary), (CheckKind::Ha, CheckState::Fail, true));
+    assert_eq!(
+        sole_concern(&summary),
+        (CheckKind::Ha, CheckState::Fail, true)
+    );
     assert_eq!(summary.state(CheckKind::Inventory), CheckState::Pass);
 }
 
 #[test]
 fn a_standalone_host_and_an_empty_cluster_get_no_status() {
-    let standalone = answers(&plain(&[64], &[(8, 0)])).summary();
-    let empty = changed(|plan| plan.vms.clear());
+    let standalone = answers(&simple_plan(&[64], &[(8, 0)])).summary();
+    let empty = summary_after(|plan| plan.vms.clear());
     assert_eq!(
         [standalone.status, empty.status],
         [SummaryStatus::NotApplicable; 2]
@@ -263,29 +282,29 @@ fn saving_sharing_and_reopening_a_plan_keeps_its_summary() {
 
 #[test]
 fn a_site_failure_needs_specified_storage() {
-    let summary = changed(|plan| {
+    let summary = summary_after(|plan| {
         plan.policy.failure_unit = Some(FailureUnit::Site);
         for host in &mut plan.hosts {
             host.site = Some(format!("site of {}", host.name));
         }
     });
     assert_eq!(
-        concern(&summary),
+        sole_concern(&summary),
         (CheckKind::Storage, CheckState::Unconfirmed, false)
     );
 }
 
 #[test]
 fn a_listed_controller_vm_counts_once_even_without_names() {
-    let mut plan = healthy();
+    let mut plan = healthy_plan();
     plan.set_platform(PlatformId::NutanixAhv);
     plan.hosts.iter_mut().for_each(|host| host.reserve = None);
     let reserved_gib = |plan: &Plan| -> u64 {
-        let each = plan
+        let reserves = plan
             .hosts
             .iter()
             .map(|host| host_reserve(plan, host).value.kib() * u64::from(host.count));
-        each.sum::<u64>() >> 20
+        reserves.sum::<u64>() >> 20
     };
     let before = reserved_gib(&plan);
     plan.vms[0].name = "NTNX-1-A-CVM".into();
@@ -295,9 +314,9 @@ fn a_listed_controller_vm_counts_once_even_without_names() {
 }
 
 #[test]
-fn a_platform_version_is_stored_beside_its_base_platform() {
+fn platform_version_is_stored_only_with_its_base_platform() {
     for version in PlatformVersion::all() {
-        let mut plan = healthy();
+        let mut plan = healthy_plan();
         assert!(plan.set_platform_key(version.key()));
         let text = document::encode(&plan);
         assert_eq!(document::decode(&text).unwrap(), plan);

@@ -4,10 +4,10 @@ use headroom::model::CheckKind;
 use headroom::sizing::{HostModel, Request, size};
 use headroom::units::Megahertz;
 use headroom::{CheckState, Effort, HostGroup, Memory, Plan, PlatformId, VmGroup};
-use test_support::plain::answers;
+use test_support::simple::answers;
 
-/// Three hosts of 60 GHz with 30 VMs.
-fn measured(gigahertz: u64, vcpus: u32, is_peak: bool) -> Plan {
+/// Three hosts of 60 GHz with 30 VMs of `vcpus` each, and a total measured load of `gigahertz`.
+fn plan_with_load(gigahertz: u64, vcpus: u32, is_peak: bool) -> Plan {
     let mut plan = Plan::empty("", PlatformId::HyperV2022);
     plan.hosts.push(HostGroup {
         count: 3,
@@ -21,14 +21,17 @@ fn measured(gigahertz: u64, vcpus: u32, is_peak: bool) -> Plan {
     plan
 }
 
-fn state(plan: &Plan) -> CheckState {
+fn cpu_check_state(plan: &Plan) -> CheckState {
     answers(plan).summary().state(CheckKind::Cpu)
 }
 
 #[test]
 fn the_load_must_fit_after_the_failure() {
-    assert_eq!(state(&measured(120, 4, false)), CheckState::Pass);
-    let summary = answers(&measured(144, 4, false)).summary();
+    assert_eq!(
+        cpu_check_state(&plan_with_load(120, 4, false)),
+        CheckState::Pass
+    );
+    let summary = answers(&plan_with_load(144, 4, false)).summary();
     let check = summary.concerns().next().unwrap();
     assert_eq!(check.state, CheckState::Unconfirmed);
     assert!(check.finding.contains("120%") && check.detail.contains("snapshot"));
@@ -36,63 +39,69 @@ fn the_load_must_fit_after_the_failure() {
 
 #[test]
 fn the_target_and_reserved_cores_lower_the_capacity() {
-    let mut plan = measured(96, 4, false);
+    let mut plan = plan_with_load(96, 4, false);
     plan.policy.cpu_target = Some(headroom::units::Percent::new(80));
-    assert_eq!(state(&plan), CheckState::Pass);
+    assert_eq!(cpu_check_state(&plan), CheckState::Pass);
     plan.policy.reserved_cores = Some(1);
-    assert_eq!(state(&plan), CheckState::Unconfirmed);
+    assert_eq!(cpu_check_state(&plan), CheckState::Unconfirmed);
     plan.policy.reserved_cores = Some(24);
     assert!(headroom::analyze(&plan).answers().is_none());
 }
 
 #[test]
-fn a_removed_vm_takes_its_own_share_of_the_load() {
-    let mut plan = measured(144, 4, false);
+fn removing_a_vm_subtracts_its_share_of_the_load() {
+    let mut plan = plan_with_load(144, 4, false);
     plan.vms[0].cpu_load = Some(Megahertz::new(100));
     let mut busy = VmGroup::new("busy", Memory::from_gib(4), 4);
     busy.cpu_load = Some(Megahertz::new(1000));
     plan.vms.push(busy);
     plan.set_cpu_load(Megahertz::new(144_000), false);
-    assert_eq!(state(&plan), CheckState::Unconfirmed);
+    assert_eq!(cpu_check_state(&plan), CheckState::Unconfirmed);
     plan.vms.pop();
     assert_eq!(plan.running_cpu_load(), Some(Megahertz::new(108_000)));
-    assert_eq!(state(&plan), CheckState::Pass);
+    assert_eq!(cpu_check_state(&plan), CheckState::Pass);
 }
 
 #[test]
 fn a_ratio_target_replaces_the_default_and_limits_no_host() {
-    let mut plan = measured(20, 16, false);
+    let mut plan = plan_with_load(20, 16, false);
     plan.policy.vcpu_target = Some(headroom::units::CpuRatio::new(10));
-    assert_eq!(state(&plan), CheckState::Pass);
+    assert_eq!(cpu_check_state(&plan), CheckState::Pass);
     plan.vms[0].count += 1;
     let summary = answers(&plan).summary();
-    let open: Vec<_> = summary
+    let concerns: Vec<_> = summary
         .concerns()
-        .map(|one| (one.kind, one.state))
+        .map(|check| (check.kind, check.state))
         .collect();
-    assert_eq!(open, [(CheckKind::Cpu, CheckState::Unconfirmed)]);
+    assert_eq!(concerns, [(CheckKind::Cpu, CheckState::Unconfirmed)]);
 }
 
 #[test]
 fn only_a_peak_confirms_a_high_ratio() {
-    assert_eq!(state(&measured(20, 16, false)), CheckState::Unconfirmed);
-    assert_eq!(state(&measured(20, 16, true)), CheckState::Pass);
+    assert_eq!(
+        cpu_check_state(&plan_with_load(20, 16, false)),
+        CheckState::Unconfirmed
+    );
+    assert_eq!(
+        cpu_check_state(&plan_with_load(20, 16, true)),
+        CheckState::Pass
+    );
 }
 
 #[test]
 fn new_vms_add_the_average_load() {
-    let mut plan = measured(90, 4, false);
+    let mut plan = plan_with_load(90, 4, false);
     assert_eq!(answers(&plan).restart_headroom(&plan).vms, 10);
     plan.vms[0].count += 11;
-    assert_eq!(state(&plan), CheckState::Unconfirmed);
+    assert_eq!(cpu_check_state(&plan), CheckState::Unconfirmed);
 }
 
 #[test]
 fn advice_and_sizing_provide_for_the_load() {
-    let plan = measured(144, 4, false);
-    let next = headroom::advice::next(&plan, Effort::QUICK).unwrap();
-    assert_eq!(next.actions[0].plan.host_count(), 4);
-    assert_eq!(state(&next.actions[0].plan), CheckState::Pass);
+    let plan = plan_with_load(144, 4, false);
+    let fixes = headroom::advice::recommend_actions(&plan, Effort::QUICK).unwrap();
+    assert_eq!(fixes.actions[0].plan.host_count(), 4);
+    assert_eq!(cpu_check_state(&fixes.actions[0].plan), CheckState::Pass);
     let mut request = Request::default();
     request.hosts.push(HostModel {
         memory: Memory::from_gib(1024),

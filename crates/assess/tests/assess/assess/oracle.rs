@@ -1,8 +1,8 @@
 //! Compares verdicts on small clusters with an exhaustive oracle.
 //!
-//! The oracle reads the plan itself, not the checked cluster, tries every arrangement and
-//! shares no code with the engine. `HEADROOM_ORACLE_CASES` sets how many clusters are tried, and
-//! `HEADROOM_ORACLE_FIRST` with which the run begins.
+//! The oracle reads the plan itself, not the validated cluster. It tries every arrangement and
+//! shares no code with the engine. `HEADROOM_ORACLE_CASES` sets the number of clusters, and
+//! `HEADROOM_ORACLE_FIRST` the first seed.
 
 use headroom::assess::{Answers, Assessment, Basis, assess};
 use headroom::audit;
@@ -14,11 +14,11 @@ use headroom::settings::Effort;
 use headroom::survival::{Health, Level, Verdict};
 use test_support::replay;
 
-use test_support::oracle::{Case, Oracle, Random, sample, sets_of};
-use test_support::{data, votes};
+use test_support::oracle::{Case, Oracle, Random, failure_combinations, sample};
+use test_support::{quorum_oracle, storage_oracle};
 
 #[test]
-fn placements_of_today_agree_with_the_oracle() {
+fn current_placements_agree_with_the_oracle() {
     let mut undecided = 0u64;
     let mut tested = 0u64;
     let mut completed = 0u64;
@@ -26,46 +26,50 @@ fn placements_of_today_agree_with_the_oracle() {
     let total = seeds.len() as u64;
     for seed in seeds {
         let mut random = Random::new(seed);
-        let written = match seed % 4 {
+        let generated = match seed % 4 {
             0 => Case::random(&mut random, true),
             _ => Case::with_all_fields(&mut random, true),
         };
-        let plan = written.plan();
+        let plan = generated.plan();
         let assessment = assess(&plan, Effort::THOROUGH);
         assert!(!is_withheld(&assessment), "seed {seed}: {assessment:?}");
         let answers = assessment.answers.unwrap();
-        let today = written.in_force().as_it_runs();
-        let case = today.with_homes(&answers.cluster, &answers.placement);
+        let current = generated.effective().with_current_affinity();
+        let case = current.with_placement(&answers.cluster, &answers.placement);
         if answers.basis != Basis::Given {
             completed += 1;
-            check_completed(seed, &today, &case, &answers);
+            check_completed(seed, &current, &case, &answers);
         }
-        if case.vms.iter().any(|vm| vm.plays && vm.home.is_none()) {
+        if case
+            .vms
+            .iter()
+            .any(|vm| vm.is_active && vm.current_host.is_none())
+        {
             continue;
         }
-        let oracle = Oracle::of(&case);
+        let oracle = Oracle::new(&case);
         for level in &answers.levels {
             tested += 1;
             undecided += u64::from(level.verdict == Verdict::Undecided);
             compare_level(seed, &plan, level, &oracle);
-            if moves_one_after_another(&case)
-                && is_played_soon(&case, level.failures)
+            if rearranges_between_failures(&case)
+                && is_cheap_to_enumerate(&case, level.failures)
                 && !case.some_need_more_to_restart()
                 && audit::placement(&answers.cluster, &answers.placement).is_empty()
             {
                 // The order of failures makes no difference where survivors may be moved.
-                let played = oracle.first_failures_survived(level.failures);
-                let at_once = oracle.survived(level.failures);
-                let all = |each: &[bool]| each.iter().all(|survived| *survived);
+                let sequential = oracle.first_failures_survived(level.failures);
+                let simultaneous = oracle.survived(level.failures);
+                let all_survived = |results: &[bool]| results.iter().all(|survived| *survived);
                 assert!(
-                    level.failures == 0 || all(&played) == all(&at_once),
+                    level.failures == 0 || all_survived(&sequential) == all_survived(&simultaneous),
                     "seed {seed}"
                 );
             }
         }
-        check_ground(seed, &written, &answers, &oracle);
-        check_blame(seed, &case, &answers);
-        check_soft_rules(seed, &written, &case, &answers);
+        check_quorum_and_storage(seed, &generated, &answers, &oracle);
+        check_blocking_rules(seed, &case, &answers);
+        check_soft_rules(seed, &generated, &case, &answers);
         check_outcomes(seed, &case, &answers);
     }
     assert!(
@@ -76,52 +80,58 @@ fn placements_of_today_agree_with_the_oracle() {
     println!("{total} clusters, {completed} completed, {tested} levels, {undecided} undecided");
 }
 
-/// What is told about a number of failures is true of room, votes and data together, and no more
-/// cautious about the latter two than it has to be.
-fn check_ground(seed: u64, written: &Case, answers: &Answers, oracle: &Oracle) {
-    let plan = written.one_by_one().plan();
-    let units = votes::units(&plan);
+/// Checks each verdict against capacity, quorum and storage together. The results for quorum and
+/// storage must be exact, not merely conservative.
+fn check_quorum_and_storage(seed: u64, generated: &Case, answers: &Answers, oracle: &Oracle) {
+    let plan = generated.ungrouped().plan();
+    let units = quorum_oracle::failure_units(&plan);
     for level in &answers.levels {
         let failures = level.failures;
-        // With the last of them nothing is left that could go on.
+        // Skip the failure of all units, after which no cluster remains.
         if failures as usize >= units.len() {
             continue;
         }
-        let losses = sets_of(&units, failures);
-        let told = answers.ground.after(failures);
-        // What a platform does by itself is no matter of the oracle.
-        let votes = match written.ground.votes {
-            Some(_) => losses.iter().all(|loss| votes::go_on(&plan, &[], loss)),
-            None => told.votes == Health::Kept,
+        let failure_sets = failure_combinations(&units, failures);
+        let reported = answers.ground.after(failures);
+        // The oracle does not model a platform's default quorum settings.
+        let has_quorum = match generated.quorum_and_storage.quorum {
+            Some(_) => failure_sets
+                .iter()
+                .all(|failed_hosts| quorum_oracle::keeps_quorum(&plan, &[], failed_hosts)),
+            None => reported.votes == Health::Kept,
         };
-        let (data, data_elsewhere) = match plan.storage.kind {
-            Some(_) => data::survive(&plan, &[], failures),
+        let (has_storage, has_storage_if_offsite) = match plan.storage.kind {
+            Some(_) => storage_oracle::survives(&plan, &[], failures),
             None => (true, true),
         };
         assert_eq!(
-            told.votes == Health::Kept,
-            votes,
-            "seed {seed}, k {failures}: votes {told:?} of {}",
-            votes::brief(&plan)
+            reported.votes == Health::Kept,
+            has_quorum,
+            "seed {seed}, k {failures}: votes {reported:?} of {}",
+            quorum_oracle::describe_config(&plan)
         );
-        let expected = match (data, data_elsewhere) {
+        let expected = match (has_storage, has_storage_if_offsite) {
             (true, _) => Health::Kept,
             (false, true) => Health::IfElsewhere,
             (false, false) => Health::Lost,
         };
-        let is_asked = answers.ground.data.is_some();
+        let checks_storage = answers.ground.data.is_some();
         assert!(
-            told.data == expected || !is_asked,
-            "seed {seed}, k {failures}: data {told:?}, not {expected:?}, of {}",
-            votes::brief(&plan)
+            reported.data == expected || !checks_storage,
+            "seed {seed}, k {failures}: data {reported:?}, not {expected:?}, of {}",
+            quorum_oracle::describe_config(&plan)
         );
-        let all = oracle.all_survive(failures) && votes && (data || !is_asked);
-        let is_true = match answers.verdict(level) {
-            Verdict::Survives => all,
-            Verdict::Fails => !all,
+        let survives =
+            oracle.all_survive(failures) && has_quorum && (has_storage || !checks_storage);
+        let is_correct = match answers.verdict(level) {
+            Verdict::Survives => survives,
+            Verdict::Fails => !survives,
             Verdict::Undecided => true,
         };
-        assert!(is_true, "seed {seed}, k {failures}: {level:?} of {plan:?}");
+        assert!(
+            is_correct,
+            "seed {seed}, k {failures}: {level:?} of {plan:?}"
+        );
     }
     for host in answers
         .cluster
@@ -129,31 +139,32 @@ fn check_ground(seed: u64, written: &Case, answers: &Answers, oracle: &Oracle) {
         .filter(|_| units.concat().len() > 1)
     {
         let outcome = answers.fail(&[host], Effort::THOROUGH);
-        let votes = match written.ground.votes {
-            Some(_) => votes::go_on_without(&plan, host.position()),
+        let has_quorum = match generated.quorum_and_storage.quorum {
+            Some(_) => quorum_oracle::keeps_quorum_without_host(&plan, host.position()),
             None => outcome.standing.votes == Health::Kept,
         };
-        let data = plan.storage.kind.is_none() || data::survive_without(&plan, host.position());
-        let stands = votes && (data || answers.ground.data.is_none());
+        let has_storage = plan.storage.kind.is_none()
+            || storage_oracle::survives_host_failure(&plan, host.position());
+        let keeps_running = has_quorum && (has_storage || answers.ground.data.is_none());
         assert_eq!(
-            outcome.standing.footing() == Health::Kept,
-            stands,
-            "seed {seed}: {host:?} dies, {:?}, {}",
+            outcome.standing.overall() == Health::Kept,
+            keeps_running,
+            "seed {seed}: {host:?} fails, {:?}, {}",
             outcome.standing,
-            votes::brief(&plan)
+            quorum_oracle::describe_config(&plan)
         );
-        let all = stands && oracle.survives(&[host.position()]);
-        let is_true = match outcome.overall() {
-            Verdict::Survives => all,
-            Verdict::Fails => !all,
+        let survives = keeps_running && oracle.survives(&[host.position()]);
+        let is_correct = match outcome.overall() {
+            Verdict::Survives => survives,
+            Verdict::Fails => !survives,
             Verdict::Undecided => true,
         };
-        assert!(is_true, "seed {seed}: {outcome:?} of {plan:?}");
+        assert!(is_correct, "seed {seed}: {outcome:?} of {plan:?}");
     }
 }
 
 /// A soft rule is reported as broken if it is broken now, or if no restart after some failure keeps all rules.
-fn check_soft_rules(seed: u64, written: &Case, case: &Case, answers: &Answers) {
+fn check_soft_rules(seed: u64, generated: &Case, case: &Case, answers: &Answers) {
     let is_reported = answers.breaks_soft_rule();
     if case.breaks_soft_rule() {
         assert!(is_reported, "seed {seed}: {case:?}");
@@ -162,67 +173,74 @@ fn check_soft_rules(seed: u64, written: &Case, case: &Case, answers: &Answers) {
     let target = answers.target();
     let survives = answers.capacity_in(&answers.levels).0 == Verdict::Survives;
     // A VM that stays down is in no rule for Headroom, but would anchor the oracle's affinity group.
-    let all_play = case.vms.iter().all(|vm| vm.plays);
-    let is_comparable = survives && all_play && answers.basis == Basis::Given;
-    let Some(strict) = written
+    let all_participate = case.vms.iter().all(|vm| vm.is_active);
+    let is_comparable = survives && all_participate && answers.basis == Basis::Given;
+    let Some(strict) = generated
         .with_hard_rules()
-        .filter(|_| is_comparable && !written.rules.is_empty())
+        .filter(|_| is_comparable && !generated.rules.is_empty())
     else {
         return;
     };
-    let strict = strict.in_force().as_it_runs();
-    let can_be_kept = (0..=target).all(|failures| Oracle::of(&strict).all_survive(failures));
-    assert!(can_be_kept || is_reported, "seed {seed}: {written:?}");
+    let strict = strict.effective().with_current_affinity();
+    let can_be_kept = (0..=target).all(|failures| Oracle::new(&strict).all_survive(failures));
+    assert!(can_be_kept || is_reported, "seed {seed}: {generated:?}");
     // With rearrangement, a search may end undecided and fall back to the hard rules.
     // A placement that violates a hard rule may keep a soft rule that contradicts it.
-    let is_exact = case.after == AfterFailure::RestartOnly && !answers.cluster.breaks_rules();
+    let is_exact =
+        case.after_failure == AfterFailure::RestartOnly && !answers.cluster.breaks_rules();
     assert!(
         !(is_exact && can_be_kept && is_reported),
-        "seed {seed}: {written:?}"
+        "seed {seed}: {generated:?}"
     );
 }
 
-/// Whether some answer did not pass the product's own check: none ever should.
+/// Whether a result was withheld because it failed the internal audit, which must never happen.
 fn is_withheld(assessment: &Assessment) -> bool {
-    assessment.problems.iter().any(|one| one.code == Code(2090))
+    assessment
+        .problems
+        .iter()
+        .any(|problem| problem.code == Code(2090))
 }
 
-/// Who had no host has a good one, or there is none where that is said.
-fn check_completed(seed: u64, today: &Case, case: &Case, answers: &Answers) {
-    let arrived = |vm: &usize| today.vms[*vm].home.is_none() && case.vms[*vm].home.is_some();
+/// Checks that VMs without a host were given valid ones, and that a placement reported as
+/// impossible to complete really is.
+fn check_completed(seed: u64, current: &Case, case: &Case, answers: &Answers) {
+    let arrived = |vm: &usize| {
+        current.vms[*vm].current_host.is_none() && case.vms[*vm].current_host.is_some()
+    };
     let arrivals: Vec<usize> = (0..case.vms.len()).filter(arrived).collect();
     assert!(
-        answers.basis == Basis::Planned || Oracle::of(case).arrive_well(&arrivals),
+        answers.basis == Basis::Planned || Oracle::new(case).are_validly_placed(&arrivals),
         "seed {seed}: {case:?}"
     );
     if answers.homeless_reason.is_some() {
         assert!(
-            !Oracle::of(today).can_be_completed(),
-            "seed {seed}: {today:?}"
+            !Oracle::new(current).can_be_completed(),
+            "seed {seed}: {current:?}"
         );
     }
 }
 
-/// What is said to restart passes the checker.
+/// Checks that the restart plan for each single host failure passes the audit.
 fn check_outcomes(seed: u64, case: &Case, answers: &Answers) {
     for host in answers.cluster.hosts_in_service() {
         let outcome = answers.fail(&[host], Effort::THOROUGH);
         assert_eq!(outcome.withheld, None, "seed {seed}: {outcome:?} {case:?}");
         if outcome.verdict == Verdict::Survives {
             let cluster = &answers.cluster;
-            let wrong = audit::outcome(cluster, &answers.placement, outcome.claimed());
+            let violations = audit::outcome(cluster, &answers.placement, outcome.claimed());
             assert!(
-                wrong
+                violations
                     .iter()
                     .all(|violation| !caused_by_restart(violation, &outcome, answers)),
-                "seed {seed}: {wrong:?}"
+                "seed {seed}: {violations:?}"
             );
         }
     }
 }
 
-/// Without the rules that are blamed, the loss that was blamed on them is survived.
-fn check_blame(seed: u64, case: &Case, answers: &Answers) {
+/// Checks that the worst failure is survived once the rules reported as blocking are removed.
+fn check_blocking_rules(seed: u64, case: &Case, answers: &Answers) {
     let blame = &answers.blame_for_loss;
     let failing = answers
         .levels
@@ -233,62 +251,68 @@ fn check_blame(seed: u64, case: &Case, answers: &Answers) {
         return;
     };
     let failed: Vec<usize> = worst.hosts.iter().map(|host| host.position()).collect();
-    let survives = |case: &Case| Oracle::of(case).survives(&failed);
-    let lifted: Vec<Case> = if blame.together {
+    let survives = |case: &Case| Oracle::new(case).survives(&failed);
+    let relaxed_cases: Vec<Case> = if blame.together {
         vec![
             blame
                 .rules
                 .iter()
-                .fold(case.clone(), |case, rule| case.without(rule)),
+                .fold(case.clone(), |case, rule| case.without_rule(rule)),
         ]
     } else {
-        blame.rules.iter().map(|rule| case.without(rule)).collect()
+        blame
+            .rules
+            .iter()
+            .map(|rule| case.without_rule(rule))
+            .collect()
     };
     assert!(
-        lifted.iter().all(survives),
+        relaxed_cases.iter().all(survives),
         "seed {seed}: {blame:?} {case:?}"
     );
 }
 
-fn moves_one_after_another(case: &Case) -> bool {
-    case.after == AfterFailure::Rearrange && case.order == FailureOrder::OneAfterAnother
+fn rearranges_between_failures(case: &Case) -> bool {
+    case.after_failure == AfterFailure::Rearrange && case.order == FailureOrder::OneAfterAnother
 }
 
-/// Whether there are few enough ways to move everything after each of so many failures.
-fn is_played_soon(case: &Case, failures: u32) -> bool {
+/// Whether the oracle can enumerate all rearrangements after each of this many failures quickly.
+fn is_cheap_to_enumerate(case: &Case, failures: u32) -> bool {
     failures <= 1 || case.hosts.len().pow(case.vms.len() as u32) <= 4_096
 }
 
-/// The user's own placement may break rules; a restart plan must not break any more.
+/// Whether the restart plan introduced a violation. The user's own placement may already have some.
 fn caused_by_restart(
     violation: &audit::Violation,
     outcome: &headroom::survival::FailureOutcome,
     answers: &headroom::assess::Answers,
 ) -> bool {
-    let before = audit::placement(&answers.cluster, &answers.placement);
-    !before.contains(violation)
+    let initial_violations = audit::placement(&answers.cluster, &answers.placement);
+    !initial_violations.contains(violation)
         && !matches!(violation, audit::Violation::Forbidden(unit, _)
             if outcome.restarts.iter().all(|(restarted, _)| restarted != unit))
 }
 
-/// Whether a proof is a search in itself: then the oracle's own search is what re-checks it.
-fn is_search(reason: &Reason) -> bool {
+/// Whether a refutation rests on an exhaustive search. It cannot be replayed, so the oracle's
+/// search verifies it.
+fn is_proof_by_search(reason: &Reason) -> bool {
     matches!(
         reason,
         Reason::NoPlacement { .. } | Reason::Exhausted { .. }
     )
 }
 
+/// Checks the counts and the capacity verdict for one number of failures against the oracle.
 fn compare_level(seed: u64, plan: &Plan, level: &Level, oracle: &Oracle) {
     let survived = oracle.survived(level.failures);
-    let (sets, survivors) = (
+    let (sets, survived_count) = (
         survived.len() as u64,
-        survived.iter().filter(|s| **s).count(),
+        survived.iter().filter(|survives| **survives).count(),
     );
     assert_eq!(level.sets, sets, "seed {seed}");
     assert!(
-        level.survived <= survivors as u64 && level.failed <= sets - survivors as u64,
-        "seed {seed}, k {}: {level:?}, oracle {survivors} of {sets}: {plan:?}",
+        level.survived <= survived_count as u64 && level.failed <= sets - survived_count as u64,
+        "seed {seed}, k {}: {level:?}, oracle {survived_count} of {sets}: {plan:?}",
         level.failures,
     );
     match level.verdict {
@@ -305,68 +329,68 @@ fn planned_placements_agree_with_the_oracle() {
     let total = seeds.len() as u64;
     for seed in seeds {
         let mut random = Random::new(seed ^ 0x5eed);
-        let written = match seed % 4 {
+        let generated = match seed % 4 {
             0 => Case::random(&mut random, false),
             _ => Case::with_all_fields(&mut random, false),
         };
-        let plan = written.plan();
+        let plan = generated.plan();
         let assessment = assess(&plan, Effort::THOROUGH);
         assert!(!is_withheld(&assessment), "seed {seed}: {assessment:?}");
         let answers = assessment.answers.unwrap();
-        let case = written.in_force();
-        let possible = Oracle::a_placement_exists(&case, case.failures);
+        let case = generated.effective();
+        let is_feasible = Oracle::placement_exists(&case, case.failures);
         match &answers.planned {
             Answer::Placed(planned) => {
-                assert!(possible, "seed {seed}: placed, but impossible: {plan:?}");
-                let placed = case.with_homes(&answers.cluster, &planned.placement);
+                assert!(is_feasible, "seed {seed}: placed, but impossible: {plan:?}");
+                let placed = case.with_placement(&answers.cluster, &planned.placement);
                 assert!(
-                    Oracle::of(&placed).all_survive(case.failures),
+                    Oracle::new(&placed).all_survive(case.failures),
                     "seed {seed}: the placement does not survive: {plan:?} {planned:?}"
                 );
                 assert_eq!(audit::placement(&answers.cluster, &planned.placement), []);
                 if answers.placement == planned.placement {
-                    check_ground(seed, &written, &answers, &Oracle::of(&placed));
+                    check_quorum_and_storage(seed, &generated, &answers, &Oracle::new(&placed));
                 }
             }
-            Answer::Impossible(why) => {
-                let check = replay::refutation(&answers.cluster, 0, why);
+            Answer::Impossible(refutation) => {
+                let check = replay::refutation(&answers.cluster, 0, refutation);
                 assert!(
-                    check == replay::Check::Holds || is_search(&why.reason),
-                    "seed {seed}: {check:?} {why:?}"
+                    check == replay::Check::Holds || is_proof_by_search(&refutation.reason),
+                    "seed {seed}: {check:?} {refutation:?}"
                 );
                 assert!(
-                    !possible,
-                    "seed {seed}: refuted, but possible: {why:?} {plan:?}"
+                    !is_feasible,
+                    "seed {seed}: refuted, but possible: {refutation:?} {plan:?}"
                 );
             }
             Answer::Undecided => undecided += 1,
         }
         let headroom = &answers.headroom;
         if let Some(limit) = &headroom.limit {
-            // Where the VMs that are there do not fit, their refutation is the limit.
-            let more = match &answers.planned {
+            // If the existing VMs do not fit, the limit is their refutation, without any probe VMs.
+            let extra_vms = match &answers.planned {
                 Answer::Impossible(_) => 0,
                 _ => headroom.at_most + 1,
             };
-            let check = replay::refutation(&answers.cluster, more, limit);
+            let check = replay::refutation(&answers.cluster, extra_vms, limit);
             assert!(
-                check == replay::Check::Holds || is_search(&limit.reason),
+                check == replay::Check::Holds || is_proof_by_search(&limit.reason),
                 "seed {seed}: {check:?} {headroom:?}"
             );
         }
         assert!(headroom.at_least <= headroom.at_most, "seed {seed}");
         if headroom.base_fits && headroom.at_least < 4 {
-            let enough = case.with_more(headroom.at_least);
+            let at_lower_bound = case.with_probe_vms(headroom.at_least);
             assert!(
-                Oracle::a_placement_exists(&enough, case.failures),
+                Oracle::placement_exists(&at_lower_bound, case.failures),
                 "seed {seed}: {headroom:?} {plan:?}"
             );
         }
-        // Where disks are full, that is no matter of room.
+        // The oracle does not cover a limit that comes from disk space.
         if headroom.at_most < 3 && !headroom.is_by_disks {
-            let too_many = case.with_more(headroom.at_most + 1);
+            let above_upper_bound = case.with_probe_vms(headroom.at_most + 1);
             assert!(
-                !Oracle::a_placement_exists(&too_many, case.failures),
+                !Oracle::placement_exists(&above_upper_bound, case.failures),
                 "seed {seed}: {headroom:?} {plan:?}"
             );
         }

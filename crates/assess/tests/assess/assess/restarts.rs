@@ -3,52 +3,60 @@
 use headroom::migration::StaysDown;
 use headroom::model::{AfterFailure, HostState, Plan};
 
-use test_support::plain::{answers, plain};
+use test_support::simple::{answers, simple_plan};
 
+/// Asserts why each VM group stays down after its host fails. `None` means that it restarts.
 #[track_caller]
-fn check(plan: &Plan, expected: &[Option<StaysDown>]) {
+fn assert_stays_down(plan: &Plan, expected: &[Option<StaysDown>]) {
     let times = answers(plan).migration;
-    let found: Vec<_> = times.iter().map(|one| one.unplanned.err()).collect();
-    assert_eq!(found, expected);
+    let actual: Vec<_> = times
+        .iter()
+        .map(|vm_times| vm_times.unplanned.err())
+        .collect();
+    assert_eq!(actual, expected);
 }
 
 #[test]
-fn a_vm_restarts_only_where_another_host_has_room_for_it() {
-    let nowhere = Some(StaysDown::NoRoom);
-    // Each has room elsewhere, but not both together: the second one stays down.
-    let two = plain(&[64, 44], &[(30, 0), (30, 0), (4, 1)]);
-    check(&two, &[None, nowhere, None]);
-    check(&plain(&[64; 2], &[(40, 0), (40, 1)]), &[nowhere; 2]);
-    check(&plain(&[64], &[(8, 0)]), &[nowhere]);
-    let mut bound = plain(&[64; 2], &[(8, 0), (8, 1)]);
+fn vm_restarts_only_if_another_host_has_capacity() {
+    let no_capacity = Some(StaysDown::NoRoom);
+    // Either VM of h0 fits on h1, but not both, so the second stays down.
+    let competing = simple_plan(&[64, 44], &[(30, 0), (30, 0), (4, 1)]);
+    assert_stays_down(&competing, &[None, no_capacity, None]);
+    assert_stays_down(
+        &simple_plan(&[64; 2], &[(40, 0), (40, 1)]),
+        &[no_capacity; 2],
+    );
+    assert_stays_down(&simple_plan(&[64], &[(8, 0)]), &[no_capacity]);
+    let mut bound = simple_plan(&[64; 2], &[(8, 0), (8, 1)]);
     bound.vms[0].host_bound = true;
-    check(&bound, &[Some(StaysDown::NotRestarted), None]);
+    assert_stays_down(&bound, &[Some(StaysDown::NotRestarted), None]);
 }
 
 #[test]
-fn of_a_group_some_may_restart() {
-    let mut plan = plain(&[64, 64], &[(30, 0), (20, 0)]);
+fn reports_group_that_restarts_only_partly() {
+    let mut plan = simple_plan(&[64, 64], &[(30, 0), (20, 0)]);
     plan.vms[0].count = 2;
     plan.vms[0].current_hosts = vec!["h0".to_owned(), "h1".to_owned()];
-    // When h0 dies, 34 GiB are free on h1: for one of its two VMs, the larger. When h1 dies, 14 are on h0.
-    check(
+    // If h0 fails, the 34 GiB free on h1 take only the larger of its two VMs. If h1 fails, h0 has
+    // only 14 GiB free.
+    assert_stays_down(
         &plan,
         &[Some(StaysDown::SomeNoRoom), Some(StaysDown::NoRoom)],
     );
 }
 
 #[test]
-fn where_survivors_move_only_what_cannot_is_in_the_way() {
-    let mut plan = plain(&[64; 3], &[(40, 0), (30, 1), (30, 2)]);
-    check(&plan, &[Some(StaysDown::NoRoom), None, None]);
+fn rearranging_running_vms_frees_capacity_for_restart() {
+    let mut plan = simple_plan(&[64; 3], &[(40, 0), (30, 1), (30, 2)]);
+    assert_stays_down(&plan, &[Some(StaysDown::NoRoom), None, None]);
     plan.policy.after_failure = Some(AfterFailure::Rearrange);
-    check(&plan, &[None; 3]);
+    assert_stays_down(&plan, &[None; 3]);
 }
 
-/// Nothing holds the large VM that has to leave its host: no host, no time.
+/// The large VM must leave its host in maintenance, but fits on no other.
 #[test]
-fn who_has_no_host_restarts_nowhere() {
-    let mut plan = plain(&[64; 3], &[(10, 0), (10, 1), (60, 2)]);
+fn unplaced_vm_has_no_restart_time() {
+    let mut plan = simple_plan(&[64; 3], &[(10, 0), (10, 1), (60, 2)]);
     plan.hosts[2].state = HostState::Maintenance;
-    check(&plan, &[None, None, Some(StaysDown::NoRoom)]);
+    assert_stays_down(&plan, &[None, None, Some(StaysDown::NoRoom)]);
 }

@@ -1,17 +1,19 @@
 //! Failure analysis with a utilization target, and with dynamic memory released after startup.
 
-use headroom::assess::variants::Count;
+use headroom::assess::variants::MemoryAccounting;
 use headroom::model::{Plan, Power, QuorumRule, VmMemory, Witness};
 use headroom::report;
 use headroom::units::Memory;
 
-use test_support::plain::{answers, plain};
+use test_support::simple::{answers, simple_plan};
 use test_support::wording;
 
-/// Two hosts of 64 GiB with so many VMs each that have 4 GiB now, and need 16 to start.
-fn dynamic(each: u64) -> Plan {
-    let vms: Vec<(u64, usize)> = (0..2 * each).map(|at| (4, at as usize % 2)).collect();
-    let mut plan = plain(&[64, 64], &vms);
+/// Two hosts of 64 GiB, with VMs that run with 4 GiB and need 16 GiB to start.
+fn dynamic_memory_plan(vms_per_host: u64) -> Plan {
+    let vms: Vec<(u64, usize)> = (0..2 * vms_per_host)
+        .map(|index| (4, index as usize % 2))
+        .collect();
+    let mut plan = simple_plan(&[64, 64], &vms);
     for vm in &mut plan.vms {
         vm.power = Power::Running;
         vm.memory = VmMemory::Dynamic {
@@ -24,57 +26,65 @@ fn dynamic(each: u64) -> Plan {
     plan
 }
 
-/// One after another: with 6 VMs on each host the last one starts beside 11 that keep 4 GiB, 44 + 16 = 60 of
-/// 64 GiB. With 7 it is 52 + 16 = 68.
+/// With 6 VMs per host, the last one starts while 11 others use 4 GiB each, which takes 44 + 16 =
+/// 60 of 64 GiB. With 7 per host, it takes 52 + 16 = 68 GiB.
 #[test]
-fn each_vm_that_restarts_needs_room_to_start_beside_what_the_others_keep() {
-    for (each, expected) in [(5, 1), (6, 1), (7, 0), (8, 0)] {
-        let answers = answers(&dynamic(each));
-        assert_eq!(answers.tolerated(), Some(0), "{each}: all at once");
+fn sequential_restarts_need_startup_memory_for_one_vm_at_a_time() {
+    for (vms_per_host, expected) in [(5, 1), (6, 1), (7, 0), (8, 0)] {
+        let answers = answers(&dynamic_memory_plan(vms_per_host));
+        assert_eq!(answers.tolerated(), Some(0), "{vms_per_host}: all at once");
         let variants = answers.variants.iter();
-        let found: Vec<_> = variants.map(|one| (one.count, one.tolerated)).collect();
-        assert_eq!(found, [(Count::GivingBack, Some(expected))], "{each}");
+        let actual: Vec<_> = variants
+            .map(|variant| (variant.count, variant.tolerated))
+            .collect();
+        assert_eq!(
+            actual,
+            [(MemoryAccounting::GivingBack, Some(expected))],
+            "{vms_per_host}"
+        );
     }
 }
 
-/// Two hosts survive one only with a witness; the plan names none, so that is said beside the verdict.
+/// Two hosts survive a failure only with a witness. The plan specifies none, so the verdict notes
+/// the assumption.
 #[test]
-fn an_assumed_witness_is_named_where_it_decides() {
+fn reports_an_assumed_witness_if_the_verdict_depends_on_it() {
     let _wording = wording::snapshot!();
-    let besides = |plan: &Plan| {
+    let witness_notes = |plan: &Plan| {
         let answers = answers(plan);
-        let besides = report::verdict(&answers, &answers.levels).besides;
-        let of_witness = besides.into_iter().filter(|one| one.contains("witness"));
-        of_witness.collect::<Vec<String>>()
+        let notes = report::verdict(&answers, &answers.levels).besides;
+        let about_witness = notes.into_iter().filter(|note| note.contains("witness"));
+        about_witness.collect::<Vec<String>>()
     };
-    let two = plain(&[16, 16], &[(2, 0), (2, 1)]);
-    wording::record(&besides(&two).join("\n"));
-    let three = plain(&[16, 16, 16], &[(2, 0), (2, 1)]);
-    assert!(besides(&three).is_empty());
+    let two_hosts = simple_plan(&[16, 16], &[(2, 0), (2, 1)]);
+    wording::record(&witness_notes(&two_hosts).join("\n"));
+    let three_hosts = simple_plan(&[16, 16, 16], &[(2, 0), (2, 1)]);
+    assert!(witness_notes(&three_hosts).is_empty());
 }
 
-/// Whatever is lost fits to the last GiB, all at once: then it does one after another as well, although no room is
-/// left for what the VM with dynamic memory needs to start only.
+/// Simultaneous restarts fit exactly. Sequential ones must then pass too, although no separate
+/// reserve remains for the dynamic VM's extra startup memory.
 #[test]
-fn what_restarts_at_once_restarts_one_after_another() {
-    let mut plan = plain(&[64; 3], &[(15, 0), (1, 0), (48, 1), (48, 2)]);
+fn sequential_restarts_succeed_if_simultaneous_ones_do() {
+    let mut plan = simple_plan(&[64; 3], &[(15, 0), (1, 0), (48, 1), (48, 2)]);
     plan.vms[1].memory = VmMemory::Dynamic {
         startup: Memory::from_gib(2),
         minimum: Memory::from_gib(1),
         maximum: Memory::from_gib(4),
         assigned: Some(Memory::from_gib(1)),
     };
-    // Two hosts that fail at once would take the majority along, and nothing would be said of memory.
+    // With a quorum rule, two failures would stop the cluster, and the memory variant would be
+    // omitted.
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     let answers = answers(&plan);
     assert_eq!(answers.tolerated(), Some(1));
     assert_eq!(answers.variants[0].tolerated, Some(1));
 }
 
-/// Two hosts without a witness lose the majority with either of them: memory that is given back changes nothing.
+/// Two hosts without a witness lose quorum when either fails, so released memory cannot help.
 #[test]
-fn memory_that_is_given_back_is_no_answer_to_votes() {
-    let mut plan = dynamic(6);
+fn omits_the_released_memory_variant_if_quorum_is_lost() {
+    let mut plan = dynamic_memory_plan(6);
     plan.policy.witness = Some(Witness::None);
     assert!(answers(&plan).variants.is_empty());
 }

@@ -1,4 +1,5 @@
-//! The estimate for one VM agrees with the assessment of a plan, and its ranges are possible.
+//! The estimate for one VM agrees with the assessment of a plan, and its ranges are physically
+//! possible.
 
 use std::time::Duration;
 
@@ -17,7 +18,7 @@ fn request(gib: u64, gigabits: u64, workload: WorkloadProfile) -> EstimateReques
     request
 }
 
-fn report(input: &Value) -> Value {
+fn estimate_json(input: &Value) -> Value {
     let request = request_from_json(&input.to_string()).unwrap();
     serde_json::from_str(&to_json(&estimate(&request).unwrap())).unwrap()
 }
@@ -25,9 +26,9 @@ fn report(input: &Value) -> Value {
 #[test]
 fn an_estimate_has_the_times_of_the_same_vm_in_a_plan() {
     let workloads = WorkloadProfile::ALL.iter().cycle();
-    for (number, (platform, workload)) in PlatformId::all().zip(workloads).enumerate() {
+    for (index, (platform, workload)) in PlatformId::all().zip(workloads).enumerate() {
         let (platform, workload) = (platform.facts().key, workload.word().key);
-        let link = [1, 10, 25, 10, 40][number % 5];
+        let link = [1, 10, 25, 10, 40][index % 5];
         let mut input = json!({
             "platform": platform, "workload": workload, "memoryMib": 32_768,
             "linkGigabitsPerSecond": link, "links": 2,
@@ -36,14 +37,14 @@ fn an_estimate_has_the_times_of_the_same_vm_in_a_plan() {
             "name": "vm", "memoryMib": 32_768, "vcpus": 4, "workload": {"profile": workload},
         });
         for object in [&mut input, &mut vm] {
-            if number % 2 == 1 {
+            if index % 2 == 1 {
                 object["memoryInUseMib"] = 20_000.into();
             }
-            if number % 4 == 3 {
+            if index % 4 == 3 {
                 object["diskMib"] = 200_000.into();
             }
         }
-        vm["localDisks"] = (number % 4 == 3).into();
+        vm["localDisks"] = (index % 4 == 3).into();
         let plan = json!({
             "format": "headroom-plan", "version": 3, "platform": platform, "vms": [vm],
             "hosts": [{"name": "host1", "count": 3, "memoryMib": 262_144, "cores": 16}],
@@ -52,15 +53,21 @@ fn an_estimate_has_the_times_of_the_same_vm_in_a_plan() {
         let plan = headroom::read_plan(plan.to_string()).unwrap().plan;
         let assessed = headroom::to_json(&headroom::analyze(&plan), &[]);
         let assessed: Value = serde_json::from_str(&assessed).unwrap();
-        let (assessed, found) = (&assessed["answers"]["migration"]["vms"][0], report(&input));
-        let bands = &assessed["bands"];
-        assert!(bands["quickDowntime"].is_object(), "{input}");
-        assert_eq!(found["live"]["total"], bands["liveTotal"], "{input}");
-        assert_eq!(found["live"]["downtime"], bands["liveDowntime"], "{input}");
-        assert_eq!(found["live"]["helps"], bands["helps"], "{input}");
-        assert_eq!(found["quick"]["downtime"], bands["quickDowntime"]);
+        let (assessed, estimated) = (
+            &assessed["answers"]["migration"]["vms"][0],
+            estimate_json(&input),
+        );
+        let ranges = &assessed["bands"];
+        assert!(ranges["quickDowntime"].is_object(), "{input}");
+        assert_eq!(estimated["live"]["total"], ranges["liveTotal"], "{input}");
         assert_eq!(
-            found["hostFailure"]["downtime"]["likelySeconds"],
+            estimated["live"]["downtime"], ranges["liveDowntime"],
+            "{input}"
+        );
+        assert_eq!(estimated["live"]["helps"], ranges["helps"], "{input}");
+        assert_eq!(estimated["quick"]["downtime"], ranges["quickDowntime"]);
+        assert_eq!(
+            estimated["hostFailure"]["downtime"]["likelySeconds"],
             assessed["unplanned"]["outageSeconds"],
             "{input}"
         );
@@ -81,9 +88,9 @@ fn no_low_end_is_faster_than_the_line_rate() {
                 for link in &scenario.links {
                     let Some(live) = link.live else { continue };
                     let bits = scenario.inputs.in_use.bytes() * 8.0 / compression;
-                    let least = bits / link.speed.bits_per_second() as f64;
+                    let min_seconds = bits / link.speed.bits_per_second() as f64;
                     assert!(
-                        live.total.low.as_secs_f64() >= least,
+                        live.total.low.as_secs_f64() >= min_seconds,
                         "{request:?} {link:?}"
                     );
                     checked += 1;
@@ -106,21 +113,29 @@ fn a_large_database_takes_more_than_a_minute() {
 }
 
 #[test]
-fn without_a_workload_three_are_compared() {
-    let found = report(&json!({"memoryMib": 65_536}));
-    let all = found["workloads"].as_array().unwrap();
-    let keys: Vec<&Value> = all.iter().map(|one| &one["workload"]).collect();
+fn compares_three_workloads_if_none_is_specified() {
+    let estimated = estimate_json(&json!({"memoryMib": 65_536}));
+    let workloads = estimated["workloads"].as_array().unwrap();
+    let keys: Vec<&Value> = workloads.iter().map(|entry| &entry["workload"]).collect();
     assert_eq!(keys, ["idle", "general", "database-write"]);
-    assert_eq!(found["live"], all[1]["live"]);
-    let likely = |at: usize| all[at]["live"]["total"]["likelySeconds"].as_f64().unwrap();
+    assert_eq!(estimated["live"], workloads[1]["live"]);
+    let likely = |index: usize| {
+        workloads[index]["live"]["total"]["likelySeconds"]
+            .as_f64()
+            .unwrap()
+    };
     assert!(likely(0) < likely(1) && likely(1) < likely(2));
 }
 
 #[test]
 fn the_required_link_is_the_slowest_that_meets_the_duration() {
-    let mut asked = request(64, 10, General);
-    asked.max_duration = Some(Duration::from_secs(60));
-    let required = estimate(&asked).unwrap().main.required_link.unwrap();
+    let mut with_deadline = request(64, 10, General);
+    with_deadline.max_duration = Some(Duration::from_secs(60));
+    let required = estimate(&with_deadline)
+        .unwrap()
+        .main
+        .required_link
+        .unwrap();
     assert_eq!(required.likely, Some(BitRate::from_gigabits(25)));
     let total = |gigabits| {
         let ranges = estimate(&request(64, gigabits, General))
@@ -133,22 +148,26 @@ fn the_required_link_is_the_slowest_that_meets_the_duration() {
 }
 
 #[test]
-fn if_no_link_is_enough_the_suggested_setting_is() {
-    let mut short = request(64, 10, General);
-    short.max_downtime = Some(Duration::from_millis(50));
-    let required = estimate(&short).unwrap().main.required_link.unwrap();
+fn suggests_a_sufficient_setting_if_no_link_is_enough() {
+    let mut low_downtime = request(64, 10, General);
+    low_downtime.max_downtime = Some(Duration::from_millis(50));
+    let required = estimate(&low_downtime).unwrap().main.required_link.unwrap();
     assert_eq!(required.likely, None);
     let (limit, speed) = required.with_downtime_limit.unwrap();
-    (short.downtime_limit, short.link_speed) = (Some(limit), Some(speed));
-    let live = estimate(&short).unwrap().main.ranges.live.unwrap();
+    (low_downtime.downtime_limit, low_downtime.link_speed) = (Some(limit), Some(speed));
+    let live = estimate(&low_downtime).unwrap().main.ranges.live.unwrap();
     assert!(live.downtime.likely <= Duration::from_millis(50));
 
-    let mut quick = request(64, 10, General);
-    quick.max_duration = Some(Duration::from_secs(12));
-    let required = estimate(&quick).unwrap().main.required_link.unwrap();
+    let mut short_duration = request(64, 10, General);
+    short_duration.max_duration = Some(Duration::from_secs(12));
+    let required = estimate(&short_duration)
+        .unwrap()
+        .main
+        .required_link
+        .unwrap();
     let (streams, speed) = required.with_streams.unwrap();
-    (quick.streams, quick.link_speed) = (Some(streams), Some(speed));
-    let live = estimate(&quick).unwrap().main.ranges.live.unwrap();
+    (short_duration.streams, short_duration.link_speed) = (Some(streams), Some(speed));
+    let live = estimate(&short_duration).unwrap().main.ranges.live.unwrap();
     assert!(live.total.likely <= Duration::from_secs(12));
 }
 

@@ -1,4 +1,4 @@
-//! Derivations of the numbers, and the grid of the chart.
+//! Explanations of migration times, and the sweep over memory sizes and link speeds for the chart.
 
 use headroom::migration::{self, explain};
 use headroom::model::{PlatformId, VmGroup, WorkloadProfile};
@@ -9,7 +9,7 @@ use super::plan;
 use test_support::wording;
 
 #[test]
-fn every_number_of_a_vm_can_be_opened() {
+fn every_time_of_a_vm_has_an_explanation() {
     let _wording = wording::snapshot!();
     let mut vm = VmGroup::new("vm", Memory::from_gib(8), 2);
     vm.workload.dirty_rate = Some(ByteRate::from_megabytes(5));
@@ -45,7 +45,7 @@ fn every_number_of_a_vm_can_be_opened() {
 }
 
 #[test]
-fn a_stall_is_explained_with_what_would_help() {
+fn the_explanation_of_a_stall_includes_remedies() {
     let _wording = wording::snapshot!();
     let mut vm = VmGroup::new("vm", Memory::from_gib(64), 8);
     vm.workload.profile = WorkloadProfile::DatabaseWrite;

@@ -1,10 +1,10 @@
 //! Compares the model with live migrations measured on QEMU 7.2.
 //!
-//! A boot-sector guest fills a known amount of memory and dirties a known window of it at a
-//! known rate; two QEMU processes migrate it over loopback. `Link` rows have a real link
-//! limit, `Bandwidth` rows QEMU's max-bandwidth on a fast loopback, whose last stage ignores
-//! that limit. Total time is the one that the source reports; blackout is from STOP on the source
-//! to RESUME on the target. With auto-converge D is the rate before the guest was slowed.
+//! A boot-sector guest fills a known amount of memory and dirties a known window of it at a known
+//! rate. Two QEMU processes migrate it over loopback. `Link` rows have a real link limit.
+//! `Bandwidth` rows use QEMU's max-bandwidth on a fast loopback, and the last stage ignores that
+//! limit. The total time is the one that the source reports. The blackout lasts from STOP on the
+//! source to RESUME on the target. With auto-converge, the dirty rate is the one before throttling.
 
 use std::time::Duration;
 
@@ -22,9 +22,9 @@ enum Mode {
     Bandwidth,
     Link,
     LinkAutoConverge,
-    /// Two connections, in one row with a compression that finds nothing.
+    /// Two streams. One row also enables compression, which saves nothing on its data.
     LinkStreams,
-    /// XBZRLE.
+    /// XBZRLE delta compression.
     LinkDelta,
     LinkPostCopy,
 }
@@ -36,12 +36,12 @@ struct Row {
     memory_mib: u64,
     fill_mib: u64,
     working_set_mib: u64,
-    /// Reached during the migration.
+    /// The dirty rate that the guest reached during the migration.
     dirty_mb_s: f64,
     goodput_mb_s: f64,
     limit_ms: u64,
-    /// Total time and downtime as the source reports them, and the blackout, in ms; `None`:
-    /// cancelled after 30 s and 13 rounds.
+    /// `[total, downtime, blackout]` in ms, the first two as reported by the source. `None` if the
+    /// migration was canceled after 30 s and 13 rounds.
     measured: Option<[f64; 3]>,
 }
 
@@ -88,9 +88,9 @@ const MEASURED: [Row; 28] = [
     row(55, (LinkStreams, Sequential), [160, 128, 64], [15.66, 50.0], 300, Some([3705.0, 237.0, 351.0])),
 ];
 
-/// The row of a disturbed measurement.
+/// The ID of the row that CPU contention disturbed.
 const DISTURBED: u32 = 31;
-/// What the loopback carries without a limit: 12 MB passed in 5 ms.
+/// The unlimited loopback throughput, measured as 12 MB in 5 ms.
 const LOOPBACK: ByteRate = ByteRate::from_megabytes(2200);
 
 fn predict(row: &Row) -> Outcome {
@@ -123,7 +123,7 @@ fn predict(row: &Row) -> Outcome {
             _ => MigrationMethod::PreCopy,
         },
         compression: Percent::HUNDRED,
-        // One word of a page changes: 4 bytes and where they are.
+        // One word of each page changes, so a delta is 4 bytes and their offset.
         delta_ratio: Percent::new(if row.mode == LinkDelta { 10_000 } else { 100 }),
         tick: Some(Duration::from_millis(5)),
         rises: None,
@@ -132,8 +132,9 @@ fn predict(row: &Row) -> Outcome {
     })
 }
 
-/// The same, as a plan has it in which somebody has entered all of that.
-fn entered(row: &Row) -> Option<Times> {
+/// Like [`predict`], but through a plan that specifies the row's inputs. `None` if the migration
+/// does not finish.
+fn predict_from_plan(row: &Row) -> Option<Times> {
     let rate = |megabytes: f64| ByteRate::from_bytes_per_second((megabytes * 1e6) as u64);
     let mut vm = VmGroup::new("vm", Memory::from_mib(row.memory_mib), 1);
     vm.memory_in_use = Some(Memory::from_mib(row.fill_mib));
@@ -147,16 +148,16 @@ fn entered(row: &Row) -> Option<Times> {
     let network = &mut plan.network;
     network.link_speed = Some(BitRate::from_gigabits(400));
     network.downtime_limit = Some(Duration::from_millis(row.limit_ms));
-    let carried = if row.mode == Bandwidth {
+    let link_rate = if row.mode == Bandwidth {
         network.bandwidth_cap = Some(rate(row.goodput_mb_s));
         LOOPBACK
     } else {
         rate(row.goodput_mb_s)
     };
-    let bits = BitRate::from_bits_per_second(8 * carried.bytes_per_second());
+    let bits = BitRate::from_bits_per_second(8 * link_rate.bytes_per_second());
     network.stream_limit = Some(bits);
-    let vm = VmInputs::of(&plan.vms[0], plan.platform);
-    precopy::outcome(&Environment::of(&plan).live(&vm)?).times()
+    let vm = VmInputs::from_group(&plan.vms[0], plan.platform);
+    precopy::outcome(&Environment::from_plan(&plan).live(&vm)?).times()
 }
 
 /// Errors of the model on one row: of the total time in percent, of the blackout in ms.
@@ -166,23 +167,23 @@ fn errors(row: &Row) -> Option<(f64, f64)> {
 
 fn errors_of(row: &Row, times: Times) -> Option<(f64, f64)> {
     let [reported, _, blackout] = row.measured?;
-    let found = times.source_total.as_secs_f64() * 1e3;
-    let down = times.downtime.as_secs_f64() * 1e3;
-    let error = (found / reported - 1.0) * 100.0;
+    let predicted_total = times.source_total.as_secs_f64() * 1e3;
+    let predicted_blackout = times.downtime.as_secs_f64() * 1e3;
+    let error = (predicted_total / reported - 1.0) * 100.0;
     println!(
-        "row {:2} {:?}: total {found:.0} of {reported:.0} ms ({error:+.1} %), blackout {down:.0} of {blackout:.0} ms",
+        "row {:2} {:?}: total {predicted_total:.0} of {reported:.0} ms ({error:+.1} %), blackout {predicted_blackout:.0} of {blackout:.0} ms",
         row.id, row.mode,
     );
-    Some((error.abs(), (down - blackout).abs()))
+    Some((error.abs(), (predicted_blackout - blackout).abs()))
 }
 
-/// Median and largest of the errors on the rows of a mode, total times first.
-fn spread(rows: impl Iterator<Item = (f64, f64)>) -> [[f64; 2]; 2] {
+/// The `[median, maximum]` of the errors, first for the total time and then for the blackout.
+fn error_stats(rows: impl Iterator<Item = (f64, f64)>) -> [[f64; 2]; 2] {
     let (mut total, mut blackout): (Vec<f64>, Vec<f64>) = rows.unzip();
     [&mut total, &mut blackout].map(|values| {
         values.sort_by(f64::total_cmp);
-        let (middle, even) = (values.len() / 2, values.len() % 2 == 0);
-        let lower = if even {
+        let (middle, is_even) = (values.len() / 2, values.len() % 2 == 0);
+        let lower = if is_even {
             values[middle - 1]
         } else {
             values[middle]
@@ -191,56 +192,57 @@ fn spread(rows: impl Iterator<Item = (f64, f64)>) -> [[f64; 2]; 2] {
     })
 }
 
-fn of(mode: Mode) -> impl Iterator<Item = &'static Row> {
+fn rows_in_mode(mode: Mode) -> impl Iterator<Item = &'static Row> {
     MEASURED.iter().filter(move |row| row.mode == mode)
 }
 
 #[test]
-fn every_verdict_is_right() {
+fn predicts_convergence_for_every_row() {
     for row in &MEASURED {
         let outcome = predict(row);
-        let right = match row.mode {
+        let is_correct = match row.mode {
             LinkAutoConverge => matches!(outcome, Outcome::Slowed { .. }),
             _ => outcome.converges() == row.measured.is_some(),
         };
-        assert!(right, "row {}: {outcome:?}", row.id);
+        assert!(is_correct, "row {}: {outcome:?}", row.id);
     }
 }
 
-fn undisturbed() -> impl Iterator<Item = &'static Row> {
-    of(Link).filter(|row| row.id != DISTURBED)
+fn undisturbed_link_rows() -> impl Iterator<Item = &'static Row> {
+    rows_in_mode(Link).filter(|row| row.id != DISTURBED)
 }
 
-/// Who enters everything reads what the model says.
+/// A user who specifies every input gets the accuracy of the underlying model.
 #[test]
-fn what_is_entered_in_full_is_predicted_as_well() {
-    for (rows, most) in [
-        (undisturbed().collect::<Vec<_>>(), [1.0, 6.0]),
-        (of(Bandwidth).collect(), [0.5, 2.0]),
+fn a_fully_specified_plan_is_equally_accurate() {
+    for (rows, max_errors) in [
+        (undisturbed_link_rows().collect::<Vec<_>>(), [1.0, 6.0]),
+        (rows_in_mode(Bandwidth).collect(), [0.5, 2.0]),
     ] {
         let rows = rows.into_iter();
-        let [total, blackout] = spread(rows.filter_map(|row| errors_of(row, entered(row)?)));
+        let [total, blackout] =
+            error_stats(rows.filter_map(|row| errors_of(row, predict_from_plan(row)?)));
         println!("total {total:.2?} %, blackout {blackout:.0?} ms");
-        assert!(total[0] <= most[0] && total[1] <= most[1]);
+        assert!(total[0] <= max_errors[0] && total[1] <= max_errors[1]);
         assert!(blackout[0] <= 12.0 && blackout[1] <= 75.0);
     }
 }
 
 #[test]
 fn link_limited_migrations() {
-    let [total, blackout] = spread(undisturbed().filter_map(errors));
+    let [total, blackout] = error_stats(undisturbed_link_rows().filter_map(errors));
     println!("total {total:.2?} %, blackout {blackout:.0?} ms");
     assert!(total[0] <= 1.0 && total[1] <= 6.0);
     assert!(blackout[0] <= 12.0 && blackout[1] <= 75.0);
 }
 
-/// The link did not limit the row that is left out above: QEMU reports 373.1 Mbit/s, 46.6 MB/s of
-/// the 50 MB/s that `tc` allowed, while the guest lost 16 % of its ticks, so both waited for the
-/// processor. What was sent is predicted within 1 %, and the time with the speed that there was.
+/// The CPU limited this row, not the link. QEMU reports 373.1 Mbit/s (46.6 of the 50 MB/s that `tc`
+/// allowed), and the guest lost 16% of its ticks. The model predicts the bytes sent within 1%, and
+/// also the time if it is given the actual throughput.
 #[test]
-fn the_disturbed_row_sent_what_is_predicted_at_the_speed_that_there_was() {
+fn the_disturbed_row_matches_at_its_actual_throughput() {
     const SENT: f64 = 143_431_116.0;
-    let row = of(Link).find(|row| row.id == DISTURBED).unwrap();
+    let row = rows_in_mode(Link).find(|row| row.id == DISTURBED).unwrap();
     let sent = predict(row).times().unwrap().sent.bytes();
     assert!((sent / SENT - 1.0).abs() < 0.01, "{sent}");
     let slower = Row {
@@ -253,21 +255,21 @@ fn the_disturbed_row_sent_what_is_predicted_at_the_speed_that_there_was() {
 
 #[test]
 fn bandwidth_limited_migrations() {
-    let [total, blackout] = spread(of(Bandwidth).filter_map(errors));
+    let [total, blackout] = error_stats(rows_in_mode(Bandwidth).filter_map(errors));
     println!("total {total:.2?} %, blackout {blackout:.0?} ms");
     assert!(total[0] <= 0.5 && total[1] <= 2.0);
     assert!(blackout[0] <= 5.0 && blackout[1] <= 30.0);
 }
 
 #[test]
-fn helped_migrations() {
-    for (mode, percent) in [
+fn migrations_with_optional_qemu_features() {
+    for (mode, max_percent) in [
         (LinkAutoConverge, 6.0),
         (LinkStreams, 4.0),
         (LinkDelta, 8.0),
         (LinkPostCopy, 3.0),
     ] {
-        let [total, _] = spread(of(mode).filter_map(errors));
-        assert!(total[1] <= percent, "{mode:?}: {total:?}");
+        let [total, _] = error_stats(rows_in_mode(mode).filter_map(errors));
+        assert!(total[1] <= max_percent, "{mode:?}: {total:?}");
     }
 }

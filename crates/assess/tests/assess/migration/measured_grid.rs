@@ -16,98 +16,101 @@ use super::{QEMU, migration};
 const ROWS: &str = include_str!("../../../../../tests/migration/measured.csv");
 
 struct Row {
-    limited: &'static str,
-    slowed: bool,
+    /// `"link"` for a real link limit, or `"bandwidth"` for QEMU's max-bandwidth.
+    limited_by: &'static str,
+    auto_converges: bool,
     predicted: Outcome,
     /// Total time as the source reports it, and blackout, in ms.
     measured: Option<[f64; 2]>,
 }
 
 fn rows() -> Vec<Row> {
-    ROWS.lines().skip(1).map(row).collect()
+    ROWS.lines().skip(1).map(parse_row).collect()
 }
 
-fn row(line: &'static str) -> Row {
+fn parse_row(line: &'static str) -> Row {
     let cells: Vec<&str> = line.split(',').collect();
-    let number = |at: usize| cells[at].parse::<f64>().ok();
-    let of = |at: usize| number(at).unwrap_or_else(|| unreachable!("cell {at} of {line}"));
-    let memory = |at: usize| Memory::from_mib(of(at) as u64);
+    let number = |column: usize| cells[column].parse::<f64>().ok();
+    let required =
+        |column: usize| number(column).unwrap_or_else(|| unreachable!("cell {column} of {line}"));
+    let memory = |column: usize| Memory::from_mib(required(column) as u64);
     let rate = |megabytes: f64| ByteRate::from_bytes_per_second((megabytes * 1e6) as u64);
     let facts = PlatformId::KvmPacemaker.facts();
-    let mut live = migration(memory(3), 0, QEMU).with_goodput(rate(of(6)));
+    let mut live = migration(memory(3), 0, QEMU).with_goodput(rate(required(6)));
     live.assigned = memory(2);
     live.writer.pattern = match cells[1] {
         "random" => Pattern::Random,
         _ => Pattern::Sequential,
     };
     live.writer.working_set = memory(4);
-    live.writer.rate = rate(of(5));
+    live.writer.rate = rate(required(5));
     if cells[0] == "bandwidth" {
         live.final_goodput = rate(2200.0);
     }
-    live.rule.remaining_fits = Some(Duration::from_millis(of(7) as u64));
+    live.rule.remaining_fits = Some(Duration::from_millis(required(7) as u64));
     live.rule.slows_guest = cells[8] == "true";
     live.passes = facts.migration_loop.value;
     live.fixed = facts.live_fixed.value;
     live.tick = Some(Duration::from_millis(5));
     Row {
-        limited: cells[0],
-        slowed: live.rule.slows_guest,
+        limited_by: cells[0],
+        auto_converges: live.rule.slows_guest,
         predicted: outcome(&live),
         measured: number(10)
             .zip(number(12))
-            .map(|(total, black)| [total, black]),
+            .map(|(total, blackout)| [total, blackout]),
     }
 }
 
-/// Errors of total times in percent and of blackouts in ms, in order.
-fn errors(limited: &str, slowed: bool) -> [Vec<f64>; 2] {
-    let wanted = |row: &Row| row.limited == limited && row.slowed == slowed;
-    let found = rows().into_iter().filter(wanted).filter_map(|row| {
+/// The sorted errors of the matching rows: total times in percent, and blackouts in ms.
+fn errors(limited_by: &str, auto_converges: bool) -> [Vec<f64>; 2] {
+    let is_selected =
+        |row: &Row| row.limited_by == limited_by && row.auto_converges == auto_converges;
+    let row_errors = rows().into_iter().filter(is_selected).filter_map(|row| {
         let ([total, blackout], times) = (row.measured?, row.predicted.times()?);
         let percent = (times.source_total.as_secs_f64() * 1e3 / total - 1.0) * 100.0;
         let ms = times.downtime.as_secs_f64() * 1e3 - blackout;
         Some((percent.abs(), ms.abs()))
     });
-    let (mut total, mut blackout): (Vec<f64>, Vec<f64>) = found.unzip();
+    let (mut total, mut blackout): (Vec<f64>, Vec<f64>) = row_errors.unzip();
     total.sort_by(f64::total_cmp);
     blackout.sort_by(f64::total_cmp);
     [total, blackout]
 }
 
-fn median_and_most(values: &[f64]) -> (f64, f64) {
+fn median_and_max(values: &[f64]) -> (f64, f64) {
     (values[values.len() / 2], values[values.len() - 1])
 }
 
 #[test]
-fn every_verdict_is_right() {
+fn predicts_convergence_for_every_row() {
     let rows = rows();
     assert_eq!(rows.len(), 20);
-    for (at, row) in rows.iter().enumerate() {
-        let right = match row.predicted {
-            Outcome::Slowed { .. } => row.slowed && row.measured.is_some(),
+    for (index, row) in rows.iter().enumerate() {
+        let is_correct = match row.predicted {
+            Outcome::Slowed { .. } => row.auto_converges && row.measured.is_some(),
             outcome => outcome.converges() == row.measured.is_some(),
         };
-        assert!(right, "row {at}: {:?}", row.predicted);
+        assert!(is_correct, "row {index}: {:?}", row.predicted);
     }
 }
 
 #[test]
 fn link_limited_migrations() {
-    let [total, blackout] = errors("link", false).map(|errors| median_and_most(&errors));
+    let [total, blackout] = errors("link", false).map(|errors| median_and_max(&errors));
     assert!(total.0 <= 1.0 && total.1 <= 6.0, "{total:?}");
     assert!(blackout.0 <= 12.0 && blackout.1 <= 40.0, "{blackout:?}");
 }
 
 #[test]
 fn bandwidth_limited_migrations() {
-    let [total, blackout] = errors("bandwidth", false).map(|errors| median_and_most(&errors));
+    let [total, blackout] = errors("bandwidth", false).map(|errors| median_and_max(&errors));
     assert!(total.0 <= 2.0 && total.1 <= 7.0, "{total:?}");
     assert!(blackout.0 <= 2.0 && blackout.1 <= 5.0, "{blackout:?}");
 }
 
 #[test]
 fn auto_converge() {
-    let [total, _] = errors("link", true).map(|errors| median_and_most(&errors));
+    let [total, _] = errors("link", true).map(|errors| median_and_max(&errors));
     assert!(total.1 <= 6.0, "{total:?}");
 }

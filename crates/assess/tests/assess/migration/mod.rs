@@ -1,19 +1,19 @@
-//! Migration times and outages against published figures, measurements and laws.
+//! Tests migration times and outages against published values, measurements and general properties.
 
-mod band;
 mod disks;
 mod estimate;
 mod explain;
 mod goodput;
-mod laws;
 mod likely;
 mod measured;
 mod measured_grid;
 mod platforms;
-mod points;
 mod precopy;
-mod public;
+mod properties;
+mod published;
+mod published_data;
 mod quick;
+mod ranges;
 pub(crate) mod schedule;
 mod unplanned;
 
@@ -21,10 +21,11 @@ use std::time::Duration;
 
 use headroom::migration::dirtying::{Pattern, Writer};
 use headroom::migration::precopy::Migration;
-use headroom::model::platform::{LiveFixed, MigrationLoop, StopRule};
+use headroom::model::platform::{LiveOverhead, MigrationLoop, StopRule};
 use headroom::model::{MigrationMethod, Plan, PlatformId, VmGroup};
 use headroom::units::{ByteRate, Memory, Percent};
 
+/// QEMU's default rule, which pauses the VM once the remaining memory can be sent in 300 ms.
 const QEMU: StopRule = StopRule {
     remaining_fits: Some(Duration::from_millis(300)),
     remaining_pages: None,
@@ -32,12 +33,13 @@ const QEMU: StopRule = StopRule {
     sent_times_memory: None,
     slows_guest: false,
 };
-const NO_FIXED: LiveFixed = LiveFixed {
+const NO_OVERHEAD: LiveOverhead = LiveOverhead {
     setup: Duration::ZERO,
     resume: Duration::ZERO,
 };
 
-/// A sequential writer with a working set as large as the VM, on 100 MB/s.
+/// A pre-copy migration at 100 MB/s. The guest rewrites all its memory sequentially, at
+/// `dirty_megabytes` MB/s.
 fn migration(in_use: Memory, dirty_megabytes: u64, rule: StopRule) -> Migration {
     Migration {
         in_use,
@@ -50,7 +52,7 @@ fn migration(in_use: Memory, dirty_megabytes: u64, rule: StopRule) -> Migration 
         goodput: ByteRate::from_megabytes(100),
         final_goodput: ByteRate::from_megabytes(100),
         rule,
-        fixed: NO_FIXED,
+        fixed: NO_OVERHEAD,
         passes: MigrationLoop::Rounds,
         method: MigrationMethod::PreCopy,
         compression: Percent::HUNDRED,
@@ -70,10 +72,11 @@ fn plan(platform: PlatformId, vms: &[VmGroup]) -> Plan {
     }
 }
 
+/// Asserts that the relative error is at most `tolerance`.
 #[track_caller]
-fn check_near(found: f64, expected: f64, tolerance: f64) {
+fn assert_near(actual: f64, expected: f64, tolerance: f64) {
     assert!(
-        (found - expected).abs() <= tolerance * expected.abs(),
-        "found {found}, expected {expected} to within {tolerance}"
+        (actual - expected).abs() <= tolerance * expected.abs(),
+        "found {actual}, expected {expected} to within {tolerance}"
     );
 }

@@ -1,16 +1,16 @@
-//! What differs between platforms: connections, free memory, settings and the downtime of large VMs.
+//! Platform differences in streams, free memory, settings and the downtime of large VMs.
 
 use std::time::Duration;
 
 use headroom::migration::VmInputs;
-use headroom::migration::band::{Band, Range, Unsure};
+use headroom::migration::band::{MigrationRanges, Range, UncertainInput};
 use headroom::migration::help::Change;
 use headroom::model::PlatformId::{
     self, HyperV2022, KvmPacemaker, NutanixAhv, Proxmox, Vsphere6, Vsphere7, Vsphere8, Vsphere9,
     XcpNg,
 };
 use headroom::model::{VmGroup, WorkloadProfile};
-use headroom::settings::NetworkInForce;
+use headroom::settings::EffectiveNetwork;
 use headroom::units::{BitRate, ByteRate};
 use headroom::{EstimateRequest, Memory, estimate};
 
@@ -22,14 +22,14 @@ fn request(platform: PlatformId, gib: u64, gigabits: u64) -> EstimateRequest {
     request
 }
 
-fn live(request: &EstimateRequest) -> Band {
+fn live_ranges(request: &EstimateRequest) -> MigrationRanges {
     estimate(request).unwrap().main.ranges.live.unwrap()
 }
 
 #[test]
 fn vmotion_fills_fast_links_from_version_7() {
     let seconds = |platform, link| {
-        live(&request(platform, 512, link))
+        live_ranges(&request(platform, 512, link))
             .total
             .likely
             .as_secs_f64()
@@ -42,7 +42,7 @@ fn vmotion_fills_fast_links_from_version_7() {
     }
     assert!(seconds(Vsphere6, 100) > 200.0);
     let concurrent = |link| {
-        NetworkInForce::of(&request(Vsphere8, 8, link).plan())
+        EffectiveNetwork::from_plan(&request(Vsphere8, 8, link).plan())
             .concurrent
             .value
     };
@@ -54,7 +54,8 @@ fn xen_and_hyper_v_send_the_free_memory_of_idle_guests() {
     let mut vm = VmGroup::new("vm", Memory::from_gib(100), 2);
     vm.workload.profile = WorkloadProfile::Idle;
     let sent = |vm: &VmGroup| {
-        [XcpNg, HyperV2022, Proxmox].map(|platform| VmInputs::of(vm, platform).in_use.kib() >> 20)
+        [XcpNg, HyperV2022, Proxmox]
+            .map(|platform| VmInputs::from_group(vm, platform).in_use.kib() >> 20)
     };
     assert_eq!(sent(&vm), [75, 92, 4]);
     vm.memory_in_use = Some(Memory::from_gib(10));
@@ -73,17 +74,18 @@ fn advice_names_only_settings_that_the_platform_has() {
         );
         let mut busy = request(platform, 64, 1);
         busy.workload = Some(WorkloadProfile::Cache);
-        let helps = estimate(&busy).unwrap().main.helps;
-        let raises_limit = helps
+        let remedies = estimate(&busy).unwrap().main.helps;
+        let raises_limit = remedies
             .iter()
-            .any(|help| matches!(help, Change::LongerDowntime(_)));
+            .any(|remedy| matches!(remedy, Change::LongerDowntime(_)));
         assert_eq!(raises_limit, matches!(platform, KvmPacemaker | Proxmox));
     }
 }
 
 #[test]
 fn downtime_grows_with_memory_as_measured() {
-    let [small, large] = [8, 12 << 10].map(|gib| live(&request(KvmPacemaker, gib, 25)).downtime);
+    let [small, large] =
+        [8, 12 << 10].map(|gib| live_ranges(&request(KvmPacemaker, gib, 25)).downtime);
     assert!(large.likely > small.high.unwrap() && large.low > small.likely);
     let median = |gib: &str| {
         let rows = include_str!("../../../../../tests/migration/by-memory.csv").lines();
@@ -93,22 +95,22 @@ fn downtime_grows_with_memory_as_measured() {
         Duration::from_millis(times[times.len() / 2])
     };
     let vm = VmGroup::new("vm", Memory::from_gib(256), 1);
-    let scan = Range::of_input(
-        Unsure::Resume,
-        VmInputs::of(&vm, KvmPacemaker).dirty_scan,
+    let scan = Range::for_input(
+        UncertainInput::Resume,
+        VmInputs::from_group(&vm, KvmPacemaker).dirty_scan,
         false,
     );
     assert!((scan.low..=scan.likely).contains(&(median("256,") - median("1,"))));
 }
 
 #[test]
-fn a_throughput_limits_faster_links_unless_it_filled_its_own() {
+fn a_measured_throughput_caps_faster_links_unless_it_saturated_its_link() {
     for (megabytes, is_faster) in [(115, true), (60, false)] {
         let mut slow = request(Proxmox, 32, 1);
         slow.throughput = Some(ByteRate::from_megabytes(megabytes));
         let fast = slow.with_link_speed(BitRate::from_gigabits(10));
         assert_eq!(
-            live(&fast).total.likely < live(&slow).total.likely,
+            live_ranges(&fast).total.likely < live_ranges(&slow).total.likely,
             is_faster
         );
     }

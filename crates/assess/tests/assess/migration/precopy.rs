@@ -1,4 +1,7 @@
-//! Live migration by pre-copy: rounds, convergence, forced ends.
+//! Pre-copy live migration: rounds, convergence and forced switchovers.
+//!
+//! In the formulas, D is the dirty rate, B the goodput, W the working set, L the downtime limit,
+//! and Vᵢ the memory sent in round i.
 
 use std::time::Duration;
 
@@ -9,7 +12,7 @@ use headroom::model::platform::StopRule;
 use headroom::model::{PlatformId, VmGroup, WorkloadProfile};
 use headroom::units::{BitRate, ByteRate, Memory, Percent};
 
-use super::{QEMU, check_near, migration, plan};
+use super::{QEMU, assert_near, migration, plan};
 
 fn writer(pattern: Pattern) -> Writer {
     Writer {
@@ -19,14 +22,14 @@ fn writer(pattern: Pattern) -> Writer {
     }
 }
 
-/// u(T) = min(D·T, W) and W·(1 − exp(−D·T/W)).
+/// In time T, a sequential writer dirties min(D·T, W), and a random one W·(1 − exp(−D·T/W)).
 #[test]
 fn saturates_at_the_working_set() {
     let (sequential, random) = (writer(Pattern::Sequential), writer(Pattern::Random));
     let second = Duration::from_secs(1);
-    check_near(sequential.distinct(second).bytes(), 50e6, 0.001);
+    assert_near(sequential.distinct(second).bytes(), 50e6, 0.001);
     let expected = 67_108_864.0 * (1.0 - libm::exp(-50e6 / 67_108_864.0));
-    check_near(random.distinct(second).bytes(), expected, 0.001);
+    assert_near(random.distinct(second).bytes(), expected, 0.001);
     let hour = Duration::from_secs(3600);
     assert_eq!(sequential.distinct(hour), Memory::from_mib(64));
     assert_eq!(random.distinct(hour), Memory::from_mib(64));
@@ -50,9 +53,9 @@ fn check_closed_form(gib: u64, dirty_megabytes: u64) {
     assert!(outcome.converges(), "{outcome:?}");
     let times = outcome.times().unwrap_or_else(|| unreachable!());
     assert_eq!(f64::from(times.rounds), rounds);
-    check_near(times.total.as_secs_f64(), sent / b, 1e-6);
-    check_near(times.downtime.as_secs_f64(), rest / b, 1e-4);
-    check_near(times.sent.bytes(), sent, 1e-4);
+    assert_near(times.total.as_secs_f64(), sent / b, 1e-6);
+    assert_near(times.downtime.as_secs_f64(), rest / b, 1e-4);
+    assert_near(times.sent.bytes(), sent, 1e-4);
 }
 
 #[test]
@@ -62,14 +65,14 @@ fn agrees_with_the_closed_form() {
     }
 }
 
-/// 512 MiB at 117.7 MB/s are 4.6 s; 80 GB are 680 to 730 s: Kevin Holman, TechNet 2013, 13 min 15 s
-/// with 18 VMs.
+/// At 117.7 MB/s, 512 MiB take 4.6 s, and 80 GB or GiB take 680 to 730 s. Kevin Holman
+/// (TechNet 2013) measured 13 min 15 s for that amount in 18 VMs.
 #[test]
 fn idle_memory_is_sent_once_at_goodput() {
     let at_1_gbe = ByteRate::from_bytes_per_second(117_700_000);
     let half_gib = migration(Memory::from_mib(512), 0, QEMU).with_goodput(at_1_gbe);
     let times = precopy::outcome(&half_gib).times();
-    check_near(
+    assert_near(
         times.map_or(0.0, |times| times.total.as_secs_f64()),
         4.6,
         0.01,
@@ -80,9 +83,10 @@ fn idle_memory_is_sent_once_at_goodput() {
     assert!((680.0..=730.5).contains(&total), "{total}");
 }
 
-/// A single 512 MB VM took 7 s on 1 GbE (same source): transfer and the fixed part.
+/// A single 512 MB VM took 7 s on 1 GbE (same source), which is the transfer plus the fixed
+/// overhead.
 #[test]
-fn hyper_v_adds_its_fixed_part() {
+fn hyper_v_adds_its_fixed_overhead() {
     let mut plan = plan(
         PlatformId::HyperV2012,
         &[VmGroup::new("vm", Memory::from_mib(512), 1)],
@@ -93,11 +97,11 @@ fn hyper_v_adds_its_fixed_part() {
     let live = migration::migration_times(&plan)[0].live;
     let times = live.and_then(|live| live.times());
     let total = times.map_or(0.0, |times| times.total.as_secs_f64());
-    check_near(total, 7.0, 0.02);
+    assert_near(total, 7.0, 0.02);
 }
 
 #[test]
-fn a_writer_faster_than_the_link_never_converges_and_learns_what_would_help() {
+fn a_writer_faster_than_the_link_stalls_and_has_remedies() {
     let migration = migration(Memory::from_gib(4), 150, QEMU);
     let Outcome::DoesNotConverge(stall) = precopy::outcome(&migration) else {
         unreachable!("150 MB/s cannot converge on 100 MB/s");
@@ -106,21 +110,21 @@ fn a_writer_faster_than_the_link_never_converges_and_learns_what_would_help() {
         stall.reason,
         StallReason::ChangesFasterThanSent { .. }
     ));
-    // With D·T unlimited, B must exceed D; a hundredth is added.
+    // The working set is no limit here, so B must exceed D. The remedy adds a margin of 1%.
     let remedy = precopy::remedy(&migration);
     let goodput = remedy.goodput.unwrap_or_default();
-    check_near(goodput.megabytes(), 150.0 * 1.01, 0.001);
+    assert_near(goodput.megabytes(), 150.0 * 1.01, 0.001);
     assert!(precopy::outcome(&migration.with_goodput(goodput)).converges());
-    // Or the whole working set fits: W / B.
+    // Alternatively, a downtime limit of W / B covers the whole working set.
     let limit = remedy.downtime_limit.unwrap_or_default();
-    check_near(
+    assert_near(
         limit.as_secs_f64(),
         Memory::from_gib(4).bytes() / 100e6 * 1.01,
         0.001,
     );
-    let mut patient = migration;
-    patient.rule.remaining_fits = Some(limit);
-    assert!(precopy::outcome(&patient).converges());
+    let mut relaxed = migration;
+    relaxed.rule.remaining_fits = Some(limit);
+    assert!(precopy::outcome(&relaxed).converges());
 }
 
 /// The working set bounds what is dirtied, so D > B alone is no stall (KubeVirt VEP 248).
@@ -134,9 +138,9 @@ fn a_small_working_set_converges_at_any_dirty_rate() {
     assert_eq!(rest, Some(Memory::from_mib(16)));
 }
 
-/// Directions on Microsoft: until done or 10 passes, then the VM is suspended.
+/// According to Directions on Microsoft, the VM is suspended after at most 10 passes.
 #[test]
-fn a_round_limit_forces_the_end_with_a_long_downtime() {
+fn a_round_limit_forces_a_switchover_with_a_long_downtime() {
     let rule = StopRule {
         rounds: Some(10),
         ..QEMU
@@ -148,15 +152,15 @@ fn a_round_limit_forces_the_end_with_a_long_downtime() {
     assert_eq!(limit, Limit::Rounds(10));
     assert_eq!(times.rounds, 10);
     let rest = Memory::from_gib(4).bytes() / 100e6;
-    check_near(times.downtime.as_secs_f64(), rest, 1e-6);
-    check_near(times.total.as_secs_f64(), 11.0 * rest, 1e-6);
-    let enough = precopy::remedy(&migration).goodput.unwrap_or_default();
-    assert!(precopy::outcome(&migration.with_goodput(enough)).converges());
+    assert_near(times.downtime.as_secs_f64(), rest, 1e-6);
+    assert_near(times.total.as_secs_f64(), 11.0 * rest, 1e-6);
+    let sufficient_goodput = precopy::remedy(&migration).goodput.unwrap_or_default();
+    assert!(precopy::outcome(&migration.with_goodput(sufficient_goodput)).converges());
 }
 
-/// Xen's old toolstack: more than 3 times the memory sent (`DEF_MAX_FACTOR`).
+/// Xen's old toolstack stops after sending more than 3 times the memory (`DEF_MAX_FACTOR`).
 #[test]
-fn sending_too_often_forces_the_end() {
+fn a_limit_on_sent_memory_forces_the_switchover() {
     let rule = StopRule {
         remaining_fits: None,
         remaining_pages: Some(50),
@@ -175,7 +179,7 @@ fn sending_too_often_forces_the_end() {
 
 /// Broadcom on vMotion: a guest that outruns the link is slowed until the rest fits.
 #[test]
-fn a_slowed_guest_converges_and_the_outcome_says_so() {
+fn a_throttled_guest_converges_and_is_reported_as_slowed() {
     let rule = StopRule {
         remaining_fits: Some(Duration::from_millis(500)),
         slows_guest: true,
@@ -192,23 +196,21 @@ fn a_slowed_guest_converges_and_the_outcome_says_so() {
 }
 
 #[test]
-fn a_random_writer_just_too_slow_to_stall_is_called_too_slow() {
-    let mut even = migration(Memory::from_gib(64), 100, QEMU);
-    even.writer.pattern = Pattern::Random;
-    even.rule.remaining_fits = Some(Duration::from_millis(1));
-    let Outcome::DoesNotConverge(stall) = precopy::outcome(&even) else {
+fn a_random_writer_at_link_speed_converges_too_slowly() {
+    let mut break_even = migration(Memory::from_gib(64), 100, QEMU);
+    break_even.writer.pattern = Pattern::Random;
+    break_even.rule.remaining_fits = Some(Duration::from_millis(1));
+    let Outcome::DoesNotConverge(stall) = precopy::outcome(&break_even) else {
         unreachable!("the rest shrinks only as 2·W / rounds");
     };
     assert!(matches!(stall.reason, StallReason::TooSlow { .. }));
-    assert!(
-        precopy::remedy(&even)
-            .goodput
-            .is_some_and(|goodput| { precopy::outcome(&even.with_goodput(goodput)).converges() })
-    );
+    assert!(precopy::remedy(&break_even).goodput.is_some_and(|goodput| {
+        precopy::outcome(&break_even.with_goodput(goodput)).converges()
+    }));
 }
 
 #[test]
-fn rounds_are_a_table_for_a_chart() {
+fn the_listed_rounds_agree_with_the_outcome() {
     let migration = migration(Memory::from_gib(1), 50, QEMU);
     let rounds = precopy::rounds(&migration, 100);
     let times = precopy::outcome(&migration).times();
@@ -221,20 +223,20 @@ fn rounds_are_a_table_for_a_chart() {
     assert_eq!(precopy::rounds(&migration, 2).len(), 2);
 }
 
-/// The same figures to the microsecond, native and in WebAssembly: no operation of the model
-/// depends on the machine.
+/// Native and WebAssembly builds agree to the microsecond, because the model uses no
+/// machine-dependent operation.
 #[test]
-fn figures_are_the_same_on_every_machine() {
+fn results_are_the_same_on_every_machine() {
     let mut migration = migration(Memory::from_gib(37), 83, QEMU);
     migration.writer.pattern = Pattern::Random;
     migration.writer.working_set = Memory::from_mib(2_345);
     let times = precopy::outcome(&migration).times();
-    let figures = times.map(|times| {
+    let results = times.map(|times| {
         (
             times.rounds,
             times.total.as_micros(),
             times.downtime.as_micros(),
         )
     });
-    assert_eq!(figures, Some((18, 473_905_684, 299_150)));
+    assert_eq!(results, Some((18, 473_905_684, 299_150)));
 }

@@ -4,7 +4,7 @@ use headroom::migration::{self, Obstacle};
 use headroom::model::{PlatformId, VmGroup, VmMemory};
 use headroom::units::{ByteRate, Memory};
 
-use super::{check_near, plan};
+use super::{assert_near, plan};
 
 /// Downtime of one VM, in seconds, with the same throughput both ways.
 fn downtime(platform: PlatformId, vm: &VmGroup, megabytes: u64) -> f64 {
@@ -28,16 +28,16 @@ fn agrees_with_the_published_range_for_gigabit_storage() {
         (8192, 128.0),
     ] {
         let vm = VmGroup::new("vm", Memory::from_mib(mib), 1);
-        check_near(downtime(PlatformId::HyperV2008, &vm, 128), seconds, 0.06);
+        assert_near(downtime(PlatformId::HyperV2008, &vm, 128), seconds, 0.06);
     }
-    let eight = VmGroup::new("vm", Memory::from_gib(8), 1);
-    let found = downtime(PlatformId::HyperV2008, &eight, 128);
-    check_near(found, 120.0, 0.15);
-    let two = VmGroup::new("vm", Memory::from_gib(2), 1);
-    check_near(downtime(PlatformId::HyperV2008, &two, 128), 30.0, 0.15);
+    let eight_gib = VmGroup::new("vm", Memory::from_gib(8), 1);
+    let actual = downtime(PlatformId::HyperV2008, &eight_gib, 128);
+    assert_near(actual, 120.0, 0.15);
+    let two_gib = VmGroup::new("vm", Memory::from_gib(2), 1);
+    assert_near(downtime(PlatformId::HyperV2008, &two_gib, 128), 30.0, 0.15);
 }
 
-/// Hyper-V writes the assigned memory, QEMU what was touched.
+/// Hyper-V saves all assigned memory, and QEMU only the touched pages.
 #[test]
 fn the_state_file_depends_on_the_platform() {
     let mut vm = VmGroup::new("vm", Memory::from_gib(8), 1);
@@ -46,15 +46,15 @@ fn the_state_file_depends_on_the_platform() {
         downtime(PlatformId::HyperV2022, &vm, 1000),
         downtime(PlatformId::Proxmox, &vm, 1000),
     );
-    check_near(
+    assert_near(
         hyper_v,
         2.0 * Memory::from_gib(8).bytes() / 1e9 + 0.06,
         1e-6,
     );
-    check_near(qemu, 2.0 * Memory::from_gib(2).bytes() / 1e9 + 0.06, 1e-6);
+    assert_near(qemu, 2.0 * Memory::from_gib(2).bytes() / 1e9 + 0.06, 1e-6);
 }
 
-/// Dynamic memory: what is assigned now, or what the VM starts with.
+/// The saved state is the currently assigned memory, or the startup memory if that is unknown.
 #[test]
 fn dynamic_memory_counts_as_assigned() {
     let mut vm = VmGroup::new("vm", Memory::ZERO, 1);
@@ -65,12 +65,16 @@ fn dynamic_memory_counts_as_assigned() {
         assigned,
     };
     vm.memory = dynamic(Some(Memory::from_gib(4)));
-    let known = downtime(PlatformId::HyperV2022, &vm, 1000);
-    check_near(known, 2.0 * Memory::from_gib(4).bytes() / 1e9 + 0.06, 1e-6);
+    let with_assigned = downtime(PlatformId::HyperV2022, &vm, 1000);
+    assert_near(
+        with_assigned,
+        2.0 * Memory::from_gib(4).bytes() / 1e9 + 0.06,
+        1e-6,
+    );
     vm.memory = dynamic(None);
-    let unknown = downtime(PlatformId::HyperV2022, &vm, 1000);
-    check_near(
-        unknown,
+    let with_startup = downtime(PlatformId::HyperV2022, &vm, 1000);
+    assert_near(
+        with_startup,
         2.0 * Memory::from_gib(2).bytes() / 1e9 + 0.06,
         1e-6,
     );
@@ -80,7 +84,7 @@ fn dynamic_memory_counts_as_assigned() {
 /// 100 MB/s 4.084 s (QEMU 7.2, measured); the state files were a little larger than that.
 #[test]
 fn agrees_with_measured_saved_states() {
-    let mut error = 0.0;
+    let mut mean_error = 0.0;
     for (megabytes, write, read, measured) in [
         (67.89, 50, 50, 2.748),
         (135.13, 50, 100, 4.084),
@@ -93,15 +97,16 @@ fn agrees_with_measured_saved_states() {
         plan.storage.write = Some(ByteRate::from_megabytes(write));
         plan.storage.read = Some(ByteRate::from_megabytes(read));
         let quick = migration::migration_times(&plan)[0].quick;
-        let found = quick.map_or(f64::NAN, |quick| quick.downtime().as_secs_f64());
-        error += (found / measured - 1.0).abs() / 3.0;
+        let actual = quick.map_or(f64::NAN, |quick| quick.downtime().as_secs_f64());
+        mean_error += (actual / measured - 1.0).abs() / 3.0;
     }
-    assert!(error <= 0.02, "{error}");
+    assert!(mean_error <= 0.02, "{mean_error}");
 }
 
-/// Four at once on the same storage: each takes four times as long to write and to read.
+/// With four concurrent saves on the same storage, each takes four times as long to write and to
+/// read.
 #[test]
-fn saves_at_once_share_the_storage() {
+fn concurrent_saves_share_the_storage() {
     let mut plan = plan(
         PlatformId::HyperV2022,
         &[VmGroup::new("vm", Memory::from_gib(1), 1)],
@@ -109,12 +114,14 @@ fn saves_at_once_share_the_storage() {
     plan.storage.write = Some(ByteRate::from_megabytes(500));
     plan.storage.read = Some(ByteRate::from_megabytes(500));
     let alone = migration::migration_times(&plan)[0].quick;
-    let found = alone.map_or(f64::NAN, |quick| quick.among(4).downtime().as_secs_f64());
-    check_near(found, 4.0 * 2.0 * 1073.741824 / 500.0 + 0.06, 1e-6);
+    let actual = alone.map_or(f64::NAN, |quick| {
+        quick.with_concurrency(4).downtime().as_secs_f64()
+    });
+    assert_near(actual, 4.0 * 2.0 * 1073.741824 / 500.0 + 0.06, 1e-6);
 }
 
 #[test]
-fn storage_without_throughput_is_named() {
+fn reports_storage_without_throughput() {
     let mut plan = plan(
         PlatformId::HyperV2008,
         &[VmGroup::new("vm", Memory::from_gib(1), 1)],

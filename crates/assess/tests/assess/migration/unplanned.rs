@@ -10,7 +10,8 @@ use headroom::units::Memory;
 
 use super::plan;
 
-/// vSphere HA: no heartbeat for 18 s, with heartbeat datastores. Start-up 5 s is assumed.
+/// With heartbeat datastores, vSphere HA declares a host failed after 18 s. A startup time of 5 s
+/// is assumed.
 #[test]
 fn detection_start_up_and_boot_add_up() {
     let mut vm = VmGroup::new("vm", Memory::from_gib(8), 2);
@@ -24,20 +25,21 @@ fn detection_start_up_and_boot_add_up() {
 }
 
 #[test]
-fn a_vm_that_is_not_restarted_has_no_end_of_outage() {
-    let mut plain = VmGroup::new("vm", Memory::from_gib(8), 2);
-    plain.highly_available = false;
+fn a_vm_that_is_not_restarted_stays_down() {
+    let mut unprotected = VmGroup::new("vm", Memory::from_gib(8), 2);
+    unprotected.highly_available = false;
     let mut manual = VmGroup::new("vm", Memory::from_gib(8), 2);
     manual.priority = Priority::NoAutoStart;
-    let plan = plan(PlatformId::Vsphere8, &[plain, manual]);
+    let plan = plan(PlatformId::Vsphere8, &[unprotected, manual]);
     for times in migration::migration_times(&plan) {
         assert_eq!(times.unplanned, Err(StaysDown::NotRestarted));
     }
     assert_eq!(outage::explain::unplanned(&plan, 0), None);
 }
 
-/// A default is less certain than what is entered, and sources differ about how long Windows waits for
-/// a dead host: 10 s of silence, or 240 s more. 5 s of start-up and 60 s of boot.
+/// Defaults are less certain than specified values. Sources also differ on whether Windows declares
+/// a host failed after 10 s without heartbeats, or waits another 240 s. Startup adds 5 s, and the
+/// boot 60 s.
 #[test]
 fn an_outage_lies_between_good_and_bad_values() {
     let mut plan = plan(
@@ -49,20 +51,20 @@ fn an_outage_lies_between_good_and_bad_values() {
         let high = range.high.unwrap();
         [range.low, range.likely, high].map(|time| time.as_secs_f64())
     };
-    let likely = migration::migration_times(&plan)[0].unplanned.unwrap();
-    let [low, middle, high] = seconds(&plan);
-    assert_eq!((middle, middle), (likely.total().as_secs_f64(), 315.0));
+    let estimate = migration::migration_times(&plan)[0].unplanned.unwrap();
+    let [low, likely, high] = seconds(&plan);
+    assert_eq!((likely, likely), (estimate.total().as_secs_f64(), 315.0));
     assert!(low < 10.0 + 10.0 + 120.0 && high > 250.0 + 5.0 + 60.0);
     plan.operations.resiliency = Some(Resiliency::IsolateOnSpecialHeartbeat);
     plan.vms[0].workload.boot_seconds = Some(60);
-    let [low, middle, high] = seconds(&plan);
-    assert_eq!(middle, 75.0);
+    let [low, likely, high] = seconds(&plan);
+    assert_eq!(likely, 75.0);
     assert!(low > 9.0 + 2.5 + 48.0 && high < 10.0 + 10.0 + 75.0);
 }
 
-/// Across subnets a platform waits longer before it gives a host up, in every figure alike.
+/// The longer cross-subnet timeout applies to both the point estimate and the range.
 #[test]
-fn across_subnets_a_host_is_given_up_later() {
+fn failure_detection_takes_longer_across_subnets() {
     let mut plan = plan(
         PlatformId::HyperV2022,
         &[VmGroup::new("vm", Memory::from_gib(4), 1)],

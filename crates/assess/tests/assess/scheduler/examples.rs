@@ -8,7 +8,8 @@ use headroom::{Effort, Memory, Plan, PlatformId};
 
 use super::{Case, plan};
 
-/// The small VM of h2 takes the only host that its large VM fits on.
+/// VM sizes in GiB per host. If h2 fails and its small VM restarts first, it takes the only host
+/// that fits the large one.
 const SMALL_FIRST: [&[u64]; 3] = [&[8], &[16, 48], &[24]];
 
 fn restart_check(plan: &Plan) -> Check {
@@ -44,9 +45,9 @@ fn proxmox_sorts_ids_as_text() {
         &SMALL_FIRST,
     );
     assert_eq!(Case::new(&plan).restarts(1), "vm2:h1 vm3:h3");
-    for first in ["vm:1000", "ct:900"] {
+    for earlier_id in ["vm:1000", "ct:900"] {
         plan.vms[1].ids = vec!["vm:101".to_owned()];
-        plan.vms[2].ids = vec![first.to_owned()];
+        plan.vms[2].ids = vec![earlier_id.to_owned()];
         assert_eq!(Case::new(&plan).restarts(1), "vm3:h1 vm2:h3");
     }
 }

@@ -1,4 +1,5 @@
-//! The guarantee against a brute force over all orders and hosts.
+//! Checks the guarantee that any restart order succeeds against a brute force over all orders and
+//! hosts.
 
 use std::collections::BTreeSet;
 
@@ -12,6 +13,7 @@ use super::{Case, plan};
 
 const VCPUS_PER_HOST: u32 = 16;
 
+/// Three to five hosts with a few VMs each, and randomly chosen priorities, rules and limits.
 fn random_plan(seed: u64) -> Plan {
     let mut random = Random::new(seed << 1);
     let hosts = 3 + random.below(3) as usize;
@@ -32,26 +34,27 @@ fn random_plan(seed: u64) -> Plan {
     if random.chance(15) {
         plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
     }
-    let [priorities, rules, preferences] = [40, 40, 20].map(|share| random.chance(share));
+    let [has_priorities, has_rules, has_preferences] =
+        [40, 40, 20].map(|share| random.chance(share));
     let mut members: Vec<(String, String)> = Vec::new();
     for vm in &mut plan.vms {
         let home = vm.current_hosts[0].clone();
         vm.vcpus = 1 + random.below(4) as u32;
-        if priorities {
+        if has_priorities {
             vm.priority =
                 [Priority::High, Priority::Medium, Priority::Low][random.below(3) as usize];
         }
         let member = (format!("group{}", random.below(4)), home.clone());
-        if rules && random.chance(50) && !members.contains(&member) {
+        if has_rules && random.chance(50) && !members.contains(&member) {
             vm.anti_affinity = Some(member.0.clone());
             members.push(member);
         }
-        let other = format!("h{}", 1 + random.below(hosts as u64));
-        if rules && random.chance(25) && other != home {
-            let all = plan.hosts.iter().map(|host| host.name.clone());
-            vm.possible_owners = all.filter(|host| *host != other).collect();
-        } else if preferences && random.chance(80) && other != home {
-            vm.preferred_owners = vec![home, other];
+        let other_host = format!("h{}", 1 + random.below(hosts as u64));
+        if has_rules && random.chance(25) && other_host != home {
+            let host_names = plan.hosts.iter().map(|host| host.name.clone());
+            vm.possible_owners = host_names.filter(|host| *host != other_host).collect();
+        } else if has_preferences && random.chance(80) && other_host != home {
+            vm.preferred_owners = vec![home, other_host];
         }
     }
     plan
@@ -60,51 +63,59 @@ fn random_plan(seed: u64) -> Plan {
 /// Tries every order within each priority, and every host that can take the VM.
 struct BruteForce<'a> {
     plan: &'a Plan,
+    /// The usable memory of each host.
     usable: Memory,
-    hosts: Vec<Option<usize>>,
+    /// The host of each VM, or `None` while it waits for a restart.
+    vm_hosts: Vec<Option<usize>>,
     failed: Vec<usize>,
-    seen: BTreeSet<(Vec<Option<usize>>, Vec<usize>)>,
+    /// The `(vm_hosts, failed)` states that were already explored.
+    visited: BTreeSet<(Vec<Option<usize>>, Vec<usize>)>,
 }
 
 impl BruteForce<'_> {
-    fn takes(&self, host: usize, at: usize) -> bool {
-        let (vm, name) = (&self.plan.vms[at], &self.plan.hosts[host].name);
-        let there = || {
-            let vms = self.plan.vms.iter().zip(&self.hosts);
-            vms.filter(|(_, on)| **on == Some(host)).map(|(vm, _)| vm)
+    fn accepts(&self, host: usize, vm_index: usize) -> bool {
+        let (vm, name) = (&self.plan.vms[vm_index], &self.plan.hosts[host].name);
+        let residents = || {
+            let vms = self.plan.vms.iter().zip(&self.vm_hosts);
+            vms.filter(|(_, vm_host)| **vm_host == Some(host))
+                .map(|(vm, _)| vm)
         };
-        let memory: u64 = there()
+        let memory: u64 = residents()
             .chain([vm])
             .map(|vm| vm.memory.assigned().kib())
             .sum();
-        let vcpus: u32 = there().chain([vm]).map(|vm| vm.vcpus).sum();
+        let vcpus: u32 = residents().chain([vm]).map(|vm| vm.vcpus).sum();
         !self.failed.contains(&host)
             && memory <= self.usable.kib()
             && (self.plan.policy.vcpus_per_core.is_none() || vcpus <= VCPUS_PER_HOST)
             && (vm.possible_owners.is_empty() || vm.possible_owners.contains(name))
-            && there()
+            && residents()
                 .all(|other| vm.anti_affinity.is_none() || other.anti_affinity != vm.anti_affinity)
     }
 
     /// Whether some continuation strands a VM, with up to `failures` further failures.
     fn strands(&mut self, failures: u32) -> bool {
-        if !self.seen.insert((self.hosts.clone(), self.failed.clone())) {
+        if !self
+            .visited
+            .insert((self.vm_hosts.clone(), self.failed.clone()))
+        {
             return false;
         }
-        let waiting: Vec<usize> = (0..self.hosts.len())
-            .filter(|vm| self.hosts[*vm].is_none())
+        let waiting: Vec<usize> = (0..self.vm_hosts.len())
+            .filter(|vm| self.vm_hosts[*vm].is_none())
             .collect();
         let is_sequence = self.plan.policy.failure_order.is_some();
         if waiting.is_empty() {
-            return (is_sequence || self.failed.is_empty()) && self.fail(failures, is_sequence);
+            return (is_sequence || self.failed.is_empty())
+                && self.strands_after_failure(failures, is_sequence);
         }
-        let first = waiting.iter().map(|vm| self.plan.vms[*vm].priority).min();
+        let top_priority = waiting.iter().map(|vm| self.plan.vms[*vm].priority).min();
         for vm in waiting {
-            if Some(self.plan.vms[vm].priority) != first {
+            if Some(self.plan.vms[vm].priority) != top_priority {
                 continue;
             }
             let mut hosts: Vec<usize> = (0..self.plan.hosts.len()).collect();
-            hosts.retain(|host| self.takes(*host, vm));
+            hosts.retain(|host| self.accepts(*host, vm));
             let mut owners = self.plan.vms[vm].preferred_owners.iter();
             let preferred = owners.find_map(|name| {
                 hosts
@@ -116,9 +127,9 @@ impl BruteForce<'_> {
                 return true;
             }
             for host in preferred.map_or(hosts, |host| vec![host]) {
-                self.hosts[vm] = Some(host);
+                self.vm_hosts[vm] = Some(host);
                 let strands = self.strands(failures);
-                self.hosts[vm] = None;
+                self.vm_hosts[vm] = None;
                 if strands {
                     return true;
                 }
@@ -127,20 +138,21 @@ impl BruteForce<'_> {
         false
     }
 
-    fn fail(&mut self, failures: u32, is_sequence: bool) -> bool {
+    /// Whether failing one more host, and up to `failures` in total, can strand a VM.
+    fn strands_after_failure(&mut self, failures: u32, is_sequence: bool) -> bool {
         (0..self.plan.hosts.len()).any(|host| {
             if failures == 0 || self.failed.contains(&host) {
                 return false;
             }
-            let before = self.hosts.clone();
+            let before = self.vm_hosts.clone();
             self.failed.push(host);
-            for on in &mut self.hosts {
-                on.take_if(|on| *on == host);
+            for vm_host in &mut self.vm_hosts {
+                vm_host.take_if(|vm_host| *vm_host == host);
             }
-            let strands =
-                self.strands(failures - 1) || (!is_sequence && self.fail(failures - 1, false));
+            let strands = self.strands(failures - 1)
+                || (!is_sequence && self.strands_after_failure(failures - 1, false));
             self.failed.pop();
-            self.hosts = before;
+            self.vm_hosts = before;
             strands
         })
     }
@@ -148,21 +160,21 @@ impl BruteForce<'_> {
 
 #[test]
 fn the_guarantee_agrees_with_a_brute_force() {
-    let (mut safe, mut stranding, mut cautious) = (0, 0, 0);
+    let (mut safe, mut stranding, mut unconfirmed) = (0, 0, 0);
     for seed in cases(240) {
         let plan = random_plan(seed);
         let case = Case::new(&plan);
         let mut brute_force = BruteForce {
             plan: &plan,
             usable: Memory::from_kib(case.cluster.hosts[0].capacity.0[0] as u64),
-            hosts: case
+            vm_hosts: case
                 .cluster
                 .vms
                 .iter()
                 .map(|vm| vm.home.map(|host| host.position()))
                 .collect(),
             failed: Vec::new(),
-            seen: BTreeSet::new(),
+            visited: BTreeSet::new(),
         };
         let strands = brute_force.strands(case.cluster.failures);
         let check = case.check();
@@ -182,8 +194,8 @@ fn the_guarantee_agrees_with_a_brute_force() {
         }
         safe += u32::from(passes);
         stranding += u32::from(strands);
-        cautious += u32::from(!passes && !strands);
+        unconfirmed += u32::from(!passes && !strands);
     }
-    println!("{safe} pass, {stranding} strand a VM, {cautious} are safe but unconfirmed");
+    println!("{safe} pass, {stranding} strand a VM, {unconfirmed} are safe but unconfirmed");
     assert!(safe > 0 && stranding > 0);
 }

@@ -1,4 +1,5 @@
-//! The scheduler simulations, the guarantee and the restart check.
+//! Tests of the scheduler simulations, the restart check, and the guarantee that every restart
+//! order succeeds.
 
 mod examples;
 mod guarantee;
@@ -55,20 +56,23 @@ impl Case {
         self.simulator.check(&self.cluster, &self.placement)
     }
 
-    /// Each VM that the failure of these hosts touches, with its new host.
+    /// The name of each VM that the failure of these hosts affects, with its new host, or `None` if
+    /// it stays down.
     fn outcome(&self, failed: &[u32]) -> Vec<(String, Option<String>)> {
         let failed: Vec<HostIndex> = failed.iter().copied().map(HostIndex).collect();
         let cluster = &self.cluster;
         let prediction = self.simulator.predict(cluster, &self.placement, &failed);
-        let all = prediction.restarts.iter().chain(&prediction.displaced);
-        all.map(|(vm, host)| (cluster.vm_name(*vm), host.map(|to| cluster.host_name(to))))
+        let affected = prediction.restarts.iter().chain(&prediction.displaced);
+        affected
+            .map(|(vm, host)| (cluster.vm_name(*vm), host.map(|to| cluster.host_name(to))))
             .collect()
     }
 
-    /// The same as text: "vm1:h2 vm2:down".
+    /// The outcome of one host failure as text, such as "vm1:h2 vm2:down".
     fn restarts(&self, failed: u32) -> String {
         let outcome = self.outcome(&[failed]).into_iter();
-        let each = outcome.map(|(vm, host)| format!("{vm}:{}", host.as_deref().unwrap_or("down")));
-        each.collect::<Vec<_>>().join(" ")
+        let entries =
+            outcome.map(|(vm, host)| format!("{vm}:{}", host.as_deref().unwrap_or("down")));
+        entries.collect::<Vec<_>>().join(" ")
     }
 }

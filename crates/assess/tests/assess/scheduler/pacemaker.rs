@@ -19,28 +19,30 @@ const STRATEGIES: [Scheduler; 4] = [
     Scheduler::PacemakerMinimal,
 ];
 
-fn clusters() -> Option<u64> {
+fn requested_clusters() -> Option<u64> {
     std::env::var("HEADROOM_PACEMAKER_CASES").ok()?.parse().ok()
 }
 
-/// Seeds take turns with the strategies, and then with the features.
+/// A random plan. Consecutive seeds cycle through the strategies, and then through the feature bit
+/// masks.
 fn plan(seed: u64) -> Plan {
     let features = [
         0b00011, 0, 0b11101, 0b00001, 0b00010, 0b01111, 0b10000, 0b01000,
     ];
-    let has = |bit: u32| (features[(seed / 4 % 8) as usize] >> bit) & 1 == 1;
+    let has_feature = |bit: u32| (features[(seed / 4 % 8) as usize] >> bit) & 1 == 1;
     let mix = Mix {
-        priorities: has(0),
-        anti_affinity: has(1),
-        affinity: has(2),
-        preferences: has(3),
+        priorities: has_feature(0),
+        anti_affinity: has_feature(1),
+        affinity: has_feature(2),
+        preferences: has_feature(3),
     };
     let mut plan = random_plan(seed, mix);
     plan.policy.scheduler = Some(STRATEGIES[(seed % 4) as usize]);
-    plan.policy.vcpus_per_core = has(4).then(|| CpuRatio::from_thousandths(1000));
+    plan.policy.vcpus_per_core = has_feature(4).then(|| CpuRatio::from_thousandths(1000));
     plan
 }
 
+/// The predicted host of every VM after these hosts fail, or `None` for a VM that stays down.
 fn predicted(plan: &Plan, case: &Case, failed: &[u32]) -> BTreeMap<String, Option<String>> {
     let homes = plan.vms.iter();
     let homes = homes.map(|vm| (vm.name.clone(), vm.current_hosts.first().cloned()));
@@ -48,26 +50,26 @@ fn predicted(plan: &Plan, case: &Case, failed: &[u32]) -> BTreeMap<String, Optio
 }
 
 #[test]
-fn every_vm_lands_where_crm_simulate_puts_it() {
-    // Other versions weigh colocations differently, so the recorded results stand in for them.
+fn every_predicted_host_matches_crm_simulate() {
+    // Other versions weigh colocations differently, so the test falls back to recorded results.
     let is_installed = run(&["--version"], "").is_some_and(|version| version.contains("2.1.5"));
     let mut recorded = include_str!("pacemaker-2.1.5.txt").lines();
     let mut recording = String::new();
     let (mut failures, mut with_down_vm, mut inexact) = (0, 0, 0);
-    let mut different = Vec::new();
-    for seed in 0..clusters().unwrap_or(12) {
+    let mut mismatches = Vec::new();
+    for seed in 0..requested_clusters().unwrap_or(12) {
         let plan = plan(seed);
         let cib = cib(&plan);
         let case = Case::new(&plan);
         let hosts = plan.hosts.len() as u32;
-        let mut sets: Vec<Vec<u32>> = vec![vec![0, hosts - 1]];
-        sets.extend((0..clusters().map_or(2, |_| hosts)).map(|host| vec![host]));
-        for failed in sets {
+        let mut failure_sets: Vec<Vec<u32>> = vec![vec![0, hosts - 1]];
+        failure_sets.extend((0..requested_clusters().map_or(2, |_| hosts)).map(|host| vec![host]));
+        for failed in failure_sets {
             let names: Vec<&str> = failed
                 .iter()
                 .map(|host| plan.hosts[*host as usize].name.as_str())
                 .collect();
-            let real = if is_installed {
+            let actual = if is_installed {
                 crm_simulate(&cib, &names).unwrap()
             } else {
                 let pairs = recorded
@@ -79,13 +81,13 @@ fn every_vm_lands_where_crm_simulate_puts_it() {
                     .map(|(vm, host)| (vm.to_owned(), (!host.is_empty()).then(|| host.to_owned())))
                     .collect()
             };
-            let pairs = real
+            let pairs = actual
                 .iter()
                 .map(|(vm, host)| format!("{vm}={}", host.as_deref().unwrap_or_default()));
             recording += &(pairs.collect::<Vec<_>>().join(" ") + "\n");
             failures += 1;
-            with_down_vm += u32::from(real.values().any(Option::is_none));
-            if real == predicted(&plan, &case, &failed) {
+            with_down_vm += u32::from(actual.values().any(Option::is_none));
+            if actual == predicted(&plan, &case, &failed) {
                 continue;
             }
             let failed: Vec<HostIndex> = failed.into_iter().map(HostIndex).collect();
@@ -94,7 +96,7 @@ fn every_vm_lands_where_crm_simulate_puts_it() {
                 .predict(&case.cluster, &case.placement, &failed)
                 .is_exact
             {
-                different.push((seed, names.join("+")));
+                mismatches.push((seed, names.join("+")));
             } else {
                 inexact += 1;
                 let check =
@@ -107,15 +109,17 @@ fn every_vm_lands_where_crm_simulate_puts_it() {
     println!(
         "{failures} failures, {with_down_vm} leave a VM down, {inexact} differ and are marked inexact"
     );
-    if clusters().is_none() && std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
+    if requested_clusters().is_none()
+        && std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1")
+    {
         std::fs::write("tests/assess/scheduler/pacemaker-2.1.5.txt", recording).unwrap();
-    } else if clusters().is_none() {
+    } else if requested_clusters().is_none() {
         assert!(
             recording == include_str!("pacemaker-2.1.5.txt"),
             "HEADROOM_BLESS=1 updates the recording"
         );
     }
-    assert_eq!(different, []);
+    assert_eq!(mismatches, []);
     assert!(with_down_vm > 0);
 }
 
@@ -136,17 +140,17 @@ fn a_pass_holds_for_other_directions_of_the_colocations() {
         }
         let cib = cib_with_directions(&plan, seed / 2 + 1);
         for host in &plan.hosts {
-            let Some(real) = crm_simulate(&cib, &[&host.name]) else {
+            let Some(actual) = crm_simulate(&cib, &[&host.name]) else {
                 return;
             };
             assert!(
-                real.values().all(Option::is_some),
+                actual.values().all(Option::is_some),
                 "seed {seed}, {}",
                 host.name
             );
         }
         passes += 1;
-        if passes > clusters().unwrap_or(40) / 10 {
+        if passes > requested_clusters().unwrap_or(40) / 10 {
             return;
         }
     }

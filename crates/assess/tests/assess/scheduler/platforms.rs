@@ -1,4 +1,4 @@
-//! What each platform's scheduler knows, and how its versions differ.
+//! Behavior that is specific to one platform's scheduler, or to one of its versions.
 
 use headroom::cluster::{HostIndex, VmIndex};
 use headroom::model::{Power, Priority, Scheduler};
@@ -16,11 +16,11 @@ fn names(list: &str) -> Vec<String> {
     list.split(' ').map(str::to_owned).collect()
 }
 
-fn state(plan: &Plan) -> RestartState {
+fn restart_state(plan: &Plan) -> RestartState {
     Case::new(plan).check().state
 }
 
-fn fixed(plan: &Plan) -> Plan {
+fn with_restart_preferences(plan: &Plan) -> Plan {
     let case = Case::new(plan);
     restart_preferences(plan, &case.cluster, &case.placement, Effort::QUICK)
         .applied_to(plan, &case.cluster)
@@ -38,8 +38,11 @@ fn proxmox_needs_a_rule_to_find_the_disks() {
             check.finding.unwrap().misplaced,
             [(VmIndex(0), HostIndex(1))]
         );
-        assert_eq!(fixed(&plan).vms[0].possible_owners, ["h1", "h3"]);
-        assert_eq!(state(&fixed(&plan)), Pass);
+        assert_eq!(
+            with_restart_preferences(&plan).vms[0].possible_owners,
+            ["h1", "h3"]
+        );
+        assert_eq!(restart_state(&with_restart_preferences(&plan)), Pass);
     }
 }
 
@@ -49,12 +52,16 @@ fn an_affinity_group_gets_one_rule_for_the_disks_of_all_members() {
     for (vm, copies) in plan.vms.iter_mut().zip(["h2 h4", "h3 h4"]) {
         (vm.affinity, vm.copies_on) = (Some("app".into()), names(copies));
     }
-    assert_eq!(state(&plan), Fail);
-    let changed = fixed(&plan);
+    assert_eq!(restart_state(&plan), Fail);
+    let changed = with_restart_preferences(&plan);
     assert!(changed.vms[1].possible_owners.is_empty());
     assert_eq!(Case::new(&changed).restarts(0), "vm1:h4 vm2:h4");
     plan.vms[1].preferred_owners = names("h1");
-    assert_eq!(fixed(&plan), plan, "a second node rule would disable both");
+    assert_eq!(
+        with_restart_preferences(&plan),
+        plan,
+        "a second node rule would disable both"
+    );
 }
 
 #[test]
@@ -62,7 +69,7 @@ fn guests_outside_ha_count_by_version() {
     let mut plan = proxmox(&[&[30], &[25, 25], &[4]]);
     plan.vms[1].highly_available = false;
     plan.vms[2].highly_available = false;
-    let for_any_version = fixed(&plan);
+    let for_any_version = with_restart_preferences(&plan);
     for (key, expected) in [
         ("proxmox-ve", Unconfirmed),
         ("proxmox-ve-8", Fail),
@@ -71,7 +78,11 @@ fn guests_outside_ha_count_by_version() {
     ] {
         let mut changed = for_any_version.clone();
         assert!(plan.set_platform_key(key) && changed.set_platform_key(key));
-        assert_eq!((state(&plan), state(&changed)), (expected, Pass), "{key}");
+        assert_eq!(
+            (restart_state(&plan), restart_state(&changed)),
+            (expected, Pass),
+            "{key}"
+        );
     }
 }
 
@@ -101,7 +112,7 @@ fn a_recovery_that_splits_an_affinity_group_is_not_exact() {
             .predict(&case.cluster, &case.placement, &[HostIndex(0)])
             .is_exact
     );
-    assert_eq!(state(&plan), Unconfirmed);
+    assert_eq!(restart_state(&plan), Unconfirmed);
 }
 
 #[test]
@@ -111,11 +122,11 @@ fn xapi_starts_best_effort_vms_last_and_in_any_order() {
         Some(Scheduler::Xapi),
         &[&[8], &[16, 48], &[24]],
     );
-    assert_eq!(state(&plan), Pass);
+    assert_eq!(restart_state(&plan), Pass);
     plan.vms[2].priority = Priority::Low;
-    assert_eq!(state(&plan), Fail);
+    assert_eq!(restart_state(&plan), Fail);
     plan.vms[1].priority = Priority::Low;
-    assert_eq!(state(&plan), Unconfirmed);
+    assert_eq!(restart_state(&plan), Unconfirmed);
 }
 
 #[test]
@@ -124,6 +135,6 @@ fn hyper_v_preferences_count_only_from_the_first_owner() {
     plan.vms[2].preferred_owners = names("h2 h1");
     for (owners, expected) in [("h2 h3 h1", Pass), ("h3 h2 h1", Unconfirmed)] {
         plan.vms[1].preferred_owners = names(owners);
-        assert_eq!(state(&plan), expected, "{owners}");
+        assert_eq!(restart_state(&plan), expected, "{owners}");
     }
 }

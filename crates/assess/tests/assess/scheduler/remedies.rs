@@ -27,24 +27,30 @@ fn preferences_make_the_check_pass_and_none_can_be_dropped() {
         let mut plan = random_plan(seed, Mix::default());
         (plan.platform, plan.policy.scheduler) = (platform, Some(scheduler));
         let case = Case::new(&plan);
-        let situation = PlacementState::new(&case.cluster, &case.placement);
-        if !situation.is_legal() || survives(&situation, 1, Effort::QUICK) != Verdict::Survives {
+        let placement_state = PlacementState::new(&case.cluster, &case.placement);
+        if !placement_state.is_legal()
+            || survives(&placement_state, 1, Effort::QUICK) != Verdict::Survives
+        {
             continue;
         }
-        let found = preferences(&plan, &case);
-        assert_eq!(found.unresolved, [], "seed {seed}");
-        let state = |list: &[_]| {
+        let suggested = preferences(&plan, &case);
+        assert_eq!(suggested.unresolved, [], "seed {seed}");
+        let restart_state = |list: &[_]| {
             Case::new(&with_preferences(&plan, &case.cluster, list))
                 .check()
                 .state
         };
-        assert_eq!(state(&found.list), RestartState::Pass, "seed {seed}");
-        for dropped in 0..found.list.len() {
-            let mut fewer = found.list.clone();
+        assert_eq!(
+            restart_state(&suggested.list),
+            RestartState::Pass,
+            "seed {seed}"
+        );
+        for dropped in 0..suggested.list.len() {
+            let mut fewer = suggested.list.clone();
             fewer.remove(dropped);
-            assert_ne!(state(&fewer), RestartState::Pass, "seed {seed}");
+            assert_ne!(restart_state(&fewer), RestartState::Pass, "seed {seed}");
         }
-        fixed += u32::from(!found.list.is_empty());
+        fixed += u32::from(!suggested.list.is_empty());
     }
     assert!(fixed >= 5, "{fixed}");
 }
@@ -74,10 +80,10 @@ fn a_proposed_placement_passes_the_check_more_often_than_the_solvers() {
         let answers = assess(&plan, Effort::INTERACTIVE).answers.unwrap();
         let cluster = &answers.cluster;
         let passes = answers.restart.state == RestartState::Pass;
-        if let headroom::placement::Answer::Placed(own) =
+        if let headroom::placement::Answer::Placed(planned) =
             headroom::placement::plan(cluster, 1, Effort::INTERACTIVE)
         {
-            let passed_before = answers.simulator.passes(cluster, &own.placement);
+            let passed_before = answers.simulator.passes(cluster, &planned.placement);
             assert!(passes || !passed_before, "seed {seed}");
             assert_eq!(answers.verdict_on(1), Verdict::Survives, "seed {seed}");
             failing += u32::from(!passed_before);
@@ -99,8 +105,8 @@ fn fewer_vms_fit_with_the_check_passing() {
         let memory = Memory::from_gib(gib);
         plan.probe = Some(ProbeVm { memory, vcpus });
         let answers = assess(&plan, Effort::QUICK).answers.unwrap();
-        let found = answers.restart_headroom(&plan);
-        (answers.headroom.at_least, found.vms, found.limit)
+        let verified = answers.restart_headroom(&plan);
+        (answers.headroom.at_least, verified.vms, verified.limit)
     };
     // With nine more, h2 and h3 have 32 GiB free each. The tenth leaves only one such host.
     assert_eq!(headroom(8, 1), (12, 9, Some(RestartLimit::Restart)));

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::model::{PlatformId, PlatformVersion};
 use crate::settings::choices::Choice;
 
-/// A VM has fixed or dynamic memory.
+/// The `oneOf` alternatives that require a VM to have either fixed or dynamic memory.
 pub(super) fn memory_of_one_kind() -> Value {
     json!([
         {
@@ -19,7 +19,7 @@ pub(super) fn memory_of_one_kind() -> Value {
     ])
 }
 
-/// A policy has one rule for overheads.
+/// Matches a policy with both overhead fields, which the schema forbids with `not`.
 pub(super) fn two_overheads() -> Value {
     json!({
         "required": ["vmOverhead", "vmOverheadMib"],
@@ -40,18 +40,20 @@ pub(super) fn platform_versions() -> Vec<Option<&'static str>> {
         .collect()
 }
 
-/// The keys of the platforms that version 1 does not know.
+/// The keys of the platforms that were added after version 1.
 pub(super) fn newer_platforms() -> Vec<&'static str> {
-    let all = PlatformId::all().map(PlatformId::facts);
-    all.filter(|facts| facts.since > 1)
+    let platforms = PlatformId::all().map(PlatformId::facts);
+    platforms
+        .filter(|facts| facts.since > 1)
         .map(|facts| facts.key)
         .collect()
 }
 
-/// The options of a choice that version 1 does not know.
-pub(super) fn newer<Of: Choice>() -> Vec<&'static str> {
-    let all = Of::ALL.iter().map(|option| option.word());
-    all.filter(|word| word.since > 1)
-        .map(|word| word.key)
+/// The keywords of a choice that were added after version 1.
+pub(super) fn newer<T: Choice>() -> Vec<&'static str> {
+    let keywords = T::ALL.iter().map(|option| option.word());
+    keywords
+        .filter(|keyword| keyword.since > 1)
+        .map(|keyword| keyword.key)
         .collect()
 }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::super::number::Whole;
-use super::words::{CheckKind, NoteResult};
+use super::keywords::{CheckKind, NoteResult};
 
 /// A finding of the import that affects a check of the verdict.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::words::{FailureUnit, RuleKind};
+use super::keywords::{FailureUnit, RuleKind};
 
 /// An affinity or anti-affinity rule.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]

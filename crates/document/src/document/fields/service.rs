@@ -1,4 +1,7 @@
 //! The plan file fields of a service.
+//!
+//! The doc comments are frozen, because they are the descriptions in released schemas. "Left out"
+//! introduces the default of a field, and "not told" means not specified.
 
 use serde::{Deserialize, Serialize};
 

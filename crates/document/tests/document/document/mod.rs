@@ -1,4 +1,4 @@
-//! Plan documents: nothing is lost, and nothing foreign is taken for a plan.
+//! Tests that plan documents round-trip, and that any other text is rejected with a specific error.
 
 mod schema;
 
@@ -17,25 +17,25 @@ use test_support::wording;
 
 proptest! {
     #[test]
-    fn reading_what_was_written_gives_the_same_plan(plan in arbitrary::plans()) {
+    fn encode_then_decode_round_trips(plan in arbitrary::plans()) {
         prop_assert_eq!(document::decode(&document::encode(&plan)), Ok(plan.clone()));
         prop_assert_eq!(document::decode(&document::encode_compact(&plan)), Ok(plan));
     }
 
     #[test]
-    fn any_text_ends_in_a_plan_or_a_problem(text in any::<String>()) {
+    fn arbitrary_text_never_panics(text in any::<String>()) {
         let _ = document::decode(&text);
     }
 
     #[test]
-    fn a_changed_document_ends_in_a_plan_or_a_problem(
+    fn corrupted_document_never_panics(
         plan in arbitrary::plans(),
-        at in any::<prop::sample::Index>(),
-        with in any::<char>(),
+        index in any::<prop::sample::Index>(),
+        replacement in any::<char>(),
     ) {
         let mut text: Vec<char> = document::encode(&plan).chars().collect();
-        let at = at.index(text.len());
-        text[at] = with;
+        let index = index.index(text.len());
+        text[index] = replacement;
         let _ = document::decode(&text.into_iter().collect::<String>());
     }
 }
@@ -50,7 +50,7 @@ fn small_plan() -> Plan {
 }
 
 #[test]
-fn a_document_shows_only_what_differs_from_the_default() {
+fn omits_default_values() {
     let expected = r#"{
   "format": "headroom-plan",
   "version": 1,
@@ -76,7 +76,7 @@ fn a_document_shows_only_what_differs_from_the_default() {
 }
 
 #[test]
-fn what_happens_at_a_failure_is_written_in_words() {
+fn encodes_failover_policy_as_keywords() {
     let mut plan = small_plan();
     plan.vms[0].host_bound = true;
     plan.policy = FailoverPolicy {
@@ -113,30 +113,31 @@ fn amounts_are_rounded_to_the_smallest_unit() {
     );
 }
 
-fn check(text: &str, code: &str, values: &[&str]) {
+/// Asserts that decoding `text` fails with `code`, and that the message mentions `values`.
+fn assert_rejected(text: &str, code: &str, values: &[&str]) {
     let problem = document::decode(text).unwrap_err();
     assert_eq!(problem.code.to_string(), code, "{problem}");
     wording::check(&problem.cause, values);
 }
 
 #[test]
-fn each_kind_of_wrong_text_has_its_own_sentence() {
+fn each_kind_of_invalid_text_has_a_specific_error() {
     let _wording = wording::snapshot!();
     let valid = document::encode(&small_plan());
-    check("", "E3007", &[]);
-    check("\u{feff} \n", "E3007", &[]);
-    check("hello", "E3002", &["{"]);
-    check("[1, 2]", "E3002", &["{"]);
-    check("{}", "E3002", &["format"]);
-    check(r#"{"format":"tool","version":1}"#, "E3002", &["tool"]);
-    check(r#"{"format":"headroom-plan"}"#, "E3002", &["version"]);
-    check(&valid.replace(": 1,", ": 5,"), "E3003", &["5"]);
-    check(&valid[..valid.len() / 2], "E3001", &["EOF"]);
-    check(&valid.replace("cores", "kores"), "E3001", &["kores"]);
-    check(&valid.replace("524288", "-1"), "E3001", &[]);
-    check(&valid.replace("524288", "\"512 GiB\""), "E3001", &[]);
-    check(&valid.replace("524288", "1e300"), "E3001", &[]);
-    // A line and a column are hard to find.
+    assert_rejected("", "E3007", &[]);
+    assert_rejected("\u{feff} \n", "E3007", &[]);
+    assert_rejected("hello", "E3002", &["{"]);
+    assert_rejected("[1, 2]", "E3002", &["{"]);
+    assert_rejected("{}", "E3002", &["format"]);
+    assert_rejected(r#"{"format":"tool","version":1}"#, "E3002", &["tool"]);
+    assert_rejected(r#"{"format":"headroom-plan"}"#, "E3002", &["version"]);
+    assert_rejected(&valid.replace(": 1,", ": 5,"), "E3003", &["5"]);
+    assert_rejected(&valid[..valid.len() / 2], "E3001", &["EOF"]);
+    assert_rejected(&valid.replace("cores", "kores"), "E3001", &["kores"]);
+    assert_rejected(&valid.replace("524288", "-1"), "E3001", &[]);
+    assert_rejected(&valid.replace("524288", "\"512 GiB\""), "E3001", &[]);
+    assert_rejected(&valid.replace("524288", "1e300"), "E3001", &[]);
+    // The error names the field, which is easier to find than a line and a column.
     for (from, to, field) in [
         ("524288", "-1", "hosts[].memoryMib"),
         (
@@ -160,41 +161,42 @@ fn each_kind_of_wrong_text_has_its_own_sentence() {
             "storage.protection",
         ),
     ] {
-        check(&valid.replace(from, to), "E3001", &[field]);
+        assert_rejected(&valid.replace(from, to), "E3001", &[field]);
     }
-    check(
+    assert_rejected(
         &valid.replace("proxmox-ve", "bare-metal"),
         "E3004",
         &["bare-metal"],
     );
-    check(
+    assert_rejected(
         &valid.replace("\"memoryMib\": 1.0009765625,", ""),
         "E3005",
         &["web1"],
     );
-    check(&" ".repeat(17 << 20), "E3006", &["16777216"]);
+    assert_rejected(&" ".repeat(17 << 20), "E3006", &["16777216"]);
 }
 
-/// Hosts and VMs that every reader of lists would take over.
-fn document_with(version: &str) -> String {
+/// A document with `fields` after its `format`. Its hosts and VMs would also be accepted as a
+/// generic JSON inventory.
+fn document_with(fields: &str) -> String {
     format!(
-        r#"{{"format":"headroom-plan",{version}"platform":"proxmox-ve",
+        r#"{{"format":"headroom-plan",{fields}"platform":"proxmox-ve",
         "hosts":[{{"name":"n1","count":2,"memoryMib":65536,"cores":16}}],
         "vms":[{{"name":"v1","memoryMib":4096,"vcpus":2}}]}}"#
     )
 }
 
 #[test]
-fn what_says_that_it_is_a_plan_document_is_one_whatever_else_it_says() {
+fn text_with_the_plan_format_is_never_imported_as_an_inventory() {
     let _wording = wording::snapshot!();
-    let opened = |text: &str| detect_and_open_text(text, None);
-    let usual = opened(&document_with("\"version\":1,")).unwrap();
-    assert_eq!(usual.plan.platform, PlatformId::Proxmox);
+    let open = |text: &str| detect_and_open_text(text, None);
+    let expected = open(&document_with("\"version\":1,")).unwrap();
+    assert_eq!(expected.plan.platform, PlatformId::Proxmox);
     for version in ["1.0", "1e0", "10e-1"] {
-        let same = opened(&document_with(&format!("\"version\":{version},")));
-        assert_eq!(same.as_ref(), Ok(&usual), "{version}");
+        let opened = open(&document_with(&format!("\"version\":{version},")));
+        assert_eq!(opened.as_ref(), Ok(&expected), "{version}");
     }
-    for (version, code, value) in [
+    for (fields, code, value) in [
         ("\"version\":\"2\",", "E3001", "2"),
         ("\"version\":-1,", "E3001", "-1"),
         ("\"version\":0,", "E3001", "0"),
@@ -216,34 +218,35 @@ fn what_says_that_it_is_a_plan_document_is_one_whatever_else_it_says() {
         ("\"version\":1,\"hosts\":[],", "E3001", "hosts"),
         ("\"version\":1,\"surprise\":[],", "E3001", "surprise"),
     ] {
-        let text = document_with(version);
-        let problem = opened(&text).unwrap_err();
+        let text = document_with(fields);
+        let problem = open(&text).unwrap_err();
         assert_eq!(problem.code.to_string(), code, "{problem}");
         wording::check(&problem.cause, &[value]);
-        check(&text, code, &[value]);
+        assert_rejected(&text, code, &[value]);
     }
-    // Damaged further on it is a document all the same.
+    // A syntax error after the `format` field is still reported as an invalid document.
     let damaged =
-        opened(&document_with("\"version\":1,").replace("\"vcpus\"", "\"vcpus")).unwrap_err();
+        open(&document_with("\"version\":1,").replace("\"vcpus\"", "\"vcpus")).unwrap_err();
     assert_eq!(damaged.code.to_string(), "E3001");
-    // The schema has no other whole numbers than JSON: 2.0 is 2.
-    let counts = document_with("\"version\":1,").replace("\"count\":2", "\"count\":2.0");
-    assert_eq!(opened(&counts).unwrap(), usual);
-    check(&counts.replace("2.0", "2.5"), "E3001", &[]);
-    check(&counts.replace("2.0", "-2"), "E3001", &[]);
-    check(&counts.replace("2.0", "4294967296"), "E3001", &[]);
+    // As in JSON Schema, 2.0 counts as the integer 2.
+    let float_count = document_with("\"version\":1,").replace("\"count\":2", "\"count\":2.0");
+    assert_eq!(open(&float_count).unwrap(), expected);
+    assert_rejected(&float_count.replace("2.0", "2.5"), "E3001", &[]);
+    assert_rejected(&float_count.replace("2.0", "-2"), "E3001", &[]);
+    assert_rejected(&float_count.replace("2.0", "4294967296"), "E3001", &[]);
 }
 
-/// The text of a value in which one key of one object, counted over all, stands twice; and which.
-fn with_key_doubled(value: &Value, left: &mut Option<usize>, key: &mut String) -> String {
+/// Serializes `value`, duplicating the key that follows the first `keys_to_skip` keys in
+/// depth-first order. Stores that key in `key`, which is unchanged if there are too few keys.
+fn with_duplicate_key(value: &Value, keys_to_skip: &mut Option<usize>, key: &mut String) -> String {
     match value {
         Value::Object(fields) => {
             let mut parts = Vec::new();
             for (name, value) in fields {
-                let is_doubled = *left == Some(0);
-                *left = left.and_then(|left| left.checked_sub(1));
-                let text = with_key_doubled(value, left, key);
-                if is_doubled {
+                let should_duplicate = *keys_to_skip == Some(0);
+                *keys_to_skip = keys_to_skip.and_then(|keys_to_skip| keys_to_skip.checked_sub(1));
+                let text = with_duplicate_key(value, keys_to_skip, key);
+                if should_duplicate {
                     key.clone_from(name);
                     parts.push(format!("{name:?}:{text}"));
                 }
@@ -252,7 +255,9 @@ fn with_key_doubled(value: &Value, left: &mut Option<usize>, key: &mut String) -
             format!("{{{}}}", parts.join(","))
         }
         Value::Array(items) => {
-            let items = items.iter().map(|item| with_key_doubled(item, left, key));
+            let items = items
+                .iter()
+                .map(|item| with_duplicate_key(item, keys_to_skip, key));
             format!("[{}]", items.collect::<Vec<_>>().join(","))
         }
         other => other.to_string(),
@@ -260,7 +265,7 @@ fn with_key_doubled(value: &Value, left: &mut Option<usize>, key: &mut String) -
 }
 
 #[test]
-fn a_key_that_stands_twice_is_refused_and_named_wherever_it_is() {
+fn rejects_and_names_a_duplicate_key_at_any_depth() {
     let texts = [
         include_str!("../../../../../tests/links/v1-mixed.json"),
         include_str!("../../../../../tests/links/v1-failures.json"),
@@ -268,18 +273,18 @@ fn a_key_that_stands_twice_is_refused_and_named_wherever_it_is() {
     ];
     for text in texts {
         let value: Value = serde_json::from_str(text).unwrap();
-        let mut refused = 0;
-        for at in 0.. {
+        let mut rejected_count = 0;
+        for index in 0.. {
             let mut key = String::new();
-            let doubled = with_key_doubled(&value, &mut Some(at), &mut key);
+            let with_duplicate = with_duplicate_key(&value, &mut Some(index), &mut key);
             if key.is_empty() {
                 break;
             }
-            let problem = document::decode(&doubled).unwrap_err();
+            let problem = document::decode(&with_duplicate).unwrap_err();
             assert_eq!(problem.code.to_string(), "E3001", "{key}: {problem}");
             assert!(problem.cause.contains(&key), "{key}: {problem}");
-            refused += 1;
+            rejected_count += 1;
         }
-        assert!(refused > 20, "only {refused} keys");
+        assert!(rejected_count > 20, "only {rejected_count} keys");
     }
 }

@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use serde_json::{Value, json};
 
 use test_support::arbitrary;
-use test_support::json_schema::problems_by;
+use test_support::json_schema::schema_violations;
 use test_support::wording;
 
 const SCHEMAS: [&str; 4] = [
@@ -18,18 +18,20 @@ const SCHEMAS: [&str; 4] = [
 ];
 
 /// The schemas up to this version never change.
-const LAST_FINAL: u32 = 3;
+const LAST_FROZEN_VERSION: u32 = 3;
 
 fn schema(version: u32) -> Value {
     serde_json::from_str(SCHEMAS[version as usize - 1]).unwrap()
 }
 
 #[test]
-fn the_published_schemas_are_those_of_the_types() {
+fn published_schemas_match_the_types() {
     for (version, published) in (1..).zip(SCHEMAS) {
         let text = serde_json::to_string_pretty(&document::schema(version)).unwrap() + "\n";
         #[cfg(not(target_family = "wasm"))]
-        if version > LAST_FINAL && std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1") {
+        if version > LAST_FROZEN_VERSION
+            && std::env::var("HEADROOM_BLESS").is_ok_and(|value| value == "1")
+        {
             let root = test_support::ROOT;
             let file = format!("{root}/docs/schema/plan-v{version}.schema.json");
             std::fs::write(file, text).unwrap();
@@ -38,20 +40,21 @@ fn the_published_schemas_are_those_of_the_types() {
         assert!(
             text == published,
             "docs/schema/plan-v{version}.schema.json differs from the types; HEADROOM_BLESS=1 \
-             rewrites it, except for the final versions up to {LAST_FINAL}"
+             rewrites it, except for the final versions up to {LAST_FROZEN_VERSION}"
         );
     }
 }
 
-/// What is wrong with a document by the schema of its version; empty: it is valid.
-fn problems(document: &Value) -> Vec<String> {
-    let known = (1..=document::VERSION).find(|version| document["version"] == *version);
-    let version = known.unwrap_or(1);
-    problems_by(&schema(version), document)
+/// Validates a document against the schema of its version. The result is empty if it is valid.
+fn schema_errors(document: &Value) -> Vec<String> {
+    let supported_version = (1..=document::VERSION).find(|version| document["version"] == *version);
+    let version = supported_version.unwrap_or(1);
+    schema_violations(&schema(version), document)
 }
 
-/// One document for each field, or word of a choice, that came with version 2, by its path.
-fn documents_of_version_2() -> Vec<(&'static str, Value)> {
+/// One example document for each field and enum value that version 2 added, with its name in the
+/// schema.
+fn version_2_examples() -> Vec<(&'static str, Value)> {
     let document = |host: Value, policy: Value| {
         json!({
             "format": "headroom-plan", "version": 2, "platform": "proxmox-ve",
@@ -67,25 +70,26 @@ fn documents_of_version_2() -> Vec<(&'static str, Value)> {
             document(host.clone(), json!({"witnessPlace": {"faultDomain": "A"}})),
         ),
     ];
-    let with = |at: &str, field: &str, value: &Value| {
+    // Builds a minimal document with `field` set in the object at the JSON pointer.
+    let with_field = |pointer: &str, field: &str, value: &Value| {
         let mut document = document(host.clone(), json!({}));
         document["vms"] = json!([{"name": "v1", "memoryMib": 1024, "vcpus": 1}]);
-        if at.starts_with("/pools") {
+        if pointer.starts_with("/pools") {
             document["pools"] = json!([{"name": "HDD"}]);
         }
-        if at.starts_with("/services") {
+        if pointer.starts_with("/services") {
             document["services"] = json!([{"name": "Shop"}]);
         }
-        if at.ends_with("/disks/0") {
+        if pointer.ends_with("/disks/0") {
             document["vms"][0]["disks"] = json!([{"provisionedGigabytes": 100}]);
         }
         for part in ["storage", "network", "operations", "readiness", "costs"] {
             document[part] = json!({});
         }
-        if at.ends_with("/ports/0") {
+        if pointer.ends_with("/ports/0") {
             document["network"] = json!({"ports": [{"count": 2}]});
         }
-        document.pointer_mut(at).unwrap()[field] = value.clone();
+        document.pointer_mut(pointer).unwrap()[field] = value.clone();
         let fields = document.as_object_mut().unwrap();
         fields.retain(|_, part| *part != json!({}));
         document
@@ -205,7 +209,7 @@ fn documents_of_version_2() -> Vec<(&'static str, Value)> {
         ("Costs/hostWatts", "/costs", json!(450)),
         ("Costs/megawattHour", "/costs", json!(250)),
     ];
-    for (name, at, value) in &fields {
+    for (name, pointer, value) in &fields {
         let field = match *name {
             "FailureUnit/site" => "failureUnit",
             "Transport/smb" | "Transport/tunnel" => "transport",
@@ -213,62 +217,69 @@ fn documents_of_version_2() -> Vec<(&'static str, Value)> {
             "always-isolate" | "isolate-on-special-heartbeat" => "resiliencyLevel",
             name => name.rsplit('/').next().unwrap(),
         };
-        documents.push((name, with(at, field, value)));
+        documents.push((name, with_field(pointer, field, value)));
     }
     for kind in StorageKind::ALL.iter().map(|kind| kind.word().key) {
-        documents.push((kind, with("/storage", "kind", &json!(kind))));
+        documents.push((kind, with_field("/storage", "kind", &json!(kind))));
     }
-    for protection in Protection::ALL.iter().map(|one| one.word().key) {
+    for protection in Protection::ALL.iter().map(|choice| choice.word().key) {
         documents.push((
             protection,
-            with("/storage", "protection", &json!(protection)),
+            with_field("/storage", "protection", &json!(protection)),
         ));
     }
-    for takeover in Takeover::ALL.iter().map(|one| one.word().key) {
-        documents.push((takeover, with("/services/0", "takeover", &json!(takeover))));
+    for takeover in Takeover::ALL.iter().map(|choice| choice.word().key) {
+        documents.push((
+            takeover,
+            with_field("/services/0", "takeover", &json!(takeover)),
+        ));
     }
-    for disk in SharedDisk::ALL.iter().map(|one| one.word().key) {
-        documents.push((disk, with("/services/0", "sharedDisk", &json!(disk))));
+    for disk in SharedDisk::ALL.iter().map(|choice| choice.word().key) {
+        documents.push((disk, with_field("/services/0", "sharedDisk", &json!(disk))));
     }
-    for role in PortRole::ALL.iter().map(|one| one.word().key) {
-        documents.push((role, with("/network/ports/0", "roles", &json!([role]))));
+    for role in PortRole::ALL.iter().map(|choice| choice.word().key) {
+        documents.push((
+            role,
+            with_field("/network/ports/0", "roles", &json!([role])),
+        ));
     }
-    for team in Team::ALL.iter().map(|one| one.word().key) {
-        documents.push((team, with("/network/ports/0", "team", &json!(team))));
+    for team in Team::ALL.iter().map(|choice| choice.word().key) {
+        documents.push((team, with_field("/network/ports/0", "team", &json!(team))));
     }
     documents
 }
 
-/// The fields and the words that a schema has: `Policy/witnessPlace`, `State/offline`.
-fn named(schema: &Value) -> Vec<String> {
+/// The fields and enum values of a schema, such as `Policy/witnessPlace` and `State/offline`.
+fn schema_names(schema: &Value) -> Vec<String> {
     let mut names = Vec::new();
-    for (of, part) in schema["$defs"].as_object().unwrap() {
-        let fields = part["properties"].as_object().into_iter().flatten();
-        names.extend(fields.map(|(field, _)| format!("{of}/{field}")));
-        let words = part["enum"].as_array().into_iter().flatten();
-        names.extend(words.map(|word| format!("{of}/{}", word.as_str().unwrap())));
+    for (type_name, definition) in schema["$defs"].as_object().unwrap() {
+        let fields = definition["properties"].as_object().into_iter().flatten();
+        names.extend(fields.map(|(field, _)| format!("{type_name}/{field}")));
+        let variants = definition["enum"].as_array().into_iter().flatten();
+        names.extend(variants.map(|variant| format!("{type_name}/{}", variant.as_str().unwrap())));
     }
     names
 }
 
 #[test]
-fn what_came_with_version_2_is_written_as_version_2_and_refused_in_version_1() {
+fn version_2_fields_round_trip_and_are_rejected_in_version_1() {
     let _wording = wording::snapshot!();
 
-    let known = named(&schema(1));
-    let mut newer = named(&schema(2));
-    newer.retain(|name| !known.contains(name));
-    let examples = documents_of_version_2();
-    let shown: Vec<&str> = examples.iter().map(|(name, _)| *name).collect();
-    for name in &newer {
-        // Words of choices that are new as a whole go by themselves.
-        let word = name.rsplit('/').next().unwrap();
-        let is_shown = shown.contains(&name.as_str()) || shown.contains(&word);
-        assert!(is_shown, "no example of {name}");
+    let v1_names = schema_names(&schema(1));
+    let mut added_names = schema_names(&schema(2));
+    added_names.retain(|name| !v1_names.contains(name));
+    let examples = version_2_examples();
+    let example_names: Vec<&str> = examples.iter().map(|(name, _)| *name).collect();
+    for name in &added_names {
+        // The values of an entirely new enum are listed without their type name.
+        let variant = name.rsplit('/').next().unwrap();
+        let has_example =
+            example_names.contains(&name.as_str()) || example_names.contains(&variant);
+        assert!(has_example, "no example of {name}");
     }
-    assert_eq!(newer.len(), shown.len());
+    assert_eq!(added_names.len(), example_names.len());
     for (name, mut document) in examples {
-        assert_eq!(problems(&document), Vec::<String>::new(), "{name}");
+        assert_eq!(schema_errors(&document), Vec::<String>::new(), "{name}");
         let plan = document::from_value(document.clone()).unwrap();
         assert_eq!(
             document::to_value(&plan),
@@ -276,18 +287,18 @@ fn what_came_with_version_2_is_written_as_version_2_and_refused_in_version_1() {
             "{name}"
         );
         document["version"] = 1.into();
-        assert_ne!(problems(&document), Vec::<String>::new(), "{name}");
-        let refused = document::from_value(document).unwrap_err();
-        assert_eq!(refused.code.0, 3001, "{refused}");
-        assert!(wording::mentions(&refused.cause, &["2"]), "{refused}");
+        assert_ne!(schema_errors(&document), Vec::<String>::new(), "{name}");
+        let problem = document::from_value(document).unwrap_err();
+        assert_eq!(problem.code.0, 3001, "{problem}");
+        assert!(wording::mentions(&problem.cause, &["2"]), "{problem}");
         if name == "Host/site" {
-            wording::record(&refused.cause);
+            wording::record(&problem.cause);
         }
-        assert!(refused.action.contains("\"version\": 2"), "{refused}");
+        assert!(problem.action.contains("\"version\": 2"), "{problem}");
     }
 }
 
-/// A document as it is written: without an empty policy.
+/// Removes an empty policy, as the encoder does.
 fn without_defaults(document: &Value) -> Value {
     let mut document = document.clone();
     if document["policy"] == json!({}) {
@@ -300,27 +311,27 @@ proptest! {
     #[test]
     fn every_written_document_is_valid(plan in arbitrary::plans()) {
         let document = document::to_value(&plan);
-        prop_assert_eq!(problems(&document), Vec::<String>::new(), "{}", document);
+        prop_assert_eq!(schema_errors(&document), Vec::<String>::new(), "{}", document);
     }
 
-    /// Whatever takes the place of a value: what is valid by the schema can be read.
+    /// After any value is replaced, a document that still satisfies the schema must decode.
     #[test]
     fn every_valid_document_can_be_read(
         plan in arbitrary::plans(),
-        at in any::<prop::sample::Index>(),
-        with in prop::sample::select(foreign()),
+        index in any::<prop::sample::Index>(),
+        replacement in prop::sample::select(replacement_values()),
     ) {
         let mut document = document::to_value(&plan);
-        let mut places = Vec::new();
-        pointers(&document, String::new(), &mut places);
-        *document.pointer_mut(&places[at.index(places.len())]).unwrap() = with;
-        let read = document::from_value(document.clone());
-        prop_assert!(!problems(&document).is_empty() || read.is_ok(), "{:?} {}", read, document);
+        let mut pointers = Vec::new();
+        collect_pointers(&document, String::new(), &mut pointers);
+        *document.pointer_mut(&pointers[index.index(pointers.len())]).unwrap() = replacement;
+        let decoded = document::from_value(document.clone());
+        prop_assert!(!schema_errors(&document).is_empty() || decoded.is_ok(), "{:?} {}", decoded, document);
     }
 }
 
-/// Values of every kind, most of which are wrong in most places.
-fn foreign() -> Vec<Value> {
+/// Values of every JSON type, most of which are invalid for most fields.
+fn replacement_values() -> Vec<Value> {
     vec![
         json!(null),
         json!(true),
@@ -344,22 +355,22 @@ fn foreign() -> Vec<Value> {
     ]
 }
 
-/// The address of every value of a document.
-fn pointers(value: &Value, at: String, all: &mut Vec<String>) {
+/// Collects the JSON pointers of `value` and of every value nested in it.
+fn collect_pointers(value: &Value, pointer: String, pointers: &mut Vec<String>) {
     match value {
         Value::Object(fields) => {
             for (name, field) in fields {
-                pointers(field, format!("{at}/{name}"), all);
+                collect_pointers(field, format!("{pointer}/{name}"), pointers);
             }
         }
         Value::Array(items) => {
             for (number, item) in items.iter().enumerate() {
-                pointers(item, format!("{at}/{number}"), all);
+                collect_pointers(item, format!("{pointer}/{number}"), pointers);
             }
         }
         _ => {}
     }
-    all.push(at);
+    pointers.push(pointer);
 }
 
 #[test]
@@ -368,18 +379,20 @@ fn the_document_in_the_documentation_is_valid() {
     let example = text.split("```json\n").nth(1).unwrap();
     let example = example.split("```").next().unwrap();
     let document: Value = serde_json::from_str(example).unwrap();
-    assert_eq!(problems(&document), Vec::<String>::new());
+    assert_eq!(schema_errors(&document), Vec::<String>::new());
     assert!(document::decode(example).is_ok());
 }
 
-fn check_refused(change: impl Fn(&mut Value)) {
+/// Applies `change` to a valid document, and asserts that the schema and the decoder both reject
+/// the result.
+fn assert_rejected(change: impl Fn(&mut Value)) {
     let mut document = json!({
         "format": "headroom-plan", "version": 1, "platform": "proxmox-ve",
         "vms": [{"name": "a", "memoryMib": 1024, "vcpus": 1}],
     });
-    assert_eq!(problems(&document), Vec::<String>::new());
+    assert_eq!(schema_errors(&document), Vec::<String>::new());
     change(&mut document);
-    assert!(!problems(&document).is_empty(), "{document}");
+    assert!(!schema_errors(&document).is_empty(), "{document}");
     assert!(
         document::from_value(document.clone()).is_err(),
         "{document}"
@@ -387,31 +400,31 @@ fn check_refused(change: impl Fn(&mut Value)) {
 }
 
 #[test]
-fn what_is_no_document_is_not_valid() {
-    check_refused(|document| document["format"] = "other".into());
-    check_refused(|document| document["version"] = 5.into());
-    check_refused(|document| document["policy"] = json!({"witnessPlace": "elsewhere"}));
-    check_refused(|document| document["platform"] = "abacus".into());
-    check_refused(|document| document["memory"] = 1.into());
-    check_refused(|document| document["vms"][0]["vcpus"] = json!(1.5));
-    check_refused(|document| document["vms"][0]["memoryMib"] = json!(-1));
-    check_refused(|document| document["vms"][0]["memoryMib"] = json!(null));
-    check_refused(|document| document["policy"] = json!({"tolerate": 4_294_967_296_u64}));
-    check_refused(|document| {
+fn schema_and_decoder_both_reject_invalid_documents() {
+    assert_rejected(|document| document["format"] = "other".into());
+    assert_rejected(|document| document["version"] = 5.into());
+    assert_rejected(|document| document["policy"] = json!({"witnessPlace": "elsewhere"}));
+    assert_rejected(|document| document["platform"] = "abacus".into());
+    assert_rejected(|document| document["memory"] = 1.into());
+    assert_rejected(|document| document["vms"][0]["vcpus"] = json!(1.5));
+    assert_rejected(|document| document["vms"][0]["memoryMib"] = json!(-1));
+    assert_rejected(|document| document["vms"][0]["memoryMib"] = json!(null));
+    assert_rejected(|document| document["policy"] = json!({"tolerate": 4_294_967_296_u64}));
+    assert_rejected(|document| {
         document["vms"][0]["dynamicMemory"] =
             json!({"startupMib": 1, "minimumMib": 1, "maximumMib": 2});
     });
-    check_refused(|document| {
+    assert_rejected(|document| {
         document["policy"] = json!({"vmOverhead": "formula", "vmOverheadMib": 1});
     });
-    check_refused(|document| {
+    assert_rejected(|document| {
         document.as_object_mut().unwrap().remove("platform");
     });
 }
 
 #[test]
 fn the_fields_for_disk_copies_need_version_3() {
-    for (place, field, value) in [
+    for (pointer, field, value) in [
         ("/vms/0", "localDisks", json!(true)),
         ("/vms/0", "diskWriteMegabytesPerSecond", json!(5)),
         ("/storage", "replicationSeconds", json!(60)),
@@ -420,11 +433,11 @@ fn the_fields_for_disk_copies_need_version_3() {
             "format": "headroom-plan", "version": 3, "platform": "proxmox-ve", "storage": {},
             "vms": [{"name": "vm", "memoryMib": 1024, "vcpus": 1}],
         });
-        document.pointer_mut(place).unwrap()[field] = value.clone();
-        assert_eq!(problems(&document), Vec::<String>::new(), "{field}");
+        document.pointer_mut(pointer).unwrap()[field] = value.clone();
+        assert_eq!(schema_errors(&document), Vec::<String>::new(), "{field}");
         let written = document::to_value(&document::from_value(document.clone()).unwrap());
         assert_eq!(written["version"], 3, "{field}");
-        assert_eq!(written.pointer(place).unwrap()[field], value);
+        assert_eq!(written.pointer(pointer).unwrap()[field], value);
         document["version"] = json!(2);
         assert!(document::from_value(document).is_err(), "{field}");
     }
@@ -437,22 +450,22 @@ fn a_document_may_name_its_schema() {
     let plan = document::decode(text).unwrap();
     assert!(!document::encode(&plan).contains("$schema"));
     assert_eq!(
-        problems(&serde_json::from_str(text).unwrap()),
+        schema_errors(&serde_json::from_str(text).unwrap()),
         Vec::<String>::new()
     );
 }
 
-/// Whoever edits a document by hand sees what each field means.
+/// Editors show these descriptions to users who write a document by hand.
 #[test]
 fn every_field_is_described() {
     let root = schema(document::VERSION);
     let types = root["$defs"].as_object().unwrap().values().chain([&root]);
-    let mut fields = 0;
-    for one in types {
-        for (name, field) in one["properties"].as_object().into_iter().flatten() {
+    let mut field_count = 0;
+    for definition in types {
+        for (name, field) in definition["properties"].as_object().into_iter().flatten() {
             assert!(field["description"].is_string(), "{name}");
-            fields += 1;
+            field_count += 1;
         }
     }
-    assert!(fields > 60, "only {fields} fields");
+    assert!(field_count > 60, "only {field_count} fields");
 }

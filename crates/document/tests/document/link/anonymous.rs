@@ -1,4 +1,4 @@
-//! Links without names.
+//! Tests the anonymization of plans for shared links.
 
 use headroom::format::{document, link};
 use headroom::model::{HostGroup, Plan, PlatformId, VmGroup, member_name};
@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use test_support::arbitrary;
 
 #[test]
-fn no_name_or_free_text_is_left() {
+fn removes_all_names_and_free_text() {
     let plan = document::decode(
         r#"{"format": "headroom-plan", "version": 3, "name": "secret", "platform": "kvm-pacemaker",
         "hosts": [{"name": "secret1", "count": 2, "memoryMib": 9000, "cores": 4, "faultDomain": "secret-a", "site": "secret-b"}],
@@ -23,10 +23,10 @@ fn no_name_or_free_text_is_left() {
         "importNotes": [{"check": "rules", "result": "unread", "text": "secret"}]}"#,
     )
     .unwrap();
-    for shared in [link::anonymized(&plan), link::without_names(&plan)] {
-        let text = document::encode(&shared);
+    for anonymized in [link::anonymized(&plan), link::without_names(&plan)] {
+        let text = document::encode(&anonymized);
         assert!(!text.contains("secret"), "{text}");
-        assert_eq!(shared.import_notes.len(), 1);
+        assert_eq!(anonymized.import_notes.len(), 1);
     }
 }
 
@@ -44,23 +44,23 @@ fn hosts_keep_their_positions_and_the_order_of_their_names() {
     let mut vm = VmGroup::new("web", Memory::from_gib(1), 1);
     (vm.current_hosts, vm.ids) = (vec!["pve10".to_owned()], vec!["vm:100".to_owned()]);
     plan.vms.push(vm);
-    let shared = link::anonymized(&plan);
+    let anonymized = link::anonymized(&plan);
     let members = |group: &HostGroup| {
         let names = (0..group.count).map(|member| member_name(&group.name, group.count, member));
         names.collect::<Vec<_>>()
     };
-    let names: Vec<String> = shared.hosts.iter().flat_map(members).collect();
+    let names: Vec<String> = anonymized.hosts.iter().flat_map(members).collect();
     assert_eq!(names, ["host4", "host5", "host3", "host1", "host2"]);
     assert_eq!(
-        (shared.vms[0].current_host(0), shared.vms[0].id(0)),
+        (anonymized.vms[0].current_host(0), anonymized.vms[0].id(0)),
         (Some("host3"), Some("vm:100"))
     );
 }
 
 proptest! {
     #[test]
-    fn any_plan_keeps_its_counts(plan in arbitrary::plans()) {
-        let shared = link::anonymized(&plan);
-        prop_assert_eq!((shared.host_count(), shared.vm_count()), (plan.host_count(), plan.vm_count()));
+    fn preserves_host_and_vm_counts(plan in arbitrary::plans()) {
+        let anonymized = link::anonymized(&plan);
+        prop_assert_eq!((anonymized.host_count(), anonymized.vm_count()), (plan.host_count(), plan.vm_count()));
     }
 }

@@ -1,4 +1,5 @@
-//! Links: a plan survives everything that transport does to its link, or the reader says what happened.
+//! Tests that a plan's link survives mail clients, URL scanners and pasting, and that a damaged
+//! link gives a specific error.
 
 mod anonymous;
 mod lengths;
@@ -14,47 +15,47 @@ use test_support::wording;
 
 proptest! {
     #[test]
-    fn reading_what_was_written_gives_the_same_plan(plan in arbitrary::plans()) {
+    fn encode_then_decode_round_trips(plan in arbitrary::plans()) {
         let payload = link::encode(&plan);
         prop_assert!(payload.chars().all(|c| c.is_ascii_alphanumeric() || "-_".contains(c)));
         prop_assert_eq!(link::decode(&payload), Ok(plan));
     }
 
     #[test]
-    fn any_text_ends_in_a_plan_or_a_problem(text in any::<String>()) {
+    fn arbitrary_text_never_panics(text in any::<String>()) {
         let _ = link::decode(&text);
     }
 
     #[test]
-    fn any_payload_ends_in_a_plan_or_a_problem(text in "[1234][A-Za-z0-9_-]{0,200}") {
+    fn arbitrary_payload_never_panics(text in "[1234][A-Za-z0-9_-]{0,200}") {
         let _ = link::decode(&text);
     }
 
     #[test]
     fn a_changed_character_never_opens_another_plan(
         plan in arbitrary::plans(),
-        at in any::<prop::sample::Index>(),
-        with in any::<char>(),
+        index in any::<prop::sample::Index>(),
+        replacement in any::<char>(),
     ) {
         let mut payload: Vec<char> = link::encode(&plan).chars().collect();
-        let at = at.index(payload.len());
-        payload[at] = with;
+        let index = index.index(payload.len());
+        payload[index] = replacement;
         if let Ok(opened) = link::decode(&payload.into_iter().collect::<String>()) {
             prop_assert_eq!(opened, plan);
         }
     }
 
     #[test]
-    fn a_cut_link_says_how_much_is_missing(
+    fn truncated_link_reports_how_much_is_missing(
         plan in arbitrary::plans(),
-        at in any::<prop::sample::Index>(),
+        index in any::<prop::sample::Index>(),
     ) {
         let payload = link::encode(&plan);
-        let kept = 1 + at.index(payload.len() - 1);
-        let problem = link::decode(&payload[..kept]).unwrap_err();
+        let length = 1 + index.index(payload.len() - 1);
+        let problem = link::decode(&payload[..length]).unwrap_err();
         prop_assert_eq!(problem.code.to_string(), "E3102");
-        if kept >= 20 {
-            let expected = format!("{kept} of {} characters", payload.len());
+        if length >= 20 {
+            let expected = format!("{length} of {} characters", payload.len());
             prop_assert!(problem.cause.contains(&expected), "{} / {}", problem, expected);
         }
     }
@@ -69,119 +70,119 @@ fn small_plan() -> Plan {
     plan
 }
 
+/// Asserts that `text` decodes to `small_plan()`.
 #[track_caller]
-fn opens(text: &str) {
+fn assert_opens(text: &str) {
     assert_eq!(link::decode(text), Ok(small_plan()), "{text}");
 }
 
 #[test]
-fn a_link_opens_in_every_form_that_people_paste() {
+fn opens_in_common_pasted_forms() {
     let payload = link::encode(&small_plan());
-    let address = format!("https://example.org/headroom/#{payload}");
-    opens(&payload);
-    opens(&format!("#{payload}"));
-    opens(&address);
-    opens(&format!("  \n{address}\n\n"));
-    opens(&format!("<{address}>"));
-    opens(&format!("(see {address})").replace("see ", ""));
-    opens(&format!("“{address}”."));
-    opens(&format!("[{address}],"));
-    opens(&format!("https://example.org/headroom/#/assess/{payload}"));
-    opens(&format!("https://example.org/headroom/#plan={payload}"));
-    opens(&format!("https://example.org/headroom/#{payload}&utm=x"));
-    opens(&format!("https://example.org/headroom/%23{payload}"));
-    opens(&format!("https://example.org/headroom/%2523{payload}"));
-    opens(&format!("{address} and some words"));
-    opens(&address.replace("1", "%31"));
+    let url = format!("https://example.org/headroom/#{payload}");
+    assert_opens(&payload);
+    assert_opens(&format!("#{payload}"));
+    assert_opens(&url);
+    assert_opens(&format!("  \n{url}\n\n"));
+    assert_opens(&format!("<{url}>"));
+    assert_opens(&format!("(see {url})").replace("see ", ""));
+    assert_opens(&format!("“{url}”."));
+    assert_opens(&format!("[{url}],"));
+    assert_opens(&format!("https://example.org/headroom/#/assess/{payload}"));
+    assert_opens(&format!("https://example.org/headroom/#plan={payload}"));
+    assert_opens(&format!("https://example.org/headroom/#{payload}&utm=x"));
+    assert_opens(&format!("https://example.org/headroom/%23{payload}"));
+    assert_opens(&format!("https://example.org/headroom/%2523{payload}"));
+    assert_opens(&format!("{url} and some words"));
+    assert_opens(&url.replace("1", "%31"));
 }
 
 #[test]
 fn a_link_broken_into_quoted_lines_opens() {
     let payload = link::encode(&small_plan());
     let (first, rest) = payload.split_at(30);
-    opens(&format!("> https://example.org/#{first}\r\n> {rest}\r\n"));
-    opens(&format!("https://example.org/#{first}\u{200b}\n  {rest}"));
-    opens(&format!("{first}\n{rest}"));
+    assert_opens(&format!("> https://example.org/#{first}\r\n> {rest}\r\n"));
+    assert_opens(&format!("https://example.org/#{first}\u{200b}\n  {rest}"));
+    assert_opens(&format!("{first}\n{rest}"));
 }
 
 #[test]
 fn a_link_wrapped_by_a_mail_scanner_opens() {
     let payload = link::encode(&small_plan());
     for hash in ["%23", "%2523"] {
-        opens(&format!(
+        assert_opens(&format!(
             "https://eur01.safelinks.protection.outlook.com/?url=https%3A%2F%2Fexample.org\
              %2Fheadroom%2F{hash}{payload}&data=05%7C02%7Ca%40b.example&sdata=x%3D&reserved=0"
         ));
     }
-    opens(&format!(
+    assert_opens(&format!(
         "https://eur01.safelinks.protection.outlook.com/ap/x-59584e83/?url=https%3A%2F%2F\
          example.org%2F&data=05%7C02&reserved=0#{payload}"
     ));
 }
 
 #[test]
-fn a_link_opens_after_what_other_tools_make_of_it() {
+fn opens_after_rewriting_by_other_tools() {
     let payload = link::encode(&small_plan());
-    let address = format!("https://example.org/headroom/#{payload}");
-    opens(&format!("[The plan]({address} \"Plan #1\")"));
-    opens(&format!(
-        "[InternetShortcut]\r\nURL={address}\r\nIconIndex=0\r\n"
+    let url = format!("https://example.org/headroom/#{payload}");
+    assert_opens(&format!("[The plan]({url} \"Plan #1\")"));
+    assert_opens(&format!(
+        "[InternetShortcut]\r\nURL={url}\r\nIconIndex=0\r\n"
     ));
-    opens(&format!("{address}?utm_source=mail&utm_medium=x"));
-    opens(&format!("\u{200e}{address}\u{202c}\u{2069}"));
-    opens(
-        &address
-            .replace('-', "+")
+    assert_opens(&format!("{url}?utm_source=mail&utm_medium=x"));
+    assert_opens(&format!("\u{200e}{url}\u{202c}\u{2069}"));
+    assert_opens(
+        &url.replace('-', "+")
             .replace("_", "/")
             .replace("https:++", "https://"),
     );
-    let (start, rest) = address.split_at(60);
-    opens(&format!("{}=\r\n{rest}", start.replace('#', "=23")));
-    let signs = |text: &str| {
-        let signs = text.chars().map(|sign| match sign {
+    let (start, rest) = url.split_at(60);
+    assert_opens(&format!("{}=\r\n{rest}", start.replace('#', "=23")));
+    let proofpoint_encode = |text: &str| {
+        let escaped = text.chars().map(|character| match character {
             '/' => "_".to_owned(),
-            ':' | '#' | '-' | '_' => format!("-{:02X}", sign as u32),
-            sign => sign.to_string(),
+            ':' | '#' | '-' | '_' => format!("-{:02X}", character as u32),
+            character => character.to_string(),
         });
-        signs.collect::<String>()
+        escaped.collect::<String>()
     };
-    opens(&format!(
+    assert_opens(&format!(
         "https://urldefense.proofpoint.com/v2/url?u={}&d=DwMFaQ&c=x",
-        signs(&address)
+        proofpoint_encode(&url)
     ));
-    opens(&format!(
+    assert_opens(&format!(
         "https://urldefense.com/v3/__{}__;Iw!!ABC!xyz$",
-        address.replace('#', "*")
+        url.replace('#', "*")
     ));
-    opens(&address.replace('_', "\\_"));
-    opens(&address.replace('-', " "));
-    opens(&format!("{address}:~:text=Small"));
-    // One scanner wraps what another one has wrapped.
-    let within = format!(
+    assert_opens(&url.replace('_', "\\_"));
+    assert_opens(&url.replace('-', " "));
+    assert_opens(&format!("{url}:~:text=Small"));
+    // A URL that two scanners have wrapped in turn.
+    let nested = format!(
         "https://urldefense.proofpoint.com/v2/url?u={}&d=DwMFaQ&c=x",
-        signs(&address)
+        proofpoint_encode(&url)
     );
-    let within = within
+    let nested = nested
         .replace('?', "%3F")
         .replace('&', "%26")
         .replace('=', "%3D");
-    opens(&format!(
-        "https://eur01.safelinks.protection.outlook.com/?url={within}&data=05"
+    assert_opens(&format!(
+        "https://eur01.safelinks.protection.outlook.com/?url={nested}&data=05"
     ));
-    let encoded = base64::engine::general_purpose::STANDARD.encode(&address);
-    opens(&format!(
+    let encoded = base64::engine::general_purpose::STANDARD.encode(&url);
+    assert_opens(&format!(
         "https://eu-west-1.protection.sophos.com?d=example.org&u={encoded}&i=1&h=2"
     ));
-    // The same in a mail that is quoted-printable.
+    // The same URL in a quoted-printable email.
     let quoted = encoded.replace('=', "=3D");
     let (start, rest) = quoted.split_at(40);
-    opens(&format!(
+    assert_opens(&format!(
         "https://eu-west-1.protection.sophos.com?d=3Dexample.org&u=3D{start}=\r\n{rest}&i=3D1&h=3D2"
     ));
 }
 
 #[test]
-fn an_inventory_travels_in_a_link() {
+fn inventory_round_trips_through_a_link() {
     let _wording = wording::snapshot!();
     let text = "VM,vCPU,Memory (GB)\na,2,4\n";
     let payload = link::inventory::encode(text.as_bytes());
@@ -196,73 +197,74 @@ fn an_inventory_travels_in_a_link() {
         let opened = headroom::format::import::detect_and_open_text(&link, None).unwrap();
         assert_eq!(opened.plan.vms[0].name, "a");
     }
-    let rows = (0..40).map(|at| format!("vm-{},{},4\n", at * 7919, at % 9 + 1));
+    let rows = (0..40).map(|index| format!("vm-{},{},4\n", index * 7919, index % 9 + 1));
     let text = format!("{text}{}", rows.collect::<String>());
     let payload = link::inventory::encode(text.as_bytes());
-    let address = format!("https://example.org/#{payload}");
-    let lines = |end: &str| {
-        let characters: Vec<char> = address.chars().collect();
+    let url = format!("https://example.org/#{payload}");
+    let wrap_lines = |line_end: &str| {
+        let characters: Vec<char> = url.chars().collect();
         let lines = characters.chunks(75).map(String::from_iter);
-        lines.collect::<Vec<String>>().join(end)
+        lines.collect::<Vec<String>>().join(line_end)
     };
-    for below in ["", "Bob", "Regards", "Regards\nBob", "Grüße\nBob"] {
+    for signature in ["", "Bob", "Regards", "Regards\nBob", "Grüße\nBob"] {
         for link in [
-            format!("{}\n\n{below}", lines("\n")),
-            format!("Hello,\n\n{}\n\n{below}", lines("=\r\n")),
+            format!("{}\n\n{signature}", wrap_lines("\n")),
+            format!("Hello,\n\n{}\n\n{signature}", wrap_lines("=\r\n")),
             format!(
-                "<a href=3D\"{}\">{}…</a>\n{below}",
-                lines("=\r\n"),
-                &address[..60]
+                "<a href=3D\"{}\">{}…</a>\n{signature}",
+                wrap_lines("=\r\n"),
+                &url[..60]
             ),
         ] {
-            let found = link::inventory::decode(&link);
-            assert_eq!(found, Some(Ok(text.clone().into_bytes())), "{link}");
+            let decoded = link::inventory::decode(&link);
+            assert_eq!(decoded, Some(Ok(text.clone().into_bytes())), "{link}");
         }
     }
-    let problem = |payload: &str| {
+    let decode_error = |payload: &str| {
         link::inventory::decode(&format!("#{payload}"))
             .unwrap()
             .unwrap_err()
     };
-    let cut = problem(&payload[..payload.len() - 20]);
-    assert_eq!(cut.code.to_string(), "E3102", "{cut}");
-    let within = link::inventory::encode(format!("#{payload}").as_bytes());
-    let within = headroom::format::import::detect_and_open_text(&format!("#{within}"), None);
-    wording::record(&within.unwrap_err().cause);
+    let truncated = decode_error(&payload[..payload.len() - 20]);
+    assert_eq!(truncated.code.to_string(), "E3102", "{truncated}");
+    let nested = link::inventory::encode(format!("#{payload}").as_bytes());
+    let nested = headroom::format::import::detect_and_open_text(&format!("#{nested}"), None);
+    wording::record(&nested.unwrap_err().cause);
 }
 
+/// Asserts that decoding `text` fails with `code`, and that the message mentions `values`.
 #[track_caller]
-fn refused(text: &str, code: &str, values: &[&str]) {
+fn assert_rejected(text: &str, code: &str, values: &[&str]) {
     let problem = link::decode(text).unwrap_err();
     assert_eq!(problem.code.to_string(), code, "{problem}");
     wording::check(&problem.cause, values);
 }
 
 #[test]
-fn each_kind_of_wrong_link_has_its_own_sentence() {
+fn each_kind_of_invalid_link_has_a_specific_error() {
     let _wording = wording::snapshot!();
     let payload = link::encode(&small_plan());
-    refused("", "E3101", &[]);
-    refused("https://example.org/", "E3101", &[]);
-    refused("https://example.org/#", "E3101", &[]);
-    refused("some words", "E3101", &[]);
-    refused("1", "E3102", &[]);
-    refused(&payload[..payload.len() - 9], "E3102", &["9"]);
-    refused(&format!("{}…", &payload[..60]), "E3102", &[]);
-    refused(&payload.replacen('2', "6", 1), "E3104", &["5"]);
+    assert_rejected("", "E3101", &[]);
+    assert_rejected("https://example.org/", "E3101", &[]);
+    assert_rejected("https://example.org/#", "E3101", &[]);
+    assert_rejected("some words", "E3101", &[]);
+    assert_rejected("1", "E3102", &[]);
+    assert_rejected(&payload[..payload.len() - 9], "E3102", &["9"]);
+    assert_rejected(&format!("{}…", &payload[..60]), "E3102", &[]);
+    assert_rejected(&payload.replacen('2', "6", 1), "E3104", &["5"]);
     let flipped = if payload.ends_with('A') { "w" } else { "A" };
     let damaged = format!("{}{flipped}{}", &payload[..40], &payload[41..]);
-    refused(&damaged, "E3103", &[]);
-    refused(&"x".repeat(5 << 20), "E3105", &[]);
+    assert_rejected(&damaged, "E3103", &[]);
+    assert_rejected(&"x".repeat(5 << 20), "E3105", &[]);
 }
 
 #[test]
-fn text_copied_after_a_link_does_not_matter() {
-    opens(&format!("{}AAAA", link::encode(&small_plan())));
+fn ignores_trailing_text() {
+    assert_opens(&format!("{}AAAA", link::encode(&small_plan())));
 }
 
 #[test]
-fn links_look_like_links_and_lists_do_not() {
+fn distinguishes_links_from_tables() {
     let payload = link::encode(&small_plan());
     for text in [
         payload.clone(),
@@ -284,9 +286,9 @@ fn links_look_like_links_and_lists_do_not() {
     }
 }
 
-/// Links of every released version, each beside the document of its plan.
+/// Pairs a link of every released version with the document of the expected plan.
 #[test]
-fn published_links_open_for_ever() {
+fn links_of_released_versions_still_open() {
     let golden = [
         (
             include_str!("../../../../../tests/links/v1-mixed.txt"),
@@ -327,9 +329,10 @@ fn published_links_open_for_ever() {
     }
 }
 
-/// A plan is written as the oldest document and link that have all its fields, byte for byte.
+/// A plan is encoded in the oldest version that supports all its fields, so released links are
+/// reproduced byte for byte.
 #[test]
-fn a_plan_without_newer_fields_is_written_as_ever() {
+fn encoding_is_stable_for_plans_without_newer_fields() {
     let golden = [
         include_str!("../../../../../tests/links/v2-mixed.txt"),
         include_str!("../../../../../tests/links/v2-failures.txt"),
@@ -345,7 +348,7 @@ fn a_plan_without_newer_fields_is_written_as_ever() {
     }
 }
 
-/// The fault domain in which the witness of a plan stands.
+/// The fault domain that contains the plan's witness, if any.
 fn witness_domain(plan: &Plan) -> Option<String> {
     match &plan.policy.witness_place {
         Some(WitnessPlace::FaultDomain(name)) => Some(name.clone()),
@@ -353,7 +356,7 @@ fn witness_domain(plan: &Plan) -> Option<String> {
     }
 }
 
-/// Every name of a plan, as far as it says more than a number.
+/// The non-empty names of the plan and of its hosts, VMs, fault domains and rules.
 fn names(plan: &Plan) -> Vec<String> {
     let hosts = plan.hosts.iter();
     let domains = hosts.clone().filter_map(|host| host.fault_domain.clone());
@@ -365,21 +368,21 @@ fn names(plan: &Plan) -> Vec<String> {
         .vms
         .iter()
         .flat_map(|vm| vm.possible_owners.iter().chain(&vm.current_hosts).cloned());
-    let named = hosts
+    let machine_names = hosts
         .map(|host| host.name.clone())
         .chain(plan.vms.iter().map(|vm| vm.name.clone()));
-    let all = named
+    let all_names = machine_names
         .chain(domains)
         .chain(rules.flatten())
         .chain(owners)
         .chain(witness_domain(plan))
         .chain([plan.name.clone()]);
-    all.filter(|name| !name.is_empty()).collect()
+    all_names.filter(|name| !name.is_empty()).collect()
 }
 
 proptest! {
     #[test]
-    fn a_short_link_has_no_names_and_all_machines(plan in arbitrary::plans()) {
+    fn short_link_drops_names_but_keeps_all_machines(plan in arbitrary::plans()) {
         let short = link::without_names(&plan);
         prop_assert_eq!(short.host_count(), plan.host_count());
         prop_assert_eq!(short.vm_count(), plan.vm_count());
@@ -388,16 +391,16 @@ proptest! {
         if plan.vms.iter().any(|vm| vm.cpu_load.is_some()) {
             // The loads of single VMs become one total.
             prop_assert_eq!(short.policy.cpu_load, plan.running_cpu_load().or(policy.cpu_load));
-            let own = &short.policy;
-            (policy.cpu_load, policy.cpu_load_vcpus) = (own.cpu_load, own.cpu_load_vcpus);
-            (policy.cpu_load_vm_sum, policy.cpu_load_is_peak) = (own.cpu_load_vm_sum, own.cpu_load_is_peak);
+            let short_policy = &short.policy;
+            (policy.cpu_load, policy.cpu_load_vcpus) = (short_policy.cpu_load, short_policy.cpu_load_vcpus);
+            (policy.cpu_load_vm_sum, policy.cpu_load_is_peak) = (short_policy.cpu_load_vm_sum, short_policy.cpu_load_is_peak);
         }
         prop_assert_eq!(short.policy.clone(), policy);
         prop_assert_eq!(short.policy.witness_place.is_some(), plan.policy.witness_place.is_some());
-        let kept = names(&short);
+        let remaining_names = names(&short);
         for name in names(&plan) {
-            let is_number = ["host", "group", "rule", "domain", "missing"].iter().any(|kind| name.starts_with(kind));
-            prop_assert!(is_number || !kept.contains(&name), "{}", name);
+            let is_placeholder = ["host", "group", "rule", "domain", "missing"].iter().any(|prefix| name.starts_with(prefix));
+            prop_assert!(is_placeholder || !remaining_names.contains(&name), "{}", name);
         }
         prop_assert_eq!(link::without_names(&short).host_count(), short.host_count());
         prop_assert_eq!(link::decode(&link::encode(&short)), Ok(short));
@@ -405,7 +408,7 @@ proptest! {
 }
 
 #[test]
-fn what_is_alike_is_one_group_in_a_short_link() {
+fn short_link_groups_identical_hosts_and_vms() {
     let mut plan = Plan::empty("Secret", PlatformId::Vsphere8);
     for name in ["paris", "rome", "oslo"] {
         plan.hosts

@@ -3,18 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::problem::{Place, Problem};
-use crate::cells::names::Names;
+use crate::cells::names::UniqueNames;
 use crate::clusters::cluster::ClusterName;
 use crate::model::{
     CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, Plan, PlatformId,
     Power, VmGroup,
 };
-use crate::report::listed;
+use crate::report::list_names;
 use crate::settings::host::host_reserve;
 use crate::units::Memory;
 use headroom_document::{code, limits};
 
-/// A finding about some hosts, VMs or rules. Their names replace `{}` in the text.
+/// A note template, as (check, result, text). The names of the affected hosts, VMs or rules replace
+/// `{}` in the text.
 pub(crate) type Finding = (CheckKind, NoteResult, &'static str);
 
 pub(crate) const UNREAD_RULE: Finding = (
@@ -42,7 +43,7 @@ pub(crate) const LOCAL_IMAGE: Finding = (
     NoteResult::Unread,
     "These VMs have an ISO image from local storage attached, and start only on nodes with that file: {}.",
 );
-const TOO_MANY: Finding = (
+const TOO_MANY_VMS: Finding = (
     CheckKind::Inventory,
     NoteResult::Unread,
     "These VMs exceed the import limit and are left out: {}.",
@@ -60,46 +61,46 @@ const EQUAL_PREFERENCES: Finding = (
 
 /// One cluster of an inventory.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct Collected {
+pub(crate) struct CollectedCluster {
     /// An empty name means a standalone host.
     pub(crate) name: ClusterName,
     pub(crate) plan: Plan,
     /// The warning about protected VMs that cannot leave their hosts.
-    pub(crate) local_disks: Option<Problem>,
+    pub(crate) local_disks_warning: Option<Problem>,
     /// The warning about protected VMs whose storage only some hosts reach.
-    pub(crate) limited_disks: Option<Problem>,
+    pub(crate) limited_disks_warning: Option<Problem>,
     /// Whether the input names the platform's version.
     pub(crate) is_version_known: bool,
     /// Whether logical processors count as cores.
     pub(crate) has_only_threads: bool,
     /// Whether VMs see a common CPU generation, if the input specifies it.
     pub(crate) hides_processor: Option<bool>,
-    hosts: BTreeMap<String, usize>,
-    vms: BTreeMap<String, usize>,
+    host_indices: BTreeMap<String, usize>,
+    vm_indices: BTreeMap<String, usize>,
     rule_names: BTreeSet<String>,
     findings: BTreeMap<Finding, Vec<String>>,
     /// Protected VMs whose disks or devices are on one host.
-    stuck: BTreeSet<usize>,
+    single_host_vms: BTreeSet<usize>,
     /// Protected VMs whose disks are on storage that only some hosts reach.
-    limited: BTreeSet<usize>,
+    limited_access_vms: BTreeSet<usize>,
 }
 
-impl Collected {
-    pub(crate) fn new(name: &str, platform: PlatformId) -> Collected {
-        Collected {
+impl CollectedCluster {
+    pub(crate) fn new(name: &str, platform: PlatformId) -> CollectedCluster {
+        CollectedCluster {
             name: ClusterName::new(name),
             plan: Plan::empty(name, platform),
-            local_disks: None,
-            limited_disks: None,
+            local_disks_warning: None,
+            limited_disks_warning: None,
             is_version_known: true,
             has_only_threads: false,
             hides_processor: None,
-            hosts: BTreeMap::new(),
-            vms: BTreeMap::new(),
+            host_indices: BTreeMap::new(),
+            vm_indices: BTreeMap::new(),
             rule_names: BTreeSet::new(),
             findings: BTreeMap::new(),
-            stuck: BTreeSet::new(),
-            limited: BTreeSet::new(),
+            single_host_vms: BTreeSet::new(),
+            limited_access_vms: BTreeSet::new(),
         }
     }
 
@@ -113,15 +114,16 @@ impl Collected {
         if self.plan.hosts.len() >= limits::HOSTS {
             return Err(super::too_many_hosts(&self.name.name));
         }
-        if self.host(id).is_some() {
+        if self.host_index(id).is_some() {
             return Ok(());
         }
-        let mut names = Names::default();
-        for known in &self.plan.hosts {
-            names.another(known.name.clone());
+        let mut names = UniqueNames::default();
+        for existing in &self.plan.hosts {
+            names.register(existing.name.clone());
         }
-        host.name = names.another(name_or(&host.name, id));
-        self.hosts.insert(id.to_owned(), self.plan.hosts.len());
+        host.name = names.register(name_or(&host.name, id));
+        self.host_indices
+            .insert(id.to_owned(), self.plan.hosts.len());
         self.plan.hosts.push(host);
         Ok(())
     }
@@ -130,10 +132,10 @@ impl Collected {
     pub(crate) fn add_vm(&mut self, id: &str, host: &str, mut vm: VmGroup) -> Option<usize> {
         vm.name = name_or(&vm.name, id);
         if self.plan.vms.len() >= limits::ROWS {
-            self.flag(TOO_MANY, &vm.name);
+            self.flag(TOO_MANY_VMS, &vm.name);
             return None;
         }
-        if self.vms.contains_key(id) {
+        if self.vm_indices.contains_key(id) {
             return None;
         }
         if vm.ids.is_empty() && !id.is_empty() {
@@ -141,17 +143,17 @@ impl Collected {
         }
         vm.current_hosts = self.host_names([host]);
         let index = self.plan.vms.len();
-        self.vms.insert(id.to_owned(), index);
+        self.vm_indices.insert(id.to_owned(), index);
         self.plan.vms.push(vm);
         Some(index)
     }
 
-    pub(crate) fn host(&self, id: &str) -> Option<usize> {
-        self.hosts.get(id).copied()
+    pub(crate) fn host_index(&self, id: &str) -> Option<usize> {
+        self.host_indices.get(id).copied()
     }
 
-    pub(crate) fn vm(&self, id: &str) -> Option<usize> {
-        self.vms.get(id).copied()
+    pub(crate) fn vm_index(&self, id: &str) -> Option<usize> {
+        self.vm_indices.get(id).copied()
     }
 
     /// The names of the hosts with these ids. Unknown ids are skipped.
@@ -159,7 +161,9 @@ impl Collected {
         &self,
         ids: impl IntoIterator<Item = S>,
     ) -> Vec<String> {
-        let indices = ids.into_iter().filter_map(|id| self.host(id.as_ref()));
+        let indices = ids
+            .into_iter()
+            .filter_map(|id| self.host_index(id.as_ref()));
         indices
             .map(|index| self.plan.hosts[index].name.clone())
             .collect()
@@ -167,11 +171,14 @@ impl Collected {
 
     /// The names of all hosts except these.
     pub(crate) fn other_hosts(&self, names: &[String]) -> Vec<String> {
-        let all = self.plan.hosts.iter().map(|host| &host.name);
-        all.filter(|name| !names.contains(name)).cloned().collect()
+        let all_hosts = self.plan.hosts.iter().map(|host| &host.name);
+        all_hosts
+            .filter(|name| !names.contains(name))
+            .cloned()
+            .collect()
     }
 
-    /// Uses the memory that a host was seen to need, if that exceeds the platform's default.
+    /// Sets a host's reserve to the measured value, if that exceeds the platform's default.
     pub(crate) fn raise_reserve(&mut self, index: usize, measured: Memory) {
         let host = &self.plan.hosts[index];
         if measured > host_reserve(&self.plan, host).value && measured < host.memory {
@@ -182,22 +189,23 @@ impl Collected {
     /// Limits a VM to these hosts, in addition to earlier limits.
     pub(crate) fn restrict(&mut self, index: usize, hosts: &[String]) {
         let vm = &self.plan.vms[index];
-        let all = self.plan.hosts.iter().map(|host| &host.name);
-        let so_far =
-            all.filter(|name| vm.possible_owners.is_empty() || vm.possible_owners.contains(name));
-        let left: Vec<String> = so_far
+        let all_hosts = self.plan.hosts.iter().map(|host| &host.name);
+        let current_owners = all_hosts
+            .filter(|name| vm.possible_owners.is_empty() || vm.possible_owners.contains(name));
+        let remaining_owners: Vec<String> = current_owners
             .filter(|name| hosts.contains(name))
             .cloned()
             .collect();
-        if left.is_empty() {
+        if remaining_owners.is_empty() {
             // An empty list of possible owners would mean all hosts.
             self.flag_vm(NO_HOST, index);
-        } else if left.len() < self.plan.hosts.len() {
-            self.plan.vms[index].possible_owners = left;
+        } else if remaining_owners.len() < self.plan.hosts.len() {
+            self.plan.vms[index].possible_owners = remaining_owners;
         }
     }
 
-    /// Limits a VM to the hosts that can reach one of its disks or devices.
+    /// Limits a VM to the hosts that can reach one of its disks or devices. An empty `hosts` means
+    /// only its current host.
     ///
     /// A protected VM keeps its protection, so that the verdict shows that it cannot restart.
     pub(crate) fn require_access(&mut self, index: usize, hosts: &[String]) {
@@ -220,11 +228,12 @@ impl Collected {
             return;
         }
         if hosts.len() == 1 && vm.power == Power::Running {
-            self.stuck.insert(index);
+            self.single_host_vms.insert(index);
         } else if vm.restarts() && vm.power == Power::Running {
-            self.limited.insert(index);
+            self.limited_access_vms.insert(index);
         }
-        // Proxmox VE's HA manager knows rules but not storage, so the plan keeps them apart.
+        // Proxmox VE's HA manager considers rules but not storage, so its plans store the two
+        // restrictions separately.
         if self.plan.platform != PlatformId::Proxmox {
             let vm = &mut self.plan.vms[index];
             if hosts == vm.current_hosts && vm.power == Power::Running && !hosts.is_empty() {
@@ -248,17 +257,17 @@ impl Collected {
         ranks.sort_by_key(|(host, rank)| {
             (std::cmp::Reverse(*rank), !vm.current_hosts.contains(host))
         });
-        let mut others = ranks
+        let mut failover_targets = ranks
             .iter()
             .filter(|(host, _)| !vm.current_hosts.contains(host));
-        let (first, second) = (others.next(), others.next());
-        let allowed = if owners.is_empty() {
+        let (first, second) = (failover_targets.next(), failover_targets.next());
+        let allowed_count = if owners.is_empty() {
             self.plan.hosts.len()
         } else {
             owners.len()
         };
-        let are_equal = ranks.first().map(|one| one.1) == ranks.last().map(|one| one.1);
-        if are_equal && ranks.len() == allowed {
+        let are_equal = ranks.first().map(|ranked| ranked.1) == ranks.last().map(|ranked| ranked.1);
+        if are_equal && ranks.len() == allowed_count {
             return;
         }
         let is_tie = first
@@ -301,7 +310,7 @@ impl Collected {
             .push(ImportNote::new(check, result, text));
     }
 
-    /// Records a finding about something. All names of one finding become one note.
+    /// Records a finding for a host, VM or rule. All names with the same finding share one note.
     pub(crate) fn flag(&mut self, finding: Finding, name: &str) {
         let names = self.findings.entry(finding).or_default();
         if names.last().is_none_or(|last| last != name) {
@@ -331,29 +340,29 @@ impl Collected {
     pub(super) fn note_findings(&mut self) {
         for ((check, result, text), names) in std::mem::take(&mut self.findings) {
             let names: Vec<&str> = names.iter().map(String::as_str).collect();
-            self.note(check, result, &text.replace("{}", &listed(&names)));
+            self.note(check, result, &text.replace("{}", &list_names(&names)));
         }
     }
 
     /// Turns the findings into notes and warnings.
     pub(crate) fn report(&mut self) {
         self.note_findings();
-        let warning = |vms: &BTreeSet<usize>, code: u16, what: &str, action: &str| {
+        let warning = |vms: &BTreeSet<usize>, code: u16, description: &str, action: &str| {
             let names: Vec<&str> = vms
                 .iter()
                 .map(|&index| self.plan.vms[index].name.as_str())
                 .collect();
-            let cause = format!("{what}: {}.", listed(&names));
+            let cause = format!("{description}: {}.", list_names(&names));
             (!names.is_empty()).then(|| Problem::warning(code, Place::Text, cause, action))
         };
-        self.local_disks = warning(
-            &self.stuck,
+        self.local_disks_warning = warning(
+            &self.single_host_vms,
             code::LOCAL_STORAGE,
             "These protected VMs use a disk or device that only one host can reach",
             "Move the disks to shared storage or replicate them, or remove the VMs from HA.",
         );
-        self.limited_disks = warning(
-            &self.limited,
+        self.limited_disks_warning = warning(
+            &self.limited_access_vms,
             code::LOST_MEANING,
             "Only some hosts can reach the disks of these VMs, so they can run only there",
             "Attach the storage to all hosts if the VMs should restart on any of them.",
@@ -376,7 +385,7 @@ fn is_protected(vm: &VmGroup) -> bool {
     vm.restarts() || vm.highly_available && vm.is_bound_by_access()
 }
 
-/// A name that a plan can store.
+/// Returns `name`, or `fallback` if it is blank, truncated to the length that a plan allows.
 fn name_or(name: &str, fallback: &str) -> String {
     let name = [name.trim(), fallback, "unnamed"]
         .into_iter()

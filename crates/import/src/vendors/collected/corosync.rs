@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use super::Collected;
+use super::CollectedCluster;
 use crate::model::{CheckKind, NoteResult, Witness};
 
 #[derive(Default)]
@@ -11,7 +11,7 @@ pub(super) struct Corosync<'a> {
     /// The options outside of `node` sections, whose names are unique among those that are collected.
     options: BTreeMap<&'a str, &'a str>,
     nodes: Vec<Node<'a>>,
-    has_device: bool,
+    has_quorum_device: bool,
 }
 
 #[derive(Default)]
@@ -32,7 +32,7 @@ impl<'a> Corosync<'a> {
         {
             if let Some(section) = line.strip_suffix('{').map(str::trim) {
                 is_in_node = section == "node";
-                config.has_device |= section == "device";
+                config.has_quorum_device |= section == "device";
                 config.nodes.extend(is_in_node.then(Node::default));
             } else if line == "}" {
                 is_in_node = false;
@@ -54,7 +54,8 @@ impl<'a> Corosync<'a> {
         self.options.get("cluster_name").copied()
     }
 
-    /// The effective token and consensus timeouts in milliseconds, unless no timer is configured.
+    /// The effective `[token, consensus]` timeouts in milliseconds. Both are `None` if no timer is
+    /// configured.
     pub(super) fn timeouts(&self) -> [Option<u32>; 2] {
         let number = |key| {
             self.options
@@ -66,24 +67,24 @@ impl<'a> Corosync<'a> {
         if token.or(coefficient).or(consensus).is_none() {
             return [None; 2];
         }
-        let further = coefficient
+        let per_node_extension = coefficient
             .unwrap_or(650)
             .saturating_mul(self.nodes.len().saturating_sub(2) as u32);
-        let token = token.unwrap_or(3_000).saturating_add(further);
+        let token = token.unwrap_or(3_000).saturating_add(per_node_extension);
         [token, consensus.unwrap_or(token.saturating_add(token / 5))].map(Some)
     }
 
     /// Sets the votes, `two_node` and the witness. `name_of` finds a host that is listed only by its node id.
     pub(super) fn apply(
         &self,
-        cluster: &mut Collected,
+        cluster: &mut CollectedCluster,
         is_device_connected: bool,
         name_of: impl Fn(&str) -> Option<String>,
     ) {
-        let mut total = 0_u64;
+        let mut total_votes = 0_u64;
         for node in &self.nodes {
-            total += u64::from(node.votes.unwrap_or(1));
-            match cluster.host(node.name).or_else(|| cluster.host(&name_of(node.id)?)) {
+            total_votes += u64::from(node.votes.unwrap_or(1));
+            match cluster.host_index(node.name).or_else(|| cluster.host_index(&name_of(node.id)?)) {
                 Some(index) => cluster.plan.hosts[index].votes = node.votes.filter(|&votes| votes != 1),
                 None => cluster.flag(
                     (
@@ -100,7 +101,9 @@ impl<'a> Corosync<'a> {
                 .get(key)
                 .and_then(|value| value.parse::<u64>().ok())
         };
-        if number("expected_votes").is_some_and(|expected| expected > total) && !self.has_device {
+        if number("expected_votes").is_some_and(|expected| expected > total_votes)
+            && !self.has_quorum_device
+        {
             cluster.note(
                 CheckKind::Quorum,
                 NoteResult::Unread,
@@ -111,13 +114,13 @@ impl<'a> Corosync<'a> {
         let is_two_node = number("two_node") == Some(1) && number("auto_tie_breaker") != Some(1);
         let policy = &mut cluster.plan.policy;
         policy.two_node =
-            (is_two_node && !self.has_device && self.nodes.len() == 2).then_some(true);
-        policy.witness = Some(if self.has_device {
+            (is_two_node && !self.has_quorum_device && self.nodes.len() == 2).then_some(true);
+        policy.witness = Some(if self.has_quorum_device {
             Witness::QuorumDevice
         } else {
             Witness::None
         });
-        if self.has_device && !is_device_connected {
+        if self.has_quorum_device && !is_device_connected {
             // Its votes still count toward the total, so this is worse than having no device.
             let result = if self.nodes.len() <= 3 {
                 NoteResult::Failed

@@ -14,10 +14,10 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::damaged;
+use super::malformed_input;
 use crate::base::problem::Problem;
 use crate::report::refusal;
-use crate::units::shown;
+use crate::units::excerpt;
 use headroom_document::code;
 
 const HEADER: &str = "#headroom-inventory ";
@@ -39,22 +39,24 @@ impl<'a> Envelope<'a> {
     /// Splits a text with Unix line endings into its sections.
     pub(super) fn parse(text: &'a str) -> Result<Envelope<'a>, Problem> {
         let body = text.trim().strip_suffix("\n#end");
-        let body = body.ok_or_else(|| damaged("its last line, “#end”, is missing"))?;
+        let body = body.ok_or_else(|| malformed_input("its last line, “#end”, is missing"))?;
         let mut parts = body.split("\n#section ");
         let header = parts.next().unwrap_or_default();
         let format = header.strip_prefix(HEADER).unwrap_or(header).trim();
-        let kind = format.strip_prefix("1 ").ok_or_else(|| newer(format))?;
+        let kind = format
+            .strip_prefix("1 ")
+            .ok_or_else(|| unsupported_format(format))?;
         let mut sections = BTreeMap::new();
         for part in parts {
             let (name, content) = part.split_once('\n').unwrap_or((part, ""));
             if sections.insert(name.trim(), content).is_some() {
-                return Err(damaged(&format!(
+                return Err(malformed_input(&format!(
                     "the section {} occurs twice",
-                    shown(name)
+                    excerpt(name)
                 )));
             }
             if sections.len() > MAX_SECTIONS {
-                return Err(damaged(&format!(
+                return Err(malformed_input(&format!(
                     "it has more than {MAX_SECTIONS} sections"
                 )));
             }
@@ -68,14 +70,14 @@ impl<'a> Envelope<'a> {
 
     pub(super) fn required(&self, name: &str) -> Result<&'a str, Problem> {
         self.optional(name)
-            .ok_or_else(|| damaged(&format!("the section {name} is missing")))
+            .ok_or_else(|| malformed_input(&format!("the section {name} is missing")))
     }
 
     /// The JSON values of a section. Top-level arrays are flattened.
     pub(super) fn records(&self, name: &str) -> Result<Vec<Value>, Problem> {
         let text = self.required(name)?;
-        let values = text.bytes().filter(|byte| b",[{".contains(byte)).count();
-        if values > MAX_JSON_VALUES {
+        let value_count = text.bytes().filter(|byte| b",[{".contains(byte)).count();
+        if value_count > MAX_JSON_VALUES {
             return Err(refusal(
                 code::TOO_LARGE,
                 format!("The section {name} has more than {MAX_JSON_VALUES} values."),
@@ -88,13 +90,13 @@ impl<'a> Envelope<'a> {
                 Ok(Value::Array(items)) => records.extend(items),
                 Ok(value) => records.push(value),
                 Err(error) => {
-                    return Err(damaged(&format!(
+                    return Err(malformed_input(&format!(
                         "the section {name} is not valid JSON ({error})"
                     )));
                 }
             }
             if records.len() > MAX_JSON_VALUES {
-                return Err(damaged(&format!("the section {name} is too long")));
+                return Err(malformed_input(&format!("the section {name} is too long")));
             }
         }
         Ok(records)
@@ -106,12 +108,12 @@ impl<'a> Envelope<'a> {
     }
 }
 
-pub(super) fn newer(format: &str) -> Problem {
+pub(super) fn unsupported_format(format: &str) -> Problem {
     refusal(
         code::UNKNOWN_KIND,
         format!(
             "The inventory format {} is unknown to this version of Headroom.",
-            shown(format)
+            excerpt(format)
         ),
         "Update Headroom, or use the collector of this version.",
     )

@@ -10,12 +10,12 @@ pub(crate) trait Fields {
     /// The field with this key in any case, or null.
     fn field(&self, key: &str) -> &Value;
 
-    /// A text field, or an empty text.
+    /// A trimmed string field, or an empty string.
     fn text(&self, key: &str) -> &str {
         self.field(key).as_str().unwrap_or_default().trim()
     }
 
-    /// A whole number that is not negative.
+    /// A non-negative integer, given as a number or a string.
     fn number(&self, key: &str) -> Option<u64> {
         let value = self.field(key);
         value
@@ -30,13 +30,13 @@ pub(crate) trait Fields {
 
     fn flag(&self, key: &str) -> Option<bool> {
         let value = self.field(key);
-        let is_number = || self.number(key).map(|number| number != 0);
-        let is_word = || value.as_str()?.trim().to_ascii_lowercase().parse().ok();
-        value.as_bool().or_else(is_number).or_else(is_word)
+        let from_number = || self.number(key).map(|number| number != 0);
+        let from_text = || value.as_str()?.trim().to_ascii_lowercase().parse().ok();
+        value.as_bool().or_else(from_number).or_else(from_text)
     }
 
     /// Whether a flag is present and set.
-    fn is(&self, key: &str) -> bool {
+    fn is_true(&self, key: &str) -> bool {
         self.flag(key) == Some(true)
     }
 
@@ -49,7 +49,7 @@ pub(crate) trait Fields {
         items.map_or(&[], Vec::as_slice)
     }
 
-    /// The texts of an array, without empty ones.
+    /// The non-empty strings in an array.
     fn texts(&self, key: &str) -> Vec<&str> {
         let texts = self.list(key).iter().filter_map(Value::as_str);
         texts.filter(|text| !text.is_empty()).collect()
@@ -67,7 +67,7 @@ impl Fields for Value {
 }
 
 /// The items of a list such as `vm:100, vm:101`.
-pub(crate) fn items(text: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn split_list(text: &str) -> impl Iterator<Item = &str> {
     text.split([',', ';', ' ']).filter(|item| !item.is_empty())
 }
 

@@ -10,12 +10,18 @@ use super::envelope::Envelope;
 use super::fields::Fields;
 use crate::base::problem::Problem;
 
-/// Folders nest less deeply than this.
+/// Limits the search through a host's parent folders for its datacenter.
 const MAX_FOLDER_DEPTH: usize = 64;
 
 pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
     let objects = |name: &str| {
-        Ok::<Vec<Value>, Problem>(envelope.records(name)?.into_iter().map(object).collect())
+        Ok::<Vec<Value>, Problem>(
+            envelope
+                .records(name)?
+                .into_iter()
+                .map(flatten_update)
+                .collect(),
+        )
     };
     let (folders, datacenters, clusters) = (
         objects("folders")?,
@@ -25,31 +31,31 @@ pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
     let parents = folders
         .iter()
         .chain(&clusters)
-        .map(|one| (one.text("id"), reference(one, "parent")));
+        .map(|record| (record.text("id"), reference(record, "parent")));
     let parents: BTreeMap<&str, &str> = parents.collect();
-    let names: BTreeMap<&str, &str> = datacenters
+    let datacenter_names: BTreeMap<&str, &str> = datacenters
         .iter()
-        .map(|one| (one.text("id"), one.text("name")))
+        .map(|record| (record.text("id"), record.text("name")))
         .collect();
-    let datacenter = |host: &Value| {
+    let datacenter_of = |host: &Value| {
         let ancestors = std::iter::successors(Some(reference(host, "parent")), |id| {
             parents.get(id).copied()
         });
         ancestors
             .take(MAX_FOLDER_DEPTH)
-            .find_map(|id| names.get(id).copied())
+            .find_map(|id| datacenter_names.get(id).copied())
             .unwrap_or_default()
             .to_owned()
     };
     let overrides = clusters
         .iter()
         .flat_map(|cluster| cluster.field("configurationEx").list("dasVmConfig"));
-    let priorities = overrides.map(|one| {
-        let priority = one.field("dasSettings").text("restartPriority");
+    let priorities = overrides.map(|vm_config| {
+        let priority = vm_config.field("dasSettings").text("restartPriority");
         (
-            reference(one, "key"),
+            reference(vm_config, "key"),
             if priority.is_empty() {
-                one.text("restartPriority")
+                vm_config.text("restartPriority")
             } else {
                 priority
             },
@@ -66,21 +72,30 @@ pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
     }
     let types = rule_types(envelope.required("rule-types")?);
 
-    let clusters: Vec<Value> = clusters.iter().map(|one| cluster(one, &types)).collect();
+    let clusters: Vec<Value> = clusters
+        .iter()
+        .map(|record| convert_cluster(record, &types))
+        .collect();
     let hosts: Vec<Value> = objects("hosts")?
         .iter()
-        .map(|one| host(one, &datacenter(one)))
+        .map(|record| convert_host(record, &datacenter_of(record)))
         .collect();
-    let vms = objects("vms")?.into_iter().map(|one| {
-        let priority = priorities.get(one.text("id")).copied().unwrap_or_default();
-        vm(
-            &one,
+    let vms = objects("vms")?.into_iter().map(|record| {
+        let priority = priorities
+            .get(record.text("id"))
+            .copied()
+            .unwrap_or_default();
+        convert_vm(
+            &record,
             priority,
-            devices.get(one.text("id")).map_or(&[], Vec::as_slice),
+            devices.get(record.text("id")).map_or(&[], Vec::as_slice),
         )
     });
     let vms: Vec<Value> = vms.collect();
-    let datastores: Vec<Value> = objects("datastores")?.iter().map(datastore).collect();
+    let datastores: Vec<Value> = objects("datastores")?
+        .iter()
+        .map(convert_datastore)
+        .collect();
     let lists = [
         ("clusters", clusters),
         ("hosts", hosts),
@@ -96,7 +111,7 @@ pub(super) fn inventory(envelope: &Envelope<'_>) -> Result<Value, Problem> {
 }
 
 /// Turns an `ObjectUpdate` into an object with the field `id` and one field for each property.
-fn object(update: Value) -> Value {
+fn flatten_update(update: Value) -> Value {
     let changes = update.list("changeSet").iter();
     let mut fields: Map<String, Value> = changes
         .map(|change| (change.text("name").to_owned(), change.field("val").clone()))
@@ -114,7 +129,7 @@ fn references<'a>(record: &'a Value, key: &str) -> Vec<&'a str> {
     record
         .list(key)
         .iter()
-        .map(|one| one.text("value"))
+        .map(|item| item.text("value"))
         .collect()
 }
 
@@ -128,17 +143,17 @@ fn rule_types(text: &str) -> BTreeMap<(&str, &str), &str> {
         } else if let Some(name) = line.strip_prefix("Rule: ") {
             rule = name.trim();
         } else if let Some(kind) = line.strip_prefix("  Type: ") {
-            // Rules with the same name and different types cannot be told apart.
-            let known = types.entry((cluster, rule)).or_insert(kind);
-            if *known != kind {
-                *known = "";
+            // The type is unknown if rules of different types have the same name.
+            let existing = types.entry((cluster, rule)).or_insert(kind);
+            if *existing != kind {
+                *existing = "";
             }
         }
     }
     types
 }
 
-fn cluster(record: &Value, types: &BTreeMap<(&str, &str), &str>) -> Value {
+fn convert_cluster(record: &Value, types: &BTreeMap<(&str, &str), &str>) -> Value {
     let config = record.field("configurationEx");
     let das = config.field("dasConfig");
     let groups: BTreeMap<&str, &Value> = config
@@ -159,7 +174,7 @@ fn cluster(record: &Value, types: &BTreeMap<(&str, &str), &str>) -> Value {
             Some("ClusterAntiAffinityRuleSpec") => "AntiAffinity",
             _ if !rule.text("dependsOnVmGroup").is_empty() => "Dependency",
             _ if hosts.is_none() || vms.is_none() => "",
-            _ => match (rule.is("mandatory"), is_anti) {
+            _ => match (rule.is_true("mandatory"), is_anti) {
                 (true, false) => "MustRunOn",
                 (true, true) => "MustNotRunOn",
                 (false, false) => "ShouldRunOn",
@@ -168,7 +183,7 @@ fn cluster(record: &Value, types: &BTreeMap<(&str, &str), &str>) -> Value {
         };
         json!({
             "name": rule.text("name"),
-            "enabled": rule.is("enabled"),
+            "enabled": rule.is_true("enabled"),
             "type": kind,
             "vms": references(vms.unwrap_or(rule), "vm"),
             "hosts": hosts.map(|group| references(group, "host")),
@@ -177,23 +192,23 @@ fn cluster(record: &Value, types: &BTreeMap<(&str, &str), &str>) -> Value {
     json!({
         "id": record.text("id"),
         "name": record.text("name"),
-        "haEnabled": das.is("enabled"),
+        "haEnabled": das.is_true("enabled"),
         "hostMonitoring": das.text("hostMonitoring"),
         "priority": das.field("defaultVmSettings").text("restartPriority"),
         "options": das.list("option"),
-        "vsanEsa": config.field("vsanConfigInfo").is("vsanEsaEnabled"),
+        "vsanEsa": config.field("vsanConfigInfo").is_true("vsanEsaEnabled"),
         "effectiveMemoryMB": record.field("summary").number("effectiveMemory"),
         "rules": rules.collect::<Vec<_>>(),
     })
 }
 
-fn host(record: &Value, datacenter: &str) -> Value {
+fn convert_host(record: &Value, datacenter: &str) -> Value {
     let hardware = record.field("summary.hardware");
     let state = match (
         record.text("runtime.connectionState"),
         record.text("runtime.powerState"),
     ) {
-        ("connected", "poweredOn") if record.is("runtime.inMaintenanceMode") => "maintenance",
+        ("connected", "poweredOn") if record.is_true("runtime.inMaintenanceMode") => "maintenance",
         ("connected", "poweredOn") => "connected",
         _ => "offline",
     };
@@ -217,7 +232,7 @@ fn host(record: &Value, datacenter: &str) -> Value {
     })
 }
 
-fn vm(record: &Value, priority: &str, devices: &[&str]) -> Value {
+fn convert_vm(record: &Value, priority: &str, devices: &[&str]) -> Value {
     let storage = record.field("summary.storage");
     let used = storage.number("committed").unwrap_or(0);
     let has_fixed = devices.contains(&"systemid");
@@ -226,7 +241,7 @@ fn vm(record: &Value, priority: &str, devices: &[&str]) -> Value {
         "name": record.text("name"),
         "host": reference(record, "runtime.host"),
         "power": record.text("runtime.powerState"),
-        "template": record.is("summary.config.template"),
+        "template": record.is_true("summary.config.template"),
         "memoryMB": record.number("summary.config.memorySizeMB"),
         "vcpus": record.number("summary.config.numCpu"),
         "priority": priority,
@@ -244,7 +259,7 @@ fn vm(record: &Value, priority: &str, devices: &[&str]) -> Value {
     })
 }
 
-fn datastore(record: &Value) -> Value {
+fn convert_datastore(record: &Value) -> Value {
     let mounts = record.list("host").iter().filter(|mount| {
         let info = mount.field("mountInfo");
         info.flag("mounted") != Some(false) && info.flag("accessible") != Some(false)

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::Collected;
+use super::CollectedCluster;
 use super::cluster::{LOCAL_IMAGE, POOLED_DEVICE, UNKNOWN_DISKS, UNREAD_RULE, VM_IS_DOWN};
 use super::envelope::Envelope;
 use super::fields::Fields;
@@ -30,21 +30,21 @@ const BUILDS: [(u64, PlatformId); 7] = [
     (7_600, PlatformId::HyperV2008R2),
 ];
 
-pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
+pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem> {
     let inventory = envelope.object("inventory")?;
     let name = Some(inventory.field("quorum").text("cluster")).filter(|name| !name.is_empty());
-    let platform = platform(&inventory);
-    let mut cluster = Collected::new(
+    let platform = detect_platform(&inventory);
+    let mut cluster = CollectedCluster::new(
         name.unwrap_or("Failover cluster"),
         platform.unwrap_or(PlatformId::HyperV2022),
     );
     cluster.is_version_known = platform.is_some();
     let settings = inventory.field("cluster");
     cluster.plan.policy.ha_enabled = Some(true);
-    if settings.is("s2d") {
+    if settings.is_true("s2d") {
         cluster.plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     }
-    if settings.is("autoBalancer") {
+    if settings.is_true("autoBalancer") {
         const BALANCER: &str =
             "The cluster balances VMs automatically, so this placement can change.";
         cluster.note(CheckKind::Restart, NoteResult::Read, BALANCER);
@@ -57,28 +57,29 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
             .iter()
             .find(|host| short_name(host.text("name")) == id);
         let record = record.unwrap_or(&Value::Null);
-        cluster.add_host(&id, host(node, record))?;
+        cluster.add_host(&id, read_host(node, record))?;
         networks.add_host(&cluster, &id, record);
     }
     set_reserves(&mut cluster, &inventory);
     set_quorum(&mut cluster, &inventory);
     let groups = Groups::new(&inventory);
     let mut members: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
-    let mut classes: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    let mut anti_affinity_classes: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for record in inventory.list("vms") {
         let id = record.text("id").to_ascii_lowercase();
-        let Some(index) = cluster.add_vm(&id, &short_name(record.text("host")), vm(record)) else {
+        let Some(index) = cluster.add_vm(&id, &short_name(record.text("host")), read_vm(record))
+        else {
             continue;
         };
         let group = groups
             .find(&id, record.text("name"))
-            .filter(|_| record.is("clustered"));
+            .filter(|_| record.is_true("clustered"));
         let resources = group.map_or(&[][..], |group| groups.resources(group));
         if let Some(group) = group {
             apply_group(&mut cluster, index, group, resources);
             members.entry(group.text("name")).or_default().push(index);
             for class in group.texts("antiAffinity") {
-                classes.entry(class).or_default().push(index);
+                anti_affinity_classes.entry(class).or_default().push(index);
             }
         } else {
             const NO_GROUP: &str = "No cluster group was found for these VMs, so their owners and rules are unknown: {}.";
@@ -87,7 +88,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
         networks.apply(&mut cluster, index, record);
         apply_storage(&mut cluster, index, record, resources);
     }
-    for (name, vms) in classes {
+    for (name, vms) in anti_affinity_classes {
         let hard = settings.flag("enforcedAntiAffinity");
         cluster.add_rule(
             PlacementRule {
@@ -107,7 +108,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
     }
     // `Get-VM` cannot list the VMs of a node that is down.
     for (id, group) in &groups.by_vm {
-        if cluster.vm(id).is_none() {
+        if cluster.vm_index(id).is_none() {
             const UNLISTED: &str =
                 "The VMs of these cluster groups could not be read and are left out: {}.";
             cluster.flag((CheckKind::Inventory, NoteResult::Unread, UNLISTED), group);
@@ -117,9 +118,9 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
     Ok(cluster)
 }
 
-fn set_cpu_load(cluster: &mut Collected, inventory: &Value) {
+fn set_cpu_load(cluster: &mut CollectedCluster, inventory: &Value) {
     let loads = inventory.list("hosts").iter().filter_map(|record| {
-        let host = &cluster.plan.hosts[cluster.host(&short_name(record.text("name")))?];
+        let host = &cluster.plan.hosts[cluster.host_index(&short_name(record.text("name")))?];
         Some(
             host.clock
                 .times(host.cores.into())
@@ -134,7 +135,7 @@ fn set_cpu_load(cluster: &mut Collected, inventory: &Value) {
     }
 }
 
-fn platform(inventory: &Value) -> Option<PlatformId> {
+fn detect_platform(inventory: &Value) -> Option<PlatformId> {
     let mut systems = inventory
         .list("hosts")
         .iter()
@@ -149,11 +150,11 @@ fn platform(inventory: &Value) -> Option<PlatformId> {
         .min()?;
     BUILDS
         .iter()
-        .find(|(first, _)| build >= *first)
+        .find(|(first_build, _)| build >= *first_build)
         .map(|(_, platform)| *platform)
 }
 
-fn host(node: &Value, record: &Value) -> HostGroup {
+fn read_host(node: &Value, record: &Value) -> HostGroup {
     let memory = Memory::from_kib(record.number("memory").unwrap_or(0) / 1024);
     let cores = record
         .count("cores")
@@ -171,19 +172,21 @@ fn host(node: &Value, record: &Value) -> HostGroup {
         _ => HostState::Offline,
     };
     let domains = node.texts("faultDomains");
-    let named = |level: &str| {
+    let domain_at = |level: &str| {
         let mut names = domains
             .iter()
             .filter_map(|domain| domain.strip_prefix(level));
         names.find(|name| !name.is_empty()).map(str::to_owned)
     };
-    host.fault_domain = named("Chassis:").or(named("Rack:")).or(named("Site:"));
-    host.site = named("Site:");
+    host.fault_domain = domain_at("Chassis:")
+        .or(domain_at("Rack:"))
+        .or(domain_at("Site:"));
+    host.site = domain_at("Site:");
     host
 }
 
 /// A host's reserve is the memory that is neither free nor assigned to a VM.
-fn set_reserves(cluster: &mut Collected, inventory: &Value) {
+fn set_reserves(cluster: &mut CollectedCluster, inventory: &Value) {
     let mut assigned: BTreeMap<String, Memory> = BTreeMap::new();
     for vm in inventory.list("vms") {
         let sum = assigned.entry(short_name(vm.text("host"))).or_default();
@@ -191,7 +194,7 @@ fn set_reserves(cluster: &mut Collected, inventory: &Value) {
     }
     for record in inventory.list("hosts") {
         let id = short_name(record.text("name"));
-        if let (Some(index), Some(free)) = (cluster.host(&id), record.number("freeKiB")) {
+        if let (Some(index), Some(free)) = (cluster.host_index(&id), record.number("freeKiB")) {
             let used = cluster.plan.hosts[index]
                 .memory
                 .minus(Memory::from_kib(free));
@@ -203,7 +206,7 @@ fn set_reserves(cluster: &mut Collected, inventory: &Value) {
     }
 }
 
-fn set_quorum(cluster: &mut Collected, inventory: &Value) {
+fn set_quorum(cluster: &mut CollectedCluster, inventory: &Value) {
     let quorum = inventory.field("quorum");
     let policy = &mut cluster.plan.policy;
     policy.witness = Some(match quorum.text("witness") {
@@ -234,7 +237,7 @@ fn set_quorum(cluster: &mut Collected, inventory: &Value) {
     }
 }
 
-fn vm(record: &Value) -> VmGroup {
+fn read_vm(record: &Value) -> VmGroup {
     let memory = |key| {
         record
             .number(key)
@@ -250,7 +253,7 @@ fn vm(record: &Value) -> VmGroup {
         record.count("vcpus").unwrap_or(1),
     );
     if let (true, Some(startup), Some(minimum), Some(maximum)) = (
-        record.is("dynamic"),
+        record.is_true("dynamic"),
         memory("startup"),
         memory("minimum"),
         memory("maximum"),
@@ -263,7 +266,7 @@ fn vm(record: &Value) -> VmGroup {
         };
     }
     vm.memory_in_use = memory("demand").map(|demand| demand.min(vm.memory.assigned()));
-    vm.highly_available = record.is("clustered");
+    vm.highly_available = record.is_true("clustered");
     if ["Off", "Saved", "FastSaved"]
         .iter()
         .any(|state| record.text("state").starts_with(state))
@@ -310,12 +313,12 @@ impl<'a> Groups<'a> {
 
     /// Finds a VM's group by its id, or else by the names that Windows and SCVMM give to groups.
     fn find(&self, id: &str, name: &str) -> Option<&'a Value> {
-        let named = |name: &str| self.by_name.get(name).copied();
+        let group_named = |name: &str| self.by_name.get(name).copied();
         match self.by_vm.get(id) {
-            Some(group) => named(group),
-            None => named(name)
-                .or_else(|| named(&format!("SCVMM {name} Resources")))
-                .or_else(|| named(&format!("SCVMM {name}"))),
+            Some(group) => group_named(group),
+            None => group_named(name)
+                .or_else(|| group_named(&format!("SCVMM {name} Resources")))
+                .or_else(|| group_named(&format!("SCVMM {name}"))),
         }
     }
 
@@ -326,8 +329,8 @@ impl<'a> Groups<'a> {
     }
 }
 
-fn apply_group(cluster: &mut Collected, index: usize, group: &Value, resources: &[&Value]) {
-    let hosts = |cluster: &Collected, names: Vec<&str>| {
+fn apply_group(cluster: &mut CollectedCluster, index: usize, group: &Value, resources: &[&Value]) {
+    let hosts = |cluster: &CollectedCluster, names: Vec<&str>| {
         cluster.host_names(names.into_iter().map(short_name))
     };
     let preferred = hosts(cluster, group.texts("preferredOwners"));
@@ -355,7 +358,13 @@ fn apply_group(cluster: &mut Collected, index: usize, group: &Value, resources: 
     }
 }
 
-fn apply_storage(cluster: &mut Collected, index: usize, record: &Value, resources: &[&Value]) {
+/// Restricts or flags a VM whose disks, images or devices may be unavailable on other nodes.
+fn apply_storage(
+    cluster: &mut CollectedCluster,
+    index: usize,
+    record: &Value,
+    resources: &[&Value],
+) {
     let is_shared = |path: &str| {
         let path = path.to_ascii_lowercase();
         let is_remote = path.starts_with(r"\\") && !path.starts_with(r"\\?\");
@@ -379,6 +388,7 @@ fn apply_storage(cluster: &mut Collected, index: usize, record: &Value, resource
             .iter()
             .filter(|resource| resource.text("type") == "Physical Disk")
             .count();
+        // A drive letter can fail over only if it is a cluster disk in the VM's group.
         if disks == 0 || drives.contains("c:") {
             cluster.require_access(index, &[]);
         } else if drives.len() > disks {
@@ -388,12 +398,12 @@ fn apply_storage(cluster: &mut Collected, index: usize, record: &Value, resource
     if !record.texts("images").into_iter().all(is_shared) {
         cluster.flag_vm(LOCAL_IMAGE, index);
     }
-    if record.is("devices") {
+    if record.is_true("devices") {
         cluster.flag_vm(POOLED_DEVICE, index);
     }
 }
 
-fn add_rule(cluster: &mut Collected, rule: &Value, members: &BTreeMap<&str, Vec<usize>>) {
+fn add_rule(cluster: &mut CollectedCluster, rule: &Value, members: &BTreeMap<&str, Vec<usize>>) {
     let name = rule.text("name");
     // The numbers are the values of CLUS_AFFINITY_RULE_TYPE in clusapi.h.
     let (kind, by) = match rule.text("type") {
@@ -406,7 +416,7 @@ fn add_rule(cluster: &mut Collected, rule: &Value, members: &BTreeMap<&str, Vec<
     if by == FailureUnit::Site && cluster.plan.hosts.iter().any(|host| host.site.is_none()) {
         return cluster.flag(UNREAD_RULE, name);
     }
-    let hard = Some(kind == RuleKind::Affinity || !rule.is("soft"));
+    let hard = Some(kind == RuleKind::Affinity || !rule.is_true("soft"));
     let vms = rule
         .texts("groups")
         .into_iter()

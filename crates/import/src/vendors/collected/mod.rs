@@ -20,8 +20,8 @@ mod xapi;
 
 use crate::base::problem::Problem;
 use crate::report::refusal;
-use crate::units::shown;
-pub(crate) use cluster::Collected;
+use crate::units::excerpt;
+pub(crate) use cluster::CollectedCluster;
 use envelope::Envelope;
 use headroom_document::{code, limits};
 
@@ -31,7 +31,7 @@ pub(crate) fn detect(text: &str) -> bool {
 }
 
 /// Reads the clusters of a text that [`detect`] accepts.
-pub(crate) fn read(text: &str) -> Result<Vec<Collected>, Problem> {
+pub(crate) fn read(text: &str) -> Result<Vec<CollectedCluster>, Problem> {
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     let mut clusters = if envelope::detect(&text) {
         let envelope = Envelope::parse(&text)?;
@@ -42,23 +42,23 @@ pub(crate) fn read(text: &str) -> Result<Vec<Collected>, Problem> {
             "vsphere" => vsphere::read(&envelope.object("inventory")?)?,
             "govc" => vsphere::read(&govc::inventory(&envelope)?)?,
             "pacemaker" => vec![pacemaker::read(envelope.required("cib")?, Some(&envelope))?],
-            other => return Err(envelope::newer(other)),
+            other => return Err(envelope::unsupported_format(other)),
         }
     } else {
         vec![pacemaker::read(&text, None)?]
     };
     clusters.retain(|cluster| !cluster.plan.hosts.is_empty());
     if clusters.is_empty() {
-        return Err(damaged("it lists no hosts"));
+        return Err(malformed_input("it lists no hosts"));
     }
-    clusters.iter_mut().for_each(Collected::finish);
+    clusters.iter_mut().for_each(CollectedCluster::finish);
     Ok(clusters)
 }
 
-fn damaged(why: &str) -> Problem {
+fn malformed_input(reason: &str) -> Problem {
     refusal(
         code::UNKNOWN_KIND,
-        format!("The collected inventory cannot be read, because {why}."),
+        format!("The collected inventory cannot be read, because {reason}."),
         "Collect it again, and copy all of the output.",
     )
 }
@@ -68,7 +68,7 @@ fn too_many_hosts(cluster: &str) -> Problem {
         code::TOO_MANY_ROWS,
         format!(
             "The cluster {} has more than {} hosts.",
-            shown(cluster),
+            excerpt(cluster),
             limits::HOSTS
         ),
         "Import a smaller cluster.",

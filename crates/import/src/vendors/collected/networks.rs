@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::Collected;
+use super::CollectedCluster;
 use super::cluster::Finding;
 use super::fields::Fields;
 use crate::model::{CheckKind, HostState, NoteResult};
@@ -20,7 +20,7 @@ const ON_ONE_HOST: Finding = (
 pub(super) struct Networks(BTreeMap<String, Vec<String>>);
 
 impl Networks {
-    pub(super) fn add_host(&mut self, cluster: &Collected, id: &str, record: &Value) {
+    pub(super) fn add_host(&mut self, cluster: &CollectedCluster, id: &str, record: &Value) {
         for network in record.texts("networks") {
             self.0
                 .entry(network.to_lowercase())
@@ -30,14 +30,16 @@ impl Networks {
     }
 
     /// Applies the networks in a VM's record.
-    pub(super) fn apply(&self, cluster: &mut Collected, index: usize, record: &Value) {
+    pub(super) fn apply(&self, cluster: &mut CollectedCluster, index: usize, record: &Value) {
         for network in record.texts("networks") {
             let Some(hosts) = self.0.get(&network.to_lowercase()) else {
                 continue;
             };
             // An offline host reports no networks.
-            let mut all = cluster.plan.hosts.iter();
-            if all.all(|host| host.state == HostState::Offline || hosts.contains(&host.name)) {
+            let mut cluster_hosts = cluster.plan.hosts.iter();
+            if cluster_hosts
+                .all(|host| host.state == HostState::Offline || hosts.contains(&host.name))
+            {
                 continue;
             }
             if hosts.len() > 1 {

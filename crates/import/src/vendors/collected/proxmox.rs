@@ -10,8 +10,8 @@ use serde_json::Value;
 use super::cluster::{Finding, UNREAD_RULE, VM_IS_DOWN};
 use super::corosync::Corosync;
 use super::envelope::Envelope;
-use super::fields::{Fields, items, of_type};
-use super::{Collected, proxmox_storage};
+use super::fields::{Fields, of_type, split_list};
+use super::{CollectedCluster, proxmox_storage};
 use crate::base::problem::Problem;
 use crate::cells::cpu_load::set_vm_share;
 use crate::model::{
@@ -21,22 +21,22 @@ use crate::model::{
 use crate::units::{DiskSpace, Megahertz, Memory};
 use crate::vendors::proxmox_config::{MAX_RULES, too_many_rules};
 
-pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
+pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem> {
     let corosync = envelope.optional("corosync").map(Corosync::parse);
     let name = corosync.as_ref().and_then(Corosync::cluster_name);
-    let mut cluster = Collected::new(name.unwrap_or("Proxmox VE"), PlatformId::Proxmox);
+    let mut cluster = CollectedCluster::new(name.unwrap_or("Proxmox VE"), PlatformId::Proxmox);
     cluster.has_only_threads = true;
     let resources = envelope.records("resources")?;
     let status = envelope.records("ha-status")?;
     for node in of_type(&resources, "node") {
-        cluster.add_host(node.text("node"), host(node))?;
+        cluster.add_host(node.text("node"), read_host(node))?;
     }
-    for guest in resources.iter().filter(|guest| !guest.is("template")) {
+    for guest in resources.iter().filter(|guest| !guest.is_true("template")) {
         add_guest(&mut cluster, guest);
     }
     let managed = envelope.records("ha-resources")?;
     for resource in &managed {
-        if let Some(index) = cluster.vm(resource.text("sid")) {
+        if let Some(index) = cluster.vm_index(resource.text("sid")) {
             // The manager leaves a disabled resource on its failed node.
             cluster.plan.vms[index].highly_available =
                 !matches!(resource.text("state"), "ignored" | "disabled");
@@ -55,7 +55,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
     set_scheduler(&mut cluster, &envelope.object("scheduler")?);
     cluster.plan.platform_version = envelope
         .optional("versions")
-        .and_then(|text| version(&cluster, text));
+        .and_then(|text| common_version(&cluster, text));
     if let Some(load) = cpu_load(&cluster, &resources) {
         cluster.plan.set_cpu_load(load, false);
     }
@@ -76,7 +76,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
 }
 
 /// Reads lines such as `pve1 5.0.8`. Any online node can become the manager, so all must agree.
-fn version(cluster: &Collected, text: &str) -> Option<PlatformVersion> {
+fn common_version(cluster: &CollectedCluster, text: &str) -> Option<PlatformVersion> {
     let releases: BTreeMap<&str, &str> = text
         .lines()
         .filter_map(|line| line.split_once(' '))
@@ -94,10 +94,10 @@ fn version(cluster: &Collected, text: &str) -> Option<PlatformVersion> {
 }
 
 /// The load of all online nodes, if each reports the share of its CPUs that is in use.
-pub(crate) fn cpu_load(cluster: &Collected, resources: &[Value]) -> Option<Megahertz> {
+pub(crate) fn cpu_load(cluster: &CollectedCluster, resources: &[Value]) -> Option<Megahertz> {
     let mut loads = BTreeMap::new();
     for node in of_type(resources, "node").filter(|node| node.text("status") == "online") {
-        let index = cluster.host(node.text("node"))?;
+        let index = cluster.host_index(node.text("node"))?;
         let share = node
             .field("cpu")
             .as_f64()
@@ -122,7 +122,7 @@ pub(crate) fn service_id(resource_id: &str) -> Option<String> {
     }
 }
 
-fn host(node: &Value) -> HostGroup {
+fn read_host(node: &Value) -> HostGroup {
     let memory = Memory::from_kib(node.number("maxmem").unwrap_or(0) / 1024);
     let mut host = HostGroup::new(node.text("node"), memory, node.count("maxcpu").unwrap_or(0));
     host.threads = node.count("maxcpu");
@@ -134,7 +134,7 @@ fn host(node: &Value) -> HostGroup {
     host
 }
 
-fn add_guest(cluster: &mut Collected, guest: &Value) {
+fn add_guest(cluster: &mut CollectedCluster, guest: &Value) {
     let Some(id) = service_id(guest.text("id")) else {
         return;
     };
@@ -170,7 +170,7 @@ fn add_guest(cluster: &mut Collected, guest: &Value) {
 /// Reports guests in HA states in which the manager does not recover them.
 ///
 /// A stopped guest that HA is to start counts as running, because it needs capacity.
-pub(crate) fn flag_ha_states(cluster: &mut Collected, resources: &[Value]) {
+pub(crate) fn flag_ha_states(cluster: &mut CollectedCluster, resources: &[Value]) {
     const FROZEN: Finding = (
         CheckKind::Ha,
         NoteResult::Unread,
@@ -199,7 +199,7 @@ pub(crate) fn flag_ha_states(cluster: &mut Collected, resources: &[Value]) {
             _ => continue,
         };
         if let Some(id) = service_id(guest.text("id")) {
-            if let Some(index) = cluster.vm(&id).filter(|_| finding == NOT_STARTED) {
+            if let Some(index) = cluster.vm_index(&id).filter(|_| finding == NOT_STARTED) {
                 cluster.plan.vms[index].power = Power::Running;
             }
             let name = guest.text("name");
@@ -208,7 +208,7 @@ pub(crate) fn flag_ha_states(cluster: &mut Collected, resources: &[Value]) {
     }
 }
 
-fn apply_status(cluster: &mut Collected, status: &[Value]) {
+fn apply_status(cluster: &mut CollectedCluster, status: &[Value]) {
     let is_disarmed =
         of_type(status, "fencing").any(|fencing| fencing.text("armed-state").starts_with("disarm"));
     cluster.plan.policy.ha_enabled = Some(!is_disarmed);
@@ -220,7 +220,7 @@ fn apply_status(cluster: &mut Collected, status: &[Value]) {
         );
     }
     for manager in of_type(status, "lrm") {
-        let Some(index) = cluster.host(manager.text("node")) else {
+        let Some(index) = cluster.host_index(manager.text("node")) else {
             continue;
         };
         let (host, text) = (&mut cluster.plan.hosts[index], manager.text("status"));
@@ -241,8 +241,8 @@ fn apply_status(cluster: &mut Collected, status: &[Value]) {
     }
 }
 
-pub(crate) fn add_rule(cluster: &mut Collected, rule: &Value) {
-    if rule.is("disable") {
+pub(crate) fn add_rule(cluster: &mut CollectedCluster, rule: &Value) {
+    if rule.is_true("disable") {
         return;
     }
     let name = rule.text("rule");
@@ -258,15 +258,15 @@ pub(crate) fn add_rule(cluster: &mut Collected, rule: &Value) {
         );
         return cluster.flag(CONFLICT, name);
     }
-    let members: Vec<usize> = items(rule.text("resources"))
-        .filter_map(|id| cluster.vm(id))
+    let members: Vec<usize> = split_list(rule.text("resources"))
+        .filter_map(|id| cluster.vm_index(id))
         .collect();
     let kind = match (rule.text("type"), rule.text("affinity")) {
         ("resource-affinity", "positive") => RuleKind::Affinity,
         ("resource-affinity", "negative") => RuleKind::AntiAffinity,
         ("node-affinity", "" | "positive") => {
             for index in members {
-                apply_nodes(cluster, index, rule.text("nodes"), rule.is("strict"));
+                apply_nodes(cluster, index, rule.text("nodes"), rule.is_true("strict"));
             }
             return;
         }
@@ -282,7 +282,7 @@ pub(crate) fn add_rule(cluster: &mut Collected, rule: &Value) {
 }
 
 /// Applies the HA groups of Proxmox VE 8 and earlier.
-pub(crate) fn apply_groups(cluster: &mut Collected, managed: &[Value], groups: &[Value]) {
+pub(crate) fn apply_groups(cluster: &mut CollectedCluster, managed: &[Value], groups: &[Value]) {
     let groups: BTreeMap<&str, &Value> = groups
         .iter()
         .map(|group| (group.text("group"), group))
@@ -291,17 +291,22 @@ pub(crate) fn apply_groups(cluster: &mut Collected, managed: &[Value], groups: &
     for resource in managed {
         if let (Some(group), Some(index)) = (
             groups.get(resource.text("group")),
-            cluster.vm(resource.text("sid")),
+            cluster.vm_index(resource.text("sid")),
         ) {
-            apply_nodes(cluster, index, group.text("nodes"), group.is("restricted"));
+            apply_nodes(
+                cluster,
+                index,
+                group.text("nodes"),
+                group.is_true("restricted"),
+            );
         }
     }
 }
 
 /// Applies a list of nodes with priorities, such as `pve1:2,pve2`.
-fn apply_nodes(cluster: &mut Collected, index: usize, nodes: &str, is_strict: bool) {
+fn apply_nodes(cluster: &mut CollectedCluster, index: usize, nodes: &str, is_strict: bool) {
     let mut ranks = BTreeMap::new();
-    for item in items(nodes) {
+    for item in split_list(nodes) {
         let (node, priority) = item.split_once(':').unwrap_or((item, "0"));
         let priority: i64 = priority.parse().unwrap_or(0);
         ranks.extend(
@@ -324,16 +329,17 @@ fn apply_nodes(cluster: &mut Collected, index: usize, nodes: &str, is_strict: bo
     cluster.prefer(index, ranks.into_iter().collect());
 }
 
-/// `crs` is an object, or a property string such as `ha=static`.
-fn set_scheduler(cluster: &mut Collected, crs: &Value) {
-    if crs.is("ha-auto-rebalance")
-        || items(crs.as_str().unwrap_or_default()).any(|item| item == "ha-auto-rebalance=1")
+/// Applies the Cluster Resource Scheduling setting `crs`, which is an object or a property string
+/// such as `ha=static`.
+fn set_scheduler(cluster: &mut CollectedCluster, crs: &Value) {
+    if crs.is_true("ha-auto-rebalance")
+        || split_list(crs.as_str().unwrap_or_default()).any(|item| item == "ha-auto-rebalance=1")
     {
         cluster.note(CheckKind::Restart, NoteResult::Read, "Automatic rebalancing is on. The result applies to the collected placement, which HA can change.");
     }
     let in_string = crs
         .as_str()
-        .and_then(|text| items(text).find_map(|item| item.strip_prefix("ha=")));
+        .and_then(|text| split_list(text).find_map(|item| item.strip_prefix("ha=")));
     cluster.plan.policy.scheduler = Some(match in_string.unwrap_or(crs.text("ha")) {
         "" | "basic" => Scheduler::ProxmoxBasic,
         "static" => Scheduler::ProxmoxStatic,

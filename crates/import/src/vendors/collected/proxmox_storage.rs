@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::Collected;
+use super::CollectedCluster;
 use super::cluster::{Finding, LOCAL_IMAGE, POOLED_DEVICE, UNKNOWN_DISKS};
 use super::envelope::Envelope;
 use super::fields::{Fields, of_type};
@@ -25,7 +25,7 @@ struct Storage<'a> {
 }
 
 impl Storage<'_> {
-    fn stores(&self, is_container: bool) -> bool {
+    fn supports_guest(&self, is_container: bool) -> bool {
         self.content.is_empty()
             || self
                 .content
@@ -33,11 +33,14 @@ impl Storage<'_> {
     }
 }
 
-fn storages<'a>(cluster: &Collected, resources: &'a [Value]) -> BTreeMap<&'a str, Storage<'a>> {
+fn read_storages<'a>(
+    cluster: &CollectedCluster,
+    resources: &'a [Value],
+) -> BTreeMap<&'a str, Storage<'a>> {
     let mut storages: BTreeMap<&str, Storage<'_>> = BTreeMap::new();
     for row in of_type(resources, "storage") {
         let storage = storages.entry(row.text("storage")).or_default();
-        storage.is_shared = row.is("shared");
+        storage.is_shared = row.is_true("shared");
         storage.plugin = row.text("plugintype");
         storage.content = row.text("content");
         if row.text("status") != "unknown" {
@@ -47,8 +50,10 @@ fn storages<'a>(cluster: &Collected, resources: &'a [Value]) -> BTreeMap<&'a str
     storages
 }
 
+/// Restricts each guest to the nodes that can reach its disks and devices, and sets the plan's
+/// storage type.
 pub(super) fn read(
-    cluster: &mut Collected,
+    cluster: &mut CollectedCluster,
     envelope: &Envelope<'_>,
     resources: &[Value],
 ) -> Result<(), Problem> {
@@ -56,11 +61,12 @@ pub(super) fn read(
         infer(cluster, resources);
         return Ok(());
     };
-    let storages = storages(cluster, resources);
+    let storages = read_storages(cluster, resources);
+    // The (key, value) configuration lines of each guest, by VM index.
     let mut configs: BTreeMap<usize, Vec<(&str, &str)>> = BTreeMap::new();
     for line in devices.lines() {
         let (id, device) = line.split_once(' ').unwrap_or((line, ""));
-        if let Some(index) = cluster.vm(id) {
+        if let Some(index) = cluster.vm_index(id) {
             configs
                 .entry(index)
                 .or_default()
@@ -72,9 +78,9 @@ pub(super) fn read(
         let guest = job.text("id").split('-').next().unwrap_or_default();
         let index = ["vm", "ct"]
             .iter()
-            .find_map(|kind| cluster.vm(&format!("{kind}:{guest}")));
+            .find_map(|kind| cluster.vm_index(&format!("{kind}:{guest}")));
         if let Some(index) =
-            index.filter(|_| !job.is("disable") && job.field("remove_job").is_null())
+            index.filter(|_| !job.is_true("disable") && job.field("remove_job").is_null())
         {
             replicas
                 .entry(index)
@@ -126,7 +132,7 @@ pub(super) fn read(
 }
 
 /// Adds the default limit of the ZFS cache to the reserve. Source: pve-docs, `local-zfs.adoc`.
-fn reserve_zfs_cache(cluster: &mut Collected, nodes: &BTreeSet<&String>) {
+fn reserve_zfs_cache(cluster: &mut CollectedCluster, nodes: &BTreeSet<&String>) {
     const ASSUMED_CACHE: Finding = (
         CheckKind::Capacity,
         NoteResult::Read,
@@ -145,7 +151,7 @@ fn reserve_zfs_cache(cluster: &mut Collected, nodes: &BTreeSet<&String>) {
 
 /// Applies a guest's disks and devices, and returns the types of its shared storage.
 fn apply_config<'a>(
-    cluster: &mut Collected,
+    cluster: &mut CollectedCluster,
     index: usize,
     config: &[(&str, &str)],
     storages: &BTreeMap<&str, Storage<'a>>,
@@ -156,8 +162,8 @@ fn apply_config<'a>(
         let parts = || value.trim().split(',');
         let option =
             |name: &str| parts().find_map(|part| part.strip_prefix(name)?.strip_prefix('='));
-        let unnamed = parts().find(|part| !part.contains('='));
-        let volume = unnamed
+        let positional = parts().find(|part| !part.contains('='));
+        let volume = positional
             .or(option("file"))
             .or(option("volume"))
             .or(option("host"))
@@ -172,10 +178,11 @@ fn apply_config<'a>(
             cluster.flag_vm(POOLED_DEVICE, index);
             continue;
         }
-        let named = volume
+        let storage_and_image = volume
             .split_once(':')
             .filter(|_| !is_device && !volume.starts_with('/'));
-        let Some((name, image)) = named else {
+        let Some((name, image)) = storage_and_image else {
+            // A device or a host path exists only on the current node.
             cluster.require_access(index, &[]);
             continue;
         };
@@ -185,7 +192,7 @@ fn apply_config<'a>(
         };
         let is_cdrom = option("media") == Some("cdrom");
         if !is_cdrom {
-            total = total.plus(option("size").and_then(size).unwrap_or_default());
+            total = total.plus(option("size").and_then(parse_size).unwrap_or_default());
         }
         if storage.is_shared {
             plugins.push(storage.plugin);
@@ -211,7 +218,7 @@ fn apply_config<'a>(
 }
 
 /// Parses a size such as `32G`.
-fn size(text: &str) -> Option<DiskSpace> {
+fn parse_size(text: &str) -> Option<DiskSpace> {
     let digits = text.trim_end_matches(['K', 'M', 'G', 'T']);
     let shift = ["", "K", "M", "G", "T"]
         .iter()
@@ -223,8 +230,8 @@ fn size(text: &str) -> Option<DiskSpace> {
 }
 
 /// Uses the least redundant pool, because the inventory does not map storage names to pools.
-fn set_ceph(cluster: &mut Collected, pools: &[Value], monitors: &[Value]) {
-    const ODD_POOL: Finding = (
+fn set_ceph(cluster: &mut CollectedCluster, pools: &[Value], monitors: &[Value]) {
+    const UNMODELED_POOL: Finding = (
         CheckKind::Storage,
         NoteResult::Unread,
         "These Ceph pools are erasure-coded, or stop writing when one copy is missing: {}. Check their redundancy.",
@@ -235,7 +242,7 @@ fn set_ceph(cluster: &mut Collected, pools: &[Value], monitors: &[Value]) {
         .filter(|pool| !pool.text("pool_name").starts_with('.'));
     for pool in pools.clone() {
         if pool.text("type") == "erasure" || pool.number("min_size") >= pool.number("size") {
-            cluster.flag(ODD_POOL, pool.text("pool_name"));
+            cluster.flag(UNMODELED_POOL, pool.text("pool_name"));
         }
     }
     cluster.plan.storage.protection = match pools.filter_map(|pool| pool.number("size")).min() {
@@ -252,8 +259,9 @@ fn set_ceph(cluster: &mut Collected, pools: &[Value], monitors: &[Value]) {
     }
 }
 
-/// Infers what it can from the storage rows of `/cluster/resources`, which does not list each guest's disks.
-pub(crate) fn infer(cluster: &mut Collected, resources: &[Value]) {
+/// Estimates storage access from the storage rows of `/cluster/resources`, which does not list each
+/// guest's disks.
+pub(crate) fn infer(cluster: &mut CollectedCluster, resources: &[Value]) {
     const UNEVEN: Finding = (
         CheckKind::Storage,
         NoteResult::Unread,
@@ -264,7 +272,7 @@ pub(crate) fn infer(cluster: &mut Collected, resources: &[Value]) {
         NoteResult::NotExported,
         "The export does not show whether these guests use local disks: {}. Collect the cluster with proxmox-ve.sh.",
     );
-    let storages = storages(cluster, resources);
+    let storages = read_storages(cluster, resources);
     let in_service = cluster
         .plan
         .hosts
@@ -274,7 +282,8 @@ pub(crate) fn infer(cluster: &mut Collected, resources: &[Value]) {
     for index in 0..cluster.plan.vms.len() {
         let vm = &cluster.plan.vms[index];
         let usable = storages.values().filter(|storage| {
-            storage.stores(vm.restarts_to_move)
+            // Containers are the only guests that restart to move.
+            storage.supports_guest(vm.restarts_to_move)
                 && vm
                     .current_hosts
                     .iter()
@@ -283,14 +292,14 @@ pub(crate) fn infer(cluster: &mut Collected, resources: &[Value]) {
         let (shared, local): (Vec<_>, Vec<_>) = usable.partition(|storage| storage.is_shared);
         let is_everywhere =
             |storage: &&Storage<'_>| in_service.iter().all(|host| storage.nodes.contains(host));
-        let is_even = shared.windows(2).all(|pair| pair[0].nodes == pair[1].nodes);
+        let have_same_nodes = shared.windows(2).all(|pair| pair[0].nodes == pair[1].nodes);
         if !shared.is_empty() && local.is_empty() {
             let nodes: Vec<String> = shared
                 .iter()
                 .flat_map(|storage| storage.nodes.iter().cloned())
                 .collect();
             cluster.require_access(index, &nodes);
-            if !is_even {
+            if !have_same_nodes {
                 cluster.flag_vm(UNEVEN, index);
             }
         } else if !shared.iter().all(is_everywhere) {

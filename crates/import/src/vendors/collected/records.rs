@@ -2,18 +2,22 @@
 
 use std::collections::BTreeMap;
 
-use super::Collected;
+use super::CollectedCluster;
 use super::merge::merge;
 use crate::facts::Origin;
 use crate::host_evidence::HostPlatform;
 use crate::inventory::{HostRecord, Inventory, TableRecord, VmRecord};
 use crate::model::{CheckKind, NoteResult, PlacementRule, Plan};
 use crate::options::Options;
-use crate::units::shown;
+use crate::units::excerpt;
 
 impl Inventory {
     /// Adds clusters, each with the name of its file.
-    pub(crate) fn add_collected(&mut self, clusters: &[(String, Collected)], options: &Options) {
+    pub(crate) fn add_collected(
+        &mut self,
+        clusters: &[(String, CollectedCluster)],
+        options: &Options,
+    ) {
         let Some((_, first)) = clusters.first() else {
             return;
         };
@@ -32,8 +36,8 @@ impl Inventory {
             let (file, cluster) = (&merged.file, &merged.cluster);
             let name = cluster.name.clone();
             self.tables.push(TableRecord {
-                place: shown(file),
-                what: format!(
+                location: excerpt(file),
+                description: format!(
                     "a collected inventory of {}",
                     cluster.plan.platform.facts().name
                 ),
@@ -46,9 +50,9 @@ impl Inventory {
                         cluster: name.clone(),
                         has_cluster_column: true,
                         cores_assumed,
-                        hides_processor: cluster.hides_processor,
+                        evc_enabled: cluster.hides_processor,
                         platform: HostPlatform {
-                            of_format: Some(cluster.plan.platform),
+                            from_format: Some(cluster.plan.platform),
                             named: cluster.is_version_known.then_some(cluster.plan.platform),
                             ..HostPlatform::default()
                         },
@@ -100,7 +104,7 @@ impl Inventory {
             };
             let has_own_platform =
                 options.platform.is_none() && self.platform != Some(settings.platform);
-            self.set(origin, move |plan| {
+            self.add_fact(origin, move |plan| {
                 if has_own_platform {
                     plan.platform = settings.platform;
                 }
@@ -110,15 +114,15 @@ impl Inventory {
     }
 
     /// Adds the notes and warnings of a cluster.
-    pub(crate) fn add_findings(&mut self, origin: &Origin, cluster: &Collected) {
+    pub(crate) fn add_findings(&mut self, origin: &Origin, cluster: &CollectedCluster) {
         for note in &cluster.plan.import_notes {
             self.note(origin.clone(), note.clone());
         }
-        if let Some(warning) = &cluster.limited_disks {
+        if let Some(warning) = &cluster.limited_disks_warning {
             self.problems
                 .push_for(origin.clone(), warning.clone(), None);
         }
-        if let Some(warning) = &cluster.local_disks {
+        if let Some(warning) = &cluster.local_disks_warning {
             let note = Some((CheckKind::Storage, NoteResult::Failed));
             self.problems
                 .push_for(origin.clone(), warning.clone(), note);
@@ -126,27 +130,27 @@ impl Inventory {
     }
 }
 
-/// Copies what a reader has set, and keeps the plan's other settings.
+/// Copies the settings that a reader has set, and keeps the plan's other settings.
 fn copy_settings(from: &Plan, plan: &mut Plan) {
-    let (new, policy) = (&from.policy, &mut plan.policy);
+    let (imported, policy) = (&from.policy, &mut plan.policy);
     if from.platform == plan.platform {
-        policy.scheduler = new.scheduler.or(policy.scheduler);
+        policy.scheduler = imported.scheduler.or(policy.scheduler);
         plan.pacemaker.clone_from(&from.pacemaker);
         plan.platform_version = from.platform_version.or(plan.platform_version);
     }
-    if new.witness.is_some() || new.two_node.is_some() {
-        policy.two_node = new.two_node;
+    if imported.witness.is_some() || imported.two_node.is_some() {
+        policy.two_node = imported.two_node;
     }
-    if new.cpu_load.is_some() {
-        policy.cpu_load = new.cpu_load;
-        policy.cpu_load_vcpus = new.cpu_load_vcpus;
-        policy.cpu_load_vm_sum = new.cpu_load_vm_sum;
-        policy.cpu_load_is_peak = new.cpu_load_is_peak;
+    if imported.cpu_load.is_some() {
+        policy.cpu_load = imported.cpu_load;
+        policy.cpu_load_vcpus = imported.cpu_load_vcpus;
+        policy.cpu_load_vm_sum = imported.cpu_load_vm_sum;
+        policy.cpu_load_is_peak = imported.cpu_load_is_peak;
     }
-    policy.witness = new.witness.or(policy.witness);
-    policy.quorum = new.quorum.or(policy.quorum);
-    policy.vm_overhead = new.vm_overhead.or(policy.vm_overhead);
-    policy.vcpus_per_core = new.vcpus_per_core.or(policy.vcpus_per_core);
+    policy.witness = imported.witness.or(policy.witness);
+    policy.quorum = imported.quorum.or(policy.quorum);
+    policy.vm_overhead = imported.vm_overhead.or(policy.vm_overhead);
+    policy.vcpus_per_core = imported.vcpus_per_core.or(policy.vcpus_per_core);
     // A plan's own storage type is more specific than "external", and has its sizes.
     plan.storage.kind = plan.storage.kind.or(from.storage.kind);
     if plan.storage.kind == from.storage.kind {

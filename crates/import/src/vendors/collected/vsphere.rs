@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::Collected;
+use super::CollectedCluster;
 use super::cluster::{POOLED_DEVICE, UNKNOWN_DISKS, UNREAD_RULE};
 use super::fields::Fields;
 use super::networks::Networks;
@@ -21,13 +21,13 @@ use crate::units::{DiskSpace, Megahertz, Memory};
 
 /// A cluster or a standalone host, with the records that belong to it.
 #[derive(Default)]
-struct Part<'a> {
+struct ComputeResource<'a> {
     config: Option<&'a Value>,
     hosts: Vec<&'a Value>,
     vms: Vec<&'a Value>,
 }
 
-pub(super) fn read(inventory: &Value) -> Result<Vec<Collected>, Problem> {
+pub(super) fn read(inventory: &Value) -> Result<Vec<CollectedCluster>, Problem> {
     let by_id = |key: &str| -> BTreeMap<&str, &Value> {
         inventory
             .list(key)
@@ -36,31 +36,35 @@ pub(super) fn read(inventory: &Value) -> Result<Vec<Collected>, Problem> {
             .collect()
     };
     let (configs, datastores) = (by_id("clusters"), by_id("datastores"));
-    let mut parts: BTreeMap<&str, Part<'_>> = BTreeMap::new();
-    let mut part_of_host = BTreeMap::new();
+    let mut resources: BTreeMap<&str, ComputeResource<'_>> = BTreeMap::new();
+    let mut resource_of_host = BTreeMap::new();
     for host in inventory.list("hosts") {
         let config = configs.get(host.text("cluster")).copied();
         let key = config.unwrap_or(host).text("id");
-        let part = parts.entry(key).or_default();
-        part.config = config;
-        part.hosts.push(host);
-        part_of_host.insert(host.text("id"), key);
+        let resource = resources.entry(key).or_default();
+        resource.config = config;
+        resource.hosts.push(host);
+        resource_of_host.insert(host.text("id"), key);
     }
     let mut orphans = Vec::new();
-    for vm in inventory.list("vms").iter().filter(|vm| !vm.is("template")) {
-        match part_of_host
+    for vm in inventory
+        .list("vms")
+        .iter()
+        .filter(|vm| !vm.is_true("template"))
+    {
+        match resource_of_host
             .get(vm.text("host"))
-            .and_then(|key| parts.get_mut(key))
+            .and_then(|key| resources.get_mut(key))
         {
-            Some(part) => part.vms.push(vm),
+            Some(resource) => resource.vms.push(vm),
             None if is_running(vm) => orphans.push(vm.text("name")),
             None => {}
         }
     }
     let mut clusters = Vec::new();
-    for part in parts.values() {
-        let mut cluster = read_part(part, &datastores)?;
-        // Any cluster may be theirs. A few names are enough to show that.
+    for resource in resources.values() {
+        let mut cluster = read_cluster(resource, &datastores)?;
+        // Orphaned VMs could belong to any cluster, so each cluster gets a few examples.
         for name in orphans.iter().take(5) {
             const ORPHANS: &str =
                 "Running VMs on hosts that are not in the inventory are left out, such as {}.";
@@ -75,23 +79,31 @@ fn is_running(vm: &Value) -> bool {
     !["poweredoff", "suspended"].contains(&vm.text("power").to_ascii_lowercase().as_str())
 }
 
-fn read_part(part: &Part<'_>, datastores: &BTreeMap<&str, &Value>) -> Result<Collected, Problem> {
-    let config = part.config.unwrap_or(&Value::Null);
-    let platform = platform(&part.hosts);
-    let name = part.config.map(|config| config.text("name"));
+fn read_cluster(
+    resource: &ComputeResource<'_>,
+    datastores: &BTreeMap<&str, &Value>,
+) -> Result<CollectedCluster, Problem> {
+    let config = resource.config.unwrap_or(&Value::Null);
+    let platform = detect_platform(&resource.hosts);
+    let name = resource.config.map(|config| config.text("name"));
     let name = name.map_or("", |name| if name.is_empty() { "Cluster" } else { name });
-    let mut cluster = Collected::new(name, platform.unwrap_or(PlatformId::Vsphere8));
+    let mut cluster = CollectedCluster::new(name, platform.unwrap_or(PlatformId::Vsphere8));
     cluster.is_version_known = platform.is_some();
-    cluster.hides_processor = Some(part.hosts.iter().all(|host| !host.text("evc").is_empty()));
-    let is_ha_enabled = config.is("haEnabled") && config.text("hostMonitoring") != "disabled";
-    cluster.plan.policy.ha_enabled = part.config.map(|_| is_ha_enabled);
+    cluster.hides_processor = Some(
+        resource
+            .hosts
+            .iter()
+            .all(|host| !host.text("evc").is_empty()),
+    );
+    let is_ha_enabled = config.is_true("haEnabled") && config.text("hostMonitoring") != "disabled";
+    cluster.plan.policy.ha_enabled = resource.config.map(|_| is_ha_enabled);
     let mut networks = Networks::default();
-    for record in &part.hosts {
+    for record in &resource.hosts {
         record
             .text("datacenter")
             .clone_into(&mut cluster.name.datacenter);
         record.text("vCenter").clone_into(&mut cluster.name.source);
-        let host = host(record);
+        let host = read_host(record);
         let has_agent = ["", "master", "connectedToMaster"].contains(&record.text("haState"));
         if is_ha_enabled && host.state == HostState::InService && !has_agent {
             const NO_AGENT: &str = "The HA agent is not ready on these hosts: {}.";
@@ -101,10 +113,12 @@ fn read_part(part: &Part<'_>, datastores: &BTreeMap<&str, &Value>) -> Result<Col
         networks.add_host(&cluster, record.text("id"), record);
     }
     let mut has_vsan = false;
-    for record in &part.vms {
-        let Some(index) =
-            cluster.add_vm(record.text("id"), record.text("host"), vm(record, config))
-        else {
+    for record in &resource.vms {
+        let Some(index) = cluster.add_vm(
+            record.text("id"),
+            record.text("host"),
+            read_vm(record, config),
+        ) else {
             continue;
         };
         if is_ha_enabled && record.flag("protected") == Some(false) {
@@ -115,7 +129,7 @@ fn read_part(part: &Part<'_>, datastores: &BTreeMap<&str, &Value>) -> Result<Col
         has_vsan |= apply_storage(&mut cluster, index, record, datastores);
     }
     if has_vsan {
-        let is_express = config.is("vsanEsa");
+        let is_express = config.is_true("vsanEsa");
         cluster.plan.storage.kind = Some(if is_express {
             StorageKind::VsanExpress
         } else {
@@ -125,7 +139,7 @@ fn read_part(part: &Part<'_>, datastores: &BTreeMap<&str, &Value>) -> Result<Col
     let rules = config
         .list("rules")
         .iter()
-        .filter(|rule| rule.is("enabled"));
+        .filter(|rule| rule.is_true("enabled"));
     // Preferences apply within the hosts that the mandatory rules leave.
     let (soft, hard): (Vec<_>, Vec<_>) =
         rules.partition(|rule| rule.text("type").starts_with("Should"));
@@ -133,7 +147,7 @@ fn read_part(part: &Part<'_>, datastores: &BTreeMap<&str, &Value>) -> Result<Col
         add_rule(&mut cluster, rule, config);
     }
     set_reserves(&mut cluster, config);
-    if let Some(load) = part
+    if let Some(load) = resource
         .hosts
         .iter()
         .filter_map(|host| host.number("usedMhz"))
@@ -145,7 +159,7 @@ fn read_part(part: &Part<'_>, datastores: &BTreeMap<&str, &Value>) -> Result<Col
     Ok(cluster)
 }
 
-fn platform(hosts: &[&Value]) -> Option<PlatformId> {
+fn detect_platform(hosts: &[&Value]) -> Option<PlatformId> {
     let major = |host: &&Value| host.text("version").split('.').next()?.parse::<u32>().ok();
     Some(match hosts.iter().filter_map(major).min()? {
         ..=6 => PlatformId::Vsphere6,
@@ -155,7 +169,7 @@ fn platform(hosts: &[&Value]) -> Option<PlatformId> {
     })
 }
 
-fn host(record: &Value) -> HostGroup {
+fn read_host(record: &Value) -> HostGroup {
     let memory = Memory::from_kib(record.number("memory").unwrap_or(0) / 1024);
     let mut host = HostGroup::new(
         record.text("name"),
@@ -163,10 +177,10 @@ fn host(record: &Value) -> HostGroup {
         record.count("cores").unwrap_or(0),
     );
     host.threads = record.count("threads");
-    let of_total = || record.number("totalMhz")?.checked_div(host.cores.into());
+    let from_total = || record.number("totalMhz")?.checked_div(host.cores.into());
     host.clock = record
         .number("mhz")
-        .or_else(of_total)
+        .or_else(from_total)
         .filter(|&mhz| mhz > 0)
         .map_or(host.clock, Megahertz::new);
     let names = [record.text("maxEvc"), record.text("processor")];
@@ -182,7 +196,7 @@ fn host(record: &Value) -> HostGroup {
     host
 }
 
-fn vm(record: &Value, config: &Value) -> VmGroup {
+fn read_vm(record: &Value, config: &Value) -> VmGroup {
     let memory = |key| Memory::from_mib(record.number(key).unwrap_or(0));
     let disk = |key| {
         record
@@ -208,12 +222,12 @@ fn vm(record: &Value, config: &Value) -> VmGroup {
     if !is_running(record) {
         vm.power = Power::Stopped;
     }
-    let own = record.text("priority").to_ascii_lowercase();
-    let is_inherited = own.is_empty() || own == "clusterrestartpriority";
+    let vm_priority = record.text("priority").to_ascii_lowercase();
+    let is_inherited = vm_priority.is_empty() || vm_priority == "clusterrestartpriority";
     let priority = if is_inherited {
         config.text("priority").to_ascii_lowercase()
     } else {
-        own
+        vm_priority
     };
     match priority.as_str() {
         "disabled" => vm.highly_available = false,
@@ -232,26 +246,26 @@ fn vm(record: &Value, config: &Value) -> VmGroup {
 
 /// Limits a VM to the hosts that mount its datastores, and returns whether one of them is vSAN.
 fn apply_storage(
-    cluster: &mut Collected,
+    cluster: &mut CollectedCluster,
     index: usize,
     record: &Value,
     datastores: &BTreeMap<&str, &Value>,
 ) -> bool {
     let ids = record.texts("datastores");
-    let found: Vec<&Value> = ids
+    let vm_datastores: Vec<&Value> = ids
         .iter()
         .filter_map(|id| datastores.get(id).copied())
         .collect();
-    if found.is_empty() || found.len() < ids.len() {
+    if vm_datastores.is_empty() || vm_datastores.len() < ids.len() {
         cluster.flag_vm(UNKNOWN_DISKS, index);
     }
-    for datastore in &found {
+    for datastore in &vm_datastores {
         let hosts = cluster.host_names(datastore.texts("hosts"));
         cluster.require_access(index, &hosts);
     }
-    if record.is("fixedDevice") {
+    if record.is_true("fixedDevice") {
         cluster.require_access(index, &[]);
-    } else if record.is("pooledDevice") {
+    } else if record.is_true("pooledDevice") {
         cluster.flag_vm(POOLED_DEVICE, index);
     }
     if record.number("ftRole").is_some() {
@@ -262,23 +276,23 @@ fn apply_storage(
             index,
         );
     }
-    found
+    vm_datastores
         .iter()
         .any(|datastore| datastore.text("type").eq_ignore_ascii_case("vsan"))
 }
 
-fn add_rule(cluster: &mut Collected, rule: &Value, config: &Value) {
+fn add_rule(cluster: &mut CollectedCluster, rule: &Value, config: &Value) {
     let members: Vec<usize> = rule
         .texts("vms")
         .into_iter()
-        .filter_map(|id| cluster.vm(id))
+        .filter_map(|id| cluster.vm_index(id))
         .collect();
     let kind = rule.text("type");
     let mut hosts = cluster.host_names(rule.texts("hosts"));
     if kind.ends_with("NotRunOn") {
         hosts = cluster.other_hosts(&hosts);
     }
-    let named = PlacementRule {
+    let base_rule = PlacementRule {
         name: rule.text("name").to_owned(),
         ..PlacementRule::default()
     };
@@ -286,7 +300,7 @@ fn add_rule(cluster: &mut Collected, rule: &Value, config: &Value) {
         "Affinity" => cluster.add_rule(
             PlacementRule {
                 kind: RuleKind::Affinity,
-                ..named
+                ..base_rule
             },
             members,
         ),
@@ -298,7 +312,7 @@ fn add_rule(cluster: &mut Collected, rule: &Value, config: &Value) {
                     .eq_ignore_ascii_case("das.respectVmVmAntiAffinityRules")
             });
             let hard = option.and_then(|option| option.flag("value"));
-            cluster.add_rule(PlacementRule { hard, ..named }, members);
+            cluster.add_rule(PlacementRule { hard, ..base_rule }, members);
         }
         "MustRunOn" | "MustNotRunOn" => members
             .into_iter()
@@ -316,12 +330,12 @@ fn add_rule(cluster: &mut Collected, rule: &Value, config: &Value) {
         }
         // It orders restarts, and does not restrict placement.
         "Dependency" => {}
-        _ => cluster.flag(UNREAD_RULE, &named.name),
+        _ => cluster.flag(UNREAD_RULE, &base_rule.name),
     }
 }
 
 /// Divides the memory that vCenter does not offer to VMs among the hosts in service.
-fn set_reserves(cluster: &mut Collected, config: &Value) {
+fn set_reserves(cluster: &mut CollectedCluster, config: &Value) {
     let hosts = &cluster.plan.hosts;
     let in_service: Vec<usize> = (0..hosts.len())
         .filter(|&index| hosts[index].state == HostState::InService)
@@ -335,9 +349,13 @@ fn set_reserves(cluster: &mut Collected, config: &Value) {
     else {
         return;
     };
-    let kept = total.minus(Memory::from_mib(effective)).kib();
-    let each = Memory::from_kib(kept.checked_div(in_service.len() as u64).unwrap_or(0));
+    let reserved_kib = total.minus(Memory::from_mib(effective)).kib();
+    let per_host = Memory::from_kib(
+        reserved_kib
+            .checked_div(in_service.len() as u64)
+            .unwrap_or(0),
+    );
     for index in in_service {
-        cluster.raise_reserve(index, each);
+        cluster.raise_reserve(index, per_host);
     }
 }

@@ -7,10 +7,10 @@ use std::collections::BTreeMap;
 
 use serde_json::{Map, Value};
 
-use super::Collected;
+use super::CollectedCluster;
 use super::cluster::{POOLED_DEVICE, UNKNOWN_DISKS};
 use super::envelope::Envelope;
-use super::fields::{Fields, items};
+use super::fields::{Fields, split_list};
 use crate::base::problem::Problem;
 use crate::decode::csv::too_many_rows;
 use crate::model::{
@@ -21,12 +21,13 @@ use crate::settings::processors::vendor;
 use crate::units::Memory;
 use headroom_document::limits;
 
-pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
-    let section = |name: &str| records(envelope.required(name)?);
+pub(super) fn read(envelope: &Envelope<'_>) -> Result<CollectedCluster, Problem> {
+    let section = |name: &str| parse_records(envelope.required(name)?);
     let pool = section("pool")?.into_iter().next().unwrap_or_default();
     let (hosts, vms) = (section("hosts")?, section("vms")?);
     let is_xenserver = |host: &Value| {
-        entry(host.text("software-version"), "product_brand").is_some_and(|brand| brand != "XCP-ng")
+        map_value(host.text("software-version"), "product_brand")
+            .is_some_and(|brand| brand != "XCP-ng")
     };
     let platform = if hosts.iter().any(is_xenserver) {
         PlatformId::XenServer8
@@ -34,30 +35,33 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
         PlatformId::XcpNg
     };
     let name = Some(pool.text("name-label")).filter(|name| !name.is_empty());
-    let mut cluster = Collected::new(name.unwrap_or("Pool"), platform);
+    let mut cluster = CollectedCluster::new(name.unwrap_or("Pool"), platform);
     cluster.has_only_threads = true;
     let version = |host: &Value| {
         PlatformVersion::from_release(
             platform,
-            entry(host.text("software-version"), "product_version")?,
+            map_value(host.text("software-version"), "product_version")?,
         )
     };
     cluster.plan.platform_version = hosts.iter().map(version).min().flatten();
-    cluster.plan.policy.ha_enabled = Some(pool.is("ha-enabled"));
-    if pool.is("ha-enabled") && pool.is("ha-overcommitted") {
+    cluster.plan.policy.ha_enabled = Some(pool.is_true("ha-enabled"));
+    if pool.is_true("ha-enabled") && pool.is_true("ha-overcommitted") {
         cluster.note(
             CheckKind::Restart,
             NoteResult::Unread,
             "The pool reports that it is overcommitted for its configured number of host failures.",
         );
     }
-    let domains: Vec<&Value> = vms.iter().filter(|vm| vm.is("is-control-domain")).collect();
+    let control_domains: Vec<&Value> = vms
+        .iter()
+        .filter(|vm| vm.is_true("is-control-domain"))
+        .collect();
     for record in &hosts {
-        cluster.add_host(record.text("uuid"), host(record, &domains))?;
+        cluster.add_host(record.text("uuid"), read_host(record, &control_domains))?;
     }
     for record in vms
         .iter()
-        .filter(|vm| !vm.is("is-control-domain") && !vm.is("is-a-snapshot"))
+        .filter(|vm| !vm.is_true("is-control-domain") && !vm.is_true("is-a-snapshot"))
     {
         add_vm(&mut cluster, record);
     }
@@ -65,8 +69,8 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
         .iter()
         .filter(|group| group.text("placement") == "anti-affinity")
     {
-        let members: Vec<usize> = items(group.text("vm-uuids"))
-            .filter_map(|id| cluster.vm(id))
+        let members: Vec<usize> = split_list(group.text("vm-uuids"))
+            .filter_map(|id| cluster.vm_index(id))
             .collect();
         // xapi breaks these rules if a VM could not start otherwise.
         let rule = PlacementRule {
@@ -78,7 +82,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
     }
     apply_storage(&mut cluster, envelope)?;
     for vgpu in section("vgpus")? {
-        if let Some(index) = cluster.vm(vgpu.text("vm-uuid")) {
+        if let Some(index) = cluster.vm_index(vgpu.text("vm-uuid")) {
             cluster.flag_vm(POOLED_DEVICE, index);
         }
     }
@@ -86,7 +90,7 @@ pub(super) fn read(envelope: &Envelope<'_>) -> Result<Collected, Problem> {
 }
 
 /// Parses lines such as `name-label ( RW): web`. Each record starts with its `uuid`.
-fn records(text: &str) -> Result<Vec<Value>, Problem> {
+fn parse_records(text: &str) -> Result<Vec<Value>, Problem> {
     let mut records: Vec<Map<String, Value>> = Vec::new();
     for (label, value) in text.lines().filter_map(|line| line.split_once(':')) {
         let Some((name, _access)) = label.split_once('(') else {
@@ -109,7 +113,7 @@ fn records(text: &str) -> Result<Vec<Value>, Problem> {
 }
 
 /// An entry of a map such as `cpu_count: 32; socket_count: 2`.
-fn entry<'a>(map: &'a str, key: &str) -> Option<&'a str> {
+fn map_value<'a>(map: &'a str, key: &str) -> Option<&'a str> {
     let mut entries = map.split(';').filter_map(|entry| entry.split_once(':'));
     entries
         .find(|(name, _)| name.trim() == key)
@@ -120,27 +124,27 @@ fn memory(record: &Value, key: &str) -> Memory {
     Memory::from_bytes_up(record.number(key).unwrap_or(0))
 }
 
-fn host(record: &Value, domains: &[&Value]) -> HostGroup {
+fn read_host(record: &Value, control_domains: &[&Value]) -> HostGroup {
     let cpu = record.text("cpu_info");
-    let threads: Option<u32> = entry(cpu, "cpu_count").and_then(|count| count.parse().ok());
+    let threads: Option<u32> = map_value(cpu, "cpu_count").and_then(|count| count.parse().ok());
     let mut host = HostGroup::new(
         record.text("name-label"),
         memory(record, "memory-total"),
         threads.unwrap_or(0),
     );
     host.threads = threads;
-    host.processor = entry(cpu, "modelname")
+    host.processor = map_value(cpu, "modelname")
         .filter(|name| vendor(name).is_some())
         .map(str::to_owned);
-    host.state = match (record.flag("host-metrics-live"), record.is("enabled")) {
+    host.state = match (record.flag("host-metrics-live"), record.is_true("enabled")) {
         (Some(false), _) => HostState::Offline,
         (_, false) => HostState::Maintenance,
         (_, true) => HostState::InService,
     };
-    let own = domains
+    let resident = control_domains
         .iter()
         .filter(|domain| domain.text("resident-on") == record.text("uuid"));
-    let sizes = own.map(|domain| {
+    let sizes = resident.map(|domain| {
         let size = memory(domain, "memory-actual").max(memory(domain, "memory-static-max"));
         size.plus(memory(domain, "memory-overhead"))
     });
@@ -150,7 +154,7 @@ fn host(record: &Value, domains: &[&Value]) -> HostGroup {
     host
 }
 
-fn add_vm(cluster: &mut Collected, record: &Value) {
+fn add_vm(cluster: &mut CollectedCluster, record: &Value) {
     // HA plans with the static maximum, whatever a VM has now.
     let size = memory(record, "memory-static-max");
     let mut vm = VmGroup::new(
@@ -169,9 +173,11 @@ fn add_vm(cluster: &mut Collected, record: &Value) {
     cluster.add_vm(record.text("uuid"), record.text("resident-on"), vm);
 }
 
-/// Follows each VM's block devices to their storage repositories, and those to the hosts that have them attached.
-fn apply_storage(cluster: &mut Collected, envelope: &Envelope<'_>) -> Result<(), Problem> {
-    let section = |name: &str| records(envelope.required(name)?);
+/// Limits each VM to the hosts that can reach its disks. A VM's block device (VBD) refers to a disk
+/// image (VDI) in a storage repository (SR), which a physical block device (PBD) attaches to a
+/// host.
+fn apply_storage(cluster: &mut CollectedCluster, envelope: &Envelope<'_>) -> Result<(), Problem> {
+    let section = |name: &str| parse_records(envelope.required(name)?);
     let (vdis, srs, pbds) = (section("vdis")?, section("srs")?, section("pbds")?);
     let vdis: BTreeMap<&str, &Value> = vdis.iter().map(|vdi| (vdi.text("uuid"), vdi)).collect();
     let types: BTreeMap<&str, &str> = srs
@@ -179,22 +185,22 @@ fn apply_storage(cluster: &mut Collected, envelope: &Envelope<'_>) -> Result<(),
         .map(|sr| (sr.text("uuid"), sr.text("type")))
         .collect();
     let mut attached: BTreeMap<&str, Vec<String>> = BTreeMap::new();
-    for pbd in pbds.iter().filter(|pbd| pbd.is("currently-attached")) {
+    for pbd in pbds.iter().filter(|pbd| pbd.is_true("currently-attached")) {
         attached
             .entry(pbd.text("sr-uuid"))
             .or_default()
             .extend(cluster.host_names([pbd.text("host-uuid")]));
     }
     let mut has_shared = false;
-    for vbd in section("vbds")?.iter().filter(|vbd| !vbd.is("empty")) {
-        let Some(index) = cluster.vm(vbd.text("vm-uuid")) else {
+    for vbd in section("vbds")?.iter().filter(|vbd| !vbd.is_true("empty")) {
+        let Some(index) = cluster.vm_index(vbd.text("vm-uuid")) else {
             continue;
         };
         let Some(vdi) = vdis.get(vbd.text("vdi-uuid")) else {
             cluster.flag_vm(UNKNOWN_DISKS, index);
             continue;
         };
-        if vdi.is("is-tools-iso") {
+        if vdi.is_true("is-tools-iso") {
             continue;
         }
         let hosts = attached

@@ -3,44 +3,44 @@
 //! free = min(reported free, total − own − running instances). The plan expresses this as a host
 //! reserve: the node's own memory plus any memory that is unaccounted for.
 
-use super::records::{Instance, Node, Nodes, Resources, Storage, Text};
+use super::records::{ClusterDump, Instance, Node, NodeIndices, Resources, Storage};
 use crate::base::problem::{Place, Problem};
 use crate::cells::names::checked_name;
 use crate::model::{HostGroup, HostState};
 use crate::problems::Problems;
-use crate::units::{Memory, shown};
+use crate::units::{Memory, excerpt};
 use headroom_document::code;
 
-/// hcheck stays silent about less than this.
-const UNACCOUNTED_MEMORY: Memory = Memory::from_mib(512);
-const UNACCOUNTED_DISK: Memory = Memory::from_mib(1024);
-/// What instances use on each node, in the order of the nodes.
-pub(super) struct Usage {
+/// hcheck warns about unaccounted memory or disk space only above these amounts.
+const MAX_UNACCOUNTED_MEMORY: Memory = Memory::from_mib(512);
+const MAX_UNACCOUNTED_DISK: Memory = Memory::from_mib(1024);
+/// The memory and disk space that instances use, by node index.
+pub(super) struct NodeUsage {
     memory: Vec<Memory>,
     disk: Vec<Memory>,
 }
 
-impl Usage {
-    pub(super) fn of(text: &Text<'_>, nodes: &Nodes) -> Usage {
-        let mut usage = Usage {
-            memory: vec![Memory::ZERO; text.nodes.len()],
-            disk: vec![Memory::ZERO; text.nodes.len()],
+impl NodeUsage {
+    pub(super) fn new(dump: &ClusterDump<'_>, nodes: &NodeIndices) -> NodeUsage {
+        let mut usage = NodeUsage {
+            memory: vec![Memory::ZERO; dump.nodes.len()],
+            disk: vec![Memory::ZERO; dump.nodes.len()],
         };
-        for instance in text.instances.iter().filter(|vm| !vm.forthcoming) {
+        for instance in dump.instances.iter().filter(|vm| !vm.forthcoming) {
             if instance.uses_memory {
-                add(&mut usage.memory, nodes, instance.primary, instance.memory);
+                add_usage(&mut usage.memory, nodes, instance.primary, instance.memory);
             }
             for node in nodes_with_disk(instance) {
-                add(&mut usage.disk, nodes, node, instance.disk);
+                add_usage(&mut usage.disk, nodes, node, instance.disk);
             }
         }
         usage
     }
 }
 
-fn add(amounts: &mut [Memory], nodes: &Nodes, node: &str, amount: Memory) {
-    if let Some(&place) = nodes.get(node) {
-        let sum = &mut amounts[place as usize];
+fn add_usage(amounts: &mut [Memory], nodes: &NodeIndices, node: &str, amount: Memory) {
+    if let Some(&index) = nodes.get(node) {
+        let sum = &mut amounts[index as usize];
         *sum = sum.plus(amount);
     }
 }
@@ -54,11 +54,11 @@ fn nodes_with_disk<'a>(instance: &Instance<'a>) -> impl Iterator<Item = &'a str>
     primary.into_iter().chain(secondary)
 }
 
-/// The host that a node is.
-pub(super) fn host(
+/// Converts the node at `index` to a host.
+pub(super) fn to_host(
     node: &Node<'_>,
     index: usize,
-    usage: &Usage,
+    usage: &NodeUsage,
     problems: &mut Problems,
 ) -> Result<HostGroup, Problem> {
     let name = checked_name(node.name, node.line)?;
@@ -66,14 +66,14 @@ pub(super) fn host(
         problems.warn(
             code::GANETI_OFFLINE,
             Place::Host(index, "hosts[].state"),
-            format!("Node {} is offline.", shown(&name)),
+            format!("Node {} is offline.", excerpt(&name)),
             "It runs no instances. Set it to in service to count its capacity.",
         );
     }
     let (memory, cores, reserve) = match &node.resources {
-        Some(has) => {
-            let reserve = own_memory(node, has, index, usage, problems);
-            (has.memory, has.cores, Some(reserve))
+        Some(resources) => {
+            let reserve = host_reserve(node, resources, index, usage, problems);
+            (resources.memory, resources.cores, Some(reserve))
         }
         // Nothing is known about a node that cannot be reached.
         None => (Memory::ZERO, 0, None),
@@ -89,43 +89,44 @@ pub(super) fn host(
     })
 }
 
-/// The node's own memory, and what neither it nor its running instances account for.
-fn own_memory(
+/// The node's own memory plus any that is unaccounted for. Warns if the reported amounts do not add
+/// up.
+fn host_reserve(
     node: &Node<'_>,
-    has: &Resources,
+    resources: &Resources,
     index: usize,
-    usage: &Usage,
+    usage: &NodeUsage,
     problems: &mut Problems,
 ) -> Memory {
     let (used, disk_used) = (usage.memory[index], usage.disk[index]);
-    let accounted = has.own.plus(used).plus(has.free);
-    let unaccounted = has.memory.minus(accounted);
-    let disk = has.disk.minus(disk_used.plus(has.free_disk));
-    if unaccounted > UNACCOUNTED_MEMORY || disk > UNACCOUNTED_DISK {
+    let accounted = resources.node_memory.plus(used).plus(resources.free);
+    let unaccounted = resources.memory.minus(accounted);
+    let unaccounted_disk = resources.disk.minus(disk_used.plus(resources.free_disk));
+    if unaccounted > MAX_UNACCOUNTED_MEMORY || unaccounted_disk > MAX_UNACCOUNTED_DISK {
         problems.warn(
             code::GANETI_UNACCOUNTED,
             Place::Host(index, "hosts[].reserveMib"),
             format!(
-                "Node {} has {unaccounted} of memory and {disk} of disk space that are neither \
+                "Node {} has {unaccounted} of memory and {unaccounted_disk} of disk space that are neither \
                  free nor used by a running instance.",
-                shown(node.name)
+                excerpt(node.name)
             ),
             "That memory is counted as host reserve. Check what uses it.",
         );
     }
-    if accounted > has.memory {
+    if accounted > resources.memory {
         problems.warn(
             code::GANETI_FREE_TOO_LARGE,
             Place::Host(index, "hosts[].reserveMib"),
             format!(
                 "Node {} reports {} of free memory, {} more than its instances leave.",
-                shown(node.name),
-                has.free,
-                accounted.minus(has.memory)
+                excerpt(node.name),
+                resources.free,
+                accounted.minus(resources.memory)
             ),
             "As in Ganeti, the smaller value is used, because instances may grow to their full \
              size.",
         );
     }
-    has.own.plus(unaccounted)
+    resources.node_memory.plus(unaccounted)
 }

@@ -1,42 +1,49 @@
 //! Applies Ganeti's node tags that restrict where instances may migrate.
 //!
-//! With the cluster tag `htools:migration:hv` each node tag `hv:…` is a restriction: an instance leaves its
-//! node only for one that has all restrictions of it. With `htools:allowmigration:x::y` a node tagged `y`
-//! takes instances as if it were tagged `x` as well. Failovers obey them as migrations do.
+//! With the cluster tag `htools:migration:hv`, each node tag `hv:…` is a migration tag. An instance
+//! may move only to a node that has all migration tags of its current node. With
+//! `htools:allowmigration:x::y`, a node tagged `y` accepts instances as if it were also tagged `x`.
+//! The same restrictions apply to failovers.
 //!
 //! Source: Ganeti `man/hbal.rst`, `src/Ganeti/HTools/Tags.hs`, and `checkMigration` in `Node.hs`.
 
 use std::collections::BTreeSet;
 
-use super::records::Text;
+use super::records::ClusterDump;
 
-/// For each node whether its instances may go to each other one.
-pub(super) fn permitted(text: &Text<'_>) -> Vec<Vec<bool>> {
-    let after = |prefix: &'static str| {
-        let tags = text.tags.iter();
+/// Whether instances may move between two nodes, indexed by `[source][target]`.
+pub(super) fn migration_matrix(dump: &ClusterDump<'_>) -> Vec<Vec<bool>> {
+    let tag_values = |prefix: &'static str| {
+        let tags = dump.tags.iter();
         tags.filter_map(move |tag| tag.strip_prefix(prefix))
     };
-    let prefixes: Vec<&str> = after("htools:migration:").collect();
-    let pairs = after("htools:allowmigration:").filter_map(|pair| pair.split_once("::"));
+    let prefixes: Vec<&str> = tag_values("htools:migration:").collect();
+    let pairs = tag_values("htools:allowmigration:").filter_map(|pair| pair.split_once("::"));
     let allowed: Vec<(&str, &str)> = pairs.filter(|(_, to)| !to.contains("::")).collect();
-    let restrictions = text.nodes.iter().map(|node| {
+    let restrictions = dump.nodes.iter().map(|node| {
         let is_restriction = |tag: &&str| prefixes.iter().any(|prefix| has_prefix(tag, prefix));
         let tags = node.tags.iter().copied();
         tags.filter(is_restriction).collect::<BTreeSet<&str>>()
     });
-    let leaving: Vec<BTreeSet<&str>> = restrictions.collect();
-    let taken = leaving.iter().map(|own| {
-        let also = allowed.iter().filter(|(_, to)| own.contains(to));
-        let also = also.map(|(from, _)| *from);
-        own.iter().copied().chain(also).collect()
+    let required: Vec<BTreeSet<&str>> = restrictions.collect();
+    let accepted = required.iter().map(|node_tags| {
+        let implied = allowed.iter().filter(|(_, to)| node_tags.contains(to));
+        let implied = implied.map(|(from, _)| *from);
+        node_tags.iter().copied().chain(implied).collect()
     });
-    let taken: Vec<BTreeSet<&str>> = taken.collect();
-    let from = leaving.iter();
-    from.map(|own| taken.iter().map(|taken| own.is_subset(taken)).collect())
+    let accepted: Vec<BTreeSet<&str>> = accepted.collect();
+    let sources = required.iter();
+    sources
+        .map(|node_tags| {
+            accepted
+                .iter()
+                .map(|accepted| node_tags.is_subset(accepted))
+                .collect()
+        })
         .collect()
 }
 
-/// Whether a tag is a prefix, a colon, and something about it.
+/// Whether a tag has the form `prefix:value`.
 pub(super) fn has_prefix(tag: &str, prefix: &str) -> bool {
     tag.strip_prefix(prefix)
         .is_some_and(|rest| rest.starts_with(':'))

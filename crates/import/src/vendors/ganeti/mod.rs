@@ -3,17 +3,17 @@
 //! The plan gives the same results as Ganeti's checker `hcheck`. Where the two models differ, the
 //! rules below were checked against hcheck 3.0.2:
 //!
-//! 1. A node's free memory is the smaller of what it reports and of what its running
-//!    instances leave. Unaccounted memory counts as host reserve, and reported free memory
-//!    above that amount is ignored.
-//! 2. Only instances that run use memory; stopped ones neither occupy nor need any.
-//! 3. A DRBD instance restarts on its secondary node only; every other one restarts within
-//!    its node group, those on local disks as well (Ganeti recreates them, empty).
-//! 4. The ratio of vCPUs to cores never keeps an instance from being restarted.
+//! 1. A node's free memory is the smaller of its reported value and the memory left by its running
+//!    instances. Unaccounted memory counts as host reserve, and excess reported free memory is
+//!    ignored.
+//! 2. Only running instances use memory. Stopped ones need no failover capacity either.
+//! 3. A DRBD instance restarts only on its secondary node. Any other instance restarts within its
+//!    node group, even with local disks, which Ganeti recreates empty.
+//! 4. The vCPU-to-core ratio never prevents a restart.
 //! 5. Instances that are not balanced automatically need capacity like all others.
 //! 6. Exclusion tags are soft rules, which are ignored when no other node has capacity.
-//! 7. Tags that restrict migrations restrict failovers as well: possible owners are the nodes that
-//!    an instance may go to from where it is.
+//! 7. Migration tags also restrict failovers. An instance's possible owners are the nodes to which
+//!    it may migrate from its current node.
 
 mod host;
 mod migration;
@@ -24,36 +24,36 @@ mod vm;
 use crate::base::problem::Problem;
 use crate::report::Opened;
 
-/// The plan of a cluster, with what was assumed.
+/// Imports a cluster as a plan, with a warning for each assumption.
 pub fn open(text: &str) -> Result<Opened, Problem> {
     open_groups(text, &|_| true).map(|cluster| cluster.opened)
 }
 
 /// A cluster, or some of its node groups.
-pub(super) struct Cluster {
+pub(super) struct GanetiCluster {
     pub(super) opened: Opened,
     /// The node group of each host of the plan.
     pub(super) groups: Vec<String>,
 }
 
-/// The plan of those node groups of a cluster that are wanted, with the instances whose primary
-/// node is in one of them. The whole text must be right all the same.
+/// Imports the selected node groups, with the instances whose primary node is in one of them. The
+/// whole input is validated regardless of the selection.
 pub(super) fn open_groups(
     text: &str,
-    is_wanted: &dyn Fn(&str) -> bool,
-) -> Result<Cluster, Problem> {
-    let text = records::read(text)?;
-    to_plan::check(&text)?;
-    let text = text.only(is_wanted);
-    let groups = text.nodes.iter().map(|node| text.group_of(node).to_owned());
-    Ok(Cluster {
+    is_selected: &dyn Fn(&str) -> bool,
+) -> Result<GanetiCluster, Problem> {
+    let dump = records::parse(text)?;
+    to_plan::validate(&dump)?;
+    let dump = dump.retain_groups(is_selected);
+    let groups = dump.nodes.iter().map(|node| dump.group_of(node).to_owned());
+    Ok(GanetiCluster {
         groups: groups.collect(),
-        opened: to_plan::opened(&text)?,
+        opened: to_plan::convert(&dump)?,
     })
 }
 
 /// Whether a text begins with the section of node groups.
-pub fn looks_like(text: &str) -> bool {
+pub fn detect(text: &str) -> bool {
     let first = text.lines().next().unwrap_or_default();
     let fields: Vec<&str> = first.split('|').map(str::trim).collect();
     matches!(

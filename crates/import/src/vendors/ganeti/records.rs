@@ -9,11 +9,11 @@ use crate::report::refusal;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::problem::{Place, Problem};
-use crate::units::{Memory, shown};
+use crate::units::{Memory, excerpt};
 use headroom_document::{code, limits};
 
-/// A whole text.
-pub(super) struct Text<'a> {
+/// The parsed contents of a cluster file.
+pub(super) struct ClusterDump<'a> {
     pub(super) groups: Vec<Group<'a>>,
     pub(super) nodes: Vec<Node<'a>>,
     pub(super) instances: Vec<Instance<'a>>,
@@ -31,7 +31,7 @@ pub(super) struct Group<'a> {
 pub(super) struct Node<'a> {
     pub(super) line: usize,
     pub(super) name: &'a str,
-    /// `None`: unknown, since the node could not be reached.
+    /// `None` if the node could not be reached.
     pub(super) resources: Option<Resources>,
     /// Marked as offline.
     pub(super) offline: bool,
@@ -39,11 +39,11 @@ pub(super) struct Node<'a> {
     pub(super) tags: Vec<&'a str>,
 }
 
-/// What a node has; disk like memory in its own unit type, as both are in MiB.
+/// A node's capacity. Disk space also uses [`Memory`], because both are given in MiB.
 pub(super) struct Resources {
     pub(super) memory: Memory,
     /// Used by the node itself.
-    pub(super) own: Memory,
+    pub(super) node_memory: Memory,
     pub(super) free: Memory,
     pub(super) disk: Memory,
     pub(super) free_disk: Memory,
@@ -69,39 +69,42 @@ pub(super) struct Instance<'a> {
 /// Where an instance's disks are.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Storage {
-    /// Mirrored to the secondary node: restarts only there.
+    /// Mirrored to the secondary node, which is the only failover target.
     Drbd,
-    /// On the primary node alone: recreated elsewhere, empty.
+    /// Only on the primary node. After a failure, the disks are recreated empty elsewhere.
     Local,
     /// Reachable from every node of the group, or no disk at all.
     Shared,
 }
 
-/// Reads the sections that a text has; missing ones are empty.
-pub(super) fn read(text: &str) -> Result<Text<'_>, Problem> {
-    let mut sections = sections(text)?.into_iter();
+/// Parses a cluster file. Missing sections count as empty.
+pub(super) fn parse(text: &str) -> Result<ClusterDump<'_>, Problem> {
+    let mut sections = split_sections(text)?.into_iter();
     let mut next = || sections.next().unwrap_or_default();
     let (groups, nodes, instances, tags, policies) = (next(), next(), next(), next(), next());
     let tags = tags.iter().map(|line| line.text.trim()).collect();
-    Ok(Text {
-        groups: groups.iter().map(group).collect::<Result<_, _>>()?,
-        nodes: nodes.iter().map(node).collect::<Result<_, _>>()?,
-        instances: instances.iter().map(instance).collect::<Result<_, _>>()?,
+    Ok(ClusterDump {
+        groups: groups.iter().map(parse_group).collect::<Result<_, _>>()?,
+        nodes: nodes.iter().map(parse_node).collect::<Result<_, _>>()?,
+        instances: instances
+            .iter()
+            .map(parse_instance)
+            .collect::<Result<_, _>>()?,
         tags,
-        vcpu_ratio: policies.first().and_then(vcpu_ratio),
+        vcpu_ratio: policies.first().and_then(parse_vcpu_ratio),
     })
 }
 
-impl<'a> Text<'a> {
+impl<'a> ClusterDump<'a> {
     /// The name of a node's group.
     pub(super) fn group_of(&self, node: &Node<'_>) -> &'a str {
         let group = self.groups.iter().find(|group| group.uuid == node.group);
         group.map_or("", |group| group.name)
     }
 
-    /// The text with the wanted groups alone, their nodes, and the instances of those nodes.
-    pub(super) fn only(mut self, is_wanted: &dyn Fn(&str) -> bool) -> Text<'a> {
-        self.groups.retain(|group| is_wanted(group.name));
+    /// Keeps only the selected groups, their nodes, and the instances of those nodes.
+    pub(super) fn retain_groups(mut self, is_selected: &dyn Fn(&str) -> bool) -> ClusterDump<'a> {
+        self.groups.retain(|group| is_selected(group.name));
         let groups: BTreeSet<&str> = self.groups.iter().map(|group| group.uuid).collect();
         self.nodes.retain(|node| groups.contains(node.group));
         let nodes: BTreeSet<&str> = self.nodes.iter().map(|node| node.name).collect();
@@ -117,7 +120,7 @@ struct Line<'a> {
     fields: Vec<&'a str>,
 }
 
-fn sections(text: &str) -> Result<Vec<Vec<Line<'_>>>, Problem> {
+fn split_sections(text: &str) -> Result<Vec<Vec<Line<'_>>>, Problem> {
     let mut sections: Vec<Vec<Line>> = vec![Vec::new()];
     let mut rows = 0;
     for (index, text) in text.lines().enumerate() {
@@ -147,16 +150,16 @@ fn sections(text: &str) -> Result<Vec<Vec<Line<'_>>>, Problem> {
     Ok(sections)
 }
 
-fn group<'a>(line: &Line<'a>) -> Result<Group<'a>, Problem> {
-    line.needs(3, "a group")?;
+fn parse_group<'a>(line: &Line<'a>) -> Result<Group<'a>, Problem> {
+    line.require_fields(3, "a group")?;
     Ok(Group {
         name: line.fields[0],
         uuid: line.fields[1],
     })
 }
 
-fn node<'a>(line: &Line<'a>) -> Result<Node<'a>, Problem> {
-    line.needs(9, "a node")?;
+fn parse_node<'a>(line: &Line<'a>) -> Result<Node<'a>, Problem> {
+    line.require_fields(9, "a node")?;
     let unreachable = line.fields[1..7].contains(&"?");
     Ok(Node {
         line: line.number,
@@ -164,18 +167,18 @@ fn node<'a>(line: &Line<'a>) -> Result<Node<'a>, Problem> {
         resources: if unreachable {
             None
         } else {
-            Some(resources(line)?)
+            Some(parse_resources(line)?)
         },
         offline: unreachable || line.fields[7] == "Y",
         group: line.fields[8],
-        tags: tags(line, 10),
+        tags: parse_tags(line, 10),
     })
 }
 
-fn resources(line: &Line<'_>) -> Result<Resources, Problem> {
+fn parse_resources(line: &Line<'_>) -> Result<Resources, Problem> {
     Ok(Resources {
         memory: line.memory(1, "total memory")?,
-        own: line.memory(2, "memory of the node itself")?,
+        node_memory: line.memory(2, "memory of the node itself")?,
         free: line.memory(3, "free memory")?,
         disk: line.memory(4, "total disk")?,
         free_disk: line.memory(5, "free disk")?,
@@ -183,8 +186,8 @@ fn resources(line: &Line<'_>) -> Result<Resources, Problem> {
     })
 }
 
-fn instance<'a>(line: &Line<'a>) -> Result<Instance<'a>, Problem> {
-    line.needs(9, "an instance")?;
+fn parse_instance<'a>(line: &Line<'a>) -> Result<Instance<'a>, Problem> {
+    line.require_fields(9, "an instance")?;
     let field = |index: usize| line.fields.get(index).copied().unwrap_or("");
     Ok(Instance {
         line: line.number,
@@ -196,14 +199,14 @@ fn instance<'a>(line: &Line<'a>) -> Result<Instance<'a>, Problem> {
         balanced: line.fields[5] != "N",
         primary: line.fields[6],
         secondary: Some(line.fields[7]).filter(|name| !name.is_empty()),
-        storage: storage(line)?,
-        tags: tags(line, 9),
+        storage: parse_storage(line)?,
+        tags: parse_tags(line, 9),
         forthcoming: field(12) == "Y",
     })
 }
 
 /// The tags in a field, which may be missing.
-fn tags<'a>(line: &Line<'a>, field: usize) -> Vec<&'a str> {
+fn parse_tags<'a>(line: &Line<'a>, field: usize) -> Vec<&'a str> {
     let field = line.fields.get(field).copied().unwrap_or_default();
     field.split(',').filter(|tag| !tag.is_empty()).collect()
 }
@@ -219,7 +222,7 @@ fn uses_memory(line: &Line<'_>) -> Result<bool, Problem> {
     }
 }
 
-fn storage(line: &Line<'_>) -> Result<Storage, Problem> {
+fn parse_storage(line: &Line<'_>) -> Result<Storage, Problem> {
     match line.fields[8] {
         "drbd" => Ok(Storage::Drbd),
         "plain" | "file" => Ok(Storage::Local),
@@ -228,52 +231,53 @@ fn storage(line: &Line<'_>) -> Result<Storage, Problem> {
     }
 }
 
-/// The fifth field of the cluster's own policy, which is the first.
-fn vcpu_ratio(line: &Line<'_>) -> Option<u64> {
+/// Parses the fifth field of a policy line, in thousandths. The cluster-wide policy is the first
+/// line.
+fn parse_vcpu_ratio(line: &Line<'_>) -> Option<u64> {
     let ratio: f64 = line.fields.get(4)?.parse().ok()?;
     (ratio > 0.0 && ratio < 1e6).then(|| (ratio * 1000.0 + 0.5).floor() as u64)
 }
 
 impl Line<'_> {
-    fn needs(&self, fields: usize, what: &str) -> Result<(), Problem> {
+    fn require_fields(&self, fields: usize, record_kind: &str) -> Result<(), Problem> {
         if self.fields.len() >= fields {
             return Ok(());
         }
         Err(self.problem(format!(
-            "Line {} has {} fields, but {what} needs at least {fields}.",
+            "Line {} has {} fields, but {record_kind} needs at least {fields}.",
             self.number,
             self.fields.len()
         )))
     }
 
     /// An amount in MiB; Ganeti may write decimals.
-    fn memory(&self, index: usize, what: &str) -> Result<Memory, Problem> {
+    fn memory(&self, index: usize, field_name: &str) -> Result<Memory, Problem> {
         let text = self.fields[index];
         let kib = text.parse::<f64>().unwrap_or(-1.0) * 1024.0;
         if (0.0..1e15).contains(&kib) {
             Ok(Memory::from_kib((kib + 0.5).floor() as u64))
         } else {
-            Err(self.unreadable(what, text))
+            Err(self.unreadable(field_name, text))
         }
     }
 
-    fn count(&self, index: usize, what: &str) -> Result<u32, Problem> {
+    fn count(&self, index: usize, field_name: &str) -> Result<u32, Problem> {
         let text = self.fields[index];
         // Node CPUs may be written as decimals, too.
         let count = text.parse::<f64>().unwrap_or(-1.0);
         if count >= 0.0 && count <= f64::from(u32::MAX) {
             Ok(count as u32)
         } else {
-            Err(self.unreadable(what, text))
+            Err(self.unreadable(field_name, text))
         }
     }
 
-    fn unreadable(&self, what: &str, found: &str) -> Problem {
+    fn unreadable(&self, field_name: &str, value: &str) -> Problem {
         self.problem(format!(
-            "Line {}, “{}”: “{}” is not a {what}.",
+            "Line {}, “{}”: “{}” is not a {field_name}.",
             self.number,
-            shown(self.fields[0]),
-            shown(found)
+            excerpt(self.fields[0]),
+            excerpt(value)
         ))
     }
 
@@ -287,5 +291,5 @@ impl Line<'_> {
     }
 }
 
-/// The place of each node in the text, by its name.
-pub(super) type Nodes = BTreeMap<String, u32>;
+/// The index of each node, by name.
+pub(super) type NodeIndices = BTreeMap<String, u32>;

@@ -1,51 +1,53 @@
 //! Converts the records of Ganeti's text format to a plan.
 
-use super::host::{Usage, host};
-use super::records::{Instance, Nodes, Storage, Text};
-use super::vm::Around;
+use super::host::{NodeUsage, to_host};
+use super::records::{ClusterDump, Instance, NodeIndices, Storage};
+use super::vm::InstanceConverter;
 use crate::base::problem::{Place, Problem};
-use crate::cells::names::{Names, checked_name};
+use crate::cells::names::{UniqueNames, checked_name};
 use crate::model::{Plan, PlatformId};
 use crate::problems::Problems;
 use crate::report::refusal;
-use crate::report::{Kind, Opened, listed};
-use crate::units::{CpuRatio, shown};
+use crate::report::{Kind, Opened, list_names};
+use crate::units::{CpuRatio, excerpt};
 use headroom_document::{code, limits};
 
-/// Ganeti's own default, where the text has no policy.
-const USUAL_VCPU_RATIO: u64 = 4000;
+/// Ganeti's default ratio in thousandths, for input without a policy.
+const DEFAULT_VCPU_RATIO: u64 = 4000;
 
-/// What a text must not say.
-pub(super) fn check(text: &Text<'_>) -> Result<(), Problem> {
-    check_instances(text, &checked_nodes(text)?)
+/// Rejects too many or duplicate nodes, and invalid references to groups and nodes.
+pub(super) fn validate(dump: &ClusterDump<'_>) -> Result<(), Problem> {
+    validate_instances(dump, &validate_nodes(dump)?)
 }
 
-/// The plan of a text that has been checked, or of a part of it.
-pub(super) fn opened(text: &Text<'_>) -> Result<Opened, Problem> {
+/// Converts a validated cluster, or some of its node groups, to a plan.
+pub(super) fn convert(dump: &ClusterDump<'_>) -> Result<Opened, Problem> {
     let mut problems = Problems::default();
-    let places = (0..).zip(&text.nodes);
-    let nodes: Nodes = places
-        .map(|(place, node)| (node.name.to_owned(), place))
+    let indexed_nodes = (0..).zip(&dump.nodes);
+    let nodes: NodeIndices = indexed_nodes
+        .map(|(index, node)| (node.name.to_owned(), index))
         .collect();
-    let name = match text.groups.as_slice() {
+    let name = match dump.groups.as_slice() {
         [only] => format!("Ganeti group {}", only.name),
         _ => "Ganeti cluster".to_owned(),
     };
     let mut plan = Plan::empty(&name, PlatformId::Ganeti);
-    let usage = Usage::of(text, &nodes);
-    for (index, node) in text.nodes.iter().enumerate() {
-        plan.hosts.push(host(node, index, &usage, &mut problems)?);
+    let usage = NodeUsage::new(dump, &nodes);
+    for (index, node) in dump.nodes.iter().enumerate() {
+        plan.hosts
+            .push(to_host(node, index, &usage, &mut problems)?);
     }
-    let mut names = Names::default();
-    let around = Around::of(text, &nodes);
-    for instance in text.instances.iter().filter(|vm| !vm.forthcoming) {
+    let mut names = UniqueNames::default();
+    let converter = InstanceConverter::new(dump, &nodes);
+    for instance in dump.instances.iter().filter(|vm| !vm.forthcoming) {
         let name = checked_name(instance.name, instance.line)?;
-        let name = names.unique(name, instance.line, &mut problems);
-        plan.vms.push(around.vm(name, instance, &mut problems));
+        let name = names.register_or_warn(name, instance.line, &mut problems);
+        plan.vms
+            .push(converter.to_vm(name, instance, &mut problems));
     }
-    plan.policy.vcpus_per_core = vcpus_per_core(text, &mut problems);
-    warn_about_groups(text, &mut problems);
-    warn_about_instances(text, &nodes, &mut problems);
+    plan.policy.vcpus_per_core = vcpus_per_core(dump, &mut problems);
+    warn_about_groups(dump, &mut problems);
+    warn_about_instances(dump, &nodes, &mut problems);
     Ok(Opened {
         plan,
         problems: problems.into_list(),
@@ -53,28 +55,28 @@ pub(super) fn opened(text: &Text<'_>) -> Result<Opened, Problem> {
     })
 }
 
-fn checked_nodes(text: &Text<'_>) -> Result<Nodes, Problem> {
-    if text.nodes.len() > limits::HOSTS {
+fn validate_nodes(dump: &ClusterDump<'_>) -> Result<NodeIndices, Problem> {
+    if dump.nodes.len() > limits::HOSTS {
         return Err(refusal(
             code::TOO_MANY_ROWS,
             format!(
                 "The text has {} nodes, but the limit is {}.",
-                text.nodes.len(),
+                dump.nodes.len(),
                 limits::HOSTS
             ),
             "Export one node group at a time.",
         ));
     }
-    let mut nodes = Nodes::new();
-    for (index, node) in (0..).zip(&text.nodes) {
-        if !text.groups.iter().any(|group| group.uuid == node.group) {
+    let mut nodes = NodeIndices::new();
+    for (index, node) in (0..).zip(&dump.nodes) {
+        if !dump.groups.iter().any(|group| group.uuid == node.group) {
             return Err(Problem::error(
                 code::GANETI_UNKNOWN_GROUP,
                 Place::Row(node.line),
                 format!(
                     "Node {} is in group {}, which is not listed.",
-                    shown(node.name),
-                    shown(node.group)
+                    excerpt(node.name),
+                    excerpt(node.group)
                 ),
                 "Add the group to the first section, or correct the node's group.",
             ));
@@ -83,7 +85,7 @@ fn checked_nodes(text: &Text<'_>) -> Result<Nodes, Problem> {
             return Err(Problem::error(
                 code::DUPLICATE_NAME,
                 Place::Row(node.line),
-                format!("Two nodes are named {}.", shown(node.name)),
+                format!("Two nodes are named {}.", excerpt(node.name)),
                 "Give each node a unique name.",
             ));
         }
@@ -91,18 +93,18 @@ fn checked_nodes(text: &Text<'_>) -> Result<Nodes, Problem> {
     Ok(nodes)
 }
 
-fn check_instances(text: &Text<'_>, nodes: &Nodes) -> Result<(), Problem> {
-    for instance in &text.instances {
-        let places = [Some(instance.primary), instance.secondary];
-        for name in places.into_iter().flatten() {
+fn validate_instances(dump: &ClusterDump<'_>, nodes: &NodeIndices) -> Result<(), Problem> {
+    for instance in &dump.instances {
+        let node_names = [Some(instance.primary), instance.secondary];
+        for name in node_names.into_iter().flatten() {
             if !nodes.contains_key(name) {
                 return Err(Problem::error(
                     code::GANETI_UNKNOWN_NODE,
                     Place::Row(instance.line),
                     format!(
                         "Instance {} is on node {}, which is not listed.",
-                        shown(instance.name),
-                        shown(name)
+                        excerpt(instance.name),
+                        excerpt(name)
                     ),
                     "Add the node to the second section, or correct the instance's node.",
                 ));
@@ -114,8 +116,8 @@ fn check_instances(text: &Text<'_>, nodes: &Nodes) -> Result<(), Problem> {
                 Place::Row(instance.line),
                 format!(
                     "Instance {} has node {} as both its primary and its secondary.",
-                    shown(instance.name),
-                    shown(instance.primary)
+                    excerpt(instance.name),
+                    excerpt(instance.primary)
                 ),
                 "Specify a different secondary node.",
             ));
@@ -124,19 +126,20 @@ fn check_instances(text: &Text<'_>, nodes: &Nodes) -> Result<(), Problem> {
     Ok(())
 }
 
-/// The text's ratio where it cannot bind; otherwise one that does not.
-fn vcpus_per_core(text: &Text<'_>, problems: &mut Problems) -> Option<CpuRatio> {
-    let in_service = text.nodes.iter().filter(|node| !node.offline);
-    let fewest = in_service
+/// Returns a vCPU ratio that never blocks a restart. The configured ratio is raised, with a
+/// warning, unless it lets all vCPUs fit on the smallest node.
+fn vcpus_per_core(dump: &ClusterDump<'_>, problems: &mut Problems) -> Option<CpuRatio> {
+    let in_service = dump.nodes.iter().filter(|node| !node.offline);
+    let min_cores = in_service
         .filter_map(|node| node.resources.as_ref())
-        .map(|has| u64::from(has.cores))
+        .map(|resources| u64::from(resources.cores))
         .filter(|&cores| cores > 0)
         .min()?;
-    let vcpus: u64 = text.instances.iter().map(|vm| u64::from(vm.vcpus)).sum();
-    let never_binds = vcpus.div_ceil(fewest).saturating_mul(1000);
-    let ratio = text.vcpu_ratio.unwrap_or(USUAL_VCPU_RATIO);
-    if ratio >= never_binds {
-        return text.vcpu_ratio.map(CpuRatio::from_thousandths);
+    let vcpus: u64 = dump.instances.iter().map(|vm| u64::from(vm.vcpus)).sum();
+    let nonbinding_ratio = vcpus.div_ceil(min_cores).saturating_mul(1000);
+    let ratio = dump.vcpu_ratio.unwrap_or(DEFAULT_VCPU_RATIO);
+    if ratio >= nonbinding_ratio {
+        return dump.vcpu_ratio.map(CpuRatio::from_thousandths);
     }
     problems.warn(
         code::GANETI_SOFT_RATIO,
@@ -145,18 +148,18 @@ fn vcpus_per_core(text: &Text<'_>, problems: &mut Problems) -> Option<CpuRatio> 
             "Ganeti restarts instances even above its limit of {} vCPUs per core, so the plan \
              uses a ratio that never blocks a restart ({}).",
             CpuRatio::from_thousandths(ratio),
-            CpuRatio::from_thousandths(never_binds)
+            CpuRatio::from_thousandths(nonbinding_ratio)
         ),
         "Enter a vCPU-to-core ratio to enforce a limit.",
     );
-    Some(CpuRatio::from_thousandths(never_binds))
+    Some(CpuRatio::from_thousandths(nonbinding_ratio))
 }
 
-fn warn_about_groups(text: &Text<'_>, problems: &mut Problems) {
-    let used: Vec<&str> = text
+fn warn_about_groups(dump: &ClusterDump<'_>, problems: &mut Problems) {
+    let used: Vec<&str> = dump
         .groups
         .iter()
-        .filter(|group| text.nodes.iter().any(|node| node.group == group.uuid))
+        .filter(|group| dump.nodes.iter().any(|node| node.group == group.uuid))
         .map(|group| group.name)
         .collect();
     if used.len() > 1 {
@@ -166,23 +169,29 @@ fn warn_about_groups(text: &Text<'_>, problems: &mut Problems) {
             format!(
                 "The cluster has {} node groups: {}.",
                 used.len(),
-                listed(&used)
+                list_names(&used)
             ),
             "Each instance stays within its group. Choose one group to assess it separately.",
         );
     }
 }
 
-fn warn_about_instances(text: &Text<'_>, nodes: &Nodes, problems: &mut Problems) {
-    let mut warn =
-        |code: u16, what: &str, action: &str, is_meant: &dyn Fn(&Instance<'_>) -> bool| {
-            let meant = text.instances.iter().filter(|vm| is_meant(vm));
-            let names: Vec<&str> = meant.map(|vm| vm.name).collect();
-            if !names.is_empty() {
-                let cause = format!("{} instances {what}: {}.", names.len(), listed(&names));
-                problems.warn(code, Place::Text, cause, action);
-            }
-        };
+fn warn_about_instances(dump: &ClusterDump<'_>, nodes: &NodeIndices, problems: &mut Problems) {
+    let mut warn = |code: u16,
+                    description: &str,
+                    action: &str,
+                    is_affected: &dyn Fn(&Instance<'_>) -> bool| {
+        let affected = dump.instances.iter().filter(|vm| is_affected(vm));
+        let names: Vec<&str> = affected.map(|vm| vm.name).collect();
+        if !names.is_empty() {
+            let cause = format!(
+                "{} instances {description}: {}.",
+                names.len(),
+                list_names(&names)
+            );
+            problems.warn(code, Place::Text, cause, action);
+        }
+    };
     warn(
         code::GANETI_LOCAL_DISKS,
         "have their disks on only one node",
@@ -200,8 +209,8 @@ fn warn_about_instances(text: &Text<'_>, nodes: &Nodes, problems: &mut Problems)
         "have an offline primary node",
         "They are not running. Fail them over, or bring the node back online.",
         &|vm| {
-            let place = nodes.get(vm.primary);
-            place.is_some_and(|&place| text.nodes[place as usize].offline)
+            let index = nodes.get(vm.primary);
+            index.is_some_and(|&index| dump.nodes[index as usize].offline)
         },
     );
     warn(

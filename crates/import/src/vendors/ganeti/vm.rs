@@ -2,33 +2,33 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::migration::{has_prefix, permitted};
-use super::records::{Instance, Nodes, Storage, Text};
+use super::migration::{has_prefix, migration_matrix};
+use super::records::{ClusterDump, Instance, NodeIndices, Storage};
 use crate::base::problem::Place;
 use crate::model::{Power, VmGroup};
 use crate::problems::Problems;
-use crate::report::listed;
-use crate::units::shown;
+use crate::report::list_names;
+use crate::units::excerpt;
 use headroom_document::code;
 
-/// A text as its instances see it.
-pub(super) struct Around<'a> {
-    text: &'a Text<'a>,
-    nodes: &'a Nodes,
-    /// For each node whether its instances may go to each other one.
+/// Converts instances to VMs, using cluster-wide tag information.
+pub(super) struct InstanceConverter<'a> {
+    dump: &'a ClusterDump<'a>,
+    nodes: &'a NodeIndices,
+    /// Whether instances may move between two nodes, indexed by `[source][target]`.
     permitted: Vec<Vec<bool>>,
     /// How many instances have each exclusion tag.
     exclusions: BTreeMap<&'a str, u32>,
 }
 
-impl<'a> Around<'a> {
-    pub(super) fn of(text: &'a Text<'a>, nodes: &'a Nodes) -> Around<'a> {
-        let prefixes = text.tags.iter();
+impl<'a> InstanceConverter<'a> {
+    pub(super) fn new(dump: &'a ClusterDump<'a>, nodes: &'a NodeIndices) -> InstanceConverter<'a> {
+        let prefixes = dump.tags.iter();
         let prefixes: Vec<&str> = prefixes
             .filter_map(|tag| tag.strip_prefix("htools:iextags:"))
             .collect();
         let mut exclusions = BTreeMap::new();
-        for instance in &text.instances {
+        for instance in &dump.instances {
             // A tag may be written twice.
             let tags: BTreeSet<&str> = instance.tags.iter().copied().collect();
             let is_exclusion = |tag: &&str| prefixes.iter().any(|prefix| has_prefix(tag, prefix));
@@ -36,16 +36,16 @@ impl<'a> Around<'a> {
                 *exclusions.entry(tag).or_default() += 1;
             }
         }
-        Around {
-            text,
+        InstanceConverter {
+            dump,
             nodes,
-            permitted: permitted(text),
+            permitted: migration_matrix(dump),
             exclusions,
         }
     }
 
-    /// The VM that an instance is.
-    pub(super) fn vm(
+    /// Converts an instance to a VM.
+    pub(super) fn to_vm(
         &self,
         name: String,
         instance: &Instance<'_>,
@@ -64,48 +64,54 @@ impl<'a> Around<'a> {
         }
     }
 
-    /// The nodes that an instance can run on; empty: all.
+    /// The nodes that an instance can run on. An empty list means all nodes.
     fn possible_owners(&self, instance: &Instance<'_>) -> Vec<String> {
-        let place = self.nodes.get(instance.primary).map(|at| *at as usize);
-        let now = place.and_then(|at| Some((self.text.nodes.get(at)?, self.permitted.get(at)?)));
-        let Some((now, permitted)) = now else {
+        let index = self
+            .nodes
+            .get(instance.primary)
+            .map(|index| *index as usize);
+        let primary =
+            index.and_then(|index| Some((self.dump.nodes.get(index)?, self.permitted.get(index)?)));
+        let Some((primary, permitted)) = primary else {
             return Vec::new();
         };
-        let nodes = self.text.nodes.iter().zip(permitted);
+        let nodes = self.dump.nodes.iter().zip(permitted);
         let owners = nodes.filter(|(node, is_permitted)| {
-            let is_reached = match instance.storage {
+            let is_failover_target = match instance.storage {
                 Storage::Drbd => instance.secondary == Some(node.name),
-                Storage::Local | Storage::Shared => node.group == now.group,
+                Storage::Local | Storage::Shared => node.group == primary.group,
             };
-            node.name == now.name || is_reached && **is_permitted
+            node.name == primary.name || is_failover_target && **is_permitted
         });
         let owners: Vec<String> = owners.map(|(node, _)| node.name.to_owned()).collect();
-        let is_free = instance.storage != Storage::Drbd && owners.len() == self.text.nodes.len();
-        if is_free { Vec::new() } else { owners }
+        let is_unrestricted =
+            instance.storage != Storage::Drbd && owners.len() == self.dump.nodes.len();
+        if is_unrestricted { Vec::new() } else { owners }
     }
 
-    /// The tag that keeps the instance apart from others with the same one: if it has several, one that others
-    /// have, too.
+    /// The exclusion tag that becomes the VM's anti-affinity group. Prefers the first tag that
+    /// another instance also has.
     fn exclusion_tag(&self, instance: &Instance<'_>, problems: &mut Problems) -> Option<String> {
-        let having = |tag: &&str| self.exclusions.get(tag).copied().unwrap_or(0);
+        let instance_count = |tag: &&str| self.exclusions.get(tag).copied().unwrap_or(0);
         let mut tags = instance.tags.iter().copied();
-        let shared: Vec<&str> = tags.clone().filter(|tag| having(tag) > 1).collect();
-        if let [kept, _, ..] = shared.as_slice() {
+        let shared: Vec<&str> = tags.clone().filter(|tag| instance_count(tag) > 1).collect();
+        if let [enforced, _, ..] = shared.as_slice() {
             problems.warn(
                 code::GANETI_SEVERAL_TAGS,
                 Place::Row(instance.line),
                 format!(
                     "Instance {} shares several exclusion tags with other instances ({}), but \
                      only {} is enforced.",
-                    shown(instance.name),
-                    listed(&shared),
-                    shown(kept)
+                    excerpt(instance.name),
+                    list_names(&shared),
+                    excerpt(enforced)
                 ),
                 "Put the most important tag first.",
             );
         }
-        let kept = shared.first().copied();
-        kept.or_else(|| tags.find(|tag| having(tag) > 0))
+        let enforced = shared.first().copied();
+        enforced
+            .or_else(|| tags.find(|tag| instance_count(tag) > 0))
             .map(str::to_owned)
     }
 }

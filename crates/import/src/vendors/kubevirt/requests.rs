@@ -5,42 +5,50 @@
 //!
 //! Source: `pkg/virt-controller/services/renderresources.go` in KubeVirt.
 
-use super::{NODES, VMS, instances, quantity};
-use crate::cells::list::{Entry, List};
+use super::{NODES, VMS, instances, parse_quantity};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord};
 use crate::model::platform::kubevirt_overhead;
 use crate::model::{CheckKind, HostGroup, ImportNote, NoteResult, VmMemory};
-use crate::transforms::rules::{Says, put};
+use crate::transforms::rules::{RuleEffect, apply_to_vm};
 use crate::units::{Megahertz, Memory};
 use crate::vendors::rows;
 
-/// The clock that one CPU stands for. Nodes do not report theirs.
+/// The assumed clock speed of one CPU, because nodes do not report theirs.
 const NOMINAL_MHZ: u64 = 2_500;
 /// KubeVirt's default `cpuAllocationRatio`.
 const VCPUS_PER_CPU: u64 = 10;
 const CPU_MANAGER: &str = "metadatalabelscpumanager, metadatalabelskubevirtio/cpumanager";
 
-pub(super) fn apply(inventory: &mut Inventory, lists: &[List<'_>]) {
-    let labeled = rows(lists, NODES).filter(|node| node.field(CPU_MANAGER) == Some("true"));
+pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    let labeled = rows(tables, NODES).filter(|node| node.field(CPU_MANAGER) == Some("true"));
     let with_cpu_manager: Vec<_> = labeled.collect();
-    inventory.edit_vms(rows(lists, VMS).chain(instances(lists)), |entry, record| {
-        let is_dedicated = domain(entry, "cpudedicatedcpuplacement") == Some("true");
-        read_cpu(entry, record, is_dedicated);
-        read_memory(entry, record);
-        if is_dedicated && !with_cpu_manager.is_empty() {
-            let nodes = with_cpu_manager
-                .iter()
-                .filter(|node| node.list().cluster == entry.list().cluster);
-            put(
-                record,
-                &Says::MustRunOn(nodes.map(|node| node.owned(Column::Name)).collect()),
-                "dedicated CPUs",
-            );
-        }
-    });
-    for list in lists.iter().filter(|list| list.format == NODES) {
-        let (result, text) = if list.entries().all(|node| of_other_pods(&node).is_some()) {
+    inventory.edit_vms(
+        rows(tables, VMS).chain(instances(tables)),
+        |entry, record| {
+            let is_dedicated = domain_field(entry, "cpudedicatedcpuplacement") == Some("true");
+            read_cpu(entry, record, is_dedicated);
+            read_memory(entry, record);
+            if is_dedicated && !with_cpu_manager.is_empty() {
+                let nodes = with_cpu_manager
+                    .iter()
+                    .filter(|node| node.table().cluster == entry.table().cluster);
+                apply_to_vm(
+                    record,
+                    &RuleEffect::MustRunOn(
+                        nodes.map(|node| node.text_or_empty(Column::Name)).collect(),
+                    ),
+                    "dedicated CPUs",
+                );
+            }
+        },
+    );
+    for table in tables.iter().filter(|table| table.format == NODES) {
+        let (result, text) = if table
+            .entries()
+            .all(|node| other_pods_memory(&node).is_some())
+        {
             (
                 NoteResult::Read,
                 "The VMs of a failed node are assumed to be scheduled before its other pods.",
@@ -52,14 +60,14 @@ pub(super) fn apply(inventory: &mut Inventory, lists: &[List<'_>]) {
             )
         };
         inventory.note(
-            list.origin(),
+            table.origin(),
             ImportNote::new(CheckKind::Capacity, result, text),
         );
     }
 }
 
 /// The memory that the pods other than VMs request on a node.
-pub(super) fn of_other_pods(node: &Entry<'_>) -> Option<Memory> {
+pub(super) fn other_pods_memory(node: &Entry<'_>) -> Option<Memory> {
     node.field("otherpodrequestsmemory")?
         .parse()
         .ok()
@@ -68,28 +76,28 @@ pub(super) fn of_other_pods(node: &Entry<'_>) -> Option<Memory> {
 
 /// Adds other pods to the host's reserve, and lowers its clock to the share of its CPUs that VMs can request.
 pub(super) fn withhold_from_node(node: &Entry<'_>, host: &mut HostGroup) {
-    if let Some(memory) = of_other_pods(node).filter(|&memory| memory > Memory::ZERO) {
+    if let Some(memory) = other_pods_memory(node).filter(|&memory| memory > Memory::ZERO) {
         host.reserve = Some(host.reserve.unwrap_or_default().plus(memory));
     }
-    let all = u64::from(host.cores) * 1000;
+    let total_millicores = u64::from(host.cores) * 1000;
     let allocatable = node
         .field("statusallocatablecpu")
         .and_then(millicores)
-        .unwrap_or(all)
-        .min(all);
+        .unwrap_or(total_millicores)
+        .min(total_millicores);
     let free = allocatable.saturating_sub(
         node.field("otherpodrequestscpu")
             .and_then(millicores)
             .unwrap_or(0),
     );
-    if let Some(mhz) = (free * NOMINAL_MHZ).checked_div(all) {
+    if let Some(mhz) = (free * NOMINAL_MHZ).checked_div(total_millicores) {
         host.clock = Megahertz::new(mhz.max(1));
     }
 }
 
 /// A field of the domain of a VM or an instance.
-fn domain<'a>(entry: &Entry<'a>, key: &str) -> Option<&'a str> {
-    let prefix = if entry.list().format == VMS {
+fn domain_field<'a>(entry: &Entry<'a>, key: &str) -> Option<&'a str> {
+    let prefix = if entry.table().format == VMS {
         "spectemplatespecdomain"
     } else {
         "specdomain"
@@ -107,14 +115,14 @@ fn millicores(cell: &str) -> Option<u64> {
 
 fn read_cpu(entry: &Entry<'_>, record: &mut VmRecord, is_dedicated: bool) {
     let [request, limit] = ["resourcesrequestscpu", "resourceslimitscpu"]
-        .map(|key| domain(entry, key).and_then(millicores));
+        .map(|key| domain_field(entry, key).and_then(millicores));
     if let Some(amount) = limit.or(request).filter(|_| !record.has_vcpus) {
         record.vm.vcpus = amount.div_ceil(1000).try_into().unwrap_or(u32::MAX);
         record.has_vcpus = true;
     }
     let vcpus = u64::from(record.vm.vcpus);
     let specified = if is_dedicated {
-        1000 * (vcpus + u64::from(domain(entry, "cpuisolateemulatorthread") == Some("true")))
+        1000 * (vcpus + u64::from(domain_field(entry, "cpuisolateemulatorthread") == Some("true")))
     } else {
         request.or(limit).unwrap_or(1000 * vcpus / VCPUS_PER_CPU)
     };
@@ -129,17 +137,17 @@ fn read_cpu(entry: &Entry<'_>, record: &mut VmRecord, is_dedicated: bool) {
 /// Raises the VM's memory to its request. A smaller request overcommits the node, so the guest's size stays.
 fn read_memory(entry: &Entry<'_>, record: &mut VmRecord) {
     let vm = &mut record.vm;
-    let request =
-        domain(entry, "resourcesrequestsmemory").or_else(|| domain(entry, "resourceslimitsmemory"));
-    let sizes = [request, domain(entry, "memoryguest")]
+    let request = domain_field(entry, "resourcesrequestsmemory")
+        .or_else(|| domain_field(entry, "resourceslimitsmemory"));
+    let sizes = [request, domain_field(entry, "memoryguest")]
         .into_iter()
         .flatten()
-        .filter_map(quantity);
+        .filter_map(parse_quantity);
     let size = sizes.fold(vm.memory.assigned(), Memory::max);
     // The real pod also has sidecars and the overhead of devices.
     let pod = entry
         .field("podrequestsmemory")
-        .and_then(quantity)
+        .and_then(parse_quantity)
         .unwrap_or_default();
     vm.memory = VmMemory::Static(size.max(pod.minus(kubevirt_overhead(size, vm.vcpus))));
 }

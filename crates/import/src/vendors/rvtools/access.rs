@@ -2,34 +2,35 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cells::list::Entry;
+use crate::cells::mapped_table::Entry;
 use crate::cells::states;
 use crate::clusters::cluster::ClusterName;
 use crate::facts::Issue;
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord, short_name};
 use crate::model::HostState;
-use crate::transforms::rules::{self, Says};
+use crate::transforms::rules::{self, RuleEffect};
 
 /// Whether a device is connected now or when its VM starts. One without a state counts as connected.
 pub(super) fn is_connected(entry: &Entry<'_>) -> bool {
     entry.text(Column::Enabled).is_none()
         || entry
             .texts(Column::Enabled)
-            .any(|cell| states::truth(cell) != Ok(false))
+            .any(|cell| states::parse_bool(cell) != Ok(false))
 }
 
-/// The hosts that have a datastore or a network.
+/// The hosts that can access a datastore or a network.
 #[derive(Default)]
-pub(super) struct Reach {
+pub(super) struct HostAccess {
     pub(super) vcenter: String,
     /// Short names. Empty if the export does not name the hosts.
     pub(super) hosts: BTreeSet<String>,
 }
 
-impl Reach {
-    /// Whether this is the one that a VM uses. Names repeat across datacenters and vCenters.
-    pub(super) fn serves(&self, record: &VmRecord) -> bool {
+impl HostAccess {
+    /// Whether this resource matches the VM's vCenter and current host. The name alone does not
+    /// identify a resource, because names repeat across datacenters and vCenters.
+    pub(super) fn applies_to(&self, record: &VmRecord) -> bool {
         let vcenter = &record.cluster.source;
         (self.vcenter.is_empty() || vcenter.is_empty() || self.vcenter == *vcenter)
             && (self.hosts.is_empty()
@@ -40,48 +41,54 @@ impl Reach {
     }
 }
 
-/// The short and full names of each cluster's hosts, without offline ones, about which an export has no details.
-pub(super) struct Members(BTreeMap<ClusterName, Vec<(String, String)>>);
+/// Each cluster's hosts as `(short name, full name)`. Omits standalone hosts, and offline hosts
+/// because an export has no details about them.
+pub(super) struct ClusterHosts(BTreeMap<ClusterName, Vec<(String, String)>>);
 
-impl Members {
-    pub(super) fn new(inventory: &Inventory) -> Members {
-        let mut members: BTreeMap<_, Vec<_>> = BTreeMap::new();
+impl ClusterHosts {
+    pub(super) fn new(inventory: &Inventory) -> ClusterHosts {
+        let mut hosts_by_cluster: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for row in &inventory.hosts {
             let is_standalone = row.has_cluster_column && row.cluster.name.is_empty();
             if row.host.state != HostState::Offline && !is_standalone {
-                members
+                hosts_by_cluster
                     .entry(row.cluster.clone())
                     .or_default()
                     .push((short_name(&row.host.name), row.host.name.clone()));
             }
         }
-        Members(members)
+        ClusterHosts(hosts_by_cluster)
     }
 
-    /// Applies a resource that a VM needs. The issues are for one that a single host has, and that some hosts have.
-    pub(super) fn require(
+    /// Restricts a VM to the hosts of its cluster that can access a resource that it needs.
+    ///
+    /// Reports `one_host_issue` if that leaves a single host for an HA-protected VM, and otherwise
+    /// `some_hosts_issue`. Does nothing if all hosts or none have access.
+    pub(super) fn restrict_vm(
         &self,
         record: &mut VmRecord,
-        name: &str,
-        reach: &Reach,
-        [single, partial]: [&'static Issue; 2],
+        resource: &str,
+        access: &HostAccess,
+        [one_host_issue, some_hosts_issue]: [&'static Issue; 2],
     ) {
-        let all = self.0.get(&record.cluster).map_or(&[][..], Vec::as_slice);
-        let having = all.iter().filter(|(short, _)| reach.hosts.contains(short));
-        let count = having.clone().count();
-        if count == 0 || count == all.len() || record.is_bound_by_design() {
+        let cluster_hosts = self.0.get(&record.cluster).map_or(&[][..], Vec::as_slice);
+        let hosts_with_access = cluster_hosts
+            .iter()
+            .filter(|(short, _)| access.hosts.contains(short));
+        let count = hosts_with_access.clone().count();
+        if count == 0 || count == cluster_hosts.len() || record.is_bound_by_design() {
             return;
         }
         if count == 1 && record.vm.highly_available && record.is_protected != Some(false) {
             // As a list of possible owners, this would be reported as a rule that the user can remove.
-            record.bind(single, name);
+            record.bind_to_host(one_host_issue, resource);
         } else {
-            rules::put(
+            rules::apply_to_vm(
                 record,
-                &Says::MustRunOn(having.map(|(_, full)| full.clone()).collect()),
-                name,
+                &RuleEffect::MustRunOn(hosts_with_access.map(|(_, full)| full.clone()).collect()),
+                resource,
             );
-            record.flag(partial, name);
+            record.flag(some_hosts_issue, resource);
         }
     }
 }

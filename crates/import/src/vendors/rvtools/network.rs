@@ -2,14 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::access::{Members, Reach, is_connected};
+use super::access::{ClusterHosts, HostAccess, is_connected};
 use super::{ADAPTERS, NICS, PORT_GROUPS, SWITCHES};
-use crate::cells::list::{Entry, List};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::values;
 use crate::facts::Issue;
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, short_name};
-use crate::settings::NetworkInForce;
+use crate::settings::EffectiveNetwork;
 use crate::units::BitRate;
 use crate::vendors::rows;
 use headroom_document::code;
@@ -43,42 +43,43 @@ fn host(entry: &Entry<'_>) -> String {
 }
 
 /// Restricts each VM to the hosts that have its standard port groups and distributed switches.
-pub(super) fn apply_port_groups(inventory: &mut Inventory, lists: &[List<'_>]) {
-    // A standard port group is the same network on any switch. Its switches tell it from a distributed namesake.
-    let mut standard: BTreeMap<_, (Reach, BTreeSet<_>)> = BTreeMap::new();
-    for entry in rows(lists, PORT_GROUPS) {
-        let (reach, switches) = standard
+pub(super) fn apply_port_groups(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    // A standard port group is the same network on any switch. The switch names distinguish it from
+    // a distributed port group of the same name.
+    let mut port_groups: BTreeMap<_, (HostAccess, BTreeSet<_>)> = BTreeMap::new();
+    for entry in rows(tables, PORT_GROUPS) {
+        let (access, switches) = port_groups
             .entry((vcenter(&entry), entry.field("portgroup")))
             .or_default();
-        reach.hosts.insert(host(&entry));
+        access.hosts.insert(host(&entry));
         switches.insert(entry.field("switch"));
     }
-    let mut distributed: BTreeMap<_, Reach> = BTreeMap::new();
-    for entry in rows(lists, SWITCHES) {
-        let hosts = values::names(entry.text(Column::Members).unwrap_or_default());
-        let reach = distributed
+    let mut distributed_switches: BTreeMap<_, HostAccess> = BTreeMap::new();
+    for entry in rows(tables, SWITCHES) {
+        let hosts = values::split_names(entry.text(Column::Members).unwrap_or_default());
+        let access = distributed_switches
             .entry((vcenter(&entry), entry.text(Column::Name)))
             .or_default();
-        reach
+        access
             .hosts
             .extend(hosts.iter().map(|host| short_name(host)));
     }
-    let members = Members::new(inventory);
+    let cluster_hosts = ClusterHosts::new(inventory);
     inventory.edit_vms(
-        rows(lists, ADAPTERS).filter(is_connected),
+        rows(tables, ADAPTERS).filter(is_connected),
         |entry, record| {
             let (network, switch) = (entry.field("network"), entry.field("switch"));
-            let reach = match standard.get(&(vcenter(entry), network)) {
-                Some((reach, switches)) if switch.is_none() || switches.contains(&switch) => {
-                    Some(reach)
+            let access = match port_groups.get(&(vcenter(entry), network)) {
+                Some((access, switches)) if switch.is_none() || switches.contains(&switch) => {
+                    Some(access)
                 }
-                _ => distributed.get(&(vcenter(entry), switch)),
+                _ => distributed_switches.get(&(vcenter(entry), switch)),
             };
-            if let Some(reach) = reach.filter(|reach| reach.serves(record)) {
-                members.require(
+            if let Some(access) = access.filter(|access| access.applies_to(record)) {
+                cluster_hosts.restrict_vm(
                     record,
                     network.unwrap_or_default(),
-                    reach,
+                    access,
                     [&ON_ONE_HOST, &ON_SOME_HOSTS],
                 );
             }
@@ -87,29 +88,30 @@ pub(super) fn apply_port_groups(inventory: &mut Inventory, lists: &[List<'_>]) {
 }
 
 /// Limits the migration link to each host's fastest connected NIC. The export does not show which one vMotion uses.
-pub(super) fn limit_link_speed(inventory: &mut Inventory, lists: &[List<'_>]) {
-    let mut fastest: BTreeMap<String, BTreeMap<&str, u32>> = BTreeMap::new();
-    for entry in rows(lists, NICS) {
+pub(super) fn limit_link_speed(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
+    // The speed in Mbit/s, by host name and then by vCenter.
+    let mut fastest_nics: BTreeMap<String, BTreeMap<&str, u32>> = BTreeMap::new();
+    for entry in rows(tables, NICS) {
         let megabits = entry
             .field("speed")
-            .and_then(|cell| entry.whole_number_in(cell));
-        let known = fastest
+            .and_then(|cell| entry.parse_integer(cell));
+        let max_megabits = fastest_nics
             .entry(host(&entry))
             .or_default()
             .entry(vcenter(&entry))
             .or_default();
-        *known = megabits.unwrap_or(0).max(*known);
+        *max_megabits = megabits.unwrap_or(0).max(*max_megabits);
     }
     let limits = inventory.hosts.iter().filter_map(|row| {
-        let by_vcenter = fastest.get(&short_name(&row.host.name))?;
+        let by_vcenter = fastest_nics.get(&short_name(&row.host.name))?;
         let &megabits = by_vcenter
             .get(row.cluster.source.as_str())
             .or(by_vcenter.get(""))?;
         (megabits > 0).then(|| (row.origin(), BitRate::from_megabits(megabits.into())))
     });
     for (origin, limit) in limits.collect::<Vec<_>>() {
-        inventory.set(origin, move |plan| {
-            if limit <= NetworkInForce::of(plan).link_speed.value {
+        inventory.add_fact(origin, move |plan| {
+            if limit <= EffectiveNetwork::from_plan(plan).link_speed.value {
                 plan.network.link_speed = Some(limit);
             }
         });

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::access::{Members, Reach, is_connected};
-use super::{DATASTORES, DISKS, DRIVES, VMS};
+use super::access::{ClusterHosts, HostAccess, is_connected};
+use super::{CD_DRIVES, DATASTORES, DISKS, VMS};
 use crate::base::problem::{Place, Problem};
-use crate::cells::list::{Entry, List};
+use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::{states, values};
 use crate::facts::{Issue, LOCAL_DISKS};
 use crate::headers::columns::Column;
@@ -15,7 +15,7 @@ use crate::units::DiskSpace;
 use crate::vendors::rows;
 use headroom_document::code;
 
-const MOUNTED_ONCE: Issue = Issue {
+const MOUNTED_ON_ONE_HOST: Issue = Issue {
     code: code::LOCAL_STORAGE,
     note: Some((CheckKind::Storage, NoteResult::Failed)),
     text: (
@@ -67,7 +67,7 @@ const RAW_DISK: Issue = Issue {
 
 /// A row of vDatastore.
 struct Datastore {
-    reach: Reach,
+    access: HostAccess,
     is_local: bool,
     is_vsan: bool,
     is_accessible: bool,
@@ -81,19 +81,19 @@ impl Datastore {
             .partition(|cell| cell.parse::<u32>().is_ok());
         let hosts: BTreeSet<_> = names
             .into_iter()
-            .flat_map(values::names)
+            .flat_map(values::split_names)
             .map(|host| short_name(&host))
             .collect();
         Datastore {
             is_local: hosts.len() == 1 || counts == ["1"],
-            reach: Reach {
-                vcenter: entry.owned(Column::Source),
+            access: HostAccess {
+                vcenter: entry.text_or_empty(Column::Source),
                 hosts,
             },
             is_vsan: entry
                 .field("type")
                 .is_some_and(|kind| kind.eq_ignore_ascii_case("vsan")),
-            is_accessible: entry.field("accessible").map(states::truth) != Some(Ok(false)),
+            is_accessible: entry.field("accessible").map(states::parse_bool) != Some(Ok(false)),
         }
     }
 }
@@ -102,18 +102,23 @@ impl Datastore {
 /// appear to include the redundant copies, which the storage model adds again.
 fn limit_vsan_disks(
     inventory: &mut Inventory,
-    lists: &[List<'_>],
+    tables: &[MappedTable<'_>],
     datastores: &BTreeMap<String, Vec<Datastore>>,
 ) {
-    if !datastores.values().flatten().any(|one| one.is_vsan) {
+    if !datastores
+        .values()
+        .flatten()
+        .any(|datastore| datastore.is_vsan)
+    {
         return;
     }
-    inventory.edit_vms(rows(lists, VMS), |entry, record| {
-        let mut named = datastores.get(&record.datastore).into_iter().flatten();
-        let is_on_vsan = named.any(|one| one.is_vsan && one.reach.serves(record));
+    inventory.edit_vms(rows(tables, VMS), |entry, record| {
+        let mut candidates = datastores.get(&record.datastore).into_iter().flatten();
+        let is_on_vsan =
+            candidates.any(|datastore| datastore.is_vsan && datastore.access.applies_to(record));
         let mib = entry
             .field("totaldiskcapacity")
-            .and_then(|cell| entry.decimal_in(cell));
+            .and_then(|cell| entry.parse_decimal(cell));
         if let Some(mib) = mib.filter(|mib| is_on_vsan && *mib >= 1.0) {
             let capacity = Some(DiskSpace::from_bytes(1 << 20).times(mib as u64));
             record.vm.disk = record.vm.disk.min(capacity);
@@ -123,49 +128,58 @@ fn limit_vsan_disks(
 }
 
 /// Restricts each VM to the hosts that mount its datastores, and records which clusters use vSAN.
-pub(super) fn apply(inventory: &mut Inventory, lists: &[List<'_>]) {
+pub(super) fn apply(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     let mut datastores: BTreeMap<String, Vec<Datastore>> = BTreeMap::new();
-    for entry in rows(lists, DATASTORES) {
+    for entry in rows(tables, DATASTORES) {
         datastores
-            .entry(entry.owned(Column::Name))
+            .entry(entry.text_or_empty(Column::Name))
             .or_default()
             .push(Datastore::new(&entry));
     }
-    limit_vsan_disks(inventory, lists, &datastores);
-    let members = Members::new(inventory);
-    let mut on_vsan = BTreeSet::new();
-    let mut require = |record: &mut VmRecord, name: &str, [local, once]: [&'static Issue; 2]| {
-        let mut named = datastores.get(name).into_iter().flatten();
-        let Some(datastore) = named.find(|one| one.reach.serves(record)) else {
-            return;
+    limit_vsan_disks(inventory, tables, &datastores);
+    let cluster_hosts = ClusterHosts::new(inventory);
+    let mut vsan_clusters = BTreeSet::new();
+    // Applies one datastore that a VM needs. `local_issue` is for a local datastore, and
+    // `one_host_issue` for a shared one that only one host of the cluster mounts.
+    let mut require =
+        |record: &mut VmRecord, name: &str, [local_issue, one_host_issue]: [&'static Issue; 2]| {
+            let mut candidates = datastores.get(name).into_iter().flatten();
+            let Some(datastore) = candidates.find(|datastore| datastore.access.applies_to(record))
+            else {
+                return;
+            };
+            if datastore.is_vsan {
+                vsan_clusters.insert(record.origin());
+            }
+            if record.is_bound_by_design() {
+                return;
+            }
+            if !datastore.is_accessible {
+                record.flag(&INACCESSIBLE, name);
+            } else if datastore.is_local {
+                record.bind_to_host(local_issue, name);
+            } else {
+                cluster_hosts.restrict_vm(
+                    record,
+                    name,
+                    &datastore.access,
+                    [one_host_issue, &PARTLY_MOUNTED],
+                );
+            }
         };
-        if datastore.is_vsan {
-            on_vsan.insert(record.origin());
-        }
-        if record.is_bound_by_design() {
-            return;
-        }
-        if !datastore.is_accessible {
-            record.flag(&INACCESSIBLE, name);
-        } else if datastore.is_local {
-            record.bind(local, name);
-        } else {
-            members.require(record, name, &datastore.reach, [once, &PARTLY_MOUNTED]);
-        }
-    };
     for record in &mut inventory.vms {
         require(
             record,
             &record.datastore.clone(),
-            [&LOCAL_DISKS, &MOUNTED_ONCE],
+            [&LOCAL_DISKS, &MOUNTED_ON_ONE_HOST],
         );
     }
-    let images = rows(lists, DRIVES).filter(is_connected);
-    inventory.edit_vms(rows(lists, DISKS).chain(images), |entry, record| {
-        let issues = if entry.list().format == DRIVES {
+    let images = rows(tables, CD_DRIVES).filter(is_connected);
+    inventory.edit_vms(rows(tables, DISKS).chain(images), |entry, record| {
+        let issues = if entry.table().format == CD_DRIVES {
             [&LOCAL_IMAGE; 2]
         } else {
-            [&LOCAL_DISKS, &MOUNTED_ONCE]
+            [&LOCAL_DISKS, &MOUNTED_ON_ONE_HOST]
         };
         // An image is listed as "ISO [datastore] file".
         let path = entry
@@ -175,12 +189,14 @@ pub(super) fn apply(inventory: &mut Inventory, lists: &[List<'_>]) {
         if let Some(name) = values::datastore(path).filter(|name| *name != record.datastore) {
             require(record, &name, issues);
         }
-        if record.vm.highly_available && entry.field("raw").map(states::truth) == Some(Ok(true)) {
+        if record.vm.highly_available
+            && entry.field("raw").map(states::parse_bool) == Some(Ok(true))
+        {
             record.flag(&RAW_DISK, "");
         }
     });
-    for origin in on_vsan {
-        inventory.set(origin.clone(), |plan| {
+    for origin in vsan_clusters {
+        inventory.add_fact(origin.clone(), |plan| {
             plan.storage.kind.get_or_insert(StorageKind::VsanOriginal);
         });
         let problem = Problem::warning(

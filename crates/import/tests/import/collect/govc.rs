@@ -1,15 +1,16 @@
 //! `vsphere-govc.sh` and its one-liner.
 //!
-//! The shapes are those that govc 0.55 prints for vcsim (`cli/object/collect.go`, `cli/cluster/rule/info.go`).
+//! The fixture follows the output of govc 0.55 for vcsim (`cli/object/collect.go`,
+//! `cli/cluster/rule/info.go`).
 
 use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
 use headroom::model::CheckKind::{Capacity, Cpu, Ha, Rules, Storage};
 use headroom::model::{PlatformId, Priority};
 use headroom::units::Memory;
 
-use super::{StandIn, expect_unconfirmed, one_liner, script, vm};
+use super::{MockTool, assert_unconfirmed, one_liner, script, vm};
 
-/// `collect` prints only the properties that it is asked for.
+/// A mock of `govc`. Its `collect` command prints only the requested properties.
 const GOVC: &str = r#"[ -z "${GOVC_HOST:-}" ] || exit 2
 case "$1 $*" in
     *config.hardware.device) cat files/devices ;;
@@ -19,23 +20,26 @@ case "$1 $*" in
     *) cat "files/$1" ;;
 esac"#;
 
-fn reference(id: &str) -> String {
+fn object_reference(id: &str) -> String {
     format!(r#"{{"type":"Any","value":"{id}"}}"#)
 }
 
-fn update(id: &str, name: &str, properties: &[(&str, &str)]) -> String {
+/// One object as `govc collect` prints it, with a property per line so that the mock can filter
+/// them.
+fn object_update(id: &str, name: &str, properties: &[(&str, &str)]) -> String {
     let changes = properties.iter().map(|(name, value)| {
         format!(",{{\"name\":\"{name}\",\"op\":\"assign\",\"val\":{value}}}\n")
     });
     format!(
         "{{\"kind\":\"enter\",\"obj\":{},\"changeSet\":[{{\"name\":\"name\",\"val\":\"{name}\"}}\n{}]}}\n",
-        reference(id),
+        object_reference(id),
         changes.collect::<String>()
     )
 }
 
+/// A healthy cluster with two hosts, two VMs and a shared datastore.
 fn fixture() -> String {
-    let [h1, h2, v1, v2] = ["host-1", "host-2", "vm-1", "vm-2"].map(reference);
+    let [h1, h2, v1, v2] = ["host-1", "host-2", "vm-1", "vm-2"].map(object_reference);
     let config = format!(
         r#"{{"dasConfig":{{"enabled":true,"hostMonitoring":"enabled"}},
         "dasVmConfig":[{{"key":{v1},"dasSettings":{{"restartPriority":"high"}}}}],
@@ -47,15 +51,15 @@ fn fixture() -> String {
         r#"{"memorySize":68719476736,"cpuMhz":2400,"numCpuCores":16,"numCpuThreads":32}"#;
     let host = |number: u32, maintenance: &str| {
         let properties = [
-            ("parent", &*reference("domain-c1")),
+            ("parent", &*object_reference("domain-c1")),
             ("summary.hardware", hardware),
             ("summary.quickStats.overallCpuUsage", "1234"),
             (
                 "network",
                 &format!(
                     "[{},{}]",
-                    reference("lan"),
-                    reference(&format!("edge-{number}"))
+                    object_reference("lan"),
+                    object_reference(&format!("edge-{number}"))
                 ),
             ),
             ("summary.config.product", r#"{"version":"7.0.3"}"#),
@@ -64,7 +68,7 @@ fn fixture() -> String {
             ("runtime.inMaintenanceMode", maintenance),
             ("runtime.dasHostState", r#"{"state":"connectedToMaster"}"#),
         ];
-        update(
+        object_update(
             &format!("host-{number}"),
             &format!("esx{number}"),
             &properties,
@@ -74,41 +78,43 @@ fn fixture() -> String {
         let properties = [
             (
                 "datastore",
-                &*format!(r#"{{"_value":[{}]}}"#, reference("datastore-1")),
+                &*format!(r#"{{"_value":[{}]}}"#, object_reference("datastore-1")),
             ),
             ("summary.config.memorySizeMB", "8192"),
             ("summary.config.numCpu", "2"),
-            ("network", &format!("[{}]", reference("lan"))),
+            ("network", &format!("[{}]", object_reference("lan"))),
             ("summary.config.memoryReservation", "1024"),
             ("runtime.host", host),
             ("runtime.powerState", r#""poweredOn""#),
             ("runtime.dasVmProtection", r#"{"dasProtected":true}"#),
         ];
-        update(id, name, &properties)
+        object_update(id, name, &properties)
     };
     let mounts = format!(
         r#"{{"_value":[{{"key":{h1},"mountInfo":{{"mounted":true}}}},{{"key":{h2},"mountInfo":{{"accessible":true}}}}]}}"#
     );
     let cluster = [
-        ("parent", &*reference("group-h4")),
+        ("parent", &*object_reference("group-h4")),
         ("configurationEx", &config.replace('\n', "")),
         ("summary", r#"{"effectiveMemory":118784}"#),
     ];
-    let info = |number: u32| {
+    let host_info = |number: u32| {
         format!(
             r#"{{"self":{{"value":"host-{number}"}},"name":"esx{number}","summary":{{"hardware":{hardware}}}}}"#
         )
     };
+    // The one-letter names are values of `-type`: folder, datacenter, cluster, host, VM and
+    // datastore.
     let files = [
-        ("f", update("group-h4", "host", &[("parent", &reference("datacenter-1"))])),
-        ("d", update("datacenter-1", "dc", &[])),
-        ("c", update("domain-c1", "lab", &cluster)),
+        ("f", object_update("group-h4", "host", &[("parent", &object_reference("datacenter-1"))])),
+        ("d", object_update("datacenter-1", "dc", &[])),
+        ("c", object_update("domain-c1", "lab", &cluster)),
         ("h", host(1, "false") + &host(2, "null")),
         ("m", vm("vm-1", "db", &h1) + &vm("vm-2", "erp", &h2)),
-        ("s", update("datastore-1", "san", &[("summary.type", r#""VMFS""#), ("host", &mounts)])),
+        ("s", object_update("datastore-1", "san", &[("summary.type", r#""VMFS""#), ("host", &mounts)])),
         ("cluster.rule.info", "Rule: pin\n  Type: ClusterVmHostRuleInfo\nRule: a part\n  Type: ClusterAntiAffinityRuleSpec".into()),
         ("devices", "{\n  \"obj\": {\n    \"value\": \"vm-2\"\n  },\n  \"backing\": {\n    \"fileName\": \"x\"\n  }\n}".into()),
-        ("host.info", format!(r#"{{"hostSystems":[{},{}]}}"#, info(1), info(2))),
+        ("host.info", format!(r#"{{"hostSystems":[{},{}]}}"#, host_info(1), host_info(2))),
         ("vm.info", format!(r#"{{"virtualMachines":[{{"summary":{{"runtime":{{"host":{h1},"powerState":"poweredOn"}},"config":{{"name":"db","memorySizeMB":8192,"numCpu":2}}}}}}]}}"#)),
     ];
     files
@@ -120,10 +126,10 @@ fn fixture() -> String {
 #[test]
 fn unsafe_clusters_are_never_safe() {
     let (vcenter, script) = (
-        StandIn::new("govc", "govc", GOVC, &fixture()),
+        MockTool::new("govc", "govc", GOVC, &fixture()),
         script("vsphere-govc.sh"),
     );
-    let plan = vcenter.check(
+    let plan = vcenter.check_cases(
         &script,
         &[
             (r#"{"enabled":true"#, r#"{"enabled":false"#, Ha, Fail),
@@ -202,15 +208,15 @@ fn unsafe_clusters_are_never_safe() {
 }
 
 #[test]
-fn the_one_liner_names_what_it_lacks() {
+fn one_liner_leaves_uncollected_checks_unconfirmed() {
     if !test_support::require_tool("jq") {
         return;
     }
     let (vcenter, line) = (
-        StandIn::new("govc-line", "govc", GOVC, &fixture()),
+        MockTool::new("govc-line", "govc", GOVC, &fixture()),
         one_liner("govc"),
     );
-    expect_unconfirmed(&vcenter.plan(line, &[]), &[Storage, Rules, Ha]);
+    assert_unconfirmed(&vcenter.collect_plan(line, &[]), &[Storage, Rules, Ha]);
     vcenter.check_secrets(line, &[
 (r#""numCpu":2"#, r#""annotation":"S3CRET","#),
 (r#""summary":{"runtime""#, r#""value":[{"value":"S3CRET"}],"config":{"extraConfig":[{"key":"guestinfo.userdata","value":"S3CRET"}]},"#),

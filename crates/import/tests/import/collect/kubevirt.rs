@@ -1,6 +1,7 @@
-//! `kubevirt.sh`. The shapes follow the API reference of kubevirt.io/v1 and Kubernetes' `Node`.
+//! Tests of `kubevirt.sh`. The fixture follows the API references of kubevirt.io/v1 and Kubernetes'
+//! `Node`.
 
-use super::{StandIn, expect_safe, script, summary};
+use super::{MockTool, assert_safe, script, summary};
 
 const FIXTURE: &str = r#"
 @@ list
@@ -23,14 +24,14 @@ fn unsafe_clusters_are_never_safe() {
     if !test_support::require_tool("jq") {
         return;
     }
-    let cluster = StandIn::new(
+    let cluster = MockTool::new(
         "kubevirt",
         "kubectl",
         r#"[ "$1" = get ] && cat files/list"#,
         FIXTURE,
     );
     let script = script("kubevirt.sh");
-    expect_safe(&cluster.plan(&script, &[]));
+    assert_safe(&cluster.collect_plan(&script, &[]));
     for edit in [
         (r#"schedulable":"true"}"#, r#"schedulable":"false"}"#),
         ("Always", "Manual"),
@@ -58,7 +59,7 @@ fn unsafe_clusters_are_never_safe() {
             r#""status":"False","reason":"DisksNotLiveMigratable""#,
         ),
     ] {
-        let summary = summary(&cluster.plan(&script, &[edit]));
+        let summary = summary(&cluster.collect_plan(&script, &[edit]));
         assert!(!summary.status.recovers(), "{edit:?}: {summary:#?}");
     }
     cluster.check_secrets(

@@ -12,7 +12,8 @@ use test_support::{ROOT, require_tool};
 
 use super::{open, summary};
 
-/// Whether the labs are selected and the tool is installed. They need root, so they never run by default.
+/// Whether `HEADROOM_LABS` is set and the tool is installed. These tests need root, so they never
+/// run by default.
 fn can_run(tool: &str) -> bool {
     if std::env::var_os("HEADROOM_LABS").is_some() {
         return require_tool(tool);
@@ -25,7 +26,8 @@ fn can_run(tool: &str) -> bool {
     false
 }
 
-/// Runs a lab in a new folder with these files, and returns what it prints.
+/// Runs `labs/{lab}-lab.sh` in a new folder with these `(name, content)` files, and returns its
+/// stdout.
 fn run(lab: &str, files: &[(String, String)], arguments: &[String]) -> String {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(lab);
     let _ = std::fs::remove_dir_all(&folder);
@@ -56,17 +58,17 @@ fn ceph_accepts_writes_exactly_when_the_storage_check_passes() {
     if !can_run("ceph-osd") {
         return;
     }
-    for (protection, pieces, data) in [
+    for (protection, total_chunks, data_chunks) in [
         (Protection::TwoCopies, 2, 1),
         (Protection::ThreeCopies, 3, 1),
         (Protection::FourCopies, 4, 1),
         (Protection::SingleParity, 3, 2),
         (Protection::DualParity, 6, 4),
     ] {
-        let survived: u32 = run(
+        let tolerated_failures: u32 = run(
             "ceph",
             &[],
-            &[pieces, data].map(|number| number.to_string()),
+            &[total_chunks, data_chunks].map(|number| number.to_string()),
         )
         .trim()
         .parse()
@@ -80,7 +82,7 @@ fn ceph_accepts_writes_exactly_when_the_storage_check_passes() {
         (plan.storage.kind, plan.storage.protection) = (Some(StorageKind::Ceph), Some(protection));
         for failures in 1..=3 {
             plan.policy.tolerate = Some(failures);
-            let expected = if failures <= survived {
+            let expected = if failures <= tolerated_failures {
                 CheckState::Pass
             } else {
                 CheckState::Fail
@@ -97,12 +99,12 @@ fn ceph_accepts_writes_exactly_when_the_storage_check_passes() {
 /// Memory in MiB, and CPU in millicores.
 type Request = [i64; 2];
 
-fn amounts([mib, millicores]: Request) -> Value {
+fn resource_list([mib, millicores]: Request) -> Value {
     json!({"memory": format!("{mib}Mi"), "cpu": format!("{millicores}m")})
 }
 
 fn container(name: &str, request: Request) -> Value {
-    json!({"name": name, "image": "none", "resources": {"requests": amounts(request)}})
+    json!({"name": name, "image": "none", "resources": {"requests": resource_list(request)}})
 }
 
 fn pod(name: &str, node: &str, request: Request) -> Value {
@@ -111,29 +113,34 @@ fn pod(name: &str, node: &str, request: Request) -> Value {
 }
 
 fn node(name: &str, allocatable: Request) -> Value {
-    let mut status =
-        json!({"capacity": amounts([1 << 20, 64_000]), "allocatable": amounts(allocatable)});
+    let mut status = json!({"capacity": resource_list([1 << 20, 64_000]), "allocatable": resource_list(allocatable)});
     status["allocatable"]["pods"] = json!("110");
     let metadata = json!({"name": name, "labels": {"kubernetes.io/hostname": name}});
     json!({"apiVersion": "v1", "kind": "Node", "metadata": metadata, "status": status})
 }
 
-/// Two nodes, and the pods that restart if the large one fails. The small one just fits them, or just lacks memory or CPU.
+/// Builds scenario `number`. Returns the objects of a cluster with a large and a small node, and
+/// the pods that restart if the large node fails. The small node either barely fits them, or is
+/// barely short of memory or CPU.
 fn cluster(number: i64) -> [Vec<Value>; 2] {
     let (large, small) = (format!("large{number}"), format!("small{number}"));
-    let mut other = pod("other", &small, [1000, 500]);
+    let mut other_pod = pod("other", &small, [1000, 500]);
     let mut sidecar = container("sidecar", [300, 200]);
     sidecar["restartPolicy"] = json!("Always");
     let init = container("init", [3000, 100]);
+    // The effective request of a pod depends on its init containers and sidecars, and on their
+    // order.
     let (init, mut needed) = match number / 3 % 4 {
         0 => (json!([]), [1000, 500]),
         1 => (json!([init]), [3000, 500]),
         2 => (json!([sidecar, init]), [3300, 700]),
         _ => (json!([init, sidecar]), [3000, 700]),
     };
-    other["spec"]["initContainers"] = init;
-    let (mut before, mut after) = (vec![other], Vec::new());
+    other_pod["spec"]["initContainers"] = init;
+    let (mut initial_objects, mut restarted_pods) = (vec![other_pod], Vec::new());
     for index in 0..2 + number % 4 {
+        // Each VM has a launcher pod, which requests the VM's size plus overhead. Only vm1 runs on
+        // the small node.
         let (name, host) = (
             format!("vm{index}"),
             if index == 1 { &small } else { &large },
@@ -149,7 +156,7 @@ fn cluster(number: i64) -> [Vec<Value>; 2] {
         ];
         needed = [needed[0] + request[0], needed[1] + request[1]];
         let cpu = json!({"cores": vcpus, "dedicatedCpuPlacement": is_dedicated});
-        before.push(json!({
+        initial_objects.push(json!({
             "apiVersion": "kubevirt.io/v1", "kind": "VirtualMachineInstance", "metadata": {"name": name},
             "spec": {"domain": {"cpu": cpu, "memory": {"guest": format!("{gib}Gi")}}},
             "status": {"phase": "Running", "nodeName": host},
@@ -158,18 +165,18 @@ fn cluster(number: i64) -> [Vec<Value>; 2] {
         launcher["metadata"]["ownerReferences"] = json!([
             {"apiVersion": "kubevirt.io/v1", "kind": "VirtualMachineInstance", "name": name, "uid": name}
         ]);
-        before.push(launcher);
+        initial_objects.push(launcher);
         if *host == large {
             let mut restarted = pod(&format!("{name}-again"), "", request);
             restarted["metadata"]["labels"] = json!({"restarted": "yes"});
             restarted["spec"]["nodeSelector"] = json!({"kubernetes.io/hostname": small});
-            after.push(restarted);
+            restarted_pods.push(restarted);
         }
     }
-    let spare = [[4, 30], [-1, 30], [4, -1]][number as usize % 3];
-    before.push(node(&large, [1 << 19, 63_000]));
-    before.push(node(&small, [needed[0] + spare[0], needed[1] + spare[1]]));
-    [before, after]
+    let slack = [[4, 30], [-1, 30], [4, -1]][number as usize % 3];
+    initial_objects.push(node(&large, [1 << 19, 63_000]));
+    initial_objects.push(node(&small, [needed[0] + slack[0], needed[1] + slack[1]]));
+    [initial_objects, restarted_pods]
 }
 
 #[test]
@@ -193,6 +200,7 @@ fn kube_scheduler_places_the_pods_exactly_when_the_capacity_check_passes() {
     assert_eq!(output.lines().count(), CLUSTERS);
     assert_eq!(output.matches(" true ").count(), CLUSTERS / 3);
     for line in output.lines() {
+        // Each line has the scenario, whether all pods were scheduled, and the collector's link.
         let parts: Vec<&str> = line.split(' ').collect();
         let expected = if parts[1].parse().unwrap() {
             CheckState::Pass

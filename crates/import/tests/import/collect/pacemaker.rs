@@ -1,4 +1,4 @@
-//! `pacemaker.sh`, and CIB files.
+//! Tests of `pacemaker.sh` and of importing Pacemaker's cluster information base (CIB).
 
 mod failover;
 
@@ -8,23 +8,24 @@ use headroom::model::CheckKind::{Capacity, Ha, Inventory, Quorum, Restart, Rules
 use headroom::model::{NoteResult, Plan, Scheduler};
 use test_support::pacemaker::{Mix, cib, random_plan};
 
-use super::{StandIn, edited, expect, open, script, summary, vm};
+use super::{MockTool, assert_unsafe, open, replace_text, script, summary, vm};
 
 const FIXTURE: &str = include_str!("pacemaker.txt");
-const END: &str = "</constraints>";
+const CONSTRAINTS_END: &str = "</constraints>";
 
-pub(super) fn xml() -> &'static str {
+pub(super) fn fixture_cib() -> &'static str {
     FIXTURE
         .split("\n@@ ")
         .find_map(|file| file.strip_prefix("cib.xml\n"))
         .unwrap()
 }
 
-/// Code that runs the real `cibadmin` on the fixture, or prints the fixture if the tool is not installed.
+/// Shell code that runs the real `cibadmin` on the fixture, or prints the fixture if the tool is
+/// not installed.
 fn cibadmin() -> String {
     if test_support::require_tool("cibadmin") {
-        let real = test_support::find_tool("cibadmin").unwrap();
-        format!("CIB_file=files/cib.xml exec {} \"$@\"", real.display())
+        let path = test_support::find_tool("cibadmin").unwrap();
+        format!("CIB_file=files/cib.xml exec {} \"$@\"", path.display())
     } else {
         "exec cat files/cib.xml".to_owned()
     }
@@ -44,14 +45,14 @@ fn the_collector_keeps_fence_targets_and_no_secrets() {
         </meta_attributes>
         </primitive>
         </resources>"#;
-    let fixture = edited(FIXTURE, "</resources>", device);
-    let fixture = edited(
+    let fixture = replace_text(FIXTURE, "</resources>", device);
+    let fixture = replace_text(
         &fixture,
         r#"call-id="9""#,
         r#"op-digest="MARKER" call-id="9""#,
     );
-    let cluster = StandIn::new("pacemaker-secrets", "cibadmin", &cibadmin(), &fixture);
-    let text = super::readers::unpacked(&cluster.run(&script("pacemaker.sh"), &fixture, "").1);
+    let cluster = MockTool::new("pacemaker-secrets", "cibadmin", &cibadmin(), &fixture);
+    let text = super::readers::decode_link(&cluster.run(&script("pacemaker.sh"), &fixture, "").1);
     assert!(
         text.contains("kvm1:7") && text.contains("17s") && !text.contains("MARKER"),
         "{text}"
@@ -61,19 +62,19 @@ fn the_collector_keeps_fence_targets_and_no_secrets() {
 #[test]
 fn unsafe_clusters_are_never_safe() {
     let (cluster, script) = (
-        StandIn::new("pacemaker", "cibadmin", &cibadmin(), FIXTURE),
+        MockTool::new("pacemaker", "cibadmin", &cibadmin(), FIXTURE),
         script("pacemaker.sh"),
     );
-    let plan = cluster.check(
+    let plan = cluster.check_cases(
         &script,
         &[
             (r#"mode" value="false""#, r#"mode" value="true""#, Ha, Fail),
             (r#"value="off""#, r#"value="on""#, Capacity, Fail),
             ("    two_node: 1\n", "", Quorum, Fail),
-            (END, r#"<rsc_colocation id="x" rsc="vm_db" with-rsc="vm_web" score="-INFINITY"/></constraints>"#, Rules, Fail),
-            (END, r#"<rsc_location id="x" rsc="vm_db" node="kvm1" score="-INFINITY"/></constraints>"#, Capacity, Fail),
+            (CONSTRAINTS_END, r#"<rsc_colocation id="x" rsc="vm_db" with-rsc="vm_web" score="-INFINITY"/></constraints>"#, Rules, Fail),
+            (CONSTRAINTS_END, r#"<rsc_location id="x" rsc="vm_db" node="kvm1" score="-INFINITY"/></constraints>"#, Capacity, Fail),
             // The file system with the VM's disks runs on one node only.
-            (END, r#"<rsc_location id="x" rsc="gfs-clone" node="kvm1" score="-INFINITY"/></constraints>"#, Capacity, Fail),
+            (CONSTRAINTS_END, r#"<rsc_location id="x" rsc="gfs-clone" node="kvm1" score="-INFINITY"/></constraints>"#, Capacity, Fail),
         ],
     );
     let placement: Vec<_> = plan
@@ -87,26 +88,26 @@ fn unsafe_clusters_are_never_safe() {
         (Some(Scheduler::PacemakerMinimal), Some(true))
     );
     assert!(vm(&plan, "vm_db").restarts_to_move && !vm(&plan, "vm_web").restarts_to_move);
-    assert!(!super::readers::unpacked(&cluster.run(&script, FIXTURE, "").1).contains("secret"));
+    assert!(!super::readers::decode_link(&cluster.run(&script, FIXTURE, "").1).contains("secret"));
     cluster.check_failures(&script, &["--query"]);
 }
 
 #[test]
-fn what_a_cib_cannot_confirm_is_not_safe() {
-    expect(
-        &open(xml()),
+fn faulty_or_unverifiable_cibs_are_not_safe() {
+    assert_unsafe(
+        &open(fixture_cib()),
         Quorum,
         Unconfirmed,
         "two nodes without corosync.conf",
     );
-    let base = edited(
-        xml(),
+    let base = replace_text(
+        fixture_cib(),
         r#"name="maintenance-mode" value="false""#,
         r#"name="no-quorum-policy" value="ignore""#,
     );
-    super::expect_safe(&open(&base));
+    super::assert_safe(&open(&base));
     let option = r#"name="cluster-name" value="lab""#;
-    let ping = r#"<rsc_location id="x" rsc="vm_db"><rule id="r" score="-INFINITY">
+    let ping_rule = r#"<rsc_location id="x" rsc="vm_db"><rule id="r" score="-INFINITY">
         <expression id="e" attribute="pingd" operation="not_defined"/></rule></rsc_location></constraints>"#;
     for (from, to, check, state) in [
         (
@@ -160,15 +161,15 @@ fn what_a_cib_cannot_confirm_is_not_safe() {
             Capacity,
             Fail,
         ),
-        (END, ping, Rules, Fail),
+        (CONSTRAINTS_END, ping_rule, Rules, Fail),
         (
-            END,
+            CONSTRAINTS_END,
             r#"<rsc_location id="x" rsc-pattern="^vm_" node="kvm1" score="-1"/></constraints>"#,
             Rules,
             Unconfirmed,
         ),
         (
-            END,
+            CONSTRAINTS_END,
             r#"<rsc_location id="x" rsc="vm_db" node="kvm1" score="-1"/></constraints>"#,
             Capacity,
             Fail,
@@ -180,15 +181,15 @@ fn what_a_cib_cannot_confirm_is_not_safe() {
             Unconfirmed,
         ),
     ] {
-        expect(&open(&edited(&base, from, to)), check, state, to);
+        assert_unsafe(&open(&replace_text(&base, from, to)), check, state, to);
     }
-    let opt_in = open(&edited(
+    let opt_in = open(&replace_text(
         &base,
         option,
         r#"name="symmetric-cluster" value="false""#,
     ));
     assert!(!summary(&opt_in).status.recovers());
-    let without_sizes = detect_and_open_text(&edited(&base, "hv_memory", "size"), None);
+    let without_sizes = detect_and_open_text(&replace_text(&base, "hv_memory", "size"), None);
     assert_eq!(without_sizes.unwrap_err().code.0, 3403);
 }
 
@@ -203,7 +204,11 @@ fn exclusive_discovery_limits_owners() {
         let constraints = nodes.iter().map(|node| {
             format!(r#"<rsc_location id="{node}" rsc="vm_db" node="{node}" score="0" resource-discovery="{mode}"/>"#)
         });
-        let cib = edited(xml(), END, &(constraints.collect::<String>() + END));
+        let cib = replace_text(
+            fixture_cib(),
+            CONSTRAINTS_END,
+            &(constraints.collect::<String>() + CONSTRAINTS_END),
+        );
         vm(&open(&cib), "vm_db").possible_owners.clone()
     };
     assert_eq!(owners(&["kvm2"], "exclusive"), ["kvm2"]);
@@ -212,7 +217,7 @@ fn exclusive_discovery_limits_owners() {
 }
 
 #[test]
-fn unhealthy_nodes_are_no_owners() {
+fn unhealthy_nodes_are_not_possible_owners() {
     for (strategy, health, is_banned, is_unread) in [
         ("migrate-on-red", "red", true, false),
         ("migrate-on-red", "yellow", false, false),
@@ -222,8 +227,8 @@ fn unhealthy_nodes_are_no_owners() {
     ] {
         let option = format!(r#""node-health-strategy" value="{strategy}""#);
         let attribute = format!(r##""#health-disk" value="{health}""##);
-        let cib = edited(xml(), r#""cluster-name" value="lab""#, &option);
-        let cib = edited(&cib, r#""site" value="a""#, &attribute);
+        let cib = replace_text(fixture_cib(), r#""cluster-name" value="lab""#, &option);
+        let cib = replace_text(&cib, r#""site" value="a""#, &attribute);
         let is_limited = vm(&open(&cib), "vm_web").possible_owners == ["kvm1"];
         assert_eq!(
             (is_limited, has_unread_rule(&cib)),
@@ -236,12 +241,12 @@ fn unhealthy_nodes_are_no_owners() {
 #[test]
 fn a_vm_stays_down_without_a_resource_that_it_needs() {
     let web = r#"<primitive id="vm_web""#;
-    let others =
+    let dependencies =
         r#"<primitive id="disk" type="LVM"/><group id="g"><primitive id="ip" type="IPaddr2"/>"#;
     let db = r#"<primitive id="vm_db""#;
-    let base = edited(xml(), web, &format!("{others}{web}"));
-    let base = edited(&base, db, &format!("</group>{db}"));
-    for (located, order, stays_down) in [
+    let base = replace_text(fixture_cib(), web, &format!("{dependencies}{web}"));
+    let base = replace_text(&base, db, &format!("</group>{db}"));
+    for (banned_resource, order, stays_down) in [
         ("ip", "", true),
         ("g", "", true),
         ("disk", "", false),
@@ -271,13 +276,14 @@ fn a_vm_stays_down_without_a_resource_that_it_needs() {
             true,
         ),
     ] {
-        let added = format!(
-            r#"<rsc_location id="x" rsc="{located}" node="kvm2" score="-INFINITY"/>{order}{END}"#
+        let constraints = format!(
+            r#"<rsc_location id="x" rsc="{banned_resource}" node="kvm2" score="-INFINITY"/>{order}{CONSTRAINTS_END}"#
         );
         assert_eq!(
-            summary(&open(&edited(&base, END, &added))).state(Restart) == Fail,
+            summary(&open(&replace_text(&base, CONSTRAINTS_END, &constraints))).state(Restart)
+                == Fail,
             stays_down,
-            "{added}"
+            "{constraints}"
         );
     }
 }
@@ -285,19 +291,23 @@ fn a_vm_stays_down_without_a_resource_that_it_needs() {
 #[test]
 fn location_scores_become_preferences_after_the_current_host() {
     let preferred = |score: &str| {
-        let constraint =
-            format!(r#"<rsc_location id="x" rsc="vm_db" node="kvm1" score="{score}"/>{END}"#);
-        vm(&open(&edited(xml(), END, &constraint)), "vm_db")
-            .preferred_owners
-            .clone()
+        let constraint = format!(
+            r#"<rsc_location id="x" rsc="vm_db" node="kvm1" score="{score}"/>{CONSTRAINTS_END}"#
+        );
+        vm(
+            &open(&replace_text(fixture_cib(), CONSTRAINTS_END, &constraint)),
+            "vm_db",
+        )
+        .preferred_owners
+        .clone()
     };
     assert_eq!(preferred("50"), ["kvm2", "kvm1"]);
     assert_eq!(preferred("INFINITY"), ["kvm1", "kvm2"]);
 }
 
 #[test]
-fn a_plan_survives_the_way_through_its_cib() {
-    let facts = |plan: &Plan| {
+fn plan_round_trips_through_cib() {
+    let preserved_fields = |plan: &Plan| {
         let hosts: Vec<_> = plan
             .hosts
             .iter()
@@ -306,14 +316,19 @@ fn a_plan_survives_the_way_through_its_cib() {
         let vms = plan.vms.iter().map(|vm| {
             let allowed =
                 |host: &&String| vm.possible_owners.is_empty() || vm.possible_owners.contains(host);
-            let all = plan.hosts.iter().map(|host| &host.name);
-            let others = all
+            let host_names = plan.hosts.iter().map(|host| &host.name);
+            let failover_hosts = host_names
                 .filter(allowed)
                 .filter(|host| !vm.current_hosts.contains(host));
-            let others: Vec<_> = others
+            let failover_hosts: Vec<_> = failover_hosts
                 .map(|host| (host.clone(), vm.preferred_owners.contains(host)))
                 .collect();
-            (vm.name.clone(), vm.memory, vm.current_hosts.clone(), others)
+            (
+                vm.name.clone(),
+                vm.memory,
+                vm.current_hosts.clone(),
+                failover_hosts,
+            )
         });
         (hosts, vms.collect::<Vec<_>>(), plan.policy.scheduler)
     };
@@ -326,6 +341,10 @@ fn a_plan_survives_the_way_through_its_cib() {
             },
         );
         plan.policy.scheduler = Some(Scheduler::PacemakerBalanced);
-        assert_eq!(facts(&open(&cib(&plan))), facts(&plan), "seed {seed}");
+        assert_eq!(
+            preserved_fields(&open(&cib(&plan))),
+            preserved_fields(&plan),
+            "seed {seed}"
+        );
     }
 }

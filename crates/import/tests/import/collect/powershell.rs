@@ -11,11 +11,12 @@ use headroom::model::{HostState, Plan, PlatformId, Priority, Witness};
 use headroom::units::Memory;
 use test_support::powershell;
 
-use super::{expect, expect_safe, expect_unconfirmed, one_liner, open, summary, vm};
+use super::{assert_safe, assert_unconfirmed, assert_unsafe, one_liner, open, summary, vm};
 
-/// What the collector prints in each case, or `error` if it throws. A case that starts with `line-` runs `line`.
+/// Maps each case to the collector's output, or to `error` if it throws. A case that starts with
+/// `line-` runs the one-liner `line` instead. Returns `None` if PowerShell is not installed.
 fn run(
-    stand_ins: &str,
+    mock_script: &str,
     collector: &str,
     line: &str,
     cases: &[&str],
@@ -24,7 +25,7 @@ fn run(
     let text = format!(
         "foreach ($key in '{}') {{
             $case = $key -replace '^line-'
-            . '{root}/crates/import/tests/import/collect/{stand_ins}'
+            . '{root}/crates/import/tests/import/collect/{mock_script}'
             $result = try {{ if ($key -ne $case) {{ {line} }} else {{ & '{root}/docs/collect/{collector}' }} }} catch {{ 'error' }}
             [Console]::WriteLine(\"$key $result\")
         }}",
@@ -34,7 +35,7 @@ fn run(
     output
         .lines()
         .filter(|line| line.contains("#i1"))
-        .for_each(super::expect_no_secret);
+        .for_each(super::assert_no_secret);
     let lines = output.lines().filter_map(|line| line.split_once(' '));
     Some(
         lines
@@ -84,16 +85,16 @@ fn unsafe_hyper_v_clusters_are_never_safe() {
         return;
     };
     for (case, check, state) in faults {
-        expect(&open(&links[case]), check, state, case);
+        assert_unsafe(&open(&links[case]), check, state, case);
     }
     for case in failures {
         assert_eq!(links[case], "error", "{case}");
     }
     let plan = open(&links["healthy"]);
-    expect_safe(&plan);
-    expect_safe(&open(&links["own-disk"]));
+    assert_safe(&plan);
+    assert_safe(&open(&links["own-disk"]));
     let balanced = open(&links["balancer"]);
-    expect_safe(&balanced);
+    assert_safe(&balanced);
     let mentions_balancer =
         |plan: &Plan| format!("{:?}", summary(plan)).contains("balances VMs automatically");
     assert!(mentions_balancer(&balanced) && !mentions_balancer(&plan));
@@ -108,7 +109,7 @@ fn unsafe_hyper_v_clusters_are_never_safe() {
         (PlatformId::HyperV2019, Some(Witness::FileShare))
     );
     assert_eq!(plan.hosts[0].reserve, Some(Memory::from_gib(8)));
-    // The groups have other names than their VMs.
+    // The cluster groups are named differently from their VMs.
     let first = vm(&plan, "vm1");
     assert_eq!(
         (first.id(0), first.priority),
@@ -116,12 +117,13 @@ fn unsafe_hyper_v_clusters_are_never_safe() {
     );
     assert_eq!(first.preferred_owners, ["hv1"]);
     assert_eq!(open(&links["Down"]).hosts[1].state, HostState::Offline);
-    expect_unconfirmed(&open(&links["line-healthy"]), &[Quorum, Storage, Rules]);
+    assert_unconfirmed(&open(&links["line-healthy"]), &[Quorum, Storage, Rules]);
 }
 
 fn clusters(text: &str) -> Vec<Plan> {
-    let each = detect_and_open_each(text.as_bytes()).unwrap();
-    each.clusters
+    let imported = detect_and_open_each(text.as_bytes()).unwrap();
+    imported
+        .clusters
         .into_iter()
         .map(|cluster| cluster.opened.unwrap().plan)
         .collect()
@@ -148,20 +150,20 @@ fn unsafe_vsphere_clusters_are_never_safe() {
         return;
     };
     for (case, check, state) in faults {
-        expect(&open(&links[case]), check, state, case);
+        assert_unsafe(&open(&links[case]), check, state, case);
     }
     assert_eq!(
         [&links["fail-rules"], &links["fail-datastore"]],
         ["error"; 2]
     );
     let plan = open(&links["healthy"]);
-    expect_safe(&plan);
+    assert_safe(&plan);
     let db = vm(&plan, "db");
     assert_eq!(
         (db.id(0), db.priority, db.memory_reservation),
         (Some("vm-1"), Priority::High, Memory::from_gib(1))
     );
-    // Both clusters have a VM "db", and only that of B has a rule.
+    // Both clusters have a VM "db", but only the one in cluster B has a rule.
     let recovers: Vec<bool> = clusters(&links["two"])
         .iter()
         .map(|plan| summary(plan).status.recovers())
@@ -169,9 +171,9 @@ fn unsafe_vsphere_clusters_are_never_safe() {
     assert_eq!(recovers, [true, false]);
 }
 
-/// The shape is that of `hyper-v.ps1` in release 0.1.0.
+/// Uses the output format of `hyper-v.ps1` in release 0.1.0.
 #[test]
-fn released_hyper_v_output_believes_is_clustered() {
+fn released_hyper_v_output_takes_ha_from_is_clustered_field() {
     let vm = |name: &str| {
         format!(
             r#"{{"Name":"{name}","State":2,"ProcessorCount":2,"MemoryAssigned":4294967296,"IsClustered":true,"ComputerName":"hv1"}}"#
@@ -189,10 +191,10 @@ fn released_hyper_v_output_believes_is_clustered() {
         group("SCVMM b Resources")
     ));
     assert!(plan.vms.iter().all(|vm| vm.highly_available));
-    expect_unconfirmed(&plan, &[Quorum, Storage, Rules, Inventory]);
+    assert_unconfirmed(&plan, &[Quorum, Storage, Rules, Inventory]);
 }
 
-/// The shape is that of `vsphere-powercli.ps1` in release 0.1.0.
+/// Uses the output format of `vsphere-powercli.ps1` in release 0.1.0.
 #[test]
 fn released_powercli_output_applies_no_rule_to_an_ambiguous_name() {
     let host = |name: &str, cluster: &str| {
@@ -219,6 +221,6 @@ fn released_powercli_output_applies_no_rule_to_an_ambiguous_name() {
     assert_eq!(plans.len(), 2);
     for plan in plans {
         assert!(plan.vms[0].possible_owners.is_empty());
-        expect(&plan, Rules, Unconfirmed, &plan.name);
+        assert_unsafe(&plan, Rules, Unconfirmed, &plan.name);
     }
 }

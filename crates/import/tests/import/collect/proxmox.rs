@@ -4,25 +4,28 @@ use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
 use headroom::model::CheckKind::{Capacity, Ha, Quorum, Rules, Storage};
 use headroom::model::{Protection, Scheduler, StorageKind, Witness};
 use headroom::units::DiskSpace;
-use test_support::inventories::opened;
+use test_support::inventories::open_with_form;
 
-use super::{StandIn, edited, expect, expect_safe, expect_unconfirmed, one_liner, script, vm};
+use super::{
+    MockTool, assert_safe, assert_unconfirmed, assert_unsafe, one_liner, replace_text, script, vm,
+};
 
 const FIXTURE: &str = include_str!("proxmox.txt");
 
-/// It supports only `get`, so any other call fails the test.
+/// A mock of `pvesh`. It supports only `get`, so any other call fails the test.
 const PVESH: &str = r#"[ "$1 $3 $4" = 'get --output-format json' ] || exit 2
 if [ -f "files$2" ]; then exec cat "files$2"; fi
 cat "files$2.error" >&2 || echo "No 'get' handler defined for '$2'" >&2
 exit 1"#;
 
-const PIN: &str =
+const DISABLED_PIN_RULE: &str =
     r#""type":"node-affinity","resources":"vm:100","nodes":"pve1","strict":1,"disable":1"#;
 
-fn stand_in(test: &str) -> StandIn {
-    StandIn::new(test, "pvesh", PVESH, FIXTURE)
+fn mock_pvesh(test: &str) -> MockTool {
+    MockTool::new(test, "pvesh", PVESH, FIXTURE)
 }
 
+/// The fixture's output of `pvesh get /cluster/resources`.
 fn resources() -> &'static str {
     FIXTURE
         .split("\n@@ ")
@@ -32,9 +35,9 @@ fn resources() -> &'static str {
 
 #[test]
 fn unsafe_clusters_are_never_safe() {
-    let apart =
+    let anti_affinity =
         r#""type":"resource-affinity","affinity":"negative","resources":"vm:100,vm:101,ct:102""#;
-    let plan = stand_in("pve-unsafe").check(
+    let plan = mock_pvesh("pve-unsafe").check_cases(
         &script("proxmox-ve.sh"),
         &[
             (
@@ -56,7 +59,7 @@ fn unsafe_clusters_are_never_safe() {
                 Unconfirmed,
             ),
             (r#","disable":1"#, "", Capacity, Fail),
-            (PIN, apart, Rules, Fail),
+            (DISABLED_PIN_RULE, anti_affinity, Rules, Fail),
             (
                 r#""disable":1"#,
                 r#""errors":{"resources":"conflict"}"#,
@@ -120,8 +123,8 @@ fn a_cluster_without_managed_guests_is_not_safe() {
         (r#"[{"sid""#, "[]\n@@ unused\n"),
     ];
     for commands in [&script("proxmox-ve.sh"), one_liner("pvesh")] {
-        expect(
-            &stand_in("pve-no-ha").plan(commands, &edits),
+        assert_unsafe(
+            &mock_pvesh("pve-no-ha").collect_plan(commands, &edits),
             Ha,
             Fail,
             commands,
@@ -131,7 +134,7 @@ fn a_cluster_without_managed_guests_is_not_safe() {
 
 #[test]
 fn two_nodes_need_a_quorum_device() {
-    let (cluster, script) = (stand_in("pve-two"), script("proxmox-ve.sh"));
+    let (cluster, script) = (mock_pvesh("pve-two"), script("proxmox-ve.sh"));
     let mut edits = vec![
         (r#""node/pve3","type":"node""#, r#""sdn/pve3","type":"sdn""#),
         (
@@ -140,21 +143,31 @@ fn two_nodes_need_a_quorum_device() {
         ),
         ("65498251264", "4294967296"),
     ];
-    expect(&cluster.plan(&script, &edits), Quorum, Fail, "no device");
+    assert_unsafe(
+        &cluster.collect_plan(&script, &edits),
+        Quorum,
+        Fail,
+        "no device",
+    );
     edits.push((
         "provider: corosync_votequorum",
         "device {\nmodel: net\nvotes: 1\n}",
     ));
-    expect(&cluster.plan(&script, &edits), Quorum, Fail, "disconnected");
+    assert_unsafe(
+        &cluster.collect_plan(&script, &edits),
+        Quorum,
+        Fail,
+        "disconnected",
+    );
     edits.push(("qdevice\n{}", "qdevice\n{\"State\":\"Connected\"}"));
-    let plan = cluster.plan(&script, &edits);
+    let plan = cluster.collect_plan(&script, &edits);
     assert_eq!(plan.policy.witness, Some(Witness::QuorumDevice));
-    expect_safe(&plan);
+    assert_safe(&plan);
 }
 
 #[test]
 fn groups_priorities_replication_and_ceph_are_read() {
-    let (cluster, script) = (stand_in("pve-more"), script("proxmox-ve.sh"));
+    let (cluster, script) = (mock_pvesh("pve-more"), script("proxmox-ve.sh"));
     let version_8 = [
         ("@@ cluster/ha/rules", "@@ unused"),
         (
@@ -163,17 +176,17 @@ fn groups_priorities_replication_and_ceph_are_read() {
         ),
         (r#""state":"started""#, r#""group":"g""#),
     ];
-    let plan = cluster.plan(&script, &version_8);
+    let plan = cluster.collect_plan(&script, &version_8);
     assert_eq!(vm(&plan, "db").possible_owners, ["pve1", "pve3"]);
     assert_eq!(vm(&plan, "db").preferred_owners, ["pve3", "pve1"]);
 
     let preference = r#""type":"node-affinity","resources":"vm:100","nodes":"pve3:1,pve1:2""#;
     let job =
         "replication\n[{\"id\":\"100-0\",\"guest\":100,\"target\":\"pve3\",\"type\":\"local\"}]";
-    let plan = cluster.plan(
+    let plan = cluster.collect_plan(
         &script,
         &[
-            (PIN, preference),
+            (DISABLED_PIN_RULE, preference),
             ("scsi1: san:", "scsi1: tank:"),
             ("replication\n[]", job),
             ("65498251264", "34359738368"),
@@ -186,11 +199,11 @@ fn groups_priorities_replication_and_ceph_are_read() {
         Some(headroom::Memory::from_mib(2048 + 6553)),
         "with the ZFS cache"
     );
-    expect_safe(&plan);
+    assert_safe(&plan);
 
     let ceph = "@@ etc/ceph.conf\n@@ nodes/localhost/ceph/mon\n[{},{},{}]\n@@ nodes/localhost/ceph/pool\n\
                 [{\"pool_name\":\"vms\",\"type\":\"replicated\",\"size\":2,\"min_size\":2}]\n@@ cluster/options";
-    let plan = cluster.plan(
+    let plan = cluster.collect_plan(
         &script,
         &[
             ("nfs", "rbd"),
@@ -207,7 +220,7 @@ fn groups_priorities_replication_and_ceph_are_read() {
 
 #[test]
 fn failed_calls_and_secrets_stay_out_of_links() {
-    let (cluster, script) = (stand_in("pve-fail"), script("proxmox-ve.sh"));
+    let (cluster, script) = (mock_pvesh("pve-fail"), script("proxmox-ve.sh"));
     let calls = [
         "/cluster/resources",
         "ha/resources",
@@ -220,12 +233,12 @@ fn failed_calls_and_secrets_stay_out_of_links() {
     ];
     cluster.check_failures(&script, &calls);
     cluster.check_failures(one_liner("pvesh"), &["resources"]);
-    assert!(!super::readers::unpacked(&cluster.run(&script, FIXTURE, "").1).contains("secret"));
+    assert!(!super::readers::decode_link(&cluster.run(&script, FIXTURE, "").1).contains("secret"));
 }
 
 #[test]
-fn the_one_liner_names_what_it_lacks() {
-    let plan = stand_in("pve-line").plan(one_liner("pvesh"), &[]);
+fn one_liner_leaves_uncollected_checks_unconfirmed() {
+    let plan = mock_pvesh("pve-line").collect_plan(one_liner("pvesh"), &[]);
     assert_eq!(vm(&plan, "dns").id(0), Some("ct:102"));
     let summary = super::summary(&plan);
     assert_eq!(
@@ -236,28 +249,28 @@ fn the_one_liner_names_what_it_lacks() {
 
 #[test]
 fn resources_alone_show_ha_states_and_nodes_without_storage() {
-    let open = |text: &str| opened(&[("resources.json", text)], "").plan;
-    let without_san = edited(
+    let open = |text: &str| open_with_form(&[("resources.json", text)], "").plan;
+    let without_san = replace_text(
         resources(),
         r#""storage/pve3/san","type":"storage""#,
         r#""sdn/x","type":"sdn""#,
     );
-    expect(
+    assert_unsafe(
         &open(&without_san),
         Storage,
         Unconfirmed,
         "local storage remains",
     );
-    let plan = open(&edited(
+    let plan = open(&replace_text(
         &without_san,
         r#""shared":0,"content":"images,rootdir""#,
         r#""shared":0,"content":"iso""#,
     ));
     assert_eq!(vm(&plan, "db").storage_hosts, ["pve1", "pve2"]);
-    expect(&plan, Capacity, Fail, "no storage on pve3");
+    assert_unsafe(&plan, Capacity, Fail, "no storage on pve3");
     for (state, result) in [("error", Fail), ("freeze", Unconfirmed)] {
-        expect(
-            &open(&edited(resources(), "started", state)),
+        assert_unsafe(
+            &open(&replace_text(resources(), "started", state)),
             Ha,
             result,
             state,
@@ -269,11 +282,15 @@ fn resources_alone_show_ha_states_and_nodes_without_storage() {
 fn a_stopped_guest_that_ha_should_run_needs_capacity() {
     let (from, to) = (r#""status":"running""#, r#""status":"stopped""#);
     for plan in [
-        opened(&[("resources.json", &edited(resources(), from, to))], "").plan,
-        stand_in("pve-down").plan(&script("proxmox-ve.sh"), &[(from, to)]),
+        open_with_form(
+            &[("resources.json", &replace_text(resources(), from, to))],
+            "",
+        )
+        .plan,
+        mock_pvesh("pve-down").collect_plan(&script("proxmox-ve.sh"), &[(from, to)]),
     ] {
         assert_eq!(vm(&plan, "db").power, headroom::model::Power::Running);
-        expect(&plan, Ha, Unconfirmed, "stopped");
+        assert_unsafe(&plan, Ha, Unconfirmed, "stopped");
         let mut notes = plan.import_notes.iter().filter(|note| note.check == Ha);
         assert!(notes.any(|note| note.text.as_ref().is_some_and(|text| text.contains("db"))));
     }
@@ -288,7 +305,8 @@ fn configuration_files_are_read_with_any_line_ending() {
         format!("\u{feff}{}", rules.replace('\n', "\r\n")),
         rules.replace('\n', "\r"),
     ] {
-        let plan = opened(&[("resources.json", resources()), ("rules.cfg", &text)], "").plan;
+        let plan =
+            open_with_form(&[("resources.json", resources()), ("rules.cfg", &text)], "").plan;
         assert_eq!(vm(&plan, "db").possible_owners, ["pve1", "pve2"]);
         assert_eq!(vm(&plan, "db").preferred_owners, ["pve2", "pve1"]);
         assert!(vm(&plan, "erp").possible_owners.is_empty());
@@ -305,7 +323,7 @@ fn configuration_files_are_read_with_any_line_ending() {
         ),
     ];
     assert_eq!(
-        vm(&opened(&files, "").plan, "db").possible_owners,
+        vm(&open_with_form(&files, "").plan, "db").possible_owners,
         ["pve1", "pve3"]
     );
 }
@@ -315,22 +333,23 @@ fn overlapping_rules_all_apply() {
     let rule = |name: &str, members: &str| {
         format!("resource-affinity: {name}\n\taffinity negative\n\tresources {members}\n\n")
     };
-    let small = edited(resources(), "65498251264", "4294967296");
-    let spread = edited(&small, r#""dns","node":"pve2""#, r#""dns","node":"pve3""#);
+    let small = replace_text(resources(), "65498251264", "4294967296");
+    let spread = replace_text(&small, r#""dns","node":"pve2""#, r#""dns","node":"pve3""#);
     let chain = rule("a", "vm:100,vm:101") + &rule("b", "vm:101,ct:102");
     let triangle = chain + &rule("c", "vm:100,ct:102");
-    let plan = |rules: &str| opened(&[("resources.json", &spread), ("rules.cfg", rules)], "").plan;
-    expect(&plan(&triangle), Rules, Fail, "triangle");
-    expect_unconfirmed(&plan(&rule("a", "vm:100,vm:101")), &[Storage]);
+    let plan =
+        |rules: &str| open_with_form(&[("resources.json", &spread), ("rules.cfg", rules)], "").plan;
+    assert_unsafe(&plan(&triangle), Rules, Fail, "triangle");
+    assert_unconfirmed(&plan(&rule("a", "vm:100,vm:101")), &[Storage]);
 }
 
 #[test]
 fn secrets_stay_out_of_the_link() {
-    stand_in("pve-line-secrets").check_secrets(
+    mock_pvesh("pve-line-secrets").check_secrets(
         one_liner("pvesh"),
         &[(r#""type":"#, r#""tags":"S3CRET","pool":"S3CRET","#)],
     );
-    stand_in("pve-secrets").check_secrets(
+    mock_pvesh("pve-secrets").check_secrets(
         &script("proxmox-ve.sh"),
         &[
             (r#""type":"#, r#""comment":"S3CRET","tags":"S3CRET","#),
@@ -346,7 +365,7 @@ fn secrets_stay_out_of_the_link() {
 
 #[test]
 fn the_version_is_known_if_all_nodes_agree() {
-    let (cluster, script) = (stand_in("pve-version"), script("proxmox-ve.sh"));
+    let (cluster, script) = (mock_pvesh("pve-version"), script("proxmox-ve.sh"));
     for (releases, key) in [
         (["4.0.7"; 3], "proxmox-ve-8"),
         (["5.0.8", "5.1.1", "5.1.0"], "proxmox-ve-9.0"),
@@ -366,7 +385,7 @@ fn the_version_is_known_if_all_nodes_agree() {
         files += "@@ cluster/options";
         assert_eq!(
             cluster
-                .plan(&script, &[("@@ cluster/options", &files)])
+                .collect_plan(&script, &[("@@ cluster/options", &files)])
                 .platform_key(),
             key
         );
@@ -377,18 +396,23 @@ fn the_version_is_known_if_all_nodes_agree() {
 fn the_cpu_load_is_a_snapshot_of_all_nodes() {
     let (from, to) = (r#""maxcpu":32"#, r#""maxcpu":32,"cpu":0.75"#);
     for plan in [
-        opened(&[("resources.json", &edited(resources(), from, to))], "").plan,
-        stand_in("pve-load").plan(&script("proxmox-ve.sh"), &[(from, to)]),
+        open_with_form(
+            &[("resources.json", &replace_text(resources(), from, to))],
+            "",
+        )
+        .plan,
+        mock_pvesh("pve-load").collect_plan(&script("proxmox-ve.sh"), &[(from, to)]),
     ] {
         assert_eq!(plan.policy.cpu_load.unwrap().mhz(), 180_000);
-        expect(&plan, headroom::model::CheckKind::Cpu, Unconfirmed, "busy");
+        assert_unsafe(&plan, headroom::model::CheckKind::Cpu, Unconfirmed, "busy");
     }
 }
 
 #[test]
 fn a_rules_file_may_be_empty_but_has_a_limit() {
-    let open =
-        |rules: &str| opened(&[("resources.json", resources()), ("rules.cfg", rules)], "").plan;
+    let open = |rules: &str| {
+        open_with_form(&[("resources.json", resources()), ("rules.cfg", rules)], "").plan
+    };
     assert!(super::summary(&open("")).state(Rules).is_acceptable());
     let rule = |number| {
         format!("resource-affinity: r{number}\n\tresources vm:100,vm:101\n\taffinity negative\n")
@@ -396,6 +420,6 @@ fn a_rules_file_may_be_empty_but_has_a_limit() {
     let rules: String = (0..10_000).map(rule).collect();
     // The first rule becomes the anti-affinity group of its VMs.
     assert_eq!(open(&rules).rules.len(), 9_999);
-    let refusal = headroom::read_plan(rules + &rule(10_000)).unwrap_err();
-    assert!(format!("{refusal:?}").contains("10000 HA rules"));
+    let error = headroom::read_plan(rules + &rule(10_000)).unwrap_err();
+    assert!(format!("{error:?}").contains("10000 HA rules"));
 }

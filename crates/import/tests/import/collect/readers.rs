@@ -1,23 +1,26 @@
-//! Encodings, damage and limits of collected inventories and CIBs.
+//! Tests of encodings, truncated input and size limits for collected inventories and CIBs.
 
 use headroom::format::import::{detect_and_open, detect_and_open_text};
 use headroom::format::link::inventory;
 use test_support::samples::collected::COLLECTED;
 
-use super::{edited, open};
+use super::{open, replace_text};
 
-/// The text in a link.
-pub(super) fn unpacked(link: &str) -> String {
+/// Returns the inventory text that a link contains.
+pub(super) fn decode_link(link: &str) -> String {
     String::from_utf8(inventory::decode(link).unwrap().unwrap()).unwrap()
 }
 
 #[test]
 fn line_endings_and_byte_order_marks_do_not_matter() {
-    for text in COLLECTED.into_iter().chain([super::pacemaker::xml()]) {
-        let marked = format!("\u{feff}{}", text.replace('\n', "\r\n"));
-        let utf16: Vec<u8> = marked.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for text in COLLECTED
+        .into_iter()
+        .chain([super::pacemaker::fixture_cib()])
+    {
+        let with_bom = format!("\u{feff}{}", text.replace('\n', "\r\n"));
+        let utf16: Vec<u8> = with_bom.encode_utf16().flat_map(u16::to_le_bytes).collect();
         for bytes in [
-            marked.into_bytes(),
+            with_bom.into_bytes(),
             utf16,
             text.replace('\n', "\r").into_bytes(),
         ] {
@@ -28,7 +31,10 @@ fn line_endings_and_byte_order_marks_do_not_matter() {
 
 #[test]
 fn incomplete_input_is_refused() {
-    for text in COLLECTED.into_iter().chain([super::pacemaker::xml()]) {
+    for text in COLLECTED
+        .into_iter()
+        .chain([super::pacemaker::fixture_cib()])
+    {
         let text = text.trim_end();
         for (end, _) in text.match_indices('\n') {
             assert!(
@@ -44,7 +50,7 @@ fn incomplete_input_is_refused() {
         ("[{", "[{{"),
     ] {
         assert!(
-            detect_and_open_text(&edited(COLLECTED[0], from, to), None).is_err(),
+            detect_and_open_text(&replace_text(COLLECTED[0], from, to), None).is_err(),
             "{to}"
         );
     }

@@ -4,11 +4,11 @@ use headroom::assess::checks::CheckState::{Fail, Unconfirmed};
 use headroom::model::CheckKind::{Capacity, Ha, Rules, Storage};
 use headroom::units::Memory;
 
-use super::{StandIn, expect, expect_unconfirmed, one_liner, open, script, summary, vm};
+use super::{MockTool, assert_unconfirmed, assert_unsafe, one_liner, open, script, summary, vm};
 
 const FIXTURE: &str = include_str!("xapi.txt");
 
-/// It supports only list commands, and prints only the fields in `params`.
+/// A mock of `xe`. It supports only list commands, and prints only the fields in `params`.
 const XE: &str = r#"[ -f "files/$1" ] || { echo "Unknown command: $1" >&2; exit 1; }
 for last; do :; done
 exec awk -v params=",${last#params=}," '!NF || params == ",all," || index(params, "," $1 ",")' "files/$1""#;
@@ -16,10 +16,10 @@ exec awk -v params=",${last#params=}," '!NF || params == ",all," || index(params
 #[test]
 fn unsafe_pools_are_never_safe() {
     let (pool, script) = (
-        StandIn::new("xe-unsafe", "xe", XE, FIXTURE),
+        MockTool::new("xe-unsafe", "xe", XE, FIXTURE),
         script("xcp-ng.sh"),
     );
-    let plan = pool.check(
+    let plan = pool.check_cases(
         &script,
         &[
             (
@@ -67,11 +67,11 @@ fn unsafe_pools_are_never_safe() {
         ("lab", 2, Some("v1"))
     );
     assert_eq!(plan.hosts[0].reserve, Some(Memory::from_gib(5)));
-    assert!(!super::readers::unpacked(&pool.run(&script, FIXTURE, "").1).contains("secret"));
+    assert!(!super::readers::decode_link(&pool.run(&script, FIXTURE, "").1).contains("secret"));
 
     let group = "@@ vm-group-list\nuuid ( RO): g\n name-label ( RW): spread\n placement ( RO): anti-affinity\n \
                  vm-uuids ( RO): v1; v2\n@@ vgpu-list";
-    let plan = pool.plan(&script, &[("@@ vgpu-list", group)]);
+    let plan = pool.collect_plan(&script, &[("@@ vgpu-list", group)]);
     assert!(vm(&plan, "erp").anti_affinity.is_some() || vm(&plan, "erp").rules == ["spread"]);
     assert!(summary(&plan).status.recovers(), "the rule is soft");
     pool.check_failures(
@@ -88,20 +88,20 @@ fn unsafe_pools_are_never_safe() {
 }
 
 #[test]
-fn the_one_liner_names_what_it_lacks() {
+fn one_liner_leaves_uncollected_checks_unconfirmed() {
     let (pool, line) = (
-        StandIn::new("xe-line", "xe", XE, FIXTURE),
+        MockTool::new("xe-line", "xe", XE, FIXTURE),
         one_liner("xe host-list"),
     );
-    let plan = pool.plan(line, &[]);
+    let plan = pool.collect_plan(line, &[]);
     assert_eq!(
         (plan.vms.len(), plan.hosts[1].reserve),
         (2, Some(Memory::from_gib(5)))
     );
     assert!(vm(&plan, "db").possible_owners.is_empty());
-    expect_unconfirmed(&plan, &[Storage, Ha]);
-    expect(
-        &pool.plan(line, &[("( RW): restart", "( RW): ")]),
+    assert_unconfirmed(&plan, &[Storage, Ha]);
+    assert_unsafe(
+        &pool.collect_plan(line, &[("( RW): restart", "( RW): ")]),
         Ha,
         Fail,
         "no protected VM",
@@ -109,7 +109,7 @@ fn the_one_liner_names_what_it_lacks() {
     pool.check_failures(line, &["host-list", "vm-list"]);
 }
 
-/// The shape follows the examples of the REST API in vatesfr/xen-orchestra.
+/// The input follows the examples of the REST API in vatesfr/xen-orchestra.
 #[test]
 fn xen_orchestra_control_domains_are_reserves() {
     let plan = open(
@@ -127,7 +127,7 @@ fn xen_orchestra_control_domains_are_reserves() {
 
 #[test]
 fn secrets_stay_out_of_the_link() {
-    let pool = StandIn::new("xe-secrets", "xe", XE, FIXTURE);
+    let pool = MockTool::new("xe-secrets", "xe", XE, FIXTURE);
     let secrets = "name-description ( RW): S3CRET\n other-config (MRW): key: S3CRET\n xenstore-data (MRW): key: S3CRET\n ";
     for commands in [&script("xcp-ng.sh"), one_liner("xe host-list")] {
         pool.check_secrets(
@@ -145,13 +145,13 @@ fn secrets_stay_out_of_the_link() {
 
 #[test]
 fn the_product_version_selects_xenserver_9() {
-    let pool = StandIn::new("xe-version", "xe", XE, FIXTURE);
+    let pool = MockTool::new("xe-version", "xe", XE, FIXTURE);
     for (release, key) in [("8.4.0", "xenserver-8"), ("9.0.0", "xenserver-9")] {
         let lines = format!(
             "software-version (MRO): product_version: {release}; product_brand: XenServer\ncpu_info"
         );
         assert_eq!(
-            pool.plan(&script("xcp-ng.sh"), &[("cpu_info", &lines)])
+            pool.collect_plan(&script("xcp-ng.sh"), &[("cpu_info", &lines)])
                 .platform_key(),
             key
         );

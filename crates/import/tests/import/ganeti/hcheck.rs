@@ -4,11 +4,11 @@ use headroom::assess::assess;
 use headroom::format::import::{detect_and_open_each, ganeti};
 use headroom::settings::Effort;
 
-use super::{cluster, codes, open, shared_n1_failure};
+use super::{cluster_text, codes, open, shared_n1_failure};
 use test_support::corpus;
 
-/// The cluster of Ganeti's test n1-failure: each of four full nodes can only be evacuated to others
-/// of them.
+/// The cluster of Ganeti's test n1-failure. The instances on four full nodes have their DRBD
+/// secondaries on those same nodes, so the empty node does not help.
 fn n1_failure() -> String {
     let node = |number: usize| format!("full{number}|256|0|0|4000|2000|16|N|uuid-1|1");
     let instance = |number: usize| {
@@ -18,18 +18,19 @@ fn n1_failure() -> String {
     let mut nodes: Vec<String> = (0..4).map(node).collect();
     nodes.push("empty|65536|0|65536|4000|4000|16|N|uuid-1|1".to_owned());
     let instances: Vec<String> = (0..8).map(instance).collect();
-    cluster(
+    cluster_text(
         &nodes.iter().map(String::as_str).collect::<Vec<_>>(),
         &instances.iter().map(String::as_str).collect::<Vec<_>>(),
     )
 }
 
-/// A cluster by name: hosts, VMs, the codes of warnings, and how many nodes cannot be evacuated when
-/// they fail, which `hcheck` of Ganeti 3.0.2 calls GN1_FAIL; `None`: nothing runs.
-type Checked = (&'static str, u64, u64, &'static [&'static str], Option<u64>);
+/// `(cluster name, hosts, VMs, warning codes, nodes that cannot be evacuated when they fail)`.
+///
+/// The last value is GN1_FAIL in `hcheck` of Ganeti 3.0.2, or `None` if nothing runs.
+type Expected = (&'static str, u64, u64, &'static [&'static str], Option<u64>);
 
 /// Ganeti's own files, in the corpus.
-const FILES: [Checked; 11] = [
+const FILES: [Expected; 11] = [
     ("common-suffix", 2, 1, &["E3308"], Some(0)),
     ("empty-cluster", 0, 0, &[], None),
     ("hbal-excl-tags", 2, 5, &[], Some(0)),
@@ -43,9 +44,9 @@ const FILES: [Checked; 11] = [
     ("shared-n1-restriction", 4, 8, &[], Some(0)),
 ];
 
-/// Each text with what is known about it.
-fn checked() -> Vec<(String, Checked)> {
-    let mut checked = vec![
+/// The text of each cluster, with its expected results.
+fn test_cases() -> Vec<(String, Expected)> {
+    let mut cases = vec![
         (n1_failure(), ("four full nodes", 5, 8, &[][..], Some(4))),
         (
             shared_n1_failure(),
@@ -53,16 +54,16 @@ fn checked() -> Vec<(String, Checked)> {
         ),
     ];
     for (name, text) in corpus::files("ganeti") {
-        let known = FILES.into_iter().find(|(file, ..)| *file == name);
-        checked.extend(known.map(|known| (text, known)));
+        let expected = FILES.into_iter().find(|(file, ..)| *file == name);
+        cases.extend(expected.map(|expected| (text, expected)));
     }
-    checked
+    cases
 }
 
 #[test]
 fn clusters_open_as_hcheck_reads_them() {
-    for (text, (name, hosts, vms, warnings, _)) in checked() {
-        assert!(ganeti::looks_like(&text), "{name}");
+    for (text, (name, hosts, vms, warnings, _)) in test_cases() {
+        assert!(ganeti::detect(&text), "{name}");
         let opened = open(&text);
         let counts = (opened.plan.host_count(), opened.plan.vm_count());
         assert_eq!(counts, (hosts, vms), "{name}");
@@ -72,18 +73,24 @@ fn clusters_open_as_hcheck_reads_them() {
 
 #[test]
 fn verdicts_agree_with_hcheck() {
-    for (text, (name, .., failing)) in checked() {
-        let Some(failing) = failing else { continue };
+    for (text, (name, .., expected_failures)) in test_cases() {
+        let Some(expected_failures) = expected_failures else {
+            continue;
+        };
         // Each node group is a cluster.
-        let each = detect_and_open_each(text.as_bytes()).unwrap();
+        let imported = detect_and_open_each(text.as_bytes()).unwrap();
         let mut failed = 0;
-        for cluster in each.clusters {
+        for cluster in imported.clusters {
             let assessment = assess(&cluster.opened.unwrap().plan, Effort::THOROUGH);
             let mut levels = assessment.answers.unwrap().levels.into_iter();
-            let single = levels.find(|level| level.failures == 1).unwrap();
-            assert_eq!(single.survived + single.failed, single.sets, "{name}");
-            failed += single.failed;
+            let single_failure = levels.find(|level| level.failures == 1).unwrap();
+            assert_eq!(
+                single_failure.survived + single_failure.failed,
+                single_failure.sets,
+                "{name}"
+            );
+            failed += single_failure.failed;
         }
-        assert_eq!(failed, failing, "{name}");
+        assert_eq!(failed, expected_failures, "{name}");
     }
 }

@@ -2,46 +2,46 @@
 
 use super::{Fact, PlatformId};
 
-/// Facts for people who compare platforms.
+/// Descriptive facts that appear in platform comparisons.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub struct Details {
-    /// Ways to move a VM.
+    /// The supported migration methods.
     pub migration_methods: Fact<&'static str>,
-    /// Restart priorities, the first to start first.
+    /// The restart priorities, highest first.
     pub restart_priorities: Fact<&'static str>,
     /// Which VMs the platform's own admission control counts.
     pub counted_vms: Fact<&'static str>,
 }
 
-const NOT_KNOWN: &str = "no published value found";
+const NO_SOURCE: &str = "no published value found";
 
-const fn unnamed() -> Fact<&'static str> {
-    Fact::read("unknown", NOT_KNOWN)
+const fn unknown() -> Fact<&'static str> {
+    Fact::verified("unknown", NO_SOURCE)
 }
 
-const QUICK: Fact<&str> = Fact::read("quick", "Windows Server 2008 has quick migration only");
-const LIVE: Fact<&str> = Fact::read(
+const QUICK: Fact<&str> = Fact::verified("quick", "Windows Server 2008 has quick migration only");
+const LIVE: Fact<&str> = Fact::verified(
     "live, quick",
     "Microsoft, failover clustering: low priorities are drained by quick migration",
 );
-const LIVE_COMPRESSED: Fact<&str> = Fact::read(
+const LIVE_COMPRESSED: Fact<&str> = Fact::verified(
     "live (compressed by default, or over SMB), quick",
     "Microsoft, Msvm_VirtualSystemMigrationServiceSettingData",
 );
 
-pub(super) const NOTHING: Details = Details {
-    migration_methods: unnamed(),
-    restart_priorities: unnamed(),
-    counted_vms: unnamed(),
+pub(super) const UNKNOWN: Details = Details {
+    migration_methods: unknown(),
+    restart_priorities: unknown(),
+    counted_vms: unknown(),
 };
 
 pub(super) const WINDOWS: Details = Details {
     migration_methods: LIVE_COMPRESSED,
-    restart_priorities: Fact::read(
+    restart_priorities: Fact::verified(
         "high (3000), medium (2000, default), low (1000), no auto start (0)",
         "Microsoft, failover clustering: Priority",
     ),
-    counted_vms: Fact::read(
+    counted_vms: Fact::verified(
         "none in failover clustering; in SCVMM, all highly available VMs, including stopped ones",
         "Microsoft KB 3023928",
     ),
@@ -49,7 +49,7 @@ pub(super) const WINDOWS: Details = Details {
 
 pub(super) const WINDOWS_2008: Details = Details {
     migration_methods: QUICK,
-    restart_priorities: unnamed(),
+    restart_priorities: unknown(),
     ..WINDOWS
 };
 
@@ -64,15 +64,15 @@ pub(super) const WINDOWS_2012: Details = Details {
 };
 
 pub(super) const VSPHERE: Details = Details {
-    migration_methods: Fact::read(
+    migration_methods: Fact::verified(
         "vMotion, with or without shared storage; Storage vMotion",
         "VMware vSphere 6.7, limits on simultaneous migrations",
     ),
-    restart_priorities: Fact::read(
+    restart_priorities: Fact::verified(
         "highest, high, medium, low, lowest, disabled",
         "VMware vSphere API, restart priority",
     ),
-    counted_vms: Fact::read(
+    counted_vms: Fact::verified(
         "VMs that are powered on",
         "VMware vSphere Availability, admission control",
     ),
@@ -80,42 +80,42 @@ pub(super) const VSPHERE: Details = Details {
 
 pub(super) const XEN: Details = Details {
     migration_methods: Fact::unverified("live (XenMotion)", "XenServer documentation"),
-    counted_vms: Fact::read(
+    counted_vms: Fact::verified(
         "protected VMs that should run",
         "xen-api, ocaml/xapi/xapi_ha_vm_failover.ml",
     ),
-    ..NOTHING
+    ..UNKNOWN
 };
 
-const QEMU_METHODS: Fact<&str> = Fact::read(
+const QEMU_METHODS: Fact<&str> = Fact::verified(
     "live (pre-copy or post-copy, optional auto-converge)",
     "QEMU 10.2.2, migration/options.c",
 );
 
 pub(super) const PROXMOX: Details = Details {
-    migration_methods: Fact::read(
+    migration_methods: Fact::verified(
         "live (pre-copy with auto-converge)",
         "Proxmox qemu-server, QemuMigrate/Helpers.pm",
     ),
-    counted_vms: Fact::read("none (no admission control)", "Proxmox ha-manager"),
-    ..NOTHING
+    counted_vms: Fact::verified("none (no admission control)", "Proxmox ha-manager"),
+    ..UNKNOWN
 };
 
 pub(super) const PACEMAKER: Details = Details {
     migration_methods: QEMU_METHODS,
-    ..NOTHING
+    ..UNKNOWN
 };
 
 pub(super) const GANETI: Details = Details {
-    counted_vms: Fact::read(
+    counted_vms: Fact::verified(
         "stopped instances too, depending on the policy",
         "Ganeti htools, hcheck and hspace manuals",
     ),
-    ..NOTHING
+    ..UNKNOWN
 };
 
 impl PlatformId {
-    /// What else is known about the platform.
+    /// The platform's descriptive facts.
     pub fn details(self) -> &'static Details {
         self.facts().details
     }

@@ -2,7 +2,8 @@
 
 use crate::units::Memory;
 
-/// vSphere 6.5: overhead in hundredths of a MiB for 1, 2, 4 and 8 vCPUs.
+/// The overhead table of vSphere 6.5. Each row has a VM's memory in MiB, and its overhead in
+/// hundredths of a MiB for 1, 2, 4 and 8 vCPUs.
 const VSPHERE_65: [(u64, [u64; 4]); 4] = [
     (256, [2029, 2428, 3223, 4816]),
     (1024, [2590, 2991, 3786, 5382]),
@@ -10,9 +11,9 @@ const VSPHERE_65: [(u64, [u64; 4]); 4] = [
     (16384, [13962, 14398, 15193, 16860]),
 ];
 
-/// The table, linear between its entries and beyond them, rounded up to a KiB.
+/// Interpolates [`VSPHERE_65`] bilinearly, and rounds up to a KiB.
 ///
-/// More vCPUs than the table has continue at its last step; so does more memory.
+/// More vCPUs or memory than the table covers are extrapolated with the slope of its last segment.
 pub(super) fn vsphere_65(memory: Memory, vcpus: u32) -> Memory {
     let mib = memory.kib().div_ceil(1 << 10);
     let row = VSPHERE_65
@@ -20,29 +21,35 @@ pub(super) fn vsphere_65(memory: Memory, vcpus: u32) -> Memory {
         .position(|pair| mib <= pair[1].0)
         .unwrap_or(VSPHERE_65.len() - 2);
     let (low, high) = (VSPHERE_65[row], VSPHERE_65[row + 1]);
-    let at = |entry: &[u64; 4]| by_vcpus(entry, vcpus.max(1));
-    let (low_value, high_value) = (at(&low.1), at(&high.1));
-    // Below the first entry the overhead stays at the first entry's.
-    let beyond = u128::from(mib.max(low.0) - low.0);
-    let step = u128::from(high.0 - low.0);
+    let overhead_in_row = |overheads: &[u64; 4]| interpolate_vcpus(overheads, vcpus.max(1));
+    let (low_value, high_value) = (overhead_in_row(&low.1), overhead_in_row(&high.1));
+    // A VM smaller than the first row has the overhead of that row.
+    let offset = u128::from(mib.max(low.0) - low.0);
+    let row_distance = u128::from(high.0 - low.0);
     let rise = u128::from(high_value - low_value.min(high_value));
-    let hundredths = u128::from(low_value) + (beyond * rise).div_ceil(step);
+    let hundredths = u128::from(low_value) + (offset * rise).div_ceil(row_distance);
     Memory::from_kib((hundredths * 1024).div_ceil(100).min(u128::from(u64::MAX)) as u64)
 }
 
-fn by_vcpus(entry: &[u64; 4], vcpus: u32) -> u64 {
-    const AT: [u32; 4] = [1, 2, 4, 8];
-    let column = AT
+/// Interpolates linearly within one row of [`VSPHERE_65`].
+fn interpolate_vcpus(overheads: &[u64; 4], vcpus: u32) -> u64 {
+    const VCPU_COLUMNS: [u32; 4] = [1, 2, 4, 8];
+    let column = VCPU_COLUMNS
         .windows(2)
         .position(|pair| vcpus <= pair[1])
-        .unwrap_or(AT.len() - 2);
-    let (from, to) = (u64::from(AT[column]), u64::from(AT[column + 1]));
-    let beyond = u64::from(vcpus) - from.min(u64::from(vcpus));
-    entry[column] + (beyond * (entry[column + 1] - entry[column])).div_ceil(to - from)
+        .unwrap_or(VCPU_COLUMNS.len() - 2);
+    let (from, to) = (
+        u64::from(VCPU_COLUMNS[column]),
+        u64::from(VCPU_COLUMNS[column + 1]),
+    );
+    let offset = u64::from(vcpus) - from.min(u64::from(vcpus));
+    overheads[column] + (offset * (overheads[column + 1] - overheads[column])).div_ceil(to - from)
 }
 
-/// xapi's formula in MiB, from pages of 4 KiB, each conversion rounded up:
-/// 1 + 1 + shadow + vcpu pages; shadow = (256·vCPU + 2·MiB) pages, at least 1.
+/// The overhead of an HVM guest by xapi's formula: 2 MiB + shadow memory + 38 pages per vCPU.
+///
+/// Shadow memory is 256 pages per vCPU plus 2 pages per MiB of VM memory, and at least 1 MiB. A
+/// page is 4 KiB, and each term is rounded up to a MiB.
 pub(super) fn xapi_hvm(memory: Memory, vcpus: u32) -> Memory {
     let vcpus = u64::from(vcpus);
     let mib = memory.kib().div_ceil(1 << 10);
@@ -51,8 +58,8 @@ pub(super) fn xapi_hvm(memory: Memory, vcpus: u32) -> Memory {
     Memory::from_mib(2 + shadow + pages_to_mib(38 * vcpus))
 }
 
-/// What KubeVirt's `GetMemoryOverhead` adds to the pod of a default x86 VM: 220 MiB for processes, 32 MiB for
-/// video, 8 MiB for the I/O thread and for each vCPU, and the page tables.
+/// The memory that KubeVirt's `GetMemoryOverhead` adds to the pod of a default x86 VM: 220 MiB for
+/// processes, 32 MiB for video, 8 MiB for the I/O thread and for each vCPU, and the page tables.
 pub fn kubevirt(memory: Memory, vcpus: u32) -> Memory {
     Memory::from_mib(260 + 8 * u64::from(vcpus)).plus(Memory::from_kib(memory.kib().div_ceil(512)))
 }

@@ -21,7 +21,7 @@ pub struct Sizes {
     pub memory_per_vm: Fact<Option<Memory>>,
 }
 
-/// Virtual CPUs in use on a host.
+/// The limit on the running vCPUs of a host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RunningVcpus {
     /// Maximum vCPUs in use on a host.
@@ -32,28 +32,29 @@ pub struct RunningVcpus {
 
 impl RunningVcpus {
     /// Maximum vCPUs on a host with these logical processors.
-    pub fn on(self, processors: u32) -> u32 {
+    pub fn limit_for(self, processors: u32) -> u32 {
         let by_ratio = self
             .each_processor
-            .map(|each| each.saturating_mul(processors));
+            .map(|ratio| ratio.saturating_mul(processors));
         by_ratio.unwrap_or(u32::MAX).min(self.most)
     }
 }
 
-const SCALE: &str = "Microsoft, maximum scale limits for Hyper-V and failover clustering";
+const SCALE_SOURCE: &str = "Microsoft, maximum scale limits for Hyper-V and failover clustering";
 const SCALE_BY_GENERATION: &str =
     "Microsoft, maximum scale limits: generation 2 (generation 1: 64 vCPUs, 1 TB)";
-const R2: &str = "Microsoft, Hyper-V requirements and limits, Windows Server 2008 R2";
-const LOCAL: &str = "Microsoft, Azure Local system requirements";
-const UPDATE_1: &str = "VMware, vSphere 7 Update 1 scalability";
-const XCP: &str = "XCP-ng 8.3 documentation, requirements";
+const WINDOWS_2008_R2_SOURCE: &str =
+    "Microsoft, Hyper-V requirements and limits, Windows Server 2008 R2";
+const AZURE_LOCAL_SOURCE: &str = "Microsoft, Azure Local system requirements";
+const VSPHERE_7_SOURCE: &str = "VMware, vSphere 7 Update 1 scalability";
+const XCP_NG_SOURCE: &str = "XCP-ng 8.3 documentation, requirements";
 
 const fn unknown<T: Copy>() -> Fact<Option<T>> {
-    Fact::read(None, "no published value found")
+    Fact::verified(None, "no published value found")
 }
 
-const fn read<T: Copy>(value: T, source: &'static str) -> Fact<Option<T>> {
-    Fact::read(Some(value), source)
+const fn verified<T: Copy>(value: T, source: &'static str) -> Fact<Option<T>> {
+    Fact::verified(Some(value), source)
 }
 
 const fn unverified<T: Copy>(value: T, source: &'static str) -> Fact<Option<T>> {
@@ -64,9 +65,9 @@ const fn terabytes(number: u64) -> Memory {
     Memory::from_gib(number << 10)
 }
 
-const fn running(most: u32) -> RunningVcpus {
+const fn vcpu_limit(max_vcpus: u32) -> RunningVcpus {
     RunningVcpus {
-        most,
+        most: max_vcpus,
         each_processor: None,
     }
 }
@@ -88,79 +89,79 @@ pub(super) const WINDOWS_2008: Sizes = Sizes {
 };
 
 pub(super) const WINDOWS_2008_R2: Sizes = Sizes {
-    logical_processors: read(64, R2),
-    host_memory: read(terabytes(1), R2),
-    running_vcpus: read(
+    logical_processors: verified(64, WINDOWS_2008_R2_SOURCE),
+    host_memory: verified(terabytes(1), WINDOWS_2008_R2_SOURCE),
+    running_vcpus: verified(
         RunningVcpus {
             most: 512,
             each_processor: Some(8),
         },
         "Microsoft, Hyper-V requirements and limits, Windows Server 2008 R2 (with SP1, 12 per logical processor if all guests run Windows 7)",
     ),
-    vcpus_per_vm: read(4, R2),
-    memory_per_vm: read(Memory::from_gib(64), R2),
+    vcpus_per_vm: verified(4, WINDOWS_2008_R2_SOURCE),
+    memory_per_vm: verified(Memory::from_gib(64), WINDOWS_2008_R2_SOURCE),
 };
 
-/// Windows Server 2012; each later version changes what differs.
+/// Windows Server 2012. Later versions override its fields.
 pub(super) const WINDOWS_2012: Sizes = Sizes {
-    logical_processors: read(320, SCALE),
-    host_memory: read(terabytes(4), SCALE),
-    running_vcpus: read(
-        running(2048),
+    logical_processors: verified(320, SCALE_SOURCE),
+    host_memory: verified(terabytes(4), SCALE_SOURCE),
+    running_vcpus: verified(
+        vcpu_limit(2048),
         "Microsoft, plan for Hyper-V scalability: virtual processors in use on a host",
     ),
-    vcpus_per_vm: read(64, SCALE),
-    memory_per_vm: read(terabytes(1), SCALE),
+    vcpus_per_vm: verified(64, SCALE_SOURCE),
+    memory_per_vm: verified(terabytes(1), SCALE_SOURCE),
 };
 
 pub(super) const WINDOWS_2016: Sizes = Sizes {
-    logical_processors: read(512, SCALE),
-    host_memory: read(terabytes(24), SCALE),
-    vcpus_per_vm: read(240, SCALE_BY_GENERATION),
-    memory_per_vm: read(terabytes(12), SCALE_BY_GENERATION),
+    logical_processors: verified(512, SCALE_SOURCE),
+    host_memory: verified(terabytes(24), SCALE_SOURCE),
+    vcpus_per_vm: verified(240, SCALE_BY_GENERATION),
+    memory_per_vm: verified(terabytes(12), SCALE_BY_GENERATION),
     ..WINDOWS_2012
 };
 
 pub(super) const WINDOWS_2022: Sizes = Sizes {
-    logical_processors: read(1024, SCALE),
-    host_memory: LARGE,
-    vcpus_per_vm: read(1024, SCALE_BY_GENERATION),
-    memory_per_vm: read(terabytes(240), SCALE_BY_GENERATION),
+    logical_processors: verified(1024, SCALE_SOURCE),
+    host_memory: FIVE_LEVEL_PAGING_MEMORY,
+    vcpus_per_vm: verified(1024, SCALE_BY_GENERATION),
+    memory_per_vm: verified(terabytes(240), SCALE_BY_GENERATION),
     ..WINDOWS_2012
 };
 
 pub(super) const WINDOWS_2025: Sizes = Sizes {
-    logical_processors: read(2048, SCALE),
-    host_memory: LARGE,
-    vcpus_per_vm: read(
+    logical_processors: verified(2048, SCALE_SOURCE),
+    host_memory: FIVE_LEVEL_PAGING_MEMORY,
+    vcpus_per_vm: verified(
         2048,
         "Microsoft, maximum scale limits: generation 2, by PowerShell (generation 1: 64)",
     ),
-    memory_per_vm: read(terabytes(240), SCALE_BY_GENERATION),
+    memory_per_vm: verified(terabytes(240), SCALE_BY_GENERATION),
     ..WINDOWS_2012
 };
 
-const LARGE: Fact<Option<Memory>> = Fact::read(
+const FIVE_LEVEL_PAGING_MEMORY: Fact<Option<Memory>> = Fact::verified(
     Some(terabytes(4 << 10)),
     "Microsoft, maximum scale limits: with 5-level paging, else 256 TB",
 );
 
-const LOCAL_VM: &str = "Microsoft, maximum scale limits, which apply to Azure Local: generation 2 \
+const AZURE_LOCAL_VM_SOURCE: &str = "Microsoft, maximum scale limits, which apply to Azure Local: generation 2 \
                         (generation 1: 64 vCPUs, 1 TB; older Azure Stack HCI: 240 vCPUs, 12 TB)";
 
 pub(super) const AZURE_LOCAL: Sizes = Sizes {
-    logical_processors: read(512, LOCAL),
-    host_memory: read(terabytes(24), LOCAL),
-    running_vcpus: read(running(2048), LOCAL),
-    vcpus_per_vm: read(1024, LOCAL_VM),
-    memory_per_vm: read(terabytes(240), LOCAL_VM),
+    logical_processors: verified(512, AZURE_LOCAL_SOURCE),
+    host_memory: verified(terabytes(24), AZURE_LOCAL_SOURCE),
+    running_vcpus: verified(vcpu_limit(2048), AZURE_LOCAL_SOURCE),
+    vcpus_per_vm: verified(1024, AZURE_LOCAL_VM_SOURCE),
+    memory_per_vm: verified(terabytes(240), AZURE_LOCAL_VM_SOURCE),
 };
 
 pub(super) const VSPHERE_7: Sizes = Sizes {
-    logical_processors: read(768, UPDATE_1),
-    host_memory: read(terabytes(24), UPDATE_1),
-    vcpus_per_vm: read(768, UPDATE_1),
-    memory_per_vm: read(terabytes(24), UPDATE_1),
+    logical_processors: verified(768, VSPHERE_7_SOURCE),
+    host_memory: verified(terabytes(24), VSPHERE_7_SOURCE),
+    vcpus_per_vm: verified(768, VSPHERE_7_SOURCE),
+    memory_per_vm: verified(terabytes(24), VSPHERE_7_SOURCE),
     ..UNKNOWN
 };
 
@@ -173,38 +174,38 @@ pub(super) const VSPHERE_8: Sizes = Sizes {
 };
 
 pub(super) const VSPHERE_9: Sizes = Sizes {
-    logical_processors: unverified(896, OF_8),
-    host_memory: unverified(terabytes(24), OF_8),
+    logical_processors: unverified(896, SAME_AS_VSPHERE_8),
+    host_memory: unverified(terabytes(24), SAME_AS_VSPHERE_8),
     vcpus_per_vm: unverified(
         960,
         "vinfrastructure.it on VMware Cloud Foundation 9, hardware version 22 (secondary source)",
     ),
-    memory_per_vm: unverified(terabytes(24), OF_8),
+    memory_per_vm: unverified(terabytes(24), SAME_AS_VSPHERE_8),
     ..UNKNOWN
 };
 
-const OF_8: &str = "assumption: same as vSphere 8";
+const SAME_AS_VSPHERE_8: &str = "assumption: same as vSphere 8";
 
-const XEN_MEMORY: &str = "Citrix XenServer 8 configuration limits: 1.5 TiB";
+const XEN_MEMORY_SOURCE: &str = "Citrix XenServer 8 configuration limits: 1.5 TiB";
 
 pub(super) const XENSERVER_8: Sizes = Sizes {
     logical_processors: unverified(960, "XCP-ng 8.3 release notes, quoting the XenServer limit"),
-    vcpus_per_vm: read(
+    vcpus_per_vm: verified(
         64,
         "Citrix XenServer 8 configuration limits: 64 supported, 32 recommended",
     ),
-    memory_per_vm: read(Memory::from_gib(1536), XEN_MEMORY),
+    memory_per_vm: verified(Memory::from_gib(1536), XEN_MEMORY_SOURCE),
     ..UNKNOWN
 };
 
 pub(super) const XCP_NG: Sizes = Sizes {
-    logical_processors: read(960, "XCP-ng 8.3 documentation, requirements (8.2: 448)"),
-    host_memory: read(terabytes(6), XCP),
-    vcpus_per_vm: read(
+    logical_processors: verified(960, "XCP-ng 8.3 documentation, requirements (8.2: 448)"),
+    host_memory: verified(terabytes(6), XCP_NG_SOURCE),
+    vcpus_per_vm: verified(
         128,
         "XCP-ng 8.3 documentation, requirements: trusted VMs, with BIOS or UEFI (untrusted: 32)",
     ),
-    memory_per_vm: read(
+    memory_per_vm: verified(
         terabytes(8),
         "XCP-ng 8.3 documentation, requirements: without memory snapshots, else 1.5 TiB",
     ),
@@ -212,7 +213,7 @@ pub(super) const XCP_NG: Sizes = Sizes {
 };
 
 pub(super) const NUTANIX: Sizes = Sizes {
-    memory_per_vm: read(
+    memory_per_vm: verified(
         Memory::from_gib(4608),
         "Nutanix Bible, AHV architecture (AOS 6.8): 4.5 TB, limited by the node's memory",
     ),
@@ -231,13 +232,13 @@ mod tests {
     use super::RunningVcpus;
 
     #[test]
-    fn a_ratio_limits_small_hosts() {
+    fn vcpu_ratio_limits_small_hosts() {
         let limit = RunningVcpus {
             most: 512,
             each_processor: Some(8),
         };
         assert_eq!(
-            [8, 64, 128].map(|processors| limit.on(processors)),
+            [8, 64, 128].map(|processors| limit.limit_for(processors)),
             [64, 512, 512]
         );
     }

@@ -54,7 +54,7 @@ pub enum PlatformId {
     Ganeti,
 }
 
-/// One row a platform, in the order of [`PlatformId`].
+/// One row per platform, in the order of [`PlatformId`].
 pub(super) static PLATFORMS: [Platform; 19] = [
     row(PlatformId::HyperV2008, hyperv::WINDOWS_2008),
     row(PlatformId::HyperV2008R2, hyperv::WINDOWS_2008_R2),
@@ -77,6 +77,7 @@ pub(super) static PLATFORMS: [Platform; 19] = [
     row(PlatformId::Ganeti, kvm::GANETI),
 ];
 
+/// Completes `facts` with the platform's id, key and display name.
 const fn row(id: PlatformId, facts: Platform) -> Platform {
     let [key, name] = names(id);
     Platform {

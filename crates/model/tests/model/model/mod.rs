@@ -1,3 +1,3 @@
-//! Platforms as their vendors document them.
+//! Tests of the platform facts against vendor documentation.
 
 mod platform;

@@ -1,16 +1,16 @@
-//! Amounts that vendors publish, or that their own formulas give, one table each.
+//! Checks host reserves and VM overheads against the vendors' published values and formulas.
 
 use headroom::model::platform::PlatformId;
 use headroom::units::Memory;
 
 fn reserve_mib(platform: PlatformId, gib: u64) -> u64 {
     let reserve = platform.facts().host_reserve.value;
-    reserve.of(Memory::from_gib(gib), Memory::ZERO).kib() / 1024
+    reserve.for_host(Memory::from_gib(gib), Memory::ZERO).kib() / 1024
 }
 
 fn overhead(platform: PlatformId, mib: u64, vcpus: u32) -> Memory {
     let formula = platform.facts().vm_overhead.value;
-    formula.of(Memory::from_mib(mib), vcpus)
+    formula.for_vm(Memory::from_mib(mib), vcpus)
 }
 
 /// Hyper-V, `MemoryReserve`: 384 MB + 64 MB for each GB of the host (hyper-v.nu, which
@@ -27,17 +27,18 @@ fn hyper_v_hosts_reserve_384_mb_and_64_mb_for_each_gb() {
 /// Hyper-V: 32 MB for the first GB of a VM and 8 MB for each further one (Microsoft,
 /// BizTalk technical guide, System Resource Costs on Hyper-V).
 #[test]
-fn hyper_v_needs_32_mb_and_8_mb_for_each_further_gb_of_a_vm() {
+fn hyper_v_overhead_is_32_mb_plus_8_mb_per_additional_gb() {
     for (gib, mib) in [(1, 32), (4, 56), (16, 152), (64, 536)] {
-        let found = overhead(PlatformId::HyperV2022, gib * 1024, 2);
-        assert_eq!(found, Memory::from_mib(mib), "{gib} GB");
+        let actual = overhead(PlatformId::HyperV2022, gib * 1024, 2);
+        assert_eq!(actual, Memory::from_mib(mib), "{gib} GB");
     }
 }
 
-/// xen-api, ocaml/xapi-idl/memory/memory.ml, HVM guests: 2 MiB, shadow and 38 pages a vCPU.
-/// 16384 MiB and 4 vCPUs: shadow 1024 + 32768 pages = 132 MiB, 152 pages = 1 MiB, and 2.
+/// Source: xen-api, ocaml/xapi-idl/memory/memory.ml. An HVM guest needs 2 MiB, shadow memory and 38
+/// pages per vCPU. For 16384 MiB and 4 vCPUs, that is 2 MiB + 132 MiB (1024 + 32768 pages) + 1 MiB
+/// (152 pages).
 #[test]
-fn xapi_needs_what_its_source_says() {
+fn xapi_overhead_matches_upstream_formula() {
     let table = [
         ((1024, 1), 12),
         ((4096, 2), 37),
@@ -46,9 +47,9 @@ fn xapi_needs_what_its_source_says() {
     ];
     for ((mib, vcpus), expected) in table {
         for platform in [PlatformId::XenServer8, PlatformId::XcpNg] {
-            let found = overhead(platform, mib, vcpus);
+            let actual = overhead(platform, mib, vcpus);
             assert_eq!(
-                found,
+                actual,
                 Memory::from_mib(expected),
                 "{mib} MiB, {vcpus} vCPUs"
             );
@@ -59,7 +60,7 @@ fn xapi_needs_what_its_source_says() {
 /// VMware vSphere 6.5 Resource Management, overhead memory on virtual machines, in MB for 1,
 /// 2, 4 and 8 vCPUs. The formula rounds up to a KiB, so it may exceed the table by one.
 #[test]
-fn vsphere_needs_what_its_table_says() {
+fn vsphere_overhead_matches_published_table() {
     let table: [(u64, [f64; 4]); 4] = [
         (256, [20.29, 24.28, 32.23, 48.16]),
         (1024, [25.90, 29.91, 37.86, 53.82]),
@@ -68,10 +69,10 @@ fn vsphere_needs_what_its_table_says() {
     ];
     for (mib, row) in table {
         for (vcpus, expected) in [1, 2, 4, 8].into_iter().zip(row) {
-            let found = overhead(PlatformId::Vsphere8, mib, vcpus).mib();
+            let actual = overhead(PlatformId::Vsphere8, mib, vcpus).mib();
             assert!(
-                found >= expected && found <= expected + 1.0 / 1024.0 + 1e-9,
-                "{mib} MB, {vcpus} vCPUs: {found}, not {expected}"
+                actual >= expected && actual <= expected + 1.0 / 1024.0 + 1e-9,
+                "{mib} MB, {vcpus} vCPUs: {actual}, not {expected}"
             );
         }
     }
@@ -81,29 +82,29 @@ fn vsphere_needs_what_its_table_says() {
 #[test]
 fn azure_local_hosts_reserve_8_percent_at_least_32_gb() {
     for (gib, reserve) in [(128, 32), (400, 32), (512, 41), (1024, 82)] {
-        let found = reserve_mib(PlatformId::AzureLocal, gib);
-        assert_eq!(found, reserve * 1024, "{gib} GB");
+        let actual = reserve_mib(PlatformId::AzureLocal, gib);
+        assert_eq!(actual, reserve * 1024, "{gib} GB");
     }
 }
 
 /// Ganeti, src/Ganeti/HTools/Node.hs: a placement that leaves nothing free is refused.
 #[test]
 fn ganeti_keeps_one_mib_free() {
-    let least = PlatformId::Ganeti.facts().least_free.value;
-    assert_eq!(least, Memory::from_mib(1));
+    let min_free = PlatformId::Ganeti.facts().least_free.value;
+    assert_eq!(min_free, Memory::from_mib(1));
 }
 
-/// Lists of platforms have a title for each family.
+/// Platform lists show one heading per family, so families must not be interleaved.
 #[test]
-fn platforms_of_one_family_follow_each_other() {
+fn platforms_of_a_family_are_adjacent() {
     let mut families: Vec<&str> = PlatformId::all().map(|id| id.facts().family).collect();
     families.dedup();
-    let known = [
+    let expected = [
         "Microsoft Hyper-V",
         "VMware vSphere",
         "Xen",
         "KVM",
         "Others",
     ];
-    assert_eq!(families, known);
+    assert_eq!(families, expected);
 }

@@ -1,12 +1,14 @@
-//! Counts votes with Corosync's `two_node` option and per-node votes, and by the plain rule without them.
+//! Counts votes with Corosync's `two_node` option and per-node votes. Without these options, it
+//! delegates to [`super::Voting`].
 //!
-//! Here the `hosts` of a [`Loss`] are the votes of the lost hosts. Quorum is more than half of the expected
-//! votes, or one vote with `two_node`. Corosync has no default for the votes of a quorum device if the hosts'
-//! votes differ from one, so the device is assumed to have a single vote in that case.
+//! Here the `hosts` field of [`LostVotes`] counts the votes of the failed hosts. Quorum is more
+//! than half of the expected votes, or one vote with `two_node`. Corosync has no default for the
+//! votes of a quorum device if the hosts' votes differ from one, so the device is assumed to have a
+//! single vote in that case.
 //!
 //! Sources: votequorum(5), and `calculate_quorum` in Corosync's `exec/votequorum.c`.
 
-use super::{Loss, Quorum, Tally};
+use super::{LostVotes, Quorum, Tally};
 use crate::cluster::{Ballot, HostIndex};
 use crate::model::Witness;
 
@@ -16,28 +18,29 @@ impl Quorum {
         self.voters.is_two_node() || !self.voters.weights.is_empty()
     }
 
-    /// The votes that decide when `now` fails after `gone`.
-    pub(super) fn count(&self, gone: Loss, now: Loss) -> Tally {
+    /// The tally when `newly_lost` votes are lost after the `already_lost` ones.
+    pub(super) fn tally_after(&self, already_lost: LostVotes, newly_lost: LostVotes) -> Tally {
         if !self.has_corosync_options() {
-            return self.voting.tally(gone, now);
+            return self.voting.tally(already_lost, newly_lost);
         }
         let witness = self.witness_votes();
-        let lost_witness = u32::from(gone.witness || now.witness) * witness;
+        let lost_witness = u32::from(already_lost.witness || newly_lost.witness) * witness;
         Tally {
             is_two_node: self.voters.is_two_node(),
-            ..Tally::of(
+            ..Tally::new(
                 self.voters.host_votes() as u32 + witness,
-                gone.hosts + now.hosts + lost_witness,
+                already_lost.hosts + newly_lost.hosts + lost_witness,
             )
         }
     }
 
-    /// Whether the cluster keeps quorum when `now` fails after `gone`.
-    pub(super) fn keeps(&self, gone: Loss, now: Loss) -> bool {
+    /// Whether the cluster keeps quorum when `newly_lost` votes are lost after the `already_lost`
+    /// ones.
+    pub(super) fn is_quorate(&self, already_lost: LostVotes, newly_lost: LostVotes) -> bool {
         if self.has_corosync_options() {
-            self.count(gone, now).is_majority()
+            self.tally_after(already_lost, newly_lost).is_majority()
         } else {
-            self.voting.survives(gone, now)
+            self.voting.survives(already_lost, newly_lost)
         }
     }
 
@@ -68,7 +71,7 @@ impl Quorum {
         offline.map(|(_, votes)| votes).sum()
     }
 
-    /// The votes of all hosts together, if they are not one each.
+    /// The total votes of all hosts. `None` if each host has exactly one.
     pub fn unequal_host_votes(&self) -> Option<u64> {
         (!self.voters.weights.is_empty()).then(|| self.voters.host_votes())
     }
@@ -80,21 +83,23 @@ impl Quorum {
 
     /// Whether setting `two_node` would let this cluster survive a failure that it does not survive now.
     pub fn two_node_helps(&self) -> bool {
-        let mut other = self.clone();
-        other.voters.two_node = true;
-        self.voters.allows_two_node && other.survived() > self.survived()
+        let mut with_two_node = self.clone();
+        with_two_node.voters.two_node = true;
+        self.voters.allows_two_node
+            && with_two_node.tolerated_failures() > self.tolerated_failures()
     }
 
-    /// This quorum with `more` further hosts of one vote each, as far as the counting of votes goes.
-    pub(super) fn with_more_votes(&self, more: u32) -> Quorum {
-        let mut other = self.clone();
-        let hosts = self.voters.ballots.len() + more as usize;
-        other.voting.hosts += more;
-        other.voters.ballots.resize(hosts, Ballot::Cast);
-        other.voters.two_node &= more == 0;
-        if !other.voters.weights.is_empty() {
-            other.voters.weights.resize(hosts, 1);
+    /// This quorum with extra hosts of one vote each. Only the vote counts change, not the failure
+    /// units.
+    pub(super) fn with_extra_voters(&self, extra_hosts: u32) -> Quorum {
+        let mut quorum = self.clone();
+        let hosts = self.voters.ballots.len() + extra_hosts as usize;
+        quorum.voting.hosts += extra_hosts;
+        quorum.voters.ballots.resize(hosts, Ballot::Cast);
+        quorum.voters.two_node &= extra_hosts == 0;
+        if !quorum.voters.weights.is_empty() {
+            quorum.voters.weights.resize(hosts, 1);
         }
-        other
+        quorum
     }
 }

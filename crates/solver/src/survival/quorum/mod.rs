@@ -1,18 +1,22 @@
 //! Checks whether a cluster keeps quorum when hosts fail, given the hosts that are already down.
 //!
 //! A cluster that loses quorum stops, however much capacity is left. [`votes`] counts votes for a
-//! number of hosts, and this file applies that to a cluster. Failure levels, maintenance windows,
-//! outages, availability and advice all use [`Quorum`].
+//! number of hosts, and this file applies that to a cluster's worst-case failures. Failure levels,
+//! maintenance windows, outages, availability and advice all use [`Quorum`]. A *unit* here is a
+//! failure unit: a host, or a fault domain that fails as a whole.
 //!
-//! Hosts that are already down left one at a time, whether they were drained, offline or failed.
-//! Static votes are lost with them, and dynamic votes have been reassigned. New failures are
-//! simultaneous, and are the worst set of their size.
+//! Hosts that are already `down` are assumed to have left one at a time, whether they were drained,
+//! offline or failed. Static votes are lost with them, and dynamic votes have been reassigned. New
+//! failures are simultaneous unless the plan makes them sequential, and are the worst set of their
+//! size.
 //!
 //! The model assumes that the cluster has time to reassign votes between sequential failures. It
 //! also assumes that the witness survives host failures, unless it runs on a failed host.
 //!
-//! If fault domains fail, the witness is in one of them or elsewhere. If the plan does not specify
-//! its location, a result is certain only if it applies to every location; see [`Health`].
+//! If fault domains fail, the witness is in one of them or elsewhere.
+//!
+//! Invariant: if the plan does not specify the witness's location, survival is reported as certain
+//! only if it applies to every location; see [`Health`].
 //!
 //! Sources: Microsoft, understand cluster and pool quorum (votes, dynamic quorum and witness,
 //! pools); Windows Server 2008 documentation (older modes); xen-api, `xapi_ha_vm_failover.ml`
@@ -25,37 +29,37 @@ mod units;
 mod votes;
 
 pub use remedy::Remedy;
-pub use votes::{Chance, Loss, Tally, Voting, survivors_needed};
+pub use votes::{Chance, LostVotes, Tally, Voting, survivors_needed};
 
 use std::cmp::Reverse;
 
 use crate::base::sorting::sort_by_key;
-use crate::cluster::{Ballot, Cluster, FailureOrder, FailureUnit, HostIndex, Stands, Voters};
+use crate::cluster::{Ballot, Cluster, FailureOrder, FailureUnit, HostIndex, Location, Voters};
 use crate::model::{QuorumRule, Witness};
 use crate::survival::Health;
-use units::Units;
+use units::RankedUnits;
 
-/// The votes of a cluster, ready to be asked.
+/// The quorum model of a cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Quorum {
     /// The rule and the voters.
     pub voting: Voting,
-    /// What is off before anything fails: its votes are lost where votes stay what they are.
-    pub missing: Loss,
+    /// Voters that are offline before any failure. Static votes still count toward the total.
+    pub missing: LostVotes,
     voters: Voters,
-    /// Whether the plan's failures follow one another.
-    one_after_another: bool,
+    /// Whether the plan's failures are sequential rather than simultaneous.
+    is_sequential: bool,
 }
 
 impl Quorum {
-    /// The quorum of a cluster.
-    pub fn of(cluster: &Cluster) -> Quorum {
+    /// Builds the quorum model from the cluster's voters.
+    pub fn from_cluster(cluster: &Cluster) -> Quorum {
         let voters = &cluster.voters;
-        let number = |wanted: Ballot| {
+        let count_ballots = |wanted: Ballot| {
             let ballots = voters.ballots.iter();
             ballots.filter(|ballot| **ballot == wanted).count() as u32
         };
-        let (up, missing) = (number(Ballot::Cast), number(Ballot::Missing));
+        let (up, missing) = (count_ballots(Ballot::Cast), count_ballots(Ballot::Missing));
         Quorum {
             voting: Voting {
                 hosts: up + missing,
@@ -63,182 +67,205 @@ impl Quorum {
                 witness: voters.witness,
                 witness_always_votes: voters.witness_always_votes,
             },
-            missing: Loss {
+            missing: LostVotes {
                 hosts: missing,
-                witness: voters.place.is_gone(&[]),
+                witness: voters.place.is_unavailable(&[]),
             },
             voters: voters.clone(),
-            one_after_another: cluster.failure_order == FailureOrder::OneAfterAnother,
+            is_sequential: cluster.failure_order == FailureOrder::OneAfterAnother,
         }
     }
 
-    /// The same votes without a witness, if one is only assumed; `None`: the plan names it, or there is none.
+    /// This quorum without its witness, if the witness is only a platform default. `None` if the
+    /// plan specifies the witness, or there is none.
     pub fn without_assumed_witness(&self) -> Option<Quorum> {
         let is_assumed = self.voters.witness_is_assumed && self.voters.has_witness();
         is_assumed.then(|| {
-            let mut other = self.clone();
-            other.voting.witness = Witness::None;
-            other.voters.witness = Witness::None;
-            other
+            let mut quorum = self.clone();
+            quorum.voting.witness = Witness::None;
+            quorum.voters.witness = Witness::None;
+            quorum
         })
     }
 
     /// Whether quorum survives when these hosts fail simultaneously while others are down.
-    pub fn may_fail(&self, out: &[HostIndex], failed: &[HostIndex]) -> Health {
-        if !self.decides() {
+    pub fn after_failure_of(&self, down: &[HostIndex], failed: &[HostIndex]) -> Health {
+        if !self.can_stop_cluster() {
             return Health::Kept;
         }
-        let units = Units::of(&self.voters, out);
-        let lost = units.lost_with(failed);
-        let gone = self.gone(out);
+        let units = RankedUnits::new(&self.voters, down);
+        let lost = units.impact_of(failed);
+        let already_lost = self.votes_lost_while_down(down);
         let survives = |with_witness: bool| {
-            let hosts = lost.hosts;
-            let loss = Loss {
+            let hosts = lost.host_votes;
+            let newly_lost = LostVotes {
                 hosts,
                 witness: with_witness,
             };
-            self.keeps(gone, loss)
+            self.is_quorate(already_lost, newly_lost)
         };
         match (
-            survives(lost.takes_witness),
-            survives(lost.may_take_witness),
+            survives(lost.loses_witness),
+            survives(lost.may_lose_witness),
         ) {
             (false, _) => Health::Lost,
             (true, true) => Health::Kept,
-            (true, false) => self.in_doubt(),
+            (true, false) => self.health_if_location_unknown(),
         }
     }
 
     /// Whether quorum survives the failure of one host without its fault domain. In a single-host
     /// cluster nothing remains, so quorum is irrelevant.
-    pub fn may_die(&self, host: HostIndex) -> bool {
-        let loss = Loss {
+    pub fn survives_host_failure(&self, host: HostIndex) -> bool {
+        let lost = LostVotes {
             hosts: self.votes_cast(host),
-            witness: self.voters.place.is_gone(&[host]),
+            witness: self.voters.place.is_unavailable(&[host]),
         };
-        !self.decides() || self.voting.hosts < 2 || self.keeps(self.gone(&[]), loss)
+        !self.can_stop_cluster()
+            || self.voting.hosts < 2
+            || self.is_quorate(self.votes_lost_while_down(&[]), lost)
     }
 
-    /// Whether the cluster goes on whichever failures of this number happen while these hosts
-    /// are out; where all that is left fails, there is nothing that could go on.
-    pub fn survives(&self, out: &[HostIndex], failures: u32) -> Health {
-        let (certain, elsewhere) = self.most_while(out);
-        let is_enough = |most: Option<u32>| most.is_some_and(|most| most >= failures);
-        match (is_enough(certain), is_enough(elsewhere)) {
+    /// Whether quorum survives every set of `failures` failures while these hosts are down. The
+    /// failure of all remaining units is never survived.
+    pub fn survives(&self, down: &[HostIndex], failures: u32) -> Health {
+        let (certain, if_external) = self.tolerance_bounds(down);
+        let is_enough =
+            |tolerated: Option<u32>| tolerated.is_some_and(|tolerated| tolerated >= failures);
+        match (is_enough(certain), is_enough(if_external)) {
             (true, _) => Health::Kept,
-            (false, true) => self.in_doubt(),
+            (false, true) => self.health_if_location_unknown(),
             (false, false) => Health::Lost,
         }
     }
 
-    /// Like [`Quorum::survives`], but fewer units may remain than fail. The last one is then
-    /// excluded, because quorum is irrelevant once nothing remains.
-    pub fn survives_beside(&self, out: &[HostIndex], failures: u32) -> Health {
-        self.survives(out, self.most_beside(out, failures))
+    /// Like [`Quorum::survives`], but caps `failures` so that one unit remains. Quorum is
+    /// irrelevant once nothing remains.
+    pub fn survives_capped(&self, down: &[HostIndex], failures: u32) -> Health {
+        self.survives(down, self.cap_failures(down, failures))
     }
 
-    /// The number of failures that is asked about while these hosts are out.
-    pub fn most_beside(&self, out: &[HostIndex], failures: u32) -> u32 {
-        let left = Units::of(&self.voters, out).number() as u32;
-        failures.min(left.saturating_sub(1))
+    /// Caps `failures` so that at least one unit remains while these hosts are down.
+    pub fn cap_failures(&self, down: &[HostIndex], failures: u32) -> u32 {
+        let remaining_units = RankedUnits::new(&self.voters, down).count() as u32;
+        failures.min(remaining_units.saturating_sub(1))
     }
 
-    /// The votes that are left when `failures` failures end the cluster while these hosts are out; `None`: they do
-    /// not, whichever they are.
-    pub fn short(&self, out: &[HostIndex], failures: u32) -> Option<Tally> {
-        let gone = self.gone(out);
-        let units = Units::of(&self.voters, out);
-        let fatal = |number: u32, place: Stands| {
-            let losses = match number {
-                0 => vec![(gone, Loss::of_hosts(0))],
-                _ if self.one_after_another => units.in_turn(gone, number as usize, place),
-                _ => units.at_once(gone, number as usize, place),
+    /// The votes in a case where `failures` failures break quorum while these hosts are down.
+    /// `None` if there is no such case.
+    pub fn failing_tally(&self, down: &[HostIndex], failures: u32) -> Option<Tally> {
+        let already_lost = self.votes_lost_while_down(down);
+        let units = RankedUnits::new(&self.voters, down);
+        let find_fatal_case = |count: u32, location: Location| {
+            let cases = match count {
+                0 => vec![(already_lost, LostVotes::from_hosts(0))],
+                _ if self.is_sequential => {
+                    units.sequential_cases(already_lost, count as usize, location)
+                }
+                _ => units.simultaneous_cases(already_lost, count as usize, location),
             };
-            let mut losses = losses.into_iter();
-            losses.find(|(gone, now)| !self.keeps(*gone, *now))
+            let mut cases = cases.into_iter();
+            cases.find(|(already_lost, newly_lost)| !self.is_quorate(*already_lost, *newly_lost))
         };
-        // One after another, an earlier failure may end it.
-        let first = if self.one_after_another { 0 } else { failures };
-        let place = match self.voters.place {
-            Stands::NotTold => Stands::Elsewhere,
-            place => place,
+        // In a sequence, quorum may already be lost before the last failure.
+        let min_count = if self.is_sequential { 0 } else { failures };
+        // Prefer a case that does not depend on an unspecified witness location.
+        let location = match self.voters.place {
+            Location::NotTold => Location::Elsewhere,
+            location => location,
         };
-        let mut places = [place, self.voters.place].into_iter();
-        let (gone, now) = places
-            .find_map(|place| (first..=failures).find_map(|number| fatal(number, place)))
-            .filter(|_| self.decides())?;
-        Some(self.count(gone, now))
+        let mut locations = [location, self.voters.place].into_iter();
+        let (already_lost, newly_lost) = locations
+            .find_map(|location| {
+                (min_count..=failures).find_map(|count| find_fatal_case(count, location))
+            })
+            .filter(|_| self.can_stop_cluster())?;
+        Some(self.tally_after(already_lost, newly_lost))
     }
 
     /// The votes after the worst set of `failures` failures, if quorum is kept by a plain majority.
     pub fn tally(&self, failures: u32) -> Option<Tally> {
-        let (gone, units) = (self.gone(&[]), Units::of(&self.voters, &[]));
-        let losses = match failures as usize {
-            0 => vec![(gone, Loss::of_hosts(0))],
-            number if self.one_after_another => units.in_turn(gone, number, self.voters.place),
-            number => units.at_once(gone, number, self.voters.place),
+        let (already_lost, units) = (
+            self.votes_lost_while_down(&[]),
+            RankedUnits::new(&self.voters, &[]),
+        );
+        let cases = match failures as usize {
+            0 => vec![(already_lost, LostVotes::from_hosts(0))],
+            count if self.is_sequential => {
+                units.sequential_cases(already_lost, count, self.voters.place)
+            }
+            count => units.simultaneous_cases(already_lost, count, self.voters.place),
         };
-        let tallies = losses.into_iter().map(|(gone, now)| self.count(gone, now));
+        let tallies = cases
+            .into_iter()
+            .map(|(already_lost, newly_lost)| self.tally_after(already_lost, newly_lost));
         let worst = tallies.min_by_key(|tally| i64::from(tally.left) - i64::from(tally.needed()));
         worst.filter(|tally| tally.left >= tally.needed())
     }
 
     /// The failures tolerated in the plan's failure order while these hosts are down. `None` if
     /// there is no quorum without them.
-    pub fn survived_while(&self, out: &[HostIndex]) -> Option<u32> {
-        self.most_while(out).0
+    pub fn tolerated_while_down(&self, down: &[HostIndex]) -> Option<u32> {
+        self.tolerance_bounds(down).0
     }
 
-    /// Whether the cluster has a majority while these hosts are out.
-    pub fn has_majority_without(&self, out: &[HostIndex]) -> bool {
-        !self.counts_votes() || self.keeps(self.gone(out), Loss::of_hosts(0))
+    /// Whether the cluster has quorum while these hosts are down.
+    pub fn has_majority_without(&self, down: &[HostIndex]) -> bool {
+        !self.counts_votes()
+            || self.is_quorate(self.votes_lost_while_down(down), LostVotes::from_hosts(0))
     }
 
     /// The failures tolerated in the plan's failure order. `None` if there is no quorum before any
     /// failure.
-    pub fn survived(&self) -> Option<u32> {
-        self.survived_while(&[])
+    pub fn tolerated_failures(&self) -> Option<u32> {
+        self.tolerated_while_down(&[])
     }
 
     /// The failures tolerated with the witness in a third location, if the plan does not specify
     /// its location.
-    pub fn survived_if_elsewhere(&self) -> Option<u32> {
-        self.most_while(&[]).1
+    pub fn tolerated_with_external_witness(&self) -> Option<u32> {
+        self.tolerance_bounds(&[]).1
     }
 
     /// The number of simultaneous failures of any units that quorum survives.
-    pub fn at_once(&self) -> Option<u32> {
-        self.most(&[], self.voters.place, false)
+    pub fn tolerated_simultaneous(&self) -> Option<u32> {
+        self.max_tolerated(&[], self.voters.place, false)
     }
 
-    /// How many units may fail one after another, whichever they are and in whatever order.
-    pub fn one_after_another(&self) -> Option<u32> {
-        self.most(&[], self.voters.place, true)
+    /// The number of sequential failures of any units, in any order, that quorum survives.
+    pub fn tolerated_sequential(&self) -> Option<u32> {
+        self.max_tolerated(&[], self.voters.place, true)
     }
 
     /// The state of quorum after `failures` failures, as the plan defines them.
     pub fn after(&self, failures: u32) -> Health {
-        if self.decides() {
+        if self.can_stop_cluster() {
             self.survives(&[], failures)
         } else {
             Health::Kept
         }
     }
 
-    /// Whether no loss of `failures` units keeps the majority, not even the best one.
+    /// Whether every set of `failures` units breaks quorum, even the one with the fewest votes.
     pub fn is_lost_in_every_case(&self, failures: u32) -> bool {
-        let units = Units::of(&self.voters, &[]);
-        let least = units.least(failures as usize);
+        let units = RankedUnits::new(&self.voters, &[]);
+        let min_lost_votes = units.smallest_votes(failures as usize);
         if self.has_corosync_options() {
-            return !self.keeps(self.gone(&[]), Loss::of_hosts(least));
+            return !self.is_quorate(
+                self.votes_lost_while_down(&[]),
+                LostVotes::from_hosts(min_lost_votes),
+            );
         }
-        self.decides() && self.voting.chance(self.missing, least) == Chance::No
+        self.can_stop_cluster() && self.voting.chance(self.missing, min_lost_votes) == Chance::No
     }
 
-    /// The votes in force before anything fails; `None`: none are counted.
+    /// The total votes before any failure. `None` if the cluster does not use votes.
     pub fn votes_now(&self) -> Option<u32> {
         if self.has_corosync_options() {
-            return Some(self.count(self.gone(&[]), Loss::of_hosts(0)).all);
+            return Some(
+                self.tally_after(self.votes_lost_while_down(&[]), LostVotes::from_hosts(0))
+                    .all,
+            );
         }
         self.voting.votes(self.missing)
     }
@@ -256,34 +283,34 @@ impl Quorum {
     /// Whether the cluster keeps quorum when any one host fails together with the witness.
     pub fn survives_one_without_witness(&self) -> bool {
         let hosts = (0..self.voters.weights.len() as u32).map(HostIndex);
-        let loss = Loss {
+        let lost = LostVotes {
             hosts: hosts.map(|host| self.votes_cast(host)).max().unwrap_or(1),
             witness: true,
         };
-        self.keeps(self.gone(&[]), loss)
+        self.is_quorate(self.votes_lost_while_down(&[]), lost)
     }
 
     /// The votes that are lost with the largest fault domain and a witness in it.
     pub fn votes_of_largest_with_witness(&self) -> u32 {
         let largest = match self.voting.rule {
             QuorumRule::DiskOnly => 0,
-            _ => Units::of(&self.voters, &[]).most(1),
+            _ => RankedUnits::new(&self.voters, &[]).largest_votes(1),
         };
         largest + self.witness_votes()
     }
 
-    /// This quorum with another witness, in a third place.
+    /// This quorum with the given witness, located outside all failure units.
     pub fn with_witness(&self, witness: Witness) -> Quorum {
-        let mut other = self.clone();
-        other.voting.witness = witness;
-        other.missing.witness = false;
-        other.voters.witness = witness;
-        other.voters.place = Stands::Elsewhere;
-        other
+        let mut quorum = self.clone();
+        quorum.voting.witness = witness;
+        quorum.missing.witness = false;
+        quorum.voters.witness = witness;
+        quorum.voters.place = Location::Elsewhere;
+        quorum
     }
 
-    /// The witness that the platform's vendor would have there.
-    pub fn advised(&self) -> Witness {
+    /// The witness type that the platform's vendor recommends for this cluster.
+    pub fn recommended_witness(&self) -> Witness {
         self.voters.advised
     }
 
@@ -297,10 +324,10 @@ impl Quorum {
     }
 
     /// The number of sites or failure units that contain hosts. A witness belongs outside them.
-    pub fn places(&self) -> usize {
+    pub fn location_count(&self) -> usize {
         let units = self.voters.units.iter();
-        let named = units.filter(|unit| unit.name.is_some()).count();
-        named.max(self.voters.sites)
+        let fault_domains = units.filter(|unit| unit.name.is_some()).count();
+        fault_domains.max(self.voters.sites)
     }
 
     /// Whether votes are counted at all.
@@ -309,9 +336,9 @@ impl Quorum {
     }
 
     /// Whether a result depends on a witness location that the plan does not specify.
-    pub fn place_matters(&self) -> bool {
-        let (certain, elsewhere) = self.most_while(&[]);
-        certain != elsewhere
+    pub fn depends_on_witness_location(&self) -> bool {
+        let (certain, if_external) = self.tolerance_bounds(&[]);
+        certain != if_external
     }
 
     /// Whether the witness is a disk, which shares the location of its storage.
@@ -319,14 +346,14 @@ impl Quorum {
         self.voters.witness_is_a_disk()
     }
 
-    /// Whether votes decide about failures.
-    pub fn decides(&self) -> bool {
+    /// Whether the cluster needs quorum to keep running.
+    pub fn can_stop_cluster(&self) -> bool {
         self.counts_votes()
     }
 
-    /// A witness whose place is not told may stand in a third place. A disk does not: it stands
-    /// beside hosts that use it, as long as the plan does not say otherwise.
-    fn in_doubt(&self) -> Health {
+    /// The result when survival depends on an unspecified witness location. Most witnesses may be
+    /// in a third location, but a disk is assumed to share a location with the hosts that use it.
+    fn health_if_location_unknown(&self) -> Health {
         if self.witness_is_a_disk() {
             Health::Lost
         } else {
@@ -334,48 +361,55 @@ impl Quorum {
         }
     }
 
-    /// What is gone while these hosts are out.
-    fn gone(&self, out: &[HostIndex]) -> Loss {
-        let left: u32 = out.iter().map(|host| self.votes_cast(*host)).sum();
-        Loss {
-            hosts: self.missing_votes() + left,
-            witness: self.voters.place.is_gone(out),
+    /// The votes that are unavailable while these hosts are down, including those of offline hosts.
+    fn votes_lost_while_down(&self, down: &[HostIndex]) -> LostVotes {
+        let down_votes: u32 = down.iter().map(|host| self.votes_cast(*host)).sum();
+        LostVotes {
+            hosts: self.missing_votes() + down_votes,
+            witness: self.voters.place.is_unavailable(down),
         }
     }
 
-    /// The largest number that may fail while these hosts are out: certainly, and if a witness
-    /// whose place is not told stands elsewhere.
-    fn most_while(&self, out: &[HostIndex]) -> (Option<u32>, Option<u32>) {
-        let place = self.voters.place;
-        let certain = self.most(out, place, self.one_after_another);
-        let elsewhere = match place {
-            Stands::NotTold => self.most(out, Stands::Elsewhere, self.one_after_another),
+    /// The failures tolerated while these hosts are down, as `(certain, if_external)`. The second
+    /// value assumes that a witness with an unspecified location is outside all failure units.
+    fn tolerance_bounds(&self, down: &[HostIndex]) -> (Option<u32>, Option<u32>) {
+        let location = self.voters.place;
+        let certain = self.max_tolerated(down, location, self.is_sequential);
+        let if_external = match location {
+            Location::NotTold => self.max_tolerated(down, Location::Elsewhere, self.is_sequential),
             _ => certain,
         };
-        (certain, elsewhere)
+        (certain, if_external)
     }
 
-    fn most(&self, out: &[HostIndex], place: Stands, in_turn: bool) -> Option<u32> {
-        if !self.has_majority_without(out) {
+    /// The largest number of failures that quorum always survives with the witness at `location`.
+    /// `None` if there is no quorum while these hosts are down.
+    fn max_tolerated(
+        &self,
+        down: &[HostIndex],
+        location: Location,
+        is_sequential: bool,
+    ) -> Option<u32> {
+        if !self.has_majority_without(down) {
             return None;
         }
-        let gone = self.gone(out);
-        let units = Units::of(&self.voters, out);
-        let survives = |number: &u32| {
-            let losses = if in_turn {
-                units.in_turn(gone, *number as usize, place)
+        let already_lost = self.votes_lost_while_down(down);
+        let units = RankedUnits::new(&self.voters, down);
+        let survives = |count: &u32| {
+            let cases = if is_sequential {
+                units.sequential_cases(already_lost, *count as usize, location)
             } else {
-                units.at_once(gone, *number as usize, place)
+                units.simultaneous_cases(already_lost, *count as usize, location)
             };
-            let mut losses = losses.into_iter();
-            losses.all(|(gone, now)| self.keeps(gone, now))
+            let mut cases = cases.into_iter();
+            cases.all(|(already_lost, newly_lost)| self.is_quorate(already_lost, newly_lost))
         };
-        let numbers = 1..=units.number() as u32;
-        Some(numbers.take_while(survives).count() as u32)
+        let counts = 1..=units.count() as u32;
+        Some(counts.take_while(survives).count() as u32)
     }
 }
 
-/// How many hosts each unit has, the largest first.
+/// The number of hosts in each unit, in descending order.
 #[inline(never)]
 #[doc(hidden)]
 pub fn unit_sizes(units: &[FailureUnit]) -> Vec<u32> {

@@ -1,38 +1,40 @@
 //! Finds quorum changes that would let a cluster survive more failures.
 
-use super::{Loss, Quorum, Units};
+use super::{LostVotes, Quorum, RankedUnits};
 use crate::model::{QuorumRule, Witness};
 
 /// A change that would let quorum survive more failures, ordered from least to most effort.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Remedy {
-    /// The witness is in a third place, or the plan says that it stands in one: nobody has told.
+    /// Specify the witness's location, which should be a third site. The plan omits it, and the
+    /// result depends on it.
     TellPlace,
-    /// The witness is put in a third place; the number of hosts that may fail then.
+    /// Move the witness to a third location. Contains the failures tolerated afterward.
     ThirdPlace(Option<u32>),
-    /// Hosts that are off come back, or leave the cluster: without them there is no majority.
+    /// Bring offline hosts back or remove them from the cluster, because their missing votes count
+    /// against quorum.
     BringBack,
-    /// A witness of this kind votes; the number of hosts that may fail then.
+    /// Add a witness of this type. Also contains the failures tolerated afterward.
     Witness(Witness, Option<u32>),
-    /// There are more hosts.
+    /// Add hosts.
     Hosts,
 }
 
 impl Quorum {
-    /// What would let these votes survive more failures.
+    /// The simplest change that would let quorum survive more failures.
     pub fn remedy(&self) -> Remedy {
-        let survived = self.survived();
-        let moved = self.with_witness(self.voting.witness).survived();
-        let advised = self.advised();
-        let with = self.with_witness(advised).survived();
-        if self.place_matters() {
+        let tolerated = self.tolerated_failures();
+        let if_relocated = self.with_witness(self.voting.witness).tolerated_failures();
+        let recommended = self.recommended_witness();
+        let with_recommended = self.with_witness(recommended).tolerated_failures();
+        if self.depends_on_witness_location() {
             Remedy::TellPlace
-        } else if moved > survived {
-            Remedy::ThirdPlace(moved)
-        } else if survived.is_none() {
+        } else if if_relocated > tolerated {
+            Remedy::ThirdPlace(if_relocated)
+        } else if tolerated.is_none() {
             Remedy::BringBack
-        } else if self.voting.witness == Witness::None && with > survived {
-            Remedy::Witness(advised, with)
+        } else if self.voting.witness == Witness::None && with_recommended > tolerated {
+            Remedy::Witness(recommended, with_recommended)
         } else if self.missing.hosts > 0 && self.voting.rule == QuorumRule::Majority {
             Remedy::BringBack
         } else {
@@ -40,31 +42,39 @@ impl Quorum {
         }
     }
 
-    /// With how many hosts, each of which fails alone, the votes survive so many failures; `None`: with none that
-    /// is worth a try.
+    /// The total number of hosts that quorum needs to survive `failures` single-host failures.
+    /// `None` if the witness may fail together with hosts, or no number within the search limit is
+    /// enough.
     pub fn hosts_for(&self, failures: u32) -> Option<u32> {
         if self.witness_may_fail() {
             return None;
         }
-        // Further hosts have one vote each, and the hosts with the most votes fail.
-        let units = Units::of(&self.voters, &[]);
-        let lost = |more: u32| {
+        // Extra hosts have one vote each, and the hosts with the most votes fail.
+        let units = RankedUnits::new(&self.voters, &[]);
+        let max_lost_votes = |extra_hosts: u32| {
             if self.voters.weights.is_empty() {
                 return failures;
             }
-            let counts = 0..=more.min(failures);
-            let each = counts.map(|new| new + units.most((failures - new) as usize));
-            each.max().unwrap_or_default()
+            let counts = 0..=extra_hosts.min(failures);
+            let lost_votes = counts.map(|failed_extra| {
+                failed_extra + units.largest_votes((failures - failed_extra) as usize)
+            });
+            lost_votes.max().unwrap_or_default()
         };
         let votes = self
             .unequal_host_votes()
             .map_or(self.voting.hosts, |votes| votes as u32);
-        let most = 2 * lost(failures).min(1_000) + 2;
-        let mut further = 0..=most.saturating_sub(votes);
-        let is_enough = |more: &u32| {
-            let larger = self.with_more_votes(*more);
-            larger.keeps(self.gone(&[]), Loss::of_hosts(lost(*more)))
+        let sufficient_votes = 2 * max_lost_votes(failures).min(1_000) + 2;
+        let mut extra_counts = 0..=sufficient_votes.saturating_sub(votes);
+        let is_enough = |extra_hosts: &u32| {
+            let larger = self.with_extra_voters(*extra_hosts);
+            larger.is_quorate(
+                self.votes_lost_while_down(&[]),
+                LostVotes::from_hosts(max_lost_votes(*extra_hosts)),
+            )
         };
-        further.find(is_enough).map(|more| self.voting.hosts + more)
+        extra_counts
+            .find(is_enough)
+            .map(|extra_hosts| self.voting.hosts + extra_hosts)
     }
 }

@@ -1,180 +1,231 @@
-//! Finds the worst loss of votes when k hosts or fault domains fail, and checks quorum after it.
+//! Lists the worst cases for quorum when k failure units (hosts or fault domains) fail.
 //!
-//! A loss is a number of votes and whether the witness is included. Losing more is never better, so
-//! the worst k units are the k with the most votes, or the witness's unit and the k − 1 largest
-//! others. If the witness's location is unknown, it is lost with the k largest.
+//! The cases are chosen greedily. A failure costs a number of votes, and possibly the witness.
+//! Losing more is never better, so the worst k units are the k with the most votes, or the
+//! witness's unit and the k − 1 largest others. If the witness's location is unknown, it is assumed
+//! to be in the worst fault domain.
 //!
 //! Between sequential failures, votes are reassigned, so the last failure decides. The worst order
 //! ends with the largest unit, preceded by the next largest ones. The witness is lost with none of
 //! them, with the last one, or with an earlier one.
+//!
+//! Invariant: a quorum that survives the listed cases for each count up to k survives any k
+//! failures.
 
 use std::cmp::Reverse;
 
 use crate::base::sorting::sort_by_key;
-use crate::cluster::{HostIndex, Stands, Voters, VotingUnit};
-use crate::survival::quorum::votes::Loss;
+use crate::cluster::{HostIndex, Location, Voters, VotingUnit};
+use crate::survival::quorum::votes::LostVotes;
 
-/// What can fail while some hosts are out.
-pub(super) struct Units<'a> {
+/// The units that can still fail while some hosts are down, ranked by their votes.
+pub(super) struct RankedUnits<'a> {
     voters: &'a Voters,
-    /// Hosts that are left in each of [`Voters::units`], by position.
-    hosts: Vec<u32>,
+    /// The number of hosts that are up in each of [`Voters::units`].
+    host_counts: Vec<u32>,
     /// The votes of those hosts.
-    left: Vec<u32>,
-    /// Positions of the units with any hosts, the largest first, of equal ones fault domains first.
+    votes: Vec<u32>,
+    /// Indices of the units that have a host up, by descending votes. Fault domains win ties.
     order: Vec<usize>,
 }
 
-/// Votes that are lost with certain hosts.
-pub(super) struct Lost {
-    pub(super) hosts: u32,
-    /// The witness certainly is.
-    pub(super) takes_witness: bool,
-    /// The witness is, or may be: nobody knows where it stands.
-    pub(super) may_take_witness: bool,
+/// The votes that are lost when a specific set of hosts fails.
+pub(super) struct FailureImpact {
+    /// The votes of the failed hosts.
+    pub(super) host_votes: u32,
+    /// Whether the witness is certainly lost.
+    pub(super) loses_witness: bool,
+    /// Whether the witness is lost, or could be because its location is not specified.
+    pub(super) may_lose_witness: bool,
 }
 
-impl<'a> Units<'a> {
-    pub(super) fn of(voters: &'a Voters, out: &[HostIndex]) -> Units<'a> {
+impl<'a> RankedUnits<'a> {
+    pub(super) fn new(voters: &'a Voters, down: &[HostIndex]) -> RankedUnits<'a> {
         let remaining = |unit: &VotingUnit| {
-            let left = unit.hosts.iter().filter(|host| !out.contains(host));
-            left.fold((0, 0), |(hosts, votes), host| {
+            let up = unit.hosts.iter().filter(|host| !down.contains(host));
+            up.fold((0, 0), |(hosts, votes), host| {
                 (hosts + 1, votes + voters.votes_of(*host))
             })
         };
-        let (hosts, left): (Vec<u32>, Vec<u32>) = voters.units.iter().map(remaining).unzip();
-        let mut order: Vec<usize> = (0..left.len()).filter(|at| hosts[*at] > 0).collect();
-        sort_by_key(&mut order, |at| {
-            (Reverse(left[*at]), voters.units[*at].name.is_none(), *at)
+        let (host_counts, votes): (Vec<u32>, Vec<u32>) = voters.units.iter().map(remaining).unzip();
+        let mut order: Vec<usize> = (0..votes.len())
+            .filter(|index| host_counts[*index] > 0)
+            .collect();
+        sort_by_key(&mut order, |index| {
+            (
+                Reverse(votes[*index]),
+                voters.units[*index].name.is_none(),
+                *index,
+            )
         });
-        Units {
+        RankedUnits {
             voters,
-            hosts,
-            left,
+            host_counts,
+            votes,
             order,
         }
     }
 
-    /// How many units can fail.
-    pub(super) fn number(&self) -> usize {
+    /// The number of units that can fail.
+    pub(super) fn count(&self) -> usize {
         self.order.len()
     }
 
-    /// Votes in the `number` largest units.
-    pub(super) fn most(&self, number: usize) -> u32 {
-        self.sum(self.order.iter().take(number))
+    /// The total votes of the `count` largest units.
+    pub(super) fn largest_votes(&self, count: usize) -> u32 {
+        self.sum_votes(self.order.iter().take(count))
     }
 
-    /// Votes in the `number` smallest units.
-    pub(super) fn least(&self, number: usize) -> u32 {
-        self.sum(self.order.iter().rev().take(number))
+    /// The total votes of the `count` smallest units.
+    pub(super) fn smallest_votes(&self, count: usize) -> u32 {
+        self.sum_votes(self.order.iter().rev().take(count))
     }
 
-    fn sum<'b>(&self, units: impl Iterator<Item = &'b usize>) -> u32 {
-        units.map(|at| self.left[*at]).sum()
+    fn sum_votes<'b>(&self, units: impl Iterator<Item = &'b usize>) -> u32 {
+        units.map(|index| self.votes[*index]).sum()
     }
 
-    /// What is lost with these hosts. With the last host of a unit that runs VMs the whole unit
-    /// is lost, hosts in maintenance among it.
-    pub(super) fn lost_with(&self, failed: &[HostIndex]) -> Lost {
-        let mut lost = Lost {
-            hosts: 0,
-            // What runs on a host fails with it alone.
-            takes_witness: self.voters.place.is_gone(failed),
-            may_take_witness: false,
+    /// The votes that are lost when these hosts fail. A witness in a fault domain is lost if all of
+    /// that domain's remaining hosts fail.
+    pub(super) fn impact_of(&self, failed: &[HostIndex]) -> FailureImpact {
+        let mut impact = FailureImpact {
+            host_votes: 0,
+            // A witness that runs on a host fails with it, even if the rest of the unit survives.
+            loses_witness: self.voters.place.is_unavailable(failed),
+            may_lose_witness: false,
         };
-        for (at, unit) in self.voters.units.iter().enumerate() {
-            let is_in = |host: &&HostIndex| failed.contains(host);
-            let own = unit.hosts.iter().filter(is_in);
-            let votes = own.clone().map(|host| self.voters.votes_of(*host));
-            lost.hosts += votes.sum::<u32>();
-            let own = own.count() as u32;
-            if own > 0 && own >= self.hosts[at] {
-                lost.takes_witness |= self.voters.place == Stands::In(at);
-                lost.may_take_witness |=
-                    unit.name.is_some() && self.voters.place == Stands::NotTold;
+        for (index, unit) in self.voters.units.iter().enumerate() {
+            let has_failed = |host: &&HostIndex| failed.contains(host);
+            let failed_in_unit = unit.hosts.iter().filter(has_failed);
+            let votes = failed_in_unit
+                .clone()
+                .map(|host| self.voters.votes_of(*host));
+            impact.host_votes += votes.sum::<u32>();
+            let failed_count = failed_in_unit.count() as u32;
+            if failed_count > 0 && failed_count >= self.host_counts[index] {
+                impact.loses_witness |= self.voters.place == Location::In(index);
+                impact.may_lose_witness |=
+                    unit.name.is_some() && self.voters.place == Location::NotTold;
             }
         }
-        lost.may_take_witness |= lost.takes_witness;
-        lost
+        impact.may_lose_witness |= impact.loses_witness;
+        impact
     }
 
-    /// What is gone before and what fails now, in each case that may be the worst when any `number` of the units
-    /// fail at once.
-    pub(super) fn at_once(&self, gone: Loss, number: usize, place: Stands) -> Vec<(Loss, Loss)> {
-        let lost = |hosts: u32, witness: bool| (gone, Loss { hosts, witness });
+    /// The candidates for the worst case when `count` units fail simultaneously, with the witness
+    /// at `location`. Each is a pair of `(already lost, newly lost)` votes.
+    pub(super) fn simultaneous_cases(
+        &self,
+        already_lost: LostVotes,
+        count: usize,
+        location: Location,
+    ) -> Vec<(LostVotes, LostVotes)> {
+        let case = |hosts: u32, witness: bool| (already_lost, LostVotes { hosts, witness });
         // An unspecified location is a fault domain, at worst the largest one.
-        let named = |at: &usize| self.voters.units[*at].name.is_some();
-        let largest = self.order.iter().copied().find(named);
-        let with = match place {
-            Stands::NotTold => largest.filter(|at| self.order.first() != Some(at)),
-            place => place.unit(),
+        let is_fault_domain = |index: &usize| self.voters.units[*index].name.is_some();
+        let largest = self.order.iter().copied().find(is_fault_domain);
+        let witness_unit = match location {
+            Location::NotTold => largest.filter(|index| self.order.first() != Some(index)),
+            location => location.unit(),
         };
-        match with {
-            None => vec![lost(self.most(number), place == Stands::NotTold)],
-            Some(with) => {
-                let others = self.others(with);
-                let most = |number: usize| self.sum(others.iter().take(number));
-                let apart = (others.len() >= number).then(|| lost(most(number), false));
-                let along = lost(self.left[with] + most(number.saturating_sub(1)), true);
-                apart.into_iter().chain([along]).collect()
+        match witness_unit {
+            // The witness either never fails, or fails with the largest unit.
+            None => vec![case(
+                self.largest_votes(count),
+                location == Location::NotTold,
+            )],
+            Some(witness_unit) => {
+                let others = self.order_without(witness_unit);
+                let largest_other_votes = |count: usize| self.sum_votes(others.iter().take(count));
+                let witness_survives =
+                    (others.len() >= count).then(|| case(largest_other_votes(count), false));
+                let witness_fails = case(
+                    self.votes[witness_unit] + largest_other_votes(count.saturating_sub(1)),
+                    true,
+                );
+                witness_survives
+                    .into_iter()
+                    .chain([witness_fails])
+                    .collect()
             }
         }
     }
 
-    fn others(&self, but: usize) -> Vec<usize> {
+    fn order_without(&self, excluded: usize) -> Vec<usize> {
         let others = self.order.iter().copied();
-        others.filter(|at| *at != but).collect()
+        others.filter(|index| *index != excluded).collect()
     }
 
-    /// The same when any `number` of them fail one after another: what the last one meets. All before it have to
-    /// be survived as well.
-    pub(super) fn in_turn(&self, gone: Loss, number: usize, place: Stands) -> Vec<(Loss, Loss)> {
-        let gone_with = |hosts: u32, witness: bool| Loss {
-            hosts: gone.hosts + hosts,
-            witness: gone.witness || witness,
+    /// The candidates for the worst case when `count` units fail sequentially. Each is a pair of
+    /// the votes lost before the last failure and with it. The caller must also check every smaller
+    /// count.
+    pub(super) fn sequential_cases(
+        &self,
+        already_lost: LostVotes,
+        count: usize,
+        location: Location,
+    ) -> Vec<(LostVotes, LostVotes)> {
+        let lost_earlier = |hosts: u32, witness: bool| LostVotes {
+            hosts: already_lost.hosts + hosts,
+            witness: already_lost.witness || witness,
         };
-        // The largest fails last, after those that are next in size.
-        let last_of = |order: &[usize], number: usize| {
-            let before = self.sum(order.iter().take(number).skip(1));
+        // Splits the lost votes into earlier and last. The largest unit fails last.
+        let split_votes = |order: &[usize], count: usize| {
+            let earlier_votes = self.sum_votes(order.iter().take(count).skip(1));
             (
-                before,
-                order.first().map_or(0, |largest| self.left[*largest]),
+                earlier_votes,
+                order.first().map_or(0, |largest| self.votes[*largest]),
             )
         };
-        let apart = |order: &[usize]| {
-            let (before, last) = last_of(order, number);
-            let is_possible = order.len() >= number;
-            is_possible.then(|| (gone_with(before, false), Loss::of_hosts(last)))
+        let witness_survives = |order: &[usize]| {
+            let (earlier_votes, last) = split_votes(order, count);
+            let is_possible = order.len() >= count;
+            is_possible.then(|| {
+                (
+                    lost_earlier(earlier_votes, false),
+                    LostVotes::from_hosts(last),
+                )
+            })
         };
-        let along = |with: usize| {
-            let others = self.others(with);
-            let others_before = number.saturating_sub(1);
-            let before = self.sum(others.iter().take(others_before));
-            let last = Loss {
-                hosts: self.left[with],
+        // The witness's unit fails either last or earlier.
+        let witness_fails = |witness_unit: usize| {
+            let others = self.order_without(witness_unit);
+            let others_before = count.saturating_sub(1);
+            let earlier_votes = self.sum_votes(others.iter().take(others_before));
+            let last = LostVotes {
+                hosts: self.votes[witness_unit],
                 witness: true,
             };
-            let (between, largest) = last_of(&others, others_before);
-            let earlier = gone_with(self.left[with] + between, true);
-            let earlier = (number > 1).then(|| (earlier, Loss::of_hosts(largest)));
-            [(gone_with(before, false), last)]
+            let (other_earlier_votes, largest) = split_votes(&others, others_before);
+            let earlier = lost_earlier(self.votes[witness_unit] + other_earlier_votes, true);
+            let witness_fails_earlier =
+                (count > 1).then(|| (earlier, LostVotes::from_hosts(largest)));
+            [(lost_earlier(earlier_votes, false), last)]
                 .into_iter()
-                .chain(earlier)
+                .chain(witness_fails_earlier)
         };
-        match place.unit() {
-            None if place != Stands::NotTold => apart(&self.order).into_iter().collect(),
-            Some(with) => {
-                let apart = apart(&self.others(with)).into_iter();
-                apart.chain(along(with)).collect()
+        match location.unit() {
+            None if location != Location::NotTold => {
+                witness_survives(&self.order).into_iter().collect()
+            }
+            Some(witness_unit) => {
+                let witness_survives =
+                    witness_survives(&self.order_without(witness_unit)).into_iter();
+                witness_survives
+                    .chain(witness_fails(witness_unit))
+                    .collect()
             }
             None => {
-                // Of fault domains with equal votes one stands for all.
-                let named = |at: &usize| self.voters.units[*at].name.is_some();
-                let mut named: Vec<usize> = self.order.iter().copied().filter(named).collect();
-                named.dedup_by_key(|at| self.left[*at]);
-                let along = named.into_iter().flat_map(along);
-                apart(&self.order).into_iter().chain(along).collect()
+                // The witness may be in any fault domain. Those with equal votes are equivalent.
+                let is_fault_domain = |index: &usize| self.voters.units[*index].name.is_some();
+                let mut fault_domains: Vec<usize> =
+                    self.order.iter().copied().filter(is_fault_domain).collect();
+                fault_domains.dedup_by_key(|index| self.votes[*index]);
+                let witness_fails = fault_domains.into_iter().flat_map(witness_fails);
+                witness_survives(&self.order)
+                    .into_iter()
+                    .chain(witness_fails)
+                    .collect()
             }
         }
     }

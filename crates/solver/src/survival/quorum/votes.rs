@@ -1,74 +1,77 @@
-//! Counts the votes of hosts and witness, and the votes needed for quorum.
+//! Counts the votes of the hosts and the witness, and the votes needed for quorum.
+//!
+//! With *static* quorum, the total never changes, so failed voters count against the majority. With
+//! *dynamic* quorum, the cluster reassigns votes among the survivors after each failure.
 
 use crate::model::{QuorumRule, Witness};
 
 /// The voters of a cluster, and the rule by which they decide.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Voting {
-    /// Hosts with a vote, those that are off among them.
+    /// The number of voting hosts, including offline ones.
     pub hosts: u32,
-    /// How the cluster decides that enough of it is left.
+    /// The quorum rule.
     pub rule: QuorumRule,
-    /// What votes beside the hosts.
+    /// The witness, which votes in addition to the hosts.
     pub witness: Witness,
-    /// Whether it keeps its vote where votes are given out anew among an odd number of hosts.
+    /// Whether the witness keeps its vote under dynamic quorum when the number of hosts is odd.
     pub witness_always_votes: bool,
 }
 
 /// The chance that quorum survives when the failed hosts are unknown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Chance {
-    /// The loss is survived, whichever hosts fail.
+    /// Quorum survives, whichever hosts fail.
     Always,
-    /// In half of all cases: with an even number of hosts and no witness, one host has no
-    /// vote, and it may be among those that fail.
+    /// Quorum survives in half of all cases. With an even number of hosts and no witness, one host
+    /// has no vote, and quorum survives if that host is among the failed ones.
     Half,
-    /// The loss is not certain to be survived in any better way.
+    /// Quorum is not expected to survive.
     No,
 }
 
-/// The least majority of a number of votes.
+/// The smallest majority of `votes`.
 pub fn survivors_needed(votes: u32) -> u32 {
     votes / 2 + 1
 }
 
 /// The votes that are lost together.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Loss {
-    /// Lost hosts with a vote.
+pub struct LostVotes {
+    /// The votes of the failed hosts, normally one each.
     pub hosts: u32,
     /// Whether the witness is lost, too.
     pub witness: bool,
 }
 
-impl Loss {
-    /// A loss of hosts alone.
-    pub fn of_hosts(hosts: u32) -> Loss {
-        Loss {
+impl LostVotes {
+    /// The votes of `hosts` hosts, without the witness.
+    pub fn from_hosts(hosts: u32) -> LostVotes {
+        LostVotes {
             hosts,
             witness: false,
         }
     }
 }
 
-/// Votes of which some are left.
+/// The total and the remaining votes after a failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Tally {
-    /// All that count.
+    /// The total votes.
     pub all: u32,
-    /// The votes that are left.
+    /// The remaining votes.
     pub left: u32,
-    /// Whether they are those of the storage pool on the hosts, not of the cluster.
+    /// Whether these are the votes of the hosts' storage pool rather than of the cluster.
     pub is_of_pool: bool,
     /// Whether one vote is enough, because of Corosync's `two_node` option.
     pub is_two_node: bool,
 }
 
 impl Tally {
-    pub(super) fn of(all: u32, lost: u32) -> Tally {
+    pub(super) fn new(total: u32, lost: u32) -> Tally {
         Tally {
-            all,
-            left: all.saturating_sub(lost),
+            all: total,
+            left: total.saturating_sub(lost),
             is_of_pool: false,
             is_two_node: false,
         }
@@ -89,23 +92,25 @@ impl Tally {
 }
 
 impl Voting {
-    /// The deciding votes when this loss follows earlier sequential ones. They are the cluster's,
-    /// unless only its storage pool loses quorum.
-    pub fn tally(self, gone: Loss, now: Loss) -> Tally {
-        let all = Loss {
-            hosts: gone.hosts + now.hosts,
-            witness: gone.witness || now.witness,
+    /// The tally when `newly_lost` votes are lost after earlier sequential failures. It is the
+    /// cluster's tally, unless only the storage pool loses quorum.
+    pub fn tally(self, already_lost: LostVotes, newly_lost: LostVotes) -> Tally {
+        let total_lost = LostVotes {
+            hosts: already_lost.hosts + newly_lost.hosts,
+            witness: already_lost.witness || newly_lost.witness,
         };
-        let given_out_anew = self.left(gone).dynamic_tally(now);
+        let reassigned = self
+            .remaining_voters(already_lost)
+            .dynamic_tally(newly_lost);
         match self.rule {
-            QuorumRule::NotNeeded => Tally::of(0, 0),
-            QuorumRule::DiskOnly => Tally::of(1, u32::from(all.witness)),
-            QuorumRule::Majority => self.lasting_tally(all),
-            QuorumRule::DynamicWithPool if given_out_anew.is_majority() => Tally {
+            QuorumRule::NotNeeded => Tally::new(0, 0),
+            QuorumRule::DiskOnly => Tally::new(1, u32::from(total_lost.witness)),
+            QuorumRule::Majority => self.static_tally(total_lost),
+            QuorumRule::DynamicWithPool if reassigned.is_majority() => Tally {
                 is_of_pool: true,
-                ..self.of_pool().lasting_tally(all)
+                ..self.for_pool().static_tally(total_lost)
             },
-            QuorumRule::Dynamic | QuorumRule::DynamicWithPool => given_out_anew,
+            QuorumRule::Dynamic | QuorumRule::DynamicWithPool => reassigned,
         }
     }
 
@@ -117,7 +122,7 @@ impl Voting {
     ///
     /// Source: Microsoft, "Understanding cluster and pool quorum".
     #[doc(hidden)]
-    pub fn of_pool(self) -> Voting {
+    pub fn for_pool(self) -> Voting {
         let can_tie = self.hosts.is_multiple_of(2);
         Voting {
             rule: QuorumRule::Majority,
@@ -126,78 +131,84 @@ impl Voting {
         }
     }
 
-    /// The votes in force when something is gone; `None`: none are counted.
-    pub fn votes(self, gone: Loss) -> Option<u32> {
+    /// The total votes after earlier failures. `None` if the cluster does not use votes.
+    pub fn votes(self, already_lost: LostVotes) -> Option<u32> {
         match self.rule {
             QuorumRule::NotNeeded => None,
             QuorumRule::DiskOnly => Some(1),
-            QuorumRule::Majority => Some(self.hosts + self.witness_votes()),
-            QuorumRule::Dynamic | QuorumRule::DynamicWithPool => Some(self.left(gone).dynamic()),
+            QuorumRule::Majority => Some(self.hosts + self.static_witness_votes()),
+            QuorumRule::Dynamic | QuorumRule::DynamicWithPool => {
+                Some(self.remaining_voters(already_lost).dynamic_votes())
+            }
         }
     }
 
-    /// Whether quorum survives this loss of any hosts, following earlier sequential ones.
-    pub fn survives(self, gone: Loss, now: Loss) -> bool {
-        let hosts = gone.hosts + now.hosts;
-        let all = Loss {
+    /// Whether quorum survives when any `newly_lost` voters fail after earlier sequential failures.
+    pub fn survives(self, already_lost: LostVotes, newly_lost: LostVotes) -> bool {
+        let hosts = already_lost.hosts + newly_lost.hosts;
+        let total_lost = LostVotes {
             hosts,
-            witness: gone.witness || now.witness,
+            witness: already_lost.witness || newly_lost.witness,
         };
         hosts < self.hosts
             && match self.rule {
                 QuorumRule::NotNeeded => true,
-                QuorumRule::DiskOnly => !all.witness,
-                QuorumRule::Majority => self.lasting_tally(all).is_majority(),
-                QuorumRule::Dynamic => self.left(gone).dynamic_tally(now).is_majority(),
+                QuorumRule::DiskOnly => !total_lost.witness,
+                QuorumRule::Majority => self.static_tally(total_lost).is_majority(),
+                QuorumRule::Dynamic => self
+                    .remaining_voters(already_lost)
+                    .dynamic_tally(newly_lost)
+                    .is_majority(),
                 QuorumRule::DynamicWithPool => {
-                    self.left(gone).dynamic_tally(now).is_majority()
-                        && self.of_pool().lasting_tally(all).is_majority()
+                    self.remaining_voters(already_lost)
+                        .dynamic_tally(newly_lost)
+                        .is_majority()
+                        && self.for_pool().static_tally(total_lost).is_majority()
                 }
             }
     }
 
-    /// The chance that the cluster keeps its majority when `now` hosts fail, and a witness that is up
-    /// stays up.
-    pub fn chance(self, gone: Loss, now: u32) -> Chance {
-        let left = self.hosts.saturating_sub(gone.hosts);
+    /// The chance that quorum survives when `failed_hosts` more hosts fail and the witness does
+    /// not.
+    pub fn chance(self, already_lost: LostVotes, failed_hosts: u32) -> Chance {
+        let remaining = self.hosts.saturating_sub(already_lost.hosts);
         let one_has_no_vote = self.rule == QuorumRule::Dynamic
-            && (self.witness == Witness::None || gone.witness)
-            && left.is_multiple_of(2);
-        if self.survives(gone, Loss::of_hosts(now)) {
+            && (self.witness == Witness::None || already_lost.witness)
+            && remaining.is_multiple_of(2);
+        if self.survives(already_lost, LostVotes::from_hosts(failed_hosts)) {
             Chance::Always
-        } else if one_has_no_vote && left > 0 && now == left / 2 {
-            // Half of the hosts fail: with the one without a vote among them, more than half of
-            // the votes are left.
+        } else if one_has_no_vote && remaining > 0 && failed_hosts == remaining / 2 {
+            // Half of the hosts fail. If they include the host without a vote, a majority remains.
             Chance::Half
         } else {
             Chance::No
         }
     }
 
-    /// Whether the cluster goes on when the witness fails together with `hosts` hosts.
-    pub fn survives_without_witness(self, gone: Loss, hosts: u32) -> bool {
-        let now = Loss {
+    /// Whether quorum survives when the witness fails together with `hosts` hosts.
+    pub fn survives_without_witness(self, already_lost: LostVotes, hosts: u32) -> bool {
+        let newly_lost = LostVotes {
             hosts,
             witness: true,
         };
-        self.survives(gone, now)
+        self.survives(already_lost, newly_lost)
     }
 
-    /// Votes of the witness when something is gone.
-    pub fn witness_votes_now(self, gone: Loss) -> u32 {
+    /// The witness's votes after earlier failures.
+    pub fn witness_votes_now(self, already_lost: LostVotes) -> u32 {
         match self.rule {
             QuorumRule::NotNeeded => 0,
             QuorumRule::DiskOnly => 1,
-            QuorumRule::Majority => self.witness_votes(),
-            _ => self.left(gone).dynamic_witness_votes(),
+            QuorumRule::Majority => self.static_witness_votes(),
+            _ => self.remaining_voters(already_lost).dynamic_witness_votes(),
         }
     }
 
-    /// The voters that are left, among which votes are given out anew.
-    fn left(self, gone: Loss) -> Voting {
+    /// The surviving voters, among which dynamic quorum reassigns the votes.
+    fn remaining_voters(self, already_lost: LostVotes) -> Voting {
         Voting {
-            hosts: self.hosts.saturating_sub(gone.hosts),
-            witness: if gone.witness {
+            hosts: self.hosts.saturating_sub(already_lost.hosts),
+            witness: if already_lost.witness {
                 Witness::None
             } else {
                 self.witness
@@ -206,42 +217,46 @@ impl Voting {
         }
     }
 
-    /// Votes of the witness where votes stay what they are.
-    fn witness_votes(self) -> u32 {
+    /// The witness's votes under static quorum.
+    fn static_witness_votes(self) -> u32 {
         match self.witness {
             Witness::None => 0,
-            // One fewer than the hosts, where their number is odd: one host and the device
-            // are enough.
+            // With an odd number n of hosts, the device has n − 1 votes, so it forms a quorum with
+            // any one host.
             Witness::QuorumDevice if !self.hosts.is_multiple_of(2) => self.hosts - 1,
             _ => 1,
         }
     }
 
-    /// Votes of the witness where they are given out anew: it has one beside an even number.
+    /// The witness's votes under dynamic quorum. It normally votes only if the number of hosts is
+    /// even.
     fn dynamic_witness_votes(self) -> u32 {
         let is_needed = self.hosts.is_multiple_of(2) || self.witness_always_votes;
         u32::from(is_needed && self.witness != Witness::None)
     }
 
-    /// All votes where they are given out anew, an odd number unless a witness always votes: of an even
-    /// number of hosts one loses its vote, or the witness adds one.
-    fn dynamic(self) -> u32 {
+    /// The total votes under dynamic quorum, which is odd unless the witness always votes. With an
+    /// even number of hosts, either one host loses its vote or the witness adds one.
+    fn dynamic_votes(self) -> u32 {
         match (self.hosts.is_multiple_of(2), self.witness) {
             (true, Witness::None) => self.hosts.saturating_sub(1),
             _ => self.hosts + self.dynamic_witness_votes(),
         }
     }
 
-    /// The votes given out, if only hosts with a vote fail.
-    fn dynamic_tally(self, failed: Loss) -> Tally {
+    /// The tally under dynamic quorum, in the worst case that every failed host has a vote.
+    fn dynamic_tally(self, failed: LostVotes) -> Tally {
         let witness = u32::from(failed.witness) * self.dynamic_witness_votes();
-        Tally::of(self.dynamic(), failed.hosts + witness)
+        Tally::new(self.dynamic_votes(), failed.hosts + witness)
     }
 
-    /// All votes that there ever were.
-    fn lasting_tally(self, failed: Loss) -> Tally {
-        let witness = u32::from(failed.witness) * self.witness_votes();
-        Tally::of(self.hosts + self.witness_votes(), failed.hosts + witness)
+    /// The tally under static quorum.
+    fn static_tally(self, failed: LostVotes) -> Tally {
+        let witness = u32::from(failed.witness) * self.static_witness_votes();
+        Tally::new(
+            self.hosts + self.static_witness_votes(),
+            failed.hosts + witness,
+        )
     }
 }
 
@@ -259,22 +274,22 @@ mod tests {
         }
     }
 
-    /// One failure; one and then another; two at once.
-    fn row(voting: Voting) -> [Chance; 3] {
-        // A second failure is only looked at where there is a first that is survived.
-        let then = match voting.chance(Loss::of_hosts(0), 1) {
-            Always => voting.chance(Loss::of_hosts(1), 1),
+    /// The chances to survive one failure, two sequential failures and two simultaneous failures.
+    fn table_row(voting: Voting) -> [Chance; 3] {
+        // A second failure is evaluated only if the first is always survived.
+        let second_failure = match voting.chance(LostVotes::from_hosts(0), 1) {
+            Always => voting.chance(LostVotes::from_hosts(1), 1),
             _ => No,
         };
         [
-            voting.chance(Loss::of_hosts(0), 1),
-            then,
-            voting.chance(Loss::of_hosts(0), 2),
+            voting.chance(LostVotes::from_hosts(0), 1),
+            second_failure,
+            voting.chance(LostVotes::from_hosts(0), 2),
         ]
     }
 
     #[test]
-    fn the_cluster_quorum_is_that_of_microsofts_table() {
+    fn cluster_quorum_matches_microsoft_table() {
         let table = [
             (2, Witness::None, [Half, No, No]),
             (2, Witness::Disk, [Always, No, No]),
@@ -284,20 +299,20 @@ mod tests {
             (4, Witness::FileShare, [Always, Always, Always]),
         ];
         for (hosts, witness, expected) in table {
-            let found = row(voting(QuorumRule::Dynamic, hosts, witness));
-            assert_eq!(found, expected, "{hosts} hosts, {witness:?}");
+            let actual = table_row(voting(QuorumRule::Dynamic, hosts, witness));
+            assert_eq!(actual, expected, "{hosts} hosts, {witness:?}");
         }
         for hosts in 5..=64 {
             for witness in [Witness::None, Witness::Disk] {
-                let found = row(voting(QuorumRule::Dynamic, hosts, witness));
-                assert_eq!(found, [Always; 3], "{hosts} hosts, {witness:?}");
+                let actual = table_row(voting(QuorumRule::Dynamic, hosts, witness));
+                assert_eq!(actual, [Always; 3], "{hosts} hosts, {witness:?}");
             }
         }
     }
 
     #[test]
-    fn the_pool_quorum_is_that_of_microsofts_table() {
-        // The pool alone: the votes of the hosts stay what they are.
+    fn pool_quorum_matches_microsoft_table() {
+        // The pool by itself uses static quorum.
         let table = [
             (2, Witness::None, [No, No, No]),
             (2, Witness::Disk, [Always, No, No]),
@@ -309,111 +324,129 @@ mod tests {
             (6, Witness::Disk, [Always; 3]),
         ];
         for (hosts, witness, expected) in table {
-            let pool = voting(QuorumRule::DynamicWithPool, hosts, witness).of_pool();
-            assert_eq!(row(pool), expected, "{hosts} hosts, {witness:?}");
-            // The cluster with its pool survives what both survive.
+            let pool = voting(QuorumRule::DynamicWithPool, hosts, witness).for_pool();
+            assert_eq!(table_row(pool), expected, "{hosts} hosts, {witness:?}");
+            // The combined rule survives only if both the cluster and the pool do.
             let both = voting(QuorumRule::DynamicWithPool, hosts, witness);
             let cluster = voting(QuorumRule::Dynamic, hosts, witness);
-            for (before, now) in [(0, 1), (1, 1), (0, 2)] {
-                let expected = pool.survives(Loss::of_hosts(before), Loss::of_hosts(now))
-                    && cluster.survives(Loss::of_hosts(before), Loss::of_hosts(now));
+            for (already_lost, newly_lost) in [(0, 1), (1, 1), (0, 2)] {
+                let expected = pool.survives(
+                    LostVotes::from_hosts(already_lost),
+                    LostVotes::from_hosts(newly_lost),
+                ) && cluster.survives(
+                    LostVotes::from_hosts(already_lost),
+                    LostVotes::from_hosts(newly_lost),
+                );
                 assert_eq!(
-                    both.survives(Loss::of_hosts(before), Loss::of_hosts(now)),
+                    both.survives(
+                        LostVotes::from_hosts(already_lost),
+                        LostVotes::from_hosts(newly_lost)
+                    ),
                     expected
                 );
             }
         }
     }
 
-    fn most(voting: Voting) -> u32 {
-        let lost = (1..=voting.hosts)
-            .take_while(|lost| voting.survives(Loss::of_hosts(0), Loss::of_hosts(*lost)));
+    /// The largest number of simultaneous host failures that quorum survives.
+    fn max_tolerated(voting: Voting) -> u32 {
+        let lost = (1..=voting.hosts).take_while(|lost| {
+            voting.survives(LostVotes::from_hosts(0), LostVotes::from_hosts(*lost))
+        });
         lost.count() as u32
     }
 
     #[test]
-    fn the_older_modes_survive_what_their_documentation_says() {
-        assert_eq!(most(voting(QuorumRule::Majority, 7, Witness::None)), 3);
+    fn legacy_modes_tolerate_documented_failure_counts() {
+        assert_eq!(
+            max_tolerated(voting(QuorumRule::Majority, 7, Witness::None)),
+            3
+        );
         let with_disk = voting(QuorumRule::Majority, 6, Witness::Disk);
-        assert_eq!(most(with_disk), 3);
-        assert!(with_disk.survives_without_witness(Loss::of_hosts(0), 2));
-        assert!(!with_disk.survives_without_witness(Loss::of_hosts(0), 3));
+        assert_eq!(max_tolerated(with_disk), 3);
+        assert!(with_disk.survives_without_witness(LostVotes::from_hosts(0), 2));
+        assert!(!with_disk.survives_without_witness(LostVotes::from_hosts(0), 3));
         for hosts in 1..=16u32 {
-            let alone = voting(QuorumRule::Majority, hosts, Witness::None);
-            assert_eq!(most(alone), hosts.div_ceil(2) - 1);
+            let without_witness = voting(QuorumRule::Majority, hosts, Witness::None);
+            assert_eq!(max_tolerated(without_witness), hosts.div_ceil(2) - 1);
             let disk_only = voting(QuorumRule::DiskOnly, hosts, Witness::Disk);
-            assert_eq!(most(disk_only), hosts - 1);
+            assert_eq!(max_tolerated(disk_only), hosts - 1);
             if hosts.is_multiple_of(2) {
-                let disk = voting(QuorumRule::Majority, hosts, Witness::Disk);
-                assert_eq!(most(disk), hosts / 2);
+                let with_disk = voting(QuorumRule::Majority, hosts, Witness::Disk);
+                assert_eq!(max_tolerated(with_disk), hosts / 2);
             }
         }
     }
 
     #[test]
-    fn corosync_in_a_xen_pool_caps_what_is_survived() {
-        // (n − disabled − 1) / 2 of the hosts that are not disabled.
+    fn corosync_caps_tolerated_failures_in_xen_pool() {
+        // The cap is (n − 1) / 2, where n counts the hosts that are not disabled.
         for hosts in 1..=64 {
             let pool = voting(QuorumRule::Majority, hosts, Witness::None);
-            assert_eq!(most(pool), (hosts - 1) / 2);
+            assert_eq!(max_tolerated(pool), (hosts - 1) / 2);
         }
     }
 
     #[test]
-    fn a_quorum_device_has_one_vote_beside_an_even_number_of_hosts_and_more_beside_an_odd() {
+    fn quorum_device_votes_depend_on_host_count_parity() {
         assert_eq!(
-            most(voting(QuorumRule::Majority, 2, Witness::QuorumDevice)),
+            max_tolerated(voting(QuorumRule::Majority, 2, Witness::QuorumDevice)),
             1
         );
         assert_eq!(
-            most(voting(QuorumRule::Majority, 4, Witness::QuorumDevice)),
+            max_tolerated(voting(QuorumRule::Majority, 4, Witness::QuorumDevice)),
             2
         );
         let odd = voting(QuorumRule::Majority, 3, Witness::QuorumDevice);
-        assert_eq!((odd.votes(Loss::of_hosts(0)), most(odd)), (Some(5), 2));
-        // But then it must not fail together with any host.
-        assert!(!odd.survives_without_witness(Loss::of_hosts(0), 1));
+        assert_eq!(
+            (odd.votes(LostVotes::from_hosts(0)), max_tolerated(odd)),
+            (Some(5), 2)
+        );
+        // In exchange, quorum is lost if the device fails together with any host.
+        assert!(!odd.survives_without_witness(LostVotes::from_hosts(0), 1));
     }
 
     #[test]
-    fn a_dynamic_quorum_without_a_witness_comes_down_to_two_hosts_and_with_one_to_the_last() {
+    fn dynamic_quorum_shrinks_to_two_hosts_or_to_one_with_witness() {
         for hosts in 2..=64 {
-            let none = voting(QuorumRule::Dynamic, hosts, Witness::None);
-            let disk = voting(QuorumRule::Dynamic, hosts, Witness::Disk);
-            let steps = |voting: Voting| {
+            let without_witness = voting(QuorumRule::Dynamic, hosts, Witness::None);
+            let with_disk = voting(QuorumRule::Dynamic, hosts, Witness::Disk);
+            let tolerated_sequential = |voting: Voting| {
                 (0..hosts)
-                    .take_while(|n| voting.survives(Loss::of_hosts(*n), Loss::of_hosts(1)))
+                    .take_while(|n| {
+                        voting.survives(LostVotes::from_hosts(*n), LostVotes::from_hosts(1))
+                    })
                     .count()
             };
-            assert_eq!(steps(none) as u32, hosts - 2);
-            assert_eq!(steps(disk) as u32, hosts - 1);
+            assert_eq!(tolerated_sequential(without_witness) as u32, hosts - 2);
+            assert_eq!(tolerated_sequential(with_disk) as u32, hosts - 1);
         }
     }
 
     #[test]
-    fn a_witness_that_always_votes_takes_a_host_along() {
-        let now = voting(QuorumRule::Dynamic, 3, Witness::FileShare);
-        let before = Voting {
+    fn quorum_is_lost_when_static_witness_fails_with_one_of_three_hosts() {
+        let dynamic_witness = voting(QuorumRule::Dynamic, 3, Witness::FileShare);
+        let static_witness = Voting {
             witness_always_votes: true,
-            ..now
+            ..dynamic_witness
         };
-        // With one of three hosts go two of four votes, where the witness has one.
-        assert!(now.survives_without_witness(Loss::of_hosts(0), 1));
-        assert!(!before.survives_without_witness(Loss::of_hosts(0), 1));
-        assert_eq!(most(before), 1);
+        // If the witness votes, it and one of the three hosts have two of the four votes.
+        assert!(dynamic_witness.survives_without_witness(LostVotes::from_hosts(0), 1));
+        assert!(!static_witness.survives_without_witness(LostVotes::from_hosts(0), 1));
+        assert_eq!(max_tolerated(static_witness), 1);
     }
 
     #[test]
-    fn more_hosts_and_a_witness_never_hurt() {
+    fn adding_host_or_witness_never_lowers_tolerance() {
         for rule in [
             QuorumRule::Majority,
             QuorumRule::Dynamic,
             QuorumRule::DynamicWithPool,
         ] {
             for hosts in 1..=64 {
-                let without = most(voting(rule, hosts, Witness::None));
-                assert!(most(voting(rule, hosts, Witness::Disk)) >= without);
-                assert!(most(voting(rule, hosts + 1, Witness::None)) >= without);
+                let baseline = max_tolerated(voting(rule, hosts, Witness::None));
+                assert!(max_tolerated(voting(rule, hosts, Witness::Disk)) >= baseline);
+                assert!(max_tolerated(voting(rule, hosts + 1, Witness::None)) >= baseline);
             }
         }
     }

@@ -7,7 +7,7 @@ use crate::model::StorageKind;
 impl Pool {
     /// Whether this host is running, but serves no data because it is in maintenance.
     fn is_in_maintenance(&self, holder: &Holder) -> bool {
-        !holder.is_up && self.is_any_left(|host| host == holder.host)
+        !holder.is_up && self.any_running_host(|host| host == holder.host)
     }
 
     /// Whether this is a paused server of Storage Spaces Direct. Its copies stay on its drives until it resumes.
@@ -17,7 +17,10 @@ impl Pool {
 
     /// Whether any server is paused. Nothing is rebuilt in that case.
     pub(super) fn has_paused_server(&self) -> bool {
-        self.storage.holders.iter().any(|one| self.is_paused(one))
+        self.storage
+            .holders
+            .iter()
+            .any(|holder| self.is_paused(holder))
     }
 
     /// The hosts that serve no data because they are in maintenance.
@@ -31,7 +34,12 @@ impl Pool {
     /// The absent hosts whose data is assumed to have been rebuilt on the others.
     #[doc(hidden)]
     pub fn rebuilt_hosts(&self) -> Vec<HostIndex> {
-        if !self.heals() || !self.begin(&[], self.witness()).missing.is_empty() {
+        if !self.is_self_healing()
+            || !self
+                .initial_state(&[], self.witness_location())
+                .missing
+                .is_empty()
+        {
             return Vec::new();
         }
         let absent = self.storage.holders.iter().filter(|holder| !holder.is_up);
@@ -45,7 +53,11 @@ impl Pool {
         for holder in &mut pool.storage.holders {
             holder.is_up |= self.is_in_maintenance(holder);
         }
-        pool.beside = self.beside.iter().map(Pool::after_maintenance).collect();
+        pool.sibling_pools = self
+            .sibling_pools
+            .iter()
+            .map(Pool::after_maintenance)
+            .collect();
         pool
     }
 }

@@ -24,94 +24,98 @@ use crate::units::DiskSpace;
 pub use pool::Pool;
 pub use scheme::Scheme;
 
-/// The data of a cluster, ready to be asked about.
+/// The storage model of a cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Data {
-    /// Every pool of which it is known what holds it, in the order of the plan; VMs need at least one.
+pub struct StorageModel {
+    /// The pools with a known storage type, in plan order. At least one is in use by VMs.
     pub pools: Vec<Pool>,
 }
 
-impl Data {
+impl StorageModel {
     /// The storage of a cluster, or `None` if the plan does not specify it.
-    pub fn of(cluster: &Cluster) -> Option<Data> {
+    pub fn from_cluster(cluster: &Cluster) -> Option<StorageModel> {
         let storage = cluster.storage.iter();
-        let mut pools: Vec<Pool> = storage.map(|storage| Pool::of(cluster, storage)).collect();
-        let together = pools.iter().filter(|pool| pool.storage.shares_drives);
-        let together: Vec<Pool> = together.cloned().collect();
+        let mut pools: Vec<Pool> = storage.map(|storage| Pool::new(cluster, storage)).collect();
+        let sharing_drives = pools.iter().filter(|pool| pool.storage.shares_drives);
+        let sharing_drives: Vec<Pool> = sharing_drives.cloned().collect();
         for pool in pools.iter_mut().filter(|pool| pool.storage.shares_drives) {
-            let others = together
+            let others = sharing_drives
                 .iter()
                 .filter(|other| other.storage.name != pool.storage.name);
-            pool.beside = others.cloned().collect();
+            pool.sibling_pools = others.cloned().collect();
         }
         for pool in &mut pools {
-            pool.too_small = pool
-                .holds_at_most()
-                .filter(|room| pool.storage.written > *room);
+            pool.exceeded_capacity = pool
+                .max_capacity()
+                .filter(|capacity| pool.storage.written > *capacity);
         }
-        let data = Data { pools };
-        let is_asked = data.needed().next().is_some();
-        is_asked.then_some(data)
+        let model = StorageModel { pools };
+        let is_in_use = model.pools_in_use().next().is_some();
+        is_in_use.then_some(model)
     }
 
     /// The pools that VMs need.
-    fn needed(&self) -> impl Iterator<Item = &Pool> {
+    fn pools_in_use(&self) -> impl Iterator<Item = &Pool> {
         self.pools.iter().filter(|pool| pool.storage.is_needed)
     }
 
-    fn worst(&self, ask: impl Fn(&Pool) -> Health) -> Health {
-        self.needed().map(ask).max().unwrap_or(Health::Kept)
+    fn worst_health(&self, check: impl Fn(&Pool) -> Health) -> Health {
+        self.pools_in_use().map(check).max().unwrap_or(Health::Kept)
     }
 
     /// Whether storage stays available when these hosts fail simultaneously while others are down.
-    pub fn may_fail(&self, out: &[HostIndex], failed: &[HostIndex]) -> Health {
-        self.worst(|pool| pool.may_fail(out, failed))
+    pub fn after_failure_of(&self, down: &[HostIndex], failed: &[HostIndex]) -> Health {
+        self.worst_health(|pool| pool.after_failure_of(down, failed))
     }
 
     /// Whether storage stays available when exactly one host fails.
-    pub fn may_die(&self, host: HostIndex) -> Health {
-        self.worst(|pool| pool.may_die(host))
+    pub fn after_host_failure(&self, host: HostIndex) -> Health {
+        self.worst_health(|pool| pool.after_host_failure(host))
     }
 
-    /// Whether they are served after `failures` failures, whichever they are, while these hosts
-    /// are out.
-    pub fn survives(&self, out: &[HostIndex], failures: u32) -> Health {
-        self.worst(|pool| pool.survives(out, failures))
+    /// Whether storage survives every set of `failures` failures while these hosts are down.
+    pub fn survives(&self, down: &[HostIndex], failures: u32) -> Health {
+        self.worst_health(|pool| pool.survives(down, failures))
     }
 
     /// The failures tolerated in the plan's failure order. `None` if some data is unavailable
     /// before any failure.
-    pub fn survived(&self) -> Option<u32> {
-        self.needed().map(Pool::survived).min().flatten()
+    pub fn tolerated_failures(&self) -> Option<u32> {
+        self.pools_in_use()
+            .map(Pool::tolerated_failures)
+            .min()
+            .flatten()
     }
 
-    /// Whether the monitors are all that the data lack after as many failures while these hosts are out.
-    pub fn lacks_monitors(&self, out: &[HostIndex], failures: u32) -> bool {
-        let is_lost = |pool: &&Pool| pool.survives(out, failures) != Health::Kept;
-        let mut lost = self.needed().filter(is_lost).peekable();
-        lost.peek().is_some() && lost.all(|pool| pool.lacks_monitors(out, failures))
+    /// Whether storage fails only for lack of a Ceph monitor quorum, after `failures` failures
+    /// while these hosts are down.
+    pub fn lacks_monitors(&self, down: &[HostIndex], failures: u32) -> bool {
+        let is_lost = |pool: &&Pool| pool.survives(down, failures) != Health::Kept;
+        let mut lost = self.pools_in_use().filter(is_lost).peekable();
+        lost.peek().is_some() && lost.all(|pool| pool.lacks_monitors(down, failures))
     }
 
-    /// The first pool that VMs need in which more is written than it holds, and how much that is.
-    pub fn too_small(&self) -> Option<(&Pool, DiskSpace)> {
-        self.needed().find_map(|pool| Some((pool, pool.too_small?)))
+    /// The first pool in use whose data exceeds its maximum capacity, with that capacity.
+    pub fn overfull_pool(&self) -> Option<(&Pool, DiskSpace)> {
+        self.pools_in_use()
+            .find_map(|pool| Some((pool, pool.exceeded_capacity?)))
     }
 
-    /// The first pool that VMs need and the platform does not have.
-    pub fn foreign(&self) -> Option<&Pool> {
-        self.needed().find(|pool| pool.storage.is_foreign)
+    /// The first pool in use whose storage type the platform does not support.
+    pub fn unsupported_pool(&self) -> Option<&Pool> {
+        self.pools_in_use().find(|pool| pool.storage.is_foreign)
     }
 
-    /// The pool that survives least: the first one of several.
-    pub fn decisive(&self) -> Option<&Pool> {
-        let survived = self.survived();
-        self.weakest(survived.map_or(0, |survived| survived.saturating_add(1)))
+    /// The pool that tolerates the fewest failures. The first one wins ties.
+    pub fn limiting_pool(&self) -> Option<&Pool> {
+        let tolerated = self.tolerated_failures();
+        self.weakest(tolerated.map_or(0, |tolerated| tolerated.saturating_add(1)))
     }
 
-    /// The pool that is worst off after `failures` failures: the first one of several.
+    /// The pool with the worst health after `failures` failures. The first one wins ties.
     pub fn weakest(&self, failures: u32) -> Option<&Pool> {
         let worst = self.survives(&[], failures);
-        self.needed()
+        self.pools_in_use()
             .find(|pool| pool.survives(&[], failures) == worst)
     }
 }

@@ -1,96 +1,117 @@
 //! Searches for the order of sequential failures that is worst for storage.
 //!
 //! Storage rebuilds between failures while locations and space remain. The worst order may
-//! therefore start with small failures that use these up, so that later pieces stay missing. The
-//! search tries every order, but identical units and repeated states only once. If it exceeds its
-//! step budget, survival is not claimed.
+//! therefore start with small failures that use these up, so that later pieces stay missing. A
+//! depth-first search tries every order of the failure units, but visits equivalent units and
+//! repeated states only once.
+//!
+//! Invariant: survival is not claimed if the search exceeds its step budget.
 
 use std::collections::BTreeSet;
 
-use super::pool::{Pool, State};
+use super::pool::{Pool, PoolState};
 use crate::base::sorting::sort_by;
-use crate::cluster::Stands;
+use crate::cluster::Location;
 
-/// Losses that are looked at for one question.
+/// The maximum number of states that one search visits.
 const MAX_STEPS: usize = 1000;
 
-/// What tells a unit from others: of each of its hosts what is left around it, and whether it takes the
-/// witness along.
-type Likeness = (bool, Vec<(u64, Vec<usize>)>);
+/// A key that is equal for interchangeable failure units, as `(contains the witness, hosts)`.
+///
+/// Each host is `(space in bytes, counts)`. The counts describe its fault domain: the running hosts
+/// that each unit has in it, followed by the number of hosts whose pieces are missing.
+type UnitSignature = (bool, Vec<(u64, Vec<usize>)>);
 
 impl Pool {
-    /// Whether the data are certainly served at any time while as many of these units fail one after another,
-    /// whichever they are.
+    /// Whether the pool provably stays available throughout every sequence of `failures` failures
+    /// of these units.
     pub(super) fn survives_every_order(
         &self,
-        state: &State,
+        state: &PoolState,
         units: &[usize],
         failures: u32,
-        place: Stands,
+        witness: Location,
     ) -> bool {
-        self.try_orders(state, units, failures, place, &mut BTreeSet::new())
+        self.try_orders(state, units, failures, witness, &mut BTreeSet::new())
     }
 
-    /// `tried` has the units that are left and the hosts that are missing wherever an order led.
+    /// The recursive step. `visited` contains the remaining units and the hosts with missing pieces
+    /// of each state reached so far.
     fn try_orders(
         &self,
-        state: &State,
+        state: &PoolState,
         units: &[usize],
         failures: u32,
-        place: Stands,
-        tried: &mut BTreeSet<(Vec<usize>, Vec<usize>)>,
+        witness: Location,
+        visited: &mut BTreeSet<(Vec<usize>, Vec<usize>)>,
     ) -> bool {
-        // With the last one nothing is left that data would be served for.
+        // The last unit's failure is irrelevant, because no host would remain to use the data.
         if failures == 0 || units.len() < 2 {
             return true;
         }
-        let mut alike = BTreeSet::new();
-        units.iter().enumerate().all(|(at, unit)| {
-            if !alike.insert(self.likeness(state, units, *unit, place)) {
+        let mut seen_signatures = BTreeSet::new();
+        units.iter().enumerate().all(|(index, unit)| {
+            if !seen_signatures.insert(self.signature(state, units, *unit, witness)) {
                 return true;
             }
-            let mut after = state.clone();
-            after.lose_unit(self, *unit, place);
-            if !self.is_enough(&after) {
+            let mut next_state = state.clone();
+            next_state.fail_unit(self, *unit, witness);
+            if !self.has_enough_pieces(&next_state) {
                 return false;
             }
-            if self.becomes_whole(&after) {
-                after.missing.clear();
+            if self.can_rebuild(&next_state) {
+                next_state.missing.clear();
             }
-            sort_by(&mut after.missing, Ord::cmp);
-            let rest = [&units[..at], &units[at + 1..]].concat();
-            !tried.insert((rest.clone(), after.missing.clone()))
-                || tried.len() <= MAX_STEPS
-                    && self.try_orders(&after, &rest, failures - 1, place, tried)
+            sort_by(&mut next_state.missing, Ord::cmp);
+            let remaining = [&units[..index], &units[index + 1..]].concat();
+            // A repeated state has already passed. A new one is explored only within the budget.
+            !visited.insert((remaining.clone(), next_state.missing.clone()))
+                || visited.len() <= MAX_STEPS
+                    && self.try_orders(&next_state, &remaining, failures - 1, witness, visited)
         })
     }
 
-    fn likeness(&self, state: &State, units: &[usize], unit: usize, place: Stands) -> Likeness {
+    fn signature(
+        &self,
+        state: &PoolState,
+        units: &[usize],
+        unit: usize,
+        witness: Location,
+    ) -> UnitSignature {
         let storage = &self.storage;
-        let is_in =
-            |unit: usize, at: usize| storage.units[unit].contains(&storage.holders[at].host);
+        let is_in = |unit: usize, holder: usize| {
+            storage.units[unit].contains(&storage.holders[holder].host)
+        };
         let up = || state.up.iter().copied();
-        let own = up().filter(|at| is_in(unit, *at)).map(|at| {
-            let domain = storage.holders[at].domain;
-            // How many hosts of its fault domain each of the others would take along.
-            let mut around: Vec<usize> = if storage.is_apart_by_domain {
-                let there = |other: &usize| storage.holders[*other].domain == domain;
-                let with = |unit: &usize| up().filter(|at| is_in(*unit, *at)).filter(there).count();
-                units.iter().map(with).filter(|hosts| *hosts > 0).collect()
+        let host_signatures = up().filter(|holder| is_in(unit, *holder)).map(|holder| {
+            let domain = storage.holders[holder].domain;
+            // The number of running hosts that each remaining unit has in this fault domain.
+            let mut domain_counts: Vec<usize> = if storage.is_apart_by_domain {
+                let is_in_domain = |other: &usize| storage.holders[*other].domain == domain;
+                let hosts_in_domain = |unit: &usize| {
+                    up().filter(|holder| is_in(*unit, *holder))
+                        .filter(is_in_domain)
+                        .count()
+                };
+                units
+                    .iter()
+                    .map(hosts_in_domain)
+                    .filter(|hosts| *hosts > 0)
+                    .collect()
             } else {
                 Vec::new()
             };
-            sort_by(&mut around, Ord::cmp);
+            sort_by(&mut domain_counts, Ord::cmp);
             let missing = state.missing.iter();
-            around.push(
+            domain_counts.push(
                 missing
-                    .filter(|at| storage.holders[**at].domain == domain)
+                    .filter(|holder| storage.holders[**holder].domain == domain)
                     .count(),
             );
-            (storage.holders[at].space.bytes(), around)
+            (storage.holders[holder].space.bytes(), domain_counts)
         });
-        let mut own: Vec<(u64, Vec<usize>)> = own.collect();
-        sort_by(&mut own, Ord::cmp);
-        (place.unit() == Some(unit), own)
+        let mut host_signatures: Vec<(u64, Vec<usize>)> = host_signatures.collect();
+        sort_by(&mut host_signatures, Ord::cmp);
+        (witness.unit() == Some(unit), host_signatures)
     }
 }

@@ -1,454 +1,518 @@
 //! Checks whether one storage pool stays available when hosts fail.
+//!
+//! A greedy simulation repeatedly fails the most damaging unit, and compares the missing pieces
+//! with the number that the protection scheme tolerates. If survival depends on rebuilds between
+//! failures, [`super::order`] checks the other failure orders.
+//!
+//! A *piece* is a copy or an erasure-coded fragment of the data, and a *holder* is a host that
+//! stores pieces. A *unit* is a set of hosts that fail together. The pool's *dependency* is the
+//! external array, or the witness if the hosts store the data.
+//!
+//! Invariant: if the dependency's location is not specified, survival is reported as certain only
+//! if it applies to every location.
 
-use super::scheme::{Scheme, is_mirrored_in_two_sites, is_of_two_racks, scheme_of};
+use super::scheme::{Scheme, is_mirrored_in_two_sites, is_two_rack_s2d, scheme_of};
 use crate::base::sorting::sort_by;
-use crate::cluster::{Cluster, FailureOrder, HostIndex, Stands, Storage};
+use crate::cluster::{Cluster, FailureOrder, HostIndex, Location, Storage};
 use crate::model::{Protection, StorageKind};
 use crate::settings::choices::Choice;
 use crate::survival::Health;
 use crate::units::DiskSpace;
 
-/// Failures that a cluster with Storage Spaces Direct survives at most, however many hosts it has, and
-/// even if everything is written anew in between.
+/// The maximum number of failures that Storage Spaces Direct (S2D) tolerates, regardless of the
+/// number of hosts and of rebuilds in between.
 ///
 /// Source: Microsoft, manage cluster quorum.
-const MAX_OF_SPACES: u32 = 2;
+const MAX_S2D_FAILURES: u32 = 2;
 
-/// The data in a pool, ready to be asked about.
+/// The failure and capacity model of one storage pool.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Pool {
-    /// The drives that hold the data.
+    /// The pool's configuration, drives and contents.
     pub storage: Storage,
     /// Other pools on the same drives.
-    pub(super) beside: Vec<Pool>,
-    /// What it holds at most, if more than that is written: then not all data are there.
-    pub(super) too_small: Option<DiskSpace>,
-    pub(super) one_after_another: bool,
+    pub(super) sibling_pools: Vec<Pool>,
+    /// The maximum capacity, if the written data exceeds it. The pool then counts as unavailable.
+    pub(super) exceeded_capacity: Option<DiskSpace>,
+    /// Whether failures are sequential, so that the pool can rebuild between them.
+    pub(super) is_sequential: bool,
     /// The plan's protection, if the storage does not support it. It still determines the space needed.
-    unsupported: Option<Protection>,
+    unsupported_protection: Option<Protection>,
 }
 
-/// Which hosts hold pieces, and which pieces are missing.
+/// The state of a pool during a simulated sequence of failures.
 #[derive(Debug, Clone)]
-pub(super) struct State {
-    /// Hosts that hold data and are up, as positions in [`Storage::holders`].
+pub(super) struct PoolState {
+    /// The holders that are up, as indices into [`Storage::holders`].
     pub(super) up: Vec<usize>,
-    /// Hosts whose pieces have not been written anew.
+    /// The holders that are down and whose pieces have not been rebuilt.
     pub(super) missing: Vec<usize>,
-    /// Whether what votes beside two places is still there, if anything does.
+    /// Whether the witness is still up. Also true if the pool has no witness.
     pub(super) has_witness: bool,
 }
 
-/// What makes it bad to lose a unit.
+/// The criterion by which the greedy simulation picks the next unit to fail.
 #[derive(Clone, Copy)]
-enum Worst {
-    /// Most pieces are missing then.
+enum DamageMetric {
+    /// Maximize the missing pieces.
     Pieces,
-    /// Most space is gone, until not all can be written anew.
+    /// Maximize the lost space until a rebuild is impossible, then the missing pieces.
     Space,
-    /// Fewest places are left, until not all can be written anew.
-    Places,
+    /// Minimize the remaining locations until a rebuild is impossible, then maximize the missing
+    /// pieces.
+    Locations,
 }
 
-impl Worst {
-    const ALL: [Worst; 3] = [Worst::Pieces, Worst::Space, Worst::Places];
+impl DamageMetric {
+    const ALL: [DamageMetric; 3] = [
+        DamageMetric::Pieces,
+        DamageMetric::Space,
+        DamageMetric::Locations,
+    ];
 }
 
 impl Pool {
-    /// The data in a pool of a cluster, as if nothing else were on its drives.
-    pub(super) fn of(cluster: &Cluster, storage: &Storage) -> Pool {
-        let mut data = Pool {
+    /// Builds the model of a pool, ignoring other pools on the same drives.
+    pub(super) fn new(cluster: &Cluster, storage: &Storage) -> Pool {
+        let mut pool = Pool {
             storage: storage.clone(),
-            beside: Vec::new(),
-            too_small: None,
-            unsupported: None,
-            one_after_another: cluster.failure_order == FailureOrder::OneAfterAnother,
+            sibling_pools: Vec::new(),
+            exceeded_capacity: None,
+            unsupported_protection: None,
+            is_sequential: cluster.failure_order == FailureOrder::OneAfterAnother,
         };
-        let up = data.begin(&[], data.witness()).up;
-        if !data.is_outside() && data.scheme_of(&up, &[]).is_none() {
-            // What the storage cannot do is warned of, and the least that protects data is assumed.
-            data.unsupported = Some(storage.protection);
-            data.storage.protection = Protection::TwoCopies;
+        let up = pool.initial_state(&[], pool.witness_location()).up;
+        if !pool.is_external() && pool.scheme_of(&up, &[]).is_none() {
+            // Validation warns about an unsupported protection. Assume the weakest one instead.
+            pool.unsupported_protection = Some(storage.protection);
+            pool.storage.protection = Protection::TwoCopies;
         }
-        data
+        pool
     }
 
     /// Whether the pool stays available when these hosts fail simultaneously while others are down.
-    pub fn may_fail(&self, out: &[HostIndex], failed: &[HostIndex]) -> Health {
-        let out = if self.storage.has_named_copies {
+    pub fn after_failure_of(&self, down: &[HostIndex], failed: &[HostIndex]) -> Health {
+        // If each VM names its replica hosts, hosts that are down are accounted for per VM.
+        let down = if self.storage.has_named_copies {
             &[]
         } else {
-            out
+            down
         };
-        self.wherever(|place| {
-            let is_gone = place.is_gone(out) || self.takes_along(out, failed, place);
-            self.is_served(out, failed, !is_gone)
+        self.health_across_locations(|location| {
+            let loses_dependency =
+                location.is_unavailable(down) || self.fails_location(down, failed, location);
+            self.is_available_after(down, failed, !loses_dependency)
         })
     }
 
-    /// What is certain wherever that stands which is beside the hosts: the storage, or what votes for the
-    /// one on them. Where the plan does not say it, that is a third place or any of the fault domains.
-    fn wherever(&self, is_kept: impl Fn(Stands) -> bool) -> Health {
-        let place = if self.is_outside() {
+    /// Evaluates `survives_at` for the location of the pool's dependency. If the plan does not
+    /// specify it, tries a third location and every fault domain.
+    fn health_across_locations(&self, survives_at: impl Fn(Location) -> bool) -> Health {
+        let location = if self.is_external() {
             self.storage.place
         } else {
-            self.witness()
+            self.witness_location()
         };
-        let mut places = self.storage.places.iter();
-        match place {
-            _ if !self.is_there() => Health::Lost,
-            Stands::NotTold if !is_kept(Stands::Elsewhere) => Health::Lost,
-            Stands::NotTold if !places.all(|unit| is_kept(Stands::In(*unit))) => {
+        let mut fault_domains = self.storage.places.iter();
+        match location {
+            _ if !self.is_viable() => Health::Lost,
+            Location::NotTold if !survives_at(Location::Elsewhere) => Health::Lost,
+            Location::NotTold if !fault_domains.all(|unit| survives_at(Location::In(*unit))) => {
                 Health::IfElsewhere
             }
-            Stands::NotTold => Health::Kept,
-            place if is_kept(place) => Health::Kept,
+            Location::NotTold => Health::Kept,
+            location if survives_at(location) => Health::Kept,
             _ => Health::Lost,
         }
     }
 
-    /// Whether the data are served when these hosts fail, and what stands beside the hosts is there or not.
-    fn is_served(&self, out: &[HostIndex], failed: &[HostIndex], is_there: bool) -> bool {
-        if self.is_outside() {
-            return is_there;
+    /// Whether the pool is available after the `failed` hosts fail, given the state of its
+    /// dependency.
+    fn is_available_after(
+        &self,
+        down: &[HostIndex],
+        failed: &[HostIndex],
+        is_dependency_up: bool,
+    ) -> bool {
+        if self.is_external() {
+            return is_dependency_up;
         }
-        let mut state = self.begin(out, self.witness());
-        state.lose(self, failed);
-        state.has_witness &= is_there;
-        let gone = out.iter().filter(|host| !failed.contains(host)).count();
-        let is_left = |host| !out.contains(&host) && !failed.contains(&host);
-        !self.is_any_left(is_left)
-            || self.is_enough(&state)
-                && self.has_monitors(failed.len() + gone)
-                && self.has_most_drives(|host| !is_left(host))
+        let mut state = self.initial_state(down, self.witness_location());
+        state.fail_hosts(self, failed);
+        state.has_witness &= is_dependency_up;
+        let already_down = down.iter().filter(|host| !failed.contains(host)).count();
+        let is_up = |host| !down.contains(&host) && !failed.contains(&host);
+        !self.any_running_host(is_up)
+            || self.has_enough_pieces(&state)
+                && self.has_monitor_quorum(failed.len() + already_down)
+                && self.has_drive_quorum(|host| !is_up(host))
     }
 
-    /// Whether the loss of these hosts while others are out is that of the whole unit where something
-    /// stands, or of its host.
-    fn takes_along(&self, out: &[HostIndex], failed: &[HostIndex], place: Stands) -> bool {
-        let unit = place.unit().and_then(|unit| self.storage.units.get(unit));
-        let is_lost = |unit: &Vec<HostIndex>| {
-            let is_gone = |host: &HostIndex| out.contains(host) || failed.contains(host);
-            unit.iter().all(is_gone) && unit.iter().any(|host| failed.contains(host))
+    /// Whether this failure takes down `location`, by failing its host or the rest of its unit.
+    fn fails_location(&self, down: &[HostIndex], failed: &[HostIndex], location: Location) -> bool {
+        let unit = location
+            .unit()
+            .and_then(|unit| self.storage.units.get(unit));
+        let unit_fails = |unit: &Vec<HostIndex>| {
+            let is_down = |host: &HostIndex| down.contains(host) || failed.contains(host);
+            unit.iter().all(is_down) && unit.iter().any(|host| failed.contains(host))
         };
-        place.is_gone(failed) || unit.is_some_and(is_lost)
+        location.is_unavailable(failed) || unit.is_some_and(unit_fails)
     }
 
-    /// Whether a host is left: without one there is nothing that data would be served for.
-    pub(super) fn is_any_left(&self, is_up: impl Fn(HostIndex) -> bool) -> bool {
+    /// Whether any running host satisfies `is_up`. Without a host, storage availability is
+    /// irrelevant.
+    pub(super) fn any_running_host(&self, is_up: impl Fn(HostIndex) -> bool) -> bool {
         let mut hosts = self.storage.units.iter().flatten();
         hosts.any(|host| is_up(*host))
     }
 
     /// Whether the pool stays available when one host fails without the rest of its fault domain.
-    pub fn may_die(&self, host: HostIndex) -> Health {
-        let place = if self.is_outside() {
+    pub fn after_host_failure(&self, host: HostIndex) -> Health {
+        let location = if self.is_external() {
             self.storage.place
         } else {
-            self.witness()
+            self.witness_location()
         };
-        if self.is_there() && self.is_served(&[], &[host], !place.is_gone(&[host])) {
+        if self.is_viable()
+            && self.is_available_after(&[], &[host], !location.is_unavailable(&[host]))
+        {
             Health::Kept
         } else {
             Health::Lost
         }
     }
 
-    /// Whether they are served after `failures` failures, whichever they are, while these hosts
-    /// are out.
-    pub fn survives(&self, out: &[HostIndex], failures: u32) -> Health {
-        // A VM without a copy on any other host stands still, and the others go on.
-        let out = match failures {
+    /// Whether the pool survives every set of `failures` failures while these hosts are down.
+    pub fn survives(&self, down: &[HostIndex], failures: u32) -> Health {
+        // A VM without a replica on another host stops, but the other VMs keep running.
+        let down = match failures {
             0 if self.storage.has_named_copies => &[],
-            _ => out,
+            _ => down,
         };
-        self.wherever(|place| {
-            if self.is_outside() {
-                !place.is_gone(out) && (failures == 0 || place.unit().is_none())
+        self.health_across_locations(|location| {
+            if self.is_external() {
+                !location.is_unavailable(down) && (failures == 0 || location.unit().is_none())
             } else {
-                self.hosts_survive(out, failures, place)
+                self.hyperconverged_survives(down, failures, location)
             }
         })
     }
 
-    /// Whether data on the hosts survive this number of failures, with what votes for them in this place.
-    fn hosts_survive(&self, out: &[HostIndex], failures: u32, place: Stands) -> bool {
-        let is_too_much = failures > MAX_OF_SPACES
-            && self.storage.units.len() > MAX_OF_SPACES as usize
+    /// Whether a pool on the hosts' own drives survives `failures` failures, given the location of
+    /// its witness.
+    fn hyperconverged_survives(
+        &self,
+        down: &[HostIndex],
+        failures: u32,
+        witness: Location,
+    ) -> bool {
+        let exceeds_s2d_limit = failures > MAX_S2D_FAILURES
+            && self.storage.units.len() > MAX_S2D_FAILURES as usize
             && self.storage.kind == StorageKind::StorageSpacesDirect
-            && !is_of_two_racks(&self.storage);
-        let keeps_votes =
-            self.keeps_monitors(out, failures) && self.keeps_most_drives(out, failures);
-        if is_too_much || !keeps_votes {
+            && !is_two_rack_s2d(&self.storage);
+        let keeps_quorum =
+            self.keeps_monitor_quorum(down, failures) && self.keeps_drive_quorum(down, failures);
+        if exceeds_s2d_limit || !keeps_quorum {
             return false;
         }
-        // What is survived at once is survived one after another, too.
-        if self.play(out, failures, place, None) {
+        // Surviving simultaneous failures implies surviving sequential ones.
+        if self.survives_greedy_failures(down, failures, witness, None) {
             return true;
         }
-        // What is out for a patch comes back before anything is written anew.
-        if !self.one_after_another || !out.is_empty() || !self.heals() {
+        // Only rebuilds can help now. A host that is down for patching returns before any rebuild.
+        if !self.is_sequential || !down.is_empty() || !self.is_self_healing() {
             return false;
         }
-        let mut worst = Worst::ALL.iter();
-        worst.all(|worst| self.play(out, failures, place, Some(*worst)))
+        let mut metrics = DamageMetric::ALL.iter();
+        metrics.all(|metric| self.survives_greedy_failures(down, failures, witness, Some(*metric)))
             && (self.differs_in_space_only() || {
-                let state = self.begin(out, place);
+                let state = self.initial_state(down, witness);
                 let units: Vec<usize> = (0..self.storage.units.len()).collect();
-                self.survives_every_order(&state, &units, failures, place)
+                self.survives_every_order(&state, &units, failures, witness)
             })
     }
 
-    /// Whether each host fails alone and is a place of its own. Then no order is worse than that by space:
-    /// whatever else fails leaves at least as much on as many hosts.
+    /// Whether each host is its own failure unit and its own location. Failing the largest hosts
+    /// first is then the worst order, because any other order leaves at least as much space on as
+    /// many hosts.
     fn differs_in_space_only(&self) -> bool {
         let mut units = self.storage.units.iter();
         !self.storage.is_apart_by_domain && units.all(|unit| unit.len() == 1)
     }
 
-    /// How bad it is to lose a unit.
-    fn badness(&self, state: &State, unit: usize, place: Stands, worst: Worst) -> (u32, u64) {
+    /// A sort key for the damage that the failure of `unit` does under `metric`. Larger is worse.
+    fn damage(
+        &self,
+        state: &PoolState,
+        unit: usize,
+        witness: Location,
+        metric: DamageMetric,
+    ) -> (u32, u64) {
         let mut after = state.clone();
-        after.lose_unit(self, unit, place);
+        after.fail_unit(self, unit, witness);
         let space = self.lost_space(&self.storage.units[unit]);
-        match worst {
-            Worst::Space if state.missing.is_empty() => (0, space),
-            Worst::Places if state.missing.is_empty() => self.lost_places(&after, unit),
+        match metric {
+            DamageMetric::Space if state.missing.is_empty() => (0, space),
+            DamageMetric::Locations if state.missing.is_empty() => {
+                self.location_damage(&after, unit)
+            }
             _ => (self.missing_pieces(&after), space),
         }
     }
 
-    /// What votes beside two places that hold all data.
-    pub(super) fn witness(&self) -> Stands {
-        self.storage.witness.unwrap_or(Stands::Elsewhere)
+    /// The location of the witness of a two-host or two-site pool. Without a witness, a location
+    /// that never fails.
+    pub(super) fn witness_location(&self) -> Location {
+        self.storage.witness.unwrap_or(Location::Elsewhere)
     }
 
     /// The failures tolerated in the plan's failure order. `None` if the pool is unavailable before
     /// any failure.
-    pub fn survived(&self) -> Option<u32> {
-        // With all hosts nothing is left that would hold data.
-        let all = self.storage.units.len() as u32;
-        let most = if self.is_outside() {
-            all
+    pub fn tolerated_failures(&self) -> Option<u32> {
+        // A pool on the hosts' drives cannot survive the failure of all hosts.
+        let unit_count = self.storage.units.len() as u32;
+        let max_failures = if self.is_external() {
+            unit_count
         } else {
-            all.saturating_sub(1)
+            unit_count.saturating_sub(1)
         };
-        let numbers = 0..=most;
-        let kept = |failures: &u32| self.survives(&[], *failures) == Health::Kept;
-        numbers.take_while(kept).last()
+        let failure_counts = 0..=max_failures;
+        let survives = |failures: &u32| self.survives(&[], *failures) == Health::Kept;
+        failure_counts.take_while(survives).last()
     }
 
     /// This pool, analyzed for simultaneous or sequential failures.
-    pub fn in_order(&self, one_after_another: bool) -> Pool {
+    pub fn with_sequential_failures(&self, is_sequential: bool) -> Pool {
         Pool {
-            one_after_another,
+            is_sequential,
             ..self.clone()
         }
     }
 
     /// This pool with another protection, or `None` if the hosts do not support it or lack the
     /// space.
-    pub fn kept_as(&self, protection: Protection) -> Option<Pool> {
-        let mut other = self.clone();
-        other.storage.protection = protection;
-        other.unsupported = None;
-        let is_possible = other.lacks_places().is_some_and(|lacks| !lacks) && other.holds(0);
-        other.too_small = None;
-        is_possible.then_some(other)
+    pub fn with_protection(&self, protection: Protection) -> Option<Pool> {
+        let mut pool = self.clone();
+        pool.storage.protection = protection;
+        pool.unsupported_protection = None;
+        let is_possible =
+            pool.has_too_few_locations().is_some_and(|too_few| !too_few) && pool.data_fits(0);
+        pool.exceeded_capacity = None;
+        is_possible.then_some(pool)
     }
 
-    /// The first protection that is possible here with which the data survive as many failures, and how
-    /// many they survive then.
+    /// The first feasible protection that survives `failures` failures, with the number of failures
+    /// that it tolerates.
     pub fn protection_for(&self, failures: u32) -> Option<(Protection, u32)> {
         Protection::ALL.iter().find_map(|protection| {
-            let survived = self.kept_as(*protection)?.survived();
-            let survived = survived.filter(|survived| *survived >= failures)?;
-            Some((*protection, survived))
+            let tolerated = self.with_protection(*protection)?.tolerated_failures();
+            let tolerated = tolerated.filter(|tolerated| *tolerated >= failures)?;
+            Some((*protection, tolerated))
         })
     }
 
-    /// The first protection with which as many pieces may be missing, if there are hosts enough for it: the present
-    /// one if that is enough.
+    /// The first protection that would tolerate `failures` missing pieces, given enough hosts.
+    /// Prefers the current one.
     pub fn protection_on_more_hosts(&self, failures: u32) -> Option<Protection> {
         let mut storage = self.storage.clone();
-        let mut all = [self.storage.protection]
+        let mut candidates = [self.storage.protection]
             .into_iter()
             .chain(Protection::ALL.iter().copied());
-        all.find(|protection| {
+        candidates.find(|protection| {
             storage.protection = *protection;
             let hosts = storage.holders.len() as u32;
             let scheme = scheme_of(&storage, hosts.max(3));
-            scheme.is_some_and(|scheme| self.tolerated(scheme) >= failures)
+            scheme.is_some_and(|scheme| self.tolerated_missing_pieces(scheme) >= failures)
         })
     }
 
-    /// Whether fewer hosts hold data than their protection asks for; `None`: the storage has none like it.
-    pub fn lacks_places(&self) -> Option<bool> {
-        let up = self.begin(&[], self.witness()).up;
+    /// Whether the pool has fewer hosts, counting its witness, than its protection requires. `None`
+    /// if the storage does not support the protection.
+    pub fn has_too_few_locations(&self) -> Option<bool> {
+        let up = self.initial_state(&[], self.witness_location()).up;
         let scheme = self.scheme_of(&up, &[])?;
-        let places = up.len() as u32 + u32::from(self.storage.witness.is_some());
-        Some(places < scheme.places)
+        let locations = up.len() as u32 + u32::from(self.storage.witness.is_some());
+        Some(locations < scheme.places)
     }
 
-    /// Whether only monitors are lacking after as many failures while these hosts are out.
-    pub fn lacks_monitors(&self, out: &[HostIndex], failures: u32) -> bool {
-        let is_lost = !self.keeps_monitors(out, failures);
-        let mut other = self.clone();
-        other.storage.hosts = 0;
-        is_lost && other.survives(out, failures) == Health::Kept
+    /// Whether the pool fails only for lack of a Ceph monitor quorum, after `failures` failures
+    /// while these hosts are down.
+    pub fn lacks_monitors(&self, down: &[HostIndex], failures: u32) -> bool {
+        let loses_monitor_quorum = !self.keeps_monitor_quorum(down, failures);
+        let mut ignoring_monitors = self.clone();
+        // With a total of zero monitors, the monitor check always passes.
+        ignoring_monitors.storage.hosts = 0;
+        loses_monitor_quorum && ignoring_monitors.survives(down, failures) == Health::Kept
     }
 
     /// This pool with each copy in a separate failure unit. With two units, it gets a witness if
     /// the storage supports one.
-    pub fn kept_apart(&self) -> Pool {
-        let mut other = self.clone();
-        let storage = &mut other.storage;
-        for (holder, at) in storage.holders.iter_mut().zip(0u32..) {
+    pub fn spread_across_units(&self) -> Pool {
+        let mut pool = self.clone();
+        let storage = &mut pool.storage;
+        for (holder, index) in storage.holders.iter_mut().zip(0u32..) {
             let mut units = (0u32..).zip(&storage.units);
             let unit = units.find(|(_, unit)| unit.contains(&holder.host));
-            holder.domain = unit.map_or(u32::MAX - at, |(unit, _)| unit);
+            // An offline host is in no unit, so it gets a location of its own.
+            holder.domain = unit.map_or(u32::MAX - index, |(unit, _)| unit);
         }
         storage.is_apart_by_domain = !storage.places.is_empty();
-        let has_witness = other.storage.kind.has_witness() && other.all_places() == 2;
-        other.storage.witness = has_witness.then_some(Stands::Elsewhere);
-        other
+        let has_witness = pool.storage.kind.has_witness() && pool.location_count() == 2;
+        pool.storage.witness = has_witness.then_some(Location::Elsewhere);
+        pool
     }
 
-    /// Whether the platform has such a storage, and there is room in it for all that is written.
-    fn is_there(&self) -> bool {
-        self.too_small.is_none() && !self.storage.is_foreign
+    /// Whether the platform supports this storage type and the written data fits.
+    fn is_viable(&self) -> bool {
+        self.exceeded_capacity.is_none() && !self.storage.is_foreign
     }
 
     /// The maximum capacity, if the data exceeds it.
-    pub fn too_small(&self) -> Option<DiskSpace> {
-        self.too_small
+    pub fn exceeded_capacity(&self) -> Option<DiskSpace> {
+        self.exceeded_capacity
     }
 
-    /// Whether missing pieces are written anew by themselves: a copy of replicated disks is where somebody has
-    /// set it up.
-    pub(super) fn heals(&self) -> bool {
+    /// Whether missing pieces are rebuilt automatically. Replicated disks are not, because an
+    /// administrator configures each replica.
+    pub(super) fn is_self_healing(&self) -> bool {
         self.storage.kind != StorageKind::Replicated
     }
 
-    /// Whether storage outside the hosts holds the data.
-    pub fn is_outside(&self) -> bool {
+    /// Whether the data is on external storage rather than on the hosts' drives.
+    pub fn is_external(&self) -> bool {
         self.storage.kind == StorageKind::External
     }
 
-    /// Whether the data are served at any time while as many units fail, each time the one that is worst;
-    /// with `anew` everything is written anew in between where that is possible, and this is prevented first.
-    fn play(&self, out: &[HostIndex], failures: u32, place: Stands, anew: Option<Worst>) -> bool {
-        let mut state = self.begin(out, place);
+    /// Whether the pool stays available while the most damaging unit fails, `failures` times in a
+    /// row.
+    ///
+    /// With a `rebuild_metric`, the pool rebuilds between failures if it can, and that metric picks
+    /// the failures that prevent it. With `None`, nothing is rebuilt.
+    fn survives_greedy_failures(
+        &self,
+        down: &[HostIndex],
+        failures: u32,
+        witness: Location,
+        rebuild_metric: Option<DamageMetric>,
+    ) -> bool {
+        let mut state = self.initial_state(down, witness);
         let mut units: Vec<usize> = (0..self.storage.units.len()).collect();
-        let mut is_served = self.is_enough(&state);
-        let worst = anew.unwrap_or(Worst::Pieces);
+        let mut is_available = self.has_enough_pieces(&state);
+        let metric = rebuild_metric.unwrap_or(DamageMetric::Pieces);
         for _ in 0..failures {
-            let all = units.iter().enumerate();
-            let badness = |unit: usize| self.badness(&state, unit, place, worst);
-            let next = all.max_by_key(|(at, unit)| (badness(**unit), std::cmp::Reverse(*at)));
-            let Some((at, _)) = next.filter(|_| is_served) else {
+            let candidates = units.iter().enumerate();
+            let damage = |unit: usize| self.damage(&state, unit, witness, metric);
+            let next =
+                candidates.max_by_key(|(index, unit)| (damage(**unit), std::cmp::Reverse(*index)));
+            let Some((index, _)) = next.filter(|_| is_available) else {
                 break;
             };
-            state.lose_unit(self, units.remove(at), place);
-            let mut left = units.iter().flat_map(|unit| &self.storage.units[*unit]);
-            if left.all(|host| out.contains(host)) {
-                // Nothing is left that data would be served for.
+            state.fail_unit(self, units.remove(index), witness);
+            let mut remaining_hosts = units.iter().flat_map(|unit| &self.storage.units[*unit]);
+            if remaining_hosts.all(|host| down.contains(host)) {
+                // No host remains to use the data.
                 break;
             }
-            is_served &= self.is_enough(&state);
-            if anew.is_some() && self.becomes_whole(&state) {
+            is_available &= self.has_enough_pieces(&state);
+            if rebuild_metric.is_some() && self.can_rebuild(&state) {
                 state.missing.clear();
             }
         }
-        is_served
+        is_available
     }
 
-    /// Before anything fails: what hosts held that are off was written anew, if that was possible;
-    /// what is out for a while is missing.
-    pub(super) fn begin(&self, out: &[HostIndex], place: Stands) -> State {
+    /// The state before any failure. The pieces of offline hosts have been rebuilt if possible.
+    /// Those of the temporarily `down` hosts are missing.
+    pub(super) fn initial_state(&self, down: &[HostIndex], witness: Location) -> PoolState {
         let holders = self.storage.holders.iter().enumerate();
-        let (up, off): (Vec<_>, Vec<_>) = holders.partition(|(_, holder)| holder.is_up);
-        let positions = |all: Vec<(usize, _)>| all.into_iter().map(|(at, _)| at).collect();
-        let mut state = State {
+        let (up, absent): (Vec<_>, Vec<_>) = holders.partition(|(_, holder)| holder.is_up);
+        let positions =
+            |holders: Vec<(usize, _)>| holders.into_iter().map(|(index, _)| index).collect();
+        let mut state = PoolState {
             up: positions(up),
-            missing: positions(off),
-            has_witness: !place.is_gone(&[]),
+            missing: positions(absent),
+            has_witness: !witness.is_unavailable(&[]),
         };
-        if self.becomes_whole(&state) {
+        if self.can_rebuild(&state) {
             state.missing.clear();
         }
-        state.lose(self, out);
-        state.has_witness &= !place.is_gone(out);
+        state.fail_hosts(self, down);
+        state.has_witness &= !witness.is_unavailable(down);
         state
     }
 
-    /// Whether of all data enough pieces are there.
-    pub(super) fn is_enough(&self, state: &State) -> bool {
+    /// Whether enough pieces remain for all data to be available.
+    pub(super) fn has_enough_pieces(&self, state: &PoolState) -> bool {
         let scheme = self.scheme_of(&state.up, &state.missing);
         let tolerates = |scheme| {
-            self.missing_pieces(state) <= self.tolerated(scheme)
-                && self.has_least_copies(state, scheme)
+            self.missing_pieces(state) <= self.tolerated_missing_pieces(scheme)
+                && self.has_min_copies(state, scheme)
         };
         !state.up.is_empty() && scheme.is_some_and(tolerates)
     }
 
-    /// Whether as many copies are up as Ceph needs to write (`min_size`), though none was lost: on fewer hosts than
-    /// copies some have never been there.
-    fn has_least_copies(&self, state: &State, scheme: Scheme) -> bool {
-        let least = scheme.pieces.saturating_sub(scheme.tolerates);
-        self.storage.kind != StorageKind::Ceph || state.up.len() as u32 >= least
+    /// Whether enough hosts are up for Ceph to accept writes (`min_size`). This can be false even
+    /// before a failure, if the pool has fewer hosts than copies.
+    fn has_min_copies(&self, state: &PoolState, scheme: Scheme) -> bool {
+        let min_copies = scheme.pieces.saturating_sub(scheme.tolerates);
+        self.storage.kind != StorageKind::Ceph || state.up.len() as u32 >= min_copies
     }
 
-    /// Pieces that may be missing. Of Storage Spaces Direct at most two places may be gone at any moment, but for
-    /// a whole rack of two.
-    fn tolerated(&self, scheme: Scheme) -> u32 {
+    /// The number of pieces that may be missing. Storage Spaces Direct allows at most two, unless
+    /// it spans two racks and can lose a whole one.
+    fn tolerated_missing_pieces(&self, scheme: Scheme) -> u32 {
         match self.storage.kind {
-            StorageKind::StorageSpacesDirect if !is_of_two_racks(&self.storage) => {
-                scheme.tolerates.min(MAX_OF_SPACES)
+            StorageKind::StorageSpacesDirect if !is_two_rack_s2d(&self.storage) => {
+                scheme.tolerates.min(MAX_S2D_FAILURES)
             }
             _ => scheme.tolerates,
         }
     }
 
-    /// Pieces that some data lack: one for each place that is missing.
-    fn missing_pieces(&self, state: &State) -> u32 {
+    /// The number of pieces that the worst-affected data is missing, normally one per failed
+    /// location.
+    fn missing_pieces(&self, state: &PoolState) -> u32 {
         let Some(scheme) = self.scheme_of(&state.up, &state.missing) else {
             return 0;
         };
         let holders = &self.storage.holders;
-        let missing = state.missing.iter().map(|at| holders[*at].domain);
+        let missing = state.missing.iter().map(|index| holders[*index].domain);
         let mut missing: Vec<u32> = missing.collect();
         sort_by(&mut missing, Ord::cmp);
         if is_mirrored_in_two_sites(&self.storage) {
             // Each site has two copies, and the witness has as many votes as a site.
-            let sites = missing.chunk_by(|one, other| one == other);
-            let lost: u32 = sites.map(|hosts| hosts.len().min(2) as u32).sum();
+            let sites = missing.chunk_by(|a, b| a == b);
+            let lost_pieces: u32 = sites.map(|hosts| hosts.len().min(2) as u32).sum();
             let has_witness = self.storage.witness.is_some() && state.has_witness;
-            return lost + 2 * u32::from(!has_witness);
+            return lost_pieces + 2 * u32::from(!has_witness);
         }
-        // In fewer places, or on fewer hosts, than it asks for, one has several.
+        // With fewer locations or hosts than the scheme requires, each stores several pieces.
         let witness = u32::from(self.storage.witness.is_some());
-        let each_of = |places: u32| {
+        let pieces_per = |locations: u32| {
             let pieces = scheme.places.max(scheme.pieces);
-            pieces.div_ceil((places + witness).max(1))
+            pieces.div_ceil((locations + witness).max(1))
         };
-        let (in_a_place, on_a_host) = (each_of(self.all_places()), each_of(holders.len() as u32));
-        let of_domain = missing.chunk_by(|one, other| one == other);
-        let lost = of_domain.map(|hosts| {
-            let on_hosts = (hosts.len() as u32).saturating_mul(on_a_host);
-            on_hosts.min(in_a_place)
+        let (per_location, per_host) = (
+            pieces_per(self.location_count()),
+            pieces_per(holders.len() as u32),
+        );
+        let by_domain = missing.chunk_by(|a, b| a == b);
+        let lost_pieces = by_domain.map(|hosts| {
+            let on_hosts = (hosts.len() as u32).saturating_mul(per_host);
+            on_hosts.min(per_location)
         });
-        lost.sum::<u32>() + u32::from(!state.has_witness)
+        lost_pieces.sum::<u32>() + u32::from(!state.has_witness)
     }
 
-    /// How many places hold data when nothing is missing.
-    pub(super) fn all_places(&self) -> u32 {
-        self.places(0..self.storage.holders.len())
+    /// The number of locations (hosts or fault domains) that store data when all hosts are up.
+    pub(super) fn location_count(&self) -> u32 {
+        self.distinct_locations(0..self.storage.holders.len())
     }
 
-    /// How many pieces of the same data one fault domain may have.
-    pub(super) fn pieces_in_a_domain(&self, scheme: Scheme) -> u32 {
-        let domains = self.all_places();
+    /// The maximum number of pieces of the same data in one fault domain.
+    pub(super) fn max_pieces_per_domain(&self, scheme: Scheme) -> u32 {
+        let domains = self.location_count();
         if self.storage.is_apart_by_domain {
             scheme.pieces.div_ceil(domains.max(1))
         } else {
@@ -456,55 +520,57 @@ impl Pool {
         }
     }
 
-    /// How many different places these hosts are.
-    fn places(&self, holders: impl IntoIterator<Item = usize>) -> u32 {
+    /// The number of distinct locations among these holders.
+    fn distinct_locations(&self, holders: impl IntoIterator<Item = usize>) -> u32 {
         let mut domains = self.domains(holders);
         sort_by(&mut domains, Ord::cmp);
         domains.dedup();
         domains.len() as u32
     }
 
-    /// What each of these hosts is in that copies are kept apart by.
+    /// The location of each holder, which is its fault domain or the host itself.
     pub(super) fn domains(&self, holders: impl IntoIterator<Item = usize>) -> Vec<u32> {
         let holders = holders.into_iter();
-        let domain = |at: usize| Some(self.storage.holders.get(at)?.domain);
+        let domain = |index: usize| Some(self.storage.holders.get(index)?.domain);
         holders.filter_map(domain).collect()
     }
 
+    /// The raw space in bytes that is lost if these hosts fail.
     pub(super) fn lost_space(&self, hosts: &[HostIndex]) -> u64 {
         let holders = self.storage.holders.iter();
-        let lost = holders.filter(|holder| holder.is_up && hosts.contains(&holder.host));
-        lost.fold(0, |sum, holder| sum.saturating_add(holder.space.bytes()))
+        let failed = holders.filter(|holder| holder.is_up && hosts.contains(&holder.host));
+        failed.fold(0, |sum, holder| sum.saturating_add(holder.space.bytes()))
     }
 
-    /// How data are protected that these hosts hold, some of them missing.
+    /// The protection scheme of a pool on the `up` and `missing` holders. `None` if it is not
+    /// supported.
     pub(super) fn scheme_of(&self, up: &[usize], missing: &[usize]) -> Option<Scheme> {
-        // Two hosts that are left of more are not a cluster that was built of two.
-        let least = self.storage.holders.len().min(3);
-        let all = (up.len() + missing.len()).max(least) as u32;
-        let scheme = scheme_of(&self.storage, all)?;
-        Some(match self.unsupported {
+        // A larger cluster that has shrunk to two hosts does not qualify for two-node schemes.
+        let min_hosts = self.storage.holders.len().min(3);
+        let host_count = (up.len() + missing.len()).max(min_hosts) as u32;
+        let scheme = scheme_of(&self.storage, host_count)?;
+        Some(match self.unsupported_protection {
             Some(protection) => scheme.with_space_of(protection, &self.storage),
             None => scheme,
         })
     }
 }
 
-impl State {
-    /// These hosts fail.
-    fn lose(&mut self, data: &Pool, hosts: &[HostIndex]) {
-        let holders = &data.storage.holders;
-        let (lost, up): (Vec<usize>, Vec<usize>) = self
+impl PoolState {
+    /// Marks these hosts as failed and their pieces as missing.
+    fn fail_hosts(&mut self, pool: &Pool, hosts: &[HostIndex]) {
+        let holders = &pool.storage.holders;
+        let (failed, up): (Vec<usize>, Vec<usize>) = self
             .up
             .iter()
-            .partition(|at| hosts.contains(&holders[**at].host));
+            .partition(|index| hosts.contains(&holders[**index].host));
         self.up = up;
-        self.missing.extend(lost);
+        self.missing.extend(failed);
     }
 
-    /// This unit fails, and the witness if it stands in this place.
-    pub(super) fn lose_unit(&mut self, data: &Pool, unit: usize, place: Stands) {
-        self.lose(data, &data.storage.units[unit]);
-        self.has_witness &= place.unit() != Some(unit);
+    /// Fails the hosts of `unit`, and the witness if it is located there.
+    pub(super) fn fail_unit(&mut self, pool: &Pool, unit: usize, witness: Location) {
+        self.fail_hosts(pool, &pool.storage.units[unit]);
+        self.has_witness &= witness.unit() != Some(unit);
     }
 }

@@ -14,15 +14,17 @@ use crate::units::DiskSpace;
 /// A data protection scheme.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Scheme {
-    /// Places that have a piece of whatever is written.
+    /// The number of pieces (copies or fragments) into which data is stored, each in its own
+    /// location.
     pub pieces: u32,
-    /// Space that is taken for each [`Scheme::written`].
+    /// The raw space used per [`Scheme::written`] of data. This is the numerator of the overhead
+    /// ratio.
     pub taken: u64,
-    /// What is written for it.
+    /// The denominator of the overhead ratio.
     pub written: u64,
-    /// Pieces that may be missing while everything goes on.
+    /// The number of pieces that may be missing while the data stays available.
     pub tolerates: u32,
-    /// Places that must be there so that no piece stays missing.
+    /// The number of locations (hosts or fault domains) needed for full protection.
     pub places: u32,
 }
 
@@ -31,7 +33,7 @@ pub struct Scheme {
 pub fn scheme_of(storage: &Storage, hosts: u32) -> Option<Scheme> {
     let holders = storage.holders.iter();
     let drives = holders.map(|holder| holder.drives).min().unwrap_or(0);
-    let is_possible = !is_of_two_racks(storage)
+    let is_supported = !is_two_rack_s2d(storage)
         || matches!(
             storage.protection,
             Protection::TwoCopies | Protection::FourCopies
@@ -40,16 +42,16 @@ pub fn scheme_of(storage: &Storage, hosts: u32) -> Option<Scheme> {
         let scheme = vsan_four_copies(storage)?;
         let is_express = storage.kind == StorageKind::VsanExpress;
         return Some(if is_express {
-            scheme.with_file_system()
+            scheme.with_esa_overhead()
         } else {
             scheme
         });
     }
-    scheme(storage.kind, storage.protection, hosts, drives).filter(|_| is_possible)
+    scheme(storage.kind, storage.protection, hosts, drives).filter(|_| is_supported)
 }
 
 /// The hosts that a vSAN mirror needs within a site: two for the copies and one for a witness component.
-pub(super) const HOSTS_OF_A_SITE_MIRROR: u32 = 3;
+pub(super) const HOSTS_PER_SITE_MIRROR: u32 = 3;
 
 fn is_vsan(storage: &Storage) -> bool {
     matches!(
@@ -62,52 +64,50 @@ fn is_vsan(storage: &Storage) -> bool {
 pub(super) fn is_mirrored_in_two_sites(storage: &Storage) -> bool {
     is_vsan(storage)
         && storage.protection == Protection::FourCopies
-        && matches!(hosts_by_place(storage)[..], [one, other] if one.min(other) >= HOSTS_OF_A_SITE_MIRROR)
+        && matches!(hosts_per_location(storage)[..], [first, second] if first.min(second) >= HOSTS_PER_SITE_MIRROR)
 }
 
-/// The number of hosts in each of the places that copies are kept apart by.
-fn hosts_by_place(storage: &Storage) -> Vec<u32> {
-    let mut places = BTreeMap::<u32, u32>::new();
+/// The number of hosts in each location across which copies are spread.
+fn hosts_per_location(storage: &Storage) -> Vec<u32> {
+    let mut counts = BTreeMap::<u32, u32>::new();
     for holder in &storage.holders {
-        *places.entry(holder.domain).or_default() += 1;
+        *counts.entry(holder.domain).or_default() += 1;
     }
-    places.into_values().collect()
+    counts.into_values().collect()
 }
 
 /// The vSAN policy that keeps four copies on these hosts, if there is one.
 ///
 /// Source: Broadcom KB 394978, failure scenarios of stretched clusters.
 fn vsan_four_copies(storage: &Storage) -> Option<Scheme> {
-    match hosts_by_place(storage).len() {
+    match hosts_per_location(storage).len() {
         // Survives a site, and then one more host.
-        _ if is_mirrored_in_two_sites(storage) => {
-            Some(copies(4, 3, 2 * HOSTS_OF_A_SITE_MIRROR + 1))
-        }
+        _ if is_mirrored_in_two_sites(storage) => Some(copies(4, 3, 2 * HOSTS_PER_SITE_MIRROR + 1)),
         // RAID-1 for n failures needs 2n + 1 fault domains.
         7.. => Some(copies(4, 3, 7)),
         _ => None,
     }
 }
 
-/// Whether Storage Spaces Direct keeps copies apart by two racks or rooms: there it has two copies or four,
-/// and a whole one may be lost.
+/// Whether this is Storage Spaces Direct with its copies spread across two racks or server rooms.
+/// Such a pool has two or four copies, and survives the failure of a whole rack.
 ///
 /// Sources: Microsoft, rack-aware clusters of Azure Local; campus clusters of Windows Server 2025.
-pub fn is_of_two_racks(storage: &Storage) -> bool {
-    let domains: BTreeSet<u32> = storage.holders.iter().map(|one| one.domain).collect();
+pub fn is_two_rack_s2d(storage: &Storage) -> bool {
+    let domains: BTreeSet<u32> = storage.holders.iter().map(|holder| holder.domain).collect();
     storage.kind == StorageKind::StorageSpacesDirect
         && storage.is_apart_by_domain
         && domains.len() == 2
 }
 
-/// What a kind of storage makes of a protection on this number of places with these drives each;
-/// `None`: it has none like this.
-fn scheme(kind: StorageKind, protection: Protection, places: u32, drives: u32) -> Option<Scheme> {
+/// The scheme that a storage type uses for a protection, on `hosts` hosts with `drives` drives
+/// each. `None` if it does not support the protection.
+fn scheme(kind: StorageKind, protection: Protection, hosts: u32, drives: u32) -> Option<Scheme> {
     match kind {
         StorageKind::NotTold | StorageKind::External => None,
-        StorageKind::StorageSpacesDirect => spaces_direct(protection, places, drives),
-        StorageKind::VsanOriginal => vsan(protection, places, false),
-        StorageKind::VsanExpress => vsan(protection, places, true).map(Scheme::with_file_system),
+        StorageKind::StorageSpacesDirect => spaces_direct(protection, hosts, drives),
+        StorageKind::VsanOriginal => vsan(protection, hosts, false),
+        StorageKind::VsanExpress => vsan(protection, hosts, true).map(Scheme::with_esa_overhead),
         StorageKind::Ceph => ceph(protection),
         StorageKind::Nutanix => nutanix(protection),
         StorageKind::Replicated => match protection {
@@ -118,6 +118,7 @@ fn scheme(kind: StorageKind, protection: Protection, places: u32, drives: u32) -
     }
 }
 
+/// A mirroring scheme. See [`Scheme`] for the other parameters.
 const fn copies(copies: u32, tolerates: u32, places: u32) -> Scheme {
     Scheme {
         pieces: copies,
@@ -128,7 +129,7 @@ const fn copies(copies: u32, tolerates: u32, places: u32) -> Scheme {
     }
 }
 
-/// Pieces of data and of parity.
+/// An erasure-coding scheme with `data` data fragments and `parity` parity fragments.
 const fn parity(data: u32, parity: u32, tolerates: u32, places: u32) -> Scheme {
     Scheme {
         pieces: data + parity,
@@ -144,7 +145,7 @@ fn spaces_direct(protection: Protection, servers: u32, drives: u32) -> Option<Sc
     Some(match protection {
         Protection::TwoCopies => copies(2, 1, 2),
         Protection::ThreeCopies => copies(3, 2, 3),
-        // Two in each of two racks: a whole rack, and then one more.
+        // Two copies in each of two racks survive a rack, and then one more server.
         Protection::FourCopies => copies(4, 3, 4),
         Protection::SingleParity => return None,
         Protection::DualParity => match servers {
@@ -162,14 +163,15 @@ fn spaces_direct(protection: Protection, servers: u32, drives: u32) -> Option<Sc
     })
 }
 
-/// Nested parity with a tenth mirrored: (m / 0.5 + (1 − m) · d / (d − 1)) · 2 for each server,
-/// d the drives for data, of which more than seven change nothing.
+/// Nested mirror-accelerated parity. Its overhead is 2 · (m / 0.5 + (1 − m) · d / (d − 1)), where m
+/// = 0.1 is the mirrored share and d is the number of capacity drives per server. More than seven
+/// drives make no difference.
 fn nested_parity(drives: u32) -> Scheme {
-    const MIRRORED: u64 = 1;
+    const MIRRORED_TENTHS: u64 = 1;
     const TENTHS: u64 = 10;
     let drives = u64::from(drives.clamp(4, 7));
     Scheme {
-        taken: 2 * (2 * MIRRORED * (drives - 1) + (TENTHS - MIRRORED) * drives),
+        taken: 2 * (2 * MIRRORED_TENTHS * (drives - 1) + (TENTHS - MIRRORED_TENTHS) * drives),
         written: TENTHS * (drives - 1),
         ..copies(2, 1, 2)
     }
@@ -177,7 +179,7 @@ fn nested_parity(drives: u32) -> Scheme {
 
 fn vsan(protection: Protection, hosts: u32, is_express: bool) -> Option<Scheme> {
     Some(match protection {
-        // Beside two hosts or sites the third place is a witness.
+        // With two hosts or sites, the third location is a witness.
         Protection::TwoCopies => copies(2, 1, 3),
         Protection::ThreeCopies => copies(3, 2, 5),
         Protection::SingleParity if !is_express => parity(3, 1, 1, 4),
@@ -189,8 +191,9 @@ fn vsan(protection: Protection, hosts: u32, is_express: bool) -> Option<Scheme> 
 }
 
 impl Scheme {
-    /// vSAN's express architecture takes 13.1 % more, for data and for what protects them.
-    fn with_file_system(self) -> Scheme {
+    /// Adds the 13.1% file system overhead of vSAN's Express Storage Architecture (ESA), which
+    /// applies to both data and redundancy.
+    fn with_esa_overhead(self) -> Scheme {
         Scheme {
             taken: self.taken * 1131,
             written: self.written * 1000,
@@ -200,7 +203,7 @@ impl Scheme {
 
     /// This two-copy scheme with the space of an unsupported protection, if that needs more.
     pub(super) fn with_space_of(self, protection: Protection, storage: &Storage) -> Scheme {
-        let (taken, written) = match protection {
+        let (raw, logical) = match protection {
             Protection::TwoCopies | Protection::SingleParity | Protection::DualParity => {
                 return self;
             }
@@ -213,26 +216,26 @@ impl Scheme {
             }
         };
         Scheme {
-            taken: self.taken * taken,
-            written: self.written * written * 2,
+            taken: self.taken * raw,
+            written: self.written * logical * 2,
             ..self
         }
     }
 
-    /// The space that is taken for what is written.
-    pub fn taken_for(&self, written: DiskSpace) -> DiskSpace {
-        written.part(self.taken, self.written)
+    /// The raw space needed to store `written` data.
+    pub fn raw_space_for(&self, written: DiskSpace) -> DiskSpace {
+        written.mul_div(self.taken, self.written)
     }
 }
 
-/// Fewer copies than `min_size` stop all writing: of three one may be missing.
+/// Ceph blocks writes below `min_size` pieces, so only one of three copies may be missing.
 fn ceph(protection: Protection) -> Option<Scheme> {
     Some(match protection {
         Protection::TwoCopies => copies(2, 1, 2),
         Protection::ThreeCopies => copies(3, 1, 3),
         Protection::FourCopies => copies(4, 2, 4),
         Protection::SingleParity => parity(2, 1, 1, 3),
-        // With two pieces of parity one must be left.
+        // One of the two parity fragments must remain.
         Protection::DualParity => parity(4, 2, 1, 6),
         _ => return None,
     })
@@ -254,12 +257,12 @@ mod tests {
 
     /// Broadcom KB 394410: a disk of 20 GB with 10 GB written.
     #[test]
-    fn the_express_architecture_takes_what_its_documentation_says() {
-        let taken = |protection, hosts, gigabytes| {
+    fn vsan_esa_space_matches_documentation() {
+        let raw_space = |protection, hosts, gigabytes| {
             let scheme = scheme(StorageKind::VsanExpress, protection, hosts, 4).unwrap();
-            let taken = scheme.taken_for(DiskSpace::from_gigabytes(gigabytes));
-            // As printed: rounded to 10 MB.
-            (taken.bytes() + 5_000_000) / 10_000_000
+            let raw_space = scheme.raw_space_for(DiskSpace::from_gigabytes(gigabytes));
+            // Round to 10 MB, as the article does.
+            (raw_space.bytes() + 5_000_000) / 10_000_000
         };
         for (protection, hosts, thin, thick) in [
             (Protection::TwoCopies, 6, 2262, 4524),
@@ -267,25 +270,29 @@ mod tests {
             (Protection::SingleParity, 3, 1697, 3393),
             (Protection::DualParity, 6, 1697, 3393),
         ] {
-            assert_eq!(taken(protection, hosts, 10), thin, "{protection:?}");
-            assert_eq!(taken(protection, hosts, 20), thick, "{protection:?}");
+            assert_eq!(raw_space(protection, hosts, 10), thin, "{protection:?}");
+            assert_eq!(raw_space(protection, hosts, 20), thick, "{protection:?}");
         }
     }
 
     /// Microsoft, nested resiliency: 100 GB on two servers of six drives take 256 GB.
     #[test]
-    fn nested_parity_takes_what_its_table_says() {
-        let taken = |drives| {
+    fn nested_parity_space_matches_microsoft_table() {
+        let raw_space = |drives| {
             let kind = StorageKind::StorageSpacesDirect;
             let scheme = scheme(kind, Protection::NestedParity, 2, drives).unwrap();
-            scheme.taken_for(DiskSpace::from_gigabytes(100_000)).bytes() / 1_000_000_000_000
+            scheme
+                .raw_space_for(DiskSpace::from_gigabytes(100_000))
+                .bytes()
+                / 1_000_000_000_000
         };
-        assert_eq!([4, 5, 6, 7, 12].map(taken), [280, 265, 256, 250, 250]);
+        assert_eq!([4, 5, 6, 7, 12].map(raw_space), [280, 265, 256, 250, 250]);
     }
 
-    /// Microsoft, fault tolerance: the efficiency of dual parity by fault domains, of hybrid servers.
+    /// Microsoft, fault tolerance: the efficiency of dual parity on hybrid servers, by number of
+    /// fault domains.
     #[test]
-    fn dual_parity_takes_what_its_table_says() {
+    fn dual_parity_efficiency_matches_microsoft_table() {
         for (servers, tenths_of_a_percent) in [
             (4, 500),
             (6, 500),

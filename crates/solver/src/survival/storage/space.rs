@@ -7,299 +7,340 @@
 //! Pools on the same drives fit together if each can get a share of every drive. A pool's share is
 //! its data divided by the capacity that it would have alone, and the shares must sum to at most
 //! one.
+//!
+//! A *holder* is a host that stores pieces. `holders` parameters are indices into the pool's
+//! holders.
+//!
+//! Invariant: an unknown capacity is `None`, and never counts as too small.
 
-use super::pool::State;
-use super::scheme::{HOSTS_OF_A_SITE_MIRROR, is_mirrored_in_two_sites};
-use super::{Data, Pool, Scheme};
+use super::pool::PoolState;
+use super::scheme::{HOSTS_PER_SITE_MIRROR, is_mirrored_in_two_sites};
+use super::{Pool, Scheme, StorageModel};
 use crate::base::sorting::{sort_by, sort_by_key};
-use crate::cluster::{Holder, HostIndex, Stands};
+use crate::cluster::{Holder, HostIndex, Location};
 use crate::model::StorageKind;
 use crate::units::{DiskSpace, Percent};
 
-/// Most drives that Storage Spaces Direct keeps free, in as many servers.
-const MAX_FREE: usize = 4;
+/// The maximum number of drives that Storage Spaces Direct reserves, at one per server.
+const MAX_RESERVE_DRIVES: usize = 4;
 
-impl Data {
+impl StorageModel {
     /// Whether the data fits every pool, and can be rebuilt after that many failures if enough
     /// locations remain.
-    pub fn holds(&self, failures: u32) -> bool {
-        self.pools.iter().all(|pool| pool.holds(failures))
+    pub fn data_fits(&self, failures: u32) -> bool {
+        self.pools.iter().all(|pool| pool.data_fits(failures))
     }
 
     /// The number of additional VMs with average disk usage that fit with space to rebuild after
-    /// that many failures. `None` if no limit is known.
+    /// that many failures, found by bisection. `None` if no limit is known.
     pub fn more_vms(&self, failures: u32) -> Option<u32> {
-        let has_room = |more: u32| {
+        let fits = |extra_vms: u32| {
             let mut grown = self.clone();
-            grown.pools.iter_mut().for_each(|pool| pool.grow(more));
-            grown.holds(failures)
+            grown.pools.iter_mut().for_each(|pool| pool.grow(extra_vms));
+            grown.data_fits(failures)
         };
-        if has_room(u32::MAX) {
+        if fits(u32::MAX) {
             return None;
         }
-        let (mut fits, mut too_many) = (0, u32::MAX);
-        while too_many - fits > 1 {
-            let middle = fits + (too_many - fits) / 2;
-            if has_room(middle) {
-                fits = middle
+        let (mut max_fitting, mut too_many) = (0, u32::MAX);
+        while too_many - max_fitting > 1 {
+            let middle = max_fitting + (too_many - max_fitting) / 2;
+            if fits(middle) {
+                max_fitting = middle
             } else {
                 too_many = middle
             }
         }
-        Some(fits)
+        Some(max_fitting)
     }
 }
 
 impl Pool {
-    /// Adds VMs with average disks, here and to whatever is on the same drives.
-    fn grow(&mut self, more: u32) {
+    /// Adds VMs with average disk usage to this pool and to the others on the same drives.
+    fn grow(&mut self, extra_vms: u32) {
         let storage = &mut self.storage;
-        let each = storage.used.part(1, storage.vms.max(1));
-        storage.used = storage.used.plus(each.times(more.into()));
-        self.beside.iter_mut().for_each(|other| other.grow(more));
+        let per_vm = storage.used.mul_div(1, storage.vms.max(1));
+        storage.used = storage.used.plus(per_vm.times(extra_vms.into()));
+        self.sibling_pools
+            .iter_mut()
+            .for_each(|sibling| sibling.grow(extra_vms));
     }
 
     /// The usable capacity with full protection after the `failures` largest units fail. `None` if
     /// the plan does not specify drive capacity, or too few locations remain.
     pub fn usable(&self, failures: u32) -> Option<DiskSpace> {
-        if self.is_outside() {
-            let outside = self.storage.outside?;
-            return Some(outside.share(self.storage.fill));
+        if self.is_external() {
+            let external_capacity = self.storage.outside?;
+            return Some(external_capacity.share(self.storage.fill));
         }
         let units = self.storage.units.iter();
         let mut units: Vec<_> = units.map(|unit| (self.lost_space(unit), unit)).collect();
         sort_by_key(&mut units, |(space, _)| std::cmp::Reverse(*space));
-        let lost = units.into_iter().take(failures as usize);
-        let lost: Vec<&HostIndex> = lost.flat_map(|(_, unit)| unit).collect();
+        let failed = units.into_iter().take(failures as usize);
+        let failed: Vec<&HostIndex> = failed.flat_map(|(_, unit)| unit).collect();
         let holders = self.storage.holders.iter().enumerate();
         // A paused server keeps its share of the data, but takes no part in a rebuild.
-        let has_space = |one: &Holder| one.is_up || failures == 0 && self.is_paused(one);
-        let left = holders.filter(|(_, one)| has_space(one) && !lost.contains(&&one.host));
-        let left: Vec<usize> = left.map(|(at, _)| at).collect();
+        let has_space = |holder: &Holder| holder.is_up || failures == 0 && self.is_paused(holder);
+        let survivors =
+            holders.filter(|(_, holder)| has_space(holder) && !failed.contains(&&holder.host));
+        let survivors: Vec<usize> = survivors.map(|(index, _)| index).collect();
         let has_witness = match failures {
-            0 => !self.witness().is_gone(&[]),
-            _ => self.witness() == Stands::Elsewhere,
+            0 => !self.witness_location().is_unavailable(&[]),
+            _ => self.witness_location() == Location::Elsewhere,
         };
-        let is_enough = failures == 0 || self.heals() && self.has_places_anew(&left, has_witness);
-        self.room(&left, has_witness).filter(|_| is_enough)
+        let can_protect = failures == 0
+            || self.is_self_healing() && self.has_locations_to_rebuild(&survivors, has_witness);
+        self.capacity_on(&survivors, has_witness)
+            .filter(|_| can_protect)
     }
 
-    /// Whether everything in it can be written anew on the hosts that are up.
-    pub(super) fn becomes_whole(&self, state: &State) -> bool {
-        let has_room = |room: DiskSpace| room >= self.storage.used;
+    /// Whether all missing pieces can be rebuilt on the hosts that are up.
+    pub(super) fn can_rebuild(&self, state: &PoolState) -> bool {
+        let fits = |capacity: DiskSpace| capacity >= self.storage.used;
         let (up, has_witness) = (&state.up, state.has_witness);
         !self.has_paused_server()
-            && self.has_places(up, has_witness)
-            && self.room(up, has_witness).is_none_or(has_room)
+            && self.has_enough_locations(up, has_witness)
+            && self.capacity_on(up, has_witness).is_none_or(fits)
     }
 
     /// Whether the data fits, and can be rebuilt after each of that many failures that leaves
     /// enough locations.
-    pub fn holds(&self, failures: u32) -> bool {
+    pub fn data_fits(&self, failures: u32) -> bool {
         self.first_too_small(failures).is_none()
     }
 
     /// The first number of failures, up to `failures`, after which the data does not fit, with the
     /// capacity at that point. `None` if it fits, or too few locations remain to rebuild.
     pub fn first_too_small(&self, failures: u32) -> Option<(u32, DiskSpace)> {
-        let most = failures.min(self.storage.units.len() as u32);
-        let mut rooms = (0..=most).filter_map(|failures| Some((failures, self.usable(failures)?)));
-        rooms.find(|(_, room)| *room < self.storage.used)
+        let max_failures = failures.min(self.storage.units.len() as u32);
+        let mut capacities =
+            (0..=max_failures).filter_map(|failures| Some((failures, self.usable(failures)?)));
+        capacities.find(|(_, capacity)| *capacity < self.storage.used)
     }
 
     /// The capacity when completely full, including offline hosts, if known.
     #[doc(hidden)]
-    pub fn holds_at_most(&self) -> Option<DiskSpace> {
-        if self.is_outside() {
+    pub fn max_capacity(&self) -> Option<DiskSpace> {
+        if self.is_external() {
             return self.storage.outside;
         }
         let mut full = self.clone();
         full.storage.fill = Percent::HUNDRED;
         full.storage.drive = DiskSpace::default();
-        let all: Vec<usize> = (0..self.storage.holders.len()).collect();
-        let alone = full.room_alone(&all)?;
-        // On fewer places than it asks for nobody knows how often everything is kept: once at least.
-        let once = |sum: DiskSpace, holder: &Holder| sum.plus(holder.space);
-        let once = self.storage.holders.iter().fold(DiskSpace::default(), once);
-        Some(if alone > DiskSpace::default() {
-            alone
+        let all_holders: Vec<usize> = (0..self.storage.holders.len()).collect();
+        let standalone = full.standalone_capacity(&all_holders)?;
+        // With fewer locations than the scheme requires, the number of copies is unknown. It is at
+        // least one, so the raw space is an upper bound.
+        let add_space = |sum: DiskSpace, holder: &Holder| sum.plus(holder.space);
+        let raw_space = self
+            .storage
+            .holders
+            .iter()
+            .fold(DiskSpace::default(), add_space);
+        Some(if standalone > DiskSpace::default() {
+            standalone
         } else {
-            once
+            raw_space
         })
     }
 
     /// The capacity that leaves space to rebuild a failed drive within its host, if no other host
     /// can take the data. `None` if one can, or if the capacity is unknown.
     pub fn usable_with_a_lost_drive(&self) -> Option<DiskSpace> {
-        // What Ceph fills at most while it writes anew.
-        const MAX: (u64, u64) = (90, 100);
+        // The fraction to which Ceph fills a drive during a rebuild.
+        const BACKFILL_RATIO: (u64, u64) = (90, 100);
         let holders = &self.storage.holders;
-        let all: Vec<usize> = (0..holders.len()).collect();
-        let scheme = self.scheme_of(&all, &[])?;
+        let all_holders: Vec<usize> = (0..holders.len()).collect();
+        let scheme = self.scheme_of(&all_holders, &[])?;
         let drives = u64::from(holders.iter().map(|holder| holder.drives).min()?);
-        let is_bound = self.storage.kind == StorageKind::Ceph
+        let must_rebuild_in_host = self.storage.kind == StorageKind::Ceph
             && holders.len() as u32 == scheme.pieces
             && drives > 0;
-        let least = holders.iter().map(|holder| holder.space).min()?;
-        let written = least.part(
+        let min_space = holders.iter().map(|holder| holder.space).min()?;
+        let when_full = min_space.mul_div(
             u64::from(scheme.pieces) * scheme.written,
             scheme.taken.max(1),
         );
-        let room = written.part(MAX.0 * drives.saturating_sub(1), MAX.1 * drives);
-        is_bound.then(|| self.left_of(room, &all, true))
+        let capacity = when_full.mul_div(
+            BACKFILL_RATIO.0 * drives.saturating_sub(1),
+            BACKFILL_RATIO.1 * drives,
+        );
+        must_rebuild_in_host.then(|| self.minus_sibling_shares(capacity, &all_holders, true))
     }
 
     /// The space that Storage Spaces Direct reserves for failed drives: one drive per server, up to
     /// four.
     pub fn reserve(&self, servers: usize) -> DiskSpace {
         match self.storage.kind {
-            StorageKind::StorageSpacesDirect => {
-                self.storage.drive.times(servers.min(MAX_FREE) as u64)
-            }
+            StorageKind::StorageSpacesDirect => self
+                .storage
+                .drive
+                .times(servers.min(MAX_RESERVE_DRIVES) as u64),
             _ => DiskSpace::default(),
         }
     }
 
-    /// The places of a scheme that these hosts are. Where copies are kept apart by fault domains,
-    /// two of them may be in one.
-    fn places_for(&self, scheme: Scheme, holders: &[usize]) -> u32 {
-        let each = if is_mirrored_in_two_sites(&self.storage) {
-            HOSTS_OF_A_SITE_MIRROR
+    /// The number of locations that these holders provide for a scheme. A fault domain counts
+    /// several times if it stores several pieces.
+    fn usable_locations(&self, scheme: Scheme, holders: &[usize]) -> u32 {
+        let per_domain = if is_mirrored_in_two_sites(&self.storage) {
+            HOSTS_PER_SITE_MIRROR
         } else {
-            self.pieces_in_a_domain(scheme)
+            self.max_pieces_per_domain(scheme)
         };
         let mut domains: Vec<u32> = self.domains(holders.iter().copied());
         sort_by(&mut domains, Ord::cmp);
-        let hosts = domains
-            .chunk_by(|one, other| one == other)
-            .map(<[u32]>::len);
-        hosts.map(|hosts| (hosts as u32).min(each)).sum()
+        let hosts = domains.chunk_by(|a, b| a == b).map(<[u32]>::len);
+        hosts.map(|hosts| (hosts as u32).min(per_domain)).sum()
     }
 
-    /// How few places are left after the loss of a unit, and how few hosts where it was: with the last of
-    /// them a place is lost.
-    pub(super) fn lost_places(&self, after: &State, unit: usize) -> (u32, u64) {
+    /// A sort key for how much the failure of `unit` reduces the locations. It is larger if fewer
+    /// locations remain. Ties go to the unit that leaves fewer hosts in its fault domains, which
+    /// are then closer to being lost.
+    pub(super) fn location_damage(&self, after: &PoolState, unit: usize) -> (u32, u64) {
         let scheme = self.scheme_of(&after.up, &after.missing);
-        let places = scheme.map_or(0, |scheme| self.places_for(scheme, &after.up));
-        let lost = self.storage.holders.iter();
-        let lost = lost.filter(|holder| self.storage.units[unit].contains(&holder.host));
-        let lost: Vec<u32> = lost.map(|holder| holder.domain).collect();
-        let left = self.domains(after.up.iter().copied()).into_iter();
-        let left = left.filter(|domain| lost.contains(domain)).count() as u64;
-        if lost.is_empty() {
+        let locations = scheme.map_or(0, |scheme| self.usable_locations(scheme, &after.up));
+        let failed = self.storage.holders.iter();
+        let failed = failed.filter(|holder| self.storage.units[unit].contains(&holder.host));
+        let failed_domains: Vec<u32> = failed.map(|holder| holder.domain).collect();
+        let surviving_domains = self.domains(after.up.iter().copied()).into_iter();
+        let surviving_peers = surviving_domains
+            .filter(|domain| failed_domains.contains(domain))
+            .count() as u64;
+        if failed_domains.is_empty() {
             (0, 0)
         } else {
-            (u32::MAX - places, u64::MAX - left)
+            (u32::MAX - locations, u64::MAX - surviving_peers)
         }
     }
 
-    /// What these hosts have room for beside the other pools on their drives.
-    fn room(&self, holders: &[usize], has_witness: bool) -> Option<DiskSpace> {
-        Some(self.left_of(self.room_alone(holders)?, holders, has_witness))
+    /// The usable capacity on these holders, after other pools on the same drives take their share.
+    fn capacity_on(&self, holders: &[usize], has_witness: bool) -> Option<DiskSpace> {
+        Some(self.minus_sibling_shares(self.standalone_capacity(holders)?, holders, has_witness))
     }
 
-    /// What the other pools on the drives of these hosts leave of what there would be room for.
-    fn left_of(&self, alone: DiskSpace, holders: &[usize], has_witness: bool) -> DiskSpace {
-        let others = self.beside.iter();
-        let written = others.filter(|other| other.storage.used > DiskSpace::default());
-        let taken = written.map(|other| {
-            let room = if other.has_places(holders, has_witness) {
-                other.room_alone(holders)
+    /// Reduces a `standalone` capacity by the shares of the other pools on the same drives.
+    fn minus_sibling_shares(
+        &self,
+        standalone: DiskSpace,
+        holders: &[usize],
+        has_witness: bool,
+    ) -> DiskSpace {
+        let siblings = self.sibling_pools.iter();
+        let nonempty = siblings.filter(|sibling| sibling.storage.used > DiskSpace::default());
+        let shares = nonempty.map(|sibling| {
+            let capacity = if sibling.has_enough_locations(holders, has_witness) {
+                sibling.standalone_capacity(holders)
             } else {
-                other.room_for_what_is_left(holders)
+                sibling.degraded_capacity(holders)
             };
-            let room = room.unwrap_or_default();
-            let rest = room.minus(other.storage.used);
-            alone.minus(alone.part(rest.bytes(), room.bytes().max(1)))
+            let capacity = capacity.unwrap_or_default();
+            let unused = capacity.minus(sibling.storage.used);
+            standalone.minus(standalone.mul_div(unused.bytes(), capacity.bytes().max(1)))
         });
-        taken.fold(alone, DiskSpace::minus)
+        shares.fold(standalone, DiskSpace::minus)
     }
 
-    /// What could be written if each of these hosts kept a piece of everything: what cannot be written
-    /// anew stays where it is, and nobody knows on how few hosts it was before.
-    fn room_for_what_is_left(&self, holders: &[usize]) -> Option<DiskSpace> {
+    /// The capacity if each of these holders stored one piece of all data. This is the worst case
+    /// for a pool that cannot rebuild, because its pieces stay in place and their distribution is
+    /// unknown.
+    fn degraded_capacity(&self, holders: &[usize]) -> Option<DiskSpace> {
         let scheme = self.scheme_of(holders, &[])?;
-        let spaces = holders.iter().map(|at| self.storage.holders[*at].space);
-        // Each keeps its part of the drives free that are to replace lost ones.
+        let spaces = holders
+            .iter()
+            .map(|index| self.storage.holders[*index].space);
+        // Each host contributes an equal part of the reserve for failed drives.
         let hosts = holders.len().max(1) as u64;
-        let free = DiskSpace::from_bytes(self.reserve(holders.len()).bytes().div_ceil(hosts));
-        let written = u64::from(scheme.pieces) * scheme.written;
-        let room = spaces.min()?.minus(free);
-        let room = room.part(written, scheme.taken.max(1));
-        Some(room.share(self.storage.fill))
+        let reserve = DiskSpace::from_bytes(self.reserve(holders.len()).bytes().div_ceil(hosts));
+        let numerator = u64::from(scheme.pieces) * scheme.written;
+        let capacity = spaces.min()?.minus(reserve);
+        let capacity = capacity.mul_div(numerator, scheme.taken.max(1));
+        Some(capacity.share(self.storage.fill))
     }
 
-    /// Whether these hosts, and what votes beside two places if it is there, are places enough for every
-    /// piece.
-    fn has_places(&self, holders: &[usize], has_witness: bool) -> bool {
+    /// Whether these holders, plus the witness if it is up, provide enough locations for full
+    /// protection.
+    fn has_enough_locations(&self, holders: &[usize], has_witness: bool) -> bool {
         let witness = u32::from(self.storage.witness.is_some() && has_witness);
         let scheme = self.scheme_of(holders, &[]);
-        scheme.is_some_and(|scheme| self.places_for(scheme, holders) + witness >= scheme.places)
+        scheme
+            .is_some_and(|scheme| self.usable_locations(scheme, holders) + witness >= scheme.places)
     }
 
-    /// Whether lost pieces of data are written anew on these hosts. Nutanix needs one host for each copy of
-    /// them: the further ones that it asks for keep what it knows about data, which stays short of a copy.
+    /// Whether missing data pieces can be rebuilt on these holders. Nutanix needs only one host per
+    /// data copy. The additional hosts that it requires are for metadata, which then stays one copy
+    /// short.
     ///
-    /// Source: Nutanix, resilient capacity: that of all hosts but the largest, for three as for more.
-    fn has_places_anew(&self, holders: &[usize], has_witness: bool) -> bool {
+    /// Source: Nutanix, resilient capacity. It is the capacity of all hosts but the largest, even
+    /// with only three hosts.
+    fn has_locations_to_rebuild(&self, holders: &[usize], has_witness: bool) -> bool {
         let scheme = self.scheme_of(holders, &[]);
-        self.has_places(holders, has_witness)
+        self.has_enough_locations(holders, has_witness)
             || self.storage.kind == StorageKind::Nutanix
-                && scheme.is_some_and(|scheme| self.places_for(scheme, holders) >= scheme.pieces)
+                && scheme
+                    .is_some_and(|scheme| self.usable_locations(scheme, holders) >= scheme.pieces)
     }
 
-    /// What these hosts would have room for if nothing else were on their drives.
-    fn room_alone(&self, holders: &[usize]) -> Option<DiskSpace> {
+    /// The usable capacity on these holders if no other pool shared their drives, by the formula in
+    /// the module documentation. `None` if their space is not specified.
+    fn standalone_capacity(&self, holders: &[usize]) -> Option<DiskSpace> {
         let scheme = self.scheme_of(holders, &[])?;
-        let mut spaces: Vec<u64> = self.space_of_places(holders, scheme);
-        sort_by(&mut spaces, |one, other| other.cmp(one));
-        let all: u64 = spaces.iter().fold(0, |sum, one| sum.saturating_add(*one));
+        let mut spaces: Vec<u64> = self.space_per_location(holders, scheme);
+        sort_by(&mut spaces, |a, b| b.cmp(a));
+        let total_space: u64 = spaces
+            .iter()
+            .fold(0, |sum, space| sum.saturating_add(*space));
         let pieces = u64::from(scheme.pieces);
-        let has_space = |at: &usize| self.storage.holders[*at].space > DiskSpace::default();
+        let has_space = |index: &usize| self.storage.holders[*index].space > DiskSpace::default();
         if !holders.iter().any(has_space) {
             return None;
         }
         if (spaces.len() as u64) < pieces {
             return Some(DiskSpace::default());
         }
-        // What may be written if `space` has room for `others` pieces of each; rounded once.
-        let written = |space: u64, others: u64| {
+        // The data that fits if `space` must store `piece_count` pieces of it, rounded only once.
+        let capacity_for = |space: u64, piece_count: u64| {
             let fill = self.storage.fill.hundredths();
-            DiskSpace::from_bytes(space).part(
+            DiskSpace::from_bytes(space).mul_div(
                 pieces * scheme.written * fill,
-                others * scheme.taken * Percent::HUNDRED.hundredths(),
+                piece_count * scheme.taken * Percent::HUNDRED.hundredths(),
             )
         };
+        // For a small cluster, `space_per_location` has already subtracted the reserve.
         let reserve = match holders.len() {
-            ..=MAX_FREE => 0,
-            more => self.reserve(more).bytes(),
+            ..=MAX_RESERVE_DRIVES => 0,
+            servers => self.reserve(servers).bytes(),
         };
-        let mut least = written(all.saturating_sub(reserve), pieces);
-        let mut left = all;
-        for (largest, others) in spaces.iter().zip((1..=pieces).rev()) {
-            least = least.min(written(left, others));
-            left = left.saturating_sub(*largest);
+        let mut capacity = capacity_for(total_space.saturating_sub(reserve), pieces);
+        let mut remaining_space = total_space;
+        // Apply the bound for each j, dropping the largest remaining location each time.
+        for (largest, piece_count) in spaces.iter().zip((1..=pieces).rev()) {
+            capacity = capacity.min(capacity_for(remaining_space, piece_count));
+            remaining_space = remaining_space.saturating_sub(*largest);
         }
-        Some(least)
+        Some(capacity)
     }
 
-    /// The space of each place that a piece may lie in; a fault domain that has several is as
-    /// many places.
-    fn space_of_places(&self, holders: &[usize], scheme: Scheme) -> Vec<u64> {
-        // One drive of each server is kept free, if there are so few of them.
-        let free = self.reserve(1).bytes() * u64::from(holders.len() <= MAX_FREE);
-        let each = self.pieces_in_a_domain(scheme);
-        let holders = holders.iter().map(|at| &self.storage.holders[*at]);
-        let spaces = holders.map(|one| (one.domain, one.space.bytes().saturating_sub(free)));
+    /// The space of each location in bytes. A fault domain that stores several pieces is split into
+    /// that many equal locations.
+    fn space_per_location(&self, holders: &[usize], scheme: Scheme) -> Vec<u64> {
+        // In a small cluster, every server reserves one drive.
+        let reserve = self.reserve(1).bytes() * u64::from(holders.len() <= MAX_RESERVE_DRIVES);
+        let per_domain = self.max_pieces_per_domain(scheme);
+        let holders = holders.iter().map(|index| &self.storage.holders[*index]);
+        let spaces =
+            holders.map(|holder| (holder.domain, holder.space.bytes().saturating_sub(reserve)));
         if !self.storage.is_apart_by_domain {
             return spaces.map(|(_, space)| space).collect();
         }
         let mut domains = std::collections::BTreeMap::<u32, u64>::new();
-        for (domain, more) in spaces {
+        for (domain, host_space) in spaces {
             let space = domains.entry(domain).or_default();
-            *space = space.saturating_add(more);
+            *space = space.saturating_add(host_space);
         }
-        let parts = domains.values().map(|space| space / u64::from(each));
-        parts.flat_map(|part| vec![part; each as usize]).collect()
+        let parts = domains.values().map(|space| space / u64::from(per_domain));
+        parts
+            .flat_map(|part| vec![part; per_domain as usize])
+            .collect()
     }
 }

@@ -8,12 +8,13 @@ use headroom::report::placement;
 use headroom::settings::Effort;
 use headroom::units::Memory;
 
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 use test_support::wording;
 
-/// A pair of VMs, one in each of two sites, and a big VM that has to move to survive a host.
-fn pair() -> Plan {
-    let mut plan = plain(&[32, 32, 32, 32], &[(4, 0), (4, 2), (20, 0), (20, 0)]);
+/// An anti-affinity pair in two fault domains, and two large VMs on one host, of which one must
+/// move.
+fn plan_with_pair() -> Plan {
+    let mut plan = simple_plan(&[32, 32, 32, 32], &[(4, 0), (4, 2), (20, 0), (20, 0)]);
     for (host, site) in plan.hosts.iter_mut().zip(["a", "a", "b", "b"]) {
         host.fault_domain = Some(site.to_owned());
     }
@@ -23,7 +24,8 @@ fn pair() -> Plan {
     plan
 }
 
-/// The fault domains of the pair in the proposed placement; none without one.
+/// The distinct fault domains or sites of the pair in the proposed placement. Empty if there is no
+/// placement.
 fn sites_of_pair(plan: &Plan) -> Vec<String> {
     let answers = assess(plan, Effort::THOROUGH).answers.unwrap();
     let mut sites = Vec::new();
@@ -40,16 +42,20 @@ fn sites_of_pair(plan: &Plan) -> Vec<String> {
 }
 
 #[test]
-fn a_group_stays_in_as_many_fault_domains_as_it_is_in() {
+fn placement_preserves_spread_across_fault_domains() {
     for hard in [true, false] {
-        for big in 8..28 {
-            let mut plan = pair();
+        for large_gib in 8..28 {
+            let mut plan = plan_with_pair();
             plan.policy.anti_affinity_is_hard = Some(hard);
             for vm in &mut plan.vms[2..] {
-                vm.memory = headroom::model::VmMemory::Static(Memory::from_gib(big));
+                vm.memory = headroom::model::VmMemory::Static(Memory::from_gib(large_gib));
             }
-            assert_eq!(sites_of_pair(&plan), ["a", "b"], "{big} GiB, hard: {hard}");
-            // The same with sites, whatever fails as one.
+            assert_eq!(
+                sites_of_pair(&plan),
+                ["a", "b"],
+                "{large_gib} GiB, hard: {hard}"
+            );
+            // The same applies to sites, regardless of the failure unit.
             let domains = plan.hosts.iter_mut().map(|host| host.fault_domain.take());
             let domains: Vec<Option<String>> = domains.collect();
             for (host, site) in plan.hosts.iter_mut().zip(&domains) {
@@ -58,17 +64,17 @@ fn a_group_stays_in_as_many_fault_domains_as_it_is_in() {
             assert_eq!(
                 sites_of_pair(&plan),
                 ["a", "b"],
-                "{big} GiB, sites, hard: {hard}"
+                "{large_gib} GiB, sites, hard: {hard}"
             );
         }
     }
 }
 
 #[test]
-fn a_group_that_cannot_stay_apart_is_named() {
+fn reports_group_that_loses_its_spread() {
     let _wording = wording::snapshot!();
-    // Site b has room for nothing beside the big VM that may run nowhere else.
-    let mut plan = plain(&[16, 16, 16], &[(4, 0), (4, 2), (14, 0)]);
+    // The large VM may run only in fault domain b, and leaves no capacity there for the pair.
+    let mut plan = simple_plan(&[16, 16, 16], &[(4, 0), (4, 2), (14, 0)]);
     for (host, site) in plan.hosts.iter_mut().zip(["a", "a", "b"]) {
         host.fault_domain = Some(site.to_owned());
     }

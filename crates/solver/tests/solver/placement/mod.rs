@@ -1,13 +1,13 @@
 //! Tests of placement.
 
-mod apart;
 mod budget;
 mod domains;
-mod full;
 mod platform_limits;
 pub mod published;
 mod rules;
-mod together;
+mod site_affinity;
+mod site_anti_affinity;
+mod tight_fit;
 
 use headroom::assess::assess;
 use headroom::model::{AfterFailure, PlatformId, VmMemory};
@@ -17,47 +17,48 @@ use headroom::report;
 use headroom::settings::Effort;
 use headroom::units::Memory;
 
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 use test_support::wording;
 
 /// Three hosts of 10 GiB hold one VM of 6 GiB each. The fourth is the first that does not fit.
 #[test]
-fn what_is_said_of_one_more_is_about_one_more() {
+fn headroom_limit_describes_first_vm_that_does_not_fit() {
     let _wording = wording::snapshot!();
-    for present in [1, 3] {
-        let vms: Vec<(u64, usize)> = (0..present).map(|host| (6, host)).collect();
-        let mut plan = plain(&[10, 10, 10], &vms);
+    for vm_count in [1, 3] {
+        let vms: Vec<(u64, usize)> = (0..vm_count).map(|host| (6, host)).collect();
+        let mut plan = simple_plan(&[10, 10, 10], &vms);
         plan.policy.tolerate = Some(0);
         let assessment = assess(&plan, Effort::INTERACTIVE);
         let probe = report::probe(&plan, &assessment.policy);
-        let known = assessment.answers.unwrap();
-        assert_eq!(known.headroom.at_most, 3 - present as u32);
-        let text = report::headroom(&known, probe);
+        let result = assessment.answers.unwrap();
+        assert_eq!(result.headroom.at_most, 3 - vm_count as u32);
+        let text = report::headroom(&result, probe);
         wording::check(&text.limit.unwrap(), &["4", "3"]);
     }
 }
 
-/// No two of 8, 8 and 5 GiB share a host of 12, and two hosts are left: a search is no better reason.
+/// No two of the VMs (8, 8 and 5 GiB) fit on one 12 GiB host, and only two hosts survive. The
+/// refutation must be a provable bound for that failure, not just an exhausted search.
 #[test]
-fn a_loss_is_named_wherever_it_refutes() {
-    let mut plan = plain(&[12, 12, 12], &[(8, 0), (8, 1), (5, 2)]);
+fn refutation_names_failed_host_in_both_restart_modes() {
+    let mut plan = simple_plan(&[12, 12, 12], &[(8, 0), (8, 1), (5, 2)]);
     plan.policy.tolerate = Some(1);
     plan.platform = PlatformId::KvmPacemaker;
-    for after in [AfterFailure::RestartOnly, AfterFailure::Rearrange] {
-        plan.policy.after_failure = Some(after);
-        let known = assess(&plan, Effort::THOROUGH).answers.unwrap();
-        let Answer::Impossible(refutation) = &known.planned else {
-            panic!("{:?}", known.planned);
+    for mode in [AfterFailure::RestartOnly, AfterFailure::Rearrange] {
+        plan.policy.after_failure = Some(mode);
+        let result = assess(&plan, Effort::THOROUGH).answers.unwrap();
+        let Answer::Impossible(refutation) = &result.planned else {
+            panic!("{:?}", result.planned);
         };
         assert_eq!(refutation.failed.len(), 1, "{refutation:?}");
-        let formula = Formula::of(&known.cluster, &refutation.failed);
+        let formula = Formula::new(&result.cluster, &refutation.failed);
         assert!(derivation(&formula, &refutation.reason).is_some());
     }
 }
 
-/// A running VM never has less than its minimum, whatever a list says.
+/// A running VM never has less than its minimum memory, even if an imported table reports less.
 #[test]
-fn no_less_than_the_minimum_is_assigned() {
+fn assigned_memory_is_at_least_the_minimum() {
     let gib = Memory::from_gib;
     let memory = |assigned| VmMemory::Dynamic {
         startup: gib(2),

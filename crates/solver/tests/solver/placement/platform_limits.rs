@@ -9,9 +9,9 @@ use headroom::settings::Effort;
 use headroom::units::Memory;
 use headroom::validate::check;
 use test_support::oracle::{Random, cases};
-use test_support::plain::answers;
+use test_support::simple::answers;
 
-fn size(gib: u64, vcpus: u32) -> ProbeVm {
+fn probe_vm(gib: u64, vcpus: u32) -> ProbeVm {
     ProbeVm {
         memory: Memory::from_gib(gib),
         vcpus,
@@ -21,8 +21,8 @@ fn size(gib: u64, vcpus: u32) -> ProbeVm {
 /// Hyper-V 2008 R2 hosts with ample memory and these threads, and VMs of 1 GiB.
 fn cluster(threads: &[u32], vms: u32, vcpus: u32) -> Plan {
     let mut plan = Plan::empty("limits", PlatformId::HyperV2008R2);
-    for (at, threads) in threads.iter().enumerate() {
-        let mut host = HostGroup::new(&format!("h{at}"), Memory::from_gib(1_024), *threads);
+    for (index, threads) in threads.iter().enumerate() {
+        let mut host = HostGroup::new(&format!("h{index}"), Memory::from_gib(1_024), *threads);
         host.threads = Some(*threads);
         plan.hosts.push(host);
     }
@@ -30,13 +30,14 @@ fn cluster(threads: &[u32], vms: u32, vcpus: u32) -> Plan {
         count: vms,
         ..VmGroup::new("vm", Memory::from_gib(1), vcpus)
     });
-    plan.probe = Some(size(1, vcpus));
+    plan.probe = Some(probe_vm(1, vcpus));
     plan
 }
 
+/// Whether validation reports a platform limit. Asserts that the cluster model agrees.
 fn exceeds_a_limit(plan: &Plan) -> bool {
     let checked = check(plan);
-    let mut codes = checked.problems.iter().map(|one| one.code.0);
+    let mut codes = checked.problems.iter().map(|problem| problem.code.0);
     let is_reported = codes.any(|code| [2002, 2005, 2009, 2010, 2011].contains(&code));
     assert_eq!(
         checked.cluster.unwrap().exceeded_limit().is_some(),
@@ -47,11 +48,17 @@ fn exceeds_a_limit(plan: &Plan) -> bool {
 
 /// The headroom and its limit, after checking that this many VMs exceed no limit and one more does.
 #[track_caller]
-fn limited(plan: &Plan) -> (u32, PlatformLimit) {
+fn verified_headroom(plan: &Plan) -> (u32, PlatformLimit) {
     let headroom = answers(plan).headroom;
-    let with = |more| with_vms(plan, plan.probe.unwrap(), more);
-    assert!(!exceeds_a_limit(&with(headroom.at_least)), "{plan:?}");
-    assert!(exceeds_a_limit(&with(headroom.at_most + 1)), "{plan:?}");
+    let with_extra_vms = |count| with_vms(plan, plan.probe.unwrap(), count);
+    assert!(
+        !exceeds_a_limit(&with_extra_vms(headroom.at_least)),
+        "{plan:?}"
+    );
+    assert!(
+        exceeds_a_limit(&with_extra_vms(headroom.at_most + 1)),
+        "{plan:?}"
+    );
     assert_eq!(headroom.at_least, headroom.at_most);
     (headroom.at_most, headroom.platform_limit.unwrap())
 }
@@ -59,31 +66,46 @@ fn limited(plan: &Plan) -> (u32, PlatformLimit) {
 #[test]
 fn running_vcpus_count_on_the_hosts_that_remain() {
     let per_host = PlatformLimit::VcpusPerHost;
-    assert_eq!(limited(&cluster(&[8; 3], 20, 4)), (12, per_host(64)));
+    assert_eq!(
+        verified_headroom(&cluster(&[8; 3], 20, 4)),
+        (12, per_host(64))
+    );
     // The large host fails.
-    assert_eq!(limited(&cluster(&[32, 4, 4], 10, 4)), (6, per_host(256)));
+    assert_eq!(
+        verified_headroom(&cluster(&[32, 4, 4], 10, 4)),
+        (6, per_host(256))
+    );
     // Each host runs 21 whole VMs.
-    assert_eq!(limited(&cluster(&[8; 4], 60, 3)), (3, per_host(64)));
+    assert_eq!(
+        verified_headroom(&cluster(&[8; 4], 60, 3)),
+        (3, per_host(64))
+    );
 }
 
 #[test]
 fn the_number_and_size_of_vms_are_limited() {
     let mut plan = cluster(&[64; 5], 950, 1);
-    assert_eq!(limited(&plan), (50, PlatformLimit::VmsPerCluster(1_000)));
+    assert_eq!(
+        verified_headroom(&plan),
+        (50, PlatformLimit::VmsPerCluster(1_000))
+    );
     plan.vms[0].count = 18;
     plan.storage.drive_letter_per_vm = Some(true);
-    assert_eq!(limited(&plan), (3, PlatformLimit::DriveLetters(21)));
-    plan.probe = Some(size(1, 6));
-    assert_eq!(limited(&plan), (0, PlatformLimit::VcpusPerVm(4)));
-    plan.probe = Some(size(96, 1));
+    assert_eq!(
+        verified_headroom(&plan),
+        (3, PlatformLimit::DriveLetters(21))
+    );
+    plan.probe = Some(probe_vm(1, 6));
+    assert_eq!(verified_headroom(&plan), (0, PlatformLimit::VcpusPerVm(4)));
+    plan.probe = Some(probe_vm(96, 1));
     let memory = PlatformLimit::MemoryPerVm(Memory::from_gib(64));
-    assert_eq!(limited(&plan), (0, memory));
+    assert_eq!(verified_headroom(&plan), (0, memory));
 }
 
 #[test]
 fn the_text_and_the_report_name_the_limit() {
     let plan = cluster(&[8; 3], 20, 4);
-    let text = headroom::report::headroom(&answers(&plan), size(1, 4));
+    let text = headroom::report::headroom(&answers(&plan), probe_vm(1, 4));
     assert!(text.limit.unwrap().contains("64 running vCPUs per host"));
     let report = report::assess(&plan, &Options::default());
     let report = serde_json::to_value(report).unwrap();
@@ -94,7 +116,7 @@ fn the_text_and_the_report_name_the_limit() {
 #[test]
 fn every_point_of_the_frontier_is_within_the_limits() {
     let mut plan = cluster(&[8; 3], 20, 4);
-    plan.second_probe = Some(size(2, 2));
+    plan.second_probe = Some(probe_vm(2, 2));
     let points = frontier(&plan, Effort::INTERACTIVE).unwrap().points;
     assert_eq!(points.last().unwrap().first, 12);
     for point in points {
@@ -103,15 +125,15 @@ fn every_point_of_the_frontier_is_within_the_limits() {
 }
 
 #[test]
-fn random_clusters_take_the_reported_vms_and_no_more() {
-    let mut tried = 0;
+fn headroom_is_exact_for_random_clusters() {
+    let mut checked_cases = 0;
     for seed in cases(120) {
         let mut random = Random::new(seed);
         let mut between = |low: u32, high: u32| low + random.below((high - low + 1).into()) as u32;
         let threads: Vec<u32> = (0..between(3, 6)).map(|_| between(4, 12)).collect();
         let mut plan = cluster(&threads, between(1, 15), between(1, 4));
-        plan = with_vms(&plan, size(2, between(1, 4)), between(0, 8));
-        plan.probe = Some(size(1, between(1, 4)));
+        plan = with_vms(&plan, probe_vm(2, between(1, 4)), between(0, 8));
+        plan.probe = Some(probe_vm(1, between(1, 4)));
         plan.policy.tolerate = Some(between(0, 1));
         plan.storage.drive_letter_per_vm = Some(between(0, 3) == 0);
         if between(0, 2) == 0 {
@@ -120,11 +142,11 @@ fn random_clusters_take_the_reported_vms_and_no_more() {
                 host.fault_domain = Some("rack".to_owned());
             }
         }
-        let most_vcpus: u32 = threads.iter().map(|threads| 8 * threads).sum();
+        let max_vcpus: u32 = threads.iter().map(|threads| 8 * threads).sum();
         if !exceeds_a_limit(&plan) {
-            assert!(limited(&plan).0 * plan.probe.unwrap().vcpus < most_vcpus);
-            tried += 1;
+            assert!(verified_headroom(&plan).0 * plan.probe.unwrap().vcpus < max_vcpus);
+            checked_cases += 1;
         }
     }
-    assert!(tried > 0);
+    assert!(checked_cases > 0);
 }

@@ -1,7 +1,8 @@
 //! Clusters with published verdicts on whether a placement survives any k failures. A decided
 //! result must be correct. Undecided results are counted, and allowed where no verdict is known.
 //!
-//! The small ones below are decided by counting; `placement` of the corpus has large ones.
+//! The cases here are small enough to decide by counting. The corpus's `placement` set has large
+//! ones.
 
 use headroom::assess::assess;
 use headroom::audit;
@@ -27,12 +28,12 @@ fn verdicts_are_never_wrong() {
                 assert_eq!(level.verdict, Verdict::Survives, "{name}");
                 decided += 1;
             }
-            Answer::Impossible(why) => {
+            Answer::Impossible(refutation) => {
                 assert_ne!(
                     expected, "feasible",
-                    "{name}: refuted, but possible: {why:?}"
+                    "{name}: refuted, but possible: {refutation:?}"
                 );
-                let check = replay::refutation(&answers.cluster, 0, why);
+                let check = replay::refutation(&answers.cluster, 0, refutation);
                 println!("{name}: {check:?}");
                 assert!(
                     !matches!(check, replay::Check::Wrong(_)),
@@ -54,8 +55,8 @@ fn verdicts_are_never_wrong() {
     assert!(decided * 2 > cases.len(), "{decided} of {}", cases.len());
 }
 
-/// The verdict for restarts only. Where it is given for a full rearrangement, a refutation
-/// holds for restarts as well, but a placement need not exist.
+/// The expected verdict if VMs only restart. If the published verdict allows full rearrangement,
+/// "infeasible" still applies, but "feasible" may not.
 fn expected_verdict(case: &Case) -> String {
     if let Some(verdicts) = &case.verdicts {
         return verdicts["restart-only"].clone();

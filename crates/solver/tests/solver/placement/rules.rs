@@ -1,4 +1,4 @@
-//! Named rules: several for one VM, hard and soft in one plan.
+//! Named placement rules, including several per VM and a mix of hard and soft rules.
 
 use headroom::assess::blocking_rules::VmRule;
 use headroom::assess::checks::{CheckState, SummaryStatus};
@@ -9,11 +9,11 @@ use headroom::settings::Effort;
 use headroom::survival::Verdict;
 use headroom::validate::check;
 
-use test_support::plain::{answers, plain};
+use test_support::simple::{answers, simple_plan};
 use test_support::wording;
 
-/// Adds a rule about hosts, named `r0`, `r1` and so on.
-fn add(plan: &mut Plan, kind: RuleKind, hard: bool, vms: &[usize]) {
+/// Adds a host-scoped rule for the VMs with these indices. Rules are named `r0`, `r1` and so on.
+fn add_rule(plan: &mut Plan, kind: RuleKind, hard: bool, vms: &[usize]) {
     let name = format!("r{}", plan.rules.len());
     for vm in vms {
         plan.vms[*vm].rules.push(name.clone());
@@ -28,7 +28,7 @@ fn add(plan: &mut Plan, kind: RuleKind, hard: bool, vms: &[usize]) {
 
 /// Asserts the status and the state of the `rules` check, whose reason must name these values.
 #[track_caller]
-fn expect(plan: &Plan, status: SummaryStatus, state: CheckState, values: &[&str]) {
+fn assert_rules_check(plan: &Plan, status: SummaryStatus, state: CheckState, values: &[&str]) {
     let summary = answers(plan).summary();
     let mut checks = summary.checks.iter();
     let rules = checks.find(|check| check.kind == CheckKind::Rules).unwrap();
@@ -40,18 +40,18 @@ fn expect(plan: &Plan, status: SummaryStatus, state: CheckState, values: &[&str]
     wording::check(&rules.reason(), values);
 }
 
-fn three_on_three() -> Plan {
-    plain(&[64; 3], &[(4, 0), (4, 1), (4, 2)])
+fn three_vms_on_three_hosts() -> Plan {
+    simple_plan(&[64; 3], &[(4, 0), (4, 1), (4, 2)])
 }
 
 #[test]
-fn a_chain_fits_two_hosts_and_a_triangle_does_not() {
-    let mut plan = plain(&[64; 3], &[(4, 0), (4, 1), (4, 0)]);
-    add(&mut plan, AntiAffinity, true, &[0, 1]);
-    add(&mut plan, AntiAffinity, true, &[1, 2]);
+fn anti_affinity_chain_fits_two_hosts_but_triangle_does_not() {
+    let mut plan = simple_plan(&[64; 3], &[(4, 0), (4, 1), (4, 0)]);
+    add_rule(&mut plan, AntiAffinity, true, &[0, 1]);
+    add_rule(&mut plan, AntiAffinity, true, &[1, 2]);
     assert_eq!(answers(&plan).verdict_on(1), Verdict::Survives);
     plan.vms[2].current_hosts = vec!["h2".to_owned()];
-    add(&mut plan, AntiAffinity, true, &[0, 2]);
+    add_rule(&mut plan, AntiAffinity, true, &[0, 2]);
     let triangle = answers(&plan);
     assert_eq!(triangle.verdict_on(1), Verdict::Fails);
     let blamed = &triangle.blame_for_loss.rules;
@@ -64,24 +64,24 @@ fn a_chain_fits_two_hosts_and_a_triangle_does_not() {
 }
 
 #[test]
-fn only_the_soft_rule_gives_way() {
+fn restart_breaks_only_the_soft_rule() {
     let _wording = wording::snapshot!();
-    let mut plan = three_on_three();
-    add(&mut plan, AntiAffinity, false, &[0, 1, 2]);
-    add(&mut plan, AntiAffinity, true, &[0, 1]);
-    expect(&plan, SummaryStatus::Tight, CheckState::Pass, &[]);
+    let mut plan = three_vms_on_three_hosts();
+    add_rule(&mut plan, AntiAffinity, false, &[0, 1, 2]);
+    add_rule(&mut plan, AntiAffinity, true, &[0, 1]);
+    assert_rules_check(&plan, SummaryStatus::Tight, CheckState::Pass, &[]);
     let outcome = answers(&plan).fail(&[HostIndex(0)], Effort::THOROUGH);
     let hosts: Vec<HostIndex> = outcome.restarted().map(|(_, host)| host).collect();
     assert_eq!(hosts, [HostIndex(2)]);
     plan.vms[2].current_hosts = vec!["h0".to_owned()];
-    expect(
+    assert_rules_check(
         &plan,
         SummaryStatus::Tight,
         CheckState::Pass,
         &["v0", "v2", "h0", "r0"],
     );
     plan.vms[1].current_hosts = vec!["h0".to_owned()];
-    expect(
+    assert_rules_check(
         &plan,
         SummaryStatus::NotSafe,
         CheckState::Fail,
@@ -91,10 +91,10 @@ fn only_the_soft_rule_gives_way() {
 
 #[test]
 fn hard_affinity_rules_that_share_a_vm_merge() {
-    let mut plan = plain(&[16, 10, 10], &[(4, 0); 3]);
-    add(&mut plan, Affinity, true, &[0, 1]);
+    let mut plan = simple_plan(&[16, 10, 10], &[(4, 0); 3]);
+    add_rule(&mut plan, Affinity, true, &[0, 1]);
     assert_eq!(answers(&plan).verdict_on(1), Verdict::Survives);
-    add(&mut plan, Affinity, true, &[1, 2]);
+    add_rule(&mut plan, Affinity, true, &[1, 2]);
     let merged = answers(&plan);
     assert_eq!(
         (merged.cluster.units.len(), merged.verdict_on(1)),
@@ -105,37 +105,40 @@ fn hard_affinity_rules_that_share_a_vm_merge() {
 #[test]
 fn soft_affinity_is_kept_where_possible() {
     let _wording = wording::snapshot!();
-    let mut plan = plain(&[64; 3], &[(8, 0), (8, 0)]);
-    add(&mut plan, Affinity, false, &[0, 1]);
-    expect(&plan, SummaryStatus::Safe, CheckState::Pass, &[]);
+    let mut plan = simple_plan(&[64; 3], &[(8, 0), (8, 0)]);
+    add_rule(&mut plan, Affinity, false, &[0, 1]);
+    assert_rules_check(&plan, SummaryStatus::Safe, CheckState::Pass, &[]);
     let outcome = answers(&plan).fail(&[HostIndex(0)], Effort::THOROUGH);
     assert_eq!(outcome.restarts[0].1, outcome.restarts[1].1);
 
-    let mut small = plain(&[64, 12, 12], &[(8, 0), (8, 0)]);
-    add(&mut small, Affinity, false, &[0, 1]);
-    expect(&small, SummaryStatus::Tight, CheckState::Pass, &["r0"]);
+    let mut small = simple_plan(&[64, 12, 12], &[(8, 0), (8, 0)]);
+    add_rule(&mut small, Affinity, false, &[0, 1]);
+    assert_rules_check(&small, SummaryStatus::Tight, CheckState::Pass, &["r0"]);
 
     plan.vms[1].current_hosts = vec!["h1".to_owned()];
-    expect(
+    assert_rules_check(
         &plan,
         SummaryStatus::Tight,
         CheckState::Pass,
         &["v0", "v1", "r0"],
     );
     plan.vms.iter_mut().for_each(|vm| vm.current_hosts.clear());
-    expect(&plan, SummaryStatus::Safe, CheckState::Pass, &[]);
+    assert_rules_check(&plan, SummaryStatus::Safe, CheckState::Pass, &[]);
 }
 
 #[test]
 fn invalid_rules_are_reported() {
     let _wording = wording::snapshot!();
     let expect_problem = |change: &dyn Fn(&mut Plan), code: u16, values: &[&str]| {
-        let mut plan = plain(&[64; 3], &[(4, 0); 3]);
-        add(&mut plan, Affinity, true, &[0, 1]);
-        add(&mut plan, Affinity, true, &[1, 2]);
+        let mut plan = simple_plan(&[64; 3], &[(4, 0); 3]);
+        add_rule(&mut plan, Affinity, true, &[0, 1]);
+        add_rule(&mut plan, Affinity, true, &[1, 2]);
         change(&mut plan);
         let checked = check(&plan);
-        let problem = checked.problems.iter().find(|one| one.code.0 == code);
+        let problem = checked
+            .problems
+            .iter()
+            .find(|problem| problem.code.0 == code);
         wording::check(&problem.unwrap().cause, values);
         assert_eq!(checked.cluster.is_some(), code == 1074);
     };
@@ -161,12 +164,12 @@ fn invalid_rules_are_reported() {
     };
     expect_problem(&two_scopes, 1073, &["v1", "r0", "r1"]);
     expect_problem(
-        &|plan| add(plan, AntiAffinity, true, &[0, 2]),
+        &|plan| add_rule(plan, AntiAffinity, true, &[0, 2]),
         1019,
         &["r0", "r2"],
     );
     expect_problem(
-        &|plan| add(plan, AntiAffinity, false, &[0, 2]),
+        &|plan| add_rule(plan, AntiAffinity, false, &[0, 2]),
         1074,
         &["r0", "r2"],
     );

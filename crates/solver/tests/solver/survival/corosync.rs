@@ -8,13 +8,15 @@ use headroom::model::{
 use headroom::survival::Health;
 use headroom::survival::quorum::Quorum;
 use headroom::validate::check;
-use test_support::oracle::{Random, cases, sets_of};
-use test_support::plain::answers;
-use test_support::sites::roomy;
-use test_support::votes::{brief, is_lost, is_there, places, units};
+use test_support::oracle::{Random, cases, failure_combinations};
+use test_support::quorum_oracle::{
+    describe_config, fails_with_unit, failure_units, is_initially_up, possible_locations,
+};
+use test_support::simple::answers;
+use test_support::sites::lightly_loaded;
 
 fn with_votes(votes: &[u32]) -> Plan {
-    let mut plan = roomy(PlatformId::KvmPacemaker, votes.len());
+    let mut plan = lightly_loaded(PlatformId::KvmPacemaker, votes.len());
     for (host, votes) in plan.hosts.iter_mut().zip(votes) {
         host.votes = Some(*votes);
     }
@@ -22,17 +24,20 @@ fn with_votes(votes: &[u32]) -> Plan {
 }
 
 fn two_node(platform: PlatformId, hosts: usize) -> Plan {
-    let mut plan = roomy(platform, hosts);
+    let mut plan = lightly_loaded(platform, hosts);
     plan.policy.two_node = Some(true);
     plan
 }
 
 fn quorum(plan: &Plan) -> Quorum {
-    Quorum::of(&check(plan).cluster.unwrap())
+    Quorum::from_cluster(&check(plan).cluster.unwrap())
 }
 
-fn codes(plan: &Plan) -> Vec<u16> {
-    let codes = check(plan).problems.into_iter().map(|one| one.code.0);
+fn corosync_codes(plan: &Plan) -> Vec<u16> {
+    let codes = check(plan)
+        .problems
+        .into_iter()
+        .map(|problem| problem.code.0);
     codes.filter(|code| (1080..1090).contains(code)).collect()
 }
 
@@ -40,7 +45,7 @@ fn codes(plan: &Plan) -> Vec<u16> {
 fn two_node_lets_either_of_two_hosts_fail() {
     let plan = two_node(PlatformId::KvmPacemaker, 2);
     assert_eq!(answers(&plan).tolerated(), Some(1));
-    assert_eq!(codes(&plan), [0; 0]);
+    assert_eq!(corosync_codes(&plan), [0; 0]);
     let tally = quorum(&plan).tally(1).unwrap();
     assert_eq!((tally.left, tally.all, tally.needed()), (1, 2, 1));
     let report = report::assess(&plan, &Options::default());
@@ -55,11 +60,11 @@ fn two_node_is_suggested_only_for_two_pacemaker_hosts() {
         let text = headroom::report::verdict(&answers, &answers.levels);
         format!("{text:?}").contains("two_node")
     };
-    assert!(suggests(&roomy(PlatformId::KvmPacemaker, 2)));
-    assert!(!suggests(&roomy(PlatformId::Proxmox, 2)));
-    let mut three = roomy(PlatformId::KvmPacemaker, 3);
-    three.policy.tolerate = Some(2);
-    assert!(!suggests(&three));
+    assert!(suggests(&lightly_loaded(PlatformId::KvmPacemaker, 2)));
+    assert!(!suggests(&lightly_loaded(PlatformId::Proxmox, 2)));
+    let mut three_hosts = lightly_loaded(PlatformId::KvmPacemaker, 3);
+    three_hosts.policy.tolerate = Some(2);
+    assert!(!suggests(&three_hosts));
 }
 
 #[test]
@@ -69,12 +74,21 @@ fn two_node_is_ignored_where_corosync_would_not_use_it() {
     let mut windows = two_node(PlatformId::HyperV2008R2, 2);
     windows.policy.witness = Some(Witness::None);
     for mut plan in [two_node(PlatformId::KvmPacemaker, 4), with_device, windows] {
-        assert_eq!(codes(&plan), [1084]);
-        let with = (quorum(&plan).survived(), quorum(&plan).needed_now());
+        assert_eq!(corosync_codes(&plan), [1084]);
+        let with_option = (
+            quorum(&plan).tolerated_failures(),
+            quorum(&plan).needed_now(),
+        );
         plan.policy.two_node = None;
-        assert_eq!(with, (quorum(&plan).survived(), quorum(&plan).needed_now()));
+        assert_eq!(
+            with_option,
+            (
+                quorum(&plan).tolerated_failures(),
+                quorum(&plan).needed_now()
+            )
+        );
     }
-    assert_eq!(codes(&two_node(PlatformId::Proxmox, 2)), [1085]);
+    assert_eq!(corosync_codes(&two_node(PlatformId::Proxmox, 2)), [1085]);
 }
 
 #[test]
@@ -84,25 +98,29 @@ fn a_host_with_half_of_the_votes_must_not_fail() {
         (quorum.votes_now(), quorum.needed_now()),
         (Some(4), Some(3))
     );
-    let may_fail = [0, 1, 2].map(|host| quorum.may_die(HostIndex(host)));
-    assert_eq!(may_fail, [false, true, true]);
-    assert_eq!((quorum.survived(), quorum.hosts_for(1)), (Some(0), Some(4)));
+    let survives = [0, 1, 2].map(|host| quorum.survives_host_failure(HostIndex(host)));
+    assert_eq!(survives, [false, true, true]);
+    assert_eq!(
+        (quorum.tolerated_failures(), quorum.hosts_for(1)),
+        (Some(0), Some(4))
+    );
 }
 
 #[test]
 fn votes_are_validated() {
-    assert_eq!(codes(&with_votes(&[2, 1, 0])), [0; 0]);
-    assert_eq!(codes(&with_votes(&[u32::MAX, 1])), [1080]);
-    assert_eq!(codes(&with_votes(&[0, 0])), [1082]);
+    assert_eq!(corosync_codes(&with_votes(&[2, 1, 0])), [0; 0]);
+    assert_eq!(corosync_codes(&with_votes(&[u32::MAX, 1])), [1080]);
+    assert_eq!(corosync_codes(&with_votes(&[0, 0])), [1082]);
     let mut plan = with_votes(&[2, 1, 1]);
     plan.policy.witness = Some(Witness::QuorumDevice);
-    assert_eq!(codes(&plan), [1083]);
+    assert_eq!(corosync_codes(&plan), [1083]);
     plan.policy.witness = None;
     plan.policy.quorum = Some(QuorumRule::Dynamic);
-    assert_eq!(codes(&plan), [1081]);
+    assert_eq!(corosync_codes(&plan), [1081]);
     assert_eq!(quorum(&plan).votes_now(), Some(3));
 }
 
+/// Two to six hosts with random votes, racks, states and quorum options.
 fn random_plan(random: &mut Random) -> Plan {
     let hosts = 2 + random.below(5);
     let mut votes: Vec<u32> = (0..hosts).map(|_| random.below(4) as u32).collect();
@@ -144,46 +162,47 @@ fn random_plan(random: &mut Random) -> Plan {
 /// The votes beyond the quorum after these units fail, in the worst location of the quorum device.
 /// Follows `calculate_quorum` of votequorum, and shares no code with the solver.
 fn spare_votes(plan: &Plan, failed: &[Vec<usize>]) -> i64 {
-    let votes = |at: usize| i64::from(plan.hosts[at].votes.unwrap());
+    let votes = |index: usize| i64::from(plan.hosts[index].votes.unwrap());
     let hosts = 0..plan.hosts.len();
-    let device = match plan.policy.witness {
+    let device_votes = match plan.policy.witness {
         None => 0,
-        Some(_) if hosts.len() % 2 == 1 && hosts.clone().all(|at| votes(at) == 1) => {
+        Some(_) if hosts.len() % 2 == 1 && hosts.clone().all(|index| votes(index) == 1) => {
             hosts.len() as i64 - 1
         }
         Some(_) => 1,
     };
-    let expected = hosts.clone().map(votes).sum::<i64>() + device;
-    let is_two_node = plan.policy.two_node == Some(true) && hosts.len() == 2 && device == 0;
+    let expected = hosts.clone().map(votes).sum::<i64>() + device_votes;
+    let is_two_node = plan.policy.two_node == Some(true) && hosts.len() == 2 && device_votes == 0;
     let needed = if is_two_node { 1 } else { (expected + 2) / 2 };
-    let is_up =
-        |at: &usize| plan.hosts[*at].state != HostState::Offline && !failed.concat().contains(at);
-    let left: i64 = hosts.filter(is_up).map(votes).sum();
-    let sites = places(plan, plan.policy.witness_place.as_ref());
-    let has_device = sites
-        .iter()
-        .all(|site| is_there(plan, site) && !failed.iter().any(|unit| is_lost(plan, site, unit)));
-    left + i64::from(has_device) * device - needed
+    let is_up = |index: &usize| {
+        plan.hosts[*index].state != HostState::Offline && !failed.concat().contains(index)
+    };
+    let remaining: i64 = hosts.filter(is_up).map(votes).sum();
+    let sites = possible_locations(plan, plan.policy.witness_place.as_ref());
+    let has_device = sites.iter().all(|site| {
+        is_initially_up(plan, site) && !failed.iter().any(|unit| fails_with_unit(plan, site, unit))
+    });
+    remaining + i64::from(has_device) * device_votes - needed
 }
 
 #[test]
 fn quorum_agrees_with_counting_every_failure_set() {
-    let mut seen = [0; 2];
+    let mut outcome_counts = [0; 2];
     for seed in cases(3_000) {
         let plan = random_plan(&mut Random::new(seed));
-        let (quorum, units) = (quorum(&plan), units(&plan));
+        let (quorum, units) = (quorum(&plan), failure_units(&plan));
         let votes: Vec<_> = plan.hosts.iter().map(|host| host.votes).collect();
-        let context = format!("seed {seed}: {votes:?} {}", brief(&plan));
+        let context = format!("seed {seed}: {votes:?} {}", describe_config(&plan));
         for failures in 0..units.len() as u32 {
-            let sets = sets_of(&units, failures);
+            let sets = failure_combinations(&units, failures);
             let worst = sets
                 .iter()
                 .map(|set| spare_votes(&plan, set))
                 .min()
                 .unwrap();
-            seen[usize::from(worst >= 0)] += 1;
-            let is_kept = quorum.after(failures) == Health::Kept;
-            assert_eq!(is_kept, worst >= 0, "{failures} failures, {context}");
+            outcome_counts[usize::from(worst >= 0)] += 1;
+            let has_quorum = quorum.after(failures) == Health::Kept;
+            assert_eq!(has_quorum, worst >= 0, "{failures} failures, {context}");
             let tally = quorum.tally(failures);
             let spare = tally.map(|tally| i64::from(tally.left) - i64::from(tally.needed()));
             assert_eq!(
@@ -195,12 +214,19 @@ fn quorum_agrees_with_counting_every_failure_set() {
                 let failed: Vec<_> = set
                     .concat()
                     .iter()
-                    .map(|at| HostIndex(*at as u32))
+                    .map(|index| HostIndex(*index as u32))
                     .collect();
-                let is_kept = quorum.may_fail(&[], &failed) == Health::Kept;
-                assert_eq!(is_kept, spare_votes(&plan, &set) >= 0, "{set:?}, {context}");
+                let has_quorum = quorum.after_failure_of(&[], &failed) == Health::Kept;
+                assert_eq!(
+                    has_quorum,
+                    spare_votes(&plan, &set) >= 0,
+                    "{set:?}, {context}"
+                );
             }
         }
     }
-    assert!(seen[0] > 0 && seen[1] > 0, "{seen:?}");
+    assert!(
+        outcome_counts[0] > 0 && outcome_counts[1] > 0,
+        "{outcome_counts:?}"
+    );
 }

@@ -2,20 +2,20 @@
 
 use headroom::survival::deeper::count_small;
 
-use test_support::plain::{answers, plain};
+use test_support::simple::{answers, simple_plan};
 
-/// Of 13 hosts any three are 286 sets, of 14 they are 364. The VM may run on the first ones only,
-/// so that room alone does not prove anything.
+/// There are 286 sets of three among 13 hosts, and 364 among 14. The VM is restricted to five
+/// hosts, so that slot counting cannot skip the enumeration.
 #[test]
-fn up_to_300_sets_are_counted_at_once() {
-    let counted = |hosts: usize| {
-        let mut plan = plain(&vec![16; hosts], &[(1, 0)]);
+fn levels_with_up_to_300_sets_are_counted_immediately() {
+    let deepest_level = |hosts: usize| {
+        let mut plan = simple_plan(&vec![16; hosts], &[(1, 0)]);
         plan.vms[0].possible_owners = (0..5).map(|host| format!("h{host}")).collect();
         let answers = answers(&plan);
         let mut levels = Vec::new();
-        count_small(&answers.situation(), &mut levels);
+        count_small(&answers.placement_state(), &mut levels);
         levels.last().map(|level| (level.failures, level.tested))
     };
-    assert_eq!(counted(13), Some((3, 286)));
-    assert_eq!(counted(14), Some((2, 91)));
+    assert_eq!(deepest_level(13), Some((3, 286)));
+    assert_eq!(deepest_level(14), Some((2, 91)));
 }

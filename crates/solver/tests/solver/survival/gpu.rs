@@ -4,21 +4,22 @@ use headroom::model::Plan;
 use headroom::settings::Effort;
 use headroom::survival::{Verdict, level};
 
-use test_support::plain::{answers, plain};
+use test_support::simple::{answers, simple_plan};
 
-/// Of four parts on two hosts three are in use: whichever host fails, more of them are lost than one is free, unless
-/// a third host has two more.
+/// Two hosts have two GPU partitions each, and three are in use. Either failure leaves one
+/// partition too few, unless the third host adds one.
 #[test]
-fn parts_of_gpus_are_a_resource() {
-    let mut plan = plain(&[64, 64, 64], &[(8, 0), (8, 0), (8, 1)]);
+fn gpu_partitions_limit_restarts() {
+    let mut plan = simple_plan(&[64, 64, 64], &[(8, 0), (8, 0), (8, 1)]);
     for vm in &mut plan.vms {
         vm.gpu_parts = 1;
     }
     for host in &mut plan.hosts[..2] {
         host.gpu_parts = Some(2);
     }
-    let one = |plan: &Plan| level(&answers(plan).situation(), 1, Effort::THOROUGH).verdict;
-    assert_eq!(one(&plan), Verdict::Fails);
+    let single_failure_verdict =
+        |plan: &Plan| level(&answers(plan).placement_state(), 1, Effort::THOROUGH).verdict;
+    assert_eq!(single_failure_verdict(&plan), Verdict::Fails);
     plan.hosts[2].gpu_parts = Some(1);
-    assert_eq!(one(&plan), Verdict::Survives);
+    assert_eq!(single_failure_verdict(&plan), Verdict::Survives);
 }

@@ -4,8 +4,8 @@ use headroom::model::{Plan, PlatformId, Pool, Protection, QuorumRule, StorageKin
 use headroom::settings::host::host_reserve;
 use headroom::units::Memory;
 use headroom::validate::check;
-use test_support::plain::{answers, plain};
-use test_support::sites::roomy;
+use test_support::simple::{answers, simple_plan};
+use test_support::sites::lightly_loaded;
 
 const IMPLIED: [(PlatformId, StorageKind); 2] = [
     (PlatformId::NutanixAhv, StorageKind::Nutanix),
@@ -14,7 +14,7 @@ const IMPLIED: [(PlatformId, StorageKind); 2] = [
 
 /// Hosts with the default reserve, and one small VM.
 fn cluster(platform: PlatformId, hosts: &[u64]) -> Plan {
-    let mut plan = plain(hosts, &[(1, 0)]);
+    let mut plan = simple_plan(hosts, &[(1, 0)]);
     plan.platform = platform;
     plan.hosts.iter_mut().for_each(|host| host.reserve = None);
     plan
@@ -46,34 +46,34 @@ fn omitting_the_storage_is_the_same_as_naming_the_implied_one() {
 fn four_nutanix_nodes_survive_one_failure_with_any_redundancy_factor() {
     for hosts in [3, 4] {
         for protection in [None, Some(Protection::ThreeCopies)] {
-            let mut plan = roomy(PlatformId::NutanixAhv, hosts);
+            let mut plan = lightly_loaded(PlatformId::NutanixAhv, hosts);
             plan.storage.protection = protection;
-            assert_eq!(answers(&plan).ground.survived(), Some(1));
+            assert_eq!(answers(&plan).ground.tolerated_failures(), Some(1));
         }
     }
-    let mut five = roomy(PlatformId::NutanixAhv, 5);
-    assert_eq!(answers(&five).ground.survived(), Some(1));
-    five.storage.protection = Some(Protection::ThreeCopies);
-    assert_eq!(answers(&five).ground.survived(), Some(2));
+    let mut five_hosts = lightly_loaded(PlatformId::NutanixAhv, 5);
+    assert_eq!(answers(&five_hosts).ground.tolerated_failures(), Some(1));
+    five_hosts.storage.protection = Some(Protection::ThreeCopies);
+    assert_eq!(answers(&five_hosts).ground.tolerated_failures(), Some(2));
 }
 
 #[test]
 fn azure_local_survives_two_failures_unless_it_runs_on_a_san() {
-    let mut plan = roomy(PlatformId::AzureLocal, 8);
-    assert_eq!(answers(&plan).ground.survived(), Some(2));
+    let mut plan = lightly_loaded(PlatformId::AzureLocal, 8);
+    assert_eq!(answers(&plan).ground.tolerated_failures(), Some(2));
     plan.policy.quorum = Some(QuorumRule::Dynamic);
     assert_eq!(plan.storage_kind(), StorageKind::NotTold);
-    assert_eq!(answers(&plan).ground.survived(), Some(4));
+    assert_eq!(answers(&plan).ground.tolerated_failures(), Some(4));
 }
 
 #[test]
-fn an_implied_storage_does_not_follow_the_plan_to_another_platform() {
+fn storage_is_implied_only_on_hyperconverged_platforms() {
     for platform in PlatformId::all() {
-        let plan = roomy(platform, 4);
-        let implied = IMPLIED.iter().find(|(own, _)| *own == platform);
+        let plan = lightly_loaded(platform, 4);
+        let implied = IMPLIED.iter().find(|(candidate, _)| *candidate == platform);
         let expected = implied.map_or(StorageKind::NotTold, |(_, kind)| *kind);
         assert_eq!(
-            (plan.storage_kind(), plan.foreign_storage()),
+            (plan.storage_kind(), plan.unsupported_storage()),
             (expected, None)
         );
     }
@@ -101,7 +101,7 @@ fn the_xen_control_domain_grows_with_the_host_up_to_8_gib() {
 
 #[test]
 fn storage_services_use_memory_before_any_drive_is_entered() {
-    for (platform, kind, large, small) in [
+    for (platform, kind, gib_on_large_host, gib_on_small_host) in [
         (PlatformId::Proxmox, StorageKind::Ceph, 32, 8),
         (PlatformId::Vsphere8, StorageKind::VsanOriginal, 22, 8),
         (PlatformId::Vsphere8, StorageKind::VsanExpress, 32, 8),
@@ -113,25 +113,34 @@ fn storage_services_use_memory_before_any_drive_is_entered() {
         ),
         (PlatformId::NutanixAhv, StorageKind::Nutanix, 32, 32),
     ] {
-        for (installed, expected) in [(256, large), (32, small)] {
+        for (installed, expected) in [(256, gib_on_large_host), (32, gib_on_small_host)] {
             let mut plan = cluster(platform, &[installed]);
             plan.storage.kind = Some(StorageKind::External);
-            let alone = reserve(&plan);
+            let base_reserve = reserve(&plan);
             plan.storage.kind = Some(kind);
             assert_eq!(
-                reserve(&plan).minus(alone),
+                reserve(&plan).minus(base_reserve),
                 Memory::from_gib(expected),
                 "{kind:?}"
             );
             plan.hosts[0].drives = Some(0);
-            assert_eq!(reserve(&plan), alone, "{kind:?} on a host without drives");
+            assert_eq!(
+                reserve(&plan),
+                base_reserve,
+                "{kind:?} on a host without drives"
+            );
         }
     }
 }
 
 #[test]
 fn ceph_without_a_number_of_drives_gets_a_warning() {
-    let warns = |plan: &Plan| check(plan).problems.iter().any(|one| one.code.0 == 1048);
+    let warns = |plan: &Plan| {
+        check(plan)
+            .problems
+            .iter()
+            .any(|problem| problem.code.0 == 1048)
+    };
     let mut plan = cluster(PlatformId::Proxmox, &[256; 4]);
     assert!(!warns(&plan));
     plan.storage.kind = Some(StorageKind::Ceph);

@@ -14,35 +14,42 @@ use headroom::survival::Health;
 use headroom::survival::Verdict;
 use serde_json::Value;
 
-use test_support::plain::answers;
-use test_support::sites::{in_site, roomy, sites};
+use test_support::simple::answers;
+use test_support::sites::{in_site, lightly_loaded, sites};
 use test_support::wording;
 
+/// Asserts the failures that quorum alone tolerates, the failures tolerated overall, and the
+/// verdict's status. Returns the verdict's text.
 #[track_caller]
-fn check(plan: &Plan, survived: Option<u32>, tolerated: Option<u32>, status: Status) -> String {
+fn assert_tolerance(
+    plan: &Plan,
+    quorum_tolerated: Option<u32>,
+    tolerated: Option<u32>,
+    status: Status,
+) -> String {
     let answers = answers(plan);
     let text = verdict(&answers, &answers.levels);
     assert_eq!(
-        answers.ground.quorum.survived(),
-        survived,
+        answers.ground.quorum.tolerated_failures(),
+        quorum_tolerated,
         "{}",
         text.headline
     );
     assert_eq!(answers.tolerated(), tolerated, "{}", text.headline);
     assert_eq!(text.status, status, "{}", text.headline);
-    crate::survival::explained(&text)
+    crate::survival::explanation(&text)
 }
 
-/// VMs that do not restart stop with the cluster all the same.
+/// VMs without HA also stop when the cluster loses quorum.
 #[test]
-fn votes_decide_wherever_a_vm_runs() {
+fn quorum_applies_to_vms_without_ha() {
     let _wording = wording::snapshot!();
-    let mut plan = roomy(PlatformId::Proxmox, 4);
+    let mut plan = lightly_loaded(PlatformId::Proxmox, 4);
     for vm in &mut plan.vms {
         vm.highly_available = false;
     }
     // The HA check fails, because no VM is protected.
-    let headline = check(&plan, Some(1), Some(1), Status::Broken);
+    let headline = assert_tolerance(&plan, Some(1), Some(1), Status::Broken);
     wording::record(&headline);
     let answers = answers(&plan);
     for level in &answers.levels {
@@ -57,116 +64,120 @@ fn votes_decide_wherever_a_vm_runs() {
         );
     }
     plan.policy.tolerate = Some(2);
-    check(&plan, Some(1), Some(1), Status::Broken);
+    assert_tolerance(&plan, Some(1), Some(1), Status::Broken);
 }
 
-/// With a site goes a witness that stands in it, so what helps is one in a third place.
+/// A witness in one of two sites fails with it, so the advice must name a third location.
 #[test]
-fn a_witness_that_would_help_two_sites_stands_in_a_third() {
+fn recommends_third_location_for_witness_of_two_sites() {
     let _wording = wording::snapshot!();
     let plan = sites(PlatformId::Proxmox, &[2, 2]);
     let text = verdict(&answers(&plan), &answers(&plan).levels);
     wording::record(&format!("{text:#?}"));
-    let hosts = roomy(PlatformId::Proxmox, 4);
-    let text = verdict(&answers(&hosts), &answers(&hosts).levels);
+    let without_sites = lightly_loaded(PlatformId::Proxmox, 4);
+    let text = verdict(&answers(&without_sites), &answers(&without_sites).levels);
     wording::record(&format!("{text:#?}"));
 }
 
-/// Proxmox discourages a quorum device beside an odd number of hosts: its own failure may end the cluster.
+/// Proxmox discourages a quorum device with an odd number of hosts, because the device's failure
+/// can stop the cluster.
 #[test]
-fn an_odd_number_of_hosts_is_advised_to_have_more_hosts() {
+fn recommends_more_hosts_for_odd_host_count() {
     let _wording = wording::snapshot!();
-    let mut plan = roomy(PlatformId::Proxmox, 3);
+    let mut plan = lightly_loaded(PlatformId::Proxmox, 3);
     plan.policy.tolerate = Some(2);
-    let next = |plan: &Plan| verdict(&answers(plan), &answers(plan).levels).next.unwrap();
-    wording::check(&next(&plan), &["5", "2"]);
-    let mut off = roomy(PlatformId::Proxmox, 5);
-    for host in &mut off.hosts[3..] {
+    let advice = |plan: &Plan| verdict(&answers(plan), &answers(plan).levels).next.unwrap();
+    wording::check(&advice(&plan), &["5", "2"]);
+    let mut with_offline = lightly_loaded(PlatformId::Proxmox, 5);
+    for host in &mut with_offline.hosts[3..] {
         host.state = HostState::Offline;
     }
-    wording::record(&next(&off));
-    // Four votes, one of them off.
-    off.hosts.truncate(4);
-    off.policy.tolerate = Some(1);
-    wording::record(&next(&off));
+    wording::record(&advice(&with_offline));
+    // Four votes, one of them offline.
+    with_offline.hosts.truncate(4);
+    with_offline.policy.tolerate = Some(1);
+    wording::record(&advice(&with_offline));
 }
 
 #[test]
-fn a_host_in_maintenance_votes_and_one_that_is_off_is_missed() {
+fn host_in_maintenance_votes_but_offline_host_does_not() {
     let _wording = wording::snapshot!();
-    let mut plan = roomy(PlatformId::Proxmox, 3);
+    let mut plan = lightly_loaded(PlatformId::Proxmox, 3);
     plan.hosts[2].state = HostState::Maintenance;
-    check(&plan, Some(1), Some(1), Status::Ok);
-    // Three votes of which two are left.
+    assert_tolerance(&plan, Some(1), Some(1), Status::Ok);
+    // Two of three votes remain.
     plan.hosts[2].state = HostState::Offline;
-    check(&plan, Some(0), Some(0), Status::Broken);
+    assert_tolerance(&plan, Some(0), Some(0), Status::Broken);
     // Five votes, three hosts up.
-    let mut five = roomy(PlatformId::Proxmox, 5);
-    for host in &mut five.hosts[3..] {
+    let mut five_hosts = lightly_loaded(PlatformId::Proxmox, 5);
+    for host in &mut five_hosts.hosts[3..] {
         host.state = HostState::Offline;
     }
-    check(&five, Some(0), Some(0), Status::Broken);
-    wording::check(&quorum::sentence(&answers(&five)), &["5", "2", "3"]);
-    // Votes that are given out anew are not missed: three hosts and a disk.
-    five.platform = PlatformId::HyperV2022;
-    check(&five, Some(1), Some(1), Status::Ok);
-    // A pool still counts them: it needs three of the five hosts.
-    five.policy.quorum = Some(QuorumRule::DynamicWithPool);
-    check(&five, Some(0), Some(0), Status::Broken);
-    // xapi counts those that are not disabled.
-    five.platform = PlatformId::XcpNg;
-    five.policy.quorum = Some(QuorumRule::Majority);
-    five.policy.witness = Some(Witness::None);
-    check(&five, Some(1), Some(1), Status::Ok);
-    five.hosts[2].state = HostState::Maintenance;
-    check(&five, Some(0), Some(0), Status::Broken);
+    assert_tolerance(&five_hosts, Some(0), Some(0), Status::Broken);
+    wording::check(&quorum::sentence(&answers(&five_hosts)), &["5", "2", "3"]);
+    // Dynamic quorum reassigns the votes among the three remaining hosts and the disk witness.
+    five_hosts.platform = PlatformId::HyperV2022;
+    assert_tolerance(&five_hosts, Some(1), Some(1), Status::Ok);
+    // A storage pool still counts the offline hosts, and needs three of the five.
+    five_hosts.policy.quorum = Some(QuorumRule::DynamicWithPool);
+    assert_tolerance(&five_hosts, Some(0), Some(0), Status::Broken);
+    // xapi counts only the hosts that are not disabled.
+    five_hosts.platform = PlatformId::XcpNg;
+    five_hosts.policy.quorum = Some(QuorumRule::Majority);
+    five_hosts.policy.witness = Some(Witness::None);
+    assert_tolerance(&five_hosts, Some(1), Some(1), Status::Ok);
+    five_hosts.hosts[2].state = HostState::Maintenance;
+    assert_tolerance(&five_hosts, Some(0), Some(0), Status::Broken);
 }
 
 #[test]
-fn a_cluster_without_a_majority_says_so_before_anything_fails() {
+fn reports_missing_quorum_before_any_failure() {
     let _wording = wording::snapshot!();
-    let mut plan = roomy(PlatformId::Proxmox, 5);
+    let mut plan = lightly_loaded(PlatformId::Proxmox, 5);
     for host in &mut plan.hosts[2..] {
         host.state = HostState::Offline;
     }
-    wording::check(&check(&plan, None, None, Status::Broken), &["2", "5", "3"]);
+    wording::check(
+        &assert_tolerance(&plan, None, None, Status::Broken),
+        &["2", "5", "3"],
+    );
 }
 
 #[test]
-fn two_hosts_without_a_witness_survive_nothing_in_any_answer() {
+fn two_hosts_without_witness_tolerate_no_failure() {
     let _wording = wording::snapshot!();
     for rule in [
         QuorumRule::Majority,
         QuorumRule::Dynamic,
         QuorumRule::DynamicWithPool,
     ] {
-        let mut plan = roomy(PlatformId::HyperV2022, 2);
+        let mut plan = lightly_loaded(PlatformId::HyperV2022, 2);
         plan.policy.quorum = Some(rule);
         plan.policy.witness = Some(Witness::None);
-        check(&plan, Some(0), Some(0), Status::Broken);
+        assert_tolerance(&plan, Some(0), Some(0), Status::Broken);
         let answers = answers(&plan);
         let level = &answers.levels[1];
         assert_eq!(level.verdict, Verdict::Survives);
         assert_eq!(answers.verdict(level), Verdict::Fails);
-        let left = match rule {
+        let expected_votes = match rule {
             QuorumRule::Majority => ["1", "2"],
             _ => ["0", "1"],
         };
-        wording::check(&levels::sentence(&answers, level), &left);
-        let lost = answers.fail(&[HostIndex(0)], Effort::INTERACTIVE);
-        assert_eq!(lost.standing.votes, Health::Lost);
-        let text = failure(&answers.cluster, &answers.placement, &lost);
+        wording::check(&levels::sentence(&answers, level), &expected_votes);
+        let outcome = answers.fail(&[HostIndex(0)], Effort::INTERACTIVE);
+        assert_eq!(outcome.standing.votes, Health::Lost);
+        let text = failure(&answers.cluster, &answers.placement, &outcome);
         assert_eq!(text.status, Status::Broken);
         wording::record(&text.sentence);
         assert_eq!(placement::placement(&answers).status, Status::Broken);
     }
 }
 
-/// No text or number of a cluster that survives nothing says that it survives something.
+/// If quorum tolerates no failure, no output may claim that one is survived.
 #[test]
-fn all_texts_of_one_plan_agree_about_votes() {
+fn all_outputs_agree_on_lost_quorum() {
     let _wording = wording::snapshot!();
-    let mut plan = roomy(PlatformId::HyperV2022, 2);
+    let mut plan = lightly_loaded(PlatformId::HyperV2022, 2);
     plan.policy.witness = Some(Witness::None);
     let options = Options {
         restart_plans: true,
@@ -175,8 +186,12 @@ fn all_texts_of_one_plan_agree_about_votes() {
         schedule: true,
         ..Options::default()
     };
-    let (asked, assessment) = report::assessment(&plan, &options);
-    let json = report::to_json(&report::of(&asked, &assessment, &options));
+    let (assessed_plan, assessment) = report::assessment(&plan, &options);
+    let json = report::to_json(&report::from_assessment(
+        &assessed_plan,
+        &assessment,
+        &options,
+    ));
     let json: Value = serde_json::from_str(&json).unwrap();
     let capacity = &json["answers"]["failoverCapacity"];
     assert_eq!(capacity["tolerated"], 0);
@@ -184,13 +199,13 @@ fn all_texts_of_one_plan_agree_about_votes() {
     assert_eq!(capacity["levels"][1]["room"], "survives");
     assert_eq!(capacity["levels"][1]["votes"], "lost");
     assert_eq!(capacity["restartPlans"][0]["verdict"], "fails");
-    let losses = json["answers"]["outages"]["losses"].as_array().unwrap();
+    let failures = json["answers"]["outages"]["losses"].as_array().unwrap();
     assert!(
-        losses
+        failures
             .iter()
-            .all(|loss| loss["neverStarts"] == "noMajority")
+            .all(|entry| entry["neverStarts"] == "noMajority")
     );
-    assert!(losses.iter().all(|loss| loss["verdict"] == "fails"));
+    assert!(failures.iter().all(|entry| entry["verdict"] == "fails"));
     let methods = json["answers"]["year"]["methods"].as_array().unwrap();
     let live = methods.iter().find(|method| method["method"] == "live");
     assert_eq!(live.unwrap()["unknownBecause"], "clusterStops");
@@ -202,45 +217,45 @@ fn all_texts_of_one_plan_agree_about_votes() {
 }
 
 #[test]
-fn a_witness_whose_place_is_not_told_proves_nothing_for_sites() {
+fn site_failure_is_undecided_without_witness_location() {
     let _wording = wording::snapshot!();
-    // Two sites of two hosts and a device: five votes. With one site and the device go three.
+    // Two sites of two hosts and a device have five votes. One site and the device have three.
     let mut plan = sites(PlatformId::Proxmox, &[2, 2]);
     plan.policy.witness = Some(Witness::QuorumDevice);
     wording::check(
-        &check(&plan, Some(0), Some(0), Status::Unknown),
+        &assert_tolerance(&plan, Some(0), Some(0), Status::Unknown),
         &["witness"],
     );
-    let known = answers(&plan);
-    let text = verdict(&known, &known.levels);
+    let result = answers(&plan);
+    let text = verdict(&result, &result.levels);
     wording::check(text.next.as_deref().unwrap(), &["3", "5"]);
-    assert_eq!(known.verdict(&known.levels[1]), Verdict::Undecided);
+    assert_eq!(result.verdict(&result.levels[1]), Verdict::Undecided);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
-    check(&plan, Some(1), Some(1), Status::Ok);
+    assert_tolerance(&plan, Some(1), Some(1), Status::Ok);
     plan.policy.witness_place = in_site(0);
-    check(&plan, Some(0), Some(0), Status::Broken);
-    // Where single hosts fail, the witness fails with none of them.
+    assert_tolerance(&plan, Some(0), Some(0), Status::Broken);
+    // If only single hosts fail, the witness survives.
     plan.policy.witness_place = None;
     plan.policy.failure_unit = None;
-    check(&plan, Some(2), Some(2), Status::Ok);
-    // Unless it stands on one of them: two of the five votes go with that.
+    assert_tolerance(&plan, Some(2), Some(2), Status::Ok);
+    // If it runs on a host, that host's failure costs two of the five votes.
     plan.policy.witness_place = Some(WitnessPlace::FaultDomain(plan.hosts[1].name.clone()));
-    check(&plan, Some(1), Some(1), Status::Ok);
+    assert_tolerance(&plan, Some(1), Some(1), Status::Ok);
 }
 
 /// Two hosts and a file share on one of them, which is what a small cluster often has.
 #[test]
-fn a_witness_on_one_of_two_hosts_is_none() {
-    let mut plan = roomy(PlatformId::HyperV2022, 1);
+fn witness_on_one_of_two_hosts_does_not_help() {
+    let mut plan = lightly_loaded(PlatformId::HyperV2022, 1);
     plan.hosts[0].count = 2;
     plan.hosts[0].name = "hv01".to_owned();
     plan.policy.witness = Some(Witness::FileShare);
-    check(&plan, Some(1), Some(1), Status::Ok);
+    assert_tolerance(&plan, Some(1), Some(1), Status::Ok);
     plan.policy.witness_place = Some(WitnessPlace::FaultDomain("hv02".to_owned()));
-    check(&plan, Some(0), Some(0), Status::Broken);
-    // A host that there is not is no place.
+    assert_tolerance(&plan, Some(0), Some(0), Status::Broken);
+    // An unknown host name is ignored, with a warning.
     plan.policy.witness_place = Some(WitnessPlace::FaultDomain("hv03".to_owned()));
-    check(&plan, Some(1), Some(1), Status::Ok);
+    assert_tolerance(&plan, Some(1), Some(1), Status::Ok);
     let problems = headroom::validate::check(&plan).problems;
     assert!(
         problems
@@ -249,158 +264,162 @@ fn a_witness_on_one_of_two_hosts_is_none() {
     );
 }
 
-/// All hosts of a site are off: that means for the witness there what their failure would.
+/// A site whose hosts are all offline counts as failed, including its witness.
 #[test]
-fn a_witness_is_lost_with_a_site_that_is_off() {
+fn witness_is_lost_with_offline_site() {
     let _wording = wording::snapshot!();
-    // Three hosts and a device with two votes, in the site of one host: two of five are left.
+    // Three hosts and a two-vote device, which is in the single-host site. Two of five votes
+    // remain.
     let mut plan = sites(PlatformId::Proxmox, &[1, 2]);
     plan.policy.witness = Some(Witness::QuorumDevice);
     plan.policy.witness_place = in_site(0);
     plan.hosts[0].state = HostState::Offline;
-    let known = answers(&plan);
-    assert!(!matches!(known.tolerated(), Some(1..)));
-    assert_eq!(known.ground.quorum.after(0), Health::Lost);
-    let headline = crate::survival::explained(&verdict(&known, &known.levels));
+    let result = answers(&plan);
+    assert!(!matches!(result.tolerated(), Some(1..)));
+    assert_eq!(result.ground.quorum.after(0), Health::Lost);
+    let headline = crate::survival::explanation(&verdict(&result, &result.levels));
     wording::check(&headline, &["2", "5", "3"]);
-    // In the other site it votes: four of five are left.
+    // In the other site, the device still votes, so four of five votes remain.
     plan.policy.witness_place = in_site(1);
     assert_eq!(answers(&plan).ground.quorum.after(0), Health::Kept);
-    // And where each host fails by itself, one that is off takes nothing along.
+    // If hosts fail individually, an offline host does not affect the witness.
     plan.policy.witness_place = in_site(0);
     plan.policy.failure_unit = Some(FailureUnit::Host);
     assert_eq!(answers(&plan).ground.quorum.after(0), Health::Kept);
 }
 
-/// What is off and what has failed one after another leave the same votes.
+/// An offline host leaves the same votes as one that failed earlier in a sequence.
 #[test]
-fn a_witness_outlives_hosts_that_are_off_as_it_outlives_their_failures() {
+fn offline_and_failed_hosts_affect_witness_equally() {
     for unit in [FailureUnit::Host, FailureUnit::FaultDomain] {
         let mut plan = sites(PlatformId::HyperV2022, &[1, 1, 1]);
         plan.policy.failure_unit = Some(unit);
         plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
         plan.policy.witness = Some(Witness::FileShare);
         plan.policy.witness_place = in_site(0);
-        let both = answers(&plan).ground.quorum.survived();
+        let all_online = answers(&plan).ground.quorum.tolerated_failures();
         plan.hosts[0].state = HostState::Offline;
-        let other = answers(&plan).ground.quorum.survived();
-        let expect = match unit {
-            // One host after the other, as long as the share votes.
+        let one_offline = answers(&plan).ground.quorum.tolerated_failures();
+        let expected = match unit {
+            // The file share keeps voting, so hosts can fail down to the last one.
             FailureUnit::Host => (Some(2), Some(1)),
-            // The share goes with its site, and of two hosts one has no vote.
+            // The file share fails with its site, and one of the last two hosts has no vote.
             _ => (Some(1), Some(0)),
         };
-        assert_eq!((both, other), expect, "{unit:?}");
+        assert_eq!((all_online, one_offline), expected, "{unit:?}");
     }
 }
 
 #[test]
-fn a_disk_stands_in_one_of_the_sites_until_the_plan_says_otherwise() {
+fn disk_witness_is_assumed_to_be_in_a_site() {
     let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::HyperV2022, &[4, 4]);
     plan.policy.witness = Some(Witness::Disk);
     wording::check(
-        &check(&plan, Some(0), Some(0), Status::Broken),
+        &assert_tolerance(&plan, Some(0), Some(0), Status::Broken),
         &["4", "9", "5"],
     );
-    let known = answers(&plan);
-    let text = verdict(&known, &known.levels);
-    let next = text.next.unwrap();
-    wording::check(&next, &["5", "9"]);
+    let result = answers(&plan);
+    let text = verdict(&result, &result.levels);
+    let advice = text.next.unwrap();
+    wording::check(&advice, &["5", "9"]);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
-    check(&plan, Some(1), Some(1), Status::Ok);
-    // A cloud is none of the fault domains.
+    assert_tolerance(&plan, Some(1), Some(1), Status::Ok);
+    // A cloud witness is outside all fault domains.
     plan.policy.witness_place = None;
     plan.policy.witness = Some(Witness::Cloud);
-    check(&plan, Some(1), Some(1), Status::Ok);
+    assert_tolerance(&plan, Some(1), Some(1), Status::Ok);
 }
 
-/// Azure Local's usual witness is a cloud; a disk that decides alone is none.
+/// Azure Local defaults to a cloud witness, but disk-only quorum uses a disk, which is in one of
+/// the sites.
 #[test]
-fn a_disk_that_decides_alone_stands_in_a_site() {
+fn disk_only_quorum_assumes_disk_is_in_a_site() {
     let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::AzureLocal, &[1, 1]);
     plan.policy.quorum = Some(QuorumRule::DiskOnly);
-    check(&plan, Some(0), Some(0), Status::Broken);
-    let known = answers(&plan);
-    let next = verdict(&known, &known.levels).next.unwrap();
-    wording::record(&next);
+    assert_tolerance(&plan, Some(0), Some(0), Status::Broken);
+    let result = answers(&plan);
+    let advice = verdict(&result, &result.levels).next.unwrap();
+    wording::record(&advice);
 }
 
 #[test]
-fn a_place_is_judged_exactly() {
-    // Sites of three and one host and a share: five votes, three needed. The large site takes
-    // the majority wherever the share stands; with three sites it does not.
+fn tolerance_depends_on_size_of_witness_site() {
+    // The closure returns the site failures that quorum tolerates for these site sizes and witness
+    // location.
     let place = |sizes: &[usize], place: Option<WitnessPlace>| {
         let mut plan = sites(PlatformId::HyperV2022, sizes);
         plan.policy.witness = Some(Witness::FileShare);
         plan.policy.quorum = Some(QuorumRule::Majority);
         plan.policy.witness_place = place;
-        answers(&plan).ground.quorum.survived()
+        answers(&plan).ground.quorum.tolerated_failures()
     };
+    // Sites with three hosts and one host, plus a file share, have five votes and need three. The
+    // large site's failure breaks quorum wherever the share is.
     assert_eq!(place(&[3, 1], Some(WitnessPlace::Elsewhere)), Some(0));
-    // Three sites of two: seven votes, four needed; with a site and the share four are left.
+    // Three sites of two have seven votes and need four. Losing a site and the share leaves four.
     assert_eq!(place(&[2, 2, 2], None), Some(1));
     assert_eq!(place(&[2, 2, 2], in_site(1)), Some(1));
-    // Sites of two, two and one: six votes. Two and the share are too many, one and it not.
+    // Sites of two, two and one have six votes. The share may fail with the small site only.
     assert_eq!(place(&[2, 2, 1], in_site(2)), Some(1));
     assert_eq!(place(&[2, 2, 1], in_site(0)), Some(0));
     assert_eq!(place(&[2, 2, 1], None), Some(0));
 }
 
 #[test]
-fn a_witness_that_fails_early_is_missed_only_where_votes_stay() {
+fn witness_location_affects_sequential_site_failures() {
     // Three sites of one host each, which fail one after another, with the share in the first.
     let mut plan = sites(PlatformId::HyperV2022, &[1, 1, 1]);
     plan.policy.witness = Some(Witness::FileShare);
     plan.policy.witness_place = in_site(0);
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
-    // Dynamic: the share goes with its site, and of two hosts one has no vote.
-    assert_eq!(answers(&plan).ground.quorum.survived(), Some(1));
+    // Dynamic: the share fails with its site, and one of the last two hosts has no vote.
+    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(1));
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
-    assert_eq!(answers(&plan).ground.quorum.survived(), Some(2));
+    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(2));
     // Static: four votes, three needed.
     plan.policy.quorum = Some(QuorumRule::Majority);
-    assert_eq!(answers(&plan).ground.quorum.survived(), Some(1));
+    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(1));
     plan.policy.witness_place = in_site(0);
-    assert_eq!(answers(&plan).ground.quorum.survived(), Some(0));
+    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(0));
 }
 
 /// The vote of a host in maintenance is lost with its site.
 #[test]
-fn a_site_takes_along_the_votes_of_its_hosts_in_maintenance() {
+fn site_failure_loses_votes_of_hosts_in_maintenance() {
     let mut plan = sites(PlatformId::Proxmox, &[2, 3]);
     plan.hosts[3].state = HostState::Maintenance;
     plan.hosts[4].state = HostState::Maintenance;
-    assert_eq!(answers(&plan).ground.quorum.survived(), Some(0));
-    let lost = answers(&plan).fail(&[HostIndex(2)], Effort::INTERACTIVE);
-    assert_eq!(lost.standing.votes, Health::Kept);
+    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(0));
+    let outcome = answers(&plan).fail(&[HostIndex(2)], Effort::INTERACTIVE);
+    assert_eq!(outcome.standing.votes, Health::Kept);
 }
 
-/// One disk decides, however many hosts are left.
+/// With disk-only quorum, the number of surviving hosts is irrelevant.
 #[test]
-fn a_disk_that_alone_decides_takes_the_cluster_along() {
+fn disk_only_quorum_is_lost_with_the_disk() {
     let mut plan = sites(PlatformId::HyperV2022, &[2, 2, 2]);
     plan.policy.witness = Some(Witness::Disk);
     plan.policy.quorum = Some(QuorumRule::DiskOnly);
     plan.policy.witness_place = in_site(2);
-    assert_eq!(answers(&plan).ground.quorum.survived(), Some(0));
+    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(0));
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
-    assert_eq!(answers(&plan).ground.quorum.survived(), Some(2));
+    assert_eq!(answers(&plan).ground.quorum.tolerated_failures(), Some(2));
 }
 
-/// Five votes, three of which a pool needs: two sites and a witness in one of them are too many.
-/// The cluster gives votes out anew in between, and would go on.
+/// The pool needs three of five static votes, so it cannot lose two sites and the witness. The
+/// cluster itself reassigns votes between the failures, and would survive.
 #[test]
-fn a_pool_misses_a_witness_that_is_lost_with_its_site() {
+fn pool_quorum_does_not_reassign_lost_witness_vote() {
     let mut plan = sites(PlatformId::HyperV2022, &[1, 1, 1, 1]);
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
     plan.policy.witness = Some(Witness::FileShare);
     plan.policy.witness_place = in_site(0);
-    let mut survived = |rule| {
+    let mut tolerated = |rule| {
         plan.policy.quorum = Some(rule);
-        answers(&plan).ground.quorum.survived()
+        answers(&plan).ground.quorum.tolerated_failures()
     };
-    assert_eq!(survived(QuorumRule::Dynamic), Some(2));
-    assert_eq!(survived(QuorumRule::DynamicWithPool), Some(1));
+    assert_eq!(tolerated(QuorumRule::Dynamic), Some(2));
+    assert_eq!(tolerated(QuorumRule::DynamicWithPool), Some(1));
 }

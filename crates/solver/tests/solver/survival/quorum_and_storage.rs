@@ -9,12 +9,13 @@ use headroom::model::{
 use headroom::survival::{Health, QuorumAndStorage};
 use headroom::validate::check;
 
-use super::storage::is_served;
-use test_support::oracle::{Random, sets_of};
+use super::storage::oracle_is_available;
+use test_support::oracle::{Random, failure_combinations};
+use test_support::quorum_oracle::{failure_units, keeps_quorum};
 use test_support::sites::sites;
-use test_support::votes::{go_on, units};
 
-fn mixed(random: &mut Random) -> Plan {
+/// Two or three small sites with a random quorum rule, witness, host states and storage.
+fn random_plan(random: &mut Random) -> Plan {
     let sizes: Vec<usize> = (0..2 + random.below(2))
         .map(|_| 1 + random.below(2) as usize)
         .collect();
@@ -48,14 +49,14 @@ fn mixed(random: &mut Random) -> Plan {
         policy.failure_order = Some(FailureOrder::OneAfterAnother);
     }
     if random.chance(25) {
-        let out = random.below(plan.hosts.len() as u64) as usize;
-        plan.hosts[out].state = HostState::Maintenance;
+        let drained = random.below(plan.hosts.len() as u64) as usize;
+        plan.hosts[drained].state = HostState::Maintenance;
     }
-    let is_off = random.below(6);
+    let offline_mode = random.below(6);
     for host in &mut plan.hosts {
-        // A whole site, or some host.
-        let is_there = host.fault_domain.as_deref() == Some("site0");
-        if (is_off == 0 && is_there) || (is_off == 1 && random.chance(30)) {
+        // Mode 0 takes a whole site offline, and mode 1 random hosts.
+        let is_in_first_site = host.fault_domain.as_deref() == Some("site0");
+        if (offline_mode == 0 && is_in_first_site) || (offline_mode == 1 && random.chance(30)) {
             host.state = HostState::Offline;
         }
     }
@@ -66,84 +67,101 @@ fn mixed(random: &mut Random) -> Plan {
             _ => Protection::ThreeCopies,
         });
         if random.chance(30) {
-            // A host that only calculates.
-            let without = random.below(plan.hosts.len() as u64) as usize;
-            plan.hosts[without].drives = Some(0);
+            // A compute-only host.
+            let diskless = random.below(plan.hosts.len() as u64) as usize;
+            plan.hosts[diskless].drives = Some(0);
         }
     }
     plan
 }
 
 #[test]
-fn what_a_cluster_stands_on_agrees_with_each_loss() {
+fn quorum_and_storage_match_brute_force() {
     let cases = std::env::var("HEADROOM_ORACLE_CASES");
     let cases = cases
         .ok()
         .and_then(|text| text.parse().ok())
         .unwrap_or(6_000);
-    let mut lost = 0;
+    let mut lost_quorum_cases = 0;
     for seed in 0..cases {
-        let plan = mixed(&mut Random::new(seed));
+        let plan = random_plan(&mut Random::new(seed));
         let Some(cluster) = check(&plan).cluster else {
             continue;
         };
-        let ground = QuorumAndStorage::of(&cluster);
+        let quorum_and_storage = QuorumAndStorage::from_cluster(&cluster);
         // Hosts in maintenance fail, too.
-        let voting = units(&plan);
-        let is_out = |host: &usize| seed >> (host % 8) & 7 == 7;
-        let out: Vec<usize> = voting.iter().flatten().copied().filter(is_out).collect();
-        let hosts = |all: &[usize]| {
-            all.iter()
-                .map(|at| HostIndex(*at as u32))
+        let voting_units = failure_units(&plan);
+        // The seed's bits select about one in eight hosts to be down already.
+        let is_down = |host: &usize| seed >> (host % 8) & 7 == 7;
+        let down: Vec<usize> = voting_units
+            .iter()
+            .flatten()
+            .copied()
+            .filter(is_down)
+            .collect();
+        let host_indices = |hosts: &[usize]| {
+            hosts
+                .iter()
+                .map(|index| HostIndex(*index as u32))
                 .collect::<Vec<_>>()
         };
-        let is_in_turn = cluster.failure_order == FailureOrder::OneAfterAnother;
-        for failures in 0..voting.len() as u32 {
-            let losses = sets_of(&voting, failures);
-            let standing = ground.after(failures);
-            let votes = losses.iter().all(|loss| go_on(&plan, &[], loss));
+        let is_sequential = cluster.failure_order == FailureOrder::OneAfterAnother;
+        for failures in 0..voting_units.len() as u32 {
+            let failure_sets = failure_combinations(&voting_units, failures);
+            let health = quorum_and_storage.after(failures);
+            let has_quorum = failure_sets
+                .iter()
+                .all(|failed| keeps_quorum(&plan, &[], failed));
             assert_eq!(
-                standing.votes == Health::Kept,
-                votes,
+                health.votes == Health::Kept,
+                has_quorum,
                 "seed {seed}: {failures} failures, {:?}",
                 cluster.voters
             );
-            lost += u32::from(!votes);
-            if !is_in_turn && ground.quorum.counts_votes() {
-                let are_up =
-                    |loss: &&Vec<Vec<usize>>| !loss.concat().iter().any(|at| out.contains(at));
-                for loss in losses.iter().filter(are_up) {
-                    let standing = ground.may_fail(&hosts(&out), &hosts(&loss.concat()));
-                    let is_left = loss.concat().len() + out.len() < voting.concat().len();
+            lost_quorum_cases += u32::from(!has_quorum);
+            if !is_sequential && quorum_and_storage.quorum.counts_votes() {
+                let are_up = |failed: &&Vec<Vec<usize>>| {
+                    !failed.concat().iter().any(|index| down.contains(index))
+                };
+                for failed in failure_sets.iter().filter(are_up) {
+                    let health = quorum_and_storage
+                        .after_failure_of(&host_indices(&down), &host_indices(&failed.concat()));
+                    let has_survivor =
+                        failed.concat().len() + down.len() < voting_units.concat().len();
                     assert_eq!(
-                        standing.votes == Health::Kept,
-                        is_left && go_on(&plan, &out, loss),
-                        "seed {seed}: {loss:?} while {out:?} are out, {:?}",
+                        health.votes == Health::Kept,
+                        has_survivor && keeps_quorum(&plan, &down, failed),
+                        "seed {seed}: {failed:?} while {down:?} are out, {:?}",
                         cluster.voters
                     );
                 }
             }
-            // What hosts held that are off may have been written anew: that is asked elsewhere.
+            // Skip offline hosts, whose data may have been rebuilt. Other tests cover that.
             let are_all_up = plan
                 .hosts
                 .iter()
                 .all(|host| host.state != HostState::Offline);
-            let data = ground.data.as_ref().map(|data| &data.pools[0]);
-            if let Some(data) = data.filter(|_| !is_in_turn && are_all_up) {
-                let losses = sets_of(&data.storage.units, failures);
-                let served = losses.iter().all(|loss| {
-                    let holders = data.storage.holders.iter().enumerate();
-                    let lost = holders.filter(|(_, holder)| loss.concat().contains(&holder.host));
-                    let missing: Vec<usize> = lost.map(|(at, _)| at).collect();
-                    is_served(data, &missing) && missing.len() < data.storage.holders.len()
+            let storage = quorum_and_storage
+                .data
+                .as_ref()
+                .map(|storage| &storage.pools[0]);
+            if let Some(pool) = storage.filter(|_| !is_sequential && are_all_up) {
+                let failure_sets = failure_combinations(&pool.storage.units, failures);
+                let is_available = failure_sets.iter().all(|failed| {
+                    let holders = pool.storage.holders.iter().enumerate();
+                    let failed_holders =
+                        holders.filter(|(_, holder)| failed.concat().contains(&holder.host));
+                    let missing: Vec<usize> = failed_holders.map(|(index, _)| index).collect();
+                    oracle_is_available(pool, &missing)
+                        && missing.len() < pool.storage.holders.len()
                 });
                 assert_eq!(
-                    standing.data == Health::Kept,
-                    served,
+                    health.data == Health::Kept,
+                    is_available,
                     "seed {seed}: {failures}"
                 );
             }
         }
     }
-    assert!(lost > 100, "{lost}");
+    assert!(lost_quorum_cases > 100, "{lost_quorum_cases}");
 }

@@ -1,5 +1,5 @@
-//! Data under failures: published worked examples, and small clusters where every way to spread
-//! pieces is tried.
+//! Storage under failures, checked against published examples and against brute force over every
+//! placement of the pieces (copies or fragments) on small clusters.
 
 mod four_copies;
 mod maintenance;
@@ -13,19 +13,20 @@ use headroom::model::{
 };
 use headroom::report::verdict;
 use headroom::survival::Health;
-use headroom::survival::storage::{Data, Pool};
+use headroom::survival::storage::{Pool, StorageModel};
 use headroom::units::DiskSpace;
 use headroom::validate::check;
 
 use test_support::oracle::Random;
-use test_support::plain::answers;
-use test_support::sites::{roomy, sites};
+use test_support::simple::answers;
+use test_support::sites::{lightly_loaded, sites};
 use test_support::wording;
 
+/// One terabyte in GB.
 const TB: u64 = 1_000;
 
-/// A platform that has such a storage.
-fn with_storage(kind: StorageKind) -> PlatformId {
+/// A platform that supports this storage type.
+fn platform_for(kind: StorageKind) -> PlatformId {
     match kind {
         StorageKind::Ceph => PlatformId::Proxmox,
         StorageKind::VsanOriginal | StorageKind::VsanExpress => PlatformId::Vsphere8,
@@ -33,14 +34,14 @@ fn with_storage(kind: StorageKind) -> PlatformId {
     }
 }
 
-/// Hosts with so many drives of a size in GB each.
-pub(super) fn stored(
+/// A plan with ample memory and the given storage. `drives` is `(drives per host, GB per drive)`.
+pub(super) fn storage_plan(
     kind: StorageKind,
     protection: Protection,
     hosts: usize,
     drives: (u32, u64),
 ) -> Plan {
-    let mut plan = roomy(with_storage(kind), hosts);
+    let mut plan = lightly_loaded(platform_for(kind), hosts);
     plan.storage.kind = Some(kind);
     plan.storage.protection = Some(protection);
     plan.storage.drives = Some(drives.0);
@@ -48,28 +49,28 @@ pub(super) fn stored(
     plan
 }
 
-pub(super) fn all_data(plan: &Plan) -> Data {
+pub(super) fn storage_model(plan: &Plan) -> StorageModel {
     let checked = check(plan);
     let cluster = checked
         .cluster
         .unwrap_or_else(|| panic!("{:?}", checked.problems));
-    Data::of(&cluster).expect("the plan says what holds the data")
+    StorageModel::from_cluster(&cluster).expect("the plan specifies its storage")
 }
 
-/// Those of a plan with one pool.
-pub(super) fn data(plan: &Plan) -> Pool {
-    all_data(plan).pools.remove(0)
+/// The model of the plan's first pool, which is the only one in most tests.
+pub(super) fn first_pool(plan: &Plan) -> Pool {
+    storage_model(plan).pools.remove(0)
 }
 
-/// Microsoft, plan volumes: four servers of 16 drives of 2 TB; volumes of 24 TB as three copies
-/// and of 24 TB with dual parity fill what the reserve leaves.
+/// Microsoft, plan volumes: four servers have 16 drives of 2 TB each. A 24 TB three-way mirror and
+/// a 24 TB dual-parity volume fill everything but the reserve, since 24/40 + 24/60 = 1.
 #[test]
-fn four_servers_are_exactly_full() {
+fn s2d_capacity_matches_microsoft_example() {
     let kind = StorageKind::StorageSpacesDirect;
     let usable = |protection| {
-        let data = data(&stored(kind, protection, 4, (16, 2 * TB)));
-        assert_eq!(data.reserve(4), DiskSpace::from_gigabytes(8 * TB));
-        data.usable(0).expect("the drives are known")
+        let pool = first_pool(&storage_plan(kind, protection, 4, (16, 2 * TB)));
+        assert_eq!(pool.reserve(4), DiskSpace::from_gigabytes(8 * TB));
+        pool.usable(0).expect("the drives are known")
     };
     assert_eq!(
         usable(Protection::ThreeCopies),
@@ -79,64 +80,72 @@ fn four_servers_are_exactly_full() {
         usable(Protection::DualParity),
         DiskSpace::from_gigabytes(60 * TB)
     );
-    // 24 of 40 and 24 of 60 are all.
+    // The reserve is one drive per server, up to four.
     for (servers, reserve) in [(2, 2), (3, 3), (4, 4), (8, 4)] {
-        let data = data(&stored(kind, Protection::TwoCopies, servers, (8, TB)));
+        let pool = first_pool(&storage_plan(kind, Protection::TwoCopies, servers, (8, TB)));
         assert_eq!(
-            data.reserve(servers),
+            pool.reserve(servers),
             DiskSpace::from_gigabytes(reserve * TB)
         );
     }
 }
 
-/// Thomas-Krenn: three nodes of four OSDs of 16 GiB: 192 GiB raw, 64 net, of which 85 % are filled;
-/// so that a lost OSD is replaced on its node, 67.5 %.
+/// Thomas-Krenn: three nodes with four 16 GiB OSDs each have 192 GiB raw and 64 GiB net. 85% may be
+/// filled, or 67.5% if a failed OSD must be rebuilt within its node.
 #[test]
-fn three_nodes_of_ceph_are_filled_with_care() {
-    let mut plan = stored(StorageKind::Ceph, Protection::ThreeCopies, 3, (4, 1));
+fn ceph_capacity_matches_three_node_example() {
+    let mut plan = storage_plan(StorageKind::Ceph, Protection::ThreeCopies, 3, (4, 1));
     plan.storage.drive_size = Some(DiskSpace::from_gib(16));
-    let data = data(&plan);
+    let pool = first_pool(&plan);
     let gib = |tenths: u64| DiskSpace::from_bytes((tenths << 30) / 10);
-    assert_eq!(data.usable(0), Some(gib(544)));
-    assert_eq!(data.usable_with_a_lost_drive(), Some(gib(432)));
-    // No fourth node: what is lost stays missing.
-    assert_eq!(data.usable(1), None);
-    assert_eq!(data.survived(), Some(1));
+    assert_eq!(pool.usable(0), Some(gib(544)));
+    assert_eq!(pool.usable_with_a_lost_drive(), Some(gib(432)));
+    // There is no fourth node to rebuild on.
+    assert_eq!(pool.usable(1), None);
+    assert_eq!(pool.tolerated_failures(), Some(1));
 }
 
-/// Nutanix: 0.9 · (all nodes but the largest) / 2 with two copies, but the two largest / 3 with
-/// three; of three nodes with 8 TB each two are left, and have room for 7.2 TB.
+/// Nutanix's resilient capacity is 0.9 · (all nodes but the largest) / 2 with two copies, and 0.9 ·
+/// (all but the two largest) / 3 with three. Three 8 TB nodes therefore store 7.2 TB.
 #[test]
-fn nutanix_counts_without_its_largest_nodes() {
+fn nutanix_resilient_capacity_excludes_largest_nodes() {
     let usable = |protection, failures| {
-        let mut plan = stored(StorageKind::Nutanix, protection, 6, (10, TB));
+        let mut plan = storage_plan(StorageKind::Nutanix, protection, 6, (10, TB));
         plan.hosts[5].drives = Some(12);
-        data(&plan).usable(failures)
+        first_pool(&plan).usable(failures)
     };
-    let of = |gigabytes| Some(DiskSpace::from_gigabytes(gigabytes));
-    assert_eq!(usable(Protection::TwoCopies, 1), of(22_500));
-    assert_eq!(usable(Protection::ThreeCopies, 1), of(15_000));
-    assert_eq!(usable(Protection::ThreeCopies, 2), of(12_000));
-    let three = stored(StorageKind::Nutanix, Protection::TwoCopies, 3, (4, 2 * TB));
-    let three = data(&three);
-    assert_eq!((three.usable(0), three.usable(1)), (of(10_800), of(7_200)));
-    // What it knows about the data has three copies, so that no second host may fail.
-    assert_eq!(three.in_order(true).survived(), Some(1));
+    let space = |gigabytes| Some(DiskSpace::from_gigabytes(gigabytes));
+    assert_eq!(usable(Protection::TwoCopies, 1), space(22_500));
+    assert_eq!(usable(Protection::ThreeCopies, 1), space(15_000));
+    assert_eq!(usable(Protection::ThreeCopies, 2), space(12_000));
+    let three_nodes = storage_plan(StorageKind::Nutanix, Protection::TwoCopies, 3, (4, 2 * TB));
+    let three_nodes = first_pool(&three_nodes);
+    assert_eq!(
+        (three_nodes.usable(0), three_nodes.usable(1)),
+        (space(10_800), space(7_200))
+    );
+    // Metadata needs three hosts to rebuild, so a second failure is not tolerated.
+    assert_eq!(
+        three_nodes
+            .with_sequential_failures(true)
+            .tolerated_failures(),
+        Some(1)
+    );
 }
 
 #[test]
-fn room_for_all_is_not_enough_where_data_are_lost() {
+fn storage_limits_tolerance_despite_free_capacity() {
     let _wording = wording::snapshot!();
-    // Five hosts hold two copies: two hosts may hold both.
-    let mut plan = stored(StorageKind::VsanOriginal, Protection::TwoCopies, 5, (4, TB));
+    // With two copies on five hosts, two failed hosts may have both.
+    let mut plan = storage_plan(StorageKind::VsanOriginal, Protection::TwoCopies, 5, (4, TB));
     plan.platform = PlatformId::Vsphere8;
     plan.policy.tolerate = Some(2);
-    let two = answers(&plan);
-    assert_eq!(two.tolerated(), Some(1));
-    let text = verdict(&two, &two.levels);
-    wording::check(&crate::survival::explained(&text), &["2", "1"]);
+    let result = answers(&plan);
+    assert_eq!(result.tolerated(), Some(1));
+    let text = verdict(&result, &result.levels);
+    wording::check(&crate::survival::explanation(&text), &["2", "1"]);
     wording::check(text.next.as_deref().unwrap(), &["2"]);
-    // One after another the missing copies are written anew in between.
+    // Between sequential failures, the missing copies are rebuilt.
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
     assert_eq!(answers(&plan).tolerated(), Some(3));
     plan.storage.protection = Some(Protection::ThreeCopies);
@@ -153,7 +162,7 @@ fn a_san_fails_with_its_site() {
     plan.storage.kind = Some(StorageKind::External);
     let headline = |plan: &Plan| {
         let answers = answers(plan);
-        crate::survival::explained(&verdict(&answers, &answers.levels))
+        crate::survival::explanation(&verdict(&answers, &answers.levels))
     };
     wording::check(&headline(&plan), &["unconfirmed", "location"]);
     plan.storage.place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
@@ -162,16 +171,16 @@ fn a_san_fails_with_its_site() {
     assert_eq!(answers(&plan).tolerated(), Some(1));
 }
 
-/// Where its site is off, and on a host that fails.
+/// Covers storage in an offline site, and storage on a host that fails.
 #[test]
-fn a_storage_is_gone_with_what_it_stands_in() {
+fn external_storage_fails_with_its_location() {
     let mut plan = sites(PlatformId::Vsphere8, &[1, 2]);
     plan.storage.kind = Some(StorageKind::External);
     plan.storage.place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
     plan.hosts[0].state = HostState::Offline;
-    assert_eq!(data(&plan).survived(), None);
+    assert_eq!(first_pool(&plan).tolerated_failures(), None);
     assert_eq!(answers(&plan).tolerated(), None);
-    // A host that fails by itself leaves it there, and so does one that is off.
+    // If hosts fail individually, neither a failed nor an offline host takes the storage down.
     plan.policy.failure_unit = Some(FailureUnit::Host);
     assert!(answers(&plan).tolerated() >= Some(0));
     plan.hosts[0].state = HostState::InService;
@@ -180,51 +189,51 @@ fn a_storage_is_gone_with_what_it_stands_in() {
     plan.storage.kind = Some(StorageKind::External);
     plan.storage.place = Some(WitnessPlace::FaultDomain("h1".to_owned()));
     plan.policy.failure_unit = Some(FailureUnit::Host);
-    let known = data(&plan);
-    assert_eq!(known.survived(), Some(0));
-    assert_eq!(known.may_die(HostIndex(1)), Health::Lost);
-    assert_eq!(known.may_die(HostIndex(0)), Health::Kept);
-    assert_eq!(known.survives(&[HostIndex(1)], 0), Health::Lost);
+    let pool = first_pool(&plan);
+    assert_eq!(pool.tolerated_failures(), Some(0));
+    assert_eq!(pool.after_host_failure(HostIndex(1)), Health::Lost);
+    assert_eq!(pool.after_host_failure(HostIndex(0)), Health::Kept);
+    assert_eq!(pool.survives(&[HostIndex(1)], 0), Health::Lost);
 }
 
-/// Hosts without drives are left, and nothing that they could read.
+/// A host without drives survives, but has no data to read.
 #[test]
-fn data_are_lost_with_all_hosts_that_hold_them() {
+fn storage_is_lost_when_all_hosts_with_drives_fail() {
     let mut plan = sites(PlatformId::Vsphere8, &[2, 1]);
     plan.storage.kind = Some(StorageKind::VsanOriginal);
     plan.hosts[2].drives = Some(0);
-    assert_eq!(data(&plan).survived(), Some(0));
+    assert_eq!(first_pool(&plan).tolerated_failures(), Some(0));
     assert_eq!(answers(&plan).tolerated(), Some(0));
     plan.policy.failure_unit = Some(FailureUnit::Host);
-    assert_eq!(data(&plan).survived(), Some(1));
+    assert_eq!(first_pool(&plan).tolerated_failures(), Some(1));
     // While one of the two is patched, the other must not fail.
-    assert_eq!(data(&plan).survives(&[HostIndex(0)], 1), Health::Lost);
+    assert_eq!(first_pool(&plan).survives(&[HostIndex(0)], 1), Health::Lost);
     for host in &mut plan.hosts[..2] {
         host.state = HostState::Offline;
     }
-    assert_eq!(data(&plan).survived(), None);
+    assert_eq!(first_pool(&plan).tolerated_failures(), None);
 }
 
-/// What a storage cannot do is warned of, and proves no more than two copies do.
+/// An unsupported protection causes a warning, and tolerates only as much as two copies.
 #[test]
-fn a_protection_that_there_is_not_counts_as_two_copies() {
-    let mut plan = roomy(PlatformId::Vsphere8, 5);
+fn unsupported_protection_counts_as_two_copies() {
+    let mut plan = lightly_loaded(PlatformId::Vsphere8, 5);
     plan.storage.kind = Some(StorageKind::VsanOriginal);
     plan.storage.protection = Some(Protection::NestedMirror);
-    assert_eq!(data(&plan).survived(), Some(1));
+    assert_eq!(first_pool(&plan).tolerated_failures(), Some(1));
     let problems = check(&plan).problems;
-    assert!(problems.iter().any(|one| one.code.0 == 1044));
+    assert!(problems.iter().any(|problem| problem.code.0 == 1044));
 }
 
-/// The disks of one more VM have no room, though its memory has.
+/// One more VM would fit in memory, but its disks would not.
 #[test]
-fn headroom_ends_where_disks_do() {
-    let mut plan = stored(StorageKind::VsanOriginal, Protection::TwoCopies, 4, (2, TB));
+fn storage_capacity_limits_headroom() {
+    let mut plan = storage_plan(StorageKind::VsanOriginal, Protection::TwoCopies, 4, (2, TB));
     plan.platform = PlatformId::Vsphere8;
     for vm in &mut plan.vms {
         vm.disk = Some(DiskSpace::from_gigabytes(500));
     }
-    // 8 TB for two copies, 80 % of it: 3.2 TB; without a host 2.4, of which 1 is used.
+    // 8 TB raw with two copies at 80% fill gives 3.2 TB, or 2.4 TB after a failure. 1 TB is used.
     let answers = answers(&plan);
     assert_eq!(
         (answers.headroom.at_least, answers.headroom.at_most),
@@ -235,19 +244,19 @@ fn headroom_ends_where_disks_do() {
     }
     let problems = check(&plan).problems;
     assert!(
-        problems.iter().any(|one| one.code.0 == 1047),
+        problems.iter().any(|problem| problem.code.0 == 1047),
         "{problems:?}"
     );
 }
 
-/// What becomes of the data when these hosts fail: every way to put the pieces on different
-/// places is tried.
-pub(super) fn is_served(data: &Pool, missing: &[usize]) -> bool {
-    let storage = &data.storage;
+/// Whether all data stays available without the `missing` holders. Tries every layout of the
+/// pieces, each represented as a bit set of hosts.
+pub(super) fn oracle_is_available(pool: &Pool, missing: &[usize]) -> bool {
+    let storage = &pool.storage;
     let (pieces, tolerates) = match (storage.kind, storage.protection) {
         (StorageKind::Ceph, Protection::ThreeCopies) => (3, 1),
         (_, Protection::ThreeCopies) => (3, 2),
-        // A whole one of two places, and one more; else two at most.
+        // Two racks tolerate a whole rack and one more host. Otherwise the limit is two.
         (_, Protection::FourCopies) if storage.is_apart_by_domain => (4, 3),
         (_, Protection::FourCopies) => (4, 2),
         _ => (2, 1),
@@ -256,32 +265,36 @@ pub(super) fn is_served(data: &Pool, missing: &[usize]) -> bool {
     let mut domains: Vec<u32> = storage.holders.iter().map(|holder| holder.domain).collect();
     domains.sort_unstable();
     domains.dedup();
-    let most = if storage.is_apart_by_domain {
+    let max_per_domain = if storage.is_apart_by_domain {
         (pieces as usize).div_ceil(domains.len())
     } else {
         1
     };
-    let spread = |set: &u32| {
-        let on = |host: &usize| set >> host & 1 == 1;
+    let is_valid_layout = |set: &u32| {
+        let has_piece = |host: &usize| set >> host & 1 == 1;
         let in_domain = |domain: &u32| {
-            let all = (0..hosts).filter(on);
-            all.filter(|host| storage.holders[*host].domain == *domain)
+            let holders = (0..hosts).filter(has_piece);
+            holders
+                .filter(|host| storage.holders[*host].domain == *domain)
                 .count()
         };
-        set.count_ones() == pieces && domains.iter().all(|domain| in_domain(domain) <= most)
+        set.count_ones() == pieces
+            && domains
+                .iter()
+                .all(|domain| in_domain(domain) <= max_per_domain)
     };
     // Every host has a monitor.
     if storage.kind == StorageKind::Ceph && 2 * (hosts - missing.len()) <= hosts {
         return false;
     }
-    let lost = |set: u32| missing.iter().filter(|host| set >> **host & 1 == 1).count();
+    let lost_pieces = |set: u32| missing.iter().filter(|host| set >> **host & 1 == 1).count();
     (0..1u32 << hosts)
-        .filter(spread)
-        .all(|set| lost(set) <= tolerates)
+        .filter(is_valid_layout)
+        .all(|set| lost_pieces(set) <= tolerates)
 }
 
 #[test]
-fn data_agree_with_every_way_to_spread_them() {
+fn availability_matches_brute_force_over_layouts() {
     for seed in 0..2_000 {
         let mut random = Random::new(seed);
         let sizes: Vec<usize> = (0..2 + random.below(2))
@@ -297,7 +310,7 @@ fn data_agree_with_every_way_to_spread_them() {
             }
             _ => (StorageKind::Replicated, Protection::TwoCopies),
         };
-        plan.platform = with_storage(kind);
+        plan.platform = platform_for(kind);
         plan.storage.kind = Some(kind);
         plan.storage.protection = Some(protection);
         if random.chance(50) {
@@ -306,49 +319,54 @@ fn data_agree_with_every_way_to_spread_them() {
         if random.chance(50) {
             plan.policy.failure_unit = Some(FailureUnit::Host);
         }
-        let data = data(&plan);
-        let mut all_kept = vec![true; data.storage.units.len() + 1];
-        for set in 0u32..1 << data.storage.units.len() {
-            let failing = data.storage.units.iter().enumerate();
-            let failing = failing.filter(|(at, _)| set >> at & 1 == 1);
+        let pool = first_pool(&plan);
+        let mut available_by_count = vec![true; pool.storage.units.len() + 1];
+        for set in 0u32..1 << pool.storage.units.len() {
+            let failing = pool.storage.units.iter().enumerate();
+            let failing = failing.filter(|(index, _)| set >> index & 1 == 1);
             let failed: Vec<HostIndex> = failing.flat_map(|(_, unit)| unit.clone()).collect();
             let missing: Vec<usize> = failed.iter().map(|host| host.position()).collect();
             if missing.len() == hosts {
                 continue;
             }
-            let served = is_served(&data, &missing);
-            let found = data.may_fail(&[], &failed) == Health::Kept;
+            let is_available = oracle_is_available(&pool, &missing);
+            let actual = pool.after_failure_of(&[], &failed) == Health::Kept;
             assert_eq!(
-                found, served,
+                actual, is_available,
                 "seed {seed}: {failed:?} of {sizes:?}, {:?}",
-                data.storage
+                pool.storage
             );
-            all_kept[set.count_ones() as usize] &= served;
+            available_by_count[set.count_ones() as usize] &= is_available;
         }
-        for (failures, kept) in all_kept
+        for (failures, expected) in available_by_count
             .into_iter()
             .enumerate()
-            .take(data.storage.units.len())
+            .take(pool.storage.units.len())
         {
-            let found = data.survives(&[], failures as u32) == Health::Kept;
+            let actual = pool.survives(&[], failures as u32) == Health::Kept;
             assert_eq!(
-                found, kept,
+                actual, expected,
                 "seed {seed}: {failures} of {sizes:?}, {:?}",
-                data.storage
+                pool.storage
             );
         }
     }
 }
 
-/// Four hosts with a drive of 1 TB keep 2 TB as two copies. What VMs may grow to is warned of; what they
-/// have written is not there if it is more.
+/// Four hosts with 1 TB each store 2 TB as two copies. Provisioning more only causes a warning, but
+/// if more is written, the storage counts as unavailable.
 #[test]
-fn data_without_room_are_not_there() {
+fn overfull_pool_counts_as_unavailable() {
     let _wording = wording::snapshot!();
-    let mut plan = stored(StorageKind::VsanOriginal, Protection::TwoCopies, 4, (1, TB));
+    let mut plan = storage_plan(StorageKind::VsanOriginal, Protection::TwoCopies, 4, (1, TB));
     plan.platform = PlatformId::Vsphere8;
     plan.vms[0].disk = Some(DiskSpace::from_gigabytes(3 * TB));
-    let warns = |plan: &Plan| check(plan).problems.iter().any(|one| one.code.0 == 1047);
+    let warns = |plan: &Plan| {
+        check(plan)
+            .problems
+            .iter()
+            .any(|problem| problem.code.0 == 1047)
+    };
     assert!(warns(&plan));
     assert_eq!(answers(&plan).tolerated(), Some(1));
     plan.vms[0].disk_used = Some(DiskSpace::from_gigabytes(2 * TB));
@@ -358,9 +376,9 @@ fn data_without_room_are_not_there() {
     let full = answers(&plan);
     assert_eq!(full.tolerated(), None);
     let text = verdict(&full, &full.levels);
-    wording::check(&crate::survival::explained(&text), &["2.5 TB", "2 TB"]);
+    wording::check(&crate::survival::explanation(&text), &["2.5 TB", "2 TB"]);
     wording::record(text.next.as_deref().unwrap());
-    // A SAN holds what it is said to.
+    // A SAN has the usable capacity that the plan specifies.
     plan.storage = Default::default();
     plan.storage.kind = Some(StorageKind::External);
     plan.storage.usable = Some(DiskSpace::from_gigabytes(2 * TB));
@@ -369,76 +387,77 @@ fn data_without_room_are_not_there() {
     assert!(answers(&plan).tolerated() >= Some(1));
 }
 
-/// Copies apart by racks of two hosts and of one. After the loss of the single one no place is left for a
-/// second copy, so a further failure may cost both; after that of another host it would have been written
-/// anew.
+/// Copies are spread across a two-host rack and a one-host rack. If the single host fails first,
+/// there is nowhere to rebuild, and the next failure may lose the last copy. Any other first
+/// failure allows a rebuild.
 #[test]
-fn the_worst_order_prevents_that_copies_are_written_anew() {
+fn worst_order_prevents_rebuild() {
     let mut plan = sites(PlatformId::HyperV2022, &[2, 1]);
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     plan.storage.protection = Some(Protection::TwoCopies);
     plan.storage.apart = Some(FailureUnit::FaultDomain);
     plan.policy.failure_unit = Some(FailureUnit::Host);
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
-    assert_eq!(data(&plan).survived(), Some(1));
+    assert_eq!(first_pool(&plan).tolerated_failures(), Some(1));
 }
 
-/// Three copies on seven hosts, of which two are a site; vSAN wants five hosts for them. After the loss of a
-/// single host all is written anew; then the site costs two copies that find no place, and one more host the
-/// third. The other way round the first two would have been written anew.
+/// vSAN needs five hosts for three copies, and there are seven, two of them in one site. A single
+/// host fails first and is rebuilt. The large site then costs two copies that cannot be rebuilt,
+/// and one more host costs the third. Had the large site failed first, its copies would have been
+/// rebuilt.
 #[test]
-fn the_worst_order_keeps_the_largest_loss_for_later() {
+fn worst_order_may_start_with_small_failure() {
     let mut plan = sites(PlatformId::Vsphere8, &[2, 1, 1, 1, 1, 1]);
     plan.storage.kind = Some(StorageKind::VsanOriginal);
     plan.storage.protection = Some(Protection::ThreeCopies);
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
-    assert_eq!(data(&plan).survived(), Some(2));
+    assert_eq!(first_pool(&plan).tolerated_failures(), Some(2));
 }
 
-/// Microsoft: a cluster with Storage Spaces Direct survives two failures, however many hosts it has, although
-/// all is written anew in between. Ceph's only limit is that of its monitors: five of nine must be left.
+/// According to Microsoft, Storage Spaces Direct tolerates only two failures, regardless of cluster
+/// size and rebuilds. Ceph is limited only by its monitors, of which five of nine must remain.
 #[test]
 fn storage_spaces_direct_survives_two_failures_at_most() {
-    let survived = |kind| {
-        let mut plan = stored(kind, Protection::TwoCopies, 9, (4, TB));
+    let tolerated = |kind| {
+        let mut plan = storage_plan(kind, Protection::TwoCopies, 9, (4, TB));
         plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
-        data(&plan).survived()
+        first_pool(&plan).tolerated_failures()
     };
-    assert_eq!(survived(StorageKind::StorageSpacesDirect), Some(2));
-    assert_eq!(survived(StorageKind::Ceph), Some(4));
+    assert_eq!(tolerated(StorageKind::StorageSpacesDirect), Some(2));
+    assert_eq!(tolerated(StorageKind::Ceph), Some(4));
 }
 
-/// Whoever replicates disks to a host has to set it up anew when that host is gone.
+/// When a replica host fails, an administrator must configure a new one.
 #[test]
-fn replicated_disks_get_no_new_copies_by_themselves() {
-    let mut plan = stored(StorageKind::Replicated, Protection::TwoCopies, 5, (4, TB));
+fn replicated_disks_do_not_rebuild_automatically() {
+    let mut plan = storage_plan(StorageKind::Replicated, Protection::TwoCopies, 5, (4, TB));
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
-    assert_eq!(data(&plan).survived(), Some(1));
+    assert_eq!(first_pool(&plan).tolerated_failures(), Some(1));
 }
 
-/// Two racks of two hosts: Azure Local keeps two copies there, or four, and four unless the plan says
-/// otherwise. With three asked for, two count: one in each rack, so a whole rack may fail.
+/// On two racks, Azure Local supports two or four copies, and defaults to four. Three copies count
+/// as two, one in each rack, so a whole rack may still fail.
 #[test]
 fn two_racks_hold_two_copies_or_four() {
     let mut plan = sites(PlatformId::AzureLocal, &[2, 2]);
     plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
     plan.storage.apart = Some(FailureUnit::FaultDomain);
-    assert_eq!(data(&plan).storage.protection, Protection::FourCopies);
+    assert_eq!(first_pool(&plan).storage.protection, Protection::FourCopies);
     plan.storage.protection = Some(Protection::ThreeCopies);
     let problems = check(&plan).problems;
     assert!(
-        problems.iter().any(|one| one.code.0 == 1044),
+        problems.iter().any(|problem| problem.code.0 == 1044),
         "{problems:?}"
     );
-    assert_eq!(data(&plan).storage.protection, Protection::TwoCopies);
-    assert_eq!(data(&plan).survived(), Some(1));
+    assert_eq!(first_pool(&plan).storage.protection, Protection::TwoCopies);
+    assert_eq!(first_pool(&plan).tolerated_failures(), Some(1));
 }
 
-/// What has no room after one failure has none where two are asked about.
+/// Data that does not fit after one failure does not fit after two either.
 #[test]
-fn room_for_disks_lacks_after_more_failures_if_it_lacks_after_fewer() {
+fn data_fit_is_monotonic_in_failure_count() {
     for hosts in 3..8 {
-        let mut plan = stored(
+        let mut plan = storage_plan(
             StorageKind::Ceph,
             Protection::ThreeCopies,
             hosts,
@@ -446,17 +465,22 @@ fn room_for_disks_lacks_after_more_failures_if_it_lacks_after_fewer() {
         );
         for terabytes in 1..20 {
             plan.vms[0].disk = Some(DiskSpace::from_gigabytes(terabytes * TB));
-            let data = data(&plan);
-            let holds: Vec<bool> = (0..hosts as u32).map(|k| data.holds(k)).collect();
-            assert!(holds.is_sorted_by(|one, next| one >= next), "{holds:?}");
+            let pool = first_pool(&plan);
+            let fits: Vec<bool> = (0..hosts as u32)
+                .map(|failures| pool.data_fits(failures))
+                .collect();
+            assert!(
+                fits.is_sorted_by(|previous, next| previous >= next),
+                "{fits:?}"
+            );
         }
     }
 }
 
-/// The drives of a pool vote: with a host that has most of them all is gone.
+/// Pool quorum counts drives, so it is lost with a host that has most of them.
 #[test]
-fn a_pool_of_spaces_needs_most_of_its_drives() {
-    let survived = |drives: &[u32]| {
+fn s2d_pool_needs_majority_of_drives() {
+    let tolerated = |drives: &[u32]| {
         let mut plan = sites(PlatformId::HyperV2022, &vec![1; drives.len()]);
         plan.policy.failure_unit = Some(FailureUnit::Host);
         plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
@@ -464,15 +488,15 @@ fn a_pool_of_spaces_needs_most_of_its_drives() {
         for (host, drives) in plan.hosts.iter_mut().zip(drives) {
             host.drives = Some(*drives);
         }
-        data(&plan).survived()
+        first_pool(&plan).tolerated_failures()
     };
-    assert_eq!(survived(&[4, 4, 4, 4]), Some(1));
-    assert_eq!(survived(&[16, 4, 4, 4]), Some(0));
-    // Two of five hosts hold nothing: of the three others one may fail, and no two.
-    assert_eq!(survived(&[4, 4, 4, 0, 0]), Some(1));
+    assert_eq!(tolerated(&[4, 4, 4, 4]), Some(1));
+    assert_eq!(tolerated(&[16, 4, 4, 4]), Some(0));
+    // Only three of the five hosts have drives, so one of them may fail, but not two.
+    assert_eq!(tolerated(&[4, 4, 4, 0, 0]), Some(1));
 }
 
-/// With one of three copies Ceph writes nothing, though none was lost.
+/// With only one of three copies, Ceph blocks writes even before any failure.
 #[test]
 fn ceph_needs_two_hosts_with_data() {
     let mut plan = sites(PlatformId::Proxmox, &[1, 1, 1]);
@@ -480,5 +504,5 @@ fn ceph_needs_two_hosts_with_data() {
     for host in &mut plan.hosts[1..] {
         host.drives = Some(0);
     }
-    assert_eq!(data(&plan).survived(), None);
+    assert_eq!(first_pool(&plan).tolerated_failures(), None);
 }

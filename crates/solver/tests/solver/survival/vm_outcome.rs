@@ -16,22 +16,23 @@ use headroom::survival::{Verdict, VmOutcome};
 use headroom::units::Memory;
 use serde_json::Value;
 
-use test_support::plain::{answers, plain};
 use test_support::sentences;
+use test_support::simple::{answers, simple_plan};
 use test_support::wording;
 
 const EFFORT: Effort = Effort::INTERACTIVE;
 
-/// What is said about the loss of a host.
-fn said(known: &Answers, host: u32) -> String {
-    let outcome = known.fail(&[HostIndex(host)], EFFORT);
-    failure(&known.cluster, &known.placement, &outcome).sentence
+/// The sentence that describes the failure of a host.
+fn failure_text(solved: &Answers, host: u32) -> String {
+    let outcome = solved.fail(&[HostIndex(host)], EFFORT);
+    failure(&solved.cluster, &solved.placement, &outcome).sentence
 }
 
-/// The VMs of a list in JSON.
-fn names(list: &Value) -> Vec<&str> {
-    let all = list.as_array().unwrap().iter();
-    all.map(|one| one.as_str().or(one["vm"].as_str()).unwrap())
+/// The VM names in a JSON array of names or objects.
+fn vm_names(list: &Value) -> Vec<&str> {
+    let entries = list.as_array().unwrap().iter();
+    entries
+        .map(|entry| entry.as_str().or(entry["vm"].as_str()).unwrap())
         .collect()
 }
 
@@ -50,165 +51,183 @@ fn restart_plans(plan: &Plan) -> Value {
     json(plan)["failoverCapacity"]["restartPlans"].take()
 }
 
-/// v0 (5, low) and v1 (9) must share a host, and v2 (6) runs on the other one of 16. Without h0 all
-/// three would need 20: v1 and v2 need 15, and v0 stays down.
+/// v0 (5 GiB, low priority) and v1 (9 GiB) must share a host, and v2 (6 GiB) runs on the other 16
+/// GiB host. If h0 fails, all three would need 20 GiB. v1 and v2 need 15 GiB, so only v0 stays
+/// down.
 #[test]
-fn of_vms_that_share_a_host_one_may_stay_down() {
+fn one_member_of_affinity_group_may_be_shed() {
     let _wording = wording::snapshot!();
-    let mut plan = plain(&[16, 16], &[(5, 0), (9, 0), (6, 1)]);
+    let mut plan = simple_plan(&[16, 16], &[(5, 0), (9, 0), (6, 1)]);
     plan.policy.shed = Some(Shed::Low);
     plan.vms[0].priority = Priority::Low;
     for vm in &mut plan.vms[..2] {
         vm.affinity = Some("together".to_owned());
     }
-    let known = answers(&plan);
-    wording::check(&said(&known, 0), &["2", "h0", "h1", "v0"]);
+    let solved = answers(&plan);
+    wording::check(&failure_text(&solved, 0), &["2", "h0", "h1", "v0"]);
     let json = restart_plans(&plan);
-    assert_eq!(names(&json[0]["restarts"]), ["v1"]);
-    assert_eq!(names(&json[0]["shed"]), ["v0"]);
-    let losses = timelines(&plan, &known, EFFORT);
-    assert_eq!(losses[0].restarted().len(), 1);
-    assert_eq!(losses[0].shed.stay_down.len(), 1);
-    assert!(losses[0].not_restarted.is_empty());
+    assert_eq!(vm_names(&json[0]["restarts"]), ["v1"]);
+    assert_eq!(vm_names(&json[0]["shed"]), ["v0"]);
+    let outages = timelines(&plan, &solved, EFFORT);
+    assert_eq!(outages[0].restarted().len(), 1);
+    assert_eq!(outages[0].shed.stay_down.len(), 1);
+    assert!(outages[0].not_restarted.is_empty());
 }
 
-/// Three VMs of 2 on each of two hosts of 10, all of which may stay down: five have room. Those that
-/// run go on, two of the others restart, and one waits.
+/// Two 10 GiB hosts each run three 2 GiB VMs, all of which may be shed. One host fits five, so its
+/// VMs keep running, two others restart, and one stays down.
 #[test]
-fn nobody_is_shut_down_for_one_that_is_no_more_important() {
+fn vm_is_shut_down_only_for_higher_priority() {
     let _wording = wording::snapshot!();
-    let mut plan = plain(&[10, 10], &[(2, 0), (2, 1), (2, 0), (2, 1), (2, 0), (2, 1)]);
+    let mut plan = simple_plan(&[10, 10], &[(2, 0), (2, 1), (2, 0), (2, 1), (2, 0), (2, 1)]);
     plan.policy.shed = Some(Shed::LowAndMedium);
-    let known = answers(&plan);
-    wording::check(&said(&known, 0), &["2", "3", "h0", "h1", "v4"]);
-    // Beside one that must restart and needs 6 two others have room.
+    let solved = answers(&plan);
+    wording::check(&failure_text(&solved, 0), &["2", "3", "h0", "h1", "v4"]);
+    // A 6 GiB VM that must restart leaves capacity for only two others.
     plan.vms[0].priority = Priority::High;
     plan.vms[0].memory = VmMemory::Static(Memory::from_gib(6));
-    let known = answers(&plan);
-    wording::check(&said(&known, 0), &["3", "h0", "h1", "v2", "v4", "v5"]);
+    let solved = answers(&plan);
+    wording::check(
+        &failure_text(&solved, 0),
+        &["3", "h0", "h1", "v2", "v4", "v5"],
+    );
 }
 
-/// Two hosts of 10 with a VM of 6 each. The one that nobody starts automatically runs on when the
-/// other host fails, whatever may be shed: 12 do not fit.
+/// Two 10 GiB hosts each run a 6 GiB VM. The VM without autostart keeps running under every
+/// shedding policy, so the other VM cannot restart on its host.
 #[test]
 fn a_vm_that_is_not_started_automatically_is_not_shut_down() {
     for shed in [Shed::Nothing, Shed::Low, Shed::LowAndMedium] {
-        let mut plan = plain(&[10, 10], &[(6, 0), (6, 1)]);
+        let mut plan = simple_plan(&[10, 10], &[(6, 0), (6, 1)]);
         plan.policy.shed = Some(shed);
         plan.vms[0].priority = Priority::NoAutoStart;
         plan.vms[1].priority = Priority::High;
-        let known = answers(&plan);
-        assert_eq!(known.tolerated(), Some(0), "{shed:?}");
-        let outcome = known.fail(&[HostIndex(1)], EFFORT);
+        let solved = answers(&plan);
+        assert_eq!(solved.tolerated(), Some(0), "{shed:?}");
+        let outcome = solved.fail(&[HostIndex(1)], EFFORT);
         assert_eq!(outcome.verdict, Verdict::Fails);
         assert_eq!(outcome.vms(VmOutcome::FindsNoRoom).count(), 1);
         assert_eq!(outcome.fates.len(), 1, "{:?}", outcome.fates);
-        // Its own host fails: it waits for the repair.
-        let outcome = known.fail(&[HostIndex(0)], EFFORT);
+        // If its own host fails, it stays down until the repair.
+        let outcome = solved.fail(&[HostIndex(0)], EFFORT);
         assert_eq!(outcome.vms(VmOutcome::NotRestarted).count(), 1);
     }
 }
 
-/// Two sites of one host, and a disk in one of them: with that site go two of three votes. The host
-/// alone takes one vote.
+/// Two sites have one host each, and one has the disk witness. That site's failure costs two of
+/// three votes, but its host's failure costs only one.
 #[test]
-fn a_host_may_die_without_its_site() {
+fn host_failure_does_not_imply_site_failure() {
     let _wording = wording::snapshot!();
-    let mut plan = plain(&[16, 16], &[(4, 0), (4, 1)]);
+    let mut plan = simple_plan(&[16, 16], &[(4, 0), (4, 1)]);
     plan.policy.failure_unit = Some(FailureUnit::FaultDomain);
     plan.policy.witness = Some(Witness::Disk);
     for (host, site) in plan.hosts.iter_mut().zip(["A", "B"]) {
         host.fault_domain = Some(site.to_owned());
     }
-    let known = answers(&plan);
-    wording::check(&said(&known, 0), &["h0", "h1"]);
+    let solved = answers(&plan);
+    wording::check(&failure_text(&solved, 0), &["h0", "h1"]);
     let json = restart_plans(&plan);
     assert_eq!(
         (&json[0]["verdict"], &json[0]["votes"]),
         (&"survives".into(), &"kept".into())
     );
-    let rows = restarts::table(&known, &known.placement, EFFORT);
-    let told: Vec<(&str, &str)> = rows.iter().map(|row| (&*row.lost, row.what)).collect();
+    let rows = restarts::table(&solved, &solved.placement, EFFORT);
+    let events: Vec<(&str, &str)> = rows.iter().map(|row| (&*row.lost, row.what)).collect();
     let stops = "is down: the cluster stops";
-    let (a, b) = ("A (h0)", "B (h1)");
-    let (sites, hosts) = told.split_at(4);
-    assert_eq!(sites, [(a, stops), (a, stops), (b, stops), (b, stops)]);
+    let (site_a, site_b) = ("A (h0)", "B (h1)");
+    let (sites, hosts) = events.split_at(4);
+    assert_eq!(
+        sites,
+        [
+            (site_a, stops),
+            (site_a, stops),
+            (site_b, stops),
+            (site_b, stops)
+        ]
+    );
     assert_eq!(hosts, [("h0", "restarts"), ("h1", "restarts")]);
 }
 
-/// Without a witness, one of two votes is no majority: nothing restarts, wherever it is asked.
+/// Without a witness, one of two votes is not a quorum, so no output may show a restart.
 #[test]
-fn in_a_cluster_that_stops_nothing_restarts() {
-    let mut plan = plain(&[16, 16], &[(4, 0), (4, 1)]);
+fn nothing_restarts_without_quorum() {
+    let mut plan = simple_plan(&[16, 16], &[(4, 0), (4, 1)]);
     plan.policy.quorum = Some(QuorumRule::Majority);
     plan.policy.witness = Some(Witness::None);
-    let known = answers(&plan);
+    let solved = answers(&plan);
     let json = restart_plans(&plan);
     assert_eq!(json[0]["verdict"], "fails");
-    assert!(names(&json[0]["restarts"]).is_empty(), "{json}");
-    let rows = placement::table(&known, &known.placement, EFFORT);
+    assert!(vm_names(&json[0]["restarts"]).is_empty(), "{json}");
+    let rows = placement::table(&solved, &solved.placement, EFFORT);
     assert!(rows.iter().all(|row| row.restarts_on.is_empty()));
 }
 
-/// VMs with their new hosts, and those that stay down or are shut down.
-type Told = (BTreeMap<String, String>, Vec<String>);
+/// The new host of each restarted VM, and the sorted names of the VMs that stay down or are shut
+/// down.
+type RestartSummary = (BTreeMap<String, String>, Vec<String>);
 
-fn told(loss: &Value) -> Told {
-    let restarts = loss["restarts"].as_array().unwrap().iter();
+fn restart_summary(scenario: &Value) -> RestartSummary {
+    let restarts = scenario["restarts"].as_array().unwrap().iter();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
-    let restarts = restarts.map(|one| (text(&one["vm"]), text(&one["host"])));
-    let mut shed: Vec<String> = loss["shed"].as_array().unwrap().iter().map(text).collect();
+    let restarts = restarts.map(|entry| (text(&entry["vm"]), text(&entry["host"])));
+    let mut shed: Vec<String> = scenario["shed"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(text)
+        .collect();
     shed.sort();
     (restarts.collect(), shed)
 }
 
-/// The restart plans, the outage, the table of restarts and that of the placement tell the same of
-/// every host of unusual plans; and no VM both restarts and stays down.
+/// On unusual random plans, the restart plans, the outages, the restart table and the placement
+/// table agree for every host. No VM both restarts and stays down.
 #[test]
-fn every_place_tells_the_same_restarts() {
+fn all_outputs_report_same_restarts() {
     let (mut restarting, mut shed) = (0, 0);
     for seed in 0..400 {
-        let mut plan: Plan = sentences::plan(seed);
-        for (at, vm) in plan.vms.iter_mut().enumerate() {
-            // Of VMs by their names, and of those that run: a stopped one has no outage.
-            vm.name = format!("V{at}n");
+        let mut plan: Plan = sentences::edge_case_plan(seed);
+        for (index, vm) in plan.vms.iter_mut().enumerate() {
+            // VMs are compared by name, and must be running because a stopped VM has no outage.
+            vm.name = format!("V{index}n");
             vm.power = Power::Running;
         }
         plan.policy.failure_unit = None;
-        let Some(known) = assess(&plan, EFFORT).answers else {
+        let Some(solved) = assess(&plan, EFFORT).answers else {
             continue;
         };
         let json = json(&plan);
         let plans = json["failoverCapacity"]["restartPlans"].as_array().unwrap();
-        let losses = json["outages"]["losses"].as_array().unwrap();
-        let rows = restarts::table(&known, known.assumed_placement(), EFFORT);
-        let homes = placement::table(&known, known.assumed_placement(), EFFORT);
-        let timelines = headroom::outage::timelines(&plan, &known, EFFORT);
-        for ((loss, outage), timeline) in plans.iter().zip(losses).zip(&timelines) {
-            let host = loss["failedHost"].as_str().unwrap();
-            let (restarts, down) = told(loss);
+        let outages = json["outages"]["losses"].as_array().unwrap();
+        let rows = restarts::table(&solved, solved.assumed_placement(), EFFORT);
+        let placement_rows = placement::table(&solved, solved.assumed_placement(), EFFORT);
+        let timelines = headroom::outage::timelines(&plan, &solved, EFFORT);
+        for ((restart_plan, outage), timeline) in plans.iter().zip(outages).zip(&timelines) {
+            let host = restart_plan["failedHost"].as_str().unwrap();
+            let (restarts, down) = restart_summary(restart_plan);
             assert!(
                 down.iter().all(|vm| !restarts.contains_key(vm)),
-                "{seed}: {loss}"
+                "{seed}: {restart_plan}"
             );
             // A restart plan is the best case. Everything else follows the platform.
-            let (result, cluster) = (&timeline.result, &known.cluster);
+            let (result, cluster) = (&timeline.result, &solved.cluster);
             let expected = result
                 .expected
                 .restarted()
                 .map(|(vm, host)| (cluster.vm_name(vm), cluster.host_name(host)));
-            let mut expected: Told = (
+            let mut expected: RestartSummary = (
                 expected.collect(),
                 timeline.shed.all().map(|vm| cluster.vm_name(vm)).collect(),
             );
             expected.1.sort();
-            if known.spread_concern().is_none() {
+            if solved.spread_concern().is_none() {
                 assert!(
                     result.follows_scheduler || (restarts, down) == expected,
                     "{seed}"
                 );
                 assert!(
-                    loss["verdict"] == "survives" || outage["verdict"] != "survives",
+                    restart_plan["verdict"] == "survives" || outage["verdict"] != "survives",
                     "{seed}"
                 );
             }
@@ -218,17 +237,22 @@ fn every_place_tells_the_same_restarts() {
                 "{seed}"
             );
             if outage["neverStarts"].is_null() {
-                assert_eq!(told(outage), expected, "{seed}");
+                assert_eq!(restart_summary(outage), expected, "{seed}");
             }
             let (restarts, down) = expected;
-            let of_host = rows.iter().filter(|row| row.lost == host);
-            let listed = of_host.filter(|row| row.what == "restarts");
+            let host_rows = rows.iter().filter(|row| row.lost == host);
+            let listed = host_rows.filter(|row| row.what == "restarts");
             let listed = listed.map(|row| (row.vm.clone(), row.runs_on.clone()));
             assert_eq!(listed.collect::<BTreeMap<_, _>>(), restarts, "{seed}");
-            let here = homes.iter().filter(|row| row.host_planned == host);
-            let here = here.filter(|row| !row.restarts_on.is_empty());
-            let here = here.map(|row| (row.vm.clone(), row.restarts_on.clone()));
-            assert_eq!(here.collect::<BTreeMap<_, _>>(), restarts, "{seed}");
+            let from_placement = placement_rows.iter().filter(|row| row.host_planned == host);
+            let from_placement = from_placement.filter(|row| !row.restarts_on.is_empty());
+            let from_placement =
+                from_placement.map(|row| (row.vm.clone(), row.restarts_on.clone()));
+            assert_eq!(
+                from_placement.collect::<BTreeMap<_, _>>(),
+                restarts,
+                "{seed}"
+            );
             restarting += restarts.len();
             shed += down.len();
         }
@@ -239,42 +263,44 @@ fn every_place_tells_the_same_restarts() {
     );
 }
 
-/// v0 (10) finds no room beside v1 (8) on 16; of two VMs one does.
+/// v0 (10 GiB) does not fit with v1 (8 GiB) on a 16 GiB host. The text gives a VM count only if the
+/// failed host has several.
 #[test]
-fn a_single_vm_is_not_counted() {
+fn text_omits_count_for_single_vm() {
     let _wording = wording::snapshot!();
-    let known = answers(&plain(&[16, 16], &[(10, 0), (8, 1)]));
-    wording::check(&said(&known, 0), &["h0", "10 GiB"]);
-    let known = answers(&plain(&[16, 16], &[(10, 0), (2, 0), (8, 1)]));
-    wording::check(&said(&known, 0), &["2", "h0", "10 GiB"]);
+    let solved = answers(&simple_plan(&[16, 16], &[(10, 0), (8, 1)]));
+    wording::check(&failure_text(&solved, 0), &["h0", "10 GiB"]);
+    let solved = answers(&simple_plan(&[16, 16], &[(10, 0), (2, 0), (8, 1)]));
+    wording::check(&failure_text(&solved, 0), &["2", "h0", "10 GiB"]);
 }
 
-/// Stopped VMs that need room do not restart: there is room to start them, or there is none.
+/// If stopped VMs count, the result reports whether there is capacity to start them, but they do
+/// not restart.
 #[test]
-fn a_stopped_vm_has_room_and_does_not_restart() {
+fn stopped_vm_reserves_capacity_but_does_not_restart() {
     let _wording = wording::snapshot!();
-    let mut plan = plain(&[16, 16], &[(4, 0), (6, 0), (4, 1)]);
+    let mut plan = simple_plan(&[16, 16], &[(4, 0), (6, 0), (4, 1)]);
     plan.policy.count_stopped = Some(true);
     plan.vms[1].power = Power::Stopped;
-    let known = answers(&plan);
-    wording::check(&said(&known, 0), &["h0", "h1"]);
-    let outcome = known.fail(&[HostIndex(0)], EFFORT);
+    let solved = answers(&plan);
+    wording::check(&failure_text(&solved, 0), &["h0", "h1"]);
+    let outcome = solved.fail(&[HostIndex(0)], EFFORT);
     let restarted: Vec<u32> = outcome.restarted().map(|(vm, _)| vm.0).collect();
     assert_eq!(restarted, [0]);
     assert_eq!(outcome.vms(VmOutcome::HasRoom(HostIndex(1))).count(), 1);
-    assert_eq!(names(&restart_plans(&plan)[0]["restarts"]), ["v0"]);
+    assert_eq!(vm_names(&restart_plans(&plan)[0]["restarts"]), ["v0"]);
     plan.vms[1].memory = VmMemory::Static(Memory::from_gib(10));
-    wording::check(&said(&answers(&plan), 0), &["2", "h0", "4 GiB"]);
+    wording::check(&failure_text(&answers(&plan), 0), &["2", "h0", "4 GiB"]);
     plan.vms.remove(0);
     plan.vms[0].memory = VmMemory::Static(Memory::from_gib(14));
-    wording::check(&said(&answers(&plan), 0), &["h0", "14 GiB"]);
+    wording::check(&failure_text(&answers(&plan), 0), &["h0", "14 GiB"]);
 }
 
-/// h1 fails with y (10), and has room only if a or b (4 each) joins the other one. x (2) on h0 may run on h1
-/// alone: it breaks that rule today, and goes on doing so.
+/// When h1 fails, v2 (10 GiB) fits only if v1 and v3 (4 GiB each) move onto one host. v0 (2 GiB)
+/// runs on h0 although only h1 is allowed, and may stay there.
 #[test]
-fn who_breaks_a_rule_may_stay_where_it_is() {
-    let mut plan = plain(&[12; 3], &[(2, 0), (4, 0), (10, 1), (4, 2)]);
+fn rule_violator_may_stay_on_its_host() {
+    let mut plan = simple_plan(&[12; 3], &[(2, 0), (4, 0), (10, 1), (4, 2)]);
     plan.policy.after_failure = Some(AfterFailure::Rearrange);
     plan.vms[0].possible_owners = vec!["h1".to_owned()];
     let outcome = answers(&plan).fail(&[HostIndex(1)], EFFORT);
@@ -282,7 +308,7 @@ fn who_breaks_a_rule_may_stay_where_it_is() {
     assert_eq!(outcome.verdict, Verdict::Survives, "{outcome:?}");
     let moved: Vec<u32> = outcome.moved().map(|(vm, _)| vm.0).collect();
     assert!(moved == [1] || moved == [3], "{moved:?}");
-    // With 9 instead of 4 on h0 nothing makes room, whatever becomes of x.
+    // If v1 has 9 GiB, no rearrangement fits, wherever v0 goes.
     plan.vms[1].memory = VmMemory::Static(Memory::from_gib(9));
     let outcome = answers(&plan).fail(&[HostIndex(1)], EFFORT);
     assert_eq!(outcome.verdict, Verdict::Fails, "{outcome:?}");

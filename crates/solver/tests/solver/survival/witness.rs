@@ -3,7 +3,7 @@
 
 use headroom::cluster::HostIndex;
 use headroom::migration::StaysDown;
-use headroom::migration::schedule::patch_night;
+use headroom::migration::schedule::plan_rolling_update;
 use headroom::model::{HostState, Plan, PlatformId, QuorumRule, Witness, WitnessPlace};
 use headroom::outage::storm::NeverStarts;
 use headroom::outage::timelines;
@@ -11,103 +11,108 @@ use headroom::report::{quorum, restarts};
 use headroom::settings::Effort;
 use headroom::survival::Health;
 
-use test_support::plain::answers;
-use test_support::sites::{in_site, roomy, sites};
+use test_support::simple::answers;
+use test_support::sites::{in_site, lightly_loaded, sites};
 use test_support::wording;
 
-/// Four hosts that all vote for ever, and a share: five votes, of which three must be left.
-fn on_a_host(place: &str) -> Plan {
-    let mut plan = roomy(PlatformId::HyperV2022, 4);
+/// Four hosts with static votes, and a file share witness on `host`. Quorum needs three of the five
+/// votes.
+fn with_witness_on(host: &str) -> Plan {
+    let mut plan = lightly_loaded(PlatformId::HyperV2022, 4);
     plan.policy.quorum = Some(QuorumRule::Majority);
     plan.policy.witness = Some(Witness::FileShare);
-    plan.policy.witness_place = Some(WitnessPlace::FaultDomain(place.to_owned()));
+    plan.policy.witness_place = Some(WitnessPlace::FaultDomain(host.to_owned()));
     plan
 }
 
 #[test]
-fn two_votes_go_with_its_host() {
-    let known = answers(&on_a_host("h1"));
-    let quorum = &known.ground.quorum;
-    // With h1 go two of five votes; with h1 and another host three.
-    assert_eq!(quorum.survived(), Some(1));
+fn witness_host_failure_costs_two_votes() {
+    let result = answers(&with_witness_on("h1"));
+    let quorum = &result.ground.quorum;
+    // The failure of h1 costs two of five votes, or three together with another host.
+    assert_eq!(quorum.tolerated_failures(), Some(1));
     assert_eq!(
-        quorum.may_fail(&[], &[HostIndex(0), HostIndex(2)]),
+        quorum.after_failure_of(&[], &[HostIndex(0), HostIndex(2)]),
         Health::Kept
     );
     assert_eq!(
-        quorum.may_fail(&[], &[HostIndex(0), HostIndex(1)]),
+        quorum.after_failure_of(&[], &[HostIndex(0), HostIndex(1)]),
         Health::Lost
     );
-    // While h1 is patched, none may fail; while another one is, h1 must not.
+    // While h1 is patched, no host may fail. While another host is patched, h1 must not fail.
     assert_eq!(quorum.survives(&[HostIndex(1)], 1), Health::Lost);
     assert_eq!(quorum.survives(&[HostIndex(0)], 1), Health::Lost);
     assert_eq!(
-        quorum.may_fail(&[HostIndex(0)], &[HostIndex(2)]),
+        quorum.after_failure_of(&[HostIndex(0)], &[HostIndex(2)]),
         Health::Kept
     );
 }
 
 #[test]
-fn its_host_is_patched_alone() {
-    let beside_h1 = |place: WitnessPlace| {
-        let mut plan = on_a_host("h1");
-        plan.policy.witness_place = Some(place);
-        let known = answers(&plan);
+fn witness_host_is_patched_alone() {
+    let wave_size_and_tolerance = |location: WitnessPlace| {
+        let mut plan = with_witness_on("h1");
+        plan.policy.witness_place = Some(location);
+        let result = answers(&plan);
         let effort = Effort::INTERACTIVE;
-        let night = patch_night(&plan, &known.cluster, &known.placement, effort);
-        let mut waves = night.waves.iter();
+        let update = plan_rolling_update(&plan, &result.cluster, &result.placement, effort);
+        let mut waves = update.waves.iter();
         let wave = waves.find(|wave| wave.hosts.contains(&HostIndex(1)));
-        (wave.map(|wave| wave.hosts.len()), night.tolerates())
+        (wave.map(|wave| wave.hosts.len()), update.tolerates())
     };
-    // With h1 and another host three of five votes are out, and while any host is, h1 must not fail.
+    // Patching h1 with another host would remove three of five votes. While any other host is down,
+    // h1 must not fail.
     let on_h1 = WitnessPlace::FaultDomain("h1".to_owned());
-    assert_eq!(beside_h1(on_h1), (Some(1), Some(0)));
-    // In a third place the share keeps three of five votes while two hosts are gone.
-    assert_eq!(beside_h1(WitnessPlace::Elsewhere), (Some(1), Some(1)));
+    assert_eq!(wave_size_and_tolerance(on_h1), (Some(1), Some(0)));
+    // With the share in a third location, three of five votes remain while two hosts are down.
+    assert_eq!(
+        wave_size_and_tolerance(WitnessPlace::Elsewhere),
+        (Some(1), Some(1))
+    );
 }
 
-/// Two hosts, each with a vote, and the share on the second: without that one vote of three is left.
+/// Two hosts, with the share on the second. If that host fails, only one of three votes remains.
 #[test]
-fn the_other_host_restarts_nothing_without_the_votes() {
-    let mut plan = on_a_host("h1");
+fn survivor_restarts_nothing_without_quorum() {
+    let mut plan = with_witness_on("h1");
     plan.policy.quorum = None;
     plan.hosts.truncate(2);
-    let known = answers(&plan);
-    let losses = timelines(&plan, &known, Effort::INTERACTIVE);
-    let stops: Vec<bool> = losses
+    let result = answers(&plan);
+    let outages = timelines(&plan, &result, Effort::INTERACTIVE);
+    let stops: Vec<bool> = outages
         .iter()
-        .map(|loss| loss.restarts == Err(NeverStarts::NoMajority))
+        .map(|outage| outage.restarts == Err(NeverStarts::NoMajority))
         .collect();
     assert_eq!(stops, [false, true]);
-    for times in &known.migration {
+    for times in &result.migration {
         assert_eq!(times.unplanned, Err(StaysDown::ClusterMayStop));
     }
-    let rows = restarts::table(&known, &known.placement, Effort::INTERACTIVE);
-    let told: Vec<(&str, &str)> = rows.iter().map(|row| (&row.vm[..], row.what)).collect();
-    // With h1 go two votes, and the other host stops with its VM as well.
+    let rows = restarts::table(&result, &result.placement, Effort::INTERACTIVE);
+    let events: Vec<(&str, &str)> = rows.iter().map(|row| (&row.vm[..], row.what)).collect();
+    // The failure of h1 costs two votes, so the other host and its VM stop too.
     let stops = "is down: the cluster stops";
     let expected = [("v0", "restarts"), ("v0", stops), ("v1", stops)];
-    assert_eq!(told, expected);
+    assert_eq!(events, expected);
 }
 
-/// One host beside the share and two elsewhere: of four votes three must be left.
+/// One host is in the share's site, and two are in another. Quorum needs three of the four votes.
 #[test]
-fn a_site_takes_its_witness_along_and_its_last_host_does_not() {
+fn witness_fails_with_its_site_but_not_with_the_sites_only_host() {
     let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::HyperV2022, &[1, 2]);
     plan.policy.quorum = Some(QuorumRule::Majority);
     plan.policy.witness = Some(Witness::FileShare);
     plan.policy.witness_place = in_site(0);
-    let known = answers(&plan);
-    let (effort, site) = (Effort::INTERACTIVE, &known.cluster.failure_units[0]);
-    assert!(!known.fail(&[HostIndex(0)], effort).stops());
-    assert!(known.lose_in(&known.placement, site, effort).stops());
-    wording::record(&quorum::sentence(&known));
-    // A building in which a host is only drained has power; of one in which all are off nobody knows.
-    for (state, is_there) in [(HostState::Maintenance, true), (HostState::Offline, false)] {
+    let result = answers(&plan);
+    let (effort, site) = (Effort::INTERACTIVE, &result.cluster.failure_units[0]);
+    assert!(!result.fail(&[HostIndex(0)], effort).stops());
+    assert!(result.fail_unit_in(&result.placement, site, effort).stops());
+    wording::record(&quorum::sentence(&result));
+    // A site whose host is only drained still has power. If all its hosts are offline, it may not.
+    for (state, has_quorum) in [(HostState::Maintenance, true), (HostState::Offline, false)] {
         plan.hosts[0].state = state;
-        let known = answers(&plan);
-        assert_eq!(known.ground.stands_without(&[]), is_there);
-        wording::record(&quorum::sentence(&known));
+        let result = answers(&plan);
+        assert_eq!(result.ground.is_available_without(&[]), has_quorum);
+        wording::record(&quorum::sentence(&result));
     }
 }

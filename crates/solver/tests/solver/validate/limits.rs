@@ -1,4 +1,4 @@
-//! Which limits of a platform are told, and what the table of platforms holds.
+//! Warnings about platform limits, and the limits in the platform table.
 
 use headroom::cluster::HostIndex;
 use headroom::migration::migration_times;
@@ -8,21 +8,21 @@ use headroom::model::{
 use headroom::units::Memory;
 use headroom::validate::check;
 
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 use test_support::wording;
 
 const NONE: [u16; 0] = [];
 
-/// Problems about limits: their codes.
-fn limits(plan: &Plan) -> Vec<u16> {
+/// The codes of the plan's platform limit warnings.
+fn limit_codes(plan: &Plan) -> Vec<u16> {
     let problems = check(plan).problems.into_iter();
     let codes = problems.map(|problem| problem.code.0);
     codes.filter(|code| (2000..3000).contains(code)).collect()
 }
 
-/// So many hosts and VMs, each VM tiny, and processors enough for all of them.
+/// A cluster of large hosts and tiny VMs, so that only their counts matter.
 fn cluster(platform: PlatformId, hosts: u32, vms: u32) -> Plan {
-    let mut plan = plain(&[512], &[(1, 0)]);
+    let mut plan = simple_plan(&[512], &[(1, 0)]);
     plan.platform = platform;
     (plan.hosts[0].count, plan.hosts[0].cores) = (hosts, 64);
     plan.vms[0].count = vms;
@@ -31,24 +31,33 @@ fn cluster(platform: PlatformId, hosts: u32, vms: u32) -> Plan {
 }
 
 #[test]
-fn seventeen_nodes_and_a_thousand_and_one_vms_are_too_many_for_2008_r2() {
-    let most = cluster(PlatformId::HyperV2008R2, 16, 1000);
-    assert_eq!(limits(&most), NONE);
-    assert_eq!(limits(&cluster(PlatformId::HyperV2008R2, 17, 1000)), [2001]);
-    assert_eq!(limits(&cluster(PlatformId::HyperV2008R2, 16, 1001)), [2002]);
-    assert_eq!(limits(&cluster(PlatformId::HyperV2012, 64, 8000)), NONE);
+fn warns_above_hyper_v_cluster_limits() {
+    let at_limit = cluster(PlatformId::HyperV2008R2, 16, 1000);
+    assert_eq!(limit_codes(&at_limit), NONE);
     assert_eq!(
-        limits(&cluster(PlatformId::HyperV2012, 65, 8001)),
+        limit_codes(&cluster(PlatformId::HyperV2008R2, 17, 1000)),
+        [2001]
+    );
+    assert_eq!(
+        limit_codes(&cluster(PlatformId::HyperV2008R2, 16, 1001)),
+        [2002]
+    );
+    assert_eq!(
+        limit_codes(&cluster(PlatformId::HyperV2012, 64, 8000)),
+        NONE
+    );
+    assert_eq!(
+        limit_codes(&cluster(PlatformId::HyperV2012, 65, 8001)),
         [2001, 2002]
     );
 }
 
-/// The most VMs of which no limit is told.
-fn most_vms(platform: PlatformId, hosts: u32) -> u32 {
+/// The largest VM count that causes no limit warning, found by bisection.
+fn max_vms(platform: PlatformId, hosts: u32) -> u32 {
     let (mut allowed, mut refused) = (0, 20_000);
     while refused - allowed > 1 {
         let vms = u32::midpoint(allowed, refused);
-        match limits(&cluster(platform, hosts, vms)).as_slice() {
+        match limit_codes(&cluster(platform, hosts, vms)).as_slice() {
             [] => allowed = vms,
             _ => refused = vms,
         }
@@ -57,64 +66,74 @@ fn most_vms(platform: PlatformId, hosts: u32) -> u32 {
 }
 
 #[test]
-fn the_most_vms_are_those_of_microsofts_tables() {
-    // In all, and on the average of the nodes that are left when one has failed.
-    let r2 = |nodes| {
-        let most = most_vms(PlatformId::HyperV2008R2, nodes);
-        (most, most / (nodes - 1))
+fn vm_limits_match_microsoft_tables() {
+    // The total, and the average per surviving node after one failure.
+    let limits_of_2008_r2 = |nodes| {
+        let total = max_vms(PlatformId::HyperV2008R2, nodes);
+        (total, total / (nodes - 1))
     };
-    assert_eq!([r2(2), r2(3), r2(4)], [(384, 384), (768, 384), (1000, 333)]);
+    assert_eq!(
+        [
+            limits_of_2008_r2(2),
+            limits_of_2008_r2(3),
+            limits_of_2008_r2(4)
+        ],
+        [(384, 384), (768, 384), (1000, 333)]
+    );
     let average = [250, 200, 166, 142, 125, 111, 100, 90, 83, 76, 71, 66];
     for (nodes, average) in (5..).zip(average) {
-        assert_eq!(r2(nodes), (1000, average), "{nodes} nodes");
+        assert_eq!(limits_of_2008_r2(nodes), (1000, average), "{nodes} nodes");
     }
     for (nodes, average) in [(16, 500), (32, 250), (64, 125)] {
-        assert_eq!(most_vms(PlatformId::HyperV2012, nodes) / nodes, average);
+        assert_eq!(max_vms(PlatformId::HyperV2012, nodes) / nodes, average);
     }
-    // 8000 on 8 nodes are 1000 each: all of them must be there, because a node runs 1024.
-    let mut eight = cluster(PlatformId::HyperV2012, 8, 8000);
-    assert_eq!(limits(&eight), [2003]);
-    eight.policy.tolerate = Some(0);
-    assert_eq!(limits(&eight), NONE);
-    eight.vms[0].count = 8001;
-    assert_eq!(limits(&eight), [2002]);
+    // A node runs at most 1,024 VMs, so 8,000 VMs need all eight nodes.
+    let mut eight_nodes = cluster(PlatformId::HyperV2012, 8, 8000);
+    assert_eq!(limit_codes(&eight_nodes), [2003]);
+    eight_nodes.policy.tolerate = Some(0);
+    assert_eq!(limit_codes(&eight_nodes), NONE);
+    eight_nodes.vms[0].count = 8001;
+    assert_eq!(limit_codes(&eight_nodes), [2002]);
 }
 
 #[test]
-fn more_vms_than_the_hosts_that_are_left_may_run_are_told() {
+fn warns_when_survivors_exceed_vms_per_host() {
     let _wording = wording::snapshot!();
     let mut plan = cluster(PlatformId::HyperV2008R2, 4, 700);
-    assert_eq!(limits(&plan), NONE);
+    assert_eq!(limit_codes(&plan), NONE);
     plan.policy.tolerate = Some(3);
     // Each has a vCPU, and 512 may be in use on a host.
-    assert_eq!(limits(&plan), [2003, 2011]);
+    assert_eq!(limit_codes(&plan), [2003, 2011]);
     let problems = check(&plan).problems;
-    let told = problems.iter().find(|problem| problem.code.0 == 2003);
-    wording::check(&told.unwrap().cause, &["700", "384"]);
+    let warning = problems.iter().find(|problem| problem.code.0 == 2003);
+    wording::check(&warning.unwrap().cause, &["700", "384"]);
 }
 
 #[test]
-fn a_witness_that_the_platform_does_not_have_is_told() {
+fn warns_about_unsupported_witness_type() {
     let mut plan = cluster(PlatformId::HyperV2012R2, 4, 4);
     plan.policy.witness = Some(Witness::FileShare);
-    assert_eq!(limits(&plan), NONE);
+    assert_eq!(limit_codes(&plan), NONE);
     plan.policy.witness = Some(Witness::Cloud);
-    assert_eq!(limits(&plan), [2004]);
+    assert_eq!(limit_codes(&plan), [2004]);
     plan.platform = PlatformId::HyperV2016;
-    assert_eq!(limits(&plan), NONE);
+    assert_eq!(limit_codes(&plan), NONE);
 }
 
 #[test]
 fn twenty_two_vms_are_too_many_for_a_drive_letter_each() {
     let _wording = wording::snapshot!();
     let mut plan = cluster(PlatformId::HyperV2008, 4, 22);
-    assert_eq!(limits(&plan), NONE);
+    assert_eq!(limit_codes(&plan), NONE);
     plan.storage.drive_letter_per_vm = Some(true);
-    assert_eq!(limits(&plan), [2005]);
+    assert_eq!(limit_codes(&plan), [2005]);
     // Shared volumes came with 2008 R2.
     let action = |plan: &Plan| {
         let mut problems = check(plan).problems.into_iter();
-        problems.find(|one| one.code.0 == 2005).unwrap().action
+        problems
+            .find(|problem| problem.code.0 == 2005)
+            .unwrap()
+            .action
     };
     let before = action(&plan);
     plan.platform = PlatformId::HyperV2008R2;
@@ -122,38 +141,38 @@ fn twenty_two_vms_are_too_many_for_a_drive_letter_each() {
     wording::record(&before);
     wording::record(&action(&plan));
     plan.vms[0].count = 21;
-    assert_eq!(limits(&plan), NONE);
+    assert_eq!(limit_codes(&plan), NONE);
 }
 
-/// Four VMs for each network port, on every host now and on those that are left.
+/// The limit of four VMs per port applies both now and after the tolerated failures.
 #[test]
 fn one_network_port_serves_four_vms() {
     let _wording = wording::snapshot!();
     let mut plan = cluster(PlatformId::HyperV2008R2, 4, 24);
-    assert_eq!(limits(&plan), NONE);
+    assert_eq!(limit_codes(&plan), NONE);
     plan.network.vm_ports = Some(2);
-    assert_eq!(limits(&plan), NONE);
+    assert_eq!(limit_codes(&plan), NONE);
     // Three hosts are left, with two ports each.
     plan.vms[0].count = 25;
-    assert_eq!(limits(&plan), [2006]);
+    assert_eq!(limit_codes(&plan), [2006]);
     let causes = |plan: &Plan| -> Vec<String> {
         let problems = check(plan).problems.into_iter();
         problems.map(|problem| problem.cause).collect()
     };
     wording::check(&causes(&plan).join("\n"), &["3", "25", "2", "8"]);
     plan.network.vm_ports = Some(3);
-    assert_eq!(limits(&plan), NONE);
+    assert_eq!(limit_codes(&plan), NONE);
     // Nine VMs run on one host.
     let mut plan = cluster(PlatformId::HyperV2008R2, 4, 9);
     plan.network.vm_ports = Some(2);
     plan.vms[0].current_hosts = vec![check(&plan).cluster.unwrap().host_name(HostIndex(1))];
-    assert_eq!(limits(&plan), [2006]);
+    assert_eq!(limit_codes(&plan), [2006]);
     wording::check(&causes(&plan)[0], &["9", "2", "8"]);
 }
 
-/// Each size at the limit and beyond it; what is recalled is told as such.
+/// Tests each size at and above its limit. The warning marks a limit that is not verified.
 #[test]
-fn hosts_and_vms_beyond_what_the_platform_supports_are_told() {
+fn warns_about_oversized_hosts_and_vms() {
     let _wording = wording::snapshot!();
     let sized = |platform, (cores, gib): (u32, u64), (vcpus, vm_gib): (u32, u64)| {
         let mut plan = cluster(platform, 3, 1);
@@ -163,18 +182,18 @@ fn hosts_and_vms_beyond_what_the_platform_supports_are_told() {
         plan
     };
     let r2 = PlatformId::HyperV2012R2;
-    assert_eq!(limits(&sized(r2, (320, 4096), (64, 1024))), NONE);
+    assert_eq!(limit_codes(&sized(r2, (320, 4096), (64, 1024))), NONE);
     assert_eq!(
-        limits(&sized(r2, (321, 4097), (65, 1025))),
+        limit_codes(&sized(r2, (321, 4097), (65, 1025))),
         [2007, 2008, 2009, 2010]
     );
-    // Windows Server 2016 takes all of that; of vSphere 6 nothing is known.
+    // Windows Server 2016 supports these sizes, and no limits are known for vSphere 6.
     assert_eq!(
-        limits(&sized(PlatformId::HyperV2016, (321, 4097), (65, 1025))),
+        limit_codes(&sized(PlatformId::HyperV2016, (321, 4097), (65, 1025))),
         NONE
     );
     assert_eq!(
-        limits(&sized(PlatformId::Vsphere6, (60_000, 4097), (60_000, 4000))),
+        limit_codes(&sized(PlatformId::Vsphere6, (60_000, 4097), (60_000, 4000))),
         NONE
     );
     let old = sized(PlatformId::HyperV2008, (64, 512), (5, 64));
@@ -186,34 +205,34 @@ fn hosts_and_vms_beyond_what_the_platform_supports_are_told() {
         maximum: Memory::from_gib(1025),
         assigned: None,
     };
-    assert_eq!(limits(&dynamic), [2010]);
+    assert_eq!(limit_codes(&dynamic), [2010]);
 }
 
 #[test]
-fn vsphere_grew_with_update_1_of_version_7() {
-    let found = |platform, hosts, vms| limits(&cluster(platform, hosts, vms));
-    assert_eq!(found(PlatformId::Vsphere6, 64, 8_000), NONE);
-    assert_eq!(found(PlatformId::Vsphere6, 65, 8_001), [2001, 2002]);
+fn vsphere_7_update_1_raises_cluster_limits() {
+    let codes_for = |platform, hosts, vms| limit_codes(&cluster(platform, hosts, vms));
+    assert_eq!(codes_for(PlatformId::Vsphere6, 64, 8_000), NONE);
+    assert_eq!(codes_for(PlatformId::Vsphere6, 65, 8_001), [2001, 2002]);
     for platform in [PlatformId::Vsphere7, PlatformId::Vsphere8] {
-        assert_eq!(found(platform, 96, 10_000), NONE);
-        assert_eq!(found(platform, 97, 10_001), [2001, 2002]);
+        assert_eq!(codes_for(platform, 96, 10_000), NONE);
+        assert_eq!(codes_for(platform, 97, 10_001), [2001, 2002]);
     }
 }
 
-/// Sixteen hosts with the storage in them, eight in two zones, 64 on a SAN: the quorum says
-/// whether there is a storage pool.
+/// The limit is 16 hyperconverged hosts, 8 across two zones, or 64 on a SAN. The quorum rule
+/// indicates whether there is a storage pool.
 #[test]
-fn the_hosts_of_azure_local_depend_on_its_kind() {
+fn azure_local_host_limit_depends_on_cluster_type() {
     let _wording = wording::snapshot!();
-    let found = |hosts, quorum| {
+    let codes_for = |hosts, quorum| {
         let mut plan = cluster(PlatformId::AzureLocal, hosts, 10);
         plan.policy.quorum = quorum;
-        limits(&plan)
+        limit_codes(&plan)
     };
-    assert_eq!(found(16, None), NONE);
-    assert_eq!(found(17, None), [2001]);
-    assert_eq!(found(64, Some(QuorumRule::Dynamic)), NONE);
-    assert_eq!(found(65, Some(QuorumRule::Dynamic)), [2001]);
+    assert_eq!(codes_for(16, None), NONE);
+    assert_eq!(codes_for(17, None), [2001]);
+    assert_eq!(codes_for(64, Some(QuorumRule::Dynamic)), NONE);
+    assert_eq!(codes_for(65, Some(QuorumRule::Dynamic)), [2001]);
     let zones = |hosts: [u32; 2]| {
         let mut plan = cluster(PlatformId::AzureLocal, hosts[0], 10);
         let mut second = plan.hosts[0].clone();
@@ -225,65 +244,68 @@ fn the_hosts_of_azure_local_depend_on_its_kind() {
         plan.policy.failure_unit = Some(FailureUnit::FaultDomain);
         plan
     };
-    assert_eq!(limits(&zones([4, 4])), NONE);
-    assert_eq!(limits(&zones([5, 5])), [2001]);
-    let told = check(&zones([5, 5])).problems;
-    let told = told.iter().find(|problem| problem.code.0 == 2001).unwrap();
-    wording::check(&told.cause, &["10", "16", "8", "64"]);
+    assert_eq!(limit_codes(&zones([4, 4])), NONE);
+    assert_eq!(limit_codes(&zones([5, 5])), [2001]);
+    let problems = check(&zones([5, 5])).problems;
+    let warning = problems
+        .iter()
+        .find(|problem| problem.code.0 == 2001)
+        .unwrap();
+    wording::check(&warning.cause, &["10", "16", "8", "64"]);
 }
 
 #[test]
-fn a_disk_is_no_witness_beside_a_storage_pool() {
-    let found = |platform, quorum, witness| {
+fn warns_about_disk_witness_with_storage_pool() {
+    let codes_for = |platform, quorum, witness| {
         let mut plan = cluster(platform, 4, 4);
         (plan.policy.quorum, plan.policy.witness) = (quorum, witness);
-        limits(&plan)
+        limit_codes(&plan)
     };
     let pool = Some(QuorumRule::DynamicWithPool);
     for platform in [PlatformId::HyperV2019, PlatformId::AzureLocal] {
-        assert_eq!(found(platform, pool, Some(Witness::Disk)), [2004]);
-        assert_eq!(found(platform, pool, Some(Witness::Cloud)), NONE);
-        assert_eq!(found(platform, pool, None), NONE);
+        assert_eq!(codes_for(platform, pool, Some(Witness::Disk)), [2004]);
+        assert_eq!(codes_for(platform, pool, Some(Witness::Cloud)), NONE);
+        assert_eq!(codes_for(platform, pool, None), NONE);
     }
     assert_eq!(
-        found(PlatformId::AzureLocal, None, Some(Witness::Disk)),
+        codes_for(PlatformId::AzureLocal, None, Some(Witness::Disk)),
         [2004]
     );
     assert_eq!(
-        found(PlatformId::HyperV2019, None, Some(Witness::Disk)),
+        codes_for(PlatformId::HyperV2019, None, Some(Witness::Disk)),
         NONE
     );
 }
 
-/// A host of 16 cores without threads told may have 32 logical processors: 256 vCPUs with 2008
-/// R2, 8 for each; from 2012 on 2,048 whatever the processors.
+/// A 16-core host without a thread count may have 32 logical processors. 2008 R2 allows 8 vCPUs for
+/// each, or 256 in total. From 2012 on, the limit is a fixed 2,048.
 #[test]
 fn vcpus_in_use_on_a_host_are_limited() {
-    let running = |platform, vms: u32, home: bool| {
-        let mut plan = plain(&[512, 512], &[(1, 0)]);
+    let codes_for = |platform, vms: u32, is_placed: bool| {
+        let mut plan = simple_plan(&[512, 512], &[(1, 0)]);
         plan.platform = platform;
         (plan.vms[0].count, plan.vms[0].vcpus) = (vms, 4);
-        if !home {
+        if !is_placed {
             plan.vms[0].current_hosts.clear();
         }
-        limits(&plan)
+        limit_codes(&plan)
     };
     let r2 = PlatformId::HyperV2008R2;
-    assert_eq!(running(r2, 64, false), NONE);
-    assert_eq!(running(r2, 65, false), [2011]);
-    assert_eq!(running(r2, 65, true), [2011, 2011]);
-    assert_eq!(running(PlatformId::HyperV2012, 512, true), NONE);
-    assert_eq!(running(PlatformId::HyperV2022, 513, false), [2011]);
-    assert_eq!(running(PlatformId::AzureLocal, 513, false), [2011]);
-    assert_eq!(running(PlatformId::Proxmox, 513, false), NONE);
-    // Threads that are told count as they are.
-    let mut plan = plain(&[512], &[(1, 0)]);
+    assert_eq!(codes_for(r2, 64, false), NONE);
+    assert_eq!(codes_for(r2, 65, false), [2011]);
+    assert_eq!(codes_for(r2, 65, true), [2011, 2011]);
+    assert_eq!(codes_for(PlatformId::HyperV2012, 512, true), NONE);
+    assert_eq!(codes_for(PlatformId::HyperV2022, 513, false), [2011]);
+    assert_eq!(codes_for(PlatformId::AzureLocal, 513, false), [2011]);
+    assert_eq!(codes_for(PlatformId::Proxmox, 513, false), NONE);
+    // A specified thread count is used as is.
+    let mut plan = simple_plan(&[512], &[(1, 0)]);
     plan.platform = r2;
     plan.policy.tolerate = Some(0);
     plan.hosts[0].threads = Some(16);
     (plan.vms[0].count, plan.vms[0].vcpus) = (33, 4);
     plan.vms[0].current_hosts.clear();
-    assert_eq!(limits(&plan), [2011]);
+    assert_eq!(limit_codes(&plan), [2011]);
 }
 
 #[test]
@@ -294,7 +316,7 @@ fn xapi_evacuates_ten_at_a_time() {
     }
 }
 
-/// Figures of single hosts and VMs that were found since, and those that are not known.
+/// Pins the size limits of hosts and VMs. `None` means that no limit is known.
 #[test]
 fn hosts_and_vms_of_other_platforms_have_limits() {
     let sizes = |platform: PlatformId| {
@@ -342,26 +364,26 @@ fn hosts_and_vms_of_other_platforms_have_limits() {
 }
 
 #[test]
-fn packets_have_576_to_65535_bytes() {
-    let mut plan = plain(&[16, 16], &[]);
-    let is_told = |mtu| {
+fn mtu_must_be_576_to_65535_bytes() {
+    let mut plan = simple_plan(&[16, 16], &[]);
+    let warns = |mtu| {
         plan.network.mtu = Some(mtu);
         let problems = check(&plan).problems;
         problems.iter().any(|problem| problem.code.0 == 1031)
     };
     assert_eq!(
-        [575, 576, 65_535, 65_536].map(is_told),
+        [575, 576, 65_535, 65_536].map(warns),
         [true, false, false, true]
     );
 }
 
 #[test]
-fn what_only_qemu_can_do_is_not_counted_elsewhere() {
+fn post_copy_is_ignored_without_qemu() {
     let mut plan = cluster(PlatformId::Vsphere8, 3, 4);
     let before = migration_times(&plan);
     plan.network.method = Some(MigrationMethod::PostCopy);
-    assert_eq!(limits(&plan), [2012]);
+    assert_eq!(limit_codes(&plan), [2012]);
     assert_eq!(migration_times(&plan), before);
     plan.platform = PlatformId::KvmPacemaker;
-    assert_eq!(limits(&plan), NONE);
+    assert_eq!(limit_codes(&plan), NONE);
 }

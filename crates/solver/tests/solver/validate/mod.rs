@@ -1,4 +1,4 @@
-//! What is wrong with a plan is told.
+//! Tests of plan validation.
 
 mod limits;
 mod ranges;
@@ -6,18 +6,18 @@ mod repeats;
 
 use headroom::validate::check;
 
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 use test_support::wording;
 
 #[test]
-fn several_currencies_are_seen_however_they_are_written() {
-    let is_warned = |currency: &str| {
-        let mut plan = plain(&[16; 2], &[(4, 0)]);
+fn detects_mixed_currencies_in_any_notation() {
+    let warns = |currency: &str| {
+        let mut plan = simple_plan(&[16; 2], &[(4, 0)]);
         plan.costs.currency = Some(currency.to_owned());
         let problems = check(&plan).problems;
         problems.iter().any(|problem| problem.code.0 == 1058)
     };
-    for several in [
+    for mixed in [
         "EUR/USD",
         "eur/usd",
         "euro and dollar",
@@ -25,9 +25,9 @@ fn several_currencies_are_seen_however_they_are_written() {
         "CHF, Pfund or pound",
         "EUR or THB",
     ] {
-        assert!(is_warned(several), "{several}");
+        assert!(warns(mixed), "{mixed}");
     }
-    for one in [
+    for single in [
         "EUR",
         "eur",
         "US dollars",
@@ -36,27 +36,29 @@ fn several_currencies_are_seen_however_they_are_written() {
         "ABC",
         "EUR (VAT excluded)",
     ] {
-        assert!(!is_warned(one), "{one}");
+        assert!(!warns(single), "{single}");
     }
 }
 
-/// Eight problems of a kind are listed; the last one counts those that are not.
+/// At most eight errors with one code are listed. The last one reports how many were omitted.
 #[test]
-fn only_problems_that_are_left_out_are_counted() {
+fn last_listed_error_counts_omitted_ones() {
     let _wording = wording::snapshot!();
-    let last = |hosts: usize| {
-        let problems = check(&plain(&vec![0; hosts], &[])).problems;
-        let mut of_memory = problems
+    // For this many hosts without memory, returns the number of errors before the eighth, and the
+    // eighth's text.
+    let eighth_error = |hosts: usize| {
+        let problems = check(&simple_plan(&vec![0; hosts], &[])).problems;
+        let mut memory_errors = problems
             .into_iter()
             .filter(|problem| problem.code.0 == 1008);
         (
-            of_memory.by_ref().take(7).count(),
-            of_memory.next().unwrap().cause,
+            memory_errors.by_ref().take(7).count(),
+            memory_errors.next().unwrap().cause,
         )
     };
-    let (all, cut) = (last(8), last(9));
-    assert_eq!((all.0, cut.0), (7, 7));
-    assert_ne!(all.1, cut.1);
-    wording::check(&all.1, &["h7"]);
-    wording::check(&cut.1, &["h7", "1"]);
+    let (complete, truncated) = (eighth_error(8), eighth_error(9));
+    assert_eq!((complete.0, truncated.0), (7, 7));
+    assert_ne!(complete.1, truncated.1);
+    wording::check(&complete.1, &["h7"]);
+    wording::check(&truncated.1, &["h7", "1"]);
 }

@@ -1,20 +1,21 @@
-//! Settings of operations that nothing can be calculated with are told.
+//! Warnings about operations settings that are out of range.
 
 use headroom::base::problem::Severity;
 use headroom::model::{Operations, Plan};
 use headroom::units::{ByteRate, Percent};
 use headroom::validate;
 
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 
+/// Asserts that these settings cause exactly the expected warnings, given as `(code, field path)`.
 #[track_caller]
-fn check(operations: Operations, expected: &[(&str, &str)]) {
+fn assert_warnings(operations: Operations, expected: &[(&str, &str)]) {
     let plan = Plan {
         operations,
-        ..plain(&[16, 16], &[(4, 0)])
+        ..simple_plan(&[16, 16], &[(4, 0)])
     };
     let problems = validate::check(&plan).problems;
-    let found: Vec<String> = problems
+    let actual: Vec<String> = problems
         .iter()
         .map(|problem| {
             assert_eq!(problem.severity, Severity::Warning);
@@ -25,19 +26,19 @@ fn check(operations: Operations, expected: &[(&str, &str)]) {
         .iter()
         .map(|(code, field)| format!("{code} Field({field:?})"))
         .collect();
-    assert_eq!(found, expected);
+    assert_eq!(actual, expected);
 }
 
 #[test]
-fn zeros_and_excesses_have_their_codes() {
-    check(Operations::default(), &[]);
-    check(
+fn warns_about_zero_and_excessive_values() {
+    assert_warnings(Operations::default(), &[]);
+    assert_warnings(
         Operations {
             hosts_at_once: Some(0),
             host_mtbf_hours: Some(0),
             starts_at_once: Some(0),
             storage_read: Some(ByteRate::from_bytes_per_second(0)),
-            // None of these is wrong.
+            // Zero is valid for the remaining fields.
             patches_per_year: Some(0),
             patch_minutes: Some(0),
             repair_hours: Some(0),
@@ -51,15 +52,21 @@ fn zeros_and_excesses_have_their_codes() {
             ("E1033", "operations.storageReadMegabytesPerSecond"),
         ],
     );
-    let share = Operations {
+    let excessive_share = Operations {
         boot_storage_share: Some(Percent::new(101)),
         ..Operations::default()
     };
-    check(share, &[("E1034", "operations.bootStoragePercent")]);
-    let often = Operations {
+    assert_warnings(
+        excessive_share,
+        &[("E1034", "operations.bootStoragePercent")],
+    );
+    let excessive_patching = Operations {
         patches_per_year: Some(366),
         patch_minutes: Some(1_440),
         ..Operations::default()
     };
-    check(often, &[("E1035", "operations.patchesPerYear")]);
+    assert_warnings(
+        excessive_patching,
+        &[("E1035", "operations.patchesPerYear")],
+    );
 }

@@ -4,14 +4,16 @@ use headroom::model::{HostState, Plan, VmMemory};
 use headroom::units::Memory;
 use headroom::validate::check;
 
-use test_support::plain::plain;
+use test_support::simple::simple_plan;
 use test_support::wording;
 
 #[test]
 fn repeats_are_one_warning_that_names_three_and_counts_the_rest() {
     let _wording = wording::snapshot!();
-    let expect = |code: u16, change: &dyn Fn(&mut Plan, usize), value: &str| {
-        let mut plan = plain(&[64; 3], &[(1, 0); 20]);
+    // Applies `change` to each of 20 VMs. The warning must name three, mention `value` and count
+    // the other 17.
+    let assert_one_warning = |code: u16, change: &dyn Fn(&mut Plan, usize), value: &str| {
+        let mut plan = simple_plan(&[64; 3], &[(1, 0); 20]);
         (0..20).for_each(|vm| change(&mut plan, vm));
         let mut problems = check(&plan).problems;
         problems.retain(|problem| problem.code.0 == code);
@@ -21,24 +23,24 @@ fn repeats_are_one_warning_that_names_three_and_counts_the_rest() {
     };
     let host = |name: &str| vec![name.to_owned()];
     let huge = VmMemory::Static(Memory::from_gib(100));
-    expect(1005, &|plan, vm| plan.vms[vm].count = 0, "0");
-    expect(
+    assert_one_warning(1005, &|plan, vm| plan.vms[vm].count = 0, "0");
+    assert_one_warning(
         1013,
         &|plan, vm| plan.vms[vm].current_hosts = host("gone"),
         "gone",
     );
-    expect(
+    assert_one_warning(
         1015,
         &|plan, vm| plan.vms[vm].preferred_owners = host("gone"),
         "gone",
     );
-    expect(1017, &|plan, vm| plan.vms[vm].memory = huge, "100");
-    expect(
+    assert_one_warning(1017, &|plan, vm| plan.vms[vm].memory = huge, "100");
+    assert_one_warning(
         1022,
         &|plan, _| plan.hosts[0].state = HostState::Maintenance,
         "h0",
     );
-    expect(
+    assert_one_warning(
         1023,
         &|plan, vm| plan.vms[vm].possible_owners = host("h1"),
         "h0",
@@ -47,6 +49,6 @@ fn repeats_are_one_warning_that_names_three_and_counts_the_rest() {
         plan.hosts[0].state = HostState::Offline;
         plan.vms[vm].host_bound = true;
     };
-    expect(1041, &bound_to_offline, "h0");
-    expect(2013, &|plan, vm| plan.vms[vm].vcpus = 24, "24");
+    assert_one_warning(1041, &bound_to_offline, "h0");
+    assert_one_warning(2013, &|plan, vm| plan.vms[vm].vcpus = 24, "24");
 }

@@ -1,10 +1,11 @@
-//! Describes the moves that balance the load of the hosts.
+//! Describes the moves that balance the load of the hosts. Each *level* is the result for one load
+//! threshold.
 
-use super::super::Loss;
+use super::super::FailureModel;
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
-use super::super::ground::why_nothing;
+use super::super::caveats::cannot_run_reason;
 use super::outcome::status_cell;
-use super::steps::details;
+use super::steps::move_details;
 use crate::advice::balance::{Balance, Level};
 use crate::base::words::{counted, vms};
 use crate::cluster::Dimension;
@@ -13,40 +14,43 @@ use crate::units::fixed;
 
 /// Describes the load, with a table row for each threshold.
 pub fn balance(balance: &Balance) -> TextSection {
-    let (fullest, most) = balance.fullest;
-    let (emptiest, least) = balance.emptiest;
+    let (fullest, max_percent) = balance.fullest;
+    let (emptiest, min_percent) = balance.emptiest;
     let name = |host| balance.cluster.host_label(host);
-    let of = match balance.fullest_in {
+    let resource = match balance.fullest_in {
         Dimension::Vcpus => "its vCPU limit",
         _ => "its memory",
     };
     let loads = if fullest == emptiest {
-        format!("{} uses {most}% of {of}.", name(fullest))
+        format!("{} uses {max_percent}% of {resource}.", name(fullest))
     } else {
         format!(
-            "The busiest host, {}, uses {most}% of {of}, and {} uses {least}%.",
+            "The busiest host, {}, uses {max_percent}% of {resource}, and {} uses {min_percent}%.",
             name(fullest),
             name(emptiest)
         )
     };
-    let first = balance.levels.iter().find(|level| level.above > 0);
-    let headline = match first {
+    let first_exceeded = balance.levels.iter().find(|level| level.above > 0);
+    let headline = match first_exceeded {
         None => {
-            let least = balance.levels.iter().map(|level| level.percent).min();
-            let least = least.unwrap_or_default();
-            format!("{loads} No moves are needed, because no host is above {least}%.")
+            let lowest_threshold = balance.levels.iter().map(|level| level.percent).min();
+            let lowest_threshold = lowest_threshold.unwrap_or_default();
+            format!("{loads} No moves are needed, because no host is above {lowest_threshold}%.")
         }
-        Some(level) => format!("{loads} {}", sentence(level)),
+        Some(level) => format!("{loads} {}", describe_moves(level)),
     };
-    let uncounted = balance.uncounted.map_or(String::new(), |(host, ratio)| {
+    let cpu_note = balance.uncounted.map_or(String::new(), |(host, ratio)| {
         format!(
             " CPU is not balanced, because the plan has no vCPU-to-core limit ({} is at {}:1).",
             name(host),
             fixed(ratio as f64 / 100.0, 1)
         )
     });
-    let headline = headline + &uncounted;
-    let rows = balance.levels.iter().map(|level| row(balance, level));
+    let headline = headline + &cpu_note;
+    let rows = balance
+        .levels
+        .iter()
+        .map(|level| threshold_row(balance, level));
     let table = Table::new(
         "Moves for each load threshold",
         [
@@ -68,61 +72,65 @@ pub fn balance(balance: &Balance) -> TextSection {
     }
 }
 
-fn sentence(level: &Level) -> String {
+/// States the result of the moves for one load threshold.
+fn describe_moves(level: &Level) -> String {
     let percent = level.percent;
-    match (moved(level), level.left) {
+    match (move_count(level), level.left) {
         (0, _) => format!(
             "No moves were found that bring a host below {percent}% without making the cluster less safe."
         ),
-        (some, 0) => format!(
+        (count, 0) => format!(
             "Moving {} would bring every host to {percent}% or less.",
-            vms(some)
+            vms(count)
         ),
-        (some, left) => format!(
+        (count, still_above) => format!(
             "Moving {} would leave {} above {percent}%.",
-            vms(some),
-            counted(left.into(), "host", "hosts")
+            vms(count),
+            counted(still_above.into(), "host", "hosts")
         ),
     }
 }
 
-fn moved(level: &Level) -> u64 {
+fn move_count(level: &Level) -> u64 {
     level
         .moves
         .as_ref()
         .map_or(0, |moves| moves.steps.len() as u64)
 }
 
-fn row(balance: &Balance, level: &Level) -> Row {
-    let hosts = |number: u32| match number {
+fn threshold_row(balance: &Balance, level: &Level) -> Row {
+    let hosts_cell = |count: u32| match count {
         0 => Cell::from("none"),
-        some => Cell::from(counted(some.into(), "host", "hosts")),
+        count => Cell::from(counted(count.into(), "host", "hosts")),
     };
-    let what = match (level.above, moved(level)) {
+    let vms_to_move = match (level.above, move_count(level)) {
         (0, _) => "none needed".to_owned(),
         (_, 0) => "none found".to_owned(),
-        (_, some) => vms(some),
+        (_, count) => vms(count),
     };
-    let then = match level.survives {
-        None => why_nothing(&balance.cluster).to_owned(),
-        Some(0) => format!("at risk if 1 {} fails", Loss::of(&balance.cluster).noun(1)),
-        Some(number) => format!(
+    let tolerance = match level.survives {
+        None => cannot_run_reason(&balance.cluster).to_owned(),
+        Some(0) => format!(
+            "at risk if 1 {} fails",
+            FailureModel::from_cluster(&balance.cluster).noun(1)
+        ),
+        Some(count) => format!(
             "survives any {}",
-            Loss::of(&balance.cluster).failures(number)
+            FailureModel::from_cluster(&balance.cluster).failures(count)
         ),
     };
     Row {
         details: level
             .moves
             .as_ref()
-            .map(|moves| details(&balance.cluster, moves)),
+            .map(|moves| move_details(&balance.cluster, moves)),
         changed: level.plan.clone().map(Box::new),
         ..Row::from(vec![
             Cell::from(format!("{}%", level.percent)),
-            hosts(level.above),
-            what.into(),
-            hosts(level.left),
-            then.into(),
+            hosts_cell(level.above),
+            vms_to_move.into(),
+            hosts_cell(level.left),
+            tolerance.into(),
             status_cell(&level.summary),
         ])
     }

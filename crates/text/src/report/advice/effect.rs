@@ -5,31 +5,39 @@ use super::super::migration::{likely, outcome as ending, slowest};
 use super::migrations::{headline, tone};
 use crate::base::Status;
 use crate::base::words::counted;
-use crate::migration::band::{self, Band, Range};
 use crate::migration::precopy::outcome;
+use crate::migration::ranges::{self, MigrationRanges, Range};
 use crate::migration::{Environment, VmInputs, migration_times};
 use crate::model::{Plan, VmGroup};
 use crate::report::migration::rounded::time;
-use crate::units::shown;
+use crate::units::excerpt;
 
-/// Describes the effect on the slowest VM of the plan and on the slowest of `groups`, which are
-/// positions of VM groups. Both plans have the same groups.
-pub fn effect(before: &Plan, after: &Plan, groups: &[usize]) -> TextSection {
-    let environments = [Environment::of(before), Environment::of(after)];
-    let order = slowest(&migration_times(after));
-    let live = order.iter().filter_map(|at| after.vms.get(*at));
-    let live = live.filter_map(|group| environments[1].live(&VmInputs::of(group, after.platform)));
+/// Describes the effect on the plan's slowest VM and on the slowest of `selected_groups`, a sorted
+/// list of VM group indices. Both plans must have the same groups.
+pub fn effect(before: &Plan, after: &Plan, selected_groups: &[usize]) -> TextSection {
+    let environments = [
+        Environment::from_plan(before),
+        Environment::from_plan(after),
+    ];
+    let slowest_first = slowest(&migration_times(after));
+    let live = slowest_first
+        .iter()
+        .filter_map(|index| after.vms.get(*index));
+    let live =
+        live.filter_map(|group| environments[1].live(&VmInputs::from_group(group, after.platform)));
     let headline = headline(&environments[1], live);
-    let worst = order.first();
-    let looked_at = order.iter().find(|at| groups.binary_search(at).is_ok());
+    let slowest_overall = slowest_first.first();
+    let slowest_selected = slowest_first
+        .iter()
+        .find(|index| selected_groups.binary_search(index).is_ok());
     let mut rows = Vec::new();
-    for at in worst
+    for index in slowest_overall
         .into_iter()
-        .chain(looked_at.filter(|at| Some(*at) != worst))
+        .chain(slowest_selected.filter(|index| Some(*index) != slowest_overall))
     {
-        let both = [before, after].map(|plan| plan.vms.get(*at));
-        if let [Some(old), Some(new)] = both {
-            rows.push(row(shown(&old.name), &environments[0], old));
+        let old_and_new = [before, after].map(|plan| plan.vms.get(*index));
+        if let [Some(old), Some(new)] = old_and_new {
+            rows.push(row(excerpt(&old.name), &environments[0], old));
             rows.push(row("with these settings".to_owned(), &environments[1], new));
         }
     }
@@ -37,11 +45,11 @@ pub fn effect(before: &Plan, after: &Plan, groups: &[usize]) -> TextSection {
         return TextSection::new("The plan has no VMs.".to_owned(), []);
     }
     let table = Table::new(
-        match groups.len() {
+        match selected_groups.len() {
             0 | 1 => "Slowest VM and selected VM".to_owned(),
-            many => format!(
+            count => format!(
                 "Slowest VM, and slowest of the {} selected",
-                counted(many as u64, "group", "groups")
+                counted(count as u64, "group", "groups")
             ),
         },
         [
@@ -52,13 +60,17 @@ pub fn effect(before: &Plan, after: &Plan, groups: &[usize]) -> TextSection {
         ],
         rows,
     );
-    let ends = worst.and_then(|at| {
-        let [old, new] = [before, after].map(|plan| plan.vms.get(*at));
-        let old = band::live(&environments[0], old?);
-        Some(takes(new?, old, band::live(&environments[1], new?)?))
+    let times_sentence = slowest_overall.and_then(|index| {
+        let [old, new] = [before, after].map(|plan| plan.vms.get(*index));
+        let old = ranges::live(&environments[0], old?);
+        Some(describe_times(
+            new?,
+            old,
+            ranges::live(&environments[1], new?)?,
+        ))
     });
     TextSection {
-        headline: [Some(headline), ends]
+        headline: [Some(headline), times_sentence]
             .into_iter()
             .flatten()
             .collect::<Vec<_>>()
@@ -68,34 +80,41 @@ pub fn effect(before: &Plan, after: &Plan, groups: &[usize]) -> TextSection {
 }
 
 /// States the times of the slowest VM, and the previous times where they differ.
-fn takes(group: &VmGroup, before: Option<Band>, after: Band) -> String {
-    let instead = |of: fn(&Band) -> &Range| match before.as_ref().map(of) {
-        Some(old) if time(old.likely) != time(of(&after).likely) => {
+fn describe_times(
+    group: &VmGroup,
+    before: Option<MigrationRanges>,
+    after: MigrationRanges,
+) -> String {
+    let previous_time = |metric: fn(&MigrationRanges) -> &Range| match before.as_ref().map(metric) {
+        Some(old) if time(old.likely) != time(metric(&after).likely) => {
             format!(" instead of {}", time(old.likely))
         }
         _ => String::new(),
     };
-    let (total, downtime) = (instead(|band| &band.total), instead(|band| &band.downtime));
+    let (total, downtime) = (
+        previous_time(|ranges| &ranges.total),
+        previous_time(|ranges| &ranges.downtime),
+    );
     format!(
         "The slowest, {}, takes {}{total}, with {} of downtime{downtime}.",
-        shown(&group.name),
+        excerpt(&group.name),
         likely(&after.total),
         likely(&after.downtime),
     )
 }
 
 fn row(name: String, environment: &Environment, group: &VmGroup) -> Row {
-    let ends = environment.live(&VmInputs::of(group, environment.platform.id));
-    let word = match ends.map(|live| outcome(&live)) {
-        None => Cell::toned("not possible", Status::Unknown),
-        Some(outcome) => Cell::toned(ending(&outcome), tone(&outcome)),
+    let migration = environment.live(&VmInputs::from_group(group, environment.platform.id));
+    let outcome_cell = match migration.map(|live| outcome(&live)) {
+        None => Cell::with_status("not possible", Status::Unknown),
+        Some(outcome) => Cell::with_status(ending(&outcome), tone(&outcome)),
     };
-    let band = band::live(environment, group);
-    let text = |range: Option<&band::Range>| range.map_or("–".to_owned(), likely);
+    let ranges = ranges::live(environment, group);
+    let format_range = |range: Option<&ranges::Range>| range.map_or("–".to_owned(), likely);
     Row::from(vec![
         Cell::from(name),
-        word,
-        Cell::from(text(band.as_ref().map(|band| &band.total))),
-        Cell::from(text(band.as_ref().map(|band| &band.downtime))),
+        outcome_cell,
+        Cell::from(format_range(ranges.as_ref().map(|ranges| &ranges.total))),
+        Cell::from(format_range(ranges.as_ref().map(|ranges| &ranges.downtime))),
     ])
 }

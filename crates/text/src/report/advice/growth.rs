@@ -1,17 +1,20 @@
 //! Describes the capacity forecast for a growing cluster.
+//!
+//! The forecast has two proved bounds. `months.below` is the last month known to fit, and
+//! `months.above` the first known not to. Any months between them are undecided.
 
-use super::super::Loss;
+use super::super::FailureModel;
 use super::super::blocks::{Block, Table, TextSection};
-use super::super::ground::{beside_room, third_place};
-use super::super::headroom::condition;
+use super::super::caveats::{limit_clause, location_requirement};
+use super::super::headroom::tolerance_condition;
 use super::super::words;
 use super::hosts::why_too_few;
 use super::outcome::describe;
-use crate::advice::growth::Otherwise;
-use crate::advice::{At, Growth};
-use crate::base::words::{capitalised, counted, vms};
+use crate::advice::growth::GrowthAlternatives;
+use crate::advice::{BracketEnd, Growth};
+use crate::base::words::{capitalized, counted, vms};
 use crate::chart::Drawing;
-use crate::chart::runway::{Room, runway};
+use crate::chart::runway::{MonthCapacity, runway};
 use crate::placement::Answer;
 use crate::report::advice::method_note;
 use crate::settings::choices::Choice;
@@ -19,43 +22,54 @@ use crate::survival::{Health, QuorumAndStorage};
 use crate::units::count;
 
 /// Describes how long capacity lasts, optionally also for other targets and with one more host.
-pub fn growth(loss: Loss, growth: &Growth, otherwise: Option<&Otherwise>) -> TextSection {
+pub fn growth(
+    failure_model: FailureModel,
+    growth: &Growth,
+    alternatives: Option<&GrowthAlternatives>,
+) -> TextSection {
     let months = &growth.months;
-    let one_more = otherwise.and_then(|one| Some(&one.one_more.as_ref()?.1));
-    let picture = runway(growth, one_more, |month, room| says(growth, month, room));
-    let picture = picture.map(|drawing| {
+    let with_extra_host =
+        alternatives.and_then(|alternatives| Some(&alternatives.one_more.as_ref()?.1));
+    let chart_block = runway(growth, with_extra_host, |month, capacity| {
+        month_tooltip(growth, month, capacity)
+    });
+    let chart_block = chart_block.map(|drawing| {
         Block::Picture(Drawing {
-            title: format!("Free capacity {}", condition(loss, growth.failures)),
+            title: format!(
+                "Free capacity {}",
+                tolerance_condition(failure_model, growth.failures)
+            ),
             ..drawing
         })
     });
     let mut rows = Vec::new();
-    let fits = months.below.iter().map(|at| (at, true));
-    for (at, fits) in fits.chain(months.above.iter().map(|at| (at, false))) {
-        let answer = if fits {
+    let last_fitting = months.below.iter().map(|bound| (bound, true));
+    for (bound, fits) in last_fitting.chain(months.above.iter().map(|bound| (bound, false))) {
+        let result = if fits {
             "All VMs fit.".to_owned()
-        } else if let Some(why) = not_survived(at) {
-            format!("The cluster does not survive these failures, because {why}.")
+        } else if let Some(reason) = quorum_or_storage_reason(bound) {
+            format!("The cluster does not survive these failures, because {reason}.")
         } else {
-            format!("Not all VMs fit. {}", why_too_few(Some(at)))
+            format!("Not all VMs fit. {}", why_too_few(Some(bound)))
         };
         rows.push(vec![
-            month(at.number),
-            count(growth.vms_in(at.number)),
-            answer,
+            month_label(bound.number),
+            count(growth.vms_in(bound.number)),
+            result,
         ]);
     }
     let caption = format!(
         "Growth of {} a month, {}",
         growth.per_month,
-        condition(loss, growth.failures)
+        tolerance_condition(failure_model, growth.failures)
     );
     let table = Table::new(caption, ["Month", "VMs", "Result"], rows);
     let note = "New VMs are assumed to have the same mix of sizes and the same host restrictions as the existing \
      VMs, but no affinity or anti-affinity rules. Existing VMs may have to move.";
-    let conditions = otherwise.map(|otherwise| Block::Table(conditions(loss, growth, otherwise)));
+    let scenarios = alternatives
+        .map(|alternatives| Block::Table(scenario_table(failure_model, growth, alternatives)));
     let mut rest = vec![Block::Table(table)];
-    rest.extend(conditions);
+    rest.extend(scenarios);
     rest.extend(growth.verified.iter().map(|(month, outcome)| {
         Block::Note(format!(
             "Month {month} was assessed with all checks. {}",
@@ -64,45 +78,63 @@ pub fn growth(loss: Loss, growth: &Growth, otherwise: Option<&Otherwise>) -> Tex
     }));
     rest.push(method_note(note));
     TextSection {
-        headline: headline(loss, growth),
-        blocks: picture.into_iter().chain(rest).collect(),
+        headline: headline(failure_model, growth),
+        blocks: chart_block.into_iter().chain(rest).collect(),
     }
 }
 
-/// How long the hosts last for each number of failures, and with one more host.
-fn conditions(loss: Loss, asked: &Growth, otherwise: &Otherwise) -> Table {
-    let mut all: Vec<&Growth> = otherwise.failures.iter().chain([asked]).collect();
-    all.sort_by_key(|growth| growth.failures);
+/// Tabulates how long capacity lasts for each number of failures, and with one more host.
+fn scenario_table(
+    failure_model: FailureModel,
+    target: &Growth,
+    alternatives: &GrowthAlternatives,
+) -> Table {
+    let mut forecasts: Vec<&Growth> = alternatives.failures.iter().chain([target]).collect();
+    forecasts.sort_by_key(|growth| growth.failures);
     let row = |condition: String, growth: &Growth| {
-        let below = growth.months.below.as_ref().map(|at| at.number);
-        let above = growth.months.above.as_ref().map(|at| month(at.number));
-        let fit = match below {
+        let last_month = growth.months.below.as_ref().map(|bound| bound.number);
+        let full_month = growth
+            .months
+            .above
+            .as_ref()
+            .map(|bound| month_label(bound.number));
+        let duration = match last_month {
             Some(0) => "less than 1 month".to_owned(),
-            Some(more) => counted(more.into(), "month", "months"),
+            Some(months) => counted(months.into(), "month", "months"),
             None => "not proved".to_owned(),
         };
-        let fit = match (&growth.months.below, &growth.months.above) {
-            (_, Some(end)) if end.number == 0 => match not_survived(end) {
-                Some(why) => format!("already unsafe: {why}"),
-                None => "already full".to_owned(),
-            },
-            (Some(last), _) => format!("{fit}{}", proviso(last)),
-            (None, _) => fit,
+        let duration = match (&growth.months.below, &growth.months.above) {
+            (_, Some(first_full)) if first_full.number == 0 => {
+                match quorum_or_storage_reason(first_full) {
+                    Some(reason) => format!("already unsafe: {reason}"),
+                    None => "already full".to_owned(),
+                }
+            }
+            (Some(last), _) => format!("{duration}{}", location_condition(last)),
+            (None, _) => duration,
         };
         vec![
             condition,
-            fit,
-            above.unwrap_or_else(|| "unknown".to_owned()),
+            duration,
+            full_month.unwrap_or_else(|| "unknown".to_owned()),
         ]
     };
-    let mut rows: Vec<Vec<String>> = all
+    let mut rows: Vec<Vec<String>> = forecasts
         .into_iter()
-        .map(|growth| row(capitalised(&condition(loss, growth.failures)), growth))
+        .map(|growth| {
+            row(
+                capitalized(&tolerance_condition(failure_model, growth.failures)),
+                growth,
+            )
+        })
         .collect();
-    if let Some((like, growth)) = &otherwise.one_more {
-        let size = words::exact_memory(like.memory);
-        let which = condition(loss, growth.failures);
-        rows.push(row(format!("With 1 more host of {size}, {which}"), growth));
+    if let Some((template, growth)) = &alternatives.one_more {
+        let size = words::exact_memory(template.memory);
+        let scenario = tolerance_condition(failure_model, growth.failures);
+        rows.push(row(
+            format!("With 1 more host of {size}, {scenario}"),
+            growth,
+        ));
     }
     Table::new(
         "Forecast by scenario",
@@ -111,55 +143,67 @@ fn conditions(loss: Loss, asked: &Growth, otherwise: &Otherwise) -> Table {
     )
 }
 
-/// What quorum or storage survives, if that rules out a month and no lack of capacity does.
-fn not_survived(at: &At) -> Option<String> {
-    let tried = &at.tried;
-    let (ground, failures) = (QuorumAndStorage::of(&tried.cluster), tried.cluster.failures);
-    let is_full = matches!(tried.answer, Answer::Impossible(_)) || !tried.has_room_for_disks();
-    let is_lost = ground.after(failures).footing() == Health::Lost;
-    beside_room(&ground, failures).filter(|_| is_lost && !is_full)
+/// The reason why a month fails on quorum or storage. `None` if both survive, or if capacity is
+/// also insufficient.
+fn quorum_or_storage_reason(bound: &BracketEnd) -> Option<String> {
+    let trial = &bound.tried;
+    let (quorum_and_storage, failures) = (
+        QuorumAndStorage::from_cluster(&trial.cluster),
+        trial.cluster.failures,
+    );
+    let is_full =
+        matches!(trial.answer, Answer::Impossible(_)) || !trial.disks_fit_without_failures();
+    let is_lost = quorum_and_storage.after(failures).overall() == Health::Lost;
+    limit_clause(&quorum_and_storage, failures).filter(|_| is_lost && !is_full)
 }
 
-/// The unspecified witness or storage location on which a month depends, as the end of a phrase.
-fn proviso(at: &At) -> String {
-    let (ground, failures) = (
-        QuorumAndStorage::of(&at.tried.cluster),
-        at.tried.cluster.failures,
+/// A trailing `, if …` clause if the result depends on an unspecified witness or storage location,
+/// or else empty.
+fn location_condition(bound: &BracketEnd) -> String {
+    let (quorum_and_storage, failures) = (
+        QuorumAndStorage::from_cluster(&bound.tried.cluster),
+        bound.tried.cluster.failures,
     );
-    let standing = ground.after(failures);
-    match standing.footing() {
-        Health::IfElsewhere => format!(", if {}", third_place(&ground, standing, failures)),
+    let health = quorum_and_storage.after(failures);
+    match health.overall() {
+        Health::IfElsewhere => format!(
+            ", if {}",
+            location_requirement(&quorum_and_storage, health, failures)
+        ),
         Health::Kept | Health::Lost => String::new(),
     }
 }
 
-/// The chart's label for a month.
-fn says(growth: &Growth, number: u32, room: Room) -> String {
+/// The tooltip for one month of the chart.
+fn month_tooltip(growth: &Growth, number: u32, capacity: MonthCapacity) -> String {
     let when = match number {
         0 => "Now, with".to_owned(),
-        more => format!("In month {}, with", count(more.into())),
+        month => format!("In month {}, with", count(month.into())),
     };
-    let there = vms(growth.vms_in(number));
-    match room {
-        Room::Left(0) => format!("{when} {there}, all VMs fit."),
-        Room::Left(more) => format!("{when} {there}, at least {} more would fit.", count(more)),
-        Room::Undecided => {
-            format!("{when} {there}, the search could not decide whether all VMs fit.")
+    let vm_count = vms(growth.vms_in(number));
+    match capacity {
+        MonthCapacity::Left(0) => format!("{when} {vm_count}, all VMs fit."),
+        MonthCapacity::Left(headroom) => format!(
+            "{when} {vm_count}, at least {} more would fit.",
+            count(headroom)
+        ),
+        MonthCapacity::Undecided => {
+            format!("{when} {vm_count}, the search could not decide whether all VMs fit.")
         }
-        Room::Beyond(_) => format!("{when} {there}, capacity is insufficient."),
+        MonthCapacity::Beyond(_) => format!("{when} {vm_count}, capacity is insufficient."),
     }
 }
 
-fn month(number: u32) -> String {
+fn month_label(number: u32) -> String {
     match number {
         0 => "now".to_owned(),
-        more => count(more.into()),
+        month => count(month.into()),
     }
 }
 
-/// How long the hosts last, and whether another check ends that earlier.
-pub(super) fn headline(loss: Loss, growth: &Growth) -> String {
-    let capacity = capacity(loss, growth);
+/// States how long capacity lasts, and whether another check stops passing earlier.
+pub(super) fn headline(failure_model: FailureModel, growth: &Growth) -> String {
+    let capacity = capacity_sentence(failure_model, growth);
     let Some(check) = &growth.limiting_check else {
         return capacity;
     };
@@ -173,51 +217,58 @@ pub(super) fn headline(loss: Loss, growth: &Growth) -> String {
     }
 }
 
-fn capacity(loss: Loss, growth: &Growth) -> String {
-    let condition = condition(loss, growth.failures);
+/// States how long capacity lasts, from the last month proved to fit and the first proved not to.
+fn capacity_sentence(failure_model: FailureModel, growth: &Growth) -> String {
+    let condition = tolerance_condition(failure_model, growth.failures);
     let best_case = if growth.limiting_check.is_some() {
         " and in the best case"
     } else {
         ""
     };
     let rate = format!("At {} growth a month{best_case},", growth.per_month);
-    let with = |at: &At| vms(growth.vms_in(at.number));
+    let vms_at = |bound: &BracketEnd| vms(growth.vms_in(bound.number));
     match (&growth.months.below, &growth.months.above) {
-        (_, Some(end)) if end.number == 0 && end.tried.lacks_only_disk_space() => {
+        (_, Some(first_full))
+            if first_full.number == 0 && first_full.tried.lacks_only_disk_space() =>
+        {
             format!("The disks of the existing VMs already do not fit {condition}.")
         }
-        (_, Some(end)) if end.number == 0 => match not_survived(end) {
-            Some(why) => format!("The existing VMs are not protected {condition}, because {why}."),
-            None => format!("The existing VMs already do not fit {condition}."),
-        },
-        (None, Some(end)) => format!(
+        (_, Some(first_full)) if first_full.number == 0 => {
+            match quorum_or_storage_reason(first_full) {
+                Some(reason) => {
+                    format!("The existing VMs are not protected {condition}, because {reason}.")
+                }
+                None => format!("The existing VMs already do not fit {condition}."),
+            }
+        }
+        (None, Some(first_full)) => format!(
             "{rate} the cluster is full by month {} ({}). The search could not decide whether all VMs fit \
              before then {condition}.",
-            end.number,
-            with(end),
+            first_full.number,
+            vms_at(first_full),
         ),
         (None, None) => format!("The search could not decide whether all VMs fit {condition}."),
         (Some(last), None) => format!(
             "{rate} capacity lasts at least {} ({}) {condition}.",
             counted(last.number.into(), "month", "months"),
-            with(last),
+            vms_at(last),
         ),
-        (Some(last), Some(end)) => format!(
+        (Some(last), Some(first_full)) => format!(
             "{rate} capacity lasts {} ({}) {condition}. The cluster is full in month {} ({}).{}",
             counted(last.number.into(), "month", "months"),
-            with(last),
-            end.number,
-            with(end),
-            between(last.number, end.number),
+            vms_at(last),
+            first_full.number,
+            vms_at(first_full),
+            undecided_months(last.number, first_full.number),
         ),
     }
 }
 
 /// Names the undecided months between the last that fits and the first that does not.
-fn between(last: u32, end: u32) -> String {
-    match end - last {
+fn undecided_months(last: u32, first_full: u32) -> String {
+    match first_full - last {
         1 => String::new(),
         2 => format!(" Month {} is undecided.", last + 1),
-        _ => format!(" Months {} to {} are undecided.", last + 1, end - 1),
+        _ => format!(" Months {} to {} are undecided.", last + 1, first_full - 1),
     }
 }

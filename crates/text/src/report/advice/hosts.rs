@@ -1,25 +1,28 @@
 //! Describes the hosts to buy.
+//!
+//! The search for each host class gives two proved bounds. `below` is the largest number of new
+//! hosts known to be too few, and `above` the smallest known to be enough.
 
-use super::super::Loss;
+use super::super::FailureModel;
 use super::super::blocks::{Block, Row, Table, TextSection};
-use super::super::ground::with_caveat;
-use super::super::headroom::{condition, platform_limit};
-use super::super::quorum::assumed;
-use super::explained;
-use super::outcome::{describe, not_by_itself};
+use super::super::caveats::with_caveat;
+use super::super::headroom::{platform_limit, tolerance_condition};
+use super::super::quorum::assumed_witness_note;
+use super::outcome::{describe, regression_warning};
+use super::row_with_reason;
 use crate::advice::hosts::ClassPurchase;
-use crate::advice::{At, Enclosed, Mix, Purchases, SmallestHost, Tried};
+use crate::advice::{Bracket, BracketEnd, Mix, Purchases, SmallestHost, Trial};
 use crate::analysis::Analysis;
 use crate::base::words::{are, counted, list};
 use crate::cluster::{Cluster, Dimension};
 use crate::model::{HostGroup, Plan};
 use crate::placement::Answer;
 use crate::report::advice::method_note;
-use crate::report::reason::limit;
+use crate::report::reason::refutation_reason;
 use crate::settings::Effort;
 use crate::survival::quorum::Quorum;
 use crate::survival::{Cause, Health};
-use crate::units::{Memory, count, shown};
+use crate::units::{Memory, count, excerpt};
 
 /// Describes the hosts that a plan needs. `None` if it has a host in service, or no host class.
 pub fn needed(plan: &Plan, effort: Effort) -> Option<TextSection> {
@@ -29,27 +32,37 @@ pub fn needed(plan: &Plan, effort: Effort) -> Option<TextSection> {
 /// Describes the hosts that a plan needs if it has VMs but no host in service.
 pub fn describe_needed(analysis: &Analysis) -> Option<TextSection> {
     let needed = analysis.hosts_needed();
-    (!needed.is_empty()).then(|| hosts(Loss::of_plan(analysis.plan()), needed))
+    (!needed.is_empty()).then(|| hosts(FailureModel::from_plan(analysis.plan()), needed))
 }
 
-/// What must be bought, for each number of failures.
-pub fn hosts(loss: Loss, all: &[Purchases]) -> TextSection {
-    let sentences: Vec<String> = all.iter().map(|bought| sentence(loss, bought)).collect();
-    let shown = all.iter().filter(|bought| !bought.classes.is_empty());
-    let mut blocks: Vec<Block> = shown
-        .clone()
-        .map(|bought| Block::Table(table(loss, bought)))
+/// Describes the hosts to buy, with one entry of `purchases` per number of failures.
+pub fn hosts(failure_model: FailureModel, purchases: &[Purchases]) -> TextSection {
+    let sentences: Vec<String> = purchases
+        .iter()
+        .map(|purchase| describe_purchase(failure_model, purchase))
         .collect();
-    let alternatives = all.iter().flat_map(|bought| alternatives(loss, bought));
+    let with_classes = purchases
+        .iter()
+        .filter(|purchase| !purchase.classes.is_empty());
+    let mut blocks: Vec<Block> = with_classes
+        .clone()
+        .map(|purchase| Block::Table(table(failure_model, purchase)))
+        .collect();
+    let alternatives = purchases
+        .iter()
+        .flat_map(|purchase| alternatives(failure_model, purchase));
     blocks.extend(alternatives.map(Block::Note));
-    if let Some(bought) = shown.clone().find(|bought| bought.other_classes > 0) {
-        let others = counted(bought.other_classes as u64, "class", "classes");
+    if let Some(purchase) = with_classes
+        .clone()
+        .find(|purchase| purchase.other_classes > 0)
+    {
+        let others = counted(purchase.other_classes as u64, "class", "classes");
         blocks.push(Block::Note(format!(
             "Only the largest host classes are shown ({others} omitted)."
         )));
     }
-    if let Some(first) = shown.clone().next() {
-        blocks.push(method_note(note(&first.now.cluster)));
+    if let Some(first) = with_classes.clone().next() {
+        blocks.push(method_note(assumptions(&first.now.cluster)));
     }
     TextSection {
         headline: sentences.join(" "),
@@ -57,31 +70,31 @@ pub fn hosts(loss: Loss, all: &[Purchases]) -> TextSection {
     }
 }
 
-fn note(cluster: &Cluster) -> String {
-    let fails = match Loss::of(cluster).noun(1) {
+fn assumptions(cluster: &Cluster) -> String {
+    let failure_mode = match FailureModel::from_cluster(cluster).noun(1) {
         "host" => "fails independently".to_owned(),
-        place => format!("fails with its {place}"),
+        unit => format!("fails with its {unit}"),
     };
-    let uncounted = if cluster.dimensions.contains(&Dimension::Vcpus) {
+    let cpu_note = if cluster.dimensions.contains(&Dimension::Vcpus) {
         ""
     } else {
         " CPU is not considered, because the plan has no vCPU-to-core limit."
     };
     format!(
         "Both “Enough” and “Too few” are proved. VMs that are restricted to certain hosts do not run on \
-         new hosts, and each new host {fails}.{uncounted}"
+         new hosts, and each new host {failure_mode}.{cpu_note}"
     )
 }
 
 /// Names the cheapest mix of host classes.
-fn cheapest(loss: Loss, failures: u32, mix: &Mix) -> String {
+fn describe_cheapest(failure_model: FailureModel, failures: u32, mix: &Mix) -> String {
     let hosts = mix
         .hosts
         .iter()
-        .map(|(like, count)| format!("{} of {}", hosts_of(*count), size(like)));
+        .map(|(template, count)| format!("{} of {}", counted_hosts(*count), host_size(template)));
     format!(
         "The cheapest purchase found that keeps all VMs running {} is {}, at a total price of {}. {}",
-        condition(loss, failures),
+        tolerance_condition(failure_model, failures),
         list(hosts, 2),
         count(mix.price),
         if mix.is_cheapest {
@@ -92,11 +105,15 @@ fn cheapest(loss: Loss, failures: u32, mix: &Mix) -> String {
     )
 }
 
-/// A size of host: `256 GiB and 32 cores`.
-pub(super) fn size(host: &HostGroup) -> String {
+/// Formats a host size, such as `256 GiB and 32 cores`.
+pub(super) fn host_size(host: &HostGroup) -> String {
     let cores = counted(host.cores.into(), "core", "cores");
-    let (memory, gpus) = (nominal(host.memory), gpus(host));
-    format!("{memory} and {cores}{gpus}{}{}", drives(host), kept(host))
+    let (memory, gpus) = (nominal(host.memory), gpus_suffix(host));
+    format!(
+        "{memory} and {cores}{gpus}{}{}",
+        drives_suffix(host),
+        reserve_suffix(host)
+    )
 }
 
 /// The next common server memory size: a power of two, or one and a half times that.
@@ -117,123 +134,137 @@ pub fn nominal(memory: Memory) -> Memory {
 }
 
 /// The host's data drives, if specified. Classes may differ only in these.
-fn drives(host: &HostGroup) -> String {
-    let each = host.drive_size;
-    match (host.drives, each) {
+fn drives_suffix(host: &HostGroup) -> String {
+    let drive_size = host.drive_size;
+    match (host.drives, drive_size) {
         (None, None) => String::new(),
         (Some(0), _) => " (no data drives)".to_owned(),
-        (number, each) => {
+        (number, drive_size) => {
             let number = number.map_or("drives".to_owned(), |drives| {
                 counted(drives.into(), "drive", "drives")
             });
-            let each = each.map_or(String::new(), |each| format!(" of {each}"));
-            format!(" ({number}{each})")
+            let drive_size =
+                drive_size.map_or(String::new(), |drive_size| format!(" of {drive_size}"));
+            format!(" ({number}{drive_size})")
         }
     }
 }
 
 /// The host's GPU partitions, which VMs with a GPU need in order to restart there.
-fn gpus(host: &HostGroup) -> String {
+fn gpus_suffix(host: &HostGroup) -> String {
     match host.gpu_parts.unwrap_or_default() {
         0 => String::new(),
-        parts => format!(
+        partitions => format!(
             " with {}",
-            counted(parts.into(), "GPU partition", "GPU partitions")
+            counted(partitions.into(), "GPU partition", "GPU partitions")
         ),
     }
 }
 
 /// The host reserve, if specified. Classes may differ only in this.
-fn kept(host: &HostGroup) -> String {
-    let kept = host.reserve.filter(|reserve| *reserve > Memory::ZERO);
-    kept.map_or(String::new(), |kept| format!(" ({kept} host reserve)"))
+fn reserve_suffix(host: &HostGroup) -> String {
+    let reserve = host.reserve.filter(|reserve| *reserve > Memory::ZERO);
+    reserve.map_or(String::new(), |reserve| {
+        format!(" ({reserve} host reserve)")
+    })
 }
 
-fn hosts_of(number: u32) -> String {
+fn counted_hosts(number: u32) -> String {
     counted(number.into(), "host", "hosts")
 }
 
-fn sentence(loss: Loss, bought: &Purchases) -> String {
-    let condition = condition(loss, bought.failures);
-    if bought.holds_now() {
+/// States that the existing hosts suffice, how many to buy, or why no purchase was found.
+fn describe_purchase(failure_model: FailureModel, purchase: &Purchases) -> String {
+    let condition = tolerance_condition(failure_model, purchase.failures);
+    if purchase.needs_no_purchase() {
         let sentence = format!("All VMs fit on the existing hosts {condition}.");
-        return with_caveat(sentence, &bought.now.cluster, bought.failures);
+        return with_caveat(sentence, &purchase.now.cluster, purchase.failures);
     }
-    let what = what_does_not_fit(&bought.now);
-    if let Some((class, at)) = bought.advised() {
-        let number = at.number;
-        let places = match stand_in(&at.tried).as_str() {
+    let subject = shortfall_subject(&purchase.now);
+    if let Some((class, bound)) = purchase.advised() {
+        let number = bound.number;
+        let locations = match new_host_locations(&bound.tried).as_str() {
             "" => String::new(),
-            places => format!(" ({places})"),
+            locations => format!(" ({locations})"),
         };
         let sentence = format!(
-            "{} of {}{places} {} enough for {what} to fit {condition}.",
-            if bought.has_no_host {
+            "{} of {}{locations} {} enough for {subject} to fit {condition}.",
+            if purchase.has_no_host {
                 counted(number.into(), "host", "hosts")
             } else {
                 counted(number.into(), "more host", "more hosts")
             },
-            size(&class.like),
+            host_size(&class.like),
             are(number.into()),
-        ) + &ratio(bought, at)
-            + fewer(&class.hosts, number);
-        let sentence = with_caveat(sentence, &at.tried.cluster, bought.failures);
-        let assumed = assumed(&Quorum::of(&at.tried.cluster), &[], bought.failures);
+        ) + &consolidation_ratio(purchase, bound)
+            + minimality_caveat(&class.hosts, number);
+        let sentence = with_caveat(sentence, &bound.tried.cluster, purchase.failures);
+        let witness_assumption = assumed_witness_note(
+            &Quorum::from_cluster(&bound.tried.cluster),
+            &[],
+            purchase.failures,
+        );
 
         return [sentence]
             .into_iter()
-            .chain(bought.outcome.as_ref().map(describe))
-            .chain(bought.broken_check.as_ref().map(not_by_itself))
-            .chain(assumed)
+            .chain(purchase.outcome.as_ref().map(describe))
+            .chain(purchase.broken_check.as_ref().map(regression_warning))
+            .chain(witness_assumption)
             .collect::<Vec<_>>()
             .join(" ");
     }
-    let is_hopeless = |class: &ClassPurchase| too_few(&class.hosts) == Some(class.most);
-    match bought.classes.first() {
-        Some(first) if bought.classes.iter().all(is_hopeless) => format!(
-            "No number of additional hosts of these sizes{}{} is enough for {what} to fit {condition}. {}",
-            within(loss),
-            supported(bought),
+    let is_never_enough =
+        |class: &ClassPurchase| max_insufficient(&class.hosts) == Some(class.most);
+    match purchase.classes.first() {
+        Some(first) if purchase.classes.iter().all(is_never_enough) => format!(
+            "No number of additional hosts of these sizes{}{} is enough for {subject} to fit {condition}. {}",
+            existing_locations_clause(failure_model),
+            platform_limit_clause(purchase),
             why_too_few(first.hosts.below.as_ref())
         ),
         _ => format!(
-            "The search could not decide how many more hosts are needed for {what} to fit {condition}."
+            "The search could not decide how many more hosts are needed for {subject} to fit {condition}."
         ),
     }
 }
 
 /// The cheapest mix, and other purchases that are enough.
-fn alternatives(loss: Loss, bought: &Purchases) -> Vec<String> {
-    let mix = bought.cheapest.iter();
-    let mut all: Vec<String> = mix
-        .map(|mix| cheapest(loss, bought.failures, mix))
+fn alternatives(failure_model: FailureModel, purchase: &Purchases) -> Vec<String> {
+    let mix = purchase.cheapest.iter();
+    let mut sentences: Vec<String> = mix
+        .map(|mix| describe_cheapest(failure_model, purchase.failures, mix))
         .collect();
-    if bought.advised().is_some() {
-        all.extend(bought.in_new_places.iter().filter_map(elsewhere));
+    if purchase.advised().is_some() {
+        sentences.extend(
+            purchase
+                .in_new_places
+                .iter()
+                .filter_map(describe_new_locations),
+        );
     }
-    all
+    sentences
 }
 
 /// States how many hosts are enough in new fault domains or sites.
-fn elsewhere(class: &ClassPurchase) -> Option<String> {
-    let at = class.hosts.above.as_ref()?;
-    let number = at.number.into();
-    let places = stand_in(&at.tried);
+fn describe_new_locations(class: &ClassPurchase) -> Option<String> {
+    let bound = class.hosts.above.as_ref()?;
+    let number = bound.number.into();
+    let locations = new_host_locations(&bound.tried);
     Some(format!(
-        "In new locations, {} {} enough ({places}).",
+        "In new locations, {} {} enough ({locations}).",
         count(number),
         are(number)
     ))
 }
 
 /// The consolidation ratio for a plan without hosts: ` That is 12 VMs on 2 hosts.`
-fn ratio(bought: &Purchases, at: &At) -> String {
-    let vms = at.tried.cluster.vms.len() as u64;
-    if bought.has_no_host && vms > 1 {
+fn consolidation_ratio(purchase: &Purchases, bound: &BracketEnd) -> String {
+    let vms = bound.tried.cluster.vms.len() as u64;
+    if purchase.has_no_host && vms > 1 {
         format!(
             " That is {} on {}.",
             counted(vms, "VM", "VMs"),
-            hosts_of(at.number)
+            counted_hosts(bound.number)
         )
     } else {
         String::new()
@@ -241,80 +272,88 @@ fn ratio(bought: &Purchases, at: &At) -> String {
 }
 
 /// Names the platform's limit on hosts, if it ended the search.
-fn supported(bought: &Purchases) -> String {
-    bought.supported.map_or(String::new(), |most| {
-        format!(", up to the platform's limit of {},", count(most.into()))
+fn platform_limit_clause(purchase: &Purchases) -> String {
+    purchase.supported.map_or(String::new(), |max_hosts| {
+        format!(
+            ", up to the platform's limit of {},",
+            count(max_hosts.into())
+        )
     })
 }
 
 /// Limits a statement to the existing fault domains or sites, if those fail as a unit.
-fn within(loss: Loss) -> String {
-    match loss.noun(2) {
+fn existing_locations_clause(failure_model: FailureModel) -> String {
+    match failure_model.noun(2) {
         "hosts" => String::new(),
-        places => format!(" in the existing {places}"),
+        locations => format!(" in the existing {locations}"),
     }
 }
 
-/// What further hosts are for.
-fn what_does_not_fit(now: &Tried) -> &'static str {
-    if now.lacks_only_disk_space() {
+/// Names the demand that needs more hosts, either the VMs or only their disks.
+fn shortfall_subject(current: &Trial) -> &'static str {
+    if current.lacks_only_disk_space() {
         "the disks of all VMs"
     } else {
         "all VMs"
     }
 }
 
-/// For which fault domains further hosts are, or in which sites they stand where each fails by itself.
-fn stand_in(tried: &Tried) -> String {
-    match tried.domains.as_slice() {
-        [] => places(&tried.sites),
-        domains => places(domains),
+/// Lists the fault domains of the new hosts, or their sites if hosts fail independently.
+fn new_host_locations(trial: &Trial) -> String {
+    match trial.domains.as_slice() {
+        [] => list_locations(&trial.sites),
+        domains => list_locations(domains),
     }
 }
 
-/// For which fault domains hosts are: `1 for A and 2 for B`; empty: each fails by itself.
-pub(super) fn places(domains: &[(String, u32)]) -> String {
-    let some = domains.iter().filter(|(_, number)| *number > 0);
-    let each = some.map(|(name, number)| format!("{} in {}", count((*number).into()), shown(name)));
-    list(each, 16)
+/// Formats (location, host count) pairs as `1 in A and 2 in B`. Empty if no location gets a host.
+pub(super) fn list_locations(domains: &[(String, u32)]) -> String {
+    let nonempty = domains.iter().filter(|(_, number)| *number > 0);
+    let phrases =
+        nonempty.map(|(name, number)| format!("{} in {}", count((*number).into()), excerpt(name)));
+    list(phrases, 16)
 }
 
-/// Why so few are not enough.
-pub(super) fn why_too_few(at: Option<&At>) -> String {
-    let Some(tried) = at.map(|at| &at.tried) else {
+/// Explains why the hosts at `bound` are not enough. Empty if there is no bound.
+pub(super) fn why_too_few(bound: Option<&BracketEnd>) -> String {
+    let Some(trial) = bound.map(|bound| &bound.tried) else {
         return String::new();
     };
-    if matches!(tried.answer, Answer::Impossible(_)) {
-        return match places(&tried.domains).as_str() {
-            "" => why(at),
-            places => format!("Suppose that hosts are added ({places}). {}", why(at)),
+    if matches!(trial.answer, Answer::Impossible(_)) {
+        return match list_locations(&trial.domains).as_str() {
+            "" => refutation_text(bound),
+            locations => format!(
+                "Suppose that hosts are added ({locations}). {}",
+                refutation_text(bound)
+            ),
         };
     }
-    if let Some(limit) = tried.cluster.exceeded_limit() {
-        return platform_limit(&tried.cluster, limit);
+    if let Some(limit) = trial.cluster.exceeded_limit() {
+        return platform_limit(&trial.cluster, limit);
     }
-    let standing = tried.standing();
-    let lacking = match standing.cause() {
-        Some(Cause::Data) if standing.footing() == Health::Lost => {
-            "storage would become unavailable"
+    let health = trial.health();
+    let obstacle = match health.cause() {
+        Some(Cause::Data) if health.overall() == Health::Lost => "storage would become unavailable",
+        Some(Cause::Votes) if health.overall() == Health::Lost => "the cluster would lose quorum",
+        _ if trial.disks_fit_without_failures() => {
+            "the storage has no space to rebuild lost copies"
         }
-        Some(Cause::Votes) if standing.footing() == Health::Lost => "the cluster would lose quorum",
-        _ if tried.has_room_for_disks() => "the storage has no space to rebuild lost copies",
         _ => "the disks do not fit",
     };
-    match tried.answer {
-        Answer::Placed(_) => format!("Host capacity is sufficient, but {lacking}."),
-        _ => format!("Host capacity may be sufficient, but {lacking}."),
+    match trial.answer {
+        Answer::Placed(_) => format!("Host capacity is sufficient, but {obstacle}."),
+        _ => format!("Host capacity may be sufficient, but {obstacle}."),
     }
 }
 
-fn too_few(hosts: &Enclosed) -> Option<u32> {
-    hosts.below.as_ref().map(|at| at.number)
+/// The largest number of additional hosts that is proved insufficient.
+fn max_insufficient(bracket: &Bracket) -> Option<u32> {
+    bracket.below.as_ref().map(|bound| bound.number)
 }
 
 /// A sentence to append if fewer hosts than `enough` are not ruled out.
-fn fewer(hosts: &Enclosed, enough: u32) -> &'static str {
-    if hosts.first_possible() < enough {
+fn minimality_caveat(bracket: &Bracket, enough: u32) -> &'static str {
+    if bracket.first_possible() < enough {
         " Fewer might be enough."
     } else {
         ""
@@ -323,41 +362,44 @@ fn fewer(hosts: &Enclosed, enough: u32) -> &'static str {
 
 /// Limits a proof of too few hosts to the locations that were tried, unless it also applies to
 /// hosts that fail independently.
-fn in_these(loss: Loss, at: &At) -> String {
-    let cluster = &at.tried.cluster;
-    let new = cluster.host_indices().last();
-    let mut alone = cluster
+fn tried_locations_clause(failure_model: FailureModel, bound: &BracketEnd) -> String {
+    let cluster = &bound.tried.cluster;
+    let new_host = cluster.host_indices().last();
+    let mut independent_units = cluster
         .failure_units
         .iter()
         .filter(|unit| unit.name.is_none());
-    if alone.any(|unit| new.is_some_and(|new| unit.hosts.contains(&new))) {
+    if independent_units.any(|unit| new_host.is_some_and(|new_host| unit.hosts.contains(&new_host)))
+    {
         String::new()
     } else {
-        format!(" in these {}", loss.noun(2))
+        format!(" in these {}", failure_model.noun(2))
     }
 }
 
-/// The reason why a bound is infeasible.
-pub(super) fn why(at: Option<&At>) -> String {
-    match at.map(|at| (&at.tried.cluster, &at.tried.answer)) {
-        Some((cluster, Answer::Impossible(refutation))) => limit(cluster, refutation),
+/// Describes the proof that the VMs do not fit at `bound`. Empty if there is none.
+pub(super) fn refutation_text(bound: Option<&BracketEnd>) -> String {
+    match bound.map(|bound| (&bound.tried.cluster, &bound.tried.answer)) {
+        Some((cluster, Answer::Impossible(refutation))) => refutation_reason(cluster, refutation),
         _ => String::new(),
     }
 }
 
-fn table(loss: Loss, bought: &Purchases) -> Table {
-    let classes = bought.classes.iter().chain(&bought.in_new_places);
-    let mut rows: Vec<Row> = classes.map(|class| class_row(loss, class)).collect();
-    let smallest = bought.smallest.as_ref();
-    rows.extend(smallest.map(|host| smallest_row(loss, host)));
+fn table(failure_model: FailureModel, purchase: &Purchases) -> Table {
+    let classes = purchase.classes.iter().chain(&purchase.in_new_places);
+    let mut rows: Vec<Row> = classes
+        .map(|class| class_row(failure_model, class))
+        .collect();
+    let smallest = purchase.smallest.as_ref();
+    rows.extend(smallest.map(|host| smallest_row(failure_model, host)));
     Table::new(
         format!(
             "Hosts needed for {} to fit {}",
-            what_does_not_fit(&bought.now),
-            condition(loss, bought.failures)
+            shortfall_subject(&purchase.now),
+            tolerance_condition(failure_model, purchase.failures)
         ),
         [
-            if bought.has_no_host {
+            if purchase.has_no_host {
                 "Host size"
             } else {
                 "Size of additional hosts"
@@ -369,45 +411,57 @@ fn table(loss: Loss, bought: &Purchases) -> Table {
     )
 }
 
-fn class_row(loss: Loss, class: &ClassPurchase) -> Row {
-    let (below, above) = (class.hosts.below.as_ref(), class.hosts.above.as_ref());
+fn class_row(failure_model: FailureModel, class: &ClassPurchase) -> Row {
+    let (insufficient, sufficient) = (class.hosts.below.as_ref(), class.hosts.above.as_ref());
     let cells = vec![
-        size(&class.like),
-        above.map_or("none found".to_owned(), |at| {
-            match stand_in(&at.tried).as_str() {
-                "" => hosts_of(at.number),
-                places => format!("{} ({places})", hosts_of(at.number)),
+        host_size(&class.like),
+        sufficient.map_or("none found".to_owned(), |bound| {
+            match new_host_locations(&bound.tried).as_str() {
+                "" => counted_hosts(bound.number),
+                locations => format!("{} ({locations})", counted_hosts(bound.number)),
             }
         }),
-        match below {
-            Some(at) if at.number == 0 => hosts_of(0),
-            Some(at) if at.number == class.most => format!("any number{}", in_these(loss, at)),
-            Some(at) => format!("{}{}", hosts_of(at.number), in_these(loss, at)),
+        match insufficient {
+            Some(bound) if bound.number == 0 => counted_hosts(0),
+            Some(bound) if bound.number == class.most => {
+                format!("any number{}", tried_locations_clause(failure_model, bound))
+            }
+            Some(bound) => format!(
+                "{}{}",
+                counted_hosts(bound.number),
+                tried_locations_clause(failure_model, bound)
+            ),
             None => "not proved".to_owned(),
         },
     ];
-    explained(cells, "Why fewer are not enough", why_too_few(below))
+    row_with_reason(cells, "Why fewer are not enough", why_too_few(insufficient))
 }
 
-fn smallest_row(loss: Loss, host: &SmallestHost) -> Row {
-    let (below, above) = (host.steps.below.as_ref(), host.steps.above.as_ref());
-    let memory = |at: &At| SmallestHost::memory(at.number).to_string();
+fn smallest_row(failure_model: FailureModel, host: &SmallestHost) -> Row {
+    let (insufficient, sufficient) = (host.steps.below.as_ref(), host.steps.above.as_ref());
+    let memory = |bound: &BracketEnd| SmallestHost::memory(bound.number).to_string();
     let cores = counted(host.like.cores.into(), "core", "cores");
-    let to_buy = |at: &At| common_size(SmallestHost::memory(at.number)).to_string();
+    let to_buy = |bound: &BracketEnd| common_size(SmallestHost::memory(bound.number)).to_string();
     let cells = vec![
-        format!("Single host with {cores}{}", kept(&host.like)),
-        above.map_or("none found".to_owned(), |at| {
-            match stand_in(&at.tried).as_str() {
-                "" => to_buy(at),
-                places => format!("{} ({places})", to_buy(at)),
+        format!("Single host with {cores}{}", reserve_suffix(&host.like)),
+        sufficient.map_or("none found".to_owned(), |bound| {
+            match new_host_locations(&bound.tried).as_str() {
+                "" => to_buy(bound),
+                locations => format!("{} ({locations})", to_buy(bound)),
             }
         }),
-        match below {
-            Some(at) if host.is_impossible() => format!("any memory{}", in_these(loss, at)),
-            Some(at) => format!("{}{}", memory(at), in_these(loss, at)),
+        match insufficient {
+            Some(bound) if host.is_impossible() => {
+                format!("any memory{}", tried_locations_clause(failure_model, bound))
+            }
+            Some(bound) => format!(
+                "{}{}",
+                memory(bound),
+                tried_locations_clause(failure_model, bound)
+            ),
             None if host.steps.is_exact() => "–".to_owned(),
             None => "not proved".to_owned(),
         },
     ];
-    explained(cells, "Why less is not enough", why_too_few(below))
+    row_with_reason(cells, "Why less is not enough", why_too_few(insufficient))
 }

@@ -6,19 +6,19 @@ use crate::base::Status;
 use crate::base::explain::Explanation;
 use crate::base::words::{alternatives, counted};
 use crate::migration::basis::Basis;
-use crate::migration::help::{self, Change};
+use crate::migration::convergence::{self, Change};
 use crate::migration::narrowing;
 use crate::migration::precopy::{self, Limit, Migration, Outcome};
-use crate::migration::stop_rules::{KNOWN_RULES, KnownRule, Under};
-use crate::migration::{Environment, VmInputs, band, explain, migration_times};
+use crate::migration::stop_rules::{KNOWN_RULES, KnownRule, RuleOutcome};
+use crate::migration::{Environment, VmInputs, explain, migration_times, ranges};
 use crate::model::{MigrationMethod, Plan, VmGroup};
 use crate::report::migration::effects;
 use crate::report::words::named;
-use crate::units::{count, duration, shown};
+use crate::units::{count, duration, excerpt};
 use crate::validate::check;
 
-/// Groups that are shown, the slowest first.
-const MAX: usize = 40;
+/// The table shows only this many of the slowest VM groups.
+const MAX_GROUPS: usize = 40;
 
 const COLUMNS: [&str; 7] = [
     "VMs",
@@ -33,48 +33,52 @@ const COLUMNS: [&str; 7] = [
 /// Describes every migration method for each VM group. `None` if the plan has errors.
 pub(super) fn migrations(plan: &Plan) -> Option<TextSection> {
     check(plan).cluster?;
-    let environment = Environment::of(plan);
+    let environment = Environment::from_plan(plan);
     let times = migration_times(plan);
-    let order = slowest(&times);
-    if order.is_empty() {
+    let slowest_first = slowest(&times);
+    if slowest_first.is_empty() {
         return Some(TextSection::new("The plan has no VMs.".to_owned(), []));
     }
-    let groups = order
+    let groups = slowest_first
         .iter()
-        .filter_map(|at| Some((*at, plan.vms.get(*at)?)));
-    let rows = groups.clone().take(MAX);
-    let rows = rows.map(|(at, group)| row(plan, &environment, at, group));
+        .filter_map(|group_index| Some((*group_index, plan.vms.get(*group_index)?)));
+    let rows = groups.clone().take(MAX_GROUPS);
+    let rows = rows.map(|(group_index, group)| row(plan, &environment, group_index, group));
     let table = Table::new(
         "Time for one VM migrating alone, slowest first",
         COLUMNS,
         rows,
     );
     let mut blocks = vec![Block::Table(table)];
-    blocks.extend(effects::of_moves(plan, &times).map(Block::Note));
-    if order.len() > MAX {
-        let more = count((order.len() - MAX) as u64);
-        blocks.push(Block::Note(format!("{more} faster groups are not shown.")));
+    blocks.extend(effects::moves_warning(plan, &times).map(Block::Note));
+    if slowest_first.len() > MAX_GROUPS {
+        let omitted = count((slowest_first.len() - MAX_GROUPS) as u64);
+        blocks.push(Block::Note(format!(
+            "{omitted} faster groups are not shown."
+        )));
     }
-    let slow = groups.clone().next();
-    blocks.extend(slow.and_then(|(_, group)| rules(&environment, group)));
-    let slow = groups.clone().next();
-    blocks.extend(slow.and_then(|(_, group)| to_find_out(&environment, group)));
+    let slowest_group = groups.clone().next();
+    blocks.extend(slowest_group.and_then(|(_, group)| stop_rule_comparison(&environment, group)));
+    let slowest_group = groups.clone().next();
+    blocks.extend(slowest_group.and_then(|(_, group)| measurement_hint(&environment, group)));
     blocks.push(Block::Note(evidence::basis(Basis::new(&environment))));
-    blocks.push(Block::Note(ABOUT_RANGES.to_owned()));
-    let live = groups
-        .filter_map(|(_, group)| environment.live(&VmInputs::of(group, environment.platform.id)));
+    blocks.push(Block::Note(RANGES_NOTE.to_owned()));
+    let live = groups.filter_map(|(_, group)| {
+        environment.live(&VmInputs::from_group(group, environment.platform.id))
+    });
     Some(TextSection {
         headline: headline(&environment, live),
         blocks,
     })
 }
 
+/// Summarizes how many of the live migrations converge.
 pub(super) fn headline(environment: &Environment, live: impl Iterator<Item = Migration>) -> String {
     let outcomes: Vec<Outcome> = live.map(|live| precopy::outcome(&live)).collect();
-    let never = |outcome: &&Outcome| matches!(outcome, Outcome::DoesNotConverge(_));
-    let never = outcomes.iter().filter(never).count() as u64;
+    let diverges = |outcome: &&Outcome| matches!(outcome, Outcome::DoesNotConverge(_));
+    let diverging = outcomes.iter().filter(diverges).count() as u64;
     let groups = counted(outcomes.len() as u64, "group of VMs", "groups of VMs");
-    match (outcomes.len(), never) {
+    match (outcomes.len(), diverging) {
         (0, _) if environment.platform.live_migration.value => {
             "No VM can migrate live. Each must be restarted on the destination host.".to_owned()
         }
@@ -82,51 +86,64 @@ pub(super) fn headline(environment: &Environment, live: impl Iterator<Item = Mig
         (_, 0) => format!("Live migration completes for every VM ({groups})."),
         _ => format!(
             "Live migration does not converge for {} of {groups}. The details of each list possible fixes.",
-            count(never)
+            count(diverging)
         ),
     }
 }
 
-fn row(plan: &Plan, environment: &Environment, at: usize, group: &VmGroup) -> Row {
-    let vm = VmInputs::of(group, environment.platform.id);
+fn row(plan: &Plan, environment: &Environment, group_index: usize, group: &VmGroup) -> Row {
+    let vm = VmInputs::from_group(group, environment.platform.id);
     let live = environment.live(&vm);
-    let ends = live.map(|live| precopy::outcome(&live));
-    let band = band::live(environment, group);
-    let word = match &ends {
+    let outcome = live.map(|live| precopy::outcome(&live));
+    let ranges = ranges::live(environment, group);
+    let outcome_cell = match &outcome {
         None => Cell::from("not possible"),
-        Some(outcome) => Cell::toned(ending(outcome), tone(outcome)),
+        Some(outcome) => Cell::with_status(ending(outcome), tone(outcome)),
     };
-    let matters = band::matters_most(environment, group).map_or("–", band::Unsure::phrase);
-    let quick = band::quick(environment, group);
-    let text = |range: Option<&band::Range>| range.map_or("–".to_owned(), likely);
+    let main_uncertainty = ranges::most_influential_input(environment, group)
+        .map_or("–", ranges::UncertainInput::phrase);
+    let quick = ranges::quick(environment, group);
+    let format_range = |range: Option<&ranges::Range>| range.map_or("–".to_owned(), likely);
     Row {
         cells: vec![
             Cell::from(group.name.as_str()),
             Cell::from(format!("{} of {}", vm.in_use, vm.assigned)),
-            word,
-            Cell::from(text(band.as_ref().map(|band| &band.total))),
-            Cell::from(text(band.as_ref().map(|band| &band.downtime))),
-            Cell::from(text(quick.as_ref())),
-            Cell::from(matters),
+            outcome_cell,
+            Cell::from(format_range(ranges.as_ref().map(|ranges| &ranges.total))),
+            Cell::from(format_range(ranges.as_ref().map(|ranges| &ranges.downtime))),
+            Cell::from(format_range(quick.as_ref())),
+            Cell::from(main_uncertainty),
         ],
-        details: details(plan, environment, at, &vm),
+        details: details(plan, environment, group_index, &vm),
         ..Row::default()
     }
 }
 
-fn details(plan: &Plan, environment: &Environment, at: usize, vm: &VmInputs) -> Option<Details> {
+/// The remedies, derivations and pre-copy rounds for one group. `None` if it cannot migrate live.
+fn details(
+    plan: &Plan,
+    environment: &Environment,
+    group_index: usize,
+    vm: &VmInputs,
+) -> Option<Details> {
     let live = environment.live(vm)?;
     let mut blocks = Vec::new();
-    let ways: Vec<String> = help::changes(environment, vm).iter().map(way).collect();
-    if !ways.is_empty() {
-        blocks.extend(effects::of_settings(plan).map(|note| Block::Note(note.to_owned())));
-        let ways = alternatives(&ways);
-        blocks.push(Block::Note(format!("It converges with {ways}.")));
+    let remedies: Vec<String> = convergence::changes(environment, vm)
+        .iter()
+        .map(remedy)
+        .collect();
+    if !remedies.is_empty() {
+        blocks.extend(effects::settings_warning(plan).map(|note| Block::Note(note.to_owned())));
+        let remedies = alternatives(&remedies);
+        blocks.push(Block::Note(format!("It converges with {remedies}.")));
     }
-    for explained in [explain::live(plan, at), explain::quick(plan, at)] {
-        blocks.extend(explained.map(derivation).into_iter().flatten());
+    for explanation in [
+        explain::live(plan, group_index),
+        explain::quick(plan, group_index),
+    ] {
+        blocks.extend(explanation.map(derivation).into_iter().flatten());
     }
-    blocks.push(Block::Table(rounds(&live)));
+    blocks.push(Block::Table(rounds_table(&live)));
     Some(Details {
         summary: "Calculation and possible fixes".to_owned(),
         blocks,
@@ -134,29 +151,29 @@ fn details(plan: &Plan, environment: &Environment, at: usize, vm: &VmInputs) -> 
 }
 
 /// A number with its formula, its source and its inputs.
-fn derivation(explained: Explanation) -> [Block; 2] {
-    let inputs = explained.inputs.into_iter();
+fn derivation(explanation: Explanation) -> [Block; 2] {
+    let inputs = explanation.inputs.into_iter();
     let rows = inputs.map(|input| vec![input.name, input.value, input.origin]);
-    let caption = format!("{}: {}", explained.title, explained.formula);
+    let caption = format!("{}: {}", explanation.title, explanation.formula);
     [
         Block::Note(format!(
             "{}: {}. Source: {}.",
-            explained.title, explained.result, explained.source
+            explanation.title, explanation.result, explanation.source
         )),
         Block::Table(Table::new(caption, ["Input", "Value", "Origin"], rows)),
     ]
 }
 
-fn rounds(live: &Migration) -> Table {
-    const SHOWN: usize = 12;
+fn rounds_table(live: &Migration) -> Table {
+    const MAX_ROUNDS: usize = 12;
     let pre_copy = Migration {
         method: MigrationMethod::PreCopy,
         ..*live
     };
-    let rounds = precopy::rounds(&pre_copy, SHOWN);
-    let rows = rounds.iter().enumerate().map(|(number, round)| {
+    let rounds = precopy::rounds(&pre_copy, MAX_ROUNDS);
+    let rows = rounds.iter().enumerate().map(|(index, round)| {
         vec![
-            count(number as u64 + 1),
+            count(index as u64 + 1),
             round.sent.to_string(),
             duration(round.time),
             round.left.to_string(),
@@ -169,8 +186,9 @@ fn rounds(live: &Migration) -> Table {
     )
 }
 
-fn way(way: &Change) -> String {
-    match way {
+/// Describes a change that makes the migration converge, as a noun phrase.
+fn remedy(remedy: &Change) -> String {
+    match remedy {
         Change::FasterLinks(speed) => format!("links of {speed}"),
         Change::LongerDowntime(limit) => format!("a downtime limit of {}", duration(*limit)),
         Change::Compression(ratio) => format!("a compression ratio of {ratio}"),
@@ -183,9 +201,9 @@ fn way(way: &Change) -> String {
     }
 }
 
-/// The slowest VM under the rules of other platforms.
-fn rules(environment: &Environment, group: &VmGroup) -> Option<Block> {
-    let live = environment.live(&VmInputs::of(group, environment.platform.id))?;
+/// Compares the group's migration under each known rule for ending pre-copy.
+fn stop_rule_comparison(environment: &Environment, group: &VmGroup) -> Option<Block> {
+    let live = environment.live(&VmInputs::from_group(group, environment.platform.id))?;
     let rows = KNOWN_RULES.iter().map(|rule| rule_row(rule, &live));
     let table = Table::new(
         format!(
@@ -200,23 +218,23 @@ fn rules(environment: &Environment, group: &VmGroup) -> Option<Block> {
 }
 
 fn rule_row(rule: &KnownRule, live: &Migration) -> Row {
-    let under = rule.of(live);
-    let (word, times) = match under {
-        Under::Ends(Outcome::Forced {
+    let result = rule.evaluate(live);
+    let (outcome_cell, times) = match result {
+        RuleOutcome::Ends(Outcome::Forced {
             times,
             limit: Limit::Raised(limit),
         }) => (
-            Cell::toned(format!("converges at {}", duration(limit)), Status::Tight),
+            Cell::with_status(format!("converges at {}", duration(limit)), Status::Tight),
             Some(times),
         ),
-        Under::Ends(outcome) => (
-            Cell::toned(ending(&outcome), tone(&outcome)),
+        RuleOutcome::Ends(outcome) => (
+            Cell::with_status(ending(&outcome), tone(&outcome)),
             outcome.times(),
         ),
-        Under::GivenUp(_) => (Cell::toned("aborted", Status::Broken), None),
-        Under::Never => (Cell::toned("does not converge", Status::Broken), None),
+        RuleOutcome::GivenUp(_) => (Cell::with_status("aborted", Status::Broken), None),
+        RuleOutcome::Never => (Cell::with_status("does not converge", Status::Broken), None),
     };
-    let text = |time: Option<std::time::Duration>| time.map_or("–".to_owned(), duration);
+    let format_time = |time: Option<std::time::Duration>| time.map_or("–".to_owned(), duration);
     let source = if rule.verified {
         rule.source.to_owned()
     } else {
@@ -224,9 +242,9 @@ fn rule_row(rule: &KnownRule, live: &Migration) -> Row {
     };
     Row::from(vec![
         Cell::from(rule.name),
-        word,
-        Cell::from(text(times.map(|times| times.total))),
-        Cell::from(text(times.map(|times| times.downtime))),
+        outcome_cell,
+        Cell::from(format_time(times.map(|times| times.total))),
+        Cell::from(format_time(times.map(|times| times.downtime))),
         Cell::from(source),
     ])
 }
@@ -240,14 +258,14 @@ pub(super) fn tone(outcome: &Outcome) -> Status {
 }
 
 /// Names the input that would narrow this group's range most, and a command that measures it.
-fn to_find_out(environment: &Environment, group: &VmGroup) -> Option<Block> {
+fn measurement_hint(environment: &Environment, group: &VmGroup) -> Option<Block> {
     let narrowing = narrowing::best(environment, group)?;
     Some(Block::Note(format!(
         "To narrow the range for “{}”, enter the {}. {}",
-        shown(&group.name),
+        excerpt(&group.name),
         narrowing.input.phrase(),
         evidence::effect_and_method(environment.platform.move_tool, &narrowing)
     )))
 }
 
-const ABOUT_RANGES: &str = "Ranges run from the 10th to the 90th percentile. The input ranges are listed under “Maintenance”.";
+const RANGES_NOTE: &str = "Ranges run from the 10th to the 90th percentile. The input ranges are listed under “Maintenance”.";

@@ -3,30 +3,30 @@
 
 mod balance;
 mod effect;
-mod effects;
+mod fixes;
 mod frontier;
 mod growth;
 mod hosts;
 mod migrations;
-mod next;
-mod off;
 mod outcome;
+mod placements;
 mod platforms;
+mod power_off;
+mod side_effects;
 mod start;
 mod steps;
-mod ways;
 #[doc(hidden)]
-pub use ways::ways as alternative_placements;
-mod worth;
+pub use placements::compare_placements as alternative_placements;
+mod spare_value;
 
-use super::Loss;
+use super::FailureModel;
 use super::blocks::{Block, Cell, Details, Row, TextSection};
-use super::ground::with_caveat;
+use super::caveats::with_caveat;
 use super::moves::{MovesText, moves as describe_moves};
 use super::operations;
 use super::rules::rules as describe_rules;
 use super::{readiness, storage};
-use crate::advice::Next;
+use crate::advice::RecommendedActions;
 use crate::advice::moves::Advice;
 use crate::analysis::{Analysis, Scope};
 use crate::model::Plan;
@@ -34,30 +34,30 @@ use crate::settings::Effort;
 use crate::validate::check;
 
 pub use effect::effect;
+pub use fixes::recommendations;
 pub use frontier::frontier;
 pub use growth::growth;
 #[doc(hidden)]
 pub use hosts::nominal as nominal_memory;
 pub use hosts::{describe_needed, hosts, needed};
-pub use next::next;
 #[doc(hidden)]
-pub use steps::{fix as fix_sentence, remarks as action_remarks, sentences as action_sentences};
+pub use steps::{fix as fix_sentence, notes as action_remarks, sentences as action_sentences};
 
 /// Topics that have their own options, and that [`all`] therefore omits.
-pub const ASKED_APART: [&str; 5] = ["rules", "platforms", "night", "outage", "year"];
+pub const STANDALONE_TOPICS: [&str; 5] = ["rules", "platforms", "night", "outage", "year"];
 
-/// Describes each topic of advice: its key, its title and its text.
+/// Like [`describe_all`], but analyzes the plan first.
 pub fn all(plan: &Plan, effort: Effort) -> Vec<(&'static str, &'static str, TextSection)> {
     describe_all(&Analysis::new(plan, effort))
 }
 
-/// Describes each topic of advice: its key, its title and its text.
+/// Returns the (key, title, text) of each applicable topic, except the [`STANDALONE_TOPICS`].
 pub fn describe_all(analysis: &Analysis) -> Vec<(&'static str, &'static str, TextSection)> {
     let topics = topics(analysis.plan()).into_iter();
-    let topics = topics.filter(|(topic, _)| !ASKED_APART.contains(topic));
-    let answered =
+    let topics = topics.filter(|(topic, _)| !STANDALONE_TOPICS.contains(topic));
+    let sections =
         topics.filter_map(|(topic, title)| Some((topic, title, describe(analysis, topic)?)));
-    answered.collect()
+    sections.collect()
 }
 
 /// The key and the title of each topic that applies to a plan.
@@ -97,8 +97,8 @@ pub fn topics(plan: &Plan) -> Vec<(&'static str, &'static str)> {
 /// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
 /// plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node", Memory::from_gib(64), 16) });
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
-/// let night = advice(&plan, "night", Effort::THOROUGH).ok_or("no such topic")?;
-/// println!("{}", night.headline);
+/// let update = advice(&plan, "update", Effort::THOROUGH).ok_or("no such topic")?;
+/// println!("{}", update.headline);
 /// # Ok::<(), &str>(())
 /// ```
 pub fn advice(plan: &Plan, topic: &str, effort: Effort) -> Option<TextSection> {
@@ -111,8 +111,8 @@ pub fn describe(analysis: &Analysis, topic: &str) -> Option<TextSection> {
     match topic {
         "next" => describe_next(analysis, &mut |_| {}),
         "hosts" => {
-            let all = analysis.hosts_to_buy();
-            (!all.is_empty()).then(|| hosts(Loss::of_plan(plan), all))
+            let purchases = analysis.hosts_to_buy();
+            (!purchases.is_empty()).then(|| hosts(FailureModel::from_plan(plan), purchases))
         }
         "runway" => describe_runway(analysis),
         "rules" => {
@@ -121,23 +121,34 @@ pub fn describe(analysis: &Analysis, topic: &str) -> Option<TextSection> {
         }
         "platforms" => platforms::platforms(analysis),
         "frontier" => {
-            let found = analysis.frontier()?;
-            let mut points = found.points.iter();
-            let is_any = points.any(|point| point.first.max(point.at_most) > 0);
-            limited(plan, frontier(Loss::of_plan(plan), found), is_any)
+            let combinations = analysis.frontier()?;
+            let mut points = combinations.points.iter();
+            let promises_capacity = points.any(|point| point.first.max(point.at_most) > 0);
+            add_capacity_caveat(
+                plan,
+                frontier(FailureModel::from_plan(plan), combinations),
+                promises_capacity,
+            )
         }
         "balance" => Some(balance::balance(analysis.balance()?)),
         "off" => {
-            let (found, obstacle) = analysis.hosts_off_with_obstacle()?;
-            Some(off::off(plan, found, obstacle.as_ref()))
+            let (power_off, obstacle) = analysis.hosts_off_with_obstacle()?;
+            Some(power_off::power_off(plan, power_off, obstacle.as_ref()))
         }
-        "worth" => Some(worth::worth(plan, analysis.spare_worth()?)),
+        "worth" => Some(spare_value::spare_value(
+            plan,
+            analysis.spare_cost_benefit()?,
+        )),
         "growth" => {
-            let found = analysis.growth()?;
-            let text = growth(Loss::of_plan(plan), found, analysis.growth_otherwise());
-            limited(plan, text, found.months.below.is_some())
+            let forecast = analysis.growth()?;
+            let text = growth(
+                FailureModel::from_plan(plan),
+                forecast,
+                analysis.growth_alternatives(),
+            );
+            add_capacity_caveat(plan, text, forecast.months.below.is_some())
         }
-        "moves" => moves(analysis),
+        "moves" => moves_section(analysis),
         "start" => Some(start::start(analysis.starts()?)),
         "readiness" => {
             let analysis = analysis.scoped(Scope::Readiness);
@@ -149,43 +160,51 @@ pub fn describe(analysis: &Analysis, topic: &str) -> Option<TextSection> {
     }
 }
 
-/// When the cluster is full, in one sentence. Nothing if the plan has errors, or does not grow.
+/// States when the growing cluster will be full. `None` if the plan has errors or specifies no
+/// growth.
 pub fn runway(plan: &Plan, effort: Effort) -> Option<TextSection> {
     describe_runway(&Analysis::new(plan, effort))
 }
 
 /// The topic `runway` alone, for callers that must not link the code of the other topics.
 pub fn describe_runway(analysis: &Analysis) -> Option<TextSection> {
-    let (plan, found) = (analysis.plan(), analysis.growth()?);
-    let text = TextSection::new(growth::headline(Loss::of_plan(plan), found), []);
-    limited(plan, text, found.months.below.is_some())
+    let (plan, forecast) = (analysis.plan(), analysis.growth()?);
+    let text = TextSection::new(
+        growth::headline(FailureModel::from_plan(plan), forecast),
+        [],
+    );
+    add_capacity_caveat(plan, text, forecast.months.below.is_some())
 }
 
-/// Describes the recommended actions. While they are searched, `tell` receives the list so far.
-pub fn next_with_parts(
+/// Like [`describe_next`], but analyzes the plan first.
+pub fn next_with_progress(
     plan: &Plan,
     effort: Effort,
-    tell: &mut dyn FnMut(TextSection),
+    progress: &mut dyn FnMut(TextSection),
 ) -> Option<TextSection> {
-    describe_next(&Analysis::new(plan, effort), tell)
+    describe_next(&Analysis::new(plan, effort), progress)
 }
 
-/// Describes the recommended actions. While they are searched, `progress` receives the list so far.
+/// Describes the recommended actions. During the search, `progress` receives the partial list.
 pub fn describe_next(
     analysis: &Analysis,
     progress: &mut dyn FnMut(TextSection),
 ) -> Option<TextSection> {
-    let mut progress = |so_far: &Next| {
-        next::next_so_far(so_far)
+    let mut progress = |partial: &RecommendedActions| {
+        fixes::describe_partial(partial)
             .into_iter()
             .for_each(&mut *progress)
     };
-    Some(next(analysis.next_actions(&mut progress)?))
+    Some(recommendations(analysis.next_actions(&mut progress)?))
 }
 
 /// Adds the quorum and storage caveat to a headline that promises capacity.
-fn limited(plan: &Plan, text: TextSection, is_any: bool) -> Option<TextSection> {
-    if !is_any {
+fn add_capacity_caveat(
+    plan: &Plan,
+    text: TextSection,
+    promises_capacity: bool,
+) -> Option<TextSection> {
+    if !promises_capacity {
         return Some(text);
     }
     let cluster = check(plan).cluster?;
@@ -196,50 +215,50 @@ fn limited(plan: &Plan, text: TextSection, is_any: bool) -> Option<TextSection> 
 }
 
 /// Describes [`Analysis::moves`] with the status that they lead to.
-pub fn judged_moves(analysis: &Analysis) -> Option<MovesText> {
+pub fn moves_with_status(analysis: &Analysis) -> Option<MovesText> {
     let (answers, advice) = (analysis.answers()?, analysis.moves()?);
     let mut text = describe_moves(&answers.cluster, advice);
-    let now = answers.summary();
-    if let Some(then) = analysis
+    let before = answers.summary();
+    if let Some(after) = analysis
         .summary_after_moves()
         .filter(|_| analysis.moves_for_checks().is_none())
     {
-        text.status = then.status.tone();
-        text.headline = format!("{} {}", text.headline, outcome::status_then(then));
-    } else if let Some((action, found)) = analysis.moves_for_checks() {
-        text = describe_moves(&answers.cluster, &Advice::Moves(found.clone()));
+        text.status = after.status.tone();
+        text.headline = format!("{} {}", text.headline, outcome::status_after_change(after));
+    } else if let Some((action, moves)) = analysis.moves_for_checks() {
+        text = describe_moves(&answers.cluster, &Advice::Moves(moves.clone()));
         (text.status, text.why) = (action.then.summary.status.tone(), None);
-        text.headline = next::with_status(action);
+        text.headline = fixes::with_status(action);
     } else if matches!(advice, Advice::Safe) {
-        text.status = now.status.tone();
-        if let Some(check) = now.concerns().next() {
+        text.status = before.status.tone();
+        if let Some(check) = before.concerns().next() {
             text.headline = format!(
                 "{} The status is still {}. {}",
-                text.headline, now.label, check.finding
+                text.headline, before.label, check.finding
             );
         }
     }
     Some(text)
 }
 
-/// The fewest moves, and the placements to choose from.
-fn moves(analysis: &Analysis) -> Option<TextSection> {
-    let text = judged_moves(analysis)?;
+/// Describes the fewest moves, followed by the alternative placements.
+fn moves_section(analysis: &Analysis) -> Option<TextSection> {
+    let text = moves_with_status(analysis)?;
     let table = text.table();
     let notes = text.why.into_iter().chain(text.times).chain(text.notes);
-    let mut text_blocks = TextSection::new(text.headline, notes);
-    text_blocks.blocks.splice(0..0, table);
-    let ways = ways::ways(analysis);
-    text_blocks.blocks.extend(ways.map(Block::Table));
-    Some(text_blocks)
+    let mut section = TextSection::new(text.headline, notes);
+    section.blocks.splice(0..0, table);
+    let alternatives = placements::compare_placements(analysis);
+    section.blocks.extend(alternatives.map(Block::Table));
+    Some(section)
 }
 
-/// A table row that shows `why`, unless it is empty, as its details.
-fn explained(cells: Vec<String>, summary: &str, why: String) -> Row {
+/// A table row with `reason` as expandable details, unless that is empty.
+fn row_with_reason(cells: Vec<String>, summary: &str, reason: String) -> Row {
     Row {
-        details: (!why.is_empty()).then(|| Details {
+        details: (!reason.is_empty()).then(|| Details {
             summary: summary.to_owned(),
-            blocks: vec![Block::Note(why)],
+            blocks: vec![Block::Note(reason)],
         }),
         ..Row::from(cells.into_iter().map(Cell::from).collect::<Vec<Cell>>())
     }

@@ -6,7 +6,7 @@ use crate::assess::checks::{Check, Summary};
 use crate::settings::choices::Choice;
 
 pub(super) fn status_cell(summary: &Summary) -> Cell {
-    Cell::toned(summary.label.clone(), summary.status.tone())
+    Cell::with_status(summary.label.clone(), summary.status.tone())
 }
 
 /// For example, `Safe: Any 1 of 3 hosts can fail.`
@@ -15,10 +15,11 @@ pub(super) fn verdict_line(summary: &Summary) -> String {
 }
 
 /// The status after a change, with the reason if the cluster would not recover.
-pub(super) fn status_then(summary: &Summary) -> String {
+pub(super) fn status_after_change(summary: &Summary) -> String {
     with_reason(format!("The status is then {}.", summary.label), summary)
 }
 
+/// States the status of a proposed plan, and whether VMs must move to reach it.
 pub(super) fn describe(outcome: &Outcome) -> String {
     let summary = &outcome.summary;
     if outcome.moves_vms {
@@ -27,18 +28,19 @@ pub(super) fn describe(outcome: &Outcome) -> String {
             summary,
         )
     } else {
-        status_then(summary)
+        status_after_change(summary)
     }
 }
 
 /// Warns against a change that breaks this check.
-pub(super) fn not_by_itself(check: &Check) -> String {
+pub(super) fn regression_warning(check: &Check) -> String {
     let (name, finding) = (check.kind.word().phrase, &check.finding);
     format!(
         "This is not recommended by itself, because the {name} check would no longer pass. {finding}"
     )
 }
 
+/// Appends the finding of the first failed or unconfirmed check, if any.
 fn with_reason(status: String, summary: &Summary) -> String {
     match summary.concerns().next() {
         Some(check) => format!("{status} {}", check.finding),

@@ -5,12 +5,12 @@
 
 use std::time::Duration;
 
-use super::super::Loss;
+use super::super::FailureModel;
 use super::super::blocks::{Block, Cell, Details, Row, Table, TextSection};
-use super::super::headroom::{condition, size};
+use super::super::headroom::{tolerance_condition, vm_size};
 use super::super::platform::{FactText, differing};
-use super::super::rules::says;
-use crate::advice::worth::{hypervisor_cores, windows_cores};
+use super::super::rules::answer_text;
+use crate::advice::spare_value::{hypervisor_cores, windows_cores};
 use crate::analysis::Analysis;
 use crate::assess::Assessment;
 use crate::base::Status;
@@ -24,14 +24,14 @@ use crate::model::platform::LicensedCores;
 use crate::model::{Plan, PlatformId, RuleKind};
 use crate::report::migration::rounded::time;
 use crate::report::{VerdictText, headroom, migration, probe, verdict};
-use crate::settings::CostsInForce;
+use crate::settings::EffectiveCosts;
 use crate::settings::choices::Choice;
 use crate::settings::host::host_reserve;
-use crate::settings::service::{has_wrong_disk, replica};
-use crate::units::{Memory, count, shown};
+use crate::settings::service::{has_unsupported_disk, replica};
+use crate::units::{Memory, count, excerpt};
 
 /// Problems with a cluster, a host or a VM that is larger than the platform supports.
-const TOO_LARGE: [u16; 6] = [
+const SIZE_LIMIT_CODES: [u16; 6] = [
     code::CLUSTER_HOST_LIMIT,
     code::CLUSTER_VM_LIMIT,
     code::HOST_CORE_LIMIT,
@@ -51,36 +51,42 @@ const COLUMNS: [&str; 7] = [
 ];
 
 /// The results for the plan on one platform.
-struct There {
+struct PlatformResult {
     plan: Plan,
     status: Status,
     text: VerdictText,
     headroom: String,
     migration: String,
+    /// The results of the platform's admission rules, if it has any.
     rules: Option<String>,
+    /// The number of failures to tolerate.
     failures: u32,
     /// The lower and upper bound of the headroom.
-    more_vms: (u32, u32),
-    takeaway: String,
+    headroom_bounds: (u32, u32),
+    migration_summary: String,
     problems: Vec<Problem>,
 }
 
-/// The plan on every platform, the present one first. Nothing if the plan has errors.
+/// Compares the plan on every platform, starting with the current one. `None` if the plan has
+/// errors.
 pub(super) fn platforms(analysis: &Analysis) -> Option<TextSection> {
     let plan = analysis.plan();
-    let here = There::of(&analysis.on_platform(plan.platform))?;
+    let current = PlatformResult::from_analysis(&analysis.on_platform(plan.platform))?;
     let others = PlatformId::all().filter(|id| *id != plan.platform);
-    let others: Vec<There> = others
-        .filter_map(|id| There::of(&analysis.on_platform(id)))
-        .map(|there| there.within_limits(&here))
+    let others: Vec<PlatformResult> = others
+        .filter_map(|id| PlatformResult::from_analysis(&analysis.on_platform(id)))
+        .map(|other| other.flag_exceeded_limits(&current))
         .collect();
-    let rows = [&here].into_iter().chain(&others);
+    let rows = [&current].into_iter().chain(&others);
     let caption = format!(
         "This plan on each platform (headroom in VMs of {}, {})",
-        size(probe(plan, &crate::settings::PolicyInForce::of(plan))),
-        condition(Loss::of_plan(plan), here.failures)
+        vm_size(probe(
+            plan,
+            &crate::settings::EffectivePolicy::from_plan(plan)
+        )),
+        tolerance_condition(FailureModel::from_plan(plan), current.failures)
     );
-    let table = Table::new(caption, COLUMNS, rows.map(|there| there.row(&here)));
+    let table = Table::new(caption, COLUMNS, rows.map(|result| result.row(&current)));
     let notes = [
         "Only platform defaults change. Values specified in the plan, such as reserves, limits, the \
          witness and the network, stay the same.",
@@ -88,28 +94,28 @@ pub(super) fn platforms(analysis: &Analysis) -> Option<TextSection> {
     ];
     let notes = notes.map(|note| Block::Note(note.to_owned()));
     Some(TextSection {
-        headline: headline(&here, &others),
+        headline: headline(&current, &others),
         blocks: [Block::Table(table)]
             .into_iter()
-            .chain(arrivals(plan.platform))
+            .chain(conversion_commands(plan.platform))
             .chain(notes)
             .collect(),
     })
 }
 
-/// How VMs get to other platforms, as far as a documented command is known.
-fn arrivals(here: PlatformId) -> Vec<Block> {
-    let rows = PlatformId::all().filter_map(|there| {
-        let way = here.arrival(there)?;
+/// Lists the documented commands that move a VM to another platform.
+fn conversion_commands(current: PlatformId) -> Vec<Block> {
+    let rows = PlatformId::all().filter_map(|target| {
+        let conversion = current.transfer_command(target)?;
         Some(
-            [there.facts().name, way.command, way.source]
+            [target.facts().name, conversion.command, conversion.source]
                 .map(str::to_owned)
                 .to_vec(),
         )
     });
     let rows: Vec<Vec<String>> = rows.collect();
     if rows.is_empty() {
-        let name = here.facts().name;
+        let name = current.facts().name;
         return vec![Block::Note(format!(
             "Headroom knows no documented command that moves a VM from {name} to another platform."
         ))];
@@ -119,36 +125,38 @@ fn arrivals(here: PlatformId) -> Vec<Block> {
         ["Platform", "Command", "Source"],
         rows,
     );
-    let others = "Headroom knows no documented command for the remaining platforms.";
+    let note = "Headroom knows no documented command for the remaining platforms.";
     vec![Block::details(
         "Moving VMs to another platform",
-        vec![Block::Table(table), Block::Note(others.to_owned())],
+        vec![Block::Table(table), Block::Note(note.to_owned())],
     )]
 }
 
-fn headline(here: &There, others: &[There]) -> String {
-    let number = |differs: fn(&There, &There) -> bool| {
-        let all = others.iter().filter(|there| differs(here, there));
-        match all.count() {
+fn headline(current: &PlatformResult, others: &[PlatformResult]) -> String {
+    let count_where = |differs: fn(&PlatformResult, &PlatformResult) -> bool| {
+        let matching = others.iter().filter(|other| differs(current, other));
+        match matching.count() {
             0 => "none".to_owned(),
-            some => count(some as u64),
+            number => count(number as u64),
         }
     };
     format!(
         "Of the {} platforms other than {}, the verdict differs on {}, the headroom on {}, and the migration \
          times on {}.",
         count(others.len() as u64),
-        here.name(),
-        number(|here, there| here.text.headline != there.text.headline),
-        number(|here, there| {
-            here.more_vms.1 < there.more_vms.0 || there.more_vms.1 < here.more_vms.0
+        current.name(),
+        count_where(|current, other| current.text.headline != other.text.headline),
+        // The headroom is known to differ only if the two ranges are disjoint.
+        count_where(|current, other| {
+            current.headroom_bounds.1 < other.headroom_bounds.0
+                || other.headroom_bounds.1 < current.headroom_bounds.0
         }),
-        number(|here, there| here.migration != there.migration),
+        count_where(|current, other| current.migration != other.migration),
     )
 }
 
-impl There {
-    fn of(analysis: &Analysis) -> Option<There> {
+impl PlatformResult {
+    fn from_analysis(analysis: &Analysis) -> Option<PlatformResult> {
         let plan = analysis.plan().clone();
         let Assessment {
             problems,
@@ -157,15 +165,15 @@ impl There {
         } = analysis.assessment();
         let answers = answers.as_ref()?;
         let text = verdict(answers, &answers.levels);
-        Some(There {
+        Some(PlatformResult {
             status: text.status,
             headroom: headroom(answers, probe(&plan, policy)).number,
-            migration: slowest(&answers.migration),
-            rules: own_rules(analysis),
+            migration: longest_migration(&answers.migration),
+            rules: native_rule_results(analysis),
             text,
             failures: answers.cluster.failures,
-            more_vms: (answers.headroom.at_least, answers.headroom.at_most),
-            takeaway: migration::takeaway(&plan, &answers.migration),
+            headroom_bounds: (answers.headroom.at_least, answers.headroom.at_most),
+            migration_summary: migration::takeaway(&plan, &answers.migration),
             plan,
             problems: problems.clone(),
         })
@@ -173,24 +181,25 @@ impl There {
 
     /// Marks the plan as unsupported if it exceeds a limit here that it does not exceed on the
     /// current platform.
-    fn within_limits(self, here: &There) -> There {
-        let is_here = |problem: &Problem| {
-            let mut here = here.problems.iter();
-            here.any(|known| known.code == problem.code && known.place == problem.place)
+    fn flag_exceeded_limits(self, current: &PlatformResult) -> PlatformResult {
+        let is_existing = |problem: &Problem| {
+            let mut existing = current.problems.iter();
+            existing.any(|other| other.code == problem.code && other.place == problem.place)
         };
         let problems = self.problems.iter();
-        let mut new = problems.filter(|one| TOO_LARGE.contains(&one.code.0) && !is_here(one));
-        let Some(first) = new.next() else {
+        let mut new_problems = problems
+            .filter(|problem| SIZE_LIMIT_CODES.contains(&problem.code.0) && !is_existing(problem));
+        let Some(first) = new_problems.next() else {
             return self;
         };
-        let more = match new.count() {
+        let more = match new_problems.count() {
             0 => String::new(),
             more => format!(
                 " {} exceeded.",
                 counted(more as u64, "more limit is", "more limits are")
             ),
         };
-        There {
+        PlatformResult {
             status: Status::Broken,
             headroom: "–".to_owned(),
             text: VerdictText {
@@ -210,20 +219,20 @@ impl There {
         self.plan.platform_facts().name
     }
 
-    fn row(&self, here: &There) -> Row {
-        let is_here = self.plan.platform == here.plan.platform;
-        let name = if is_here {
+    fn row(&self, current: &PlatformResult) -> Row {
+        let is_current = self.plan.platform == current.plan.platform;
+        let name = if is_current {
             format!("{} (current)", self.name())
         } else {
             self.name().to_owned()
         };
         let summary = &self.text.summary;
         let status = match self.status {
-            Status::Ok if !self.lost(here).is_empty() => {
-                Cell::toned("Safe, but loses features", Status::Tight)
+            Status::Ok if !self.lost_features(current).is_empty() => {
+                Cell::with_status("Safe, but loses features", Status::Tight)
             }
-            Status::Broken => Cell::toned(Status::Broken.label(), Status::Broken),
-            tone => Cell::toned(summary.label.as_str(), tone),
+            Status::Broken => Cell::with_status(Status::Broken.label(), Status::Broken),
+            tone => Cell::with_status(summary.label.as_str(), tone),
         };
         Row {
             cells: vec![
@@ -232,53 +241,56 @@ impl There {
                 self.text.headline.clone().into(),
                 self.headroom.clone().into(),
                 self.migration.clone().into(),
-                kept(&self.plan).into(),
-                licensed(&self.plan).into(),
+                total_reserve(&self.plan).into(),
+                license_count(&self.plan).into(),
             ],
-            details: (!is_here).then(|| self.details(here)),
+            details: (!is_current).then(|| self.details(current)),
             ..Row::default()
         }
     }
 
-    /// The service and rule features that are lost by moving from `here` to this platform.
-    fn lost(&self, here: &There) -> Vec<String> {
+    /// The service and rule features that are lost by moving from `current` to this platform.
+    fn lost_features(&self, current: &PlatformResult) -> Vec<String> {
         let services = self.plan.services.iter();
-        let each = services.flat_map(|service| {
-            let name = shown(&service.name);
-            let is_wrong = |there: &There| has_wrong_disk(&there.plan, service);
+        let service_notes = services.flat_map(|service| {
+            let name = excerpt(&service.name);
+            let has_unsupported_disk =
+                |result: &PlatformResult| has_unsupported_disk(&result.plan, service);
             let disk = service.shared_disk.unwrap_or_default().word().phrase;
-            let disk = (is_wrong(self) && !is_wrong(here))
+            let disk = (has_unsupported_disk(self) && !has_unsupported_disk(current))
                 .then(|| format!("Service {name} cannot fail over with {disk} on this platform."));
-            let has_replica = replica(&here.plan, service).is_ok();
-            let why_not = replica(&self.plan, service).err();
-            let why_not = why_not.filter(|_| has_replica);
-            let replica = why_not
-                .map(|why| format!("Service {name} has no replica on this platform ({why})."));
+            let has_replica = replica(&current.plan, service).is_ok();
+            let replica_error = replica(&self.plan, service).err();
+            let replica_error = replica_error.filter(|_| has_replica);
+            let replica = replica_error.map(|reason| {
+                format!("Service {name} has no replica on this platform ({reason}).")
+            });
             [disk, replica].into_iter().flatten()
         });
-        let are_together = (PlanRules::of(&self.plan).all.iter())
+        let uses_affinity = (PlanRules::from_plan(&self.plan).all.iter())
             .any(|rule| rule.kind == RuleKind::Affinity && !rule.groups.is_empty());
-        let [keeps, kept] = [self, here].map(|there| there.plan.platform.keeps_together());
-        let parted = (are_together && kept && !keeps).then(|| {
+        let [supported_here, supported_now] =
+            [self, current].map(|result| result.plan.platform.has_affinity_rules());
+        let affinity_note = (uses_affinity && supported_now && !supported_here).then(|| {
             "This platform has no affinity rules. They require Windows Server 2022 or later."
                 .to_owned()
         });
-        each.chain(parted).collect()
+        service_notes.chain(affinity_note).collect()
     }
 
     /// The results on this platform, and the defaults that differ.
-    fn details(&self, here: &There) -> Details {
-        let differing = differing(here.plan.platform, self.plan.platform);
-        let told = |problem: &&Problem| !here.problems.contains(problem);
-        let told = self.problems.iter().filter(told);
+    fn details(&self, current: &PlatformResult) -> Details {
+        let differing = differing(current.plan.platform, self.plan.platform);
+        let is_new = |problem: &&Problem| !current.problems.contains(problem);
+        let new_problems = self.problems.iter().filter(is_new);
         let sentences = self
-            .lost(here)
+            .lost_features(current)
             .into_iter()
-            .chain([self.text.detail.clone(), self.takeaway.clone()]);
-        let problems = told.map(|problem| format!("{} {}", problem.cause, problem.action));
-        let heads = ["Property", here.name(), self.name(), "Source"];
-        let caption = format!("{} instead of {}", self.name(), here.name());
-        let facts = Table::new(caption, heads, differing.iter().map(facts));
+            .chain([self.text.detail.clone(), self.migration_summary.clone()]);
+        let problems = new_problems.map(|problem| format!("{} {}", problem.cause, problem.action));
+        let headers = ["Property", current.name(), self.name(), "Source"];
+        let caption = format!("{} instead of {}", self.name(), current.name());
+        let facts = Table::new(caption, headers, differing.iter().map(fact_row));
         let rules = self.rules.iter().cloned();
         let notes = sentences.chain(rules).chain(problems);
         let notes = notes.map(Block::Note);
@@ -293,36 +305,37 @@ impl There {
 }
 
 /// The total host reserve.
-fn kept(plan: &Plan) -> String {
-    let each = plan.hosts.iter().map(|host| {
-        let kept = host_reserve(plan, host).value;
-        kept.times(host.count.into()).kib()
+fn total_reserve(plan: &Plan) -> String {
+    let reserves = plan.hosts.iter().map(|host| {
+        let reserve = host_reserve(plan, host).value;
+        reserve.times(host.count.into()).kib()
     });
-    Memory::from_kib(each.fold(0, u64::saturating_add)).to_string()
+    Memory::from_kib(reserves.fold(0, u64::saturating_add)).to_string()
 }
 
-/// For how many cores the hypervisor is licensed by its own rules, whatever that costs.
-fn licensed(plan: &Plan) -> String {
+/// The number of cores or processors to license under the platform's rules, regardless of price.
+fn license_count(plan: &Plan) -> String {
     let rule = plan.platform_facts().licensed_cores;
-    let processors = CostsInForce::of(plan).processors.value;
+    let processors = EffectiveCosts::from_plan(plan).processors.value;
     let classes = plan.hosts.iter().filter(|host| host.count > 0);
     // The minimum order applies to all hosts together.
-    let each = LicensedCores {
+    let per_host_rule = LicensedCores {
         in_all: 0,
         ..rule.value
     };
-    let cores = classes.map(|host| hypervisor_cores(each, host.cores, processors, host.count));
+    let cores =
+        classes.map(|host| hypervisor_cores(per_host_rule, host.cores, processors, host.count));
     let cores = cores.sum::<u64>().max(rule.value.in_all.into());
-    let of_windows = plan.hosts.iter().map(|host| {
+    let windows_core_counts = plan.hosts.iter().map(|host| {
         let cores = windows_cores(host.cores, processors);
         cores.saturating_mul(host.count.into())
     });
-    let of_all = plan.hosts.iter().map(|host| u64::from(host.count));
+    let host_counts = plan.hosts.iter().map(|host| u64::from(host.count));
     if plan.platform.is_licensed_by_processor() {
-        let processors = of_all.sum::<u64>() * u64::from(processors);
+        let processors = host_counts.sum::<u64>() * u64::from(processors);
         counted(processors, "processor", "processors")
     } else if plan.platform.is_licensed_as_windows() {
-        let cores = of_windows.fold(0, u64::saturating_add);
+        let cores = windows_core_counts.fold(0, u64::saturating_add);
         format!("{} (Windows Server)", count(cores))
     } else if rule.verified {
         count(cores)
@@ -331,8 +344,8 @@ fn licensed(plan: &Plan) -> String {
     }
 }
 
-/// A fact on both platforms.
-fn facts((here, there): &(FactText, FactText)) -> Vec<String> {
+/// The table row that compares one property on the two platforms.
+fn fact_row((current, other): &(FactText, FactText)) -> Vec<String> {
     let value = |fact: &FactText| {
         if fact.verified {
             fact.value.clone()
@@ -341,15 +354,15 @@ fn facts((here, there): &(FactText, FactText)) -> Vec<String> {
         }
     };
     vec![
-        there.subject.to_owned(),
-        value(here),
-        value(there),
-        there.source.to_owned(),
+        other.subject.to_owned(),
+        value(current),
+        value(other),
+        other.source.to_owned(),
     ]
 }
 
-/// The longest time and the longest downtime of all live migrations, which need not be of one VM.
-fn slowest(times: &[VmTimes]) -> String {
+/// Formats the longest total time and the longest downtime, which may belong to different VMs.
+fn longest_migration(times: &[VmTimes]) -> String {
     let live: Vec<Outcome> = times.iter().filter_map(|times| times.live).collect();
     if live.is_empty() {
         let quick = times.iter().filter_map(|times| times.quick.ok());
@@ -359,30 +372,42 @@ fn slowest(times: &[VmTimes]) -> String {
             |longest| format!("none (quick migration downtime {})", time(longest)),
         );
     }
-    let most = |of: fn(&Times) -> Duration| {
-        let ended = live.iter().filter_map(Outcome::times);
-        ended.map(|times| of(&times)).max()
+    let longest_by = |metric: fn(&Times) -> Duration| {
+        let completed = live.iter().filter_map(Outcome::times);
+        completed.map(|times| metric(&times)).max()
     };
-    let stuck = live.iter().filter(|outcome| outcome.times().is_none());
-    let stuck = match stuck.count() {
+    let diverging = live.iter().filter(|outcome| outcome.times().is_none());
+    let diverging = match diverging.count() {
         0 => String::new(),
-        some => format!("; no convergence for {} of {} sizes", some, live.len()),
+        number => format!("; no convergence for {} of {} sizes", number, live.len()),
     };
-    match (most(|times| times.total), most(|times| times.downtime)) {
+    match (
+        longest_by(|times| times.total),
+        longest_by(|times| times.downtime),
+    ) {
         (Some(total), Some(downtime)) => {
             let (total, downtime) = (time(total), time(downtime));
-            format!("{total}, downtime {downtime}{stuck}")
+            format!("{total}, downtime {downtime}{diverging}")
         }
         _ => "does not converge".to_owned(),
     }
 }
 
 /// The results of the platform's own admission rules, if it has any.
-fn own_rules(analysis: &Analysis) -> Option<String> {
+fn native_rule_results(analysis: &Analysis) -> Option<String> {
     let (plan, compared) = (analysis.plan(), analysis.vendor_rules());
-    let own = compared.iter().filter(|one| one.rule.is_of(plan.platform));
-    let said: Vec<String> = own
-        .map(|one| format!("{} ({})", one.rule.name, says(one.answer.says)))
+    let native = compared
+        .iter()
+        .filter(|comparison| comparison.rule.is_for_platform(plan.platform));
+    let results: Vec<String> = native
+        .map(|comparison| {
+            format!(
+                "{} ({})",
+                comparison.rule.name,
+                answer_text(comparison.answer.says)
+            )
+        })
         .collect();
-    (!said.is_empty()).then(|| format!("Admission rules of this platform: {}.", list(&said, 4)))
+    (!results.is_empty())
+        .then(|| format!("Admission rules of this platform: {}.", list(&results, 4)))
 }

@@ -1,41 +1,41 @@
 //! Describes the best host for a new VM.
 
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
-use super::super::headroom::size;
-use super::outcome::{status_then, verdict_line};
-use crate::advice::start::{MAX_STARS, Start, Starts};
+use super::super::headroom::vm_size;
+use super::outcome::{status_after_change, verdict_line};
+use crate::advice::start::{HostRating, HostRatings, MAX_STARS};
 use crate::base::words::counted;
 use crate::report::advice::method_note;
 
-/// Hosts for a new VM, the best first.
-pub fn start(starts: &Starts) -> TextSection {
-    let vm = size(starts.size);
-    let best = starts.hosts.iter().find(|start| start.stars > 0);
+/// Describes the candidate hosts for a new VM, best first.
+pub fn start(ratings: &HostRatings) -> TextSection {
+    let vm_size = vm_size(ratings.size);
+    let best = ratings.hosts.iter().find(|rating| rating.stars > 0);
     let headline = match best {
         Some(best) => format!(
-            "The best host for a new VM of {vm} is {}{}. {}",
+            "The best host for a new VM of {vm_size} is {}{}. {}",
             best.host,
-            to_fill(starts, best),
-            status_then(&best.then.summary())
+            consolidation_clause(ratings, best),
+            status_after_change(&best.then.summary())
         ),
-        None if starts.hosts.is_empty() => format!("No host has capacity for a VM of {vm}."),
+        None if ratings.hosts.is_empty() => format!("No host has capacity for a VM of {vm_size}."),
         None => format!(
-            "No host was found that can take a new VM of {vm} without making the cluster less safe or \
+            "No host was found that can take a new VM of {vm_size} without making the cluster less safe or \
              filling the storage."
         ),
     };
-    let full = (starts.full > 0).then(|| {
-        let hosts = counted(starts.full as u64, "host has", "hosts have");
+    let full_hosts_note = (ratings.full > 0).then(|| {
+        let hosts = counted(ratings.full as u64, "host has", "hosts have");
         Block::Note(format!("{hosts} no capacity for the VM."))
     });
-    let rows = starts.hosts.iter().map(|start| Row {
-        changed: Some(Box::new(start.plan.clone())),
+    let rows = ratings.hosts.iter().map(|rating| Row {
+        changed: Some(Box::new(rating.plan.clone())),
         ..Row::from(vec![
-            Cell::from(start.host.clone()),
-            stars(start.stars).into(),
-            stars(start.stars_to_fill).into(),
-            start.left.to_string().into(),
-            then(start).into(),
+            Cell::from(rating.host.clone()),
+            format_stars(rating.stars).into(),
+            format_stars(rating.stars_to_fill).into(),
+            rating.left.to_string().into(),
+            resulting_verdict(rating).into(),
         ])
     });
     let table = Table::new(
@@ -49,7 +49,7 @@ pub fn start(starts: &Starts) -> TextSection {
         ],
         rows,
     );
-    let table = (!starts.hosts.is_empty()).then_some(Block::Table(table));
+    let table = (!ratings.hosts.is_empty()).then_some(Block::Table(table));
     let note = "A host is rated only if the cluster still tolerates as many failures and the disks fit. For load \
      balancing, a larger share of free memory earns more stars. For consolidation, a smaller share does. \
      The VM has the size that is used for headroom.";
@@ -57,36 +57,36 @@ pub fn start(starts: &Starts) -> TextSection {
         headline,
         blocks: table
             .into_iter()
-            .chain(full)
+            .chain(full_hosts_note)
             .chain([method_note(note)])
             .collect(),
     }
 }
 
-/// Where the VM starts if hosts are to be filled, unless that is the same.
-fn to_fill(starts: &Starts, best: &Start) -> String {
-    let fullest = starts
+/// Names the best host for consolidation. Empty if `best` is just as good for that.
+fn consolidation_clause(ratings: &HostRatings, best: &HostRating) -> String {
+    let fullest = ratings
         .hosts
         .iter()
         .rev()
-        .max_by_key(|start| start.stars_to_fill);
+        .max_by_key(|rating| rating.stars_to_fill);
     match fullest {
-        Some(start) if start.stars_to_fill > best.stars_to_fill => {
-            format!(", or {} if you want to consolidate", start.host)
+        Some(rating) if rating.stars_to_fill > best.stars_to_fill => {
+            format!(", or {} if you want to consolidate", rating.host)
         }
         _ => String::new(),
     }
 }
 
-fn then(start: &Start) -> String {
-    verdict_line(&start.then.summary())
+fn resulting_verdict(rating: &HostRating) -> String {
+    verdict_line(&rating.then.summary())
 }
 
-fn stars(number: u32) -> String {
-    if number == 0 {
+fn format_stars(stars: u32) -> String {
+    if stars == 0 {
         return "not proved safe".to_owned();
     }
-    let some = "★".repeat(number as usize);
-    let rest = "☆".repeat((MAX_STARS - number) as usize);
-    format!("{some}{rest} {number} of {MAX_STARS}")
+    let filled = "★".repeat(stars as usize);
+    let empty = "☆".repeat((MAX_STARS - stars) as usize);
+    format!("{filled}{empty} {stars} of {MAX_STARS}")
 }

@@ -1,80 +1,84 @@
 //! The sentences for the steps and fixes of a recommended action.
 
 use super::super::blocks::{Block, Details};
-use super::super::moves::{has_copies, moves as describe_moves};
-use super::super::quorum::{beside, witness};
+use super::super::moves::{has_disk_replicas, moves as describe_moves};
+use super::super::quorum::{independent_location, witness};
 use super::super::reason::rule;
-use super::super::storage::{ADD_WITNESS, keep_apart};
+use super::super::storage::{ADD_WITNESS, separate_copies_advice};
 use super::super::words::{unit_name, vms_of};
-use super::effects;
-use super::hosts::{places, size};
+use super::hosts::{host_size, list_locations};
+use super::side_effects;
 use crate::advice::change::sites_of_last;
+use crate::advice::fixes::{Action, Fix, HostPurchase, PlacementChange, SettingChange, Step};
 use crate::advice::moves::{Advice, Move, MoveMethod, Moves};
-use crate::advice::next::{Action, Bought, Fix, Mend, Moved, Step};
 use crate::base::sorting::sort_by;
 use crate::base::words::{counted, list, vms};
 use crate::cluster::{Cluster, UnitIndex};
 use crate::model::{CheckKind, Plan, Scheduler, member_name};
 use crate::settings::choices::Choice;
-use crate::units::{CpuRatio, DiskSpace, shown, significant};
-use crate::validate::pool_called;
+use crate::units::{CpuRatio, DiskSpace, excerpt, significant};
+use crate::validate::pool_display_name;
 
 /// Up to this many moves are named in the sentence itself.
-const FEW: usize = 2;
+const MAX_INLINE_MOVES: usize = 2;
 
-/// The instruction for each part of an action, in their order, with its effect on running VMs.
+/// Returns the instruction for each part of an action in order, with its effect on running VMs.
 pub fn sentences(action: &Action) -> Vec<String> {
     describe(action, true)
 }
 
-/// The same without the instructions that a list of the changes shows. No effect is left out.
-pub fn remarks(action: &Action) -> Vec<String> {
+/// Like [`sentences`], but omits the instructions that a list of plan changes already shows. All
+/// side effects remain.
+pub fn notes(action: &Action) -> Vec<String> {
     describe(action, false)
 }
 
-fn describe(action: &Action, is_complete: bool) -> Vec<String> {
-    let fixes = |last: bool| {
+/// Builds the sentences in execution order: any check to run first, early fixes, steps, late fixes.
+///
+/// An instruction is *listed* if a list of plan changes also shows it.
+fn describe(action: &Action, include_listed: bool) -> Vec<String> {
+    let fixes = |comes_last: bool| {
         action
             .fixes
             .iter()
-            .filter(move |one| one.comes_last() == last)
-            .filter_map(move |one| {
+            .filter(move |action_fix| action_fix.comes_last() == comes_last)
+            .filter_map(move |action_fix| {
                 let is_listed = matches!(
-                    one,
+                    action_fix,
                     Fix::EnableHa
                         | Fix::InstallPreferences(_)
                         | Fix::RaisePriority(_)
                         | Fix::AddMemory(_)
                 );
-                joined(
-                    (is_complete || !is_listed).then(|| fix(one)),
-                    effects::of_fix(&action.plan, one),
+                join_sentences(
+                    (include_listed || !is_listed).then(|| fix(action_fix)),
+                    side_effects::for_fix(&action.plan, action_fix),
                 )
             })
     };
-    let steps = action.steps.iter().filter_map(|one| {
-        let is_listed = match one {
-            Step::Move(moved) => moved.moves.is_some(),
+    let steps = action.steps.iter().filter_map(|action_step| {
+        let is_listed = match action_step {
+            Step::Move(relocation) => relocation.moves.is_some(),
             other => matches!(other, Step::Buy(_) | Step::Return(_) | Step::Settle { .. }),
         };
-        joined(
-            (is_complete || !is_listed).then(|| step(action, one)),
-            effects::of_step(action, one),
+        join_sentences(
+            (include_listed || !is_listed).then(|| step(action, action_step)),
+            side_effects::for_step(action, action_step),
         )
     });
-    let [before, after] = effects::of_action(action);
-    let mut all: Vec<String> = before
+    let [before, after] = side_effects::for_action(action);
+    let mut sentences: Vec<String> = before
         .into_iter()
         .chain(fixes(false))
         .chain(steps)
         .chain(fixes(true))
         .collect();
-    let last = joined(all.pop(), after);
-    all.extend(last);
-    all
+    let last = join_sentences(sentences.pop(), after);
+    sentences.extend(last);
+    sentences
 }
 
-fn joined(instruction: Option<String>, effect: Option<String>) -> Option<String> {
+fn join_sentences(instruction: Option<String>, effect: Option<String>) -> Option<String> {
     instruction
         .into_iter()
         .chain(effect)
@@ -83,7 +87,7 @@ fn joined(instruction: Option<String>, effect: Option<String>) -> Option<String>
 
 /// The instruction for a fix.
 pub fn fix(fix: &Fix) -> String {
-    let names = |names: &[String]| list(names.iter().map(|name| shown(name)), 3);
+    let names = |names: &[String]| list(names.iter().map(|name| excerpt(name)), 3);
     let ratio = |limit: &CpuRatio| significant(limit.thousandths() as f64 / 1000.0);
     match fix {
         Fix::EnableHa => "Enable HA for the cluster.".to_owned(),
@@ -122,20 +126,20 @@ pub fn fix(fix: &Fix) -> String {
             "If measured CPU load allows it, accept the vCPU-to-core ratio by setting a limit of {}:1.",
             ratio(limit)
         ),
-        Fix::SetScheduler(mode) => scheduler(*mode),
-        Fix::RestrictToDisks(number) => format!(
+        Fix::SetScheduler(mode) => scheduler_instruction(*mode),
+        Fix::RestrictToDisks(count) => format!(
             "Restrict {} to the nodes that have the disks, with strict HA rules (headroom export restart-preferences).",
-            vms(*number as u64)
+            vms(*count as u64)
         ),
         Fix::LimitCpuByLoad(limit) => {
             format!("Limit the vCPU-to-core ratio to {limit}, at which the measured CPU load fits.")
         }
-        Fix::InstallPreferences(number) => format!(
+        Fix::InstallPreferences(count) => format!(
             "Install restart preferences for {} (headroom export restart-preferences).",
-            vms(*number as u64)
+            vms(*count as u64)
         ),
-        Fix::RaisePriority(vms) => format!("Give {} a high restart priority.", list(vms.iter().map(|name| shown(name)), 8)),
-        Fix::AddMemory(each) => format!("Add {each} of memory to each host."),
+        Fix::RaisePriority(vms) => format!("Give {} a high restart priority.", list(vms.iter().map(|name| excerpt(name)), 8)),
+        Fix::AddMemory(memory) => format!("Add {memory} of memory to each host."),
         Fix::ShareDisks(vms) => format!("Give {} shared storage and no host devices.", names(vms)),
         Fix::RemoveOvercommit => "Remove the memory overcommit from the plan.".to_owned(),
         Fix::ConfirmSiteStorage => "Enter the storage type and its location. This result is for external storage that survives the loss of any site.".to_owned(),
@@ -144,7 +148,7 @@ pub fn fix(fix: &Fix) -> String {
     }
 }
 
-fn scheduler(mode: Scheduler) -> String {
+fn scheduler_instruction(mode: Scheduler) -> String {
     let key = mode.word().key;
     match key.split_once('-') {
         Some(("pacemaker", strategy)) => {
@@ -157,60 +161,71 @@ fn scheduler(mode: Scheduler) -> String {
     }
 }
 
+/// The instruction for a step.
 fn step(action: &Action, step: &Step) -> String {
-    let (plan, places) = (&action.plan, action.then.answers.ground.quorum.places());
+    let (plan, location_count) = (
+        &action.plan,
+        action.then.answers.ground.quorum.location_count(),
+    );
     match step {
         Step::Witness { kind, is_elsewhere } => {
-            format!("Add {}.", witness(*kind, is_elsewhere.then_some(places)))
+            format!(
+                "Add {}.",
+                witness(*kind, is_elsewhere.then_some(location_count))
+            )
         }
         Step::ThirdPlace => format!(
             "Move the witness to {}, or specify that it is already there.",
-            beside(places)
+            independent_location(location_count)
         ),
         Step::Return(groups) => {
-            let groups = groups.iter().filter_map(|at| plan.hosts.get(*at));
+            let groups = groups.iter().filter_map(|index| plan.hosts.get(*index));
             let names = groups.map(|group| match group.count {
-                1 => shown(&group.name),
-                more => format!(
+                1 => excerpt(&group.name),
+                count => format!(
                     "{} starting with {}",
-                    counted(more.into(), "host", "hosts"),
-                    shown(&member_name(&group.name, more, 0))
+                    counted(count.into(), "host", "hosts"),
+                    excerpt(&member_name(&group.name, count, 0))
                 ),
             });
             format!("Return {} to service.", list(names, 3))
         }
-        Step::Move(moved) => moves(moved),
+        Step::Move(relocation) => move_instruction(relocation),
         Step::StorageElsewhere(pools) => {
-            let names = list(pools.iter().map(|at| pool_called(plan, *at)), 3);
-            let stands = match pools.len() {
+            let names = list(pools.iter().map(|index| pool_display_name(plan, *index)), 3);
+            let subject = match pools.len() {
                 1 => "it is",
                 _ => "they are",
             };
-            let place = beside(places);
-            format!("Move {names} to {place}, or specify that {stands} already there.")
+            let location = independent_location(location_count);
+            format!("Move {names} to {location}, or specify that {subject} already there.")
         }
         Step::DataWitnessElsewhere => ADD_WITNESS.to_owned(),
-        Step::KeepCopiesApart(unit) => keep_apart(*unit),
+        Step::KeepCopiesApart(unit) => separate_copies_advice(*unit),
         Step::Protect(protection) => format!(
             "Change the data protection to {}.",
             protection.word().phrase
         ),
         Step::Settle { remedy, .. } => (*remedy).to_owned(),
-        Step::Mend(mend) => mended(plan, mend),
-        Step::BuyLater { month, bought } => format!(
+        Step::Mend(change) => describe_setting_change(plan, change),
+        Step::BuyLater {
+            month,
+            bought: purchases,
+        } => format!(
             "With growth, the cluster misses its target in month {month}. Buy {}{} before then.",
-            list(bought.iter().map(hosts), 2),
-            in_sites(plan, bought)
+            list(purchases.iter().map(describe_purchase), 2),
+            sites_clause(plan, purchases)
         ),
-        Step::Buy(all) => format!(
+        Step::Buy(purchases) => format!(
             "Buy {}{}.",
-            list(all.iter().map(hosts), 2),
-            in_sites(plan, all)
+            list(purchases.iter().map(describe_purchase), 2),
+            sites_clause(plan, purchases)
         ),
         Step::Enlarge { month, pools } => {
-            let named =
-                |(at, size): &(usize, DiskSpace)| format!("{} to {size}", pool_called(plan, *at));
-            let pools = list(pools.iter().map(named), 3);
+            let describe_pool = |(index, size): &(usize, DiskSpace)| {
+                format!("{} to {size}", pool_display_name(plan, *index))
+            };
+            let pools = list(pools.iter().map(describe_pool), 3);
             match month {
                 None => format!("Enlarge {pools}."),
                 Some(month) => format!(
@@ -219,15 +234,18 @@ fn step(action: &Action, step: &Step) -> String {
             }
         }
         Step::AddDrives { month, pools } => {
-            let named = |(at, more): &(usize, u32)| {
-                let drives = counted((*more).into(), "drive", "drives");
+            let describe_pool = |(index, count): &(usize, u32)| {
+                let drives = counted((*count).into(), "drive", "drives");
                 if plan.pools.is_empty() {
                     format!("{drives} to each storage host")
                 } else {
-                    format!("{drives} to each host of {}", pool_called(plan, *at))
+                    format!(
+                        "{drives} to each host of {}",
+                        pool_display_name(plan, *index)
+                    )
                 }
             };
-            let drives = list(pools.iter().map(named), 3);
+            let drives = list(pools.iter().map(describe_pool), 3);
             match month {
                 None => format!("Add {drives}."),
                 Some(month) => format!(
@@ -235,121 +253,133 @@ fn step(action: &Action, step: &Step) -> String {
                 ),
             }
         }
-        Step::Lift(lifted) => format!("Remove {}.", rule(lifted)),
+        Step::Lift(dropped_rule) => format!("Remove {}.", rule(dropped_rule)),
     }
 }
 
 /// Describes a change of a setting.
-fn mended(plan: &Plan, mend: &Mend) -> String {
-    let services = |all: &[usize]| {
-        let services = all.iter().filter_map(|at| plan.services.get(*at));
-        list(services.map(|service| shown(&service.name)), 3)
+fn describe_setting_change(plan: &Plan, change: &SettingChange) -> String {
+    let services = |indices: &[usize]| {
+        let services = indices.iter().filter_map(|index| plan.services.get(*index));
+        list(services.map(|service| excerpt(&service.name)), 3)
     };
-    match mend {
-        Mend::HostsVote => "Change the quorum mode from disk only to node majority.".to_owned(),
-        Mend::LinkSpeed(speed) => format!(
+    match change {
+        SettingChange::HostsVote => {
+            "Change the quorum mode from disk only to node majority.".to_owned()
+        }
+        SettingChange::LinkSpeed(speed) => format!(
             "Upgrade the storage network to {speed}, or specify that it already has that speed."
         ),
-        Mend::SharedDisk(disk, of) => {
+        SettingChange::SharedDisk(disk, indices) => {
             format!(
                 "Change the shared disk of {} to {}.",
-                services(of),
+                services(indices),
                 disk.word().phrase
             )
         }
-        Mend::KeepApart(of) => format!(
+        SettingChange::KeepApart(indices) => format!(
             "Add an anti-affinity rule for the VMs of {}{}.",
-            if of.len() > 1 { "each of " } else { "" },
-            services(of)
+            if indices.len() > 1 { "each of " } else { "" },
+            services(indices)
         ),
-        Mend::PatchSafely => {
+        SettingChange::PatchSafely => {
             "Patch fewer hosts simultaneously. Clear that setting to patch one at a time."
                 .to_owned()
         }
     }
 }
 
-/// The sites of new hosts that fail independently, if there are several. VMs may have to share a
-/// site.
-fn in_sites(plan: &Plan, all: &[Bought]) -> String {
-    let is_told = all.iter().any(|bought| !bought.domains.is_empty());
-    let sites = sites_of_last(plan, all.iter().map(Bought::hosts).sum());
-    if is_told || sites.is_empty() {
+/// A trailing clause that assigns the new hosts to sites, which matters if VMs must share a site.
+/// Empty if there is only one site, or the purchases already name their fault domains.
+fn sites_clause(plan: &Plan, purchases: &[HostPurchase]) -> String {
+    let has_domains = purchases
+        .iter()
+        .any(|purchase| !purchase.domains.is_empty());
+    let sites = sites_of_last(plan, purchases.iter().map(HostPurchase::hosts).sum());
+    if has_domains || sites.is_empty() {
         String::new()
     } else {
-        format!(", {}", places(&sites))
+        format!(", {}", list_locations(&sites))
     }
 }
 
-/// `1 host of 256 GiB and 32 cores (1 in A)`.
-fn hosts(bought: &Bought) -> String {
+/// Formats a purchase, such as `1 host of 256 GiB and 32 cores (1 in A)`.
+fn describe_purchase(purchase: &HostPurchase) -> String {
     let hosts = format!(
         "{} of {}",
-        counted(bought.hosts(), "host", "hosts"),
-        size(&bought.like)
+        counted(purchase.hosts(), "host", "hosts"),
+        host_size(&purchase.like)
     );
-    match places(&bought.domains).as_str() {
+    match list_locations(&purchase.domains).as_str() {
         "" => hosts,
-        places => format!("{hosts} ({places})"),
+        locations => format!("{hosts} ({locations})"),
     }
 }
 
-fn moves(moved: &Moved) -> String {
-    let Some(moves) = &moved.moves else {
-        let (cluster, used) = (&moved.cluster, moved.places.concat());
+/// Names each move if there are few, and otherwise only counts the VMs. Without a list of moves,
+/// refers to the proposed placement.
+fn move_instruction(relocation: &PlacementChange) -> String {
+    let Some(moves) = &relocation.moves else {
+        let (cluster, used_hosts) = (&relocation.cluster, relocation.places.concat());
         let empty = cluster
             .hosts_in_service()
-            .filter(|host| !used.contains(&cluster.host_name(*host)));
+            .filter(|host| !used_hosts.contains(&cluster.host_name(*host)));
         return match list(empty.map(|host| cluster.host_label(host)), 3).as_str() {
             "" => "Move the VMs to the proposed placement.".to_owned(),
             hosts => format!("Move the VMs to the proposed placement, and keep {hosts} empty."),
         };
     };
-    let moved_in = &moved.cluster;
-    let all: Vec<&Move> = moves.steps.iter().chain(&moves.stuck).collect();
-    if all.len() <= FEW {
-        let (started, moved): (Vec<&Move>, Vec<&Move>) = all
+    let cluster = &relocation.cluster;
+    let steps: Vec<&Move> = moves.steps.iter().chain(&moves.stuck).collect();
+    if steps.len() <= MAX_INLINE_MOVES {
+        let (started, migrated): (Vec<&Move>, Vec<&Move>) = steps
             .iter()
-            .partition(|one| one.time.way == MoveMethod::Start);
-        let host = |host| moved_in.host_label(host);
-        let name = |one: &Move| unit_name(moved_in, one.unit);
-        let moved = moved.iter().map(|one| {
-            let (from, to) = (host(one.from), host(one.to));
-            if has_copies(moved_in, one.unit) {
-                format!("{} from {from} to {to}, and its copy to {from}", name(one))
+            .partition(|step| step.time.way == MoveMethod::Start);
+        let host = |host| cluster.host_label(host);
+        let name = |step: &Move| unit_name(cluster, step.unit);
+        let migrated = migrated.iter().map(|step| {
+            let (from, to) = (host(step.from), host(step.to));
+            if has_disk_replicas(cluster, step.unit) {
+                format!("{} from {from} to {to}, and its copy to {from}", name(step))
             } else {
-                format!("{} from {from} to {to}", name(one))
+                format!("{} from {from} to {to}", name(step))
             }
         });
         let started = started
             .iter()
-            .map(|one| format!("{} on {}", name(one), host(one.to)));
-        let sentences = [("Move", list(moved, FEW)), ("Start", list(started, FEW))];
-        let sentences = sentences.iter().filter(|(_, what)| !what.is_empty());
-        let sentences = sentences.map(|(order, what)| format!("{order} {what}."));
+            .map(|step| format!("{} on {}", name(step), host(step.to)));
+        let sentences = [
+            ("Move", list(migrated, MAX_INLINE_MOVES)),
+            ("Start", list(started, MAX_INLINE_MOVES)),
+        ];
+        let sentences = sentences.iter().filter(|(_, objects)| !objects.is_empty());
+        let sentences = sentences.map(|(verb, objects)| format!("{verb} {objects}."));
         return sentences.collect::<Vec<String>>().join(" ");
     }
-    let mut units: Vec<UnitIndex> = all.iter().map(|one| one.unit).collect();
+    let mut units: Vec<UnitIndex> = steps.iter().map(|step| step.unit).collect();
     sort_by(&mut units, Ord::cmp);
     units.dedup();
-    format!("Move {}.", vms(vms_of(&moved.cluster, &units, true)))
+    format!("Move {}.", vms(vms_of(&relocation.cluster, &units, true)))
 }
 
 /// The moves of an action in order, if its sentence does not name them.
-pub(super) fn order(action: &Action) -> Option<Details> {
-    let each = action.steps.iter().filter_map(|step| {
-        let Step::Move(moved) = step else { return None };
-        let moves = moved.moves.as_ref()?;
-        (moves.steps.len() + moves.stuck.len() > FEW).then(|| details(&moved.cluster, moves))
+pub(super) fn action_move_details(action: &Action) -> Option<Details> {
+    let per_step = action.steps.iter().filter_map(|step| {
+        let Step::Move(relocation) = step else {
+            return None;
+        };
+        let moves = relocation.moves.as_ref()?;
+        (moves.steps.len() + moves.stuck.len() > MAX_INLINE_MOVES)
+            .then(|| move_details(&relocation.cluster, moves))
     });
-    each.reduce(|mut all, later| {
-        all.blocks.extend(later.blocks);
-        all
+    per_step.reduce(|mut merged, later| {
+        merged.blocks.extend(later.blocks);
+        merged
     })
 }
 
-/// Moves in their order.
-pub(super) fn details(cluster: &Cluster, moves: &Moves) -> Details {
+/// An expandable table of the moves in order, with their notes.
+pub(super) fn move_details(cluster: &Cluster, moves: &Moves) -> Details {
     let text = describe_moves(cluster, &Advice::Moves(moves.clone()));
     let notes = text.times.iter().chain(&text.notes).cloned();
     Details {

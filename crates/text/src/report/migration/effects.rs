@@ -8,18 +8,18 @@ use crate::migration::{VmTimes, timeout};
 use crate::model::Plan;
 use crate::report::words::{named, vm_name};
 
-/// What a change to a VM's migration settings does to the running VM, if anything.
-pub fn of_settings(plan: &Plan) -> Option<&'static str> {
+/// Warns if changing a VM's migration settings restarts the VM.
+pub fn settings_warning(plan: &Plan) -> Option<&'static str> {
     timeout::restarts_vm(plan).then_some(
         "Pacemaker restarts a VM when you change its migration_downtime or migrate_options parameter.",
     )
 }
 
 /// Names the VMs whose migration may time out in the rolling update, if there are any.
-pub fn of_update(analysis: &Analysis) -> Option<String> {
+pub fn update_warning(analysis: &Analysis) -> Option<String> {
     let (plan, answers) = (analysis.plan(), analysis.answers()?);
     let may_time_out = timeout::step_check(plan, &answers.cluster, &answers.migration);
-    let steps = analysis.patch_night()?.schedule.steps.iter();
+    let steps = analysis.rolling_update()?.schedule.steps.iter();
     let vms: BTreeSet<_> = steps
         .filter(|step| may_time_out(step))
         .map(|step| step.vm)
@@ -35,9 +35,11 @@ pub fn of_update(analysis: &Analysis) -> Option<String> {
 }
 
 /// Warns that moving VMs can restart those that may exceed their timeout.
-pub(crate) fn of_moves(plan: &Plan, times: &[VmTimes]) -> Option<String> {
+pub(crate) fn moves_warning(plan: &Plan, times: &[VmTimes]) -> Option<String> {
     let overruns = timeout::overruns(plan, times);
-    let names = overruns.iter().map(|one| named(&plan.vms[one.group].name));
+    let names = overruns
+        .iter()
+        .map(|overrun| named(&plan.vms[overrun.group].name));
     (!overruns.is_empty()).then(|| {
         let (names, consequence) = (list(names, 4), timeout::consequence(plan));
         format!("Live migration may time out for {names}. {consequence}")

@@ -1,10 +1,10 @@
-//! Describes what an estimate rests on, and how to narrow its range.
+//! Describes the evidence behind an estimate, and how to narrow its range.
 
-use super::find_out;
+use super::measure;
 use super::rounded::with_range;
-use crate::migration::band::Unsure;
 use crate::migration::basis::Basis;
 use crate::migration::narrowing::Narrowing;
+use crate::migration::ranges::UncertainInput;
 use crate::model::platform::MoveTool;
 
 /// The evidence behind live migration times, in a sentence.
@@ -26,48 +26,56 @@ pub fn basis(basis: Basis) -> String {
 }
 
 /// The name of an input that can be measured.
-pub fn name(input: Unsure) -> &'static str {
+pub fn name(input: UncertainInput) -> &'static str {
     match input {
-        Unsure::Share => "network throughput",
-        Unsure::Orchestration => "setup time",
+        UncertainInput::Share => "network throughput",
+        UncertainInput::Orchestration => "setup time",
         other => other.phrase(),
     }
 }
 
 /// How to measure an input, with the platform's command if one is known.
-pub fn how_to_measure(tool: MoveTool, input: Unsure) -> String {
+pub fn how_to_measure(tool: MoveTool, input: UncertainInput) -> String {
     let method = match (input, tool) {
-        (Unsure::Share, _) => "Read the network throughput of a migration that runs alone",
-        (Unsure::Storage, _) => "Time the copy of a large virtual disk on the host",
-        (Unsure::Orchestration, _) => "Time the migration of a very small VM",
-        (Unsure::DirtyRate, _) => "Measure the memory that changes per second under peak load",
-        (Unsure::WorkingSet, _) => {
+        (UncertainInput::Share, _) => "Read the network throughput of a migration that runs alone",
+        (UncertainInput::Storage, _) => "Time the copy of a large virtual disk on the host",
+        (UncertainInput::Orchestration, _) => "Time the migration of a very small VM",
+        (UncertainInput::DirtyRate, _) => {
+            "Measure the memory that changes per second under peak load"
+        }
+        (UncertainInput::WorkingSet, _) => {
             "Measure the memory that is dirty after the first pass of a migration"
         }
-        // These also send memory that the guest reports as free.
+        // These platforms also send memory that the guest reports as free.
         (_, MoveTool::Xe | MoveTool::FirstPowerShell | MoveTool::PowerShell) => {
             return "Count the bytes that the source host sends during one uncompressed migration."
                 .to_owned();
         }
         _ => "Read the memory that the VM occupies on its host, including the guest's caches",
     };
-    match find_out::command(tool, input) {
+    match measure::command(tool, input) {
         Some(command) => format!("{method}, with: {command}"),
-        None if matches!(input, Unsure::DirtyRate | Unsure::WorkingSet) => format!(
-            "{method}. The traffic that a migration sends beyond the VM's memory in use approximates it."
-        ),
+        None if matches!(
+            input,
+            UncertainInput::DirtyRate | UncertainInput::WorkingSet
+        ) =>
+        {
+            format!(
+                "{method}. The traffic that a migration sends beyond the VM's memory in use approximates it."
+            )
+        }
         None => format!("{method}."),
     }
 }
 
 /// The effect of a measurement, and how to take it.
 pub fn effect_and_method(tool: MoveTool, narrowing: &Narrowing) -> String {
-    let how = how_to_measure(tool, narrowing.input);
+    let method = how_to_measure(tool, narrowing.input);
     match narrowing.total.filter(|total| total.high.is_some()) {
         Some(total) => format!(
-            "If it matches the default, the total time is {}. {how}",
+            "If it matches the default, the total time is {}. {method}",
             with_range(&total)
         ),
-        None => format!("It affects whether the migration converges. {how}"),
+        None => format!("It affects whether the migration converges. {method}"),
     }
 }

@@ -6,17 +6,19 @@ use crate::base::words::counted;
 use crate::chart::Drawing;
 use crate::chart::drawing::{Tone, legend};
 use crate::chart::ranges::{Bar, ranges};
-use crate::migration::learned::{Learned, Logged, group_with, learn, named, total};
-use crate::migration::{Environment, band, goodput};
+use crate::migration::calibration::{
+    Calibration, LoggedMigration, find_vm_group, learn, total, with_vm_names,
+};
+use crate::migration::{Environment, goodput, ranges};
 use crate::model::{Plan, VmGroup};
 use crate::report::blocks::{Block, Table, TextSection};
-use crate::report::migration::{find_out, with_range};
-use crate::settings::priors::Unsure;
+use crate::report::migration::{measure, with_range};
+use crate::settings::priors::UncertainInput;
 use crate::settings::ranges::Range;
-use crate::units::{count, duration, shown};
+use crate::units::{count, duration, excerpt};
 
-/// Migrations that are shown.
-const MAX: usize = 16;
+/// The chart shows at most this many logged migrations.
+const MAX_CHART_ROWS: usize = 16;
 
 const NO_LOG: &str = "No completed live migration was found in this text. Use a Proxmox VE task log, \
                       the output of “virsh domjobinfo VM --completed”, Hyper-V events, vCenter events \
@@ -24,9 +26,10 @@ const NO_LOG: &str = "No completed live migration was found in this text. Use a 
 const ONLY_TIMES: &str = "These logs contain durations or downtimes, but not the amount of data transferred. Provide at least \
  three migrations of VMs in this plan whose memory differs by more than 1 GiB.";
 
-/// What was learned, and the plan with it.
-pub fn learned(plan: &Plan, logged: &[Logged]) -> (TextSection, Option<Plan>) {
-    let named = named(plan, logged);
+/// Describes the values learned from the logs, and returns the plan with them applied. The plan is
+/// `None` if nothing could be learned.
+pub fn learned(plan: &Plan, logged: &[LoggedMigration]) -> (TextSection, Option<Plan>) {
+    let named = with_vm_names(plan, logged);
     let logged = named.as_slice();
     let learned = learn(plan, logged);
     if learned.is_empty() {
@@ -35,27 +38,35 @@ pub fn learned(plan: &Plan, logged: &[Logged]) -> (TextSection, Option<Plan>) {
             _ => ONLY_TIMES,
         };
         let tool = plan.platform_facts().move_tool;
-        let command = find_out::command(tool, Unsure::Orchestration);
+        let command = measure::command(tool, UncertainInput::Orchestration);
         let command =
             command.map(|command| format!("Collect logs on this platform with: {command}"));
         return (TextSection::new(sentence.to_owned(), command), None);
     }
-    let (changed, found) = learned.taken_over(plan);
-    let is_sent = logged.iter().any(|one| one.sent.is_some());
-    let mut blocks = vec![Block::Table(values(plan, &learned, (found, is_sent)))];
-    blocks.extend(picture(&changed, logged).map(Block::Picture));
+    let (updated_plan, matched_vms) = learned.apply_to(plan);
+    let has_bytes_sent = logged.iter().any(|entry| entry.sent.is_some());
+    let mut blocks = vec![Block::Table(comparison_table(
+        plan,
+        &learned,
+        (matched_vms, has_bytes_sent),
+    ))];
+    blocks.extend(comparison_chart(&updated_plan, logged).map(Block::Picture));
     let migrations = counted(logged.len() as u64, "migration", "migrations");
     let text = TextSection {
         headline: format!("Found {migrations} in the logs."),
         blocks,
     };
-    (text, Some(changed))
+    (text, Some(updated_plan))
 }
 
-/// Tabulates learned and previous values. `found` counts the logged VMs that are in the plan, and
-/// `is_sent` is whether the logs include the amount transferred.
-fn values(plan: &Plan, learned: &Learned, (found, is_sent): (usize, bool)) -> Table {
-    let network = Environment::of(plan).network;
+/// Tabulates learned and previous values. `matched_vms` counts the logged VMs that are in the plan,
+/// and `has_bytes_sent` is whether the logs include the amount transferred.
+fn comparison_table(
+    plan: &Plan,
+    learned: &Calibration,
+    (matched_vms, has_bytes_sent): (usize, bool),
+) -> Table {
+    let network = Environment::from_plan(plan).network;
     let mut rows = Vec::new();
     if let Some(rate) = learned.rate {
         rows.push(vec![
@@ -83,40 +94,44 @@ fn values(plan: &Plan, learned: &Learned, (found, is_sent): (usize, bool)) -> Ta
             "Memory in use".to_owned(),
             format!(
                 "{} for {} ({} in this plan)",
-                if is_sent { "measured" } else { "as assumed" },
+                if has_bytes_sent {
+                    "measured"
+                } else {
+                    "as assumed"
+                },
                 counted(learned.in_use.len() as u64, "VM", "VMs"),
-                count(found as u64)
+                count(matched_vms as u64)
             ),
             "a share of assigned memory".to_owned(),
         ]);
     }
-    let heads = ["Value", "Learned", "Previous"];
-    Table::new("Values learned from the logs", heads, rows)
+    let headers = ["Value", "Learned", "Previous"];
+    Table::new("Values learned from the logs", headers, rows)
 }
 
 /// Charts each logged migration against the prediction with the learned values.
-fn picture(plan: &Plan, logged: &[Logged]) -> Option<Drawing> {
-    let environment = Environment::of(plan);
-    let lanes = logged.iter().take(MAX).filter_map(|one| {
-        let measured = total(one)?;
-        let vm = match one.memory {
+fn comparison_chart(plan: &Plan, logged: &[LoggedMigration]) -> Option<Drawing> {
+    let environment = Environment::from_plan(plan);
+    let lanes = logged.iter().take(MAX_CHART_ROWS).filter_map(|entry| {
+        let measured = total(entry)?;
+        let vm = match entry.memory {
             Some(memory) => VmGroup {
-                memory_in_use: one.sent,
-                ..VmGroup::new(&one.vm, memory, 1)
+                memory_in_use: entry.sent,
+                ..VmGroup::new(&entry.vm, memory, 1)
             },
-            None => group_with(plan, &one.vm)?.clone(),
+            None => find_vm_group(plan, &entry.vm)?.clone(),
         };
-        let predicted = band::live(&environment, &vm)?.total;
-        let bar = |tone, range: Range, what: &str| Bar {
+        let predicted = ranges::live(&environment, &vm)?.total;
+        let bar = |tone, range: Range, label: &str| Bar {
             tone,
             range,
-            title: format!("{what} {}", with_range(&range)),
+            title: format!("{label} {}", with_range(&range)),
         };
         let bars = vec![
             Some(bar(Tone::Work, predicted, "predicted")),
             Some(bar(Tone::Bad, Range::exact(measured), "logged")),
         ];
-        Some((shown(&one.vm), duration(measured), bars))
+        Some((excerpt(&entry.vm), duration(measured), bars))
     });
     let lanes: Vec<_> = lanes.collect();
     let longest = logged

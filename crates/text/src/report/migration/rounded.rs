@@ -8,31 +8,34 @@ use crate::units::{count, fixed};
 
 /// A time such as `85 ms`, `4.2 s` or `12 min`.
 pub fn time(time: Duration) -> String {
-    let (number, unit) = parts(time);
+    let (number, unit) = value_and_unit(time);
     format!("{number} {unit}")
 }
 
 /// A time with its range, such as `53 s (range 38–76 s)`.
 pub(in crate::report) fn with_range(range: &Range) -> String {
-    cell(range).whole()
+    cell(range).full_text()
 }
 
 /// A table cell with a time and, unless both ends round to the same value, its range.
 pub(in crate::report) fn cell(range: &Range) -> Cell {
-    let (low, unit) = parts(range.low);
-    let between = match range.high.map(parts) {
+    let (low, unit) = value_and_unit(range.low);
+    let range_text = match range.high.map(value_and_unit) {
         None => format!("range {low} {unit} or more"),
-        Some((high, other)) if other != unit => format!("range {low} {unit}–{high} {other}"),
+        Some((high, high_unit)) if high_unit != unit => {
+            format!("range {low} {unit}–{high} {high_unit}")
+        }
         Some((high, _)) if high != low => format!("range {low}–{high} {unit}"),
         Some(_) => String::new(),
     };
     Cell {
-        between,
+        between: range_text,
         ..Cell::from(time(range.likely))
     }
 }
 
-fn parts(time: Duration) -> (String, &'static str) {
+/// Picks a unit for the time, and returns the rounded number with that unit.
+fn value_and_unit(time: Duration) -> (String, &'static str) {
     let (value, unit) = match time.as_secs_f64() {
         seconds if seconds < 0.995 => (seconds * 1000.0, "ms"),
         seconds if seconds < 99.5 => (seconds, "s"),
@@ -43,6 +46,7 @@ fn parts(time: Duration) -> (String, &'static str) {
     (two_digits(value), unit)
 }
 
+/// Rounds to two significant digits, with at most one decimal place.
 fn two_digits(value: f64) -> String {
     if value < 9.95 {
         return fixed(value, 1);

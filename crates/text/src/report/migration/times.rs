@@ -6,14 +6,14 @@ use super::rounded::time;
 use super::{outcome, slowest, time_cell};
 use crate::base::Status;
 use crate::base::words::list;
-use crate::migration::band::{Away, Bands, Range};
+use crate::migration::ranges::{Downtime, Range, RangeSampler};
 use crate::migration::{Outcome, VmInputs, VmTimes};
 use crate::model::{Plan, VmGroup};
 use crate::report::blocks::{Cell, Row, Table};
 use crate::report::words::exact_memory;
 use crate::units::count;
 
-const HEADS: [&str; 8] = [
+const HEADERS: [&str; 8] = [
     "VMs",
     "Count",
     "Memory in use",
@@ -24,54 +24,61 @@ const HEADS: [&str; 8] = [
     "Host failure downtime",
 ];
 
-/// Tabulates the times and their ranges in at most `most` rows. VMs with identical values share a
-/// row.
-pub fn times_with_ranges(plan: &Plan, times: &[VmTimes], most: usize) -> Table {
-    const NAMED: usize = 3;
-    let mut bands = Bands::of(plan);
-    let of_group = |(group, vm, times): (usize, &VmGroup, &VmTimes)| {
+/// Tabulates the times and their ranges in at most `max_rows` rows. Adjacent VM groups with
+/// identical values share a row.
+pub fn times_with_ranges(plan: &Plan, times: &[VmTimes], max_rows: usize) -> Table {
+    const MAX_NAMES: usize = 3;
+    let mut sampler = RangeSampler::from_plan(plan);
+    let group_row = |(group, vm, times): (usize, &VmGroup, &VmTimes)| {
         let row = Row {
             explained: format!("vm {group}"),
-            ..Row::from(with_ranges(cells(plan, vm, times), &bands.away(vm), times))
+            ..Row::from(with_ranges(
+                cells(plan, vm, times),
+                &sampler.downtime(vm),
+                times,
+            ))
         };
         (row, vec![vm.name.clone()], u64::from(vm.count))
     };
+    // Each row, with the names of its groups and their total number of VMs.
     let mut rows: Vec<(Row, Vec<String>, u64)> = Vec::new();
-    for (row, names, number) in groups(plan, times).map(of_group) {
-        // After the name and the number.
-        let said = |row: &Row| row.cells.iter().skip(2).cloned().collect::<Vec<Cell>>();
-        let is_full = rows.len() == most;
+    for (row, names, vm_count) in groups_slowest_first(plan, times).map(group_row) {
+        // Rows are compared without their first two cells, the name and the count.
+        let value_cells = |row: &Row| row.cells.iter().skip(2).cloned().collect::<Vec<Cell>>();
+        let is_full = rows.len() == max_rows;
         match rows.last_mut() {
-            Some((known, others, all)) if said(known) == said(&row) => {
-                others.extend(names);
-                *all += number;
+            Some((last_row, last_names, last_count))
+                if value_cells(last_row) == value_cells(&row) =>
+            {
+                last_names.extend(names);
+                *last_count += vm_count;
             }
             _ if is_full => break,
-            _ => rows.push((row, names, number)),
+            _ => rows.push((row, names, vm_count)),
         }
     }
-    let rows = rows.into_iter().map(|(mut row, names, number)| {
-        let first = [list(names, NAMED), count(number)].map(Cell::from);
-        row.cells.splice(..2, first);
+    let rows = rows.into_iter().map(|(mut row, names, vm_count)| {
+        let label_cells = [list(names, MAX_NAMES), count(vm_count)].map(Cell::from);
+        row.cells.splice(..2, label_cells);
         row
     });
     Table::new(
         "Times for one VM migrating or restarting alone",
-        HEADS,
+        HEADERS,
         rows,
     )
 }
 
 /// The longest time of any VM for one method. `None` if the method applies to no VM.
-pub(super) fn longest(
+pub(super) fn longest_time(
     times: &[VmTimes],
-    way: impl Fn(&VmTimes) -> Option<Duration>,
+    time_of: impl Fn(&VmTimes) -> Option<Duration>,
 ) -> Option<Duration> {
-    times.iter().filter_map(way).max()
+    times.iter().filter_map(time_of).max()
 }
 
-/// Every group with its position and its times, the slowest first.
-pub(super) fn groups<'a>(
+/// Every VM group with its index in the plan and its times, slowest first.
+pub(super) fn groups_slowest_first<'a>(
     plan: &'a Plan,
     times: &'a [VmTimes],
 ) -> impl Iterator<Item = (usize, &'a VmGroup, &'a VmTimes)> {
@@ -79,65 +86,67 @@ pub(super) fn groups<'a>(
     order.filter_map(|group| Some((group, plan.vms.get(group)?, times.get(group)?)))
 }
 
-/// A cell for each of the [`HEADS`].
+/// A cell for each of the [`HEADERS`].
 fn cells(plan: &Plan, vm: &VmGroup, times: &VmTimes) -> Vec<Cell> {
-    let known = |value: Option<Duration>| Cell::from(value.map_or("–".to_owned(), time));
+    let optional_cell = |value: Option<Duration>| Cell::from(value.map_or("–".to_owned(), time));
     let live = times.live.and_then(|live| live.times());
     vec![
         Cell::from(vm.name.as_str()),
         Cell::from(count(vm.count.into())),
-        Cell::from(exact_memory(VmInputs::of(vm, plan.platform).in_use)),
+        Cell::from(exact_memory(VmInputs::from_group(vm, plan.platform).in_use)),
         match &times.quick {
             Ok(quick) => Cell::from(time(quick.downtime())),
             Err(_) => Cell::from("not possible"),
         },
-        known(live.map(|times| times.total)),
-        known(live.map(|times| times.downtime)),
+        optional_cell(live.map(|times| times.total)),
+        optional_cell(live.map(|times| times.downtime)),
         match &times.live {
             None => Cell::from("not possible"),
             Some(live @ Outcome::Converged(_)) => Cell::from(outcome(live)),
-            Some(live @ Outcome::DoesNotConverge(_)) => Cell::toned(outcome(live), Status::Broken),
-            Some(live) => Cell::toned(outcome(live), Status::Tight),
+            Some(live @ Outcome::DoesNotConverge(_)) => {
+                Cell::with_status(outcome(live), Status::Broken)
+            }
+            Some(live) => Cell::with_status(outcome(live), Status::Tight),
         },
         match &times.unplanned {
             Ok(outage) => Cell::from(time(outage.total())),
-            Err(why) => Cell::from(why.word()),
+            Err(reason) => Cell::from(reason.label()),
         },
     ]
 }
 
-/// Puts the likely time and its range into each cell.
-fn with_ranges(mut cells: Vec<Cell>, away: &Away, times: &VmTimes) -> Vec<Cell> {
-    let mut say = |head: &str, range: Option<&Range>, parts: &str| {
-        let column = HEADS.iter().position(|known| *known == head);
+/// Replaces the point estimates in `cells` with the likely times and their ranges.
+fn with_ranges(mut cells: Vec<Cell>, ranges: &Downtime, times: &VmTimes) -> Vec<Cell> {
+    let mut set_cell = |header: &str, range: Option<&Range>, breakdown: &str| {
+        let column = HEADERS.iter().position(|candidate| *candidate == header);
         let cell = column.and_then(|column| cells.get_mut(column));
         if let (Some(cell), Some(range)) = (cell, range) {
             let rounded = time_cell(range);
             cell.text = rounded.text;
-            let separator = if rounded.between.is_empty() || parts.is_empty() {
+            let separator = if rounded.between.is_empty() || breakdown.is_empty() {
                 ""
             } else {
                 "; "
             };
-            cell.between = rounded.between + separator + parts;
+            cell.between = rounded.between + separator + breakdown;
         }
     };
-    say(
+    set_cell(
         "Quick downtime",
-        away.quick.as_ref().filter(|_| times.quick.is_ok()),
+        ranges.quick.as_ref().filter(|_| times.quick.is_ok()),
         "",
     );
-    let live = away.live.as_ref();
-    say("Live total", live.map(|live| &live.total), "");
-    say("Live downtime", live.map(|live| &live.downtime), "");
-    if let Ok(known) = &times.unplanned {
-        let parts = format!(
+    let live = ranges.live.as_ref();
+    set_cell("Live total", live.map(|live| &live.total), "");
+    set_cell("Live downtime", live.map(|live| &live.downtime), "");
+    if let Ok(outage) = &times.unplanned {
+        let breakdown = format!(
             "detection {} + start {} + boot {}",
-            time(known.detection),
-            time(known.start_up),
-            time(known.boot)
+            time(outage.detection),
+            time(outage.start_up),
+            time(outage.boot)
         );
-        say("Host failure downtime", Some(&away.outage), &parts);
+        set_cell("Host failure downtime", Some(&ranges.outage), &breakdown);
     }
     cells
 }

@@ -4,42 +4,50 @@ use std::cmp::Reverse;
 
 use super::super::blocks::{Cell, Row, Table};
 use super::super::migration::time_cell;
-use super::safety::may_fail;
-use super::steps::{how, is_down};
+use super::safety::tolerance_cell;
+use super::steps::{is_shutdown, method_label};
 use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, HostIndex, VmIndex};
-use crate::migration::schedule::bands::Bands;
-use crate::migration::schedule::{HostSchedule, PatchNight, Wave, Way};
+use crate::migration::schedule::time_ranges::ScheduleRanges;
+use crate::migration::schedule::{HostSchedule, MoveKind, RollingUpdate, Wave};
 use crate::settings::ranges::Range;
 use crate::units::count;
 
 /// Maximum number of VMs that are listed.
 const MAX_VMS: usize = 10;
 
-/// The drain of each host by itself.
-pub(super) fn emptying(cluster: &Cluster, drains: &[HostSchedule], bands: &[Bands]) -> Table {
-    let rows = drains.iter().zip(bands).map(|(drain, bands)| {
+/// Tabulates the drain of each host while all others are in service. `ranges` is parallel to
+/// `drains`.
+pub(super) fn drain_table(
+    cluster: &Cluster,
+    drains: &[HostSchedule],
+    ranges: &[ScheduleRanges],
+) -> Table {
+    let rows = drains.iter().zip(ranges).map(|(drain, ranges)| {
         let steps = &drain.schedule.steps;
-        let number = |is: fn(Way) -> bool| {
-            let all = steps.iter().filter(|step| is(step.way));
-            count(all.count() as u64)
+        let count_steps = |predicate: fn(MoveKind) -> bool| {
+            let matching = steps.iter().filter(|step| predicate(step.way));
+            count(matching.count() as u64)
         };
         let host = drain.wave.hosts.first();
         let name = host.map_or(String::new(), |host: &HostIndex| cluster.host_label(*host));
         Row::from(vec![
             Cell::from(name),
-            time_cell(&bands.total),
+            time_cell(&ranges.total),
             Cell::from(count(drain.schedule.at_once.into())),
-            Cell::from(number(|way| way == Way::Live)),
-            Cell::from(number(|way| matches!(way, Way::Quick(_)))),
-            Cell::from(number(|way| matches!(way, Way::ShutDown(_)))),
-            // The purpose of the drain, and so its duration, is unknown.
-            if steps.iter().any(is_down) {
+            Cell::from(count_steps(|method| method == MoveKind::Live)),
+            Cell::from(count_steps(|method| matches!(method, MoveKind::Quick(_)))),
+            Cell::from(count_steps(|method| {
+                matches!(method, MoveKind::ShutDown(_))
+            })),
+            // A VM that is shut down waits for its host, and the length of the maintenance is
+            // unknown.
+            if steps.iter().any(is_shutdown) {
                 Cell::from("until the host is back")
             } else {
-                time_cell(&bands.longest())
+                time_cell(&ranges.longest())
             },
-            may_fail(cluster, &drain.wave),
+            tolerance_cell(cluster, &drain.wave),
         ])
     });
     Table::new(
@@ -59,25 +67,30 @@ pub(super) fn emptying(cluster: &Cluster, drains: &[HostSchedule], bands: &[Band
 }
 
 /// The VMs with the longest downtime, including those that are down only in the worst case.
-pub(super) fn longest(cluster: &Cluster, night: &PatchNight, bands: &Bands) -> Table {
-    let stops = night.waves.iter().any(Wave::stops);
-    let is_away =
-        |range: &Range| !range.likely.is_zero() || range.high.is_none_or(|t| !t.is_zero());
-    let away = bands.downtime.iter().enumerate();
-    let mut order: Vec<(usize, &Range)> = away.filter(|(_, range)| is_away(range)).collect();
-    sort_by_key(&mut order, |(_, range)| Reverse(range.likely));
-    order.truncate(MAX_VMS);
-    let rows = order.into_iter().map(|(vm, range)| {
-        let mut steps = night.schedule.steps.iter();
-        let first = steps.find(|step| step.vm.position() == vm);
-        let how = match first {
-            Some(step) if !stops || is_down(step) => how(step.way),
+pub(super) fn longest_downtime_table(
+    cluster: &Cluster,
+    update: &RollingUpdate,
+    ranges: &ScheduleRanges,
+) -> Table {
+    let cluster_stops = update.waves.iter().any(Wave::stops);
+    let has_downtime =
+        |range: &Range| !range.likely.is_zero() || range.high.is_none_or(|high| !high.is_zero());
+    let downtimes = ranges.downtime.iter().enumerate();
+    let mut ranked: Vec<(usize, &Range)> =
+        downtimes.filter(|(_, range)| has_downtime(range)).collect();
+    sort_by_key(&mut ranked, |(_, range)| Reverse(range.likely));
+    ranked.truncate(MAX_VMS);
+    let rows = ranked.into_iter().map(|(vm, range)| {
+        let mut steps = update.schedule.steps.iter();
+        let first_step = steps.find(|step| step.vm.position() == vm);
+        let method = match first_step {
+            Some(step) if !cluster_stops || is_shutdown(step) => method_label(step.way),
             _ => "the cluster stops",
         };
         Row::from(vec![
             Cell::from(cluster.vm_name(VmIndex(vm as u32))),
             time_cell(range),
-            Cell::from(how),
+            Cell::from(method),
         ])
     });
     Table::new(

@@ -1,13 +1,13 @@
 //! Renders the maintenance window, the outage after a host failure, and the yearly downtime.
 
+mod drain_chart;
 mod drains;
-mod meanwhile;
-mod night;
 mod outage;
 mod ranges;
 mod safety;
-mod slowest;
 mod steps;
+mod tolerance;
+mod update;
 mod window;
 mod year;
 
@@ -18,12 +18,15 @@ use crate::model::Plan;
 use crate::report::blocks::TextSection;
 use crate::settings::Effort;
 
-pub use crate::analysis::other_may_fail;
-pub use night::{COLUMNS, RollingUpdateText, describe_night, night, rolling_update, rows, stops};
+pub use crate::analysis::other_failure_tolerance;
 pub use outage::{describe_outage, outage};
+pub use update::{
+    COLUMNS, RollingUpdateText, cluster_stop_rows, describe_maintenance_window, maintenance_window,
+    rolling_update, rows,
+};
 pub use year::{describe_year, year};
 
-/// The topics: a key, and the title.
+/// The key and the title of each topic.
 pub const TOPICS: [(&str, &str); 3] = [
     ("night", "Maintenance window"),
     ("outage", "Outage after a host failure"),
@@ -35,16 +38,17 @@ pub fn operations(plan: &Plan, topic: &str, effort: Effort) -> Option<TextSectio
     describe(&Analysis::new(plan, effort), topic)
 }
 
+/// Like [`operations`], for an existing analysis.
 pub(super) fn describe(analysis: &Analysis, topic: &str) -> Option<TextSection> {
     match topic {
-        "night" => describe_night(&analysis.scoped(Scope::Maintenance)),
+        "night" => describe_maintenance_window(&analysis.scoped(Scope::Maintenance)),
         "outage" => describe_outage(&analysis.scoped(Scope::Outages)),
         "year" => describe_year(&analysis.scoped(Scope::Outages)),
         _ => None,
     }
 }
 
-/// A formula with its inputs, shown when it is asked for.
+/// A collapsible section that shows a formula, its inputs and its source.
 pub(super) fn derivation(summary: &str, explanation: &Explanation) -> Details {
     let inputs = explanation.inputs.iter();
     let rows = inputs.map(|input| {

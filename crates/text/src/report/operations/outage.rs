@@ -3,16 +3,16 @@
 use std::time::Duration;
 
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
-use super::super::ground::third_place;
-use super::super::levels::{before_any_failure, broken_already};
+use super::super::caveats::location_requirement;
+use super::super::levels::{before_any_failure, existing_problem_sentence};
 use super::super::migration::{rounded_time, time_cell, with_range};
-use super::super::storage::lack;
+use super::super::storage::unavailability_reason;
 use super::{derivation, ranges};
 use crate::analysis::Analysis;
 use crate::assess::Answers;
 use crate::assess::checks::words::failed_clause;
 use crate::base::Status;
-use crate::base::words::{capitalised, counted, list, verb, vms};
+use crate::base::words::{capitalized, counted, list, verb, vms};
 use crate::chart::Drawing;
 use crate::chart::bars::{Bars, Span};
 use crate::chart::drawing::{self, Tone};
@@ -20,59 +20,67 @@ use crate::cluster::{Cluster, VmIndex};
 use crate::migration::{Detection, GuestFailover};
 use crate::model::{FailureUnit, Plan};
 use crate::outage::storm::NeverStarts;
-use crate::outage::{Class, Timeline, explain, worst};
+use crate::outage::{PriorityRecovery, Timeline, explain, worst};
 use crate::report::advice::method_note;
-use crate::report::failure::{problem, shed, tone};
-use crate::report::loss::Loss;
+use crate::report::failure::{describe_shed, problem, tone};
+use crate::report::failure_model::FailureModel;
 use crate::report::predicted;
 use crate::report::words::vm_name;
 use crate::settings::choices::Choice;
 use crate::settings::ranges::Range;
-use crate::settings::{Effort, OperationsInForce};
+use crate::settings::{EffectiveOperations, Effort};
 use crate::survival::{Health, QuorumAndStorage};
 use crate::units::{count, duration};
 
 /// Describes the outage for the worst failure, and for each of the others.
-pub fn outage(plan: &Plan, answers: &Answers, losses: &[Timeline]) -> TextSection {
-    let analysis = Analysis::from_answers(plan, answers, Effort::QUICK).with_timelines(losses);
+pub fn outage(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> TextSection {
+    let analysis = Analysis::from_answers(plan, answers, Effort::QUICK).with_timelines(timelines);
     describe_outage(&analysis).unwrap_or_default()
 }
 
 /// Describes the outage after a host failure, until every VM responds again.
 pub fn describe_outage(analysis: &Analysis) -> Option<TextSection> {
-    let (plan, answers, losses) = (analysis.plan(), analysis.answers()?, analysis.timelines());
+    let (plan, answers, timelines) = (analysis.plan(), analysis.answers()?, analysis.timelines());
     let cluster = &answers.cluster;
-    let detection = Detection::of(plan);
-    let Some(worst) = worst(losses) else {
+    let detection = Detection::from_plan(plan);
+    let Some(worst) = worst(timelines) else {
         return Some(TextSection::new("No host is in service.".to_owned(), []));
     };
     let mut blocks = Vec::new();
     if !worst.restarted().is_empty() {
-        blocks.push(Block::Picture(picture(plan, cluster, worst)));
-        blocks.push(Block::Table(by_priority(plan, cluster, worst)));
+        blocks.push(Block::Picture(recovery_chart(plan, cluster, worst)));
+        blocks.push(Block::Table(priority_table(plan, cluster, worst)));
     }
-    blocks.extend(prediction(answers, worst));
-    blocks.extend(before(answers).map(Block::Note));
-    blocks.extend(condition(answers, losses).map(Block::Note));
-    let (of_hosts, of_domains) = losses.iter().partition(|loss| loss.is_of_host());
-    let domain = Loss::of(cluster).noun(1);
-    blocks.extend(each(cluster, domain, of_domains).map(Block::Table));
-    blocks.extend(each(cluster, "host", of_hosts).map(Block::Table));
-    blocks.extend(of_worst_site(analysis, answers));
+    blocks.extend(prediction_blocks(answers, worst));
+    blocks.extend(existing_problem_note(answers).map(Block::Note));
+    blocks.extend(third_location_note(answers, timelines).map(Block::Note));
+    let (host_failures, domain_failures) = timelines
+        .iter()
+        .partition(|timeline| timeline.is_host_failure());
+    let domain_noun = FailureModel::from_cluster(cluster).noun(1);
+    blocks.extend(failure_table(cluster, domain_noun, domain_failures).map(Block::Table));
+    blocks.extend(failure_table(cluster, "host", host_failures).map(Block::Table));
+    blocks.extend(worst_site_blocks(analysis, answers));
     blocks.push(Block::Details(derivation(
         "Calculation of the detection time",
         &detection.explain(),
     )));
-    let last = explain::last(plan, cluster, worst);
-    blocks.extend(
-        last.map(|last| Block::Details(derivation("Calculation of the last VM's outage", &last))),
-    );
-    blocks.push(ranges::of_outage(plan));
-    // If losing a host stops the cluster, the VMs of an isolated host do not restart either.
-    let mut of_hosts = losses.iter().filter(|loss| loss.is_of_host());
-    let isolated = of_hosts.all(|loss| loss.restarts.is_ok() && loss.result.blocker.is_none());
-    let isolated = isolated.then(|| of_isolated_host(&detection));
-    let notes = isolated.into_iter().chain(notes(cluster, worst));
+    let explanation = explain::last_recovery(plan, cluster, worst);
+    blocks.extend(explanation.map(|explanation| {
+        Block::Details(derivation(
+            "Calculation of the last VM's outage",
+            &explanation,
+        ))
+    }));
+    blocks.push(ranges::outage_inputs(plan));
+    // If a host failure stops the cluster, the VMs of an isolated host do not restart either.
+    let mut host_failures = timelines
+        .iter()
+        .filter(|timeline| timeline.is_host_failure());
+    let always_restarts = host_failures
+        .all(|timeline| timeline.restarts.is_ok() && timeline.result.blocker.is_none());
+    let isolation_note = always_restarts.then(|| isolated_host_note(&detection));
+    let notes = isolation_note.into_iter().chain(notes(cluster, worst));
     blocks.extend(notes.map(Block::Note));
     blocks.push(method_note(boot_assumptions(plan)));
     Some(TextSection {
@@ -82,34 +90,38 @@ pub fn describe_outage(analysis: &Analysis) -> Option<TextSection> {
 }
 
 /// Describes the worst site failure, unless sites are already the target.
-fn of_worst_site(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
+fn worst_site_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     let plan = analysis.plan();
-    let is_asked = answers.cluster.failure_unit == FailureUnit::Site;
-    let by_site = analysis.site_timelines().filter(|_| !is_asked);
-    let Some((answers, losses)) = by_site else {
+    let targets_sites = answers.cluster.failure_unit == FailureUnit::Site;
+    let by_site = analysis.site_timelines().filter(|_| !targets_sites);
+    let Some((answers, timelines)) = by_site else {
         return Vec::new();
     };
-    let Some(worst) = worst(losses) else {
+    let Some(worst) = worst(timelines) else {
         return Vec::new();
     };
-    let disks = "The plan specifies no storage type. VMs restart only if their storage survives the site failure.";
+    let storage_caveat = "The plan specifies no storage type. VMs restart only if their storage survives the site failure.";
     let notes = [
         Some(headline(&answers.cluster, worst)),
-        condition(answers, losses),
-        answers.ground.data.is_none().then(|| disks.to_owned()),
+        third_location_note(answers, timelines),
+        answers
+            .ground
+            .data
+            .is_none()
+            .then(|| storage_caveat.to_owned()),
     ];
     let table = (!worst.restarted().is_empty())
-        .then(|| Block::Table(by_priority(plan, &answers.cluster, worst)));
+        .then(|| Block::Table(priority_table(plan, &answers.cluster, worst)));
     let notes = notes.into_iter().flatten().map(Block::Note);
     notes.chain(table).collect()
 }
 
-/// What the platform's scheduler does after a failure.
-fn prediction(answers: &Answers, failure: &Timeline) -> Vec<Block> {
-    let Some((prediction, text)) = failure
+/// Describes the scheduler's predicted restarts after a failure. Empty if there are none.
+fn prediction_blocks(answers: &Answers, timeline: &Timeline) -> Vec<Block> {
+    let Some((prediction, text)) = timeline
         .predicted
         .as_ref()
-        .and_then(|one| Some((one, predicted::predicted(answers, one)?)))
+        .and_then(|prediction| Some((prediction, predicted::predicted(answers, prediction)?)))
     else {
         return Vec::new();
     };
@@ -122,40 +134,46 @@ fn prediction(answers: &Answers, failure: &Timeline) -> Vec<Block> {
 }
 
 /// Describes a problem that exists before any failure.
-fn before(answers: &Answers) -> Option<String> {
-    let wrong = before_any_failure(answers.levels.first()?)?;
-    let wrong = broken_already(answers, wrong);
+fn existing_problem_note(answers: &Answers) -> Option<String> {
+    let violation = before_any_failure(answers.levels.first()?)?;
+    let description = existing_problem_sentence(answers, violation);
     Some(format!(
-        "{wrong} This problem exists before any failure, and is not reflected in these times."
+        "{description} This problem exists before any failure, and is not reflected in these times."
     ))
 }
 
 /// Names the failures after which VMs restart only if the witness or storage is in a third
 /// location.
-fn condition(answers: &Answers, losses: &[Timeline]) -> Option<String> {
-    let is_unsure = |loss: &&Timeline| loss.standing.footing() == Health::IfElsewhere;
-    let unsure: Vec<&Timeline> = losses.iter().filter(is_unsure).collect();
-    let standing = unsure.first()?.standing;
-    let names = unsure.iter().map(|loss| loss.failed_name(&answers.cluster));
-    let only = third_place(&answers.ground, standing, 1);
+fn third_location_note(answers: &Answers, timelines: &[Timeline]) -> Option<String> {
+    let is_conditional = |timeline: &&Timeline| timeline.standing.overall() == Health::IfElsewhere;
+    let conditional: Vec<&Timeline> = timelines.iter().filter(is_conditional).collect();
+    let health = conditional.first()?.standing;
+    let names = conditional
+        .iter()
+        .map(|timeline| timeline.failed_name(&answers.cluster));
+    let condition = location_requirement(&answers.ground, health, 1);
     Some(format!(
-        "If {}{} fails, VMs restart only if {only}.",
-        if unsure.len() > 1 { "one of " } else { "" },
+        "If {}{} fails, VMs restart only if {condition}.",
+        if conditional.len() > 1 { "one of " } else { "" },
         list(names, 6)
     ))
 }
 
+/// Summarizes the worst failure, with either the recovery times or the reason why no VM restarts.
 fn headline(cluster: &Cluster, worst: &Timeline) -> String {
     let failed = worst.failed_name(cluster);
-    let noun = noun(cluster, worst);
-    let number = worst.restarted().len() as u64;
-    let down = shed(cluster, &worst.shed).map_or_else(String::new, |shed| format!(" {shed}"));
+    let noun = failure_noun(cluster, worst);
+    let restart_count = worst.restarted().len() as u64;
+    let shed_note =
+        describe_shed(cluster, &worst.shed).map_or_else(String::new, |shed| format!(" {shed}"));
     let lead = match problem(cluster, &worst.result) {
-        Some(problem) if number == 0 && worst.restarts.is_ok() => return problem + &down,
+        Some(problem) if restart_count == 0 && worst.restarts.is_ok() => {
+            return problem + &shed_note;
+        }
         Some(problem) => format!("{problem} In this worst {noun} failure"),
         None => format!("In the worst {noun} failure, that of {failed}"),
     };
-    match (&worst.restarts, number) {
+    match (&worst.restarts, restart_count) {
         (Err(NeverStarts::NoMajority), _) => format!(
             "If {failed} fails, the cluster may lose quorum and stop. All VMs, including those on other \
              hosts, are then down until the {noun} is repaired.",
@@ -163,40 +181,40 @@ fn headline(cluster: &Cluster, worst: &Timeline) -> String {
         (Err(NeverStarts::NoData), _) => format!(
             "If {failed} fails, {}. All VMs, including those on other hosts, are then down until the \
              {noun} is repaired.",
-            lack(QuorumAndStorage::of(cluster).data.as_ref(), false)
+            unavailability_reason(QuorumAndStorage::from_cluster(cluster).data.as_ref(), false)
         ),
-        (Err(why), _) => format!(
+        (Err(reason), _) => format!(
             "If {failed} fails, none of its VMs restarts, because {}",
-            never(*why)
+            no_restart_reason(*reason)
         ),
         (Ok(_), 0) => {
-            format!("{lead}, no VM restarts.{down}")
+            format!("{lead}, no VM restarts.{shed_note}")
         }
-        (Ok(_), number) => {
-            let unknown = [Range::exact(Duration::ZERO); 3];
-            let [_, half, last] = worst.answered().unwrap_or(unknown);
+        (Ok(_), restart_count) => {
+            let fallback = [Range::exact(Duration::ZERO); 3];
+            let [_, median, last] = worst.recovery_milestones().unwrap_or(fallback);
             format!(
-                "{lead}, {} {} within {}. The median is {}.{down}",
-                vms(number),
-                verb(number, "recover"),
+                "{lead}, {} {} within {}. The median is {}.{shed_note}",
+                vms(restart_count),
+                verb(restart_count, "recover"),
                 with_range(&last),
-                with_range(&half)
+                with_range(&median)
             )
         }
     }
 }
 
-/// The noun for what fails: a host, or the plan's failure unit.
-fn noun(cluster: &Cluster, loss: &Timeline) -> &'static str {
-    if loss.is_of_host() {
+/// The noun for the failed unit: "host", or the plan's failure unit.
+fn failure_noun(cluster: &Cluster, timeline: &Timeline) -> &'static str {
+    if timeline.is_host_failure() {
         "host"
     } else {
-        Loss::of(cluster).noun(1)
+        FailureModel::from_cluster(cluster).noun(1)
     }
 }
 
-fn never(why: NeverStarts) -> &'static str {
-    match why {
+fn no_restart_reason(reason: NeverStarts) -> &'static str {
+    match reason {
         NeverStarts::NoStarts => "the plan allows no concurrent starts. Enter at least 1.",
         NeverStarts::NoStorage => "the storage read rate is 0. Enter its actual rate.",
         NeverStarts::NoMajority => "the cluster stops.",
@@ -204,21 +222,22 @@ fn never(why: NeverStarts) -> &'static str {
     }
 }
 
-fn picture(plan: &Plan, cluster: &Cluster, loss: &Timeline) -> Drawing {
-    let guests = GuestFailover::of(plan);
-    let end = loss.last().max(guests.total().likely);
+/// Charts detection and restarts in a lane for each priority, with a guest cluster for comparison.
+fn recovery_chart(plan: &Plan, cluster: &Cluster, timeline: &Timeline) -> Drawing {
+    let guest_failover = GuestFailover::from_plan(plan);
+    let end = timeline.last().max(guest_failover.total().likely);
     let legend = [
         (Tone::Wait, "failure detection"),
         (Tone::Move, "until the first VM is up"),
         (Tone::Work, "until all VMs are up"),
     ];
     let mut bars = Bars::new(end);
-    let ordered = loss.detection.total();
-    for class in loss.classes() {
+    let detected_at = timeline.detection.total();
+    for class in timeline.classes() {
         let (first, last) = (class.first.likely, class.last.likely);
         let spans = vec![
-            span(Duration::ZERO, ordered, Tone::Wait, "detection"),
-            span(ordered, first, Tone::Move, "first restart"),
+            span(Duration::ZERO, detected_at, Tone::Wait, "detection"),
+            span(detected_at, first, Tone::Move, "first restart"),
             span(first, last, Tone::Work, "remaining restarts"),
         ];
         let spans = spans.into_iter().filter(|span| span.from < span.to);
@@ -228,28 +247,31 @@ fn picture(plan: &Plan, cluster: &Cluster, loss: &Timeline) -> Drawing {
             spans.collect(),
         );
     }
-    let (detected, answers) = (guests.detection.likely, guests.total().likely);
+    let (detected, recovered) = (
+        guest_failover.detection.likely,
+        guest_failover.total().likely,
+    );
     let spans = vec![
         span(Duration::ZERO, detected, Tone::Wait, "detection"),
-        span(detected, answers, Tone::Work, "failover"),
+        span(detected, recovered, Tone::Work, "failover"),
     ];
-    bars.lane("Guest cluster", &rounded_time(answers), spans);
+    bars.lane("Guest cluster", &rounded_time(recovered), spans);
     Drawing {
         title: format!(
             "Recovery by priority if {} fails",
-            loss.failed_name(cluster)
+            timeline.failed_name(cluster)
         ),
-        caption: takeaway(cluster, loss),
+        caption: chart_caption(cluster, timeline),
         rows: bars.rows,
         legend: drawing::legend(legend),
     }
 }
 
-fn takeaway(cluster: &Cluster, failure: &Timeline) -> String {
-    let problem = problem(cluster, &failure.result)
+fn chart_caption(cluster: &Cluster, timeline: &Timeline) -> String {
+    let problem = problem(cluster, &timeline.result)
         .map(|text| text + " ")
         .unwrap_or_default();
-    let detection = rounded_time(failure.detection.total());
+    let detection = rounded_time(timeline.detection.total());
     format!("{problem}Restarts begin after {detection}. A guest cluster is shown for comparison.")
 }
 
@@ -262,8 +284,9 @@ fn span(from: Duration, to: Duration, tone: Tone, label: &str) -> Span {
     )
 }
 
-fn by_priority(plan: &Plan, cluster: &Cluster, loss: &Timeline) -> Table {
-    let row = |class: &Class| {
+/// The first, median and last recovery time for each priority.
+fn priority_table(plan: &Plan, cluster: &Cluster, timeline: &Timeline) -> Table {
+    let row = |class: &PriorityRecovery| {
         Row::from(vec![
             Cell::from(class.priority.word().phrase),
             Cell::from(count(class.vms.into())),
@@ -272,49 +295,54 @@ fn by_priority(plan: &Plan, cluster: &Cluster, loss: &Timeline) -> Table {
             time_cell(&class.last),
         ])
     };
-    let guests = time_cell(&GuestFailover::of(plan).total());
-    let mut rows: Vec<Row> = loss.classes().iter().map(row).collect();
+    let guest_failover = time_cell(&GuestFailover::from_plan(plan).total());
+    let mut rows: Vec<Row> = timeline.classes().iter().map(row).collect();
     rows.push(Row::from(vec![
         Cell::from("Guest cluster (for comparison)"),
         Cell::default(),
-        guests.clone(),
-        guests.clone(),
-        guests,
+        guest_failover.clone(),
+        guest_failover.clone(),
+        guest_failover,
     ]));
     Table::new(
-        format!("Recovery time if {} fails", loss.failed_name(cluster)),
+        format!("Recovery time if {} fails", timeline.failed_name(cluster)),
         ["Priority", "VMs", "First VM", "Median", "Last VM"],
         rows,
     )
 }
 
 /// A row for each failed host or fault domain. `None` if there are no rows.
-fn each(cluster: &Cluster, noun: &str, losses: Vec<&Timeline>) -> Option<Table> {
-    let sheds = losses.iter().any(|loss| loss.shed.all().next().is_some());
-    let row = |loss: &Timeline| {
-        let answered = loss.answered();
-        let time = |at: usize| answered.map_or(Cell::from("–"), |times| time_cell(&times[at]));
+fn failure_table(cluster: &Cluster, noun: &str, timelines: Vec<&Timeline>) -> Option<Table> {
+    let has_shed_vms = timelines
+        .iter()
+        .any(|timeline| timeline.shed.all().next().is_some());
+    let row = |timeline: &Timeline| {
+        // The times of the first, the median and the last VM.
+        let recovery_times = timeline.recovery_milestones();
+        let time = |index: usize| {
+            recovery_times.map_or(Cell::from("–"), |times| time_cell(&times[index]))
+        };
         let mut row = Row::from(vec![
-            Cell::from(loss.failed_name(cluster)),
-            Cell::from(count(loss.restarted().len() as u64)),
+            Cell::from(timeline.failed_name(cluster)),
+            Cell::from(count(timeline.restarted().len() as u64)),
             time(0),
             time(1),
             time(2),
-            stays_down(loss),
-            Cell::from(count(loss.not_restarted.len() as u64)),
+            unplaced_cell(timeline),
+            Cell::from(count(timeline.not_restarted.len() as u64)),
         ]);
-        if sheds {
-            let names = loss.shed.all().map(|vm| vm_name(cluster, vm));
+        if has_shed_vms {
+            let names = timeline.shed.all().map(|vm| vm_name(cluster, vm));
             row.cells.push(Cell::from(list(names, 6)));
         }
         row
     };
-    let rows: Vec<Row> = losses.into_iter().map(row).collect();
+    let rows: Vec<Row> = timelines.into_iter().map(row).collect();
     (!rows.is_empty()).then(|| {
         let mut table = Table::new(
             format!("Recovery time for each {noun} failure"),
             [
-                &capitalised(noun),
+                &capitalized(noun),
                 "VMs restarted",
                 "First VM",
                 "Median",
@@ -324,28 +352,31 @@ fn each(cluster: &Cluster, noun: &str, losses: Vec<&Timeline>) -> Option<Table> 
             ],
             rows,
         );
-        let shed = sheds.then(|| "Left down by policy".to_owned());
-        table.heads.extend(shed);
+        let shed_header = has_shed_vms.then(|| "Left down by policy".to_owned());
+        table.heads.extend(shed_header);
         table
     })
 }
 
-fn stays_down(loss: &Timeline) -> Cell {
-    match (&loss.restarts, loss.left_over.len() as u64) {
+/// The number of VMs that find no host, or the reason why no VM restarts.
+fn unplaced_cell(timeline: &Timeline) -> Cell {
+    match (&timeline.restarts, timeline.left_over.len() as u64) {
         (Err(NeverStarts::NoMajority | NeverStarts::NoData), _) => {
-            Cell::toned("the cluster stops", Status::Broken)
+            Cell::with_status("the cluster stops", Status::Broken)
         }
-        (Err(_), _) => Cell::toned("no VM starts", Status::Broken),
-        (Ok(_), 0) if loss.result.blocker.is_some() => Cell::toned("no HA", tone(&loss.result)),
-        (Ok(_), 0) if loss.result.is_overcommitted => {
-            Cell::toned("none, overcommitted", Status::Tight)
+        (Err(_), _) => Cell::with_status("no VM starts", Status::Broken),
+        (Ok(_), 0) if timeline.result.blocker.is_some() => {
+            Cell::with_status("no HA", tone(&timeline.result))
         }
-        (Ok(_), 0) => Cell::toned("none", Status::Ok),
-        (Ok(_), some) => Cell::toned(count(some), tone(&loss.result)),
+        (Ok(_), 0) if timeline.result.is_overcommitted => {
+            Cell::with_status("none, overcommitted", Status::Tight)
+        }
+        (Ok(_), 0) => Cell::with_status("none", Status::Ok),
+        (Ok(_), unplaced) => Cell::with_status(count(unplaced), tone(&timeline.result)),
     }
 }
 
-fn of_isolated_host(detection: &Detection) -> String {
+fn isolated_host_note(detection: &Detection) -> String {
     match detection.when_isolated() {
         Some(time) => format!(
             "If a host is isolated from the network, its VMs restart on other hosts after {}.",
@@ -357,7 +388,7 @@ fn of_isolated_host(detection: &Detection) -> String {
 }
 
 fn notes(cluster: &Cluster, worst: &Timeline) -> Vec<String> {
-    let mut notes = Vec::from_iter(disputed_wait(&worst.detection));
+    let mut notes = Vec::from_iter(resiliency_period_warning(&worst.detection));
     let names = |vms: &[VmIndex]| {
         let names = vms.iter().map(|vm| vm_name(cluster, *vm));
         list(names, 4)
@@ -372,14 +403,14 @@ fn notes(cluster: &Cluster, worst: &Timeline) -> Vec<String> {
                 "they"
             },
             verb(worst.not_restarted.len() as u64, "wait"),
-            noun(cluster, worst)
+            failure_noun(cluster, worst)
         ));
     }
     notes
 }
 
 fn boot_assumptions(plan: &Plan) -> String {
-    let operations = OperationsInForce::of(plan);
+    let operations = EffectiveOperations::from_plan(plan);
     format!(
         "Each host starts {} at a time, in priority order. A boot waits for storage for {} of its time, \
          reads {} and uses one core. Concurrent boots share {} of storage throughput. The load of running \
@@ -392,7 +423,7 @@ fn boot_assumptions(plan: &Plan) -> String {
 }
 
 /// Warns that sources disagree about the resiliency period, unless the plan specifies it.
-pub(super) fn disputed_wait(detection: &Detection) -> Option<String> {
+pub(super) fn resiliency_period_warning(detection: &Detection) -> Option<String> {
     let is_disputed = !detection.wait.value.is_zero() && detection.wait.is_default();
     is_disputed.then(|| {
         format!(

@@ -6,54 +6,54 @@ use crate::migration::Detection;
 use crate::model::platform::Fact;
 use crate::model::{Plan, VmGroup, WorkloadProfile};
 use crate::settings::network::stream_range;
-use crate::settings::priors::{Mark, Prior, Unsure, memory_in_use_prior, prior};
+use crate::settings::priors::{Prior, PriorEvidence, UncertainInput, memory_in_use_prior, prior};
 use crate::settings::ranges::Range;
-use crate::settings::{HasSettings, NetworkInForce};
+use crate::settings::{EffectiveNetwork, HasSettings};
 use crate::units::{Percent, count, duration};
 
 /// The uncertain inputs of a maintenance window.
-pub(super) fn of_night(plan: &Plan) -> Block {
+pub(super) fn update_inputs(plan: &Plan) -> Block {
     let mut inputs = vec![
-        Unsure::PatchTime,
-        Unsure::MemoryInUse,
-        Unsure::Share,
-        Unsure::DirtyRate,
-        Unsure::WorkingSet,
-        Unsure::Orchestration,
-        Unsure::Storage,
-        Unsure::BootTime,
+        UncertainInput::PatchTime,
+        UncertainInput::MemoryInUse,
+        UncertainInput::Share,
+        UncertainInput::DirtyRate,
+        UncertainInput::WorkingSet,
+        UncertainInput::Orchestration,
+        UncertainInput::Storage,
+        UncertainInput::BootTime,
     ];
-    if NetworkInForce::of(plan).compression_ratio.value > Percent::HUNDRED {
-        inputs.push(Unsure::Compression);
+    if EffectiveNetwork::from_plan(plan).compression_ratio.value > Percent::HUNDRED {
+        inputs.push(UncertainInput::Compression);
     }
     table(plan, &inputs)
 }
 
 /// The uncertain inputs of an outage.
-pub(super) fn of_outage(plan: &Plan) -> Block {
+pub(super) fn outage_inputs(plan: &Plan) -> Block {
     let inputs = [
-        Unsure::Timers,
-        Unsure::StartUp,
-        Unsure::BootTime,
-        Unsure::Storage,
-        Unsure::Application,
+        UncertainInput::Timers,
+        UncertainInput::StartUp,
+        UncertainInput::BootTime,
+        UncertainInput::Storage,
+        UncertainInput::Application,
     ];
     table(plan, &inputs)
 }
 
 /// The uncertain inputs of the yearly downtime, in addition to those of its parts.
-pub(super) fn of_year(plan: &Plan) -> Block {
+pub(super) fn yearly_inputs(plan: &Plan) -> Block {
     let inputs = [
-        Unsure::Patches,
-        Unsure::PatchTime,
-        Unsure::Mtbf,
-        Unsure::Repair,
+        UncertainInput::Patches,
+        UncertainInput::PatchTime,
+        UncertainInput::Mtbf,
+        UncertainInput::Repair,
     ];
     table(plan, &inputs)
 }
 
-/// A row for each of these inputs.
-pub(in crate::report) fn table(plan: &Plan, inputs: &[Unsure]) -> Block {
+/// A collapsible table with the range and origin of each input.
+pub(in crate::report) fn table(plan: &Plan, inputs: &[UncertainInput]) -> Block {
     let rows = inputs.iter().map(|input| row(plan, *input));
     let blocks = vec![
         Block::Table(Table::new("Uncertain inputs", ["Input", "Range (percentages of the likely value)", "Origin"], rows)),
@@ -65,34 +65,41 @@ pub(in crate::report) fn table(plan: &Plan, inputs: &[Unsure]) -> Block {
     Block::details("Input ranges", blocks)
 }
 
-fn row(plan: &Plan, input: Unsure) -> Row {
-    if input == Unsure::Timers {
-        return timers(plan);
+/// The row for one input, whose range depends on whether the plan specifies its value.
+fn row(plan: &Plan, input: UncertainInput) -> Row {
+    if input == UncertainInput::Timers {
+        return detection_row(plan);
     }
     let [assumed, entered] = [false, true].map(|is_entered| prior(input, is_entered));
-    let (told, all) = entered_for(plan, assumed);
-    let (range, from) = match told {
-        0 => (by_default(plan, assumed), source(assumed)),
-        told if told == all => (between(entered), "specified in the plan".to_owned()),
-        told => (
+    let (specified, total) = specified_count(plan, assumed);
+    let (range, origin) = match specified {
+        0 => (default_range(plan, assumed), source(assumed)),
+        specified if specified == total => {
+            (percent_range(entered), "specified in the plan".to_owned())
+        }
+        specified => (
             format!(
                 "{} where specified, {} elsewhere",
-                between(entered),
-                by_default(plan, assumed)
+                percent_range(entered),
+                default_range(plan, assumed)
             ),
             format!(
                 "specified for {} of {}",
-                count(told),
-                counted(all, "group of VMs", "groups of VMs")
+                count(specified),
+                counted(total, "group of VMs", "groups of VMs")
             ),
         ),
     };
-    Row::from(vec![Cell::from(input.phrase()), range.into(), from.into()])
+    Row::from(vec![
+        Cell::from(input.phrase()),
+        range.into(),
+        origin.into(),
+    ])
 }
 
 /// The row for failure detection, whose range comes from the platform's timers.
-fn timers(plan: &Plan) -> Row {
-    let detection = Detection::of(plan);
+fn detection_row(plan: &Plan) -> Row {
+    let detection = Detection::from_plan(plan);
     let Range { low, likely, high } = detection.range();
     let high = high.map_or_else(|| "unlimited".to_owned(), duration);
     let range = if high == duration(low) {
@@ -103,66 +110,68 @@ fn timers(plan: &Plan) -> Row {
     let Fact {
         source, verified, ..
     } = detection.spread;
-    let mark = if verified { "" } else { " (not verified)" };
+    let caveat = if verified { "" } else { " (not verified)" };
     // The resiliency period is the largest uncertainty.
-    let from = if detection.wait.is_default() && !detection.wait.value.is_zero() {
+    let origin = if detection.wait.is_default() && !detection.wait.value.is_zero() {
         detection.wait.origin.to_string()
     } else {
-        format!("{source}{mark}")
+        format!("{source}{caveat}")
     };
     Row::from(vec![
-        Cell::from(Unsure::Timers.phrase()),
+        Cell::from(UncertainInput::Timers.phrase()),
         range.into(),
-        from.into(),
+        origin.into(),
     ])
 }
 
-/// The number of places where the plan specifies the value, and the number of all places.
-fn entered_for(plan: &Plan, prior: &Prior) -> (u64, u64) {
+/// Returns how many VM groups specify the input, and the total number of groups. A plan-wide
+/// setting counts as 0 or 1 of 1.
+fn specified_count(plan: &Plan, prior: &Prior) -> (u64, u64) {
     if let Some(field) = VmGroup::fields().find(|field| field.path == prior.setting) {
-        let told = plan.vms.iter().filter(|vm| field.entered(vm).is_some());
-        return (told.count() as u64, plan.vms.len() as u64);
+        let specified = plan.vms.iter().filter(|vm| field.entered(vm).is_some());
+        return (specified.count() as u64, plan.vms.len() as u64);
     }
     let field = Plan::fields().find(|field| field.path == prior.setting);
-    let is_told = field.is_some_and(|field| field.entered(plan).is_some());
-    (is_told.into(), 1)
+    let is_specified = field.is_some_and(|field| field.entered(plan).is_some());
+    (is_specified.into(), 1)
 }
 
 /// The range of a default. Some ranges end at an absolute value observed on the platform.
-fn by_default(plan: &Plan, prior: &Prior) -> String {
-    let longest = plan.platform_facts().longest_fixed.value;
-    let longest = match prior.input {
-        Unsure::MemoryInUse => {
+fn default_range(plan: &Plan, prior: &Prior) -> String {
+    let platform_maxima = plan.platform_facts().longest_fixed.value;
+    let max_time = match prior.input {
+        UncertainInput::MemoryInUse => {
             let [idle, filled] = [WorkloadProfile::Idle, WorkloadProfile::Cache]
-                .map(|workload| between(&memory_in_use_prior(workload)));
-            let general = between(prior);
+                .map(|workload| percent_range(&memory_in_use_prior(workload)));
+            let general = percent_range(prior);
             return format!("{general} ({idle} if idle, {filled} for databases and caches)");
         }
-        Unsure::Share => {
-            let network = NetworkInForce::of(plan);
-            let [least, most] = stream_range(plan.platform_facts(), &network);
+        UncertainInput::Share => {
+            let network = EffectiveNetwork::from_plan(plan);
+            let [low, high] = stream_range(plan.platform_facts(), &network);
             let link = network.link_speed.value;
-            return format!("{} to {}", least.min(link), most.min(link));
+            return format!("{} to {}", low.min(link), high.min(link));
         }
-        Unsure::Orchestration => longest.setup,
-        Unsure::Resume => longest.resume,
-        _ => return between(prior),
+        UncertainInput::Orchestration => platform_maxima.setup,
+        UncertainInput::Resume => platform_maxima.resume,
+        _ => return percent_range(prior),
     };
-    let least = (prior.least * 100.0 + 0.5) as u64;
-    format!("{least}%, up to {}", duration(longest))
+    let low = (prior.least * 100.0 + 0.5) as u64;
+    format!("{low}%, up to {}", duration(max_time))
 }
 
-fn between(prior: &Prior) -> String {
+/// Formats a prior's bounds as percentages of the likely value, such as `50–200%`.
+fn percent_range(prior: &Prior) -> String {
     match [prior.least, prior.most].map(|end| (end * 100.0 + 0.5) as u64) {
         [100, 100] => "exact".to_owned(),
-        [least, most] => format!("{least}–{most}%"),
+        [low, high] => format!("{low}–{high}%"),
     }
 }
 
 fn source(prior: &Prior) -> String {
     match prior.mark {
-        Mark::Measured => format!("measured: {}", prior.source),
-        Mark::Read => prior.source.to_owned(),
-        Mark::Assumed => format!("{} (not verified)", prior.source),
+        PriorEvidence::Measured => format!("measured: {}", prior.source),
+        PriorEvidence::Read => prior.source.to_owned(),
+        PriorEvidence::Assumed => format!("{} (not verified)", prior.source),
     }
 }

@@ -1,110 +1,129 @@
 //! Describes the failures that the cluster tolerates while hosts are in maintenance.
 
 use super::super::blocks::Cell;
-use super::super::ground::goes_on_if_elsewhere;
+use super::super::caveats::location_clause;
 use super::super::{quorum, storage};
 use crate::base::Status;
-use crate::base::words::{are, capitalised, list};
+use crate::base::words::{are, capitalized, list};
 use crate::cluster::Cluster;
-use crate::migration::schedule::{Doubt, PatchNight, Short, Wave, weakest_moment};
-use crate::report::Loss;
+use crate::migration::schedule::{
+    QuorumOrStorageRisk, RollingUpdate, Wave, WaveObstacle, weakest_moment,
+};
+use crate::report::FailureModel;
 use crate::survival::quorum::Quorum;
 use crate::survival::{Cause, ClusterHealth, Health, QuorumAndStorage};
 use crate::units::count;
 
 /// States the tolerance during the update, and whether it depends on an assumed witness.
-pub(super) fn safety(cluster: &Cluster, night: &PatchNight) -> String {
-    let quorum = Quorum::of(cluster);
-    let mut waves = night.waves.iter().filter(|wave| !wave.stops());
-    let assumed = waves.find_map(|wave| {
+pub(super) fn safety_summary(cluster: &Cluster, update: &RollingUpdate) -> String {
+    let quorum = Quorum::from_cluster(cluster);
+    let mut waves = update.waves.iter().filter(|wave| !wave.stops());
+    let witness_note = waves.find_map(|wave| {
         let failures = wave.tolerates.unwrap_or_default();
-        let failures = quorum.most_beside(&wave.hosts, failures);
-        quorum::assumed(&quorum, &wave.hosts, failures)
+        let failures = quorum.cap_failures(&wave.hosts, failures);
+        quorum::assumed_witness_note(&quorum, &wave.hosts, failures)
     });
-    let safety = what_may_fail(cluster, night);
-    [safety]
+    let tolerance = tolerance_sentence(cluster, update);
+    [tolerance]
         .into_iter()
-        .chain(assumed)
+        .chain(witness_note)
         .collect::<Vec<_>>()
         .join(" ")
 }
 
-fn what_may_fail(cluster: &Cluster, night: &PatchNight) -> String {
+/// States how many additional failures the waves tolerate. Waves that stop the cluster take
+/// precedence over those that only miss the target.
+fn tolerance_sentence(cluster: &Cluster, update: &RollingUpdate) -> String {
     let failures = cluster.failures;
-    let all: Vec<&Wave> = night.waves.iter().collect();
-    let doubtful: Vec<&Wave> = all
+    let all_waves: Vec<&Wave> = update.waves.iter().collect();
+    let unproved: Vec<&Wave> = all_waves
         .iter()
         .copied()
         .filter(|wave| !wave.is_proved())
         .collect();
-    let others = |failures: u32| others(cluster, failures);
-    if doubtful.is_empty() {
-        return match (failures, night.waves.is_empty()) {
+    let other_units = |failures: u32| other_units_phrase(cluster, failures);
+    if unproved.is_empty() {
+        return match (failures, update.waves.is_empty()) {
             (0, _) => "The target requires no failure tolerance.".to_owned(),
             (_, true) => String::new(),
-            (k, _) => format!("Any {} can fail at any time during the update.", others(k)),
+            (target, _) => format!(
+                "Any {} can fail at any time during the update.",
+                other_units(target)
+            ),
         };
     }
-    if doubtful.iter().any(|wave| wave.stops()) {
-        let stopping = doubtful.iter().copied().filter(|wave| wave.stops());
+    if unproved.iter().any(|wave| wave.stops()) {
+        let stopping = unproved.iter().copied().filter(|wave| wave.stops());
         let stopping: Vec<&Wave> = stopping.collect();
-        let (who, _) = named(cluster, &stopping, all.len());
-        let is_data = |wave: &&Wave| matches!(wave.doubt, Some(Doubt::Ground(Cause::Data, _)));
-        return if stopping.iter().any(|wave| is_last(cluster, wave)) {
-            format!("{who}, no host is left to run VMs.")
-        } else if stopping.iter().all(is_data) {
-            let (data, out) = (
-                QuorumAndStorage::of(cluster).data,
+        let (when, _) = maintenance_clause(cluster, &stopping, all_waves.len());
+        let loses_storage =
+            |wave: &&Wave| matches!(wave.doubt, Some(WaveObstacle::Ground(Cause::Data, _)));
+        return if stopping.iter().any(|wave| leaves_no_host(cluster, wave)) {
+            format!("{when}, no host is left to run VMs.")
+        } else if stopping.iter().all(loses_storage) {
+            let (storage_model, hosts_down) = (
+                QuorumAndStorage::from_cluster(cluster).data,
                 stopping.first().map(|wave| &wave.hosts),
             );
-            let out = out.map_or(&[][..], Vec::as_slice);
-            let lack = storage::lack_beside(data.as_ref(), out, 0, false);
-            format!("{who}, {lack}, so the cluster stops.")
+            let hosts_down = hosts_down.map_or(&[][..], Vec::as_slice);
+            let reason =
+                storage::unavailability_reason_after(storage_model.as_ref(), hosts_down, 0, false);
+            format!("{when}, {reason}, so the cluster stops.")
         } else {
-            format!("{who}, the cluster loses quorum and stops.")
+            format!("{when}, the cluster loses quorum and stops.")
         };
     }
-    let (who, is_all) = named(cluster, &doubtful, all.len());
-    let rest = match failures {
-        _ if is_all => String::new(),
+    let (when, covers_all_waves) = maintenance_clause(cluster, &unproved, all_waves.len());
+    let other_waves_note = match failures {
+        _ if covers_all_waves => String::new(),
         0 => " The other waves have enough capacity.".to_owned(),
-        some => format!(" During the other waves, any {} can fail.", others(some)),
+        target => format!(
+            " During the other waves, any {} can fail.",
+            other_units(target)
+        ),
     };
     let is_refuted = |wave: &&Wave| {
         matches!(
             wave.doubt,
-            Some(Doubt::Impossible(_) | Doubt::Ground(_, Short::NoFurtherFailure))
+            Some(
+                WaveObstacle::Impossible(_)
+                    | WaveObstacle::Ground(_, QuorumOrStorageRisk::NoFurtherFailure)
+            )
         )
     };
-    let refuted = doubtful.iter().map(|wave| wave.first_unproved()).max();
-    let refuted = refuted.filter(|_| doubtful.iter().all(is_refuted));
-    let fewer = match (night.tolerates(), refuted) {
+    // A number of failures that none of these waves survives, if that is proved for each of them.
+    let refuted_at = unproved.iter().map(|wave| wave.first_unproved()).max();
+    let refuted_at = refuted_at.filter(|_| unproved.iter().all(is_refuted));
+    let tolerance = match (update.tolerates(), refuted_at) {
         (None, Some(0)) => "the remaining hosts cannot run all VMs.".to_owned(),
         (None, _) => "the remaining hosts are not proved to have capacity for all VMs.".to_owned(),
-        (Some(0), Some(1)) => format!("the failure of 1 {} can leave VMs down.", others(1)),
+        (Some(0), Some(1)) => format!("the failure of 1 {} can leave VMs down.", other_units(1)),
         (Some(0), _) => format!(
             "the cluster is not proved to survive the failure of 1 {}.",
-            others(1)
+            other_units(1)
         ),
-        (Some(some), Some(more)) => format!(
+        (Some(tolerated), Some(refuted_at)) => format!(
             "any {} can fail, but not {}.",
-            others(some),
-            count(more.into())
+            other_units(tolerated),
+            count(refuted_at.into())
         ),
-        (Some(some), None) => format!("any {} can fail, but more is not proved.", others(some)),
+        (Some(tolerated), None) => format!(
+            "any {} can fail, but more is not proved.",
+            other_units(tolerated)
+        ),
     };
-    format!("{who}, {fewer}{rest}")
+    format!("{when}, {tolerance}{other_waves_note}")
 }
 
 /// Whether a wave leaves no host in service, so that quorum is irrelevant.
-fn is_last(cluster: &Cluster, wave: &Wave) -> bool {
-    let mut others = cluster.hosts_in_service();
-    others.all(|host| wave.hosts.contains(&host))
+fn leaves_no_host(cluster: &Cluster, wave: &Wave) -> bool {
+    let mut in_service = cluster.hosts_in_service();
+    in_service.all(|host| wave.hosts.contains(&host))
 }
 
-/// A clause that names the hosts of these waves, and whether these are all waves.
-fn named(cluster: &Cluster, waves: &[&Wave], all: usize) -> (String, bool) {
-    if waves.len() == all {
+/// Returns a clause that names the hosts of `waves`, and whether `waves` is the entire update.
+fn maintenance_clause(cluster: &Cluster, waves: &[&Wave], wave_count: usize) -> (String, bool) {
+    if waves.len() == wave_count {
         return ("During the update".to_owned(), true);
     }
     let hosts = waves.iter().flat_map(|wave| &wave.hosts);
@@ -116,23 +135,27 @@ fn named(cluster: &Cluster, waves: &[&Wave], all: usize) -> (String, bool) {
     )
 }
 
-fn others(cluster: &Cluster, failures: u32) -> String {
-    let noun = Loss::of(cluster).noun(failures.into());
+/// Counts failure units: `other host`, `2 other sites`.
+fn other_units_phrase(cluster: &Cluster, failures: u32) -> String {
+    let noun = FailureModel::from_cluster(cluster).noun(failures.into());
     match failures {
         1 => format!("other {noun}"),
-        more => format!("{} other {noun}", count(more.into())),
+        failures => format!("{} other {noun}", count(failures.into())),
     }
 }
 
 /// The number of other failures that are tolerated during a wave.
-pub(super) fn may_fail(cluster: &Cluster, wave: &Wave) -> Cell {
-    let loss = Loss::of(cluster);
+pub(super) fn tolerance_cell(cluster: &Cluster, wave: &Wave) -> Cell {
+    let failure_model = FailureModel::from_cluster(cluster);
     let tone = match (wave.is_proved(), wave.tolerates) {
         (true, _) => Status::Ok,
         (false, Some(1..)) => Status::Tight,
         (false, _) => match wave.doubt {
-            Some(Doubt::Impossible(_)) => Status::Broken,
-            Some(Doubt::Ground(_, Short::Stops | Short::NoFurtherFailure)) => Status::Broken,
+            Some(WaveObstacle::Impossible(_)) => Status::Broken,
+            Some(WaveObstacle::Ground(
+                _,
+                QuorumOrStorageRisk::Stops | QuorumOrStorageRisk::NoFurtherFailure,
+            )) => Status::Broken,
             _ => Status::Unknown,
         },
     };
@@ -145,73 +168,93 @@ pub(super) fn may_fail(cluster: &Cluster, wave: &Wave) -> Cell {
             }
         },
         |failures| match failures {
-            0 => format!("no {}", loss.noun(1)),
-            some => loss.counted(some.into()),
+            0 => format!("no {}", failure_model.noun(1)),
+            tolerated => failure_model.counted(tolerated.into()),
         },
     );
-    Cell::toned(text, tone)
+    Cell::with_status(text, tone)
 }
 
 /// Explains why quorum or storage does not meet the target during a wave.
-pub(super) fn short(cluster: &Cluster, wave: &Wave, cause: Cause, short: Short) -> String {
+pub(super) fn shortfall(
+    cluster: &Cluster,
+    wave: &Wave,
+    cause: Cause,
+    severity: QuorumOrStorageRisk,
+) -> String {
     let failures = match wave.first_unproved() {
         0 | 1 => "1 more failure".to_owned(),
-        more => format!("{} more failures", count(more.into())),
+        failures => format!("{} more failures", count(failures.into())),
     };
-    match (cause, short) {
-        _ if is_last(cluster, wave) => "No other host is left.".to_owned(),
-        (Cause::Votes, Short::Stops) => {
-            format!("The cluster loses quorum ({}).", votes(cluster, wave))
+    match (cause, severity) {
+        _ if leaves_no_host(cluster, wave) => "No other host is left.".to_owned(),
+        (Cause::Votes, QuorumOrStorageRisk::Stops) => {
+            format!(
+                "The cluster loses quorum ({}).",
+                vote_count_clause(cluster, wave)
+            )
         }
-        (Cause::Votes, Short::NoFurtherFailure) => format!(
+        (Cause::Votes, QuorumOrStorageRisk::NoFurtherFailure) => format!(
             "After {failures}, the cluster loses quorum ({}).",
-            votes(cluster, wave)
+            vote_count_clause(cluster, wave)
         ),
-        (_, Short::PlaceNotTold) => {
-            let unsure = |of| {
-                if cause == of {
+        (_, QuorumOrStorageRisk::PlaceNotTold) => {
+            let health_of = |component| {
+                if cause == component {
                     Health::IfElsewhere
                 } else {
                     Health::Kept
                 }
             };
-            let standing = ClusterHealth {
-                votes: unsure(Cause::Votes),
-                data: unsure(Cause::Data),
+            let health = ClusterHealth {
+                votes: health_of(Cause::Votes),
+                data: health_of(Cause::Data),
             };
-            let ground = QuorumAndStorage::of(cluster);
-            let only = goes_on_if_elsewhere(&ground, standing, wave.first_unproved());
+            let quorum_and_storage = QuorumAndStorage::from_cluster(cluster);
+            let condition = location_clause(&quorum_and_storage, health, wave.first_unproved());
             match wave.first_unproved() {
-                0 => capitalised(&format!("{only}.")),
-                _ => format!("After {failures}, {only}."),
+                0 => capitalized(&format!("{condition}.")),
+                _ => format!("After {failures}, {condition}."),
             }
         }
-        (Cause::Data, Short::Stops) => {
-            format!("Storage is unavailable. {}", storage::of_cluster(cluster))
+        (Cause::Data, QuorumOrStorageRisk::Stops) => {
+            format!(
+                "Storage is unavailable. {}",
+                storage::describe_cluster(cluster)
+            )
         }
-        (Cause::Data, Short::NoFurtherFailure) => {
-            let (data, out) = (
-                QuorumAndStorage::of(cluster).data,
+        (Cause::Data, QuorumOrStorageRisk::NoFurtherFailure) => {
+            let (storage_model, hosts_down) = (
+                QuorumAndStorage::from_cluster(cluster).data,
                 weakest_moment(cluster, wave),
             );
-            let lack = storage::lack_beside(data.as_ref(), &out, wave.first_unproved(), true);
-            format!("After {failures}, {lack}.")
+            let reason = storage::unavailability_reason_after(
+                storage_model.as_ref(),
+                &hosts_down,
+                wave.first_unproved(),
+                true,
+            );
+            format!("After {failures}, {reason}.")
         }
     }
 }
 
 /// Counts the votes at the weakest moment of a wave, which may be while only some of its hosts are
 /// down.
-fn votes(cluster: &Cluster, wave: &Wave) -> String {
-    let out = weakest_moment(cluster, wave);
-    let names = out.iter().map(|host| cluster.host_label(*host));
-    let when = match out.len() {
+fn vote_count_clause(cluster: &Cluster, wave: &Wave) -> String {
+    let hosts_down = weakest_moment(cluster, wave);
+    let names = hosts_down.iter().map(|host| cluster.host_label(*host));
+    let when = match hosts_down.len() {
         0 => "even with all hosts up, ".to_owned(),
-        some if some == wave.hosts.len() => String::new(),
-        some => format!("while only {} {} down, ", list(names, 4), are(some as u64)),
+        down_count if down_count == wave.hosts.len() => String::new(),
+        down_count => format!(
+            "while only {} {} down, ",
+            list(names, 4),
+            are(down_count as u64)
+        ),
     };
-    let quorum = Quorum::of(cluster);
-    let failures = quorum.most_beside(&out, wave.first_unproved());
-    let votes = quorum::short(&quorum, &out, failures);
+    let quorum = Quorum::from_cluster(cluster);
+    let failures = quorum.cap_failures(&hosts_down, wave.first_unproved());
+    let votes = quorum::vote_shortfall(&quorum, &hosts_down, failures);
     format!("{when}{}", votes.unwrap_or_default())
 }

@@ -4,8 +4,9 @@ use std::time::Duration;
 
 use crate::chart::bars::Span;
 use crate::chart::drawing::Tone;
-use crate::migration::schedule::{Step, Way, WhyDown, WhyQuick};
+use crate::migration::schedule::{MoveKind, QuickReason, ShutdownReason, Step};
 
+/// A chart bar whose tooltip shows its start and end.
 pub(super) fn span(from: Duration, to: Duration, tone: Tone, label: &str) -> Span {
     Span::new(
         (from, to),
@@ -15,8 +16,8 @@ pub(super) fn span(from: Duration, to: Duration, tone: Tone, label: &str) -> Spa
     )
 }
 
-pub(super) fn is_down(step: &Step) -> bool {
-    matches!(step.way, Way::ShutDown(_))
+pub(super) fn is_shutdown(step: &Step) -> bool {
+    matches!(step.way, MoveKind::ShutDown(_))
 }
 
 /// Time since the start of the schedule, such as `1:05:09`.
@@ -26,20 +27,25 @@ pub(super) fn clock(time: Duration) -> String {
     format!("{}:{:02}:{seconds:02}", minutes / 60, minutes % 60)
 }
 
-pub(super) fn how(way: Way) -> &'static str {
-    match way {
-        Way::Live => "live",
-        Way::Stopped => "stopped: only its owner changes",
-        Way::Quick(WhyQuick::Platform) => "saved: the platform has no live migration",
-        Way::Quick(WhyQuick::LowPriority) => "saved: low priority",
-        Way::Quick(WhyQuick::NeverEnds) => "saved: live migration does not converge",
-        Way::Quick(WhyQuick::Restart) => "restarted: cannot migrate live",
-        Way::ShutDown(WhyDown::Bound) => "shut down: no other host may run it",
-        Way::ShutDown(WhyDown::Unlike) => "shut down: no other host has a compatible CPU",
-        Way::ShutDown(WhyDown::NoRoom) => "shut down: no other host has capacity",
-        Way::ShutDown(WhyDown::CannotMove) => "shut down: cannot migrate live or be saved",
+/// Names a step's migration method, with the reason if it is not live.
+pub(super) fn method_label(method: MoveKind) -> &'static str {
+    match method {
+        MoveKind::Live => "live",
+        MoveKind::Stopped => "stopped: only its owner changes",
+        MoveKind::Quick(QuickReason::Platform) => "saved: the platform has no live migration",
+        MoveKind::Quick(QuickReason::LowPriority) => "saved: low priority",
+        MoveKind::Quick(QuickReason::NeverEnds) => "saved: live migration does not converge",
+        MoveKind::Quick(QuickReason::Restart) => "restarted: cannot migrate live",
+        MoveKind::ShutDown(ShutdownReason::Bound) => "shut down: no other host may run it",
+        MoveKind::ShutDown(ShutdownReason::Unlike) => {
+            "shut down: no other host has a compatible CPU"
+        }
+        MoveKind::ShutDown(ShutdownReason::NoRoom) => "shut down: no other host has capacity",
+        MoveKind::ShutDown(ShutdownReason::CannotMove) => {
+            "shut down: cannot migrate live or be saved"
+        }
     }
 }
 
 /// Maximum number of moves that are drawn individually.
-pub(super) const MAX_DRAWN: usize = 150;
+pub(super) const MAX_DRAWN_MOVES: usize = 150;

@@ -8,7 +8,7 @@ use crate::report::migration::rounded_time;
 use crate::report::words::unit_name;
 use crate::units::duration;
 
-pub(super) fn answer(window: WindowFit) -> String {
+pub(super) fn fit_sentence(window: WindowFit) -> String {
     let length = duration(window.length);
     match (window.fits, window.fits_range) {
         (true, true) => format!("Fits in {length}."),
@@ -17,6 +17,7 @@ pub(super) fn answer(window: WindowFit) -> String {
     }
 }
 
+/// Suggests splitting the update over several windows, or patching more hosts per wave.
 pub(super) fn options(maintenance: &Maintenance) -> Vec<String> {
     let split = maintenance
         .window
@@ -35,8 +36,9 @@ pub(super) fn options(maintenance: &Maintenance) -> Vec<String> {
     split.into_iter().chain(parallel).collect()
 }
 
+/// Lists the migrations that avoid shutdowns if they are made before the update.
 pub(super) fn preparation(cluster: &Cluster, moves: &Moves) -> String {
-    let each = moves.steps.iter().map(|step| {
+    let migrations = moves.steps.iter().map(|step| {
         format!(
             "{} to {}",
             unit_name(cluster, step.unit),
@@ -45,6 +47,6 @@ pub(super) fn preparation(cluster: &Cluster, moves: &Moves) -> String {
     });
     format!(
         "To avoid shutdowns for lack of capacity, first migrate {} (see the fewest moves).",
-        list(each, 3)
+        list(migrations, 3)
     )
 }

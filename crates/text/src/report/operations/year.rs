@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
-use super::super::ground::only_if_elsewhere;
+use super::super::caveats::location_caveat;
 use super::super::migration::likely;
 use super::super::migration::rounded::{cell, time, with_range};
-use super::outage::disputed_wait;
+use super::outage::resiliency_period_warning;
 use super::{derivation, ranges};
 use crate::analysis::Analysis;
 use crate::assess::Answers;
@@ -16,50 +16,50 @@ use crate::chart::bars::{Bars, Span};
 use crate::chart::drawing::{self, Tone};
 use crate::model::Plan;
 use crate::outage::availability::{
-    Method, MethodYear, NoYear, YEAR, Year, availability, chance, nines,
+    Method, MethodYear, NoEstimate, YEAR, Year, availability, chance, nines,
 };
 use crate::outage::{Timeline, worst};
 use crate::report::advice::method_note;
 use crate::report::failure::problem;
 use crate::settings::ranges::Range;
-use crate::settings::{Effort, OperationsInForce};
+use crate::settings::{EffectiveOperations, Effort};
 use crate::survival::Health;
 use crate::units::{fixed, seconds};
 
-/// Planned and unplanned downtime of a year by method, and the chance of more failures than
-/// are tolerated.
-pub fn year(plan: &Plan, answers: &Answers, losses: &[Timeline]) -> TextSection {
-    let analysis = Analysis::from_answers(plan, answers, Effort::QUICK).with_timelines(losses);
+/// Describes the planned and unplanned yearly downtime for each method, and the probability of more
+/// failures than the cluster tolerates.
+pub fn year(plan: &Plan, answers: &Answers, timelines: &[Timeline]) -> TextSection {
+    let analysis = Analysis::from_answers(plan, answers, Effort::QUICK).with_timelines(timelines);
     describe_year(&analysis).unwrap_or_default()
 }
 
-/// Describes the downtime of a year.
+/// Like [`year`], for an existing analysis. `None` if the plan has errors.
 pub fn describe_year(analysis: &Analysis) -> Option<TextSection> {
-    let (plan, answers, losses) = (analysis.plan(), analysis.answers()?, analysis.timelines());
+    let (plan, answers, timelines) = (analysis.plan(), analysis.answers()?, analysis.timelines());
     let year = analysis.year()?;
     let mut blocks = Vec::new();
-    let problem = worst(losses).and_then(|worst| problem(&answers.cluster, &worst.result));
-    blocks.extend(picture(year, problem.as_deref()).map(Block::Picture));
-    blocks.push(Block::Table(methods(year)));
-    blocks.extend(breakdown(plan, year).map(Block::Note));
-    blocks.push(Block::Table(beyond(year)));
+    let problem = worst(timelines).and_then(|worst| problem(&answers.cluster, &worst.result));
+    blocks.extend(downtime_chart(year, problem.as_deref()).map(Block::Picture));
+    blocks.push(Block::Table(method_table(year)));
+    blocks.extend(guest_downtime_note(plan, year).map(Block::Note));
+    blocks.push(Block::Table(excess_failure_table(year)));
     blocks.push(Block::Details(derivation(
         "Calculation of the probability",
         &year.formula,
     )));
-    blocks.push(ranges::of_year(plan));
+    blocks.push(ranges::yearly_inputs(plan));
     blocks.push(method_note(
         "Values are for the average running VM. A VM that does not restart waits for the repair. Each host \
          patch migrates a VM twice. A year has 365 days.",
     ));
-    let waits = losses
+    let resiliency_warning = timelines
         .first()
-        .and_then(|loss| disputed_wait(&loss.detection));
-    blocks.extend(waits.map(Block::Note));
-    let (ground, failures) = (&answers.ground, answers.cluster.failures);
-    let standing = ground.after(failures);
-    let condition = (standing.footing() == Health::IfElsewhere)
-        .then(|| only_if_elsewhere(ground, standing, failures));
+        .and_then(|timeline| resiliency_period_warning(&timeline.detection));
+    blocks.extend(resiliency_warning.map(Block::Note));
+    let (quorum_and_storage, failures) = (&answers.ground, answers.cluster.failures);
+    let health = quorum_and_storage.after(failures);
+    let condition = (health.overall() == Health::IfElsewhere)
+        .then(|| location_caveat(quorum_and_storage, health, failures));
     let sentences = [headline(year)].into_iter().chain(problem).chain(condition);
     Some(TextSection {
         headline: sentences.collect::<Vec<_>>().join(" "),
@@ -67,7 +67,7 @@ pub fn describe_year(analysis: &Analysis) -> Option<TextSection> {
     })
 }
 
-fn name(method: Method) -> &'static str {
+fn method_name(method: Method) -> &'static str {
     match method {
         Method::Alone => "No cluster",
         Method::Quick => "Quick migration and restart",
@@ -76,20 +76,21 @@ fn name(method: Method) -> &'static str {
     }
 }
 
-fn of(year: &Year, wanted: Method) -> Option<&MethodYear> {
+/// The yearly downtime with one method, or `None` if it cannot be calculated.
+fn method_result(year: &Year, wanted: Method) -> Option<&MethodYear> {
     let mut methods = year.methods.iter();
-    let found = methods.find(|(method, _)| *method == wanted)?;
-    found.1.as_ref().ok()
+    let entry = methods.find(|(method, _)| *method == wanted)?;
+    entry.1.as_ref().ok()
 }
 
-/// Live migration if it is possible, or else quick migration.
-fn best(year: &Year) -> Option<&MethodYear> {
-    of(year, Method::Live).or(of(year, Method::Quick))
+/// The result for live migration if it is possible, or else for quick migration.
+fn best_migration_result(year: &Year) -> Option<&MethodYear> {
+    method_result(year, Method::Live).or(method_result(year, Method::Quick))
 }
 
 /// States the downtime that no cluster prevents, and whether it is assumed.
-fn breakdown(plan: &Plan, year: &Year) -> Option<String> {
-    let operations = OperationsInForce::of(plan);
+fn guest_downtime_note(plan: &Plan, year: &Year) -> Option<String> {
+    let operations = EffectiveOperations::from_plan(plan);
     let is_assumed = operations.guest_patches_per_year.is_default()
         || operations.guest_patch_minutes.is_default();
     let patching = if is_assumed {
@@ -97,7 +98,7 @@ fn breakdown(plan: &Plan, year: &Year) -> Option<String> {
     } else {
         "Restarts"
     };
-    let best = best(year)?;
+    let best = best_migration_result(year)?;
     Some(format!(
         "{patching} for the guest's own patches add {}, and guest crashes add {}.",
         time(best.guest_patches.likely),
@@ -106,37 +107,37 @@ fn breakdown(plan: &Plan, year: &Year) -> Option<String> {
 }
 
 fn headline(year: &Year) -> String {
-    let cluster = best(year).map(|best| {
-        let how = match best.method {
+    let clustered = best_migration_result(year).map(|best| {
+        let migration = match best.method {
             Method::Live => "live migration",
             _ => "quick migration",
         };
         let total = best.downtime();
         format!(
-            "With {how}, host patches and failures take a VM down for {} a year. With guest patches \
+            "With {migration}, host patches and failures take a VM down for {} a year. With guest patches \
              and crashes, the total is {}, or about {} availability.",
             with_range(&best.cluster),
             with_range(&total),
-            percent(&total)
+            availability_percent(&total)
         )
     });
-    let alone = of(year, Method::Alone).map(|alone| {
-        let total = alone.downtime();
+    let standalone = method_result(year, Method::Alone).map(|standalone| {
+        let total = standalone.downtime();
         format!(
             "Without a cluster, the total would be {}, or about {}.",
             with_range(&total),
-            percent(&total)
+            availability_percent(&total)
         )
     });
-    cluster.or(alone).unwrap_or_else(|| {
+    clustered.or(standalone).unwrap_or_else(|| {
         "The yearly downtime cannot be calculated for this plan. The table gives the reason."
             .to_owned()
     })
 }
 
-/// The availability, down to the first digit that varies across its range. Downtime never rounds
-/// to 100 %.
-fn percent(downtime: &Range) -> String {
+/// Formats the availability, down to the first digit that varies across its range. Adds decimals,
+/// up to six, to avoid rounding to 100%.
+fn availability_percent(downtime: &Range) -> String {
     const MAX_DECIMALS: usize = 6;
     let percent = |time| 100.0 * availability(time);
     let likely = percent(downtime.likely);
@@ -151,19 +152,23 @@ fn percent(downtime: &Range) -> String {
     format!("{}%", fixed(likely, decimals))
 }
 
-/// `range 3.2–4.1`; nothing where there are no two ends.
-fn nines_between(downtime: &Range) -> String {
-    let at = |end: Duration| Some(fixed(nines(end)?, 1));
-    let ends = downtime.high.and_then(at).zip(at(downtime.low));
-    let ends = ends.filter(|(low, high)| low != high);
-    ends.map_or(String::new(), |(low, high)| format!("range {low}–{high}"))
+/// The range of the availability in nines, such as `range 3.2–4.1`. Empty if a bound is missing or
+/// both are equal.
+fn nines_range(downtime: &Range) -> String {
+    let format_nines = |end: Duration| Some(fixed(nines(end)?, 1));
+    let bounds = downtime
+        .high
+        .and_then(format_nines)
+        .zip(format_nines(downtime.low));
+    let bounds = bounds.filter(|(low, high)| low != high);
+    bounds.map_or(String::new(), |(low, high)| format!("range {low}–{high}"))
 }
 
 /// A lane for each clustered method. The downtime without a cluster would be off the scale.
-fn picture(year: &Year, problem: Option<&str>) -> Option<Drawing> {
+fn downtime_chart(year: &Year, problem: Option<&str>) -> Option<Drawing> {
     let methods: Vec<&MethodYear> = [Method::Quick, Method::Live, Method::Guests]
         .into_iter()
-        .filter_map(|method| of(year, method))
+        .filter_map(|method| method_result(year, method))
         .collect();
     let end = methods
         .iter()
@@ -171,23 +176,23 @@ fn picture(year: &Year, problem: Option<&str>) -> Option<Drawing> {
         .max()?;
     let mut bars = Bars::new(end);
     for method in &methods {
-        let (planned, all) = (method.planned.likely, method.downtime().likely);
+        let (planned, total) = (method.planned.likely, method.downtime().likely);
         let spans = [
             span(Duration::ZERO, planned, Tone::Move, "planned"),
-            span(planned, all, Tone::Work, "unplanned"),
+            span(planned, total, Tone::Work, "unplanned"),
         ];
         let spans = spans.into_iter().filter(|span| span.from < span.to);
         bars.lane(
             match method.method {
                 Method::Quick => "Quick migration",
                 Method::Live => "Live migration",
-                other => name(other),
+                other => method_name(other),
             },
-            &time(all),
+            &time(total),
             spans.collect(),
         );
     }
-    let least = methods
+    let best = methods
         .iter()
         .min_by_key(|method| method.downtime().likely)?;
     Some(Drawing {
@@ -195,9 +200,9 @@ fn picture(year: &Year, problem: Option<&str>) -> Option<Drawing> {
         caption: format!(
             "{}{} has the least downtime, with {} for patches and {} for failures.",
             problem.map(|text| format!("{text} ")).unwrap_or_default(),
-            name(least.method),
-            time(least.planned.likely),
-            time(least.unplanned.likely)
+            method_name(best.method),
+            time(best.planned.likely),
+            time(best.unplanned.likely)
         ),
         rows: bars.rows,
         legend: drawing::legend([(Tone::Move, "planned"), (Tone::Work, "unplanned")]),
@@ -213,35 +218,38 @@ fn span(from: Duration, to: Duration, tone: Tone, label: &str) -> Span {
     )
 }
 
-fn methods(year: &Year) -> Table {
-    let row = |(method, answer): &(Method, Result<MethodYear, NoYear>)| match answer {
-        Ok(one) => {
-            let downtime = one.downtime();
+fn method_table(year: &Year) -> Table {
+    let row = |(method, outcome): &(Method, Result<MethodYear, NoEstimate>)| match outcome {
+        Ok(result) => {
+            let downtime = result.downtime();
             let nines = nines(downtime.likely).map(|nines| fixed(nines, 1));
             let cells = vec![
-                Cell::from(name(*method)),
-                cell(&one.cluster),
-                cell(&one.guest_patches),
-                cell(&one.guest_crashes),
+                Cell::from(method_name(*method)),
+                cell(&result.cluster),
+                cell(&result.guest_patches),
+                cell(&result.guest_crashes),
                 cell(&downtime),
-                Cell::from(percent(&downtime)),
+                Cell::from(availability_percent(&downtime)),
                 Cell {
-                    between: nines_between(&downtime),
+                    between: nines_range(&downtime),
                     ..Cell::from(nines.unwrap_or_else(|| "all".to_owned()))
                 },
             ];
-            let mut details = derivation("Formulas", &one.formulas[0]);
+            let mut details = derivation("Formulas", &result.formulas[0]);
             details
                 .blocks
-                .extend(derivation("", &one.formulas[1]).blocks);
+                .extend(derivation("", &result.formulas[1]).blocks);
             Row {
                 cells,
                 details: Some(details),
                 ..Row::default()
             }
         }
-        Err(why) => {
-            let mut cells = vec![Cell::from(name(*method)), Cell::from(unknown(*why))];
+        Err(reason) => {
+            let mut cells = vec![
+                Cell::from(method_name(*method)),
+                Cell::from(no_result_reason(*reason)),
+            ];
             cells.resize(7, Cell::default());
             Row::from(cells)
         }
@@ -261,33 +269,41 @@ fn methods(year: &Year) -> Table {
     )
 }
 
-fn unknown(why: NoYear) -> &'static str {
-    match why {
-        NoYear::NoLiveMigration => "the platform has no live migration",
-        NoYear::NothingRuns => "no VM runs",
-        NoYear::SomeCannotMove => "a VM cannot migrate live or be saved",
-        NoYear::NeverStarts => "VMs cannot restart after a failure",
-        NoYear::ClusterStops => "a failure within the target costs quorum or storage",
-        NoYear::NoTimeBetweenFailures => "the time between failures is 0",
+fn no_result_reason(reason: NoEstimate) -> &'static str {
+    match reason {
+        NoEstimate::NoLiveMigration => "the platform has no live migration",
+        NoEstimate::NothingRuns => "no VM runs",
+        NoEstimate::SomeCannotMove => "a VM cannot migrate live or be saved",
+        NoEstimate::NeverStarts => "VMs cannot restart after a failure",
+        NoEstimate::ClusterStops => "a failure within the target costs quorum or storage",
+        NoEstimate::NoTimeBetweenFailures => "the time between failures is 0",
     }
 }
 
-fn beyond(year: &Year) -> Table {
+/// Tabulates the risk that more hosts or fault domains are down than the cluster tolerates.
+fn excess_failure_table(year: &Year) -> Table {
     let tolerated = year.tolerated.map_or("none".to_owned(), |number| {
         counted(number.into(), "failure", "failures")
     });
-    let (how_often, how_long) = match year.beyond {
+    let (probability_text, time_text) = match year.beyond {
         None => ("unknown".to_owned(), "unknown".to_owned()),
-        Some(beyond) => {
-            let (low, high) = year.beyond_between.unwrap_or((beyond, beyond));
-            let of_year = |chance: f64| seconds(chance * YEAR.as_secs_f64());
-            let range = Range::around(of_year(beyond), of_year(low), Some(of_year(high)));
-            let between = if chance(low) == chance(high) {
+        Some(probability) => {
+            let (low, high) = year.beyond_between.unwrap_or((probability, probability));
+            let time_per_year = |chance: f64| seconds(chance * YEAR.as_secs_f64());
+            let range = Range::around(
+                time_per_year(probability),
+                time_per_year(low),
+                Some(time_per_year(high)),
+            );
+            let range_text = if chance(low) == chance(high) {
                 String::new()
             } else {
                 format!(" (range {} to {})", chance(low), chance(high))
             };
-            (format!("{}{between}", chance(beyond)), likely(&range))
+            (
+                format!("{}{range_text}", chance(probability)),
+                likely(&range),
+            )
         }
     };
     let restart = year
@@ -302,8 +318,11 @@ fn beyond(year: &Year) -> Table {
                 crate::units::count(year.units.into()),
             ],
             vec!["Tolerated simultaneously".to_owned(), tolerated],
-            vec!["Probability that more are down".to_owned(), how_often],
-            vec!["Expected time per year".to_owned(), how_long],
+            vec![
+                "Probability that more are down".to_owned(),
+                probability_text,
+            ],
+            vec!["Expected time per year".to_owned(), time_text],
             vec!["Mean downtime per restart".to_owned(), restart],
         ],
     )

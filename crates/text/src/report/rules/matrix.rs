@@ -4,31 +4,35 @@ use super::judgement;
 use crate::assess::Answers;
 use crate::base::sorting::sort_by;
 use crate::base::words::counted;
-use crate::chart::cells::{Cell, cells, heads};
+use crate::chart::cells::{Cell, cells, headers};
 use crate::chart::drawing::{Drawing, Tone, legend};
 use crate::report::blocks::{self, Row, Table};
-use crate::rules::{Agreement, Compared, Proof, hosts_to_lose, judge_about, says_about};
+use crate::rules::{
+    Agreement, Proof, RuleComparison, accepts_failures, judge_acceptance, target_host_failures,
+};
 
-/// Numbers that are always shown, from none on.
-const FIRST: u32 = 4;
+/// The number of columns that are always shown, starting at zero failed hosts.
+const FIXED_COLUMNS: u32 = 4;
 
-/// A row for what is proved, and one for each rule; `None`: none says anything.
-pub(super) fn picture(answers: &Answers, compared: &[Compared]) -> Option<Drawing> {
-    let speaks = |one: &&Compared| one.agreement != Agreement::Silent;
-    let proof = compared.iter().find(speaks)?.proof;
-    let target = hosts_to_lose(&answers.cluster);
-    let numbers = numbers(proof, target, answers.cluster.hosts.len() as u32);
-    let labels = numbers.iter().map(|number| match number {
+/// Draws a row for the proved result and one for each rule. `None` if no rule gives an answer.
+pub(super) fn chart(answers: &Answers, compared: &[RuleComparison]) -> Option<Drawing> {
+    let has_answer = |result: &&RuleComparison| result.agreement != Agreement::Silent;
+    let proof = compared.iter().find(has_answer)?.proof;
+    let target = target_host_failures(&answers.cluster);
+    let failure_counts = column_counts(proof, target, answers.cluster.hosts.len() as u32);
+    let labels = failure_counts.iter().map(|failures| match failures {
         0 => "0 failed".to_owned(),
-        more => format!("{more} failed"),
+        failures => format!("{failures} failed"),
     });
-    let mut rows = vec![heads(&labels.collect::<Vec<_>>())];
-    let proved = numbers.iter().map(|number| proved(proof, *number));
+    let mut rows = vec![headers(&labels.collect::<Vec<_>>())];
+    let proved = failure_counts
+        .iter()
+        .map(|failures| proved_cell(proof, *failures));
     rows.push(cells("Proved", "", &proved.collect::<Vec<_>>()));
-    rows.extend(compared.iter().filter(speaks).map(|one| {
-        let cell = |number: &u32| said(one, target, *number);
-        let all: Vec<Cell> = numbers.iter().map(cell).collect();
-        cells(one.rule.name, judgement(one.agreement).0, &all)
+    rows.extend(compared.iter().filter(has_answer).map(|result| {
+        let cell = |failures: &u32| rule_cell(result, target, *failures);
+        let rule_cells: Vec<Cell> = failure_counts.iter().map(cell).collect();
+        cells(result.rule.name, judgement(result.agreement).0, &rule_cells)
     }));
     Some(Drawing {
         title: "Vendor rules".to_owned(),
@@ -44,52 +48,55 @@ pub(super) fn picture(answers: &Answers, compared: &[Compared]) -> Option<Drawin
     })
 }
 
-/// The numbers of hosts that are shown: the first, and those at which something changes.
-fn numbers(proof: Proof, target: u32, hosts: u32) -> Vec<u32> {
-    let changes = [Some(target), proof.survived, proof.refuted];
-    let changes = changes.into_iter().flatten();
-    let mut numbers: Vec<u32> = (0..FIRST).chain(changes).collect();
-    numbers.retain(|number| *number <= hosts);
-    sort_by(&mut numbers, Ord::cmp);
-    numbers.dedup();
-    numbers
+/// The numbers of failed hosts that get a column: the first few, the target, and those at which the
+/// proved result changes.
+fn column_counts(proof: Proof, target: u32, host_count: u32) -> Vec<u32> {
+    let thresholds = [Some(target), proof.survived, proof.refuted];
+    let thresholds = thresholds.into_iter().flatten();
+    let mut failure_counts: Vec<u32> = (0..FIXED_COLUMNS).chain(thresholds).collect();
+    failure_counts.retain(|failures| *failures <= host_count);
+    sort_by(&mut failure_counts, Ord::cmp);
+    failure_counts.dedup();
+    failure_counts
 }
 
-fn proved(proof: Proof, number: u32) -> Cell {
-    let word = match (proof.survives(number), proof.refutes(number)) {
+fn proved_cell(proof: Proof, failures: u32) -> Cell {
+    let word = match (proof.survives(failures), proof.refutes(failures)) {
         (true, _) => "yes",
         (_, true) => "no",
         _ => "–",
     };
-    let lost = lost(number);
+    let failed_hosts = failed_hosts_phrase(failures);
     Cell {
         tone: Tone::Free,
         word,
         title: match word {
-            "yes" => format!("always survives {lost}"),
-            "no" => format!("does not always survive {lost}"),
-            _ => format!("undecided for {lost}"),
+            "yes" => format!("always survives {failed_hosts}"),
+            "no" => format!("does not always survive {failed_hosts}"),
+            _ => format!("undecided for {failed_hosts}"),
         },
     }
 }
 
-fn lost(number: u32) -> String {
-    counted(number.into(), "failed host", "failed hosts")
+fn failed_hosts_phrase(failures: u32) -> String {
+    counted(failures.into(), "failed host", "failed hosts")
 }
 
-/// Whether a rule accepts this number of failed hosts, and whether that is right.
-fn judged(compared: &Compared, target: u32, number: u32) -> (Option<bool>, Agreement) {
-    let accepts = says_about(&compared.answer, target, number);
-    let is_justified = compared.stranding_order.is_some() && number >= target;
-    match judge_about(accepts, compared.proof, number) {
+/// Returns whether a rule accepts this number of failed hosts (`None` if it gives no answer), and
+/// whether that is correct.
+fn judge(compared: &RuleComparison, target: u32, failures: u32) -> (Option<bool>, Agreement) {
+    let accepts = accepts_failures(&compared.answer, target, failures);
+    // A rejection is not too strict if some restart order leaves a VM down.
+    let is_justified = compared.stranding_order.is_some() && failures >= target;
+    match judge_acceptance(accepts, compared.proof, failures) {
         Agreement::NoThoughYes if is_justified => (accepts, Agreement::Right),
         agreement => (accepts, agreement),
     }
 }
 
 /// A cell whose word and color both state whether the rule is right.
-fn said(compared: &Compared, target: u32, number: u32) -> Cell {
-    let (accepts, agreement) = judged(compared, target, number);
+fn rule_cell(compared: &RuleComparison, target: u32, failures: u32) -> Cell {
+    let (accepts, agreement) = judge(compared, target, failures);
     let tone = match agreement {
         Agreement::Right => Tone::Good,
         Agreement::NoThoughYes => Tone::Strict,
@@ -97,13 +104,13 @@ fn said(compared: &Compared, target: u32, number: u32) -> Cell {
         Agreement::Undecided => Tone::Open,
         Agreement::Silent => Tone::Empty,
     };
-    let (word, lost) = (judgement(agreement).0, lost(number));
+    let (word, failed_hosts) = (judgement(agreement).0, failed_hosts_phrase(failures));
     Cell {
         tone,
         word,
         title: match accepts {
-            None => format!("no answer for {lost}"),
-            Some(accepts) => format!("{} {lost} ({word})", action(accepts)),
+            None => format!("no answer for {failed_hosts}"),
+            Some(accepts) => format!("{} {failed_hosts} ({word})", action(accepts)),
         },
     }
 }
@@ -113,26 +120,26 @@ fn action(accepts: bool) -> &'static str {
 }
 
 /// The assessment of each rule for several numbers of failed hosts. `None` if no rule gives an answer.
-pub fn by_failures(answers: &Answers, compared: &[Compared]) -> Option<Table> {
-    let speaks = |one: &&Compared| one.agreement != Agreement::Silent;
-    let proof = compared.iter().find(speaks)?.proof;
-    let target = hosts_to_lose(&answers.cluster);
-    let numbers = numbers(proof, target, answers.cluster.hosts.len() as u32);
+pub fn by_failures(answers: &Answers, compared: &[RuleComparison]) -> Option<Table> {
+    let has_answer = |result: &&RuleComparison| result.agreement != Agreement::Silent;
+    let proof = compared.iter().find(has_answer)?.proof;
+    let target = target_host_failures(&answers.cluster);
+    let failure_counts = column_counts(proof, target, answers.cluster.hosts.len() as u32);
     let row = |name: &str, cell: &dyn Fn(u32) -> blocks::Cell| {
-        let cells = numbers.iter().map(|number| cell(*number));
+        let cells = failure_counts.iter().map(|failures| cell(*failures));
         Row::from([name.into()].into_iter().chain(cells).collect::<Vec<_>>())
     };
-    let mut rows = vec![row("Proved result", &|number| match (
-        proof.survives(number),
-        proof.refutes(number),
+    let mut rows = vec![row("Proved result", &|failures| match (
+        proof.survives(failures),
+        proof.refutes(failures),
     ) {
         (true, _) => "survived".into(),
         (_, true) => "not survived".into(),
         _ => "undecided".into(),
     })];
-    rows.extend(compared.iter().filter(speaks).map(|one| {
-        row(one.rule.name, &|number| {
-            let (accepts, agreement) = judged(one, target, number);
+    rows.extend(compared.iter().filter(has_answer).map(|result| {
+        row(result.rule.name, &|failures| {
+            let (accepts, agreement) = judge(result, target, failures);
             let (word, tone) = judgement(agreement);
             blocks::Cell {
                 text: word.to_owned(),
@@ -142,6 +149,8 @@ pub fn by_failures(answers: &Answers, compared: &[Compared]) -> Option<Table> {
         })
     }));
     let mut table = Table::new("Rules by number of failed hosts", ["Rule"], rows);
-    table.heads.extend(numbers.iter().copied().map(lost));
+    table
+        .heads
+        .extend(failure_counts.iter().copied().map(failed_hosts_phrase));
     Some(table)
 }

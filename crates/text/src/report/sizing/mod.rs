@@ -5,17 +5,17 @@ mod tables;
 pub use tables::{breakdown_table, needs_table, parameters_table};
 
 use super::blocks::Table;
-use crate::assess::checks::words::memory_up;
+use crate::assess::checks::words::memory_rounded_up;
 use crate::base::words::{counted, list, vms};
 use crate::settings::choices::Choice;
 use crate::sizing::{Constraint, Design, Item, Sizing, SizingOption};
 use crate::units::{Percent, count};
 use tables::{NONE, without_empty_columns};
 
-/// The VMs and what they need, as the object of a sentence.
+/// The VMs and their total demand, as a noun phrase.
 pub fn demand(sizing: &Sizing) -> String {
     let amounts = [
-        memory_up(sizing.memory.kib() as i64),
+        memory_rounded_up(sizing.memory.kib() as i64),
         counted(sizing.vcpus, "vCPU", "vCPUs"),
     ];
     let disks = sizing.storage.map(|space| format!("{space} of disk space"));
@@ -35,10 +35,10 @@ pub fn headline(sizing: &Sizing) -> String {
         .collect();
     let totals = || designs.iter().map(|design| design.hosts());
     let hosts = match (totals().min(), totals().max()) {
-        (Some(least), Some(most)) if least != most => {
-            format!("{} to {} hosts", count(least), count(most))
+        (Some(min), Some(max)) if min != max => {
+            format!("{} to {} hosts", count(min), count(max))
         }
-        (least, _) => counted(least.unwrap_or_default(), "host", "hosts"),
+        (min, _) => counted(min.unwrap_or_default(), "host", "hosts"),
     };
     let target = match sizing.tolerate {
         0 => "with no spare host".to_owned(),
@@ -47,15 +47,12 @@ pub fn headline(sizing: &Sizing) -> String {
             counted(failures.into(), "host failure", "host failures")
         ),
     };
-    let remark = match designs[..] {
+    let note = match designs[..] {
         [only] if only.is_undecided => " This count is unconfirmed.".to_owned(),
         [only] => {
-            let fewer = only.bare_minimum.filter(|least| *least < only.hosts());
-            fewer.map_or(String::new(), |least| {
-                format!(
-                    " The bare minimum, without any margin, is {}.",
-                    count(least)
-                )
+            let lower_minimum = only.bare_minimum.filter(|min| *min < only.hosts());
+            lower_minimum.map_or(String::new(), |min| {
+                format!(" The bare minimum, without any margin, is {}.", count(min))
             })
         }
         _ if designs.iter().any(|design| design.is_undecided) => {
@@ -63,12 +60,12 @@ pub fn headline(sizing: &Sizing) -> String {
         }
         _ => String::new(),
     };
-    format!("You need {hosts} for {}, {target}.{remark}", demand(sizing))
+    format!("You need {hosts} for {}, {target}.{note}", demand(sizing))
 }
 
 /// A row for each platform and host model.
 pub fn table(sizing: &Sizing) -> Table {
-    let heads = [
+    let headers = [
         "Platform",
         "Host",
         "Hosts",
@@ -80,7 +77,10 @@ pub fn table(sizing: &Sizing) -> Table {
     ];
     let optional = |number: Option<u64>| number.map_or(NONE.to_owned(), count);
     let row = |option: &SizingOption| {
-        let mut cells = vec![option.platform_facts().name.to_owned(), host(option)];
+        let mut cells = vec![
+            option.platform_facts().name.to_owned(),
+            host_description(option),
+        ];
         cells.extend(match &option.design {
             Ok(design) => [
                 match design.clusters.len() {
@@ -112,10 +112,10 @@ pub fn table(sizing: &Sizing) -> Table {
     } else {
         "Recommended hosts"
     };
-    without_empty_columns(Table::new(caption, heads, sizing.options.iter().map(row)))
+    without_empty_columns(Table::new(caption, headers, sizing.options.iter().map(row)))
 }
 
-fn host(option: &SizingOption) -> String {
+fn host_description(option: &SizingOption) -> String {
     let details = option.details;
     let clock = details
         .clock
@@ -140,10 +140,14 @@ fn host(option: &SizingOption) -> String {
 
 /// The name of an option.
 pub fn title(option: &SizingOption) -> String {
-    format!("{} on {}", option.platform_facts().name, host(option))
+    format!(
+        "{} on {}",
+        option.platform_facts().name,
+        host_description(option)
+    )
 }
 
-/// The verdict on an option, why it needs its hosts, and what it requires; or why it has no result.
+/// Explains an option's verdict, host count and requirements, or why it has no result.
 pub fn explanation(option: &SizingOption) -> Vec<String> {
     let design = match &option.design {
         Ok(design) => design,
@@ -158,7 +162,7 @@ pub fn explanation(option: &SizingOption) -> Vec<String> {
         sentences.extend(summary.concerns().map(|check| check.reason()));
     }
     sentences.push(one_fewer(design));
-    sentences.extend(large_vms(design));
+    sentences.extend(large_vm_advice(design));
     sentences.push(utilization(design));
     if design.clusters.len() > 1 {
         let sizes = design
@@ -185,15 +189,16 @@ pub fn explanation(option: &SizingOption) -> Vec<String> {
     sentences
 }
 
-/// Advice for a design that has several hosts only because of the size of single VMs.
-fn large_vms(design: &Design) -> Option<String> {
+/// Advice for a design in which the largest VMs need at least two more hosts than any other
+/// constraint does.
+fn large_vm_advice(design: &Design) -> Option<String> {
     let (largest, others): (Vec<_>, Vec<_>) = design
         .needs
         .iter()
         .partition(|need| need.constraint == Constraint::LargestVm);
-    let others = others.iter().map(|need| need.hosts).max()?;
-    (largest.first()?.hosts > others + 1).then(|| format!(
-        "The totals alone need {} hosts. Compare a larger host, or exclude the largest VMs and size them separately.", count(others)))
+    let hosts_by_totals = others.iter().map(|need| need.hosts).max()?;
+    (largest.first()?.hosts > hosts_by_totals + 1).then(|| format!(
+        "The totals alone need {} hosts. Compare a larger host, or exclude the largest VMs and size them separately.", count(hosts_by_totals)))
 }
 
 fn utilization(design: &Design) -> String {
@@ -248,13 +253,11 @@ fn storage(design: &Design) -> Option<String> {
     Some(layout + rebuild)
 }
 
-/// Why the largest cluster does not have one host fewer.
+/// Explains why the largest cluster cannot be one host smaller.
 pub fn one_fewer(design: &Design) -> String {
     let limit = &design.limit;
     let hosts = counted(limit.hosts.into(), "host", "hosts");
-    let lacks_only_margin = design
-        .bare_minimum
-        .is_none_or(|least| least < design.hosts());
+    let lacks_only_margin = design.bare_minimum.is_none_or(|min| min < design.hosts());
     let result = match limit.hosts {
         0 => return limit.reason.clone(),
         _ if limit.is_undecided => "may be enough, but could not be confirmed",

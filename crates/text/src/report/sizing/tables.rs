@@ -43,22 +43,28 @@ pub fn breakdown_table(design: &Design) -> Table {
             ),
         ]
     };
-    let heads = ["Item", "Memory", "vCPUs", "CPU load", "Raw storage"];
+    let headers = ["Item", "Memory", "vCPUs", "CPU load", "Raw storage"];
     without_empty_columns(Table::new(
         "Where the capacity goes",
-        heads,
+        headers,
         design.breakdown.iter().map(row),
     ))
 }
 
-/// One unit for a whole column, so that its lines can be added up.
+/// Always formats in GiB, so that a reader can add up the column.
 fn gibibytes(memory: Memory) -> String {
     format!("{} GiB", significant(memory.gib()))
 }
 
-/// Some settings with their sources.
+/// The given settings, with their values and sources.
 pub fn parameters_table<'a>(parameters: impl IntoIterator<Item = &'a Parameter>) -> Table {
-    let row = |one: &Parameter| vec![one.label.to_owned(), one.value.clone(), one.source.clone()];
+    let row = |parameter: &Parameter| {
+        vec![
+            parameter.label.to_owned(),
+            parameter.value.clone(),
+            parameter.source.clone(),
+        ]
+    };
     Table::new(
         "Settings",
         ["Setting", "Value", "Source"],
@@ -66,6 +72,7 @@ pub fn parameters_table<'a>(parameters: impl IntoIterator<Item = &'a Parameter>)
     )
 }
 
+/// Removes the columns in which every cell is [`NONE`].
 pub(super) fn without_empty_columns(mut table: Table) -> Table {
     for column in (0..table.heads.len()).rev() {
         if table.rows.iter().all(|row| row.cells[column].text == NONE) {

@@ -4,81 +4,103 @@ use std::cmp::Ordering;
 
 use headroom::migration::Outcome;
 use headroom::migration::help::Change;
-use headroom::settings::NetworkInForce;
+use headroom::settings::EffectiveNetwork;
 use headroom::units::significant;
 use headroom_text::report::migration::{effects, rounded_time};
 
-use super::{AtSpeed, ethernet};
+use super::{SpeedEstimate, ethernet_label};
 
 /// Compares the selected link speed with the others, which are sorted from slow to fast.
-pub(super) fn takeaway(all: &[AtSpeed], own: &AtSpeed) -> String {
-    let faster = || all.iter().filter(|one| one.speed > own.speed);
-    let converges = |one: &&AtSpeed| matches!(one.live(), Some(Outcome::Converged(_)));
-    if own.live().is_none() {
-        let shown = |one: &AtSpeed| one.quick_time().map(rounded_time);
-        let better = faster().find(|one| shown(one) != shown(own));
-        return match better.and_then(|one| Some((one.speed, shown(one)?))) {
-            Some((speed, time)) => format!("{} cuts the downtime to {time}.", ethernet(speed)),
+pub(super) fn takeaway(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> String {
+    let faster = || {
+        estimates
+            .iter()
+            .filter(|estimate| estimate.speed > selected.speed)
+    };
+    let converges =
+        |estimate: &&SpeedEstimate| matches!(estimate.live_outcome(), Some(Outcome::Converged(_)));
+    if selected.live_outcome().is_none() {
+        let quick_label = |estimate: &SpeedEstimate| estimate.quick_time().map(rounded_time);
+        let better = faster().find(|estimate| quick_label(estimate) != quick_label(selected));
+        return match better.and_then(|estimate| Some((estimate.speed, quick_label(estimate)?))) {
+            Some((speed, time)) => {
+                format!("{} cuts the downtime to {time}.", ethernet_label(speed))
+            }
             None => "A faster link does not help, because the storage sets the time.".to_owned(),
         };
     }
-    let Some((total, downtime)) = own.live_times().filter(|_| converges(&own)) else {
-        let enough = faster().find(converges);
-        return match enough.and_then(|one| Some((one.speed, one.live_times()?))) {
+    let Some((total, downtime)) = selected.live_times().filter(|_| converges(&selected)) else {
+        let first_converging = faster().find(converges);
+        return match first_converging
+            .and_then(|estimate| Some((estimate.speed, estimate.live_times()?)))
+        {
             Some((speed, (total, downtime))) => format!(
                 "At {}, the migration converges in {}, with {} of downtime.",
-                ethernet(speed),
+                ethernet_label(speed),
                 rounded_time(total),
                 rounded_time(downtime)
             ),
             None => "A faster link alone does not make this migration converge.".to_owned(),
         };
     };
-    let mut others = faster().filter_map(|one| Some((one.speed, one.live_times()?)));
-    let better = others
-        .find(|(_, (other, _))| *other < total && rounded_time(*other) != rounded_time(total));
+    let mut faster_times =
+        faster().filter_map(|estimate| Some((estimate.speed, estimate.live_times()?)));
+    let better = faster_times.find(|(_, (other_total, _))| {
+        *other_total < total && rounded_time(*other_total) != rounded_time(total)
+    });
     if let Some((speed, (other_total, other_downtime))) = better {
-        let shown = rounded_time(other_downtime);
+        let downtime_label = rounded_time(other_downtime);
         let change = match other_downtime.cmp(&downtime) {
-            _ if shown == rounded_time(downtime) => "stays the same".to_owned(),
-            Ordering::Less => format!("falls to {shown}"),
-            _ => format!("rises to {shown}"),
+            _ if downtime_label == rounded_time(downtime) => "stays the same".to_owned(),
+            Ordering::Less => format!("falls to {downtime_label}"),
+            _ => format!("rises to {downtime_label}"),
         };
         let saved = rounded_time(total.saturating_sub(other_total));
         return format!(
             "{} saves about {saved} of copying. The downtime {change}.",
-            ethernet(speed)
+            ethernet_label(speed)
         );
     }
-    match all.iter().find(|one| one.live_times() == own.live_times()) {
-        Some(equal) if equal.speed < own.speed => {
+    match estimates
+        .iter()
+        .find(|estimate| estimate.live_times() == selected.live_times())
+    {
+        Some(equal) if equal.speed < selected.speed => {
             format!(
                 "A faster link does not help. Even {} is just as fast.",
-                ethernet(equal.speed)
+                ethernet_label(equal.speed)
             )
         }
         _ if faster().next().is_none() => {
-            format!("{} is the fastest link compared.", ethernet(own.speed))
+            format!(
+                "{} is the fastest link compared.",
+                ethernet_label(selected.speed)
+            )
         }
         _ => "A faster link does not shorten this migration noticeably.".to_owned(),
     }
 }
 
-/// Why a migration is no faster at this speed than at the one below it.
-pub(super) fn bottleneck(at: &AtSpeed) -> &'static str {
-    if NetworkInForce::of(&at.plan).bandwidth_cap.value.is_some() {
+/// Explains why a migration is no faster at this link speed than at the next slower one.
+pub(super) fn bottleneck(estimate: &SpeedEstimate) -> &'static str {
+    if EffectiveNetwork::from_plan(&estimate.plan)
+        .bandwidth_cap
+        .value
+        .is_some()
+    {
         "the platform caps the bandwidth"
-    } else if at.has_local_disks() {
+    } else if estimate.has_local_disks() {
         "storage and connections set the limit"
     } else {
         "one migration cannot fill this link"
     }
 }
 
-/// The changes that make a migration converge, after their effect on the running VM.
-pub(super) fn remedies(at: &AtSpeed) -> Vec<String> {
-    let changes: Vec<String> = at.scenario.helps.iter().filter_map(remedy).collect();
-    let effect = effects::of_settings(&at.plan).filter(|_| !changes.is_empty());
+/// Lists the changes that make a migration converge, preceded by a note on how the settings affect
+/// the running VM.
+pub(super) fn remedies(estimate: &SpeedEstimate) -> Vec<String> {
+    let changes: Vec<String> = estimate.scenario.helps.iter().filter_map(remedy).collect();
+    let effect = effects::settings_warning(&estimate.plan).filter(|_| !changes.is_empty());
     effect
         .map(str::to_owned)
         .into_iter()

@@ -1,38 +1,39 @@
 //! Deliberately false claims about a schedule, which the checker must reject.
 
 use headroom::model::{Plan, PlatformId, QuorumRule, Witness};
-use test_support::replay::night::{FalseClaim, claims};
+use test_support::replay::rolling_update::{FalseClaim, false_claims};
 
-use crate::migration::schedule::night;
-use crate::migration::schedule::votes::claimed;
-use test_support::plain::{answers, plain};
-use test_support::sites::{in_site, roomy, sites};
+use crate::migration::schedule::quorum::wave_claims;
+use crate::migration::schedule::schedule_update;
+use test_support::simple::{answers, simple_plan};
+use test_support::sites::{in_site, lightly_loaded, sites};
 
-/// What is false if a night claims that one more may fail at any time.
-fn if_one_may_fail(plan: &Plan) -> Vec<FalseClaim> {
+/// Claims that every wave tolerates one failure, and returns the claims that the checker rejects.
+fn check_with_one_failure_claimed(plan: &Plan) -> Vec<FalseClaim> {
     let answers = answers(plan);
-    let night = night(plan, &answers);
-    let mut claimed = claimed(&night);
-    for claim in &mut claimed {
-        claim.may_fail = Some(1);
+    let update = schedule_update(plan, &answers);
+    let mut inflated = wave_claims(&update);
+    for claim in &mut inflated {
+        claim.tolerated_failures = Some(1);
     }
     let (cluster, placement) = (&answers.cluster, &answers.placement);
-    claims(cluster, placement, &night.schedule, &claimed)
+    false_claims(cluster, placement, &update.schedule, &inflated)
 }
 
 #[test]
-fn the_checker_notices_false_claims() {
-    assert!(!if_one_may_fail(&roomy(PlatformId::Proxmox, 3)).is_empty());
-    // Full hosts: nobody else may fail, and that is a matter of room.
-    let mut full = plain(&[16; 3], &[(10, 0), (10, 1), (1, 2)]);
+fn the_checker_rejects_false_claims() {
+    assert!(!check_with_one_failure_claimed(&lightly_loaded(PlatformId::Proxmox, 3)).is_empty());
+    // These hosts are too full to tolerate a failure during a drain.
+    let mut full = simple_plan(&[16; 3], &[(10, 0), (10, 1), (1, 2)]);
     full.platform = PlatformId::Vsphere8;
-    assert!(!if_one_may_fail(&full).is_empty());
+    assert!(!check_with_one_failure_claimed(&full).is_empty());
 }
 
-/// Each time another rule would go on: with a disk that alone decides no host would be missed, and
-/// of votes that are given out anew enough would be left.
+/// Each case loses quorum only because of its specific rule. Disk-only quorum needs no particular
+/// number of hosts but does need its disk, and dynamic quorum without a pool would keep enough
+/// votes.
 #[test]
-fn the_checker_counts_a_disk_and_the_votes_of_a_pool() {
+fn the_checker_applies_disk_only_and_pool_quorum() {
     for (sizes, rule, witness) in [
         (&[2, 2, 2][..], QuorumRule::DiskOnly, Witness::Disk),
         (&[1; 4], QuorumRule::DynamicWithPool, Witness::FileShare),
@@ -43,8 +44,8 @@ fn the_checker_counts_a_disk_and_the_votes_of_a_pool() {
         plan.policy.witness = Some(witness);
         plan.policy.witness_place = in_site(0).filter(|_| witness != Witness::None);
         plan.operations.hosts_at_once = Some(1);
-        let found = if_one_may_fail(&plan);
-        let is_of_votes = |one: &FalseClaim| matches!(one, FalseClaim::VotesLost(..));
-        assert!(found.iter().any(is_of_votes), "{rule:?}, {witness:?}");
+        let rejected = check_with_one_failure_claimed(&plan);
+        let is_quorum_lost = |claim: &FalseClaim| matches!(claim, FalseClaim::QuorumLost(..));
+        assert!(rejected.iter().any(is_quorum_lost), "{rule:?}, {witness:?}");
     }
 }

@@ -1,17 +1,17 @@
 //! Tests drains and maintenance windows against an independent checker.
 
-mod bands;
-mod by_hand;
+mod drain_packing;
 mod false_claims;
-mod laws;
-mod leaving;
-mod moments;
+mod oracle;
+mod properties;
 mod published;
+pub(crate) mod quorum;
 mod replay;
 mod returning;
 mod rules;
 mod services;
-pub(crate) mod votes;
+mod time_ranges;
+mod worked_examples;
 
 use headroom::assess::Answers;
 use headroom::cluster::HostIndex;
@@ -19,15 +19,16 @@ use headroom::migration::{Environment, goodput};
 use headroom::model::{Plan, PlatformId};
 use headroom::settings::Effort;
 use headroom_assess::migration::schedule::{
-    HostSchedule, PatchNight, Schedule, drain_host, explain_waves, rolling_update,
+    HostSchedule, RollingUpdate, Schedule, drain_host, explain_waves, rolling_update,
 };
 use test_support::replay::schedule::{Flaw, Rules, schedule as check};
 use test_support::wording;
 
-use test_support::plain::{answers, plain};
+use test_support::simple::{answers, simple_plan};
 
-pub(crate) fn night(plan: &Plan, answers: &Answers) -> PatchNight {
-    // Without a number in the plan, this is the parallel option.
+/// Schedules a rolling update of all hosts, with an explanation for each wave.
+pub(crate) fn schedule_update(plan: &Plan, answers: &Answers) -> RollingUpdate {
+    // If the plan specifies no wave size, this yields the parallel option.
     let update = rolling_update(
         plan,
         &answers.cluster,
@@ -44,20 +45,22 @@ pub(crate) fn night(plan: &Plan, answers: &Answers) -> PatchNight {
     )
 }
 
+/// Schedules the drain of one host, with as many concurrent migrations as the rolling update uses.
 fn drain(plan: &Plan, answers: &Answers, host: u32) -> HostSchedule {
-    let at_once = night(plan, answers).schedule.at_once;
+    let concurrency = schedule_update(plan, answers).schedule.at_once;
     drain_host(
         plan,
         &answers.cluster,
         &answers.placement,
-        (HostIndex(host), at_once),
+        (HostIndex(host), concurrency),
         Effort::INTERACTIVE,
     )
 }
 
-/// What the checker finds.
-fn flaws(plan: &Plan, answers: &Answers, schedule: &Schedule, all_return: bool) -> Vec<Flaw> {
-    let environment = Environment::of(plan);
+/// Runs the independent checker on a schedule. With `all_return`, every VM must end on its original
+/// host.
+fn find_flaws(plan: &Plan, answers: &Answers, schedule: &Schedule, all_return: bool) -> Vec<Flaw> {
+    let environment = Environment::from_plan(plan);
     let failover = plan.platform.failover();
     let rules = Rules {
         at_once: environment.network.concurrent.value,
@@ -73,51 +76,56 @@ fn flaws(plan: &Plan, answers: &Answers, schedule: &Schedule, all_return: bool) 
     check(&answers.cluster, &answers.placement, schedule, &rules)
 }
 
-/// Hosts that are emptied one after another take as long as each alone: with as many migrations at once.
+/// With one host per wave, each drain has the same concurrency and duration as a standalone drain.
 #[test]
-fn a_host_is_emptied_alone_as_in_the_night() {
-    let mut plan = plain(
+fn a_single_drain_takes_as_long_as_in_a_rolling_update() {
+    let mut plan = simple_plan(
         &[64, 64, 64],
         &[(2, 0), (4, 0), (24, 0), (8, 1), (3, 2), (1, 2)],
     );
     plan.platform = PlatformId::Proxmox;
     plan.operations.hosts_at_once = Some(1);
     let answers = answers(&plan);
-    let night = night(&plan, &answers);
-    for lane in &night.schedule.lanes {
-        let alone = drain(&plan, &answers, lane.host.0);
-        assert_eq!(alone.schedule.at_once, night.schedule.at_once);
-        assert_eq!(alone.schedule.total, lane.empty - lane.start, "{lane:?}");
+    let update = schedule_update(&plan, &answers);
+    for lane in &update.schedule.lanes {
+        let single_drain = drain(&plan, &answers, lane.host.0);
+        assert_eq!(single_drain.schedule.at_once, update.schedule.at_once);
+        assert_eq!(
+            single_drain.schedule.total,
+            lane.empty - lane.start,
+            "{lane:?}"
+        );
     }
 }
 
-/// How many waves there are, and whether no fewer are proved. Records how that is reported.
-fn told(plan: &Plan) -> (usize, bool) {
+/// Records the update's text in the wording snapshot. Returns the number of waves and whether it is
+/// proved minimal.
+fn record_waves(plan: &Plan) -> (usize, bool) {
     let answers = answers(plan);
-    let night = night(plan, &answers);
-    let text = headroom::report::operations::night(plan, &answers, Effort::THOROUGH);
+    let update = schedule_update(plan, &answers);
+    let text = headroom::report::operations::maintenance_window(plan, &answers, Effort::THOROUGH);
     wording::record_advice(&text);
-    (night.waves.len(), night.are_fewest)
+    (update.waves.len(), update.are_fewest)
 }
 
-/// Three hosts with votes: with two of them out the cluster would stop, so two waves were tried in vain.
+/// Three hosts lose quorum if two are down, which rules out two waves.
 #[test]
-fn it_is_told_where_no_fewer_waves_are_proved() {
+fn reports_whether_the_wave_count_is_proved_minimal() {
     let _wording = wording::snapshot!();
-    let mut plan = plain(&[64, 64, 64], &[(2, 0), (4, 1), (8, 2)]);
+    let mut plan = simple_plan(&[64, 64, 64], &[(2, 0), (4, 1), (8, 2)]);
     plan.platform = PlatformId::Proxmox;
-    assert_eq!(told(&plan), (3, true));
+    assert_eq!(record_waves(&plan), (3, true));
     plan.operations.hosts_at_once = Some(1);
-    assert_eq!(told(&plan), (3, false));
+    assert_eq!(record_waves(&plan), (3, false));
 }
 
-/// 5, 3, 5 and 3 GiB fill 10 and 6 GiB if both of 5 go together, which no rule does that takes the largest first:
-/// h1 and h3 are out at once.
+/// h1 and h3 can be drained together. Their VMs of 5, 3, 5 and 3 GiB fit into the free 10 and 6 GiB
+/// only if both 5 GiB VMs share a host, which the largest-first heuristics miss.
 #[test]
-fn hosts_are_out_together_where_only_a_search_places_their_vms() {
+fn hosts_share_a_wave_even_if_greedy_placement_fails() {
     let _wording = wording::snapshot!();
     let vms = [(6, 0), (5, 1), (3, 1), (6, 2), (5, 3), (3, 3)];
-    let mut plan = plain(&[16, 9, 12, 9], &vms);
+    let mut plan = simple_plan(&[16, 9, 12, 9], &vms);
     plan.platform = PlatformId::Vsphere8;
-    assert_eq!(told(&plan), (3, true));
+    assert_eq!(record_waves(&plan), (3, true));
 }

@@ -1,40 +1,44 @@
 //! Rolling updates that move VMs back only at the end.
 
 use headroom::cluster::HostIndex;
-use headroom::migration::schedule::{WhyDown, stuck_without_return};
+use headroom::migration::schedule::{ShutdownReason, stuck_without_return};
 use headroom::report::advice::advice;
 use headroom::settings::Effort;
 
-use super::night;
-use test_support::plain::{answers, plain};
-use test_support::rules::read;
+use super::schedule_update;
+use test_support::rules::read_plan_file;
+use test_support::simple::{answers, simple_plan};
 use test_support::wording;
 
-/// The small host's VMs go to the others. Then 32, 32 and 8 GiB on the second have 60 and 24 GiB there: one of 32 is
-/// left. With all at home 64 GiB find 60 and 72: both have room.
+/// Every host can be drained from the original placement. If the first host's VMs do not return,
+/// however, the second host's VMs no longer fit on the others.
 #[test]
-fn a_pool_that_is_nearly_full_has_no_room_half_way() {
+fn a_nearly_full_pool_gets_stuck_unless_vms_return() {
     let _wording = wording::snapshot!();
-    let plan = read("examples/plans/nearly-full-pool.json");
+    let plan = read_plan_file("examples/plans/nearly-full-pool.json");
     let answers = answers(&plan);
-    let night = night(&plan, &answers);
-    let down = night.waves.iter().flat_map(|wave| &wave.down);
-    assert_eq!(down.filter(|(_, why)| *why == WhyDown::NoRoom).count(), 0);
+    let update = schedule_update(&plan, &answers);
+    let down = update.waves.iter().flat_map(|wave| &wave.down);
+    assert_eq!(
+        down.filter(|(_, reason)| *reason == ShutdownReason::NoRoom)
+            .count(),
+        0
+    );
     let (cluster, placement) = (&answers.cluster, &answers.placement);
-    let stuck = stuck_without_return(cluster, placement, &night, Effort::INTERACTIVE).unwrap();
+    let stuck = stuck_without_return(cluster, placement, &update, Effort::INTERACTIVE).unwrap();
     assert_eq!((stuck.host, stuck.patched), (HostIndex(1), 1));
     let text = advice(&plan, "night", Effort::INTERACTIVE).unwrap();
     wording::record_advice(&text);
 }
 
 #[test]
-fn a_pool_with_room_comes_to_the_end_either_way() {
-    let plan = plain(&[64; 4], &[(16, 0), (16, 1), (16, 2), (16, 3)]);
+fn a_pool_with_spare_capacity_never_gets_stuck() {
+    let plan = simple_plan(&[64; 4], &[(16, 0), (16, 1), (16, 2), (16, 3)]);
     let answers = answers(&plan);
     let (cluster, placement) = (&answers.cluster, &answers.placement);
-    let night = night(&plan, &answers);
+    let update = schedule_update(&plan, &answers);
     assert_eq!(
-        stuck_without_return(cluster, placement, &night, Effort::INTERACTIVE),
+        stuck_without_return(cluster, placement, &update, Effort::INTERACTIVE),
         None
     );
 }

@@ -1,13 +1,13 @@
 //! Waves keep named placement rules.
 
 use headroom::model::{PlacementRule, RuleKind};
-use test_support::plain::{answers, plain};
+use test_support::simple::{answers, simple_plan};
 
-use super::night;
+use super::schedule_update;
 
 #[test]
 fn a_drained_pair_with_soft_affinity_stays_together() {
-    let mut plan = plain(&[64; 5], &[(8, 0), (8, 0), (8, 1), (8, 2), (8, 3), (8, 4)]);
+    let mut plan = simple_plan(&[64; 5], &[(8, 0), (8, 0), (8, 1), (8, 2), (8, 3), (8, 4)]);
     plan.rules.push(PlacementRule {
         name: "pair".to_owned(),
         kind: RuleKind::Affinity,
@@ -18,11 +18,11 @@ fn a_drained_pair_with_soft_affinity_stays_together() {
         vm.rules.push("pair".to_owned());
     }
     let answers = answers(&plan);
-    let (cluster, night) = (&answers.cluster, night(&plan, &answers));
-    assert!(night.waves.len() > 1);
-    for wave in &night.waves {
+    let (cluster, update) = (&answers.cluster, schedule_update(&plan, &answers));
+    assert!(update.waves.len() > 1);
+    for wave in &update.waves {
         assert!(
-            cluster.soft_affinity[0].is_kept(cluster, &wave.placement),
+            cluster.soft_affinity[0].is_satisfied(cluster, &wave.placement),
             "{wave:?}"
         );
     }

@@ -1,20 +1,20 @@
 //! A wave stops no service that another order of hosts keeps running.
 
 use headroom::cluster::HostIndex;
-use headroom::migration::schedule::{Way, service_outages};
+use headroom::migration::schedule::{MoveKind, service_outages};
 use headroom::model::{Plan, QuorumRule, Service, Takeover};
 use headroom::report::operations;
 use headroom::settings::Effort;
 use test_support::oracle::Random;
-use test_support::plain::{answers, plain};
+use test_support::simple::{answers, simple_plan};
 use test_support::wording;
 
-use super::night;
+use super::schedule_update;
 
 /// Hosts of 64 GiB, and a service whose nodes are bound to these hosts.
 fn bound_service(hosts: usize, homes: &[usize], takeover: Takeover) -> Plan {
     let vms: Vec<(u64, usize)> = homes.iter().map(|home| (4, *home)).collect();
-    let mut plan = plain(&vec![64; hosts], &vms);
+    let mut plan = simple_plan(&vec![64; hosts], &vms);
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     plan.vms.iter_mut().for_each(|vm| vm.host_bound = true);
     plan.services.push(Service {
@@ -29,14 +29,14 @@ fn bound_service(hosts: usize, homes: &[usize], takeover: Takeover) -> Plan {
 /// For each wave, how many VMs it shuts down or saves. Also, the hosts that are reported to stop a service.
 fn interruptions(plan: &Plan) -> (Vec<usize>, Vec<HostIndex>) {
     let answers = answers(plan);
-    let night = night(plan, &answers);
-    let mut down = vec![0; night.waves.len()];
-    for step in &night.schedule.steps {
-        down[step.wave as usize] += usize::from(!step.back && step.way != Way::Live);
+    let update = schedule_update(plan, &answers);
+    let mut interrupted = vec![0; update.waves.len()];
+    for step in &update.schedule.steps {
+        interrupted[step.wave as usize] += usize::from(!step.back && step.way != MoveKind::Live);
     }
-    let outages = service_outages(plan, &answers.cluster, &answers.placement, &night.schedule);
+    let outages = service_outages(plan, &answers.cluster, &answers.placement, &update.schedule);
     let hosts = outages.into_iter().flat_map(|outage| outage.hosts);
-    (down, hosts.collect())
+    (interrupted, hosts.collect())
 }
 
 #[test]
@@ -73,7 +73,7 @@ fn an_anti_affinity_group_keeps_its_majority() {
 /// No host has the capacity for another one's VM, so each is shut down in any order.
 #[test]
 fn nodes_without_capacity_elsewhere_are_in_different_waves() {
-    let mut plan = plain(&[64; 4], &[(40, 0), (40, 1), (40, 2), (40, 3)]);
+    let mut plan = simple_plan(&[64; 4], &[(40, 0), (40, 1), (40, 2), (40, 3)]);
     plan.policy.quorum = Some(QuorumRule::NotNeeded);
     plan.services = bound_service(4, &[0, 1], Takeover::LoadBalancer).services;
     plan.operations.hosts_at_once = Some(2);
@@ -85,7 +85,7 @@ fn an_unavoidable_outage_is_reported() {
     let _wording = wording::snapshot!();
     let plan = bound_service(4, &[1, 1], Takeover::GuestCluster);
     assert_eq!(interruptions(&plan).1, [HostIndex(1)]);
-    let text = operations::night(&plan, &answers(&plan), Effort::INTERACTIVE);
+    let text = operations::maintenance_window(&plan, &answers(&plan), Effort::INTERACTIVE);
     wording::check(&text.headline, &["AD"]);
     wording::record_advice(&text);
 }
@@ -100,17 +100,21 @@ fn a_service_stops_only_if_one_host_alone_stops_it() {
         let needed = 1 + random.below(nodes - 1);
         plan.services[0].needed = Some(needed as u32);
         plan.operations.hosts_at_once = random.chance(50).then_some(4);
-        let spare = (nodes - needed) as usize;
-        let on = |host: &HostIndex| {
+        let spare_nodes = (nodes - needed) as usize;
+        let nodes_on = |host: &HostIndex| {
             homes
                 .iter()
                 .filter(|home| **home == host.position())
                 .count()
         };
-        let all = (0..hosts as u32).map(HostIndex);
-        let crowded: Vec<HostIndex> = all.filter(|host| on(host) > spare).collect();
-        let (down, reported) = interruptions(&plan);
-        let stopping = down.iter().filter(|down| **down > spare);
+        let all_hosts = (0..hosts as u32).map(HostIndex);
+        let crowded: Vec<HostIndex> = all_hosts
+            .filter(|host| nodes_on(host) > spare_nodes)
+            .collect();
+        let (interrupted, reported) = interruptions(&plan);
+        let stopping = interrupted
+            .iter()
+            .filter(|interrupted| **interrupted > spare_nodes);
         assert_eq!(stopping.count(), crowded.len(), "seed {seed}");
         assert_eq!(reported, crowded, "seed {seed}");
     }

@@ -1,10 +1,10 @@
 //! Handles the sizes that neither a collected file nor a table specifies. Readers leave them at zero.
 
 use super::super::cluster::Finding;
-use super::{Collected, Merged};
+use super::{CollectedCluster, MergedCluster};
 use crate::inventory::Inventory;
 use crate::model::{CheckKind, HostState, NoteResult, PlatformId, VmGroup};
-use crate::report::{listed, refusal};
+use crate::report::{list_names, refusal};
 use crate::units::Memory;
 use headroom_document::code;
 
@@ -21,17 +21,19 @@ const NO_CORES: Finding = (
     "The CIB has no CPU capacity for these nodes: {}. Their cores are placeholders. Import a host table together with it.",
 );
 
-pub(super) fn handle(clusters: &mut [Merged], inventory: &mut Inventory) {
+/// Drops VMs without memory and fills in missing CPU counts. Fails the import if no VM has a memory
+/// size.
+pub(super) fn handle_missing_sizes(clusters: &mut [MergedCluster], inventory: &mut Inventory) {
     let mut vms = clusters.iter().flat_map(|merged| &merged.cluster.plan.vms);
     let has_sized_vm = !inventory.vms.is_empty() || vms.any(has_memory);
     for merged in clusters {
         let vms = std::mem::take(&mut merged.cluster.plan.vms).into_iter();
-        let (mut sized, others): (Vec<_>, Vec<_>) = vms.partition(has_memory);
-        let names: Vec<&str> = others.iter().map(|vm| vm.name.as_str()).collect();
+        let (mut sized, without_memory): (Vec<_>, Vec<_>) = vms.partition(has_memory);
+        let names: Vec<&str> = without_memory.iter().map(|vm| vm.name.as_str()).collect();
         if !has_sized_vm && !names.is_empty() {
             inventory.problems.refuse(refusal(
                 code::MISSING_COLUMN,
-                format!("No file specifies the memory of the VMs in {}: {}.", merged.source(), listed(&names)),
+                format!("No file specifies the memory of the VMs in {}: {}.", merged.source(), list_names(&names)),
                 "Import it together with a table that has these names and the columns “VM, Memory (MiB), vCPUs”.",
             ));
         }
@@ -55,7 +57,7 @@ fn has_memory(vm: &VmGroup) -> bool {
 }
 
 /// CPU capacity is optional in a CIB. A node without it counts as large enough for all VMs.
-fn add_placeholder_cores(cluster: &mut Collected) {
+fn add_placeholder_cores(cluster: &mut CollectedCluster) {
     let vcpus = cluster
         .plan
         .vms

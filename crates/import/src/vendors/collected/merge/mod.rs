@@ -8,16 +8,16 @@ mod rows;
 mod snapshots;
 mod values;
 
-use super::Collected;
+use super::CollectedCluster;
 use crate::base::problem::{Place, Problem};
 use crate::inventory::{Inventory, VmRecord};
 use crate::model::{CheckKind, NoteResult};
-use crate::units::shown;
+use crate::units::excerpt;
 
 /// A collected cluster, and the warnings from merging other files into it.
-pub(super) struct Merged {
+pub(super) struct MergedCluster {
     pub(super) file: String,
-    pub(super) cluster: Collected,
+    pub(super) cluster: CollectedCluster,
     /// For each host, whether its logical processors count as cores.
     pub(super) cores_assumed: Vec<bool>,
     /// VMs of the cluster that only a table lists.
@@ -26,10 +26,10 @@ pub(super) struct Merged {
     pub(super) warnings: Vec<(Problem, Option<(CheckKind, NoteResult)>)>,
 }
 
-impl Merged {
-    fn new(file: &str, cluster: &Collected) -> Merged {
+impl MergedCluster {
+    fn new(file: &str, cluster: &CollectedCluster) -> MergedCluster {
         let hosts = cluster.plan.hosts.iter();
-        Merged {
+        MergedCluster {
             file: file.to_owned(),
             cluster: cluster.clone(),
             cores_assumed: hosts
@@ -44,7 +44,7 @@ impl Merged {
     fn source(&self) -> String {
         match self.file.as_str() {
             "" => "the collected inventory".to_owned(),
-            file => shown(file),
+            file => excerpt(file),
         }
     }
 
@@ -57,14 +57,17 @@ impl Merged {
 }
 
 /// Completes the clusters, and removes the rows that describe their hosts and VMs from the inventory.
-pub(super) fn merge(inventory: &mut Inventory, files: &[(String, Collected)]) -> Vec<Merged> {
+pub(super) fn merge(
+    inventory: &mut Inventory,
+    files: &[(String, CollectedCluster)],
+) -> Vec<MergedCluster> {
     let mut clusters = snapshots::distinct(files);
-    let rows = rows::take(inventory, &clusters);
+    let rows = rows::take_by_cluster(inventory, &clusters);
     for (merged, rows) in clusters.iter_mut().zip(&rows) {
         values::apply(merged, rows, inventory);
         rows.add_unmatched(merged, inventory);
     }
-    snapshots::separate(&mut clusters, inventory);
-    missing::handle(&mut clusters, inventory);
+    snapshots::disambiguate(&mut clusters, inventory);
+    missing::handle_missing_sizes(&mut clusters, inventory);
     clusters
 }

@@ -2,19 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Merged;
-use super::identity::{Index, Position};
+use super::MergedCluster;
+use super::identity::{CollectedIndex, Position};
 use super::snapshots::is_same_cluster;
 use crate::clusters::cluster::ClusterName;
-use crate::inventory::{HostRecord, Inventory, Standing, VmRecord, short_name};
+use crate::inventory::{HostRecord, Inventory, VmRecord, VmRole, short_name};
 use crate::model::{CheckKind, Power, member_name};
-use crate::problems::Half;
-use crate::report::listed;
+use crate::problems::PlanPart;
+use crate::report::list_names;
 use headroom_document::{code, limits};
 
-/// The rows about one cluster.
+/// The table rows that describe one collected cluster.
 #[derive(Default)]
-pub(super) struct Rows {
+pub(super) struct ClusterRows {
     /// By the index of the collected host.
     pub(super) hosts: BTreeMap<usize, Vec<HostRecord>>,
     /// By the index of the collected VM.
@@ -28,11 +28,14 @@ pub(super) struct Rows {
 }
 
 /// Returns the rows of each cluster. Rows about other clusters stay in the inventory.
-pub(super) fn take(inventory: &mut Inventory, clusters: &[Merged]) -> Vec<Rows> {
-    let mut matcher = Matcher {
+pub(super) fn take_by_cluster(
+    inventory: &mut Inventory,
+    clusters: &[MergedCluster],
+) -> Vec<ClusterRows> {
+    let mut matcher = RowMatcher {
         clusters,
-        index: Index::new(clusters),
-        rows: clusters.iter().map(|_| Rows::default()).collect(),
+        index: CollectedIndex::new(clusters),
+        rows: clusters.iter().map(|_| ClusterRows::default()).collect(),
     };
     matcher.take_hosts(inventory);
     matcher.take_vms(inventory);
@@ -41,13 +44,13 @@ pub(super) fn take(inventory: &mut Inventory, clusters: &[Merged]) -> Vec<Rows> 
     matcher.rows
 }
 
-struct Matcher<'a> {
-    clusters: &'a [Merged],
-    index: Index<'a>,
-    rows: Vec<Rows>,
+struct RowMatcher<'a> {
+    clusters: &'a [MergedCluster],
+    index: CollectedIndex<'a>,
+    rows: Vec<ClusterRows>,
 }
 
-impl Matcher<'_> {
+impl RowMatcher<'_> {
     fn take_hosts(&mut self, inventory: &mut Inventory) {
         for group in std::mem::take(&mut inventory.hosts) {
             let count = group.host.count;
@@ -66,16 +69,16 @@ impl Matcher<'_> {
                 continue;
             }
             for row in (0..count).map(member) {
-                let found = self.index.hosts(&row.host.name, &row.cluster);
-                if found.is_empty() {
+                let matches = self.index.hosts(&row.host.name, &row.cluster);
+                if matches.is_empty() {
                     inventory.hosts.push(row);
-                } else if !row.is_only_named {
-                    self.check_ambiguity(&found, row.list, &row.host.name);
-                    for (cluster, at) in found {
-                        self.rows[cluster].aliases.insert(row.cluster.folded());
+                } else if !row.is_name_only {
+                    self.check_ambiguity(&matches, row.table_number, &row.host.name);
+                    for (cluster, index) in matches {
+                        self.rows[cluster].aliases.insert(row.cluster.normalized());
                         self.rows[cluster]
                             .hosts
-                            .entry(at)
+                            .entry(index)
                             .or_default()
                             .push(row.clone());
                     }
@@ -87,7 +90,7 @@ impl Matcher<'_> {
     }
 
     fn take_vms(&mut self, inventory: &mut Inventory) {
-        let other_hosts = inventory.hosts.iter().filter(|row| !row.is_only_named);
+        let other_hosts = inventory.hosts.iter().filter(|row| !row.is_name_only);
         let other_hosts = names_and_ids(other_hosts);
         // Bounds the number of records that rows with a count expand to.
         let mut budget = limits::ROWS;
@@ -117,38 +120,38 @@ impl Matcher<'_> {
         }
         let partial = std::mem::take(&mut inventory.vcpu_rows);
         let matched = partial.iter().filter(|row| self.take_vm(row)).count();
-        if matched == inventory.without_memory.len() {
+        if matched == inventory.vms_without_memory.len() {
             inventory
                 .problems
-                .take_back_from(Half::Vms, code::MISSING_COLUMN);
+                .withdraw_for_part(PlanPart::Vms, code::MISSING_COLUMN);
         }
     }
 
-    /// Whether the row describes a collected VM.
+    /// Assigns a row to the collected VMs that it matches, and returns whether there are any.
     fn take_vm(&mut self, row: &VmRecord) -> bool {
-        let found = self.index.vms(row);
-        if row.standing == Standing::Vm {
-            self.check_ambiguity(&found, row.list, &row.vm.name);
-            for &(cluster, at) in &found {
+        let matches = self.index.vms(row);
+        if row.role == VmRole::Vm {
+            self.check_ambiguity(&matches, row.table_number, &row.vm.name);
+            for &(cluster, index) in &matches {
                 self.rows[cluster]
                     .vms
-                    .entry(at)
+                    .entry(index)
                     .or_default()
                     .push(row.clone());
             }
         }
-        !found.is_empty()
+        !matches.is_empty()
     }
 
     /// Takes the hosts that are listed with a cluster's hosts, but are not among its members.
     fn take_unmatched_hosts(&mut self, inventory: &mut Inventory) {
-        let in_use = inventory.hosts_of(inventory.vms.iter());
+        let in_use = inventory.current_hosts_of(inventory.vms.iter());
         inventory.hosts.retain(|row| {
             let has_vms = in_use.contains(&short_name(&row.host.name));
-            if row.is_only_named || has_vms && row.cluster.name.is_empty() {
+            if row.is_name_only || has_vms && row.cluster.name.is_empty() {
                 return has_vms;
             }
-            let name = row.cluster.folded();
+            let name = row.cluster.normalized();
             let Some(rows) = self
                 .rows
                 .iter_mut()
@@ -162,39 +165,41 @@ impl Matcher<'_> {
         if inventory.hosts.is_empty() {
             inventory
                 .problems
-                .take_back_from(Half::Hosts, code::MISSING_COLUMN);
+                .withdraw_for_part(PlanPart::Hosts, code::MISSING_COLUMN);
         }
     }
 
-    /// Takes the VMs that a table puts into a cluster that does not have them.
+    /// Takes the VMs that a table places in a collected cluster, but that the collected file lacks.
     fn take_unmatched_vms(&mut self, inventory: &mut Inventory) {
         let other_clusters: BTreeSet<String> = inventory
             .hosts
             .iter()
-            .map(|row| row.cluster.folded().name)
+            .map(|row| row.cluster.normalized().name)
             .collect();
         let other_hosts = names_and_ids(inventory.hosts.iter());
         inventory.vms.retain(|row| {
-            let name = row.cluster.folded();
-            let mut found: BTreeSet<usize> = self.hosts_of(row).iter().map(|host| host.0).collect();
-            if found.is_empty()
+            let name = row.cluster.normalized();
+            let mut matches: BTreeSet<usize> =
+                self.hosts_of(row).iter().map(|host| host.0).collect();
+            if matches.is_empty()
                 && !runs_on(row, &other_hosts)
                 && !other_clusters.contains(&name.name)
             {
-                found.extend(
-                    (0..self.clusters.len()).filter(|&at| match name.name.as_str() {
+                matches.extend((0..self.clusters.len()).filter(
+                    |&index| match name.name.as_str() {
                         "" => self.clusters.len() == 1,
-                        named => {
-                            self.rows[at].aliases.contains(&name)
-                                || named == self.clusters[at].cluster.name.folded().name
+                        cluster_name => {
+                            self.rows[index].aliases.contains(&name)
+                                || cluster_name
+                                    == self.clusters[index].cluster.name.normalized().name
                         }
-                    }),
-                );
+                    },
+                ));
             }
-            for &cluster in &found {
+            for &cluster in &matches {
                 self.rows[cluster].unmatched_vms.push(row.clone());
             }
-            found.is_empty()
+            matches.is_empty()
         });
     }
 
@@ -203,16 +208,16 @@ impl Matcher<'_> {
             .hosts(row.vm.current_host(0).unwrap_or_default(), &row.cluster)
     }
 
-    fn check_ambiguity(&mut self, found: &[Position], list: usize, name: &str) {
+    fn check_ambiguity(&mut self, matches: &[Position], table_number: usize, name: &str) {
         let cluster = |position: Position| &self.clusters[position.0].cluster;
-        if !found
+        if !matches
             .windows(2)
             .all(|pair| is_same_cluster(cluster(pair[0]), cluster(pair[1])))
         {
-            for position in found {
+            for position in matches {
                 self.rows[position.0]
                     .ambiguous
-                    .push((list, name.to_owned()));
+                    .push((table_number, name.to_owned()));
             }
         }
     }
@@ -230,14 +235,14 @@ fn runs_on(row: &VmRecord, hosts: &BTreeSet<String>) -> bool {
         .is_some_and(|host| hosts.contains(&short_name(host)))
 }
 
-impl Rows {
+impl ClusterRows {
     /// Reports the rows without a unique match. Their VMs count, but their hosts add no capacity.
-    pub(super) fn add_unmatched(&self, merged: &mut Merged, inventory: &Inventory) {
+    pub(super) fn add_unmatched(&self, merged: &mut MergedCluster, inventory: &Inventory) {
         let file = merged.source();
         let hosts = self
             .unmatched_hosts
             .iter()
-            .map(|row| (row.list, &row.host.name));
+            .map(|row| (row.table_number, &row.host.name));
         for (table, names) in by_table(hosts, inventory) {
             merged.warn(
                 code::LEFT_OUT_ROWS,
@@ -249,8 +254,11 @@ impl Rows {
         let running = self
             .unmatched_vms
             .iter()
-            .filter(|row| row.standing == Standing::Vm && row.vm.power == Power::Running);
-        for (table, names) in by_table(running.map(|row| (row.list, &row.vm.name)), inventory) {
+            .filter(|row| row.role == VmRole::Vm && row.vm.power == Power::Running);
+        for (table, names) in by_table(
+            running.map(|row| (row.table_number, &row.vm.name)),
+            inventory,
+        ) {
             merged.warn(
                 code::INCOMPLETE,
                 format!(
@@ -262,7 +270,9 @@ impl Rows {
         }
         merged.additional_vms.clone_from(&self.unmatched_vms);
         for (table, names) in by_table(
-            self.ambiguous.iter().map(|(list, name)| (*list, name)),
+            self.ambiguous
+                .iter()
+                .map(|(table_number, name)| (*table_number, name)),
             inventory,
         ) {
             merged.warn(
@@ -281,14 +291,14 @@ fn by_table<'a>(
     inventory: &Inventory,
 ) -> Vec<(String, String)> {
     let mut tables: BTreeMap<String, Vec<&str>> = BTreeMap::new();
-    for (list, name) in rows {
+    for (table_number, name) in rows {
         tables
-            .entry(inventory.source_of(list))
+            .entry(inventory.table_location(table_number))
             .or_default()
             .push(name);
     }
     tables
         .into_iter()
-        .map(|(table, names)| (table, listed(&names)))
+        .map(|(table, names)| (table, list_names(&names)))
         .collect()
 }

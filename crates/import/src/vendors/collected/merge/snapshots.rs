@@ -2,23 +2,26 @@
 
 use std::collections::BTreeSet;
 
-use super::{Collected, Merged};
-use crate::cells::names::Names;
+use super::{CollectedCluster, MergedCluster};
+use crate::cells::names::UniqueNames;
 use crate::inventory::Inventory;
 use headroom_document::code;
 
 /// Drops exact copies. Snapshots that differ stay separate, because a mix of them describes no real state.
-pub(super) fn distinct(files: &[(String, Collected)]) -> Vec<Merged> {
-    let mut clusters: Vec<Merged> = Vec::new();
+pub(super) fn distinct(files: &[(String, CollectedCluster)]) -> Vec<MergedCluster> {
+    let mut clusters: Vec<MergedCluster> = Vec::new();
     for (file, cluster) in files {
-        let mut new = Merged::new(file, cluster);
-        if let Some(known) = clusters.iter_mut().find(|known| known.cluster == *cluster) {
+        let mut candidate = MergedCluster::new(file, cluster);
+        if let Some(existing) = clusters
+            .iter_mut()
+            .find(|existing| existing.cluster == *cluster)
+        {
             let cause = format!(
                 "The cluster in {} repeats {} and counts once.",
-                new.source(),
-                known.source()
+                candidate.source(),
+                existing.source()
             );
-            known.warn(
+            existing.warn(
                 code::LEFT_OUT_ROWS,
                 cause,
                 "Import each file only once.",
@@ -26,52 +29,53 @@ pub(super) fn distinct(files: &[(String, Collected)]) -> Vec<Merged> {
             );
             continue;
         }
-        if let Some(known) = clusters
+        if let Some(existing) = clusters
             .iter()
-            .find(|known| is_same_cluster(&known.cluster, cluster))
+            .find(|existing| is_same_cluster(&existing.cluster, cluster))
         {
             let cause = format!(
                 "The same cluster is described differently in {} and {}, so each file is assessed separately.",
-                known.source(),
-                new.source()
+                existing.source(),
+                candidate.source()
             );
-            new.warn(
+            candidate.warn(
                 code::SEVERAL_CLUSTERS,
                 cause,
                 "Import only the newest file.",
                 None,
             );
         }
-        clusters.push(new);
+        clusters.push(candidate);
     }
     clusters
 }
 
-pub(super) fn is_same_cluster(one: &Collected, other: &Collected) -> bool {
-    let is_shared = |name: &String| other.plan.hosts.iter().any(|host| host.name == *name);
-    one.name == other.name && one.plan.hosts.iter().any(|host| is_shared(&host.name))
+pub(super) fn is_same_cluster(left: &CollectedCluster, right: &CollectedCluster) -> bool {
+    let is_shared = |name: &String| right.plan.hosts.iter().any(|host| host.name == *name);
+    left.name == right.name && left.plan.hosts.iter().any(|host| is_shared(&host.name))
 }
 
-/// Gives clusters their file as the source where needed, so that equal names do not pool their hosts.
-pub(super) fn separate(clusters: &mut [Merged], inventory: &mut Inventory) {
+/// Qualifies cluster names with their file where needed, so that different clusters with the same
+/// name are not combined.
+pub(super) fn disambiguate(clusters: &mut [MergedCluster], inventory: &mut Inventory) {
     let files: BTreeSet<&String> = clusters.iter().map(|merged| &merged.file).collect();
     let has_several_files = files.len() > 1;
     let names: Vec<_> = clusters
         .iter()
-        .map(|merged| merged.cluster.name.folded())
+        .map(|merged| merged.cluster.name.normalized())
         .collect();
-    let mut sources = Names::default();
+    let mut sources = UniqueNames::default();
     for (merged, name) in clusters.iter_mut().zip(&names) {
         let is_repeated =
             names.iter().filter(|other| *other == name).count() > 1 && !name.name.is_empty();
         let mut hosts = inventory.hosts.iter();
         let namesake =
-            hosts.find(|row| !name.name.is_empty() && row.cluster.folded().name == name.name);
-        let table = namesake.map(|row| inventory.source_of(row.list));
+            hosts.find(|row| !name.name.is_empty() && row.cluster.normalized().name == name.name);
+        let table = namesake.map(|row| inventory.table_location(row.table_number));
         if let Some(table) = &table {
             let hosts = inventory.hosts.iter_mut().map(|row| &mut row.cluster);
             for other in hosts.chain(inventory.vms.iter_mut().map(|row| &mut row.cluster)) {
-                let folded = other.folded();
+                let folded = other.normalized();
                 if folded.name == name.name
                     && (folded.source.is_empty() || folded.source == name.source)
                 {
@@ -86,7 +90,7 @@ pub(super) fn separate(clusters: &mut [Merged], inventory: &mut Inventory) {
         };
         if is_repeated {
             merged.cluster.name.source = if merged.file.is_empty() {
-                sources.another(file)
+                sources.register(file)
             } else {
                 file
             };

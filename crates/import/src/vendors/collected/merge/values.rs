@@ -1,26 +1,27 @@
 //! Combines the values of a collected host or VM with those of its table rows.
 //!
-//! Of conflicting sizes, the smallest host and the largest VM are used. If that is not the collected size, the
-//! inventory check is unconfirmed, because a scheduler can also do better with less capacity.
+//! If sizes conflict, the smallest is used for a host and the largest for a VM. If that is not the
+//! collected size, the inventory check is unconfirmed, because a scheduler can also do better with
+//! less capacity.
 
 use std::cmp::Ordering;
 use std::fmt::Display;
 
-use super::Merged;
+use super::MergedCluster;
 use super::identity::is_same_host;
-use super::rows::Rows;
+use super::rows::ClusterRows;
 use crate::cells::cpu_load;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::model::{CheckKind, HostGroup, HostState, Power, VmGroup, VmMemory};
 use crate::report::first_few;
 use crate::settings::host::host_reserve;
-use crate::units::{Memory, shown};
+use crate::units::{Memory, excerpt};
 use headroom_document::code;
 
 /// Memory sizes that differ by less than one part in this many are assumed to differ only by rounding.
 const ROUNDING: u64 = 100;
 
-pub(super) fn apply(merged: &mut Merged, rows: &Rows, inventory: &Inventory) {
+pub(super) fn apply(merged: &mut MergedCluster, rows: &ClusterRows, inventory: &Inventory) {
     let mut conflicts = Conflicts {
         inventory,
         file: merged.source(),
@@ -30,13 +31,13 @@ pub(super) fn apply(merged: &mut Merged, rows: &Rows, inventory: &Inventory) {
         between_tables: Vec::new(),
     };
     let cluster = &mut merged.cluster;
-    for (&at, rows) in &rows.hosts {
-        let host = &mut cluster.plan.hosts[at];
+    for (&index, rows) in &rows.hosts {
+        let host = &mut cluster.plan.hosts[index];
         let was_sized = host.memory > Memory::ZERO;
         let has_cores = conflicts.merge_host(host, rows, cluster.has_only_threads);
-        merged.cores_assumed[at] = !has_cores && host.cores > 0;
-        let current = host_reserve(&cluster.plan, &cluster.plan.hosts[at]).value;
-        let host = &mut cluster.plan.hosts[at];
+        merged.cores_assumed[index] = !has_cores && host.cores > 0;
+        let current = host_reserve(&cluster.plan, &cluster.plan.hosts[index]).value;
+        let host = &mut cluster.plan.hosts[index];
         // A row's reserve is part of the row's memory, which may exceed the collected capacity.
         let reserve = |row: &HostRecord| {
             let excess = row.host.memory.kib().saturating_sub(host.memory.kib());
@@ -49,17 +50,17 @@ pub(super) fn apply(merged: &mut Merged, rows: &Rows, inventory: &Inventory) {
             .filter(|&reserve| !was_sized || reserve > current)
             .or(host.reserve);
     }
-    for (&at, rows) in &rows.vms {
-        let vm = &mut cluster.plan.vms[at];
+    for (&index, rows) in &rows.vms {
+        let vm = &mut cluster.plan.vms[index];
         conflicts.merge_vm(vm, rows);
         conflicts.compare_placement(vm, rows, &cluster.plan.hosts);
     }
     if cluster.plan.policy.cpu_load.is_none() {
-        let loads = rows.hosts.iter().filter_map(|(&at, rows)| {
-            let host = &cluster.plan.hosts[at];
+        let loads = rows.hosts.iter().filter_map(|(&index, rows)| {
+            let host = &cluster.plan.hosts[index];
             Some((host, rows.iter().filter_map(|row| row.cpu_load).max()?))
         });
-        if let Some((load, is_peak)) = cpu_load::total(loads) {
+        if let Some((load, is_peak)) = cpu_load::total_load(loads) {
             cluster.plan.set_cpu_load(load, is_peak);
         }
     }
@@ -89,8 +90,8 @@ impl Conflicts<'_> {
     ) -> bool {
         let memory = rows
             .iter()
-            .map(|row| (unrounded(row.host.memory, host.memory), row.list));
-        host.memory = self.choose(&host.name, "", host.memory, memory, Ordering::Less);
+            .map(|row| (unrounded(row.host.memory, host.memory), row.table_number));
+        host.memory = self.resolve_size(&host.name, "", host.memory, memory, Ordering::Less);
 
         let with_cores = || {
             rows.iter()
@@ -98,8 +99,8 @@ impl Conflicts<'_> {
         };
         let has_cores = host.cores > 0 && !has_only_threads || with_cores().next().is_some();
         let comparable = rows.iter().filter(|row| !(has_cores && row.cores_assumed));
-        let cores = comparable.map(|row| (row.host.cores, row.list));
-        // Fewer cores than logical processors are no conflict.
+        let cores = comparable.map(|row| (row.host.cores, row.table_number));
+        // A core count below the number of logical processors is not a conflict.
         let is_replaced = has_only_threads && with_cores().any(|row| row.host.cores < host.cores);
         if is_replaced {
             host.threads = host.threads.or(Some(host.cores));
@@ -111,8 +112,8 @@ impl Conflicts<'_> {
                 .min()
                 .unwrap_or(host.clock);
         }
-        let own = if is_replaced { 0 } else { host.cores };
-        host.cores = self.choose(&host.name, " cores", own, cores, Ordering::Less);
+        let collected = if is_replaced { 0 } else { host.cores };
+        host.cores = self.resolve_size(&host.name, " cores", collected, cores, Ordering::Less);
 
         fill(
             &mut host.fault_domain,
@@ -122,14 +123,14 @@ impl Conflicts<'_> {
             &mut host.processor,
             rows.iter().map(|row| &row.host.processor),
         );
-        let out = rows
+        let out_of_service = rows
             .iter()
             .find(|row| row.host.state != HostState::InService);
-        if let Some(row) = out.filter(|_| host.state == HostState::InService) {
-            let table = self.inventory.source_of(row.list);
+        if let Some(row) = out_of_service.filter(|_| host.state == HostState::InService) {
+            let table = self.inventory.table_location(row.table_number);
             self.unresolved.push(format!(
                 "{} (in service in {}, out of service in {table})",
-                shown(&host.name),
+                excerpt(&host.name),
                 self.file
             ));
         }
@@ -140,20 +141,23 @@ impl Conflicts<'_> {
         // The tables were merged with each other first.
         let findings = rows.iter().flat_map(|row| &row.findings);
         let mut sources: Vec<&str> = findings
-            .filter(|one| one.issue.code == code::DUPLICATE_NAME)
-            .map(|one| &*one.value)
+            .filter(|finding| finding.issue.code == code::DUPLICATE_NAME)
+            .map(|finding| &*finding.value)
             .collect();
         sources.sort_unstable();
         if !sources.is_empty() {
             self.between_tables
-                .push(format!("{} ({})", shown(&vm.name), sources.join(", ")));
+                .push(format!("{} ({})", excerpt(&vm.name), sources.join(", ")));
         }
-        let own = vm.memory.assigned();
-        let memory = rows
-            .iter()
-            .map(|row| (unrounded(row.vm.memory.assigned(), own), row.list));
-        let size = self.choose(&vm.name, "", own, memory, Ordering::Greater);
-        if size != own {
+        let collected = vm.memory.assigned();
+        let memory = rows.iter().map(|row| {
+            (
+                unrounded(row.vm.memory.assigned(), collected),
+                row.table_number,
+            )
+        });
+        let size = self.resolve_size(&vm.name, "", collected, memory, Ordering::Greater);
+        if size != collected {
             match &mut vm.memory {
                 VmMemory::Static(memory) => *memory = size,
                 VmMemory::Dynamic {
@@ -164,8 +168,8 @@ impl Conflicts<'_> {
         let vcpus = rows
             .iter()
             .filter(|row| row.has_vcpus)
-            .map(|row| (row.vm.vcpus, row.list));
-        vm.vcpus = self.choose(&vm.name, " vCPUs", vm.vcpus, vcpus, Ordering::Greater);
+            .map(|row| (row.vm.vcpus, row.table_number));
+        vm.vcpus = self.resolve_size(&vm.name, " vCPUs", vm.vcpus, vcpus, Ordering::Greater);
         if vm.disk.is_none() && vm.disks.is_empty() {
             fill(&mut vm.disk, rows.iter().map(|row| &row.vm.disk));
             fill(&mut vm.disk_used, rows.iter().map(|row| &row.vm.disk_used));
@@ -177,6 +181,8 @@ impl Conflicts<'_> {
         );
     }
 
+    /// Records rows that have a different host or stricter rules. Adopts the rows' host if a
+    /// running VM has none and all rows agree.
     fn compare_placement(&mut self, vm: &mut VmGroup, rows: &[VmRecord], hosts: &[HostGroup]) {
         let has_rule = |vm: &VmGroup| {
             vm.affinity.is_some() || vm.anti_affinity.is_some() || !vm.rules.is_empty()
@@ -190,15 +196,18 @@ impl Conflicts<'_> {
             owners.is_empty() || owners.iter().any(|owner| is_same_host(owner, &host.name))
         };
         for row in rows {
-            let (name, table) = (shown(&vm.name), self.inventory.source_of(row.list));
-            if let Some((own, other)) = vm.current_host(0).zip(row.vm.current_host(0))
-                && !is_same_host(own, other)
+            let (name, table) = (
+                excerpt(&vm.name),
+                self.inventory.table_location(row.table_number),
+            );
+            if let Some((collected, other)) = vm.current_host(0).zip(row.vm.current_host(0))
+                && !is_same_host(collected, other)
             {
                 self.overruled.push(format!(
                     "{name} (on {} in {}, on {} in {table})",
-                    shown(own),
+                    excerpt(collected),
                     self.file,
-                    shown(other)
+                    excerpt(other)
                 ));
             }
             let is_stricter = hosts
@@ -209,54 +218,55 @@ impl Conflicts<'_> {
             }
         }
         if vm.current_hosts.is_empty() && vm.power == Power::Running {
-            let mut named = rows.iter().filter_map(|row| row.vm.current_host(0));
-            let agreed = named
+            let mut row_hosts = rows.iter().filter_map(|row| row.vm.current_host(0));
+            let agreed = row_hosts
                 .next()
-                .filter(|first| named.all(|other| is_same_host(first, other)));
+                .filter(|first| row_hosts.all(|other| is_same_host(first, other)));
             vm.current_hosts.extend(agreed.map(str::to_owned));
         }
     }
 
-    /// Returns the least favorable size, and records a conflict. Zero means unknown.
-    fn choose<T: Copy + Default + Display + Ord>(
+    /// Returns the least favorable size, and records any conflict. `rows` yields (size, table
+    /// number), and `worse` is the unfavorable direction. Zero means unknown.
+    fn resolve_size<T: Copy + Default + Display + Ord>(
         &mut self,
         name: &str,
         unit: &str,
-        own: T,
+        collected: T,
         rows: impl Iterator<Item = (T, usize)>,
         worse: Ordering,
     ) -> T {
         let mut sizes: Vec<(T, String)> = rows
-            .map(|(size, list)| (size, self.inventory.source_of(list)))
+            .map(|(size, table_number)| (size, self.inventory.table_location(table_number)))
             .collect();
         sizes.sort();
-        sizes.insert(0, (own, self.file.clone()));
+        sizes.insert(0, (collected, self.file.clone()));
         sizes.retain(|(size, _)| *size != T::default());
-        let worst = sizes.iter().reduce(|one, other| {
-            if other.0.cmp(&one.0) == worse {
-                other
+        let worst = sizes.iter().reduce(|worst, candidate| {
+            if candidate.0.cmp(&worst.0) == worse {
+                candidate
             } else {
-                one
+                worst
             }
         });
         let Some((used, source)) = worst else {
-            return own;
+            return collected;
         };
         if let Some((other, other_source)) = sizes.iter().find(|(size, _)| size != used) {
-            let conflicts = if *used == own {
+            let conflicts = if *used == collected {
                 &mut self.overruled
             } else {
                 &mut self.unresolved
             };
             conflicts.push(format!(
                 "{} ({used}{unit} in {source}, {other}{unit} in {other_source})",
-                shown(name)
+                excerpt(name)
             ));
         }
         *used
     }
 
-    fn report(self, merged: &mut Merged) {
+    fn report(self, merged: &mut MergedCluster) {
         for (conflicts, check) in [
             (&self.overruled, None),
             (&self.unresolved, Some(CheckKind::Inventory)),

@@ -2,19 +2,19 @@
 //!
 //! Sources: “Resource Constraints” in Pacemaker Explained, and `pcmk_sched_{colocation,ordering}.c`.
 
-use super::super::Collected;
+use super::super::CollectedCluster;
 use super::super::cluster::UNREAD_RULE;
-use super::graph::Graph;
+use super::graph::ResourceGraph;
 use super::values::{is_false, is_promoted_role, is_true, score};
 use super::xml::Element;
 use crate::model::pacemaker::{Colocation, Configuration, INFINITY, Order};
 use crate::model::{PlacementRule, RuleKind};
 
-/// The most pairs of resources that are read.
+/// The maximum number of resource pairs that are read.
 const MAX_PAIRS: usize = 50_000;
 
 /// A resource set, or one side of a plain constraint.
-struct Set<'a> {
+struct ResourceSet<'a> {
     members: Vec<usize>,
     is_sequential: bool,
     /// The role in a colocation, or the action in an order.
@@ -22,8 +22,9 @@ struct Set<'a> {
     score: Option<i32>,
 }
 
-impl Set<'_> {
-    /// The members that a constraint with a neighboring set applies to, at the start of this set.
+impl ResourceSet<'_> {
+    /// The members that link the start of this set to a neighboring set. This is the first member
+    /// of a sequential set, or all members otherwise.
     fn head(&self) -> &[usize] {
         if self.is_sequential {
             &self.members[..1]
@@ -32,6 +33,7 @@ impl Set<'_> {
         }
     }
 
+    /// Like `head`, for the end of this set.
     fn tail(&self) -> &[usize] {
         if self.is_sequential {
             &self.members[self.members.len() - 1..]
@@ -41,34 +43,35 @@ impl Set<'_> {
     }
 }
 
-/// Methods that return `None` have met something that is not modeled.
-struct Reader<'a> {
-    cluster: &'a mut Collected,
-    graph: &'a Graph<'a>,
+/// Reads constraints into a configuration. Its methods return `None` if a constraint uses an
+/// unsupported feature or exceeds [`MAX_PAIRS`].
+struct ConstraintReader<'a> {
+    cluster: &'a mut CollectedCluster,
+    graph: &'a ResourceGraph<'a>,
     configuration: &'a mut Configuration,
 }
 
 /// Stores the constraints, and adds a rule for each colocation of VMs.
 pub(super) fn read(
-    cluster: &mut Collected,
-    graph: &Graph<'_>,
+    cluster: &mut CollectedCluster,
+    graph: &ResourceGraph<'_>,
     cib: &Element,
     configuration: &mut Configuration,
 ) {
-    let mut reader = Reader {
+    let mut reader = ConstraintReader {
         cluster,
         graph,
         configuration,
     };
     for constraint in cib
-        .at("configuration/constraints")
+        .select("configuration/constraints")
         .into_iter()
         .flat_map(|list| &list.children)
     {
         let result = match constraint.name.as_str() {
             "rsc_location" => continue,
-            "rsc_colocation" => reader.colocation(constraint),
-            "rsc_order" => reader.order(constraint),
+            "rsc_colocation" => reader.read_colocation(constraint),
+            "rsc_order" => reader.read_order(constraint),
             _ => None,
         };
         if result.is_none() {
@@ -77,17 +80,18 @@ pub(super) fn read(
     }
 }
 
-/// Adds a rule for the VMs of these resources, and returns its name. `None`: fewer than two of them have VMs.
+/// Adds a rule for the VMs of these resources, and returns its name. Returns `None` if fewer than
+/// two of the resources have VMs.
 pub(super) fn add_rule(
-    cluster: &mut Collected,
-    graph: &Graph<'_>,
+    cluster: &mut CollectedCluster,
+    graph: &ResourceGraph<'_>,
     name: &str,
     score: i32,
     resources: &[usize],
 ) -> Option<String> {
     resources
         .iter()
-        .filter(|one| graph.vms_in(**one).next().is_some())
+        .filter(|resource| graph.vms_in(**resource).next().is_some())
         .nth(1)?;
     let rule = PlacementRule {
         name: name.to_owned(),
@@ -99,14 +103,15 @@ pub(super) fn add_rule(
         hard: Some(score.abs() == INFINITY),
         ..PlacementRule::default()
     };
-    // The VMs of a group share a host, so one of them keeps the group apart.
+    // The VMs of a group share a host, so one of them represents the group in an anti-affinity
+    // rule.
     let count = if score > 0 { usize::MAX } else { 1 };
     let position = cluster.plan.rules.len();
     cluster.add_rule(
         rule,
         resources
             .iter()
-            .flat_map(|one| graph.vms_in(*one).take(count)),
+            .flat_map(|resource| graph.vms_in(*resource).take(count)),
     );
     cluster
         .plan
@@ -115,26 +120,27 @@ pub(super) fn add_rule(
         .map(|rule| rule.name.clone())
 }
 
-impl Reader<'_> {
+impl ConstraintReader<'_> {
     /// The resource sets of a constraint, or else its two `sides`, each as an id and a qualifier.
     fn sets<'e>(
         &self,
         constraint: &'e Element,
         qualifier: &str,
         sides: [(&str, &'e str); 2],
-    ) -> Option<Vec<Set<'e>>> {
+    ) -> Option<Vec<ResourceSet<'e>>> {
         self.check_limit()?;
         let mut sets = Vec::new();
-        for set in constraint.all("resource_set") {
+        for set in constraint.children_named("resource_set") {
             if is_false(set.get("require-all")) || set.get("ordering") == "listed" {
                 return None;
             }
             let mut members = Vec::new();
-            for reference in set.all("resource_ref") {
-                let found = self.graph.find(reference.get("id"));
-                (!found.is_empty() && members.len() < MAX_PAIRS).then(|| members.extend(found))?;
+            for reference in set.children_named("resource_ref") {
+                let resources = self.graph.find(reference.get("id"));
+                (!resources.is_empty() && members.len() < MAX_PAIRS)
+                    .then(|| members.extend(resources))?;
             }
-            sets.push(Set {
+            sets.push(ResourceSet {
                 members,
                 is_sequential: !is_false(set.get("sequential")),
                 qualifier: set.get(qualifier),
@@ -142,7 +148,7 @@ impl Reader<'_> {
             });
         }
         if sets.is_empty() {
-            sets.extend(sides.map(|(key, qualifier)| Set {
+            sets.extend(sides.map(|(key, qualifier)| ResourceSet {
                 members: self.graph.find(constraint.get(key)).to_vec(),
                 is_sequential: false,
                 qualifier,
@@ -159,21 +165,21 @@ impl Reader<'_> {
             .then_some(())
     }
 
-    fn colocation(&mut self, constraint: &Element) -> Option<()> {
+    fn read_colocation(&mut self, constraint: &Element) -> Option<()> {
         matches!(constraint.get("node-attribute"), "" | "#uname").then_some(())?;
         let sides = [
             ("rsc", constraint.get("rsc-role")),
             ("with-rsc", constraint.get("with-rsc-role")),
         ];
         let sets = self.sets(constraint, "role", sides)?;
-        let value = score(constraint.get("score")).unwrap_or(0);
+        let constraint_score = score(constraint.get("score")).unwrap_or(0);
         for set in sets
             .iter()
             .filter(|set| set.is_sequential && set.members.len() > 1)
         {
             self.colocate(
                 constraint,
-                set.score.unwrap_or(value),
+                set.score.unwrap_or(constraint_score),
                 &set.members,
                 [set.qualifier; 2],
             )?;
@@ -183,7 +189,7 @@ impl Reader<'_> {
                 for primary in primaries.tail() {
                     self.colocate(
                         constraint,
-                        value,
+                        constraint_score,
                         &[*primary, *dependent],
                         [primaries.qualifier, dependents.qualifier],
                     )?;
@@ -193,7 +199,8 @@ impl Reader<'_> {
         Some(())
     }
 
-    /// Colocates each resource with the one before it, or keeps it apart from all before it.
+    /// With a positive score, colocates each resource with its predecessor. With a negative score,
+    /// separates it from all earlier resources.
     fn colocate(
         &mut self,
         constraint: &Element,
@@ -204,15 +211,17 @@ impl Reader<'_> {
         if score == 0 {
             return Some(());
         }
-        let is_any = |role: &str| matches!(role, "" | "Started");
+        let is_default_role = |role: &str| matches!(role, "" | "Started");
         let is_promoted = is_promoted_role(primary_role);
-        (is_any(dependent_role) && (is_promoted || is_any(primary_role))).then_some(())?;
+        (is_default_role(dependent_role) && (is_promoted || is_default_role(primary_role)))
+            .then_some(())?;
         let graph = self.graph;
         let rule = add_rule(self.cluster, graph, constraint.get("id"), score, members);
-        for (at, dependent) in members.iter().enumerate().skip(1) {
-            for primary in &members[if score > 0 { at - 1 } else { 0 }..at] {
+        for (index, dependent) in members.iter().enumerate().skip(1) {
+            for primary in &members[if score > 0 { index - 1 } else { 0 }..index] {
                 self.check_limit()?;
-                // Such a dependent can push a clone's instance off its node.
+                // A negative colocation with a clone is not modeled, because it can push an
+                // instance off its node.
                 (score > 0 || !graph.is_clone(*primary)).then_some(())?;
                 let mut colocation = Colocation::default();
                 colocation
@@ -233,7 +242,7 @@ impl Reader<'_> {
         Some(())
     }
 
-    fn order(&mut self, constraint: &Element) -> Option<()> {
+    fn read_order(&mut self, constraint: &Element) -> Option<()> {
         let first_action = constraint.get("first-action");
         let then_action = Some(constraint.get("then-action")).filter(|action| !action.is_empty());
         let sides = [
@@ -284,7 +293,8 @@ impl Reader<'_> {
             }
             _ => return order.optional.then_some(()),
         }
-        [order.first, order.then] = pair.map(|one| self.graph.resources[one].name.clone());
+        [order.first, order.then] =
+            pair.map(|resource| self.graph.resources[resource].name.clone());
         self.configuration.orders.push(order);
         Some(())
     }

@@ -1,16 +1,18 @@
 //! Finds out whether each node can be fenced, from which nodes, and after what delay.
 //!
-//! A device works from every node on which it is enabled and not banned, wherever it runs. Sources: “Fencing” in
-//! Pacemaker Explained, and `daemons/fenced` in Pacemaker.
+//! An *executor* is a node that can operate a fence device. Every node on which the device is
+//! enabled and not banned is one, regardless of where its resource runs.
+//!
+//! Sources: “Fencing” in Pacemaker Explained, and `daemons/fenced` in Pacemaker.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::super::Collected;
+use super::super::CollectedCluster;
 use super::super::cluster::Finding;
 use super::Node;
-use super::graph::Graph;
+use super::graph::ResourceGraph;
 use super::resources::Primitive;
-use super::values::{Values, milliseconds};
+use super::values::{Attributes, milliseconds};
 use super::xml::Element;
 use crate::model::CheckKind::Ha;
 use crate::model::NoteResult::{Failed, Read, Unread};
@@ -52,14 +54,16 @@ struct Device<'a> {
     primitive: &'a Primitive<'a>,
     /// The hosts that can use it.
     executors: BTreeSet<&'a String>,
-    /// The node that a device without a list seems to be meant for, and its coverage of all other nodes.
-    dedication: Option<(&'a str, Coverage)>,
+    /// The node that the device presumably fences if it has no host list, and its coverage of all
+    /// other nodes.
+    presumed_target: Option<(&'a str, Coverage)>,
 }
 
 /// One way to fence a node: a device, or a level of the topology.
-struct Method<'a> {
+struct FenceMethod<'a> {
     coverage: Coverage,
     executors: BTreeSet<&'a String>,
+    /// In milliseconds.
     delay: u32,
 }
 
@@ -67,24 +71,24 @@ pub(super) struct Fencing<'a> {
     devices: BTreeMap<&'a str, Device<'a>>,
     levels: Vec<&'a Element>,
     nodes: &'a [Node<'a>],
-    options: &'a Values<'a>,
-    /// The time after which a lost node has reset itself, if watchdog fencing is on.
+    options: &'a Attributes<'a>,
+    /// The milliseconds after which a failed node has reset itself, if watchdog fencing is on.
     watchdog: Option<u32>,
 }
 
 impl<'a> Fencing<'a> {
     pub(super) fn new(
         cib: &'a Element,
-        options: &'a Values<'a>,
+        options: &'a Attributes<'a>,
         nodes: &'a [Node<'a>],
         primitives: &'a [Primitive<'a>],
-        graph: &Graph<'_>,
+        graph: &ResourceGraph<'_>,
     ) -> Self {
-        let all: Vec<&Primitive<'_>> = primitives
+        let fence_devices: Vec<&Primitive<'_>> = primitives
             .iter()
-            .filter(|one| one.is_fence_device)
+            .filter(|primitive| primitive.is_fence_device)
             .collect();
-        let mut levels = cib.at("configuration/fencing-topology/fencing-level");
+        let mut levels = cib.select("configuration/fencing-topology/fencing-level");
         levels.sort_by_key(|level| level.get("index").parse::<u32>().ok());
         let timeout =
             ["fencing-watchdog-timeout", "stonith-watchdog-timeout"].map(|name| options.text(name));
@@ -96,19 +100,24 @@ impl<'a> Fencing<'a> {
             }
         });
         Fencing {
-            devices: all
+            devices: fence_devices
                 .iter()
-                .map(|one| (one.id, Device::new(one, nodes, graph, all.len() > 1)))
+                .map(|primitive| {
+                    (
+                        primitive.id,
+                        Device::new(primitive, nodes, graph, fence_devices.len() > 1),
+                    )
+                })
                 .collect(),
             levels,
             nodes,
             options,
-            watchdog: watchdog.filter(|time| *time > 0 && options.is("have-watchdog")),
+            watchdog: watchdog.filter(|time| *time > 0 && options.is_enabled("have-watchdog")),
         }
     }
 
     /// Reports the nodes that cannot be fenced, and stores the delays and executors of the others.
-    pub(super) fn apply(&self, cluster: &mut Collected, stored: &mut [stored::Node]) {
+    pub(super) fn apply(&self, cluster: &mut CollectedCluster, stored: &mut [stored::Node]) {
         if self
             .options
             .flag("fencing-enabled")
@@ -128,33 +137,33 @@ impl<'a> Fencing<'a> {
                 "The cluster has no fence device, so Pacemaker cannot recover a failed node's VMs.",
             );
         }
-        let online = self.nodes.iter().filter(|node| node.is_online).count();
+        let online_count = self.nodes.iter().filter(|node| node.is_online).count();
         for (node, stored) in self
             .nodes
             .iter()
             .zip(stored)
-            .filter(|(node, _)| node.is_online && online > 1)
+            .filter(|(node, _)| node.is_online && online_count > 1)
         {
-            let method = self.method(node);
+            let method = self.combined_method(node);
             match method.coverage {
                 Coverage::No => cluster.flag(NO_DEVICE, node.name),
                 Coverage::Unknown => cluster.flag(UNKNOWN_DEVICE, node.name),
                 Coverage::Assumed => cluster.flag(ASSUMED_DEVICE, node.name),
                 Coverage::Listed => {}
             }
-            // This delay applies only if the survivors are no majority.
-            let by_priority =
-                milliseconds(self.options.text("priority-fencing-delay")).filter(|_| online == 2);
+            // This delay applies only if the survivors are not a majority.
+            let priority_delay = milliseconds(self.options.text("priority-fencing-delay"))
+                .filter(|_| online_count == 2);
             stored.fencing_delay_milliseconds =
-                method.delay.saturating_add(by_priority.unwrap_or(0));
-            if method.executors.len() + 1 < online {
+                method.delay.saturating_add(priority_delay.unwrap_or(0));
+            if method.executors.len() + 1 < online_count {
                 stored.fenced_by = method.executors.into_iter().cloned().collect();
             }
         }
     }
 
     /// All ways to fence a node, combined. A node with fencing levels uses only those.
-    fn method(&self, node: &Node<'_>) -> Method<'a> {
+    fn combined_method(&self, node: &Node<'_>) -> FenceMethod<'a> {
         let applies = |level: &&&Element| match level.get("target-attribute") {
             "" => {
                 level.get("target").eq_ignore_ascii_case(node.name)
@@ -163,31 +172,38 @@ impl<'a> Fencing<'a> {
             name => node.attributes.text(name) == level.get("target-value"),
         };
         let levels: Vec<&&Element> = self.levels.iter().filter(applies).collect();
-        let mut methods: Vec<Method<'_>> = if levels.is_empty() {
-            self.devices.keys().map(|id| self.level(id, node)).collect()
+        let mut methods: Vec<FenceMethod<'_>> = if levels.is_empty() {
+            self.devices
+                .keys()
+                .map(|id| self.level_method(id, node))
+                .collect()
         } else {
             levels
                 .iter()
-                .map(|level| self.level(level.get("devices"), node))
+                .map(|level| self.level_method(level.get("devices"), node))
                 .collect()
         };
-        let works = |method: &Method<'_>| method.coverage >= Coverage::Assumed;
-        let tried = methods
+        let works = |method: &FenceMethod<'_>| method.coverage >= Coverage::Assumed;
+        // Levels are tried in order until one works, so their delays add up. Without levels, assume
+        // the slowest working device.
+        let attempted = methods
             .iter()
-            .take(methods.iter().position(works).map_or(0, |at| at + 1));
+            .take(methods.iter().position(works).map_or(0, |index| index + 1));
         let delay = if levels.is_empty() {
             methods
                 .iter()
-                .filter(|one| works(one))
-                .map(|one| one.delay)
+                .filter(|method| works(method))
+                .map(|method| method.delay)
                 .max()
                 .unwrap_or(0)
         } else {
-            tried.map(|one| one.delay).fold(0, u32::saturating_add)
+            attempted
+                .map(|method| method.delay)
+                .fold(0, u32::saturating_add)
         };
         let mut coverage = methods
             .iter()
-            .map(|one| one.coverage)
+            .map(|method| method.coverage)
             .max()
             .unwrap_or(Coverage::No);
         if self
@@ -201,9 +217,9 @@ impl<'a> Fencing<'a> {
         let is_limited = self
             .devices
             .values()
-            .any(|one| one.primitive.agent == "fence_watchdog");
+            .any(|device| device.primitive.agent == "fence_watchdog");
         if let Some(timeout) = self.watchdog.filter(|_| !is_limited) {
-            return Method {
+            return FenceMethod {
                 delay: if coverage >= Coverage::Assumed {
                     delay
                 } else {
@@ -214,8 +230,11 @@ impl<'a> Fencing<'a> {
             };
         }
         methods.retain(works);
-        let executors = methods.into_iter().flat_map(|one| one.executors).collect();
-        Method {
+        let executors = methods
+            .into_iter()
+            .flat_map(|method| method.executors)
+            .collect();
+        FenceMethod {
             coverage,
             executors,
             delay,
@@ -223,9 +242,9 @@ impl<'a> Fencing<'a> {
     }
 
     /// The method in which all devices of a comma-separated list must succeed.
-    fn level(&self, ids: &str, node: &Node<'_>) -> Method<'a> {
+    fn level_method(&self, ids: &str, node: &Node<'_>) -> FenceMethod<'a> {
         let others = self.nodes.iter().filter(|other| other.name != node.name);
-        let mut method = Method {
+        let mut method = FenceMethod {
             coverage: Coverage::Listed,
             executors: others.map(|other| &other.host).collect(),
             delay: 0,
@@ -260,27 +279,28 @@ impl<'a> Device<'a> {
     fn new(
         primitive: &'a Primitive<'a>,
         nodes: &'a [Node<'a>],
-        graph: &Graph<'_>,
+        graph: &ResourceGraph<'_>,
         has_others: bool,
     ) -> Self {
+        // A ban on the first member of the device's group also applies to the device.
         let mut ids = vec![primitive.id];
         ids.extend(
             primitive
-                .top
-                .all("primitive")
+                .top_level
+                .children_named("primitive")
                 .next()
                 .map(|first| first.get("id")),
         );
         let is_banned = |node: &Node<'_>| {
             let mut resources = ids.iter().flat_map(|id| graph.find(id));
-            resources.any(|one| {
-                graph.resources[*one]
+            resources.any(|resource| {
+                graph.resources[*resource]
                     .scores
                     .get(&node.host)
                     .is_some_and(|score| *score < 0)
             })
         };
-        let only = |test: &dyn Fn(&Node<'_>) -> bool| match nodes
+        let unique_node = |test: &dyn Fn(&Node<'_>) -> bool| match nodes
             .iter()
             .filter(|node| test(node))
             .collect::<Vec<_>>()[..]
@@ -288,9 +308,11 @@ impl<'a> Device<'a> {
             [node] => Some(node.name),
             _ => None,
         };
-        let named =
-            only(&|node| contains_name(primitive.id, node.name)).map(|node| (node, Coverage::No));
-        let avoided = only(&is_banned)
+        // Infer the target from a node name in the device's ID, or from the only node that the
+        // device is banned from.
+        let named_in_id = unique_node(&|node| contains_name(primitive.id, node.name))
+            .map(|node| (node, Coverage::No));
+        let only_banned = unique_node(&is_banned)
             .filter(|_| has_others)
             .map(|node| (node, Coverage::Unknown));
         let usable = nodes
@@ -299,7 +321,7 @@ impl<'a> Device<'a> {
         Device {
             primitive,
             executors: usable.map(|node| &node.host).collect(),
-            dedication: named.or(avoided),
+            presumed_target: named_in_id.or(only_banned),
         }
     }
 
@@ -313,14 +335,14 @@ impl<'a> Device<'a> {
             targets = listed("hostlist").filter(|name| *name != "all").collect();
         }
         targets.retain(|name| !name.is_empty());
-        match (parameters.text("pcmk_host_check"), self.dedication) {
+        match (parameters.text("pcmk_host_check"), self.presumed_target) {
             _ if parameters.is_partial => Coverage::Unknown,
             ("none", _) => Coverage::Listed,
             _ if targets.iter().any(|name| name.eq_ignore_ascii_case(node)) => Coverage::Listed,
             ("static-list", _) => Coverage::No,
             ("", _) if !targets.is_empty() => Coverage::No,
             _ if !targets.is_empty() => Coverage::Unknown,
-            (_, Some((own, others))) if own != node => others,
+            (_, Some((target, other_coverage))) if target != node => other_coverage,
             _ => Coverage::Assumed,
         }
     }
@@ -329,8 +351,8 @@ impl<'a> Device<'a> {
     fn delay(&self, node: &str) -> u32 {
         let text = |name: &str| self.primitive.parameters.text(name);
         let base = text("pcmk_delay_base");
-        let own = entries(base).find(|(name, _)| name.eq_ignore_ascii_case(node));
-        let base = milliseconds(own.map_or(base, |(_, time)| time));
+        let node_entry = entries(base).find(|(name, _)| name.eq_ignore_ascii_case(node));
+        let base = milliseconds(node_entry.map_or(base, |(_, time)| time));
         let longest = milliseconds(text("pcmk_delay_max"))
             .filter(|time| *time > 0)
             .or(base);
@@ -349,8 +371,8 @@ fn entries(map: &str) -> impl Iterator<Item = (&str, &str)> {
 /// Whether an id contains a node's short name as a whole word.
 fn contains_name(id: &str, node: &str) -> bool {
     let short = node.split('.').next().unwrap_or(node);
-    id.match_indices(short).any(|(at, _)| {
-        !id[..at].ends_with(char::is_alphanumeric)
-            && !id[at + short.len()..].starts_with(char::is_alphanumeric)
+    id.match_indices(short).any(|(index, _)| {
+        !id[..index].ends_with(char::is_alphanumeric)
+            && !id[index + short.len()..].starts_with(char::is_alphanumeric)
     })
 }

@@ -2,46 +2,48 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::super::Collected;
+use super::super::CollectedCluster;
 use super::resources::Primitive;
 use super::status::Status;
-use super::values::Values;
+use super::values::Attributes;
 use super::xml::Element;
 use crate::model::pacemaker::{Resource, ResourceKind};
 use crate::model::{CheckKind, NoteResult};
 
 #[derive(Default)]
-pub(super) struct Graph<'a> {
+pub(super) struct ResourceGraph<'a> {
     pub(super) resources: Vec<Resource>,
     /// The members of each group.
     pub(super) members: BTreeMap<usize, Vec<usize>>,
     /// The index in the plan of each resource that is a VM.
     pub(super) vms: BTreeMap<usize, usize>,
-    /// The resources that an id stands for. Everything inside a clone stands for the clone.
+    /// The indices of the resources that each ID refers to. IDs inside a clone refer to the clone.
     ids: BTreeMap<&'a str, Vec<usize>>,
 }
 
-impl<'a> Graph<'a> {
+impl<'a> ResourceGraph<'a> {
     pub(super) fn new(
-        cluster: &mut Collected,
+        cluster: &mut CollectedCluster,
         cib: &'a Element,
         primitives: &[Primitive<'a>],
         status: &Status<'_>,
-    ) -> Graph<'a> {
-        let defaults = Values::new(cib.at("configuration/rsc_defaults/meta_attributes"));
-        let mut graph = Graph::default();
-        for inside in primitives.chunk_by(|one, other| std::ptr::eq(one.top, other.top)) {
-            let top = inside[0].top;
-            let meta = Values::new(top.at("meta_attributes")).or(&defaults);
+    ) -> ResourceGraph<'a> {
+        let defaults = Attributes::new(cib.select("configuration/rsc_defaults/meta_attributes"));
+        let mut graph = ResourceGraph::default();
+        for children in
+            primitives.chunk_by(|primitive, next| std::ptr::eq(primitive.top_level, next.top_level))
+        {
+            let top = children[0].top_level;
+            let meta = Attributes::new(top.select("meta_attributes")).or(&defaults);
             let is_modeled = match top.name.as_str() {
                 "bundle" => false,
                 "clone" | "master" => {
-                    graph.add_clone(cluster, inside, &meta, status);
+                    graph.add_clone(cluster, children, &meta, status);
                     meta.amount("clone-node-max").unwrap_or(1) == 1
                         && meta.amount("clone-min").unwrap_or(1) == 1
                 }
                 _ => {
-                    graph.add_singles(cluster, inside, &meta, status);
+                    graph.add_primitive_or_group(cluster, children, &meta, status);
                     meta.flag("collocated") != Some(false) && meta.flag("ordered") != Some(false)
                 }
             };
@@ -53,17 +55,25 @@ impl<'a> Graph<'a> {
                 );
             }
         }
-        for primitive in primitives.iter().filter(|one| !one.template.is_empty()) {
-            let own = graph.find(primitive.id).first().copied();
-            graph.ids.entry(primitive.template).or_default().extend(own);
+        for primitive in primitives
+            .iter()
+            .filter(|primitive| !primitive.template.is_empty())
+        {
+            let resource = graph.find(primitive.id).first().copied();
+            graph
+                .ids
+                .entry(primitive.template)
+                .or_default()
+                .extend(resource);
         }
-        for tag in cib.at("configuration/tags/tag") {
+        for tag in cib.select("configuration/tags/tag") {
             let tagged = tag
-                .all("obj_ref")
-                .filter_map(|one| graph.find(one.get("id")).first().copied());
+                .children_named("obj_ref")
+                .filter_map(|reference| graph.find(reference.get("id")).first().copied());
             graph.ids.insert(tag.get("id"), tagged.collect());
         }
-        let resources = graph.resources.iter().map(|one| one.name.clone());
+        // Rank the resources by ID, which determines the order of colocations.
+        let resources = graph.resources.iter().map(|resource| resource.name.clone());
         for ((_, position), rank) in resources
             .zip(0..)
             .collect::<BTreeSet<(String, usize)>>()
@@ -80,7 +90,7 @@ impl<'a> Graph<'a> {
     }
 
     /// The members of a group, or any other resource itself.
-    pub(super) fn parts(&self, resource: usize) -> Vec<usize> {
+    pub(super) fn members_or_self(&self, resource: usize) -> Vec<usize> {
         self.members
             .get(&resource)
             .cloned()
@@ -89,7 +99,7 @@ impl<'a> Graph<'a> {
 
     /// The VMs that a resource is or contains, by their index in the plan.
     pub(super) fn vms_in(&self, resource: usize) -> impl Iterator<Item = usize> {
-        self.parts(resource)
+        self.members_or_self(resource)
             .into_iter()
             .filter_map(|part| self.vms.get(&part).copied())
     }
@@ -98,7 +108,7 @@ impl<'a> Graph<'a> {
         self.resources[resource].kind == ResourceKind::Clone
     }
 
-    fn add(&mut self, id: &'a str, kind: ResourceKind, meta: &Values<'_>) -> usize {
+    fn add(&mut self, id: &'a str, kind: ResourceKind, meta: &Attributes<'_>) -> usize {
         let mut resource = Resource::default();
         (resource.name, resource.kind) = (id.to_owned(), kind);
         resource.priority = meta.score("priority").unwrap_or(0);
@@ -108,20 +118,20 @@ impl<'a> Graph<'a> {
     }
 
     /// Adds a primitive, or a group and its members.
-    fn add_singles(
+    fn add_primitive_or_group(
         &mut self,
-        cluster: &Collected,
-        inside: &[Primitive<'a>],
-        meta: &Values<'_>,
+        cluster: &CollectedCluster,
+        children: &[Primitive<'a>],
+        meta: &Attributes<'_>,
         status: &Status<'_>,
     ) {
-        let top = inside[0].top;
+        let top = children[0].top_level;
         let group =
             (top.name == "group").then(|| self.add(top.get("id"), ResourceKind::Group, meta));
-        for primitive in inside {
+        for primitive in children {
             let position = self.add(primitive.id, ResourceKind::Primitive, &primitive.meta);
             let resource = &mut self.resources[position];
-            if let Some(vm) = cluster.vm(primitive.id) {
+            if let Some(vm) = cluster.vm_index(primitive.id) {
                 resource.kind = ResourceKind::Vm;
                 self.vms.insert(position, vm);
             }
@@ -140,33 +150,36 @@ impl<'a> Graph<'a> {
 
     fn add_clone(
         &mut self,
-        cluster: &Collected,
-        inside: &[Primitive<'a>],
-        meta: &Values<'_>,
+        cluster: &CollectedCluster,
+        children: &[Primitive<'a>],
+        meta: &Attributes<'_>,
         status: &Status<'_>,
     ) {
-        let top = inside[0].top;
+        let top = children[0].top_level;
         let position = self.add(top.get("id"), ResourceKind::Clone, meta);
-        let ids = top.all("group").map(|group| group.get("id"));
+        let ids = top.children_named("group").map(|group| group.get("id"));
         self.ids.extend(
-            ids.chain(inside.iter().map(|one| one.id))
+            ids.chain(children.iter().map(|primitive| primitive.id))
                 .map(|id| (id, vec![position])),
         );
         let clone = &mut self.resources[position];
-        clone.stickiness = inside[0].meta.score("resource-stickiness").unwrap_or(1);
-        clone.disabled = inside.iter().any(Primitive::is_disabled);
-        clone.unmanaged = inside.iter().any(Primitive::is_unmanaged);
-        clone.hosts = cluster.host_names(status.active(inside[0].id));
-        clone.primitives = Some(inside.len() as u32).filter(|count| *count > 1);
+        clone.stickiness = children[0].meta.score("resource-stickiness").unwrap_or(1);
+        clone.disabled = children.iter().any(Primitive::is_disabled);
+        clone.unmanaged = children.iter().any(Primitive::is_unmanaged);
+        clone.hosts = cluster.host_names(status.active(children[0].id));
+        clone.primitives = Some(children.len() as u32).filter(|count| *count > 1);
         clone.clone_max = meta.text("clone-max").parse().ok();
-        for (name, amount) in inside.iter().flat_map(|one| one.utilization.amounts()) {
+        for (name, amount) in children
+            .iter()
+            .flat_map(|primitive| primitive.utilization.amounts())
+        {
             let sum = clone.utilization.entry(name).or_default();
             *sum = sum.saturating_add(amount);
         }
-        if top.name == "master" || meta.is("promotable") {
+        if top.name == "master" || meta.is_enabled("promotable") {
             let count = |name: &str| meta.text(name).parse().ok();
             clone.promoted_max = count("promoted-max").or(count("master-max")).unwrap_or(1);
-            clone.promoted_hosts = cluster.host_names(status.promoted(inside[0].id));
+            clone.promoted_hosts = cluster.host_names(status.promoted(children[0].id));
         }
     }
 }

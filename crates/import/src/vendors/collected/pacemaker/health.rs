@@ -2,16 +2,16 @@
 //!
 //! Source: “Tracking Node Health” in Pacemaker Explained.
 
-use super::super::Collected;
+use super::super::CollectedCluster;
 use super::Node;
-use super::values::{Values, score};
+use super::values::{Attributes, score};
 use crate::model::pacemaker::INFINITY;
 use crate::model::{CheckKind, NoteResult};
 
 /// Returns the hosts with a health score of `-INFINITY`, and reports those with other scores.
 pub(super) fn banned_hosts(
-    cluster: &mut Collected,
-    options: &Values<'_>,
+    cluster: &mut CollectedCluster,
+    options: &Attributes<'_>,
     nodes: &[Node<'_>],
 ) -> Vec<String> {
     let option = |name: &str| options.score(name).unwrap_or(0);

@@ -4,17 +4,17 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::super::Collected;
+use super::super::CollectedCluster;
 use super::super::cluster::UNREAD_RULE;
 use super::Node;
-use super::graph::Graph;
+use super::graph::ResourceGraph;
 use super::resources::Primitive;
 use super::status::Status;
 use super::values::{is_promoted_role, score};
 use super::xml::Element;
 use crate::model::pacemaker::{INFINITY, ResourceKind, add_scores};
 
-/// The most pairs of a constraint and a resource that are read.
+/// The maximum number of (constraint, resource) pairs that are read.
 const MAX_APPLICATIONS: usize = 200_000;
 
 /// A score that a constraint gives to a host.
@@ -24,15 +24,16 @@ struct Location<'a> {
     is_for_promotion: bool,
 }
 
-fn add(scores: &mut BTreeMap<String, i32>, host: &str, score: i32) {
+fn add_score(scores: &mut BTreeMap<String, i32>, host: &str, score: i32) {
     let sum = scores.entry(host.to_owned()).or_default();
     *sum = add_scores(*sum, score);
 }
 
-/// In an opt-in cluster, a resource runs only on nodes that a constraint names.
+/// Adds the scores of all location constraints to the resources. In an opt-in cluster, a resource
+/// runs only on nodes that a constraint names.
 pub(super) fn apply_constraints(
-    cluster: &mut Collected,
-    graph: &mut Graph<'_>,
+    cluster: &mut CollectedCluster,
+    graph: &mut ResourceGraph<'_>,
     cib: &Element,
     nodes: &[Node<'_>],
     is_opt_in: bool,
@@ -40,18 +41,19 @@ pub(super) fn apply_constraints(
     // A resource with exclusive discovery runs only on the nodes of such constraints.
     let mut exclusive: BTreeMap<usize, BTreeSet<&str>> = BTreeMap::new();
     let mut applications = 0;
-    for constraint in cib.at("configuration/constraints/rsc_location") {
-        let in_sets = constraint.at("resource_set/resource_ref").into_iter();
+    for constraint in cib.select("configuration/constraints/rsc_location") {
+        let in_sets = constraint.select("resource_set/resource_ref").into_iter();
         let ids = in_sets
-            .map(|one| one.get("id"))
+            .map(|reference| reference.get("id"))
             .chain([constraint.get("rsc")]);
         let resources = ids
             .flat_map(|id| graph.find(id))
-            .flat_map(|one| graph.parts(*one).into_iter().enumerate());
+            .flat_map(|resource| graph.members_or_self(*resource).into_iter().enumerate());
+        // (position within its group, resource index)
         let parts: Vec<(usize, usize)> = resources.take(MAX_APPLICATIONS - applications).collect();
         applications += parts.len();
         let Some(locations) =
-            locations(constraint, nodes).filter(|_| applications < MAX_APPLICATIONS)
+            evaluate_constraint(constraint, nodes).filter(|_| applications < MAX_APPLICATIONS)
         else {
             cluster.flag(UNREAD_RULE, constraint.get("id"));
             continue;
@@ -60,7 +62,7 @@ pub(super) fn apply_constraints(
             let resource = &mut graph.resources[part];
             for location in &locations {
                 if location.is_for_promotion {
-                    add(
+                    add_score(
                         &mut resource.promotion_scores,
                         location.host,
                         location.score,
@@ -68,7 +70,7 @@ pub(super) fn apply_constraints(
                     continue;
                 }
                 // A group's score goes to its first member, which the others follow.
-                add(
+                add_score(
                     &mut resource.scores,
                     location.host,
                     if position == 0 { location.score } else { 0 },
@@ -80,13 +82,15 @@ pub(super) fn apply_constraints(
         }
     }
     let resources = graph.resources.iter_mut().enumerate();
-    for (position, resource) in resources.filter(|(_, one)| one.kind != ResourceKind::Group) {
+    for (position, resource) in
+        resources.filter(|(_, resource)| resource.kind != ResourceKind::Group)
+    {
         for node in nodes {
             let is_excluded = exclusive
                 .get(&position)
                 .is_some_and(|hosts| !hosts.contains(node.host.as_str()));
             if is_excluded || (is_opt_in && !resource.scores.contains_key(&node.host)) {
-                add(&mut resource.scores, &node.host, -INFINITY);
+                add_score(&mut resource.scores, &node.host, -INFINITY);
             }
         }
         resource.scores.retain(|_, score| *score != 0);
@@ -95,7 +99,7 @@ pub(super) fn apply_constraints(
 
 /// Bans the nodes that are unhealthy or on which a resource has failed, and adds the promotion scores.
 pub(super) fn apply_status(
-    graph: &mut Graph<'_>,
+    graph: &mut ResourceGraph<'_>,
     primitives: &[Primitive<'_>],
     nodes: &[Node<'_>],
     status: &Status<'_>,
@@ -107,20 +111,21 @@ pub(super) fn apply_status(
         };
         let resource = &mut graph.resources[position];
         for node in nodes {
-            let is_unhealthy =
-                unhealthy.contains(&node.host) && !primitive.meta.is("allow-unhealthy-nodes");
+            let is_unhealthy = unhealthy.contains(&node.host)
+                && !primitive.meta.is_enabled("allow-unhealthy-nodes");
             if is_unhealthy
                 || status.has_hard_error(primitive.id, node.name)
                 || has_reached_threshold(primitive, node)
             {
-                add(&mut resource.scores, &node.host, -INFINITY);
+                add_score(&mut resource.scores, &node.host, -INFINITY);
             }
             if resource.promoted_max > 0 {
-                let own = attribute_scores(node, &format!("master-{}", primitive.id)).next();
-                add(
+                let promotion_score =
+                    attribute_scores(node, &format!("master-{}", primitive.id)).next();
+                add_score(
                     &mut resource.promotion_scores,
                     &node.host,
-                    own.unwrap_or(-1),
+                    promotion_score.unwrap_or(-1),
                 );
             }
         }
@@ -141,31 +146,41 @@ pub(super) fn fail_count(primitive: &Primitive<'_>, node: &Node<'_>) -> i32 {
 
 /// The values of a node attribute, including those for single operations and clone instances.
 fn attribute_scores<'a>(node: &'a Node<'a>, name: &'a str) -> impl Iterator<Item = i32> {
-    let later = node.attributes.pairs.range::<&str, _>(name..);
-    let suffixes = later.map_while(move |(key, value)| Some((key.strip_prefix(name)?, value)));
-    let own = suffixes.filter(|(suffix, _)| suffix.is_empty() || suffix.starts_with(['#', ':']));
-    own.filter_map(|(_, value)| score(value))
+    let candidates = node.attributes.pairs.range::<&str, _>(name..);
+    let suffixes = candidates.map_while(move |(key, value)| Some((key.strip_prefix(name)?, value)));
+    let matching =
+        suffixes.filter(|(suffix, _)| suffix.is_empty() || suffix.starts_with(['#', ':']));
+    matching.filter_map(|(_, value)| score(value))
 }
 
-/// `None`: the constraint uses a pattern, a date or something else that is not read.
-fn locations<'a>(constraint: &Element, nodes: &'a [Node<'_>]) -> Option<Vec<Location<'a>>> {
-    if !constraint.get("rsc-pattern").is_empty() || constraint.all("lifetime").next().is_some() {
+/// The scores that a constraint gives to the nodes. Returns `None` if it uses a pattern, a date or
+/// another unsupported feature.
+fn evaluate_constraint<'a>(
+    constraint: &Element,
+    nodes: &'a [Node<'_>],
+) -> Option<Vec<Location<'a>>> {
+    if !constraint.get("rsc-pattern").is_empty()
+        || constraint.children_named("lifetime").next().is_some()
+    {
         return None;
     }
-    let has_role = |element: &Element| is_promoted_role(element.get("role"));
-    let mut found = Vec::new();
+    let has_promoted_role = |element: &Element| is_promoted_role(element.get("role"));
+    let mut locations = Vec::new();
     for node in nodes {
         let mut push = |score: i32, source: &Element| {
-            found.push(Location {
+            locations.push(Location {
                 host: &node.host,
                 score,
-                is_for_promotion: has_role(source) || constraint.all("resource_set").any(has_role),
+                is_for_promotion: has_promoted_role(source)
+                    || constraint
+                        .children_named("resource_set")
+                        .any(has_promoted_role),
             });
         };
         if constraint.get("node").eq_ignore_ascii_case(node.name) {
             push(score(constraint.get("score"))?, constraint);
         }
-        for rule in constraint.all("rule") {
+        for rule in constraint.children_named("rule") {
             match (is_satisfied(rule, node)?, rule.get("score-attribute")) {
                 (false, _) => {}
                 (true, "") => push(score(rule.get("score"))?, rule),
@@ -173,21 +188,22 @@ fn locations<'a>(constraint: &Element, nodes: &'a [Node<'_>]) -> Option<Vec<Loca
             }
         }
     }
-    Some(found)
+    Some(locations)
 }
 
-/// Evaluates a rule or one of its conditions with a node's present attributes.
+/// Evaluates a rule or one of its conditions with a node's current attributes. Returns `None` if it
+/// is unsupported.
 fn is_satisfied(condition: &Element, node: &Node<'_>) -> Option<bool> {
     if condition.name == "rule" && condition.get("id-ref").is_empty() {
-        let each = condition
+        let results = condition
             .children
             .iter()
             .map(|child| is_satisfied(child, node));
-        let each: Vec<bool> = each.collect::<Option<_>>()?;
+        let results: Vec<bool> = results.collect::<Option<_>>()?;
         return Some(if condition.get("boolean-op") == "or" {
-            each.contains(&true)
+            results.contains(&true)
         } else {
-            !each.contains(&false)
+            !results.contains(&false)
         });
     }
     if condition.name != "expression" || !matches!(condition.get("value-source"), "" | "literal") {

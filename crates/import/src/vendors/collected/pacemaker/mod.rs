@@ -1,4 +1,4 @@
-//! Reads Pacemaker's CIB, as printed by `cibadmin --query`.
+//! Reads Pacemaker's Cluster Information Base (CIB), as printed by `cibadmin --query`.
 //!
 //! Sizes come from utilization attributes. Sources: Pacemaker Explained, and the agents `VirtualDomain` and
 //! `NodeUtilization` in resource-agents.
@@ -16,7 +16,7 @@ mod xml;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Collected;
+use super::CollectedCluster;
 use super::cluster::VM_IS_DOWN;
 use super::corosync::Corosync;
 use super::envelope::Envelope;
@@ -31,10 +31,10 @@ use crate::model::{
 };
 use crate::units::{CpuRatio, Memory};
 use fencing::Fencing;
-use graph::Graph;
+use graph::ResourceGraph;
 use resources::Primitive;
 use status::Status;
-use values::{Values, milliseconds};
+use values::{Attributes, milliseconds};
 use xml::Element;
 
 /// Pacemaker's timeout for an operation that has none configured.
@@ -62,8 +62,8 @@ struct Node<'a> {
     host: String,
     is_online: bool,
     /// Its transient and permanent attributes.
-    attributes: Values<'a>,
-    utilization: Values<'a>,
+    attributes: Attributes<'a>,
+    utilization: Attributes<'a>,
 }
 
 impl Node<'_> {
@@ -71,28 +71,31 @@ impl Node<'_> {
     fn takes_no_resources(&self, primitives: &[Primitive<'_>]) -> bool {
         ["standby", "maintenance", "terminate"]
             .iter()
-            .any(|name| self.attributes.is(name))
+            .any(|name| self.attributes.is_enabled(name))
             || !matches!(self.attributes.text("shutdown"), "" | "0")
-            || primitives
-                .iter()
-                .any(|one| one.causes_standby && locations::fail_count(one, self) > 0)
+            || primitives.iter().any(|primitive| {
+                primitive.causes_standby && locations::fail_count(primitive, self) > 0
+            })
     }
 }
 
 /// Reads a CIB. The collector's envelope adds Corosync's settings.
-pub(super) fn read(text: &str, envelope: Option<&Envelope<'_>>) -> Result<Collected, Problem> {
+pub(super) fn read(
+    text: &str,
+    envelope: Option<&Envelope<'_>>,
+) -> Result<CollectedCluster, Problem> {
     let cib = xml::parse(text)?;
-    let options = Values::new(cib.at("configuration/crm_config/cluster_property_set"));
+    let options = Attributes::new(cib.select("configuration/crm_config/cluster_property_set"));
     let name = Some(options.text("cluster-name")).filter(|name| !name.is_empty());
-    let mut cluster = Collected::new(name.unwrap_or("Pacemaker"), PlatformId::KvmPacemaker);
+    let mut cluster = CollectedCluster::new(name.unwrap_or("Pacemaker"), PlatformId::KvmPacemaker);
     let status = status::read(&cib);
     let mut nodes = read_nodes(&cib, status.as_ref());
     let primitives = resources::primitives(&cib);
     let vms: Vec<&Primitive<'_>> = primitives
         .iter()
-        .filter(|one| one.is_vm && one.is_single())
+        .filter(|primitive| primitive.is_vm && primitive.is_single())
         .collect();
-    let memory = memory_attribute(&nodes, &vms);
+    let memory_key = memory_attribute(&nodes, &vms);
     if status.is_none() {
         cluster.note(
             Inventory,
@@ -100,13 +103,20 @@ pub(super) fn read(text: &str, envelope: Option<&Envelope<'_>>) -> Result<Collec
             "The CIB has no status section, so node states and current hosts are unknown.",
         );
     }
-    add_hosts(&mut cluster, &mut nodes, &primitives, memory)?;
+    add_hosts(&mut cluster, &mut nodes, &primitives, memory_key)?;
     set_policy(&mut cluster, &options, &vms);
-    add_vms(&mut cluster, &cib, &nodes, &vms, memory, status.as_ref());
+    add_vms(
+        &mut cluster,
+        &cib,
+        &nodes,
+        &vms,
+        memory_key,
+        status.as_ref(),
+    );
     let status = status.unwrap_or_default();
     let mut configuration =
         read_configuration(&mut cluster, &cib, &options, &nodes, &primitives, &status);
-    memory.clone_into(&mut configuration.memory_attribute);
+    memory_key.clone_into(&mut configuration.memory_attribute);
     if let Some(text) = envelope.and_then(|envelope| envelope.optional("corosync")) {
         [
             configuration.token_milliseconds,
@@ -124,7 +134,7 @@ pub(super) fn read(text: &str, envelope: Option<&Envelope<'_>>) -> Result<Collec
     set_quorum(&mut cluster, &cib, &options, &nodes, envelope)?;
     for primitive in primitives
         .iter()
-        .filter(|one| one.is_vm && !one.is_single())
+        .filter(|primitive| primitive.is_vm && !primitive.is_single())
     {
         cluster.flag(
             (
@@ -150,12 +160,12 @@ pub(super) fn read(text: &str, envelope: Option<&Envelope<'_>>) -> Result<Collec
     }
     let conditional = primitives
         .iter()
-        .filter(|one| one.meta.is_partial || one.utilization.is_partial)
-        .map(|one| one.id);
-    let of_nodes = nodes
+        .filter(|primitive| primitive.meta.is_partial || primitive.utilization.is_partial)
+        .map(|primitive| primitive.id);
+    let conditional_nodes = nodes
         .iter()
         .filter(|node| node.attributes.is_partial || node.utilization.is_partial);
-    let conditional = conditional.chain(of_nodes.map(|node| node.name));
+    let conditional = conditional.chain(conditional_nodes.map(|node| node.name));
     for name in conditional.chain(options.is_partial.then_some("crm_config")) {
         cluster.flag(
             (
@@ -180,11 +190,11 @@ fn read_nodes<'a>(cib: &'a Element, status: Option<&Status<'a>>) -> Vec<Node<'a>
             attributes: transient
                 .cloned()
                 .unwrap_or_default()
-                .or(&Values::new(node.at("instance_attributes"))),
-            utilization: Values::new(node.at("utilization")),
+                .or(&Attributes::new(node.select("instance_attributes"))),
+            utilization: Attributes::new(node.select("utilization")),
         }
     };
-    cib.at("configuration/nodes/node")
+    cib.select("configuration/nodes/node")
         .into_iter()
         .map(read)
         .collect()
@@ -192,22 +202,22 @@ fn read_nodes<'a>(cib: &'a Element, status: Option<&Status<'a>>) -> Vec<Node<'a>
 
 /// Reads the resources, constraints and fencing, and derives the VMs' owners, rules and priorities from them.
 fn read_configuration(
-    cluster: &mut Collected,
+    cluster: &mut CollectedCluster,
     cib: &Element,
-    options: &Values<'_>,
+    options: &Attributes<'_>,
     nodes: &[Node<'_>],
     primitives: &[Primitive<'_>],
     status: &Status<'_>,
 ) -> Configuration {
     let mut configuration = Configuration::default();
-    let defaults = Values::new(cib.at("configuration/rsc_defaults/meta_attributes"));
+    let defaults = Attributes::new(cib.select("configuration/rsc_defaults/meta_attributes"));
     configuration.stickiness = defaults.score("resource-stickiness").unwrap_or(0);
     for node in nodes {
         let mut stored = stored::Node::default();
         (stored.name, stored.utilization) = (node.host.clone(), node.utilization.amounts());
         configuration.nodes.push(stored);
     }
-    let mut graph = Graph::new(cluster, cib, primitives, status);
+    let mut graph = ResourceGraph::new(cluster, cib, primitives, status);
     let is_opt_in = options.flag("symmetric-cluster") == Some(false);
     locations::apply_constraints(cluster, &mut graph, cib, nodes, is_opt_in);
     let unhealthy = health::banned_hosts(cluster, options, nodes);
@@ -227,7 +237,8 @@ fn read_configuration(
     configuration
 }
 
-/// Chooses the attribute that VMs have, preferring one that nodes have too.
+/// Chooses the utilization attribute for memory among those that VMs have, preferring one that
+/// nodes have too.
 fn memory_attribute(nodes: &[Node<'_>], vms: &[&Primitive<'_>]) -> &'static str {
     let on_nodes = |name: &&str| {
         nodes
@@ -245,16 +256,16 @@ fn memory_attribute(nodes: &[Node<'_>], vms: &[&Primitive<'_>]) -> &'static str 
 }
 
 fn add_hosts(
-    cluster: &mut Collected,
+    cluster: &mut CollectedCluster,
     nodes: &mut [Node<'_>],
     primitives: &[Primitive<'_>],
-    memory: &str,
+    memory_key: &str,
 ) -> Result<(), Problem> {
     for node in nodes {
-        let size = Memory::from_mib(node.utilization.amount(memory).unwrap_or(0).into());
+        let size = Memory::from_mib(node.utilization.amount(memory_key).unwrap_or(0).into());
         let cores = node.utilization.amount(CPU_ATTRIBUTE);
         let mut host = HostGroup::new(node.name, size, cores.unwrap_or(0));
-        // Utilization is what is left for resources.
+        // A node's utilization is the capacity available to resources, so no reserve applies.
         host.reserve = (size > Memory::ZERO).then_some(Memory::ZERO);
         if !node.is_online {
             host.state = HostState::Offline;
@@ -277,35 +288,35 @@ fn add_hosts(
 }
 
 fn add_vms(
-    cluster: &mut Collected,
+    cluster: &mut CollectedCluster,
     cib: &Element,
     nodes: &[Node<'_>],
     vms: &[&Primitive<'_>],
-    memory: &str,
+    memory_key: &str,
     status: Option<&Status<'_>>,
 ) {
-    let defaults = Values::new(cib.at("configuration/op_defaults/meta_attributes"));
+    let defaults = Attributes::new(cib.select("configuration/op_defaults/meta_attributes"));
     let timeout = milliseconds(defaults.text("timeout")).unwrap_or(DEFAULT_TIMEOUT_MILLISECONDS);
     let enforces_utilization = cluster.plan.policy.scheduler != Some(Scheduler::PacemakerDefault);
     let mut exhausted = BTreeSet::new();
     let unmanaged: BTreeSet<&str> = nodes
         .iter()
-        .filter(|node| node.attributes.is("maintenance"))
+        .filter(|node| node.attributes.is_enabled("maintenance"))
         .map(|node| node.name)
         .collect();
     for primitive in vms {
-        let size = Memory::from_mib(primitive.utilization.amount(memory).unwrap_or(0).into());
+        let size = Memory::from_mib(primitive.utilization.amount(memory_key).unwrap_or(0).into());
         let mut vm = VmGroup::new(
             primitive.id,
             size,
             primitive.utilization.amount(CPU_ATTRIBUTE).unwrap_or(0),
         );
-        vm.restarts_to_move = !primitive.meta.is("allow-migrate");
+        vm.restarts_to_move = !primitive.meta.is_enabled("allow-migrate");
         vm.migration_timeout_seconds = Some(primitive.migration_timeout.unwrap_or(timeout) / 1_000);
         let active = status.map_or(&[][..], |status| status.active(primitive.id));
         if active.len() > 1 {
-            const TWICE: &str = "These VMs are recorded as active on several nodes: {}. Collect the inventory again.";
-            cluster.flag((Ha, Unread, TWICE), primitive.id);
+            const MULTIPLY_ACTIVE: &str = "These VMs are recorded as active on several nodes: {}. Collect the inventory again.";
+            cluster.flag((Ha, Unread, MULTIPLY_ACTIVE), primitive.id);
         }
         let host = active.last().copied();
         let (is_managed, should_run) = (!primitive.is_unmanaged(), !primitive.is_disabled());
@@ -337,7 +348,8 @@ fn add_vms(
     }
 }
 
-/// The attributes of which a VM needs more than any node has, each with the largest capacity: `hv_memory=0`.
+/// The utilization attributes for which a VM's demand exceeds every node's capacity. Each is
+/// formatted with the largest capacity, as in `hv_memory=0`.
 fn exceeded_attributes(vm: &Primitive<'_>, nodes: &[Node<'_>]) -> impl Iterator<Item = String> {
     vm.utilization
         .amounts()
@@ -352,7 +364,7 @@ fn exceeded_attributes(vm: &Primitive<'_>, nodes: &[Node<'_>]) -> impl Iterator<
         })
 }
 
-fn set_policy(cluster: &mut Collected, options: &Values<'_>, vms: &[&Primitive<'_>]) {
+fn set_policy(cluster: &mut CollectedCluster, options: &Attributes<'_>, vms: &[&Primitive<'_>]) {
     let scheduler = match options
         .text("placement-strategy")
         .to_ascii_lowercase()
@@ -365,7 +377,8 @@ fn set_policy(cluster: &mut Collected, options: &Values<'_>, vms: &[&Primitive<'
     };
     let policy = &mut cluster.plan.policy;
     policy.scheduler = Some(scheduler);
-    policy.ha_enabled = Some(!options.is("maintenance-mode") && !options.is("stop-all-resources"));
+    policy.ha_enabled =
+        Some(!options.is_enabled("maintenance-mode") && !options.is_enabled("stop-all-resources"));
     // These strategies do not overcommit any attribute.
     if scheduler != Scheduler::PacemakerDefault
         && vms
@@ -377,9 +390,9 @@ fn set_policy(cluster: &mut Collected, options: &Values<'_>, vms: &[&Primitive<'
 }
 
 fn set_quorum(
-    cluster: &mut Collected,
+    cluster: &mut CollectedCluster,
     cib: &Element,
-    options: &Values<'_>,
+    options: &Attributes<'_>,
     nodes: &[Node<'_>],
     envelope: Option<&Envelope<'_>>,
 ) -> Result<(), Problem> {

@@ -1,12 +1,19 @@
-//! Derives the owners and affinity of VMs from their own scores and from the resources that they need.
+//! Derives the owners and affinity of VMs from their own scores and from the resources that they
+//! need.
+//!
+//! Mandatory colocations form a dependency graph. Bans propagate through it by depth-first search,
+//! and its connected components become affinity rules.
+//!
+//! Invariant: a resource counts as banned from every host from which one of its dependencies is
+//! banned.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::super::Collected;
+use super::super::CollectedCluster;
 use super::super::cluster::Finding;
 use super::constraints::add_rule;
-use super::graph::Graph;
+use super::graph::ResourceGraph;
 use crate::model::pacemaker::{Colocation, Configuration, INFINITY, Resource, add_scores};
 use crate::model::{CheckKind, NoteResult};
 
@@ -20,13 +27,17 @@ const CONFINED: Finding = (
 struct Dependency {
     dependent: usize,
     primary: usize,
+    /// Whether the dependent needs a promoted instance of the primary.
     needs_promotion: bool,
+    /// Whether the plan already has a placement rule for this colocation.
     has_rule: bool,
 }
 
+/// Sets each VM's possible and preferred owners and whether it restarts to move, and adds the
+/// implied affinity rules.
 pub(super) fn apply(
-    cluster: &mut Collected,
-    graph: &mut Graph<'_>,
+    cluster: &mut CollectedCluster,
+    graph: &mut ResourceGraph<'_>,
     configuration: &mut Configuration,
 ) {
     let dependencies = dependencies(graph, configuration);
@@ -65,19 +76,25 @@ pub(super) fn apply(
             cluster.plan.vms[*vm].restarts_to_move = true;
         }
     }
-    for together in sharing_a_node(graph, dependencies.iter().filter(|one| !one.has_rule)) {
-        let first = &graph.resources[together[0]];
+    for colocated in colocated_sets(
+        graph,
+        dependencies
+            .iter()
+            .filter(|dependency| !dependency.has_rule),
+    ) {
+        let first = &graph.resources[colocated[0]];
         let rule = add_rule(
             cluster,
             graph,
             first.group.as_ref().unwrap_or(&first.name),
             INFINITY,
-            &together,
+            &colocated,
         );
-        for member in together
+        for member in colocated
             .iter()
-            .filter(|one| rule.is_some() && graph.vms.contains_key(one))
+            .filter(|resource| rule.is_some() && graph.vms.contains_key(resource))
         {
+            // A colocation of the VM with itself marks the rule as derived from the CIB.
             let mut marker = Colocation::default();
             marker.dependent.clone_from(&graph.resources[*member].name);
             (marker.primary, marker.score, marker.rule) =
@@ -98,7 +115,7 @@ fn total_score(resource: &Resource, host: &String) -> i32 {
 }
 
 /// The mandatory colocations, including those inside groups.
-fn dependencies(graph: &Graph<'_>, configuration: &Configuration) -> Vec<Dependency> {
+fn dependencies(graph: &ResourceGraph<'_>, configuration: &Configuration) -> Vec<Dependency> {
     let pairs = graph
         .members
         .values()
@@ -109,11 +126,16 @@ fn dependencies(graph: &Graph<'_>, configuration: &Configuration) -> Vec<Depende
         needs_promotion: false,
         has_rule: false,
     });
-    let parts = |name: &str| graph.find(name).first().map(|one| graph.parts(*one));
+    let parts = |name: &str| {
+        graph
+            .find(name)
+            .first()
+            .map(|resource| graph.members_or_self(*resource))
+    };
     let mandatory = configuration
         .colocations
         .iter()
-        .filter(|one| one.score == INFINITY);
+        .filter(|colocation| colocation.score == INFINITY);
     let explicit = mandatory.filter_map(|colocation| {
         Some(Dependency {
             dependent: *parts(&colocation.dependent)?.first()?,
@@ -126,33 +148,44 @@ fn dependencies(graph: &Graph<'_>, configuration: &Configuration) -> Vec<Depende
 }
 
 /// The resources that cannot run on a host, and all that depend on them.
-fn banned_on(graph: &Graph<'_>, dependencies: &[Dependency], host: &String) -> BTreeSet<usize> {
-    let all = 0..graph.resources.len();
-    let mut direct: Vec<usize> = all
-        .filter(|one| total_score(&graph.resources[*one], host) < 0)
+fn banned_on(
+    graph: &ResourceGraph<'_>,
+    dependencies: &[Dependency],
+    host: &String,
+) -> BTreeSet<usize> {
+    let resources = 0..graph.resources.len();
+    let mut directly_banned: Vec<usize> = resources
+        .filter(|resource| total_score(&graph.resources[*resource], host) < 0)
         .collect();
     let mut dependents: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
-    for one in dependencies {
-        let promotion = graph.resources[one.primary].promotion_scores.get(host);
-        if one.needs_promotion && promotion.is_none_or(|score| *score < 0) {
-            direct.push(one.dependent);
+    for dependency in dependencies {
+        let promotion = graph.resources[dependency.primary]
+            .promotion_scores
+            .get(host);
+        if dependency.needs_promotion && promotion.is_none_or(|score| *score < 0) {
+            directly_banned.push(dependency.dependent);
         }
         dependents
-            .entry(one.primary)
+            .entry(dependency.primary)
             .or_default()
-            .push(one.dependent);
+            .push(dependency.dependent);
     }
-    take_reachable(&mut dependents, direct)
+    take_reachable(&mut dependents, directly_banned)
 }
 
 /// The resources that cannot migrate live, and those that both move with one and start after it.
 fn restarted_by_moves(
-    cluster: &Collected,
-    graph: &Graph<'_>,
+    cluster: &CollectedCluster,
+    graph: &ResourceGraph<'_>,
     configuration: &Configuration,
     dependencies: &[Dependency],
 ) -> BTreeSet<usize> {
-    let parts = |name: &str| graph.find(name).first().map(|one| graph.parts(*one));
+    let parts = |name: &str| {
+        graph
+            .find(name)
+            .first()
+            .map(|resource| graph.members_or_self(*resource))
+    };
     let mandatory = configuration.orders.iter().filter(|order| !order.optional);
     let explicit = mandatory
         .filter_map(|order| Some((*parts(&order.first)?.last()?, *parts(&order.then)?.first()?)));
@@ -160,47 +193,49 @@ fn restarted_by_moves(
         .members
         .values()
         .flat_map(|members| members.windows(2).map(|pair| (pair[0], pair[1])));
-    let mut sets = BTreeMap::new();
-    for (number, set) in sharing_a_node(graph, dependencies.iter())
+    let mut set_of_resource = BTreeMap::new();
+    for (set_index, set) in colocated_sets(graph, dependencies.iter())
         .into_iter()
         .enumerate()
     {
-        sets.extend(set.into_iter().map(|member| (member, number)));
+        set_of_resource.extend(set.into_iter().map(|member| (member, set_index)));
     }
     let mut followers: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
     for (first, then) in explicit.chain(in_groups) {
-        if sets.contains_key(&first) && sets.get(&first) == sets.get(&then) {
+        if set_of_resource.contains_key(&first)
+            && set_of_resource.get(&first) == set_of_resource.get(&then)
+        {
             followers.entry(first).or_default().push(then);
         }
     }
-    let restarts = |one: &usize| {
+    let restarts = |resource: &usize| {
         graph
             .vms
-            .get(one)
+            .get(resource)
             .is_none_or(|vm| cluster.plan.vms[*vm].restarts_to_move)
     };
     let sources = followers.keys().copied().filter(restarts).collect();
     take_reachable(&mut followers, sources)
 }
 
-/// The sets of resources that share a node because of these dependencies.
-fn sharing_a_node<'a>(
-    graph: &Graph<'_>,
+/// The connected components of resources that these dependencies force onto one node.
+fn colocated_sets<'a>(
+    graph: &ResourceGraph<'_>,
     dependencies: impl Iterator<Item = &'a Dependency>,
 ) -> Vec<Vec<usize>> {
     let mut neighbors: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
-    for one in dependencies {
+    for dependency in dependencies {
         let is_promoted_once =
-            one.needs_promotion && graph.resources[one.primary].promoted_max == 1;
-        if is_promoted_once || !graph.is_clone(one.primary) {
+            dependency.needs_promotion && graph.resources[dependency.primary].promoted_max == 1;
+        if is_promoted_once || !graph.is_clone(dependency.primary) {
             neighbors
-                .entry(one.primary)
+                .entry(dependency.primary)
                 .or_default()
-                .push(one.dependent);
+                .push(dependency.dependent);
             neighbors
-                .entry(one.dependent)
+                .entry(dependency.dependent)
                 .or_default()
-                .push(one.primary);
+                .push(dependency.primary);
         }
     }
     let mut sets = Vec::new();
@@ -210,7 +245,7 @@ fn sharing_a_node<'a>(
     sets
 }
 
-/// Everything that the edges lead to from `pending`. The edges that were followed are removed.
+/// Returns all vertices reachable from `pending`, and removes the traversed edges.
 fn take_reachable(
     edges: &mut BTreeMap<usize, Vec<usize>>,
     mut pending: Vec<usize>,

@@ -2,25 +2,26 @@
 
 use std::collections::BTreeMap;
 
-use super::values::{Values, milliseconds};
+use super::values::{Attributes, milliseconds};
 use super::xml::Element;
 
 /// Bounds the work of inheriting attributes.
 const MAX_INHERITED_VALUES: usize = 256;
 
+/// A single resource that one agent manages, such as a VM or a fence device.
 pub(super) struct Primitive<'a> {
     pub(super) id: &'a str,
     /// The top-level resource that contains it, which may be the primitive itself.
-    pub(super) top: &'a Element,
+    pub(super) top_level: &'a Element,
     pub(super) template: &'a str,
     pub(super) agent: &'a str,
     /// Whether a failed operation can put its node into standby.
     pub(super) causes_standby: bool,
     pub(super) is_vm: bool,
     pub(super) is_fence_device: bool,
-    pub(super) meta: Values<'a>,
-    pub(super) utilization: Values<'a>,
-    pub(super) parameters: Values<'a>,
+    pub(super) meta: Attributes<'a>,
+    pub(super) utilization: Attributes<'a>,
+    pub(super) parameters: Attributes<'a>,
     /// The timeout of its `migrate_to` operation in milliseconds.
     pub(super) migration_timeout: Option<u32>,
 }
@@ -33,21 +34,21 @@ impl Primitive<'_> {
     }
 
     pub(super) fn is_unmanaged(&self) -> bool {
-        self.meta.flag("is-managed") == Some(false) || self.meta.is("maintenance")
+        self.meta.flag("is-managed") == Some(false) || self.meta.is_enabled("maintenance")
     }
 
     /// Whether it runs once, and not as a clone or in a bundle.
     pub(super) fn is_single(&self) -> bool {
-        matches!(self.top.name.as_str(), "primitive" | "group")
+        matches!(self.top_level.name.as_str(), "primitive" | "group")
     }
 }
 
 pub(super) fn primitives(cib: &Element) -> Vec<Primitive<'_>> {
-    let templates = cib.at("configuration/resources/template").into_iter();
+    let templates = cib.select("configuration/resources/template").into_iter();
     let templates = templates.map(|element| {
         let (meta, utilization) = (
-            values(element, "meta_attributes"),
-            values(element, "utilization"),
+            attributes(element, "meta_attributes"),
+            attributes(element, "utilization"),
         );
         (
             element.get("id"),
@@ -55,45 +56,45 @@ pub(super) fn primitives(cib: &Element) -> Vec<Primitive<'_>> {
                 element,
                 meta,
                 utilization,
-                parameters: values(element, "instance_attributes"),
+                parameters: attributes(element, "instance_attributes"),
                 migration_timeout: migration_timeout(element),
             },
         )
     });
-    let mut walk = Walk {
+    let mut collector = PrimitiveCollector {
         templates: templates.collect(),
-        found: Vec::new(),
+        primitives: Vec::new(),
     };
-    let defaults = limited(Values::new(
-        cib.at("configuration/rsc_defaults/meta_attributes"),
+    let defaults = discard_if_oversized(Attributes::new(
+        cib.select("configuration/rsc_defaults/meta_attributes"),
     ));
-    for resources in cib.at("configuration/resources") {
-        for top in &resources.children {
-            walk.visit(top, top, &defaults);
+    for resources in cib.select("configuration/resources") {
+        for top_level in &resources.children {
+            collector.visit(top_level, top_level, &defaults);
         }
     }
-    walk.found
+    collector.primitives
 }
 
-fn values<'a>(element: &'a Element, set: &'a str) -> Values<'a> {
-    limited(Values::new(element.at(set)))
+fn attributes<'a>(element: &'a Element, set: &'a str) -> Attributes<'a> {
+    discard_if_oversized(Attributes::new(element.select(set)))
 }
 
 fn migration_timeout(element: &Element) -> Option<u32> {
     let operation = element
-        .at("operations/op")
+        .select("operations/op")
         .into_iter()
-        .find(|one| one.get("name") == "migrate_to")?;
+        .find(|operation| operation.get("name") == "migrate_to")?;
     milliseconds(operation.get("timeout")).or(milliseconds(
-        values(operation, "meta_attributes").text("timeout"),
+        attributes(operation, "meta_attributes").text("timeout"),
     ))
 }
 
-fn limited(values: Values<'_>) -> Values<'_> {
+fn discard_if_oversized(values: Attributes<'_>) -> Attributes<'_> {
     if values.pairs.len() > MAX_INHERITED_VALUES {
-        Values {
+        Attributes {
             is_partial: true,
-            ..Values::default()
+            ..Attributes::default()
         }
     } else {
         values
@@ -102,24 +103,24 @@ fn limited(values: Values<'_>) -> Values<'_> {
 
 struct Template<'a> {
     element: &'a Element,
-    meta: Values<'a>,
-    utilization: Values<'a>,
-    parameters: Values<'a>,
+    meta: Attributes<'a>,
+    utilization: Attributes<'a>,
+    parameters: Attributes<'a>,
     migration_timeout: Option<u32>,
 }
 
-struct Walk<'a> {
+struct PrimitiveCollector<'a> {
     templates: BTreeMap<&'a str, Template<'a>>,
-    found: Vec<Primitive<'a>>,
+    primitives: Vec<Primitive<'a>>,
 }
 
-impl<'a> Walk<'a> {
-    fn visit(&mut self, element: &'a Element, top: &'a Element, inherited: &Values<'a>) {
-        let mut meta = values(element, "meta_attributes");
+impl<'a> PrimitiveCollector<'a> {
+    fn visit(&mut self, element: &'a Element, top_level: &'a Element, inherited: &Attributes<'a>) {
+        let mut meta = attributes(element, "meta_attributes");
         match element.name.as_str() {
             "primitive" => {
-                let mut utilization = values(element, "utilization");
-                let mut parameters = values(element, "instance_attributes");
+                let mut utilization = attributes(element, "utilization");
+                let mut parameters = attributes(element, "instance_attributes");
                 let mut migration_timeout = migration_timeout(element);
                 let mut agent = element;
                 if let Some(template) = self.templates.get(element.get("template")) {
@@ -129,17 +130,17 @@ impl<'a> Walk<'a> {
                     migration_timeout = migration_timeout.or(template.migration_timeout);
                     agent = template.element;
                 }
-                self.found.push(Primitive {
+                self.primitives.push(Primitive {
                     id: element.get("id"),
-                    top,
+                    top_level,
                     template: element.get("template"),
                     is_vm: matches!(agent.get("type"), "VirtualDomain" | "Xen"),
                     is_fence_device: agent.get("class") == "stonith",
                     agent: agent.get("type"),
                     causes_standby: element
-                        .at("operations/op")
+                        .select("operations/op")
                         .iter()
-                        .any(|one| one.get("on-fail") == "standby"),
+                        .any(|operation| operation.get("on-fail") == "standby"),
                     parameters,
                     migration_timeout,
                     meta: meta.or(inherited),
@@ -149,7 +150,7 @@ impl<'a> Walk<'a> {
             "group" | "clone" | "master" | "bundle" => {
                 let meta = meta.or(inherited);
                 for child in &element.children {
-                    self.visit(child, top, &meta);
+                    self.visit(child, top_level, &meta);
                 }
             }
             _ => {}

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::values::{Values, is_true};
+use super::values::{Attributes, is_true};
 use super::xml::Element;
 
 /// Return codes of a resource that runs, and of one that is promoted. The second of each means “degraded”.
@@ -20,7 +20,7 @@ const STATUS_AGENT_MISSING: &str = "7";
 #[derive(Default)]
 pub(super) struct Status<'a> {
     /// The transient attributes of each node that is online.
-    pub(super) online: BTreeMap<&'a str, Values<'a>>,
+    pub(super) online: BTreeMap<&'a str, Attributes<'a>>,
     /// Pacemaker Remote nodes.
     pub(super) remote: Vec<&'a str>,
     resources: BTreeMap<&'a str, History<'a>>,
@@ -33,6 +33,7 @@ struct History<'a> {
     promoted: Vec<&'a str>,
     /// Nodes that it is leaving or migrating to. They count only if it is active nowhere.
     in_transit: Vec<&'a str>,
+    /// Nodes on which an incoming migration failed.
     failed_arrivals: Vec<&'a str>,
     banned: BTreeSet<&'a str>,
     is_banned_everywhere: bool,
@@ -40,7 +41,7 @@ struct History<'a> {
 
 /// Returns `None` for a CIB that has only a configuration.
 pub(super) fn read(cib: &Element) -> Option<Status<'_>> {
-    let states = cib.at("status/node_state");
+    let states = cib.select("status/node_state");
     let mut status = Status::default();
     for state in &states {
         let name = state.get("uname");
@@ -49,8 +50,9 @@ pub(super) fn read(cib: &Element) -> Option<Status<'_>> {
             status.remote.push(name);
         }
         // Since Pacemaker 2.1.7, membership is a time stamp, which is 0 for a node that has left.
-        let is_set = |key: &str, word: &str| {
-            state.get(key) == word || state.get(key).parse::<u64>().is_ok_and(|time| time > 0)
+        let is_set = |key: &str, legacy_value: &str| {
+            state.get(key) == legacy_value
+                || state.get(key).parse::<u64>().is_ok_and(|time| time > 0)
         };
         let has_joined = is_set("crmd", "online") && matches!(state.get("join"), "member" | "");
         if !is_set("in_ccm", "true") || !(is_remote || has_joined) {
@@ -58,9 +60,9 @@ pub(super) fn read(cib: &Element) -> Option<Status<'_>> {
         }
         status.online.insert(
             name,
-            Values::new(state.at("transient_attributes/instance_attributes")),
+            Attributes::new(state.select("transient_attributes/instance_attributes")),
         );
-        for resource in state.at("lrm/lrm_resources/lrm_resource") {
+        for resource in state.select("lrm/lrm_resources/lrm_resource") {
             // An instance of a clone may have a number after a colon.
             let id = resource.get("id").split(':').next().unwrap_or_default();
             status.resources.entry(id).or_default().add(name, resource);
@@ -69,7 +71,7 @@ pub(super) fn read(cib: &Element) -> Option<Status<'_>> {
     for history in status
         .resources
         .values_mut()
-        .filter(|one| one.active.is_empty())
+        .filter(|history| history.active.is_empty())
     {
         let has_arrived = |node: &&&str| {
             status.online.contains_key(**node) && !history.failed_arrivals.contains(node)
@@ -103,9 +105,11 @@ impl<'a> Status<'a> {
 }
 
 impl<'a> History<'a> {
+    /// Derives the primitive's state on `node` from its operation history there.
     fn add(&mut self, node: &'a str, resource: &'a Element) {
-        let (pending, completed): (Vec<&Element>, Vec<&Element>) =
-            (resource.all("lrm_rsc_op")).partition(|one| one.get("op-status") == STATUS_PENDING);
+        let (pending, completed): (Vec<&Element>, Vec<&Element>) = (resource
+            .children_named("lrm_rsc_op"))
+        .partition(|operation| operation.get("op-status") == STATUS_PENDING);
         for operation in &completed {
             let code = operation.get("rc-code");
             self.is_banned_everywhere |= code == FATAL_ERROR;
@@ -116,7 +120,7 @@ impl<'a> History<'a> {
         // A pending operation replaces the record of the one before it.
         match pending
             .iter()
-            .map(|one| one.get("operation"))
+            .map(|operation| operation.get("operation"))
             .find(|name| *name != "monitor")
         {
             Some("stop" | "migrate_to") => return self.in_transit.push(node),
@@ -125,7 +129,7 @@ impl<'a> History<'a> {
         }
         let Some(last) = completed
             .iter()
-            .max_by_key(|one| one.get("call-id").parse::<i64>().unwrap_or(-1))
+            .max_by_key(|operation| operation.get("call-id").parse::<i64>().unwrap_or(-1))
         else {
             return;
         };

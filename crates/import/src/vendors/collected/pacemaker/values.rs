@@ -48,34 +48,34 @@ pub(super) fn milliseconds(text: &str) -> Option<u32> {
     Some(number.parse::<u32>().ok()?.saturating_mul(factor))
 }
 
-/// The values of some name-value sets.
+/// The merged contents of one or more name-value (`nvpair`) sets.
 #[derive(Default, Clone)]
-pub(super) struct Values<'a> {
+pub(super) struct Attributes<'a> {
     pub(super) pairs: BTreeMap<&'a str, &'a str>,
     /// Whether a set was skipped, because it has a rule or refers to another one.
     pub(super) is_partial: bool,
 }
 
-impl<'a> Values<'a> {
+impl<'a> Attributes<'a> {
     /// Reads sets in Pacemaker's order, in which the first value of the set with the highest score wins.
-    pub(super) fn new(mut sets: Vec<&'a Element>) -> Values<'a> {
+    pub(super) fn new(mut sets: Vec<&'a Element>) -> Attributes<'a> {
         sets.sort_by_key(|set| {
             (
                 set.get("id") != "cib-bootstrap-options",
                 -score(set.get("score")).unwrap_or(0),
             )
         });
-        let mut values = Values::default();
+        let mut values = Attributes::default();
         for set in sets {
             let is_reference = |element: &Element| !element.get("id-ref").is_empty();
-            if set.all("rule").next().is_some()
+            if set.children_named("rule").next().is_some()
                 || is_reference(set)
                 || set.children.iter().any(is_reference)
             {
                 values.is_partial = true;
                 continue;
             }
-            for pair in set.all("nvpair") {
+            for pair in set.children_named("nvpair") {
                 values
                     .pairs
                     .entry(pair.get("name"))
@@ -86,7 +86,7 @@ impl<'a> Values<'a> {
     }
 
     /// Adds the values that are not set yet.
-    pub(super) fn or(mut self, inherited: &Values<'a>) -> Values<'a> {
+    pub(super) fn or(mut self, inherited: &Attributes<'a>) -> Attributes<'a> {
         for (name, value) in &inherited.pairs {
             self.pairs.entry(name).or_insert(value);
         }
@@ -102,7 +102,7 @@ impl<'a> Values<'a> {
         self.pairs.get(name).map(|value| is_true(value))
     }
 
-    pub(super) fn is(&self, name: &str) -> bool {
+    pub(super) fn is_enabled(&self, name: &str) -> bool {
         self.flag(name) == Some(true)
     }
 

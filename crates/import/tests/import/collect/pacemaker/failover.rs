@@ -9,12 +9,13 @@ use headroom::report::advice::action_sentences;
 use headroom::settings::Effort;
 use headroom::units::Memory;
 
-use super::{edited, open, summary, vm};
+use super::{open, replace_text, summary, vm};
 
 const STARTED: &str =
     r#"<lrm_rsc_op id="a" operation="start" call-id="1" rc-code="0" op-status="0"/>"#;
 
-fn set(tag: &str, pairs: &str) -> String {
+/// An XML element with an `<nvpair>` for each space-separated `name=value` in `pairs`.
+fn nvpair_set(tag: &str, pairs: &str) -> String {
     let pairs = pairs.split(' ').filter_map(|pair| pair.split_once('='));
     let pairs: String = pairs
         .map(|(name, value)| format!(r#"<nvpair name="{name}" value="{value}"/>"#))
@@ -22,22 +23,23 @@ fn set(tag: &str, pairs: &str) -> String {
     format!("<{tag}>{pairs}</{tag}>")
 }
 
-fn device(id: &str, parameters: &str) -> String {
+fn fence_device(id: &str, parameters: &str) -> String {
     format!(
         r#"<primitive id="{id}" class="stonith" type="fence_apc">{}</primitive>"#,
-        set("instance_attributes", parameters)
+        nvpair_set("instance_attributes", parameters)
     )
 }
 
-/// Nodes of 10 GiB. The VMs a, b and c have these sizes in GiB, and run on n1, n2 and n3.
+/// A CIB with three nodes of 10 GiB. The VMs a, b and c have these sizes in GiB, and run on n1, n2
+/// and n3.
 fn cib(sizes: [u32; 3], options: &str, devices: &str, sections: &str) -> String {
     let (mut nodes, mut vms, mut status) = (String::new(), String::new(), String::new());
     for (id, name, gib) in [(3, "c", sizes[2]), (2, "b", sizes[1]), (1, "a", sizes[0])] {
         nodes += &format!(
             r#"<node id="{id}" uname="n{id}">{}</node>"#,
-            set("utilization", "cpu=8 host_memory=10240 hv_memory=10240")
+            nvpair_set("utilization", "cpu=8 host_memory=10240 hv_memory=10240")
         );
-        let size = set(
+        let size = nvpair_set(
             "utilization",
             &format!("cpu=1 host_memory={0} hv_memory={0}", gib * 1024),
         );
@@ -51,13 +53,15 @@ fn cib(sizes: [u32; 3], options: &str, devices: &str, sections: &str) -> String 
     format!(
         "<cib><configuration><crm_config>{}</crm_config><nodes>{nodes}</nodes><resources>{vms}{devices}</resources>
         <rsc_defaults>{}</rsc_defaults>{sections}</configuration><status>{status}</status></cib>",
-        set("cluster_property_set", options),
-        set("meta_attributes", "resource-stickiness=100 allow-migrate=true")
+        nvpair_set("cluster_property_set", options),
+        nvpair_set("meta_attributes", "resource-stickiness=100 allow-migrate=true")
     )
 }
 
-fn fenced(sizes: [u32; 3], options: &str, constraints: &str) -> String {
-    let fence = device(
+/// Like `cib`, with one fence device for all nodes. Fencing is delayed by 15 s for n1 and 1 s for
+/// n2.
+fn cib_with_fencing(sizes: [u32; 3], options: &str, constraints: &str) -> String {
+    let fence = fence_device(
         "pdu",
         "pcmk_host_list=n1,n2,n3 pcmk_delay_base=n1:15s;n2:1s",
     );
@@ -75,52 +79,58 @@ fn answers(plan: &Plan) -> Answers {
 
 #[test]
 fn every_node_needs_a_usable_fence_device() {
-    let two = device("pdu", "pcmk_host_map=n1:1;N2:2,3");
-    let third = device("bmc", "pcmk_host_list=n3");
-    let all = format!("{two}{third}");
-    let disabled = two.clone()
-        + &third.replace(
+    let n1_n2_device = fence_device("pdu", "pcmk_host_map=n1:1;N2:2,3");
+    let n3_device = fence_device("bmc", "pcmk_host_list=n3");
+    let all_devices = format!("{n1_n2_device}{n3_device}");
+    let disabled = n1_n2_device.clone()
+        + &n3_device.replace(
             "</primitive>",
-            &(set("meta_attributes", "target-role=Stopped") + "</primitive>"),
+            &(nvpair_set("meta_attributes", "target-role=Stopped") + "</primitive>"),
         );
-    let kdump = two.clone() + &third.replace("fence_apc", "fence_kdump");
-    let level = |devices| {
+    let kdump = n1_n2_device.clone() + &n3_device.replace("fence_apc", "fence_kdump");
+    let fencing_level = |devices| {
         format!(
             r#"<fencing-topology><fencing-level target="n3" index="1" devices="{devices}"/></fencing-topology>"#
         )
     };
-    let bans = |[one, other]: [&str; 2]| {
+    let bans = |[banned_on_n1, banned_on_n2]: [&str; 2]| {
         format!(
-            r#"<constraints><rsc_location rsc="{one}" node="n1" score="-INFINITY"/><rsc_location rsc="{other}" node="n2" score="-INFINITY"/></constraints>"#
+            r#"<constraints><rsc_location rsc="{banned_on_n1}" node="n1" score="-INFINITY"/><rsc_location rsc="{banned_on_n2}" node="n2" score="-INFINITY"/></constraints>"#
         )
     };
-    for (options, devices, sections, state, words) in [
-        ("", &all, "", Pass, "enabled"),
-        ("", &two, "", Fail, "covers n3."),
+    for (options, devices, sections, state, expected_text) in [
+        ("", &all_devices, "", Pass, "enabled"),
+        ("", &n1_n2_device, "", Fail, "covers n3."),
         ("", &disabled, "", Fail, "covers n3."),
         ("", &kdump, "", Fail, "covers n3."),
-        ("", &all, &bans(["bmc", "bmc"]), Fail, "covers n3."),
-        ("", &all, &level("bmc"), Pass, "enabled"),
-        ("", &all, &level("bmc,pdu"), Fail, "covers n3."),
-        ("have-watchdog=true", &two, "", Fail, "covers n3."),
+        ("", &all_devices, &bans(["bmc", "bmc"]), Fail, "covers n3."),
+        ("", &all_devices, &fencing_level("bmc"), Pass, "enabled"),
+        (
+            "",
+            &all_devices,
+            &fencing_level("bmc,pdu"),
+            Fail,
+            "covers n3.",
+        ),
+        ("have-watchdog=true", &n1_n2_device, "", Fail, "covers n3."),
         (
             "have-watchdog=true stonith-watchdog-timeout=10s",
-            &two,
+            &n1_n2_device,
             "",
             Pass,
             "enabled",
         ),
-        ("", &device("pdu", ""), "", Pass, "is assumed"),
+        ("", &fence_device("pdu", ""), "", Pass, "is assumed"),
         (
             "",
-            &(device("ipmi-n1", "") + &device("ipmi-n2", "")),
+            &(fence_device("ipmi-n1", "") + &fence_device("ipmi-n2", "")),
             "",
             Fail,
             "covers n3.",
         ),
         (
             "",
-            &(device("x", "") + &device("y", "")),
+            &(fence_device("x", "") + &fence_device("y", "")),
             &bans(["x", "y"]),
             Unconfirmed,
             "covers n3.",
@@ -133,7 +143,7 @@ fn every_node_needs_a_usable_fence_device() {
             .find(|check| check.kind == Ha)
             .unwrap();
         assert_eq!(check.state, state, "{options} {devices} {sections}");
-        assert!(check.reason().contains(words), "{}", check.reason());
+        assert!(check.reason().contains(expected_text), "{}", check.reason());
     }
 }
 
@@ -146,7 +156,11 @@ fn a_migrating_vm_has_one_host() {
     ] {
         let operation =
             format!(r#"<lrm_rsc_op operation="migrate_to" migrate_target="n2" {result}/>"#);
-        let plan = open(&edited(&fenced([1; 3], "", ""), STARTED, &operation));
+        let plan = open(&replace_text(
+            &cib_with_fencing([1; 3], "", ""),
+            STARTED,
+            &operation,
+        ));
         assert_eq!(vm(&plan, "a").current_host(0), host);
         assert_eq!(summary(&plan).status.recovers(), host.is_some());
     }
@@ -154,7 +168,7 @@ fn a_migrating_vm_has_one_host() {
 
 #[test]
 fn the_outage_includes_timers_and_ordered_vms() {
-    let xml = fenced([1; 3], "", r#"<rsc_order first="a" then="b"/>"#);
+    let xml = cib_with_fencing([1; 3], "", r#"<rsc_order first="a" then="b"/>"#);
     let nodes = ["1", "2", "3"]
         .map(|id| format!("node {{\nnodeid: {id}\n}}\n"))
         .concat();
@@ -162,14 +176,14 @@ fn the_outage_includes_timers_and_ordered_vms() {
         "#headroom-inventory 1 pacemaker\n#section cib\n{xml}\n#section corosync\ntoken: 10000\n{nodes}#end\n"
     ));
     let answers = answers(&plan);
-    let all = timelines(&plan, &answers, Effort::THOROUGH);
+    let outages = timelines(&plan, &answers, Effort::THOROUGH);
     // The token takes 10.65 s, consensus 12.78 s, and powering off is assumed to take 10 s.
-    let totals: Vec<u128> = all
+    let detection_ms: Vec<u128> = outages
         .iter()
-        .map(|one| one.detection.total().as_millis())
+        .map(|outage| outage.detection.total().as_millis())
         .collect();
-    assert_eq!(totals, [33_430, 34_430, 48_430]);
-    let [first, second] = all[2].restarted() else {
+    assert_eq!(detection_ms, [33_430, 34_430, 48_430]);
+    let [first, second] = outages[2].restarted() else {
         panic!("two VMs must restart");
     };
     assert_eq!(
@@ -177,31 +191,31 @@ fn the_outage_includes_timers_and_ordered_vms() {
         ["a", "b"]
     );
     assert!(second.begins > first.begins);
-    assert_eq!(all[1].restarted().len(), 1);
+    assert_eq!(outages[1].restarted().len(), 1);
 }
 
 #[test]
 fn migration_timeouts_are_inherited() {
     let timeout = |xml: &str| vm(&open(xml), "a").migration_timeout_seconds;
-    assert_eq!(timeout(&fenced([1; 3], "", "")), Some(20));
+    assert_eq!(timeout(&cib_with_fencing([1; 3], "", "")), Some(20));
     let xml = cib(
         [1; 3],
         "",
         "",
         &format!(
             "<op_defaults>{}</op_defaults>",
-            set("meta_attributes", "timeout=45")
+            nvpair_set("meta_attributes", "timeout=45")
         ),
     );
     assert_eq!(timeout(&xml), Some(45));
-    let own = r#"Domain"><operations><op name="migrate_to" timeout="3min"/></operations>"#;
-    assert_eq!(timeout(&xml.replace(r#"Domain">"#, own)), Some(180));
+    let vm_timeout = r#"Domain"><operations><op name="migrate_to" timeout="3min"/></operations>"#;
+    assert_eq!(timeout(&xml.replace(r#"Domain">"#, vm_timeout)), Some(180));
 }
 
 #[test]
 fn a_strategy_is_recommended_only_if_it_stops_no_vm() {
     let advice = |plan: &Plan| {
-        let actions = headroom::advice::next(plan, Effort::THOROUGH)
+        let actions = headroom::advice::recommend_actions(plan, Effort::THOROUGH)
             .unwrap()
             .actions;
         assert!(!actions.is_empty());
@@ -210,7 +224,7 @@ fn a_strategy_is_recommended_only_if_it_stops_no_vm() {
             .map(|action| action_sentences(action).join(" "));
         texts.find(|text| text.contains("placement-strategy"))
     };
-    let xml = fenced([6, 6, 1], "", "");
+    let xml = cib_with_fencing([6, 6, 1], "", "");
     let mut plan = open(&xml);
     assert!(advice(&plan).unwrap().contains("stops and moves no VM"));
     assert_eq!(
@@ -225,21 +239,30 @@ fn a_strategy_is_recommended_only_if_it_stops_no_vm() {
 }
 
 #[test]
-fn the_headline_names_the_vm_that_is_lost() {
-    let xml = fenced([9, 3, 8], "placement-strategy=balanced", "");
-    let high = format!(
+fn headline_names_the_stopped_vm() {
+    let xml = cib_with_fencing([9, 3, 8], "placement-strategy=balanced", "");
+    let high_priority = format!(
         r#""a" type="VirtualDomain">{}"#,
-        set("meta_attributes", "priority=5")
+        nvpair_set("meta_attributes", "priority=5")
     );
-    let headline = summary(&open(&edited(&xml, r#""a" type="VirtualDomain">"#, &high))).headline;
+    let headline = summary(&open(&replace_text(
+        &xml,
+        r#""a" type="VirtualDomain">"#,
+        &high_priority,
+    )))
+    .headline;
     assert_eq!(headline, "If n1 fails, Pacemaker stops the running VM c.");
 }
 
 #[test]
-fn edits_of_the_plan_reach_the_simulation() {
-    let apart = r#"<rsc_colocation id="apart" rsc="a" with-rsc="c" score="-INFINITY"/>"#;
-    let plan = open(&fenced([6, 6, 1], "placement-strategy=balanced", apart));
-    let state = |edit: &dyn Fn(&mut Plan)| {
+fn simulation_reflects_plan_edits() {
+    let anti_affinity = r#"<rsc_colocation id="apart" rsc="a" with-rsc="c" score="-INFINITY"/>"#;
+    let plan = open(&cib_with_fencing(
+        [6, 6, 1],
+        "placement-strategy=balanced",
+        anti_affinity,
+    ));
+    let restart_state = |edit: &dyn Fn(&mut Plan)| {
         let mut plan = plan.clone();
         edit(&mut plan);
         summary(&plan).state(Restart)
@@ -249,11 +272,14 @@ fn edits_of_the_plan_reach_the_simulation() {
             .iter_mut()
             .for_each(|host| host.memory = Memory::from_gib(16))
     };
-    assert_eq!(state(&|_| {}), Fail);
-    assert_eq!(state(&enlarge), Pass);
-    assert_eq!(state(&|plan| plan.vms.retain(|vm| vm.name != "b")), Pass);
+    assert_eq!(restart_state(&|_| {}), Fail);
+    assert_eq!(restart_state(&enlarge), Pass);
     assert_eq!(
-        state(&|plan| plan
+        restart_state(&|plan| plan.vms.retain(|vm| vm.name != "b")),
+        Pass
+    );
+    assert_eq!(
+        restart_state(&|plan| plan
             .vms
             .iter_mut()
             .for_each(|vm| (vm.anti_affinity, vm.rules) = (None, Vec::new()))),
@@ -263,5 +289,5 @@ fn edits_of_the_plan_reach_the_simulation() {
         enlarge(plan);
         (plan.vms[1].name, plan.vms[1].ids) = ("renamed".to_owned(), Vec::new());
     };
-    assert_eq!(state(&rename), Unconfirmed);
+    assert_eq!(restart_state(&rename), Unconfirmed);
 }

@@ -3,19 +3,19 @@
 use std::time::Duration;
 
 use super::super::{
-    Each, Fact, HostReserve, LiveFixed, MigrationLoop, MoveTool, Platform, Rising, SavedState,
-    Steps, StopRule, Streams, Tunnel, details, failover, sizes,
+    Fact, HostReserve, LimitSteps, LiveOverhead, MigrationLoop, MoveTool, Platform, RaiseCondition,
+    RisingLimit, SavedState, StopRule, Streams, Tunnel, details, failover, sizes,
 };
-use super::common::{QUICK_REST, UNKNOWN, every_core, limit, up_to_link};
+use super::common::{QUICK_MIGRATION_OVERHEAD, UNKNOWN, limit, per_core_licensing, up_to_link};
 use crate::model::{QuorumRule, StorageKind, Witness};
 use crate::units::{BitRate, ByteRate, Memory};
 
-const COROSYNC: Fact<QuorumRule> = Fact::read(
+const COROSYNC: Fact<QuorumRule> = Fact::verified(
     QuorumRule::Majority,
     "Corosync, votequorum(5): more than half of the expected votes, or one with two_node",
 );
 
-const QEMU_STOP: Fact<StopRule> = Fact::read(
+const QEMU_STOP: Fact<StopRule> = Fact::verified(
     StopRule {
         remaining_fits: Some(Duration::from_millis(300)),
         remaining_pages: None,
@@ -26,7 +26,7 @@ const QEMU_STOP: Fact<StopRule> = Fact::read(
     "QEMU 10.2.2, migration/options.c: downtime limit 300 ms",
 );
 
-const PROXMOX_STOP: Fact<StopRule> = Fact::read(
+const PROXMOX_STOP: Fact<StopRule> = Fact::verified(
     StopRule {
         remaining_fits: Some(Duration::from_millis(100)),
         remaining_pages: None,
@@ -37,8 +37,8 @@ const PROXMOX_STOP: Fact<StopRule> = Fact::read(
     "Proxmox migration task logs: downtime limit 100 ms; qemu-server, QemuMigrate/Helpers.pm: auto-converge is on",
 );
 
-const QEMU_FIXED: Fact<LiveFixed> = Fact::read(
-    LiveFixed {
+const QEMU_LIVE_OVERHEAD: Fact<LiveOverhead> = Fact::verified(
+    LiveOverhead {
         setup: Duration::from_millis(1),
         resume: Duration::from_millis(3),
     },
@@ -47,49 +47,50 @@ const QEMU_FIXED: Fact<LiveFixed> = Fact::read(
 
 /// Tasks take longer than their copy: 18 s for a 9 s copy, 40 s for 34 s, and 7 s for 1 s. One lab (2026) saw 10 to
 /// 14 s for a copy of under 1 s.
-const PROXMOX_FIXED: Fact<LiveFixed> = Fact::read(
-    LiveFixed {
+const PROXMOX_LIVE_OVERHEAD: Fact<LiveOverhead> = Fact::verified(
+    LiveOverhead {
         setup: Duration::from_secs(7),
-        ..QEMU_FIXED.value
+        ..QEMU_LIVE_OVERHEAD.value
     },
     "Proxmox migration task logs: a task takes 4 to 13 s longer than its copy",
 );
 
-const PROXMOX_RISES: Fact<Option<Rising>> = Fact::read(
-    Some(Rising {
-        steps: Steps::Doubled,
-        each: Each::Passes(6),
+const PROXMOX_RISING_LIMIT: Fact<Option<RisingLimit>> = Fact::verified(
+    Some(RisingLimit {
+        steps: LimitSteps::Doubled,
+        each: RaiseCondition::Passes(6),
     }),
     "Proxmox qemu-server, PVE/QemuMigrate.pm: the limit doubles after the remaining memory has grown six times",
 );
 
-const QEMU_LOOP: Fact<MigrationLoop> = Fact::read(
+const QEMU_LOOP: Fact<MigrationLoop> = Fact::verified(
     MigrationLoop::Windows,
     "QEMU 10.2.2, migration/migration.c: pending memory is checked after each time slice",
 );
 
-const ONE_STREAM: Fact<Streams> = Fact::read(
+const ONE_STREAM: Fact<Streams> = Fact::verified(
     Streams::Fixed(1),
     "QEMU 10.2.2, migration/options.c: several channels (multifd) are off by default",
 );
 
-const TOUCHED_SAVED: Fact<SavedState> = Fact::read(
+const QEMU_SAVED_STATE: Fact<SavedState> = Fact::verified(
     SavedState::InUse,
     "measured, QEMU 7.2: the state file contains only touched memory",
 );
 
-const QEMU_QUICK: Fact<Duration> = Fact::read(
-    QUICK_REST,
+const QEMU_QUICK_OVERHEAD: Fact<Duration> = Fact::verified(
+    QUICK_MIGRATION_OVERHEAD,
     "measured, QEMU 7.2: 31 to 61 ms in addition to writing and reading",
 );
 
+/// The values that the KVM platforms share.
 const KVM: Platform = Platform {
     family: "KVM",
     anti_affinity_is_hard: Fact::unverified(true, "a colocation constraint of score -INFINITY"),
     quorum: COROSYNC,
     witnesses: &[Witness::QuorumDevice],
     storages: &[StorageKind::Ceph],
-    live_migration: Fact::read(true, "QEMU"),
+    live_migration: Fact::verified(true, "QEMU"),
     stop_rule: QEMU_STOP,
     migration_loop: QEMU_LOOP,
     streams: ONE_STREAM,
@@ -97,31 +98,34 @@ const KVM: Platform = Platform {
         1_500,
         "QEMU on 10 GbE: 190 to 425 MB/s per connection in OpenStack, and up to link speed with multifd",
     ),
-    concurrent_migrations: Fact::read(2, "oVirt engine.log: 2 incoming and 2 outgoing per host"),
-    live_fixed: QEMU_FIXED,
+    concurrent_migrations: Fact::verified(
+        2,
+        "oVirt engine.log: 2 incoming and 2 outgoing per host",
+    ),
+    live_fixed: QEMU_LIVE_OVERHEAD,
     longest_fixed: Fact::unverified(
-        LiveFixed {
+        LiveOverhead {
             resume: Duration::from_millis(400),
             ..UNKNOWN.longest_fixed.value
         },
         "assumption: OpenStack has 7 to 8 s of overhead per VM, and benchmarks exceeded QEMU's downtime limit by up to 400 ms",
     ),
-    downtime_per_tib: Fact::read(
+    downtime_per_tib: Fact::verified(
         UNKNOWN.downtime_per_tib.value,
         "60 ms per TiB, from Juan Quintela's migrations of 1 and 4 TB (qemu-devel, August 2022)",
     ),
-    saved_state: TOUCHED_SAVED,
-    quick_fixed: QEMU_QUICK,
+    saved_state: QEMU_SAVED_STATE,
+    quick_fixed: QEMU_QUICK_OVERHEAD,
     failover: &failover::PACEMAKER,
     details: &details::PACEMAKER,
     ..UNKNOWN
 };
 
-const THROUGH_SSH: &str = "Proxmox migration task logs on 10 GbE: 374 to 846 MB/s, mostly through SSH, which is the default";
+const SSH_THROUGHPUT_SOURCE: &str = "Proxmox migration task logs on 10 GbE: 374 to 846 MB/s, mostly through SSH, which is the default";
 
 pub(super) const PROXMOX: Platform = Platform {
     move_tool: MoveTool::Proxmox,
-    host_reserve: Fact::read(
+    host_reserve: Fact::verified(
         HostReserve::Fixed(Memory::from_gib(2)),
         "Proxmox VE, system requirements: at least 2 GB for the OS and its services, more with Ceph or ZFS",
     ),
@@ -130,32 +134,32 @@ pub(super) const PROXMOX: Platform = Platform {
         true,
         "Proxmox VE, qm: a VM does not start with more virtual cores than the host has",
     ),
-    hosts_per_cluster: Fact::read(
+    hosts_per_cluster: Fact::verified(
         None,
         "Proxmox VE, pvecm: no explicit limit; more than 50 hosts are reported (2021)",
     ),
     stop_rule: PROXMOX_STOP,
-    stream_ends: Fact::read(
+    stream_ends: Fact::verified(
         [BitRate::from_megabits(3_000), BitRate::from_megabits(6_800)],
-        THROUGH_SSH,
+        SSH_THROUGHPUT_SOURCE,
     ),
-    tunnel: Fact::read(
+    tunnel: Fact::verified(
         Tunnel {
             usual: BitRate::from_megabits(5_500),
             ends: [BitRate::from_megabits(3_000), BitRate::from_megabits(6_800)],
         },
-        THROUGH_SSH,
+        SSH_THROUGHPUT_SOURCE,
     ),
-    live_fixed: PROXMOX_FIXED,
-    longest_fixed: Fact::read(
-        LiveFixed {
+    live_fixed: PROXMOX_LIVE_OVERHEAD,
+    longest_fixed: Fact::verified(
+        LiveOverhead {
             setup: Duration::from_secs(13),
             resume: Duration::from_millis(160),
         },
         "Proxmox migration task logs: a task takes 4 to 13 s longer than its copy, and downtime exceeds its limit by up to 160 ms",
     ),
-    limit_rises: PROXMOX_RISES,
-    concurrent_migrations: Fact::read(
+    limit_rises: PROXMOX_RISING_LIMIT,
+    concurrent_migrations: Fact::verified(
         4,
         "Proxmox pve-ha-manager, PVE2.pm: max_workers is 4 unless set in datacenter.cfg",
     ),
@@ -182,38 +186,38 @@ pub(super) const NUTANIX_AHV: Platform = Platform {
         "the storage redundancy factor limits the tolerated failures instead",
     ),
     witnesses: &[],
-    licensed_cores: every_core("Nutanix Cloud Infrastructure: by core and term"),
+    licensed_cores: per_core_licensing("Nutanix Cloud Infrastructure: by core and term"),
     storages: &[StorageKind::Nutanix],
-    implied_storage: Some(Fact::read(
+    implied_storage: Some(Fact::verified(
         StorageKind::Nutanix,
         "Nutanix AHV stores VM disks on the drives of its nodes",
     )),
-    vcpus_need_processors: Fact::read(
+    vcpus_need_processors: Fact::verified(
         true,
         "Nutanix, AHV Best Practices: a VM has at most as many vCPUs as its host has threads",
     ),
-    concurrent_migrations: Fact::read(
+    concurrent_migrations: Fact::verified(
         2,
         "Nutanix, AHV Best Practices: a host takes part in two live migrations at a time",
     ),
     failover: &failover::NUTANIX,
     sizes: &sizes::NUTANIX,
-    details: &details::NOTHING,
+    details: &details::UNKNOWN,
     ..KVM
 };
 
 pub(super) const GANETI: Platform = Platform {
     family: "Others",
     move_tool: MoveTool::Ganeti,
-    least_free: Fact::read(
+    least_free: Fact::verified(
         Memory::from_mib(1),
         "Ganeti, src/Ganeti/HTools/Node.hs: a node must not end with exactly 0 MiB free",
     ),
-    vcpus_per_core: Fact::read(
+    vcpus_per_core: Fact::verified(
         None,
         "Ganeti instance policy: the vCPU ratio (4.0) is a soft limit that failovers ignore",
     ),
-    anti_affinity_is_hard: Fact::read(
+    anti_affinity_is_hard: Fact::verified(
         false,
         "Ganeti: exclusion tags are soft errors during an evacuation",
     ),
@@ -222,14 +226,14 @@ pub(super) const GANETI: Platform = Platform {
         "Ganeti votes only to elect a new master",
     ),
     witnesses: &[],
-    stop_rule: Fact::read(
+    stop_rule: Fact::verified(
         StopRule {
             remaining_fits: Some(Duration::from_millis(30)),
             ..QEMU_STOP.value
         },
         "Ganeti, src/Ganeti/Constants.hs: migration_downtime is 30 ms for KVM",
     ),
-    bandwidth_cap: Some(Fact::read(
+    bandwidth_cap: Some(Fact::verified(
         ByteRate::from_bytes_per_second(32 << 20),
         "Ganeti, src/Ganeti/Constants.hs: migration_bandwidth is 32 MiB/s for KVM",
     )),

@@ -3,16 +3,18 @@
 use super::{PlatformId, kvm, row, xen};
 use crate::model::platform::{Fact, Platform, sizes};
 
+/// A row of [`VERSIONS`].
 pub(in crate::model::platform) struct Version {
     pub key: &'static str,
-    /// The first release number that this row describes. Proxmox VE has that of pve-ha-manager.
+    /// The first release number that this row describes. For Proxmox VE, it is the version of
+    /// pve-ha-manager.
     pub first_release: &'static [u32],
     pub facts: Platform,
     /// Whether the HA manager counts guests outside HA, if that differs between versions.
     pub counts_unmanaged_guests: Option<bool>,
 }
 
-const fn named(id: PlatformId, name: &'static str, facts: Platform) -> Platform {
+const fn named_row(id: PlatformId, name: &'static str, facts: Platform) -> Platform {
     Platform {
         name,
         ..row(id, facts)
@@ -37,19 +39,19 @@ pub(in crate::model::platform) static VERSIONS: &[Version] = &[
     Version {
         key: "xenserver-9",
         first_release: &[9],
-        facts: named(PlatformId::XenServer8, "XenServer 9", XENSERVER_9),
+        facts: named_row(PlatformId::XenServer8, "XenServer 9", XENSERVER_9),
         counts_unmanaged_guests: None,
     },
     Version {
         key: "proxmox-ve-8",
         first_release: &[4],
-        facts: named(PlatformId::Proxmox, "Proxmox VE 8", kvm::PROXMOX),
+        facts: named_row(PlatformId::Proxmox, "Proxmox VE 8", kvm::PROXMOX),
         counts_unmanaged_guests: Some(false),
     },
     Version {
         key: "proxmox-ve-9.0",
         first_release: &[5],
-        facts: named(
+        facts: named_row(
             PlatformId::Proxmox,
             "Proxmox VE 9 (HA before 5.1.2)",
             kvm::PROXMOX,
@@ -60,7 +62,7 @@ pub(in crate::model::platform) static VERSIONS: &[Version] = &[
     Version {
         key: "proxmox-ve-9.2",
         first_release: &[5, 1, 2],
-        facts: named(
+        facts: named_row(
             PlatformId::Proxmox,
             "Proxmox VE 9 (HA 5.1.2 or later)",
             kvm::PROXMOX,

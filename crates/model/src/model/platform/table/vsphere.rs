@@ -10,7 +10,7 @@ use super::common::{UNKNOWN, limit, up_to_link};
 use crate::model::{QuorumRule, StorageKind};
 use crate::units::{BitRate, Memory};
 
-const VMOTION_STOP: Fact<StopRule> = Fact::read(
+const VMOTION_STOP: Fact<StopRule> = Fact::verified(
     StopRule {
         remaining_fits: Some(Duration::from_millis(500)),
         remaining_pages: None,
@@ -21,7 +21,7 @@ const VMOTION_STOP: Fact<StopRule> = Fact::read(
     "Broadcom KB 436882: switchover goal 0.5 s; stun during page send slows the guest",
 );
 
-const VMOTION_STREAM: Fact<Option<BitRate>> = Fact::read(
+const VMOTION_STREAM: Fact<Option<BitRate>> = Fact::verified(
     Some(BitRate::from_gigabits(15)),
     "nielshagoort.com (2021): about 15 Gbit/s per vMotion stream",
 );
@@ -36,7 +36,7 @@ pub(super) const VSPHERE: Platform = Platform {
         },
         "assumption: 2 GiB for the VMkernel and its agents, plus about 1% that ESXi keeps free",
     ),
-    vm_overhead: Fact::read(
+    vm_overhead: Fact::verified(
         OverheadFormula::Vsphere65Table,
         "VMware vSphere 6.5 Resource Management, overhead memory on virtual machines",
     ),
@@ -45,11 +45,11 @@ pub(super) const VSPHERE: Platform = Platform {
         StorageKind::VsanExpress,
         StorageKind::Nutanix,
     ],
-    vcpus_need_processors: Fact::read(
+    vcpus_need_processors: Fact::verified(
         true,
         "VMware vSphere 6.7, virtual CPU limitations: no more than the logical cores of the host",
     ),
-    anti_affinity_is_hard: Fact::read(
+    anti_affinity_is_hard: Fact::verified(
         true,
         "VMware vSphere Availability 8.0: a VM–VM rule that must be respected stops the failover",
     ),
@@ -66,16 +66,16 @@ pub(super) const VSPHERE: Platform = Platform {
         10_000,
         "VMware, vSphere 7 Update 1 scalability: 10,000 VMs (7.0: 6,400)",
     ),
-    licensed_cores: Fact::read(
+    licensed_cores: Fact::verified(
         LicensedCores {
             each_processor: 16,
             in_all: 72,
         },
         "redresscompliance.com (2026-06): at least 16 cores per CPU and, since April 2025, 72 per order; the 72 are not verified",
     ),
-    live_migration: Fact::read(true, "vMotion"),
+    live_migration: Fact::verified(true, "vMotion"),
     stop_rule: VMOTION_STOP,
-    streams: Fact::read(
+    streams: Fact::verified(
         Streams::EachLink,
         "VMware, Networking Best Practices for vSphere vMotion: one adapter saturates up to 100 GbE since 7.0 Update 2",
     ),
@@ -85,7 +85,7 @@ pub(super) const VSPHERE: Platform = Platform {
         4_200,
         "assumption: from a quarter of the typical vMotion stream speed up to link speed",
     ),
-    concurrent_migrations: Fact::read(
+    concurrent_migrations: Fact::verified(
         8,
         "VMware vSphere 6.7, limits on simultaneous migrations: 8 at 10 GbE, 4 at 1 GbE",
     ),
@@ -97,7 +97,7 @@ pub(super) const VSPHERE: Platform = Platform {
 };
 
 pub(super) const VSPHERE_6: Platform = Platform {
-    streams: Fact::read(
+    streams: Fact::verified(
         Streams::EachLink,
         "Broadcom KB 323379: one stream for each VMkernel adapter",
     ),

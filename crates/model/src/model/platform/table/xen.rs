@@ -3,14 +3,14 @@
 use std::time::Duration;
 
 use super::super::{
-    Fact, HostReserve, LiveFixed, MigrationLoop, MoveTool, OverheadFormula, Platform, StopRule,
+    Fact, HostReserve, LiveOverhead, MigrationLoop, MoveTool, OverheadFormula, Platform, StopRule,
     Streams, details, failover, sizes,
 };
 use super::common::{UNKNOWN, limit};
 use crate::model::QuorumRule;
 use crate::units::{BitRate, Memory, Percent};
 
-const XEN_STOP: Fact<StopRule> = Fact::read(
+const XEN_STOP: Fact<StopRule> = Fact::verified(
     StopRule {
         remaining_fits: None,
         remaining_pages: Some(50),
@@ -21,7 +21,7 @@ const XEN_STOP: Fact<StopRule> = Fact::read(
     "Xen tools/libs/saverestore/save.c: fewer than 50 pages dirty, or 5 iterations",
 );
 
-const XEN_LOOP: Fact<MigrationLoop> = Fact::read(
+const XEN_LOOP: Fact<MigrationLoop> = Fact::verified(
     MigrationLoop::Rounds,
     "Xen tools/libs/saverestore/save.c: iterative pre-copy",
 );
@@ -32,7 +32,7 @@ const ONE_STREAM: Fact<Streams> = Fact::unverified(Streams::Fixed(1), "one conne
 
 const STREAM_SOURCE: &str = "Olaf Hering (xen-devel, July 2021): 1.7 to 5.1 Gbit/s for one migration, and up to 9.1 with patches";
 
-const IDLE_SENT: Fact<Percent> = Fact::unverified(
+const IDLE_MEMORY_SENT: Fact<Percent> = Fact::unverified(
     Percent::new(75),
     "fitted to xen-api, design/migration-tls.md: ten idle guests of 64 GB took 185 s on 25 GbE",
 );
@@ -40,7 +40,7 @@ const IDLE_SENT: Fact<Percent> = Fact::unverified(
 pub(super) const XEN: Platform = Platform {
     family: "Xen",
     move_tool: MoveTool::Xe,
-    host_reserve: Fact::read(
+    host_reserve: Fact::verified(
         HostReserve::BasePlusEachGib {
             base: Memory::from_gib(1),
             each_gib: Memory::from_mib(51),
@@ -48,15 +48,15 @@ pub(super) const XEN: Platform = Platform {
         "XenServer, memory usage: the control domain gets 1 GiB plus 5% of host memory, up to 8 GiB",
     ),
     max_host_reserve: Some(Memory::from_gib(8)),
-    vm_overhead: Fact::read(
+    vm_overhead: Fact::verified(
         OverheadFormula::XapiHvm,
         "xen-api, ocaml/xapi-idl/memory/memory.ml (HVM guest)",
     ),
-    vcpus_need_processors: Fact::read(
+    vcpus_need_processors: Fact::verified(
         true,
         "xen-api, ocaml/xapi/xapi_vm_helpers.ml: HOST_NOT_ENOUGH_PCPUS",
     ),
-    anti_affinity_is_hard: Fact::read(
+    anti_affinity_is_hard: Fact::verified(
         false,
         "xen-api: anti-affinity groups are spread if possible",
     ),
@@ -64,18 +64,18 @@ pub(super) const XEN: Platform = Platform {
         QuorumRule::NotNeeded,
         "xhad uses heartbeats and a state file; only GFS2 needs a Corosync majority",
     ),
-    only_hosts_in_service_vote: Fact::read(
+    only_hosts_in_service_vote: Fact::verified(
         true,
         "xen-api, ocaml/xapi/xapi_ha_vm_failover.ml: (n − disabled − 1) / 2 hosts may fail",
     ),
     hosts_per_cluster: Fact::unverified(Some(64), "XenServer configuration limits"),
     vms_per_host: limit(1000, CITRIX_LIMITS),
-    live_migration: Fact::read(true, "XenMotion"),
+    live_migration: Fact::verified(true, "XenMotion"),
     stop_rule: XEN_STOP,
     migration_loop: XEN_LOOP,
     streams: ONE_STREAM,
-    stream_limit: Fact::read(Some(BitRate::from_gigabits(3)), STREAM_SOURCE),
-    stream_ends: Fact::read(
+    stream_limit: Fact::verified(Some(BitRate::from_gigabits(3)), STREAM_SOURCE),
+    stream_ends: Fact::verified(
         [BitRate::from_megabits(1_700), BitRate::from_megabits(9_100)],
         STREAM_SOURCE,
     ),
@@ -83,23 +83,23 @@ pub(super) const XEN: Platform = Platform {
         Percent::HUNDRED,
         "fitted to xen-api, design/migration-tls.md: ten working guests of 64 GB took 249 s on 25 GbE",
     ),
-    idle_memory_sent: Some(IDLE_SENT),
-    min_memory_sent: Some(IDLE_SENT),
+    idle_memory_sent: Some(IDLE_MEMORY_SENT),
+    min_memory_sent: Some(IDLE_MEMORY_SENT),
     live_fixed: Fact::unverified(
-        LiveFixed {
+        LiveOverhead {
             resume: Duration::from_millis(400),
             ..UNKNOWN.live_fixed.value
         },
         "assumption: 2 s of setup, and a resume time between published Xen downtimes of 60 and 750 ms",
     ),
     longest_fixed: Fact::unverified(
-        LiveFixed {
+        LiveOverhead {
             resume: Duration::from_secs(1),
             ..UNKNOWN.longest_fixed.value
         },
         "assumption: up to 8 s of setup, and 1 s to resume",
     ),
-    concurrent_migrations: Fact::read(
+    concurrent_migrations: Fact::verified(
         10,
         "XenServer 8, migrate VMs; xen-api, scripts/xapi.conf: evacuation-batch-size 10",
     ),

@@ -1,4 +1,4 @@
-//! Four copies on vSAN, and the space of protections that a storage does not support.
+//! Four copies on vSAN, and the space used by unsupported protections.
 
 use headroom::cluster::HostIndex;
 use headroom::model::{
@@ -8,14 +8,14 @@ use headroom::survival::Health;
 use headroom::units::{DiskSpace, Percent};
 use headroom::validate::check;
 
-use super::{TB, data, stored};
-use test_support::plain::answers;
+use super::{TB, first_pool, storage_plan};
+use test_support::simple::answers;
 use test_support::sites::{in_site, sites};
 
 /// Two sites whose hosts have 10 TB each.
 fn stretched(sizes: [usize; 2]) -> Plan {
     let mut plan = sites(PlatformId::Vsphere8, &sizes);
-    plan.storage = stored(
+    plan.storage = storage_plan(
         StorageKind::VsanOriginal,
         Protection::FourCopies,
         2,
@@ -29,7 +29,10 @@ fn stretched(sizes: [usize; 2]) -> Plan {
 }
 
 fn warns(plan: &Plan, code: u16) -> bool {
-    check(plan).problems.iter().any(|one| one.code.0 == code)
+    check(plan)
+        .problems
+        .iter()
+        .any(|problem| problem.code.0 == code)
 }
 
 #[test]
@@ -37,7 +40,7 @@ fn a_mirror_in_each_site_takes_four_times_the_space() {
     let mut plan = stretched([3, 3]);
     assert!(!warns(&plan, 1044) && !warns(&plan, 1045));
     assert_eq!(
-        data(&plan).usable(0),
+        first_pool(&plan).usable(0),
         Some(DiskSpace::from_gigabytes(15 * TB))
     );
     assert_eq!(answers(&plan).tolerated(), Some(1));
@@ -47,20 +50,20 @@ fn a_mirror_in_each_site_takes_four_times_the_space() {
     assert_eq!(answers(&plan).tolerated(), None);
     // The express architecture takes 13.1 % more.
     plan.storage.kind = Some(StorageKind::VsanExpress);
-    let usable = data(&plan).usable(0).unwrap();
+    let usable = first_pool(&plan).usable(0).unwrap();
     assert_eq!(usable.bytes() / 1_000_000_000, 13_262);
 }
 
 #[test]
-fn the_loss_of_a_site_needs_a_witness_in_a_third_site() {
+fn surviving_site_failure_needs_witness_in_third_site() {
     let mut plan = stretched([4, 3]);
     plan.policy.witness_place = None;
-    assert_eq!(data(&plan).survives(&[], 1), Health::IfElsewhere);
+    assert_eq!(first_pool(&plan).survives(&[], 1), Health::IfElsewhere);
     plan.policy.witness_place = in_site(1);
-    assert_eq!(data(&plan).survives(&[], 1), Health::Lost);
+    assert_eq!(first_pool(&plan).survives(&[], 1), Health::Lost);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
     plan.policy.witness = Some(Witness::None);
-    assert_eq!(data(&plan).survives(&[], 1), Health::Lost);
+    assert_eq!(first_pool(&plan).survives(&[], 1), Health::Lost);
 }
 
 /// Each site has three components with one vote each, two of them copies, and the witness has three votes. An
@@ -73,28 +76,30 @@ fn a_stretched_mirror_agrees_with_a_count_of_its_votes() {
         if let Some(host) = witness_host {
             plan.policy.witness_place = Some(WitnessPlace::FaultDomain(format!("h{host}")));
         }
-        let pool = data(&plan);
-        let mut all_served = [true; 7];
+        let pool = first_pool(&plan);
+        let mut available_by_count = [true; 7];
+        // Each bit is a failed host. The low four bits are the first site.
         for set in 0u32..(1 << 7) - 1 {
             let failed: Vec<HostIndex> = (0..7)
-                .filter(|at| set >> at & 1 == 1)
+                .filter(|index| set >> index & 1 == 1)
                 .map(HostIndex)
                 .collect();
-            let lost = [set & 0b1111, set >> 4].map(u32::count_ones);
+            let failed_per_site = [set & 0b1111, set >> 4].map(u32::count_ones);
             let has_witness = witness_host.is_none_or(|host| !failed.contains(&HostIndex(host)));
-            let votes = 6 - lost[0].min(3) - lost[1].min(3) + 3 * u32::from(has_witness);
-            let served = votes >= 5 && lost.iter().any(|hosts| *hosts < 2);
+            let votes = 6 - failed_per_site[0].min(3) - failed_per_site[1].min(3)
+                + 3 * u32::from(has_witness);
+            let is_available = votes >= 5 && failed_per_site.iter().any(|hosts| *hosts < 2);
             assert_eq!(
-                pool.may_fail(&[], &failed) == Health::Kept,
-                served,
+                pool.after_failure_of(&[], &failed) == Health::Kept,
+                is_available,
                 "{failed:?}"
             );
-            all_served[failed.len()] &= served;
+            available_by_count[failed.len()] &= is_available;
         }
-        for (failures, served) in (0..).zip(all_served) {
+        for (failures, is_available) in (0..).zip(available_by_count) {
             assert_eq!(
                 pool.survives(&[], failures) == Health::Kept,
-                served,
+                is_available,
                 "{failures}"
             );
         }
@@ -106,7 +111,7 @@ fn a_site_needs_a_fourth_host_to_rebuild_its_mirror() {
     let after_a_failure = |sizes| {
         let mut plan = stretched(sizes);
         plan.policy.failure_unit = Some(FailureUnit::Host);
-        data(&plan).usable(1)
+        first_pool(&plan).usable(1)
     };
     assert_eq!(after_a_failure([3, 3]), None);
     assert_eq!(
@@ -118,14 +123,14 @@ fn a_site_needs_a_fourth_host_to_rebuild_its_mirror() {
 #[test]
 fn four_copies_on_seven_hosts_survive_three_failures() {
     let plan = |hosts| {
-        stored(
+        storage_plan(
             StorageKind::VsanOriginal,
             Protection::FourCopies,
             hosts,
             (4, TB),
         )
     };
-    assert_eq!(data(&plan(7)).survived(), Some(3));
+    assert_eq!(first_pool(&plan(7)).tolerated_failures(), Some(3));
     assert!(!warns(&plan(7), 1044) && warns(&plan(6), 1044));
 }
 
@@ -140,14 +145,18 @@ fn an_unsupported_protection_takes_no_less_space_than_specified() {
         // Parity would take less than the two copies that are assumed.
         (StorageKind::Replicated, Protection::SingleParity, 42 * TB),
     ] {
-        let mut plan = stored(kind, protection, 6, (7, 2 * TB));
+        let mut plan = storage_plan(kind, protection, 6, (7, 2 * TB));
         plan.storage.fill = Some(Percent::HUNDRED);
         assert!(warns(&plan, 1044), "{kind:?} {protection:?}");
-        let pool = data(&plan);
+        let pool = first_pool(&plan);
         let expected = DiskSpace::from_gigabytes(gigabytes);
         assert_eq!(pool.usable(0), Some(expected), "{kind:?} {protection:?}");
-        assert_eq!(pool.survived(), Some(1), "{kind:?} {protection:?}");
-        let two_copies = pool.kept_as(Protection::TwoCopies).unwrap();
+        assert_eq!(
+            pool.tolerated_failures(),
+            Some(1),
+            "{kind:?} {protection:?}"
+        );
+        let two_copies = pool.with_protection(Protection::TwoCopies).unwrap();
         assert_eq!(
             two_copies.usable(0),
             Some(DiskSpace::from_gigabytes(42 * TB))

@@ -11,18 +11,19 @@ use headroom::survival::Health;
 use headroom::units::DiskSpace;
 use headroom::validate::check;
 
-use super::{data, stored};
-use test_support::plain::answers;
+use super::{first_pool, storage_plan};
+use test_support::simple::answers;
 use test_support::sites::sites;
 use test_support::wording;
 
 const TB: u64 = 1_000;
 
-/// vSAN keeps two copies and a witness, or three and two, and needs more than half of them; Nutanix asks
-/// for five nodes where two may fail.
+/// vSAN stores two copies and one witness component, or three and two, and needs a majority of
+/// them. Nutanix needs five nodes to tolerate two failures. The expected tolerances are for three,
+/// four and five hosts.
 #[test]
-fn too_few_hosts_protect_less() {
-    for (kind, protection, survived) in [
+fn too_few_hosts_reduce_tolerance() {
+    for (kind, protection, expected) in [
         (
             StorageKind::VsanOriginal,
             Protection::ThreeCopies,
@@ -38,14 +39,16 @@ fn too_few_hosts_protect_less() {
             [1, 2, 2],
         ),
     ] {
-        let of = |hosts| data(&stored(kind, protection, hosts, (4, TB))).survived();
+        let tolerated = |hosts| {
+            first_pool(&storage_plan(kind, protection, hosts, (4, TB))).tolerated_failures()
+        };
         assert_eq!(
-            [3, 4, 5].map(of),
-            survived.map(Some),
+            [3, 4, 5].map(tolerated),
+            expected.map(Some),
             "{kind:?} {protection:?}"
         );
     }
-    let mut plan = stored(
+    let mut plan = storage_plan(
         StorageKind::VsanOriginal,
         Protection::ThreeCopies,
         4,
@@ -56,7 +59,7 @@ fn too_few_hosts_protect_less() {
         check(plan)
             .problems
             .iter()
-            .map(|one| one.code.0)
+            .map(|problem| problem.code.0)
             .collect::<Vec<_>>()
     };
     assert!(codes(&plan).contains(&1045));
@@ -64,53 +67,59 @@ fn too_few_hosts_protect_less() {
     assert!(!codes(&plan).contains(&1045));
 }
 
-/// Two hosts or two sites hold all data: a third vote decides, and is lost with what it stands in.
+/// With all data on two hosts or sites, a witness breaks the tie. It fails with its location.
 #[test]
-fn a_witness_decides_between_two_places() {
+fn witness_breaks_tie_between_two_locations() {
     let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::Vsphere8, &[3, 3]);
     plan.storage.kind = Some(StorageKind::VsanOriginal);
     plan.storage.apart = Some(FailureUnit::FaultDomain);
     let tolerated = |plan: &Plan| answers(plan).tolerated();
-    assert_eq!(data(&plan).survives(&[], 1), Health::IfElsewhere);
-    let known = answers(&plan);
+    assert_eq!(first_pool(&plan).survives(&[], 1), Health::IfElsewhere);
+    let result = answers(&plan);
     wording::check(
-        &crate::survival::explained(&verdict(&known, &known.levels)),
+        &crate::survival::explanation(&verdict(&result, &result.levels)),
         &["unconfirmed", "witness"],
     );
     plan.policy.witness_place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
-    assert_eq!(data(&plan).survives(&[], 1), Health::Lost);
+    assert_eq!(first_pool(&plan).survives(&[], 1), Health::Lost);
     assert_eq!(tolerated(&plan), Some(0));
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
     assert_eq!(tolerated(&plan), Some(1));
     plan.policy.witness = Some(Witness::None);
     assert_eq!(tolerated(&plan), Some(0));
-    // A host dies alone: the witness in its site is left, and the other copy.
-    let mut single = sites(PlatformId::Vsphere8, &[1, 1]);
-    single.storage.kind = Some(StorageKind::VsanOriginal);
-    single.policy.witness_place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
-    assert_eq!(data(&single).may_die(HostIndex(0)), Health::Kept);
-    assert_eq!(data(&single).survives(&[], 1), Health::Lost);
-    let mut two = stored(StorageKind::VsanOriginal, Protection::TwoCopies, 2, (4, TB));
-    two.platform = PlatformId::Vsphere8;
-    assert_eq!(data(&two).survived(), Some(1));
-    two.policy.witness = Some(Witness::None);
-    assert_eq!(data(&two).survived(), Some(0));
+    // If only the host fails, the witness in its site and the other copy survive.
+    let mut single_host_sites = sites(PlatformId::Vsphere8, &[1, 1]);
+    single_host_sites.storage.kind = Some(StorageKind::VsanOriginal);
+    single_host_sites.policy.witness_place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
+    assert_eq!(
+        first_pool(&single_host_sites).after_host_failure(HostIndex(0)),
+        Health::Kept
+    );
+    assert_eq!(
+        first_pool(&single_host_sites).survives(&[], 1),
+        Health::Lost
+    );
+    let mut two_hosts = storage_plan(StorageKind::VsanOriginal, Protection::TwoCopies, 2, (4, TB));
+    two_hosts.platform = PlatformId::Vsphere8;
+    assert_eq!(first_pool(&two_hosts).tolerated_failures(), Some(1));
+    two_hosts.policy.witness = Some(Witness::None);
+    assert_eq!(first_pool(&two_hosts).tolerated_failures(), Some(0));
 }
 
-/// What votes for Corosync does not vote among Ceph's monitors, of which more than half must be there.
+/// Ceph needs a majority of its monitors, and Corosync's quorum device is not one of them.
 #[test]
-fn a_quorum_device_is_no_monitor() {
+fn quorum_device_does_not_count_as_ceph_monitor() {
     let _wording = wording::snapshot!();
     let with_device = |hosts| {
-        let mut plan = stored(StorageKind::Ceph, Protection::FourCopies, hosts, (4, TB));
+        let mut plan = storage_plan(StorageKind::Ceph, Protection::FourCopies, hosts, (4, TB));
         plan.platform = PlatformId::Proxmox;
         plan.policy.witness = Some(Witness::QuorumDevice);
         plan
     };
-    // Of four monitors three must be left, of five three.
+    // Three monitors must remain, whether there are four or five.
     assert_eq!(
-        [2, 3, 4, 5].map(|hosts| data(&with_device(hosts)).survived()),
+        [2, 3, 4, 5].map(|hosts| first_pool(&with_device(hosts)).tolerated_failures()),
         [0, 1, 1, 2].map(Some)
     );
     let mut plan = with_device(2);
@@ -121,18 +130,18 @@ fn a_quorum_device_is_no_monitor() {
     };
     plan.storage.protection = Some(Protection::TwoCopies);
     wording::record(&remedy(&plan).unwrap());
-    // A small host without drives may have the third one.
+    // A small host without drives can run the third monitor.
     let mut third = plan.hosts[0].clone();
     third.name = "monitor".to_owned();
     third.drives = Some(0);
     plan.hosts.push(third);
-    assert_eq!(data(&plan).survived(), Some(1));
+    assert_eq!(first_pool(&plan).tolerated_failures(), Some(1));
 }
 
-/// A disk that all hosts reach is none where they hold the data.
+/// Storage Spaces Direct has no shared disk that could be the witness.
 #[test]
-fn a_pool_on_the_hosts_has_no_disk_witness() {
-    let mut plan = stored(
+fn s2d_ignores_disk_witness() {
+    let mut plan = storage_plan(
         StorageKind::StorageSpacesDirect,
         Protection::TwoCopies,
         2,
@@ -149,11 +158,11 @@ fn a_pool_on_the_hosts_has_no_disk_witness() {
     }
 }
 
-/// Ten, two, two and two drives of 4 TB, one of each server kept free: three pairs of 4 TB beside the large
-/// one.
+/// The servers have ten, two, two and two 4 TB drives, and each reserves one. The three small
+/// servers then have 4 TB each to mirror with the large one.
 #[test]
-fn a_drive_of_each_server_stays_free() {
-    let mut plan = stored(
+fn s2d_reserves_one_drive_per_server() {
+    let mut plan = storage_plan(
         StorageKind::StorageSpacesDirect,
         Protection::TwoCopies,
         4,
@@ -161,63 +170,67 @@ fn a_drive_of_each_server_stays_free() {
     );
     plan.hosts[0].drives = Some(10);
     assert_eq!(
-        data(&plan).usable(0),
+        first_pool(&plan).usable(0),
         Some(DiskSpace::from_gigabytes(12 * TB))
     );
 }
 
-/// What these hosts cannot do, or have no room for, is not offered.
+/// A protection that the hosts do not support, or lack the space for, is not offered.
 #[test]
-fn no_other_protection_is_offered_that_cannot_be() {
+fn only_feasible_protections_are_offered() {
     for (kind, hosts) in [
         (StorageKind::Ceph, 6),
         (StorageKind::VsanOriginal, 4),
         (StorageKind::Nutanix, 4),
         (StorageKind::StorageSpacesDirect, 3),
     ] {
-        let known = data(&stored(kind, Protection::TwoCopies, hosts, (4, TB)));
+        let pool = first_pool(&storage_plan(kind, Protection::TwoCopies, hosts, (4, TB)));
         for &protection in Protection::ALL {
-            let Some(other) = known.kept_as(protection) else {
+            let Some(alternative) = pool.with_protection(protection) else {
                 continue;
             };
-            let mut plan = stored(kind, protection, hosts, (4, TB));
+            let mut plan = storage_plan(kind, protection, hosts, (4, TB));
             plan.policy.tolerate = Some(1);
-            let codes: Vec<u16> = check(&plan).problems.iter().map(|one| one.code.0).collect();
+            let codes: Vec<u16> = check(&plan)
+                .problems
+                .iter()
+                .map(|problem| problem.code.0)
+                .collect();
             assert!(
                 !codes.contains(&1044) && !codes.contains(&1045),
                 "{kind:?} {protection:?}"
             );
             assert_eq!(
-                data(&plan).survived(),
-                other.survived(),
+                first_pool(&plan).tolerated_failures(),
+                alternative.tolerated_failures(),
                 "{kind:?} {protection:?}"
             );
         }
-        assert_eq!(known.kept_as(Protection::NestedMirror), None);
+        assert_eq!(pool.with_protection(Protection::NestedMirror), None);
     }
 }
 
-/// One of four hosts in two sites is off: what it held was written anew in its site, since each site still
-/// has a copy and the witness is there. So any one may fail, and the data are never served by a site alone
-/// and a half. After the loss of a whole site no place is left for a second copy.
+/// One of four hosts in two sites is offline. Both sites and the witness remain, so its data was
+/// rebuilt within its site, and any one host may still fail. Once a whole site is down, there is
+/// nowhere to rebuild the second copy.
 #[test]
-fn a_witness_is_a_place_where_copies_are_written_anew() {
+fn witness_counts_as_location_for_rebuild() {
     let mut plan = sites(PlatformId::Vsphere8, &[2, 2]);
     plan.storage.kind = Some(StorageKind::VsanOriginal);
     plan.storage.apart = Some(FailureUnit::FaultDomain);
     plan.policy.failure_unit = Some(FailureUnit::Host);
     plan.policy.witness_place = Some(WitnessPlace::Elsewhere);
     plan.hosts[1].state = HostState::Offline;
-    assert_eq!(data(&plan).survived(), Some(1));
-    // One after another: first h0, and nothing is left in its site; then one more is too much.
+    assert_eq!(first_pool(&plan).tolerated_failures(), Some(1));
+    // In a sequence, the failure of h0 empties its site, so a second failure is not tolerated.
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
-    assert_eq!(data(&plan).survived(), Some(1));
-    // All up: a second failure in the same site, or one in the other, after the first is mended.
+    assert_eq!(first_pool(&plan).tolerated_failures(), Some(1));
+    // With all hosts up, the first failure is rebuilt, so a second one in either site is tolerated.
     plan.hosts[1].state = HostState::InService;
-    assert_eq!(data(&plan).survived(), Some(2));
-    // Without the witness a site has two of the three votes: its hosts must not both fail.
+    assert_eq!(first_pool(&plan).tolerated_failures(), Some(2));
+    // Without the witness, one site has two of the three votes, so its hosts must not both fail.
     plan.policy.witness = Some(Witness::None);
-    assert_eq!(data(&plan).survived(), Some(1));
+    assert_eq!(first_pool(&plan).tolerated_failures(), Some(1));
 }
 
 /// Microsoft's pool quorum table, with the witness on a host that may fail.
@@ -225,7 +238,7 @@ fn a_witness_is_a_place_where_copies_are_written_anew() {
 fn losing_the_witness_costs_the_pool_no_vote() {
     let kind = StorageKind::StorageSpacesDirect;
     for (hosts, tolerated) in [(2, 0), (3, 1), (4, 1), (5, 2), (6, 2)] {
-        let mut plan = stored(kind, Protection::ThreeCopies, hosts, (4, TB));
+        let mut plan = storage_plan(kind, Protection::ThreeCopies, hosts, (4, TB));
         plan.policy.witness = Some(Witness::None);
         assert_eq!(answers(&plan).tolerated(), Some(tolerated), "{hosts}");
         plan.policy.witness = Some(Witness::FileShare);
@@ -241,10 +254,14 @@ fn losing_the_witness_costs_the_pool_no_vote() {
 #[test]
 fn a_disk_witness_does_not_break_a_tie_between_drives() {
     let kind = StorageKind::StorageSpacesDirect;
-    let mut plan = stored(kind, Protection::ThreeCopies, 3, (4, TB));
+    let mut plan = storage_plan(kind, Protection::ThreeCopies, 3, (4, TB));
     plan.hosts[0].drives = Some(8);
-    for (witness, survived) in [(Witness::Disk, 0), (Witness::Cloud, 1)] {
+    for (witness, expected) in [(Witness::Disk, 0), (Witness::Cloud, 1)] {
         plan.policy.witness = Some(witness);
-        assert_eq!(data(&plan).survived(), Some(survived), "{witness:?}");
+        assert_eq!(
+            first_pool(&plan).tolerated_failures(),
+            Some(expected),
+            "{witness:?}"
+        );
     }
 }

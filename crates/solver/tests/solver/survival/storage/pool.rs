@@ -1,4 +1,5 @@
-//! Several pools: published worked examples, and small clusters in which every loss is tried.
+//! Clusters with several pools, checked against published examples and against brute force over
+//! every failure set.
 
 use headroom::cluster::HostIndex;
 use headroom::model::{
@@ -8,13 +9,13 @@ use headroom::model::{
 use headroom::report::verdict;
 use headroom::settings::host::host_reserve;
 use headroom::survival::Health;
-use headroom::survival::storage::Data;
+use headroom::survival::storage::StorageModel;
 use headroom::units::{DiskSpace, Memory, Percent};
 use headroom::validate::check;
 
-use super::{all_data, stored};
+use super::{storage_model, storage_plan};
 use test_support::oracle::Random;
-use test_support::plain::answers;
+use test_support::simple::answers;
 use test_support::sites::sites;
 use test_support::wording;
 
@@ -46,44 +47,45 @@ fn codes(plan: &Plan) -> Vec<u16> {
 fn a_mirror_and_a_parity_volume_fill_the_drives_together() {
     let _wording = wording::snapshot!();
     let (kind, protection) = (StorageKind::StorageSpacesDirect, Protection::ThreeCopies);
-    let mut plan = stored(kind, protection, 4, (16, 2 * TB));
+    let mut plan = storage_plan(kind, protection, 4, (16, 2 * TB));
     plan.pools.push(Pool {
         protection: Some(Protection::DualParity),
         ..pool("Archive")
     });
     plan.vms[0].disks = vec![disk("", 12 * TB), disk("Archive", 20 * TB)];
     plan.vms[1].disks = vec![disk("", 12 * TB), disk("Archive", 4 * TB)];
-    let data = all_data(&plan);
-    for pool in &data.pools {
+    let storage = storage_model(&plan);
+    for pool in &storage.pools {
         assert_eq!(pool.usable(0), Some(DiskSpace::from_gigabytes(24 * TB)));
     }
-    assert!(data.holds(0) && !codes(&plan).contains(&1047));
-    // On three servers, of 96 TB of which 6 are kept free, each keeps a piece of 12 TB of the parity volume.
-    let after = data.pools[0].usable(1);
+    assert!(storage.data_fits(0) && !codes(&plan).contains(&1047));
+    // Three servers have 96 TB, of which 6 TB are reserved. Each keeps its 12 TB piece of the
+    // parity volume.
+    let after_failure = storage.pools[0].usable(1);
     assert_eq!(
-        after,
+        after_failure,
         Some(DiskSpace::from_gigabytes((90 - 3 * 12) / 3 * TB))
     );
-    assert_eq!(data.more_vms(0), Some(0));
+    assert_eq!(storage.more_vms(0), Some(0));
     plan.vms[1].disks[1] = disk("Archive", 4 * TB + 1);
-    assert!(!all_data(&plan).holds(0));
+    assert!(!storage_model(&plan).data_fits(0));
     let problems = check(&plan).problems;
     let full = problems
         .iter()
         .find(|problem| problem.code.0 == 1047 && problem.cause.contains("“Archive”"));
     wording::check(&full.unwrap().cause, &["24.001 TB", "Archive", "24 TB"]);
-    // An eighth of everything: eight times as many VMs have room.
+    // With disks an eighth of the size, eight times as many VMs fit.
     for disk in plan.vms.iter_mut().flat_map(|vm| &mut vm.disks) {
         disk.size = DiskSpace::from_gigabytes(disk.size.bytes() / 8_000_000_000);
     }
-    assert_eq!(all_data(&plan).more_vms(0), Some(14));
+    assert_eq!(storage_model(&plan).more_vms(0), Some(14));
 }
 
-/// The pool that survives least decides, and is named, if a VM needs it that runs.
+/// The weakest pool that a running VM uses limits the verdict, which names it.
 #[test]
-fn the_worst_pool_that_vms_need_decides() {
+fn weakest_pool_in_use_limits_tolerance() {
     let _wording = wording::snapshot!();
-    let mut plan = stored(
+    let mut plan = storage_plan(
         StorageKind::VsanOriginal,
         Protection::ThreeCopies,
         5,
@@ -97,15 +99,15 @@ fn the_worst_pool_that_vms_need_decides() {
     });
     assert_eq!(answers(&plan).tolerated(), Some(2));
     plan.vms[1].disks = vec![disk("", 40), disk("Archive", 100)];
-    let two = answers(&plan);
-    assert_eq!(two.tolerated(), Some(1));
-    let text = verdict(&two, &two.levels);
-    wording::check(&crate::survival::explained(&text), &["2", "1", "Archive"]);
+    let result = answers(&plan);
+    assert_eq!(result.tolerated(), Some(1));
+    let text = verdict(&result, &result.levels);
+    wording::check(&crate::survival::explanation(&text), &["2", "1", "Archive"]);
     wording::check(text.next.as_deref().unwrap(), &["Archive", "2"]);
-    // Nobody misses the data of a VM that does not run.
+    // A pool that only stopped VMs use does not count.
     plan.vms[1].power = Power::Stopped;
     assert_eq!(answers(&plan).tolerated(), Some(2));
-    // Nor those of a pool that holds nothing, though it is the first one.
+    // Nor does an empty pool, even the first one.
     plan.vms[1].power = Power::Running;
     plan.storage.protection = Some(Protection::TwoCopies);
     plan.pools[0].protection = Some(Protection::ThreeCopies);
@@ -116,9 +118,9 @@ fn the_worst_pool_that_vms_need_decides() {
     assert_eq!(answers(&plan).tolerated(), Some(2));
 }
 
-/// A SAN in one of two sites beside storage on the hosts takes down who has a disk on it.
+/// A SAN in one of two sites limits a vSAN cluster as soon as a VM has a disk on it.
 #[test]
-fn a_san_beside_the_hosts_fails_with_its_site() {
+fn additional_san_pool_fails_with_its_site() {
     let _wording = wording::snapshot!();
     let mut plan = sites(PlatformId::Vsphere8, &[3, 3]);
     plan.storage.kind = Some(StorageKind::VsanOriginal);
@@ -134,7 +136,7 @@ fn a_san_beside_the_hosts_fails_with_its_site() {
     plan.vms[0].disks = vec![disk("vSAN", 40), disk("SAN", 100)];
     let headline = |plan: &Plan| {
         let answers = answers(plan);
-        crate::survival::explained(&verdict(&answers, &answers.levels))
+        crate::survival::explanation(&verdict(&answers, &answers.levels))
     };
     wording::check(&headline(&plan), &["unconfirmed", "SAN"]);
     plan.pools[0].place = Some(WitnessPlace::FaultDomain("site0".to_owned()));
@@ -143,42 +145,46 @@ fn a_san_beside_the_hosts_fails_with_its_site() {
     assert_eq!(answers(&plan).tolerated(), Some(1));
 }
 
-/// Two drives for one pool and four for another: 8 GiB of memory for each of the six, and where the
-/// second pool is not, for two.
+/// Each Ceph drive reserves 8 GiB of memory. All hosts have two drives for the first pool, and
+/// three hosts have four more for the second.
 #[test]
 fn the_drives_of_all_pools_take_memory() {
-    let mut plan = stored(StorageKind::Ceph, Protection::ThreeCopies, 5, (2, TB));
+    let mut plan = storage_plan(StorageKind::Ceph, Protection::ThreeCopies, 5, (2, TB));
     plan.platform = PlatformId::Proxmox;
     for host in &mut plan.hosts {
         host.reserve = None;
     }
     let reserve = |plan: &Plan, host: usize| host_reserve(plan, &plan.hosts[host]).value;
-    let one = reserve(&plan, 0);
+    let single_pool_reserve = reserve(&plan, 0);
     plan.pools.push(Pool {
         drives: Some(4),
         hosts: ["h0", "h1", "h2"].map(str::to_owned).to_vec(),
         ..pool("HDD")
     });
-    assert_eq!(reserve(&plan, 0), one.plus(Memory::from_gib(32)));
-    assert_eq!(reserve(&plan, 3), one);
-    // On three hosts there is no place for a third copy that is lost, on five there is until two
-    // monitors are left, which are no majority of five.
+    assert_eq!(
+        reserve(&plan, 0),
+        single_pool_reserve.plus(Memory::from_gib(32))
+    );
+    assert_eq!(reserve(&plan, 3), single_pool_reserve);
+    // The three-host pool cannot rebuild a lost copy. The five-host pool can, but loses monitor
+    // quorum when only two hosts remain.
     plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
-    let survived = |data: Data| {
-        data.pools
+    let tolerated_per_pool = |storage: StorageModel| {
+        storage
+            .pools
             .iter()
-            .map(|pool| pool.survived())
+            .map(|pool| pool.tolerated_failures())
             .collect::<Vec<_>>()
     };
-    assert_eq!(survived(all_data(&plan)), [Some(2), Some(1)]);
+    assert_eq!(tolerated_per_pool(storage_model(&plan)), [Some(2), Some(1)]);
 }
 
 #[test]
-fn what_is_wrong_with_pools_and_disks_is_told() {
-    let mut plan = stored(StorageKind::Ceph, Protection::ThreeCopies, 3, (4, TB));
+fn reports_invalid_pools_and_disks() {
+    let mut plan = storage_plan(StorageKind::Ceph, Protection::ThreeCopies, 3, (4, TB));
     plan.pools = vec![pool("HDD"), pool("SSD")];
     plan.vms[0].disks = vec![disk("HDD", 10), disk("", 10)];
-    let wrong = |change: &dyn Fn(&mut Plan)| {
+    let codes_after = |change: &dyn Fn(&mut Plan)| {
         let mut plan = plan.clone();
         change(&mut plan);
         let codes = codes(&plan);
@@ -187,103 +193,125 @@ fn what_is_wrong_with_pools_and_disks_is_told() {
             .filter(|code| (1043..1060).contains(code))
             .collect::<Vec<u16>>()
     };
-    assert_eq!(wrong(&|_| {}), [0; 0]);
-    assert_eq!(wrong(&|plan| plan.pools[1].name = "HDD".to_owned()), [1051]);
+    assert_eq!(codes_after(&|_| {}), [0; 0]);
     assert_eq!(
-        wrong(&|plan| plan.storage.name = Some("SSD".to_owned())),
+        codes_after(&|plan| plan.pools[1].name = "HDD".to_owned()),
         [1051]
     );
     assert_eq!(
-        wrong(&|plan| plan.pools[0].name = " ".to_owned()),
+        codes_after(&|plan| plan.storage.name = Some("SSD".to_owned())),
+        [1051]
+    );
+    assert_eq!(
+        codes_after(&|plan| plan.pools[0].name = " ".to_owned()),
         [1051, 1052]
     );
     assert_eq!(
-        wrong(&|plan| plan.vms[0].disks[0].pool = "NVMe".to_owned()),
+        codes_after(&|plan| plan.vms[0].disks[0].pool = "NVMe".to_owned()),
         [1052]
     );
     assert_eq!(
-        wrong(&|plan| plan.vms[0].disk = Some(DiskSpace::from_gib(1))),
+        codes_after(&|plan| plan.vms[0].disk = Some(DiskSpace::from_gib(1))),
         [1053]
     );
-    assert_eq!(wrong(&|plan| plan.vms[0].disks[1] = disk("", 0)), [1043]);
-    assert_eq!(wrong(&|plan| plan.pools[0].drives = Some(0)), [1043]);
     assert_eq!(
-        wrong(&|plan| plan.pools[0].fill = Some(Percent::new(101))),
+        codes_after(&|plan| plan.vms[0].disks[1] = disk("", 0)),
+        [1043]
+    );
+    assert_eq!(codes_after(&|plan| plan.pools[0].drives = Some(0)), [1043]);
+    assert_eq!(
+        codes_after(&|plan| plan.pools[0].fill = Some(Percent::new(101))),
         [1043]
     );
     assert_eq!(
-        wrong(&|plan| plan.pools[0].hosts = vec!["h7".to_owned()]),
+        codes_after(&|plan| plan.pools[0].hosts = vec!["h7".to_owned()]),
         [1054, 1045]
     );
     assert_eq!(
-        wrong(&|plan| plan.pools[1].protection = Some(Protection::DualParity)),
+        codes_after(&|plan| plan.pools[1].protection = Some(Protection::DualParity)),
         [1045]
     );
     plan.pools = vec![pool("HDD"); 21];
     assert_eq!(codes(&plan), [1003]);
 }
 
-/// What a random cluster keeps its data in, as the test sees it.
+/// An independent model of a pool, against which the solver is checked.
 #[derive(Debug, Clone)]
-struct Kept {
-    /// Copies on hosts; `None`: outside the hosts.
+struct OraclePool {
+    /// The number of copies on the hosts. `None` for external storage.
     copies: Option<usize>,
-    /// The hosts that hold them, or the only one whose loss takes the storage along.
+    /// The hosts that store copies. For external storage, the host that it fails with, if any.
     hosts: Vec<usize>,
     is_needed: bool,
-    /// How many hosts there are: where not all hold it, its drives have a majority of their own to keep.
-    of: usize,
-    /// Whether missing copies are written anew: by Storage Spaces Direct, and not where somebody has set up
-    /// who replicates to whom.
-    heals: bool,
+    /// The number of hosts in the cluster. A pool on fewer hosts needs its own majority of drives.
+    cluster_size: usize,
+    /// Whether missing copies are rebuilt. True for Storage Spaces Direct, and false for
+    /// replication.
+    is_self_healing: bool,
 }
 
-impl Kept {
-    /// Whether its data are served while these hosts have failed since it was whole.
-    fn is_served(&self, lost: &[usize], missing: &[usize]) -> bool {
-        let count = |hosts: &[usize]| {
+impl OraclePool {
+    /// Whether the pool is available without the `failed` hosts. `missing` lists those whose copies
+    /// have not been rebuilt.
+    fn is_available(&self, failed: &[usize], missing: &[usize]) -> bool {
+        let holders_among = |hosts: &[usize]| {
             self.hosts
                 .iter()
                 .filter(|host| hosts.contains(host))
                 .count()
         };
         match self.copies {
-            None => count(lost) == 0,
+            None => holders_among(failed) == 0,
             Some(copies) => {
-                let held = self.hosts.len();
-                let has_majority = !self.heals || held == self.of || 2 * count(lost) < held;
-                count(missing) < copies && count(lost) < held && has_majority
+                let holder_count = self.hosts.len();
+                let has_majority = !self.is_self_healing
+                    || holder_count == self.cluster_size
+                    || 2 * holders_among(failed) < holder_count;
+                holders_among(missing) < copies
+                    && holders_among(failed) < holder_count
+                    && has_majority
             }
         }
     }
 
-    /// Whether they are after as many more failures, one after another, whichever they are.
-    fn survives(&self, units: &[Vec<usize>], lost: &[usize], missing: &[usize], more: u32) -> bool {
-        if !self.is_served(lost, missing) {
+    /// Whether the pool survives every sequence of `remaining_failures` more failures.
+    fn survives(
+        &self,
+        units: &[Vec<usize>],
+        failed: &[usize],
+        missing: &[usize],
+        remaining_failures: u32,
+    ) -> bool {
+        if !self.is_available(failed, missing) {
             return false;
         }
-        let is_whole = self.copies.is_some_and(|copies| {
-            self.heals
+        let is_rebuilt = self.copies.is_some_and(|copies| {
+            self.is_self_healing
                 && self
                     .hosts
                     .iter()
-                    .filter(|host| !lost.contains(host))
+                    .filter(|host| !failed.contains(host))
                     .count()
                     >= copies
         });
-        let missing: &[usize] = if is_whole { &[] } else { missing };
-        let left = units.iter().filter(|unit| !lost.contains(&unit[0]));
-        more == 0
-            || left.clone().count() == 1
-            || left.into_iter().all(|unit| {
-                let lost = [lost, unit].concat();
-                self.survives(units, &lost, &[missing, unit].concat(), more - 1)
+        let missing: &[usize] = if is_rebuilt { &[] } else { missing };
+        let surviving_units = units.iter().filter(|unit| !failed.contains(&unit[0]));
+        remaining_failures == 0
+            || surviving_units.clone().count() == 1
+            || surviving_units.into_iter().all(|unit| {
+                let failed = [failed, unit].concat();
+                self.survives(
+                    units,
+                    &failed,
+                    &[missing, unit].concat(),
+                    remaining_failures - 1,
+                )
             })
     }
 }
 
-/// A small cluster with up to three pools, and what its data are kept in.
-fn mixed(random: &mut Random) -> (Plan, Vec<Kept>) {
+/// A small random cluster with up to three pools, and an oracle for each pool.
+fn random_cluster(random: &mut Random) -> (Plan, Vec<OraclePool>) {
     let sizes: Vec<usize> = (0..2 + random.below(2))
         .map(|_| 1 + random.below(2) as usize)
         .collect();
@@ -294,133 +322,148 @@ fn mixed(random: &mut Random) -> (Plan, Vec<Kept>) {
         plan.policy.failure_unit = Some(FailureUnit::Host);
     }
     let hosts = plan.hosts.len();
-    let mut kept = Vec::new();
-    for at in 0..1 + random.below(3) {
+    let mut oracles = Vec::new();
+    for index in 0..1 + random.below(3) {
         let copies = [None, Some(2), Some(3)][random.below(3) as usize];
-        let mut held: Vec<usize> = (0..hosts).collect();
-        let mut one = pool(&format!("pool{at}"));
-        let heals = copies.is_some() && random.chance(50);
-        one.kind = Some(match (copies, heals) {
+        let mut holders: Vec<usize> = (0..hosts).collect();
+        let mut new_pool = pool(&format!("pool{index}"));
+        let is_self_healing = copies.is_some() && random.chance(50);
+        new_pool.kind = Some(match (copies, is_self_healing) {
             (None, _) => StorageKind::External,
             (_, false) => StorageKind::Replicated,
             (_, true) => StorageKind::StorageSpacesDirect,
         });
-        one.protection = copies.map(|copies| match copies {
+        new_pool.protection = copies.map(|copies| match copies {
             2 => Protection::TwoCopies,
             _ => Protection::ThreeCopies,
         });
+        // Locate external storage on a host or elsewhere, and restrict some other pools to a subset
+        // of the hosts.
         if copies.is_none() {
             let host = random.below(2 * hosts as u64) as usize;
-            held.retain(|one| *one == host);
+            holders.retain(|holder| *holder == host);
             let name = plan.hosts.get(host).map(|host| host.name.clone());
-            one.place = Some(name.map_or(WitnessPlace::Elsewhere, WitnessPlace::FaultDomain));
+            new_pool.place = Some(name.map_or(WitnessPlace::Elsewhere, WitnessPlace::FaultDomain));
         } else if random.chance(50) {
-            held.retain(|_| random.chance(70));
-            match at {
-                0 => (0..hosts).for_each(|at| {
-                    plan.hosts[at].drives = (!held.contains(&at)).then_some(0);
+            holders.retain(|_| random.chance(70));
+            match index {
+                0 => (0..hosts).for_each(|host| {
+                    plan.hosts[host].drives = (!holders.contains(&host)).then_some(0);
                 }),
-                _ if held.is_empty() => held = (0..hosts).collect(),
-                _ => one.hosts = held.iter().map(|at| format!("h{at}")).collect(),
+                _ if holders.is_empty() => holders = (0..hosts).collect(),
+                _ => new_pool.hosts = holders.iter().map(|host| format!("h{host}")).collect(),
             }
         }
-        if at == 0 {
-            (plan.storage.kind, plan.storage.protection) = (one.kind, one.protection);
-            (plan.storage.name, plan.storage.place) = (Some(one.name), one.place);
+        if index == 0 {
+            (plan.storage.kind, plan.storage.protection) = (new_pool.kind, new_pool.protection);
+            (plan.storage.name, plan.storage.place) = (Some(new_pool.name), new_pool.place);
         } else {
-            // Drives of its own, or those of the first pool.
-            let is_alike = one.kind == plan.storage.kind && one.hosts.is_empty();
-            if is_alike && copies.is_some() && random.chance(50) {
-                held = (0..hosts)
-                    .filter(|at| plan.hosts[*at].drives != Some(0))
+            // The pool either shares the first pool's drives or has its own.
+            let can_share_drives = new_pool.kind == plan.storage.kind && new_pool.hosts.is_empty();
+            if can_share_drives && copies.is_some() && random.chance(50) {
+                holders = (0..hosts)
+                    .filter(|host| plan.hosts[*host].drives != Some(0))
                     .collect();
             } else {
-                one.drives = Some(1 + random.below(4) as u32);
+                new_pool.drives = Some(1 + random.below(4) as u32);
             }
-            plan.pools.push(one);
+            plan.pools.push(new_pool);
         }
-        kept.push(Kept {
+        oracles.push(OraclePool {
             copies,
-            hosts: held,
+            hosts: holders,
             is_needed: false,
-            of: hosts,
-            heals,
+            cluster_size: hosts,
+            is_self_healing,
         });
     }
     for vm in &mut plan.vms {
         let runs = random.chance(70);
         vm.power = if runs { Power::Running } else { Power::Stopped };
-        let in_pools = (0..random.below(3)).map(|_| random.below(kept.len() as u64) as usize);
-        let in_pools: Vec<usize> = in_pools.collect();
-        vm.disks = in_pools
+        let disk_pools = (0..random.below(3)).map(|_| random.below(oracles.len() as u64) as usize);
+        let disk_pools: Vec<usize> = disk_pools.collect();
+        vm.disks = disk_pools
             .iter()
-            .map(|at| disk(&format!("pool{at}"), 10))
+            .map(|index| disk(&format!("pool{index}"), 10))
             .collect();
-        let first = in_pools.is_empty().then_some(0);
-        for at in in_pools.into_iter().chain(first) {
-            kept[at].is_needed |= runs;
+        let default_pool = disk_pools.is_empty().then_some(0);
+        for index in disk_pools.into_iter().chain(default_pool) {
+            oracles[index].is_needed |= runs;
         }
     }
-    kept[0].is_needed |= kept.len() == 1;
-    (plan, kept)
+    oracles[0].is_needed |= oracles.len() == 1;
+    (plan, oracles)
 }
 
-pub(super) fn cases(usual: u64) -> u64 {
+/// The number of random cases to run, which `HEADROOM_ORACLE_CASES` overrides.
+pub(super) fn cases(default: u64) -> u64 {
     let cases = std::env::var("HEADROOM_ORACLE_CASES");
     cases
         .ok()
         .and_then(|text| text.parse().ok())
-        .unwrap_or(usual)
+        .unwrap_or(default)
 }
 
 #[test]
-fn pools_agree_with_every_loss() {
-    let mut lost = 0;
+fn multiple_pools_match_brute_force() {
+    let mut unavailable_cases = 0;
     for seed in 0..cases(3_000) {
         let mut random = Random::new(seed);
-        let (mut plan, kept) = mixed(&mut random);
+        let (mut plan, oracles) = random_cluster(&mut random);
         let cluster = check(&plan).cluster.expect("no error");
-        let needed: Vec<&Kept> = kept.iter().filter(|one| one.is_needed).collect();
-        let Some(data) = Data::of(&cluster) else {
+        let needed: Vec<&OraclePool> = oracles.iter().filter(|oracle| oracle.is_needed).collect();
+        let Some(storage) = StorageModel::from_cluster(&cluster) else {
             assert!(needed.is_empty(), "seed {seed}");
             continue;
         };
-        let units = data.pools[0].storage.units.iter();
+        let units = storage.pools[0].storage.units.iter();
         let units: Vec<Vec<usize>> = units
             .map(|unit| unit.iter().map(|host| host.position()).collect())
             .collect();
-        let mut all_kept = vec![true; units.len()];
+        let mut available_by_count = vec![true; units.len()];
         for set in 0u32..(1 << units.len()) - 1 {
             let failing = units
                 .iter()
                 .enumerate()
-                .filter(|(at, _)| set >> at & 1 == 1);
+                .filter(|(index, _)| set >> index & 1 == 1);
             let failed: Vec<usize> = failing.flat_map(|(_, unit)| unit.clone()).collect();
-            let served = needed.iter().all(|one| one.is_served(&failed, &failed));
-            let hosts: Vec<HostIndex> = failed.iter().map(|at| HostIndex(*at as u32)).collect();
-            let found = data.may_fail(&[], &hosts) == Health::Kept;
-            assert_eq!(found, served, "seed {seed}: {failed:?}, {kept:?}");
-            all_kept[set.count_ones() as usize] &= served;
-            lost += u32::from(!served);
+            let is_available = needed
+                .iter()
+                .all(|oracle| oracle.is_available(&failed, &failed));
+            let hosts: Vec<HostIndex> = failed
+                .iter()
+                .map(|index| HostIndex(*index as u32))
+                .collect();
+            let actual = storage.after_failure_of(&[], &hosts) == Health::Kept;
+            assert_eq!(actual, is_available, "seed {seed}: {failed:?}, {oracles:?}");
+            available_by_count[set.count_ones() as usize] &= is_available;
+            unavailable_cases += u32::from(!is_available);
         }
         plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
-        let in_turn = all_data(&plan);
+        let sequential = storage_model(&plan);
         // Microsoft: a cluster with Storage Spaces Direct survives two failures at most.
-        let is_allowed =
-            |failures: u32| failures < 3 || units.len() < 3 || !needed.iter().any(|one| one.heals);
-        for (failures, served) in (0..).zip(all_kept) {
-            let served = served && is_allowed(failures);
-            let found = data.survives(&[], failures) == Health::Kept;
-            assert_eq!(found, served, "seed {seed}: {failures} at once, {kept:?}");
-            let all = || {
+        let is_allowed = |failures: u32| {
+            failures < 3 || units.len() < 3 || !needed.iter().any(|oracle| oracle.is_self_healing)
+        };
+        for (failures, is_available) in (0..).zip(available_by_count) {
+            let is_available = is_available && is_allowed(failures);
+            let actual = storage.survives(&[], failures) == Health::Kept;
+            assert_eq!(
+                actual, is_available,
+                "seed {seed}: {failures} simultaneous, {oracles:?}"
+            );
+            let all_survive = || {
                 needed
                     .iter()
-                    .all(|one| one.survives(&units, &[], &[], failures))
+                    .all(|oracle| oracle.survives(&units, &[], &[], failures))
             };
-            let served = is_allowed(failures) && all();
-            let found = in_turn.survives(&[], failures) == Health::Kept;
-            assert_eq!(found, served, "seed {seed}: {failures} in turn, {kept:?}");
+            let is_available = is_allowed(failures) && all_survive();
+            let actual = sequential.survives(&[], failures) == Health::Kept;
+            assert_eq!(
+                actual, is_available,
+                "seed {seed}: {failures} sequential, {oracles:?}"
+            );
         }
     }
-    assert!(lost > 1_000, "{lost}");
+    assert!(unavailable_cases > 1_000, "{unavailable_cases}");
 }

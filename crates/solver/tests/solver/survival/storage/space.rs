@@ -1,5 +1,5 @@
-//! Space on drives that several pools share: on small clusters every set of hosts, and every order in
-//! which hosts fail, is tried.
+//! The capacity of drives that several pools share, checked on small clusters by brute force over
+//! every set of hosts and every failure order.
 
 use headroom::model::{FailureOrder, HostGroup, Plan, Pool, Protection, StorageKind};
 use headroom::survival::Health;
@@ -7,39 +7,46 @@ use headroom::units::{DiskSpace, Percent};
 use headroom::validate::check;
 
 use super::pool::{cases, disk, pool};
-use super::{all_data, data, stored};
+use super::{first_pool, storage_model, storage_plan};
 use test_support::oracle::Random;
 
 const TB: u64 = 1_000;
 
-/// Copies of each pool, and what is written in it, in GB.
-type Written = Vec<(u64, u64)>;
+/// `(copies, GB written)` for each pool.
+type PoolContents = Vec<(u64, u64)>;
 
-/// Pieces of several pools find room on hosts exactly if no set of hosts is too small for what must lie on
-/// it: of each pool at most one piece can be on each of the others.
+/// Whether the pools fit on hosts with these capacities, by the min-cut condition. A host stores at
+/// most one copy of each pool, so every set of hosts must fit the copies that the hosts outside it
+/// cannot take.
 fn fits(spaces: &[u64], pools: &[(u64, u64)]) -> bool {
     (0u32..1 << spaces.len()).all(|set| {
-        let on = |at: &usize| set >> at & 1 == 1;
-        let room: u64 = (0..spaces.len()).filter(on).map(|at| spaces[at]).sum();
-        let others = spaces.len() as u64 - u64::from(set.count_ones());
+        let is_in_set = |index: &usize| set >> index & 1 == 1;
+        let capacity: u64 = (0..spaces.len())
+            .filter(is_in_set)
+            .map(|index| spaces[index])
+            .sum();
+        let hosts_outside = spaces.len() as u64 - u64::from(set.count_ones());
         let needed = pools
             .iter()
-            .map(|(pieces, each)| pieces.saturating_sub(others) * each);
-        needed.sum::<u64>() <= room
+            .map(|(pieces, size)| pieces.saturating_sub(hosts_outside) * size);
+        needed.sum::<u64>() <= capacity
     })
 }
 
-/// Hosts with drives of 1 TB that two or three pools of Ceph share and may fill, what each host has, and what
-/// is written.
-fn shared(random: &mut Random, is_even: bool) -> (Plan, Vec<u64>, Written) {
+/// Up to three Ceph pools that share 1 TB drives and may fill them completely. Returns the plan,
+/// each host's capacity in GB, and the pools' contents.
+fn random_shared_pools(
+    random: &mut Random,
+    has_equal_hosts: bool,
+) -> (Plan, Vec<u64>, PoolContents) {
     let hosts = 3 + random.below(3) as usize;
-    let mut plan = stored(StorageKind::Ceph, Protection::TwoCopies, hosts, (1, TB));
+    let mut plan = storage_plan(StorageKind::Ceph, Protection::TwoCopies, hosts, (1, TB));
     plan.storage.fill = Some(Percent::HUNDRED);
-    for host in plan.hosts.iter_mut().filter(|_| !is_even) {
+    for host in plan.hosts.iter_mut().filter(|_| !has_equal_hosts) {
         host.drives = Some(1 + random.below(4) as u32);
     }
     let mut pieces = vec![2];
-    for at in 1..1 + random.below(3) {
+    for index in 1..1 + random.below(3) {
         let copies = 2 + random.below(2);
         pieces.push(copies);
         plan.pools.push(Pool {
@@ -48,14 +55,14 @@ fn shared(random: &mut Random, is_even: bool) -> (Plan, Vec<u64>, Written) {
                 _ => Protection::ThreeCopies,
             }),
             fill: Some(Percent::HUNDRED),
-            ..pool(&format!("pool{at}"))
+            ..pool(&format!("pool{index}"))
         });
     }
     let written: Vec<u64> = pieces.iter().map(|_| 50 * random.below(30)).collect();
     let disks = (0..).zip(&written).filter(|(_, written)| **written > 0);
-    let disks = disks.map(|(at, written)| match at {
+    let disks = disks.map(|(index, written)| match index {
         0 => disk("", *written),
-        _ => disk(&format!("pool{at}"), *written),
+        _ => disk(&format!("pool{index}"), *written),
     });
     plan.vms[0].disks = disks.collect();
     let hosts = plan.hosts.iter();
@@ -65,126 +72,162 @@ fn shared(random: &mut Random, is_even: bool) -> (Plan, Vec<u64>, Written) {
 }
 
 #[test]
-fn pools_that_have_room_together_fit_on_their_drives() {
-    let (mut full, mut exact) = (0, 0);
+fn shared_drive_capacity_is_sound() {
+    let (mut overfull_cases, mut exact_cases) = (0, 0);
     for seed in 0..cases(3_000) {
         let mut random = Random::new(seed);
-        let is_even = random.chance(50);
-        let (plan, spaces, all) = shared(&mut random, is_even);
-        let found = all_data(&plan).holds(0);
-        let is_so = fits(&spaces, &all);
-        // What has room by shares of each drive fits; with equal hosts nothing else does, but for what
-        // is lost by rounding.
-        let more: Written = all
+        let has_equal_hosts = random.chance(50);
+        let (plan, spaces, contents) = random_shared_pools(&mut random, has_equal_hosts);
+        let actual = storage_model(&plan).data_fits(0);
+        let expected = fits(&spaces, &contents);
+        // The solver's share-based test must be sound. With equal hosts it must also be complete,
+        // except for rounding.
+        let slightly_larger: PoolContents = contents
             .iter()
-            .map(|(pieces, each)| (*pieces, each + 1))
+            .map(|(pieces, size)| (*pieces, size + 1))
             .collect();
-        assert!(is_so || !found, "seed {seed}: {spaces:?}, {all:?}");
+        assert!(expected || !actual, "seed {seed}: {spaces:?}, {contents:?}");
         assert!(
-            found || !is_even || !fits(&spaces, &more),
-            "seed {seed}: {spaces:?}, {all:?}"
+            actual || !has_equal_hosts || !fits(&spaces, &slightly_larger),
+            "seed {seed}: {spaces:?}, {contents:?}"
         );
-        full += u32::from(!is_so);
-        exact += u32::from(found == is_so);
+        overfull_cases += u32::from(!expected);
+        exact_cases += u32::from(actual == expected);
     }
-    println!("{full} clusters are full, {exact} answers are exact");
-    assert!(full > 100 && exact > 1_000, "{full}, {exact}");
+    println!("{overfull_cases} clusters are full, {exact_cases} answers are exact");
+    assert!(
+        overfull_cases > 100 && exact_cases > 1_000,
+        "{overfull_cases}, {exact_cases}"
+    );
 }
 
-/// Whether every pool with data is served after as many more failures, whichever they are; `missing` says
-/// for each how many pieces some data lack: with two copies, and with three, Ceph goes on without one. It needs
-/// a majority of the monitors on all hosts as well, of which there were `of`. What is missing is written anew in between if all that has
-/// places enough fits on the hosts that are left, beside what stays where it is.
-fn survives(of: usize, spaces: &[u64], missing: &[u64], all: &Written, more: u32) -> bool {
+/// Whether every nonempty pool survives every sequence of `remaining_failures` more failures.
+///
+/// `missing` counts each pool's missing copies. Ceph tolerates one, with either two or three
+/// copies, and needs a majority of its `cluster_size` monitors. Between failures, pools with enough
+/// hosts rebuild if they fit together with the remaining copies of the other pools.
+fn survives(
+    cluster_size: usize,
+    spaces: &[u64],
+    missing: &[u64],
+    contents: &PoolContents,
+    remaining_failures: u32,
+) -> bool {
     let hosts = spaces.len() as u64;
     let is_lost = |((_, written), missing): (&(u64, u64), &u64)| *written > 0 && *missing > 1;
-    if 2 * spaces.len() <= of || all.iter().zip(missing).any(is_lost) {
+    if 2 * spaces.len() <= cluster_size || contents.iter().zip(missing).any(is_lost) {
         return false;
     }
-    let laid: Written = all
+    let after_rebuild: PoolContents = contents
         .iter()
         .map(|(copies, written)| (*copies.min(&hosts), *written))
         .collect();
-    let is_anew = fits(spaces, &laid);
-    let missing = all.iter().zip(missing).map(|((copies, _), missing)| {
-        let is_whole = is_anew && *copies <= hosts;
-        if is_whole { 0 } else { *missing }
+    let can_rebuild = fits(spaces, &after_rebuild);
+    let missing = contents.iter().zip(missing).map(|((copies, _), missing)| {
+        let is_rebuilt = can_rebuild && *copies <= hosts;
+        if is_rebuilt { 0 } else { *missing }
     });
-    let after: Vec<u64> = missing.map(|missing| missing + 1).collect();
-    more == 0
+    let next_missing: Vec<u64> = missing.map(|missing| missing + 1).collect();
+    remaining_failures == 0
         || hosts == 1
-        || (0..spaces.len()).all(|lost| {
-            let mut left = spaces.to_vec();
-            left.remove(lost);
-            survives(of, &left, &after, all, more - 1)
+        || (0..spaces.len()).all(|failed| {
+            let mut survivors = spaces.to_vec();
+            survivors.remove(failed);
+            survives(
+                cluster_size,
+                &survivors,
+                &next_missing,
+                contents,
+                remaining_failures - 1,
+            )
         })
 }
 
 #[test]
-fn what_is_written_anew_between_failures_has_room() {
-    let (mut kept, mut found) = (0, 0);
+fn rebuilds_between_failures_are_sound() {
+    let (mut oracle_survivals, mut solver_survivals) = (0, 0);
     for seed in 0..cases(3_000) {
         let mut random = Random::new(seed);
-        let is_even = random.chance(50);
-        let (mut plan, spaces, all) = shared(&mut random, is_even);
+        let has_equal_hosts = random.chance(50);
+        let (mut plan, spaces, contents) = random_shared_pools(&mut random, has_equal_hosts);
         plan.policy.failure_order = Some(FailureOrder::OneAfterAnother);
-        // A cluster that is too full is warned of.
-        if !fits(&spaces, &all) || all.iter().all(|(_, written)| *written == 0) {
+        // Skip empty clusters, and overfull ones, which validation reports.
+        if !fits(&spaces, &contents) || contents.iter().all(|(_, written)| *written == 0) {
             continue;
         }
-        let data = all_data(&plan);
+        let storage = storage_model(&plan);
         for failures in 1..spaces.len() as u32 {
-            let is_so = survives(spaces.len(), &spaces, &vec![0; all.len()], &all, failures);
-            let is_said = data.survives(&[], failures) == Health::Kept;
-            assert!(
-                is_so || !is_said,
-                "seed {seed}: {failures} of {spaces:?}, {all:?}"
+            let expected = survives(
+                spaces.len(),
+                &spaces,
+                &vec![0; contents.len()],
+                &contents,
+                failures,
             );
-            kept += u32::from(is_so);
-            found += u32::from(is_said);
+            let actual = storage.survives(&[], failures) == Health::Kept;
+            assert!(
+                expected || !actual,
+                "seed {seed}: {failures} of {spaces:?}, {contents:?}"
+            );
+            oracle_survivals += u32::from(expected);
+            solver_survivals += u32::from(actual);
         }
     }
-    println!("{kept} numbers of failures are survived, {found} are called so");
-    assert!(found > 1_000 && found * 10 > kept * 8, "{found} of {kept}");
+    println!(
+        "{oracle_survivals} failure counts are survived, {solver_survivals} are reported as survived"
+    );
+    assert!(
+        solver_survivals > 1_000 && solver_survivals * 10 > oracle_survivals * 8,
+        "{solver_survivals} of {oracle_survivals}"
+    );
 }
 
-/// Ten drives of 1.2 TB hold as much as twelve of 1 TB, and one of the largest is what each server keeps free.
+/// Ten 1.2 TB drives equal twelve 1 TB drives. Each server's reserve is the size of the cluster's
+/// largest drive.
 #[test]
 fn a_host_may_have_drives_of_another_size() {
-    let with = |kind, change: &dyn Fn(&mut HostGroup)| {
-        let mut plan = stored(kind, Protection::TwoCopies, 4, (10, TB));
+    let plan_with = |kind, change: &dyn Fn(&mut HostGroup)| {
+        let mut plan = storage_plan(kind, Protection::TwoCopies, 4, (10, TB));
         change(&mut plan.hosts[3]);
         plan
     };
-    let larger = |host: &mut HostGroup| host.drive_size = Some(DiskSpace::from_gigabytes(1_200));
-    let more = |host: &mut HostGroup| host.drives = Some(12);
-    let usable = |plan: &Plan| data(plan).usable(1);
+    let larger_drives =
+        |host: &mut HostGroup| host.drive_size = Some(DiskSpace::from_gigabytes(1_200));
+    let more_drives = |host: &mut HostGroup| host.drives = Some(12);
+    let usable = |plan: &Plan| first_pool(plan).usable(1);
     assert_eq!(
-        usable(&with(StorageKind::Nutanix, &larger)),
-        usable(&with(StorageKind::Nutanix, &more))
+        usable(&plan_with(StorageKind::Nutanix, &larger_drives)),
+        usable(&plan_with(StorageKind::Nutanix, &more_drives))
     );
-    let direct = data(&with(StorageKind::StorageSpacesDirect, &larger));
-    assert_eq!(direct.reserve(4), DiskSpace::from_gigabytes(4_800));
-    let empty = with(StorageKind::Ceph, &|host| {
+    let s2d = first_pool(&plan_with(StorageKind::StorageSpacesDirect, &larger_drives));
+    assert_eq!(s2d.reserve(4), DiskSpace::from_gigabytes(4_800));
+    let empty = plan_with(StorageKind::Ceph, &|host| {
         host.drive_size = Some(DiskSpace::default());
     });
     let problems = check(&empty).problems;
     assert_eq!(problems[0].code.0, 1043, "{problems:?}");
 }
 
-/// Sixteen drives of 2 TB are 32 TB; one alone is what Storage Spaces Direct keeps free of each host.
+/// Sixteen 2 TB drives equal 32 TB of raw space. Storage Spaces Direct reserves one drive per host,
+/// so a single drive leaves nothing.
 #[test]
-fn raw_space_is_as_good_as_drives() {
+fn raw_space_is_equivalent_to_drive_sizes() {
     let kind = StorageKind::StorageSpacesDirect;
-    let told = stored(kind, Protection::ThreeCopies, 4, (16, 2_000));
-    let mut raw = told.clone();
+    let with_drive_size = storage_plan(kind, Protection::ThreeCopies, 4, (16, 2_000));
+    let mut raw = with_drive_size.clone();
     raw.storage.drive_size = None;
     raw.storage.raw = Some(DiskSpace::from_gigabytes(32_000));
-    assert_eq!(data(&raw).usable(0), data(&told).usable(0));
-    // Of at least four drives the largest holds a quarter: 8 of 32 TB are kept free, and 24 are left of each.
+    assert_eq!(
+        first_pool(&raw).usable(0),
+        first_pool(&with_drive_size).usable(0)
+    );
+    // Without a drive count, the minimum of four is assumed, so each host reserves 8 of its 32 TB.
     raw.storage.drives = None;
-    let thirty_two = Some(DiskSpace::from_gigabytes(32_000));
-    assert_eq!(data(&raw).usable(0), thirty_two);
-    let one = stored(kind, Protection::ThreeCopies, 4, (1, 32_000));
-    assert_eq!(data(&one).usable(0), Some(DiskSpace::default()));
+    let expected = Some(DiskSpace::from_gigabytes(32_000));
+    assert_eq!(first_pool(&raw).usable(0), expected);
+    let single_drive = storage_plan(kind, Protection::ThreeCopies, 4, (1, 32_000));
+    assert_eq!(
+        first_pool(&single_drive).usable(0),
+        Some(DiskSpace::default())
+    );
 }

@@ -1,13 +1,13 @@
 //! Lists the inputs behind a migration estimate, with their origins.
 
-use super::{by_scenario, row};
+use super::{row, scenario_table};
 use crate::migration::estimate::{Estimate, Scenario};
 use crate::migration::{Detection, Environment, START_UP, goodput};
 use crate::model::platform::{Fact, SavedState};
 use crate::report::blocks::{Cell, Table};
 use crate::report::migration::rounded::{time, with_range};
 use crate::settings::choices::Choice;
-use crate::settings::workload::WorkloadInForce;
+use crate::settings::workload::EffectiveWorkload;
 use crate::settings::{Origin, Setting};
 use crate::units::{Percent, duration, significant};
 
@@ -15,9 +15,9 @@ use crate::units::{Percent, duration, significant};
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Assumption {
-    /// Its name.
+    /// The name of the input.
     pub name: &'static str,
-    /// Its value, with the unit.
+    /// The formatted value, with its unit.
     pub value: String,
     /// `entered`, `default` (from a source), `assumed` (not verified) or `calculated`.
     pub origin: &'static str,
@@ -36,34 +36,34 @@ fn assumption(name: &'static str, setting: Setting<impl ToString>) -> Assumption
 }
 
 fn entered_or_assumed(name: &'static str, value: &str, is_entered: bool) -> Assumption {
-    let setting = Setting::of(is_entered.then_some(value), Fact::unverified(value, ""));
+    let setting = Setting::new(is_entered.then_some(value), Fact::unverified(value, ""));
     assumption(name, setting)
 }
 
 /// The inputs that do not depend on the workload.
 pub fn assumptions(estimate: &Estimate) -> Vec<Assumption> {
     let (request, plan) = (&estimate.request, estimate.request.plan());
-    let environment = Environment::of(&plan);
+    let environment = Environment::from_plan(&plan);
     let (platform, storage) = (environment.platform, &environment.storage);
     let name = platform.name;
-    let mut all = vec![entered_or_assumed(
+    let mut inputs = vec![entered_or_assumed(
         "Platform",
         name,
         request.platform.is_some(),
     )];
     if estimate.main.times.live.is_some() || request.disk.is_some() {
-        all.extend(network(&environment));
+        inputs.extend(network_assumptions(&environment));
         let scan = platform
             .downtime_per_tib
             .with(estimate.main.inputs.dirty_scan);
-        all.push(assumption("Dirty page scan", Setting::from(scan).map(time)));
+        inputs.push(assumption("Dirty page scan", Setting::from(scan).map(time)));
     }
     let disks = match (request.disk, request.replicated) {
         (None, _) => "shared storage, not copied".to_owned(),
         (Some(data), false) => format!("{data} on local storage, without a replica"),
         (Some(data), true) => format!("{data} on local storage, with a replica"),
     };
-    all.push(entered_or_assumed("Disks", &disks, request.disk.is_some()));
+    inputs.push(entered_or_assumed("Disks", &disks, request.disk.is_some()));
     if request.replicated {
         let interval = environment.replication.map(|interval| {
             if interval.is_zero() {
@@ -72,14 +72,14 @@ pub fn assumptions(estimate: &Estimate) -> Vec<Assumption> {
                 format!("every {}", time(interval))
             }
         });
-        all.push(assumption("Replication", interval));
+        inputs.push(assumption("Replication", interval));
     }
     let state = Setting::from(platform.saved_state).map(|state| match state {
         SavedState::Assigned => "all memory, through the storage",
         SavedState::InUse => "the memory in use, through the storage",
     });
-    let detection = with_range(&Detection::of(&plan).range());
-    all.extend([
+    let detection = with_range(&Detection::from_plan(&plan).range());
+    inputs.extend([
         assumption("Storage write rate", storage.write),
         assumption("Storage read rate", storage.read),
         assumption("Quick migration saves", state),
@@ -96,10 +96,10 @@ pub fn assumptions(estimate: &Estimate) -> Vec<Assumption> {
         assumption("Restart delay", Setting::from(START_UP).map(time)),
         entered_or_assumed("Other migrations and restarts", "none", false),
     ]);
-    all
+    inputs
 }
 
-fn network(environment: &Environment) -> Vec<Assumption> {
+fn network_assumptions(environment: &Environment) -> Vec<Assumption> {
     let network = &environment.network;
     let streams = network.streams.map(|streams| {
         if streams < network.links.value {
@@ -143,43 +143,45 @@ fn network(environment: &Environment) -> Vec<Assumption> {
 }
 
 /// The inputs that depend on the workload.
-pub(super) fn of_workloads(estimate: &Estimate) -> Table {
+pub(super) fn workload_table(estimate: &Estimate) -> Table {
     let request = &estimate.request;
     let platform = request.plan().platform;
     let input = |name, is_entered: bool, value: &dyn Fn(&Scenario) -> String| {
-        let mark = if is_entered { " (entered)" } else { "" };
-        row(estimate, name, |one| Cell::from(value(one) + mark))
+        let suffix = if is_entered { " (entered)" } else { "" };
+        row(estimate, name, |scenario| {
+            Cell::from(value(scenario) + suffix)
+        })
     };
     let mut rows = vec![
         input(
             "Memory in use",
             request.memory_in_use == Some(estimate.main.inputs.in_use),
-            &|one| match one.inputs.in_use {
-                sent if sent == one.inputs.min_sent => format!("{sent} (the least sent)"),
+            &|scenario| match scenario.inputs.in_use {
+                sent if sent == scenario.inputs.min_sent => format!("{sent} (the least sent)"),
                 in_use => in_use.to_string(),
             },
         ),
-        input("Dirty rate", request.dirty_rate.is_some(), &|one| {
-            one.inputs.writer.rate.to_string()
+        input("Dirty rate", request.dirty_rate.is_some(), &|scenario| {
+            scenario.inputs.writer.rate.to_string()
         }),
-        input("Working set", request.working_set.is_some(), &|one| {
-            one.inputs.writer.working_set.to_string()
+        input("Working set", request.working_set.is_some(), &|scenario| {
+            scenario.inputs.writer.working_set.to_string()
         }),
-        input("Write pattern", false, &|one| {
-            let pattern = WorkloadInForce::of(&one.vm, platform).pattern;
+        input("Write pattern", false, &|scenario| {
+            let pattern = EffectiveWorkload::from_group(&scenario.vm, platform).pattern;
             pattern.value.word().key.to_owned()
         }),
-        input("Boot time", false, &|one| time(one.inputs.boot)),
+        input("Boot time", false, &|scenario| time(scenario.inputs.boot)),
     ];
     if estimate.main.disk_copy.is_some() {
         let is_entered = request.disk_write_rate.is_some();
-        rows.push(input("Disk write rate", is_entered, &|one| {
-            one.inputs.disks.write_rate.to_string()
+        rows.push(input("Disk write rate", is_entered, &|scenario| {
+            scenario.inputs.disks.write_rate.to_string()
         }));
-        rows.push(input("Disk data to copy", false, &|one| {
-            let pending = one.disk_copy.map(|copy| copy.pending());
+        rows.push(input("Disk data to copy", false, &|scenario| {
+            let pending = scenario.disk_copy.map(|copy| copy.pending());
             pending.unwrap_or_default().to_string()
         }));
     }
-    by_scenario(estimate, "Workload assumptions", "Input", rows)
+    scenario_table(estimate, "Workload assumptions", "Input", rows)
 }

@@ -5,36 +5,43 @@ mod remedies;
 
 use super::evidence;
 use super::rounded::{cell, time};
-use crate::migration::band::{Band, Range, Unsure};
 use crate::migration::estimate::{Estimate, Scenario};
+use crate::migration::ranges::{MigrationRanges, Range, UncertainInput};
 use crate::model::WorkloadProfile;
 use crate::report::blocks::{Block, Cell, Row, Table, TextSection};
-use crate::settings::NetworkInForce;
+use crate::settings::EffectiveNetwork;
 use crate::settings::choices::Choice;
 
 pub use assumptions::{Assumption, assumptions};
 
-/// Describes an estimate. The headline answers the question that was asked.
+/// Describes an estimate. The headline gives the required link speed if a time limit was requested,
+/// and otherwise the migration time.
 pub fn describe(estimate: &Estimate) -> TextSection {
-    let mut answers = remedies::required_links(estimate);
-    answers.push(answer(estimate));
-    let headline = answers.remove(0);
-    let mut blocks: Vec<Block> = answers.into_iter().map(Block::Note).collect();
-    blocks.push(Block::Table(times(estimate)));
+    let mut sentences = remedies::required_links(estimate);
+    sentences.push(main_result(estimate));
+    let headline = sentences.remove(0);
+    let mut blocks: Vec<Block> = sentences.into_iter().map(Block::Note).collect();
+    blocks.push(Block::Table(times_table(estimate)));
     for scenario in estimate.scenarios() {
         blocks.extend(remedies::convergence(estimate, scenario));
     }
     if estimate.main.times.live.is_some() {
         blocks.push(Block::Note(evidence::basis(estimate.basis)));
         blocks.push(Block::Note(next_measurement(estimate)));
-        blocks.extend(links(estimate));
+        blocks.extend(link_speed_tables(estimate));
     }
-    blocks.push(Block::Table(assumptions::of_workloads(estimate)));
+    blocks.push(Block::Table(assumptions::workload_table(estimate)));
     let rows = assumptions(estimate).into_iter();
-    let rows = rows.map(|one| vec![one.name.to_owned(), one.value, one.origin.to_owned()]);
-    let heads = ["Input", "Value", "Origin"];
-    blocks.push(Block::Table(Table::new("Other assumptions", heads, rows)));
-    blocks.push(Block::Note(about_ranges(estimate)));
+    let rows = rows.map(|assumption| {
+        vec![
+            assumption.name.to_owned(),
+            assumption.value,
+            assumption.origin.to_owned(),
+        ]
+    });
+    let headers = ["Input", "Value", "Origin"];
+    blocks.push(Block::Table(Table::new("Other assumptions", headers, rows)));
+    blocks.push(Block::Note(ranges_note(estimate)));
     TextSection { headline, blocks }
 }
 
@@ -48,7 +55,7 @@ fn label(estimate: &Estimate, scenario: &Scenario) -> &'static str {
 }
 
 /// A scenario as the subject of a sentence.
-fn guest(estimate: &Estimate, scenario: &Scenario) -> &'static str {
+fn subject(estimate: &Estimate, scenario: &Scenario) -> &'static str {
     match (scenario.vm.workload.profile, estimate.request.workload) {
         (_, Some(_)) => "this VM",
         (WorkloadProfile::Idle, None) => "an idle VM",
@@ -57,9 +64,9 @@ fn guest(estimate: &Estimate, scenario: &Scenario) -> &'static str {
     }
 }
 
-fn answer(estimate: &Estimate) -> String {
+fn main_result(estimate: &Estimate) -> String {
     let (main, plan) = (&estimate.main, estimate.request.plan());
-    let network = NetworkInForce::of(&plan);
+    let network = EffectiveNetwork::from_plan(&plan);
     let kind = match estimate.request.workload {
         None => "typical ",
         Some(_) => "",
@@ -88,23 +95,32 @@ fn answer(estimate: &Estimate) -> String {
 }
 
 /// A table with a column for each scenario.
-fn by_scenario(estimate: &Estimate, caption: &str, first: &str, rows: Vec<Row>) -> Table {
+fn scenario_table(estimate: &Estimate, caption: &str, first_header: &str, rows: Vec<Row>) -> Table {
     let labels = estimate.scenarios().into_iter();
     let labels = labels.map(|scenario| label(estimate, scenario));
     Table {
         caption: caption.to_owned(),
-        heads: [first].into_iter().chain(labels).map(Into::into).collect(),
+        heads: [first_header]
+            .into_iter()
+            .chain(labels)
+            .map(Into::into)
+            .collect(),
         rows,
     }
 }
 
+/// A row with `name`, followed by the `value` for each scenario.
 fn row(estimate: &Estimate, name: &str, value: impl Fn(&Scenario) -> Cell) -> Row {
     let values = estimate.scenarios().into_iter().map(value);
     let cells: Vec<Cell> = [Cell::from(name)].into_iter().chain(values).collect();
     Row::from(cells)
 }
 
-fn live_cell(scenario: &Scenario, live: Option<Band>, range: fn(Band) -> Range) -> Cell {
+fn live_cell(
+    scenario: &Scenario,
+    live: Option<MigrationRanges>,
+    range: fn(MigrationRanges) -> Range,
+) -> Cell {
     match (scenario.times.live, live) {
         (_, Some(live)) => cell(&range(live)),
         (Some(_), None) => Cell::from("does not converge"),
@@ -112,22 +128,26 @@ fn live_cell(scenario: &Scenario, live: Option<Band>, range: fn(Band) -> Range) 
     }
 }
 
-fn times(estimate: &Estimate) -> Table {
-    let live = |name, range: fn(Band) -> Range| {
-        row(estimate, name, |one| live_cell(one, one.ranges.live, range))
+fn times_table(estimate: &Estimate) -> Table {
+    let live = |name, range: fn(MigrationRanges) -> Range| {
+        row(estimate, name, |scenario| {
+            live_cell(scenario, scenario.ranges.live, range)
+        })
     };
     let quick = |name| {
-        row(estimate, name, |one| {
-            let range = one.ranges.quick.as_ref();
+        row(estimate, name, |scenario| {
+            let range = scenario.ranges.quick.as_ref();
             range.map_or(Cell::from("not possible"), cell)
         })
     };
-    let failure = row(estimate, "Host failure downtime", |one| {
-        match one.times.unplanned {
-            Ok(_) => cell(&one.ranges.outage),
+    let failure = row(
+        estimate,
+        "Host failure downtime",
+        |scenario| match scenario.times.unplanned {
+            Ok(_) => cell(&scenario.ranges.outage),
             Err(_) => Cell::from("until the host is repaired"),
-        }
-    });
+        },
+    );
     let rows = vec![
         live("Live migration downtime", |live| live.downtime),
         live("Live migration total", |live| live.total),
@@ -135,18 +155,29 @@ fn times(estimate: &Estimate) -> Table {
         quick("Quick migration total"),
         failure,
     ];
-    by_scenario(estimate, "Migration and failure times", "Time", rows)
+    scenario_table(estimate, "Migration and failure times", "Time", rows)
 }
 
-fn links(estimate: &Estimate) -> Vec<Block> {
-    let speeds = || estimate.main.links.iter().map(|one| one.speed).enumerate();
-    let table = |caption, range: fn(Band) -> Range| {
-        let rows = speeds().map(|(at, speed)| {
-            row(estimate, &speed.to_string(), |one| {
-                live_cell(one, one.links.get(at).and_then(|link| link.live), range)
+fn link_speed_tables(estimate: &Estimate) -> Vec<Block> {
+    let speeds = || {
+        estimate
+            .main
+            .links
+            .iter()
+            .map(|link| link.speed)
+            .enumerate()
+    };
+    let table = |caption, range: fn(MigrationRanges) -> Range| {
+        let rows = speeds().map(|(index, speed)| {
+            row(estimate, &speed.to_string(), |scenario| {
+                live_cell(
+                    scenario,
+                    scenario.links.get(index).and_then(|link| link.live),
+                    range,
+                )
             })
         });
-        Block::Table(by_scenario(estimate, caption, "Link", rows.collect()))
+        Block::Table(scenario_table(estimate, caption, "Link", rows.collect()))
     };
     let mut blocks = vec![
         table("Live migration total by link speed", |live| live.total),
@@ -154,18 +185,18 @@ fn links(estimate: &Estimate) -> Vec<Block> {
             live.downtime
         }),
     ];
-    blocks.extend(plateau(estimate).map(Block::Note));
+    blocks.extend(plateau_note(estimate).map(Block::Note));
     blocks
 }
 
 /// Explains why the fastest links give the same likely time.
-fn plateau(estimate: &Estimate) -> Option<String> {
+fn plateau_note(estimate: &Estimate) -> Option<String> {
     let results = &estimate.main.links;
     let (fastest, slower) = results.split_last()?;
     let total = fastest.live?.total;
-    let is_equal = |live: Band| live.total.likely == total.likely;
-    let enough = slower.iter().find(|one| one.live.is_some_and(is_equal))?;
-    let cap = NetworkInForce::of(&estimate.request.plan()).bandwidth_cap;
+    let is_equal = |live: MigrationRanges| live.total.likely == total.likely;
+    let slowest_equal = slower.iter().find(|link| link.live.is_some_and(is_equal))?;
+    let cap = EffectiveNetwork::from_plan(&estimate.request.plan()).bandwidth_cap;
     let limit = match (cap.value, estimate.main.disk_copy) {
         (Some(_), _) => "the bandwidth cap limits",
         (None, Some(_)) => "its storage and connections limit",
@@ -173,20 +204,21 @@ fn plateau(estimate: &Estimate) -> Option<String> {
     };
     Some(format!(
         "Links above {} do not shorten the likely time of a migration, because {limit} it.",
-        enough.speed
+        slowest_equal.speed
     ))
 }
 
+/// Recommends the measurement that narrows the range most, with its CLI option.
 fn next_measurement(estimate: &Estimate) -> String {
     let Some(narrowing) = estimate.main.narrowing else {
         return "No further input would narrow the range of the total time noticeably.".to_owned();
     };
     let option = match narrowing.input {
-        Unsure::Share => "--throughput",
-        Unsure::Orchestration => "--setup",
-        Unsure::DirtyRate => "--dirty-rate",
-        Unsure::WorkingSet => "--working-set",
-        Unsure::Storage => "--storage-throughput",
+        UncertainInput::Share => "--throughput",
+        UncertainInput::Orchestration => "--setup",
+        UncertainInput::DirtyRate => "--dirty-rate",
+        UncertainInput::WorkingSet => "--working-set",
+        UncertainInput::Storage => "--storage-throughput",
         _ => "--in-use",
     };
     let tool = estimate.request.plan().platform_facts().move_tool;
@@ -197,13 +229,16 @@ fn next_measurement(estimate: &Estimate) -> String {
     )
 }
 
-fn about_ranges(estimate: &Estimate) -> String {
-    let links = estimate.scenarios().into_iter().flat_map(|one| &one.links);
+fn ranges_note(estimate: &Estimate) -> String {
+    let links = estimate
+        .scenarios()
+        .into_iter()
+        .flat_map(|scenario| &scenario.links);
     let mut totals = links.filter_map(|link| link.live).map(|live| live.total);
-    let open = if totals.any(|total| total.high.is_none()) {
+    let unbounded_note = if totals.any(|total| total.high.is_none()) {
         " “Or more” means that the migration may not converge."
     } else {
         ""
     };
-    format!("Ranges run from the 10th to the 90th percentile.{open}")
+    format!("Ranges run from the 10th to the 90th percentile.{unbounded_note}")
 }

@@ -1,33 +1,36 @@
 //! Describes the link speed that meets a limit, and what makes a migration converge.
 
-use super::guest;
-use crate::base::words::capitalised;
+use super::subject;
+use crate::base::words::capitalized;
 use crate::migration::Outcome;
+use crate::migration::convergence::Change;
 use crate::migration::estimate::{Estimate, RequiredLink, Scenario};
-use crate::migration::help::Change;
 use crate::migration::precopy::Limit;
 use crate::report::blocks::{Block, Table};
 use crate::report::migration::effects;
 use crate::report::migration::rounded::time;
 use crate::units::{duration, significant};
 
-/// One answer for each scenario, the main one first. Empty if no limit was requested.
+/// States the link speed that meets the requested time limits for each scenario, the main one
+/// first. Empty if no limit was requested.
 pub(super) fn required_links(estimate: &Estimate) -> Vec<String> {
     let request = &estimate.request;
     let limits = [
         (request.max_downtime, "of downtime"),
         (request.max_duration, "in total"),
     ];
-    let limits = limits.map(|(max, what)| Some(format!("{} {what}", duration(max?))));
+    let limits = limits.map(|(max, label)| Some(format!("{} {label}", duration(max?))));
     let limits = limits.into_iter().flatten().collect::<Vec<_>>();
     let goal = format!("at most {}", limits.join(" and "));
     let others = estimate.idle_and_busy.iter().flatten();
     let scenarios = [&estimate.main].into_iter().chain(others);
-    let answer = |one: &Scenario| {
-        let required = one.required_link.filter(|_| one.times.live.is_some())?;
-        Some(required_link(guest(estimate, one), &goal, &required))
+    let describe = |scenario: &Scenario| {
+        let required = scenario
+            .required_link
+            .filter(|_| scenario.times.live.is_some())?;
+        Some(required_link(subject(estimate, scenario), &goal, &required))
     };
-    scenarios.filter_map(answer).collect()
+    scenarios.filter_map(describe).collect()
 }
 
 fn required_link(guest: &str, goal: &str, required: &RequiredLink) -> String {
@@ -47,14 +50,14 @@ fn required_link(guest: &str, goal: &str, required: &RequiredLink) -> String {
         Some(speed) => format!("The upper end of the range needs {speed}."),
         None => "The upper end of the range exceeds that at every speed.".to_owned(),
     };
-    let guest = capitalised(guest);
+    let guest = capitalized(guest);
     format!("{guest} needs {likely} to migrate with {goal}. {margin}")
 }
 
 /// Explains a live migration that does not converge by itself, and lists what would help.
 pub(super) fn convergence(estimate: &Estimate, scenario: &Scenario) -> Vec<Block> {
-    let outrun = (scenario.disk_copy).filter(|copy| copy.while_running().is_none());
-    let result = match (scenario.times.live, outrun) {
+    let diverging_copy = (scenario.disk_copy).filter(|copy| copy.while_running().is_none());
+    let result = match (scenario.times.live, diverging_copy) {
         (None | Some(Outcome::Converged(_) | Outcome::PostCopy { .. }), _) => return Vec::new(),
         (Some(Outcome::DoesNotConverge(_)), Some(copy)) => format!(
             "does not converge, because the guest writes {} to disks that are copied at {}",
@@ -76,10 +79,10 @@ pub(super) fn convergence(estimate: &Estimate, scenario: &Scenario) -> Vec<Block
             _ => "finishes only because the platform stops the VM after its last round".to_owned(),
         },
     };
-    let guest = guest(estimate, scenario);
+    let guest = subject(estimate, scenario);
     let mut blocks = vec![Block::Note(format!("Live migration of {guest} {result}."))];
     if !scenario.helps.is_empty() {
-        let effect = effects::of_settings(&estimate.request.plan());
+        let effect = effects::settings_warning(&estimate.request.plan());
         blocks.extend(effect.map(|note| Block::Note(note.to_owned())));
         let caption = format!("Changes that each make {guest} converge");
         let rows = scenario.helps.iter().map(change);
@@ -88,6 +91,7 @@ pub(super) fn convergence(estimate: &Estimate, scenario: &Scenario) -> Vec<Block
     blocks
 }
 
+/// The (change, value) table row for a remedy.
 fn change(change: &Change) -> Vec<String> {
     let (name, value) = match *change {
         Change::FasterLinks(speed) => ("Use faster links", format!("at least {speed}")),

@@ -1,0 +1,34 @@
+//! Times complete assessments of heterogeneous plans.
+
+use headroom::assess::assess;
+use headroom::settings::Effort;
+use headroom_bench::clusters::Demanding;
+
+use crate::measure::{milliseconds, timed};
+use crate::table::Table;
+
+/// Prints a row for each demanding plan.
+pub fn run() {
+    let table = Table::new(
+        "Demanding plans: the whole assessment with thorough effort",
+        &[
+            ("plan", 14),
+            ("hosts", 7),
+            ("VMs", 8),
+            ("survives", 10),
+            ("ms", 10),
+        ],
+    );
+    for demanding in Demanding::ALL {
+        let plan = demanding.plan();
+        let (assessment, time) = timed(|| assess(&plan, Effort::THOROUGH));
+        let tolerated = assessment.answers.and_then(|answers| answers.tolerated());
+        table.row(&[
+            demanding.name().to_owned(),
+            plan.host_count().to_string(),
+            plan.vm_count().to_string(),
+            tolerated.map_or(String::new(), |failures| failures.to_string()),
+            milliseconds(time),
+        ]);
+    }
+}

@@ -1,0 +1,176 @@
+//! The result of `assess` for an input with several clusters.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use headroom::base::words::list;
+use headroom::format::export::fleet_markdown;
+use headroom::format::import::{Cluster, ClusterKind, ClusterOpened, ImportedClusters};
+use headroom::format::report::{ClusterReport, Clusters};
+use headroom::format::text::Outline;
+use headroom::report::fleet::{Fleet, FleetCluster};
+
+use super::formats::{self, ClusterResult};
+use super::{Arguments, AssessedPlan, Format, requirement};
+use crate::answer::{Answer, ERROR_STATUS, Message, Output, messages};
+use crate::multi_cluster::{fleet_table, in_parallel};
+use crate::terminal::progress;
+
+/// Assesses every cluster. Text output has a table row for each, or a section if an option needs
+/// one. The highest exit status applies.
+pub fn assess_all(imported: ImportedClusters, arguments: &Arguments) -> Answer {
+    let (mut reports, mut failing, mut unassessed) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut cluster_results, mut labeled_messages) = (Vec::new(), Vec::new());
+    let mut sections = Outline::new(arguments.details);
+    let (mut status, mut has_vms) = (0, false);
+    let (format, cluster_count) = (arguments.format(), imported.clusters.len());
+    let is_table = !arguments.needs_sections();
+    let assess = if is_table {
+        AssessedPlan::quick_first
+    } else {
+        AssessedPlan::new
+    };
+    let results = in_parallel(imported.clusters, |ClusterOpened { cluster, opened }| {
+        (cluster, opened.map(|opened| assess(opened, arguments)))
+    });
+    for (index, (cluster, assessed)) in results.into_iter().enumerate() {
+        progress::advance("Preparing the reports", index, cluster_count);
+        let (cluster_status, cluster_messages) = match &assessed {
+            Ok(assessed) => (assessed.status, assessed.messages.clone()),
+            Err(problem) => (ERROR_STATUS, vec![Message::problem(problem)]),
+        };
+        has_vms |= assessed
+            .as_ref()
+            .is_ok_and(|assessed| !assessed.plan.vms.is_empty());
+        let label = cluster.display_label();
+        labeled_messages.extend(
+            cluster_messages
+                .into_iter()
+                .map(|message| (label.clone(), message)),
+        );
+        match cluster_status {
+            0 => {}
+            1 => failing.push(label),
+            _ => unassessed.push(label),
+        }
+        status = status.max(cluster_status);
+        match format {
+            Format::Json => {
+                let report = assessed.as_ref().map(AssessedPlan::report);
+                reports.push(ClusterReport::new(&cluster, report));
+            }
+            Format::Text if !is_table => {
+                let outline = assessed.map(|assessed| assessed.outline(arguments.details));
+                add_section(&mut sections, &cluster, outline.unwrap_or_default());
+            }
+            _ => cluster_results.push(match assessed {
+                Ok(assessed) => assessed.cluster_result(&cluster.display_label()),
+                Err(problem) => ClusterResult {
+                    row: FleetCluster::unanswered(&cluster.display_label(), problem.cause),
+                    status: ERROR_STATUS,
+                    unmet: None,
+                    requirement: None,
+                },
+            }),
+        }
+    }
+    let fleet = |cluster_results: Vec<ClusterResult>| {
+        Fleet::new(
+            cluster_results
+                .into_iter()
+                .map(|result| result.row)
+                .collect(),
+        )
+    };
+    let output = match format {
+        Format::Json => Output::Json(Clusters::new(&imported.problems, reports).to_json()),
+        Format::Text if !is_table => Output::Text(sections),
+        Format::Text => Output::Text(fleet_table(&fleet(cluster_results))),
+        Format::Markdown => Output::File(fleet_markdown(&fleet(cluster_results), &[])),
+        _ => Output::File(formats::render(format, &cluster_results)),
+    };
+    let mut messages = messages(&imported.problems);
+    messages.extend(merge_messages(&labeled_messages));
+    messages.extend(summary_messages(
+        arguments,
+        cluster_count,
+        &failing,
+        &unassessed,
+    ));
+    if arguments.require.is_some() && status == 0 && !has_vms {
+        status = 1;
+        messages.push(requirement::no_vms());
+    }
+    Answer {
+        output,
+        messages,
+        status,
+    }
+}
+
+/// Deduplicates `(cluster name, message)` pairs, and attaches the names to the messages. A message
+/// that many clusters share appears once, so that it does not push the table off the screen.
+fn merge_messages(labeled_messages: &[(String, Message)]) -> Vec<Message> {
+    const MAX_NAMED: usize = 3;
+    let mut clusters: BTreeMap<&Message, Vec<&str>> = BTreeMap::new();
+    let mut seen = BTreeSet::new();
+    let distinct: Vec<_> = labeled_messages
+        .iter()
+        .filter(|entry| seen.insert(*entry))
+        .collect();
+    for (cluster, message) in &distinct {
+        clusters.entry(message).or_default().push(cluster);
+    }
+    let attach_names = |(cluster, message): &(String, Message)| {
+        let names = match clusters.get(message)?.len() {
+            ..=MAX_NAMED => cluster.clone(),
+            // Removing the entry suppresses later copies of the message.
+            _ => list(clusters.remove(message)?, MAX_NAMED),
+        };
+        Some(Message {
+            clusters: Some(names),
+            ..message.clone()
+        })
+    };
+    distinct.into_iter().filter_map(attach_names).collect()
+}
+
+fn add_section(outline: &mut Outline, cluster: &Cluster, content: Outline) {
+    let kind = match cluster.kind {
+        ClusterKind::Named => "Cluster ",
+        ClusterKind::StandAlone => "Standalone ",
+        ClusterKind::Unnamed => "In ",
+    };
+    outline.heading(&format!("# {kind}{}", cluster.summary()));
+    if content.items().is_empty() {
+        outline.paragraphs(
+            0,
+            ["This cluster could not be assessed. See the errors below."],
+        );
+    } else {
+        outline.append(content);
+    }
+}
+
+/// The messages that list the clusters that fail `--require`, and those without a result.
+fn summary_messages(
+    arguments: &Arguments,
+    cluster_count: usize,
+    failing: &[String],
+    unassessed: &[String],
+) -> Vec<Message> {
+    let mut messages = Vec::new();
+    if let (Some(required), false) = (arguments.require, failing.is_empty()) {
+        let (count, names) = (failing.len(), failing.join(", "));
+        let text =
+            format!("k = {required} is not met by {count} of {cluster_count} clusters ({names}).");
+        messages.push(Message::requirement(false, text));
+    }
+    if !unassessed.is_empty() {
+        let (count, names) = (unassessed.len(), unassessed.join(", "));
+        messages.push(Message::error(format!(
+            "{count} of {cluster_count} clusters could not be assessed ({names}). Fix their errors, or \
+             select another cluster with --cluster."
+        )));
+    }
+    messages
+}

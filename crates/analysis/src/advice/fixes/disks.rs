@@ -1,0 +1,115 @@
+//! Proposes storage changes so that VM disks fit and survive failures.
+
+use std::collections::BTreeMap;
+
+use super::super::change::add_drives;
+use super::Step;
+use crate::assess::Answers;
+use crate::model::{FailureUnit, Plan};
+use crate::survival::Health;
+use crate::survival::storage::{Pool, StorageModel};
+use crate::units::{DiskSpace, Percent};
+use crate::validate;
+
+/// Maximum drives per host: the bays of a 2U server.
+const MAX_DRIVES: u32 = 24;
+
+/// Steps that may let storage survive these failures. Empty if it already does.
+pub(super) fn storage_survival_steps(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Step> {
+    let health = answers.ground.after(failures).data;
+    let Some(storage) = answers.ground.data.as_ref() else {
+        return Vec::new();
+    };
+    let Some(pool) = storage.weakest(failures).filter(|_| health != Health::Kept) else {
+        return Vec::new();
+    };
+    if pool.is_external() {
+        let pools = storage.pools.iter().filter(|pool| {
+            pool.is_external()
+                && pool.storage.is_needed
+                && pool.survives(&[], failures) != Health::Kept
+        });
+        let pools = pools.filter_map(|pool| plan.pool_index(&pool.storage.name));
+        return vec![Step::StorageElsewhere(pools.collect())];
+    }
+    let move_witness = pool
+        .storage
+        .kind
+        .has_witness()
+        .then_some(Step::DataWitnessElsewhere);
+    if health != Health::Lost {
+        return move_witness.into_iter().collect();
+    }
+    let unit = answers.cluster.failure_unit;
+    let separate_copies = (unit != FailureUnit::Host).then_some(Step::KeepCopiesApart(unit));
+    let stronger = pool.protection_for(failures);
+    let stronger = stronger.map(|(protection, _)| Step::Protect(protection));
+    separate_copies
+        .into_iter()
+        .chain(move_witness)
+        .chain(stronger)
+        .collect()
+}
+
+/// Steps that enlarge external storage or add host drives until the disks fit. `month` is when
+/// growth makes that necessary, or `None` for now.
+pub(super) fn disk_space_steps(plan: &Plan, month: Option<u32>) -> Vec<Step> {
+    let larger = larger_storage(plan).filter(|pools| !pools.is_empty());
+    let larger = larger.map(|pools| Step::Enlarge { month, pools });
+    let drives = more_drives(plan).filter(|pools| !pools.is_empty());
+    let drives = drives.map(|pools| Step::AddDrives { month, pools });
+    larger.into_iter().chain(drives).collect()
+}
+
+/// The index of each external pool that is too small, with a sufficient size in whole GB.
+fn larger_storage(plan: &Plan) -> Option<Vec<(usize, DiskSpace)>> {
+    const GB: u64 = 1_000_000_000;
+    let storage = StorageModel::from_cluster(&validate::cluster(plan)?)?;
+    let full = storage
+        .pools
+        .iter()
+        .filter(|pool| pool.is_external() && !pool.data_fits(0));
+    let pools = full.filter_map(|pool| {
+        let (used, fill) = (pool.storage.used, pool.storage.fill);
+        let min_size = used.mul_div(Percent::HUNDRED.hundredths(), fill.hundredths());
+        let sizes = (0..=2).map(|extra| DiskSpace::from_gigabytes(min_size.bytes() / GB + extra));
+        let enough = sizes.into_iter().find(|size| size.share(fill) >= used)?;
+        Some((plan.pool_index(&pool.storage.name)?, enough))
+    });
+    Some(pools.collect())
+}
+
+/// The index of each host-based pool that is too small, with the number of drives to add per host.
+fn more_drives(plan: &Plan) -> Option<Vec<(usize, u32)>> {
+    let full = full_host_pools(plan)?.into_iter();
+    let pools = full.filter_map(|(pool_index, drives)| {
+        let mut extra_counts = 1..=MAX_DRIVES.saturating_sub(drives);
+        let enough = extra_counts.find(|extra| {
+            let mut larger = plan.clone();
+            add_drives(&mut larger, pool_index, *extra);
+            full_host_pools(&larger).is_some_and(|full| !full.contains_key(&pool_index))
+        });
+        Some((pool_index, enough?))
+    });
+    Some(pools.collect())
+}
+
+/// The host-based pools that are too small, now or after a rebuild. Maps each pool index to the
+/// most drives that any host has for it. A pool that shares the first pool's drives counts as pool
+/// 0.
+fn full_host_pools(plan: &Plan) -> Option<BTreeMap<usize, u32>> {
+    let cluster = validate::cluster(plan)?;
+    let storage = StorageModel::from_cluster(&cluster)?;
+    let is_full = |pool: &&Pool| !pool.is_external() && !pool.data_fits(cluster.failures);
+    let full = storage.pools.iter().filter(is_full).filter_map(|pool| {
+        let pool_index = if pool.storage.shares_drives {
+            0
+        } else {
+            plan.pool_index(&pool.storage.name)?
+        };
+        let holders = pool.storage.holders.iter();
+        let drives = holders.map(|holder| holder.drives).max()?;
+        (drives > 0).then_some((pool_index, drives))
+    });
+    Some(full.collect())
+}

@@ -1,0 +1,179 @@
+//! The assessment of a candidate plan, and the comparison of two.
+
+use crate::assess::Answers;
+use crate::assess::checks::{CheckState, Summary};
+use crate::base::code;
+use crate::base::problem::Problem;
+use crate::migration::schedule::plan_rolling_update;
+use crate::model::Plan;
+use crate::readiness::{Severity, State, findings};
+use crate::settings::Effort;
+use crate::survival::Verdict;
+
+/// A plan's assessment, verdict and remaining deficiencies.
+#[derive(Debug, Clone)]
+pub struct PlanEvaluation {
+    /// The full assessment.
+    pub answers: Answers,
+    /// The verdict.
+    pub summary: Summary,
+    /// The deficiencies other than the failure target.
+    pub lacks: Vec<Deficiency>,
+    /// The platform limits that the plan exceeds. No recommended action fixes them.
+    pub limits: Vec<Problem>,
+}
+
+/// The codes of problems with limits of the platform.
+const LIMIT_CODES: std::ops::Range<u16> = code::CLUSTER_HOST_LIMIT..code::RESULT_NOT_VERIFIED;
+
+/// A problem of a plan, other than capacity, quorum and storage for the failures to tolerate.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Deficiency {
+    /// The current placement violates a placement rule.
+    Rules,
+    /// The disks of the VMs do not fit, now or when copies are rebuilt.
+    DiskSpace,
+    /// More hosts are patched simultaneously than is safe.
+    Night,
+    /// A readiness check fails, so that a single fault may stop VMs.
+    Danger {
+        /// The code of the check.
+        code: &'static str,
+        /// The requirement of the check.
+        title: &'static str,
+        /// How to make the check pass.
+        remedy: &'static str,
+    },
+}
+
+impl PlanEvaluation {
+    pub(super) fn new(plan: &Plan, answers: Answers, problems: Vec<Problem>) -> PlanEvaluation {
+        let limits = problems
+            .into_iter()
+            .filter(|problem| LIMIT_CODES.contains(&problem.code.0))
+            .collect();
+        let cluster = &answers.cluster;
+        let storage = answers.ground.data.as_ref();
+        // A readiness check already reports anti-affinity violations.
+        let breaks_rules = cluster.breaks_rules() && !cluster.violates_anti_affinity();
+        let deficiencies = [
+            breaks_rules.then_some(Deficiency::Rules),
+            storage
+                .is_some_and(|storage| !storage.data_fits(cluster.failures))
+                .then_some(Deficiency::DiskSpace),
+            patches_too_many(plan, &answers).then_some(Deficiency::Night),
+        ];
+        PlanEvaluation {
+            lacks: deficiencies
+                .into_iter()
+                .flatten()
+                .chain(readiness_errors(plan, &answers))
+                .collect(),
+            limits,
+            summary: answers.summary(),
+            answers,
+        }
+    }
+
+    /// Whether the cluster survives any `failures` failures.
+    pub fn survives(&self, failures: u32) -> bool {
+        self.answers.verdict_on(failures) == Verdict::Survives
+    }
+
+    /// Ranks the progress toward surviving `failures`. The rank is 0 if not all VMs fit, and
+    /// otherwise 1 plus the number of those failures that are tolerated.
+    pub(super) fn survival_rank(&self, failures: u32) -> u32 {
+        let tolerated = self.answers.tolerated();
+        tolerated.map_or(0, |tolerated| tolerated.min(failures).saturating_add(1))
+    }
+
+    /// Whether the readiness check with this code fails.
+    pub(super) fn fails_readiness(&self, check: &str) -> bool {
+        let mut deficiencies = self.lacks.iter();
+        deficiencies.any(
+            |deficiency| matches!(deficiency, Deficiency::Danger { code, .. } if *code == check),
+        )
+    }
+
+    /// The numbers of failed and of unconfirmed checks.
+    pub(super) fn concern_counts(&self) -> (usize, usize) {
+        let checks = || self.summary.checks.iter();
+        let count = |state| checks().filter(|check| check.state == state).count();
+        (count(CheckState::Fail), count(CheckState::Unconfirmed))
+    }
+
+    /// Whether the status is Safe or Tight, and there is no deficiency.
+    pub fn is_settled(&self) -> bool {
+        self.summary.status.recovers() && self.lacks.is_empty()
+    }
+
+    /// An alias of [`PlanEvaluation::improves_on`].
+    #[doc(hidden)]
+    pub fn mends(&self, other: &PlanEvaluation) -> bool {
+        self.improves_on(other)
+    }
+
+    /// Whether this plan is closer than `other` to that plan's target: it tolerates more of the
+    /// required failures, fewer checks fail or are unconfirmed, or it has fewer deficiencies.
+    pub fn improves_on(&self, other: &PlanEvaluation) -> bool {
+        let target = other.answers.cluster.failures;
+        self.survival_rank(target) > other.survival_rank(target)
+            || self.concern_counts() < other.concern_counts()
+            || self.lacks.len() < other.lacks.len()
+    }
+
+    /// Whether this plan survives more of `failures` than `other`, or as many with fewer
+    /// deficiencies or unresolved checks.
+    ///
+    /// A tie counts only if the verdict of `other` is decided, because it might otherwise survive
+    /// more. Any new deficiency except a readiness error disqualifies the plan.
+    pub(super) fn is_better_than(&self, other: &PlanEvaluation, failures: u32) -> bool {
+        let (after, before) = (self.survival_rank(failures), other.survival_rank(failures));
+        let existed_before = |deficiency: &Deficiency| other.lacks.contains(deficiency);
+        let is_readiness_error =
+            |deficiency: &Deficiency| matches!(deficiency, Deficiency::Danger { .. });
+        if !self
+            .lacks
+            .iter()
+            .all(|deficiency| is_readiness_error(deficiency) || existed_before(deficiency))
+        {
+            return false;
+        }
+        let has_fewer_deficiencies =
+            self.lacks.len() < other.lacks.len() && self.lacks.iter().all(existed_before);
+        let target = other.answers.cluster.failures;
+        let is_decided = other.answers.verdict_on(target) != Verdict::Undecided;
+        let passes_more = self.concern_counts() < other.concern_counts();
+        after > before || after == before && (has_fewer_deficiencies || passes_more) && is_decided
+    }
+}
+
+/// Whether the plan's wave size tolerates fewer failures during a rolling update than the automatic
+/// size does.
+fn patches_too_many(plan: &Plan, answers: &Answers) -> bool {
+    if plan.operations.hosts_at_once.is_none_or(|hosts| hosts < 2) {
+        return false;
+    }
+    let mut automatic = plan.clone();
+    automatic.operations.hosts_at_once = None;
+    let [requested, safe] = [plan, &automatic].map(|plan| {
+        let (cluster, placement) = (&answers.cluster, &answers.placement);
+        plan_rolling_update(plan, cluster, placement, Effort::INTERACTIVE).tolerates()
+    });
+    requested < safe
+}
+
+/// The failed readiness checks that let a single fault stop VMs. The check for the failure target
+/// is omitted, because the assessment reports it.
+fn readiness_errors(plan: &Plan, answers: &Answers) -> Vec<Deficiency> {
+    const FAILOVER_CHECK: &str = "N2";
+    let errors = findings(plan, answers, Severity::Error).into_iter();
+    let missing = errors
+        .filter(|finding| finding.state == State::Missing && finding.check.code != FAILOVER_CHECK);
+    let deficiencies = missing.map(|finding| Deficiency::Danger {
+        code: finding.check.code,
+        title: finding.check.title,
+        remedy: finding.check.remedy_on(plan.platform),
+    });
+    deficiencies.collect()
+}

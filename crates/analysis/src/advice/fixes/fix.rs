@@ -1,0 +1,294 @@
+//! Direct fixes for checks that no change of capacity, quorum or redundancy can make pass.
+
+use std::collections::BTreeSet;
+
+use super::PlanEvaluation;
+use super::step::Cost;
+use crate::assess::checks::cpu::{MAX_VCPUS_PER_CORE, vcpus_and_cores, vcpus_by_load};
+use crate::assess::checks::{CheckState, impossible_overcommit};
+use crate::cluster::{Cluster, VmIndex};
+use crate::model::{
+    CheckKind, FailureUnit, HostState, ImportNote, NoteResult, Plan, Power, Priority, Scheduler,
+    StorageKind, WitnessPlace, member_name,
+};
+use crate::units::{CpuRatio, Memory};
+
+/// A part of an action that addresses one check of the verdict.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Fix {
+    /// Enable HA for the cluster.
+    EnableHa,
+    /// Enable HA for the VMs, none of which is protected.
+    ProtectVms,
+    /// Return hosts to service, because protected VMs are down without them.
+    RestoreHosts {
+        /// The names of the hosts.
+        hosts: Vec<String>,
+        /// The names of the VMs.
+        vms: Vec<String>,
+    },
+    /// Wait until the copies on the hosts with these names have been rebuilt.
+    AwaitRebuild(Vec<String>),
+    /// Correct the failure that the import found for this check.
+    CorrectFinding(CheckKind),
+    /// Supply what the import could not read for this check. The resulting status assumes that it adds no constraint.
+    SupplyInput(CheckKind),
+    /// Limit the vCPUs per core to the usual maximum.
+    LimitCpu(CpuRatio),
+    /// Accept the present vCPUs per core, by setting this limit.
+    AcceptCpuRatio(CpuRatio),
+    /// Switch the platform's scheduler to this mode.
+    SetScheduler(Scheduler),
+    /// Install restart preferences for this number of VMs.
+    InstallPreferences(usize),
+    /// Add rules that limit this number of VMs to the hosts that have their disks.
+    RestrictToDisks(usize),
+    /// Limit the vCPUs per core to what the measured load permits.
+    LimitCpuByLoad(CpuRatio),
+    /// Give the VMs with these names a high restart priority.
+    RaisePriority(Vec<String>),
+    /// Add this much memory to each host in service.
+    AddMemory(Memory),
+    /// Give the highly available VMs with these names disks and devices that every host has.
+    ShareDisks(Vec<String>),
+    /// Remove the memory overcommitment from the plan, because the platform has none.
+    RemoveOvercommit,
+    /// Specify that the disks are on storage that survives the failure of any site.
+    ConfirmSiteStorage,
+    /// Replace Corosync's `two_node` option with a quorum device.
+    ReplaceTwoNode,
+    /// Give the other hosts the storage, networks and devices of the VMs with these names.
+    ShareAccess(Vec<String>),
+}
+
+impl Fix {
+    /// The effort that the fix takes.
+    pub fn cost(&self) -> Cost {
+        match self {
+            Fix::AcceptCpuRatio(_) => Cost::Wish,
+            Fix::AddMemory(_) => Cost::Purchase,
+            Fix::ShareDisks(_) | Fix::ShareAccess(_) => Cost::Work,
+            _ => Cost::Setting,
+        }
+    }
+
+    /// Whether it follows the steps of its action. Other fixes precede them.
+    pub fn comes_last(&self) -> bool {
+        matches!(
+            self,
+            Fix::SetScheduler(_)
+                | Fix::InstallPreferences(_)
+                | Fix::RestrictToDisks(_)
+                | Fix::RaisePriority(_)
+        )
+    }
+}
+
+/// Changes the plan for each failed check that has a direct fix.
+pub(super) fn for_failed(plan: &mut Plan, current: &PlanEvaluation) -> Vec<Fix> {
+    let mut fixes = Vec::from_iter(restore_hosts(plan, &current.answers.cluster));
+    if current.summary.state(CheckKind::Ha) == CheckState::Fail {
+        fixes.extend(enable_ha(plan));
+    }
+    fixes.extend(share_access(plan));
+    if current.summary.state(CheckKind::Ha) == CheckState::Fail {
+        fixes.extend(share_disks(plan));
+    }
+    let failed = resolve_notes(plan, &[NoteResult::Failed]).into_iter();
+    let is_fixed = |kind: &CheckKind| *kind == CheckKind::Ha && fixes.contains(&Fix::EnableHa);
+    let failed: Vec<CheckKind> = failed.filter(|kind| !is_fixed(kind)).collect();
+    fixes.extend(failed.into_iter().map(Fix::CorrectFinding));
+    fixes
+}
+
+/// Changes the plan for each unconfirmed check that has a direct fix. With `accepts_ratio`, the CPU limit is set to
+/// the present ratio.
+pub(super) fn for_unconfirmed(
+    plan: &mut Plan,
+    current: &PlanEvaluation,
+    accepts_ratio: bool,
+) -> Vec<Fix> {
+    let is_unconfirmed = |kind| current.summary.state(kind) == CheckState::Unconfirmed;
+    let mut fixes = Vec::new();
+    if is_unconfirmed(CheckKind::Storage) {
+        fixes.extend(await_rebuild(plan, current));
+        if current.answers.ground.data.is_none()
+            && current.answers.cluster.failure_unit == FailureUnit::Site
+        {
+            (plan.storage.kind, plan.storage.place) =
+                (Some(StorageKind::External), Some(WitnessPlace::Elsewhere));
+            fixes.push(Fix::ConfirmSiteStorage);
+        }
+    }
+    if is_unconfirmed(CheckKind::Restart) && impossible_overcommit(plan).is_some() {
+        plan.policy.memory_overcommit = None;
+        fixes.push(Fix::RemoveOvercommit);
+    }
+    if is_unconfirmed(CheckKind::Quorum) && plan.policy.two_node == Some(true) {
+        (plan.policy.two_node, plan.policy.witness) = (
+            Some(false),
+            Some(current.answers.ground.quorum.recommended_witness()),
+        );
+        fixes.push(Fix::ReplaceTwoNode);
+    }
+    if is_unconfirmed(CheckKind::Ha) && plan.vms.iter().all(|vm| vm.is_bound()) {
+        fixes.extend(share_disks(plan));
+    }
+    let unread = resolve_notes(plan, &[NoteResult::Unread, NoteResult::NotExported]);
+    fixes.extend(unread.into_iter().map(Fix::SupplyInput));
+    let (vcpus, cores) = vcpus_and_cores(plan, &current.answers.cluster);
+    if let Some(max_vcpus) = vcpus_by_load(plan, &current.answers.cluster)
+        .filter(|max_vcpus| vcpus > *max_vcpus && cores > 0)
+    {
+        // This limit expresses the measured load, so that the search for more capacity can meet it.
+        let limit = CpuRatio::from_thousandths((max_vcpus * 100 / cores).max(1) * 10);
+        if plan
+            .policy
+            .vcpus_per_core
+            .is_none_or(|current_limit| limit < current_limit)
+        {
+            plan.policy.vcpus_per_core = Some(limit);
+            fixes.push(Fix::LimitCpuByLoad(limit));
+        }
+    } else if is_unconfirmed(CheckKind::Cpu) && plan.policy.vcpus_per_core.is_none() {
+        // One more than the average leaves space for VMs that do not divide evenly.
+        let current_ratio = CpuRatio::new(vcpus.div_ceil(cores.max(1)) + 1);
+        let target = plan.policy.vcpu_target;
+        let default_limit = target.unwrap_or(CpuRatio::new(MAX_VCPUS_PER_CORE));
+        let (limit, fix) = if accepts_ratio {
+            plan.policy.vcpu_target = target.and(Some(current_ratio));
+            (current_ratio, Fix::AcceptCpuRatio(current_ratio))
+        } else {
+            (default_limit, Fix::LimitCpu(default_limit))
+        };
+        plan.policy.vcpus_per_core = Some(limit);
+        fixes.push(fix);
+    }
+    fixes
+}
+
+/// Releases the protected VMs that only their own host can run, and resolves the findings about local storage.
+fn share_access(plan: &mut Plan) -> Option<Fix> {
+    let mut names = Vec::new();
+    for vm in &mut plan.vms {
+        if vm.is_bound_by_access() && vm.highly_available && vm.power == Power::Running {
+            vm.share_access();
+            names.extend((0..vm.count).map(|member| member_name(&vm.name, vm.count, member)));
+        }
+    }
+    if names.is_empty() {
+        return None;
+    }
+    for note in plan
+        .import_notes
+        .iter_mut()
+        .filter(|note| note.is_about_local_storage())
+    {
+        *note = ImportNote::read(note.check);
+    }
+    Some(Fix::ShareAccess(names))
+}
+
+fn enable_ha(plan: &mut Plan) -> Vec<Fix> {
+    let mut fixes = Vec::new();
+    if plan.policy.ha_enabled == Some(false) {
+        plan.policy.ha_enabled = Some(true);
+        fixes.push(Fix::EnableHa);
+    }
+    let running = plan
+        .vms
+        .iter()
+        .filter(|vm| vm.count > 0 && vm.power == Power::Running);
+    if running.clone().any(|vm| vm.could_restart()) && !running.clone().any(|vm| vm.restarts()) {
+        for vm in plan.vms.iter_mut().filter(|vm| vm.could_restart()) {
+            vm.highly_available = true;
+            if vm.priority == Priority::NoAutoStart {
+                vm.priority = Priority::Low;
+            }
+        }
+        fixes.push(Fix::ProtectVms);
+    }
+    fixes
+}
+
+/// Removes the host binding of highly available VMs that cannot restart elsewhere. The nodes of a
+/// service are bound by design, and stay so.
+fn share_disks(plan: &mut Plan) -> Option<Fix> {
+    let mut names = Vec::new();
+    for vm in &mut plan.vms {
+        let wants_restart = vm.count > 0
+            && vm.power == Power::Running
+            && vm.highly_available
+            && vm.priority != Priority::NoAutoStart;
+        let is_node = plan
+            .services
+            .iter()
+            .any(|service| service.members(vm).len() == vm.count as usize);
+        if wants_restart && !vm.restarts() && !is_node {
+            (vm.host_bound, vm.local_disks) = (false, vm.local_disks && !vm.copies_on.is_empty());
+            names.extend((0..vm.count).map(|member| member_name(&vm.name, vm.count, member)));
+        }
+    }
+    (!names.is_empty()).then_some(Fix::ShareDisks(names))
+}
+
+/// For each protected VM that is down, returns a host group that may run it to service.
+fn restore_hosts(plan: &mut Plan, cluster: &Cluster) -> Option<Fix> {
+    let (mut groups, mut vms) = (BTreeSet::new(), Vec::new());
+    for (index, vm) in (0..).map(VmIndex).zip(&cluster.vms) {
+        if !vm.restarts || vm.is_stopped || vm.unit.is_some() || vm.leaves.is_some() {
+            continue;
+        }
+        let group = &plan.vms[vm.group];
+        let permitted = group
+            .possible_owners
+            .iter()
+            .chain(&group.copies_on)
+            .chain(&group.storage_hosts)
+            .map(String::as_str);
+        let mut names = group.current_host(vm.member).into_iter().chain(permitted);
+        let unavailable_group = |name: &str| {
+            let mut hosts = plan.hosts.iter();
+            hosts.position(|host| host.state != HostState::InService && host.member(name).is_some())
+        };
+        if let Some(host) = names.find_map(unavailable_group) {
+            groups.insert(host);
+            vms.push(cluster.vm_name(index));
+        }
+    }
+    for group in &groups {
+        plan.hosts[*group].state = HostState::InService;
+    }
+    let hosts = cluster
+        .host_indices()
+        .filter(|host| groups.contains(&cluster.host(*host).group));
+    let hosts = hosts.map(|host| cluster.host_name(host)).collect();
+    (!vms.is_empty()).then_some(Fix::RestoreHosts { hosts, vms })
+}
+
+/// Records that the absent hosts store no data any more.
+fn await_rebuild(plan: &mut Plan, current: &PlanEvaluation) -> Option<Fix> {
+    let cluster = &current.answers.cluster;
+    let pools = current.answers.ground.data.as_ref()?.pools.iter();
+    let absent: BTreeSet<_> = pools.flat_map(|pool| pool.rebuilt_hosts()).collect();
+    for host in &absent {
+        plan.hosts[cluster.host(*host).group].drives = Some(0);
+    }
+    let names = absent.iter().map(|host| cluster.host_name(*host));
+    (!absent.is_empty()).then(|| Fix::AwaitRebuild(names.collect()))
+}
+
+/// Marks the import notes with these results as read, and returns their checks.
+fn resolve_notes(plan: &mut Plan, results: &[NoteResult]) -> BTreeSet<CheckKind> {
+    let mut kinds = BTreeSet::new();
+    for note in plan
+        .import_notes
+        .iter_mut()
+        .filter(|note| results.contains(&note.result))
+    {
+        kinds.insert(note.check);
+        *note = ImportNote::read(note.check);
+    }
+    kinds
+}

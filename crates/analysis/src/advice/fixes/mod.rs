@@ -1,0 +1,168 @@
+//! Recommended actions, each verified by assessing the plan that it leads to.
+//!
+//! The search generates candidates and tests each one. The best result comes first, and then the
+//! least effort: a setting or priority, moves, preferences, infrastructure work, more memory, more
+//! hosts. Optional improvements follow the fixes. Dropping a rule is proposed only if nothing else
+//! is enough. For a cluster that meets its target, the search looks at one more failure.
+//!
+//! Invariant: an action is listed only if no check of the verdict fails afterward and none gets
+//! worse, so it contains every step that this takes.
+//!
+//! | File | Contents |
+//! |---|---|
+//! | [`evaluation`] | The assessment of a plan, and the comparison of two |
+//! | [`step`], [`setting_change`] | Changes to hosts, VMs, quorum, storage and settings |
+//! | `fix` | Direct fixes for single checks, such as enabling HA |
+//! | `search`, `disks`, `witness` | The search for steps |
+//! | `restart`, `restart_moves` | The search for fixes of the restart check |
+//! | `hardware` | More memory or more hosts, with no other change |
+//! | `effect` | The cluster manager's immediate reaction, which must not interrupt a VM |
+//! | `action`, `planner` | The combination of all these into actions |
+
+mod action;
+mod disks;
+mod effect;
+pub mod evaluation;
+mod fix;
+mod hardware;
+mod planner;
+mod restart;
+mod restart_moves;
+mod search;
+pub mod setting_change;
+pub mod step;
+mod witness;
+
+use std::cmp::Reverse;
+use std::rc::Rc;
+
+use super::judge::assess_current;
+use super::shared::SharedSearches;
+use crate::assess::Assessment;
+use crate::base::sorting::sort_by_key;
+use crate::model::Plan;
+use crate::packing::budget;
+use crate::settings::Effort;
+pub use action::Action;
+pub use evaluation::{Deficiency, PlanEvaluation};
+pub use fix::Fix;
+use planner::ActionCandidates;
+pub use setting_change::SettingChange;
+pub use step::{HostPurchase, PlacementChange, Step};
+
+/// The most actions that are listed.
+const MAX_ACTIONS: usize = 8;
+
+/// The recommended actions.
+#[derive(Debug, Clone)]
+pub struct RecommendedActions {
+    /// The assessment of the unchanged plan.
+    pub now: Rc<PlanEvaluation>,
+    /// Alternative actions after which no check fails, the best one first.
+    pub actions: Vec<Rc<Action>>,
+    /// If there is no such action, the best one that leaves the cluster unsafe.
+    pub partial: Option<Rc<Action>>,
+    /// The direct fixes for the unconfirmed checks. The actions for an unsafe cluster do not include them.
+    pub confirmations: Vec<Fix>,
+}
+
+/// Finds the recommended actions. Returns `None` if the plan has errors.
+///
+/// ```
+/// use headroom::advice::recommend_actions;
+/// use headroom::settings::Effort;
+/// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
+/// # use headroom::units::Memory;
+/// // Two hosts of 64 GiB that vote without a third.
+/// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
+/// plan.hosts.push(HostGroup { count: 2, ..HostGroup::new("node", Memory::from_gib(64), 16) });
+/// plan.vms.push(VmGroup { count: 4, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
+/// let next = next(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
+/// assert_eq!(next.now.answers.tolerated(), Some(0));
+/// assert_eq!(next.actions[0].then.answers.tolerated(), Some(1));
+/// # Ok::<(), &str>(())
+/// ```
+pub fn recommend_actions(plan: &Plan, effort: Effort) -> Option<RecommendedActions> {
+    recommend_with_progress(plan, effort, &mut |_| {})
+}
+
+/// Like [`recommend_actions`], but passes the preliminary result to `on_progress` whenever an
+/// action is found.
+pub fn recommend_with_progress(
+    plan: &Plan,
+    effort: Effort,
+    on_progress: &mut dyn FnMut(&RecommendedActions),
+) -> Option<RecommendedActions> {
+    from_assessment(
+        plan,
+        assess_current(plan, effort),
+        &SharedSearches::default(),
+        effort,
+        on_progress,
+    )
+}
+
+/// Like [`recommend_with_progress`], for a plan that is already assessed.
+pub(crate) fn from_assessment(
+    plan: &Plan,
+    assessment: Assessment,
+    shared: &SharedSearches,
+    effort: Effort,
+    on_progress: &mut dyn FnMut(&RecommendedActions),
+) -> Option<RecommendedActions> {
+    let current = Rc::new(PlanEvaluation::new(
+        plan,
+        assessment.answers?,
+        assessment.problems,
+    ));
+    let confirmations = fix::for_unconfirmed(&mut plan.clone(), &current, false);
+    let to_result = |candidates: &ActionCandidates| RecommendedActions {
+        now: current.clone(),
+        actions: RecommendedActions::best_actions(&current, &candidates.fixes),
+        partial: candidates
+            .partial
+            .clone()
+            .filter(|_| candidates.fixes.is_empty()),
+        confirmations: confirmations.clone(),
+    };
+    // The callback gets a separate budget, so that its work cannot change the result.
+    let mut progress = |candidates: &ActionCandidates| {
+        budget::separate(u64::MAX, || on_progress(&to_result(candidates))).0
+    };
+    let candidates = budget::shared(effort, || {
+        planner::actions(plan, &current, shared, effort, &mut progress)
+    });
+    Some(to_result(&candidates))
+}
+
+impl RecommendedActions {
+    /// Drops redundant candidates, and returns the best of the others in order.
+    fn best_actions(current: &PlanEvaluation, candidates: &[Rc<Action>]) -> Vec<Rc<Action>> {
+        let target = current.answers.cluster.failures;
+        let is_settled = current.is_settled();
+        let is_useful = |action: &&Rc<Action>| {
+            let adds_something = !candidates.iter().any(|other| action.adds_nothing_to(other));
+            // While the plan has deficiencies, omit purchases that only tolerate an extra failure.
+            let helps =
+                is_settled || action.then.improves_on(current) || action.purchase_size().1 == 0;
+            adds_something && helps
+        };
+        let mut actions: Vec<Rc<Action>> = candidates.iter().filter(is_useful).cloned().collect();
+        let recovers = current.summary.status.recovers();
+        sort_by_key(&mut actions, |action| {
+            let deficiencies = action.then.lacks.len();
+            (
+                action.is_optional(current),
+                action.then.concern_counts(),
+                Reverse(action.then.survival_rank(target)),
+                !action.then.improves_on(current),
+                Reverse(recovers.then_some(action.then.summary.status)),
+                action.rank(),
+                action.purchase_size(),
+                deficiencies,
+            )
+        });
+        actions.truncate(MAX_ACTIONS);
+        actions
+    }
+}

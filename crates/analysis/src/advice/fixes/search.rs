@@ -1,0 +1,658 @@
+//! Searches for steps that improve a plan, by generate and test. The candidates are the results of
+//! the other analyses, alone and combined.
+//!
+//! Invariant: every emitted action has been applied to the plan and assessed. The caller decides
+//! whether it is a complete fix.
+
+use super::super::change::{host_names_by_group, tolerating};
+use super::super::growth::{grown, growth};
+use super::super::hosts::{ClassPurchase, Purchases, purchases_by_class};
+use super::super::judge::worsened;
+use super::super::moves::{Advice, fewest_moves, moves_towards};
+use super::super::recommendation::{Change, Recommendation};
+use super::super::shared::SharedSearches;
+use super::action::Action;
+use super::disks::{disk_space_steps, storage_survival_steps};
+use super::hardware;
+use super::witness::{
+    can_tie, witness_for_more_hosts, witness_for_quorum, witness_for_sites, witness_for_tie,
+};
+use super::{Deficiency, HostPurchase, PlacementChange, PlanEvaluation, SettingChange, Step};
+use crate::assess::{Answers, Basis, downtimes_ignoring_capacity};
+use crate::model::{FailureUnit, HostState, Plan, RuleKind};
+use crate::outage::service::{has_anti_affinity, spread_nodes};
+use crate::packing::budget;
+use crate::placement::{self, Answer};
+use crate::settings::Effort;
+use crate::survival::{Health, Verdict};
+use crate::units::Memory;
+use crate::validate;
+
+/// Growth beyond this month is ignored, because hosts are not ordered two years ahead.
+const MAX_LEAD_MONTHS: u32 = 24;
+/// Clusters with more units get a reduced search, because each step takes longer.
+const LARGE_CLUSTER_UNITS: u64 = 1_000;
+/// The readiness check that the redundant VMs of a service run on separate hosts.
+const SEPARATION_CHECK: &str = "S1";
+/// The readiness check that any site may fail.
+const SITE_FAILURE_CHECK: &str = "L2";
+
+/// Passes each action that improves capacity, quorum, storage or readiness to `emit`.
+pub(super) fn actions(
+    plan: &Plan,
+    current: &PlanEvaluation,
+    shared: Option<&SharedSearches>,
+    effort: Effort,
+    emit: &mut dyn FnMut(&Action),
+) {
+    let target = current.answers.cluster.failures;
+    // Aim for an extra failure only if the cluster is proved not to survive it already.
+    let fails_with_one_more =
+        current.answers.verdict_on(target.saturating_add(1)) == Verdict::Fails;
+    let aims_higher = current.survives(target)
+        && fails_with_one_more
+        && current.summary.concerns().next().is_none();
+    let mut search = StepSearch {
+        plan,
+        current,
+        shared,
+        failures: target + u32::from(aims_higher),
+        effort,
+        actions: Vec::new(),
+        emit,
+    };
+    search.try_single_steps();
+    search.try_moves();
+    if !search.has_solution() {
+        search.try_combinations();
+    }
+    search.try_setting_fixes();
+    search.try_service_rules();
+    search.try_readiness_remedies();
+    search.try_site_tolerance();
+    if aims_higher && !current.is_settled() {
+        search.try_purchase_after(Vec::new(), target);
+    }
+    // Do not buy hosts for an extra failure while a deficiency can still be fixed.
+    if !aims_higher
+        || current.is_settled()
+        || !search
+            .actions
+            .iter()
+            .any(|action| action.then.improves_on(current))
+    {
+        search.try_purchases();
+    }
+    search.try_growth_purchases();
+    if !search.has_solution() && !current.survives(target) {
+        search.try_dropping_rules();
+    }
+}
+
+struct StepSearch<'a> {
+    plan: &'a Plan,
+    current: &'a PlanEvaluation,
+    /// The cached searches for the user's plan, or `None` if `plan` is a modified one.
+    shared: Option<&'a SharedSearches>,
+    /// The number of failures to survive. It is the plan's target, or one more if that is already
+    /// met.
+    failures: u32,
+    effort: Effort,
+    actions: Vec<Action>,
+    emit: &'a mut dyn FnMut(&Action),
+}
+
+impl StepSearch<'_> {
+    /// Whether some recorded action survives `self.failures`.
+    fn has_solution(&self) -> bool {
+        let mut actions = self.actions.iter();
+        actions.any(|action| action.then.survives(self.failures))
+    }
+
+    fn plan_after(&self, steps: &[Step]) -> Plan {
+        let mut plan = self.plan.clone();
+        for step in steps {
+            step.apply(&mut plan);
+        }
+        plan
+    }
+
+    fn record(&mut self, action: Action) {
+        (self.emit)(&action);
+        self.actions.push(action);
+    }
+
+    /// Records these steps as an action if they improve the plan.
+    fn offer(&mut self, steps: Vec<Step>) {
+        if !steps.is_empty()
+            && let Some(action) = self.evaluate(steps)
+        {
+            self.record_if_better(action);
+        }
+    }
+
+    /// Assesses the plan after these steps. Returns `None` if it has errors, or if a recorded
+    /// action leads to the same plan.
+    fn evaluate(&self, steps: Vec<Step>) -> Option<Action> {
+        let plan = self.plan_after(&steps);
+        if self
+            .actions
+            .iter()
+            .any(|action| self.plan_after(&action.steps) == plan)
+        {
+            return None;
+        }
+        Action::from_steps(self.plan, steps, self.effort)
+    }
+
+    fn record_if_better(&mut self, action: Action) {
+        let target = self.current.answers.cluster.failures;
+        let is_better = |failures| action.then.is_better_than(self.current, failures);
+        if is_better(self.failures) || is_better(target) {
+            self.record(action);
+        }
+    }
+
+    /// Tries each quorum, host and storage step alone, without moves or host purchases.
+    fn try_single_steps(&mut self) {
+        let answers = &self.current.answers;
+        let quorum_steps = witness_for_tie(self.current)
+            .into_iter()
+            .chain(witness_for_sites(self.current));
+        let host_step = return_to_service(self.plan);
+        let storage_steps = storage_survival_steps(self.plan, answers, self.failures);
+        for step in quorum_steps
+            .into_iter()
+            .chain(host_step)
+            .chain(storage_steps)
+        {
+            self.offer(vec![step]);
+        }
+        if self.current.lacks.contains(&Deficiency::DiskSpace) {
+            self.offer(disk_space_steps(self.plan, None));
+        }
+    }
+
+    /// Tries moves that separate service nodes, fix rule violations or survive the failures. Soft
+    /// anti-affinity rules are treated as hard where possible.
+    fn try_moves(&mut self) {
+        let cluster = &self.current.answers.cluster;
+        let is_soft = !cluster.exclusion_is_hard && !cluster.exclusion_groups.is_empty();
+        let mut strict = self.plan.clone();
+        strict.policy.anti_affinity_is_hard = Some(true);
+        for rule in strict
+            .rules
+            .iter_mut()
+            .filter(|rule| rule.kind == RuleKind::AntiAffinity)
+        {
+            rule.hard = Some(true);
+        }
+        let target = cluster.failures;
+        // Each attempt is a plan and a number of failures to survive.
+        let first_solution = |attempts: &[(&Plan, u32)]| {
+            let mut attempts = attempts.iter();
+            attempts.find_map(|(plan, failures)| {
+                cached_move_step(
+                    plan,
+                    *failures,
+                    self.shared.filter(|_| *failures == target),
+                    self.effort,
+                )
+            })
+        };
+        let for_anti_affinity = cluster
+            .violates_anti_affinity()
+            .then(|| first_solution(&[(&strict, target), (&strict, 0)]));
+        let for_survival = if self.current.survives(self.failures) {
+            None
+        } else {
+            let attempts = [(&strict, self.failures), (self.plan, self.failures)];
+            first_solution(&attempts[..1 + usize::from(is_soft)])
+        };
+        let for_rules = if self.current.lacks.contains(&Deficiency::Rules) {
+            first_solution(&[(self.plan, target), (self.plan, 0)])
+        } else {
+            None
+        };
+        let for_services = separate_service_nodes(self.plan, &self.current.answers);
+        let steps = [
+            for_services,
+            for_anti_affinity.flatten(),
+            for_survival,
+            for_rules,
+        ];
+        for step in steps.into_iter().flatten() {
+            self.offer(vec![step]);
+        }
+    }
+
+    /// Tries steps in combination, because quorum, storage and capacity may all need a fix.
+    fn try_combinations(&mut self) {
+        let answers = &self.current.answers;
+        let mut steps = quorum_and_storage_steps(self.plan, answers, self.failures);
+        self.offer_with_moves(&steps);
+        if let Some(host_step) = return_to_service(self.plan) {
+            steps.push(host_step);
+            self.offer_with_moves(&steps);
+        }
+    }
+
+    /// Offers steps together with the moves that they need, unless a solution exists. Single steps
+    /// were already tried.
+    fn offer_with_moves(&mut self, steps: &[Step]) {
+        if steps.is_empty() || self.has_solution() {
+            return;
+        }
+        let moves = move_step(&self.plan_after(steps), self.failures, self.effort);
+        let combined: Vec<Step> = steps.iter().cloned().chain(moves).collect();
+        if combined.len() > 1 {
+            self.offer(combined);
+        }
+    }
+
+    /// Tries to drop the rules that block a placement, as a last resort.
+    fn try_dropping_rules(&mut self) {
+        let answers = &self.current.answers;
+        for blame in [&answers.blame_for_loss, &answers.blame_for_placement] {
+            let removals: Vec<Step> = blame.rules.iter().cloned().map(Step::Lift).collect();
+            // Drop the rules one at a time, unless only dropping all of them helps.
+            let size = if blame.together { removals.len() } else { 1 };
+            for removed in removals.chunks(size.max(1)) {
+                let health_steps = quorum_and_storage_steps(self.plan, answers, self.failures);
+                let steps: Vec<Step> = health_steps
+                    .into_iter()
+                    .chain(removed.iter().cloned())
+                    .collect();
+                if let Some(action) = self
+                    .evaluate(steps.clone())
+                    .filter(|action| action.then.survives(self.failures))
+                {
+                    self.record_if_better(action);
+                    continue;
+                }
+                let moves = move_step(&self.plan_after(&steps), self.failures, self.effort);
+                self.offer(steps.into_iter().chain(moves).collect());
+            }
+        }
+    }
+
+    /// Tries each setting change that may fix a deficiency.
+    fn try_setting_fixes(&mut self) {
+        let deficiencies = self.current.lacks.iter();
+        let fixes = deficiencies
+            .filter_map(|deficiency| SettingChange::for_deficiency(self.plan, deficiency));
+        for fix in fixes.collect::<Vec<SettingChange>>() {
+            let Some(mut action) = self.evaluate(vec![Step::Mend(fix)]) else {
+                continue;
+            };
+            // Giving the hosts votes can create a tie, which then needs a witness.
+            let creates_tie = can_tie(&action.then) && !can_tie(self.current);
+            if let Some(tiebreaker) = witness_for_tie(&action.then).filter(|_| creates_tie) {
+                action.steps.push(tiebreaker);
+                self.offer(action.steps);
+            } else {
+                self.record_if_better(action);
+            }
+        }
+    }
+
+    /// Proposes anti-affinity rules for redundant services that have none. Tries one action for all
+    /// of them, and otherwise one for each.
+    fn try_service_rules(&mut self) {
+        // A rule alone does not separate nodes that already share a host.
+        if self.current.answers.basis == Basis::Given
+            && self.current.fails_readiness(SEPARATION_CHECK)
+        {
+            return;
+        }
+        let services = SettingChange::services_needing_rule(self.plan);
+        if services.len() < 2 || !self.try_anti_affinity(&services) {
+            for service in services {
+                self.try_anti_affinity(&[service]);
+            }
+        }
+    }
+
+    /// Records anti-affinity rules for these services if they make nothing worse. Returns whether
+    /// it did.
+    fn try_anti_affinity(&mut self, services: &[usize]) -> bool {
+        let steps = vec![Step::Mend(SettingChange::KeepApart(services.to_vec()))];
+        let plan = self.plan_after(&steps);
+        // A VM has one `anti_affinity` field, so services that share a VM can overwrite each
+        // other's rule.
+        if !services
+            .iter()
+            .all(|index| has_anti_affinity(&plan, &plan.services[*index]))
+        {
+            return false;
+        }
+        let is_as_good = |after: &PlanEvaluation| {
+            after.survival_rank(self.failures) >= self.current.survival_rank(self.failures)
+                && after
+                    .lacks
+                    .iter()
+                    .all(|deficiency| self.current.lacks.contains(deficiency))
+                && !after.fails_readiness(SEPARATION_CHECK)
+        };
+        let Some(action) = self
+            .evaluate(steps)
+            .filter(|action| is_as_good(&action.then))
+        else {
+            return false;
+        };
+        self.record(action);
+        true
+    }
+
+    /// Tries quorum and storage steps, purchases and moves that let any site fail. Applies if a
+    /// readiness check requires that, but the plan's target does not.
+    fn try_site_tolerance(&mut self) {
+        let (current, effort) = (&self.current.answers, self.effort);
+        let is_fixed = self
+            .actions
+            .iter()
+            .any(|action| !action.then.fails_readiness(SITE_FAILURE_CHECK));
+        let is_target = current.cluster.failure_unit == FailureUnit::Site;
+        // Each trial restarts a whole site, which takes seconds with thousands of VMs.
+        let is_large = current.cluster.units.len() as u64 > LARGE_CLUSTER_UNITS;
+        if !self.current.fails_readiness(SITE_FAILURE_CHECK) || is_fixed || is_target || is_large {
+            return;
+        }
+        let Some(answers) = current.with_site_failures(self.plan, Effort::INTERACTIVE) else {
+            return;
+        };
+        let mut plan = self.plan.clone();
+        plan.policy.failure_unit = Some(FailureUnit::Site);
+        let mut steps = steps_before_purchase(&plan, &answers, 1, None);
+        steps.iter().for_each(|step| step.apply(&mut plan));
+        let Some(purchases) = purchases_by_class(&plan, 1, effort) else {
+            return;
+        };
+        if let Some(bought) = purchase_options(&purchases)
+            .into_iter()
+            .next()
+            .map(Step::Buy)
+        {
+            bought.apply(&mut plan);
+            steps.push(bought);
+        } else if !purchases.needs_no_purchase() {
+            return;
+        }
+        if current.basis == Basis::Given {
+            steps.extend(move_step(&plan, 1, effort));
+        }
+        self.offer(steps);
+    }
+
+    /// Proposes the remedy for each readiness check that the plan marks as missing.
+    fn try_readiness_remedies(&mut self) {
+        for deficiency in &self.current.lacks {
+            if let Deficiency::Danger { code, remedy, .. } = *deficiency
+                && self
+                    .plan
+                    .readiness
+                    .missing
+                    .iter()
+                    .any(|missing| missing == code)
+                && let Some(action) = self.evaluate(vec![Step::Settle { code, remedy }])
+                && !action.then.lacks.contains(deficiency)
+            {
+                self.record(action);
+            }
+        }
+    }
+
+    /// Tries purchases alone, and after steps that may reduce them: returning hosts to service, and
+    /// relocating the witness or data copies.
+    fn try_purchases(&mut self) {
+        self.try_purchase_after(Vec::new(), self.failures);
+        let answers = &self.current.answers;
+        let returning: Vec<Step> = return_to_service(self.plan).into_iter().collect();
+        let sites_fail = answers.cluster.failure_unit == FailureUnit::Site;
+        let quorum_step = sites_fail
+            .then(|| witness_for_sites(self.current))
+            .flatten();
+        let health_steps = steps_before_purchase(self.plan, answers, self.failures, quorum_step);
+        let both = match (returning.is_empty(), health_steps.is_empty()) {
+            (false, false) => [&returning[..], &health_steps[..]].concat(),
+            _ => Vec::new(),
+        };
+        for prior_steps in [returning, health_steps, both] {
+            if !prior_steps.is_empty() {
+                self.try_purchase_after(prior_steps, self.failures);
+            }
+        }
+    }
+
+    /// Proposes storage or hosts for the month in which growth fills the cluster.
+    fn try_growth_purchases(&mut self) {
+        let target = self.current.answers.cluster.failures;
+        let rate = self
+            .plan
+            .growth_per_month
+            .filter(|_| self.current.survives(target));
+        let forecast = || match self.shared {
+            Some(shared) => budget::trial(|| shared.growth(self.plan, self.effort)),
+            None => growth(self.plan, self.effort),
+        };
+        let Some((rate, forecast)) = rate.and_then(|rate| Some((rate, forecast()?))) else {
+            return;
+        };
+        let Some(month) = forecast
+            .end()
+            .filter(|month| (1..=MAX_LEAD_MONTHS).contains(month))
+        else {
+            return;
+        };
+        let grown = grown(self.plan, rate, month);
+        let by_capacity =
+            std::iter::once_with(|| find_purchase_options(&grown, target, self.effort)).flatten();
+        let purchases = by_capacity
+            .chain(hardware::purchases(self.plan))
+            .map(|bought| vec![Step::BuyLater { month, bought }]);
+        let candidates = [disk_space_steps(&grown, Some(month))]
+            .into_iter()
+            .chain(purchases);
+        let covers_growth = |action: &Action| {
+            let after_growth = Recommendation::checked(
+                &action.plan,
+                vec![Change::Grow { months: month }],
+                self.effort,
+            );
+            after_growth.is_ok_and(|after_growth| {
+                worsened(&self.current.summary, &after_growth.summary).is_none()
+            })
+        };
+        let sufficient = candidates
+            .filter(|steps| !steps.is_empty())
+            .filter_map(|steps| Action::from_steps(self.plan, steps, self.effort))
+            .find(covers_growth);
+        if let Some(action) = sufficient {
+            self.record(action);
+        }
+    }
+
+    /// Offers `prior_steps` followed by a purchase, once for each option under “Hosts to buy”.
+    fn try_purchase_after(&mut self, prior_steps: Vec<Step>, failures: u32) {
+        let options = match self.shared.filter(|_| prior_steps.is_empty()) {
+            Some(shared) => budget::trial(|| shared.purchases(self.plan, failures, self.effort))
+                .map_or_else(Vec::new, |result| purchase_options(&result.purchases)),
+            None => find_purchase_options(&self.plan_after(&prior_steps), failures, self.effort),
+        };
+        if !options.is_empty() {
+            for bought in options {
+                self.offer_purchase([&prior_steps[..], &[Step::Buy(bought)]].concat(), failures);
+            }
+        } else if !prior_steps.is_empty() {
+            // These steps may make a purchase unnecessary.
+            self.offer(prior_steps);
+        } else if let Some(steps) = self.purchase_with_protection(failures) {
+            self.offer_purchase(steps, failures);
+        }
+    }
+
+    /// Offers a purchase with what it needs to help: a witness, storage changes and moves.
+    fn offer_purchase(&mut self, steps: Vec<Step>, failures: u32) {
+        let Some(action) = self.evaluate(steps) else {
+            return;
+        };
+        let (after, mut steps) = (&action.then, action.steps.clone());
+        if !after.survives(failures) {
+            steps.extend(quorum_and_storage_steps(
+                &action.plan,
+                &after.answers,
+                failures,
+            ));
+            steps.extend(move_step(&self.plan_after(&steps), failures, self.effort));
+        }
+        if steps.len() == action.steps.len() {
+            self.record_if_better(action);
+        } else {
+            self.offer(steps);
+        }
+    }
+
+    /// A purchase combined with stronger storage protection, for when no number of hosts is enough
+    /// with the current protection.
+    fn purchase_with_protection(&self, failures: u32) -> Option<Vec<Step>> {
+        let quorum_and_storage = &self.current.answers.ground;
+        let is_lost = quorum_and_storage.after(failures).data == Health::Lost;
+        let storage = quorum_and_storage.data.as_ref().filter(|_| is_lost)?;
+        let pool = storage
+            .weakest(failures)
+            .filter(|pool| !pool.is_external())?;
+        let protect = Step::Protect(pool.protection_on_more_hosts(failures)?);
+        let plan = self.plan_after(std::slice::from_ref(&protect));
+        let bought = find_purchase_options(&plan, failures, self.effort)
+            .into_iter()
+            .next()?;
+        Some(vec![Step::Buy(bought), protect])
+    }
+}
+
+/// Steps that may let quorum and storage survive these failures without additional hosts.
+fn quorum_and_storage_steps(plan: &Plan, answers: &Answers, failures: u32) -> Vec<Step> {
+    let quorum_step = match answers.ground.after(failures).votes {
+        Health::Kept => None,
+        _ => witness_for_quorum(&answers.ground.quorum),
+    };
+    quorum_step
+        .into_iter()
+        .chain(storage_survival_steps(plan, answers, failures))
+        .collect()
+}
+
+/// Like [`quorum_and_storage_steps`], but includes steps that help only with additional hosts. A
+/// given `quorum_step` takes precedence.
+fn steps_before_purchase(
+    plan: &Plan,
+    answers: &Answers,
+    failures: u32,
+    quorum_step: Option<Step>,
+) -> Vec<Step> {
+    let needs_quorum_fix = answers.ground.after(failures).votes != Health::Kept;
+    let quorum_step = quorum_step
+        .or_else(|| witness_for_more_hosts(&answers.ground.quorum).filter(|_| needs_quorum_fix));
+    let storage_steps = storage_survival_steps(plan, answers, failures);
+    quorum_step.into_iter().chain(storage_steps).collect()
+}
+
+/// The step that returns all unavailable hosts to service, if there are any.
+fn return_to_service(plan: &Plan) -> Option<Step> {
+    let groups = plan.hosts.iter().enumerate().filter(|(_, group)| {
+        group.state != HostState::InService && group.count > 0 && group.memory > Memory::ZERO
+    });
+    let groups: Vec<usize> = groups.map(|(index, _)| index).collect();
+    (!groups.is_empty()).then_some(Step::Return(groups))
+}
+
+/// The fewest moves after which these failures are survived, considering capacity only.
+fn move_step(plan: &Plan, failures: u32, effort: Effort) -> Option<Step> {
+    cached_move_step(plan, failures, None, effort)
+}
+
+/// Like [`move_step`], but uses the cache in `shared` if there is one.
+fn cached_move_step(
+    plan: &Plan,
+    failures: u32,
+    shared: Option<&SharedSearches>,
+    effort: Effort,
+) -> Option<Step> {
+    let cluster = validate::cluster(&tolerating(plan, failures))?;
+    // Scale the effort down, because with thousands of VMs this search takes longer than all
+    // others.
+    let effort = Effort {
+        joint_steps: effort.joint_steps / (cluster.units.len() as u64 / LARGE_CLUSTER_UNITS).max(1),
+        ..effort
+    };
+    let planned = budget::trial(|| placement::plan(&cluster, failures, effort));
+    // `apart` lists the affinity groups whose members currently run on different hosts.
+    if matches!(planned, Answer::Impossible(_)) && cluster.apart.is_empty() {
+        return None;
+    }
+    let times = downtimes_ignoring_capacity(plan, &cluster);
+    let advice = budget::trial(|| match shared {
+        Some(shared) => shared.moves(&cluster, &planned, &times, effort),
+        None => fewest_moves(&cluster, &planned, &times, effort),
+    });
+    let (placement, moves) = match (advice, planned) {
+        (Advice::Moves(moves), _) if moves.refuted.is_none() => {
+            (moves.leads_to(&cluster), Some(moves))
+        }
+        // A split affinity group must still be reunited, even if the failures require no move.
+        (Advice::Safe, _) if cluster.apart.is_empty() => return None,
+        (Advice::Impossible(_) | Advice::Moves(_), _) => return None,
+        (_, Answer::Placed(planned)) => {
+            let moves = moves_towards(&cluster, &planned.placement, &times);
+            (planned.placement, moves)
+        }
+        _ => return None,
+    };
+    Some(Step::Move(Box::new(PlacementChange {
+        places: host_names_by_group(plan, &cluster, &placement),
+        cluster,
+        moves,
+    })))
+}
+
+/// The moves after which each service keeps enough nodes, whichever host fails.
+fn separate_service_nodes(plan: &Plan, answers: &Answers) -> Option<Step> {
+    let (cluster, placement) = (answers.cluster.clone(), spread_nodes(plan, answers)?);
+    Some(Step::Move(Box::new(PlacementChange {
+        places: host_names_by_group(plan, &cluster, &placement),
+        moves: moves_towards(&cluster, &placement, &answers.migration),
+        cluster,
+    })))
+}
+
+/// Searches for the [`purchase_options`] that survive these failures.
+fn find_purchase_options(plan: &Plan, failures: u32, effort: Effort) -> Vec<Vec<HostPurchase>> {
+    purchases_by_class(plan, failures, effort)
+        .map_or_else(Vec::new, |purchases| purchase_options(&purchases))
+}
+
+/// Alternative purchases, each sufficient by itself. That is the cheapest mix if there is one.
+/// Otherwise it is the advised class, followed by any smaller purchase in new fault domains.
+fn purchase_options(purchases: &Purchases) -> Vec<Vec<HostPurchase>> {
+    if let Some(mix) = &purchases.cheapest {
+        let per_class = mix.hosts.iter().map(|(template, count)| HostPurchase {
+            like: template.clone(),
+            count: *count,
+            unit: FailureUnit::Host,
+            domains: Vec::new(),
+        });
+        return vec![per_class.collect()];
+    }
+    let to_option = |class: &ClassPurchase| {
+        let end = class.hosts.above.as_ref().filter(|end| end.number > 0)?;
+        Some(vec![HostPurchase {
+            like: class.like.clone(),
+            count: end.number,
+            unit: end.tried.cluster.failure_unit,
+            domains: end.tried.domains.clone(),
+        }])
+    };
+    let advised = purchases.advised().map(|(class, _)| class);
+    let classes = advised.into_iter().chain(&purchases.in_new_places);
+    classes.filter_map(to_option).collect()
+}

@@ -1,0 +1,65 @@
+//! Proposes witness changes that preserve quorum.
+
+use super::{Deficiency, PlanEvaluation, Step};
+use crate::model::Witness;
+use crate::survival::quorum::{Quorum, Remedy};
+
+/// Whether the votes can split into equal halves because there is no witness (readiness check N3).
+pub(super) fn can_tie(evaluation: &PlanEvaluation) -> bool {
+    evaluation.fails_readiness("N3")
+}
+
+/// A witness change that may let either site survive alone, if a readiness check for sites (code
+/// L…) fails.
+pub(super) fn witness_for_sites(evaluation: &PlanEvaluation) -> Option<Step> {
+    let mut deficiencies = evaluation.lacks.iter();
+    let fails_site_check = deficiencies.any(
+        |deficiency| matches!(deficiency, Deficiency::Danger { code, .. } if code.starts_with('L')),
+    );
+    let quorum = &evaluation.answers.ground.quorum;
+    let kind = quorum.recommended_witness();
+    if !fails_site_check {
+        None
+    } else if evaluation.answers.cluster.voters.has_witness() {
+        Some(Step::ThirdPlace)
+    } else {
+        (kind != Witness::None).then_some(Step::Witness {
+            kind,
+            is_elsewhere: true,
+        })
+    }
+}
+
+/// The witness change that lets quorum survive more failures, if any.
+pub(super) fn witness_for_quorum(quorum: &Quorum) -> Option<Step> {
+    match quorum.remedy() {
+        Remedy::TellPlace | Remedy::ThirdPlace(_) => Some(Step::ThirdPlace),
+        Remedy::Witness(kind, _) => Some(add_witness(quorum, kind)),
+        Remedy::BringBack | Remedy::Hosts => None,
+    }
+}
+
+/// Like [`witness_for_quorum`], but also proposes a change that may help only with additional
+/// hosts.
+pub(super) fn witness_for_more_hosts(quorum: &Quorum) -> Option<Step> {
+    let kind = Some(quorum.recommended_witness()).filter(|kind| *kind != Witness::None);
+    witness_for_quorum(quorum).or_else(|| match quorum.voting.witness {
+        Witness::None => kind.map(|kind| add_witness(quorum, kind)),
+        _ => quorum.witness_may_fail().then_some(Step::ThirdPlace),
+    })
+}
+
+/// Like [`witness_for_quorum`], but also proposes a witness that only breaks a tie.
+pub(super) fn witness_for_tie(evaluation: &PlanEvaluation) -> Option<Step> {
+    let quorum = &evaluation.answers.ground.quorum;
+    let kind = Some(quorum.recommended_witness())
+        .filter(|kind| can_tie(evaluation) && *kind != Witness::None);
+    witness_for_quorum(quorum).or_else(|| kind.map(|kind| add_witness(quorum, kind)))
+}
+
+fn add_witness(quorum: &Quorum, kind: Witness) -> Step {
+    Step::Witness {
+        kind,
+        is_elsewhere: quorum.witness_may_fail(),
+    }
+}

@@ -1,0 +1,109 @@
+//! Counts licensed cores and selects the cheaper Windows Server edition.
+//!
+//! Windows Server is licensed for every core of a host, in packs of 2, with at least 8 per
+//! processor and 16 per host. Datacenter covers all VMs. Standard covers 2 each time that all cores
+//! are licensed. A license can move once in 90 days, so each host needs licenses for all VMs that
+//! it runs after a failure.
+
+use crate::model::platform::LicensedCores;
+
+/// The number of cores that a price applies to.
+const CORES_PER_PRICE: u64 = 16;
+
+/// The number of VMs that one Standard license covers.
+const VMS_PER_STANDARD_LICENSE: u64 = 2;
+
+/// The number of cores to license for Windows Server on one host.
+pub fn windows_cores(cores: u32, processors: u32) -> u64 {
+    billable_cores(cores, processors, 8)
+        .max(16)
+        .next_multiple_of(2)
+}
+
+/// The number of cores to license for the hypervisor on all hosts, with the vendor's minimums per
+/// processor and per order.
+pub fn hypervisor_cores(rule: LicensedCores, cores: u32, processors: u32, hosts: u32) -> u64 {
+    let per_host = billable_cores(cores, processors, rule.each_processor.into());
+    (per_host * u64::from(hosts)).max(rule.in_all.into())
+}
+
+/// The cores of a host, raised to the minimum per processor.
+fn billable_cores(cores: u32, processors: u32, min_per_processor: u64) -> u64 {
+    u64::from(cores).max(u64::from(processors) * min_per_processor)
+}
+
+/// An edition of Windows Server.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Edition {
+    /// Covers two VMs each time that all cores are licensed.
+    Standard,
+    /// Covers all VMs of a host.
+    Datacenter,
+}
+
+/// The cheaper edition for a host with `vms` Windows VMs, and its cost. The prices are for 16
+/// cores. Returns `None` if there are VMs but no price.
+///
+/// ```
+/// use headroom::advice::compare_costs::{Edition, windows};
+/// // Two processors of 8 cores, 1,000 and 6,000 for 16 cores: seven pairs of VMs cost more than Datacenter.
+/// assert_eq!(windows(16, 2, 12, [Some(1_000), Some(6_000)]), Some((Edition::Standard, 6_000)));
+/// assert_eq!(windows(16, 2, 13, [Some(1_000), Some(6_000)]), Some((Edition::Datacenter, 6_000)));
+/// ```
+pub fn windows(
+    cores: u32,
+    processors: u32,
+    vms: u64,
+    [standard, datacenter]: [Option<u32>; 2],
+) -> Option<(Edition, u64)> {
+    if vms == 0 {
+        return Some((Edition::Standard, 0));
+    }
+    let cores = windows_cores(cores, processors);
+    let price =
+        |price: u32, licenses: u64| (u64::from(price) * cores * licenses).div_ceil(CORES_PER_PRICE);
+    let standard = standard.map(|unit_price| {
+        (
+            Edition::Standard,
+            price(unit_price, vms.div_ceil(VMS_PER_STANDARD_LICENSE)),
+        )
+    });
+    let datacenter = datacenter.map(|unit_price| (Edition::Datacenter, price(unit_price, 1)));
+    let editions = standard.into_iter().chain(datacenter);
+    editions.min_by_key(|(_, price)| *price)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Edition, hypervisor_cores, windows, windows_cores};
+    use crate::model::platform::LicensedCores;
+
+    /// The expected values follow from the vendors' licensing rules.
+    #[test]
+    fn small_hosts_are_licensed_for_more_cores_than_they_have() {
+        assert_eq!(windows_cores(6, 1), 16);
+        assert_eq!(windows_cores(24, 2), 24);
+        assert_eq!(windows_cores(24, 4), 32);
+        assert_eq!(windows_cores(33, 1), 34);
+        let vmware = LicensedCores {
+            each_processor: 16,
+            in_all: 72,
+        };
+        assert_eq!(hypervisor_cores(vmware, 16, 2, 2), 72);
+        assert_eq!(hypervisor_cores(vmware, 16, 2, 3), 96);
+        assert_eq!(hypervisor_cores(vmware, 64, 2, 3), 192);
+    }
+
+    #[test]
+    fn a_price_for_one_edition_is_enough() {
+        assert_eq!(
+            windows(32, 2, 3, [Some(100), None]),
+            Some((Edition::Standard, 400))
+        );
+        assert_eq!(
+            windows(32, 2, 3, [None, Some(600)]),
+            Some((Edition::Datacenter, 1_200))
+        );
+        assert_eq!(windows(32, 2, 3, [None, None]), None);
+    }
+}

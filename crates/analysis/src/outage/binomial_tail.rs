@@ -1,0 +1,151 @@
+//! Calculates the binomial probability that more hosts are down than the cluster tolerates.
+//!
+//! Each of n hosts is down independently, with the steady-state probability u = MTTR / (MTBF +
+//! MTTR). The probability that more than k are down simultaneously is
+//!
+//! P(X > k) = Σ C(n, i)·uⁱ·(1 − u)ⁿ⁻ⁱ for i from k + 1 to n
+//!
+//! Invariant: all terms are positive, so there is no cancellation. The factors of a term are
+//! multiplied in an order that keeps the product near 1, which avoids intermediate underflow and
+//! overflow. 1 − u is calculated as MTBF / (MTBF + MTTR), not by subtraction.
+
+use crate::assess::Answers;
+use crate::settings::Effort;
+use crate::survival;
+
+/// The number of tolerated failures. If the assessment covered only one failure level, this
+/// calculates all levels, so that the result does not depend on the requested level.
+pub(super) fn tolerated(answers: &Answers) -> Option<u32> {
+    match answers.levels.first() {
+        Some(first) if first.failures > 0 => {
+            let levels = survival::levels(&answers.placement_state(), Effort::INTERACTIVE);
+            answers.failures_tolerated(&levels, &answers.summary())
+        }
+        _ => answers.failures_tolerated(&answers.levels, &answers.summary()),
+    }
+}
+
+/// The probability that more than `tolerated` of `hosts` are down simultaneously. `mtbf` and `mttr`
+/// are in hours. Returns `None` if both are zero.
+pub fn exceedance_probability(hosts: u32, tolerated: u32, mtbf: f64, mttr: f64) -> Option<f64> {
+    let cycle = mtbf + mttr;
+    if cycle <= 0.0 {
+        return None;
+    }
+    let (down, up) = (mttr / cycle, mtbf / cycle);
+    // Add the rarest outcomes first, so that rounding does not absorb the small terms.
+    let terms = (tolerated.saturating_add(1)..=hosts).rev();
+    let terms = terms.map(|failed| binomial_term(hosts, failed, down, up));
+    // `Iterator::sum` would return negative zero if there are no terms.
+    Some(terms.fold(0.0, |sum, term| sum + term).min(1.0))
+}
+
+/// The expected fraction of hosts that are down in excess of `tolerated`. It estimates the fraction
+/// of VMs without a host.
+pub fn mean_excess_share(hosts: u32, tolerated: u32, mtbf: f64, mttr: f64) -> f64 {
+    let cycle = mtbf + mttr;
+    if cycle <= 0.0 || hosts == 0 {
+        return 0.0;
+    }
+    let (down, up) = (mttr / cycle, mtbf / cycle);
+    let terms = (tolerated.saturating_add(1)..=hosts).rev();
+    let excess =
+        terms.map(|failed| binomial_term(hosts, failed, down, up) * f64::from(failed - tolerated));
+    excess.fold(0.0, |sum, excess| sum + excess) / f64::from(hosts)
+}
+
+/// The probability that exactly `failed` of the hosts are down.
+fn binomial_term(hosts: u32, failed: u32, down: f64, up: f64) -> f64 {
+    let (mut product, mut down_factors, mut up_factors_left) = (1.0, 0, hosts - failed);
+    while down_factors < failed || up_factors_left > 0 {
+        if up_factors_left > 0 && (product >= 1.0 || down_factors == failed) {
+            product *= up;
+            up_factors_left -= 1;
+        } else {
+            product *= f64::from(hosts - down_factors) / f64::from(down_factors + 1) * down;
+            down_factors += 1;
+        }
+    }
+    product
+}
+
+/// Formats a probability as a percentage or, below 0.1%, as "1 in N" with two significant digits.
+pub fn chance(chance: f64) -> String {
+    match chance {
+        c if c <= 0.0 => "0".to_owned(),
+        c if c >= 0.001 => format!("{}%", crate::units::significant(100.0 * c)),
+        c if c > 1e-15 => {
+            let one_in = 1.0 / c;
+            let rounding_step = libm::pow(10.0, (libm::floor(libm::log10(one_in)) - 1.0).max(0.0));
+            let rounded = libm::floor(one_in / rounding_step + 0.5) * rounding_step;
+            format!("1 in {}", crate::units::count(rounded as u64))
+        }
+        _ => "less than 1 in 1,000,000,000,000,000".to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{exceedance_probability, mean_excess_share};
+    use proptest::prelude::*;
+
+    /// The tail probability as `(numerator, denominator)`. It is exact as long as (MTBF + MTTR)ⁿ
+    /// fits in a `u128`.
+    fn exact_tail(hosts: u32, tolerated: u32, mtbf: u32, mttr: u32) -> (u128, u128) {
+        let mut binomial = 1u128;
+        let mut numerator = 0;
+        for failed in 0..=hosts {
+            if failed > tolerated {
+                let powers = u128::from(mttr).pow(failed) * u128::from(mtbf).pow(hosts - failed);
+                numerator += binomial * powers;
+            }
+            binomial = binomial * u128::from(hosts - failed) / u128::from(failed + 1);
+        }
+        (numerator, u128::from(mtbf + mttr).pow(hosts))
+    }
+
+    proptest! {
+        #[test]
+        fn matches_exact_rational_arithmetic(
+            hosts in 0u32..15,
+            tolerated in 0u32..16,
+            mtbf in 0u32..200,
+            mttr in 0u32..50,
+        ) {
+            prop_assume!(mtbf + mttr > 0);
+            let (numerator, denominator) = exact_tail(hosts, tolerated, mtbf, mttr);
+            let expected = numerator as f64 / denominator as f64;
+            let actual = exceedance_probability(hosts, tolerated, mtbf.into(), mttr.into()).unwrap();
+            prop_assert!((actual - expected).abs() <= 1e-13 * expected, "{actual} {expected}");
+        }
+    }
+
+    #[test]
+    fn excess_share_without_spares_equals_host_unavailability() {
+        for hosts in [1, 2, 7, 64] {
+            let share = mean_excess_share(hosts, 0, 99.0, 1.0);
+            assert!((share - 0.01).abs() < 1e-12, "{share}");
+        }
+        // Both hosts are down for 1 in 10,000 hours. That is one more than tolerated, or half of
+        // the VMs.
+        assert!((mean_excess_share(2, 1, 99.0, 1.0) - 0.5e-4).abs() < 1e-15);
+        assert_eq!(mean_excess_share(2, 2, 99.0, 1.0), 0.0);
+        assert_eq!(mean_excess_share(0, 0, 0.0, 0.0), 0.0);
+    }
+
+    #[test]
+    fn extreme_inputs_give_valid_probabilities() {
+        assert_eq!(exceedance_probability(5, 1, 0.0, 0.0), None);
+        assert_eq!(exceedance_probability(5, 1, 100.0, 0.0), Some(0.0));
+        assert_eq!(exceedance_probability(5, 5, 0.0, 100.0), Some(0.0));
+        // At least 500 of 1,000 hosts. By symmetry, that is 0.5 plus half of the central term.
+        let half = exceedance_probability(1000, 499, 7.0, 7.0).unwrap();
+        assert!((half - 0.5126).abs() < 1e-4, "{half}");
+        for mtbf in [0.0, 1.0] {
+            let certain = exceedance_probability(1000, 1, mtbf, u32::MAX.into()).unwrap();
+            assert!((certain - 1.0).abs() < 1e-12, "{certain}");
+        }
+        let tiny = exceedance_probability(64, 2, u32::MAX.into(), 1.0).unwrap();
+        assert!(tiny > 0.0 && tiny < 1e-20, "{tiny}");
+    }
+}

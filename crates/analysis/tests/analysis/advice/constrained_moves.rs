@@ -1,0 +1,75 @@
+//! Moves when no placement survives, and moves that keep VMs in their site.
+
+use headroom::advice::moves::{Advice, Moves, fewest_moves};
+use headroom::assess::Answers;
+use headroom::base::Status;
+use headroom::model::{HostState, Plan};
+use headroom::placement;
+use headroom::report::advice::advice;
+use headroom::report::moves::moves as in_words;
+use headroom::settings::Effort;
+
+use crate::advice::EFFORT;
+use test_support::simple::{answers, simple_plan};
+use test_support::wording;
+
+fn moves(plan: &Plan) -> (Answers, Moves) {
+    let answers = answers(plan);
+    let (planned, times) = (&answers.planned, &answers.migration);
+    match fewest_moves(&answers.cluster, planned, times, Effort::THOROUGH) {
+        Advice::Moves(moves) => (answers, moves),
+        other => panic!("{other:?}"),
+    }
+}
+
+/// The hosts have sites but no fault domains. Several single moves would relieve the overloaded
+/// host, and the chosen one must keep each pair in two sites.
+#[test]
+fn anti_affinity_pairs_stay_in_separate_sites() {
+    let vms = [
+        (5, 1),
+        (5, 3),
+        (4, 1),
+        (4, 3),
+        (3, 3),
+        (2, 3),
+        (5, 3),
+        (1, 3),
+    ];
+    let mut plan = simple_plan(&[16; 4], &vms);
+    for (host, site) in plan.hosts.iter_mut().zip(["a", "a", "b", "b"]) {
+        host.site = Some(site.to_owned());
+    }
+    for (index, pair) in ["x", "x", "z", "z"].into_iter().enumerate() {
+        plan.vms[index].anti_affinity = Some(pair.to_owned());
+    }
+    let (answers, moves) = moves(&plan);
+    let colocated = placement::joined(&answers.cluster, &moves.leads_to(&answers.cluster));
+    assert!(colocated.is_empty(), "{:?}", moves.steps);
+}
+
+/// 22 GiB of VMs on two hosts of 16 GiB tolerate no failure, but the host in maintenance can still
+/// be drained.
+#[test]
+fn drains_maintenance_host_even_if_no_failure_is_tolerated() {
+    let _wording = wording::snapshot!();
+    let mut plan = simple_plan(&[16; 3], &[(14, 0), (4, 1), (4, 2)]);
+    plan.hosts[2].state = HostState::Maintenance;
+    let (answers, moves) = moves(&plan);
+    assert!(moves.steps.len() == 1 && moves.refuted.is_some());
+    let text = in_words(&answers.cluster, &Advice::Moves(moves));
+    assert_eq!(text.status, Status::Broken);
+    wording::record(&text.headline);
+}
+
+/// With two large and two small VMs, any host may fail if one is kept empty. An even spread is
+/// offered as well.
+#[test]
+fn offers_an_even_spread_and_a_spare_host_placement() {
+    let _wording = wording::snapshot!();
+    let mut plan = simple_plan(&[64; 3], &[(40, 0), (40, 1), (20, 0), (20, 1)]);
+    plan.vms[2].possible_owners = vec!["h0".to_owned(), "h1".to_owned()];
+    let text = advice(&plan, "moves", EFFORT).unwrap();
+    // The table of placements offers an even one and one that keeps a host empty.
+    wording::record_advice(&text);
+}

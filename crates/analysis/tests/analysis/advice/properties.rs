@@ -1,0 +1,108 @@
+//! Properties that advice must have for every cluster.
+
+use headroom::advice::growth::{grown, growth};
+use headroom::advice::{change, frontier, hosts_to_buy};
+use headroom::model::{HostGroup, HostState};
+use headroom::report::advice::{advice, topics};
+use headroom::units::Percent;
+use headroom::validate;
+use proptest::prelude::*;
+use test_support::replay::{self, Check};
+
+use crate::advice::{EFFORT, is_proved, verified_bounds};
+use test_support::arbitrary;
+use test_support::strategies::{clusters, mostly_valid};
+
+/// Disables seed files, because the printed failing plan is more informative.
+fn config() -> ProptestConfig {
+    ProptestConfig {
+        failure_persistence: None,
+        cases: 48,
+        ..ProptestConfig::default()
+    }
+}
+
+proptest! {
+    #![proptest_config(config())]
+
+    #[test]
+    fn both_purchase_bounds_are_proved(plan in clusters()) {
+        let options = hosts_to_buy(&plan, EFFORT);
+        prop_assert_eq!(options.len(), 2);
+        for purchase in &options {
+            prop_assert!(is_proved(&purchase.now, purchase.failures));
+            let single = purchase.smallest.iter().map(|single| &single.steps);
+            for bracket in purchase.classes.iter().map(|class| &class.hosts).chain(single) {
+                let (below, above) = verified_bounds(bracket, purchase.failures);
+                prop_assert!(above.is_none_or(|above| below.is_none_or(|below| below < above)));
+            }
+        }
+    }
+
+    #[test]
+    fn every_valid_plan_gets_advice_on_every_topic(plan in mostly_valid(arbitrary::plans())) {
+        for (topic, _) in topics(&plan) {
+            let text = advice(&plan, topic, EFFORT);
+            // A plan with no host in service is invalid, but still gets the number of hosts needed.
+            let is_in_service = |host: &HostGroup| host.state == HostState::InService && host.count > 0;
+            match validate::check(&plan).cluster {
+                Some(_) => prop_assert!(text.is_some(), "{:?}", topic),
+                None => prop_assert!(text.is_none() || !plan.hosts.iter().any(is_in_service), "{:?}", topic),
+            }
+        }
+    }
+
+    #[test]
+    fn one_more_failure_needs_no_fewer_hosts(plan in clusters()) {
+        let options = hosts_to_buy(&plan, EFFORT);
+        for (one_failure, two_failures) in options[0].classes.iter().zip(&options[1].classes) {
+            let (below, above) = (&one_failure.hosts.below, &two_failures.hosts.above);
+            if let (Some(below), Some(above)) = (below, above) {
+                prop_assert!(below.number < above.number);
+            }
+        }
+    }
+
+    #[test]
+    fn frontier_is_monotonic_and_proved(plan in clusters()) {
+        let frontier = frontier(&plan, EFFORT).unwrap();
+        for pair in frontier.points.windows(2) {
+            prop_assert!(pair[0].first < pair[1].first);
+            prop_assert!(pair[0].at_least >= pair[1].at_least);
+            prop_assert!(pair[0].at_most >= pair[1].at_most);
+        }
+        for point in &frontier.points {
+            prop_assert!(point.at_least <= point.at_most);
+            let changed = change::tolerating(&frontier.plan_at(&plan, point.first), frontier.failures);
+            let cluster = validate::check(&changed).cluster.unwrap();
+            if let Some(limit) = &point.found.limit {
+                let check = replay::refutation(&cluster, point.found.at_most + 1, limit);
+                prop_assert!(!matches!(check, Check::Wrong(_)), "{:?}", check);
+            }
+        }
+    }
+
+    #[test]
+    fn each_month_includes_the_vms_of_the_previous_month(plan in clusters(), percent in 0u64..40) {
+        let mut plan = plan;
+        plan.growth_per_month = Some(Percent::new(percent));
+        let growth = growth(&plan, EFFORT).unwrap();
+        let (below, above) = verified_bounds(&growth.months, growth.failures);
+        prop_assert!(above.is_none_or(|above| below.is_none_or(|below| below < above)));
+        let copies = |month| {
+            let changed = grown(&plan, growth.per_month, month);
+            let added = changed.vms[plan.vms.len()..].to_vec();
+            move |name: &str| {
+                let copies = added.iter().filter(|vm| vm.name == name);
+                copies.map(|vm| vm.count).sum::<u32>()
+            }
+        };
+        for month in 0..6 {
+            let (this_month, next_month) = (copies(month), copies(month + 1));
+            for vm in &plan.vms {
+                let name = format!("further {}", vm.name);
+                prop_assert!(this_month(&name) <= next_month(&name));
+            }
+        }
+    }
+}

@@ -1,0 +1,75 @@
+//! The largest number of failures that a vendor rule accepts is compared with the proof, even if it
+//! exceeds the target.
+
+use headroom::assess::assess;
+use headroom::model::{QuorumRule, Witness};
+use headroom::report;
+use headroom::rules::{Agreement, RuleVerdict, compare};
+use headroom::settings::Effort;
+
+use test_support::rules::{all_reserved, evaluate_rule, tolerating};
+use test_support::simple::{answers, simple_plan};
+use test_support::wording;
+
+/// Four 10 GiB hosts with two 6 GiB VMs survive two failures, but not three. Without reservations,
+/// slots are practically unlimited and vSphere accepts three. That counts as wrong even if the
+/// target is lower.
+#[test]
+fn flags_a_wrong_acceptance_beyond_the_target() {
+    let _wording = wording::snapshot!();
+    let plan = simple_plan(&[10; 4], &[(6, 0), (6, 1)]);
+    for failures in [0, 1, 2] {
+        let result = evaluate_rule(&tolerating(&plan, failures), "vsphere-slots");
+        assert_eq!(
+            (result.verdict, result.max_failures),
+            (RuleVerdict::Yes, Some(3))
+        );
+        assert_eq!(result.agreement, Agreement::YesThoughNo, "{failures}");
+        wording::check(&result.explanation, &["3"]);
+    }
+    let reserved = evaluate_rule(&all_reserved(&plan), "vsphere-slots");
+    assert_eq!(reserved.max_failures, Some(2));
+    assert_eq!(reserved.agreement, Agreement::Right);
+    let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
+    let text = report::rules::rules(&answers, &compare(&plan, &answers));
+    wording::record(&text.headline);
+}
+
+/// There are too many failure sets to enumerate, so a bound that applies to every placement refutes
+/// the rule.
+#[test]
+fn bounds_refute_failure_counts_too_large_to_enumerate() {
+    let plan = simple_plan(&[10; 40], &[(6, 0), (6, 1), (6, 2), (6, 3)]);
+    let answers = assess(&plan, Effort::INTERACTIVE).answers.unwrap();
+    let comparisons = compare(&plan, &answers);
+    let slots = comparisons
+        .iter()
+        .find(|comparison| comparison.rule.key == "vsphere-slots");
+    let slots = slots.unwrap();
+    assert_eq!(slots.answer.largest, Some(39));
+    assert_eq!(slots.agreement, Agreement::YesThoughNo);
+}
+
+/// Either host has capacity for the VM, but one of two votes is not a majority.
+#[test]
+fn comparison_accounts_for_quorum() {
+    let _wording = wording::snapshot!();
+    let mut plan = simple_plan(&[10; 2], &[(2, 0)]);
+    plan.policy.quorum = Some(QuorumRule::Majority);
+    plan.policy.witness = Some(Witness::None);
+    let result = evaluate_rule(&all_reserved(&plan), "vsphere-slots");
+    assert_eq!(
+        (result.verdict, result.max_failures),
+        (RuleVerdict::Yes, Some(1))
+    );
+    assert_eq!(result.agreement, Agreement::YesThoughNo);
+    wording::record(&result.explanation);
+    let assessed = answers(&plan);
+    let text = report::rules::rules(&assessed, &compare(&plan, &assessed));
+    wording::record(&text.headline);
+    wording::record(&text.headline);
+    // With a disk witness, two of three votes remain.
+    plan.policy.witness = Some(Witness::Disk);
+    let result = evaluate_rule(&all_reserved(&plan), "vsphere-slots");
+    assert_eq!(result.agreement, Agreement::Right);
+}

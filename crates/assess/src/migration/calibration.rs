@@ -1,0 +1,319 @@
+//! Calibrates the migration model from logs of past migrations.
+//!
+//! rate = memory sent / copy time; setup = total − copy time − downtime
+//!
+//! The median of several migrations is used. The memory that a VM sent counts as its memory in use.
+//! Downtime consists of the final copy and the resume time, so the shortest downtime approximates
+//! the resume time. These values replace the defaults and narrow the ranges.
+//!
+//! Some platforms log only durations. A line is then fitted to duration over VM size: its slope is
+//! the time per byte, and its intercept is the setup time. The Theil-Sen estimator is used because
+//! it tolerates outliers. The fit assumes a share of memory in use, which is part of the result
+//! because the rate is valid only with it.
+//!
+//! Invariant: a rate or time that the logs do not determine stays `None`.
+
+use std::cmp::Reverse;
+use std::time::Duration;
+
+use crate::base::sorting::sort_by;
+use crate::migration::{VmInputs, goodput};
+use crate::model::{Plan, VmGroup, member_name};
+use crate::settings::EffectiveNetwork;
+use crate::units::{BitRate, ByteRate, Memory, Percent, seconds};
+
+/// The smallest transfer that yields a rate. Connection setup dominates smaller ones.
+const MIN_SENT: Memory = Memory::from_mib(64);
+/// The smallest difference in size for which a pair of VMs yields a slope.
+const MIN_SIZE_DIFFERENCE: Memory = Memory::from_gib(1);
+/// A migration that reaches this share of its links' goodput is limited only by the links.
+const SATURATION_THRESHOLD: f64 = 0.9;
+/// The firmware and video memory that some platforms include in the logged size of a VM.
+const MAX_DEVICE_MEMORY: Memory = Memory::from_mib(64);
+/// The minimum number of VM pairs for fitting a line.
+const MIN_PAIRS: usize = 3;
+/// The minimum number of downtimes for estimating the resume time. With fewer, even the shortest
+/// may include a large final copy.
+const MIN_DOWNTIMES: usize = 3;
+
+/// A migration from a platform's log, with the values that the log contains.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct LoggedMigration {
+    /// The VM's name or number in the log. Empty if the log has neither.
+    pub vm: String,
+    /// Memory of the VM.
+    pub memory: Option<Memory>,
+    /// Memory sent.
+    pub sent: Option<Memory>,
+    /// The duration of the memory copy.
+    pub copying: Option<Duration>,
+    /// The time from the migration request until the VM ran on the target.
+    pub total: Option<Duration>,
+    /// How long the VM was paused.
+    pub downtime: Option<Duration>,
+    /// The setup time before the first byte was sent.
+    pub setup: Option<Duration>,
+}
+
+/// The calibrated values. A value is `None` if the logs do not determine it.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Calibration {
+    /// The transfer rate of one migration.
+    pub rate: Option<ByteRate>,
+    /// The setup time, which the platform needs in addition to the copy.
+    pub setup: Option<Duration>,
+    /// The time to resume a paused VM on the target.
+    pub resume: Option<Duration>,
+    /// Memory in use of VMs, by name.
+    pub in_use: Vec<(String, Memory)>,
+}
+
+impl LoggedMigration {
+    /// The transfer rate. `None` if the log lacks the values, or if too little was sent.
+    pub fn rate(&self) -> Option<ByteRate> {
+        let (sent, time) = self.sent.zip(self.copying)?;
+        let rate = sent.bytes() / time.as_secs_f64();
+        let is_significant = sent >= MIN_SENT && !time.is_zero();
+        is_significant.then(|| ByteRate::from_bytes_per_second(rate as u64))
+    }
+
+    /// The time spent outside the copy.
+    pub fn setup(&self) -> Option<Duration> {
+        let subtract_copy = |total: Duration| {
+            let copying = self
+                .copying?
+                .saturating_add(self.downtime.unwrap_or_default());
+            total.checked_sub(copying)
+        };
+        self.setup.or_else(|| self.total.and_then(subtract_copy))
+    }
+}
+
+/// Calibrates from logged migrations. The plan supplies VM sizes that the logs lack.
+pub fn learn(plan: &Plan, logged: &[LoggedMigration]) -> Calibration {
+    let measured = calibrate_from_measurements(logged);
+    if measured.rate.is_some() {
+        return measured;
+    }
+    let sizes = memory_in_use_by_name(plan);
+    let sized_entries = logged
+        .iter()
+        .filter_map(|entry| Some((entry, find_size(&sizes, &entry.vm)?)));
+    let sized_entries: Vec<(&LoggedMigration, Memory)> = sized_entries.take(MAX_POINTS).collect();
+    let points = sized_entries.iter().filter_map(|(entry, size)| {
+        let total = entry.total?.as_secs_f64();
+        Some((size.bytes(), total))
+    });
+    let Some(line) = fit_theil_sen(&points.collect::<Vec<_>>()) else {
+        return measured;
+    };
+    let assumed_sizes = sized_entries
+        .iter()
+        .map(|(entry, size)| (entry.vm.clone(), *size));
+    Calibration {
+        in_use: if measured.in_use.is_empty() {
+            latest_by_name(assumed_sizes.collect())
+        } else {
+            measured.in_use
+        },
+        resume: measured.resume,
+        ..line
+    }
+}
+
+/// Fills in each missing VM name if exactly one VM of the plan has the logged memory size.
+pub fn with_vm_names(plan: &Plan, logged: &[LoggedMigration]) -> Vec<LoggedMigration> {
+    let unique_name = |memory: Memory| {
+        let has_matching_size = |group: &&VmGroup| {
+            let assigned = group.memory.assigned();
+            assigned <= memory && memory <= assigned.plus(MAX_DEVICE_MEMORY)
+        };
+        let mut groups = plan.vms.iter().filter(has_matching_size);
+        let candidate = groups.next().filter(|group| group.count == 1)?;
+        groups.next().is_none().then(|| candidate.name.clone())
+    };
+    let entries = logged.iter().map(|entry| {
+        let inferred_name = entry
+            .memory
+            .filter(|_| entry.vm.is_empty())
+            .and_then(unique_name);
+        LoggedMigration {
+            vm: inferred_name.unwrap_or_else(|| entry.vm.clone()),
+            ..entry.clone()
+        }
+    });
+    entries.collect()
+}
+
+/// Calibrates from the amounts and times that the logs contain directly, without fitting a line.
+fn calibrate_from_measurements(logged: &[LoggedMigration]) -> Calibration {
+    let named_entries = logged.iter().filter(|entry| !entry.vm.is_empty());
+    let in_use =
+        named_entries.filter_map(|entry| Some((entry.vm.clone(), entry.sent?.min(entry.memory?))));
+    Calibration {
+        rate: lower_median(logged.iter().filter_map(LoggedMigration::rate)),
+        setup: median_time(logged.iter().filter_map(LoggedMigration::setup)),
+        resume: shortest_downtime(logged.iter().filter_map(|entry| entry.downtime)),
+        in_use: latest_by_name(in_use.collect()),
+    }
+}
+
+/// Sorts by VM name, and keeps only the last entry of each VM, which is the most current.
+fn latest_by_name(mut in_use: Vec<(String, Memory)>) -> Vec<(String, Memory)> {
+    in_use.reverse();
+    sort_by(&mut in_use, |a, b| a.0.cmp(&b.0));
+    in_use.dedup_by(|later, first| later.0 == first.0);
+    in_use
+}
+
+/// The shortest downtime, or `None` if there are fewer than [`MIN_DOWNTIMES`].
+fn shortest_downtime(downtimes: impl Iterator<Item = Duration> + Clone) -> Option<Duration> {
+    let are_enough = downtimes.clone().count() >= MIN_DOWNTIMES;
+    downtimes.min().filter(|_| are_enough)
+}
+
+/// The memory in use of each VM of the plan, sorted by name.
+fn memory_in_use_by_name(plan: &Plan) -> Vec<(String, Memory)> {
+    let mut sizes: Vec<(String, Memory)> = Vec::new();
+    for group in &plan.vms {
+        let in_use = VmInputs::from_group(group, plan.platform).in_use;
+        sizes.extend(member_names(group).map(|name| (name, in_use)));
+    }
+    sort_by(&mut sizes, |a, b| a.0.cmp(&b.0));
+    sizes
+}
+
+/// Whether `rate` saturates the links, and the default connection limit would allow about that
+/// rate.
+fn is_link_limited(plan: &Plan, rate: ByteRate) -> bool {
+    let mut default_plan = plan.clone();
+    default_plan.network.stream_limit = None;
+    let default_network = EffectiveNetwork::from_plan(&default_plan);
+    let mut unlimited_network = default_network;
+    unlimited_network.stream_limit.value = None;
+    let [default_threshold, link_threshold] = [default_network, unlimited_network]
+        .map(|network| SATURATION_THRESHOLD * goodput::alone(&network).bytes_per_second() as f64);
+    let rate = rate.bytes_per_second() as f64;
+    rate >= link_threshold
+        && default_threshold >= SATURATION_THRESHOLD * SATURATION_THRESHOLD * rate
+}
+
+/// Fits a line to `(bytes, seconds)` points, using the median slope of all pairs and the median
+/// intercept. Returns `None` if there are too few pairs or the slope is not positive.
+fn fit_theil_sen(points: &[(f64, f64)]) -> Option<Calibration> {
+    let pairs = points.iter().enumerate().flat_map(|(index, a)| {
+        let others = points[index + 1..].iter();
+        others.map(move |b| (b.0 - a.0, b.1 - a.1))
+    });
+    let is_significant = |(bytes, _): &(f64, f64)| bytes.abs() >= MIN_SIZE_DIFFERENCE.bytes();
+    let mut slopes: Vec<f64> = pairs
+        .filter(is_significant)
+        .map(|(bytes, time)| time / bytes)
+        .collect();
+    sort_by(&mut slopes, f64::total_cmp);
+    let slope = *slopes.get(slopes.len() / 2)?;
+    let intercepts = points.iter().map(|(bytes, time)| time - bytes * slope);
+    let intercept = lower_median(intercepts.map(|intercept| seconds(intercept.max(0.0))));
+    let is_valid_fit = slopes.len() >= MIN_PAIRS && slope > 0.0;
+    is_valid_fit.then(|| Calibration {
+        rate: Some(ByteRate::from_bytes_per_second((1.0 / slope) as u64)),
+        setup: intercept,
+        ..Calibration::default()
+    })
+}
+
+/// The median, which is the mean of the two middle values of an even number.
+fn median_time(times: impl Iterator<Item = Duration> + Clone) -> Option<Duration> {
+    let lower = lower_median(times.clone())?;
+    let Reverse(upper) = lower_median(times.map(Reverse))?;
+    Some(lower + upper.saturating_sub(lower) / 2)
+}
+
+/// The median. For an even number of values, it is the lower of the middle two.
+fn lower_median<T: Ord + Copy>(values: impl Iterator<Item = T>) -> Option<T> {
+    let mut values: Vec<T> = values.collect();
+    sort_by(&mut values, Ord::cmp);
+    values.get(values.len().checked_sub(1)? / 2).copied()
+}
+
+impl Calibration {
+    /// Whether the logs determine no value.
+    pub fn is_empty(&self) -> bool {
+        *self == Calibration::default()
+    }
+
+    /// Returns the plan with the calibrated values, and the number of VM groups that matched by
+    /// name.
+    pub fn apply_to(&self, plan: &Plan) -> (Plan, usize) {
+        let mut plan = plan.clone();
+        if let Some(rate) = self.rate {
+            // Convert the rate to the bits per second of one connection, after compression.
+            let network = EffectiveNetwork::from_plan(&plan);
+            let connections = f64::from(network.streams.value.max(1));
+            let divisor = connections * network.compression_ratio.value.factor().max(1.0);
+            let bits = rate.bytes_per_second() as f64 * 8.0 / divisor;
+            let limit = BitRate::from_bits_per_second(bits as u64);
+            // Saturated links are no evidence of a connection limit. Faster links would transmit
+            // more.
+            let saturates_links = is_link_limited(&plan, rate);
+            plan.network.stream_limit = (!saturates_links).then_some(limit);
+            if network.compression_ratio.value > Percent::HUNDRED {
+                // Pin the compression settings with which the rate was measured.
+                plan.network.compression_ratio = Some(network.compression_ratio.value);
+                plan.network.compression_speed = Some(network.compression_speed.value);
+            }
+        }
+        if let Some(setup) = self.setup {
+            plan.network.setup = Some(truncate_to_millis(setup));
+        }
+        if let Some(resume) = self.resume {
+            plan.network.resume = Some(truncate_to_millis(resume));
+        }
+        let mut matched_groups = 0;
+        for group in &mut plan.vms {
+            let in_use = member_names(group).filter_map(|name| find_size(&self.in_use, &name));
+            if let Some(in_use) = lower_median(in_use) {
+                group.memory_in_use = Some(in_use);
+                matched_groups += 1;
+            }
+        }
+        (plan, matched_groups)
+    }
+}
+
+/// Truncates to whole milliseconds, the precision of a plan file.
+fn truncate_to_millis(time: Duration) -> Duration {
+    Duration::from_millis(u64::try_from(time.as_millis()).unwrap_or(u64::MAX))
+}
+
+/// Looks up the memory of a VM in `sizes`, which must be sorted by name.
+fn find_size(sizes: &[(String, Memory)], vm: &str) -> Option<Memory> {
+    let index = sizes.binary_search_by(|(name, _)| name.as_str().cmp(vm));
+    index.ok().map(|index| sizes[index].1)
+}
+
+/// The group of the plan that has a VM of this name.
+pub fn find_vm_group<'a>(plan: &'a Plan, vm: &str) -> Option<&'a VmGroup> {
+    let mut groups = plan.vms.iter();
+    groups.find(|group| member_names(group).any(|name| name == vm))
+}
+
+fn member_names(group: &VmGroup) -> impl Iterator<Item = String> {
+    (0..group.count.min(MAX_MEMBERS)).map(|member| member_name(&group.name, group.count, member))
+}
+
+/// The maximum number of members of a group that are looked up by name.
+const MAX_MEMBERS: u32 = 10_000;
+/// The maximum number of migrations in a line fit, whose cost is quadratic.
+const MAX_POINTS: usize = 500;
+
+/// The total time of a logged migration, if the log determines it.
+pub fn total(logged: &LoggedMigration) -> Option<Duration> {
+    logged.total.or_else(|| {
+        let copying = logged.copying?.as_secs_f64();
+        let overheads = [logged.downtime, logged.setup].map(Option::unwrap_or_default);
+        Some(seconds(
+            copying + overheads[0].as_secs_f64() + overheads[1].as_secs_f64(),
+        ))
+    })
+}

@@ -1,0 +1,60 @@
+//! All results refer to the new placement when a longer search finds one.
+
+use headroom::assess::assess;
+use headroom::base::Status;
+use headroom::format::export::exported;
+use headroom::format::report::fleet::row;
+use headroom::model::Plan;
+use headroom::placement::Answer;
+use headroom::report::verdict;
+use headroom::settings::Effort;
+
+use test_support::simple::simple_plan;
+use test_support::wording;
+
+/// VMs without hosts that fill five hosts to the last GiB, so that the sixth stays empty.
+fn tight_plan() -> Plan {
+    let vms = [10, 12, 13, 10, 7, 9, 9, 5, 8, 9, 12, 10, 7, 6, 5, 9, 9, 5];
+    let mut plan = simple_plan(&[31; 6], &vms.map(|gib| (gib, 0)));
+    for vm in &mut plan.vms {
+        vm.current_hosts.clear();
+    }
+    plan
+}
+
+#[test]
+fn results_follow_placement_found_by_longer_search() {
+    let plan = tight_plan();
+    let mut answers = assess(&plan, Effort::INTERACTIVE).answers.unwrap();
+    assert_eq!(answers.planned, Answer::Undecided);
+    assert!(answers.is_provisional() && answers.tolerated() == Some(0));
+
+    assert!(answers.refine_until_decided(&plan, Effort::THOROUGH, false));
+    let Answer::Placed(planned) = &answers.planned else {
+        panic!("{:?}", answers.planned);
+    };
+    assert_eq!(answers.placement, planned.placement);
+    assert_eq!(answers.tolerated(), Some(1));
+    let thorough = assess(&plan, Effort::THOROUGH).answers.unwrap();
+    assert_eq!(answers.migration, thorough.migration);
+    assert_eq!(answers.variants, thorough.variants);
+    assert_eq!(answers.blame_for_loss, thorough.blame_for_loss);
+    // A second search finds nothing new, so the results do not change.
+    assert!(!answers.refine_until_decided(&plan, Effort::THOROUGH, false));
+}
+
+#[test]
+fn exports_and_fleet_row_match_the_verdict() {
+    let _wording = wording::snapshot!();
+    let plan = tight_plan();
+    let answers = assess(&plan, Effort::THOROUGH).answers.unwrap();
+    let headline = verdict(&answers, &answers.levels).headline;
+    assert_eq!(answers.tolerated(), Some(1));
+    wording::check(&headline, &["even spread"]);
+    let export = |kind| exported(&plan, kind, Effort::THOROUGH).unwrap().text;
+    let report = export("report");
+    assert!(report.contains(&headline), "{report}");
+    let restarts = export("restarts");
+    assert!(!restarts.contains("finds no room"), "{restarts}");
+    assert_ne!(row("", &plan).status, Status::Broken);
+}

@@ -1,0 +1,353 @@
+//! Property tests of assessments.
+//!
+//! The clusters are small or medium, often tight, and have rules. Properties that compare two plans
+//! use decided results only.
+
+use std::time::{Duration, Instant};
+
+use headroom::assess::{Answers, Basis, assess};
+use headroom::audit::{self, Violation};
+use headroom::cluster::HostIndex;
+use headroom::model::{HostGroup, Plan, VmGroup};
+use headroom::placement::Answer;
+use headroom::settings::Effort;
+use headroom::survival::{Level, Verdict};
+use headroom::units::Memory;
+use proptest::prelude::*;
+
+use test_support::arbitrary;
+use test_support::strategies::{clusters, mostly_valid};
+
+/// An effort that decides most of these clusters, and is fast enough for hundreds of them.
+const EFFORT: Effort = Effort {
+    sets: 200,
+    samples: true,
+    steps: 1_000,
+    tries: 20,
+    exchanges: 20_000,
+    rounds: 0,
+    states: 0,
+    joint_steps: 200,
+    failures: 2,
+    counts: true,
+    explains: true,
+};
+
+fn answers(plan: &Plan) -> Answers {
+    let assessment = assess(plan, EFFORT);
+    assert!(assessment.answers.is_some(), "{:?}", assessment.problems);
+    assessment.answers.unwrap()
+}
+
+/// Whether every failure set of a level is decided.
+fn is_decided(level: &Level) -> bool {
+    level.survived + level.failed == level.sets
+}
+
+/// The levels that both assessments have.
+fn levels_of_both<'a>(
+    first: &'a Answers,
+    second: &'a Answers,
+) -> impl Iterator<Item = (&'a Level, &'a Level)> {
+    first.levels.iter().zip(&second.levels)
+}
+
+/// Disables the file of failing seeds. The failing plan is printed, and is more useful as a
+/// scenario.
+fn config() -> ProptestConfig {
+    ProptestConfig {
+        failure_persistence: None,
+        ..ProptestConfig::default()
+    }
+}
+
+proptest! {
+    #![proptest_config(config())]
+
+    #[test]
+    fn an_independent_checker_accepts_every_placement(plan in clusters()) {
+        let answers = answers(&plan);
+        if let Answer::Placed(planned) = &answers.planned {
+            let violations = audit::placement(&answers.cluster, &planned.placement);
+            prop_assert_eq!(violations, []);
+            for spare in &planned.spares {
+                let is_on_spare = |home: &Option<HostIndex>| *home == Some(*spare);
+                prop_assert!(!planned.placement.0.iter().any(is_on_spare), "a spare host runs a VM");
+            }
+        }
+        let units = answers.cluster.units.iter().zip(&answers.placement.0);
+        for (unit, home) in units {
+            prop_assert!(unit.home.is_none() || unit.home == *home, "a placed VM was moved");
+        }
+    }
+
+    #[test]
+    fn an_independent_checker_accepts_every_restart_plan(plan in clusters()) {
+        let answers = answers(&plan);
+        let initial_violations = audit::placement(&answers.cluster, &answers.placement);
+        let hosts: Vec<HostIndex> = answers.cluster.hosts_in_service().collect();
+        let pairs = hosts.windows(2).map(<[HostIndex]>::to_vec);
+        for failed in hosts.iter().map(|host| vec![*host]).chain(pairs) {
+            let outcome = answers.fail(&failed, EFFORT);
+            let violations = audit::outcome(&answers.cluster, &answers.placement, outcome.claimed());
+            // Ignore violations that existed before the failure, and units that are reported as
+            // unplaced.
+            let is_new = |violation: &Violation| match violation {
+                Violation::NotPlaced(unit) => !outcome.left_over.contains(unit),
+                Violation::Forbidden(unit, _) => {
+                    outcome.restarts.iter().any(|(restarted, _)| restarted == unit)
+                }
+                other => !initial_violations.contains(other),
+            };
+            let new_violations: Vec<&Violation> = violations.iter().filter(|violation| is_new(violation)).collect();
+            prop_assert!(new_violations.is_empty(), "{:?}: {:?}", failed, new_violations);
+            prop_assert_eq!(outcome.left_over.is_empty(), outcome.verdict == Verdict::Survives);
+        }
+    }
+
+    #[test]
+    fn level_counts_are_consistent_with_verdicts(plan in clusters()) {
+        let answers = answers(&plan);
+        for (failures, level) in answers.levels.iter().enumerate() {
+            prop_assert_eq!(level.failures as usize, failures);
+            prop_assert!(level.survived + level.failed <= level.tested);
+            prop_assert!(level.tested <= level.sets);
+            match level.verdict {
+                Verdict::Survives => prop_assert_eq!(level.survived, level.sets),
+                Verdict::Fails => prop_assert!(level.failed > 0),
+                Verdict::Undecided => prop_assert!(level.failed == 0),
+            }
+            prop_assert_eq!(level.worst.is_some(), level.survived < level.tested);
+        }
+    }
+
+    #[test]
+    fn surviving_more_failures_means_surviving_fewer(plan in clusters()) {
+        let answers = answers(&plan);
+        for pair in answers.levels.windows(2) {
+            if pair[1].verdict == Verdict::Survives {
+                prop_assert!(pair[0].verdict != Verdict::Fails);
+            }
+            if pair[0].verdict == Verdict::Fails {
+                prop_assert!(pair[1].verdict != Verdict::Survives);
+            }
+        }
+    }
+
+    #[test]
+    fn headroom_is_an_interval_and_agrees_with_the_best_placement(plan in clusters()) {
+        let answers = answers(&plan);
+        let headroom = &answers.headroom;
+        prop_assert!(headroom.at_least <= headroom.at_most);
+        match &answers.planned {
+            Answer::Placed(_) => prop_assert!(headroom.base_fits),
+            Answer::Impossible(_) => prop_assert!(!headroom.base_fits),
+            Answer::Undecided => prop_assert!(!headroom.base_fits),
+        }
+    }
+
+    #[test]
+    fn solver_finds_placement_if_current_one_survives(plan in clusters()) {
+        let answers = answers(&plan);
+        let target_failures = answers.cluster.failures as usize;
+        let level = answers.levels.get(target_failures);
+        let survives = level.is_some_and(|level| level.verdict == Verdict::Survives);
+        if survives && audit::placement(&answers.cluster, &answers.placement).is_empty() {
+            prop_assert!(matches!(answers.planned, Answer::Placed(_)), "{:?}", answers.planned);
+        }
+    }
+
+    #[test]
+    fn planned_placement_survives_as_current_placement(plan in clusters()) {
+        let first = answers(&plan);
+        if let Answer::Placed(planned) = &first.planned {
+            let mut given = plan.clone();
+            for (index, vm) in given.vms.iter_mut().enumerate() {
+                let group = first.cluster.vms.iter().filter(|vm| vm.group == index);
+                vm.current_hosts = group
+                    .map(|vm| planned.placement.host_of(vm.unit.unwrap()).unwrap())
+                    .map(|host| first.cluster.host_name(host))
+                    .collect();
+            }
+            let reassessed = answers(&given);
+            prop_assert_eq!(&reassessed.basis, &Basis::Given);
+            let target_failures = first.cluster.failures as usize;
+            // There is no level for more failures than hosts.
+            if let Some(level) = reassessed.levels.get(target_failures) {
+                prop_assert_eq!(level.verdict, Verdict::Survives);
+            }
+        }
+    }
+
+    #[test]
+    fn more_memory_in_a_host_never_hurts(plan in clusters(), host_choice in any::<usize>(), extra_gib in 1u64..8) {
+        let mut larger = plan.clone();
+        let index = host_choice % larger.hosts.len();
+        larger.hosts[index].memory = larger.hosts[index].memory.plus(Memory::from_gib(extra_gib));
+        let (before, after) = (answers(&plan), answers(&larger));
+        // Levels are comparable only for a specified placement, because a completed one may differ.
+        if before.basis == Basis::Given {
+            for (before, after) in levels_of_both(&before, &after) {
+                prop_assert!(
+                    after.failed <= before.sets - before.survived,
+                    "before {:?}, after {:?}", before, after
+                );
+            }
+        }
+        check_not_worse(&before, &after)?;
+    }
+
+    #[test]
+    fn one_more_host_never_hurts_the_best_placement(plan in clusters(), gib in 1u64..40) {
+        let mut larger = plan.clone();
+        let mut host = HostGroup::new("extra", Memory::from_gib(gib), 8);
+        host.reserve = Some(Memory::ZERO);
+        larger.hosts.push(host);
+        check_not_worse(&answers(&plan), &answers(&larger))?;
+    }
+
+    #[test]
+    fn one_more_vm_never_helps(plan in clusters(), gib in 1u64..8, host_choice in any::<usize>()) {
+        let before = answers(&plan);
+        let mut fuller = plan.clone();
+        // Pin the probe VM, so that headroom is counted in the same size.
+        let probe = before.cluster.kind(before.cluster.probe).running.demand.0;
+        fuller.probe = Some(headroom::model::ProbeVm {
+            memory: Memory::from_kib(probe[0] as u64),
+            vcpus: (probe[1] / 1000) as u32,
+        });
+        let mut vm = VmGroup::new("extra", Memory::from_gib(gib), 1);
+        let hosts: Vec<String> = before
+            .cluster
+            .hosts_in_service()
+            .map(|host| before.cluster.host_name(host))
+            .collect();
+        if before.basis == Basis::Given {
+            vm.current_hosts = vec![hosts[host_choice % hosts.len()].clone()];
+        }
+        fuller.vms.push(vm);
+        let after = answers(&fuller);
+        if before.basis == Basis::Given {
+            for (before, after) in levels_of_both(&before, &after) {
+                prop_assert!(
+                    after.survived <= before.sets - before.failed,
+                    "before {:?}, after {:?}", before, after
+                );
+            }
+        }
+        check_not_worse(&after, &before)?;
+    }
+
+    #[test]
+    fn the_order_of_hosts_and_vms_does_not_matter(plan in clusters(), seed in any::<u64>()) {
+        let shuffled = permuted(&plan, seed);
+        let (first, second) = (answers(&plan), answers(&shuffled));
+        prop_assert_eq!(first.basis, second.basis);
+        if first.basis == Basis::Given {
+            for (first, second) in levels_of_both(&first, &second) {
+                prop_assert_eq!(first.sets, second.sets);
+                if is_decided(first) && is_decided(second) {
+                    prop_assert_eq!((first.survived, first.failed), (second.survived, second.failed));
+                }
+                prop_assert!(first.survived <= second.sets - second.failed);
+                prop_assert!(second.survived <= first.sets - first.failed);
+            }
+        }
+        check_consistent(&first, &second)?;
+    }
+
+    #[test]
+    fn more_effort_never_changes_a_verdict(plan in clusters()) {
+        let minimal_effort = Effort { sets: 3, samples: true, steps: 0, tries: 1, exchanges: 0, rounds: 0, states: 0, joint_steps: 0, failures: 1, counts: false, explains: false };
+        let low_effort = assess(&plan, minimal_effort).answers.unwrap();
+        let high_effort = answers(&plan);
+        // Without a given placement the efforts may test different ones.
+        if low_effort.basis == Basis::Given {
+            for (low_effort, high_effort) in levels_of_both(&low_effort, &high_effort) {
+                prop_assert!(low_effort.survived <= high_effort.sets - high_effort.failed);
+                prop_assert!(low_effort.failed <= high_effort.sets - high_effort.survived);
+            }
+        }
+        check_consistent(&low_effort, &high_effort)?;
+    }
+
+    #[test]
+    fn the_same_plan_gives_the_same_assessment(plan in clusters()) {
+        prop_assert_eq!(assess(&plan, EFFORT), assess(&plan, EFFORT));
+    }
+
+    #[test]
+    fn arbitrary_plan_is_assessed_or_rejected(plan in arbitrary::plans()) {
+        check_assessed_or_rejected(&plan)?;
+    }
+
+    #[test]
+    fn nearly_valid_plan_is_assessed_or_rejected(plan in mostly_valid(arbitrary::plans())) {
+        check_assessed_or_rejected(&plan)?;
+    }
+}
+
+/// Checks that the plan with more free capacity has no worse result. If `tighter` has a placement,
+/// `looser` must not be refuted or have provably less headroom.
+fn check_not_worse(tighter: &Answers, looser: &Answers) -> Result<(), TestCaseError> {
+    if matches!(tighter.planned, Answer::Placed(_)) {
+        prop_assert!(
+            !matches!(looser.planned, Answer::Impossible(_)),
+            "{:?} became {:?}",
+            tighter.planned,
+            looser.planned
+        );
+        prop_assert!(tighter.headroom.at_least <= looser.headroom.at_most);
+    }
+    Ok(())
+}
+
+fn check_consistent(first: &Answers, second: &Answers) -> Result<(), TestCaseError> {
+    check_not_worse(first, second)?;
+    check_not_worse(second, first)
+}
+
+/// Checks that a plan gets either results or an actionable error, within 20 seconds and without a
+/// panic.
+fn check_assessed_or_rejected(plan: &Plan) -> Result<(), TestCaseError> {
+    let start = Instant::now();
+    let assessment = assess(plan, EFFORT);
+    let is_error = |problem: &headroom::base::problem::Problem| {
+        problem.severity == headroom::base::problem::Severity::Error
+    };
+    let is_rejected = assessment.problems.iter().any(is_error);
+    prop_assert_eq!(assessment.answers.is_none(), is_rejected);
+    for problem in &assessment.problems {
+        prop_assert!(!problem.cause.is_empty() && !problem.action.is_empty());
+    }
+    if let Some(answers) = &assessment.answers {
+        prop_assert!(answers.headroom.at_least <= answers.headroom.at_most);
+        prop_assert_eq!(answers.migration.len(), plan.vms.len());
+        let all_hosts: Vec<HostIndex> = answers.cluster.hosts_in_service().collect();
+        let _ = answers.fail(&all_hosts, EFFORT);
+    }
+    prop_assert!(
+        start.elapsed() < Duration::from_secs(20),
+        "took {:?}",
+        start.elapsed()
+    );
+    Ok(())
+}
+
+/// The same cluster, hosts and VMs in another order.
+fn permuted(plan: &Plan, seed: u64) -> Plan {
+    let mut shuffled = plan.clone();
+    shuffle(&mut shuffled.hosts, seed);
+    shuffle(&mut shuffled.vms, seed.rotate_left(17));
+    shuffled
+}
+
+/// A Fisher-Yates shuffle driven by a linear congruential generator.
+fn shuffle<T>(items: &mut [T], mut seed: u64) {
+    for end in (1..items.len()).rev() {
+        seed = seed
+            .wrapping_mul(6_364_136_223_846_793_005)
+            .wrapping_add(1_442_695_040_888_963_407);
+        items.swap(end, (seed >> 33) as usize % (end + 1));
+    }
+}

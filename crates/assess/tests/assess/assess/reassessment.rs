@@ -1,0 +1,129 @@
+//! Tests that advice is sufficient when the plan is assessed again, and related edge cases of rules
+//! and storage.
+
+use headroom::advice::moves::{Advice, fewest_moves};
+use headroom::assess::{Answers, assess};
+use headroom::migration::{Obstacle, migration_times};
+use headroom::model::{Plan, Protection, StorageKind};
+use headroom::report;
+use headroom::settings::Effort;
+use headroom::survival::Verdict;
+use headroom::survival::storage::StorageModel;
+
+use test_support::oracle::Random;
+use test_support::simple::simple_plan;
+use test_support::wording;
+
+fn answers(plan: &Plan) -> Answers {
+    assess(plan, Effort::THOROUGH).answers.unwrap()
+}
+
+/// Once the moves reunite a split affinity group, its VMs must restart together.
+#[test]
+fn advised_moves_make_cluster_safe_with_split_affinity_groups() {
+    let (mut moved_count, mut reunited_count) = (0, 0);
+    for seed in 0..2_000 {
+        let mut random = Random::new(seed ^ 0xa9a1);
+        let hosts: Vec<u64> = (0..3).map(|_| 10 + random.below(8)).collect();
+        let vms: Vec<(u64, usize)> = (0..4 + random.below(3))
+            .map(|_| (2 + random.below(5), random.below(3) as usize))
+            .collect();
+        let mut plan = simple_plan(&hosts, &vms);
+        for vm in plan.vms.iter_mut().take(2) {
+            vm.affinity = Some("pair".to_owned());
+        }
+        let before = answers(&plan);
+        let advice = fewest_moves(
+            &before.cluster,
+            &before.planned,
+            &before.migration,
+            Effort::THOROUGH,
+        );
+        let Advice::Moves(moves) = advice else {
+            continue;
+        };
+        // If no placement survives, the moves only give every VM a valid host.
+        if !moves.stuck.is_empty() || moves.refuted.is_some() {
+            continue;
+        }
+        let final_placement = moves.leads_to(&before.cluster);
+        for vm in &before.cluster.vms {
+            let host = vm
+                .unit
+                .and_then(|unit| final_placement.host_of(unit))
+                .unwrap();
+            plan.vms[vm.group].current_hosts = vec![before.cluster.host_name(host)];
+        }
+        let after = answers(&plan);
+        assert_eq!(
+            after.levels[1].verdict,
+            Verdict::Survives,
+            "seed {seed}: {plan:?}"
+        );
+        moved_count += 1;
+        reunited_count +=
+            u32::from(!before.cluster.apart.is_empty() && after.cluster.apart.is_empty());
+    }
+    println!("{moved_count} clusters with moves, in {reunited_count} a group came together");
+    assert!(
+        moved_count > 300 && reunited_count > 40,
+        "{moved_count}, {reunited_count}"
+    );
+}
+
+/// v0 runs on h0, but its only possible owner is h1. It can restart there, but once it has moved
+/// there, it cannot survive the failure of h1.
+#[test]
+fn current_placement_can_survive_when_no_compliant_placement_does() {
+    let _wording = wording::snapshot!();
+    let mut plan = simple_plan(&[12, 12, 12], &[(5, 0), (5, 1), (5, 2)]);
+    plan.vms[0].possible_owners = vec!["h1".to_owned()];
+    let result = answers(&plan);
+    assert_eq!(result.levels[1].verdict, Verdict::Survives);
+    let basis = report::placement::basis(&result.cluster, result.basis);
+    wording::record(&basis);
+    let headroom::placement::Answer::Impossible(refutation) = &result.planned else {
+        panic!("{:?}", result.planned);
+    };
+    let explanation = report::refutation(&result.cluster, refutation, 1);
+    wording::record(&explanation);
+}
+
+/// Storage on the hosts is lost with the last host.
+#[test]
+fn host_storage_never_survives_failure_of_all_hosts() {
+    for host_count in 2..6 {
+        let mut plan = simple_plan(&vec![16; host_count], &[(2, 0)]);
+        plan.storage.kind = Some(StorageKind::StorageSpacesDirect);
+        plan.storage.drives = Some(4);
+        plan.storage.protection = Some(Protection::TwoCopies);
+        for is_sequential in [false, true] {
+            let pool = StorageModel::from_cluster(&answers(&plan).cluster)
+                .unwrap()
+                .pools[0]
+                .with_sequential_failures(is_sequential);
+            let survived = pool.tolerated_failures().unwrap();
+            assert!(
+                (survived as usize) < host_count,
+                "{survived} of {host_count}"
+            );
+        }
+    }
+}
+
+#[test]
+fn vm_restricted_to_its_current_host_cannot_migrate() {
+    let unrestricted = simple_plan(&[16, 16, 16], &[(2, 0), (2, 1)]);
+    let mut host_bound = unrestricted.clone();
+    host_bound.vms[0].host_bound = true;
+    let mut single_owner = unrestricted.clone();
+    single_owner.vms[0].possible_owners = vec!["h0".to_owned()];
+    for plan in [&host_bound, &single_owner] {
+        let times = migration_times(plan);
+        assert_eq!(times[0].quick, Err(Obstacle::Bound));
+        assert!(times[0].live.is_none() && times[1].live.is_some());
+    }
+    // A VM that is not on its only possible owner has to move once.
+    single_owner.vms[0].current_hosts = vec!["h1".to_owned()];
+    assert!(migration_times(&single_owner)[0].live.is_some());
+}

@@ -1,0 +1,584 @@
+//! Typed access to the cells of a table's rows, by column meaning and unit.
+
+use crate::base::problem::{Place, Problem};
+use crate::cells::amounts::{self, is_clock, is_unit, read_megahertz, read_memory};
+use crate::cells::states;
+use crate::cells::values::{self, DecimalSeparator};
+use crate::decode::sheet::Row;
+use crate::facts::Origin;
+use crate::headers::columns::{Column, split_commas};
+use crate::headers::header_row::{HeaderRow, RowKind};
+use crate::problems::Problems;
+use crate::units::{self, DiskSpace, Megahertz, Memory, excerpt};
+use headroom_document::code;
+
+/// A table whose columns are mapped to their meanings and units.
+pub(crate) struct MappedTable<'a> {
+    pub(crate) kind: RowKind,
+    /// The table's number in the inventory, starting at 1. Its records refer to it by this number.
+    pub(crate) number: usize,
+    /// The name of the export format; empty for a generic table.
+    pub(crate) format: &'static str,
+    pub(crate) header: &'a HeaderRow,
+    /// The name of the sheet; empty if it is the only one.
+    sheet: &'a str,
+    /// The cluster of rows that name none, if each file is a separate cluster; empty if unknown.
+    pub(crate) cluster: String,
+    columns: Vec<MappedColumn>,
+    rows: Vec<Row<'a>>,
+    /// The index of a separate column that contains the unit of each row's amounts.
+    unit_column: Option<usize>,
+    decimal: DecimalSeparator,
+    separator: char,
+}
+
+/// The meaning, position and unit of one column.
+struct MappedColumn {
+    column: Column,
+    index: usize,
+    /// Appended to cells without a unit of their own.
+    unit: String,
+    /// Whether the column has only check marks and empty cells. An empty cell then means no.
+    is_checkbox: bool,
+}
+
+/// The data rows of a table, with its cell and decimal separators.
+pub(crate) struct TableBody<'a> {
+    pub(crate) sheet: &'a str,
+    pub(crate) rows: Vec<Row<'a>>,
+    pub(crate) separator: char,
+    pub(crate) decimal: DecimalSeparator,
+}
+
+impl<'a> MappedTable<'a> {
+    /// Wraps a table. `mapping` pairs each column meaning with its index.
+    ///
+    /// `default_unit` applies to memory columns whose header has no unit. If it is empty, the unit
+    /// is inferred from the values, with a warning.
+    pub(crate) fn new(
+        header: &'a HeaderRow,
+        (kind, format): (RowKind, &'static str),
+        mapping: Vec<(Column, usize)>,
+        default_unit: &str,
+        body: TableBody<'a>,
+        problems: &mut Problems,
+    ) -> MappedTable<'a> {
+        let TableBody {
+            sheet,
+            rows,
+            separator,
+            decimal,
+        } = body;
+        let mut table = MappedTable {
+            kind,
+            number: 0,
+            format,
+            header,
+            sheet,
+            cluster: String::new(),
+            columns: Vec::new(),
+            unit_column: None,
+            decimal,
+            rows,
+            separator,
+        };
+        let are_hosts = mapping.iter().any(|(column, _)| column.is_host_only());
+        // Map the unit column first, because it affects the units of the other columns.
+        let (unit_columns, other_columns): (Vec<_>, Vec<_>) = mapping
+            .into_iter()
+            .partition(|(column, _)| *column == Column::Unit);
+        for (column, index) in unit_columns.into_iter().chain(other_columns) {
+            let has_unit = !header.unit(index).is_empty();
+            let Some(column) = table.refine_column(column, index, (are_hosts, has_unit)) else {
+                continue;
+            };
+            if column == Column::Unit {
+                table.unit_column = Some(index);
+            }
+            let unit =
+                table.column_unit(header, (column, index), (default_unit, are_hosts), problems);
+            table.columns.push(MappedColumn {
+                column,
+                index,
+                unit,
+                is_checkbox: table.is_checkbox(column, index),
+            });
+        }
+        table.warn_about_ambiguous_numbers(problems);
+        table
+    }
+
+    /// The sheet name as a prefix for messages; empty if the sheet has no name.
+    pub(crate) fn message_prefix(&self) -> String {
+        match self.sheet {
+            "" => String::new(),
+            sheet => format!("{}: ", excerpt(sheet)),
+        }
+    }
+
+    /// The origin for facts about the whole table: the cluster of its file, or else every cluster.
+    pub(crate) fn origin(&self) -> Origin {
+        Origin {
+            file: self.cluster.clone(),
+            ..Origin::default()
+        }
+    }
+
+    pub(crate) fn has(&self, column: Column) -> bool {
+        self.columns.iter().any(|mapped| mapped.column == column)
+    }
+
+    /// Whether the rows are cluster nodes with a state. Rows for racks and sites have none.
+    pub(crate) fn has_node_states(&self) -> bool {
+        self.has(Column::NodeState)
+    }
+
+    /// The indexes of the non-numeric columns that describe a machine, such as its host, state and
+    /// cluster. Excludes the name and the CPU model.
+    pub(crate) fn attribute_columns(&self) -> Vec<usize> {
+        let columns = self.columns.iter();
+        let excluded = [Column::Name, Column::Processor];
+        let attributes = columns
+            .filter(|mapped| !excluded.contains(&mapped.column) && !mapped.column.is_numeric());
+        attributes.map(|mapped| mapped.index).collect()
+    }
+
+    /// The non-blank rows.
+    pub(crate) fn entries(&self) -> impl Iterator<Item = Entry<'_>> {
+        let rows = self.rows.iter().filter(|row| !row.is_blank());
+        rows.map(|row| Entry {
+            table: self,
+            row: *row,
+        })
+    }
+
+    /// Corrects the meaning of a column by its cells. Returns `None` if the column must be ignored.
+    ///
+    /// For example, a percentage (`50%`) is not an amount, and a frequency (`67.2 GHz`) is not a
+    /// CPU count.
+    fn refine_column(
+        &self,
+        column: Column,
+        index: usize,
+        (are_hosts, has_unit): (bool, bool),
+    ) -> Option<Column> {
+        /// Values up to this are assumed to be disk counts rather than sizes in GB.
+        const MAX_DISKS: u32 = 16;
+        let is_disk_count =
+            |cell: &str| values::parse_count_cell(cell).is_ok_and(|number| number <= MAX_DISKS);
+        let cells = self.rows.iter().map(|row| row.cell(index).trim());
+        let mut cells = cells.filter(|cell| !cell.is_empty()).peekable();
+        let is_cpus = matches!(column, Column::Cores | Column::Cpus | Column::Threads);
+        match () {
+            () if cells.peek().is_none() => Some(column),
+            () if column == Column::Count && self.is_row_numbering(index, are_hosts) => None,
+            () if column == Column::Unit && !cells.clone().all(is_unit) => None,
+            () if column.is_disk() && !has_unit && cells.clone().all(is_disk_count) => None,
+            // A “Cores/Threads” column with values such as 16/32 is not a ratio.
+            () if column == Column::ThreadsPerCore
+                && cells.clone().any(|cell| cell.contains('/')) =>
+            {
+                None
+            }
+            () if column.is_numeric() && cells.clone().all(|cell| cell.ends_with('%')) => None,
+            () if is_cpus && cells.clone().all(is_clock) => Some(Column::TotalClock),
+            () if is_cpus && cells.all(values::is_cpu_model) => None,
+            () => Some(column),
+        }
+    }
+
+    /// The unit of a column: from its header, else `default_unit`, else inferred from its values.
+    fn column_unit(
+        &self,
+        header: &HeaderRow,
+        (column, index): (Column, usize),
+        (default_unit, are_hosts): (&str, bool),
+        problems: &mut Problems,
+    ) -> String {
+        let header_unit = match header.unit(index) {
+            "bytes" | "byte" => "b",
+            // Headers are lowercased, so restore the capital B. Rates are in bytes, not bits.
+            "kb/s" => "kB/s",
+            "mb/s" => "MB/s",
+            "gb/s" => "GB/s",
+            unit => unit,
+        };
+        let uses_unit_column = header_unit.is_empty() && self.unit_column.is_some();
+        if column.is_memory() && !uses_unit_column {
+            let without_unit = self.amounts_without_unit(index, header.unit(index));
+            amounts::infer_unit(
+                column,
+                (header_unit, default_unit),
+                are_hosts,
+                &without_unit,
+                problems,
+            )
+        } else {
+            header_unit.to_owned()
+        }
+    }
+
+    /// Whether a column numbers the rows consecutively, regardless of its header.
+    ///
+    /// For two host rows, 1 and 2 are more likely row numbers than counts. For two VM rows they are
+    /// read as counts, which gives the larger demand.
+    fn is_row_numbering(&self, index: usize, are_hosts: bool) -> bool {
+        let cells = self
+            .rows
+            .iter()
+            .map(|row| values::parse_count_cell(row.cell(index).trim()).ok());
+        let cells: Vec<Option<u32>> = cells.collect();
+        let mut pairs = cells.iter().zip(cells.iter().skip(1));
+        let min_rows = if are_hosts { 2 } else { 3 };
+        cells.len() >= min_rows
+            && pairs.all(|(current, next)| {
+                current.is_some() && current.map(|current| current + 1) == *next
+            })
+    }
+
+    /// The positive values of the cells that have no unit of their own.
+    fn amounts_without_unit(&self, index: usize, unit: &str) -> Vec<f64> {
+        let cells = self.rows.iter().map(|row| row.cell(index));
+        cells
+            .filter(|cell| !values::has_unit(cell))
+            .map(|cell| values::normalize_number(cell, unit, self.decimal, self.separator).0)
+            .filter_map(|number| units::read_decimal(&number))
+            .map(units::Decimal::to_f64)
+            .filter(|&number| number > 0.0)
+            .collect()
+    }
+
+    /// Whether a yes/no column has both check marks and empty cells, and nothing else.
+    fn is_checkbox(&self, column: Column, index: usize) -> bool {
+        let cells = || self.rows.iter().map(|row| row.cell(index).trim());
+        column.is_boolean()
+            && cells().any(str::is_empty)
+            && cells().any(|cell| !cell.is_empty())
+            && cells().all(|cell| cell.is_empty() || states::is_check_mark(cell))
+    }
+
+    /// Warns about the first number, such as `1,024`, whose separator could mark decimals or
+    /// thousands.
+    fn warn_about_ambiguous_numbers(&self, problems: &mut Problems) {
+        let numeric = self
+            .columns
+            .iter()
+            .filter(|mapped| mapped.column.is_quantity());
+        let numeric: Vec<(usize, &str)> = numeric
+            .map(|mapped| (mapped.index, mapped.unit.as_str()))
+            .collect();
+        let ambiguous = self.rows.iter().find_map(|row| {
+            let cells = numeric.iter().map(|&(index, unit)| (row.cell(index), unit));
+            let mut parsed = cells.map(|(cell, unit)| {
+                let parsed = values::normalize_number(cell, unit, self.decimal, self.separator);
+                (cell, parsed.0, parsed.1)
+            });
+            parsed
+                .find(|(.., is_ambiguous)| *is_ambiguous)
+                .map(|(cell, number, _)| (row.line(), cell, number))
+        });
+        if let Some((line, cell, number)) = ambiguous {
+            problems.warn(
+                code::AMBIGUOUS_NUMBER,
+                Place::Row(line),
+                format!("“{}” is ambiguous and was read as {number}.", excerpt(cell)),
+                "Write numbers without thousands separators.",
+            );
+        }
+    }
+}
+
+/// One row of a [`MappedTable`], whose cells are accessed by column meaning.
+pub(crate) struct Entry<'a> {
+    table: &'a MappedTable<'a>,
+    row: Row<'a>,
+}
+
+impl<'a> Entry<'a> {
+    pub(crate) fn line(&self) -> usize {
+        self.row.line()
+    }
+
+    /// The sheet name and row number, for the start of a message.
+    pub(crate) fn location(&self) -> String {
+        match self.table.sheet {
+            "" => format!("Row {}", self.line()),
+            sheet => format!("{}, row {}", excerpt(sheet), self.line()),
+        }
+    }
+
+    /// The first non-empty cell with this meaning.
+    pub(crate) fn text(&self, column: Column) -> Option<&'a str> {
+        self.cells(column).next().map(|(cell, _)| cell)
+    }
+
+    pub(crate) fn table(&self) -> &'a MappedTable<'a> {
+        self.table
+    }
+
+    /// The first non-empty cell under one of these comma-separated keys.
+    pub(crate) fn field(&self, keys: &str) -> Option<&'a str> {
+        let indexes = split_commas(keys).filter_map(|key| self.table.header.find_key(key));
+        let mut cells = indexes.map(|index| self.row.cell(index).trim());
+        cells.find(|cell| !cell.is_empty())
+    }
+
+    /// The non-empty cells whose header starts with `prefix`, as (rest of the header, cell).
+    pub(crate) fn fields_with_prefix(
+        &self,
+        prefix: &str,
+    ) -> impl Iterator<Item = (&'a str, &'a str)> {
+        let cells = self.table.header.raw().zip(self.row.cells());
+        let cells = cells.filter(|(_, cell)| !cell.is_empty());
+        cells.filter_map(move |(header, cell)| Some((header.strip_prefix(prefix)?, cell)))
+    }
+
+    /// The trimmed cell at a column index.
+    pub(crate) fn cell(&self, index: usize) -> &'a str {
+        self.row.cell(index).trim()
+    }
+
+    /// The first non-empty cell of the row.
+    pub(crate) fn first_non_empty(&self) -> Option<&'a str> {
+        self.row
+            .cells()
+            .map(str::trim)
+            .find(|cell| !cell.is_empty())
+    }
+
+    /// All non-empty cells with this meaning.
+    pub(crate) fn texts(&self, column: Column) -> impl Iterator<Item = &'a str> {
+        self.cells(column).map(|(cell, _)| cell)
+    }
+
+    /// Like [`Self::text`], but returns an owned string, which is empty if there is no such cell.
+    pub(crate) fn text_or_empty(&self, column: Column) -> String {
+        self.text(column).unwrap_or_default().to_owned()
+    }
+
+    /// Parses a cell. Returns `Ok(None)` if it is empty, and a problem that skips the row if it is
+    /// invalid.
+    pub(crate) fn read<T>(
+        &self,
+        column: Column,
+        parse: fn(&str) -> Result<T, String>,
+    ) -> Result<Option<T>, Problem> {
+        let parsed = self.text(column).map(parse).transpose();
+        parsed.map_err(|cause| self.unreadable(&cause))
+    }
+
+    /// Parses an optional cell. An invalid one is treated as empty, with a warning.
+    pub(crate) fn optional<T>(
+        &self,
+        column: Column,
+        parse: fn(&str) -> Result<T, String>,
+        problems: &mut Problems,
+    ) -> Option<T> {
+        let parsed = self.text(column).map(parse).transpose();
+        self.value_or_warn(parsed, problems)
+    }
+
+    /// Like [`Self::optional`], for a number with a unit.
+    pub(crate) fn optional_amount<T>(
+        &self,
+        column: Column,
+        parse: fn(&str) -> Result<T, String>,
+        problems: &mut Problems,
+    ) -> Option<T> {
+        self.value_or_warn(self.try_amount(column, parse), problems)
+    }
+
+    /// Unwraps a parsed cell, or warns and returns `None` if it was invalid.
+    pub(crate) fn value_or_warn<T>(
+        &self,
+        parsed: Result<Option<T>, String>,
+        problems: &mut Problems,
+    ) -> Option<T> {
+        parsed.unwrap_or_else(|cause| {
+            problems.warn(
+                code::UNREADABLE_CELL,
+                Place::Row(self.line()),
+                format!("{}: {cause} The cell is treated as empty.", self.location()),
+                "Fix the cell and import again.",
+            );
+            None
+        })
+    }
+
+    /// The number of machines in the row. An unreadable count refuses the whole table, because any
+    /// number of machines could be missing.
+    pub(crate) fn machine_count(&self, problems: &mut Problems) -> u32 {
+        let parsed = self
+            .text(Column::Count)
+            .map(values::parse_count_cell)
+            .transpose();
+        parsed
+            .unwrap_or_else(|cause| {
+                problems.refuse(Problem::error(
+                    code::UNREADABLE_CELL,
+                    Place::Row(self.line()),
+                    format!("{}: the count cannot be read. {cause}", self.location()),
+                    "Fix the cell and import again.",
+                ));
+                None
+            })
+            .unwrap_or(1)
+    }
+
+    /// An amount of memory.
+    pub(crate) fn memory(&self, column: Column) -> Result<Option<Memory>, Problem> {
+        self.amount(column, read_memory)
+    }
+
+    /// An amount of memory above zero.
+    pub(crate) fn nonzero_memory(&self, column: Column) -> Result<Option<Memory>, Problem> {
+        let amount = self.memory(column)?;
+        Ok(amount.filter(|&amount| amount > Memory::ZERO))
+    }
+
+    /// A disk size above zero. An invalid cell only causes a warning, because it affects just the
+    /// storage check.
+    pub(crate) fn disk(&self, column: Column, problems: &mut Problems) -> Option<DiskSpace> {
+        let (cell, unit) = self.cells(column).next()?;
+        // Nutanix Prism writes the used and the total space as “120 GiB / 300 GiB”.
+        let part = match column {
+            Column::DiskUsed => cell.split(" / ").next(),
+            _ => cell.rsplit(" / ").next(),
+        };
+        let space = self
+            .parse_amount((part.unwrap_or_default(), unit), read_memory)
+            .map(Some)
+            .unwrap_or_else(|cause| {
+                problems.warn(
+                    code::LOST_MEANING,
+                    Place::Row(self.line()),
+                    format!("{}: {cause} The disk size is unknown.", self.location()),
+                    "Enter the disk size in the plan to check storage capacity.",
+                );
+                None
+            });
+        let bytes = space?.kib().saturating_mul(1024);
+        (bytes > 0).then_some(DiskSpace::from_bytes(bytes))
+    }
+
+    /// A clock frequency or CPU amount.
+    pub(crate) fn megahertz(&self, column: Column) -> Result<Option<Megahertz>, Problem> {
+        self.amount(column, read_megahertz)
+    }
+
+    /// A number with a unit: the cell's own, or else the column's.
+    pub(crate) fn amount<T>(
+        &self,
+        column: Column,
+        parse: fn(&str) -> Result<T, String>,
+    ) -> Result<Option<T>, Problem> {
+        let parsed = self.try_amount(column, parse);
+        parsed.map_err(|cause| self.unreadable(&cause))
+    }
+
+    fn try_amount<T>(
+        &self,
+        column: Column,
+        parse: fn(&str) -> Result<T, String>,
+    ) -> Result<Option<T>, String> {
+        let cell = self.cells(column).next();
+        cell.map(|cell| self.parse_amount(cell, parse)).transpose()
+    }
+
+    /// Parses an amount, using the column's `unit` if the cell has none.
+    fn parse_amount<T>(
+        &self,
+        (cell, unit): (&str, &str),
+        parse: fn(&str) -> Result<T, String>,
+    ) -> Result<T, String> {
+        let cell: &str = &values::normalize_amount(cell);
+        let (decimal, separator) = (self.table.decimal, self.table.separator);
+        let (mut text, _) = values::normalize_number(cell, unit, decimal, separator);
+        if !values::has_unit(cell) {
+            text += unit;
+        }
+        parse(&text)
+    }
+
+    /// The number in a cell, whatever its unit.
+    pub(crate) fn decimal(&self, column: Column) -> Option<f64> {
+        self.parse_decimal(self.text(column)?)
+    }
+
+    /// The whole number in a text, which may have thousands separators or an exponent.
+    pub(crate) fn parse_integer(&self, cell: &str) -> Option<u32> {
+        values::parse_count_cell(cell).ok().or_else(|| {
+            self.parse_decimal(cell)
+                .filter(|number| number.fract() == 0.0)
+                .map(|number| number as u32)
+        })
+    }
+
+    /// The number in a text, with the table's decimal separator.
+    pub(crate) fn parse_decimal(&self, cell: &str) -> Option<f64> {
+        let (text, _) =
+            values::normalize_number(cell, "", self.table.decimal, self.table.separator);
+        units::read_decimal(&text).map(units::Decimal::to_f64)
+    }
+
+    /// Whether any cell at these column indexes is non-empty.
+    pub(crate) fn has_any(&self, indexes: &[usize]) -> bool {
+        let mut cells = indexes.iter().map(|&index| self.row.cell(index));
+        cells.any(|cell| !cell.trim().is_empty())
+    }
+
+    /// Whether the table has a column with this meaning.
+    pub(crate) fn has_column(&self, column: Column) -> bool {
+        self.table.has(column)
+    }
+
+    /// The warning for a row that is skipped because of an invalid cell.
+    pub(crate) fn unreadable(&self, cause: &str) -> Problem {
+        Problem::warning(
+            code::UNREADABLE_CELL,
+            Place::Row(self.line()),
+            format!("{}: {cause} The row is left out.", self.location()),
+            "Fix the cell and import again.",
+        )
+    }
+
+    /// The warning for a row that is skipped because a required cell is empty.
+    pub(crate) fn missing(&self, field: &str) -> Problem {
+        Problem::warning(
+            code::EMPTY_CELL,
+            Place::Row(self.line()),
+            format!(
+                "{}: the {field} is empty or 0, so the row is left out.",
+                self.location()
+            ),
+            "Fill in the cell and import again.",
+        )
+    }
+
+    /// The non-empty cells with this meaning, as (text, default unit).
+    fn cells(&self, column: Column) -> impl Iterator<Item = (&'a str, &'a str)> {
+        let (table, row) = (self.table, self.row);
+        let columns = table
+            .columns
+            .iter()
+            .filter(move |mapped| mapped.column == column);
+        let row_unit = table.unit_column.map_or("", |index| row.cell(index).trim());
+        columns
+            .map(move |mapped| {
+                let cell = match row.cell(mapped.index).trim() {
+                    "" if mapped.is_checkbox => "no",
+                    cell => cell,
+                };
+                let uses_unit_column = mapped.unit.is_empty() && column.is_memory();
+                (
+                    cell,
+                    if uses_unit_column {
+                        row_unit
+                    } else {
+                        mapped.unit.as_str()
+                    },
+                )
+            })
+            .filter(|(cell, _)| !["", "n/a", "N/A"].contains(cell))
+    }
+}

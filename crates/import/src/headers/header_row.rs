@@ -1,0 +1,540 @@
+//! Identifies the columns of a table, and whether its rows are hosts or VMs.
+//!
+//! Columns are matched by header words, never by position. A unit in a header applies to its
+//! column. See [`column_header`](crate::headers::column_header) for *keys*, *words* and *phrases*.
+
+use crate::decode::sheet::Row;
+use crate::headers::column_header::ColumnHeader;
+use crate::headers::columns::{
+    Column, ColumnPatterns, HOST_COLUMNS, HOST_NAMES, ONLY_HOSTS, ONLY_VMS, SERVER_NAMES,
+    VM_COLUMNS, VM_NAMES, split_commas,
+};
+
+/// The kind of object that a table's rows describe.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum RowKind {
+    Hosts,
+    Vms,
+    Clusters,
+    /// Additional data on hosts that another table lists.
+    HostFacts,
+    /// Additional data on VMs that another table lists.
+    VmFacts,
+    /// Rules about VMs that another table lists.
+    Rules,
+    /// Flavors or instance types that the VMs of another table refer to.
+    Sizes,
+    /// Datastores for VM disks.
+    Storage,
+    /// Disks, adapters, networks and load of hosts and VMs, which only vendor code reads.
+    Devices,
+}
+
+/// The result of classifying a table by its header row.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Recognized {
+    As(RowKind),
+    /// A table with names and memory that could describe hosts or VMs.
+    Ambiguous,
+    /// Not a recognized header row.
+    No,
+}
+
+/// The parsed column headers of a table.
+#[derive(Debug, Clone)]
+pub(crate) struct HeaderRow {
+    headers: Vec<ColumnHeader>,
+    /// Whether “server” or “hostname” was assumed to mean a host, without other evidence.
+    may_be_vms: bool,
+}
+
+impl HeaderRow {
+    pub(crate) fn new(row: &Row) -> HeaderRow {
+        HeaderRow::from_headers(row.cells().map(ColumnHeader::new).collect())
+    }
+
+    /// Builds the row, and resolves the headers whose meaning depends on the others.
+    fn from_headers(headers: Vec<ColumnHeader>) -> HeaderRow {
+        let mut row = HeaderRow {
+            headers,
+            may_be_vms: false,
+        };
+        // vSphere's “Guest name” is the name of the operating system.
+        if row.has_key("name") {
+            let headers = row.headers.iter_mut();
+            let guest_os_headers = headers.filter(|header| header.key == "guestname");
+            guest_os_headers.for_each(ColumnHeader::clear_meaning);
+        }
+        // The state of the guest tools is not the VM's power state.
+        let headers = row.headers.iter_mut();
+        let guest_tools_headers =
+            headers.filter(|header| header.is_one_of("gueststate gueststatus"));
+        guest_tools_headers.for_each(ColumnHeader::clear_meaning);
+        row.resolve_nested_fields();
+        row.resolve_hostname();
+        row.resolve_side_by_side();
+        row.resolve_server();
+        row
+    }
+
+    /// Interprets a nested field such as `hardware.memory_gb` by its last segment, unless another
+    /// column has that meaning.
+    fn resolve_nested_fields(&mut self) {
+        const PHRASES: &str =
+            "memory, vcpu, cpu, core, thread, power state, state, host, host name";
+        for index in 0..self.headers.len() {
+            let header = self
+                .headers
+                .get(index)
+                .filter(|header| !header.has_meaning());
+            let Some(field) = header.and_then(ColumnHeader::last_segment) else {
+                continue;
+            };
+            let is_new =
+                split_commas(PHRASES).any(|words| field.matches(words) && !self.has(words));
+            if let Some(header) = self.headers.get_mut(index).filter(|_| is_new) {
+                *header = field;
+            }
+        }
+    }
+
+    /// A copy in which the column at `index` has no meaning.
+    pub(crate) fn ignoring_column(&self, index: usize) -> HeaderRow {
+        let mut headers: Vec<ColumnHeader> = self.raw().map(ColumnHeader::new).collect();
+        headers
+            .get_mut(index)
+            .into_iter()
+            .for_each(ColumnHeader::clear_meaning);
+        HeaderRow::from_headers(headers)
+    }
+
+    /// Merges a two-row header, such as “CPU” above “Sockets” and “Cores”.
+    pub(crate) fn with_row_below(&self, row: &Row<'_>) -> HeaderRow {
+        let is_recognized = |header: &ColumnHeader| {
+            let mut columns = HOST_COLUMNS.iter().chain(VM_COLUMNS);
+            columns.any(|(_, phrases)| header.matches(phrases))
+        };
+        let mut above = "";
+        let column_count = self.headers.len().max(row.cells().count());
+        let headers = (0..column_count).map(|index| {
+            let upper = self.headers.get(index).map_or("", |header| &header.raw);
+            above = if upper.is_empty() { above } else { upper };
+            let below = row.cell(index).trim();
+            let combined = ColumnHeader::new(&format!("{above} {below}"));
+            match () {
+                () if below.is_empty() => ColumnHeader::new(upper),
+                () if is_recognized(&combined) || !is_recognized(&ColumnHeader::new(below)) => {
+                    combined
+                }
+                () => ColumnHeader::new(below),
+            }
+        });
+        HeaderRow::from_headers(headers.collect())
+    }
+
+    /// Treats “hostname” as the VM's name if a VM table has another column for the current host.
+    fn resolve_hostname(&mut self) {
+        let hostname = self.find_key("hostname");
+        let host_columns = self.indexes_matching("host, current host, on, host on");
+        let are_vms = self.has(ONLY_VMS) && !self.has(ONLY_HOSTS) && !self.has(VM_NAMES);
+        if let Some(index) =
+            hostname.filter(|index| are_vms && host_columns.iter().any(|other| other != index))
+        {
+            self.set_meaning(index, "vm");
+        }
+    }
+
+    /// Handles hosts and VMs side by side, as in “Host, RAM, Cores, VM, vCPU, RAM”. The columns
+    /// after the host name, up to the VM name, describe the host.
+    fn resolve_side_by_side(&mut self) {
+        let (Some(host), Some(vm)) = (self.find_phrase(HOST_NAMES), self.find_phrase(VM_NAMES))
+        else {
+            return;
+        };
+        let memory = self.indexes_matching("memory");
+        let (first, last) = (host.min(vm), host.max(vm));
+        let is_side_by_side = matches!(memory.as_slice(), [left, right] if first < *left && *left < last && last < *right);
+        let host_columns = if host < vm {
+            host + 1..vm
+        } else {
+            host + 1..self.headers.len()
+        };
+        for header in self
+            .headers
+            .get_mut(host_columns)
+            .into_iter()
+            .flatten()
+            .filter(|_| is_side_by_side)
+        {
+            header.add_word("host");
+        }
+    }
+
+    /// Treats “server” as a VM if the table has a host column or VM-only columns, and as a host
+    /// otherwise. Also looks for the VM name in a table that names only hosts.
+    fn resolve_server(&mut self) {
+        // “Hostname” alone is ambiguous, because VMs have hostnames too.
+        let decisive_headers = [VM_NAMES, ONLY_HOSTS, "name, host"];
+        self.may_be_vms =
+            self.has_key("hostname") && !decisive_headers.iter().any(|words| self.has(words));
+        if self.has(HOST_NAMES) && !self.has(VM_NAMES) && !self.has("name") {
+            let is_workload =
+                |header: &ColumnHeader| header.is_one_of(WORKLOAD_KEYS) && header.unit.is_empty();
+            let are_vms = self.has(ONLY_VMS) && !self.has(ONLY_HOSTS);
+            let workload = self.headers.iter().position(is_workload);
+            let first = || self.guess_name_column().filter(|_| are_vms);
+            if let Some(index) = workload.or_else(first) {
+                self.set_meaning(index, "vm");
+            }
+        }
+        if !self.has(SERVER_NAMES) {
+            return;
+        }
+        let is_vm = !self.has(VM_NAMES)
+            && !self.has("name")
+            && (self.has(HOST_NAMES) || self.has(ONLY_VMS) && !self.has(ONLY_HOSTS));
+        self.may_be_vms = !is_vm && !self.has_host_only_column();
+        let servers = self
+            .headers
+            .iter_mut()
+            .filter(|header| header.matches(SERVER_NAMES));
+        servers.for_each(|header| header.replace_word("server", if is_vm { "vm" } else { "host" }));
+    }
+
+    /// Whether the rows seem to be things on hosts rather than hosts, because an unrecognized name
+    /// column precedes the host and there are no core counts.
+    pub(crate) fn lists_host_components(&self) -> bool {
+        let host = self.find_phrase(HOST_NAMES);
+        let has_cores = self.has_one_of(HOST_COLUMNS, &[CORES, &[Column::Sockets]].concat());
+        self.guess_name_column() < host && self.guess_name_column().is_some() && !has_cores
+    }
+
+    /// Whether only an ambiguous word such as “server” suggests that the rows are hosts.
+    pub(crate) fn may_be_vms(&self) -> bool {
+        self.may_be_vms
+    }
+
+    /// A copy whose name column is reinterpreted for rows that are known to be of this `kind`.
+    pub(crate) fn with_row_kind(&self, kind: RowKind) -> HeaderRow {
+        let mut row = self.clone();
+        // In a table of both hosts and VMs, the host column applies only to the VM rows.
+        if kind == RowKind::Hosts && self.has(VM_NAMES) {
+            let host_headers = row
+                .headers
+                .iter_mut()
+                .filter(|header| header.matches(HOST_NAMES));
+            host_headers.for_each(ColumnHeader::clear_meaning);
+        }
+        let (from, to) = match kind {
+            RowKind::Vms if !self.has(VM_NAMES) && !self.has("name") => ("host", "vm"),
+            RowKind::Hosts if !row.has(HOST_NAMES) => ("vm", "host"),
+            _ => return row,
+        };
+        let is_name =
+            |header: &&mut ColumnHeader| header.matches(HOST_NAMES) || header.matches(VM_NAMES);
+        let name_headers = row.headers.iter_mut().filter(is_name);
+        name_headers.for_each(|header| header.replace_word(from, to));
+        row
+    }
+
+    /// The index of the first column other than a count, if its header is unrecognized or generic.
+    /// Name columns have too many possible headers to list.
+    fn guess_name_column(&self) -> Option<usize> {
+        const NON_NAME_KEYS: &str =
+            "id nr no pos ip ipaddress ipadresse os date datum serial serialnumber uuid vmid";
+        let headers = self.headers.iter().enumerate();
+        let mut headers =
+            headers.filter(|(_, header)| !(header.raw.is_empty() || header.matches("count")));
+        let (index, first) = headers.next()?;
+        let is_generic = first.is_unknown() || first.matches("model, type, type vm, host type");
+        let is_name = is_generic && !first.is_one_of(NON_NAME_KEYS);
+        is_name.then_some(index)
+    }
+
+    /// Extracts the host columns of a VM table, such as “Host RAM”, “Host cores” and “Cluster”.
+    ///
+    /// Returns a row with all other headers blanked, and the index of the host name. Returns `None`
+    /// if the table has no host sizes.
+    pub(crate) fn embedded_host_headers(&self) -> Option<(HeaderRow, usize)> {
+        let name = self.find_phrase(HOST_NAMES)?;
+        let mut row = self.clone();
+        for header in &mut row.headers {
+            let is_shared = header.matches("cluster, cluster name, datacenter");
+            if !header.remove_word("host") && !is_shared {
+                *header = ColumnHeader::new("");
+            }
+        }
+        let has_size = row.has("memory") && row.has("core, cpu, thread");
+        row.set_meaning(name, "host");
+        has_size.then_some((row, name))
+    }
+
+    /// Gives a column the meaning of `word`, regardless of its header.
+    pub(crate) fn set_meaning(&mut self, index: usize, word: &'static str) {
+        if let Some(header) = self.headers.get_mut(index) {
+            header.set_meaning(word);
+        }
+    }
+
+    /// For a table without a name column, returns a copy that uses the first column as the name.
+    /// Returns `None` if the other headers do not determine the row kind.
+    pub(crate) fn with_first_column_as_name(&self) -> Option<(HeaderRow, RowKind)> {
+        // A count column determines the kind, as in “Group, Number of VMs, RAM per VM”.
+        let has_cores = || self.has("core, thread, clock, socket");
+        let kind_from_count = match () {
+            () if self.has("host count") => Some((RowKind::Hosts, "host")),
+            () if self.has("vm count") && !has_cores() => Some((RowKind::Vms, "vm")),
+            () => None,
+        };
+        if let Some((kind, word)) = kind_from_count.filter(|_| self.has_memory()) {
+            let is_name = |header: &ColumnHeader| {
+                header.unit.is_empty() && !header.matches("host count, vm count")
+            };
+            let mut row = self.clone();
+            row.set_meaning(self.headers.iter().position(is_name)?, word);
+            return Some((row, kind));
+        }
+        let index = self.guess_name_column().filter(|_| self.has_memory())?;
+        let are_hosts = self.has_host_only_column() || self.has("model") && self.has(ONLY_HOSTS);
+        let (kind, word) = match (are_hosts, self.has(ONLY_VMS)) {
+            (true, false) => (RowKind::Hosts, "host"),
+            (false, true) => (RowKind::Vms, "vm"),
+            _ => return None,
+        };
+        let mut row = self.clone();
+        row.set_meaning(index, word);
+        Some((row, kind))
+    }
+
+    /// The index of the first column that matches one of these phrases.
+    pub(crate) fn find_phrase(&self, phrases: &str) -> Option<usize> {
+        self.headers
+            .iter()
+            .position(|header| header.matches(phrases))
+    }
+
+    /// Classifies the table's rows as hosts or VMs.
+    pub(crate) fn recognize(&self) -> Recognized {
+        let has_name = self.has("name");
+        let names_hosts = self.has(HOST_NAMES);
+        if self.has(VM_NAMES) || has_name && names_hosts {
+            return Recognized::As(RowKind::Vms);
+        }
+        let only_vms = has_name && self.has(ONLY_VMS);
+        let only_hosts = self.has(ONLY_HOSTS);
+        match () {
+            // A VM table whose name column was removed.
+            () if names_hosts
+                && !only_hosts
+                && (self.has("template, id vm") || self.lists_unnamed_vms()) =>
+            {
+                Recognized::As(RowKind::Vms)
+            }
+            () if names_hosts => Recognized::As(RowKind::Hosts),
+            () if only_vms && !only_hosts => Recognized::As(RowKind::Vms),
+            () if has_name && only_hosts && !only_vms => Recognized::As(RowKind::Hosts),
+            () if has_name && self.has_memory() => Recognized::Ambiguous,
+            () if self.lists_unnamed_vms() => Recognized::As(RowKind::Vms),
+            () => Recognized::No,
+        }
+    }
+
+    /// Whether the size columns are those of single VMs, and no column can be their name.
+    pub(crate) fn lists_unnamed_vms(&self) -> bool {
+        self.has("vm memory")
+            && self.has("cpu vm, vcpu vm, vcpu")
+            && !self.has("vm count, count")
+            && !self.has(VM_NAMES)
+            && !self.has(ONLY_HOSTS)
+    }
+
+    /// Whether the table has a vCPU column and no count column.
+    pub(crate) fn lists_single_vms(&self) -> bool {
+        self.has("vcpu, vcpu vm, configured vcpu, assigned vcpu") && !self.has("vm count, count")
+    }
+
+    /// Whether this is a VM table with a power state column.
+    pub(crate) fn has_power_state(&self) -> bool {
+        self.recognize() == Recognized::As(RowKind::Vms)
+            && self.has_one_of(VM_COLUMNS, &[Column::Power])
+    }
+
+    /// Whether a column specifies the current host of each VM.
+    pub(crate) fn has_current_host(&self) -> bool {
+        self.has_one_of(VM_COLUMNS, &[Column::CurrentHost])
+    }
+
+    /// Whether there is a memory column.
+    pub(crate) fn has_memory(&self) -> bool {
+        let vm_memory_columns = [Column::Memory, Column::Assigned, Column::Startup];
+        self.has_one_of(HOST_COLUMNS, &[Column::Memory])
+            || self.has_one_of(VM_COLUMNS, &vm_memory_columns)
+    }
+
+    /// Whether there is a column for memory or, in a host table, for cores.
+    pub(crate) fn has_size(&self) -> bool {
+        let are_hosts = self.recognize() == Recognized::As(RowKind::Hosts);
+        self.has_memory() || are_hosts && self.has_one_of(HOST_COLUMNS, CORES)
+    }
+
+    /// Maps the columns of a generic table. Returns the (meaning, index) pairs in order of
+    /// preference, and the ignored headers.
+    pub(crate) fn map_by_words(&self, kind: RowKind) -> (Vec<(Column, usize)>, Vec<&str>) {
+        let are_hosts = matches!(kind, RowKind::Hosts | RowKind::HostFacts);
+        let synonyms = if are_hosts { HOST_COLUMNS } else { VM_COLUMNS };
+        let (mut mapping, mut ignored) = self.map_columns(synonyms, ColumnHeader::matches);
+        // A cluster id distinguishes clusters with the same name. If the table has both, the id is
+        // read as the source or the datacenter, whichever has no column.
+        let id_columns = self.indexes_matching("cluster id");
+        let has = |mapping: &[(Column, usize)], column| {
+            let mut mapping = mapping.iter();
+            mapping.any(|(mapped, index)| *mapped == column && !id_columns.contains(index))
+        };
+        let unused = [Column::Source, Column::Datacenter];
+        let unused = unused.into_iter().find(|&column| !has(&mapping, column));
+        if let Some(unused) = unused.filter(|_| has(&mapping, Column::Cluster)) {
+            let id_columns = mapping
+                .iter_mut()
+                .filter(|(_, index)| id_columns.contains(index));
+            id_columns.for_each(|(column, _)| *column = unused);
+        }
+        // The maximum memory is not used as a VM's size if its startup memory is known.
+        if mapping.iter().any(|(column, _)| *column == Column::Startup) {
+            let max_columns = self.indexes_matching("maximum memory");
+            mapping.retain(|(column, index)| {
+                *column != Column::Memory || !max_columns.contains(index)
+            });
+        }
+        if self.has_key(PROXMOX_KEYS) {
+            let mem_columns = self.indexes_where(|header| header.key == "mem");
+            for (column, index) in &mut mapping {
+                if *column == Column::Memory && mem_columns.contains(index) {
+                    *column = Column::MemoryInUse;
+                }
+            }
+            if are_hosts {
+                let is_used = |(column, _): &(Column, usize)| *column == Column::MemoryInUse;
+                let unread = mapping.iter().filter(|pair| is_used(pair));
+                ignored.extend(unread.filter_map(|&(_, index)| self.raw().nth(index)));
+                mapping.retain(|pair| !is_used(pair));
+            }
+        }
+        (mapping, ignored)
+    }
+
+    /// The (meaning, index) pairs of the matching columns, in order of preference. `matches` tests
+    /// a header against comma-separated alternatives.
+    pub(crate) fn match_columns(
+        &self,
+        columns: impl Iterator<Item = &'static (Column, &'static str)>,
+        matches: fn(&ColumnHeader, &str) -> bool,
+    ) -> Vec<(Column, usize)> {
+        let mut mapping = Vec::new();
+        for &(column, phrases) in columns {
+            let indexes = self.indexes_where(|header| matches(header, phrases));
+            for phrase in split_commas(phrases).take_while(|_| !indexes.is_empty()) {
+                let matching = indexes
+                    .iter()
+                    .filter(|&&index| matches(&self.headers[index], phrase));
+                mapping.extend(matching.map(|&index| (column, index)));
+            }
+        }
+        mapping
+    }
+
+    /// Like [`Self::match_columns`], but also returns the headers that did not match.
+    pub(crate) fn map_columns(
+        &self,
+        columns: ColumnPatterns,
+        matches: fn(&ColumnHeader, &str) -> bool,
+    ) -> (Vec<(Column, usize)>, Vec<&str>) {
+        let mapping = self.match_columns(columns.iter(), matches);
+        let is_read = |index: usize| mapping.iter().any(|&(_, mapped)| mapped == index);
+        let headers = self.headers.iter().enumerate();
+        let ignored = headers
+            .filter(|(index, header)| !is_read(*index) && !header.raw.is_empty())
+            .map(|(_, header)| header.raw.as_str())
+            .collect();
+        (mapping, ignored)
+    }
+
+    /// The unit in a column's header; empty if there is none.
+    pub(crate) fn unit(&self, index: usize) -> &str {
+        self.headers
+            .get(index)
+            .map_or("", |header| header.unit.as_str())
+    }
+
+    /// Whether one of the columns has one of these keys.
+    pub(crate) fn has_key(&self, keys: &str) -> bool {
+        split_commas(keys).any(|key| self.find_key(key).is_some())
+    }
+
+    /// The index of the first column with this key.
+    pub(crate) fn find_key(&self, key: &str) -> Option<usize> {
+        self.headers.iter().position(|header| header.key == key)
+    }
+
+    /// The indexes of all columns whose header satisfies `matches`.
+    pub(crate) fn indexes_where(&self, matches: impl Fn(&ColumnHeader) -> bool) -> Vec<usize> {
+        let headers = self.headers.iter().enumerate();
+        let matching = headers.filter(|(_, header)| matches(header));
+        matching.map(|(index, _)| index).collect()
+    }
+
+    pub(crate) fn indexes_matching(&self, phrases: &str) -> Vec<usize> {
+        self.indexes_where(|header| header.matches(phrases))
+    }
+
+    pub(crate) fn columns(&self) -> impl Iterator<Item = &ColumnHeader> {
+        self.headers.iter()
+    }
+
+    /// The headers as written in the input.
+    pub(crate) fn raw(&self) -> impl Iterator<Item = &str> {
+        self.headers.iter().map(|header| header.raw.as_str())
+    }
+
+    /// The number of non-empty headers.
+    pub(crate) fn non_empty_count(&self) -> usize {
+        self.raw().filter(|header| !header.is_empty()).count()
+    }
+
+    /// A stable hash of the headers (64-bit FNV-1a).
+    pub(crate) fn fingerprint(&self) -> String {
+        let mut hash = 0xcbf2_9ce4_8422_2325_u64;
+        for header in &self.headers {
+            for byte in header.raw.bytes().chain([b'|']) {
+                hash = (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3);
+            }
+        }
+        format!("{hash:016x}")
+    }
+
+    /// Whether any column matches one of these comma-separated phrases.
+    fn has(&self, phrases: &str) -> bool {
+        self.headers.iter().any(|header| header.matches(phrases))
+    }
+
+    /// Whether any header has one of the `wanted` meanings, according to `columns`.
+    fn has_one_of(&self, columns: ColumnPatterns, wanted: &[Column]) -> bool {
+        let mut columns = columns.iter();
+        columns.any(|(column, phrases)| wanted.contains(column) && self.has(phrases))
+    }
+
+    /// Whether there is a column that only hosts have. Cores do not count, because VMs have them
+    /// too.
+    fn has_host_only_column(&self) -> bool {
+        split_commas(ONLY_HOSTS).any(|phrase| phrase != "core" && self.has(phrase))
+    }
+}
+
+const CORES: &[Column] = &[Column::Cores, Column::Cpus, Column::Threads];
+
+/// Header keys that mean the VM's name if the table also has a host column.
+const WORKLOAD_KEYS: &str = "\
+    system systemname asset assetname device devicename resource resourcename workload application \
+    appliance object objectname entity";
+
+/// Header keys of Proxmox VE, in whose tables `mem` is the memory in use and `maxmem` the total.
+const PROXMOX_KEYS: &str = "maxmem, maxcpu, maxdisk, vmid, netin, diskread";

@@ -1,0 +1,445 @@
+//! Infers the column meanings of tables that match no tool's format.
+//!
+//! Throughout this module, `mapping` pairs the meaning of each mapped column with its index.
+
+use std::collections::BTreeSet;
+
+use crate::base::problem::{Place, Problem};
+use crate::cells::ha;
+use crate::cells::state_words::MAINTENANCE;
+use crate::cells::states;
+use crate::cells::values;
+use crate::decode::sheet::Row;
+use crate::headers::column_header::compact;
+use crate::headers::columns::Column;
+use crate::headers::extra_columns::HA_KEYS;
+use crate::headers::header_row::RowKind;
+use crate::headers::platform;
+use crate::inventory::{AmbiguousColumn, short_name};
+use crate::layout::captions::parse_cluster_name;
+use crate::layout::split::Table;
+use crate::model::HostState;
+use crate::options::TableMapping;
+use crate::problems::Problems;
+use crate::report::list_names;
+use crate::units::excerpt;
+use headroom_document::code;
+
+/// Maps additional state, cluster, note and reserve columns of a host table, and updates the
+/// `ignored` headers.
+///
+/// A state column with unrecognized values is ignored. It is returned if it may need a warning.
+pub(crate) fn map_extra_host_columns<'t>(
+    table: &'t Table<'_>,
+    mapping: &mut Vec<(Column, usize)>,
+    ignored: &mut Vec<&'t str>,
+) -> Option<AmbiguousColumn> {
+    mapping.extend(table.header.extra_state_columns(mapping));
+    map_out_of_service_notes(table, mapping);
+    mapping.extend(find_cluster_column(table, mapping).map(|index| (Column::Cluster, index)));
+    mapping.extend(table.header.note_columns());
+    mapping.extend(find_reserve_column(table, mapping).map(|index| (Column::Reserve, index)));
+    let (usable, rejected): (Vec<_>, Vec<_>) = std::mem::take(mapping)
+        .into_iter()
+        .partition(|(column, index)| !is_state(*column) || contains_state(table, *index));
+    *mapping = usable;
+    let header_of = |(_, index): &(Column, usize)| table.header.raw().nth(*index);
+    ignored.extend(rejected.iter().filter_map(header_of));
+    ignored.sort_by_key(|ignored| table.header.raw().position(|header| header == *ignored));
+    ignored.dedup();
+    let mapped_headers: Vec<&str> = mapping.iter().filter_map(header_of).collect();
+    ignored.retain(|header| !mapped_headers.contains(header));
+    find_unrecognized_flag(table, mapping, &rejected)
+}
+
+/// Finds a rejected yes/no column whose values are exactly two unrecognized words.
+fn find_unrecognized_flag(
+    table: &Table<'_>,
+    mapping: &[(Column, usize)],
+    rejected: &[(Column, usize)],
+) -> Option<AmbiguousColumn> {
+    /// Longer words are names, such as that of a host's administrator.
+    const MAX_WORD_CHARS: usize = 6;
+    let cells = |index: usize| table.rows.iter().map(move |row| row.cell(index).trim());
+    let is_word = |cell: &str| {
+        cell.chars().all(char::is_alphabetic) && cell.chars().count() <= MAX_WORD_CHARS
+    };
+    let mut flag_columns = rejected.iter().filter(|(column, index)| {
+        let words: BTreeSet<&str> = cells(*index).collect();
+        let is_flag = matches!(column, Column::Maintenance | Column::Enabled | Column::Live);
+        is_flag && words.len() == 2 && words.into_iter().all(is_word)
+    });
+    let (_, index) = flag_columns.next()?;
+    let first = cells(*index).next()?;
+    Some(AmbiguousColumn {
+        problem: Problem::warning(
+            code::DOUBTFUL_HOST,
+            Place::Text,
+            format!(
+                "The column “{}” is ignored, because its values are not recognized. It may \
+                 mark some hosts as out of service.",
+                excerpt(table.header.raw().nth(*index)?)
+            ),
+            "Use yes or no in this column.",
+        ),
+        hosts: partition_hosts(table, mapping, &|row| row.cell(*index).trim() == first),
+    })
+}
+
+/// The names of the hosts whose rows satisfy `predicate`, and the names of the others.
+fn partition_hosts(
+    table: &Table<'_>,
+    mapping: &[(Column, usize)],
+    predicate: &dyn Fn(&Row<'_>) -> bool,
+) -> [Vec<String>; 2] {
+    let name_column = mapping.iter().find(|(column, _)| *column == Column::Name);
+    [true, false].map(|wanted| {
+        let rows = table.rows.iter().filter(|row| predicate(row) == wanted);
+        let names = rows.filter_map(|row| Some(row.cell(name_column?.1).trim().to_owned()));
+        names.collect()
+    })
+}
+
+fn is_state(column: Column) -> bool {
+    matches!(
+        column,
+        Column::ReportedState
+            | Column::OtherState
+            | Column::Maintenance
+            | Column::Enabled
+            | Column::Live
+    )
+}
+
+/// Whether a column is empty or contains a state. A “Maintenance” column may instead name the
+/// service provider.
+fn contains_state(table: &Table<'_>, index: usize) -> bool {
+    let cells = table.rows.iter().map(|row| row.cell(index).trim());
+    let mut cells = cells.filter(|cell| !cell.is_empty()).peekable();
+    cells.peek().is_none()
+        || cells.any(|cell| {
+            states::reported_state(cell).is_ok() || states::maintenance_state(cell).is_ok()
+        })
+}
+
+/// Maps an unrecognized column as a note if any of its cells means “out of service”.
+fn map_out_of_service_notes(table: &Table<'_>, mapping: &mut Vec<(Column, usize)>) {
+    for (index, header) in table.header.columns().enumerate() {
+        let mut cells = table.rows.iter().map(|row| row.cell(index).trim());
+        let is_read = mapping.iter().any(|(_, mapped)| *mapped == index);
+        if !is_read && !header.is_about_contract() && cells.any(states::is_out_of_service) {
+            mapping.push((Column::Note, index));
+        }
+    }
+}
+
+/// Finds an unrecognized column that is yes for some hosts and no for others, because it may mark
+/// hosts as out of service.
+pub(crate) fn find_ambiguous_flag(
+    table: &Table<'_>,
+    mapping: &[(Column, usize)],
+) -> Option<AmbiguousColumn> {
+    const UNRELATED_PARTS: &str = "\
+        gpu ssd nvme ssh ntp tpm drs vmotion evc backup monitor licen encrypt ipmi idrac ilo \
+        thread boot vsan fc iscsi cstate powerstate turbo firewall antivir";
+    // “Up” and “Down” also count as yes and no.
+    let parse_flag = |cell: &str| {
+        let is_in_service = |state| state == HostState::InService;
+        states::parse_bool(cell).or_else(|_| states::host_state(cell).map(is_in_service))
+    };
+    let headers = table.header.columns().enumerate();
+    let is_unread = |index| !mapping.iter().any(|(_, mapped)| *mapped == index);
+    let mut ambiguous = headers.filter(|(index, header)| {
+        let cells = || table.rows.iter().map(|row| row.cell(*index).trim());
+        let flags = || cells().filter(|cell| !cell.is_empty()).map(parse_flag);
+        let is_unrelated = header.has_part(UNRELATED_PARTS);
+        is_unread(*index)
+            && !is_unrelated
+            && !cells().any(|cell| cell == "-" || cell.parse::<f64>().is_ok())
+            && flags().all(|flag| flag.is_ok())
+            && flags().any(|flag| flag == Ok(true))
+            // Among check marks, an empty cell means no.
+            && (flags().any(|flag| flag == Ok(false)) || cells().any(str::is_empty))
+    });
+    let (index, header) = ambiguous.next()?;
+    // A header such as “Under maintenance” needs a warning regardless of where VMs run.
+    let always_warn = header.has_part(MAINTENANCE) && !header.is_about_contract();
+    Some(AmbiguousColumn {
+        problem: Problem::warning(
+            code::DOUBTFUL_HOST,
+            Place::Text,
+            format!(
+                "The column “{}” is ignored, although it is yes for some hosts and no for others.",
+                excerpt(&header.raw)
+            ),
+            "If it shows which hosts can run VMs, rename it to “In service” or “Maintenance”. \
+             Otherwise, remove it.",
+        ),
+        hosts: if always_warn {
+            Default::default()
+        } else {
+            partition_hosts(table, mapping, &|row| {
+                parse_flag(row.cell(index).trim()) == Ok(true)
+            })
+        },
+    })
+}
+
+/// Finds a column with the memory that hosts reserve for their own services, such as “Controller VM
+/// memory” or “ZFS ARC (GB)”.
+fn find_reserve_column(table: &Table<'_>, mapping: &[(Column, usize)]) -> Option<usize> {
+    const KEYWORDS: &str = "\
+        controllervm cvm vsan arc osd eigenbedarf reserv hostos hypervisormemory hypervisorram overhead \
+        system dom0 parentpartition";
+    const EXCLUDED: &str = "disk cpu core port ip search";
+    let already_mapped = mapping.iter().any(|(column, _)| *column == Column::Reserve);
+    let is_read = |index: &usize| mapping.iter().any(|(_, mapped)| mapped == index);
+    let indexes = table
+        .header
+        .indexes_where(|header| header.has_part(KEYWORDS) && !header.has_part(EXCLUDED));
+    let has_amounts = |index: &usize| {
+        let cells = table.rows.iter().map(|row| row.cell(*index).trim());
+        let mut cells = cells.filter(|cell| !cell.is_empty()).peekable();
+        cells.peek().is_some() && cells.all(values::is_amount)
+    };
+    let mut indexes = indexes.into_iter().filter(|index| !is_read(index));
+    indexes.find(has_amounts).filter(|_| !already_mapped)
+}
+
+/// Warns if a column shows that HA is off on any host.
+pub(crate) fn warn_if_ha_off(table: &Table<'_>, problems: &mut Problems) {
+    let indexes = table
+        .header
+        .indexes_where(|header| header.is_one_of(HA_KEYS));
+    let off_column = indexes.into_iter().find(|index| {
+        let mut cells = table.rows.iter().map(|row| row.cell(*index));
+        cells.any(ha::is_ha_off)
+    });
+    if let Some(header) = off_column.and_then(|index| table.header.raw().nth(index)) {
+        problems.warn_input(
+            code::HA_IS_OFF,
+            format!(
+                "HA is off on some hosts (column “{}”), so no VM restarts on them. Capacity is \
+                 calculated as if HA were on.",
+                excerpt(header)
+            ),
+            "Enable HA.",
+        );
+    }
+}
+
+/// Warns if a table without a cluster column mixes hypervisors, or groups its hosts by a column
+/// such as “Environment” or “Platform”.
+pub(crate) fn warn_about_possible_clusters(
+    table: &Table<'_>,
+    mapping: &[(Column, usize)],
+    problems: &mut Problems,
+) {
+    const KEYWORDS: &str = "\
+        environment umgebung entorno environnement ambiente omgeving platform plattform plateforme plataforma \
+        piattaforma tenant mandant";
+    if mapping.iter().any(|(column, _)| *column == Column::Cluster) {
+        return;
+    }
+    let divides = |index: &usize| {
+        let cells = table.rows.iter().map(|row| row.cell(*index).trim());
+        let cells: Vec<&str> = cells.filter(|cell| !cell.is_empty()).collect();
+        let names: BTreeSet<&str> = cells.iter().copied().collect();
+        names.len() > 1 && names.len() < cells.len()
+    };
+    let indexes = table
+        .header
+        .indexes_where(|header| header.is_one_of(KEYWORDS));
+    if platform::has_mixed_vendors(table) {
+        problems.warn_input(
+            code::UNCLEAR_CLUSTERS,
+            "The hosts run hypervisors from different vendors and cannot form one cluster, but \
+             are counted as one."
+                .to_owned(),
+            "Add a “Cluster” column, or import the hosts of one vendor at a time.",
+        );
+    }
+    let header = indexes
+        .into_iter()
+        .find(divides)
+        .and_then(|index| table.header.raw().nth(index));
+    if let Some(header) = header {
+        problems.warn_input(
+            code::UNCLEAR_CLUSTERS,
+            format!(
+                "The column “{}” divides the hosts into groups that may be separate clusters. \
+                 They are counted as one cluster.",
+                excerpt(header)
+            ),
+            "If the groups are clusters, rename the column to “Cluster”. Otherwise, add a \
+             “Cluster” column.",
+        );
+    }
+}
+
+/// Warns if a row describes several hosts and a header such as “Total RAM” may mean their combined
+/// memory.
+pub(crate) fn warn_about_total_memory(
+    table: &Table<'_>,
+    mapping: &[(Column, usize)],
+    problems: &mut Problems,
+) {
+    const TOTAL: &str = "gesamt total summe sum insgesamt overall";
+    let index_of = |wanted| {
+        mapping
+            .iter()
+            .find(|(column, _)| *column == wanted)
+            .map(|(_, index)| *index)
+    };
+    let (Some(count), Some(memory)) = (index_of(Column::Count), index_of(Column::Memory)) else {
+        return;
+    };
+    let has_multiple_hosts = |row: &Row<'_>| {
+        row.cell(count)
+            .trim()
+            .parse()
+            .is_ok_and(|count: u32| count > 1)
+    };
+    let header = table.header.columns().nth(memory);
+    let header = header.filter(|header| header.has_part(TOTAL));
+    if let Some(header) = header.filter(|_| table.rows.iter().any(has_multiple_hosts)) {
+        problems.warn_input(
+            code::DOUBTFUL_HOST,
+            format!(
+                "Some rows describe several hosts, and “{}” may be their total memory. It is \
+                 counted as the memory of each host.",
+                excerpt(&header.raw)
+            ),
+            "Enter the memory of one host, and rename the column to “Memory per host”.",
+        );
+    }
+}
+
+/// Warns if a column mixes hypervisors with operating systems that may not run VMs.
+pub(crate) fn warn_about_non_hypervisors(table: &Table<'_>, problems: &mut Problems) {
+    const OTHER_SYSTEMS: &str = "ubuntu debian centos rhel redhat rocky almalinux suse sles truenas freenas synology qnap \
+                          openmediavault veeam freebsd macos solaris";
+    const HYPERVISORS: &str = "esxi vsphere proxmox xcpng xenserver hyperv ahv nutanix";
+    let contains_any = |cell: &str, names: &str| {
+        let cell = compact(cell);
+        names.split_whitespace().any(|name| cell.contains(name))
+    };
+    let cells = |index: usize| table.rows.iter().map(move |row| row.cell(index).trim());
+    let is_mixed = |index: &usize| {
+        cells(*index).any(|cell| contains_any(cell, HYPERVISORS))
+            && cells(*index).any(|cell| contains_any(cell, OTHER_SYSTEMS))
+    };
+    let index = (0..table.header.raw().count()).find(is_mixed);
+    let systems = index
+        .into_iter()
+        .flat_map(cells)
+        .filter(|cell| contains_any(cell, OTHER_SYSTEMS));
+    let systems: BTreeSet<&str> = systems.collect();
+    let systems: Vec<&str> = systems.into_iter().collect();
+    if !systems.is_empty() {
+        problems.warn_input(
+            code::DOUBTFUL_HOST,
+            format!(
+                "These hosts have an operating system that may not be a hypervisor, but are \
+                 counted: {}.",
+                list_names(&systems)
+            ),
+            "Remove them from the table if they do not run VMs.",
+        );
+    }
+}
+
+/// Finds a cluster column with an unrecognized header, such as “Server pool” or “Farm”, by values that
+/// several hosts share.
+fn find_cluster_column(table: &Table<'_>, mapping: &[(Column, usize)]) -> Option<usize> {
+    const KEYWORDS: &str = "cluster pool farm hostgroup hagroup hagruppe hagrupo memberof gehortzu membrede failovergroup computegroup verbund parent klaster grappe кластер 集群 クラスタ";
+    const EXCLUDED: &str = "storage disk size role version";
+    let already_mapped = mapping.iter().any(|(column, _)| *column == Column::Cluster);
+    let by_header = table
+        .header
+        .indexes_where(|header| header.has_part(KEYWORDS) && !header.has_part(EXCLUDED));
+    // Values such as “Cluster A” qualify under any header, such as “Belongs to”.
+    let has_cluster_prefix = |index: &usize| {
+        let cells = table.rows.iter().map(|row| row.cell(*index).trim());
+        let mut cells = cells.filter(|cell| !cell.is_empty()).peekable();
+        cells.peek().is_some() && cells.all(|cell| parse_cluster_name(cell).is_some())
+    };
+    let by_values = (0..table.header.raw().count()).filter(has_cluster_prefix);
+    let candidates: Vec<usize> = by_header.into_iter().chain(by_values).collect();
+    let has_shared_names = |index: &usize| {
+        let cells = table.rows.iter().map(|row| row.cell(*index).trim());
+        let cells: Vec<&str> = cells.filter(|cell| !cell.is_empty()).collect();
+        let names: BTreeSet<&&str> = cells.iter().collect();
+        let is_name = |cell: &&&str| !values::is_amount(cell) && states::parse_bool(cell).is_err();
+        names.len() < cells.len() && names.iter().all(is_name)
+    };
+    let is_read = |index: &usize| mapping.iter().any(|(_, mapped)| mapped == index);
+    let mut candidates = candidates.into_iter().filter(|index| !is_read(index));
+    candidates
+        .find(has_shared_names)
+        .filter(|_| !already_mapped)
+}
+
+/// Maps the columns by the user's `choice`, or else by their headers. Returns the mapping and the
+/// ignored headers.
+pub(crate) fn map_columns<'t>(
+    table: &'t Table<'_>,
+    kind: Option<RowKind>,
+    choice: Option<&TableMapping>,
+) -> (Vec<(Column, usize)>, Vec<&'t str>) {
+    let (mut mapping, _) = table.header.map_by_words(kind.unwrap_or(RowKind::Vms));
+    remap_pinned_hosts(table, &mut mapping);
+    // A “Template” column without yes/no values names the template that a VM was cloned from.
+    let has_boolean = |index: usize| {
+        let mut cells = table.rows.iter().map(|row| row.cell(index));
+        cells.any(|cell| states::parse_bool(cell).is_ok())
+    };
+    mapping.retain(|(column, index)| *column != Column::Template || has_boolean(*index));
+    if let Some(choice) = choice.filter(|choice| !choice.columns.is_empty()) {
+        mapping.clear();
+        mapping.extend(choice.columns.iter().copied());
+    }
+    let headers = table.header.raw().enumerate();
+    let ignored = headers
+        .filter(|(index, header)| {
+            !header.is_empty() && !mapping.iter().any(|(_, mapped)| mapped == index)
+        })
+        .map(|(_, header)| header)
+        .collect();
+    (mapping, ignored)
+}
+
+/// Maps a column such as “Pinned to” as possible owners if it contains host names instead of yes or
+/// no.
+fn remap_pinned_hosts(table: &Table<'_>, mapping: &mut [(Column, usize)]) {
+    let hosts = table.hosts_of_vms();
+    let hosts: BTreeSet<String> = hosts.iter().map(|host| short_name(host)).collect();
+    let is_host = |name: &String| hosts.contains(&short_name(name));
+    let columns = mapping.iter_mut();
+    for (column, index) in columns.filter(|(column, _)| *column == Column::HostBound) {
+        let mut cells = table
+            .rows
+            .iter()
+            .map(|row| values::split_names(row.cell(*index)));
+        if cells.any(|names| names.iter().any(is_host)) {
+            *column = Column::PossibleOwners;
+        }
+    }
+}
+
+/// Describes each column for the preview, as (header, meaning, first non-empty cell).
+pub(crate) fn preview_columns(
+    table: &Table<'_>,
+    mapping: &[(Column, usize)],
+) -> Vec<(String, Option<Column>, String)> {
+    let headers = table.header.raw().enumerate();
+    headers
+        .map(|(index, header)| {
+            let mapped = mapping.iter().find(|(_, mapped)| *mapped == index);
+            let mut cells = table.rows.iter().map(|row| row.cell(index).trim());
+            let sample = cells.find(|cell| !cell.is_empty()).unwrap_or_default();
+            let column = mapped.map(|(column, _)| *column);
+            (header.to_owned(), column, sample.to_owned())
+        })
+        .collect()
+}

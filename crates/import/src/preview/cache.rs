@@ -1,0 +1,71 @@
+//! Caches the inventory while the user changes options in the preview.
+//!
+//! Few options affect how rows are parsed, so the rows are parsed again only when one of those changes.
+
+use crate::assemble::per_cluster::{ImportedClusters, assemble_each};
+use crate::assemble::plan::assemble;
+use crate::base::problem::Problem;
+use crate::decode::source::Sources;
+use crate::inventory::Inventory;
+use crate::model::Plan;
+use crate::options::{Options, ParseOptions};
+use crate::preview::draft::{Draft, preview_inventory};
+use crate::progress::Progress;
+use crate::report::Opened;
+
+/// Decoded input files, and the inventory that was last parsed from them.
+#[derive(Default)]
+pub struct InventoryCache {
+    sources: Sources,
+    cached: Option<(ParseOptions, Inventory)>,
+}
+
+impl InventoryCache {
+    /// Creates an empty cache. Rows are parsed on first use.
+    pub fn new(sources: Sources) -> InventoryCache {
+        InventoryCache {
+            sources,
+            cached: None,
+        }
+    }
+
+    /// Previews an import with these options.
+    pub fn preview(
+        &mut self,
+        options: &Options,
+        current: Option<&Plan>,
+        progress: &mut Progress<'_>,
+    ) -> Draft {
+        preview_inventory(self.inventory(options, progress), options, current)
+    }
+
+    /// Imports a plan with these options.
+    pub fn open(
+        &mut self,
+        options: &Options,
+        current: Option<&Plan>,
+        progress: &mut Progress<'_>,
+    ) -> Result<Opened, Problem> {
+        assemble(self.inventory(options, progress), options, current)
+    }
+
+    /// Imports each cluster as a separate plan, and empties the cache.
+    pub fn open_each(&mut self, options: &Options) -> Result<ImportedClusters, Problem> {
+        self.inventory(options, &mut Progress::new(&mut |_| {}));
+        let (_, inventory) = self.cached.take().unwrap_or_default();
+        assemble_each(inventory, options)
+    }
+
+    fn inventory(&mut self, options: &Options, progress: &mut Progress<'_>) -> &Inventory {
+        let parse_options = options.parse_options();
+        let cached = self
+            .cached
+            .take()
+            .filter(|(cached_options, _)| *cached_options == parse_options);
+        let cached = cached.unwrap_or_else(|| {
+            let inventory = Inventory::from_sources(&self.sources, options, progress);
+            (parse_options, inventory)
+        });
+        &self.cached.insert(cached).1
+    }
+}

@@ -1,0 +1,157 @@
+//! Restricts the hosts to which units can migrate, by CPU compatibility or by location.
+//!
+//! A running or saved VM needs a compatible CPU on the target. A restart does not.
+//!
+//! Invariant: only the running claim of a unit is restricted, so failure analysis is unaffected.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use super::{Cluster, Host, HostIndex, HostSet, KindIndex, Placement, UnitIndex, find_or_push};
+use crate::base::Interner;
+use crate::model::Plan;
+use crate::settings::processors::class;
+
+/// The CPU compatibility class of each host group. `None` is compatible with every class.
+pub(super) fn cpu_classes(plan: &Plan) -> Vec<Option<u32>> {
+    let mut classes: Interner<String> = Interner::default();
+    let groups = plan.hosts.iter();
+    groups
+        .map(|host| Some(classes.insert_full(class(plan, host)?).0 as u32))
+        .collect()
+}
+
+/// Maps a host to the first host of its fault domain or site.
+pub(crate) type LocationOf = fn(&Host) -> HostIndex;
+
+impl Cluster {
+    /// The scopes (fault domain, site) in which at least two hosts share a location. In any other
+    /// scope, restricting a unit to its location would pin it to its host.
+    pub(crate) fn shared_scopes(&self) -> impl Iterator<Item = LocationOf> + '_ {
+        const ALL: [LocationOf; 2] = [|host| host.fault_domain, |host| host.site];
+        ALL.into_iter().filter(|location_of| {
+            let mut hosts = self.host_indices();
+            hosts.any(|host| location_of(self.host(host)) != host)
+        })
+    }
+
+    /// Whether a unit can move between two hosts without a restart: none of its VMs runs, or the
+    /// CPUs are compatible.
+    pub fn keeps_running(&self, unit: UnitIndex, from: HostIndex, to: HostIndex) -> bool {
+        self.have_compatible_cpus(from, to) || !self.needs_compatible_cpu(unit)
+    }
+
+    /// Whether other hosts exist and all have CPUs that are incompatible with this one's.
+    pub fn has_no_compatible_peer(&self, host: HostIndex) -> bool {
+        let others = self.hosts_in_service().filter(|other| *other != host);
+        let mut others = others.peekable();
+        others.peek().is_some() && others.all(|other| !self.have_compatible_cpus(host, other))
+    }
+
+    fn have_compatible_cpus(&self, a: HostIndex, b: HostIndex) -> bool {
+        let classes = self.host(a).processor.zip(self.host(b).processor);
+        classes.is_none_or(|(a, b)| a == b)
+    }
+
+    fn needs_compatible_cpu(&self, unit: UnitIndex) -> bool {
+        let mut vms = self.unit(unit).vms.iter();
+        vms.any(|vm| self.vms[*vm].moves_running)
+    }
+
+    /// Returns the cluster with each live-migrating unit restricted to hosts whose CPU is
+    /// compatible with its host in `placement`.
+    pub fn restricted_to_compatible_cpus(&self, placement: &Placement) -> Cow<'_, Cluster> {
+        let mut classes = self.hosts.iter().filter_map(|host| host.processor);
+        let first = classes.next();
+        if classes.all(|other| Some(other) == first) {
+            return Cow::Borrowed(self);
+        }
+        let mut cluster = self.clone();
+        let mut cache: BTreeMap<(KindIndex, u32), KindIndex> = BTreeMap::new();
+        for unit in self
+            .unit_indices()
+            .filter(|unit| self.needs_compatible_cpu(*unit))
+        {
+            let home = placement.host_of(unit);
+            let processor = home.and_then(|home| self.host(home).processor);
+            let Some((home, processor)) = home.zip(processor) else {
+                continue;
+            };
+            let kind = self.unit(unit).kind;
+            let restrict =
+                || cluster.restrict_kind(kind, |host| self.have_compatible_cpus(home, host));
+            let restricted = *cache.entry((kind, processor)).or_insert_with(restrict);
+            cluster.units[unit].kind = restricted;
+        }
+        Cow::Owned(cluster)
+    }
+
+    /// Returns a copy in which `units` are restricted to their current fault domain and site.
+    pub fn restricted_to_current_locations(&self, units: &[UnitIndex]) -> Cluster {
+        let scopes: Vec<LocationOf> = self.shared_scopes().collect();
+        let mut cluster = self.clone();
+        for unit in units {
+            let Some(home) = self.unit(*unit).home else {
+                continue;
+            };
+            let kind = self.unit(*unit).kind;
+            let is_same_location = |host: HostIndex| {
+                let mut scopes = scopes.iter();
+                scopes
+                    .all(|location_of| location_of(self.host(host)) == location_of(self.host(home)))
+            };
+            cluster.units[*unit].kind = cluster.restrict_kind(kind, is_same_location);
+        }
+        cluster
+    }
+
+    /// Returns a copy in which the VMs of each currently satisfied soft affinity rule are
+    /// restricted to the location that they share.
+    #[doc(hidden)]
+    pub fn restricted_by_soft_affinity(&self) -> Cluster {
+        let current = Placement::given(self);
+        let mut cluster = self.clone();
+        for rule in self
+            .soft_affinity
+            .iter()
+            .filter(|rule| rule.is_satisfied(self, &current))
+        {
+            for unit in rule.vms.iter().filter_map(|vm| self.vms[*vm].unit) {
+                let Some(home) = self.unit(unit).home else {
+                    continue;
+                };
+                let is_same_location =
+                    |host| self.location_of(rule.by, host) == self.location_of(rule.by, home);
+                let kind = cluster.unit(unit).kind;
+                cluster.units[unit].kind = cluster.restrict_kind(kind, is_same_location);
+            }
+        }
+        cluster
+    }
+
+    /// Returns a kind like `original` that runs only on eligible hosts. Returns `original` itself
+    /// if none of them is allowed for it.
+    fn restrict_kind(
+        &mut self,
+        original: KindIndex,
+        is_eligible: impl Fn(HostIndex) -> bool,
+    ) -> KindIndex {
+        let mut kind = self.kind(original).clone();
+        let may_run =
+            |host: &HostIndex| is_eligible(*host) && self.is_allowed(&kind.running, *host);
+        let set = HostSet::from_hosts(self.hosts.len(), self.hosts_in_service().filter(may_run));
+        if set.is_empty() {
+            return original;
+        }
+        kind.running.allowed = Some(find_or_push(&mut self.allowed_sets, set));
+        let restricted = KindIndex(find_or_push(&mut self.kinds, kind) as u32);
+        // A newly added kind needs its entry in `migration_kinds`.
+        if restricted.position() == self.migration_kinds.len() {
+            let migration_kind =
+                Some(self.migration_kind(original)).filter(|kind| *kind != original);
+            self.migration_kinds
+                .push(migration_kind.unwrap_or(restricted));
+        }
+        restricted
+    }
+}

@@ -1,0 +1,139 @@
+//! Enumerates the sets of k simultaneous failures, and tests whether all VMs restart after each.
+//!
+//! Cached results and sum bounds avoid most full restart searches. If there are too many sets, a
+//! sample is tested, starting with the hosts that have the most memory to restart.
+//!
+//! Invariant: a set counts as survived or failed only if that is proved, so a sample never proves
+//! survival.
+
+use super::level::Level;
+use super::prefix_cache::PrefixCache;
+use super::rearrange::{self, EquivalentHosts};
+use super::restart::{self, LeftOver, Restart};
+use super::stays_down::{is_worse, record_unplaced_if_worst};
+use super::sums::CapacitySums;
+use super::{PlacementState, Sets, sizes};
+use crate::base::sorting::sort_by_key;
+use crate::cluster::{Dimension, HostIndex};
+use crate::settings::Effort;
+
+/// After this many sets were not survived, more detail adds little. A sample stops, because its
+/// hardest sets came first. A full enumeration continues with cheap bounds only.
+const MAX_DETAILED_FAILURES: u64 = 1_000;
+
+/// A sample also stops after this many full searches. A failing set usually appears among the first
+/// of them or not at all.
+const MAX_SAMPLE_SEARCHES: u64 = 2_500;
+
+/// Tests the sets of `level.failures` failure units, and records the counts and the worst set in
+/// `level`.
+pub(super) fn test_simultaneous(state: &PlacementState, level: &mut Level, effort: Effort) {
+    let mut units = state.cluster.failure_units.clone();
+    if level.sets > effort.sets {
+        // Not all sets can be tested, so start with the units that have the most memory to restart.
+        sort_by_key(&mut units, |unit| {
+            std::cmp::Reverse(memory_to_restart(state, &unit.hosts))
+        });
+    }
+    let sets = Sets::new(&units, level.failures as usize);
+    let is_within_budget = level.failures <= 1 || effort.samples || sets.total() <= effort.sets;
+    let max_sets = if is_within_budget { effort.sets } else { 0 };
+    let mut equivalence = EquivalentHosts::new(state.cluster);
+    let subsets = failing_subsets(state, level.failures, effort);
+    let is_restart_only = subsets.is_empty() && state.fixed.is_none();
+    let sums = CapacitySums::new(state);
+    let mut prefix_cache = PrefixCache::new(state);
+    let is_sample = level.sets > effort.sets;
+    let count_all = effort.counts || level.failures <= state.cluster.failures;
+    let mut searches = 0;
+    for failed in sets.take(max_sets.min(usize::MAX as u64) as usize) {
+        let is_over_limit = level.tested - level.survived >= MAX_DETAILED_FAILURES;
+        if is_sample && (is_over_limit || searches >= MAX_SAMPLE_SEARCHES)
+            || !count_all && level.failed > 0
+        {
+            break;
+        }
+        let missing_memory = sums.memory_shortfall(&failed);
+        let is_worst = missing_memory.is_some_and(|memory| is_worse(level, true, memory));
+        if is_over_limit && is_restart_only && !is_worst {
+            let fails =
+                missing_memory.is_some() || level.failed > 0 && restart::is_refuted(state, &failed);
+            level.failed += u64::from(fails);
+            level.tested += u64::from(fails);
+            continue;
+        }
+        level.tested += 1;
+        let mut survives = || {
+            equivalence.is_known_to_fit(state, &failed)
+                || missing_memory.is_none() && prefix_cache.proves_survival(&failed)
+        };
+        if subsets.is_empty() && survives() {
+            level.survived += 1;
+            continue;
+        }
+        searches += 1;
+        let restart = equivalence.test(state, &failed, effort);
+        // Unless this set is itself proved to fail, it inherits the result of a failing subset.
+        let (failed, restart) = match restart {
+            restart @ Restart::Impossible(..) => (failed, restart),
+            restart => {
+                let is_subset = |subset: &&(Vec<HostIndex>, Restart)| {
+                    subset.0.iter().all(|host| failed.contains(host))
+                };
+                let subset = subsets.iter().find(is_subset).cloned();
+                subset.unwrap_or((failed, restart))
+            }
+        };
+        match restart {
+            Restart::Complete(restarts) => {
+                level.survived += 1;
+                level.breaks_soft_exclusion |= restarts.breaks_soft_exclusion;
+            }
+            Restart::Impossible(left_over, reason) => {
+                level.failed += 1;
+                record_unplaced_if_worst(state, level, failed, left_over, Some(reason));
+            }
+            Restart::Undecided(left_over) => {
+                record_unplaced_if_worst(state, level, failed, left_over, None)
+            }
+        }
+    }
+}
+
+/// The smaller failure sets that are not survived, with proved failures before undecided ones.
+/// Empty unless rules require testing smaller sets (see [`sizes`]).
+fn failing_subsets(
+    state: &PlacementState,
+    failures: u32,
+    effort: Effort,
+) -> Vec<(Vec<HostIndex>, Restart)> {
+    let mut subsets = Vec::new();
+    for size in sizes(state.cluster, failures).filter(|size| *size < failures) {
+        let sets = Sets::new(&state.cluster.failure_units, size as usize);
+        if sets.total() > effort.sets {
+            // There are too many to test. The empty set is a subset of every set, so this entry
+            // keeps any from counting as survived.
+            subsets.push((Vec::new(), Restart::Undecided(LeftOver::none(Vec::new()))));
+            continue;
+        }
+        let tested = sets.map(|failed| {
+            let restart = rearrange::test(state, &failed, effort);
+            (failed, restart)
+        });
+        subsets.extend(tested.filter(|(_, restart)| !matches!(restart, Restart::Complete(_))));
+    }
+    sort_by_key(&mut subsets, |(_, restart)| {
+        !matches!(restart, Restart::Impossible(..))
+    });
+    subsets
+}
+
+/// The memory in KiB of the VMs that restart when these hosts fail.
+fn memory_to_restart(state: &PlacementState, hosts: &[HostIndex]) -> i64 {
+    let batches = restart::restarting_batches(state, hosts);
+    let memory = batches.iter().map(|batch| {
+        let kind = state.cluster.kind(batch.kind);
+        kind.restart.demand[Dimension::Memory].saturating_mul(i64::from(batch.count))
+    });
+    memory.fold(0, i64::saturating_add)
+}

@@ -1,0 +1,118 @@
+//! Affinity within a site, on clusters small enough to solve by hand.
+
+use headroom::assess::assess;
+use headroom::assess::blocking_rules::VmRule;
+use headroom::base::problem::Code;
+use headroom::cluster::{HostIndex, UnitIndex};
+use headroom::model::{FailureUnit, Plan};
+use headroom::placement::Answer;
+use headroom::settings::Effort;
+use headroom::survival::Verdict;
+
+use test_support::simple::{answers, simple_plan};
+use test_support::wording;
+
+/// Two 16 GiB hosts in site a and two 64 GiB hosts in site b. Two VMs of `gib` GiB run on `hosts`
+/// and must share a site.
+fn affinity_plan(gib: u64, hosts: [usize; 2]) -> Plan {
+    let mut plan = simple_plan(&[16, 16, 64, 64], &hosts.map(|host| (gib, host)));
+    plan.policy.tolerate = Some(1);
+    for (host, site) in plan.hosts.iter_mut().zip(["a", "a", "b", "b"]) {
+        host.site = Some(site.to_owned());
+    }
+    for vm in &mut plan.vms {
+        vm.affinity = Some("pair".to_owned());
+        vm.affinity_by = FailureUnit::Site;
+    }
+    plan
+}
+
+fn codes(plan: &Plan) -> Vec<Code> {
+    let problems = assess(plan, Effort::INTERACTIVE).problems;
+    problems.iter().map(|problem| problem.code).collect()
+}
+
+/// A 16 GiB host fits only one of two 10 GiB VMs. The other stays down, although site b is empty.
+#[test]
+fn group_restarts_within_its_site() {
+    assert_eq!(
+        answers(&affinity_plan(8, [0, 1])).levels[1].verdict,
+        Verdict::Survives
+    );
+    let tight = answers(&affinity_plan(10, [0, 1]));
+    assert_eq!(tight.levels[1].verdict, Verdict::Fails);
+    assert_eq!(
+        tight.blame_for_loss.rules,
+        [VmRule::Affinity("pair".to_owned())]
+    );
+    assert!(matches!(tight.planned, Answer::Impossible(_)));
+    // Each host in site b fits both.
+    assert_eq!(
+        answers(&affinity_plan(10, [2, 3])).levels[1].verdict,
+        Verdict::Survives
+    );
+    // Without current hosts, the group goes to the site with the most memory.
+    let mut unplaced = affinity_plan(10, [0, 1]);
+    unplaced
+        .vms
+        .iter_mut()
+        .for_each(|vm| vm.current_hosts.clear());
+    let result = answers(&unplaced);
+    assert_eq!(result.levels[1].verdict, Verdict::Survives);
+    let hosts = result.placement.0.iter().flatten();
+    assert!(hosts.into_iter().all(|host| host.position() >= 2));
+}
+
+/// When a site fails, the whole group restarts in the other site if it fits there. 16 GiB fit the
+/// 128 GiB of site b, but 80 GiB do not fit the 32 GiB of site a.
+#[test]
+fn group_moves_together_when_its_site_fails() {
+    let verdict = |gib, hosts, failure_unit: FailureUnit, failures: usize| {
+        let mut plan = affinity_plan(gib, hosts);
+        plan.policy.failure_unit = Some(failure_unit);
+        answers(&plan).levels[failures].verdict
+    };
+    let site = FailureUnit::Site;
+    assert_eq!(verdict(8, [0, 1], site, 1), Verdict::Survives);
+    assert_eq!(verdict(40, [2, 3], site, 1), Verdict::Fails);
+    // The VMs leave site a only when both of its hosts have failed.
+    let mut plan = affinity_plan(8, [0, 1]);
+    plan.policy.tolerate = Some(2);
+    assert_eq!(answers(&plan).levels[2].verdict, Verdict::Survives);
+    let host_failure = answers(&plan).fail(&[HostIndex(0)], Effort::INTERACTIVE);
+    assert_eq!(host_failure.restarts, [(UnitIndex(0), HostIndex(1))]);
+    let site_failure = answers(&plan).fail(&[HostIndex(0), HostIndex(1)], Effort::INTERACTIVE);
+    assert!(
+        site_failure.restarts.iter().all(|(_, host)| host.0 >= 2)
+            && site_failure.restarts.len() == 2
+    );
+}
+
+/// Two hosts in one site satisfy both rules. They conflict if both have site scope.
+#[test]
+fn site_affinity_is_compatible_with_host_anti_affinity() {
+    let mut plan = affinity_plan(8, [2, 3]);
+    for vm in &mut plan.vms {
+        vm.anti_affinity = Some("nodes".to_owned());
+    }
+    assert!(!codes(&plan).contains(&Code(1019)));
+    for vm in &mut plan.vms {
+        vm.anti_affinity_by = FailureUnit::Site;
+    }
+    assert!(codes(&plan).contains(&Code(1019)));
+}
+
+/// Two VMs run in site b and one in site a, which is the one that must move.
+#[test]
+fn reports_member_outside_the_majority_site() {
+    let _wording = wording::snapshot!();
+    let mut plan = affinity_plan(8, [2, 0]);
+    let mut third = plan.vms[0].clone();
+    third.name = "v2".to_owned();
+    plan.vms.push(third);
+    let problems = assess(&plan, Effort::INTERACTIVE).problems;
+    let warning = problems.iter().find(|problem| problem.code == Code(1023));
+    wording::check(&warning.unwrap().cause, &["v1", "h0", "pair"]);
+    plan.vms[1].affinity_by = FailureUnit::FaultDomain;
+    assert!(codes(&plan).contains(&Code(1049)));
+}

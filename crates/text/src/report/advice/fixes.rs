@@ -1,0 +1,273 @@
+//! Describes the recommended actions, each with the verdict that it leads to.
+
+use super::super::blocks::{Block, Cell, Row, Table, TextSection};
+use super::super::verdict;
+use super::outcome::{status_cell, verdict_line};
+use super::steps::{action_move_details, fix, sentences};
+use crate::advice::RecommendedActions;
+use crate::advice::fixes::step::Cost;
+use crate::advice::fixes::{Action, Deficiency, Fix, PlanEvaluation, Step};
+use crate::assess::checks::SummaryStatus;
+use crate::base::words::counted;
+use crate::report::advice::method_note;
+
+/// Describes the recommended actions in a headline and tables.
+pub fn recommendations(recommendations: &RecommendedActions) -> TextSection {
+    describe_actions(recommendations, true)
+}
+
+/// Describes the actions found so far, without their changed plans. `None` if none is useful yet.
+pub(super) fn describe_partial(recommendations: &RecommendedActions) -> Option<TextSection> {
+    let best = recommendations.actions.first()?;
+    let is_shown = recommendations.now.is_settled() || best.then.improves_on(&recommendations.now);
+    is_shown.then(|| describe_actions(recommendations, false))
+}
+
+/// Builds the section. Rows include their moves and changed plans only if `is_final`.
+fn describe_actions(recommendations: &RecommendedActions, is_final: bool) -> TextSection {
+    let current = &*recommendations.now;
+    let headline = match recommendations.actions.first() {
+        Some(best)
+            if !best.is_optional(current)
+                || current.summary.status.recovers() && best.then.improves_on(current) =>
+        {
+            with_status(best)
+        }
+        Some(best) => {
+            let prefix = match best.cost() {
+                Some(Cost::Later) => "",
+                _ if best.then.answers.tolerated() > current.answers.tolerated() => {
+                    "To survive one more failure: "
+                }
+                _ => "Optional: ",
+            };
+            if current.is_settled() && current.limits.is_empty() && best.then.is_settled() {
+                let state = if prefix.is_empty() {
+                    "No action is needed yet."
+                } else {
+                    "No action is needed."
+                };
+                format!("{state} {prefix}{}", sentences(best).join(" "))
+            } else {
+                format!(
+                    "{} {prefix}{}",
+                    headline_without_fix(recommendations),
+                    with_status(best)
+                )
+            }
+        }
+        None => headline_without_fix(recommendations),
+    };
+    let mut blocks = Vec::new();
+    for (caption, is_optional) in [
+        ("Fixes, cheapest first", false),
+        ("Optional improvements", true),
+    ] {
+        let actions = (1..)
+            .zip(&recommendations.actions)
+            .filter(|(_, action)| action.is_optional(current) == is_optional);
+        let rows = actions.map(|(number, action)| Row {
+            details: action_move_details(action).filter(|_| is_final),
+            // Only a new import may clear the findings of an import.
+            changed: (is_final && !needs_import(action)).then(|| Box::new(action.plan.clone())),
+            ..row(
+                format!("{number}. {}", sentences(action).join(" ")),
+                &action.then,
+                describe_result(action, current),
+            )
+        });
+        let rows: Vec<Row> = rows.collect();
+        if !rows.is_empty() {
+            let unchanged = blocks.is_empty().then(|| {
+                row(
+                    "No change".to_owned(),
+                    current,
+                    current.summary.headline.clone(),
+                )
+            });
+            let headers = ["Action", "Status", "Result", "Open issues"];
+            blocks.push(Block::Table(Table::new(
+                caption,
+                headers,
+                unchanged.into_iter().chain(rows),
+            )));
+        }
+    }
+    blocks.extend(notes(recommendations).into_iter().map(Block::Note));
+    if !recommendations.actions.is_empty() {
+        blocks.push(method_note(
+            "Each action was applied to the plan and assessed with the same checks as the verdict.",
+        ));
+    }
+    TextSection { headline, blocks }
+}
+
+fn notes(recommendations: &RecommendedActions) -> Vec<String> {
+    let current = &recommendations.now;
+    let mut notes = Vec::new();
+    if recommendations
+        .actions
+        .iter()
+        .flat_map(|action| &action.steps)
+        .any(|step| matches!(step, Step::Move(_)))
+    {
+        notes.push("A load balancer may undo moves. For the scripts of fix N, run “headroom export --fix N” with “moves” or “restart-preferences”.".to_owned());
+    }
+    if recommendations
+        .actions
+        .iter()
+        .all(|action| action.is_optional(current))
+    {
+        let concerns = current.summary.concerns();
+        notes.extend(concerns.map(|check| format!("{}: {}", check.label(), check.reason())));
+        if !current.survives(current.answers.cluster.failures) {
+            notes.extend(verdict(&current.answers, &current.answers.levels).next);
+        }
+    }
+    let is_listed = |confirmation: &&Fix| {
+        recommendations
+            .actions
+            .iter()
+            .any(|action| action.fixes.contains(confirmation))
+    };
+    let unlisted: Vec<String> = recommendations
+        .confirmations
+        .iter()
+        .filter(|confirmation| !is_listed(confirmation))
+        .map(fix)
+        .collect();
+    if !unlisted.is_empty() {
+        notes.push(format!(
+            "Some checks are unconfirmed. {}",
+            unlisted.join(" ")
+        ));
+    }
+
+    notes
+}
+
+/// The headline for a plan that needs no fix, or for which none was found.
+fn headline_without_fix(recommendations: &RecommendedActions) -> String {
+    let current = &recommendations.now;
+    let headline = &current.summary.headline;
+    if current.is_settled() {
+        return match current.limits.first() {
+            None => format!("No action is needed. {headline}"),
+            Some(limit) => format!("{headline} {} {}", limit.cause, limit.action),
+        };
+    }
+    let exceeds_limit =
+        current.answers.cluster.exceeded_limit().is_some() && !current.limits.is_empty();
+    let mut parts = vec![verdict_line(&current.summary)];
+    match (&recommendations.partial, current.summary.status) {
+        (Some(partial), _) => parts.push(format!(
+            "No complete fix was found. {} That is not enough by itself. {}",
+            sentences(partial).join(" "),
+            partial.then.summary.headline
+        )),
+        (None, SummaryStatus::NotSafe) if exceeds_limit => {
+            parts.extend(
+                current
+                    .limits
+                    .first()
+                    .map(|limit| format!("{} {}", limit.cause, limit.action)),
+            );
+        }
+        (None, SummaryStatus::NotSafe | SummaryStatus::Unconfirmed) => {
+            parts.push("No fix was found.".to_owned())
+        }
+        (None, _) if current.lacks.is_empty() => {}
+        (None, _) => parts.push(format!(
+            "No fix was found for the open issues ({}).",
+            open_issues(current)
+        )),
+    }
+    parts.extend(
+        current
+            .lacks
+            .iter()
+            .filter_map(|deficiency| match deficiency {
+                Deficiency::Danger { remedy, .. } => Some((*remedy).to_owned()),
+                _ => None,
+            }),
+    );
+    parts.join(" ")
+}
+
+/// Describes an action and its result, such as `Add a disk as witness. The status is then Safe.`
+pub(super) fn with_status(action: &Action) -> String {
+    let (steps, label) = (sentences(action).join(" "), &action.then.summary.label);
+    if needs_import(action) {
+        format!("{steps} The status is then {label}, if the new import adds no constraint.")
+    } else {
+        format!("{steps} The status is then {label}.")
+    }
+}
+
+fn describe_result(action: &Action, current: &PlanEvaluation) -> String {
+    let after = &action.then;
+    let mut parts = vec![after.summary.headline.clone()];
+    let is_improvement = |tolerated: &u32| {
+        *tolerated > current.answers.cluster.failures
+            && Some(*tolerated) > current.answers.tolerated()
+    };
+    if let Some(tolerated) = after.answers.tolerated().filter(is_improvement) {
+        parts.push(format!(
+            "Capacity, quorum and storage suffice for {}.",
+            counted(tolerated.into(), "failure", "failures")
+        ));
+    }
+    if needs_import(action) {
+        parts.push("This assumes that the new import adds no constraint.".to_owned());
+    }
+    parts.join(" ")
+}
+
+/// Whether the action takes effect only after the inventory is imported again.
+fn needs_import(action: &Action) -> bool {
+    let mut fixes = action.fixes.iter();
+    fixes.any(|fix| {
+        matches!(
+            fix,
+            Fix::SupplyInput(_) | Fix::CorrectFinding(_) | Fix::ShareAccess(_)
+        )
+    })
+}
+
+fn row(name: String, evaluation: &PlanEvaluation, result: String) -> Row {
+    let status = status_cell(&evaluation.summary);
+    Row::from(vec![
+        Cell::from(name),
+        status,
+        result.into(),
+        open_issues(evaluation).into(),
+    ])
+}
+
+/// Lists the failed and unconfirmed checks, and the plan's other deficiencies.
+fn open_issues(evaluation: &PlanEvaluation) -> String {
+    let checks = evaluation.summary.concerns();
+    let checks = checks.map(|check| format!("{} check", check.label()));
+    let storage = evaluation.answers.ground.data.as_ref();
+    let disks_fit = storage.is_some_and(|storage| storage.data_fits(0));
+    let deficiencies = evaluation
+        .lacks
+        .iter()
+        .filter_map(|deficiency| match deficiency {
+            // The rules check reports it.
+            Deficiency::Rules => None,
+            Deficiency::DiskSpace if disks_fit => {
+                Some("free space to rebuild lost copies".to_owned())
+            }
+            Deficiency::DiskSpace => Some("space for the disks of all VMs".to_owned()),
+            Deficiency::Night => Some("too many hosts are patched simultaneously".to_owned()),
+            Deficiency::Danger { code, title, .. } => {
+                Some(format!("readiness check {code}, “{title}”"))
+            }
+        });
+    let issues: Vec<String> = checks.chain(deficiencies).collect();
+    match issues.as_slice() {
+        [] => "none".to_owned(),
+        issues => issues.join("; "),
+    }
+}

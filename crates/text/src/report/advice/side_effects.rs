@@ -1,0 +1,186 @@
+//! Describes the immediate side effects of a recommended action on running VMs, or how to test for
+//! them.
+
+use crate::advice::fixes::{Action, Fix, PlacementChange, SettingChange, Step};
+use crate::advice::moves::MoveMethod;
+use crate::base::words::list;
+use crate::migration::timeout;
+use crate::model::pacemaker::INFINITY;
+use crate::model::{Plan, PlatformId, Scheduler};
+use crate::report::words::{unit_name, vm_name};
+use crate::settings::choices::Choice;
+
+fn uses_pacemaker(plan: &Plan) -> bool {
+    plan.schedulers().contains(&Scheduler::PacemakerDefault)
+}
+
+/// Whether the action changes something that Pacemaker reacts to by itself. Scripts check their own changes.
+fn triggers_scheduler(action: &Action) -> bool {
+    let fix_triggers = |fix: &Fix| {
+        matches!(
+            fix,
+            Fix::SetScheduler(_) | Fix::EnableHa | Fix::ProtectVms | Fix::RestoreHosts { .. }
+        )
+    };
+    let step_triggers = |step: &Step| {
+        matches!(
+            step,
+            Step::Return(_) | Step::Lift(_) | Step::Mend(SettingChange::KeepApart(_))
+        )
+    };
+    uses_pacemaker(&action.plan)
+        && (action.fixes.iter().any(fix_triggers) || action.steps.iter().any(step_triggers))
+}
+
+/// Returns [a check to run before the action, Pacemaker's reaction after it].
+pub(super) fn for_action(action: &Action) -> [Option<String>; 2] {
+    let Some(effect) = action.immediate_effect() else {
+        return [
+            triggers_scheduler(action).then(|| dry_run_instructions(action)),
+            None,
+        ];
+    };
+    let cluster = &action.then.answers.cluster;
+    let migrations = effect.displaced.iter().filter_map(|(vm, host)| {
+        Some(format!(
+            "{} to {}",
+            vm_name(cluster, *vm),
+            cluster.host_label((*host)?)
+        ))
+    });
+    let after = match list(migrations, 6).as_str() {
+        "" => {
+            triggers_scheduler(action).then(|| "Pacemaker then stops and moves no VM.".to_owned())
+        }
+        migrations => Some(format!("Pacemaker then migrates {migrations}.")),
+    };
+    [None, after]
+}
+
+/// The commands that simulate a change on a copy of the Cluster Information Base (CIB).
+fn dry_run_instructions(action: &Action) -> String {
+    const SIMULATE: &str = "crm_simulate --xml-file copy.xml --run";
+    const CONDITION: &str = "Continue only if it lists no Stop, Move or Restart of a VM.";
+    let strategy = action.fixes.iter().find_map(|fix| match fix {
+        Fix::SetScheduler(mode) => mode.word().key.strip_prefix("pacemaker-"),
+        _ => None,
+    });
+    match strategy {
+        Some(strategy) => format!(
+            "Run “cibadmin --query >copy.xml && CIB_file=copy.xml crm_attribute --name placement-strategy --update {strategy} && {SIMULATE}”. {CONDITION} \
+             Each VM needs its memory as a utilization attribute, and each node needs every attribute that a VM has."
+        ),
+        None => format!(
+            "Run “cibadmin --query >copy.xml”, make the following change with “pcs -f copy.xml”, and run “{SIMULATE}”. {CONDITION}"
+        ),
+    }
+}
+
+/// The side effect of a fix, if there is one to mention.
+pub(super) fn for_fix(plan: &Plan, fix: &Fix) -> Option<String> {
+    let text = match (fix, plan.platform) {
+        (Fix::RestoreHosts { .. }, _) => return failback_warning(plan),
+        (Fix::AddMemory(_), _) => {
+            "Each host must be shut down for this, with any VM that fits on no other host."
+        }
+        (Fix::ShareDisks(_), _) => "Removing a device requires a shutdown of its VM.",
+        (Fix::ReplaceTwoNode, _) => "This can require stopping the cluster and its VMs.",
+        (Fix::SetScheduler(_), PlatformId::Proxmox) => {
+            "This moves no running guest, unless automatic rebalancing is on."
+        }
+        (Fix::ProtectVms, PlatformId::Proxmox) => {
+            "HA starts a stopped guest unless you add it with --state stopped."
+        }
+        _ => return None,
+    };
+    Some(text.to_owned())
+}
+
+/// The side effect of a step, if there is one to mention.
+pub(super) fn for_step(action: &Action, step: &Step) -> Option<String> {
+    let text = match step {
+        Step::Move(relocation) => return for_moves(action, relocation),
+        Step::Return(_) => return failback_warning(&action.plan),
+        Step::Mend(SettingChange::KeepApart(_)) if !uses_pacemaker(&action.plan) => {
+            "The platform may migrate those that share a host at once."
+        }
+        Step::Mend(SettingChange::SharedDisk(..)) => {
+            "The application is down while its disk is replaced."
+        }
+        Step::Protect(_) | Step::KeepCopiesApart(_) => "This copies data between the hosts.",
+        _ => return None,
+    };
+    Some(text.to_owned())
+}
+
+/// Warns that VMs with preferred owners may move when a host returns to service.
+fn failback_warning(plan: &Plan) -> Option<String> {
+    let has_preferences = plan.vms.iter().any(|vm| !vm.preferred_owners.is_empty());
+    (has_preferences && !uses_pacemaker(plan))
+        .then(|| "With failback, VMs move to their preferred hosts at once.".to_owned())
+}
+
+/// Warns about moves that interrupt a VM, may time out, or are blocked by resource stickiness.
+fn for_moves(action: &Action, relocation: &PlacementChange) -> Option<String> {
+    let (plan, cluster, moves) = (
+        &action.plan,
+        &relocation.cluster,
+        relocation.moves.as_ref()?,
+    );
+    let overruns = timeout::overruns(plan, &action.then.answers.migration);
+    let (mut interrupted, mut may_time_out) = (Vec::new(), Vec::new());
+    for step in moves.steps.iter().chain(&moves.stuck) {
+        let mut groups = cluster
+            .unit(step.unit)
+            .vms
+            .iter()
+            .map(|vm| action.then.answers.cluster.vms[*vm].group);
+        let names = match step.time.way {
+            MoveMethod::Start => continue,
+            MoveMethod::Live
+                if groups.any(|group| overruns.iter().any(|overrun| overrun.group == group)) =>
+            {
+                &mut may_time_out
+            }
+            MoveMethod::Live => continue,
+            _ => &mut interrupted,
+        };
+        let name = unit_name(cluster, step.unit);
+        if !names.contains(&name) {
+            names.push(name);
+        }
+    }
+    let mut sentences = Vec::new();
+    if !interrupted.is_empty() {
+        sentences.push(format!(
+            "This interrupts {}, which cannot migrate live.",
+            list(interrupted, 6)
+        ));
+        if plan
+            .pacemaker_configuration()
+            .is_some_and(|config| !config.orders.is_empty())
+        {
+            sentences.push(
+                "Pacemaker also restarts any VM that is ordered after a restarted one.".to_owned(),
+            );
+        }
+    }
+    let mut resources = plan
+        .pacemaker_configuration()
+        .into_iter()
+        .flat_map(|config| config.vms());
+    if resources.any(|vm| vm.stickiness >= INFINITY) {
+        sentences.push(
+            "Lower resource-stickiness to 100000 during the move, because INFINITY prevents it."
+                .to_owned(),
+        );
+    }
+    if !may_time_out.is_empty() {
+        sentences.push(format!(
+            "Live migration may time out for {}, so raise the timeout first.",
+            list(may_time_out, 6)
+        ));
+        sentences.push(timeout::consequence(plan).to_string());
+    }
+    (!sentences.is_empty()).then(|| sentences.join(" "))
+}

@@ -1,0 +1,393 @@
+//! The JSON form of host drains and the maintenance window.
+
+#![allow(missing_docs)] // docs/report.md explains each field.
+
+use serde::Serialize;
+
+use super::amount::host_names;
+use super::number::Number;
+use super::outage::Derivation;
+use super::ranges::Band;
+use super::reason::Impossible;
+use crate::analysis::{Analysis, Maintenance};
+use crate::cluster::{Cluster, VmIndex};
+use crate::migration::schedule::time_ranges::{self, ScheduleRanges};
+use crate::migration::schedule::{
+    self, HostSchedule, Lane, MoveKind, QuickReason, QuorumOrStorageRisk, ShutdownReason, Step,
+    Wave, WaveObstacle,
+};
+use crate::settings::choices::Choice;
+use crate::settings::ranges::{Range, UncertainInput};
+use crate::survival::Cause;
+
+/// Host drains and the maintenance window.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct PatchNight {
+    pub total_seconds: Number,
+    pub total_band: Band,
+    /// The input that affects the total time most.
+    pub matters_most: Option<&'static str>,
+    pub formula: Derivation,
+    pub hosts_at_once: u32,
+    /// Whether no way to divide the hosts into fewer waves is proved equally safe.
+    pub fewest_waves: bool,
+    /// Whether the target failures are proved to be survived throughout.
+    pub proved: bool,
+    pub tolerated_meanwhile: Option<u32>,
+    pub longest_downtime_seconds: Number,
+    pub longest_downtime_band: Band,
+    /// Each VM's downtime over all its moves, by position in the plan.
+    pub away: Vec<Away>,
+    /// VMs whose live migration would not end with the worst values.
+    pub fall_back: Vec<String>,
+    pub sent_mib: Number,
+    pub concurrency: Concurrency,
+    /// The other failure unit that each wave is checked for: `host`, `fault-domain` or `site`. `None` if the plan
+    /// has no fault domains or sites.
+    pub other_unit: Option<&'static str>,
+    pub waves: Vec<WaveOfHosts>,
+    pub hosts: Vec<HostTimes>,
+    pub steps: Vec<NightStep>,
+    pub drains: Vec<HostToDrain>,
+    /// `None` if the plan has no maintenance window.
+    pub window: Option<PatchWindow>,
+    /// `None` if no faster schedule meets the target throughout.
+    pub parallel: Option<ParallelWaves>,
+}
+
+/// Whether the update fits the plan's maintenance window.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct PatchWindow {
+    pub seconds: Number,
+    pub fits: bool,
+    pub fits_range: bool,
+    pub windows_needed: Option<u32>,
+}
+
+/// A faster schedule with several hosts in a wave.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ParallelWaves {
+    pub hosts_at_once: u32,
+    pub total_seconds: Number,
+}
+
+/// The number of concurrent live migrations per host.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct Concurrency {
+    pub best: u32,
+    pub limit: u32,
+    pub each_way: bool,
+    pub tried: Vec<Tried>,
+}
+
+/// A number of concurrent live migrations, and the resulting length of the maintenance window.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct Tried {
+    pub at_once: u32,
+    pub total_seconds: Number,
+    pub saved_moves: u32,
+}
+
+/// A wave of hosts that are in maintenance at the same time.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct WaveOfHosts {
+    pub hosts: Vec<String>,
+    pub tolerated_meanwhile: Option<u32>,
+    /// Whether the wave is proved to survive the failure of one `otherUnit`. `None` if that is not checked.
+    pub other_may_fail: Option<bool>,
+    /// `proved`, `noMajority`, `tooFewVotes`, `witnessPlace`, `impossible`, `othersWouldMove`,
+    /// `notSoundBefore` or `undecided`.
+    pub proof: &'static str,
+    /// Why it is impossible.
+    pub reason: Option<Impossible>,
+    pub breaks_anti_affinity: bool,
+    /// The finding of the check that rules out one more failure, although the VMs fit.
+    pub finding: Option<String>,
+}
+
+/// What happens to a host.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct HostTimes {
+    pub host: String,
+    pub wave: u32,
+    pub start_seconds: Number,
+    pub empty_seconds: Number,
+    pub emptying_band: Band,
+    pub patched_seconds: Number,
+    pub refilled_seconds: Number,
+}
+
+/// The downtime of a VM.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct Away {
+    pub vm: String,
+    pub band: Band,
+}
+
+/// A VM that moves or is shut down.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct NightStep {
+    pub wave: u32,
+    pub vm: String,
+    pub from: String,
+    pub to: String,
+    /// `live`, `quick`, `stopped` or `shutDown`.
+    pub way: &'static str,
+    /// Why it does not migrate live.
+    pub why: Option<&'static str>,
+    pub back: bool,
+    pub start_seconds: Number,
+    pub end_seconds: Number,
+    pub downtime_seconds: Number,
+    pub sent_mib: Number,
+}
+
+/// The drain of one host.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub struct HostToDrain {
+    pub host: String,
+    pub seconds: Number,
+    pub band: Band,
+    pub at_once: u32,
+    pub live: u32,
+    pub quick: u32,
+    pub shut_down: u32,
+    pub longest_downtime_seconds: Number,
+    pub longest_downtime_band: Band,
+    pub tolerated_meanwhile: Option<u32>,
+}
+
+impl PatchNight {
+    /// Builds the section for the shortest rolling update that starts from the tested placement.
+    pub(super) fn new(analysis: &Analysis) -> Option<PatchNight> {
+        let (plan, cluster) = (analysis.plan(), &analysis.answers()?.cluster);
+        let update = analysis.rolling_update()?;
+        let schedule = &update.schedule;
+        let Maintenance {
+            ranges,
+            main_uncertainty,
+            drains,
+            drain_ranges,
+            other_failure,
+            window,
+            parallel,
+            ..
+        } = analysis.maintenance()?;
+        // For each wave, whether the cluster also survives a failure of the other unit type, such
+        // as a site.
+        let (other_unit, survives_other) = match other_failure {
+            Some((unit, survives)) => (Some(unit.word().key), survives.as_slice()),
+            None => (None, &[][..]),
+        };
+        Some(PatchNight {
+            total_seconds: Number::seconds(schedule.total),
+            total_band: Band::from_range(ranges.total),
+            matters_most: main_uncertainty.map(UncertainInput::key),
+            formula: Derivation::new(schedule::explain(plan, update)),
+            hosts_at_once: update.hosts_at_once,
+            fewest_waves: update.are_fewest,
+            proved: update.is_proved(),
+            tolerated_meanwhile: update.tolerates(),
+            longest_downtime_seconds: Number::seconds(ranges.longest().likely),
+            longest_downtime_band: Band::from_range(ranges.longest()),
+            away: vm_downtimes(cluster, ranges),
+            fall_back: ranges
+                .fall_back
+                .iter()
+                .map(|vm| cluster.vm_name(*vm))
+                .collect(),
+            sent_mib: mib(schedule.bytes()),
+            concurrency: Concurrency {
+                best: schedule.at_once,
+                limit: update.limits.at_once,
+                each_way: update.limits.each_way,
+                tried: trials(&update.by_concurrency),
+            },
+            other_unit,
+            window: window.map(|window| PatchWindow {
+                seconds: Number::seconds(window.length),
+                fits: window.fits,
+                fits_range: window.fits_range,
+                windows_needed: window.windows,
+            }),
+            parallel: parallel.as_ref().map(|update| ParallelWaves {
+                hosts_at_once: update.hosts_at_once,
+                total_seconds: Number::seconds(update.schedule.total),
+            }),
+            waves: update
+                .waves
+                .iter()
+                .enumerate()
+                .map(|(index, wave)| {
+                    convert_wave(cluster, wave, survives_other.get(index).copied())
+                })
+                .collect(),
+            hosts: schedule
+                .lanes
+                .iter()
+                .zip(time_ranges::drain_times(
+                    update,
+                    ranges,
+                    (drains, drain_ranges),
+                ))
+                .map(|(lane, emptying)| convert_lane(cluster, lane, emptying))
+                .collect(),
+            steps: schedule
+                .steps
+                .iter()
+                .map(|step| convert_step(cluster, step))
+                .collect(),
+            drains: drains
+                .iter()
+                .zip(drain_ranges)
+                .map(|(drain, ranges)| convert_drain(cluster, drain, ranges))
+                .collect(),
+        })
+    }
+}
+
+/// The downtime range of each VM that may have any downtime.
+fn vm_downtimes(cluster: &Cluster, ranges: &ScheduleRanges) -> Vec<Away> {
+    let has_downtime = |range: &Range| range.high.is_none_or(|high| !high.is_zero());
+    let vms = ranges.downtime.iter().enumerate();
+    let vms = vms.filter(|(_, range)| has_downtime(range));
+    vms.map(|(vm, range)| Away {
+        vm: cluster.vm_name(VmIndex(vm as u32)),
+        band: Band::from_range(*range),
+    })
+    .collect()
+}
+
+/// Converts the result of each concurrency level that was tried.
+fn trials(trials: &[schedule::Trial]) -> Vec<Tried> {
+    let entries = trials.iter().map(|trial| Tried {
+        at_once: trial.at_once,
+        total_seconds: Number::seconds(trial.total),
+        saved_moves: trial.saved,
+    });
+    entries.collect()
+}
+
+fn convert_wave(cluster: &Cluster, wave: &Wave, other_may_fail: Option<bool>) -> WaveOfHosts {
+    let (proof, reason) = match &wave.doubt {
+        None => ("proved", None),
+        Some(WaveObstacle::Ground(Cause::Votes, shortfall)) => match shortfall {
+            QuorumOrStorageRisk::Stops => ("noMajority", None),
+            QuorumOrStorageRisk::NoFurtherFailure => ("tooFewVotes", None),
+            QuorumOrStorageRisk::PlaceNotTold => ("witnessPlace", None),
+        },
+        Some(WaveObstacle::Ground(Cause::Data, shortfall)) => match shortfall {
+            QuorumOrStorageRisk::Stops => ("noData", None),
+            QuorumOrStorageRisk::NoFurtherFailure => ("tooFewCopies", None),
+            QuorumOrStorageRisk::PlaceNotTold => ("storagePlace", None),
+        },
+        Some(WaveObstacle::Impossible(refutation)) => {
+            ("impossible", Some(Impossible::new(cluster, refutation)))
+        }
+        Some(WaveObstacle::OthersWouldMove) => ("othersWouldMove", None),
+        Some(WaveObstacle::Undecided) => ("undecided", None),
+        Some(WaveObstacle::NotSoundBefore) => ("notSoundBefore", None),
+    };
+    WaveOfHosts {
+        hosts: host_names(cluster, wave.hosts.iter().copied()),
+        tolerated_meanwhile: wave.tolerates,
+        other_may_fail,
+        proof,
+        reason,
+        finding: wave.concern.as_ref().map(|concern| concern.finding.clone()),
+        breaks_anti_affinity: wave.breaks_soft_rules,
+    }
+}
+
+/// Converts one host's timeline. `emptying` is the range of its drain time.
+fn convert_lane(cluster: &Cluster, lane: &Lane, emptying: Range) -> HostTimes {
+    HostTimes {
+        host: cluster.host_name(lane.host),
+        wave: lane.wave,
+        start_seconds: Number::seconds(lane.start),
+        empty_seconds: Number::seconds(lane.empty),
+        emptying_band: Band::from_range(emptying),
+        patched_seconds: Number::seconds(lane.patched),
+        refilled_seconds: Number::seconds(lane.refilled),
+    }
+}
+
+fn convert_step(cluster: &Cluster, step: &Step) -> NightStep {
+    let (method, reason) = move_kind(step.way);
+    NightStep {
+        wave: step.wave,
+        vm: cluster.vm_name(step.vm),
+        from: cluster.host_name(step.from),
+        to: cluster.host_name(step.to),
+        way: method,
+        why: reason,
+        back: step.back,
+        start_seconds: Number::seconds(step.start),
+        end_seconds: Number::seconds(step.end),
+        downtime_seconds: Number::seconds(step.downtime),
+        sent_mib: mib(step.bytes),
+    }
+}
+
+fn convert_drain(cluster: &Cluster, drain: &HostSchedule, ranges: &ScheduleRanges) -> HostToDrain {
+    let steps = &drain.schedule.steps;
+    let count = |predicate: &dyn Fn(MoveKind) -> bool| {
+        steps.iter().filter(|step| predicate(step.way)).count() as u32
+    };
+    let host = drain.wave.hosts.first();
+    HostToDrain {
+        host: host.map_or(String::new(), |host| cluster.host_name(*host)),
+        seconds: Number::seconds(ranges.total.likely),
+        band: Band::from_range(ranges.total),
+        at_once: drain.schedule.at_once,
+        live: count(&|kind| kind == MoveKind::Live),
+        quick: count(&|kind| matches!(kind, MoveKind::Quick(_))),
+        shut_down: count(&|kind| matches!(kind, MoveKind::ShutDown(_))),
+        longest_downtime_seconds: Number::seconds(ranges.longest().likely),
+        longest_downtime_band: Band::from_range(ranges.longest()),
+        tolerated_meanwhile: drain.wave.tolerates,
+    }
+}
+
+/// The JSON keywords for a kind of move, and for the reason that it is not a live migration.
+fn move_kind(move_kind: MoveKind) -> (&'static str, Option<&'static str>) {
+    match move_kind {
+        MoveKind::Live => ("live", None),
+        MoveKind::Stopped => ("stopped", None),
+        MoveKind::Quick(QuickReason::Platform) => ("quick", Some("platform")),
+        MoveKind::Quick(QuickReason::LowPriority) => ("quick", Some("lowPriority")),
+        MoveKind::Quick(QuickReason::NeverEnds) => ("quick", Some("neverEnds")),
+        MoveKind::Quick(QuickReason::Restart) => ("quick", Some("restart")),
+        MoveKind::ShutDown(ShutdownReason::Bound) => ("shutDown", Some("bound")),
+        MoveKind::ShutDown(ShutdownReason::Unlike) => ("shutDown", Some("unlikeProcessor")),
+        MoveKind::ShutDown(ShutdownReason::NoRoom) => ("shutDown", Some("noRoom")),
+        MoveKind::ShutDown(ShutdownReason::CannotMove) => ("shutDown", Some("cannotMove")),
+    }
+}
+
+/// Bytes in MiB, rounded up to KiB.
+fn mib(bytes: u64) -> Number {
+    Number::mib(crate::units::Memory::from_bytes_up(bytes))
+}

@@ -1,0 +1,75 @@
+//! Worker requests for the verdict, simulated failures and the proposed placement.
+
+use headroom::advice::change::host_names_by_group;
+use headroom::assess::{Answers, Failures};
+use headroom::cluster::Placement;
+use headroom::placement::Answer;
+use headroom::report::placement::moves;
+use serde::{Deserialize, Serialize};
+
+use super::{WorkerCache, WorkerRequest};
+use crate::report::{Report, SimulatedFailure};
+
+/// Requests the verdict and the other immediate results.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct Assess;
+
+impl WorkerRequest for Assess {
+    type Response = Report;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Report)) -> Report {
+        let (plan, results) = cache.results();
+        Report::new(plan, results)
+    }
+}
+
+/// Simulates the simultaneous failure of some hosts.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Simulate {
+    /// The numbers of the failed hosts, from 1.
+    pub failed: Vec<u32>,
+    /// Whether to use the proposed placement instead of the current one.
+    pub is_planned: bool,
+}
+
+impl WorkerRequest for Simulate {
+    type Response = Option<SimulatedFailure>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let (plan, results) = cache.results();
+        let answers = results.assessment.answers.as_ref()?;
+        let placement = select_placement(answers, self.is_planned);
+        let failures = Failures::new(answers, &results.levels, placement);
+        Some(SimulatedFailure::new(plan, &failures, &self.failed))
+    }
+}
+
+/// The proposed placement if it is requested and differs, or else the tested one.
+pub(super) fn select_placement(answers: &Answers, is_planned: bool) -> &Placement {
+    match &answers.planned {
+        Answer::Placed(planned) if is_planned && !moves(answers).is_empty() => &planned.placement,
+        _ => answers.assumed_placement(),
+    }
+}
+
+/// Requests the host of each VM in the planned placement, as one list of host names per VM group
+/// (the layout of `current_hosts`). The response is `None` if there is no planned placement.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct PlannedHosts;
+
+impl WorkerRequest for PlannedHosts {
+    type Response = Option<Vec<Vec<String>>>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let (plan, results) = cache.results();
+        let answers = results.assessment.answers.as_ref()?;
+        let Answer::Placed(planned) = &answers.planned else {
+            return None;
+        };
+        Some(host_names_by_group(
+            plan,
+            &answers.cluster,
+            &planned.placement,
+        ))
+    }
+}

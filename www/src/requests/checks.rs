@@ -1,0 +1,299 @@
+//! Worker requests for the Checks tab: storage capacity, readiness and vendor rules.
+
+use headroom::analysis::Scope;
+use headroom::base::sorting::sort_by_key;
+use headroom::base::words::{are, list, verb};
+use headroom::model::Plan;
+use headroom::readiness::{self, Finding, Severity, State};
+use headroom::report::blocks::Table;
+use headroom::report::input::InputPlace;
+use headroom::report::readiness::scorecard;
+use headroom::rules::{Agreement, RuleComparison, RuleVerdict};
+use headroom::survival::storage::Pool;
+use headroom::survival::{QuorumAndStorage, Verdict};
+use headroom::units::DiskSpace;
+use headroom::validate;
+use headroom_text::report::{FailureModel, rules, services};
+use serde::{Deserialize, Serialize};
+
+use super::{WorkerCache, WorkerRequest};
+use crate::kit::Shared;
+
+/// The utilization of each storage pool whose size is known.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StorageUse;
+
+/// The utilization of a pool.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct PoolUse {
+    /// The name, which may be empty.
+    pub name: String,
+    /// The utilization now and, for storage on the hosts, after the target failures.
+    pub meters: Vec<SpaceUse>,
+}
+
+/// The used share of the usable space in one scenario.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct SpaceUse {
+    /// The label of the scenario, such as "Now".
+    pub scenario: String,
+    /// `None` if no space is usable.
+    pub share: Option<f64>,
+    /// The amounts, or why there are none.
+    pub amounts: String,
+}
+
+impl WorkerRequest for StorageUse {
+    type Response = Vec<PoolUse>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let Some(cluster) = validate::check(cache.analysis().plan()).cluster else {
+            return Vec::new();
+        };
+        let pools = QuorumAndStorage::from_cluster(&cluster).data.into_iter();
+        let pools = pools.flat_map(|storage| storage.pools);
+        pools
+            .filter_map(|pool| {
+                pool_use(
+                    &pool,
+                    FailureModel::from_cluster(&cluster),
+                    cluster.failures,
+                )
+            })
+            .collect()
+    }
+}
+
+/// Returns `None` if the usable size of the pool is unknown.
+fn pool_use(pool: &Pool, failure_model: FailureModel, failures: u32) -> Option<PoolUse> {
+    let used = pool.storage.used;
+    let meter = |scenario: String, usable: Option<DiskSpace>| SpaceUse {
+        scenario,
+        share: (usable.filter(|usable| usable.bytes() > 0))
+            .map(|usable| used.bytes() as f64 / usable.bytes() as f64),
+        amounts: usable.map_or(
+            "Too few hosts remain to rebuild all copies".to_owned(),
+            |usable| {
+                let [used, usable] = DiskSpace::compared([used, usable]);
+                format!("{used} of {usable}")
+            },
+        ),
+    };
+    let mut meters = vec![meter("Now".to_owned(), Some(pool.usable(0)?))];
+    if failures > 0 && !pool.is_external() {
+        let scenario = format!("Rebuilt after {}", failure_model.events(failures));
+        meters.push(meter(scenario, pool.usable(failures)));
+    }
+    Some(PoolUse {
+        name: pool.storage.name.clone(),
+        meters,
+    })
+}
+
+/// The readiness check whose result is the status, which every view already shows.
+const REPEATS_VERDICT: &str = "N2";
+
+/// The results of the readiness checks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CheckReadiness;
+
+/// The result of [`CheckReadiness`].
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Checklist {
+    /// The checks by area, and within it by severity.
+    pub items: Vec<ChecklistItem>,
+    /// The number of checks in each state, for each area.
+    pub areas: Shared<Table>,
+    /// The check codes in the plan's readiness answers that match no check.
+    pub unknown_codes: Vec<String>,
+    /// The downtime of each service, if the plan has any.
+    pub services: Option<Shared<Table>>,
+}
+
+/// The result of a readiness check. Failures are ordered from the most severe.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum CheckOutcome {
+    Error,
+    Warning,
+    Advice,
+    Unanswered,
+    Accepted,
+    Passed,
+}
+
+/// A readiness check with its result.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct ChecklistItem {
+    pub code: String,
+    pub area: String,
+    pub requirement: String,
+    pub outcome: CheckOutcome,
+    /// The evidence from the plan, which may be empty.
+    pub finding: String,
+    pub risk: String,
+    pub fix: String,
+    pub source: String,
+    /// The field that decides the check, if there is one.
+    pub input: Option<InputPlace>,
+}
+
+impl WorkerRequest for CheckReadiness {
+    type Response = Option<Checklist>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let analysis = cache.analysis().scoped(Scope::Readiness);
+        let (plan, answers) = (analysis.plan(), analysis.answers()?);
+        let mut findings = analysis.readiness().to_vec();
+        findings.retain(|finding| finding.check.code != REPEATS_VERDICT);
+        sort_by_key(&mut findings, |finding| {
+            (finding.level as u8, finding.check.severity)
+        });
+        let unknown = readiness::unknown_codes(plan).into_iter();
+        Some(Checklist {
+            items: findings
+                .iter()
+                .map(|finding| checklist_item(plan, finding))
+                .collect(),
+            areas: Shared::new(scorecard(&findings)),
+            unknown_codes: unknown.map(|code| code.to_string()).collect(),
+            services: services::services(plan, answers).map(Shared::new),
+        })
+    }
+}
+
+fn checklist_item(plan: &Plan, finding: &Finding) -> ChecklistItem {
+    let check = &finding.check;
+    ChecklistItem {
+        code: check.code.to_owned(),
+        area: finding.level.name().to_owned(),
+        requirement: check.title.to_owned(),
+        outcome: match (&finding.state, check.severity) {
+            (State::Missing, Severity::Error) => CheckOutcome::Error,
+            (State::Missing, Severity::Warning) => CheckOutcome::Warning,
+            (State::Missing, Severity::Advice) => CheckOutcome::Advice,
+            (State::NotTold, _) => CheckOutcome::Unanswered,
+            (State::Accepted(_), _) => CheckOutcome::Accepted,
+            (State::Met, _) => CheckOutcome::Passed,
+        },
+        finding: match &finding.state {
+            State::Accepted(reason) => reason.clone(),
+            _ => finding.found.clone(),
+        },
+        risk: check.why.to_owned(),
+        fix: check.remedy_on(plan.platform).to_owned(),
+        source: check.source.to_owned(),
+        input: finding.place.as_ref().and_then(InputPlace::from_place),
+    }
+}
+
+/// The vendors' admission rules, compared with the proved result.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CompareRules;
+
+/// The result of [`CompareRules`].
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct RuleComparisonView {
+    /// The result for the rules of the plan's platform, in a few words.
+    pub title: String,
+    /// The proved result.
+    pub headline: String,
+    /// The rules of the plan's platform.
+    pub platform_rules: Shared<Table>,
+    /// The rules of other platforms.
+    pub other_rules: Shared<Table>,
+    /// The results of the rules for each number of failures.
+    pub by_failures: Option<Shared<Table>>,
+    /// How rules are evaluated if the target is fault domains.
+    pub domains: Option<String>,
+}
+
+/// The headers of [`rules::COLUMNS`], worded for a standalone table.
+const RULE_COLUMNS: [&str; rules::COLUMNS.len()] = [
+    "Rule",
+    "Accepts the target",
+    "Most failures accepted",
+    "Target is survived",
+    "Assessment",
+];
+
+/// Names the platform's rules that agree least with the proved result, and states how they compare.
+fn rules_title(platform_rules: &[RuleComparison]) -> String {
+    let count_with = |agreement| {
+        platform_rules
+            .iter()
+            .filter(|compared| compared.agreement == agreement)
+            .count() as u64
+    };
+    let worst_first = [
+        Agreement::YesThoughNo,
+        Agreement::NoThoughYes,
+        Agreement::Undecided,
+        Agreement::Right,
+    ];
+    let Some(worst) = worst_first
+        .into_iter()
+        .find(|agreement| count_with(*agreement) > 0)
+    else {
+        return "No rule of this platform gives an answer".to_owned();
+    };
+    let worst_rules: Vec<&RuleComparison> = platform_rules
+        .iter()
+        .filter(|compared| compared.agreement == worst)
+        .collect();
+    let names = list(worst_rules.iter().map(|compared| compared.rule.name), 2);
+    if worst == Agreement::Right {
+        let result = match worst_rules
+            .iter()
+            .filter(|compared| matches!(compared.answer.says, RuleVerdict::Yes))
+            .count()
+        {
+            0 => ": the cluster is overcommitted",
+            accepting if accepting == worst_rules.len() => ": capacity is sufficient",
+            _ => " with the proved result",
+        };
+        return format!("{names} {}{result}", verb(count_with(worst), "agree"));
+    }
+    let label = rules::judgement(worst).0;
+    let is_target_met = |compared: &RuleComparison| {
+        compared.proved == Verdict::Survives && compared.stranding_order.is_none()
+    };
+    let scope = if worst == Agreement::YesThoughNo && platform_rules.iter().all(is_target_met) {
+        "beyond the target"
+    } else {
+        "here"
+    };
+    format!("{names} {} {label} {scope}", are(count_with(worst)))
+}
+
+impl WorkerRequest for CompareRules {
+    type Response = Option<RuleComparisonView>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let analysis = cache.analysis().scoped(Scope::Rules);
+        let (plan, answers, all_rules) = (
+            analysis.plan(),
+            analysis.answers()?,
+            analysis.vendor_rules(),
+        );
+        let (platform_rules, other_rules): (Vec<RuleComparison>, Vec<RuleComparison>) = all_rules
+            .iter()
+            .cloned()
+            .partition(|compared| compared.rule.applies_to(plan));
+        let table = |compared: &[RuleComparison]| {
+            let mut table = rules::comparison(answers, compared);
+            table.heads = RULE_COLUMNS.map(str::to_owned).to_vec();
+            Shared::new(table)
+        };
+        Some(RuleComparisonView {
+            title: rules_title(&platform_rules),
+            headline: match platform_rules.first() {
+                Some(rule) => rules::proved_result(answers, rule.proved),
+                None => rules::headline(answers, all_rules),
+            },
+            platform_rules: table(&platform_rules),
+            other_rules: table(&other_rules),
+            by_failures: rules::by_failures(answers, all_rules).map(Shared::new),
+            domains: rules::domains(&answers.cluster),
+        })
+    }
+}

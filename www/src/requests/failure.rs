@@ -1,0 +1,66 @@
+//! Worker requests for the worst failure, the list of failures and the outage times.
+
+use headroom::assess::Failures;
+use serde::{Deserialize, Serialize};
+
+use super::assess::select_placement;
+use super::{WorkerCache, WorkerRequest};
+use crate::report::{FailureScenarios, OutageReport, WorstFailure};
+
+/// Requests the chart of one failure in the tested placement.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DrawFailure {
+    /// The numbers of the failed hosts, from 1. An empty list selects the worst failure.
+    pub failed: Vec<u32>,
+    /// Whether the request goes to a pool worker, which has not received the refined results.
+    pub is_pooled: bool,
+}
+
+impl WorkerRequest for DrawFailure {
+    type Response = Option<WorstFailure>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let (plan, results) = if self.is_pooled {
+            cache.settled_results()
+        } else {
+            cache.results()
+        };
+        let answers = results.assessment.answers.as_ref()?;
+        let failures = Failures::new(answers, &results.levels, answers.assumed_placement());
+        Some(WorstFailure::new(plan, &failures, &self.failed))
+    }
+}
+
+/// Requests the failure scenarios within the target, worst first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ListFailures {
+    /// Whether to use the proposed placement instead of the current one.
+    pub is_planned: bool,
+}
+
+impl WorkerRequest for ListFailures {
+    type Response = Option<FailureScenarios>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let (_, results) = cache.results();
+        let answers = results.assessment.answers.as_ref()?;
+        let placement = select_placement(answers, self.is_planned);
+        Some(FailureScenarios::new(&Failures::new(
+            answers,
+            &results.levels,
+            placement,
+        )))
+    }
+}
+
+/// Requests the outage after the worst failure, and the yearly downtime.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EstimateOutage;
+
+impl WorkerRequest for EstimateOutage {
+    type Response = Option<OutageReport>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        OutageReport::new(cache.analysis())
+    }
+}

@@ -1,0 +1,259 @@
+//! Worker requests for fixes, the preview of a proposed plan, and its scripts.
+
+use headroom::Analysis;
+use headroom::format::export::{moves_between, preferences_between};
+use headroom::model::Plan;
+use headroom::report::blocks::Table;
+use headroom::settings::Effort;
+use headroom::survival::Verdict;
+use headroom_text::report::verified_headroom;
+use serde::{Deserialize, Serialize};
+
+use super::plan_io::Exported;
+use super::refine::final_levels;
+use super::{WorkerCache, WorkerRequest};
+use crate::kit::Shared;
+use crate::report::Report;
+use crate::report::change::{ChangeSummary, changed_vms_table, hosts_of};
+use crate::report::fixes::Fixes;
+
+/// Requests the ranked fixes of the plan. The best one so far arrives as a partial response.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FindFixes;
+
+impl WorkerRequest for FindFixes {
+    type Response = Fixes;
+
+    fn handle(self, cache: &mut WorkerCache, emit: &mut dyn FnMut(Fixes)) -> Fixes {
+        let analysis = cache.analysis();
+        let plan = analysis.plan();
+        let advice = analysis.next_actions(&mut |so_far| {
+            let best = so_far.actions.first();
+            if best.is_some_and(|best| best.then.improves_on(&so_far.now)) {
+                emit(Fixes::new(plan, so_far, 1));
+            }
+        });
+        advice
+            .map(|advice| Fixes::new(plan, advice, usize::MAX))
+            .unwrap_or_default()
+    }
+}
+
+/// Assesses a proposal. The plan sent with the request is the proposed plan, and the field is the
+/// current plan.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct AssessProposal(pub Shared<Plan>);
+
+/// A proposed plan's results.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct ProposalPreview {
+    /// The differences from the current plan.
+    pub change: ChangeSummary,
+    /// Every VM that moves or gets a restart preference.
+    pub vms: Shared<Table>,
+    /// The names of the hosts that do not exist yet.
+    pub new_hosts: Vec<String>,
+    /// The assessment of the proposed plan.
+    pub report: Report,
+    /// How many VMs can be added with no other change, in the current and in the proposed plan.
+    pub headroom: [String; 2],
+}
+
+impl WorkerRequest for AssessProposal {
+    type Response = ProposalPreview;
+
+    /// Searches longer than the first assessment only while that could change the status.
+    fn handle(
+        self,
+        cache: &mut WorkerCache,
+        _: &mut dyn FnMut(ProposalPreview),
+    ) -> ProposalPreview {
+        let (plan, results) = cache.settled_results();
+        let thorough = Effort::thorough(plan);
+        let may_be_full = results
+            .assessment
+            .answers
+            .as_ref()
+            .filter(|answers| answers.headroom.at_least == 0 && answers.can_refine());
+        if let Some(refined) = may_be_full.map(|answers| answers.refine(thorough)) {
+            results.apply_refinement(plan, refined);
+        }
+        if let Some(answers) = &results.assessment.answers
+            && answers.capacity_in(&results.levels).0 == Verdict::Undecided
+        {
+            results.levels = final_levels(answers, thorough);
+        }
+        let hosts = hosts_of(plan).map(|(name, _)| name);
+        let current = Analysis::new(&self.0, thorough);
+        ProposalPreview {
+            new_hosts: hosts
+                .filter(|name| self.0.host_index(name).is_none())
+                .map(|name| plan.host_label(&name).to_owned())
+                .collect(),
+            change: ChangeSummary::between(&self.0, plan),
+            vms: Shared::new(changed_vms_table(&self.0, plan)),
+            headroom: [
+                current.settled(false),
+                Analysis::from_assessment(plan, &results.assessment, thorough),
+            ]
+            .map(|analysis| verified_headroom(analysis.headroom()).number),
+            report: Report::new(plan, results),
+        }
+    }
+}
+
+/// A kind of script that carries out a change.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ScriptKind {
+    /// Moves VMs.
+    Moves,
+    /// Installs restart preferences.
+    Preferences,
+}
+
+/// Requests the script that turns the current plan into a proposed one. The response is `None` if
+/// there is no such script.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ToScript {
+    /// Which script.
+    pub kind: ScriptKind,
+    /// The proposed plan.
+    pub proposed: Shared<Plan>,
+}
+
+impl WorkerRequest for ToScript {
+    type Response = Option<Exported>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let (current, proposed) = (cache.plan(), &*self.proposed);
+        let script = match self.kind {
+            ScriptKind::Moves => moves_between(&current, proposed),
+            ScriptKind::Preferences => {
+                preferences_between(&current, proposed, Effort::thorough(proposed))
+            }
+        };
+        script.map(Exported::from)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use headroom::SummaryStatus;
+    use headroom::model::{CheckKind, ImportNote, NoteResult, Witness};
+    use headroom::model::{HostGroup, PlatformId, VmGroup, VmOverhead};
+    use headroom::units::Memory;
+
+    use super::*;
+    use crate::requests::run_sync;
+
+    /// Three hosts of 64 GiB. Each VM is given as `(memory in GiB, host number)`.
+    fn cluster(platform: PlatformId, vms: &[(u64, u32)]) -> Plan {
+        let mut plan = Plan::empty("", platform);
+        plan.hosts.push(HostGroup {
+            count: 3,
+            ..HostGroup::new("node1", Memory::from_gib(64), 16)
+        });
+        for (index, (gib, host)) in vms.iter().enumerate() {
+            plan.vms.push(VmGroup {
+                current_hosts: vec![format!("node{host}")],
+                ..VmGroup::new(&format!("vm{index}"), Memory::from_gib(*gib), 2)
+            });
+        }
+        plan
+    }
+
+    #[test]
+    fn every_fix_has_the_status_of_its_preview_and_none_is_unsafe() {
+        let misplaced = cluster(PlatformId::HyperV2022, &[(44, 1), (24, 2), (24, 3)]);
+        let full = cluster(PlatformId::HyperV2022, &[(44, 1), (44, 2), (44, 3)]);
+        let mut without_ha = full.clone();
+        without_ha.policy.ha_enabled = Some(false);
+        let mut pair = cluster(PlatformId::Proxmox, &[(8, 1), (8, 2)]);
+        (pair.hosts[0].count, pair.policy.witness) = (2, Some(Witness::None));
+        let options = run_sync(FindFixes, &misplaced).options;
+        assert!(
+            options
+                .iter()
+                .any(|option| option.change.title == "Add one 64 GiB host")
+        );
+        for (plan, title) in [
+            (misplaced, "Move 1 VM"),
+            (full, "Add memory to each host"),
+            (without_ha, "Turn on HA, add memory to each host"),
+            (pair, "Add a quorum device"),
+        ] {
+            let fixes = run_sync(FindFixes, &plan);
+            assert_eq!(fixes.options[0].change.title, title);
+            for option in fixes.options {
+                assert_ne!(option.status, SummaryStatus::NotSafe);
+                let proposed = option.plan.expect("a plan");
+                let preview = run_sync(AssessProposal(Shared::new(plan.clone())), &proposed);
+                let answers = preview.report.answers.expect("no errors");
+                assert_eq!(answers.verdict.summary.status, option.status, "{title}");
+                assert_eq!(preview.change, option.change);
+            }
+        }
+    }
+
+    #[test]
+    fn a_fix_that_needs_a_new_import_has_no_preview() {
+        let mut plan = cluster(PlatformId::HyperV2022, &[(8, 1), (8, 2)]);
+        plan.import_notes.push(ImportNote {
+            result: NoteResult::Unread,
+            ..ImportNote::read(CheckKind::Rules)
+        });
+        let best = &run_sync(FindFixes, &plan).options[0];
+        assert_eq!(best.change.title, "Import the missing placement rules");
+        assert_eq!(best.plan, None);
+    }
+
+    #[test]
+    fn the_script_of_a_fix_makes_the_moves_that_it_lists() {
+        let plan = cluster(PlatformId::HyperV2022, &[(44, 1), (24, 2), (24, 3)]);
+        let best = run_sync(FindFixes, &plan).options.remove(0);
+        let (line, proposed) = (&best.change.lines[0], best.plan.expect("a plan"));
+        let kind = ScriptKind::Moves;
+        let script = run_sync(ToScript { kind, proposed }, &plan).expect("a script");
+        let (from, to) = line.detail.split_once(" → ").expect("a move");
+        let step = format!("Name = '{}'; From = '{from}'; To = '{to}'", line.subject);
+        assert!(script.text.contains(&step), "{step}: {}", script.text);
+    }
+
+    #[test]
+    fn the_script_of_a_fix_installs_the_preferences_that_it_lists() {
+        let vms = [(10, 1), (36, 1), (20, 2), (44, 3)];
+        let mut plan = cluster(PlatformId::KvmPacemaker, &vms);
+        plan.hosts[0].reserve = Some(Memory::ZERO);
+        plan.policy.vm_overhead = Some(VmOverhead::Fixed(Memory::ZERO));
+        let mut options = run_sync(FindFixes, &plan).options.into_iter();
+        let fix = options.find(|option| option.change.has_preferences);
+        let fix = fix.expect("a fix with preferences");
+        let (kind, proposed) = (ScriptKind::Preferences, fix.plan.expect("a plan"));
+        let with_preferences = proposed
+            .vms
+            .iter()
+            .filter(|vm| !vm.preferred_owners.is_empty());
+        let with_preferences: Vec<VmGroup> = with_preferences.cloned().collect();
+        let request = ToScript { kind, proposed };
+        let script = run_sync(request.clone(), &plan).expect("a script");
+        // VMs that the change adds need the same script.
+        plan.vms.clear();
+        assert!(ChangeSummary::between(&plan, &request.proposed).has_preferences);
+        assert_eq!(
+            run_sync(request, &plan).expect("a script").text,
+            script.text
+        );
+        let steps: Vec<&str> = script
+            .text
+            .lines()
+            .filter(|line| line.trim_start().starts_with("prefer "))
+            .collect();
+        assert_eq!(steps.len(), with_preferences.len(), "{}", script.text);
+        for (step, vm) in steps.iter().zip(&with_preferences) {
+            assert!(
+                step.contains(&vm.name) && step.contains(&vm.preferred_owners[1]),
+                "{step}"
+            );
+        }
+    }
+}

@@ -1,0 +1,371 @@
+//! Worker requests for the clusters of an export.
+//!
+//! The inventory module turns the tables into plans ([`ImportEachCluster`],
+//! [`ImportEarlierExport`]). Each plan is then a separate request ([`RateCluster`],
+//! [`FindNextStep`]), so that workers run in parallel.
+
+use headroom::advice::fixes::step::Cost;
+use headroom::base::problem::Problem;
+use headroom::format::export::ordered_moves;
+use headroom::format::import::{
+    ClusterOpened, DecodedInput, ImportedClusters, Options, decode_files, open_each,
+    open_each_plan, plans_in,
+};
+use headroom::format::report::fleet::row;
+use headroom::model::Plan;
+use headroom::report::blocks::Table;
+use headroom::report::fleet::{Fleet, FleetCluster};
+use headroom::report::utilization::Utilization;
+use headroom::units::Memory;
+use headroom::validate::check;
+use serde::{Deserialize, Serialize};
+
+use super::{WorkerCache, WorkerRequest};
+use crate::kit::Shared;
+use crate::report::fixes::Fixes;
+use crate::state::open::OpenError;
+
+/// An imported cluster.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Member {
+    /// The name, which is also that of its plan.
+    pub name: String,
+    /// The plan, or why there is none.
+    pub plan: Result<Shared<Plan>, String>,
+    /// Messages about data that the import assumed or skipped in this cluster.
+    pub warnings: Vec<String>,
+    /// Whether the plan was edited after its import.
+    pub is_edited: bool,
+}
+
+impl Member {
+    fn new(plan: Plan, problems: &[Problem]) -> Member {
+        Member {
+            name: plan.name.clone(),
+            plan: Ok(Shared::new(plan)),
+            warnings: messages(problems),
+            is_edited: false,
+        }
+    }
+
+    fn unreadable(name: String, problem: Problem) -> Member {
+        Member {
+            name,
+            plan: Err(problem.cause),
+            warnings: Vec::new(),
+            is_edited: false,
+        }
+    }
+}
+
+fn messages(problems: &[Problem]) -> Vec<String> {
+    problems.iter().map(Problem::to_string).collect()
+}
+
+/// The clusters imported from an inventory export.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize)]
+pub struct Export {
+    pub members: Vec<Member>,
+    /// Import warnings that apply to all clusters.
+    pub warnings: Vec<String>,
+    /// The inputs of the client report, as `(name, value)` pairs.
+    pub report: Vec<(String, String)>,
+}
+
+impl From<ImportedClusters> for Export {
+    fn from(imported: ImportedClusters) -> Export {
+        let member = |ClusterOpened { cluster, opened }: ClusterOpened| match opened {
+            Ok(mut opened) => {
+                opened.plan.name = cluster.display_label();
+                Member::new(opened.plan, &opened.problems)
+            }
+            Err(problem) => Member::unreadable(cluster.display_label(), problem),
+        };
+        Export {
+            members: imported.clusters.into_iter().map(member).collect(),
+            warnings: messages(&imported.problems),
+            report: Vec::new(),
+        }
+    }
+}
+
+/// Imports each cluster separately.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ImportEachCluster {
+    /// The import options, as URL-encoded form fields.
+    pub form: String,
+}
+
+impl WorkerRequest for ImportEachCluster {
+    /// The clusters, and the column mappings to remember.
+    type Response = Result<(Export, String), OpenError>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let options = cache.tables.options(&self.form);
+        let imported = cache
+            .tables
+            .parsed
+            .open_each(&options)
+            .map_err(OpenError::from_problem)?;
+        let mappings = Options::merge_mappings(&self.form, &cache.tables.saved_mappings);
+        Ok((imported.into(), mappings))
+    }
+}
+
+/// Imports the clusters of an earlier export. The files are sent with the request.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ImportEarlierExport {
+    /// The options of the current export, so that both are read the same way.
+    pub form: String,
+}
+
+impl WorkerRequest for ImportEarlierExport {
+    type Response = Result<Vec<Member>, OpenError>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let (files, _) = cache.tables.take_files(&mut |_| {});
+        let imported = match plans_in(&files) {
+            Some((_, texts)) => open_each_plan(&texts),
+            None => match decode_files(files).map_err(OpenError::from_problem)? {
+                DecodedInput::Plan(opened) => return Ok(vec![Member::new(opened.plan, &[])]),
+                DecodedInput::Sources(sources) => {
+                    let options = cache.tables.options(&self.form);
+                    open_each(&sources, &options).map_err(OpenError::from_problem)?
+                }
+            },
+        };
+        Ok(Export::from(imported).members)
+    }
+}
+
+/// The status of a cluster, and its utilization.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct Rating {
+    pub row: FleetCluster,
+    /// The percentage of memory in use after the target failures, if any capacity remains.
+    pub utilization: Option<u64>,
+    /// The number of failures to tolerate.
+    pub target: u32,
+    /// The assumption about VMs whose host is unknown, if there are any.
+    pub assumed_placement: Option<String>,
+}
+
+impl Rating {
+    /// The rating of a cluster that cannot be assessed.
+    pub fn unassessed(name: &str, cause: &str) -> Rating {
+        Rating {
+            row: FleetCluster::unanswered(name, cause.to_owned()),
+            utilization: None,
+            target: 1,
+            assumed_placement: None,
+        }
+    }
+}
+
+/// Assesses the plan of one cluster.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct RateCluster;
+
+impl WorkerRequest for RateCluster {
+    type Response = Rating;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Rating)) -> Rating {
+        let plan = cache.plan();
+        let cluster = check(&plan).cluster;
+        let cluster = cluster.as_ref();
+        Rating {
+            row: row(&plan.name, &plan),
+            utilization: cluster.and_then(|cluster| Utilization::new(cluster).percent()),
+            target: cluster.map_or(1, |cluster| cluster.failures),
+            assumed_placement: cluster
+                .filter(|cluster| {
+                    cluster
+                        .vms
+                        .iter()
+                        .any(|vm| vm.unit.is_some() && vm.current_host().is_none())
+                })
+                .map(|_| {
+                    "VMs without a known host are assumed to be spread over the hosts.".to_owned()
+                }),
+        }
+    }
+}
+
+/// The maximum number of fixes that a report lists for each cluster.
+const MAX_FIXES: usize = 3;
+
+/// The first fix that a cluster's overview recommends.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct NextStep {
+    pub title: String,
+    /// Whether it takes only settings and moves.
+    pub is_free: bool,
+    /// Whether it takes a purchase.
+    pub is_purchase: bool,
+    /// Whether every check passes afterward, without another import.
+    pub is_complete: bool,
+    /// The hosts and the installed memory that it adds.
+    pub added: (u64, Memory),
+    /// The fix and its main alternatives, without their plans.
+    pub fixes: Shared<Fixes>,
+    /// Every move in order, if the fix only summarizes them.
+    pub moves: Option<Shared<Table>>,
+}
+
+/// Finds the next step for the plan of one cluster.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct FindNextStep;
+
+impl WorkerRequest for FindNextStep {
+    const IS_OPTIONAL: bool = true;
+
+    /// `None` if no fix was found.
+    type Response = Option<NextStep>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let analysis = cache.analysis();
+        let advice = analysis.next_actions(&mut |_| {})?;
+        let (current, action) = (analysis.plan(), advice.actions.first()?);
+        let mut fixes = Fixes::new(current, advice, MAX_FIXES);
+        let best = fixes.options.first()?.clone();
+        fixes.options.iter_mut().for_each(|fix| fix.plan = None);
+        let installed_memory = |plan: &Plan| {
+            let groups = plan
+                .hosts
+                .iter()
+                .map(|host| host.memory.times(host.count.into()));
+            groups.fold(Memory::ZERO, Memory::plus)
+        };
+        let moves = best
+            .change
+            .is_unordered
+            .then(|| ordered_moves(current, &action.plan));
+        let moves = moves.flatten().map(|steps| {
+            let rows = steps
+                .into_iter()
+                .map(|row| vec![row.step, row.vm, row.from, row.to, row.downtime]);
+            let caption = format!("Moves in {}, in order", current.name);
+            Shared::new(Table::new(
+                caption,
+                ["Step", "VM", "From", "To", "Downtime"],
+                rows,
+            ))
+        });
+        (!best.is_optional).then(|| NextStep {
+            title: best.change.title,
+            is_free: best.is_free,
+            is_purchase: action.cost() == Some(Cost::Purchase),
+            is_complete: best.status.recovers() && best.plan.is_some(),
+            added: (
+                action
+                    .plan
+                    .host_count()
+                    .saturating_sub(current.host_count()),
+                installed_memory(&action.plan).minus(installed_memory(current)),
+            ),
+            fixes: Shared::new(fixes),
+            moves,
+        })
+    }
+}
+
+/// Assesses the clusters of an earlier export.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct RateFleet(pub Vec<Member>);
+
+impl WorkerRequest for RateFleet {
+    type Response = Fleet;
+
+    fn handle(self, _: &mut WorkerCache, _: &mut dyn FnMut(Fleet)) -> Fleet {
+        let rows = self.0.into_iter().map(|member| match member.plan {
+            Ok(plan) => row(&member.name, &plan),
+            Err(cause) => FleetCluster::unanswered(&member.name, cause),
+        });
+        Fleet::new(rows.collect())
+    }
+}
+
+#[cfg(test)]
+pub(crate) use tests::{TWO_CLUSTERS, read_file, two_cluster_export};
+
+#[cfg(test)]
+mod tests {
+    use headroom::base::Status;
+    use headroom::report::fleet::Fleet;
+    use test_support::wording;
+
+    use super::{Export, FindNextStep, ImportEarlierExport, RateCluster, RateFleet};
+    use crate::requests::fixes::FindFixes;
+    use crate::requests::inventory::{ImportProgress, ReadFiles};
+    use crate::requests::{WorkerCache, WorkerRequest, run_sync};
+
+    pub const TWO_CLUSTERS: &str = "Cluster,Host,Memory (GiB),Cores\nA,a1,64,16\nA,a2,64,16\nB,b1,64,16\nB,b2,64,16\n\n\
+                                    Cluster,VM,Memory (GiB),vCPUs,Host\nA,mail,40,2,a1\nB,web,40,2,b1\nB,files,40,2,b2\n";
+
+    fn cache_with_file(text: &str) -> WorkerCache {
+        let mut cache = WorkerCache::default();
+        cache.tables.add(String::new(), text.into());
+        cache
+    }
+
+    /// Reads `text` as if the user had dropped it as a file.
+    pub fn read_file(text: &str) -> ImportProgress {
+        let request = ReadFiles {
+            saved_mappings: String::new(),
+            has_user_plan: false,
+            form: None,
+        };
+        request.handle(&mut cache_with_file(text), &mut |_| {})
+    }
+
+    /// Cluster A is tight, and B is not safe.
+    pub fn two_cluster_export() -> Export {
+        match read_file(TWO_CLUSTERS) {
+            ImportProgress::Fleet(export) | ImportProgress::Clusters(export) => export,
+            other => panic!("{other:?}"),
+        }
+    }
+
+    #[test]
+    fn clusters_are_rated_and_compared_with_an_earlier_export() {
+        let _wording = wording::snapshot!();
+        let members = two_cluster_export().members;
+        let plans = members.iter().map(|member| member.plan.as_ref().unwrap());
+        let ratings: Vec<_> = plans.map(|plan| run_sync(RateCluster, plan)).collect();
+        let is_overcommitted = ratings
+            .iter()
+            .map(|rating| rating.utilization.unwrap() > 100);
+        assert_eq!(is_overcommitted.collect::<Vec<_>>(), [false, true]);
+        let fleet = Fleet::new(ratings.into_iter().map(|rating| rating.row).collect());
+        let actual: Vec<_> = fleet
+            .clusters
+            .iter()
+            .map(|cluster| (cluster.name.as_str(), cluster.survives, cluster.status))
+            .collect();
+        assert_eq!(
+            actual,
+            [
+                ("B", Some(0), Status::Broken),
+                ("A", Some(1), Status::Tight)
+            ]
+        );
+        let before = TWO_CLUSTERS.replace("B,files,40,2,b2\n", "");
+        let form = String::new();
+        let before =
+            ImportEarlierExport { form }.handle(&mut cache_with_file(&before), &mut |_| {});
+        let before = RateFleet(before.unwrap()).handle(&mut WorkerCache::default(), &mut |_| {});
+        let changes = fleet.changes(&before);
+        wording::check(&changes.join("\n"), &["B", "files", "40 GiB"]);
+    }
+
+    #[test]
+    fn a_cluster_without_enough_memory_needs_a_purchase() {
+        let plan = two_cluster_export().members[1].plan.clone().unwrap();
+        let step = run_sync(FindNextStep, &plan).unwrap();
+        assert!(!step.is_free);
+        assert_eq!(
+            step.title,
+            run_sync(FindFixes, &plan).options[0].change.title
+        );
+    }
+}

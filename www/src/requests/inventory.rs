@@ -1,0 +1,234 @@
+//! Worker requests that read, preview and import an inventory. The worker caches the tables between
+//! steps.
+//!
+//! The files are in the cache before [`ReadFiles`] is sent. A plan, a link or an export with
+//! several clusters opens immediately, and other tables produce a preview. [`UpdatePreview`]
+//! rebuilds the preview with other options, and [`ImportPlan`] imports the tables. The first two
+//! report their progress.
+//!
+//! The plan sent with these requests is the *user plan*, which is the open plan without any
+//! unchanged example data.
+
+mod preview;
+
+use headroom::base::problem::Problem;
+use headroom::format::import::{
+    Content, DecodedInput, File, Kind, Opened, Options, Progress, ReportedSlots,
+    add_slot_comparison, decode_files_with_progress, detect_and_open_text, open_each_plan,
+    plans_in, without_example_data,
+};
+use headroom::format::{document, link, plans};
+use headroom::report::blocks::TextSection;
+use headroom_import::InventoryCache;
+use serde::{Deserialize, Serialize};
+
+use self::preview::preview;
+pub use self::preview::{ImportPreview, InputGroup};
+use super::fleet::Export;
+use super::fleet_file::FleetFile;
+use super::{WorkerCache, WorkerRequest};
+use crate::state::open::{OpenError, OpenResult};
+
+/// The progress or the result of reading files.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub enum ImportProgress {
+    /// This share of the work is done.
+    Reading(f64),
+    /// A plan, a link, or an error.
+    Opened(Box<OpenResult>),
+    /// A backup of a browser's plans.
+    Backup(Vec<String>),
+    /// A fleet file.
+    Fleet(Export),
+    /// Tables with several clusters that need no input from the user.
+    Clusters(Export),
+    /// Tables whose import the user must confirm.
+    Preview(Box<ImportPreview>),
+}
+
+/// Reads the files.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ReadFiles {
+    /// The column mappings of earlier imports.
+    pub saved_mappings: String,
+    /// Whether a user plan was sent with the request.
+    pub has_user_plan: bool,
+    /// The options of an import that the user wants to revise. They always produce a preview.
+    pub form: Option<String>,
+}
+
+impl WorkerRequest for ReadFiles {
+    type Response = ImportProgress;
+
+    fn handle(
+        self,
+        cache: &mut WorkerCache,
+        emit: &mut dyn FnMut(ImportProgress),
+    ) -> ImportProgress {
+        let user_plan = self.has_user_plan.then(|| cache.plan());
+        let mut emit = |fraction| emit(ImportProgress::Reading(fraction));
+        let (files, done) = cache.tables.take_files(&mut emit);
+        // Scale the remaining progress to the range that unpacking has left.
+        let mut emit = |fraction| emit(done + (1.0 - done) * fraction);
+        let mut progress = Progress::new(&mut emit);
+        match plans_in(&files) {
+            Some((plans::Kind::Stored, texts)) => return ImportProgress::Backup(texts),
+            Some((plans::Kind::Fleet, texts)) => {
+                let file = files.iter().filter_map(text_of).find_map(FleetFile::parse);
+                // Only files from the web app have cluster records. Names in other files may need
+                // numbering.
+                return ImportProgress::Fleet(
+                    match file.filter(|file| !file.clusters.is_empty()) {
+                        Some(file) => file.into_export(document::decode),
+                        None => open_each_plan(&texts).into(),
+                    },
+                );
+            }
+            None => {}
+        }
+        let is_link = files.iter().filter_map(text_of).any(link::looks_like_link);
+        // Parsing a text takes about as long as reading its rows.
+        let is_text = |file: &File| matches!(file.content, Content::Bytes(_));
+        progress.step_until(if files.iter().any(is_text) { 0.5 } else { 0.05 });
+        match decode_files_with_progress(files, &mut progress) {
+            Ok(DecodedInput::Sources(sources)) => {
+                cache.tables.parsed = InventoryCache::new(sources);
+                cache.tables.saved_mappings = self.saved_mappings;
+                progress.step_until(0.95);
+                let form = self.form.as_deref().unwrap_or_default();
+                match preview(&mut cache.tables, form, user_plan.as_ref(), &mut progress) {
+                    (_, Some(clusters)) if self.form.is_none() => {
+                        ImportProgress::Clusters(clusters.into())
+                    }
+                    (preview, _) => ImportProgress::Preview(Box::new(preview)),
+                }
+            }
+            Ok(DecodedInput::Plan(opened)) => {
+                ImportProgress::Opened(convert_result(Ok(*opened), is_link).into())
+            }
+            Err(problem) => ImportProgress::Opened(convert_result(Err(problem), is_link).into()),
+        }
+    }
+}
+
+/// Previews the import with the options of a form.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct UpdatePreview {
+    /// The options, as URL-encoded form fields.
+    pub form: String,
+    /// Whether a user plan was sent with the request.
+    pub has_user_plan: bool,
+}
+
+impl WorkerRequest for UpdatePreview {
+    type Response = ImportProgress;
+
+    fn handle(
+        self,
+        cache: &mut WorkerCache,
+        emit: &mut dyn FnMut(ImportProgress),
+    ) -> ImportProgress {
+        let user_plan = self.has_user_plan.then(|| cache.plan());
+        let mut emit = |fraction| emit(ImportProgress::Reading(fraction));
+        let progress = &mut Progress::new(&mut emit);
+        let (preview, _) = preview(&mut cache.tables, &self.form, user_plan.as_ref(), progress);
+        ImportProgress::Preview(Box::new(preview))
+    }
+}
+
+/// Adds the comparison with vCenter's HA slots to a preview. It needs the solver, which the module
+/// that reads inventories does not contain.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct CompareSlots {
+    /// The preview without the comparison.
+    pub outcome: TextSection,
+    /// The slot values reported by vCenter.
+    pub slots: Box<ReportedSlots>,
+}
+
+impl WorkerRequest for CompareSlots {
+    type Response = TextSection;
+
+    fn handle(mut self, _: &mut WorkerCache, _: &mut dyn FnMut(TextSection)) -> TextSection {
+        add_slot_comparison(&mut self.outcome, &self.slots);
+        self.outcome
+    }
+}
+
+/// Imports the tables as one plan.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ImportPlan {
+    /// The options, as URL-encoded form fields.
+    pub form: String,
+    /// Whether a user plan was sent with the request.
+    pub has_user_plan: bool,
+}
+
+/// The result of an import.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct PlanImport {
+    /// The plan, or why there is none.
+    pub result: OpenResult,
+    /// The column mappings to remember.
+    pub saved_mappings: String,
+}
+
+impl WorkerRequest for ImportPlan {
+    type Response = PlanImport;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(PlanImport)) -> PlanImport {
+        let user_plan = self.has_user_plan.then(|| cache.plan());
+        let options = cache.tables.options(&self.form);
+        let opened = cache.tables.parsed.open(
+            &options,
+            user_plan.as_ref(),
+            &mut Progress::new(&mut |_| {}),
+        );
+        PlanImport {
+            result: convert_result(opened, false),
+            saved_mappings: Options::merge_mappings(&self.form, &cache.tables.saved_mappings),
+        }
+    }
+}
+
+/// Reads spreadsheet rows with column headers, to be added to the request's plan.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ReadRows {
+    /// The pasted text.
+    pub text: String,
+}
+
+impl WorkerRequest for ReadRows {
+    type Response = OpenResult;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(OpenResult)) -> OpenResult {
+        let current = cache.plan();
+        let opened = detect_and_open_text(&self.text, Some(&current));
+        // Return only the pasted rows, because the tables already contain the others.
+        let rows = opened.map(|opened| Opened {
+            plan: without_example_data(&opened.plan, &[current]).unwrap_or(opened.plan),
+            ..opened
+        });
+        convert_result(rows, false)
+    }
+}
+
+fn text_of(file: &File) -> Option<&str> {
+    match &file.content {
+        Content::Bytes(bytes) => std::str::from_utf8(bytes).ok(),
+        _ => None,
+    }
+}
+
+/// Converts the result of an import. `is_link` is true if the text looks like a link.
+fn convert_result(opened: Result<Opened, Problem>, is_link: bool) -> OpenResult {
+    let is_link = is_link || matches!(&opened, Ok(opened) if opened.kind == Kind::Link);
+    match opened {
+        Ok(opened) => OpenResult::from_opened(opened, is_link),
+        Err(problem) => OpenResult {
+            is_link,
+            outcome: Err(OpenError::from_problem(problem)),
+            ..OpenResult::default()
+        },
+    }
+}

@@ -1,0 +1,314 @@
+//! Builds the content of the import dialog, and decides whether the dialog is needed.
+//!
+//! A *question* is a group of inputs whose values the files do not determine, so the dialog always
+//! shows it.
+
+use headroom::base::problem::Problem;
+use headroom::base::words::{counted, vms};
+use headroom::format::code;
+use headroom::format::import::{
+    Choice, ClusterSelection, Controls, Draft, ImportedClusters, Input, Opened, Options, Progress,
+    ReportedSlots,
+};
+use headroom::model::{ImportNote, NoteResult, Plan};
+use headroom::report::blocks::TextSection;
+use headroom::settings::value::Kind;
+use headroom::units::Memory;
+use serde::{Deserialize, Serialize};
+
+use crate::requests::tables::{EACH_CLUSTER, ImportCache};
+
+/// The legend of the group with the platform.
+const PLATFORM: &str = "Platform";
+
+/// The names of the inputs for missing host sizes.
+const HOST_MEMORY: &str = "host-memory";
+const HOST_CORES: &str = "host-cores";
+
+/// The result that an import with the current options would have.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct ImportPreview {
+    /// The result in one sentence, or why nothing can be imported.
+    pub headline: String,
+    /// Further sentences that must be read with the headline.
+    pub notes: Vec<String>,
+    /// The findings that affect a check of the verdict.
+    pub findings: Vec<ImportNote>,
+    /// The names of the inputs with an invalid value, each with its error.
+    pub errors: Vec<(String, String)>,
+    pub can_import: bool,
+    /// The number of clusters, if each is imported separately.
+    pub separate_clusters: Option<usize>,
+    pub groups: Vec<InputGroup>,
+    /// The number of warnings in the details.
+    pub warnings: usize,
+    /// The warnings, the tables found and the ignored columns.
+    pub details: TextSection,
+    /// vCenter's HA slots, which the main module adds to the details.
+    pub slots: Option<Box<ReportedSlots>>,
+}
+
+/// A group of inputs.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct InputGroup {
+    pub controls: Controls,
+    /// Whether the user should review this group. Other groups are shown on demand.
+    pub is_question: bool,
+}
+
+/// Builds the preview. Also returns the imported clusters if there are several and they need no
+/// input from the user.
+pub fn preview(
+    tables: &mut ImportCache,
+    form: &str,
+    user_plan: Option<&Plan>,
+    progress: &mut Progress<'_>,
+) -> (ImportPreview, Option<ImportedClusters>) {
+    let options = tables.options(form);
+    let Draft {
+        preview,
+        note,
+        slots,
+    } = tables.parsed.preview(&options, user_plan, progress);
+    let mut result = ImportPreview {
+        headline: preview.outcome.headline,
+        notes: Vec::new(),
+        findings: Vec::new(),
+        errors: input_errors(&options),
+        can_import: false,
+        separate_clusters: None,
+        groups: input_groups(preview.controls, preview.clusters),
+        warnings: 0,
+        details: TextSection {
+            headline: String::new(),
+            blocks: preview.outcome.blocks,
+        },
+        slots: slots.map(Box::new),
+    };
+    if preview.clusters < 2 || options.cluster != ClusterSelection::Undecided {
+        let ignore_progress = &mut |_| {};
+        let opened = tables
+            .parsed
+            .open(&options, user_plan, &mut Progress::new(ignore_progress));
+        result.notes.extend(note);
+        result.describe_plan(&opened, &options);
+        return (result, None);
+    }
+    let imported = tables.parsed.open_each(&options);
+    result.describe_clusters(&imported, &options);
+    let has_hosts = |imported: &ImportedClusters| {
+        opened_plans(imported).any(|opened| !opened.plan.hosts.is_empty())
+    };
+    let needs_input = result
+        .groups
+        .iter()
+        .any(|group| requires_input(&group.controls));
+    let imported = imported
+        .ok()
+        .filter(|imported| !needs_input && has_hosts(imported));
+    (result, imported)
+}
+
+/// Validates the entered host sizes, and returns `(input name, error)` pairs.
+fn input_errors(options: &Options) -> Vec<(String, String)> {
+    let sizes = [
+        (HOST_MEMORY, Kind::Memory, &options.host_memory),
+        (HOST_CORES, Kind::Whole, &options.host_cores),
+    ];
+    let entered = sizes.into_iter().filter(|(.., text)| !text.is_empty());
+    let errors = entered.filter_map(|(name, kind, text)| {
+        let error = kind.parse(text, Memory::from_gib(1)).err()?;
+        Some((name.to_owned(), error))
+    });
+    errors.collect()
+}
+
+fn opened_plans(imported: &ImportedClusters) -> impl Iterator<Item = &Opened> {
+    imported.clusters.iter().flat_map(|cluster| &cluster.opened)
+}
+
+impl ImportPreview {
+    fn describe_plan(&mut self, opened: &Result<Opened, Problem>, options: &Options) {
+        let Ok(opened @ Opened { plan, problems, .. }) = opened else {
+            return;
+        };
+        let findings = plan.import_notes.iter();
+        let findings = findings.filter(|note| note.result != NoteResult::Read);
+        self.findings = findings.cloned().collect();
+        self.can_import = self.errors.is_empty();
+        self.warnings = problems.len();
+        self.prompt_for_platform(std::iter::once(opened), options);
+    }
+
+    fn describe_clusters(
+        &mut self,
+        imported: &Result<ImportedClusters, Problem>,
+        options: &Options,
+    ) {
+        let imported = match imported {
+            Ok(imported) => imported,
+            Err(problem) => return self.notes.push(problem.action.clone()),
+        };
+        let total = |count_in: fn(&Plan) -> u64| {
+            opened_plans(imported)
+                .map(|opened| count_in(&opened.plan))
+                .sum()
+        };
+        self.headline = format!(
+            "The export has {} with {} and {}.",
+            counted(imported.clusters.len() as u64, "cluster", "clusters"),
+            counted(total(Plan::host_count), "host", "hosts"),
+            vms(total(Plan::vm_count)),
+        );
+        self.can_import = self.errors.is_empty();
+        self.warnings = imported.problems.len();
+        self.separate_clusters = Some(imported.clusters.len());
+        self.prompt_for_platform(opened_plans(imported), options);
+        // Merging with the open plan and naming the plan do not apply to separate clusters.
+        for group in &mut self.groups {
+            let inputs = &mut group.controls.inputs;
+            inputs.retain(|input| !["present", "plan-name"].contains(&input.name.as_str()));
+        }
+        self.groups
+            .retain(|group| !group.controls.inputs.is_empty());
+    }
+
+    /// Makes the platform a question if one of the plans only assumes it.
+    fn prompt_for_platform<'a>(
+        &mut self,
+        mut plans: impl Iterator<Item = &'a Opened>,
+        options: &Options,
+    ) {
+        let is_assumption = |problem: &Problem| problem.code.0 == code::ASSUMED_PLATFORM;
+        let assumed = plans.find(|opened| opened.problems.iter().any(is_assumption));
+        let mut groups = self.groups.iter_mut();
+        let Some(group) = groups.find(|group| group.controls.legend == PLATFORM) else {
+            return;
+        };
+        group.is_question = assumed.is_some() || options.platform.is_some();
+        if let Some((assumed, input)) = assumed.zip(group.controls.inputs.first_mut())
+            && let Choice::One(values, _) = &mut input.choice
+            && let Some((_, default)) = values.first_mut()
+        {
+            *default = format!("{} (assumed)", assumed.plan.platform.facts().name);
+        }
+    }
+}
+
+/// Gives the platform its own group, and turns the cluster radio buttons into a dropdown.
+fn input_groups(all_controls: Vec<Controls>, cluster_count: usize) -> Vec<InputGroup> {
+    let mut groups = Vec::new();
+    let mut legends = Vec::new();
+    for mut controls in all_controls {
+        // The dialog identifies a group by its legend, which the tables of one text would share.
+        legends.push(controls.legend.clone());
+        let occurrences = legends
+            .iter()
+            .filter(|legend| **legend == controls.legend)
+            .count();
+        if occurrences > 1 {
+            controls.legend = format!("{} ({occurrences})", controls.legend);
+        }
+        let is_named = |input: &Input, name: &str| input.name == name;
+        let is_cluster = controls
+            .inputs
+            .iter()
+            .any(|input| is_named(input, "cluster"));
+        let has_host_choice = controls.inputs.iter().any(|input| is_named(input, "hosts"));
+        if is_cluster {
+            controls.inputs = vec![cluster_dropdown(&controls.inputs, cluster_count)];
+        }
+        let mut inputs = controls.inputs.iter();
+        if let Some(index) = inputs.position(|input| is_named(input, "platform")) {
+            let controls = Controls {
+                legend: PLATFORM.to_owned(),
+                inputs: vec![controls.inputs.remove(index)],
+                closed: false,
+            };
+            groups.push(InputGroup {
+                controls,
+                is_question: false,
+            });
+        }
+        let is_unmapped = mapped_kind(&controls).is_some() && !controls.closed;
+        groups.push(InputGroup {
+            is_question: is_cluster || has_host_choice || is_unmapped || requires_input(&controls),
+            controls,
+        });
+    }
+    groups
+}
+
+fn cluster_dropdown(radios: &[Input], cluster_count: usize) -> Input {
+    let all_label = format!("All {cluster_count} clusters, assessed separately");
+    let mut values = vec![(EACH_CLUSTER.to_owned(), all_label)];
+    let mut chosen = EACH_CLUSTER;
+    for input in radios {
+        if let Choice::Either(value, is_chosen) = &input.choice {
+            values.push((value.clone(), input.label.clone()));
+            if *is_chosen {
+                chosen = value;
+            }
+        }
+    }
+    Input {
+        name: "cluster".to_owned(),
+        label: "Clusters to import".to_owned(),
+        choice: Choice::One(values, chosen.to_owned()),
+    }
+}
+
+/// The kind of rows that a column mapping reads, or `None` for any other group.
+fn mapped_kind(controls: &Controls) -> Option<&str> {
+    let first = controls.inputs.first()?;
+    match &first.choice {
+        Choice::One(_, kind) if first.name.starts_with("table-") => Some(kind),
+        _ => None,
+    }
+}
+
+/// Whether the results would be meaningless without input from the user, because host sizes are
+/// missing or a column mapping was guessed.
+fn requires_input(controls: &Controls) -> bool {
+    let mut inputs = controls.inputs.iter();
+    inputs.any(|input| [HOST_MEMORY, HOST_CORES].contains(&input.name.as_str()))
+        || (!controls.closed && mapped_kind(controls).is_some_and(|kind| kind != "none"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::ImportPreview;
+    use crate::requests::fleet::{TWO_CLUSTERS, read_file};
+    use crate::requests::inventory::ImportProgress;
+
+    fn preview(text: &str) -> ImportPreview {
+        match read_file(text) {
+            ImportProgress::Preview(preview) => *preview,
+            other => panic!("{other:?}"),
+        }
+    }
+
+    fn questions(preview: &ImportPreview) -> Vec<&str> {
+        let groups = preview.groups.iter().filter(|group| group.is_question);
+        groups.map(|group| group.controls.legend.as_str()).collect()
+    }
+
+    #[test]
+    fn multi_cluster_import_needs_a_dialog_only_if_input_is_missing() {
+        assert!(matches!(
+            read_file(TWO_CLUSTERS),
+            ImportProgress::Clusters(_)
+        ));
+        let result = preview("Cluster,VM,Memory (GiB),vCPUs,Host\nA,mail,4,2,a1\nB,web,4,2,b1\n");
+        assert_eq!(result.separate_clusters, Some(2));
+        assert_eq!(questions(&result), ["Cluster", "Hosts", "Platform"]);
+    }
+
+    #[test]
+    fn missing_hosts_and_skipped_rows_are_reported_outside_the_details() {
+        let result = preview("VM,Memory (GiB),vCPUs\na,1,1\nb,lots,1\n");
+        assert!(result.can_import);
+        assert!(result.notes[0].contains("no hosts"), "{result:?}");
+        assert_eq!(result.findings.len(), 1, "{result:?}");
+    }
+}

@@ -1,0 +1,48 @@
+//! Worker requests of the Migration section.
+
+use serde::{Deserialize, Serialize};
+
+use super::{WorkerCache, WorkerRequest};
+use crate::report::migration::all_vms::{self, ClusterTimes};
+use crate::report::migration::calculator::{Calculation, calculate};
+use crate::report::migration::inputs::{InputErrors, InputTexts};
+use crate::report::migration::window::{self, WindowTimes};
+
+/// Requests the migration calculator's result for its input texts. It needs no plan.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EstimateVm(pub InputTexts);
+
+impl WorkerRequest for EstimateVm {
+    type Response = Result<Calculation, InputErrors>;
+
+    fn handle(self, _: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        calculate(&self.0)
+    }
+}
+
+/// Requests the migration times of all VMs. The response is `None` if the plan has errors or no
+/// VMs.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AllVmTimes;
+
+impl WorkerRequest for AllVmTimes {
+    type Response = Option<ClusterTimes>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let (plan, results) = cache.settled_results();
+        all_vms::describe(plan, &results.assessment.answers.as_ref()?.migration)
+    }
+}
+
+/// Requests the times of a rolling update of all hosts. The response is `None` if the plan has
+/// errors.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PatchWindow;
+
+impl WorkerRequest for PatchWindow {
+    type Response = Option<WindowTimes>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        window::describe(cache.analysis())
+    }
+}

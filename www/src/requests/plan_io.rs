@@ -1,0 +1,132 @@
+//! Worker requests that convert plans to and from stored text, links and files.
+
+use headroom::format::{document, export, link};
+use headroom::model::Plan;
+use headroom::settings::Effort;
+use serde::{Deserialize, Serialize};
+
+use super::{WorkerCache, WorkerRequest};
+use crate::state::example;
+use crate::state::open::OpenError;
+
+/// Opens a plan from a document, a link or the name of an example.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum OpenPlan {
+    /// A plan document.
+    Document(String),
+    /// The URL fragment of a link.
+    Link(String),
+    /// An example, by its name.
+    Example(String),
+}
+
+impl OpenPlan {
+    /// Treats a JSON object as a document, and any other text as a link or its fragment.
+    pub fn detect(text: &str) -> OpenPlan {
+        if text.trim_start().starts_with('{') {
+            OpenPlan::Document(text.to_owned())
+        } else {
+            OpenPlan::Link(
+                text.rsplit('#')
+                    .next()
+                    .unwrap_or_default()
+                    .trim()
+                    .to_owned(),
+            )
+        }
+    }
+}
+
+impl WorkerRequest for OpenPlan {
+    type Response = Result<Plan, OpenError>;
+
+    fn handle(self, _: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let plan = match self {
+            OpenPlan::Document(text) => document::decode(&text),
+            OpenPlan::Link(text) => link::decode(&text),
+            OpenPlan::Example(name) => {
+                return example::by_name(&name).ok_or_else(OpenError::worker_failed);
+            }
+        };
+        plan.map_err(OpenError::from_problem)
+    }
+}
+
+/// Decodes a plan document from browser storage.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ResumePlan(pub String);
+
+impl WorkerRequest for ResumePlan {
+    type Response = Result<Plan, OpenError>;
+
+    fn handle(self, _: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        document::decode(&self.0).map_err(OpenError::from_problem)
+    }
+}
+
+/// Encodes the plan as a JSON document.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum ToDocument {
+    /// Formatted for reading, for a file.
+    Readable,
+    /// Minified, for browser storage.
+    Compact,
+}
+
+impl WorkerRequest for ToDocument {
+    type Response = String;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(String)) -> String {
+        match self {
+            ToDocument::Readable => document::encode(&cache.plan()),
+            ToDocument::Compact => document::encode_compact(&cache.plan()),
+        }
+    }
+}
+
+/// Requests an export by its kind (see [`headroom::format::export`]). The response is `None` if
+/// there is nothing to export.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ToExport(pub String);
+
+/// An exported file.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Exported {
+    /// Its name.
+    pub name: String,
+    /// Its media type.
+    pub media_type: String,
+    /// Its text.
+    pub text: String,
+}
+
+impl WorkerRequest for ToExport {
+    type Response = Option<Exported>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let plan = cache.plan_for_export();
+        export::exported(&plan, &self.0, Effort::thorough(&plan)).map(Exported::from)
+    }
+}
+
+/// Requests the plan file. The main worker writes it, so saving never waits for an analysis.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ToPlanFile;
+
+impl WorkerRequest for ToPlanFile {
+    type Response = Exported;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Exported)) -> Exported {
+        export::plan_file(&cache.plan()).into()
+    }
+}
+
+impl From<export::Exported> for Exported {
+    fn from(file: export::Exported) -> Exported {
+        Exported {
+            name: file.name,
+            media_type: file.media_type.to_owned(),
+            text: file.text,
+        }
+    }
+}

@@ -1,0 +1,102 @@
+//! Worker requests for results that are calculated on demand.
+
+use headroom::assess::Answers;
+use headroom::base::explain::Explanation;
+use headroom::model::Plan;
+use headroom::report::advice::{describe, effect};
+use headroom::report::blocks::TextSection;
+use headroom::report::compare::compare;
+use headroom::report::explain::for_key;
+use headroom::settings::Effort;
+use serde::{Deserialize, Serialize};
+
+use super::refine::final_levels;
+use super::{WorkerCache, WorkerRequest};
+use crate::report::key_figures::{self, KeyFigure};
+use crate::report::{placement, topic};
+
+/// Requests the result of a topic by its key. The response is `None` if there is nothing to report.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Topic(pub String);
+
+impl WorkerRequest for Topic {
+    type Response = Option<TextSection>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let analysis = cache.analysis();
+        let plan = analysis.plan();
+        match self.0.as_str() {
+            "alternatives" => placement::alternatives(analysis),
+            key => topic::describe_web_topic(plan, key).or_else(|| describe(analysis, key)),
+        }
+    }
+}
+
+/// Requests the number of moves for the overview's placement card.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct FewestMoves;
+
+impl WorkerRequest for FewestMoves {
+    type Response = Option<KeyFigure>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let analysis = cache.analysis();
+        let moves_for_checks = analysis
+            .moves_for_checks()
+            .and_then(|_| placement::move_only_fix(analysis))
+            .map(|(_, moves)| headroom::advice::moves::Advice::Moves(moves.clone()));
+        Some(key_figures::moves_card(
+            analysis.answers()?,
+            moves_for_checks.as_ref().or(analysis.moves())?,
+        ))
+    }
+}
+
+/// Requests the derivations for the “How is this calculated?” button with this key.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Explain(pub String);
+
+impl WorkerRequest for Explain {
+    type Response = Vec<Explanation>;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(Self::Response)) -> Self::Response {
+        let (plan, results) = cache.settled_results();
+        let levels = |answers: &Answers| final_levels(answers, Effort::thorough(plan));
+        for_key(plan, &results.assessment, levels, &self.0)
+    }
+}
+
+/// Compares the request's plan with this one.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ComparePlans(pub Box<Plan>);
+
+impl WorkerRequest for ComparePlans {
+    type Response = TextSection;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(TextSection)) -> TextSection {
+        let plan = cache.plan();
+        let other = Plan {
+            host_labels: plan.host_labels,
+            ..*self.0
+        };
+        let plans = [("The other plan", &other), ("This plan", &plan)];
+        compare(plans, Effort::thorough(&plan))
+    }
+}
+
+/// Requests the effect of changed settings on migrations.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct MigrationEffect {
+    /// The plan with the changed settings.
+    pub after: Box<Plan>,
+    /// The indices of the VM groups to compare.
+    pub groups: Vec<usize>,
+}
+
+impl WorkerRequest for MigrationEffect {
+    type Response = TextSection;
+
+    fn handle(self, cache: &mut WorkerCache, _: &mut dyn FnMut(TextSection)) -> TextSection {
+        effect(&cache.plan(), &self.after, &self.groups)
+    }
+}

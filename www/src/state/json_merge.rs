@@ -1,0 +1,148 @@
+//! Recursive three-way merge of plans as JSON. Object fields are matched by key, and array rows by
+//! their `name` field.
+//!
+//! Invariant: a value in the target is replaced only if the diff changes it and the target has not
+//! set it to something else.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use headroom::format::document;
+use headroom::model::Plan;
+use serde_json::Value;
+
+/// The fields of a JSON object or the rows of a JSON array, indexed by name.
+pub struct NamedChildren<'a> {
+    by_name: BTreeMap<&'a str, &'a Value>,
+    /// The row names in array order, or `None` for an object.
+    pub order: Option<Vec<&'a str>>,
+}
+
+impl<'a> NamedChildren<'a> {
+    /// Returns `None` unless `value` is an object, or an array whose rows all have unique names.
+    pub fn from_value(value: &'a Value) -> Option<NamedChildren<'a>> {
+        match value {
+            Value::Object(fields) => Some(NamedChildren {
+                by_name: fields
+                    .iter()
+                    .map(|(name, value)| (name.as_str(), value))
+                    .collect(),
+                order: None,
+            }),
+            Value::Array(rows) => {
+                let name = |row: &'a Value| row.get("name")?.as_str();
+                let order = rows.iter().map(name).collect::<Option<Vec<_>>>()?;
+                let by_name: BTreeMap<_, _> = order.iter().copied().zip(rows).collect();
+                let order = Some(order);
+                (by_name.len() == rows.len()).then_some(NamedChildren { by_name, order })
+            }
+            _ => None,
+        }
+    }
+
+    /// The child with this name, or `Null` if there is none.
+    pub fn get(&self, name: &str) -> &'a Value {
+        self.by_name.get(name).copied().unwrap_or(&Value::Null)
+    }
+
+    /// The names that occur in `self` or `other`.
+    pub fn union_names(&self, other: &NamedChildren<'a>) -> BTreeSet<&'a str> {
+        self.by_name
+            .keys()
+            .chain(other.by_name.keys())
+            .copied()
+            .collect()
+    }
+
+    /// Builds a value from the non-null children. It is an array if both orders are given, and an
+    /// object otherwise. Rows follow the first order, and any remaining rows follow the second.
+    pub fn assemble(
+        children: impl Iterator<Item = (&'a str, Value)>,
+        orders: [Option<Vec<&'a str>>; 2],
+    ) -> Value {
+        let children = children.filter(|(_, child)| !child.is_null());
+        let [Some(first), Some(second)] = orders else {
+            return Value::Object(
+                children
+                    .map(|(name, child)| (name.to_owned(), child))
+                    .collect(),
+            );
+        };
+        let mut rows: BTreeMap<&str, Value> = children.collect();
+        let order = first.iter().chain(&second);
+        Value::Array(order.filter_map(|name| rows.remove(name)).collect())
+    }
+}
+
+/// Applies the changes from `before` to `after` to `target`. Where `target` has a conflicting
+/// value, that value is kept. Returns `None` if the result cannot be decoded.
+pub fn apply_diff([before, after]: [&Plan; 2], target: &Plan) -> Option<Plan> {
+    let [before, after, target] = [before, after, target].map(document::to_value);
+    decode_merged(apply_json_diff(&before, &after, &target))
+}
+
+/// Decodes a merged document as the latest format version, because its fields may be newer than its
+/// merged `version` field.
+pub fn decode_merged(mut merged: Value) -> Option<Plan> {
+    *merged.get_mut("version")? = document::VERSION.into();
+    document::from_value(merged).ok()
+}
+
+fn apply_json_diff(before: &Value, after: &Value, target: &Value) -> Value {
+    if before == after {
+        return target.clone();
+    }
+    if target == before || target.is_null() {
+        return after.clone();
+    }
+    let [Some(before), Some(after), Some(target_children)] =
+        [before, after, target].map(NamedChildren::from_value)
+    else {
+        return target.clone();
+    };
+    let merge_child = |name| {
+        (
+            name,
+            apply_json_diff(before.get(name), after.get(name), target_children.get(name)),
+        )
+    };
+    NamedChildren::assemble(
+        target_children
+            .union_names(&after)
+            .into_iter()
+            .map(merge_child),
+        [target_children.order.clone(), after.order.clone()],
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{apply_diff, apply_json_diff};
+    use headroom::model::{ImportNote, PlacementRule, Plan, PlatformId, Service};
+    use serde_json::json;
+
+    #[test]
+    fn new_fields_merge_into_a_plan_of_an_older_version() {
+        let target = Plan::empty("plan", PlatformId::Proxmox);
+        let mut before = target.clone();
+        before.services.push(Service::default());
+        let mut after = before.clone();
+        after.rules.push(PlacementRule::default());
+        after.import_notes.push(ImportNote::default());
+        let expected = Plan {
+            services: Vec::new(),
+            ..after.clone()
+        };
+        assert_eq!(apply_diff([&before, &after], &target), Some(expected));
+    }
+
+    #[test]
+    fn merges_independent_changes_and_keeps_target_on_conflict() {
+        let before =
+            json!({ "name": "plan", "vms": [{ "name": "a", "vcpus": 1 }, { "name": "b" }] });
+        let after = json!({ "name": "new", "vms": [{ "name": "a", "vcpus": 1, "count": 2 }, { "name": "c" }] });
+        let target =
+            json!({ "name": "own", "vms": [{ "name": "a", "vcpus": 4 }, { "name": "b" }] });
+        let expected = json!({ "name": "own", "vms": [{ "name": "a", "vcpus": 4, "count": 2 }, { "name": "c" }] });
+        assert_eq!(apply_json_diff(&before, &after, &target), expected);
+    }
+}

@@ -1,0 +1,82 @@
+//! The view state that is stored in the URL.
+
+/// The open view with its inputs. It is part of the URL, not of the plan.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct ViewState {
+    /// The key of the view. Empty means the overview, or the start page on a first visit.
+    pub view: String,
+    /// The 1-based numbers of the hosts whose failure is simulated.
+    pub failed: Vec<u32>,
+    /// The inputs of a calculator, as names and values. They belong to the view.
+    pub params: Vec<(String, String)>,
+}
+
+/// The last [`ViewState::params`] of each view, keyed by view and plan.
+pub type LastInputs = Vec<(String, Vec<(String, String)>)>;
+
+/// The data that a view's results describe.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ViewSubject {
+    /// The open plan.
+    Plan,
+    /// The open fleet.
+    Fleet,
+    /// Only the parameters in the URL.
+    Inputs,
+}
+
+impl ViewState {
+    /// The key of the parameter that contains user-entered names. Anonymized links omit it.
+    pub const NAMES: &str = "names";
+
+    /// Whether a parameter contains VM names. This includes the exclusions of a sizing, which may
+    /// be nested in a report option.
+    pub fn has_names(name: &str, value: &str) -> bool {
+        [ViewState::NAMES, "exclude"].contains(&name) || value.contains(";exclude=")
+    }
+
+    /// The value of a parameter.
+    pub fn param(&self, name: &str) -> Option<&str> {
+        let param = self.params.iter().find(|(key, _)| key == name);
+        param.map(|(_, value)| value.as_str())
+    }
+
+    /// Another view with the same simulated failures.
+    pub fn with_view(&self, view: &str) -> ViewState {
+        if view == self.view {
+            return self.clone();
+        }
+        ViewState {
+            view: view.to_owned(),
+            failed: self.failed.clone(),
+            params: Vec::new(),
+        }
+    }
+}
+
+/// Percent-encodes everything that could be a separator in the URL.
+pub fn escape(text: &str) -> String {
+    let mut escaped = String::new();
+    for byte in text.bytes() {
+        if byte.is_ascii_alphanumeric() || b".-".contains(&byte) {
+            escaped.push(byte.into());
+        } else {
+            escaped += &format!("%{byte:02X}");
+        }
+    }
+    escaped
+}
+
+/// Decodes percent-encoding. A `%` without two hexadecimal digits stays as it is.
+pub fn unescape(text: &str) -> String {
+    let mut parts = text.split('%');
+    let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
+    for part in parts {
+        let split = part.split_at_checked(2);
+        let decoded = split.and_then(|(hex, rest)| Some((u8::from_str_radix(hex, 16).ok()?, rest)));
+        let (byte, rest) = decoded.unwrap_or((b'%', part));
+        bytes.push(byte);
+        bytes.extend(rest.bytes());
+    }
+    String::from_utf8_lossy(&bytes).into_owned()
+}

@@ -1,0 +1,197 @@
+//! The printable report of one cluster: a one-page summary, and the sections that the URL selects.
+
+mod details;
+
+use headroom::base::words::counted;
+use headroom::model::CheckKind;
+use headroom::report::levels::Survived;
+use headroom::{Check, CheckState};
+use yew::prelude::*;
+
+use super::checks::{storage_results, vendor_rules};
+use super::fixes::{comparison, next_step};
+use super::qr_code::LinkQrCode;
+use super::readiness::readiness;
+use super::report_layout::{PrintButton, Printable, include_checkbox, letterhead, report_section};
+use super::routes::ROUTES;
+use super::{Page, sizing};
+use crate::kit::{Shared, sends};
+use crate::page::Opened;
+use crate::report::ReportAnswers;
+use crate::state::{Action, ViewState};
+
+/// The maximum number of findings in the summary. The details list them all.
+const MAX_FINDINGS: usize = 4;
+/// The route of the report that includes the details.
+const DETAILS_ROUTE: &str = "report";
+/// The parameter that selects an appendix by its key. It may repeat.
+const APPENDIX_PARAM: &str = "appendix";
+
+/// The summary for a manager, followed by the selected parts.
+pub fn report(page: Page<'_>) -> Html {
+    let Some(answers) = page.model.answers() else {
+        return page.no_results();
+    };
+    let (plan, view_state) = (page.model.assessed_plan(), &page.model.view_state);
+    let name = Some(plan.name.trim()).filter(|name| !name.is_empty());
+    let subtitle = format!("Failover capacity report · {}", plan.platform_facts().name);
+    let appendices = appendices(page);
+    let selected = appendices
+        .iter()
+        .filter(|appendix| view_state.params.contains(&appendix.param()));
+    html! {
+        <Printable>
+            { toolbar(page, &appendices) }
+            <article class="card one-pager">
+                { letterhead(name.unwrap_or("Unnamed cluster"), &subtitle) }
+                { comparison(page, answers) }
+                <section><h2>{ "Risks" }</h2>{ risks(page, answers) }</section>
+                <section><h2>{ "What to do" }</h2>{ next_step(page, answers) }</section>
+                <section><h2>{ "Assumptions" }</h2>{ assumptions(page, answers) }</section>
+            </article>
+            <div class="whole-report">
+                <>{ sizing::replacement(page) }</>
+                if view_state.view == DETAILS_ROUTE {
+                    { report_section("Details", details::details(page, answers)) }
+                }
+                <>{ for selected.map(|appendix| report_section(&format!("Appendix: {}", appendix.title), appendix.content.clone())) }</>
+            </div>
+        </Printable>
+    }
+}
+
+/// An optional part. Its content is calculated only once it is shown.
+struct Appendix {
+    key: &'static str,
+    title: &'static str,
+    content: Html,
+}
+
+impl Appendix {
+    fn param(&self) -> (String, String) {
+        (APPENDIX_PARAM.to_owned(), self.key.to_owned())
+    }
+}
+
+fn appendices(page: Page<'_>) -> Vec<Appendix> {
+    let views = ROUTES.iter().filter_map(|route| {
+        Some((
+            route.key,
+            route.appendix?,
+            crate::views::render(route, page),
+        ))
+    });
+    views
+        .chain(storage_results(page).map(|content| ("storage", "Storage", content)))
+        .chain([
+            ("readiness", "Readiness", readiness(page)),
+            ("rules", "Vendor rules", vendor_rules(page)),
+        ])
+        .map(|(key, title, content)| Appendix {
+            key,
+            title,
+            content,
+        })
+        .collect()
+}
+
+/// Renders the assumptions behind the results, and a QR code that links to the plan.
+fn assumptions(page: Page<'_>, answers: &ReportAnswers) -> Html {
+    let checks = answers.verdict.summary.checks.iter();
+    let assumed = checks.filter(|check| check.state == CheckState::Assumed);
+    let proposed = page
+        .model
+        .proposal()
+        .map(|proposal| Shared(proposal.plan.clone()));
+    html! {
+        <div class="report-assumptions">
+            <ul class="report-list">
+                <li>{ &answers.verdict.label }{ " " }{ &answers.basis }</li>
+                { for assumed.map(|check| html! { <li>{ &check.finding }</li> }) }
+                <li>
+                    { "Capacity is calculated for each counted combination of failed hosts. Times are \
+                       estimated from the plan's VM sizes, links and workloads." }
+                </li>
+            </ul>
+            <LinkQrCode {proposed} />
+        </div>
+    }
+}
+
+/// Lists the failed and unconfirmed checks, or else the outage time and the result beyond the
+/// target. Warnings about the input follow.
+fn risks(page: Page<'_>, answers: &ReportAnswers) -> Html {
+    let verdict = &answers.verdict;
+    let fits_now = verdict
+        .chips
+        .first()
+        .is_none_or(|chip| chip.survived == Survived::All);
+    let extent = &answers.survival_chart.caption;
+    // The headline already states the finding of a failed capacity check, so give the extent of the
+    // problem instead.
+    let reason = |check: &Check| match (check.kind, check.state) {
+        (CheckKind::Capacity, CheckState::Fail) if fits_now => format!("{extent} {}", check.detail),
+        (CheckKind::Capacity, CheckState::Fail) => {
+            format!("Capacity is short even without a failure. {extent}")
+        }
+        _ => check.reason(),
+    };
+    let mut findings: Vec<String> = verdict.summary.concerns().map(reason).collect();
+    if findings.is_empty() {
+        let outage = answers
+            .key_figures
+            .longest_outage
+            .iter()
+            .filter(|_| verdict.summary.status.recovers());
+        findings.extend(
+            outage.map(|time| {
+                format!("After a host failure, the slowest VM is down for about {time}.")
+            }),
+        );
+        findings.extend(verdict.besides.first().cloned());
+    }
+    let warnings = page
+        .model
+        .problems()
+        .iter()
+        .filter(|problem| !problem.is_error);
+    findings.extend(warnings.map(|warning| format!("Warning: {}", warning.cause)));
+    if findings.is_empty() {
+        findings.push(verdict.detail.clone());
+    }
+    let omitted = findings.len().saturating_sub(MAX_FINDINGS) as u64;
+    html! {
+        <ul class="report-list risks">
+            { for findings.iter().take(MAX_FINDINGS).map(|finding| html! { <li>{ finding.to_owned() }</li> }) }
+            if omitted > 0 {
+                <li>{ "The report with details has " }{ counted(omitted, "more finding", "more findings") }{ "." }</li>
+            }
+        </ul>
+    }
+}
+
+fn toolbar(page: Page<'_>, appendices: &[Appendix]) -> Html {
+    let view_state = &page.model.view_state;
+    let navigate = |view_state| sends(page.dispatch, Action::Navigate(view_state));
+    let has_details = view_state.view == DETAILS_ROUTE;
+    let view = if has_details { "short" } else { DETAILS_ROUTE }.to_owned();
+    let appendix = |appendix: &Appendix| {
+        let (mut toggled, param) = (view_state.clone(), appendix.param());
+        let is_selected = view_state.params.contains(&param);
+        toggled.params.retain(|other| *other != param);
+        toggled.params.extend((!is_selected).then_some(param));
+        include_checkbox(appendix.title, is_selected, navigate(toggled))
+    };
+    html! {
+        <div class="report-tools no-print">
+            <div class="inline">
+                <PrintButton />
+                <button type="button" onclick={sends(page.open, Opened::Exports)}>{ "Export files…" }</button>
+                { include_checkbox("Include details", has_details, navigate(ViewState { view, ..view_state.clone() })) }
+            </div>
+            <div class="inline" role="group" aria-label="Appendices">
+                <b>{ "Appendices" }</b>{ for appendices.iter().map(appendix) }
+            </div>
+        </div>
+    }
+}

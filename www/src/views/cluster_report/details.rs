@@ -1,0 +1,58 @@
+//! The details of a cluster's report: the worst failure, every check and warning, and the main times.
+
+use yew::prelude::*;
+
+use crate::kit::table::{DataTable, PrintMode};
+use crate::kit::{Card, use_request};
+use crate::page::Page;
+use crate::report::ReportAnswers;
+use crate::requests::migration::PatchWindow;
+use crate::views::failure::FailureChart;
+use crate::views::fixes::{changed_vms, failure_after_change};
+use crate::views::report_layout::bullets;
+
+/// Renders the Details section of the report.
+pub fn details(page: Page<'_>, answers: &ReportAnswers) -> Html {
+    let (verdict, downtime) = (&answers.verdict, &answers.key_figures.downtime);
+    let warnings = page
+        .model
+        .problems()
+        .iter()
+        .filter(|problem| !problem.is_error);
+    let warnings = warnings.map(|problem| format!("Warning: {} {}", problem.cause, problem.action));
+    let findings = verdict
+        .why
+        .iter()
+        .chain(&verdict.besides)
+        .cloned()
+        .chain(warnings);
+    html! {
+        <ContextProvider<PrintMode> context={PrintMode::Printing}>
+            if let Some(proposal) = page.model.proposal() {
+                { failure_after_change(proposal, answers) }
+                { for proposal.preview.as_deref().map(changed_vms) }
+                <p class="soft">{ "The rest of this report describes today's cluster, without the proposed change." }</p>
+            }
+            <Card title="Worst failure"><FailureChart plan={page.model.assessed_plan().clone()} /></Card>
+            <Card title="Findings" class="report-checks">
+                { bullets(findings) }
+                <DataTable table={answers.checks.clone()} />
+            </Card>
+            <Card title="Migration downtime"><p><b>{ &downtime.value }{ " " }{ &downtime.unit }{ ". " }</b>{ &downtime.caption }</p></Card>
+            <Card title="Patching"><Patching /></Card>
+            <div class="card"><DataTable table={answers.hosts.table.clone()} /></div>
+        </ContextProvider<PrintMode>>
+    }
+}
+
+#[component]
+fn Patching() -> Html {
+    let request = use_request(PatchWindow);
+    match request.value.as_deref().filter(|_| !request.is_stale) {
+        Some(Some(times)) => {
+            html! { <p><b>{ &times.answer }</b>{ " " }{ &times.findings }{ " " }{ times.options.join(" ") }</p> }
+        }
+        Some(None) => html! { <p>{ "This cluster has no update schedule." }</p> },
+        None => request.status_line(),
+    }
+}

@@ -1,0 +1,91 @@
+//! The parts that all reports share: the print button, the letterhead and the expansion of tables.
+
+use yew::prelude::*;
+
+use crate::browser::{dom, listen};
+use crate::kit::printing::{PrintMode, start_printing};
+
+/// The state of the print button.
+#[derive(Properties, PartialEq)]
+pub struct PrintButtonProps {
+    #[prop_or_default]
+    pub disabled: bool,
+}
+
+/// Prints once the tables have been expanded.
+#[component]
+pub fn PrintButton(props: &PrintButtonProps) -> Html {
+    // Printing runs in an effect, so that it follows the render that expands the tables.
+    let clicks = use_state(|| 0_u32);
+    use_effect_with(*clicks, |clicks| {
+        if *clicks > 0 {
+            dom::print();
+        }
+    });
+    let onclick = Callback::from(move |_: MouseEvent| {
+        start_printing();
+        clicks.set(*clicks + 1);
+    });
+    html! { <button type="button" class="primary" disabled={props.disabled} {onclick}>{ "Print or save as PDF" }</button> }
+}
+
+/// The content of a report.
+#[derive(Properties, PartialEq)]
+pub struct PrintableProps {
+    pub children: Html,
+}
+
+/// Makes tables show their first rows on screen, and every row once printing starts.
+#[component]
+pub fn Printable(props: &PrintableProps) -> Html {
+    let mode = use_state(|| PrintMode::Preview);
+    {
+        let mode = mode.setter();
+        use_effect_with((), move |()| {
+            let listener = listen::before_print(move || {
+                mode.set(PrintMode::Printing);
+                start_printing();
+            });
+            move || drop(listener)
+        });
+    }
+    html! { <ContextProvider<PrintMode> context={*mode}>{ props.children.clone() }</ContextProvider<PrintMode>> }
+}
+
+/// The title of a report above a line that ends with the date.
+pub fn letterhead(title: &str, subtitle: &str) -> Html {
+    html! { <header class="letterhead"><h2>{ title.to_owned() }</h2><p class="soft">{ subtitle.to_owned() }{ " · " }<Date /></p></header> }
+}
+
+/// The current date, which is empty during prerendering. It is refreshed before printing.
+#[hook]
+pub fn use_current_date() -> String {
+    let date = use_state_eq(String::new);
+    let setter = date.setter();
+    use_effect_with((), move |()| {
+        setter.set(dom::current_date());
+        let listener = listen::before_print(move || setter.set(dom::current_date()));
+        move || drop(listener)
+    });
+    (*date).clone()
+}
+
+#[component]
+fn Date() -> Html {
+    use_current_date().into()
+}
+
+/// A checkbox that adds a section to a report.
+pub fn include_checkbox(label: &str, checked: bool, onchange: Callback<Event>) -> Html {
+    html! { <label class="choice"><input type="checkbox" {checked} {onchange} />{ label.to_owned() }</label> }
+}
+
+/// A titled section of a report.
+pub fn report_section(title: &str, content: Html) -> Html {
+    html! { <section key={title} class="part"><header><h2>{ title.to_owned() }</h2></header>{ content }</section> }
+}
+
+/// A list of sentences.
+pub fn bullets(sentences: impl IntoIterator<Item = String>) -> Html {
+    html! { <ul class="report-list">{ for sentences.into_iter().map(|text| html! { <li>{ text }</li> }) }</ul> }
+}

@@ -1,0 +1,96 @@
+//! Assembles the web app from the static files of `www/` and the compiled modules.
+//!
+//! The app and its workers are one module, split into parts. A second module imports inventories,
+//! and `www/inventory.js` loads it with the first inventory. The build prerenders the first view
+//! into the document, so it appears before any module loads.
+
+use std::path::Path;
+
+use crate::bindings::{self, BuildGoal, CargoTarget, Module};
+use crate::failure::{Failure, TaskResult};
+use crate::inline;
+use crate::minify;
+use crate::process;
+use crate::site::{self, Files};
+
+/// The web app's WebAssembly modules. The scripts in `www/` import them by `name`.
+pub const MODULES: [Module; 2] = [
+    Module {
+        package: "headroom-www",
+        target: CargoTarget::SplitBinary("page"),
+        name: "headroom",
+        goal: BuildGoal::Size,
+    },
+    Module {
+        package: "headroom-www",
+        target: CargoTarget::Binary("inventory"),
+        name: "headroom_inventory",
+        goal: BuildGoal::Speed,
+    },
+];
+
+/// Builds the web app for release, and returns the files to serve.
+pub fn build() -> TaskResult<Files> {
+    let mut sources = sources()?;
+    if let Some(document) = sources.get_mut("index.html") {
+        *document = with_first_view(document)?.into_bytes();
+    }
+    for module in MODULES {
+        let (name, bindings) = (module.name, module.build()?);
+        sources.insert(format!("{name}.js"), bindings.javascript);
+        sources.insert(format!("{name}_bg.wasm"), bindings.wasm);
+        sources.extend(bindings.lazy_parts);
+    }
+    assemble(sources)
+}
+
+/// The static files of `www/`, with the files of `www/styles/` appended to `styles.css`.
+pub fn sources() -> TaskResult<Files> {
+    let folder = crate::root().join("www");
+    let mut files = static_files(&folder)?;
+    let styles = static_files(&folder.join("styles"))?;
+    let sheet = files.entry("styles.css".to_owned()).or_default();
+    sheet.extend(styles.into_values().flatten());
+    Ok(files)
+}
+
+/// Minifies, inlines and hashes the static files and the modules.
+pub fn assemble(mut sources: Files) -> TaskResult<Files> {
+    for (name, content) in &mut sources {
+        *content = minify::minify(name, std::mem::take(content));
+    }
+    inline::inline_files(&mut sources, "index.html")?;
+    site::assemble(sources)
+}
+
+/// The marker in `index.html` that the prerendered view replaces.
+const FIRST_VIEW_PLACEHOLDER: &str = "<!-- the first view -->";
+
+/// Inserts the prerendered first view. A separate program renders it, so it always reflects the
+/// current sources.
+fn with_first_view(document: &[u8]) -> TaskResult<String> {
+    // Use the features of the whole workspace, as the tests do, to avoid recompiling the core.
+    process::run(process::cargo().args(["build", "--workspace", "--example", "first-view"]))?;
+    let mut program = process::program(bindings::target_folder().join("debug/examples/first-view"));
+    let view = process::output(&mut program)
+        .ok_or_else(|| Failure::new(format!("`{}` failed.", process::command_line(&program))))?;
+    Ok(String::from_utf8_lossy(document).replace(FIRST_VIEW_PLACEHOLDER, &view))
+}
+
+/// Reads the files directly in `folder` that have a known media type.
+pub fn static_files(folder: &Path) -> TaskResult<Files> {
+    let mut files = Files::new();
+    for entry in std::fs::read_dir(folder).map_err(Failure::for_path(folder))? {
+        let path = entry.map_err(Failure::for_path(folder))?.path();
+        let Some(name) = path.file_name().and_then(|name| name.to_str()) else {
+            continue;
+        };
+        if path.is_file() && site::media_type(name).is_some() {
+            files.insert(
+                name.to_owned(),
+                std::fs::read(&path).map_err(Failure::for_path(&path))?,
+            );
+        }
+    }
+    Ok(files)
+}
