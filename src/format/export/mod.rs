@@ -188,7 +188,7 @@ pub fn from_analysis(analysis: &Analysis, kind: &str) -> Option<Exported> {
                 "moves" => steps::for_planned_placement(plan, answers),
                 _ => match analysis.moves_for_checks() {
                     Some((_, moves)) => steps::for_proposed_change(plan, answers, moves),
-                    None => steps::for_fewest_moves(plan, answers, analysis.moves()?),
+                    None => steps::for_move_advice(plan, answers, analysis.moves()?),
                 },
             };
             let suffix = format!("-{kind}.{}", commands::file_extension(plan.platform));

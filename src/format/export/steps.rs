@@ -47,7 +47,7 @@ pub(super) fn for_planned_placement(plan: &Plan, answers: &Answers) -> Runbook {
 }
 
 /// The fewest moves that make the cluster safe.
-pub(super) fn for_fewest_moves(plan: &Plan, answers: &Answers, advice: &Advice) -> Runbook {
+pub(super) fn for_move_advice(plan: &Plan, answers: &Answers, advice: &Advice) -> Runbook {
     let text = report::moves::moves(&answers.cluster, advice);
     let sentences = [text.headline]
         .into_iter()

@@ -54,7 +54,7 @@ impl LiveSampler {
             if copies_disks {
                 times_in_case(&self.environment, group, case)
             } else {
-                completion_times(&vm.in_case(group, case).to_migration(*template))
+                completion_times(&vm.in_case(group, case).fill_template(*template))
             }
         };
         let samples: Vec<Option<Times>> = Case::draws().zip(&self.templates).map(sample).collect();

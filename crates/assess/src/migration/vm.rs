@@ -129,7 +129,7 @@ impl VmInputs {
     }
 
     /// Fills in a template from [`Environment::migration_template`] with this VM's inputs.
-    pub(super) fn to_migration(&self, template: Migration) -> Migration {
+    pub(super) fn fill_template(&self, template: Migration) -> Migration {
         Migration {
             in_use: self.in_use,
             assigned: self.assigned,
@@ -311,14 +311,14 @@ impl Environment {
     /// live.
     pub fn live(&self, vm: &VmInputs) -> Option<Migration> {
         let memory_migration = (vm.can_move_live(self.platform))
-            .then(|| vm.to_migration(self.migration_template()))?;
+            .then(|| vm.fill_template(self.migration_template()))?;
         Some(self.with_disk_copy(vm, 1, memory_migration))
     }
 
     /// The live migration of a VM when `concurrency` migrations share links and storage.
     pub fn live_among(&self, vm: &VmInputs, concurrency: u32) -> Option<Migration> {
         let memory_migration = (vm.can_move_live(self.platform))
-            .then(|| vm.to_migration(self.migration_template()))?;
+            .then(|| vm.fill_template(self.migration_template()))?;
         let share = goodput::shared(&self.network, concurrency.into());
         Some(self.with_disk_copy(vm, concurrency, memory_migration.with_goodput(share)))
     }
