@@ -92,22 +92,7 @@ const KNOWN_UPWARD_USES: &str = include_str!("upward_uses.txt");
 
 /// The uses that close the existing cycles: the crate, the user and the used module. Do not add to
 /// this list.
-const KNOWN_CYCLES: [(&str, &str, &str); 6] = [
-    (
-        "crates/model/src",
-        "model::platform::details",
-        "model::platform::table",
-    ),
-    (
-        "crates/model/src",
-        "model::platform::failover",
-        "model::platform::table",
-    ),
-    (
-        "crates/model/src",
-        "model::platform::sizes",
-        "model::platform::table",
-    ),
+const KNOWN_CYCLES: [(&str, &str, &str); 3] = [
     ("crates/import/src", "vendors::kubevirt", "cells::records"),
     (
         "crates/import/src",

@@ -400,6 +400,21 @@ impl PlatformId {
         &table::PLATFORMS[self as usize]
     }
 
+    /// The platform's descriptive facts.
+    pub fn details(self) -> &'static Details {
+        self.facts().details
+    }
+
+    /// The platform's failover timers and limits.
+    pub fn failover(self) -> &'static Failover {
+        self.facts().failover
+    }
+
+    /// The largest host and the largest VM that it supports.
+    pub fn sizes(self) -> &'static Sizes {
+        self.facts().sizes
+    }
+
     /// Whether the hosts run Windows.
     pub fn is_windows(self) -> bool {
         self <= PlatformId::AzureLocal

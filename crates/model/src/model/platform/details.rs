@@ -1,6 +1,6 @@
 //! Descriptive platform facts for comparisons. No calculation uses them.
 
-use super::{Fact, PlatformId};
+use super::Fact;
 
 /// Descriptive facts that appear in platform comparisons.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -113,10 +113,3 @@ pub(super) const GANETI: Details = Details {
     ),
     ..UNKNOWN
 };
-
-impl PlatformId {
-    /// The platform's descriptive facts.
-    pub fn details(self) -> &'static Details {
-        self.facts().details
-    }
-}

@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use super::{Fact, PlatformId};
+use super::Fact;
 use crate::model::Resiliency;
 use crate::units::BitRate;
 
@@ -377,12 +377,5 @@ impl Failover {
             verified: self.heartbeats.verified && self.resiliency.verified,
             ..self.heartbeats.with(total)
         }
-    }
-}
-
-impl PlatformId {
-    /// The platform's failover timers and limits.
-    pub fn failover(self) -> &'static Failover {
-        self.facts().failover
     }
 }

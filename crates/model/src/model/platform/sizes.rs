@@ -3,7 +3,7 @@
 //! Some limits depend on details that a plan lacks, such as the VM generation, firmware or paging mode. The table
 //! has the higher limit and its source names the lower one, so only certain violations are reported.
 
-use super::{Fact, PlatformId};
+use super::Fact;
 use crate::units::Memory;
 
 /// The largest host and the largest VM that a platform supports.
@@ -219,13 +219,6 @@ pub(super) const NUTANIX: Sizes = Sizes {
     ),
     ..UNKNOWN
 };
-
-impl PlatformId {
-    /// The largest host and the largest VM that it supports.
-    pub fn sizes(self) -> &'static Sizes {
-        self.facts().sizes
-    }
-}
 
 #[cfg(test)]
 mod tests {
