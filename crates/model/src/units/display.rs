@@ -84,6 +84,19 @@ pub fn exact_gib(memory: Memory) -> String {
     }
 }
 
+/// Formats memory as the nearest whole number of GiB: `1,536 GiB`.
+#[doc(hidden)]
+pub fn whole_gib(memory: Memory) -> String {
+    const GIB: u64 = 1 << 20;
+    format!("{} GiB", count(memory.kib().saturating_add(GIB / 2) / GIB))
+}
+
+/// Formats a setting that is entered in hours: `26,280 h`.
+#[doc(hidden)]
+pub fn whole_hours(hours: u32) -> String {
+    format!("{} h", count(hours.into()))
+}
+
 /// Formats a duration: `85 ms`, `4.2 s`, `1 min 12 s`, `4 min`, `2 h 05 min`, `3 d 4 h`.
 ///
 /// ```

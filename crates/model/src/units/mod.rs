@@ -20,7 +20,7 @@ use std::time::Duration;
 pub use disk::DiskSpace;
 pub use display::{count, duration, exact_memory, significant};
 #[doc(hidden)]
-pub use display::{exact_gib, excerpt, fixed};
+pub use display::{exact_gib, excerpt, fixed, whole_gib, whole_hours};
 #[doc(hidden)]
 pub use number::{Decimal, read_decimal};
 pub use parse::{
