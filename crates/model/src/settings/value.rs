@@ -100,7 +100,7 @@ pub const NO_YES: &[ChoiceOption] = &[
 
 impl Kind {
     /// The options of a choice or Boolean setting. Empty for all other kinds.
-    pub fn options(self) -> &'static [ChoiceOption] {
+    pub const fn options(self) -> &'static [ChoiceOption] {
         match self {
             Kind::Choice(options) => options,
             Kind::YesNo => NO_YES,
