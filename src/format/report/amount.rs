@@ -6,7 +6,7 @@ use super::Number;
 use crate::cluster::{Cluster, Dimension, HostIndex, KindIndex, UnitIndex};
 use crate::report::words::unit_of_kind;
 
-/// An amount of one dimension; the name of the only field says which dimension, and the unit.
+/// An amount of one resource. The name of its only field identifies the resource and the unit.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -19,7 +19,7 @@ pub enum Amount {
     CpuReservationMhz(Number),
     /// VM slots.
     Vms(Number),
-    /// Parts of GPUs, or whole ones.
+    /// GPU partitions, or whole GPUs.
     GpuParts(Number),
 }
 

@@ -5,9 +5,7 @@
 //! definition. A file is written with the oldest version that has all its fields, and is rejected if it uses fields
 //! newer than its version.
 //!
-//! The doc comments on these types are the descriptions in the published schemas. Those of released
-//! versions must not change. In them, "Left out" introduces a field's default, and "not told" means
-//! not specified.
+//! The doc comments on these types are the descriptions in the published schemas.
 
 #[cfg(feature = "schema")]
 mod constraints;
@@ -41,21 +39,21 @@ use super::number::{DiskMib, Gigabytes, Megabytes, Mhz, Mib, PercentNumber, Rati
 /// The value of the `format` field in every plan file.
 pub const FORMAT: &str = "headroom-plan";
 
-/// The whole document.
+/// A plan file.
 #[derive(Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Document {
-    /// The address of this schema, for editors; it means nothing to Headroom.
+    /// The URL of this schema, for editors. Headroom ignores it.
     #[serde(rename = "$schema", default, skip_serializing)]
     pub(super) _schema: Option<String>,
-    /// Says that this is a plan document.
+    /// Identifies the file as a Headroom plan.
     #[cfg_attr(feature = "schema", schemars(extend("const" = FORMAT)))]
     pub format: String,
-    /// The version of these fields.
+    /// The version of the file format.
     #[cfg_attr(feature = "schema", schemars(extend("const" = super::VERSION)))]
     pub version: Whole,
-    /// What the user calls the plan.
+    /// The name of the plan.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub name: String,
     /// Key of the hypervisor and its version.
@@ -70,11 +68,11 @@ pub struct Document {
     /// VM groups.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub vms: Vec<Vm>,
-    /// Pools for disks beside the first one, which `storage` describes.
+    /// Additional storage pools. `storage` describes the first pool.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub pools: Vec<Pool>,
-    /// What people use, and which VMs make it up.
+    /// Applications, each with the VMs that run it.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub services: Vec<Service>,
@@ -86,79 +84,79 @@ pub struct Document {
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub import_notes: Vec<ImportNote>,
-    /// What else decides a failover in an imported Pacemaker cluster.
+    /// The other settings of an imported Pacemaker cluster that affect a failover.
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
     pub pacemaker: Option<super::pacemaker::Pacemaker>,
-    /// What the cluster must survive, and how demand is counted.
+    /// The failures that the cluster must survive, and how demand is counted.
     #[serde(default, skip_serializing_if = "is_default")]
     pub policy: Policy,
     /// The network that live migrations use.
     #[serde(default, skip_serializing_if = "is_default")]
     pub network: Network,
-    /// The storage that saved states are written to and read from.
+    /// The first storage pool, and the throughput for saved states.
     #[serde(default, skip_serializing_if = "is_default")]
     pub storage: Storage,
-    /// How the cluster is run: maintenance, failures of hosts, restarts.
+    /// Maintenance, failure rates and restart times.
     #[serde(default, skip_serializing_if = "is_default")]
     pub operations: Operations,
-    /// The size of VM that headroom is counted in. Left out: the most frequent size.
+    /// The VM size in which headroom is counted. Default: the most frequent size.
     pub probe: Option<Probe>,
-    /// A second size, to be added together with the first. Left out: the most frequent one that is not the first.
+    /// A second VM size, which is added together with the first. Default: the most frequent other size.
     pub second_probe: Option<Probe>,
-    /// By how much the number of VMs grows in a month, in percent. Left out: no growth is looked at.
+    /// The monthly growth of the number of VMs, in percent. Default: no growth forecast.
     pub growth_percent_per_month: Option<PercentNumber>,
-    /// What is known about the stack under and above the cluster.
+    /// The answers to the readiness checks.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub readiness: Readiness,
-    /// What a host, a licence, electricity and an outage cost.
+    /// The costs of licenses, electricity and outages.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub costs: Costs,
 }
 
-/// One host, or several that are alike.
+/// A host, or a group of identical hosts.
 #[derive(Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Host {
-    /// The host, or the first of the group: the number at its end counts up.
+    /// The name of the host, or of the first in the group. The others increment its trailing number.
     pub name: String,
-    /// Hosts that are alike.
-    #[serde(default = "one")]
+    /// The number of identical hosts.
+    #[serde(default = "default_count")]
     pub count: Whole,
     /// Installed memory in MiB.
     pub memory_mib: Mib,
     /// Physical cores, all sockets together.
     pub cores: Whole,
-    /// Hardware threads. Left out: one or two for each core.
+    /// Hardware threads. Default: one or two for each core.
     pub threads: Option<Whole>,
     /// Clock of one core in MHz.
-    #[serde(default = "usual_clock")]
+    #[serde(default = "default_clock")]
     pub clock_mhz: Mhz,
-    /// Memory that the host itself needs, in MiB. Left out: the platform's value.
+    /// Memory that the host itself needs, in MiB. Default: the platform's value.
     pub reserve_mib: Option<Mib>,
-    /// Site, chassis or rack: what fails together.
+    /// The chassis, rack or site whose hosts fail together.
     pub fault_domain: Option<String>,
-    /// The site that it stands in, several fault domains among them.
+    /// The site of the host. A site can contain several fault domains.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub site: Option<String>,
-    /// Whether VMs may run there.
+    /// Whether the host is available to VMs.
     #[serde(default, skip_serializing_if = "is_default")]
     pub state: State,
-    /// Drives for data of the cluster's storage. Left out: as many as each host has.
+    /// The number of data drives for the cluster's storage. Default: `storage.drivesPerHost`.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub drives: Option<Whole>,
-    /// Size of one of these drives in GB (10^9 bytes). Left out: as in each host.
+    /// The size of one data drive in GB (10^9 bytes). Default: `storage.driveGigabytes`.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub drive_gigabytes: Option<Gigabytes>,
-    /// What one of these hosts costs, in whatever currency: for what has to be bought.
+    /// The price of one host, for purchase advice.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub price: Option<Whole>,
-    /// Parts of its GPUs, or whole ones, that VMs can have. Left out: none.
+    /// The GPU partitions, or whole GPUs, that are available to VMs. Default: none.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub gpu_parts: Option<Whole>,
-    /// Vendor and generation of its processors, such as `Intel Ice Lake`. Left out: not told.
+    /// Vendor and generation of its processors, such as `Intel Ice Lake`. Default: not specified.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub processor: Option<String>,
     /// Quorum votes of each host. Default: 1.
@@ -166,22 +164,22 @@ pub struct Host {
     pub votes: Option<Whole>,
 }
 
-/// One VM, or several that are alike.
+/// A VM, or a group of identical VMs.
 #[derive(Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schema", schemars(extend("oneOf" = constraints::memory_of_one_kind())))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Vm {
-    /// The VM, or the first of the group: the number at its end counts up.
+    /// The name of the VM, or of the first in the group. The others increment its trailing number.
     pub name: String,
-    /// VMs that are alike.
-    #[serde(default = "one")]
+    /// The number of identical VMs.
+    #[serde(default = "default_count")]
     pub count: Whole,
     /// Fixed memory in MiB; either this or `dynamicMemory`.
     pub memory_mib: Option<Mib>,
-    /// Memory between limits; either this or `memoryMib`.
+    /// Dynamic memory; either this or `memoryMib`.
     pub dynamic_memory: Option<DynamicMemory>,
-    /// Memory in use, which a live migration has to send, in MiB. Left out: all of it.
+    /// Memory in use, which a live migration has to send, in MiB. Default: all of it.
     pub memory_in_use_mib: Option<Mib>,
     /// Virtual CPUs.
     pub vcpus: Whole,
@@ -195,7 +193,7 @@ pub struct Vm {
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
     pub cpu_load_mhz: Option<Mhz>,
     /// Whether it is restarted on another host when its host fails.
-    #[serde(default = "yes")]
+    #[serde(default = "default_true")]
     pub highly_available: bool,
     /// Whether it runs now.
     #[serde(default, skip_serializing_if = "is_default")]
@@ -203,7 +201,7 @@ pub struct Vm {
     /// Restart priority.
     #[serde(default, skip_serializing_if = "is_default")]
     pub priority: Priority,
-    /// Where it runs now: one host for all VMs of the group, or one entry for each; an empty entry is unknown.
+    /// The current host of the whole group, or one entry for each VM. An empty entry is unknown.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub current_hosts: Vec<String>,
     /// The only hosts that may run it. Empty: all hosts.
@@ -214,40 +212,40 @@ pub struct Vm {
     pub preferred_owners: Vec<String>,
     /// VMs with the same text must not share a host.
     pub anti_affinity: Option<String>,
-    /// What VMs with the same `antiAffinity` must not share instead of a host: each of them says the same.
+    /// The scope of `antiAffinity`. All VMs of the rule must specify the same scope.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub anti_affinity_by: FailureUnit,
     /// VMs with the same text must share a host.
     pub affinity: Option<String>,
-    /// What VMs with the same `affinity` must share instead of a host: each of them says the same.
+    /// The scope of `affinity`. All VMs of the rule must specify the same scope.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub affinity_by: FailureUnit,
     /// Whether it cannot leave its host, because of a local disk or a passthrough device.
     #[serde(default, skip_serializing_if = "is_default")]
     pub host_bound: bool,
-    /// Whether it cannot move while it runs, like a container: it is shut down, and started on the other host.
+    /// Whether a move shuts it down and starts it on the target, as for a container.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub restarts_to_move: bool,
     /// The time after which the cluster manager aborts a live migration.
     #[cfg_attr(feature = "schema", schemars(extend("since4" = true)))]
     pub migration_timeout_seconds: Option<Whole>,
-    /// What it does with its memory, and how long it takes to start.
+    /// Its memory write behavior and boot time.
     #[serde(default, skip_serializing_if = "is_default")]
     pub workload: Workload,
-    /// What its disks may grow to, in MiB. Left out: not known.
+    /// The provisioned size of its disks, in MiB. Default: not known.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub disk_mib: Option<DiskMib>,
-    /// What its disks hold now, in MiB. Left out: all that they may.
+    /// The used space of its disks, in MiB. Default: the provisioned size.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub disk_used_mib: Option<DiskMib>,
     /// Its disks by pools, in place of `diskMib` and `diskUsedMib`. Empty: all are in the first pool.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub disks: Vec<Disk>,
-    /// Other hosts with a copy of its disks; it restarts only where one is. Empty: every host reaches its disks.
+    /// The other hosts that have a replica of its disks. It can restart only there. Empty: every host reaches its disks.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub copies_on: Vec<String>,
@@ -262,11 +260,11 @@ pub struct Vm {
     /// The average rate at which it writes to its disks, in MB/s (10^6 bytes). The default depends on the workload.
     #[cfg_attr(feature = "schema", schemars(extend("since3" = true)))]
     pub disk_write_megabytes_per_second: Option<Megabytes>,
-    /// Parts of GPUs, or whole ones, that each VM needs.
+    /// The GPU partitions, or whole GPUs, that each VM needs.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     #[serde(default, skip_serializing_if = "is_default")]
     pub gpu_parts: Whole,
-    /// Whom to ask about it: a person, a team.
+    /// The person or team that is responsible for it.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub contact: Option<String>,
     /// The names of the entries in `rules` that apply to these VMs.
@@ -286,79 +284,79 @@ pub struct Vm {
 pub struct DynamicMemory {
     /// Needed to start, in MiB.
     pub startup_mib: Mib,
-    /// Least memory in MiB.
+    /// Minimum memory in MiB.
     pub minimum_mib: Mib,
-    /// Most memory in MiB.
+    /// Maximum memory in MiB.
     pub maximum_mib: Mib,
-    /// Assigned now, in MiB. Left out: unknown.
+    /// Assigned now, in MiB. Default: unknown.
     pub assigned_mib: Option<Mib>,
 }
 
-/// What a VM does with its memory, and how long it takes to start.
+/// The memory write behavior and boot time of a VM.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Workload {
-    /// Typical values for the fields that are left out.
+    /// The profile that supplies the defaults of the other fields.
     #[serde(default, skip_serializing_if = "is_default")]
     pub profile: Profile,
     /// Rate at which distinct bytes of memory change, in MB/s (10^6 bytes).
     pub dirty_rate_megabytes_per_second: Option<Megabytes>,
-    /// Memory that changes again and again, in MiB.
+    /// The memory that is rewritten repeatedly, in MiB.
     pub working_set_mib: Option<Mib>,
-    /// The order of writes. Left out: the profile's.
+    /// The order of writes. Default: the profile's.
     pub pattern: Option<Pattern>,
-    /// Seconds from power-on until the application answers.
+    /// Seconds from power-on until the application responds.
     pub boot_seconds: Option<Whole>,
 }
 
-/// What the cluster must survive, and how demand is counted.
+/// The failures that the cluster must survive, and how demand is counted.
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schema", schemars(extend("not" = constraints::two_overheads())))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Policy {
-    /// Hosts that may fail; `failureOrder` and `failureUnit` say how. Left out: the platform's value.
+    /// The number of failures to tolerate, as defined by `failureOrder` and `failureUnit`. Default: the platform's value.
     pub tolerate: Option<Whole>,
-    /// Most vCPUs for each core. Left out: the platform's value, or no limit.
+    /// The maximum number of vCPUs per core. Default: the platform's value, or no limit.
     pub vcpus_per_core: Option<Ratio>,
-    /// Stays free beyond the host's own reserve, in percent of its memory.
+    /// Memory to keep free in addition to the host reserve, in percent of the host's memory.
     pub memory_reserve_percent: Option<PercentNumber>,
-    /// VM memory promised for 100 % of host memory, in percent.
+    /// The VM memory that a host may run, in percent of its own memory.
     pub memory_overcommit_percent: Option<PercentNumber>,
-    /// How dynamic memory counts. Left out: as assigned.
+    /// How dynamic memory counts. Default: as assigned.
     pub dynamic_memory: Option<DynamicMemoryCount>,
     /// The hypervisor's memory for each VM by the platform's formula; either this or `vmOverheadMib`.
     pub vm_overhead: Option<VmOverheadRule>,
     /// The hypervisor's memory for each VM, the same for each, in MiB.
     pub vm_overhead_mib: Option<Mib>,
-    /// Whether stopped VMs need room.
+    /// Whether capacity is reserved for stopped VMs.
     pub count_stopped: Option<bool>,
-    /// Whether anti-affinity holds even when a VM must stay down for it.
+    /// Whether anti-affinity applies even if a VM must stay down.
     pub anti_affinity_is_hard: Option<bool>,
-    /// Most VMs on one host.
+    /// The maximum number of VMs on one host.
     pub vms_per_host: Option<Whole>,
-    /// How the failures follow one another. Left out: at once.
+    /// Whether failures are simultaneous or sequential. Default: simultaneous.
     pub failure_order: Option<FailureOrder>,
-    /// What may move after a failure. Left out: restarts only.
+    /// Whether running VMs may move after a failure. Default: restarts only.
     pub after_failure: Option<AfterFailure>,
-    /// What fails as one, and what `tolerate` counts. Left out: a host.
+    /// The unit of failure that `tolerate` counts. Default: a host.
     pub failure_unit: Option<FailureUnit>,
-    /// VMs of which priority may stay down after a failure. Left out: none.
+    /// The priorities whose VMs may stay down after a failure. Default: none.
     pub shed: Option<Shed>,
-    /// How long proofs are searched for, in counted steps.
+    /// The step budget of the searches.
     pub search_budget: Option<SearchBudget>,
-    /// How the cluster decides that enough of it is left. Left out: the platform's value.
+    /// The quorum rule. Default: the platform's value.
     pub quorum: Option<QuorumRule>,
-    /// What votes beside the hosts. Left out: the platform's value.
+    /// The quorum witness. Default: the platform's value.
     pub witness: Option<Witness>,
-    /// Where the witness stands: what fails together with it. Left out: not told.
+    /// The location of the witness, with which it fails. Default: not specified.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub witness_place: Option<WitnessPlace>,
-    /// Share of a host's memory that should be used at most, in percent: shown beside the hard limit.
+    /// The target for a host's memory use, in percent. It is shown with the hard limit.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub target_percent: Option<PercentNumber>,
-    /// Whether VMs see only what the processors of all hosts have (compatibility mode, EVC). Left out: not told.
+    /// Whether a CPU compatibility mode such as EVC is enabled. Default: not specified.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub processor_compatibility: Option<bool>,
     /// Whether HA is enabled for the cluster. Default: assumed to be enabled.
@@ -399,52 +397,52 @@ pub struct Policy {
     pub manager: Option<ClusterManager>,
 }
 
-/// How the cluster is run: maintenance, failures of hosts, restarts.
+/// Maintenance, failure rates and restart times.
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Operations {
-    /// How often every host is patched in a year. Left out: 12.
+    /// How often every host is patched in a year. Default: 12.
     pub patches_per_year: Option<Whole>,
-    /// Patching an empty host, its restart included, in minutes. Left out: 30.
+    /// The time to patch and reboot an empty host, in minutes. Default: 30.
     pub patch_minutes: Option<Whole>,
-    /// Hosts that are patched at once. Left out: as many as are proved to be safe.
+    /// The number of hosts that are patched simultaneously. Default: 1.
     pub hosts_at_once: Option<Whole>,
-    /// Hours between two failures of a host. Left out: five years.
+    /// The mean time between failures of a host, in hours. Default: five years.
     pub host_mtbf_hours: Option<Whole>,
-    /// Hours until a failed host is back. Left out: 24.
+    /// The time to repair a failed host, in hours. Default: 24.
     pub repair_hours: Option<Whole>,
-    /// VMs that one host starts at once after a failure.
+    /// The number of VMs that one host starts concurrently after a failure.
     pub starts_at_once: Option<Whole>,
-    /// Share of a lonely boot that waits for storage, in percent; the rest waits for CPU. Left out: 50.
+    /// The share of an uncontended boot that waits for storage instead of CPU, in percent. Default: 50.
     pub boot_storage_percent: Option<PercentNumber>,
-    /// What a VM reads while it boots, in MiB. Left out: 1024.
+    /// The data that a VM reads while it boots, in MiB. Default: 1024.
     pub boot_read_mib: Option<Mib>,
-    /// What the shared storage reads for all hosts together, in MB/s (10^6 bytes).
+    /// The read throughput of the shared storage for all hosts together, in MB/s (10^6 bytes).
     pub storage_read_megabytes_per_second: Option<Megabytes>,
-    /// Whether the hosts are in several subnets, which have heartbeats of their own.
+    /// Whether the hosts are in several subnets, so that cross-subnet heartbeat settings apply.
     pub cross_subnet: Option<bool>,
-    /// Seconds that an application's failover inside a cluster of guests takes. Left out: 30.
+    /// The failover time of an application in a guest cluster, in seconds. Default: 30.
     pub application_seconds: Option<Whole>,
-    /// What the cluster does with the VMs of a host that has fallen silent. Left out: the platform's value.
+    /// How the cluster treats the VMs of an unresponsive host. Default: the platform's value.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub resiliency_level: Option<Resiliency>,
-    /// Seconds that the cluster waits for such a host. Left out: the platform's value.
+    /// Seconds that the cluster waits for such a host. Default: the platform's value.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub resiliency_seconds: Option<Whole>,
-    /// How often every guest is patched in a year. Left out: 12.
+    /// How often every guest is patched in a year. Default: 12.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub guest_patches_per_year: Option<Whole>,
-    /// Minutes that a guest is away for its own patch. Left out: 5.
+    /// The downtime of a guest for its own patching, in minutes. Default: 5.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub guest_patch_minutes: Option<Whole>,
-    /// Hours between two crashes of a guest. Left out: a year.
+    /// The mean time between crashes of a guest, in hours. Default: a year.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub guest_mtbf_hours: Option<Whole>,
-    /// Seconds until a load balancer sends nothing more to a silent node. Left out: 10.
+    /// Seconds until a load balancer stops sending requests to an unresponsive node. Default: 10.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub load_balancer_seconds: Option<Whole>,
-    /// Seconds from the death of a host to the restart of its VMs. Left out: by the platform's timers.
+    /// Seconds from a host failure until its VMs restart. Default: from the platform's timers.
     #[cfg_attr(feature = "schema", schemars(extend("since2" = true)))]
     pub detection_seconds: Option<Whole>,
     /// The length of one maintenance window, in minutes. Default: not limited.
@@ -452,7 +450,7 @@ pub struct Operations {
     pub window_minutes: Option<Whole>,
 }
 
-/// A size of VM that headroom is counted in.
+/// A VM size in which headroom is counted.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
@@ -468,16 +466,16 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 }
 
 /// The default size of a host or VM group.
-fn one() -> Whole {
+fn default_count() -> Whole {
     Whole(1)
 }
 
 /// The default of `highlyAvailable`.
-fn yes() -> bool {
+fn default_true() -> bool {
     true
 }
 
 /// The default CPU clock of a host.
-fn usual_clock() -> Mhz {
+fn default_clock() -> Mhz {
     super::number::Scaled(2_500)
 }

@@ -52,9 +52,9 @@ stored! {
         memory_attribute: String,
         /// The default `resource-stickiness`, which applies to VMs that are added to the plan.
         stickiness: i32,
-        /// Corosync's effective token timeout. Left out: the default.
+        /// Corosync's effective token timeout. Default: the default.
         token_milliseconds: Option<u32>,
-        /// Corosync's effective consensus timeout. Left out: the default.
+        /// Corosync's effective consensus timeout. Default: the default.
         consensus_milliseconds: Option<u32>,
         /// The cluster's nodes.
         nodes: Vec<PacemakerNode> = each,
@@ -76,7 +76,7 @@ stored! {
         utilization: BTreeMap<String, u32>,
         /// The longest configured wait before it counts as fenced.
         fencing_delay_milliseconds: u32,
-        /// The only nodes that can fence it. Left out: any other node.
+        /// The only nodes that can fence it. Default: any other node.
         fenced_by: Vec<String>,
     }
 }
@@ -86,7 +86,7 @@ stored! {
     PacemakerResource for model::Resource {
         /// Its id. For a VM, the VM's name or id in the plan.
         name: String,
-        /// What it is.
+        /// The type of the resource.
         kind: PacemakerResourceKind = Into::into,
         /// Its position among the ids sorted as text, which orders colocations.
         rank: u32,
@@ -104,15 +104,15 @@ stored! {
         noncritical: bool,
         /// The nodes that it ran on when the cluster was collected.
         hosts: Vec<String>,
-        /// What it needs by attribute. For a clone, what one instance needs.
+        /// Its demand by attribute. For a clone, that of one instance.
         utilization: BTreeMap<String, u32>,
         /// Its score by node from location constraints, node health and failures. A missing node scores 0.
         scores: BTreeMap<String, i32>,
         /// The nodes that are not possible owners only because a resource that it needs cannot run there.
         indirect_bans: Vec<String>,
-        /// For a clone, the number of primitives in an instance. Left out: 1.
+        /// For a clone, the number of primitives in an instance. Default: 1.
         primitives: Option<u32>,
-        /// For a clone, the meta-attribute `clone-max`. Left out: the number of nodes.
+        /// For a clone, the meta-attribute `clone-max`. Default: the number of nodes.
         clone_max: Option<u32>,
         /// For a promotable clone, the meta-attribute `promoted-max`.
         promoted_max: u32,
@@ -157,7 +157,7 @@ stored! {
     }
 }
 
-/// What a Pacemaker resource is.
+/// The type of a Pacemaker resource.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]

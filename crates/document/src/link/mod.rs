@@ -39,7 +39,7 @@ pub fn encode(plan: &Plan) -> String {
 /// line breaks, percent-encoding or a mail scanner's wrapper around it.
 ///
 /// ```
-/// use headroom::format::convert_link;
+/// use headroom::format::link;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
 /// // Three hosts of 64 GiB, twelve VMs of 8 GiB.

@@ -45,17 +45,17 @@ impl ClusterName {
     }
 }
 
-/// What a cluster of an inventory is.
+/// The kind of a cluster in an inventory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum ClusterKind {
-    /// It has a name.
+    /// A named cluster.
     #[serde(rename = "cluster")]
     Named,
-    /// One host, which is in no cluster: its VMs restart nowhere else.
+    /// A standalone host. Its VMs cannot restart elsewhere.
     #[serde(rename = "standAloneHost")]
     StandAlone,
-    /// Hosts and VMs of which nothing says in which cluster they are.
+    /// The hosts and VMs for which no cluster is specified.
     #[serde(rename = "noCluster")]
     Unnamed,
 }

@@ -1,45 +1,42 @@
 //! The plan file fields of a service.
-//!
-//! The doc comments are frozen, because they are the descriptions in released schemas. "Left out"
-//! introduces the default of a field, and "not told" means not specified.
 
 use serde::{Deserialize, Serialize};
 
 use super::super::number::Whole;
 use super::{SharedDisk, Takeover};
 
-/// An application that people use.
+/// An application that runs on one or more VMs.
 #[derive(Debug, Default, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct Service {
-    /// What people call it.
+    /// The name of the service.
     pub name: String,
     /// The names of its VMs, or of groups of them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub vms: Vec<String>,
-    /// How many of its nodes must run for it to answer. Left out: one of a guest cluster or behind a load balancer, else all.
+    /// The number of nodes that must run. Default: one for a guest cluster or a load balancer, otherwise all.
     pub needed: Option<Whole>,
-    /// What goes on when one of its VMs does not. Left out: the VM restarts on another host.
+    /// How the service recovers when one of its VMs fails. Default: the VM restarts on another host.
     pub takeover: Option<Takeover>,
-    /// Nodes outside of this cluster: in another cluster, or on physical servers. Left out: 0.
+    /// Nodes outside of this cluster: in another cluster, or on physical servers. Default: 0.
     pub nodes_elsewhere: Option<Whole>,
-    /// The disk that its nodes share. Left out: not told.
+    /// The disk that its nodes share. Default: not specified.
     pub shared_disk: Option<SharedDisk>,
-    /// Whether somebody notices when the application hangs while its VM runs. Left out: not told.
+    /// Whether monitoring detects that the application hangs while its VM runs. Default: not specified.
     pub monitored: Option<bool>,
-    /// How often changes are sent to a replica in another place, in seconds. Left out: there is none.
+    /// The replication interval to another site, in seconds. Default: no replica.
     pub replica_seconds: Option<Whole>,
-    /// What an hour without it costs. Left out: not told.
+    /// The cost of one hour of downtime. Default: not specified.
     pub outage_hour: Option<Whole>,
-    /// What changes on its disks in an hour, in GB (10^9 bytes). Left out: not told.
+    /// The data that changes on its disks per hour, in GB (10^9 bytes). Default: not specified.
     pub changed_gigabytes_per_hour: Option<Whole>,
-    /// Those of its nodes outside of this cluster that are physical servers. Left out: not told.
+    /// The number of its external nodes that are physical servers. Default: not specified.
     pub physical_nodes: Option<Whole>,
-    /// Whether a witness votes beside the nodes of its cluster of guests. Left out: not told.
+    /// Whether its guest cluster has a quorum witness. Default: not specified.
     pub guest_witness: Option<bool>,
-    /// Whether it keeps data of its own. Left out: not told.
+    /// Whether it is stateful. Default: not specified.
     pub keeps_data: Option<bool>,
-    /// Whether its application can run in a cluster of guests. Left out: not told.
+    /// Whether its application is cluster-aware. Default: not specified.
     pub knows_clusters: Option<bool>,
 }
