@@ -207,12 +207,27 @@ fn renderers_run_no_searches() {
         "hosts_to_buy(plan",
         "placement::plan(",
     ];
+    let core = files(&CORE, &[".rs"]);
+    for call in searches {
+        let path = call.split('(').next().unwrap();
+        let definition = format!("pub fn {}(", path.rsplit("::").next().unwrap());
+        let exists = core.iter().any(|(_, text)| text.contains(&definition));
+        assert!(exists, "{path} was renamed");
+    }
     let mut violations = lines_where(&renderers, |line| {
         searches.iter().any(|call| line.contains(call))
     });
     // The released `Moves::from_answers` takes no plan, so it cannot build an `Analysis`.
     violations.retain(|line| !line.starts_with("src/format/report/moves.rs"));
     expect_none("Get this result from `Analysis`", &violations);
+}
+
+#[test]
+fn the_facade_names_each_item_that_it_exports() {
+    let violations = lines_where(&files(&["src"], &[".rs"]), |line| {
+        line.contains("pub use headroom_") && line.contains('*')
+    });
+    expect_none("List the items in src/facade", &violations);
 }
 
 #[test]

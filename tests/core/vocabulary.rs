@@ -1,7 +1,12 @@
 //! Keeps nonstandard phrases out of the string literals of the product and out of the manual.
+//! [`code`] does the same for identifiers, comments and file names.
 
 #![cfg(not(target_family = "wasm"))] // Reads the repository.
 
+mod code;
+mod tokens;
+
+use self::tokens::{Kind, tokens};
 use crate::tidy::{CORE, expect_none, files};
 
 /// Each phrase, and what to write instead.
@@ -62,42 +67,12 @@ fn hint(text: &str) -> Option<String> {
     Some(format!("“{phrase}” (use “{replacement}”)"))
 }
 
-/// The string literals of Rust code, each with its line. Comments are skipped.
+/// The string literals of Rust code, each with its line.
 fn literals(code: &str) -> Vec<(usize, &str)> {
-    let (mut strings, mut line, mut rest) = (Vec::new(), 1, code);
-    while let Some(first) = rest.chars().next() {
-        let length = if rest.starts_with("//") {
-            rest.find('\n').unwrap_or(rest.len())
-        } else if let Some((content, length)) = literal(rest) {
-            strings.push((line, content));
-            length
-        } else {
-            let mut quotes = ["'\"'", "'\\\"'"].into_iter();
-            let quote = quotes.find(|quote| rest.starts_with(quote));
-            quote.map_or(first.len_utf8(), str::len)
-        };
-        line += rest[..length].bytes().filter(|byte| *byte == b'\n').count();
-        rest = &rest[length..];
-    }
-    strings
-}
-
-/// The content and the length of the string literal at the start of the code.
-fn literal(code: &str) -> Option<(&str, usize)> {
-    if let Some(raw) = code.strip_prefix('r') {
-        let body = raw.trim_start_matches('#').strip_prefix('"')?;
-        let start = code.len() - body.len();
-        let closing = format!("\"{}", "#".repeat(start - 2));
-        let end = body.find(&closing)?;
-        return Some((&body[..end], start + end + closing.len()));
-    }
-    let (body, mut is_escaped) = (code.strip_prefix('"')?, false);
-    let end = body.find(|character| {
-        let is_end = character == '"' && !is_escaped;
-        is_escaped = character == '\\' && !is_escaped;
-        is_end
-    })?;
-    Some((&body[..end], end + 2))
+    let strings = tokens(code)
+        .into_iter()
+        .filter(|token| token.kind == Kind::String);
+    strings.map(|token| (token.line, token.text)).collect()
 }
 
 #[test]
