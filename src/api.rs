@@ -25,7 +25,7 @@ use crate::settings::Effort;
 /// let plan = headroom::read_plan(inventory)?.plan;
 /// assert_eq!((plan.host_count(), plan.vm_count()), (2, 1));
 ///
-/// let link = headroom::format::convert_link::encode(&plan);
+/// let link = headroom::format::link::encode(&plan);
 /// assert_eq!(headroom::read_plan(format!("#{link}"))?.plan, plan);
 /// # Ok::<(), headroom::Problem>(())
 /// ```

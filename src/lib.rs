@@ -35,7 +35,7 @@
 //! | Size a new cluster | [`sizing::size`] |
 //! | Render the result | [`to_text`], [`to_json`], [`format::export`] |
 //! | Estimate one VM's migration, without a cluster | [`estimate`], [`format::estimate`] |
-//! | Save or share a plan | [`format::document`], [`format::convert_link`] |
+//! | Save or share a plan | [`format::document`], [`format::link`] |
 //!
 //! Most programs need nothing else. The modules contain the types that plans and results are made of.
 //!

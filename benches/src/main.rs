@@ -29,12 +29,12 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 #[derive(Parser)]
 #[command(args_conflicts_with_subcommands = true)]
 struct Arguments {
-    /// What is measured; left out: everything
+    /// The suites to run. Default: all
     parts: Vec<Suite>,
-    /// Measure everything there is, which takes hours, not the few minutes' selection
+    /// Also run the slow cases, which takes hours
     #[arg(long)]
     full: bool,
-    /// Print the plan of a measured cluster, such as 64x8000-alike, and measure nothing
+    /// Print the plan of a benchmark cluster, such as `64x8000-alike`, and measure nothing
     #[arg(long, value_name = "CLUSTER", exclusive = true)]
     document: Option<String>,
     #[command(subcommand)]
@@ -51,12 +51,12 @@ enum Suite {
     Migration,
 }
 
-/// What other programs of this repository ask for.
+/// Subcommands for the other programs of this repository.
 #[derive(clap::Subcommand)]
 enum Command {
-    /// Answer once about the plan on standard input
+    /// Run one operation on the plan from standard input
     AnswerOnce,
-    /// Say whether the plan on standard input has a placement, and how many seconds that took
+    /// Print whether the plan from standard input has a placement, and the seconds that the search took
     Verdict,
     /// Migrate virtual machines of QEMU and compare with the model
     #[cfg(unix)]
@@ -67,7 +67,7 @@ enum Command {
         /// Measure migrations with disk mirroring instead
         #[arg(long, requires = "links")]
         disks: bool,
-        /// Where the measured rows are written to
+        /// The file for the measurements
         #[arg(long, value_name = "FILE")]
         write: Option<PathBuf>,
     },

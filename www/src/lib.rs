@@ -45,7 +45,7 @@ thread_local! {
 
 /// Handles an encoded request for an encoded plan, in a worker. `emit` receives partial responses.
 /// Returns the final response, or `None` if the request cannot be decoded.
-pub fn answer<Q: RequestSet>(
+pub fn handle_request<Q: RequestSet>(
     request: &[u8],
     plan: Option<&[u8]>,
     emit: &Function,

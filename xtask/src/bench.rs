@@ -11,7 +11,7 @@ use crate::{dist, js, tools};
 const PACKAGE: &str = "headroom-bench";
 const MODULE: &str = "headroom_bench";
 
-/// Something that is measured.
+/// A benchmark suite.
 #[derive(Debug, Clone, Copy, PartialEq, clap::ValueEnum)]
 pub enum Suite {
     Scaling,
@@ -22,9 +22,9 @@ pub enum Suite {
     Migration,
     /// Whole answers from the CLI and in a browser, side by side
     Answers,
-    /// The same questions in a browser, beside the page itself
+    /// The same operations in a browser, and the web app itself
     Browser,
-    /// The page on a slow telephone
+    /// The web app on a slow phone
     Page,
 }
 
@@ -41,9 +41,9 @@ const NATIVE_SUITES: [(Suite, &str); 6] = [
 /// Options of `cargo xtask bench`.
 #[derive(Debug, Default, PartialEq, clap::Args)]
 pub struct Options {
-    /// What is measured; left out: everything
+    /// The suites to run. Default: all
     pub parts: Vec<Suite>,
-    /// Measure everything there is, which takes hours, not the few minutes' selection
+    /// Also run the slow cases, which takes hours
     #[arg(long)]
     pub full: bool,
 }

@@ -136,3 +136,11 @@ impl Trial {
         self.disks_fit_without_failures()
     }
 }
+
+#[doc(hidden)]
+impl crate::advice::fixes::PlanEvaluation {
+    #[deprecated = "use `improves_on`"]
+    pub fn mends(&self, other: &Self) -> bool {
+        self.improves_on(other)
+    }
+}

@@ -152,7 +152,7 @@ pub struct RestartPlan {
     /// The host that fails.
     pub failed_host: String,
     #[serde(flatten)]
-    pub then: AfterLoss,
+    pub then: AfterFailure,
 }
 
 /// What happens when one fault domain or site fails.
@@ -165,14 +165,14 @@ pub struct DomainRestartPlan {
     /// Its hosts that are in service.
     pub hosts: Vec<String>,
     #[serde(flatten)]
-    pub then: AfterLoss,
+    pub then: AfterFailure,
 }
 
 /// The outcome for the VMs after a failure.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-pub struct AfterLoss {
+pub struct AfterFailure {
     /// `survives`, `fails` or `undecided`, considering capacity, quorum and storage.
     #[cfg_attr(feature = "schema", schemars(extend("enum" = ["survives", "fails", "undecided"])))]
     pub verdict: &'static str,
@@ -238,7 +238,7 @@ impl FailoverCapacity {
             restart_plans: options.restart_plans.then(|| {
                 let plans = cluster.hosts_in_service().map(|host| RestartPlan {
                     failed_host: cluster.host_name(host),
-                    then: AfterLoss::new(answers, &FailureUnit::host(host), effort),
+                    then: AfterFailure::new(answers, &FailureUnit::host(host), effort),
                 });
                 plans.collect()
             }),
@@ -247,7 +247,7 @@ impl FailoverCapacity {
                     Some(DomainRestartPlan {
                         failed_domain: failed.name.clone()?,
                         hosts: host_names(cluster, failed.hosts.iter().copied()),
-                        then: AfterLoss::new(answers, &failed, effort),
+                        then: AfterFailure::new(answers, &failed, effort),
                     })
                 });
                 plans.collect()
@@ -317,9 +317,9 @@ impl FailingSet {
     }
 }
 
-impl AfterLoss {
+impl AfterFailure {
     /// Evaluates the failure of one host, fault domain or site.
-    fn new(answers: &Answers, failed: &FailureUnit, effort: Effort) -> AfterLoss {
+    fn new(answers: &Answers, failed: &FailureUnit, effort: Effort) -> AfterFailure {
         let cluster = &answers.cluster;
         let name = |vm| cluster.vm_name(vm);
         let vm_host = |(vm, host)| Home {
@@ -332,7 +332,7 @@ impl AfterLoss {
             None => (&result.best_case, result.best_case.overall()),
         };
         let prediction = result.predicted;
-        AfterLoss {
+        AfterFailure {
             predicted: predicted_hosts(cluster, prediction.as_ref()),
             predicted_by: prediction.map(|prediction| match prediction.kind {
                 PredictionKind::Simulated => "simulated",

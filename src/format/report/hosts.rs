@@ -5,7 +5,7 @@
 use serde::Serialize;
 
 use super::number::Number;
-use super::settings::InForce;
+use super::settings::EffectiveValue;
 use crate::cluster::sizing::memory_breakdown;
 use crate::model::Plan;
 use crate::settings::EffectivePolicy;
@@ -21,7 +21,7 @@ pub struct HostMemory {
     pub count: u32,
     pub installed_mib: Number,
     /// The host reserve.
-    pub reserve_mib: InForce<Number>,
+    pub reserve_mib: EffectiveValue<Number>,
     /// The memory available to VMs, after what the policy keeps free.
     pub usable_mib: Number,
 }
@@ -34,7 +34,7 @@ impl HostMemory {
             host: host.name.clone(),
             count: host.count,
             installed_mib: Number::mib(host.memory),
-            reserve_mib: InForce::from_setting(host_reserve(plan, host), Number::mib),
+            reserve_mib: EffectiveValue::from_setting(host_reserve(plan, host), Number::mib),
             usable_mib: Number::mib(memory_breakdown(plan, &policy, host).usable),
         });
         groups.collect()

@@ -81,7 +81,7 @@ pub use rules::Rules;
 #[cfg(feature = "schema")]
 pub use schema::{clusters_schema, schema};
 pub use settings::{
-    Decided, InForce, Network, Operations, Platform, Policy, PoolSettings, Storage,
+    Decided, EffectiveValue, Network, Operations, Platform, Policy, PoolSettings, Storage,
 };
 pub use summary::{MemoryResults, Summary, SummaryCheck, SummaryHeadroom};
 
@@ -254,4 +254,6 @@ pub fn to_json(report: &Report) -> String {
 
 // The names in earlier releases.
 #[doc(hidden)]
-pub use self::{from_assessment as of, ranges as bands, rolling_update as night};
+pub use self::{
+    EffectiveValue as InForce, from_assessment as of, ranges as bands, rolling_update as night,
+};

@@ -29,7 +29,7 @@ pub struct Platform {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[cfg_attr(feature = "schema", schemars(rename = "InForce_{T}"))]
 #[serde(rename_all = "camelCase")]
-pub struct InForce<T> {
+pub struct EffectiveValue<T> {
     /// The value.
     pub value: T,
     /// The origin of the value.
@@ -72,7 +72,7 @@ macro_rules! parts {
     ($(#[doc = $description:literal] $part:ident: $fields:ident of $owner:ty;)*) => {$(
         #[doc = $description]
         #[derive(Debug, Clone, PartialEq)]
-        pub struct $part(Vec<(String, InForce<Amount>)>);
+        pub struct $part(Vec<(String, EffectiveValue<Amount>)>);
 
         impl $part {
             pub(super) fn new(owner: &$owner, plan: &Plan) -> $part {
@@ -131,13 +131,17 @@ fn json_key<Owner>(field: &Field<Owner>) -> String {
 }
 
 /// The effective value and origin of a setting. `owner` is the plan or pool that has the field.
-fn effective_value<Owner>(field: &Field<Owner>, owner: &Owner, plan: &Plan) -> InForce<Amount> {
+fn effective_value<Owner>(
+    field: &Field<Owner>,
+    owner: &Owner,
+    plan: &Plan,
+) -> EffectiveValue<Amount> {
     let mut setting = field.effective(owner, plan);
     if !field.has_default() {
         setting = implied_default(field.path, setting.value, plan).unwrap_or(setting);
     }
     let is_specified = !setting.is_default();
-    InForce::from_setting(setting, |value| match value {
+    EffectiveValue::from_setting(setting, |value| match value {
         Value::Number(amount) => self::amount(field.kind, amount),
         Value::Text(text) if is_specified => Amount::Text(text.to_owned()),
         Value::Names(names) => Amount::Names(names.to_vec()),
@@ -179,16 +183,19 @@ fn implied_default<'a>(path: &str, entered: Value<'a>, plan: &Plan) -> Option<Se
     Some(Setting { value, origin })
 }
 
-impl<T> InForce<T> {
+impl<T> EffectiveValue<T> {
     /// Converts a setting, and maps its value to JSON with `convert`.
-    pub(super) fn from_setting<V>(setting: Setting<V>, convert: impl Fn(V) -> T) -> InForce<T> {
+    pub(super) fn from_setting<V>(
+        setting: Setting<V>,
+        convert: impl Fn(V) -> T,
+    ) -> EffectiveValue<T> {
         let (origin, source, verified) = match setting.origin {
             Origin::Pinned => (Decided::Plan, None, None),
             Origin::Default { source, verified } => {
                 (Decided::Default, Some(source), Some(verified))
             }
         };
-        InForce {
+        EffectiveValue {
             value: convert(setting.value),
             origin,
             source,
@@ -223,17 +230,19 @@ fn schema<Owner: crate::settings::HasSettings>(
         let may_be_none = !field.none[0].is_empty()
             || effective_value(field, &owner, &plan).value == Amount::None;
         let mut value = match (field.kind, may_be_none) {
-            (Kind::Whole, false) => generator.subschema_for::<InForce<u32>>(),
-            (Kind::Whole, true) => generator.subschema_for::<InForce<Option<u32>>>(),
-            (Kind::YesNo, true) => generator.subschema_for::<InForce<Option<bool>>>(),
-            (Kind::YesNo, false) => generator.subschema_for::<InForce<bool>>(),
-            (Kind::Choice(_), false) => generator.subschema_for::<InForce<String>>(),
-            (Kind::Names | Kind::Ports, _) => generator.subschema_for::<InForce<Vec<String>>>(),
-            (Kind::Text | Kind::Choice(_), _) => {
-                generator.subschema_for::<InForce<Option<String>>>()
+            (Kind::Whole, false) => generator.subschema_for::<EffectiveValue<u32>>(),
+            (Kind::Whole, true) => generator.subschema_for::<EffectiveValue<Option<u32>>>(),
+            (Kind::YesNo, true) => generator.subschema_for::<EffectiveValue<Option<bool>>>(),
+            (Kind::YesNo, false) => generator.subschema_for::<EffectiveValue<bool>>(),
+            (Kind::Choice(_), false) => generator.subschema_for::<EffectiveValue<String>>(),
+            (Kind::Names | Kind::Ports, _) => {
+                generator.subschema_for::<EffectiveValue<Vec<String>>>()
             }
-            (_, false) => generator.subschema_for::<InForce<Number>>(),
-            (_, true) => generator.subschema_for::<InForce<Option<Number>>>(),
+            (Kind::Text | Kind::Choice(_), _) => {
+                generator.subschema_for::<EffectiveValue<Option<String>>>()
+            }
+            (_, false) => generator.subschema_for::<EffectiveValue<Number>>(),
+            (_, true) => generator.subschema_for::<EffectiveValue<Option<Number>>>(),
         };
         if !field.null.is_empty() {
             value.insert(

@@ -8,8 +8,8 @@ use js_sys::Function;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Starts the page. Its workers begin with the script at `worker_url`, and get this compiled `module`;
-/// `inventory_url` is the script of the workers that read inventories, and `answer` the function below.
+/// Starts the web app. Its workers run the script at `worker_url` with the compiled `module`, and
+/// inventory workers run `inventory_url`. `answer` is the export below, for when no worker starts.
 #[wasm_bindgen(js_name = startPage)]
 pub fn start_page(module: JsValue, worker_url: String, inventory_url: String, answer: Function) {
     headroom_www::start(WorkerConfig {
@@ -20,15 +20,15 @@ pub fn start_page(module: JsValue, worker_url: String, inventory_url: String, an
     });
 }
 
-/// In a worker: answers a question about a plan, both in bytes; nothing if the part for it does not arrive.
-/// `tell` is called with what is known before the end.
+/// Handles an encoded request about an encoded plan, and calls `emit` with partial responses.
+/// Returns `None` if the part of the module that it needs cannot be loaded.
 #[wasm_bindgen]
-pub async fn answer(question: Vec<u8>, about: Option<Vec<u8>>, tell: Function) -> Option<Vec<u8>> {
-    let plan = about.as_deref();
-    match ModulePart::for_request(&question)? {
-        ModulePart::First => headroom_www::answer::<StartupRequests>(&question, plan, &tell),
-        ModulePart::Usual => parts::usual(&question, plan, &tell).await.ok()?,
-        ModulePart::Views => parts::for_views(&question, plan, &tell).await.ok()?,
+pub async fn answer(request: Vec<u8>, plan: Option<Vec<u8>>, emit: Function) -> Option<Vec<u8>> {
+    let plan = plan.as_deref();
+    match ModulePart::for_request(&request)? {
+        ModulePart::First => headroom_www::handle_request::<StartupRequests>(&request, plan, &emit),
+        ModulePart::Usual => parts::usual(&request, plan, &emit).await.ok()?,
+        ModulePart::Views => parts::for_views(&request, plan, &emit).await.ok()?,
     }
 }
 
@@ -44,12 +44,16 @@ mod parts {
 
     #[wasm_split(usual, fallible)]
     pub fn usual(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
-        Ok(headroom_www::answer::<UsualRequests>(request, plan, emit))
+        Ok(headroom_www::handle_request::<UsualRequests>(
+            request, plan, emit,
+        ))
     }
 
     #[wasm_split(views, fallible)]
     pub fn for_views(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
-        Ok(headroom_www::answer::<ViewRequests>(request, plan, emit))
+        Ok(headroom_www::handle_request::<ViewRequests>(
+            request, plan, emit,
+        ))
     }
 }
 
@@ -64,11 +68,15 @@ mod parts {
     type Answer = Result<Option<Vec<u8>>, Infallible>;
 
     pub async fn usual(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
-        Ok(headroom_www::answer::<UsualRequests>(request, plan, emit))
+        Ok(headroom_www::handle_request::<UsualRequests>(
+            request, plan, emit,
+        ))
     }
 
     pub async fn for_views(request: &[u8], plan: Option<&[u8]>, emit: &Function) -> Answer {
-        Ok(headroom_www::answer::<ViewRequests>(request, plan, emit))
+        Ok(headroom_www::handle_request::<ViewRequests>(
+            request, plan, emit,
+        ))
     }
 }
 

@@ -63,7 +63,7 @@ pub struct PowerOffAdvice {
 /// Finds the hosts that can be powered off overnight. Returns `None` if the plan has errors.
 ///
 /// ```
-/// use headroom::advice::hosts_to_power_off::hosts_to_power_off;
+/// use headroom::advice::power_off::hosts_to_power_off;
 /// use headroom::settings::Effort;
 /// # use headroom::model::{HostGroup, Plan, PlatformId, VmGroup};
 /// # use headroom::units::Memory;
@@ -72,7 +72,7 @@ pub struct PowerOffAdvice {
 /// plan.hosts.push(HostGroup { count: 7, ..HostGroup::new("node1", Memory::from_gib(64), 16) });
 /// plan.vms.push(VmGroup { count: 10, ..VmGroup::new("vm", Memory::from_gib(10), 2) });
 /// plan.policy.tolerate = Some(1);
-/// let off = off(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
+/// let off = hosts_to_power_off(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
 /// assert_eq!(off.hosts.len(), 4);
 /// # Ok::<(), &str>(())
 /// ```

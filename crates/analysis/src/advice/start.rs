@@ -74,7 +74,7 @@ pub struct HostRating {
 ///     vm.current_hosts = vec![host.to_owned()];
 ///     plan.vms.push(vm);
 /// }
-/// let starts = starts(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
+/// let starts = rate_hosts(&plan, Effort::THOROUGH).ok_or("the plan has errors")?;
 /// assert_eq!((starts.hosts[0].host.as_str(), starts.hosts[0].stars), ("node3", 5));
 /// # Ok::<(), &str>(())
 /// ```

@@ -86,7 +86,7 @@ pub fn levels(state: &PlacementState, effort: Effort) -> Vec<Level> {
 /// # use headroom::assess::assess;
 /// # use headroom::settings::Effort;
 /// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
-/// let single_failure_verdict = level(&answers.situation(), 1, Effort::THOROUGH);
+/// let single_failure_verdict = level(&answers.placement_state(), 1, Effort::THOROUGH);
 /// assert_eq!((single_failure_verdict.sets, single_failure_verdict.verdict), (3, Verdict::Survives));
 /// # Ok::<(), &str>(())
 /// ```

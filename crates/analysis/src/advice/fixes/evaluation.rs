@@ -107,12 +107,6 @@ impl PlanEvaluation {
         self.summary.status.recovers() && self.lacks.is_empty()
     }
 
-    /// An alias of [`PlanEvaluation::improves_on`].
-    #[doc(hidden)]
-    pub fn mends(&self, other: &PlanEvaluation) -> bool {
-        self.improves_on(other)
-    }
-
     /// Whether this plan is closer than `other` to that plan's target: it tolerates more of the
     /// required failures, fewer checks fail or are unconfirmed, or it has fewer deficiencies.
     pub fn improves_on(&self, other: &PlanEvaluation) -> bool {

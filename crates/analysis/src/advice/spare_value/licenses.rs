@@ -45,7 +45,7 @@ pub enum Edition {
 /// cores. Returns `None` if there are VMs but no price.
 ///
 /// ```
-/// use headroom::advice::compare_costs::{Edition, windows};
+/// use headroom::advice::spare_value::{Edition, windows};
 /// // Two processors of 8 cores, 1,000 and 6,000 for 16 cores: seven pairs of VMs cost more than Datacenter.
 /// assert_eq!(windows(16, 2, 12, [Some(1_000), Some(6_000)]), Some((Edition::Standard, 6_000)));
 /// assert_eq!(windows(16, 2, 13, [Some(1_000), Some(6_000)]), Some((Edition::Datacenter, 6_000)));

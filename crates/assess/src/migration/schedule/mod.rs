@@ -227,7 +227,7 @@ pub struct HostSchedule {
 /// # use headroom::assess::assess;
 /// # use headroom::settings::Effort;
 /// let answers = assess(&plan, Effort::THOROUGH).answers.ok_or("the plan has errors")?;
-/// let update = patch_night(&plan, &answers.cluster, &answers.placement, Effort::THOROUGH);
+/// let update = plan_rolling_update(&plan, &answers.cluster, &answers.placement, Effort::THOROUGH);
 /// // Three hosts with votes: one after another.
 /// assert_eq!((update.waves.len(), update.hosts_at_once), (3, 1));
 /// # Ok::<(), &str>(())

@@ -97,8 +97,8 @@ pub fn topics(plan: &Plan) -> Vec<(&'static str, &'static str)> {
 /// let mut plan = Plan::empty("Branch office", PlatformId::Proxmox);
 /// plan.hosts.push(HostGroup { count: 3, ..HostGroup::new("node", Memory::from_gib(64), 16) });
 /// plan.vms.push(VmGroup { count: 12, ..VmGroup::new("vm", Memory::from_gib(8), 2) });
-/// let update = advice(&plan, "update", Effort::THOROUGH).ok_or("no such topic")?;
-/// println!("{}", update.headline);
+/// let section = advice(&plan, "night", Effort::THOROUGH).ok_or("no such topic")?;
+/// println!("{}", section.headline);
 /// # Ok::<(), &str>(())
 /// ```
 pub fn advice(plan: &Plan, topic: &str, effort: Effort) -> Option<TextSection> {
