@@ -53,8 +53,9 @@ const MAX_TEXT_BYTES: usize = 8 << 20;
 const MAX_DEPTH: usize = 12;
 /// Maximum number of fields in an object.
 const MAX_KEYS: usize = 256;
-/// Maximum length of a field name.
-const MAX_KEY_BYTES: usize = 64;
+/// The length up to which a field name counts as part of [`OBJECT_BYTES`]. The names of Pacemaker
+/// nodes and attributes are field names too, and can be longer.
+const SHORT_KEY_BYTES: usize = 64;
 
 /// Compresses a JSON document.
 pub fn pack(document: &Value) -> Vec<u8> {
@@ -361,9 +362,6 @@ impl Codec {
     ) -> Option<(Vec<Value>, Context)> {
         let mut keys = Vec::new();
         self.code_keys(coder, &mut keys);
-        if keys.iter().any(|key| key.len() > MAX_KEY_BYTES) {
-            return None;
-        }
         self.charge(count, OBJECT_BYTES)?;
         let mut objects = vec![Map::new(); count];
         let mut contexts = contexts.to_vec();
@@ -372,6 +370,7 @@ impl Codec {
             push_context(&mut contexts, context);
             for (object, value) in objects.iter_mut().zip(column) {
                 if let Some(value) = value {
+                    self.charge(1, key.len().saturating_sub(SHORT_KEY_BYTES))?;
                     object.insert(key.clone(), value);
                 }
             }

@@ -348,6 +348,15 @@ fn encoding_is_stable_for_plans_without_newer_fields() {
     }
 }
 
+#[test]
+fn long_pacemaker_node_and_attribute_names_round_trip() {
+    let text = include_str!("../../../../../tests/links/v5-pacemaker.json");
+    for name in ["kvm9", "hv_memory"] {
+        let plan = document::decode(&text.replace(name, &"n".repeat(200))).unwrap();
+        assert_eq!(link::decode(&link::encode(&plan)), Ok(plan));
+    }
+}
+
 /// The fault domain that contains the plan's witness, if any.
 fn witness_domain(plan: &Plan) -> Option<String> {
     match &plan.policy.witness_place {
