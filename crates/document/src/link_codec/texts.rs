@@ -137,6 +137,10 @@ impl TextColumnModel {
         let mut indices: Vec<u64> = patterns.iter().map(template_index).collect();
         self.numbers.code_column(coder, &mut indices, contexts);
         let indices = to_context(&indices);
+        if self.min_rendered_bytes(&indices) > self.budget {
+            self.budget = 0;
+            return indices;
+        }
         let template_at = |&index: &u32| {
             self.templates
                 .get(index as usize)
@@ -152,6 +156,16 @@ impl TextColumnModel {
             *text = self.copy_within_budget(Some(&rendered));
         }
         indices
+    }
+
+    /// A lower bound on the total size of strings with these template indices, which is known
+    /// before any template is copied. A placeholder or escape has two bytes, and yields at least one.
+    fn min_rendered_bytes(&self, indices: &[u32]) -> usize {
+        indices
+            .iter()
+            .filter_map(|&index| self.templates.get(index as usize))
+            .map(|template| template.len() / 2)
+            .fold(0, usize::saturating_add)
     }
 
     /// Codes the templates that have not occurred before, and registers them.
@@ -299,4 +313,28 @@ fn context_hashes(history: &[u8]) -> [u32; ORDERS] {
 fn slot_index(hash: u32, node: u32) -> usize {
     let mixed = (hash ^ node.wrapping_mul(0xc2b2_ae35)).wrapping_mul(0x9e37_79b1);
     (mixed >> (u32::BITS - HASH_BITS)) as usize
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::range::{Decoder, Encoder};
+    use super::TextColumnModel;
+
+    #[test]
+    fn a_column_far_over_the_budget_is_not_expanded() {
+        let prefix = "x".repeat(1_000);
+        let mut texts: Vec<String> = (0..200).map(|row| format!("{prefix}{row}")).collect();
+        let mut encoder = Encoder::new();
+        TextColumnModel::new().code_column(&mut encoder, &mut texts, &[]);
+        let bytes = encoder.finish();
+        let decode = |budget| {
+            let mut model = TextColumnModel::new();
+            model.set_budget(budget);
+            let mut decoded = vec![String::new(); 200];
+            model.code_column(&mut Decoder::new(&bytes), &mut decoded, &[]);
+            (decoded, model.is_exhausted())
+        };
+        assert_eq!(decode(250_000), (texts, false));
+        assert_eq!(decode(50_000), (vec![String::new(); 200], true));
+    }
 }
