@@ -1,7 +1,7 @@
 //! The fields of a plan file, which `docs/document.md` explains.
 //!
 //! An omitted field has its default. New versions only add optional fields and keywords, so one set of types reads
-//! every version. Additions since version 1 are marked for the schema (`since2`, `since3`) and in their setting's
+//! every version. Additions since version 1 are marked for the schema (`since2` and so on) and in their setting's
 //! definition. A file is written with the oldest version that has all its fields, and is rejected if it uses fields
 //! newer than its version.
 //!

@@ -18,7 +18,7 @@ const SCHEMAS: [&str; 4] = [
 ];
 
 /// The schemas up to this version never change.
-const LAST_FROZEN_VERSION: u32 = 3;
+const LAST_FROZEN_VERSION: u32 = 4;
 
 fn schema(version: u32) -> Value {
     serde_json::from_str(SCHEMAS[version as usize - 1]).unwrap()

@@ -27,7 +27,7 @@ proptest! {
     }
 
     #[test]
-    fn arbitrary_payload_never_panics(text in "[1234][A-Za-z0-9_-]{0,200}") {
+    fn arbitrary_payload_never_panics(text in "[1-5][A-Za-z0-9_-]{0,200}") {
         let _ = link::decode(&text);
     }
 
@@ -322,6 +322,14 @@ fn links_of_released_versions_still_open() {
             include_str!("../../../../../tests/links/v5-pacemaker.txt"),
             include_str!("../../../../../tests/links/v5-pacemaker.json"),
         ),
+        (
+            include_str!("../../../../../tests/links/v5-resources.txt"),
+            include_str!("../../../../../tests/links/v5-resources.json"),
+        ),
+        (
+            include_str!("../../../../../tests/links/v5-load.txt"),
+            include_str!("../../../../../tests/links/v5-load.json"),
+        ),
     ];
     for (payload, plan) in golden {
         let expected = document::decode(plan).unwrap();
@@ -339,6 +347,8 @@ fn encoding_is_stable_for_plans_without_newer_fields() {
         include_str!("../../../../../tests/links/v2-short.txt"),
         include_str!("../../../../../tests/links/v3-offline.txt"),
         include_str!("../../../../../tests/links/v4-checks.txt"),
+        include_str!("../../../../../tests/links/v5-resources.txt"),
+        include_str!("../../../../../tests/links/v5-load.txt"),
     ];
     for payload in golden {
         let plan = link::decode(payload).unwrap();
