@@ -1,81 +1,116 @@
-//! The keywords of a plan file, with one enum per choice.
+//! The keywords of a plan file, with one type per choice.
 //!
-//! The doc comments are frozen, because they are the descriptions in released schemas.
-//! `docs/document.md` explains the keywords.
+//! The keywords come from the model's [`Choice`] table. The type names and doc comments are frozen,
+//! because they appear in released schemas. `docs/document.md` explains the keywords.
 
-use serde::{Deserialize, Serialize};
+use std::fmt;
 
-#[cfg(feature = "schema")]
-use super::constraints::newer;
-#[cfg(feature = "schema")]
+use serde::de::{DeserializeSeed, EnumAccess, Error, VariantAccess, Visitor};
+use serde::{Deserialize, Deserializer, Serialize};
+
 use crate::model;
+use crate::settings::choices::Choice;
+use crate::settings::value::{AsValue, Kind};
 
-/// Whether VMs may run on a host now.
-#[derive(Debug, Default, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[cfg_attr(feature = "schema", schemars(extend("since2" = newer::<model::HostState>())))]
-#[serde(rename_all = "kebab-case")]
-pub enum State {
-    #[default]
-    InService,
-    Maintenance,
-    Offline,
+/// Defines types that contain one keyword of a model enum. Each entry is `SchemaName for ModelEnum`,
+/// optionally followed by the default variant.
+macro_rules! keywords {
+    ($(#[doc = $description:literal] $name:ident for $choice:ident $(, default $default:ident)?;)*) => {$(
+        #[doc = $description]
+        #[derive(Debug, Clone, Copy, PartialEq, Serialize)]
+        #[serde(transparent)]
+        pub struct $name(&'static str);
+
+        impl $name {
+            const KEYS: [&'static str; model::$choice::ALL.len()] = keys(model::$choice::KIND);
+        }
+
+        $(impl Default for $name {
+            fn default() -> Self {
+                Self(model::$choice::$default.word().key)
+            }
+        })?
+
+        impl<'de> Deserialize<'de> for $name {
+            fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                let visitor = KeywordVisitor(&Self::KEYS);
+                deserializer.deserialize_enum(stringify!($name), &Self::KEYS, visitor).map(Self)
+            }
+        }
+
+        #[cfg(feature = "schema")]
+        impl schemars::JsonSchema for $name {
+            fn schema_name() -> std::borrow::Cow<'static, str> {
+                stringify!($name).into()
+            }
+
+            fn json_schema(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
+                schemars::json_schema!({
+                    "description": $description.trim(),
+                    "type": "string",
+                    "enum": Self::KEYS,
+                    "since2": super::constraints::newer::<model::$choice>(),
+                })
+            }
+        }
+    )*};
 }
 
-/// Whether a VM runs.
-#[derive(Debug, Default, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum Power {
-    #[default]
-    Running,
-    Stopped,
-}
-
-/// Restart priority.
-#[derive(Debug, Default, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum Priority {
-    High,
-    #[default]
-    Medium,
-    Low,
-    NoAutoStart,
-}
-
-/// Typical workloads.
-#[derive(Debug, Default, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum Profile {
-    Idle,
-    #[default]
-    General,
-    FileServer,
-    DatabaseRead,
-    DatabaseWrite,
-    Cache,
-}
-
-/// The order in which a guest writes to its working set.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum Pattern {
-    Sequential,
-    Random,
-    Skewed,
-}
-
-/// How much room a VM with dynamic memory needs.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum DynamicMemoryCount {
-    Assigned,
-    Startup,
-    Maximum,
+keywords! {
+    /// Whether VMs may run on a host now.
+    State for HostState, default InService;
+    /// Whether a VM runs.
+    Power for Power, default Running;
+    /// Restart priority.
+    Priority for Priority, default Medium;
+    /// Typical workloads.
+    Profile for WorkloadProfile, default General;
+    /// The order in which a guest writes to its working set.
+    Pattern for WritePattern;
+    /// How much room a VM with dynamic memory needs.
+    DynamicMemoryCount for DynamicMemoryCount;
+    /// How the failures to tolerate follow one another.
+    FailureOrder for FailureOrder;
+    /// What may move after a failure.
+    AfterFailure for AfterFailure;
+    /// What fails as one.
+    FailureUnit for FailureUnit, default Host;
+    /// Which VMs may stay down after a failure.
+    Shed for Shed;
+    /// How long proofs are searched for.
+    SearchBudget for SearchBudget;
+    /// What votes beside the hosts.
+    Witness for Witness;
+    /// What carries the pages of a migration.
+    Transport for Transport;
+    /// What goes through a network port of a host.
+    PortRole for PortRole;
+    /// How network ports are joined.
+    Team for Team;
+    /// How a running VM moves.
+    Method for MigrationMethod;
+    /// What a cluster does with the VMs of a host that has fallen silent.
+    Resiliency for Resiliency;
+    /// What holds the disks of the VMs.
+    StorageKind for StorageKind;
+    /// What goes on when a VM of a service does not.
+    Takeover for Takeover;
+    /// The disk that the nodes of a guest cluster share.
+    SharedDisk for SharedDisk;
+    /// How data survive the loss of drives and hosts.
+    Protection for Protection;
+    /// How the platform chooses a host for each VM that restarts.
+    Scheduler for Scheduler;
+    /// Which amount of a VM's memory counts.
+    MemoryBasis for MemoryBasis;
+    /// The software that manages a KVM cluster.
+    ClusterManager for ClusterManager;
+    /// Whether the VMs of a rule run together or separately.
+    RuleKind for RuleKind;
+    /// A check of the verdict.
+    CheckKind for CheckKind;
+    /// The effect of an import note on its check.
+    NoteResult for NoteResult;
 }
 
 /// How the memory that the hypervisor needs for each VM is found.
@@ -86,56 +121,7 @@ pub enum VmOverheadRule {
     Formula,
 }
 
-/// How the failures to tolerate follow one another.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum FailureOrder {
-    AtOnce,
-    OneAfterAnother,
-}
-
-/// What may move after a failure.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum AfterFailure {
-    RestartOnly,
-    Rearrange,
-}
-
-/// What fails as one.
-#[derive(Debug, Default, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[cfg_attr(feature = "schema", schemars(extend("since2" = newer::<model::FailureUnit>())))]
-#[serde(rename_all = "kebab-case")]
-pub enum FailureUnit {
-    #[default]
-    Host,
-    FaultDomain,
-    Site,
-}
-
-/// Which VMs may stay down after a failure.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum Shed {
-    Nothing,
-    Low,
-    LowAndMedium,
-}
-
-/// How long proofs are searched for.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum SearchBudget {
-    Short,
-    Usual,
-    Long,
-}
-
+// Released schemas list these keywords in another order than forms do.
 /// How the cluster decides that enough of it is left.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -146,18 +132,6 @@ pub enum QuorumRule {
     Dynamic,
     DynamicWithPool,
     DiskOnly,
-}
-
-/// What votes beside the hosts.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum Witness {
-    None,
-    Disk,
-    FileShare,
-    Cloud,
-    QuorumDevice,
 }
 
 /// Where the witness stands.
@@ -171,187 +145,43 @@ pub enum WitnessPlace {
     FaultDomain(String),
 }
 
-/// What carries the pages of a migration.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[cfg_attr(feature = "schema", schemars(extend("since2" = newer::<model::Transport>())))]
-#[serde(rename_all = "kebab-case")]
-pub enum Transport {
-    Tcp,
-    Smb,
-    Rdma,
-    Tunnel,
+/// The keys of a choice with `N` options. Serde needs them as a constant.
+const fn keys<const N: usize>(choice: Kind) -> [&'static str; N] {
+    let mut keys = [""; N];
+    let mut index = 0;
+    while index < N {
+        keys[index] = choice.options()[index].key;
+        index += 1;
+    }
+    keys
 }
 
-/// What goes through a network port of a host.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum PortRole {
-    Management,
-    Heartbeat,
-    Migration,
-    Storage,
-    Guests,
+/// Reads one of these keywords as a unit variant, with the same errors as a derived enum.
+struct KeywordVisitor(&'static [&'static str]);
+
+impl<'de> Visitor<'de> for KeywordVisitor {
+    type Value = &'static str;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("variant identifier")
+    }
+
+    fn visit_enum<A: EnumAccess<'de>>(self, data: A) -> Result<Self::Value, A::Error> {
+        let (key, variant) = data.variant_seed(self)?;
+        variant.unit_variant()?;
+        Ok(key)
+    }
+
+    fn visit_str<E: Error>(self, text: &str) -> Result<Self::Value, E> {
+        let key = self.0.iter().copied().find(|key| *key == text);
+        key.ok_or_else(|| E::unknown_variant(text, self.0))
+    }
 }
 
-/// How network ports are joined.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum Team {
-    None,
-    SwitchEmbedded,
-    Lbfo,
-    Bond,
-}
+impl<'de> DeserializeSeed<'de> for KeywordVisitor {
+    type Value = &'static str;
 
-/// How a running VM moves.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[cfg_attr(feature = "schema", schemars(extend("since2" = newer::<model::MigrationMethod>())))]
-#[serde(rename_all = "kebab-case")]
-pub enum Method {
-    PreCopy,
-    PostCopy,
-    PostCopyAfterPass,
-    StopAndCopy,
-}
-
-/// What a cluster does with the VMs of a host that has fallen silent.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum Resiliency {
-    AlwaysIsolate,
-    IsolateOnSpecialHeartbeat,
-}
-
-/// What holds the disks of the VMs.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum StorageKind {
-    NotTold,
-    External,
-    StorageSpacesDirect,
-    Vsan,
-    VsanExpress,
-    Ceph,
-    Nutanix,
-    Replicated,
-}
-
-/// What goes on when a VM of a service does not.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum Takeover {
-    HostCluster,
-    GuestCluster,
-    LoadBalancer,
-    Nothing,
-}
-
-/// The disk that the nodes of a guest cluster share.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum SharedDisk {
-    NotTold,
-    None,
-    Iscsi,
-    FibreChannel,
-    Smb,
-    SharedVhdx,
-    VhdSet,
-    PassThrough,
-}
-
-/// How data survive the loss of drives and hosts.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum Protection {
-    TwoCopies,
-    ThreeCopies,
-    FourCopies,
-    SingleParity,
-    DualParity,
-    NestedMirror,
-    NestedParity,
-}
-
-/// How the platform chooses a host for each VM that restarts.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum Scheduler {
-    PacemakerDefault,
-    PacemakerBalanced,
-    PacemakerUtilization,
-    PacemakerMinimal,
-    ProxmoxBasic,
-    ProxmoxStatic,
-    ProxmoxDynamic,
-    Xapi,
-    FewestGroups,
-    Any,
-}
-
-/// Which amount of a VM's memory counts.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum MemoryBasis {
-    Configured,
-    Consumed,
-}
-
-/// The software that manages a KVM cluster.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum ClusterManager {
-    Pacemaker,
-    Kubevirt,
-    Ovirt,
-    Openstack,
-    Cloudstack,
-    Other,
-}
-
-/// Whether the VMs of a rule run together or separately.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum RuleKind {
-    AntiAffinity,
-    Affinity,
-}
-
-/// A check of the verdict.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum CheckKind {
-    Capacity,
-    Restart,
-    Quorum,
-    Storage,
-    Rules,
-    Ha,
-    Cpu,
-    Inventory,
-}
-
-/// The effect of an import note on its check.
-#[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "kebab-case")]
-pub enum NoteResult {
-    Read,
-    NotExported,
-    Unread,
-    Failed,
+    fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
+        deserializer.deserialize_identifier(self)
+    }
 }
