@@ -31,19 +31,19 @@ pub struct Arguments {
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// Add VMs, such as 5,16GiB,4
-    #[arg(long, value_name = "COUNT,MEMORY,VCPUS", value_parser = add_vms)]
+    #[arg(long, value_name = "COUNT,MEMORY,VCPUS", value_parser = parse_add_vms)]
     add_vms: Vec<Change>,
     /// Remove a VM
     #[arg(long, value_name = "NAME")]
     remove_vm: Vec<String>,
     /// Resize a VM, such as db1,64GiB,8
-    #[arg(long, value_name = "NAME,MEMORY,VCPUS", value_parser = resize_vm)]
+    #[arg(long, value_name = "NAME,MEMORY,VCPUS", value_parser = parse_resize_vm)]
     resize_vm: Vec<Change>,
     /// Add hosts, such as 1,512GiB,32
-    #[arg(long, value_name = "COUNT,MEMORY,CORES", value_parser = add_hosts)]
+    #[arg(long, value_name = "COUNT,MEMORY,CORES", value_parser = parse_add_hosts)]
     add_hosts: Vec<Change>,
     /// Resize a host, such as node1,1TiB,32
-    #[arg(long, value_name = "NAME,MEMORY,CORES", value_parser = resize_host)]
+    #[arg(long, value_name = "NAME,MEMORY,CORES", value_parser = parse_resize_host)]
     resize_host: Vec<Change>,
     /// Empty a host for maintenance
     #[arg(long, value_name = "HOST")]
@@ -95,7 +95,7 @@ fn parse_size_triple<'a>(text: &'a str, example: &str) -> Result<(&'a str, u32, 
     ))
 }
 
-fn add_vms(text: &str) -> Result<Change, String> {
+fn parse_add_vms(text: &str) -> Result<Change, String> {
     let (count, memory_mib, vcpus) = parse_size_triple(text, "5,16GiB,4")?;
     Ok(Change::AddVms {
         count: quantity::count(count)?,
@@ -104,7 +104,7 @@ fn add_vms(text: &str) -> Result<Change, String> {
     })
 }
 
-fn resize_vm(text: &str) -> Result<Change, String> {
+fn parse_resize_vm(text: &str) -> Result<Change, String> {
     let (vm, memory_mib, vcpus) = parse_size_triple(text, "db1,64GiB,8")?;
     Ok(Change::ResizeVm {
         vm: vm.to_owned(),
@@ -113,7 +113,7 @@ fn resize_vm(text: &str) -> Result<Change, String> {
     })
 }
 
-fn add_hosts(text: &str) -> Result<Change, String> {
+fn parse_add_hosts(text: &str) -> Result<Change, String> {
     let (count, memory_mib, cores) = parse_size_triple(text, "1,512GiB,32")?;
     Ok(Change::AddHosts {
         count: quantity::count(count)?,
@@ -122,7 +122,7 @@ fn add_hosts(text: &str) -> Result<Change, String> {
     })
 }
 
-fn resize_host(text: &str) -> Result<Change, String> {
+fn parse_resize_host(text: &str) -> Result<Change, String> {
     let (host, memory_mib, cores) = parse_size_triple(text, "node1,1TiB,32")?;
     Ok(Change::ResizeHost {
         host: host.to_owned(),

@@ -23,7 +23,7 @@ const PRICES: &str = "Prices";
 #[derive(clap::Args)]
 pub struct Options {
     /// A host model, such as 512GiB,32; repeat it to compare several
-    #[arg(long, help_heading = HOSTS, required = true, value_name = "MEMORY,CORES", value_parser = host, allow_hyphen_values = true)]
+    #[arg(long, help_heading = HOSTS, required = true, value_name = "MEMORY,CORES", value_parser = parse_host, allow_hyphen_values = true)]
     host: Vec<HostModel>,
     /// The clock speed of a core, such as 2.8GHz; once, or for each --host
     #[arg(long, help_heading = HOSTS, value_name = "SPEED", value_parser = quantity::frequency)]
@@ -32,11 +32,11 @@ pub struct Options {
     #[arg(long, help_heading = HOSTS, value_name = "KEY", value_parser = platform_or_version, required_unless_present = "files")]
     platform: Vec<(&'static str, PlatformId)>,
     /// The host failures to survive [default: the plan's target, or 1]
-    #[arg(long, help_heading = HOSTS, value_name = "K", value_parser = whole)]
+    #[arg(long, help_heading = HOSTS, value_name = "K", value_parser = parse_whole)]
     tolerate: Option<u32>,
 
     /// The sums over all VMs, such as 120,960GiB,480,12TB; instead of files or in addition
-    #[arg(long, help_heading = VMS, value_name = "VMS,MEMORY,VCPUS[,DISK]", value_parser = totals)]
+    #[arg(long, help_heading = VMS, value_name = "VMS,MEMORY,VCPUS[,DISK]", value_parser = parse_totals)]
     totals: Option<Totals>,
     /// The measured CPU load of the VMs in --totals, such as 216GHz
     #[arg(long, help_heading = VMS, value_name = "LOAD", requires = "totals", value_parser = quantity::frequency)]
@@ -45,7 +45,7 @@ pub struct Options {
     #[arg(long, help_heading = VMS, value_name = "PATTERN")]
     exclude: Vec<String>,
     /// The yearly growth in the number of VMs
-    #[arg(long, help_heading = VMS, value_name = "PERCENT", requires = "years", value_parser = percent, allow_hyphen_values = true)]
+    #[arg(long, help_heading = VMS, value_name = "PERCENT", requires = "years", value_parser = parse_positive_percent, allow_hyphen_values = true)]
     growth: Option<Percent>,
     /// The years of growth
     #[arg(long, help_heading = VMS, value_name = "N", requires = "growth", value_parser = quantity::count)]
@@ -58,20 +58,20 @@ pub struct Options {
     #[arg(long, help_heading = STORAGE, value_name = "KEY", value_parser = PossibleValuesParser::new(Protection::ALL.iter().map(|one| one.word().key)))]
     protection: Option<String>,
     /// The data drives of a host, such as 8,3.84TB; once, or for each --host
-    #[arg(long, help_heading = STORAGE, value_name = "COUNT[,SIZE]", value_parser = drives)]
+    #[arg(long, help_heading = STORAGE, value_name = "COUNT[,SIZE]", value_parser = parse_drives)]
     drives: Vec<(u32, Option<DiskSpace>)>,
     /// The disk space that counts [default: used, where it is known]
     #[arg(long, help_heading = STORAGE, value_name = "BASIS", value_parser = ["used", "provisioned"])]
     disk_space: Option<String>,
     /// The effect of deduplication and compression, such as 1.5 [default: 1]
-    #[arg(long, help_heading = STORAGE, value_name = "RATIO", value_parser = reduction)]
+    #[arg(long, help_heading = STORAGE, value_name = "RATIO", value_parser = parse_reduction)]
     data_reduction: Option<Percent>,
 
     /// The most memory that the hosts may use on average after the failures [default: 90]
-    #[arg(long, help_heading = MARGINS, value_name = "PERCENT", value_parser = percent)]
+    #[arg(long, help_heading = MARGINS, value_name = "PERCENT", value_parser = parse_positive_percent)]
     memory_target: Option<Percent>,
     /// The most memory that any single host may use after the failures
-    #[arg(long, help_heading = MARGINS, value_name = "PERCENT", value_parser = percent, allow_hyphen_values = true)]
+    #[arg(long, help_heading = MARGINS, value_name = "PERCENT", value_parser = parse_positive_percent, allow_hyphen_values = true)]
     max_utilization: Option<Percent>,
     /// The memory of a host for its hypervisor and storage services [default: by platform]
     #[arg(long, help_heading = MARGINS, value_name = "MEMORY", value_parser = quantity::memory)]
@@ -80,23 +80,23 @@ pub struct Options {
     #[arg(long, help_heading = MARGINS, value_name = "RATIO", value_parser = parse_cpu_ratio)]
     vcpus_per_core: Option<CpuRatio>,
     /// The cores of a host for its hypervisor and storage services [default: by storage type]
-    #[arg(long, help_heading = MARGINS, value_name = "N", value_parser = whole)]
+    #[arg(long, help_heading = MARGINS, value_name = "N", value_parser = parse_whole)]
     reserved_cores: Option<u32>,
     /// The most CPU capacity that the measured load may use after the failures [default: 80]
-    #[arg(long, help_heading = MARGINS, value_name = "PERCENT", value_parser = percent)]
+    #[arg(long, help_heading = MARGINS, value_name = "PERCENT", value_parser = parse_positive_percent)]
     cpu_target: Option<Percent>,
     /// How full the storage may be [default: by storage type]
-    #[arg(long, help_heading = MARGINS, value_name = "PERCENT", value_parser = percent)]
+    #[arg(long, help_heading = MARGINS, value_name = "PERCENT", value_parser = parse_positive_percent)]
     storage_target: Option<Percent>,
     /// The fewest hosts in a cluster [default: the vendor's recommendation]
     #[arg(long, help_heading = MARGINS, value_name = "N", value_parser = quantity::count)]
     min_hosts: Option<u32>,
 
     /// The price of a host; once, or for each --host
-    #[arg(long, help_heading = PRICES, value_name = "PRICE", value_parser = whole)]
+    #[arg(long, help_heading = PRICES, value_name = "PRICE", value_parser = parse_whole)]
     host_price: Vec<u32>,
     /// The yearly price of a licensed core, for all platforms or for one; repeat it for several
-    #[arg(long, help_heading = PRICES, value_name = "[PLATFORM=]PRICE", value_parser = core_price)]
+    #[arg(long, help_heading = PRICES, value_name = "[PLATFORM=]PRICE", value_parser = parse_core_price)]
     core_price: Vec<(Option<PlatformId>, u32)>,
     /// The years of licenses in the cost [default: 1]
     #[arg(long, help_heading = PRICES, value_name = "N", requires = "core_price", value_parser = quantity::count)]
@@ -184,7 +184,7 @@ impl Options {
 }
 
 /// Parses `MEMORY,CORES`.
-fn host(text: &str) -> Result<HostModel, String> {
+fn parse_host(text: &str) -> Result<HostModel, String> {
     let parts = text.rsplit_once(',');
     let (memory, cores) = parts.ok_or("Enter the memory and the cores, such as 512GiB,32.")?;
     let cores = cores.trim().trim_end_matches("cores").trim_end_matches('c');
@@ -195,7 +195,7 @@ fn host(text: &str) -> Result<HostModel, String> {
 }
 
 /// Parses `VMS,MEMORY,VCPUS[,DISK]`.
-fn totals(text: &str) -> Result<Totals, String> {
+fn parse_totals(text: &str) -> Result<Totals, String> {
     const USAGE: &str = "Enter the VMs, their memory, their vCPUs and optionally their disk space, such as 120,960GiB,480,12TB.";
     let parts: Vec<&str> = text.split(',').collect();
     let ([vms, memory, vcpus] | [vms, memory, vcpus, _]) = parts[..] else {
@@ -211,7 +211,7 @@ fn totals(text: &str) -> Result<Totals, String> {
 }
 
 /// Parses `COUNT[,SIZE]`.
-fn drives(text: &str) -> Result<(u32, Option<DiskSpace>), String> {
+fn parse_drives(text: &str) -> Result<(u32, Option<DiskSpace>), String> {
     let (count, size) = text
         .split_once([',', 'x', '×'])
         .map_or((text, None), |(count, size)| (count, Some(size)));
@@ -221,15 +221,15 @@ fn drives(text: &str) -> Result<(u32, Option<DiskSpace>), String> {
 }
 
 /// Parses `[PLATFORM=]PRICE`.
-fn core_price(text: &str) -> Result<(Option<PlatformId>, u32), String> {
+fn parse_core_price(text: &str) -> Result<(Option<PlatformId>, u32), String> {
     Ok(match text.split_once('=') {
-        Some((key, price)) => (Some(platform_or_version(key)?.1), whole(price)?),
-        None => (None, whole(text)?),
+        Some((key, price)) => (Some(platform_or_version(key)?.1), parse_whole(price)?),
+        None => (None, parse_whole(text)?),
     })
 }
 
 /// Parses a whole number, which may be zero.
-fn whole(text: &str) -> Result<u32, &'static str> {
+fn parse_whole(text: &str) -> Result<u32, &'static str> {
     let number = parse_count(text)
         .ok()
         .and_then(|number| number.try_into().ok());
@@ -237,13 +237,13 @@ fn whole(text: &str) -> Result<u32, &'static str> {
 }
 
 /// Parses a data reduction ratio, such as `1.5` or `2:1`.
-fn reduction(text: &str) -> Result<Percent, &'static str> {
+fn parse_reduction(text: &str) -> Result<Percent, &'static str> {
     let ratio = parse_cpu_ratio(text).map_err(|_| "Enter a ratio such as 1.5 or 2:1.")?;
     Ok(Percent::from_ratio(ratio.thousandths(), 1000))
 }
 
 /// Parses a percentage greater than zero.
-fn percent(text: &str) -> Result<Percent, &'static str> {
+fn parse_positive_percent(text: &str) -> Result<Percent, &'static str> {
     let share = parse_percent(text)
         .ok()
         .filter(|share| *share > Percent::default());

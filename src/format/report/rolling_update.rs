@@ -335,7 +335,7 @@ fn convert_lane(cluster: &Cluster, lane: &Lane, emptying: Range) -> HostTimes {
 }
 
 fn convert_step(cluster: &Cluster, step: &Step) -> NightStep {
-    let (method, reason) = move_kind(step.way);
+    let (method, reason) = move_keys(step.way);
     NightStep {
         wave: step.wave,
         vm: cluster.vm_name(step.vm),
@@ -372,7 +372,7 @@ fn convert_drain(cluster: &Cluster, drain: &HostSchedule, ranges: &ScheduleRange
 }
 
 /// The JSON keywords for a kind of move, and for the reason that it is not a live migration.
-fn move_kind(move_kind: MoveKind) -> (&'static str, Option<&'static str>) {
+fn move_keys(move_kind: MoveKind) -> (&'static str, Option<&'static str>) {
     match move_kind {
         MoveKind::Live => ("live", None),
         MoveKind::Stopped => ("stopped", None),
