@@ -17,7 +17,6 @@
 
 #[doc(hidden)]
 pub mod duplicate_keys;
-mod error_path;
 mod fields;
 mod from_plan;
 mod header;
@@ -39,6 +38,7 @@ pub use schema::add_integer_bounds;
 pub use schema::schema;
 use serde::Serialize;
 use serde_json::Value;
+use serde_path_to_error::{Path, Segment};
 
 use super::{code, limits};
 use crate::base::problem::{Place, Problem};
@@ -148,13 +148,12 @@ fn detect_version(text: &str) -> Result<u64, Problem> {
 /// Reads the plan, and rejects fields that are newer than the file's version.
 fn read(text: &str, version: u32) -> Result<Plan, Problem> {
     check_string_lengths(text)?;
-    let document = serde_json::from_str(text).map_err(|error| {
+    // `detect_version` has already rejected any text after the document.
+    let mut deserializer = serde_json::Deserializer::from_str(text);
+    let document = serde_path_to_error::deserialize(&mut deserializer).map_err(|error| {
         match duplicate_keys::find_duplicate_key(text) {
             Some(key) => duplicate_field(&excerpt(&key)),
-            None => match error_path::invalid_field_path(text, &error) {
-                Some(path) => invalid_value(&path, &error),
-                None => unreadable(&error),
-            },
+            None => field_error(error.path(), error.inner()),
         }
     })?;
     let plan = into_plan::build_plan(document)?;
@@ -195,13 +194,41 @@ fn check_string_lengths(text: &str) -> Result<(), Problem> {
     Ok(())
 }
 
-fn invalid_value(path: &str, error: &serde_json::Error) -> Problem {
-    let mut message = error.to_string();
-    if error_path::is_non_string_keyword(error) {
-        message = message.replacen("value", "a quoted keyword", 1);
+/// Formats a path as settings name it, such as `hosts[].memoryMib`.
+fn setting_path(path: &Path) -> String {
+    let mut text = String::new();
+    for segment in path {
+        match segment {
+            Segment::Seq { .. } => text.push_str("[]"),
+            Segment::Map { key } | Segment::Enum { variant: key } => text.extend([".", key]),
+            Segment::Unknown => {}
+        }
     }
-    let field = match settings::label(path) {
-        "" => format!("“{}”", excerpt(path)),
+    text.trim_start_matches('.')
+        .trim_end_matches("[]")
+        .to_owned()
+}
+
+/// The problem for valid JSON that does not match the fields. It names the field of an invalid value.
+fn field_error(path: &Path, error: &serde_json::Error) -> Problem {
+    /// Errors about a key already name it.
+    const KEY_ERRORS: [&str; 3] = ["unknown field", "missing field", "duplicate field"];
+    let mut path = setting_path(path);
+    let mut message = error.to_string();
+    // Serde reports a keyword that is not a string as a syntax error.
+    let is_unquoted_keyword = message.starts_with("expected value");
+    let is_about_key = KEY_ERRORS.iter().any(|start| message.starts_with(start));
+    if path.is_empty() || is_about_key || !(error.is_data() || is_unquoted_keyword) {
+        return unreadable(error);
+    }
+    if is_unquoted_keyword {
+        message = message.replacen("value", "a quoted keyword", 1);
+    } else if message.starts_with("invalid type: unit variant") {
+        // In `"place": "faultDomain"`, the path ends with the value.
+        path.truncate(path.rfind('.').unwrap_or(path.len()));
+    }
+    let field = match settings::label(&path) {
+        "" => format!("“{}”", excerpt(&path)),
         label => format!("“{path}” ({label})"),
     };
     Problem {
