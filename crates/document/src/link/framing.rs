@@ -143,17 +143,8 @@ fn read_varint(bytes: &mut &[u8]) -> Result<usize, VarintError> {
 
 /// The lowest bytes of the CRC-32, little endian.
 fn checksum<const BYTES: usize>(body: &[u8]) -> [u8; BYTES] {
-    let crc = crc32(body).to_le_bytes();
+    let crc = crc32fast::hash(body).to_le_bytes();
     std::array::from_fn(|index| crc.get(index).copied().unwrap_or(0))
-}
-
-/// CRC-32 (IEEE 802.3, reflected). Links are short, so no lookup table is needed.
-pub(super) fn crc32(bytes: &[u8]) -> u32 {
-    !bytes.iter().fold(!0u32, |register, &byte| {
-        (0..8).fold(register ^ u32::from(byte), |register, _| {
-            (register >> 1) ^ (0xedb8_8320 & (register & 1).wrapping_neg())
-        })
-    })
 }
 
 #[cfg(test)]
@@ -163,6 +154,6 @@ mod tests {
     /// Uses the standard check value from the CRC catalog.
     #[test]
     fn the_checksum_is_crc_32() {
-        assert_eq!(crc32(b"123456789"), 0xcbf4_3926);
+        assert_eq!(checksum::<4>(b"123456789"), 0xcbf4_3926_u32.to_le_bytes());
     }
 }

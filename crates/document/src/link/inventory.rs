@@ -46,7 +46,7 @@ pub fn encode(text: &[u8]) -> String {
         text,
         COMPRESSION_LEVEL,
     ));
-    gzip.extend(framing::crc32(text).to_le_bytes());
+    gzip.extend(crc32fast::hash(text).to_le_bytes());
     gzip.extend((text.len() as u32).to_le_bytes());
     format!("{VERSION}{}", framing::encode_base64(&gzip))
 }
@@ -69,7 +69,7 @@ fn decompress(characters: &str) -> Result<Vec<u8>, Problem> {
                 _ => damaged(),
             }
         })?;
-    let trailer = [framing::crc32(&text), text.len() as u32]
+    let trailer = [crc32fast::hash(&text), text.len() as u32]
         .map(u32::to_le_bytes)
         .concat();
     let is_intact = body.windows(trailer.len()).any(|part| part == trailer);
