@@ -4,7 +4,7 @@
 //! of a known table are kept. Rows after a blank row may start another table, so they are kept whole until their
 //! headers are known. Other sheets keep one row, so that the importer can report them as skipped.
 
-use calamine::{Cell, DataRef, Reader, Xlsx, XlsxCellReader};
+use calamine::{Cell, DataRef, Reader, Xlsx, XlsxCellReader, XlsxError};
 use headroom_document::limits;
 use headroom_import::{Progress, Row, Sheet, columns_read, may_be_header_row};
 use headroom_model::base::problem::Problem;
@@ -173,15 +173,17 @@ impl RowBuffer {
 }
 
 /// Reads one sheet, or only its likely header if the builder skips it. Returns `None` if the sheet
-/// cannot be opened as a worksheet.
+/// has no cell data, like a chart sheet.
 fn read_sheet(
     workbook: &mut Xlsx<TrackingReader<'_>>,
     mut builder: SheetBuilder,
     mut report_progress: impl FnMut(),
 ) -> Result<Option<Sheet>, Problem> {
-    // A chart sheet has no cells.
-    let Ok(mut cells) = workbook.worksheet_cells_reader(&builder.sheet.name) else {
-        return Ok(None);
+    let mut cells = match workbook.worksheet_cells_reader(&builder.sheet.name) {
+        Ok(cells) => cells,
+        Err(XlsxError::NotAWorksheet(_)) => return Ok(None),
+        // Skipping a missing or damaged sheet would hide its VMs.
+        Err(_) => return Err(unreadable()),
     };
     let mut buffer = RowBuffer::default();
     while let Some(next_cell) = read_row(&mut cells, &builder, &mut buffer)? {

@@ -418,3 +418,18 @@ fn the_sheets_of_a_large_workbook_keep_their_order() {
         .collect();
     assert_eq!(actual, expected);
 }
+
+#[test]
+fn a_missing_or_damaged_sheet_is_an_error_but_a_chart_is_skipped() {
+    const PATH: &str = "xl/worksheets/sheet2.xml";
+    let read_with = |content: Option<&str>| {
+        let mut parts = workbook_parts(&[("vInfo", V_INFO), ("more", V_INFO)]);
+        parts.retain(|(name, _)| name != PATH);
+        parts.extend(content.map(|text| part(PATH, text)));
+        read(&zip_parts(&parts))
+    };
+    for content in [None, Some(""), Some("<worksheet><sheetDa")] {
+        assert_eq!(read_with(content).unwrap_err().code.to_string(), "E3501");
+    }
+    assert_eq!(read_with(Some("<chartsheet/>")).unwrap().len(), 1);
+}
