@@ -1,7 +1,7 @@
 //! Guards against zip bombs by measuring a workbook's unpacked size before it is loaded.
 //!
 //! Deflate compresses by up to 1032:1, and the sizes that an archive declares may be false. So each
-//! XML part (archive entry) is streamed once through a fixed buffer and counted.
+//! part (archive entry) is streamed once through a fixed buffer and counted.
 //!
 //! Invariant: the `.xml` and `.rels` parts of an accepted workbook meet these limits.
 //!
@@ -11,8 +11,11 @@
 //!    cell.
 //! 3. The declared number of shared strings is plausible, because memory for that many is allocated
 //!    up front.
+//!
+//! Any other part is usually an image, but a workbook can refer to it as a sheet. It must meet the
+//! size limits of a part other than a sheet.
 
-use std::io::Read;
+use std::io::{self, Read};
 
 use headroom_document::{code, limits};
 use headroom_import::Progress;
@@ -55,6 +58,8 @@ pub(crate) fn measure(bytes: &[u8], progress: &mut Progress<'_>) -> Result<Unpac
         let part = archive.by_index(index).map_err(|_| unreadable())?;
         let name = part.name().map_err(|_| unreadable())?.to_ascii_lowercase();
         if !(name.ends_with(".xml") || name.ends_with(".rels")) {
+            let max_bytes = remaining_bytes.min(limits::SHARED_TEXT_BYTES);
+            remaining_bytes -= measure_other_part(part, max_bytes)?;
             continue;
         }
         let is_sheet = name.contains("worksheets/");
@@ -93,9 +98,7 @@ fn measure_part(
         let chunk = buffer.get(..bytes_read).unwrap_or_default();
         length += bytes_read as u64;
         if length > max_bytes {
-            return Err(oversized(
-                "it unpacks to more than 512 MiB, or has more than 32 MiB of text",
-            ));
+            return Err(too_large_unpacked());
         }
         // A chunk is smaller than the limit, so only tokens that span chunks need checking.
         token_bytes += memchr(b'<', chunk).unwrap_or(bytes_read) as u64;
@@ -112,6 +115,21 @@ fn measure_part(
     } else {
         Ok(length)
     }
+}
+
+/// Returns the uncompressed length of a part that need not be XML. Fails if it exceeds `max_bytes`.
+fn measure_other_part(part: impl Read, max_bytes: u64) -> Result<u64, Problem> {
+    let mut limited = part.take(max_bytes + 1);
+    // A damaged image does not affect the cells, so only the bytes before an error matter.
+    let _ = io::copy(&mut limited, &mut io::sink());
+    match limited.limit() {
+        0 => Err(too_large_unpacked()),
+        unused => Ok(max_bytes + 1 - unused),
+    }
+}
+
+fn too_large_unpacked() -> Problem {
+    oversized("it unpacks to more than 512 MiB, or has more than 32 MiB of text")
 }
 
 /// A state machine that finds `uniqueCount="…"` in a stream, even across chunk boundaries.

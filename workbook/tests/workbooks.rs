@@ -433,3 +433,15 @@ fn a_missing_or_damaged_sheet_is_an_error_but_a_chart_is_skipped() {
     }
     assert_eq!(read_with(Some("<chartsheet/>")).unwrap().len(), 1);
 }
+
+#[test]
+fn size_limits_apply_to_parts_with_any_extension() {
+    let read_with = |path: &str, bytes: usize| {
+        let mut parts = workbook_parts(&[("vInfo", V_INFO)]);
+        parts.push((path.to_owned(), vec![b' '; bytes]));
+        read(&zip_parts(&parts))
+    };
+    assert!(read_with("xl/media/image1.bmp", 2 << 20).is_ok());
+    let problem = read_with("xl/worksheets/sheet2.dat", 33 << 20).unwrap_err();
+    assert_eq!(problem.code.to_string(), "E3502");
+}
