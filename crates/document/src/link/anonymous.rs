@@ -5,10 +5,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::references;
 use crate::base::sorting::sort_by;
 use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
 use crate::model::pacemaker::{CPU_ATTRIBUTE, Configuration, MEMORY_ATTRIBUTES};
-use crate::model::{HostGroup, Plan, PlatformId, WitnessPlace, member_name, parse_accepted_risk};
+use crate::model::{HostGroup, Plan, PlatformId, member_name, parse_accepted_risk};
 use crate::settings::host::hosts_for_renaming;
 
 /// Returns the plan with numbered names such as `host1`, and without contacts or other free text.
@@ -40,19 +41,8 @@ pub fn anonymized(plan: &Plan) -> Plan {
     }
     for vm in &mut result.vms {
         vm.contact = None;
-        hosts.rename(vm.current_hosts.iter_mut().chain(&mut vm.copies_on));
-        hosts.rename(
-            vm.possible_owners
-                .iter_mut()
-                .chain(&mut vm.preferred_owners)
-                .chain(&mut vm.storage_hosts),
-        );
-        rules.rename(
-            vm.anti_affinity
-                .iter_mut()
-                .chain(&mut vm.affinity)
-                .chain(&mut vm.rules),
-        );
+        hosts.rename(references::hosts(vm));
+        rules.rename(references::rules(vm));
         pools.rename(vm.disks.iter_mut().map(|disk| &mut disk.pool));
         keep_numeric_ids(plan.platform, &mut vm.ids);
     }
@@ -62,20 +52,13 @@ pub fn anonymized(plan: &Plan) -> Plan {
         pools.rename([&mut pool.name].into_iter());
         hosts.rename(pool.hosts.iter_mut());
     }
-    let pool_locations = result.pools.iter_mut().map(|pool| &mut pool.place);
-    for location in [&mut result.policy.witness_place, &mut result.storage.place]
-        .into_iter()
-        .chain(pool_locations)
-    {
-        if let Some(WitnessPlace::FaultDomain(name)) = location {
-            // A location names either a fault domain or a single host.
-            let names = if domains.0.contains_key(name) {
-                &domains
-            } else {
-                &hosts
-            };
-            names.rename([name].into_iter());
-        }
+    for name in references::locations(&mut result) {
+        let names = if domains.0.contains_key(name) {
+            &domains
+        } else {
+            &hosts
+        };
+        names.rename([name].into_iter());
     }
     if let Some(configuration) = &mut result.pacemaker {
         let mut resources = NameMap::new(

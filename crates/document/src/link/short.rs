@@ -8,9 +8,8 @@ use std::collections::BTreeMap;
 use std::fmt::Debug;
 
 use super::anonymous::remove_free_text;
-use crate::model::{
-    CheckKind, HostGroup, ImportNote, NoteResult, Plan, VmGroup, WitnessPlace, member_name,
-};
+use super::references;
+use crate::model::{CheckKind, HostGroup, ImportNote, NoteResult, Plan, VmGroup, member_name};
 use crate::settings::host::hosts_for_renaming;
 
 /// Maximum number of hosts per group whose old names are mapped to new ones. No valid cluster has
@@ -36,22 +35,14 @@ pub fn without_names(plan: &Plan) -> Plan {
         vm.contact = None;
         vm.cpu_load = None;
         vm.ids.clear();
-        for owner in vm
-            .possible_owners
-            .iter_mut()
-            .chain(&mut vm.preferred_owners)
-            .chain(&mut vm.copies_on)
-            .chain(&mut vm.storage_hosts)
-        {
-            rename_host(owner, &new_names, &mut unknown_hosts);
+        for host in references::hosts(&mut vm) {
+            rename_host(host, &new_names, &mut unknown_hosts);
         }
         let disks = vm.disks.iter_mut().filter(|disk| !disk.pool.is_empty());
         for disk in disks {
             disk.pool = pool_names.rename(std::mem::take(&mut disk.pool));
         }
-        vm.anti_affinity = vm.anti_affinity.map(|name| rules.rename(name));
-        vm.affinity = vm.affinity.map(|name| rules.rename(name));
-        for name in &mut vm.rules {
+        for name in references::rules(&mut vm) {
             *name = rules.rename(std::mem::take(name));
         }
         let count = std::mem::take(&mut vm.count);
@@ -62,23 +53,12 @@ pub fn without_names(plan: &Plan) -> Plan {
         count,
         ..group
     };
-    let mut policy = plan.policy.clone();
     for host in pools.iter_mut().flat_map(|pool| &mut pool.hosts) {
         rename_host(host, &new_names, &mut unknown_hosts);
-    }
-    let locations = [&mut policy.witness_place, &mut storage.place];
-    let pool_locations = pools.iter_mut().map(|pool| &mut pool.place);
-    for location in locations.into_iter().chain(pool_locations) {
-        if let Some(WitnessPlace::FaultDomain(name)) = location {
-            let is_domain = plan.hosts.iter().any(|group| group.is_in(name));
-            let host = new_names.get(name).filter(|_| !is_domain).cloned();
-            *name = host.unwrap_or_else(|| domains.rename(std::mem::take(name)));
-        }
     }
     let mut reduced = Plan {
         name: String::new(),
         hosts,
-        policy,
         vms: groups
             .entries
             .into_iter()
@@ -91,6 +71,11 @@ pub fn without_names(plan: &Plan) -> Plan {
         pacemaker: None,
         ..plan.clone()
     };
+    for name in references::locations(&mut reduced) {
+        let is_domain = plan.hosts.iter().any(|group| group.is_in(name));
+        let host = new_names.get(name).filter(|_| !is_domain).cloned();
+        *name = host.unwrap_or_else(|| domains.rename(std::mem::take(name)));
+    }
     // Loads per VM would keep identical VMs from forming a group, so only their total remains.
     let has_vm_loads = plan.vms.iter().any(|vm| vm.cpu_load.is_some());
     if let Some(load) = plan.running_cpu_load().filter(|_| has_vm_loads) {
