@@ -2,15 +2,19 @@
 
 use serde_json::{Number, Value};
 
-/// A fixed-point number `(digits, places)`, whose value is `digits / 10^places`.
-pub type Decimal = (u64, u32);
+/// A fixed-point number, whose value is `digits / 10^places`.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Decimal {
+    pub digits: u64,
+    pub places: u32,
+}
 
 /// Maximum number of decimal places in a numeric column. One KiB expressed in MiB needs ten.
 pub const MAX_DECIMALS: u32 = 12;
 
 /// Converts a JSON number to fixed point. Returns `None` unless it is non-negative and fits a `u64`
 /// exactly when scaled to [`MAX_DECIMALS`] places.
-pub fn to_decimal(value: Option<&Value>) -> Option<Decimal> {
+pub(super) fn to_decimal(value: Option<&Value>) -> Option<Decimal> {
     let text = value?.as_number()?.to_string();
     let (integer, fraction) = text.split_once('.').unwrap_or((&text, ""));
     let fraction = fraction.trim_end_matches('0');
@@ -19,11 +23,11 @@ pub fn to_decimal(value: Option<&Value>) -> Option<Decimal> {
         .filter(|&places| places <= MAX_DECIMALS)?;
     let digits: u64 = format!("{integer}{fraction}").parse().ok()?;
     digits.checked_mul(10u64.pow(MAX_DECIMALS - places))?;
-    Some((digits, places))
+    Some(Decimal { digits, places })
 }
 
 /// Converts a fixed-point number to JSON, as an integer if it has no fraction.
-pub fn from_decimal((digits, places): Decimal) -> Value {
+pub(super) fn from_decimal(Decimal { digits, places }: Decimal) -> Value {
     let scale = 10u64.pow(places);
     if digits.is_multiple_of(scale) {
         return Value::from(digits / scale);

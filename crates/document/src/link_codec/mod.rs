@@ -262,17 +262,26 @@ impl Codec {
         decimals: &mut [Decimal],
         contexts: &[Context],
     ) -> Context {
-        let places = decimals.iter().map(|number| number.1).max().unwrap_or(0);
+        let places = decimals
+            .iter()
+            .map(|number| number.places)
+            .max()
+            .unwrap_or(0);
         let places = self
             .decimal_places
             .count(coder, places as usize, MAX_DECIMALS as usize) as u32;
-        let scaled = |&(digits, own_places): &Decimal| {
-            digits.saturating_mul(10u64.pow(places.saturating_sub(own_places)))
+        let scaled = |number: &Decimal| {
+            number
+                .digits
+                .saturating_mul(10u64.pow(places.saturating_sub(number.places)))
         };
         let mut values: Vec<u64> = decimals.iter().map(scaled).collect();
         self.numbers.code_column(coder, &mut values, contexts);
         for (number, &value) in decimals.iter_mut().zip(&values) {
-            *number = (value, places);
+            *number = Decimal {
+                digits: value,
+                places,
+            };
         }
         let dictionary = numbers::build_dictionary(&values);
         let index_of = |value| dictionary.binary_search(value).unwrap_or(0) as u32;
