@@ -22,7 +22,7 @@ use crate::model::Plan;
 use crate::outage::Timeline;
 use crate::settings::EffectiveOperations;
 use crate::settings::ranges::{Case, Range, UncertainInput};
-use crate::units::{count, seconds};
+use crate::units::{seconds, whole_hours};
 
 /// 365 days.
 pub const YEAR: Duration = Duration::from_secs(365 * 86_400);
@@ -226,7 +226,6 @@ fn explain_exceedance(
 ) -> Explanation {
     let (mtbf, mttr) = (operations.host_mtbf_hours, operations.repair_hours);
     let tolerated = tolerated.map_or("none".to_owned(), |count| count.to_string());
-    let hours = |hours: u32| format!("{} h", count(hours.into()));
     Explanation {
         title: "Probability that more hosts are down simultaneously than the cluster tolerates"
             .to_owned(),
@@ -235,8 +234,8 @@ fn explain_exceedance(
         inputs: vec![
             Input::new("n", units, "hosts or fault domains in service"),
             Input::new("k", tolerated, "failures that are proved to be tolerated"),
-            mtbf.map(hours).input("MTBF"),
-            mttr.map(hours).input("repair"),
+            mtbf.map(whole_hours).input("MTBF"),
+            mttr.map(whole_hours).input("repair"),
         ],
         source: "binomial distribution; hosts fail independently of one another, and a fault \
                  domain as often as a host"

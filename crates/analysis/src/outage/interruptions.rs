@@ -23,7 +23,7 @@ use crate::migration::{GuestFailover, boot, ranges};
 use crate::model::{Plan, Power};
 use crate::settings::ranges::{Case, Range, UncertainInput};
 use crate::settings::{EffectiveOperations, Setting};
-use crate::units::{Percent, count, duration, seconds};
+use crate::units::{Percent, duration, seconds, whole_hours};
 
 /// How VMs are kept running.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -433,7 +433,6 @@ impl VmAverages {
     /// The inputs from which an event's frequency is calculated.
     pub fn explain_frequency(&self, event: Event) -> Vec<Input> {
         let operations = &self.operations;
-        let hours = |hours: u32| format!("{} h", count(hours.into()));
         let format_frequency = |digits| {
             let frequency = self.frequency(event, &Case::LIKELY);
             crate::units::fixed(frequency, digits)
@@ -459,8 +458,8 @@ impl VmAverages {
                     format_frequency(4),
                     "8760 h / (MTBF + repair)",
                 ),
-                mtbf.map(hours).input("MTBF"),
-                repair.map(hours).input("repair"),
+                mtbf.map(whole_hours).input("MTBF"),
+                repair.map(whole_hours).input("repair"),
             ],
         }
     }

@@ -15,7 +15,7 @@ use crate::report::{headroom_sentences, probe, settings, verdict};
 use crate::settings::choices::Choice;
 use crate::settings::fields::Field;
 use crate::settings::{Effort, HasSettings};
-use crate::units::{Memory, count};
+use crate::units::{Memory, count, whole_gib};
 
 /// The changes from the first plan to the second, each given with its title. Use the same effort as for the other
 /// results, so that the numbers agree.
@@ -105,11 +105,10 @@ fn headline(sides: &[Side; 2]) -> String {
 
 /// A total in whole GiB. Small totals are exact, because rounding would distort them.
 fn format_total_memory(memory: Memory) -> String {
-    const GIB: u64 = 1 << 20;
     if memory < Memory::from_gib(100) {
         return exact_memory(memory);
     }
-    format!("{} GiB", count(memory.kib().saturating_add(GIB / 2) / GIB))
+    whole_gib(memory)
 }
 
 /// The value of a row for one plan.
