@@ -238,7 +238,7 @@ pub mod summary {
 
 /// Memory utilization of the hosts that remain after the target number of failures.
 pub mod utilization {
-    pub use headroom_text::report::utilization::Utilization;
+    pub use headroom_analysis::capacity::utilization::Utilization;
 }
 
 /// Describes the result of a what-if scenario in sentences and tables.

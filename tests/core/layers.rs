@@ -42,6 +42,7 @@ const LAYERS: [(&str, &[&str]); 7] = [
     (
         "crates/analysis/src",
         &[
+            "capacity",
             "proof",
             "outage",
             "rules",
@@ -92,14 +93,13 @@ const KNOWN_UPWARD_USES: &str = include_str!("upward_uses.txt");
 
 /// The uses that close the existing cycles: the crate, the user and the used module. Do not add to
 /// this list.
-const KNOWN_CYCLES: [(&str, &str, &str); 3] = [
+const KNOWN_CYCLES: [(&str, &str, &str); 2] = [
     ("crates/import/src", "vendors::kubevirt", "cells::records"),
     (
         "crates/import/src",
         "vendors::nutanix_collector",
         "decode::source",
     ),
-    ("www/src", "report", "requests::cache"),
 ];
 
 /// The path of a module below the crate: `["format", "link"]`.

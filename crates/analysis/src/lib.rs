@@ -4,6 +4,7 @@
 
 pub mod advice;
 pub mod analysis;
+pub mod capacity;
 mod compat;
 pub mod outage;
 pub mod proof;

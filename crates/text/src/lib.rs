@@ -6,7 +6,7 @@ pub mod chart;
 mod compat;
 pub mod report;
 
-use headroom_analysis::{advice, analysis, outage, readiness, rules, sizing, what_if};
+use headroom_analysis::{advice, analysis, capacity, outage, readiness, rules, sizing, what_if};
 use headroom_assess::{assess, migration, scheduler};
 use headroom_model::{base, model, settings, units};
 use headroom_solver::{cluster, packing, placement, survival, validate};

@@ -2,14 +2,12 @@
 //!
 //! VMs are matched by position, so the proposed plan may split groups and append VMs.
 
+use headroom_analysis::advice::transition::plan_moves;
+
 use super::{Exported, commands, file_name, from_analysis, steps};
 use crate::advice::fixes::Action;
-use crate::advice::moves::{Advice, Moves, moves_towards};
 use crate::analysis::Analysis;
-use crate::assess::{Answers, assess};
-use crate::cluster::{HostIndex, Placement};
-use crate::model::{HostState, Plan, VmGroup};
-use crate::report::moves::{MoveRow, moves as describe_moves};
+use crate::model::{Plan, VmGroup};
 use crate::settings::Effort;
 use crate::what_if::WhatIf;
 
@@ -92,32 +90,6 @@ pub fn moves_between(current: &Plan, proposed: &Plan) -> Option<Exported> {
     })
 }
 
-/// The steps of [`moves_between`], in order. Returns `None` unless every VM can reach its target
-/// host.
-#[doc(hidden)]
-pub fn ordered_moves(current: &Plan, proposed: &Plan) -> Option<Vec<MoveRow>> {
-    let (_, answers, moves) = plan_moves(current, proposed)?;
-    let is_complete = moves.stuck.is_empty();
-    is_complete.then(|| describe_moves(&answers.cluster, &Advice::Moves(moves)).rows)
-}
-
-/// Orders the moves from `current` to `proposed`. Returns the starting plan, its assessment and the
-/// moves.
-fn plan_moves(current: &Plan, proposed: &Plan) -> Option<(Plan, Answers, Moves)> {
-    let start = before_moves(current, proposed);
-    let answers = assess(&start, Effort::INTERACTIVE).answers?;
-    let cluster = &answers.cluster;
-    let mut target = Placement::given(cluster);
-    for (vm, (group, member)) in cluster.vms.iter().zip(members(proposed)) {
-        let host = group.current_host(member);
-        if let Some((unit, host)) = vm.unit.zip(host.and_then(|host| start.host_index(host))) {
-            target.0[unit] = Some(HostIndex(host));
-        }
-    }
-    let moves = moves_towards(cluster, &target, &answers.migration)?;
-    Some((start, answers, moves))
-}
-
 /// The script that installs the restart preferences that `proposed` needs once its other changes are made.
 ///
 /// Returns `None` if the platform has no restart preferences, or if the plan has errors.
@@ -149,21 +121,4 @@ pub fn preferences_between(current: &Plan, proposed: &Plan, effort: Effort) -> O
 fn members(plan: &Plan) -> impl Iterator<Item = (&VmGroup, u32)> {
     let groups = plan.vms.iter();
     groups.flat_map(|group| (0..group.count).map(move |member| (group, member)))
-}
-
-/// The cluster while the VMs move. New hosts have joined it, and no host has left it yet.
-fn before_moves(current: &Plan, proposed: &Plan) -> Plan {
-    let mut start = current.clone();
-    for group in &proposed.hosts {
-        match start
-            .hosts
-            .iter_mut()
-            .find(|existing| existing.name == group.name)
-        {
-            Some(existing) if group.state == HostState::InService => existing.clone_from(group),
-            Some(_) => {}
-            None => start.hosts.push(group.clone()),
-        }
-    }
-    start
 }

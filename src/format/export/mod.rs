@@ -13,10 +13,12 @@ mod steps;
 pub(crate) mod svg;
 pub(crate) mod writer;
 
-pub use change::{for_fix, moves_between, ordered_moves, preferences_between, what_if_script};
+pub use change::{for_fix, moves_between, preferences_between, what_if_script};
 use csv::schedule_csv;
 pub use csv::{csv, csv_row, placement_csv, restarts_csv};
 pub use fleet::{fleet_csv, fleet_markdown};
+#[doc(hidden)]
+pub use headroom_text::report::change::ordered_moves;
 pub use markdown::markdown;
 
 use serde::Serialize;

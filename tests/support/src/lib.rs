@@ -14,6 +14,7 @@ pub mod oracle;
 pub mod pacemaker;
 #[cfg(not(target_family = "wasm"))]
 pub mod powershell;
+pub mod proposal;
 pub mod published;
 pub mod quorum_oracle;
 pub mod replay;

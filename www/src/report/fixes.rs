@@ -1,20 +1,17 @@
 //! View data for the ranked fixes of a plan.
 
-use std::time::Duration;
-
 use headroom::advice::RecommendedActions;
 use headroom::advice::fixes::step::Cost;
-use headroom::advice::fixes::{Action, Deficiency, Fix, PlanEvaluation, Step};
+use headroom::advice::fixes::{Action, Fix, PlanEvaluation};
 use headroom::assess::checks::SummaryStatus;
-use headroom::base::words::{counted, list};
 use headroom::model::Plan;
-use headroom::report::migration::rounded_time;
-use headroom::report::verdict;
-use headroom::settings::choices::Choice;
-use headroom_text::report::advice::{action_remarks, action_sentences, fix_sentence};
+use headroom_text::report::advice::fix_summary::{
+    duration_sentence, limitation_notes, result_label,
+};
+use headroom_text::report::advice::{action_remarks, fix_sentence};
+use headroom_text::report::change::ChangeSummary;
 use serde::{Deserialize, Serialize};
 
-use super::change::ChangeSummary;
 use crate::kit::Shared;
 
 /// The fixes that are offered for a plan.
@@ -110,73 +107,4 @@ impl FixOption {
             plan: (!needs_import).then(|| Shared::new(action.plan.clone())),
         }
     }
-}
-
-/// The status after a fix, followed by any remaining concerns or else by a gain in tolerated
-/// failures.
-fn result_label(current: &PlanEvaluation, after: &PlanEvaluation) -> String {
-    let (label, answers) = (&after.summary.label, &after.answers);
-    let concerns = after
-        .summary
-        .concerns()
-        .map(|check| check.kind.word().phrase);
-    let concerns = list(concerns, usize::MAX);
-    if !concerns.is_empty() {
-        return format!("{label} ({concerns})");
-    }
-    let is_improvement = |tolerated: &u32| {
-        *tolerated > answers.cluster.failures && Some(*tolerated) > current.answers.tolerated()
-    };
-    match answers.tolerated().filter(is_improvement) {
-        Some(tolerated) => format!(
-            "{label}, with capacity for {}",
-            counted(tolerated.into(), "failure", "failures")
-        ),
-        None => label.clone(),
-    }
-}
-
-fn duration_sentence(action: &Action) -> Option<String> {
-    let times = action.steps.iter().filter_map(|step| match step {
-        Step::Move(moved) => Some(moved.moves.as_ref()?.total),
-        _ => None,
-    });
-    let total: Duration = times.sum();
-    (!total.is_zero()).then(|| format!("About {} of migration.", rounded_time(total)))
-}
-
-/// Reports the first platform limit that the plan exceeds. If no action improves the plan, adds
-/// partial fixes and general advice.
-fn limitation_notes(advice: &RecommendedActions) -> Vec<String> {
-    let current = &advice.now;
-    let limits = current.limits.iter().take(1);
-    let mut notes: Vec<String> = limits
-        .map(|problem| format!("{} {}", problem.cause, problem.action))
-        .collect();
-    if advice
-        .actions
-        .iter()
-        .any(|action| action.then.improves_on(current))
-    {
-        return notes;
-    }
-    if let Some(partial) = &advice.partial {
-        notes.push(format!(
-            "{} That helps, but it is not enough. {}",
-            action_sentences(partial).join(" "),
-            partial.then.summary.headline
-        ));
-    } else if !current.summary.status.recovers() {
-        notes.extend(verdict(&current.answers, &current.answers.levels).next);
-    }
-    notes.extend(
-        current
-            .lacks
-            .iter()
-            .filter_map(|deficiency| match deficiency {
-                Deficiency::Danger { remedy, .. } => Some((*remedy).to_owned()),
-                _ => None,
-            }),
-    );
-    notes
 }

@@ -1,28 +1,25 @@
 //! View data for the load of each host and for simulated failures.
 
 use headroom::assess::checks::words::failed_clause;
-use headroom::assess::{Answers, FailureResult, Failures};
+use headroom::assess::{Answers, Failures};
 use headroom::base::words::vms;
-use headroom::cluster::{Cluster, Dimension, HostIndex, Placement, VmIndex};
+use headroom::cluster::{Cluster, Dimension, Placement, VmIndex};
 use headroom::model::Plan;
 use headroom::report::blocks::Table;
 use headroom::report::hosts::load;
-use headroom::report::predicted::{self, BY_RESERVATION};
 use headroom::report::words::exact_memory;
-use headroom::scheduler::{Evidence, PredictionKind};
 use headroom::survival::{FailureOutcome, VmOutcome};
 use headroom::units::{Memory, Percent, count};
-use headroom_text::report::failure::{describe, failure};
+use headroom_analysis::analysis::chosen_failure::evaluate_failure;
+use headroom_analysis::capacity::load::Loads;
+use headroom_text::report::failure::failure;
+use headroom_text::report::failure::finding::Finding;
+use headroom_text::report::failure::sentences::{fullest_host_sentence, scheduler_detail};
 use serde::{Deserialize, Serialize};
 
-use super::failure::{
-    Finding, evaluate_failure, expected_loads, hosts_from_numbers, placement_changes,
-};
-use super::load::{BarState, LoadChart, Loads, gib};
+use super::host_numbers::hosts_from_numbers;
+use super::load::{Arrival, BarState, LoadChart, bar_state, gib, load_chart, scale_end};
 use crate::kit::Shared;
-
-const ANY_ORDER: &str =
-    "The VMs restart in any order. The chart shows one possible choice of hosts.";
 
 /// The load of each host.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -97,22 +94,6 @@ impl HostLoadReport {
     }
 }
 
-/// Returns a sentence such as "The fullest host is h3, at 79%."
-pub(super) fn fullest_host_sentence(cluster: &Cluster, loads: &Loads) -> String {
-    let percent = |host: &HostIndex| {
-        let usable = cluster.host(*host).capacity[Dimension::Memory].max(1);
-        (loads.hosts[*host].used(Dimension::Memory) as f64 / usable as f64 * 100.0).round() as i64
-    };
-    let serving = cluster
-        .host_indices()
-        .filter(|host| loads.state(*host) == BarState::Serving);
-    let Some(host) = serving.min_by_key(|host| -percent(host)) else {
-        return "No host runs any VM.".to_owned();
-    };
-    let name = cluster.host_label(host);
-    format!("The fullest host is {name}, at {}%.", percent(&host))
-}
-
 /// Explains why usable and installed memory differ, with amounts if they are equal on all hosts.
 pub(super) fn host_reserve_sentence(plan: &Plan, cluster: &Cluster) -> String {
     let mut sizes = cluster.hosts_in_service().map(|host| {
@@ -148,7 +129,7 @@ fn load_table(plan: &Plan, cluster: &Cluster, loads: &Loads) -> Table {
         let (host, host_load) = (cluster.host(index), &loads.hosts[index]);
         let installed = plan.hosts[host.group].memory;
         let usable = Memory::from_kib(host.capacity[Dimension::Memory].max(0) as u64);
-        let (state, shows_reserve) = match loads.state(index) {
+        let (state, shows_reserve) = match bar_state(loads, index) {
             BarState::Serving => ("in service", true),
             BarState::Failed => ("failed", true),
             BarState::Stopped => ("VMs stop", true),
@@ -208,19 +189,15 @@ impl SimulatedFailure {
             };
         }
         let result = evaluate_failure(failures, &failed);
-        let best_case_loads = Loads::with_changes(
-            cluster,
-            placement,
-            placement_changes(failures, &result.best_case),
-        );
-        let scheduler_loads = expected_loads(failures, &result);
-        let scale = best_case_loads.scale().max(scheduler_loads.scale());
+        let best_case_loads = Loads::best_case(failures, &result);
+        let scheduler_loads = Loads::expected(failures, &result);
+        let scale = scale_end(&best_case_loads).max(scale_end(&scheduler_loads));
         SimulatedFailure {
             hosts: Shared::new(HostLoadReport::with_chart(
                 plan,
                 cluster,
                 &best_case_loads,
-                best_case_loads.chart(scale),
+                load_chart(&best_case_loads, scale, Arrival::Restarted),
             )),
             impact: Some(FailureImpact {
                 clause: failed_clause(cluster, &failed),
@@ -231,7 +208,11 @@ impl SimulatedFailure {
                     detail: scheduler_detail(failures, &result),
                     table: restart_table("Expected restarts", cluster, &result.expected),
                 },
-                scheduler_chart: Shared::new(scheduler_loads.chart(scale)),
+                scheduler_chart: Shared::new(load_chart(
+                    &scheduler_loads,
+                    scale,
+                    Arrival::Restarted,
+                )),
             }),
         }
     }
@@ -253,27 +234,6 @@ fn best_case_report(failures: &Failures, outcome: &FailureOutcome) -> RestartRep
         finding: Finding::for_best_case(failures, outcome),
         detail: Vec::from_iter(sentences.into_iter().flatten()).join(" "),
         table: restart_table("Restart plan", failures.cluster(), outcome),
-    }
-}
-
-/// Explains the scheduler's predicted behavior, and how the chart relates to it.
-fn scheduler_detail(failures: &Failures, result: &FailureResult) -> String {
-    let answers = failures.answers;
-    let Some(prediction) = &result.predicted else {
-        return describe(failures, result).sentence;
-    };
-    let Some(text) = predicted::predicted(answers, prediction) else {
-        return "The scheduler has no VM to restart.".to_owned();
-    };
-    let is_guaranteed = failures.restart.evidence == Evidence::Guarantee
-        && prediction.kind == PredictionKind::Example
-        && !failures.levels.is_empty()
-        && !failures.is_beyond_target(&prediction.failed);
-    match (is_guaranteed, answers.simulator.admits_by_reservation) {
-        (true, true) => format!("{ANY_ORDER} {BY_RESERVATION}"),
-        (true, false) => ANY_ORDER.to_owned(),
-        _ if result.follows_scheduler => text.sentence,
-        _ => format!("{} The chart shows the best case.", text.sentence),
     }
 }
 

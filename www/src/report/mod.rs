@@ -5,24 +5,22 @@
 //!
 //! | Module | Content |
 //! |---|---|
-//! | [`change`], [`fixes`] | A proposed change, and the ranked fixes |
+//! | [`fixes`] | The ranked fixes |
 //! | [`load`], [`hosts`] | Host load and simulated failures |
-//! | [`failure`], [`scenarios`], [`worst_failure`] | Capacity and scheduler results of a failure |
+//! | [`scenarios`], [`worst_failure`] | Capacity and scheduler results of a failure |
 //! | [`outage`] | Recovery times and yearly downtime |
 //! | [`key_figures`] | The values on the overview's cards |
-//! | [`placement`](mod@placement), [`move_times`] | Proposed placements and the fewest moves |
+//! | [`placement`](mod@placement) | Proposed placements and the fewest moves |
 //! | [`what_if`] | Adding VMs, and hosts that fail or leave |
 //! | [`topic`] | Results for one view, built when it opens |
 
-pub mod change;
-mod failure;
 pub mod fixes;
 pub mod grouped;
+mod host_numbers;
 mod hosts;
 pub mod key_figures;
 pub mod load;
 pub mod migration;
-mod move_times;
 mod outage;
 pub mod placement;
 mod scenarios;
@@ -45,18 +43,18 @@ use headroom::report::{
     refutation_proof, restart_proof, verdict,
 };
 use headroom::settings::choices::Choice;
-use headroom::survival::{FailingSet, Level, Verdict};
+use headroom::survival::{FailingSet, Level};
 use headroom::units::count;
+use headroom_analysis::analysis::plan_results::{PlanResults, tolerated_failures};
 use serde::{Deserialize, Serialize};
 
 use crate::kit::Shared;
-use crate::requests::cache::PlanResults;
 
-pub use failure::Finding;
 pub use headroom::report::input::InputPlace;
+pub use headroom_text::report::failure::finding::Finding;
 pub use hosts::{FailureImpact, HostLoadReport, RestartReport, SimulatedFailure};
 pub use load::{BarState, LoadBar, LoadChart, Segment};
-pub use outage::{OutageEstimate, OutageReport};
+pub use outage::OutageReport;
 pub use scenarios::{FailureScenario, FailureScenarios};
 pub use worst_failure::{ChartNote, WorstFailure};
 
@@ -221,23 +219,6 @@ impl ReportAnswers {
             )),
         }
     }
-}
-
-/// Returns the number of tolerated failures, and whether the true number may be higher.
-fn tolerated_failures(
-    answers: &Answers,
-    levels: &[Level],
-    summary: &headroom::Summary,
-) -> (u32, bool) {
-    let tolerated = answers.failures_tolerated(levels, summary).unwrap_or(0);
-    let mut verdicts = levels.iter().map(|level| answers.verdict(level));
-    let first_unproven = verdicts.find(|verdict| *verdict != Verdict::Survives);
-    let is_maximum = Some(tolerated) < answers.tolerated_in(levels)
-        || tolerated as usize >= answers.cluster.failure_units.len();
-    (
-        tolerated,
-        first_unproven != Some(Verdict::Fails) && !is_maximum,
-    )
 }
 
 fn placement_offer(answers: &Answers) -> PlacementOffer {

@@ -6,45 +6,18 @@ use headroom::outage::availability::{Method, Year};
 use headroom::outage::worst;
 use headroom::report::advice::describe;
 use headroom::report::blocks::{Block, TextSection};
-use headroom::report::migration::{rounded_time, time_cell};
-use headroom::settings::ranges::Range;
+use headroom::report::migration::rounded_time;
 use headroom_text::report::failure::problem;
 use serde::{Deserialize, Serialize};
+
+use super::migration::ResultCard;
 
 /// The main estimates, and the charts behind them.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct OutageReport {
-    pub estimates: Vec<OutageEstimate>,
+    pub estimates: Vec<ResultCard>,
     /// The restart timeline and the yearly downtime, each with its title.
     pub sections: Vec<(String, TextSection)>,
-}
-
-/// An estimated time.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct OutageEstimate {
-    pub title: String,
-    pub time: String,
-    /// The words after the time.
-    pub unit: String,
-    pub range: String,
-    pub explanation: String,
-}
-
-impl OutageEstimate {
-    fn new(title: &str, range: &Range, unit: &str, explanation: String) -> OutageEstimate {
-        let cell = time_cell(range);
-        OutageEstimate {
-            title: title.to_owned(),
-            time: rounded_time(range.likely),
-            unit: unit.to_owned(),
-            range: if cell.between.is_empty() {
-                String::new()
-            } else {
-                format!("Likely {}", cell.between)
-            },
-            explanation,
-        }
-    }
 }
 
 impl OutageReport {
@@ -63,13 +36,13 @@ impl OutageReport {
                 format!("In the worst case, {name} fails and {restarted} must restart.")
             });
             let median_explanation = "Half of the restarted VMs are back by then.".to_owned();
-            estimates.push(OutageEstimate::new(
+            estimates.push(ResultCard::timed(
                 "Last VM to restart",
                 &last,
                 "down",
                 last_explanation,
             ));
-            estimates.push(OutageEstimate::new(
+            estimates.push(ResultCard::timed(
                 "Typical VM",
                 &median,
                 "down",
@@ -105,7 +78,7 @@ impl OutageReport {
 
 /// Estimates the yearly downtime with live migration if that is possible, or else with quick
 /// migration.
-fn yearly_estimate(year: &Year) -> Option<OutageEstimate> {
+fn yearly_estimate(year: &Year) -> Option<ResultCard> {
     let methods = [(Method::Live, "live"), (Method::Quick, "quick")];
     methods.into_iter().find_map(|(method, name)| {
         let (_, result) = year.methods.iter().find(|(other, _)| *other == method)?;
@@ -114,7 +87,7 @@ fn yearly_estimate(year: &Year) -> Option<OutageEstimate> {
             "Includes guest patches and crashes. The hosts cause {} of this with {name} migration.",
             rounded_time(result.cluster.likely)
         );
-        Some(OutageEstimate::new(
+        Some(ResultCard::timed(
             "Average VM per year",
             &result.downtime(),
             "down",

@@ -1,8 +1,7 @@
 //! View data that compares the current placement with a proposed one, and lists the fewest moves.
 
 use headroom::advice::change::placed;
-use headroom::advice::fixes::{Action, Fix, Step};
-use headroom::advice::moves::{Advice, Moves};
+use headroom::advice::moves::Advice;
 use headroom::assess::{Answers, Basis};
 use headroom::base::sorting::sort_by_key;
 use headroom::base::words::vms;
@@ -17,12 +16,16 @@ use headroom::report::placement::{self, PlacementRow};
 use headroom::settings::Effort;
 use headroom::units::count;
 use headroom::{Analysis, Summary};
+use headroom_analysis::advice::moves::time_ranges;
+use headroom_analysis::advice::transition::count_moved_vms;
+use headroom_analysis::analysis::move_only_fix::{MoveOnlyFix, move_only_fix};
+use headroom_analysis::capacity::load::Loads;
 use headroom_text::report::advice::{action_remarks, moves_with_status};
+use headroom_text::report::change::ChangeSummary;
 use serde::{Deserialize, Serialize};
 
-use super::change::ChangeSummary;
-use super::load::{Loads, PlacementChanges};
-use super::{LoadChart, move_times};
+use super::LoadChart;
+use super::load::{Arrival, load_chart, scale_end};
 use crate::kit::Shared;
 
 /// The maximum number of hosts that the charts show initially.
@@ -95,30 +98,6 @@ pub struct MoveList {
     pub notes: Vec<String>,
 }
 
-/// A fix from the overview that needs only moves and restart preferences, paired with its moves.
-type MoveOnlyFix<'a> = (&'a Action, &'a Moves);
-
-/// Finds the first required fix that needs only moves and restart preferences. Returns `None` if
-/// the cluster already recovers or has no current placement.
-pub fn move_only_fix<'a>(analysis: &'a Analysis) -> Option<MoveOnlyFix<'a>> {
-    let answers = analysis.answers()?;
-    if answers.basis == Basis::Planned || answers.summary().status.recovers() {
-        return None;
-    }
-    let advice = analysis.next_actions(&mut |_| {})?;
-    let is_preference = |fix: &Fix| matches!(fix, Fix::InstallPreferences(_));
-    let mut required_actions = advice
-        .actions
-        .iter()
-        .filter(|action| !action.is_optional(&advice.now));
-    required_actions.find_map(|action| match action.steps.as_slice() {
-        [Step::Move(step)] if action.fixes.iter().all(is_preference) => {
-            Some((&**action, step.moves.as_ref()?))
-        }
-        _ => None,
-    })
-}
-
 impl Recommendation {
     fn new(analysis: &Analysis, fix: Option<MoveOnlyFix<'_>>) -> Option<Recommendation> {
         let (plan, answers) = (analysis.plan(), analysis.answers()?);
@@ -188,13 +167,6 @@ impl Recommendation {
     }
 }
 
-/// How many VMs a placement takes from their current host.
-fn count_moved_vms(answers: &Answers, placement: &Placement) -> u64 {
-    let vms = answers.cluster.vms.iter();
-    let hosts = vms.filter_map(|vm| Some((vm.current_host()?, placement.host_of(vm.unit?)?)));
-    hosts.filter(|(from, to)| from != to).count() as u64
-}
-
 impl PlacementReport {
     /// Compares the current placement with the result of the `preferred` method, falling back to
     /// the other method.
@@ -258,18 +230,15 @@ fn load_charts(answers: &Answers, proposed: &Placement) -> (LoadChart, LoadChart
         Loads::without_failure(cluster, assessed),
         Loads::without_failure(cluster, proposed),
     );
-    let scale = before.scale().max(after.scale());
-    let mut chart = after.chart(scale);
+    let scale = scale_end(&before).max(scale_end(&after));
+    let mut chart = load_chart(&after, scale, Arrival::Restarted);
     let vms = (0..).map(VmIndex).zip(&cluster.vms);
     let moves = vms.filter_map(|(index, vm)| {
         let (from, to) = (assessed.host_of(vm.unit?)?, proposed.host_of(vm.unit?)?);
         (from != to).then_some((index, Some(to)))
     });
-    let changes = PlacementChanges {
-        moves: moves.collect(),
-        ..PlacementChanges::default()
-    };
-    let arrival_chart = Loads::with_changes(cluster, assessed, changes).chart(scale);
+    let arrivals = Loads::after_moves(cluster, assessed, moves.collect());
+    let arrival_chart = load_chart(&arrivals, scale, Arrival::Restarted);
     for (bar, arrival_bar) in chart.bars.iter_mut().zip(arrival_chart.bars) {
         // VMs without a host in the assessed placement have no move, and count as staying.
         if let Some(arriving) = arrival_bar.restarted {
@@ -278,7 +247,7 @@ fn load_charts(answers: &Answers, proposed: &Placement) -> (LoadChart, LoadChart
             bar.restarted = Some(arriving);
         }
     }
-    (before.chart(scale), chart)
+    (load_chart(&before, scale, Arrival::Restarted), chart)
 }
 
 /// Selects the hosts to show for a large cluster. Overloaded hosts rank first, then those whose
@@ -422,7 +391,7 @@ impl MoveList {
         let mut sampler = RangeSampler::from_plan(plan);
         let estimates = steps
             .iter()
-            .map(|step| move_times::estimate(plan, &answers.cluster, &mut sampler, step));
+            .map(|step| time_ranges::estimate(plan, &answers.cluster, &mut sampler, step));
         let estimates: Vec<Option<MigrationRanges>> = estimates.collect();
         let rows = text
             .rows
@@ -446,7 +415,7 @@ impl MoveList {
                 .map(|(fix, _)| &fix.then.summary)
                 .or(analysis.summary_after_moves())
                 .cloned(),
-            times: move_times::in_sequence(estimates.into_iter().flatten())
+            times: time_ranges::in_sequence(estimates.into_iter().flatten())
                 .as_ref()
                 .map(time_cells),
             table: Shared::new(table),

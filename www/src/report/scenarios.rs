@@ -5,9 +5,10 @@ use headroom::base::Status;
 use headroom::cluster::FailureUnit;
 use headroom::report::FailureModel;
 use headroom::survival::Sets;
+use headroom_text::report::failure::finding::Finding;
 use serde::{Deserialize, Serialize};
 
-use super::failure::{Finding, host_numbers};
+use super::host_numbers::host_numbers;
 
 /// One failure with its results.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

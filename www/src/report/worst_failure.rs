@@ -3,21 +3,24 @@
 use headroom::assess::checks::words::failed_clause;
 use headroom::assess::{FailureResult, Failures};
 use headroom::base::Status;
-use headroom::base::words::{counted, verb, vms};
+use headroom::base::words::counted;
 use headroom::cluster::{Dimension, FailureOrder, HostIndex};
 use headroom::model::CheckKind;
 use headroom::report::failure::failure;
 use headroom::report::predicted::predicted;
 use headroom::survival::{FailureOutcome, Health, Verdict};
-use headroom::units::count;
 use headroom::{CheckState, Plan};
+use headroom_analysis::analysis::chosen_failure::evaluate_failure;
+use headroom_analysis::capacity::load::Loads;
+use headroom_text::report::failure::finding::{Finding, existing_problem};
+use headroom_text::report::failure::sentences::{
+    fullest_host_sentence, restarts_sentence, shed_sentence,
+};
 use serde::{Deserialize, Serialize};
 
-use super::failure::{
-    Finding, evaluate_failure, existing_problem, expected_loads, host_numbers, hosts_from_numbers,
-};
-use super::hosts::{fullest_host_sentence, host_reserve_sentence};
-use super::load::{LoadChart, Loads};
+use super::host_numbers::{host_numbers, hosts_from_numbers};
+use super::hosts::host_reserve_sentence;
+use super::load::{Arrival, LoadChart, load_chart, scale_end};
 use super::scenarios::FailureScenarios;
 
 /// The largest cluster for which the chart shows all hosts.
@@ -105,7 +108,7 @@ impl WorstFailure {
             view.title = format!("What happens if {}", failed_clause(cluster, failed));
             view.explain(failures, failed, *failed == worst)
         };
-        view.chart = loads.chart(loads.scale());
+        view.chart = load_chart(&loads, scale_end(&loads), Arrival::Restarted);
         if view.chart.bars.len() > MAX_HOSTS {
             view.chart.keep_most_relevant(RELEVANT_HOSTS);
         }
@@ -120,7 +123,7 @@ impl WorstFailure {
         is_worst: bool,
     ) -> Loads<'a> {
         let result = evaluate_failure(failures, failed);
-        let (outcome, loads) = (&result.expected, expected_loads(failures, &result));
+        let (outcome, loads) = (&result.expected, Loads::expected(failures, &result));
         let text = failure(failures.cluster(), failures.placement, outcome);
         if outcome.stops() {
             let finding = Finding::for_best_case(failures, outcome);
@@ -275,36 +278,6 @@ fn other_cause_note(
         _ => false,
     })?;
     Some(ChartNote::new("Memory is not the problem.", check.reason()))
-}
-
-/// Returns a sentence such as "19 of its 20 VMs restart."
-fn restarts_sentence(failures: &Failures, outcome: &FailureOutcome) -> String {
-    let affected = failures.vms_on(&outcome.failed).len() as u64;
-    let restarted = outcome.restarted().count() as u64;
-    let (pronoun, capitalized_pronoun) = match failures.units(&outcome.failed).len() {
-        1 => ("its", "Its"),
-        _ => ("their", "Their"),
-    };
-    let action = verb(restarted.max(1), "restart");
-    match (restarted, affected) {
-        (_, 0) => "No running VM is affected.".to_owned(),
-        (0, 1) => format!("{capitalized_pronoun} only VM does not restart."),
-        (1, 1) => format!("{capitalized_pronoun} only VM {action}."),
-        (2, 2) => format!("Both of {pronoun} VMs {action}."),
-        (0, _) => format!("None of {pronoun} {} {action}.", vms(affected)),
-        _ if restarted == affected => format!("All {} of {pronoun} VMs {action}.", count(affected)),
-        _ => format!(
-            "{} of {pronoun} {} {action}.",
-            count(restarted),
-            vms(affected)
-        ),
-    }
-}
-
-fn shed_sentence(outcome: &FailureOutcome) -> Option<String> {
-    let number = outcome.shed_vms().all().count() as u64;
-    let down = counted(number, "lower-priority VM is", "lower-priority VMs are");
-    (number > 0).then(|| format!("{down} down, as the policy permits."))
 }
 
 #[cfg(test)]

@@ -2,10 +2,9 @@
 //! imported.
 
 use headroom::Analysis;
-use headroom::assess::{Answers, Assessment, Refined, assess};
 use headroom::model::{HostLabels, Plan, PlatformId};
 use headroom::settings::Effort;
-use headroom::survival::{Level, deeper};
+use headroom_analysis::analysis::plan_results::PlanResults;
 
 use super::decode;
 use super::tables::ImportCache;
@@ -20,51 +19,6 @@ pub struct WorkerCache {
     analysis: Option<Analysis<'static>>,
     /// Files that are being imported.
     pub tables: ImportCache,
-}
-
-/// The results calculated for a plan so far.
-pub struct PlanResults {
-    /// The plan's problems and answers.
-    pub assessment: Assessment,
-    /// The results for each number of simultaneous failures counted so far.
-    pub levels: Vec<Level>,
-}
-
-impl PlanResults {
-    /// Assesses the plan with an effort low enough for interactive use.
-    pub fn interactive(plan: &Plan) -> PlanResults {
-        let assessment = assess(plan, Effort::INTERACTIVE);
-        let levels = assessment.answers.as_ref().map(interactive_levels);
-        PlanResults {
-            levels: levels.unwrap_or_default(),
-            assessment,
-        }
-    }
-
-    /// Merges the results of a longer search on the same plan.
-    pub fn apply_refinement(&mut self, plan: &Plan, refined: Refined) {
-        if let Some(answers) = &mut self.assessment.answers
-            && answers.apply_refinement(plan, refined)
-        {
-            self.levels = interactive_levels(answers);
-        }
-    }
-
-    /// Whether a longer search could improve the results.
-    pub fn can_refine(&self) -> bool {
-        let can_refine = |answers: &Answers| {
-            answers.can_refine()
-                || deeper::next(&answers.placement_state(), &self.levels, 0).is_some()
-        };
-        self.assessment.answers.as_ref().is_some_and(can_refine)
-    }
-}
-
-/// The levels of the assessment, plus those that are cheap to count.
-fn interactive_levels(answers: &Answers) -> Vec<Level> {
-    let mut levels = answers.levels.clone();
-    deeper::count_small(&answers.placement_state(), &mut levels);
-    levels
 }
 
 impl WorkerCache {
@@ -122,12 +76,7 @@ impl WorkerCache {
     /// workers need this, because only the main worker receives refinements.
     pub fn settled_results(&mut self) -> (&Plan, &mut PlanResults) {
         let (plan, results) = self.results();
-        if let Some(answers) = &mut results.assessment.answers
-            && answers.is_provisional()
-            && answers.refine_until_decided(plan, Effort::thorough(plan), false)
-        {
-            results.levels = interactive_levels(answers);
-        }
+        results.settle(plan);
         (plan, results)
     }
 }

@@ -5,16 +5,14 @@ use headroom::format::export::{moves_between, preferences_between};
 use headroom::model::Plan;
 use headroom::report::blocks::Table;
 use headroom::settings::Effort;
-use headroom::survival::Verdict;
+use headroom_text::report::change::{ChangeSummary, changed_vms_table, hosts_of};
 use headroom_text::report::verified_headroom;
 use serde::{Deserialize, Serialize};
 
 use super::plan_io::Exported;
-use super::refine::final_levels;
 use super::{WorkerCache, WorkerRequest};
 use crate::kit::Shared;
 use crate::report::Report;
-use crate::report::change::{ChangeSummary, changed_vms_table, hosts_of};
 use crate::report::fixes::Fixes;
 
 /// Requests the ranked fixes of the plan. The best one so far arrives as a partial response.
@@ -70,19 +68,7 @@ impl WorkerRequest for AssessProposal {
     ) -> ProposalPreview {
         let (plan, results) = cache.settled_results();
         let thorough = Effort::thorough(plan);
-        let may_be_full = results
-            .assessment
-            .answers
-            .as_ref()
-            .filter(|answers| answers.headroom.at_least == 0 && answers.can_refine());
-        if let Some(refined) = may_be_full.map(|answers| answers.refine(thorough)) {
-            results.apply_refinement(plan, refined);
-        }
-        if let Some(answers) = &results.assessment.answers
-            && answers.capacity_in(&results.levels).0 == Verdict::Undecided
-        {
-            results.levels = final_levels(answers, thorough);
-        }
+        results.decide_status(plan, thorough);
         let hosts = hosts_of(plan).map(|(name, _)| name);
         let current = Analysis::new(&self.0, thorough);
         ProposalPreview {

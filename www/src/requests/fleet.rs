@@ -16,8 +16,8 @@ use headroom::model::Plan;
 use headroom::report::blocks::Table;
 use headroom::report::fleet::{Fleet, FleetCluster};
 use headroom::report::utilization::Utilization;
-use headroom::units::Memory;
 use headroom::validate::check;
+use headroom_analysis::advice::transition::AddedHardware;
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
@@ -205,7 +205,7 @@ pub struct NextStep {
     /// Whether every check passes afterward, without another import.
     pub is_complete: bool,
     /// The hosts and the installed memory that it adds.
-    pub added: (u64, Memory),
+    pub added: AddedHardware,
     /// The fix and its main alternatives, without their plans.
     pub fixes: Shared<Fixes>,
     /// Every move in order, if the fix only summarizes them.
@@ -229,13 +229,7 @@ impl WorkerRequest for FindNextStep {
         let mut fixes = Fixes::new(current, advice, MAX_FIXES);
         let best = fixes.options.first()?.clone();
         fixes.options.iter_mut().for_each(|fix| fix.plan = None);
-        let installed_memory = |plan: &Plan| {
-            let groups = plan
-                .hosts
-                .iter()
-                .map(|host| host.memory.times(host.count.into()));
-            groups.fold(Memory::ZERO, Memory::plus)
-        };
+
         let moves = best
             .change
             .is_unordered
@@ -256,13 +250,7 @@ impl WorkerRequest for FindNextStep {
             is_free: best.is_free,
             is_purchase: action.cost() == Some(Cost::Purchase),
             is_complete: best.status.recovers() && best.plan.is_some(),
-            added: (
-                action
-                    .plan
-                    .host_count()
-                    .saturating_sub(current.host_count()),
-                installed_memory(&action.plan).minus(installed_memory(current)),
-            ),
+            added: AddedHardware::between(current, &action.plan),
             fixes: Shared::new(fixes),
             moves,
         })

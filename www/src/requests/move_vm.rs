@@ -3,19 +3,19 @@
 //! The UI draws the memory of each host as a bar with one segment per unit. A unit is one VM, or
 //! several that must be placed together.
 
-use headroom::advice::change::host_names_by_group;
 use headroom::assess::Answers;
-use headroom::base::sorting::sort_by;
 use headroom::cluster::{HostIndex, Placement, UnitIndex};
-use headroom::model::{Plan, VmGroup, member_name};
+use headroom::model::Plan;
 use headroom::report::{VerdictText, verdict};
 use headroom::units::{Memory, exact_memory};
+use headroom_analysis::advice::manual_move::{plan_after_move, toggle_pin};
+use headroom_analysis::analysis::plan_results::PlanResults;
+use headroom_analysis::capacity::load::Loads;
 use serde::{Deserialize, Serialize};
 
 use super::assess::select_placement;
-use super::cache::PlanResults;
 use super::{WorkerCache, WorkerRequest};
-use crate::report::load::{Loads, units_by_host};
+use crate::report::load::{scale_end, units_by_host};
 
 /// Previews moving a VM, along with the rest of its unit.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize)]
@@ -88,7 +88,7 @@ impl WorkerRequest for ListHostVms {
             return Vec::new();
         };
         let placement = select_placement(answers, self.is_planned);
-        let scale = Loads::without_failure(&answers.cluster, placement).scale();
+        let scale = scale_end(&Loads::without_failure(&answers.cluster, placement));
         let mut end = 0;
         let units = units_on(answers, placement, host).into_iter();
         let segments = units.map(|(unit, memory)| {
@@ -123,7 +123,7 @@ impl WorkerRequest for MoveVm {
         let index = match self.vm {
             VmSelector::Index(index) => index.min(units.len().checked_sub(1)?),
             VmSelector::BarPosition(fraction) => {
-                let scale = Loads::without_failure(cluster, placement).scale();
+                let scale = scale_end(&Loads::without_failure(cluster, placement));
                 unit_at(&units, (fraction.max(0.0) * scale as f64) as i64)?
             }
         };
@@ -159,90 +159,6 @@ fn unit_at(units: &[(UnitIndex, i64)], offset: i64) -> Option<usize> {
         end += memory;
         offset < end
     })
-}
-
-/// Returns the plan with `unit` on host `to`, and every other VM on its host in `placement`.
-fn plan_after_move(
-    plan: &Plan,
-    answers: &Answers,
-    placement: &Placement,
-    unit: UnitIndex,
-    to: HostIndex,
-) -> Plan {
-    let mut placement = placement.clone();
-    placement.0[unit.position()] = Some(to);
-    let mut changed = plan.clone();
-    let hosts_by_group = host_names_by_group(plan, &answers.cluster, &placement);
-    for (group, hosts) in changed.vms.iter_mut().zip(hosts_by_group) {
-        group.current_hosts = hosts;
-    }
-    let (from, to) = (
-        answers.assumed_placement().host_of(unit),
-        answers.cluster.host_name(to),
-    );
-    let from = from.map(|from| vec![answers.cluster.host_name(from)]);
-    for vm in &answers.cluster.unit(unit).vms {
-        let group = &mut changed.vms[answers.cluster.vms[*vm].group];
-        // A VM that was pinned to its host is pinned to the new one.
-        if group.count == 1 && Some(&group.possible_owners) == from.as_ref() {
-            group.possible_owners = vec![to.clone()];
-        }
-    }
-    changed
-}
-
-/// Pins the VMs of a unit to host `to`, or unpins them if all are pinned there already. Returns
-/// whether they are pinned afterward.
-fn toggle_pin(plan: &mut Plan, answers: &Answers, unit: UnitIndex, to: HostIndex) -> bool {
-    let cluster = &answers.cluster;
-    let only_target = vec![cluster.host_name(to)];
-    let vms = cluster.unit(unit).vms.iter().map(|vm| &cluster.vms[*vm]);
-    let mut members: Vec<(usize, u32)> = vms.map(|vm| (vm.group, vm.member)).collect();
-    // Go in descending order, because splitting a group shifts the indices after it.
-    sort_by(&mut members, |a, b| b.cmp(a));
-    let should_pin = members
-        .iter()
-        .any(|(group, _)| plan.vms[*group].possible_owners != only_target);
-    for (group, member) in members {
-        let index = split_off_member(plan, group, member);
-        plan.vms[index].possible_owners = if should_pin {
-            only_target.clone()
-        } else {
-            Vec::new()
-        };
-    }
-    should_pin
-}
-
-/// Splits a VM group so that `member` has a group of its own, and returns the index of that group.
-/// All VMs keep their names.
-fn split_off_member(plan: &mut Plan, group: usize, member: u32) -> usize {
-    let original = plan.vms[group].clone();
-    if original.count <= 1 {
-        return group;
-    }
-    let subgroup = |from: u32, to: u32| VmGroup {
-        name: member_name(&original.name, original.count, from),
-        count: to - from,
-        current_hosts: match original.current_hosts.as_slice() {
-            [] | [_] => original.current_hosts.clone(),
-            hosts => hosts
-                .iter()
-                .skip(from as usize)
-                .take((to - from) as usize)
-                .cloned()
-                .collect(),
-        },
-        ..original.clone()
-    };
-    let parts = [
-        subgroup(0, member),
-        subgroup(member, member + 1),
-        subgroup(member + 1, original.count),
-    ];
-    let parts = parts.into_iter().filter(|part| part.count > 0);
-    plan.vms.splice(group..=group, parts);
-    group + usize::from(member > 0)
 }
 
 /// Describes the status after a change.

@@ -11,11 +11,11 @@
 
 use headroom::format::link;
 use headroom::model::{HostGroup, PlacementRule, Plan, VmGroup};
+use headroom_text::report::change::hosts_of;
 use serde::{Deserialize, Serialize};
 
 use super::{WorkerCache, WorkerRequest};
 use crate::kit::Shared;
-use crate::report::change::hosts_of;
 use crate::state::open::OpenError;
 
 const VERSION: &str = "1";
@@ -232,9 +232,9 @@ mod tests {
     use headroom::units::Memory;
 
     use super::*;
-    use crate::report::change::ChangeSummary;
-    use crate::report::change::tests::{cluster, enlarged};
     use crate::requests::run_sync;
+    use headroom_text::report::change::ChangeSummary;
+    use test_support::proposal::{cluster, enlarged};
 
     /// Decodes the current and the proposed plan, as a recipient of the link would.
     fn open_fragment(fragment: &str) -> (Plan, Plan) {

@@ -83,18 +83,6 @@ fn count_levels(answers: &Answers, effort: Effort, emit: &mut dyn FnMut(Refineme
     });
 }
 
-/// The failure levels that [`RefineResults`] eventually reports.
-pub fn final_levels(answers: &Answers, thorough: Effort) -> Vec<Level> {
-    let mut levels = answers.levels.clone();
-    deeper::count(
-        &answers.placement_state(),
-        &mut levels,
-        thorough,
-        &mut |_, _| {},
-    );
-    levels
-}
-
 /// Merges a refinement into the cached results of the same plan, and returns the updated report.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct ApplyRefinement(pub Refinement);

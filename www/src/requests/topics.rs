@@ -8,9 +8,10 @@ use headroom::report::blocks::TextSection;
 use headroom::report::compare::compare;
 use headroom::report::explain::for_key;
 use headroom::settings::Effort;
+use headroom_analysis::analysis::move_only_fix::move_only_fix;
+use headroom_analysis::analysis::plan_results::final_levels;
 use serde::{Deserialize, Serialize};
 
-use super::refine::final_levels;
 use super::{WorkerCache, WorkerRequest};
 use crate::report::key_figures::{self, KeyFigure};
 use crate::report::{placement, topic};
@@ -43,7 +44,7 @@ impl WorkerRequest for FewestMoves {
         let analysis = cache.analysis();
         let moves_for_checks = analysis
             .moves_for_checks()
-            .and_then(|_| placement::move_only_fix(analysis))
+            .and_then(|_| move_only_fix(analysis))
             .map(|(_, moves)| headroom::advice::moves::Advice::Moves(moves.clone()));
         Some(key_figures::moves_card(
             analysis.answers()?,

@@ -22,6 +22,9 @@
 //! | [`recommendation`] | Changes, and the verdict after them |
 //! | [`judge`] | The verdict for a proposed plan |
 //! | [`change`] | Modified plans |
+//! | [`manual_move`] | The plan after moving or pinning one VM |
+//! | [`transition`] | The moves and hardware between two plans |
+//! | [`link_speeds`] | One migration at several link speeds |
 //! | [`bracket`] | The bisection that these analyses share |
 
 pub mod balance;
@@ -34,6 +37,8 @@ pub mod growth;
 pub mod headroom;
 pub mod hosts;
 pub mod judge;
+pub mod link_speeds;
+pub mod manual_move;
 mod mix;
 pub mod moves;
 pub mod power_off;
@@ -43,6 +48,7 @@ pub(crate) mod shared;
 pub mod smallest;
 pub mod spare_value;
 pub mod start;
+pub mod transition;
 
 pub use bracket::{Bracket, BracketEnd};
 pub use change::is_new;

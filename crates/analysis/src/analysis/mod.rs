@@ -6,8 +6,12 @@
 //! All searches for one result share one step budget. Invariant: each result has a separate budget,
 //! so it does not depend on which other results were requested first.
 
+pub mod addition;
+pub mod chosen_failure;
 mod maintenance;
+pub mod move_only_fix;
 mod placements;
+pub mod plan_results;
 mod wave_verdicts;
 mod waves;
 mod worst_failure;

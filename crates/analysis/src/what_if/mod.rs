@@ -5,7 +5,9 @@
 //!
 //! Invariant: searches only propose placements. The answer comes from assessing the resulting plan.
 
+pub mod locations;
 mod relocate;
+pub mod step_times;
 
 use crate::advice::change::{move_to, placed};
 use crate::advice::judge::assess_current;

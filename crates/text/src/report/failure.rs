@@ -1,5 +1,8 @@
 //! Text for one failure scenario: what happens to the VMs of the failed hosts.
 
+pub mod finding;
+pub mod sentences;
+
 use serde::{Deserialize, Serialize};
 
 use super::caveats::location_caveat;

@@ -7,6 +7,7 @@ pub mod effects;
 pub mod estimate;
 pub mod evidence;
 pub mod learned;
+pub mod link_speeds;
 pub mod measure;
 pub(super) mod rounded;
 pub mod times;

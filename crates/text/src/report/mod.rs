@@ -19,6 +19,7 @@
 //! | [`rules`] | Vendor admission rules |
 //! | [`platform`], [`settings`] | Platform facts and effective settings |
 //! | [`advice`], [`sizing`] | Recommended actions and purchases |
+//! | [`change`], [`what_if`] | Proposed changes and their steps |
 //! | [`summary`] | The complete report |
 //! | [`compare`], [`fleet`] | Comparisons of plans and clusters |
 //! | [`explain`] | Derivations of the main numbers |
@@ -26,6 +27,7 @@
 
 pub mod advice;
 mod caveats;
+pub mod change;
 pub mod compare;
 pub mod explain;
 pub mod failure;
@@ -56,7 +58,6 @@ pub mod storage;
 mod stranded;
 pub mod summary;
 mod unchecked;
-pub mod utilization;
 mod verdict;
 pub mod what_if;
 pub mod words;

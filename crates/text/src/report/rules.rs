@@ -1,6 +1,7 @@
 //! Text that compares the vendors' admission rules with the proved answer.
 
 mod matrix;
+pub mod title;
 
 pub use matrix::by_failures;
 

@@ -1,5 +1,8 @@
 //! Describes the result of a what-if scenario in sentences and tables.
 
+pub mod headlines;
+pub mod instructions;
+
 use super::blocks::{Block, Table, TextSection};
 use super::words::unit_name;
 use crate::advice::moves::{Move, MoveMethod};

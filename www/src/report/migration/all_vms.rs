@@ -10,12 +10,12 @@ use headroom::report::migration::{outcome, slowest, takeaway, time_cell};
 use headroom::report::words::named;
 use headroom::settings::EffectiveNetwork;
 use headroom::units::count;
+use headroom_text::report::migration::link_speeds::ethernet_label;
 use serde::{Deserialize, Serialize};
 
 use super::bars::{TimeBar, TimeChart};
 use super::{
-    FAILURE, LIVE, ResultCard, ethernet_label, quick_migration_name, quick_migration_text,
-    rounded_memory,
+    FAILURE, LIVE, ResultCard, quick_migration_name, quick_migration_text, rounded_memory,
 };
 use crate::kit::Shared;
 

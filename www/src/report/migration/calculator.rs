@@ -1,30 +1,22 @@
 //! The result of the migration calculator, built on [`headroom::estimate`].
 
-mod takeaway;
-
-use std::time::Duration;
-
 use headroom::base::Status;
-use headroom::migration::band::RangeSampler;
 use headroom::migration::basis::Basis;
 use headroom::migration::estimate::Scenario;
-use headroom::migration::{Environment, Outcome, VmInputs, goodput, migration_times};
+use headroom::migration::{Environment, Outcome, goodput};
 use headroom::model::Plan;
 use headroom::settings::choices::Choice;
-use headroom::units::{BitRate, count, significant};
-use headroom::{Memory, estimate};
+use headroom::units::{count, significant};
+use headroom_analysis::advice::link_speeds::{SpeedEstimate, compare_link_speeds};
+use headroom_text::report::migration::link_speeds::{self, ethernet_label};
 use headroom_text::report::migration::{evidence, rounded_time};
 use serde::{Deserialize, Serialize};
 
 use super::bars::{TimeBar, TimeChart};
-use super::inputs::{Input, InputErrors, InputTexts, ParsedInputs};
+use super::inputs::{Input, InputErrors, InputTexts};
 use super::{
-    FAILURE, LIVE, ResultCard, ethernet_label, quick_migration_name, quick_migration_text,
-    rounded_memory,
+    FAILURE, LIVE, ResultCard, quick_migration_name, quick_migration_text, rounded_memory,
 };
-
-/// The link speeds that the chart always has, in Gbit/s.
-const SPEEDS: [u64; 4] = [1, 10, 25, 100];
 
 /// Everything that the calculator shows for valid inputs.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -46,222 +38,161 @@ pub struct Calculation {
     pub plan: Plan,
 }
 
-/// The estimate for one link speed.
-struct SpeedEstimate {
-    speed: BitRate,
-    plan: Plan,
-    scenario: Scenario,
-}
-
 /// Estimates the times for these inputs, or reports the invalid ones.
 pub fn calculate(texts: &InputTexts) -> Result<Calculation, InputErrors> {
     let values = texts.parse()?;
-    let selected_speed = values.request.link_speed.unwrap_or_default();
-    let mut speeds = SPEEDS.map(BitRate::from_gigabits).to_vec();
-    let position = speeds
-        .binary_search(&selected_speed)
-        .unwrap_or_else(|position| {
-            speeds.insert(position, selected_speed);
-            position
-        });
-    let estimates = speeds
-        .into_iter()
-        .map(|speed| SpeedEstimate::new(&values, speed));
-    let estimates = estimates.collect::<Result<Vec<SpeedEstimate>, InputErrors>>()?;
+    let (estimates, position) = compare_link_speeds(&values.request, values.boot_seconds)
+        .map_err(|problem| vec![(Input::Link, problem.cause)])?;
     let selected = &estimates[position];
     Ok(Calculation {
-        subject: selected.subject(),
-        cards: selected.cards(),
+        subject: subject(selected),
+        cards: cards(selected),
         chart: chart(&estimates, selected),
-        takeaway: takeaway::takeaway(&estimates, selected),
-        remedies: takeaway::remedies(selected),
-        evidence: selected.evidence(),
-        assumptions: selected.assumptions(),
+        takeaway: link_speeds::takeaway(&estimates, selected),
+        remedies: link_speeds::remedies(selected),
+        evidence: evidence_notes(selected),
+        assumptions: assumptions(selected),
         plan: selected.plan.clone(),
     })
 }
 
-impl SpeedEstimate {
-    fn new(values: &ParsedInputs, speed: BitRate) -> Result<SpeedEstimate, InputErrors> {
-        let request = values.request.with_link_speed(speed);
-        let result = estimate(&request).map_err(|problem| vec![(Input::Link, problem.cause)])?;
-        let (mut plan, mut scenario) = (request.plan(), result.main);
-        scenario.vm.workload.boot_seconds = values.boot_seconds;
-        plan.vms.push(scenario.vm.clone());
-        // Add memory so that even a small VM fits in addition to the host reserve. Otherwise its
-        // restart time could not be explained.
-        for host in &mut plan.hosts {
-            host.memory = host.memory.plus(Memory::from_gib(256));
+fn subject(selected: &SpeedEstimate) -> String {
+    let Scenario { inputs, vm, .. } = &selected.scenario;
+    let links = Environment::from_plan(&selected.plan).network.links.value;
+    let workload = vm.workload.profile.word().phrase;
+    format!(
+        "{} VM, {workload} workload, {links} × {}",
+        inputs.assigned,
+        ethernet_label(selected.speed)
+    )
+}
+
+/// The three result cards. The migration method with the shorter downtime is highlighted.
+fn cards(selected: &SpeedEstimate) -> Vec<ResultCard> {
+    let (mut live, mut quick) = (live_card(selected), quick_card(selected));
+    match (selected.live_times(), selected.quick_time()) {
+        (Some((_, downtime)), Some(quick_time)) if quick_time < downtime => {
+            quick.is_highlighted = true
         }
-        // `EstimateRequest` has no boot time, so recalculate the times from the plan.
-        if values.boot_seconds.is_some() {
-            scenario.inputs = VmInputs::from_group(&scenario.vm, plan.platform);
-            scenario.times = migration_times(&plan).pop().unwrap_or(scenario.times);
-            scenario.ranges = RangeSampler::from_plan(&plan).downtime(&scenario.vm);
+        (Some(_), _) => live.is_highlighted = true,
+        (None, quick_time) => quick.is_highlighted = quick_time.is_some(),
+    }
+    let failure = match selected.scenario.times.unplanned {
+        Ok(_) => {
+            let text = "The VM boots on another host. Unsaved work is lost.";
+            ResultCard::timed(FAILURE, &selected.scenario.ranges.outage, "down", text)
         }
-        Ok(SpeedEstimate {
-            speed,
-            plan,
-            scenario,
-        })
-    }
-
-    fn live_outcome(&self) -> Option<Outcome> {
-        self.scenario.times.live
-    }
-
-    /// The total time and the downtime of the live migration, if it finishes.
-    fn live_times(&self) -> Option<(Duration, Duration)> {
-        let times = self.live_outcome()?.times()?;
-        Some((times.total, times.downtime))
-    }
-
-    fn quick_time(&self) -> Option<Duration> {
-        Some(self.scenario.ranges.quick?.likely)
-    }
-
-    fn has_local_disks(&self) -> bool {
-        self.scenario.vm.local_disks
-    }
-
-    fn subject(&self) -> String {
-        let Scenario { inputs, vm, .. } = &self.scenario;
-        let links = Environment::from_plan(&self.plan).network.links.value;
-        let workload = vm.workload.profile.word().phrase;
-        format!(
-            "{} VM, {workload} workload, {links} × {}",
-            inputs.assigned,
-            ethernet_label(self.speed)
-        )
-    }
-
-    /// The three result cards. The migration method with the shorter downtime is highlighted.
-    fn cards(&self) -> Vec<ResultCard> {
-        let (mut live, mut quick) = (self.live_card(), self.quick_card());
-        match (self.live_times(), self.quick_time()) {
-            (Some((_, downtime)), Some(quick_time)) if quick_time < downtime => {
-                quick.is_highlighted = true
-            }
-            (Some(_), _) => live.is_highlighted = true,
-            (None, quick_time) => quick.is_highlighted = quick_time.is_some(),
+        Err(_) => {
+            let text = "Its local disks are unavailable until the host is repaired.";
+            ResultCard::untimed(FAILURE, "Stays down", text)
         }
-        let failure = match self.scenario.times.unplanned {
-            Ok(_) => {
-                let text = "The VM boots on another host. Unsaved work is lost.";
-                ResultCard::timed(FAILURE, &self.scenario.ranges.outage, "down", text)
-            }
-            Err(_) => {
-                let text = "Its local disks are unavailable until the host is repaired.";
-                ResultCard::untimed(FAILURE, "Stays down", text)
-            }
-        };
-        vec![live, quick, failure]
-    }
+    };
+    vec![live, quick, failure]
+}
 
-    fn live_card(&self) -> ResultCard {
-        let platform = self.plan.platform_facts();
-        let Some(outcome) = self.live_outcome() else {
-            let text = if platform.live_migration.value {
-                format!(
-                    "{} moves local disks only while the VM is stopped.",
-                    platform.name
-                )
-            } else {
-                format!("{} has no live migration.", platform.name)
-            };
-            return ResultCard::untimed(LIVE, "Not available", text);
-        };
-        let Some(ranges) = self.scenario.ranges.live else {
-            let text = "The VM writes faster than it is copied. It stays on its host, and the \
-                        migration runs until it is aborted.";
-            return ResultCard {
-                warning: Some((Status::Broken, "Fails".to_owned())),
-                ..ResultCard::untimed(LIVE, "Does not converge", text)
-            };
-        };
-        let (warning, explanation) = match outcome {
-            Outcome::Slowed { speed, .. } => (
-                Some("Throttled"),
-                format!("It finishes only because the VM is slowed to {speed} of its speed."),
-            ),
-            Outcome::Forced { .. } => (
-                Some("Forced"),
-                "It does not converge, so the platform pauses the VM for longer.".to_owned(),
-            ),
-            _ if ranges.total.high.is_none() => (
-                None,
-                "If the VM is busier than assumed, it may not converge.".to_owned(),
-            ),
-            _ => (None, "The VM keeps running while it is copied.".to_owned()),
-        };
-        let text = format!(
-            "Takes about {} in total. {explanation}",
-            rounded_time(ranges.total.likely)
-        );
-        ResultCard {
-            warning: warning.map(|label| (Status::Tight, label.to_owned())),
-            ..ResultCard::timed(LIVE, &ranges.downtime, "down", text)
-        }
-    }
-
-    fn quick_card(&self) -> ResultCard {
-        let (title, text) = (
-            quick_migration_name(&self.plan),
-            quick_migration_text(&self.plan),
-        );
-        match &self.scenario.ranges.quick {
-            Some(range) => ResultCard::timed(title, range, "down", text),
-            None => ResultCard::untimed(title, "Not possible", "The VM's state cannot be copied."),
-        }
-    }
-
-    fn evidence(&self) -> Vec<String> {
-        let environment = Environment::from_plan(&self.plan);
-        let basis = self
-            .live_outcome()
-            .map(|_| evidence::basis(Basis::new(&environment)));
-        let narrowing = self.scenario.narrowing.map(|narrowing| {
+fn live_card(selected: &SpeedEstimate) -> ResultCard {
+    let platform = selected.plan.platform_facts();
+    let Some(outcome) = selected.live_outcome() else {
+        let text = if platform.live_migration.value {
             format!(
-                "To narrow the range most, enter the {} under “Assumptions”. {}",
-                evidence::name(narrowing.input),
-                evidence::effect_and_method(environment.platform.move_tool, &narrowing)
+                "{} moves local disks only while the VM is stopped.",
+                platform.name
             )
-        });
-        basis.into_iter().chain(narrowing).collect()
+        } else {
+            format!("{} has no live migration.", platform.name)
+        };
+        return ResultCard::untimed(LIVE, "Not available", text);
+    };
+    let Some(ranges) = selected.scenario.ranges.live else {
+        let text = "The VM writes faster than it is copied. It stays on its host, and the \
+                        migration runs until it is aborted.";
+        return ResultCard {
+            warning: Some((Status::Broken, "Fails".to_owned())),
+            ..ResultCard::untimed(LIVE, "Does not converge", text)
+        };
+    };
+    let (warning, explanation) = match outcome {
+        Outcome::Slowed { speed, .. } => (
+            Some("Throttled"),
+            format!("It finishes only because the VM is slowed to {speed} of its speed."),
+        ),
+        Outcome::Forced { .. } => (
+            Some("Forced"),
+            "It does not converge, so the platform pauses the VM for longer.".to_owned(),
+        ),
+        _ if ranges.total.high.is_none() => (
+            None,
+            "If the VM is busier than assumed, it may not converge.".to_owned(),
+        ),
+        _ => (None, "The VM keeps running while it is copied.".to_owned()),
+    };
+    let text = format!(
+        "Takes about {} in total. {explanation}",
+        rounded_time(ranges.total.likely)
+    );
+    ResultCard {
+        warning: warning.map(|label| (Status::Tight, label.to_owned())),
+        ..ResultCard::timed(LIVE, &ranges.downtime, "down", text)
     }
+}
 
-    fn assumptions(&self) -> Vec<(Input, String)> {
-        let Environment {
-            network, storage, ..
-        } = Environment::from_plan(&self.plan);
-        let Scenario { inputs, vm, .. } = &self.scenario;
-        let disk = vm
-            .disk
-            .map_or("None (shared)".to_owned(), |disk| disk.to_string());
-        let wire_rate = goodput::alone(&network).bytes_per_second() as f64
-            / network.compression_ratio.value.factor();
-        vec![
-            (Input::Links, count(network.links.value.into())),
-            (Input::InUse, rounded_memory(inputs.in_use)),
-            (
-                Input::Storage,
-                format_megabytes_per_second(storage.write.value.bytes_per_second()),
-            ),
-            (Input::Boot, rounded_time(inputs.boot)),
-            (Input::Disk, disk),
-            (
-                Input::DirtyRate,
-                format_megabytes_per_second(inputs.writer.rate.bytes_per_second()),
-            ),
-            (Input::Streams, count(network.streams.value.into())),
-            (Input::WorkingSet, rounded_memory(inputs.writer.working_set)),
-            (
-                Input::Throughput,
-                format_megabytes_per_second(wire_rate as u64),
-            ),
-            (Input::Setup, rounded_time(network.setup.value)),
-        ]
+fn quick_card(selected: &SpeedEstimate) -> ResultCard {
+    let (title, text) = (
+        quick_migration_name(&selected.plan),
+        quick_migration_text(&selected.plan),
+    );
+    match &selected.scenario.ranges.quick {
+        Some(range) => ResultCard::timed(title, range, "down", text),
+        None => ResultCard::untimed(title, "Not possible", "The VM's state cannot be copied."),
     }
+}
+
+fn evidence_notes(selected: &SpeedEstimate) -> Vec<String> {
+    let environment = Environment::from_plan(&selected.plan);
+    let basis = selected
+        .live_outcome()
+        .map(|_| evidence::basis(Basis::new(&environment)));
+    let narrowing = selected.scenario.narrowing.map(|narrowing| {
+        format!(
+            "To narrow the range most, enter the {} under “Assumptions”. {}",
+            evidence::name(narrowing.input),
+            evidence::effect_and_method(environment.platform.move_tool, &narrowing)
+        )
+    });
+    basis.into_iter().chain(narrowing).collect()
+}
+
+fn assumptions(selected: &SpeedEstimate) -> Vec<(Input, String)> {
+    let Environment {
+        network, storage, ..
+    } = Environment::from_plan(&selected.plan);
+    let Scenario { inputs, vm, .. } = &selected.scenario;
+    let disk = vm
+        .disk
+        .map_or("None (shared)".to_owned(), |disk| disk.to_string());
+    let wire_rate = goodput::alone(&network).bytes_per_second() as f64
+        / network.compression_ratio.value.factor();
+    vec![
+        (Input::Links, count(network.links.value.into())),
+        (Input::InUse, rounded_memory(inputs.in_use)),
+        (
+            Input::Storage,
+            format_megabytes_per_second(storage.write.value.bytes_per_second()),
+        ),
+        (Input::Boot, rounded_time(inputs.boot)),
+        (Input::Disk, disk),
+        (
+            Input::DirtyRate,
+            format_megabytes_per_second(inputs.writer.rate.bytes_per_second()),
+        ),
+        (Input::Streams, count(network.streams.value.into())),
+        (Input::WorkingSet, rounded_memory(inputs.writer.working_set)),
+        (
+            Input::Throughput,
+            format_megabytes_per_second(wire_rate as u64),
+        ),
+        (Input::Setup, rounded_time(network.setup.value)),
+    ]
 }
 
 /// Charts live migration at each link speed, followed by quick migration and host failure.
@@ -278,7 +209,7 @@ fn chart(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> TimeChart {
         );
         bar.is_selected = at_speed.speed == selected.speed;
         if bar.note.is_empty() && previous_times == at_speed.live_times() {
-            bar.note = format!("No gain: {}", takeaway::bottleneck(at_speed));
+            bar.note = format!("No gain: {}", link_speeds::bottleneck(at_speed));
         }
         previous_times = at_speed.live_times();
         bars.push(bar);

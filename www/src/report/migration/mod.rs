@@ -12,7 +12,7 @@ use headroom::migration::band::Range;
 use headroom::model::Plan;
 use headroom::model::platform::MoveTool;
 use headroom::report::migration::time_cell;
-use headroom::units::{BitRate, Memory, count, fixed, significant};
+use headroom::units::{Memory, count, fixed};
 use serde::{Deserialize, Serialize};
 
 /// A card with one prominent value, its range and an explanation.
@@ -31,7 +31,12 @@ pub struct ResultCard {
 }
 
 impl ResultCard {
-    fn timed(title: &str, range: &Range, unit: &str, text: impl Into<String>) -> ResultCard {
+    pub(super) fn timed(
+        title: &str,
+        range: &Range,
+        unit: &str,
+        text: impl Into<String>,
+    ) -> ResultCard {
         let cell = time_cell(range);
         let range = match cell.between.as_str() {
             "" => String::new(),
@@ -75,16 +80,6 @@ fn quick_migration_text(plan: &Plan) -> String {
             plan.platform_facts().name
         ),
     }
-}
-
-/// A link speed in Gbit/s, without its unit.
-fn gigabits(speed: BitRate) -> String {
-    significant(speed.bits_per_second() as f64 / 1e9)
-}
-
-/// A link speed such as `25 GbE`.
-fn ethernet_label(speed: BitRate) -> String {
-    format!("{} GbE", gigabits(speed))
 }
 
 /// Memory in whole GiB, or with two significant digits below 10 GiB.

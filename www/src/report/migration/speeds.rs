@@ -8,8 +8,7 @@ use headroom::model::Plan;
 use headroom::report::blocks::{Block, Table, TextSection};
 use headroom::report::migration::{curves_takeaway, outcome, rounded_time, typical_workload};
 use headroom::report::words::exact_memory;
-
-use super::{ethernet_label, gigabits};
+use headroom_text::report::migration::link_speeds::{ethernet_label, gigabits};
 
 /// A tone for each speed. `migration.css` gives them their own colors and dashes in this chart.
 const TONES: [Tone; 5] = [

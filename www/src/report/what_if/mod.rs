@@ -5,9 +5,9 @@
 //! | [`addition`] | Whether new VMs fit, and on which hosts |
 //! | [`departure`] | The steps after hosts fail, or to drain or retire them |
 //! | [`locations`] | Where the VMs of failed hosts are |
-//! | [`parts`] | The headline, the steps and the chart of both answers |
+//! | [`chart`] | The memory chart of both answers |
 
 pub mod addition;
+mod chart;
 pub mod departure;
 pub mod locations;
-pub mod parts;

@@ -100,8 +100,8 @@ mod tests {
     use yew::Reducible;
 
     use super::*;
-    use crate::report::change::tests::{cluster, enlarged};
     use crate::state::{Action, Field};
+    use test_support::proposal::{cluster, enlarged};
 
     fn model_with_preview() -> Rc<Model> {
         let model = Rc::new(Model::new(Rc::new(cluster()), Rc::default(), 0));

@@ -4,8 +4,10 @@ use headroom::base::sorting::sort_by_key;
 use headroom::base::words::{counted, list, verb};
 use headroom::model::CheckKind;
 use headroom::report::blocks::{Cell, Table};
-use headroom::units::{Memory, count};
+use headroom::units::count;
 use headroom::{Check, CheckState, SummaryStatus};
+use headroom_analysis::advice::transition::AddedHardware;
+use headroom_text::report::advice::fix_summary::added_hardware_sentence;
 
 use crate::report::grouped::grouped;
 use crate::requests::fleet::NextStep;
@@ -137,14 +139,8 @@ pub fn check_tables(clusters: &FleetState) -> impl Iterator<Item = Table> {
 /// more.
 pub fn purchases(clusters: &FleetState) -> Vec<String> {
     let entries = by_risk(clusters);
-    let added = || {
-        entries
-            .iter()
-            .filter_map(|entry| recommended_fix(entry))
-            .map(|step| step.added)
-    };
-    let hosts: u64 = added().map(|(hosts, _)| hosts).sum();
-    let memory = added().fold(Memory::ZERO, |sum, (_, memory)| sum.plus(memory));
+    let fixes = entries.iter().filter_map(|entry| recommended_fix(entry));
+    let added = AddedHardware::total(fixes.map(|step| step.added));
     let names_and_count = |include: fn(&ClusterEntry) -> bool| {
         let names: Vec<_> = entries
             .iter()
@@ -153,19 +149,7 @@ pub fn purchases(clusters: &FleetState) -> Vec<String> {
             .collect();
         (!names.is_empty()).then(|| (list(&names, MAX_NAMES), names.len() as u64))
     };
-    let total = match hosts {
-        _ if added().next().is_none() => {
-            "No hardware is recommended for today's clusters.".to_owned()
-        }
-        0 if memory == Memory::ZERO => {
-            "The recommended fixes add no hosts and no memory.".to_owned()
-        }
-        0 => format!("The recommended fixes add {memory} of memory to existing hosts."),
-        _ => format!(
-            "The recommended fixes add {}. Installed memory grows by {memory} in total.",
-            counted(hosts, "host", "hosts")
-        ),
-    };
+    let total = added_hardware_sentence(added);
     let need_purchase =
         names_and_count(|entry| recommended_fix(entry).is_some_and(|step| step.is_purchase));
     let need_purchase = need_purchase

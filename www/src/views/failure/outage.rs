@@ -9,7 +9,8 @@ use super::request::use_reply;
 use crate::kit::explain::ShownPlan;
 use crate::kit::{Answer, Card, answer};
 use crate::page::Page;
-use crate::report::{OutageEstimate, ReportAnswers};
+use crate::report::ReportAnswers;
+use crate::report::migration::ResultCard;
 use crate::requests::failure::EstimateOutage;
 
 /// Renders the outage estimates, with a caveat if some VMs may not restart.
@@ -57,12 +58,12 @@ fn OutageTimes() -> Html {
     }
 }
 
-fn estimate(estimate: &OutageEstimate) -> Html {
+fn estimate(estimate: &ResultCard) -> Html {
     html! {
         <Card title={estimate.title.clone()} class="outage-estimate">
-            <p class="hero">{ &estimate.time }{ " " }<span>{ &estimate.unit }</span></p>
+            <p class="hero">{ &estimate.value }{ " " }<span>{ &estimate.unit }</span></p>
             <p class="caption">{ &estimate.range }</p>
-            <p>{ &estimate.explanation }</p>
+            <p>{ &estimate.text }</p>
         </Card>
     }
 }

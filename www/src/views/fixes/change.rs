@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use headroom::model::Plan;
+use headroom_text::report::change::{ChangeLine, ChangeSummary};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::browser::{clipboard, files, worker};
 use crate::kit::Shared;
-use crate::report::change::{ChangeLine, ChangeSummary};
 use crate::requests::fixes::{ScriptKind, ToScript};
 use crate::requests::plan_io::Exported;
 use crate::state::open::OpenError;

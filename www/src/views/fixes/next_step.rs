@@ -1,6 +1,7 @@
 //! The recommendation in a report: the proposed change if there is one, or else the best fix.
 
 use headroom::assess::checks::SummaryStatus;
+use headroom_text::report::change::ChangeSummary;
 use yew::prelude::*;
 
 use super::before_after::pending_message;
@@ -8,7 +9,6 @@ use super::change::lines;
 use super::search::use_fixes;
 use crate::page::Page;
 use crate::report::ReportAnswers;
-use crate::report::change::ChangeSummary;
 use crate::report::fixes::Fixes;
 
 /// The maximum number of alternatives, and of notes, that a report lists.

@@ -5,11 +5,11 @@
 //! 7 runs on host 2 and VM 8 is down.
 
 use headroom::model::{HostState, Plan};
+use headroom_text::report::change::hosts_of;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::kit::{Segment, segmented, sends};
-use crate::report::change::hosts_of;
 use crate::report::what_if::departure::DepartureKind;
 use crate::requests::what_if::RemoveHosts;
 use crate::state::ViewState;

@@ -1,12 +1,13 @@
 //! Renders the headline, the numbered steps and the memory chart of a what-if analysis.
 
 use headroom::base::words::counted;
+use headroom_text::report::change::ChangeLine;
+use headroom_text::report::what_if::headlines::Headline;
+use headroom_text::report::what_if::instructions::Instruction;
 use yew::prelude::*;
 
 use crate::kit::{Card, RequestState, note};
 use crate::report::LoadChart;
-use crate::report::change::ChangeLine;
-use crate::report::what_if::parts::{Headline, Instruction};
 use crate::views::failure::{load_chart, load_legend};
 
 /// A result, its progress or its error. An outdated result is dimmed.

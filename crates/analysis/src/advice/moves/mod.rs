@@ -22,6 +22,7 @@ mod reduce;
 mod sequence;
 mod state;
 mod targets;
+pub mod time_ranges;
 mod times;
 mod towards;
 

@@ -33,7 +33,7 @@ pub(super) fn unique_labels(names: impl Iterator<Item = String>) -> Vec<String> 
 }
 
 /// Every VM as its group and its position in that group.
-pub(super) fn members(plan: &Plan) -> impl Iterator<Item = (&VmGroup, u32)> {
+pub(crate) fn members(plan: &Plan) -> impl Iterator<Item = (&VmGroup, u32)> {
     plan.vms
         .iter()
         .flat_map(|group| (0..group.count).map(move |member| (group, member)))

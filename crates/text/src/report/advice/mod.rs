@@ -3,6 +3,7 @@
 
 mod balance;
 mod effect;
+pub mod fix_summary;
 mod fixes;
 mod frontier;
 mod growth;

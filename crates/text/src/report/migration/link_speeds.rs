@@ -2,16 +2,15 @@
 
 use std::cmp::Ordering;
 
-use headroom::migration::Outcome;
-use headroom::migration::help::Change;
-use headroom::settings::EffectiveNetwork;
-use headroom::units::significant;
-use headroom_text::report::migration::{effects, rounded_time};
-
-use super::{SpeedEstimate, ethernet_label};
+use crate::advice::link_speeds::SpeedEstimate;
+use crate::migration::Outcome;
+use crate::migration::convergence::Change;
+use crate::report::migration::{effects, rounded_time};
+use crate::settings::EffectiveNetwork;
+use crate::units::{BitRate, significant};
 
 /// Compares the selected link speed with the others, which are sorted from slow to fast.
-pub(super) fn takeaway(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> String {
+pub fn takeaway(estimates: &[SpeedEstimate], selected: &SpeedEstimate) -> String {
     let faster = || {
         estimates
             .iter()
@@ -82,7 +81,7 @@ pub(super) fn takeaway(estimates: &[SpeedEstimate], selected: &SpeedEstimate) ->
 }
 
 /// Explains why a migration is no faster at this link speed than at the next slower one.
-pub(super) fn bottleneck(estimate: &SpeedEstimate) -> &'static str {
+pub fn bottleneck(estimate: &SpeedEstimate) -> &'static str {
     if EffectiveNetwork::from_plan(&estimate.plan)
         .bandwidth_cap
         .value
@@ -98,7 +97,7 @@ pub(super) fn bottleneck(estimate: &SpeedEstimate) -> &'static str {
 
 /// Lists the changes that make a migration converge, preceded by a note on how the settings affect
 /// the running VM.
-pub(super) fn remedies(estimate: &SpeedEstimate) -> Vec<String> {
+pub fn remedies(estimate: &SpeedEstimate) -> Vec<String> {
     let changes: Vec<String> = estimate.scenario.helps.iter().filter_map(remedy).collect();
     let effect = effects::settings_warning(&estimate.plan).filter(|_| !changes.is_empty());
     effect
@@ -128,4 +127,14 @@ fn remedy(change: &Change) -> Option<String> {
             rounded_time(at_risk)
         ),
     })
+}
+
+/// A link speed in Gbit/s, without its unit.
+pub fn gigabits(speed: BitRate) -> String {
+    significant(speed.bits_per_second() as f64 / 1e9)
+}
+
+/// A link speed such as `25 GbE`.
+pub fn ethernet_label(speed: BitRate) -> String {
+    format!("{} GbE", gigabits(speed))
 }

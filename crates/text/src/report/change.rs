@@ -5,17 +5,20 @@
 
 use std::collections::BTreeMap;
 
-use headroom::base::words::{capitalized, counted, list, vms};
-use headroom::format::export::ordered_moves;
-use headroom::model::bounds::{MAX_HOSTS, MAX_VMS};
-use headroom::model::{CheckKind, HostGroup, HostState, Plan, VmGroup, Witness, member_name};
-use headroom::readiness::Level;
-use headroom::report::advice::nominal_memory;
-use headroom::report::blocks::Table;
-use headroom::settings::HasSettings;
-use headroom::settings::fields::Field;
-use headroom::units::{Memory, count, excerpt};
 use serde::{Deserialize, Serialize};
+
+use crate::advice::moves::Advice;
+use crate::advice::transition::plan_moves;
+use crate::base::words::{capitalized, counted, list, vms};
+use crate::model::bounds::{MAX_HOSTS, MAX_VMS};
+use crate::model::{CheckKind, HostGroup, HostState, Plan, VmGroup, Witness, member_name};
+use crate::readiness::Level;
+use crate::report::advice::nominal_memory;
+use crate::report::blocks::Table;
+use crate::report::moves::{MoveRow, moves as describe_moves};
+use crate::settings::HasSettings;
+use crate::settings::fields::Field;
+use crate::units::{Memory, count, excerpt};
 
 /// The maximum number of lines in one category, such as moves.
 const MAX_LINES: usize = 4;
@@ -39,6 +42,7 @@ const DESCRIBED_FIELDS: [&str; 8] = [
 
 /// A readable summary of a proposed change.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct ChangeSummary {
     /// For example, `Add one 2 TiB host, move 3 VMs`.
     pub title: String,
@@ -54,11 +58,19 @@ pub struct ChangeSummary {
 
 /// One part of a change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[non_exhaustive]
 pub struct ChangeLine {
     /// The hosts, VMs or setting that change.
     pub subject: String,
     /// The change itself, such as `pve1 → pve2`.
     pub detail: String,
+}
+
+impl ChangeLine {
+    /// A line from its two parts.
+    pub fn new(subject: String, detail: String) -> ChangeLine {
+        ChangeLine { subject, detail }
+    }
 }
 
 /// A VM that exists in both plans. The arrays are `[current, proposed]`.
@@ -136,6 +148,14 @@ pub fn restart_hosts_table(current: &Plan, proposed: &Plan) -> Table {
         Some(vec![vm.name, host])
     });
     Table::new("Restart preferences", ["VM", "Restart host"], rows)
+}
+
+/// The moves from `current` to `proposed`, in order. Returns `None` unless every VM can reach its
+/// target host.
+pub fn ordered_moves(current: &Plan, proposed: &Plan) -> Option<Vec<MoveRow>> {
+    let (_, answers, moves) = plan_moves(current, proposed)?;
+    let is_complete = moves.stuck.is_empty();
+    is_complete.then(|| describe_moves(&answers.cluster, &Advice::Moves(moves)).rows)
 }
 
 /// Every host by name, with its group.
@@ -511,40 +531,10 @@ fn setting_action(field: &Field<Plan>, proposed: &Plan) -> String {
 }
 
 #[cfg(test)]
-pub mod tests {
-    use headroom::advice::change::with_hosts;
-    use headroom::model::PlatformId;
+mod tests {
+    use test_support::proposal::{cluster, enlarged};
 
     use super::*;
-
-    /// Three hosts of almost 2 TiB, with four VMs on the first.
-    pub fn cluster() -> Plan {
-        let mut plan = Plan::empty("Secret", PlatformId::Proxmox);
-        for name in ["pve1.example.org", "pve2.example.org", "pve3.example.org"] {
-            let host = HostGroup::new(name, Memory::from_gib(2047), 64);
-            plan.hosts.push(host);
-        }
-        plan.vms.push(VmGroup {
-            count: 4,
-            current_hosts: vec!["pve1.example.org".to_owned()],
-            ..VmGroup::new("app1", Memory::from_gib(64), 4)
-        });
-        plan
-    }
-
-    /// The same cluster with a fourth host, to which the last two VMs move.
-    pub fn enlarged() -> Plan {
-        let current = cluster();
-        let mut plan = with_hosts(&current, &current.hosts[0], 1);
-        let hosts = [
-            "pve1.example.org",
-            "pve1.example.org",
-            "new-host",
-            "new-host",
-        ];
-        plan.vms[0].current_hosts = hosts.map(str::to_owned).to_vec();
-        plan
-    }
 
     fn lines(change: &ChangeSummary) -> Vec<String> {
         let line = |line: &ChangeLine| format!("{} | {}", line.subject, line.detail);

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use headroom::advice::moves::{Move, MoveMethod};
-use headroom::cluster::Cluster;
-use headroom::migration::band::{MigrationRanges, Range, RangeSampler};
-use headroom::model::Plan;
+use crate::advice::moves::{Move, MoveMethod};
+use crate::cluster::Cluster;
+use crate::migration::ranges::{MigrationRanges, Range, RangeSampler};
+use crate::model::Plan;
 
 /// The times of a move. `None` if they are unknown.
 pub fn estimate(

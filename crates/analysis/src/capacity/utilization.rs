@@ -23,6 +23,10 @@ pub struct Utilization {
 impl Utilization {
     /// The utilization after the largest hosts, fault domains or sites have failed.
     pub fn new(cluster: &Cluster) -> Utilization {
+        Utilization::after_failures(cluster, cluster.failures)
+    }
+
+    fn after_failures(cluster: &Cluster, failures: u32) -> Utilization {
         let kinds = cluster.unit_indices().map(|unit| cluster.kind_of(unit));
         let protected = kinds.filter(|kind| kind.restarts);
         let capacity = |unit: &FailureUnit| -> i64 {
@@ -35,7 +39,7 @@ impl Utilization {
             needed_kib: protected
                 .map(|kind| kind.least.demand[Dimension::Memory])
                 .sum(),
-            available_kib: capacities.iter().skip(cluster.failures as usize).sum(),
+            available_kib: capacities.iter().skip(failures as usize).sum(),
         }
     }
 
@@ -46,6 +50,12 @@ impl Utilization {
         let available = available.filter(|available| *available > 0)?;
         u64::try_from(needed.div_ceil(available)).ok()
     }
+}
+
+/// The memory in KiB that all hosts together lack for the protected VMs, before any failure.
+pub fn memory_shortfall(cluster: &Cluster) -> Option<i64> {
+    let usage = Utilization::after_failures(cluster, 0);
+    Some(usage.needed_kib - usage.available_kib).filter(|missing| *missing > 0)
 }
 
 #[cfg(test)]

@@ -1,0 +1,16 @@
+//! Evaluates a failure that the user has chosen, with an effort that suits interactive use.
+
+use crate::assess::{FailureResult, Failures};
+use crate::cluster::HostIndex;
+use crate::settings::Effort;
+use crate::survival::Verdict;
+
+/// Evaluates the failure of `hosts`, and retries with a larger budget if the first search is
+/// undecided.
+pub fn evaluate_failure(failures: &Failures, hosts: &[HostIndex]) -> FailureResult {
+    let result = failures.evaluate_hosts(hosts, Effort::INTERACTIVE);
+    match result.best_case.verdict {
+        Verdict::Undecided => failures.evaluate_hosts(hosts, Effort::QUICK),
+        _ => result,
+    }
+}

@@ -1,0 +1,25 @@
+//! Derives the times of the steps of a what-if, and the steps that a script can run.
+
+use crate::advice::moves::{Move, MoveMethod, move_times};
+use crate::migration::migration_times;
+use crate::what_if::{Steps, WhatIf};
+
+/// Returns the moves, with a time filled in for starting each VM that HA would leave down.
+pub fn timed_moves(steps: &Steps) -> Vec<Move> {
+    let times = move_times(&steps.answers.cluster, &migration_times(&steps.plan));
+    let mut moves = steps.moves.steps.clone();
+    for step in &mut moves {
+        if [step.time.way, times[step.unit].way] == [MoveMethod::Start; 2] {
+            step.time = times[step.unit];
+        }
+    }
+    moves
+}
+
+/// Counts the moves before the first VM start. The generated script stops at that start.
+pub fn leading_move_count(result: &WhatIf) -> u64 {
+    let steps = result.steps.iter().flat_map(|steps| &steps.moves.steps);
+    steps
+        .take_while(|step| step.time.way != MoveMethod::Start)
+        .count() as u64
+}

@@ -1,0 +1,100 @@
+//! Summarizes the result, duration, hardware and limits of recommended fixes.
+
+use std::time::Duration;
+
+use crate::advice::RecommendedActions;
+use crate::advice::fixes::{Action, Deficiency, PlanEvaluation, Step};
+use crate::advice::transition::AddedHardware;
+use crate::base::words::{counted, list};
+use crate::report::advice::action_sentences;
+use crate::report::migration::rounded_time;
+use crate::report::verdict;
+use crate::settings::choices::Choice;
+use crate::units::Memory;
+
+/// The status after a fix, followed by any remaining concerns or else by a gain in tolerated
+/// failures.
+pub fn result_label(current: &PlanEvaluation, after: &PlanEvaluation) -> String {
+    let (label, answers) = (&after.summary.label, &after.answers);
+    let concerns = after
+        .summary
+        .concerns()
+        .map(|check| check.kind.word().phrase);
+    let concerns = list(concerns, usize::MAX);
+    if !concerns.is_empty() {
+        return format!("{label} ({concerns})");
+    }
+    let is_improvement = |tolerated: &u32| {
+        *tolerated > answers.cluster.failures && Some(*tolerated) > current.answers.tolerated()
+    };
+    match answers.tolerated().filter(is_improvement) {
+        Some(tolerated) => format!(
+            "{label}, with capacity for {}",
+            counted(tolerated.into(), "failure", "failures")
+        ),
+        None => label.clone(),
+    }
+}
+
+/// States the total migration time of a fix, if it has any.
+pub fn duration_sentence(action: &Action) -> Option<String> {
+    let times = action.steps.iter().filter_map(|step| match step {
+        Step::Move(moved) => Some(moved.moves.as_ref()?.total),
+        _ => None,
+    });
+    let total: Duration = times.sum();
+    (!total.is_zero()).then(|| format!("About {} of migration.", rounded_time(total)))
+}
+
+/// Reports the first platform limit that the plan exceeds. If no action improves the plan, adds
+/// partial fixes and general advice.
+pub fn limitation_notes(advice: &RecommendedActions) -> Vec<String> {
+    let current = &advice.now;
+    let limits = current.limits.iter().take(1);
+    let mut notes: Vec<String> = limits
+        .map(|problem| format!("{} {}", problem.cause, problem.action))
+        .collect();
+    if advice
+        .actions
+        .iter()
+        .any(|action| action.then.improves_on(current))
+    {
+        return notes;
+    }
+    if let Some(partial) = &advice.partial {
+        notes.push(format!(
+            "{} That helps, but it is not enough. {}",
+            action_sentences(partial).join(" "),
+            partial.then.summary.headline
+        ));
+    } else if !current.summary.status.recovers() {
+        notes.extend(verdict(&current.answers, &current.answers.levels).next);
+    }
+    notes.extend(
+        current
+            .lacks
+            .iter()
+            .filter_map(|deficiency| match deficiency {
+                Deficiency::Danger { remedy, .. } => Some((*remedy).to_owned()),
+                _ => None,
+            }),
+    );
+    notes
+}
+
+/// States the hardware that the fixes of a fleet add. `total` is `None` if no cluster has a fix.
+pub fn added_hardware_sentence(total: Option<AddedHardware>) -> String {
+    let Some(AddedHardware { hosts, memory, .. }) = total else {
+        return "No hardware is recommended for today's clusters.".to_owned();
+    };
+    match hosts {
+        0 if memory == Memory::ZERO => {
+            "The recommended fixes add no hosts and no memory.".to_owned()
+        }
+        0 => format!("The recommended fixes add {memory} of memory to existing hosts."),
+        _ => format!(
+            "The recommended fixes add {}. Installed memory grows by {memory} in total.",
+            counted(hosts, "host", "hosts")
+        ),
+    }
+}
