@@ -84,8 +84,8 @@ pub mod levels {
 /// Summarizes migration times and formats their ranges.
 pub mod migration {
     pub use headroom_text::report::migration::{
-        between, curves_takeaway, downtime_chart, drawing, fullest_drain, likely, outcome,
-        rounded_time, slowest, takeaway, time_cell, typical_workload, with_range,
+        between, curves_takeaway, downtime_chart, drawing, fullest_drain, outcome, rounded_time,
+        slowest, takeaway, time_cell, typical_workload, with_range as likely, with_range,
     };
 
     #[doc(hidden)]

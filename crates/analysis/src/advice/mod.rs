@@ -25,6 +25,7 @@
 //! | [`manual_move`] | The plan after moving or pinning one VM |
 //! | [`transition`] | The moves and hardware between two plans |
 //! | [`link_speeds`] | One migration at several link speeds |
+//! | [`license_count`] | The cores or processors to license |
 //! | [`bracket`] | The bisection that these analyses share |
 
 pub mod balance;
@@ -37,6 +38,7 @@ pub mod growth;
 pub mod headroom;
 pub mod hosts;
 pub mod judge;
+pub mod license_count;
 pub mod link_speeds;
 pub mod manual_move;
 mod mix;

@@ -1,4 +1,6 @@
 //! Measures how much of a cluster's capacity is in use, per host and in total.
 
+pub mod cores;
 pub mod load;
+pub mod stranded;
 pub mod utilization;

@@ -22,11 +22,7 @@ pub fn level(answers: &Answers, level: &Level) -> Row {
 
 /// A placeholder bar for a number of failures that has not been evaluated yet.
 pub fn empty(failures: u32) -> Row {
-    let name = match failures {
-        0 => "0 failed".to_owned(),
-        count => format!("{count} failed"),
-    };
-    let mut row = Row::new(name, "", BAR_HEIGHT);
+    let mut row = Row::new(format!("{failures} failed"), "", BAR_HEIGHT);
     row.bar(Tone::Empty, 0.0, AXIS_LENGTH, String::new());
     row
 }

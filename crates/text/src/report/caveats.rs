@@ -13,6 +13,10 @@ use crate::base::words::are;
 use crate::cluster::Cluster;
 use crate::survival::{Cause, ClusterHealth, Health, QuorumAndStorage};
 
+/// The caveat for a plan that specifies no storage type.
+pub(super) const STORAGE_NOT_CHECKED: &str =
+    "Only capacity and quorum were checked, because the plan does not specify a storage type.";
+
 /// The combined state of quorum and storage after the target number of failures.
 pub(super) fn health_at_target(answers: &Answers) -> Health {
     answers.ground.after(answers.cluster.failures).overall()

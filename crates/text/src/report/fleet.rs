@@ -329,9 +329,6 @@ impl Fleet {
     /// Like [`Self::changes`], but returns (cluster name, sentence) pairs.
     pub fn changes_by_cluster(&self, before: &Fleet) -> Vec<(String, String)> {
         let mut unmatched: Vec<&FleetCluster> = before.clusters.iter().collect();
-        // Entries are (cluster name, (rank, sentence)). The ranks are 0 for lower tolerance, 1 for
-        // a changed status, 2 for a new cluster, 3 for a renamed or removed one, 4 for higher
-        // tolerance, and 5 for inventory changes alone.
         let mut changes = Vec::new();
         let mut take_match = |matches: &dyn Fn(&FleetCluster) -> bool| {
             let index = unmatched.iter().position(|old| matches(old))?;
@@ -347,19 +344,27 @@ impl Fleet {
                 Some(old) => {
                     if old.name != new.name {
                         let sentence = format!("{} was renamed to {}.", old.name, new.name);
-                        changes.push((&new.name, (3, sentence)));
+                        changes.push((&new.name, (ChangeKind::RenamedOrRemoved, sentence)));
                     }
                     changes.extend(cluster_change(old, new).map(|change| (&new.name, change)));
                 }
                 None => {
                     let sentence = format!("{} is new. {}", new.name, new.verdict);
-                    changes.push((&new.name, (2, sentence)));
+                    changes.push((&new.name, (ChangeKind::NewCluster, sentence)));
                 }
             }
         }
         let removed = unmatched.into_iter();
-        changes.extend(removed.map(|old| (&old.name, (3, format!("{} was removed.", old.name)))));
-        sort_by_key(&mut changes, |(_, (rank, _))| *rank);
+        changes.extend(removed.map(|old| {
+            (
+                &old.name,
+                (
+                    ChangeKind::RenamedOrRemoved,
+                    format!("{} was removed.", old.name),
+                ),
+            )
+        }));
+        sort_by_key(&mut changes, |(_, (kind, _))| *kind);
         let changes = changes.into_iter();
         changes
             .map(|(name, (_, sentence))| (name.clone(), sentence))
@@ -367,46 +372,67 @@ impl Fleet {
     }
 }
 
-/// Describes the change in a cluster as (rank, sentence), where rank 0 is the most severe. `None`
-/// if nothing changed.
-fn cluster_change(old: &FleetCluster, new: &FleetCluster) -> Option<(u8, String)> {
+/// How a cluster has changed, in the order in which changes are listed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum ChangeKind {
+    LowerTolerance,
+    Status,
+    NewCluster,
+    RenamedOrRemoved,
+    HigherTolerance,
+    Inventory,
+}
+
+/// Describes the change in a cluster with its kind. `None` if nothing changed.
+fn cluster_change(old: &FleetCluster, new: &FleetCluster) -> Option<(ChangeKind, String)> {
     let causes = inventory_changes(old, new);
     let cause_suffix = if causes.is_empty() {
         String::new()
     } else {
         format!(": {}", causes.join(", "))
     };
-    let changed = || (!causes.is_empty()).then(|| (5, format!("{}{cause_suffix}.", new.name)));
+    let changed = || {
+        (!causes.is_empty()).then(|| {
+            (
+                ChangeKind::Inventory,
+                format!("{}{cause_suffix}.", new.name),
+            )
+        })
+    };
     verdict_change(old, new, &cause_suffix).or_else(changed)
 }
 
-/// Describes a change in tolerated failures or status as (rank, sentence). The sentence ends with
+/// Describes a change in tolerated failures or status with its kind. The sentence ends with
 /// `cause_suffix`.
 pub(super) fn verdict_change(
     old: &FleetCluster,
     new: &FleetCluster,
     cause_suffix: &str,
-) -> Option<(u8, String)> {
+) -> Option<(ChangeKind, String)> {
     let name = &new.name;
-    let (rank, text) = match (old.survives, new.survives) {
+    let (kind, text) = match (old.survives, new.survives) {
         (Some(higher), lower) if lower.is_none_or(|lower| lower < higher) => match lower {
             Some(lower) if lower > 0 => (
-                0,
+                ChangeKind::LowerTolerance,
                 format!("{name} dropped from N+{higher} to N+{lower}{cause_suffix}."),
             ),
-            Some(_) if higher > 0 => (0, format!("{name} is no longer N+{higher}{cause_suffix}.")),
+            Some(_) if higher > 0 => (
+                ChangeKind::LowerTolerance,
+                format!("{name} is no longer N+{higher}{cause_suffix}."),
+            ),
             _ => (
-                0,
+                ChangeKind::LowerTolerance,
                 format!("{name} is now over capacity or cannot be assessed{cause_suffix}."),
             ),
         },
-        (lower, Some(higher)) if lower.is_none_or(|lower| lower < higher) => {
-            (4, format!("{name} is now N+{higher}{cause_suffix}."))
-        }
+        (lower, Some(higher)) if lower.is_none_or(|lower| lower < higher) => (
+            ChangeKind::HigherTolerance,
+            format!("{name} is now N+{higher}{cause_suffix}."),
+        ),
         _ if old.label() != new.label() => {
             let labels = (old.label(), new.label());
             (
-                1,
+                ChangeKind::Status,
                 format!(
                     "{name} changed from “{}” to “{}”{cause_suffix}.",
                     labels.0, labels.1
@@ -415,7 +441,7 @@ pub(super) fn verdict_change(
         }
         _ => return None,
     };
-    Some((rank, text))
+    Some((kind, text))
 }
 
 /// The host and VM changes that reduce free capacity, largest first, followed by those that add to it.

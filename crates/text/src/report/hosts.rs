@@ -1,14 +1,12 @@
 //! Text for host load, host reserves and the vCPU-to-core ratio.
 
-use crate::base::sorting::sort_by;
 use crate::base::words::vms;
+use crate::capacity::cores::CoreCounts;
 use crate::chart::hosts::{BarState, HostBar};
-use crate::cluster::sizing::is_counted;
-use crate::cluster::{Cluster, Dimension, HostIndex};
+use crate::cluster::{Cluster, Dimension};
 use crate::model::{Plan, member_name};
 use crate::report::FailureModel;
 use crate::report::words::exact_memory;
-use crate::settings::EffectivePolicy;
 use crate::settings::host::host_reserve;
 use crate::units::{Memory, count, exact_gib, excerpt, significant};
 
@@ -99,23 +97,9 @@ pub fn reserve_sentences(plan: &Plan) -> Vec<String> {
 /// States the vCPUs per core before and after the target number of failures. `None` if no core
 /// would remain.
 pub fn vcpus_per_core(plan: &Plan, cluster: &Cluster) -> Option<String> {
-    let policy = EffectivePolicy::from_plan(plan);
-    let counted_vms = plan.vms.iter().filter(|vm| is_counted(&policy, vm));
-    let vcpus: u64 = counted_vms
-        .map(|vm| u64::from(vm.vcpus) * u64::from(vm.count))
-        .sum();
-    let host_cores = |host: &HostIndex| u64::from(plan.hosts[cluster.host(*host).group].cores);
-    let units = cluster.failure_units.iter();
-    let mut cores: Vec<u64> = units
-        .map(|unit| unit.hosts.iter().map(host_cores).sum())
-        .collect();
-    sort_by(&mut cores, Ord::cmp);
-    let total_cores: u64 = cores.iter().sum();
-    // In the worst case, the failure units with the most cores fail.
-    let surviving_units = cores.len().saturating_sub(cluster.failures as usize);
-    let surviving_cores: u64 = cores.iter().take(surviving_units).sum();
-    let ratio = |cores: u64| (cores > 0).then(|| significant(vcpus as f64 / cores as f64));
-    let current = match ratio(total_cores)?.as_str() {
+    let counts = CoreCounts::new(plan, cluster);
+    let ratio = |cores: u64| (cores > 0).then(|| significant(counts.vcpus as f64 / cores as f64));
+    let current = match ratio(counts.total_cores)?.as_str() {
         "1" => "There is 1 vCPU per core".to_owned(),
         ratio => format!("There are {ratio} vCPUs per core"),
     };
@@ -123,7 +107,7 @@ pub fn vcpus_per_core(plan: &Plan, cluster: &Cluster) -> Option<String> {
         0 => format!("{current}."),
         failures => format!(
             "{current}, and {} after {}.",
-            ratio(surviving_cores)?,
+            ratio(counts.surviving_cores)?,
             FailureModel::from_cluster(cluster).events(failures),
         ),
     })

@@ -164,11 +164,6 @@ fn disk_copy_note(plan: &Plan, environment: &Environment) -> String {
     text
 }
 
-/// The likely time with its range, such as `14 s (range 9–25 s)`.
-pub fn likely(range: &Range) -> String {
-    with_range(range)
-}
-
 /// A time with its range, such as `14 s (range 9–25 s)`.
 pub fn with_range(range: &Range) -> String {
     rounded::with_range(range)

@@ -57,7 +57,7 @@ pub mod sizing;
 pub mod storage;
 mod stranded;
 pub mod summary;
-mod unchecked;
+mod truncation;
 mod verdict;
 pub mod what_if;
 pub mod words;

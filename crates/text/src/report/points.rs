@@ -5,12 +5,13 @@
 
 use super::blocks::{Block, Table};
 use super::reason::format_points;
-use crate::base::words::{counted, list};
+use crate::base::words::list;
 use crate::cluster::{Cluster, Dimension};
 use crate::packing::Need;
 use crate::packing::bounds::Reason;
 use crate::packing::prices::{BoundReason, PriceProof};
 use crate::placement::Refutation;
+use crate::report::truncation::truncation_note;
 use crate::report::words::exact_memory;
 use crate::units::{Memory, count};
 
@@ -47,15 +48,14 @@ fn proof_blocks(cluster: &Cluster, reason: &Reason, need: Need, max_rows: usize)
     };
     let vm_headers = ["Memory", "vCPUs", "Count", "Points each", "Total points"];
     let host_headers = ["Hosts", "Count", "Points each", "Total points"];
-    let truncation_note = |row_count: usize, singular: &str, plural: &str| {
-        let omitted = row_count
-            .checked_sub(max_rows)
-            .filter(|omitted| *omitted > 0)?;
-        let omitted = counted(omitted as u64, singular, plural);
-        Some(Block::Note(format!("And {omitted}.")))
-    };
-    let more_vms = truncation_note(points.vms.len(), "more size", "more sizes");
-    let more_hosts = truncation_note(points.hosts.len(), "more host type", "more host types");
+
+    let more_vms = truncation_note(points.vms.len(), max_rows, "more size", "more sizes");
+    let more_hosts = truncation_note(
+        points.hosts.len(),
+        max_rows,
+        "more host type",
+        "more host types",
+    );
     let vms = points.vms.into_iter().take(max_rows).map(Vec::from);
     let hosts = points.hosts.into_iter().take(max_rows).map(Vec::from);
     let host_caption = "Maximum points per host";

@@ -5,7 +5,7 @@ use crate::analysis::Analysis;
 use crate::assess::{Answers, Assessment};
 use crate::base::Status;
 use crate::base::problem::Severity;
-use crate::base::words::{counted, list};
+use crate::base::words::list;
 use crate::chart;
 use crate::chart::hosts::BarState;
 use crate::chart::levels::Survived;
@@ -13,6 +13,7 @@ use crate::model::Plan;
 use crate::placement::Answer;
 use crate::report::advice::describe_needed;
 use crate::report::migration::times::times_with_ranges;
+use crate::report::truncation::truncation_note;
 use crate::report::words::{exact_memory, vm_name};
 use crate::report::{
     MAX_PROOF_ROWS, checks_table, failure, headroom, levels, migration, placement, probe, quorum,
@@ -220,23 +221,13 @@ fn host_table(
     let table = Table::new("Host memory in the tested placement", headers, rows);
     let mut blocks = notes([chart.drawing.caption]);
     blocks.push(Block::Table(table));
-    blocks.extend(truncation_note(chart.bars.len(), "host", "hosts"));
+    blocks.extend(truncation_note(
+        chart.bars.len(),
+        MAX_ROWS,
+        "more host",
+        "more hosts",
+    ));
     blocks
-}
-
-/// The note below a truncated table.
-fn truncation_note(row_count: usize, singular: &str, plural: &str) -> Option<Block> {
-    let omitted = row_count
-        .checked_sub(MAX_ROWS)
-        .filter(|omitted| *omitted > 0)?;
-    Some(Block::Note(format!(
-        "And {}.",
-        counted(
-            omitted as u64,
-            &format!("more {singular}"),
-            &format!("more {plural}")
-        )
-    )))
 }
 
 fn placement_blocks(answers: &Answers) -> Vec<Block> {
@@ -258,7 +249,12 @@ fn migration_blocks(analysis: &Analysis, answers: &Answers) -> Vec<Block> {
     if !table.rows.is_empty() {
         blocks.push(Block::Table(table));
     }
-    blocks.extend(truncation_note(times.len(), "group", "groups"));
+    blocks.extend(truncation_note(
+        times.len(),
+        MAX_ROWS,
+        "more group",
+        "more groups",
+    ));
     blocks.extend(notes([migration::describe_fullest_drain(analysis)]));
     blocks
 }

@@ -1,7 +1,7 @@
 //! Compares live migration times before and after a change of settings.
 
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
-use super::super::migration::{likely, outcome as ending, slowest};
+use super::super::migration::{outcome as ending, slowest, with_range};
 use super::migrations::{headline, tone};
 use crate::base::Status;
 use crate::base::words::counted;
@@ -98,8 +98,8 @@ fn describe_times(
     format!(
         "The slowest, {}, takes {}{total}, with {} of downtime{downtime}.",
         excerpt(&group.name),
-        likely(&after.total),
-        likely(&after.downtime),
+        with_range(&after.total),
+        with_range(&after.downtime),
     )
 }
 
@@ -110,7 +110,7 @@ fn row(name: String, environment: &Environment, group: &VmGroup) -> Row {
         Some(outcome) => Cell::with_status(ending(&outcome), tone(&outcome)),
     };
     let ranges = ranges::live(environment, group);
-    let format_range = |range: Option<&ranges::Range>| range.map_or("–".to_owned(), likely);
+    let format_range = |range: Option<&ranges::Range>| range.map_or("–".to_owned(), with_range);
     Row::from(vec![
         Cell::from(name),
         outcome_cell,

@@ -71,9 +71,11 @@ pub fn hosts(failure_model: FailureModel, purchases: &[Purchases]) -> TextSectio
 }
 
 fn assumptions(cluster: &Cluster) -> String {
-    let failure_mode = match FailureModel::from_cluster(cluster).noun(1) {
-        "host" => "fails independently".to_owned(),
-        unit => format!("fails with its {unit}"),
+    let model = FailureModel::from_cluster(cluster);
+    let failure_mode = if model.has_domain_failures() {
+        format!("fails with its {}", model.noun(1))
+    } else {
+        "fails independently".to_owned()
     };
     let cpu_note = if cluster.dimensions.contains(&Dimension::Vcpus) {
         ""
@@ -283,9 +285,10 @@ fn platform_limit_clause(purchase: &Purchases) -> String {
 
 /// Limits a statement to the existing fault domains or sites, if those fail as a unit.
 fn existing_locations_clause(failure_model: FailureModel) -> String {
-    match failure_model.noun(2) {
-        "hosts" => String::new(),
-        locations => format!(" in the existing {locations}"),
+    if failure_model.has_domain_failures() {
+        format!(" in the existing {}", failure_model.noun(2))
+    } else {
+        String::new()
     }
 }
 

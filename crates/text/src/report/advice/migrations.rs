@@ -1,7 +1,7 @@
 //! Describes the migration of each VM group, with time ranges and ways to make it converge.
 
 use super::super::blocks::{Block, Cell, Details, Row, Table, TextSection};
-use super::super::migration::{evidence, likely, outcome as ending, slowest};
+use super::super::migration::{evidence, outcome as ending, slowest, with_range};
 use crate::base::Status;
 use crate::base::explain::Explanation;
 use crate::base::words::{alternatives, counted};
@@ -103,7 +103,7 @@ fn row(plan: &Plan, environment: &Environment, group_index: usize, group: &VmGro
     let main_uncertainty = ranges::most_influential_input(environment, group)
         .map_or("–", ranges::UncertainInput::phrase);
     let quick = ranges::quick(environment, group);
-    let format_range = |range: Option<&ranges::Range>| range.map_or("–".to_owned(), likely);
+    let format_range = |range: Option<&ranges::Range>| range.map_or("–".to_owned(), with_range);
     Row {
         cells: vec![
             Cell::from(group.name.as_str()),

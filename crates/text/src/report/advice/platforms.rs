@@ -10,21 +10,18 @@ use super::super::blocks::{Block, Cell, Details, Row, Table, TextSection};
 use super::super::headroom::{tolerance_condition, vm_size};
 use super::super::platform::{FactText, differing};
 use super::super::rules::answer_text;
-use crate::advice::spare_value::{hypervisor_cores, windows_cores};
+use crate::advice::license_count::{LicenseCount, required_licenses};
 use crate::analysis::Analysis;
 use crate::assess::Assessment;
-use crate::base::Status;
-use crate::base::code;
 use crate::base::problem::Problem;
 use crate::base::words::{counted, list};
+use crate::base::{Status, code};
 use crate::cluster::PlanRules;
 use crate::migration::precopy::Times;
 use crate::migration::{Outcome, VmTimes};
-use crate::model::platform::LicensedCores;
 use crate::model::{Plan, PlatformId, RuleKind};
 use crate::report::migration::rounded::time;
 use crate::report::{VerdictText, headroom, migration, probe, verdict};
-use crate::settings::EffectiveCosts;
 use crate::settings::choices::Choice;
 use crate::settings::host::host_reserve;
 use crate::settings::service::{has_unsupported_disk, replica};
@@ -315,32 +312,11 @@ fn total_reserve(plan: &Plan) -> String {
 
 /// The number of cores or processors to license under the platform's rules, regardless of price.
 fn license_count(plan: &Plan) -> String {
-    let rule = plan.platform_facts().licensed_cores;
-    let processors = EffectiveCosts::from_plan(plan).processors.value;
-    let classes = plan.hosts.iter().filter(|host| host.count > 0);
-    // The minimum order applies to all hosts together.
-    let per_host_rule = LicensedCores {
-        in_all: 0,
-        ..rule.value
-    };
-    let cores =
-        classes.map(|host| hypervisor_cores(per_host_rule, host.cores, processors, host.count));
-    let cores = cores.sum::<u64>().max(rule.value.in_all.into());
-    let windows_core_counts = plan.hosts.iter().map(|host| {
-        let cores = windows_cores(host.cores, processors);
-        cores.saturating_mul(host.count.into())
-    });
-    let host_counts = plan.hosts.iter().map(|host| u64::from(host.count));
-    if plan.platform.is_licensed_by_processor() {
-        let processors = host_counts.sum::<u64>() * u64::from(processors);
-        counted(processors, "processor", "processors")
-    } else if plan.platform.is_licensed_as_windows() {
-        let cores = windows_core_counts.fold(0, u64::saturating_add);
-        format!("{} (Windows Server)", count(cores))
-    } else if rule.verified {
-        count(cores)
-    } else {
-        "unknown".to_owned()
+    match required_licenses(plan) {
+        Some(LicenseCount::Processors(number)) => counted(number, "processor", "processors"),
+        Some(LicenseCount::WindowsCores(cores)) => format!("{} (Windows Server)", count(cores)),
+        Some(LicenseCount::Cores(cores)) => count(cores),
+        _ => "unknown".to_owned(),
     }
 }
 

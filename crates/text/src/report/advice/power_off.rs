@@ -2,11 +2,11 @@
 
 use super::super::FailureModel;
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
+use super::super::caveats::STORAGE_NOT_CHECKED;
 use super::super::caveats::{limit_clause, location_clause};
 use super::super::headroom::tolerance_condition;
 use super::super::money::{currency, rounded};
 use super::super::quorum::assumed_witness_note;
-use super::super::unchecked::STORAGE_NOT_CHECKED;
 use super::hosts::why_too_few;
 use super::outcome::verdict_line;
 use crate::advice::power_off::{Obstacle, PowerOffAdvice, needs_storage_type};

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use super::super::blocks::{Block, Cell, Row, Table, TextSection};
 use super::super::caveats::location_caveat;
-use super::super::migration::likely;
 use super::super::migration::rounded::{cell, time, with_range};
 use super::outage::resiliency_period_warning;
 use super::{derivation, ranges};
@@ -302,13 +301,13 @@ fn excess_failure_table(year: &Year) -> Table {
             };
             (
                 format!("{}{range_text}", chance(probability)),
-                likely(&range),
+                with_range(&range),
             )
         }
     };
     let restart = year
         .mean_restart
-        .map_or("no VM restarts".to_owned(), |mean| likely(&mean));
+        .map_or("no VM restarts".to_owned(), |mean| with_range(&mean));
     Table::new(
         "Risk of more simultaneous failures than the cluster tolerates",
         ["Measure", "Value"],
