@@ -1,5 +1,6 @@
 //! Edits a plan to move or pin one unit, which is a set of VMs that must be placed together.
 
+use super::recommendation::names::split_vm_group;
 use crate::advice::change::host_names_by_group;
 use crate::assess::Answers;
 use crate::base::sorting::sort_by;
@@ -60,11 +61,21 @@ pub fn toggle_pin(plan: &mut Plan, answers: &Answers, unit: UnitIndex, to: HostI
 }
 
 /// Splits a VM group so that `member` has a group of its own, and returns the index of that group.
-/// All VMs keep their names.
+/// All VMs keep their names, IDs and services.
 fn split_off_member(plan: &mut Plan, group: usize, member: u32) -> usize {
     let original = plan.vms[group].clone();
     if original.count <= 1 {
-        return group;
+        // An earlier call may have split the member's group into single VMs.
+        return group + member as usize;
+    }
+    // A service that names the first VM of a subgroup would refer to the whole subgroup.
+    if plan
+        .services
+        .iter()
+        .any(|service| !service.members(&original).is_empty())
+    {
+        split_vm_group(plan, group);
+        return group + member as usize;
     }
     let subgroup = |from: u32, to: u32| VmGroup {
         name: member_name(&original.name, original.count, from),
@@ -78,6 +89,13 @@ fn split_off_member(plan: &mut Plan, group: usize, member: u32) -> usize {
                 .cloned()
                 .collect(),
         },
+        ids: original
+            .ids
+            .iter()
+            .take(to as usize)
+            .skip(from as usize)
+            .cloned()
+            .collect(),
         ..original.clone()
     };
     let parts = [
@@ -88,4 +106,45 @@ fn split_off_member(plan: &mut Plan, group: usize, member: u32) -> usize {
     let parts = parts.into_iter().filter(|part| part.count > 0);
     plan.vms.splice(group..=group, parts);
     group + usize::from(member > 0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::split_off_member;
+    use crate::model::{Plan, PlatformId, Service, VmGroup};
+    use crate::units::Memory;
+
+    fn four_vms() -> Plan {
+        let mut plan = Plan::empty("", PlatformId::Proxmox);
+        plan.vms.push(VmGroup {
+            count: 4,
+            ids: ["101", "102", "103", "104"].map(str::to_owned).to_vec(),
+            ..VmGroup::new("app1", Memory::from_gib(4), 2)
+        });
+        plan
+    }
+
+    #[test]
+    fn each_vm_keeps_its_id() {
+        let mut plan = four_vms();
+        assert_eq!(split_off_member(&mut plan, 0, 1), 1);
+        let ids: Vec<String> = plan.vms.iter().map(|group| group.ids.join(" ")).collect();
+        assert_eq!(ids, ["101", "102", "103 104"]);
+    }
+
+    #[test]
+    fn a_service_keeps_all_its_vms() {
+        let mut plan = four_vms();
+        plan.services.push(Service {
+            vms: vec!["app1".to_owned()],
+            ..Service::default()
+        });
+        assert_eq!(split_off_member(&mut plan, 0, 2), 2);
+        assert_eq!(split_off_member(&mut plan, 0, 1), 1);
+        let members = plan
+            .vms
+            .iter()
+            .flat_map(|group| plan.services[0].members(group));
+        assert_eq!(members.count(), 4);
+    }
 }

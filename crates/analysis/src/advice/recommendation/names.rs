@@ -70,6 +70,12 @@ pub(super) fn isolate_vm(plan: &mut Plan, name: &str) -> Result<usize, Problem> 
         name,
         plan.vms.iter().map(|group| (&group.name, group.count)),
     )?;
+    split_vm_group(plan, position);
+    Ok(position + member as usize)
+}
+
+/// Splits a VM group into single VMs, which keep their names, hosts, IDs and services.
+pub(crate) fn split_vm_group(plan: &mut Plan, position: usize) {
     let group = plan.vms[position].clone();
     let name_of = |member: u32| member_name(&group.name, group.count, member);
     for service in &mut plan.services {
@@ -92,7 +98,6 @@ pub(super) fn isolate_vm(plan: &mut Plan, name: &str) -> Result<usize, Problem> 
         ..template.clone()
     });
     plan.vms.splice(position..=position, singles);
-    Ok(position + member as usize)
 }
 
 /// Finds the `(group, member)` indices for a name, among `(name, count)` groups. `name#2` selects
