@@ -6,7 +6,7 @@
 use std::fmt;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
-use crate::clusters::cluster::ClusterName;
+use crate::cluster::ClusterName;
 use crate::model::{CheckKind, NoteResult, Plan};
 use headroom_document::code;
 
@@ -58,7 +58,7 @@ pub(crate) struct Finding {
 pub(crate) enum Scope {
     #[default]
     All,
-    /// Indexes into [`crate::clusters::cluster::Clusters::all`].
+    /// Indexes into [`crate::cluster::Clusters::all`].
     Clusters(Vec<u32>),
 }
 

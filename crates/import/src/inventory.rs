@@ -6,14 +6,14 @@ use std::collections::BTreeSet;
 
 use crate::base::problem::Problem;
 use crate::base::{Interner, Lookup};
-use crate::cells::states::SpecialState;
-use crate::clusters::cluster::{ClusterName, Clusters};
+use crate::cluster::{ClusterName, Clusters};
 use crate::facts::{Fact, Finding};
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::host_evidence::{CpuLoad, HostPlatform, HostTotals};
 use crate::model::{HostGroup, HostState, PlacementRule, PlatformId, VmGroup, Witness};
 use crate::problems::Problems;
+use crate::values::states::SpecialState;
 
 /// The index of each VM in an inventory, by each of its names and ids.
 pub(crate) type VmLookup = Lookup<String, u32>;

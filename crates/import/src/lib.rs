@@ -25,12 +25,14 @@
 mod assemble;
 mod cells;
 mod checks;
+mod cluster;
 mod clusters;
 mod compat;
 mod decode;
 mod facts;
 mod headers;
 mod host_evidence;
+mod input;
 mod inventory;
 mod layout;
 mod options;
@@ -38,8 +40,10 @@ mod pipeline;
 mod preview;
 mod problems;
 mod progress;
+mod read;
 mod report;
 mod transforms;
+mod values;
 mod vendors;
 
 use headroom_document::code;
@@ -52,14 +56,12 @@ pub use assemble::per_cluster::{
     ClusterOpened, ImportedClusters, detect_and_open_each, open_each, open_each_in_files,
     open_each_plan, plans_in,
 };
-pub use clusters::cluster::{Cluster, ClusterKind};
+pub use cluster::{Cluster, ClusterKind};
 pub use decode::csv;
 pub use decode::sheet::{Row, Sheet};
-pub use decode::source::{
-    Content, DecodedInput, File, Sources, decode_files, decode_files_with_progress,
-};
 pub use decode::text::{DecodedText, decode_text};
 use headers::header_row::RowKind;
+pub use input::{Content, DecodedInput, File, Sources, decode_files, decode_files_with_progress};
 use inventory::Inventory;
 pub use options::{ClusterSelection, HostsFrom, Options};
 pub use preview::cache::InventoryCache;
@@ -97,7 +99,7 @@ pub fn detect_and_open(bytes: &[u8], current: Option<&Plan>) -> Result<Opened, P
 /// # Ok::<(), String>(())
 /// ```
 pub fn detect_and_open_text(text: &str, current: Option<&Plan>) -> Result<Opened, Problem> {
-    open_decoded(decode::source::decode_str("", text, &mut |_| {})?, current)
+    open_decoded(input::decode_str("", text, &mut |_| {})?, current)
 }
 
 fn open_decoded(decoded: DecodedInput, current: Option<&Plan>) -> Result<Opened, Problem> {
@@ -144,8 +146,8 @@ pub fn columns_read(row: &Row<'_>) -> Option<Vec<usize>> {
     let mut indexes = header_row.indexes_where(|header| {
         cells::totals::is_total_column(header)
             || cells::cpu_load::is_load_column(header)
-            || headers::unread_columns::is_flagged_column(header)
-            || headers::platform::is_platform_column(header, are_hosts)
+            || checks::unread_columns::is_flagged_column(header)
+            || layout::platform::is_platform_column(header, are_hosts)
     });
     for format in formats {
         let (mapping, _) = header_row.map_by_keys(format.rows, format.reads);
@@ -161,7 +163,7 @@ pub fn columns_read(row: &Row<'_>) -> Option<Vec<usize>> {
 
 /// Whether a row contains no number, and so may be a header row or a note.
 pub fn may_be_header_row(row: &Row<'_>) -> bool {
-    cells::values::has_no_amount(row)
+    values::has_no_amount(row)
 }
 
 fn unknown_table_error(location: &str) -> Problem {

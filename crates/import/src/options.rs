@@ -4,7 +4,7 @@
 //! interpreting them. The column mapping of an unrecognized table is stored under the fingerprint of
 //! its headers, and applies to later files with the same headers.
 
-use crate::clusters::cluster::Cluster;
+use crate::cluster::Cluster;
 use crate::headers::columns::{CHOICES, Column};
 use crate::headers::header_row::RowKind;
 use crate::model::PlatformId;

@@ -3,13 +3,12 @@
 use std::cell::RefCell;
 
 use crate::cells::mapped_table::MappedTable;
-use crate::decode::paging;
-use crate::decode::source::Sources;
+use crate::checks::unread_columns;
 use crate::headers::header_row::RowKind;
-use crate::headers::{platform, unread_columns};
+use crate::input::Sources;
 use crate::inventory::Inventory;
-use crate::layout::mixed;
 use crate::layout::split::{self, Table};
+use crate::layout::{mixed, paging, platform};
 use crate::options::Options;
 use crate::problems::Problems;
 use crate::progress::{Progress, RowProgress};

@@ -2,15 +2,15 @@
 
 use crate::assemble::plan::{assemble, assemble_with};
 use crate::base::problem::Problem;
-use crate::cells::names::UniqueNames;
-use crate::clusters::cluster::Cluster;
-use crate::decode::source::{Content, DecodedInput, File, Sources, decode_files};
+use crate::cluster::Cluster;
 use crate::detect_and_open_text;
+use crate::input::{Content, DecodedInput, File, Sources, decode_files};
 use crate::inventory::Inventory;
 use crate::model::{Plan, PlatformId};
 use crate::options::Options;
 use crate::progress::Progress;
 use crate::report::Opened;
+use crate::values::names::UniqueNames;
 use headroom_document::plans;
 
 /// The result of importing each cluster of an inventory as a separate plan.

@@ -5,19 +5,15 @@
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::assemble::cpu_load;
 use crate::assemble::current_plan::keeps_hosts;
 use crate::assemble::grouping::{anonymize, group_identical};
 use crate::assemble::host_names::HostNames;
-use crate::assemble::host_sizes;
 use crate::assemble::platform::PlatformEvidence;
-use crate::assemble::processors;
 use crate::assemble::selection::Selection;
 use crate::assemble::target::{merge_current_rows, retained_rows};
-use crate::assemble::{notes, rules};
+use crate::assemble::{cpu_load, host_sizes, notes, processors, rules};
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
-use crate::cells::names::UniqueNames;
 use crate::checks::row_states;
 use crate::facts::Origin;
 use crate::inventory::{Inventory, VmRecord, VmRole, short_name};
@@ -26,6 +22,7 @@ use crate::options::Options;
 use crate::problems::{PlanPart, Problems};
 use crate::report::{Kind, Opened, list_names, refusal};
 use crate::transforms::physical::limit_vcpus;
+use crate::values::names::UniqueNames;
 use headroom_document::code;
 
 /// Builds the plan for an inventory. If it has no hosts or no VMs, those come from `current`.

@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use crate::cells::mapped_table::Entry;
-use crate::cells::states;
 use crate::headers::columns::Column;
 use crate::inventory::HostRecord;
 use crate::model::Plan;
 use crate::settings::processors::{is_in_service, processors, vendor};
+use crate::values::states;
 
 /// The generation or the model of a host's processors, if the row names one.
 pub(crate) fn read_model(entry: &Entry<'_>) -> Option<String> {

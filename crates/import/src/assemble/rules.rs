@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use crate::assemble::selection::Selection;
 use crate::base::Interner;
-use crate::cells::names::UniqueNames;
 use crate::model::{FailureUnit, PlacementRule, Plan, RuleKind, VmGroup};
 use crate::settings::EffectivePolicy;
+use crate::values::names::UniqueNames;
 
 /// Adds the rules of the selected VMs, which are the plan's VMs in the same order.
 ///

@@ -1,7 +1,7 @@
 //! Selects the cluster and the records that the import options include.
 
 use crate::base::problem::Problem;
-use crate::clusters::cluster::Cluster;
+use crate::cluster::Cluster;
 use crate::inventory::{ClusterRecord, HostRecord, Inventory, VmRecord, VmRole};
 use crate::model::Power;
 use crate::options::{ClusterSelection, Options};

@@ -5,12 +5,12 @@
 //! flagged if it has a note that the others lack.
 
 use crate::cells::mapped_table::Entry;
-use crate::cells::states;
 use crate::headers::columns::Column;
 use crate::inventory::{HostNotes, HostRecord, Inventory, short_name};
 use crate::model::{HostState, Power};
 use crate::report::list_names;
 use crate::units::excerpt;
+use crate::values::states;
 use headroom_document::code;
 
 /// Reads a host's notes, keeping the worst state and the first significant text.

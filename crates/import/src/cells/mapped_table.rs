@@ -1,15 +1,14 @@
 //! Typed access to the cells of a table's rows, by column meaning and unit.
 
 use crate::base::problem::{Place, Problem};
-use crate::cells::amounts::{self, is_clock, is_unit, read_megahertz, read_memory};
-use crate::cells::states;
-use crate::cells::values::{self, DecimalSeparator};
 use crate::decode::sheet::Row;
 use crate::facts::Origin;
 use crate::headers::columns::{Column, split_commas};
 use crate::headers::header_row::{HeaderRow, RowKind};
 use crate::problems::Problems;
 use crate::units::{self, DiskSpace, Megahertz, Memory, excerpt};
+use crate::values::amounts::{self, is_clock, is_unit, read_megahertz, read_memory};
+use crate::values::{self, DecimalSeparator, states};
 use headroom_document::code;
 
 /// A table whose columns are mapped to their meanings and units.

@@ -2,28 +2,25 @@
 
 use crate::assemble::processors;
 use crate::base::problem::Problem;
-use crate::cells::amounts::{read_megahertz, read_memory};
-use crate::cells::ha;
-use crate::cells::host_notes;
 use crate::cells::mapped_table::Entry;
-use crate::cells::names::non_empty_name;
-use crate::cells::not_with;
-use crate::cells::state_codes;
-use crate::cells::states::{self, SpecialState};
-use crate::cells::values;
-use crate::clusters::cluster::ClusterName;
+use crate::cells::vm_names::vm_id;
+use crate::cells::{host_notes, state_codes, witness};
+use crate::cluster::ClusterName;
 use crate::facts::Origin;
 use crate::headers::column_header::{compact, folded};
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::host_evidence::{HostPlatform, HostTotals};
 use crate::inventory::{ClusterRecord, HostRecord, VmRecord, VmRole};
+use crate::layout::not_with;
 use crate::model::{HostGroup, HostState, Power, Priority, VmGroup, VmMemory};
 use crate::problems::Problems;
 use crate::settings::storage_memory::is_controller;
-use crate::transforms::vm_names::vm_id;
 use crate::units::{self, Megahertz, Memory};
-use crate::vendors::hyperv_witness;
+use crate::values::amounts::{read_megahertz, read_memory};
+use crate::values::names::non_empty_name;
+use crate::values::states::{self, SpecialState};
+use crate::values::{self, ha};
 
 /// Parses a host row. An error means that the row must be skipped.
 pub(crate) fn parse_host(
@@ -533,7 +530,7 @@ pub(crate) fn add_to_host(
 
 /// Parses a cluster row, with its witness and the admission control values that vCenter reports.
 pub(crate) fn parse_cluster(entry: &Entry<'_>) -> Result<ClusterRecord, Problem> {
-    let witness = hyperv_witness::read_witness(entry);
+    let witness = witness::read_witness(entry);
     let name = match witness {
         None => non_empty_name(entry.text(Column::Name).unwrap_or_default(), entry.line())?,
         Some(_) => entry.text_or_empty(Column::Name),

@@ -2,9 +2,9 @@
 
 use crate::base::problem::Problem;
 use crate::cells::mapped_table::Entry;
-use crate::cells::states::{self, PowerStatus, SpecialState, host_state};
 use crate::headers::columns::Column;
 use crate::model::{HostState, Power};
+use crate::values::states::{self, PowerStatus, SpecialState, host_state};
 
 /// Reads a VM's power state from whichever tool's column the row has. The default is running.
 pub(crate) fn read_power(entry: &Entry<'_>) -> Result<PowerStatus, Problem> {

@@ -1,11 +1,11 @@
 //! Reads the totals that a host table reports about each host's VMs.
 
-use crate::cells::amounts::read_memory;
 use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::cells::values;
 use crate::headers::column_header::ColumnHeader;
 use crate::host_evidence::HostTotals;
 use crate::units::Memory;
+use crate::values;
+use crate::values::amounts::read_memory;
 
 /// Header keys for the number of VMs on a host.
 const VM_COUNTS: &str = "vms vmcount numvms numberofvms anzahlvms vmsonhost nbvms guestvmcount";

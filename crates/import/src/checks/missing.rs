@@ -8,7 +8,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::base::problem::{Place, Problem, Severity};
 use crate::base::words::counted;
 use crate::cells::mapped_table::MappedTable;
-use crate::cells::values;
 use crate::facts::Origin;
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord};
@@ -17,6 +16,7 @@ use crate::model::{HostState, VmMemory};
 use crate::problems::Problems;
 use crate::report::list_names;
 use crate::units::{DiskSpace, Memory};
+use crate::values;
 use crate::vendors;
 use headroom_document::code;
 

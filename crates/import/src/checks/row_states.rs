@@ -2,12 +2,12 @@
 
 use crate::base::words::counted;
 use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::cells::states::SpecialState;
 use crate::headers::columns::Column;
 use crate::inventory::VmRecord;
 use crate::model::{HostGroup, HostState};
 use crate::problems::Problems;
 use crate::report::list_names;
+use crate::values::states::SpecialState;
 use headroom_document::code;
 
 /// Warns about offline hosts.

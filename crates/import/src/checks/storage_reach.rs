@@ -6,8 +6,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::cells::states;
-use crate::cells::values;
 use crate::facts::LOCAL_DISKS;
 use crate::headers::column_header::folded;
 use crate::headers::columns::Column;
@@ -17,6 +15,7 @@ use crate::inventory::{Inventory, VmRecord};
 use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::report::list_names;
+use crate::values::{self, states};
 use crate::vendors;
 use headroom_document::code;
 

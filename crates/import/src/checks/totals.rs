@@ -2,11 +2,11 @@
 
 use crate::base::problem::{Place, Problem};
 use crate::base::words::{are, vms};
-use crate::cells::states::SpecialState;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::model::{PlatformId, Power};
 use crate::problems::{PlanPart, Problems};
 use crate::units::Memory;
+use crate::values::states::SpecialState;
 use headroom_document::code;
 
 /// An assumption: one VM in this many may start or stop while an export runs.

@@ -5,17 +5,17 @@
 
 use std::collections::BTreeSet;
 
-use crate::cells::values;
+use crate::checks::unread_columns;
 use crate::decode::sheet::Row;
-use crate::decode::source::{Source, Sources};
 use crate::headers::column_header::folded;
 use crate::headers::header_row::{Recognized, RowKind};
-use crate::headers::unread_columns;
 use crate::headers::vocabulary::is_one_of;
+use crate::input::{Source, Sources};
 use crate::inventory::{Inventory, short_name};
 use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::report::list_names;
+use crate::values;
 use crate::vendors;
 use headroom_document::code;
 

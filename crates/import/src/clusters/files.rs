@@ -7,10 +7,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::clusters::cluster::ClusterName;
+use crate::cluster::ClusterName;
+use crate::clusters::sections::TableSpan;
 use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
-use crate::layout::sections::TableSpan;
 use crate::layout::split::{Table, rows_for_format};
 use crate::model::Power;
 use crate::report::list_names;

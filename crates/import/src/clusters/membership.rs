@@ -18,7 +18,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::{Interner, Lookup};
-use crate::clusters::cluster::{Cluster, ClusterKind, ClusterName, Clusters};
+use crate::cluster::{Cluster, ClusterKind, ClusterName, Clusters};
 use crate::inventory::{HostRecord, Inventory, VmRecord, VmRole, short_name};
 use crate::model::Power;
 use crate::problems::Problems;

@@ -1,6 +1,6 @@
 //! Identifies the clusters of an inventory and their members.
 
-pub(crate) mod cluster;
 pub(crate) mod files;
 pub(crate) mod membership;
 pub(crate) mod origins;
+pub(crate) mod sections;

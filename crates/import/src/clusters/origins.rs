@@ -5,7 +5,7 @@ use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use crate::base::Interner;
 use crate::cells::mapped_table::MappedTable;
-use crate::clusters::cluster::{ClusterKind, ClusterName};
+use crate::cluster::{ClusterKind, ClusterName};
 use crate::facts::{Fact, Finding, Issue, Origin, Scope};
 use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};

@@ -3,13 +3,7 @@
 pub(crate) mod api_responses;
 pub(crate) mod console;
 pub mod csv;
-pub(crate) mod json;
-pub(crate) mod json_cells;
 pub(crate) mod json_comments;
-pub(crate) mod labeled;
-pub(crate) mod nested;
-pub(crate) mod paging;
 pub(crate) mod record_table;
 pub(crate) mod sheet;
-pub(crate) mod source;
 pub(crate) mod text;

@@ -4,7 +4,4 @@ pub(crate) mod column_header;
 pub(crate) mod columns;
 pub(crate) mod extra_columns;
 pub(crate) mod header_row;
-pub(crate) mod inference;
-pub(crate) mod platform;
-pub(crate) mod unread_columns;
 pub(crate) mod vocabulary;

@@ -3,10 +3,10 @@
 use crate::base::problem::Place;
 use crate::base::sorting::sort_by_key;
 use crate::base::words::counted;
-use crate::cells::ha;
-use crate::decode::source::Source;
+use crate::input::Source;
 use crate::problems::Problems;
 use crate::units::excerpt;
+use crate::values::ha;
 use headroom_document::code;
 
 /// A row that belongs to no table, with an excerpt of its text for the warning.

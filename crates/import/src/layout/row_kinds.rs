@@ -3,13 +3,13 @@
 //! The evidence is a type column (“Type”, “Role”), a yes/no column (“Virtual”), or a virtual hardware
 //! model.
 
-use crate::cells::states::parse_bool;
 use crate::decode::sheet::Row;
 use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::header_row::{Recognized, RowKind};
 use crate::headers::vocabulary::is_one_of;
 use crate::layout::split::Table;
 use crate::problems::Problems;
+use crate::values::states::parse_bool;
 use headroom_document::code;
 
 /// The classification of a row.

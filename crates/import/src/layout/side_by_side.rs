@@ -4,9 +4,9 @@
 
 use std::ops::Range;
 
-use crate::cells::values::has_no_amount;
 use crate::decode::sheet::Sheet;
 use crate::headers::header_row::HeaderRow;
+use crate::values::has_no_amount;
 use crate::vendors::is_known;
 
 /// All columns of a sheet.

@@ -9,20 +9,18 @@ use std::ops::Range;
 use crate::base::problem::{Place, Problem, Severity};
 use crate::base::words::counted;
 use crate::cells::mapped_table::TableBody;
-use crate::cells::values::has_no_amount;
 use crate::decode::csv;
 use crate::decode::sheet::Row;
-use crate::decode::source::{Layout, Source};
 use crate::headers::column_header::{ColumnHeader, is_unit};
 use crate::headers::columns::split_commas;
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
-use crate::layout::captions;
+use crate::input::{Layout, Source};
 use crate::layout::orphan_rows::{OrphanRow, warn_about_orphan_rows};
-use crate::layout::side_by_side;
+use crate::layout::{captions, side_by_side};
 use crate::problems::Problems;
 use crate::units::excerpt;
-use crate::vendors;
-use crate::vendors::{Format, is_known};
+use crate::values::has_no_amount;
+use crate::vendors::{self, Format, is_known};
 use headroom_document::code;
 
 /// A header and the rows below it. During splitting, a caption or note is also a `Table`, with its

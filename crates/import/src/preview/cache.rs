@@ -5,7 +5,7 @@
 use crate::assemble::per_cluster::{ImportedClusters, assemble_each};
 use crate::assemble::plan::assemble;
 use crate::base::problem::Problem;
-use crate::decode::source::Sources;
+use crate::input::Sources;
 use crate::inventory::Inventory;
 use crate::model::Plan;
 use crate::options::{Options, ParseOptions};

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use crate::base::words::counted;
 use crate::cells::mapped_table::MappedTable;
-use crate::cells::states::worse;
-use crate::clusters::cluster::ClusterName;
+use crate::cluster::ClusterName;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
 use crate::model::{HostGroup, VmGroup};
 use crate::report::first_few;
 use crate::units::{DiskSpace, Memory, excerpt};
+use crate::values::states::worse;
 use headroom_document::code;
 
 fn cluster_key(cluster: &ClusterName) -> String {

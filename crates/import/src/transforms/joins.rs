@@ -6,7 +6,8 @@ use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::records;
-use crate::clusters::cluster::ClusterName;
+use crate::cells::vm_names::{cluster_key, find_vm_index, source_key, vm_id};
+use crate::cluster::ClusterName;
 use crate::facts::{Issue, Origin};
 use crate::headers::columns::Column;
 use crate::inventory::{HostRecord, Inventory, VmLookup, VmRecord, short_name};
@@ -14,7 +15,6 @@ use crate::model::PlatformId;
 use crate::problems::PlanPart;
 use crate::progress::RowProgress;
 use crate::report::{into_warning, list_names};
-use crate::transforms::vm_names::{cluster_key, find_vm_index, source_key, vm_id};
 use headroom_document::code;
 
 const NONMEMBER: Issue = Issue {

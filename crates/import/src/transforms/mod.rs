@@ -4,6 +4,6 @@ pub(crate) mod duplicates;
 pub(crate) mod joins;
 pub(crate) mod named_hosts;
 pub(crate) mod physical;
+pub(crate) mod ranges;
 pub(crate) mod rules;
-pub(crate) mod vm_names;
 mod vm_tables;

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use crate::base::Interner;
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::records;
-use crate::clusters::cluster::ClusterName;
+use crate::cluster::ClusterName;
 use crate::clusters::membership::scope_keys;
 use crate::headers::columns::Column;
 use crate::inventory::{HostRecord, Inventory, short_name};

@@ -7,7 +7,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::words::counted;
-use crate::cells::amounts;
 use crate::decode::sheet::Row;
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::Column;
@@ -19,6 +18,7 @@ use crate::model::{HostGroup, Numbering, Plan, VmGroup};
 use crate::problems::Problems;
 use crate::report::list_names;
 use crate::units::{CpuRatio, Memory, excerpt, read_decimal};
+use crate::values::amounts;
 use crate::vendors;
 use headroom_document::code;
 

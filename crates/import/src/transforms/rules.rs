@@ -8,17 +8,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::problem::{Place, Problem};
 use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::cells::states;
-use crate::cells::values;
-use crate::clusters::cluster::ClusterName;
+use crate::cells::vm_names::cluster_key;
+use crate::cluster::ClusterName;
 use crate::facts::Issue;
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord};
 use crate::model::{PlacementRule, RuleKind};
 use crate::problems::Problems;
 use crate::report::list_names;
-use crate::transforms::vm_names::cluster_key;
 use crate::units::excerpt;
+use crate::values::{self, states};
 use headroom_document::code;
 
 /// The constraint that a rule imposes on its VMs.

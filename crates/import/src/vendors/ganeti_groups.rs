@@ -1,7 +1,7 @@
 //! Adds the hosts, VMs and policy of each Ganeti node group to an inventory.
 
 use crate::base::problem::Problem;
-use crate::clusters::cluster::ClusterName;
+use crate::cluster::ClusterName;
 use crate::inventory::{HostRecord, Inventory, TableRecord, VmRecord};
 use crate::model::Plan;
 use crate::units::excerpt;

@@ -6,10 +6,10 @@
 
 use super::gaps::{self, Gap};
 use super::{Format, Vendor};
-use crate::cells::states;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
 use crate::model::{CheckKind, PlatformId};
+use crate::values::states;
 
 const HYPER_V: Format = Format::for_platform(PlatformId::HyperV2022);
 

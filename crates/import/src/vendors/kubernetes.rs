@@ -6,14 +6,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::clusters::cluster::ClusterName;
+use crate::cells::vm_names::find_vm_index;
+use crate::cluster::ClusterName;
 use crate::clusters::files::find_file_clusters;
 use crate::decode::sheet::Row;
 use crate::inventory::{Inventory, VmLookup, VmRecord};
 use crate::layout::split::Table;
 use crate::model::RuleKind;
 use crate::transforms::rules::{RuleEffect, UNSUPPORTED, apply_to_vm};
-use crate::transforms::vm_names::find_vm_index;
 
 const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";

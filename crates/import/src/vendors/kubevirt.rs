@@ -9,9 +9,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Format, Vendor};
 use crate::base::problem::{Place, Problem};
-use crate::cells::amounts::read_memory;
 use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::cells::{records, states, values};
+use crate::cells::records;
+use crate::cells::vm_names::vm_id;
 use crate::facts::{Issue, Origin};
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
@@ -20,8 +20,9 @@ use crate::model::{
     CheckKind, ClusterManager, HostState, ImportNote, NoteResult, PlatformId, VmOverhead,
 };
 use crate::problems::PlanPart;
-use crate::transforms::vm_names::vm_id;
 use crate::units;
+use crate::values::amounts::read_memory;
+use crate::values::{self, states};
 use headroom_document::code;
 
 const VMS: &str = "VMs of KubeVirt";

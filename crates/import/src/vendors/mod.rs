@@ -12,7 +12,6 @@ pub(crate) mod ganeti_groups;
 mod gaps;
 mod govc;
 mod hyperv;
-pub(crate) mod hyperv_witness;
 pub(crate) mod kubernetes;
 pub(crate) mod kubevirt;
 mod misc_tools;

@@ -7,7 +7,7 @@
 
 use super::{Format, Vendor};
 use crate::cells::mapped_table::MappedTable;
-use crate::clusters::cluster::ClusterName;
+use crate::cluster::ClusterName;
 use crate::facts::Origin;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;

@@ -4,9 +4,9 @@
 //! exports read, except the host name in vHosts, which is an assumption.
 
 use super::{Format, Vendor};
-use crate::decode::source::{Source as Sheet, Sources};
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::{HeaderRow, RowKind};
+use crate::input::{Source as Sheet, Sources};
 
 const MEMORY: &str = "Nutanix Collector vMemory";
 

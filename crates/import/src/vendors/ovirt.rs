@@ -4,12 +4,12 @@
 
 use super::{Format, Vendor};
 use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::cells::{states, values};
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::model::{self, ClusterManager, PlatformId, RuleKind};
 use crate::transforms::rules::{self, RuleEffect};
+use crate::values::{self, states};
 
 const GROUPS: &str = "affinity groups of oVirt";
 

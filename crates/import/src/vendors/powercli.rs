@@ -7,12 +7,12 @@ use std::collections::BTreeMap;
 use super::gaps::{self, Gap};
 use super::{Format, Vendor, rows};
 use crate::cells::mapped_table::MappedTable;
-use crate::cells::{states, values};
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
 use crate::inventory::Inventory;
 use crate::model::{CheckKind, PlatformId};
 use crate::transforms::rules::UNSUPPORTED;
+use crate::values::{self, states};
 
 const VSPHERE: Format = Format::for_platform(PlatformId::Vsphere8);
 

@@ -3,8 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::problem::{Place, Problem};
-use crate::cells::names::UniqueNames;
-use crate::clusters::cluster::ClusterName;
+use crate::cluster::ClusterName;
 use crate::model::{
     CheckKind, HostGroup, HostState, ImportNote, NoteResult, PlacementRule, Plan, PlatformId,
     Power, VmGroup,
@@ -12,6 +11,7 @@ use crate::model::{
 use crate::report::list_names;
 use crate::settings::host::host_reserve;
 use crate::units::Memory;
+use crate::values::names::UniqueNames;
 use headroom_document::{code, limits};
 
 /// A note template, as (check, result, text). The names of the affected hosts, VMs or rules replace

@@ -5,10 +5,10 @@
 
 use super::records::{ClusterDump, Instance, Node, NodeIndices, Resources, Storage};
 use crate::base::problem::{Place, Problem};
-use crate::cells::names::checked_name;
 use crate::model::{HostGroup, HostState};
 use crate::problems::Problems;
 use crate::units::{Memory, excerpt};
+use crate::values::names::checked_name;
 use headroom_document::code;
 
 /// hcheck warns about unaccounted memory or disk space only above these amounts.

@@ -4,12 +4,11 @@ use super::host::{NodeUsage, to_host};
 use super::records::{ClusterDump, Instance, NodeIndices, Storage};
 use super::vm::InstanceConverter;
 use crate::base::problem::{Place, Problem};
-use crate::cells::names::{UniqueNames, checked_name};
 use crate::model::{Plan, PlatformId};
 use crate::problems::Problems;
-use crate::report::refusal;
-use crate::report::{Kind, Opened, list_names};
+use crate::report::{Kind, Opened, list_names, refusal};
 use crate::units::{CpuRatio, excerpt};
+use crate::values::names::{UniqueNames, checked_name};
 use headroom_document::{code, limits};
 
 /// Ganeti's default ratio in thousandths, for input without a policy.

@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cells::mapped_table::Entry;
-use crate::cells::states;
-use crate::clusters::cluster::ClusterName;
+use crate::cluster::ClusterName;
 use crate::facts::Issue;
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord, short_name};
 use crate::model::HostState;
 use crate::transforms::rules::{self, RuleEffect};
+use crate::values::states;
 
 /// Whether a device is connected now or when its VM starts. One without a state counts as connected.
 pub(super) fn is_connected(entry: &Entry<'_>) -> bool {

@@ -5,12 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::access::{ClusterHosts, HostAccess, is_connected};
 use super::{ADAPTERS, NICS, PORT_GROUPS, SWITCHES};
 use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::cells::values;
 use crate::facts::Issue;
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, short_name};
 use crate::settings::EffectiveNetwork;
 use crate::units::BitRate;
+use crate::values;
 use crate::vendors::rows;
 use headroom_document::code;
 

@@ -6,12 +6,12 @@ use super::access::{ClusterHosts, HostAccess, is_connected};
 use super::{CD_DRIVES, DATASTORES, DISKS, VMS};
 use crate::base::problem::{Place, Problem};
 use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::cells::{states, values};
 use crate::facts::{Issue, LOCAL_DISKS};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord, short_name};
 use crate::model::{CheckKind, NoteResult, StorageKind};
 use crate::units::DiskSpace;
+use crate::values::{self, states};
 use crate::vendors::rows;
 use headroom_document::code;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::{CollectedCluster, MergedCluster};
-use crate::clusters::cluster::ClusterName;
+use crate::cluster::ClusterName;
 use crate::inventory::{VmRecord, short_name};
 use crate::model::VmGroup;
 

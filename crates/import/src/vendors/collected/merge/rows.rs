@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::MergedCluster;
 use super::identity::{CollectedIndex, Position};
 use super::snapshots::is_same_cluster;
-use crate::clusters::cluster::ClusterName;
+use crate::cluster::ClusterName;
 use crate::inventory::{HostRecord, Inventory, VmRecord, VmRole, short_name};
 use crate::model::{CheckKind, Power, member_name};
 use crate::problems::PlanPart;

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::{CollectedCluster, MergedCluster};
-use crate::cells::names::UniqueNames;
 use crate::inventory::Inventory;
+use crate::values::names::UniqueNames;
 use headroom_document::code;
 
 /// Drops exact copies. Snapshots that differ stay separate, because a mix of them describes no real state.

@@ -6,11 +6,11 @@
 use std::collections::BTreeSet;
 
 use crate::base::words::counted;
-use crate::decode::json::JsonTables;
 use crate::decode::sheet::Sheet;
 use crate::headers::column_header::compact;
 use crate::headers::header_row::HeaderRow;
 use crate::headers::vocabulary::is_one_of;
+use crate::layout::json::JsonTables;
 use crate::problems::Problems;
 use crate::units::excerpt;
 use headroom_document::code;

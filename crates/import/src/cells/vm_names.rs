@@ -1,7 +1,7 @@
 //! Indexes VMs by cluster and by the names that other tables may use for them.
 
 use crate::cells::mapped_table::Entry;
-use crate::clusters::cluster::ClusterName;
+use crate::cluster::ClusterName;
 use crate::headers::columns::Column;
 use crate::inventory::VmLookup;
 

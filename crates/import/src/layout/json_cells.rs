@@ -4,7 +4,7 @@
 use serde::de::{IgnoredAny, MapAccess};
 use serde_json::Value;
 
-use crate::decode::nested;
+use crate::layout::nested;
 
 /// The fields that make up an object's summary, in output order.
 const SUMMARY_FIELDS: [&str; 11] = [

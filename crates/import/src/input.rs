@@ -1,27 +1,18 @@
 //! Detects the type of each input file and decodes it into sheets or a complete plan.
 
 use crate::base::problem::Problem;
-use crate::cells::names::UniqueNames;
-use crate::cells::values::{DecimalSeparator, has_no_amount};
-use crate::decode::api_responses;
-use crate::decode::console;
-use crate::decode::csv;
-use crate::decode::json;
-use crate::decode::json_comments;
-use crate::decode::labeled;
-use crate::decode::nested;
-use crate::decode::paging::Page;
 use crate::decode::sheet::{Row, Sheet};
-use crate::decode::text;
+use crate::decode::{api_responses, console, csv, json_comments, text};
 use crate::headers::header_row::{HeaderRow, Recognized};
-use crate::layout::samples;
-use crate::layout::transposed;
+use crate::layout::paging::Page;
+use crate::layout::{json, labeled, nested, samples, transposed};
 use crate::progress::Progress;
 use crate::report::{Kind, Opened, into_warning, refusal};
 use crate::units::excerpt;
+use crate::values::names::UniqueNames;
+use crate::values::{DecimalSeparator, has_no_amount};
 use crate::vendors::collected::{self, CollectedCluster};
-use crate::vendors::is_known;
-use crate::vendors::{ganeti, proxmox_config};
+use crate::vendors::{ganeti, is_known, proxmox_config};
 use headroom_document::{code, document, limits, link};
 
 /// An input file or a pasted text.

@@ -5,9 +5,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::decode::source::{Source, Sources};
 use crate::headers::column_header::folded;
 use crate::headers::header_row::RowKind;
+use crate::input::{Source, Sources};
 use crate::inventory::{Inventory, short_name};
 use crate::layout::captions;
 use crate::layout::split::Table;

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use crate::base::problem::{Place, Problem, Severity};
 use crate::decode::sheet::Row;
-use crate::decode::source::{Source, Sources};
 use crate::headers::column_header::compact;
 use crate::headers::columns::Column;
 use crate::headers::header_row::{HeaderRow, RowKind};
 use crate::headers::vocabulary::is_one_of;
+use crate::input::{Source, Sources};
 use crate::inventory::{Inventory, TableRecord};
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
 use crate::problems::Problems;

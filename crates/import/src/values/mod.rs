@@ -1,8 +1,13 @@
 //! Parses cell values: numbers, sizes, priorities and lists of names.
 
+pub(crate) mod amounts;
+pub(crate) mod ha;
+pub(crate) mod names;
+pub(crate) mod state_words;
+pub(crate) mod states;
+
 use std::borrow::Cow;
 
-use crate::cells::states;
 use crate::decode::sheet::{Row, Sheet};
 use crate::headers::column_header::{compact, folded};
 use crate::headers::vocabulary::is_one_of;

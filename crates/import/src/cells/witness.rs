@@ -2,10 +2,10 @@
 
 use crate::assemble::selection::Selection;
 use crate::cells::mapped_table::Entry;
-use crate::clusters::cluster::ClusterName;
-use crate::decode::json_cells::NONE;
+use crate::cluster::ClusterName;
 use crate::headers::columns::Column;
 use crate::inventory::{ClusterRecord, Inventory};
+use crate::layout::json_cells::NONE;
 use crate::model::Witness;
 
 /// Infers the witness type from the quorum resource's name or type, and defaults to a disk. Returns

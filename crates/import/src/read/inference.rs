@@ -5,24 +5,22 @@
 use std::collections::BTreeSet;
 
 use crate::base::problem::{Place, Problem};
-use crate::cells::ha;
-use crate::cells::state_words::MAINTENANCE;
-use crate::cells::states;
-use crate::cells::values;
 use crate::decode::sheet::Row;
 use crate::headers::column_header::compact;
 use crate::headers::columns::Column;
 use crate::headers::extra_columns::HA_KEYS;
 use crate::headers::header_row::RowKind;
-use crate::headers::platform;
 use crate::inventory::{AmbiguousColumn, short_name};
 use crate::layout::captions::parse_cluster_name;
+use crate::layout::platform;
 use crate::layout::split::Table;
 use crate::model::HostState;
 use crate::options::TableMapping;
 use crate::problems::Problems;
 use crate::report::list_names;
 use crate::units::excerpt;
+use crate::values::state_words::MAINTENANCE;
+use crate::values::{self, ha, states};
 use headroom_document::code;
 
 /// Maps additional state, cluster, note and reserve columns of a host table, and updates the

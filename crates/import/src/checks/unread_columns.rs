@@ -389,15 +389,15 @@ impl ColumnWarning {
 }
 
 fn has_value(cell: &str) -> bool {
-    !(crate::cells::states::means_none(cell) || is_keyword(cell, "- [] {}"))
+    !(crate::values::states::means_none(cell) || is_keyword(cell, "- [] {}"))
 }
 
 fn is_yes(cell: &str) -> bool {
-    crate::cells::states::parse_bool(cell) == Ok(true)
+    crate::values::states::parse_bool(cell) == Ok(true)
 }
 
 fn is_no(cell: &str) -> bool {
-    crate::cells::states::parse_bool(cell) == Ok(false)
+    crate::values::states::parse_bool(cell) == Ok(false)
 }
 
 fn is_keyword(cell: &str, keywords: &str) -> bool {

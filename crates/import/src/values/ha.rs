@@ -1,10 +1,10 @@
 //! Detects text which states that HA is off.
 
-use crate::cells::state_words::{MachineState, exact_state};
-use crate::cells::states::{note_state, parse_bool};
 use crate::headers::column_header::{compact, folded};
 use crate::headers::vocabulary::is_one_of;
 use crate::model::HostState;
+use crate::values::state_words::{MachineState, exact_state};
+use crate::values::states::{note_state, parse_bool};
 
 /// Whether a line states that HA is off, as in “HA status: disabled”.
 pub(crate) fn mentions_ha_off(line: &str) -> bool {

@@ -1,12 +1,12 @@
-//! Parses VM states, host states and yes/no values with the [word lists](crate::cells::state_words).
+//! Parses VM states, host states and yes/no values with the [word lists](crate::values::state_words).
 //!
 //! An unrecognized word never means stopped, so a VM in an unknown state needs capacity.
 
-use crate::cells::state_words::{MachineState, NEGATIONS, exact_state, negated_state, state_of};
 use crate::headers::column_header::{compact, folded};
 use crate::headers::vocabulary::is_one_of;
 use crate::model::{HostState, Power};
 use crate::units::excerpt;
+use crate::values::state_words::{MachineState, NEGATIONS, exact_state, negated_state, state_of};
 
 const YES: &str = "\
     t 真 kylla igen evet \

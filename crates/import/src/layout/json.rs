@@ -12,11 +12,9 @@ use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, Seq
 
 use crate::base::problem::Problem;
 use crate::decode::csv;
-use crate::decode::json_cells;
-use crate::decode::nested;
 use crate::decode::record_table::{ExceededLimit, RecordTable};
 use crate::decode::sheet::Sheet;
-use crate::layout::captions;
+use crate::layout::{captions, json_cells, nested};
 use crate::report::refusal;
 use headroom_document::{code, limits};
 

@@ -6,10 +6,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cells::mapped_table::Entry;
-use crate::cells::values;
 use crate::headers::columns::{Column, VM_NAMES};
 use crate::headers::header_row::{Recognized, RowKind};
 use crate::layout::split::Table;
+use crate::values;
 
 /// Substrings that identify the header of a “Not with” column.
 const HEADER_PARTS: &str = "\

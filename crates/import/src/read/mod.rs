@@ -1,0 +1,4 @@
+//! Reads each table into the inventory, by its export format or its column headers.
+
+pub(crate) mod inference;
+pub(crate) mod tables;
