@@ -3,6 +3,7 @@
 use crate::base::problem::Problem;
 use crate::decode::sheet::{Row, Sheet};
 use crate::decode::{api_responses, console, csv, json_comments, text};
+use crate::formats::is_known;
 use crate::headers::header_row::{HeaderRow, Recognized};
 use crate::layout::paging::Page;
 use crate::layout::{json, labeled, nested, samples, transposed};
@@ -12,7 +13,7 @@ use crate::units::excerpt;
 use crate::values::names::UniqueNames;
 use crate::values::{DecimalSeparator, has_no_amount};
 use crate::vendors::collected::{self, CollectedCluster};
-use crate::vendors::{ganeti, is_known, proxmox_config};
+use crate::vendors::{ganeti, proxmox_config};
 use headroom_document::{code, document, limits, link};
 
 /// An input file or a pasted text.

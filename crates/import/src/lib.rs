@@ -30,6 +30,7 @@ mod clusters;
 mod compat;
 mod decode;
 mod facts;
+mod formats;
 mod headers;
 mod host_evidence;
 mod input;
@@ -60,6 +61,7 @@ pub use cluster::{Cluster, ClusterKind};
 pub use decode::csv;
 pub use decode::sheet::{Row, Sheet};
 pub use decode::text::{DecodedText, decode_text};
+pub use formats::markdown::formats_markdown as formats_described;
 use headers::header_row::RowKind;
 pub use input::{Content, DecodedInput, File, Sources, decode_files, decode_files_with_progress};
 use inventory::Inventory;
@@ -73,7 +75,6 @@ pub use preview::slots::ReportedSlots;
 pub use progress::Progress;
 use report::refusal;
 pub use report::{Kind, Opened};
-pub use vendors::formats_markdown as formats_described;
 pub use vendors::ganeti;
 
 /// Opens the content of a file with the default options. Fails if it has several clusters; use
@@ -136,10 +137,10 @@ pub fn open_with_progress(
 /// Returns `None` if the header is not recognized, so that its sheet need not be unpacked.
 pub fn columns_read(row: &Row<'_>) -> Option<Vec<usize>> {
     let header_row = headers::header_row::HeaderRow::new(row);
-    let formats = vendors::matching_formats(&header_row);
+    let formats = formats::matching_formats(&header_row);
     if formats.is_empty() {
         // A generic table is useless without a size column.
-        let is_usable_table = vendors::is_known(&header_row) && header_row.has_size();
+        let is_usable_table = formats::is_known(&header_row) && header_row.has_size();
         return is_usable_table.then(Vec::new);
     }
     let are_hosts = formats.iter().any(|format| format.rows == RowKind::Hosts);

@@ -157,10 +157,9 @@ fn collect_tables<'a>(sources: &'a Sources, problems: &mut Problems) -> Vec<Tabl
         .map(|source| (&*source.file, &source.sheet))
         .collect();
     paging::report_missing(&sources.pages, &sheets, problems);
-    let sheets = sources
-        .sheets
-        .iter()
-        .filter(|source| !source.is_unread() && !nutanix_collector::is_summary(source, sources));
+    let sheets = sources.sheets.iter().filter(|source| {
+        !source.is_unread() && !nutanix_collector::is_summary(source, &sources.sheets)
+    });
     let tables = sheets
         .flat_map(|source| split::find_tables(source, problems))
         .collect();

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::formats;
 use crate::headers::column_header::folded;
 use crate::headers::header_row::RowKind;
 use crate::input::{Source, Sources};
@@ -13,7 +14,6 @@ use crate::layout::captions;
 use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::units::excerpt;
-use crate::vendors;
 use headroom_document::code;
 
 /// Larger sheets are not searched, because they are unlikely to have handwritten notes.
@@ -92,7 +92,7 @@ fn free_text_lines(source: &Source, tables: &[Table<'_>]) -> Vec<String> {
             .filter(|cell| !cell.is_empty())
             .collect();
         let header = crate::headers::header_row::HeaderRow::new(&row);
-        (cells.len() <= 2 && !vendors::is_known(&header)).then(|| cells.join(" "))
+        (cells.len() <= 2 && !formats::is_known(&header)).then(|| cells.join(" "))
     });
     lines.filter(|line| !line.is_empty()).collect()
 }

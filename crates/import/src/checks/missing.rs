@@ -9,6 +9,7 @@ use crate::base::problem::{Place, Problem, Severity};
 use crate::base::words::counted;
 use crate::cells::mapped_table::MappedTable;
 use crate::facts::Origin;
+use crate::formats;
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord};
 use crate::layout::split::Table;
@@ -17,7 +18,6 @@ use crate::problems::Problems;
 use crate::report::list_names;
 use crate::units::{DiskSpace, Memory};
 use crate::values;
-use crate::vendors;
 use headroom_document::code;
 
 impl Inventory {
@@ -105,7 +105,7 @@ impl Inventory {
     /// Warns if there are fewer per-node guest tables than online nodes.
     pub(crate) fn check_nodes_without_guests(&self, tables: &[Table<'_>], problems: &mut Problems) {
         let per_node_tables = tables.iter().filter(|table| {
-            let formats = vendors::matching_formats(&table.header);
+            let formats = formats::matching_formats(&table.header);
             let mut formats = formats.iter();
             formats.any(|format| format.lists_one_node()) && !table.header.has_key("node")
         });

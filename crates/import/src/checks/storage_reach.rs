@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::LOCAL_DISKS;
+use crate::formats;
 use crate::headers::column_header::folded;
 use crate::headers::columns::Column;
 use crate::headers::header_row::Recognized;
@@ -16,7 +17,6 @@ use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::report::list_names;
 use crate::values::{self, states};
-use crate::vendors;
 use headroom_document::code;
 
 /// A summary of the storage tables, which shows whether storage is local or shared.
@@ -122,7 +122,7 @@ impl Inventory {
     pub(crate) fn check_local_disks(&self, tables: &[Table<'_>], problems: &mut Problems) {
         let generic_tables = tables.iter().filter(|table| {
             let is_recognized = matches!(table.recognized(), Recognized::As(_));
-            is_recognized && vendors::matching_formats(&table.header).is_empty()
+            is_recognized && formats::matching_formats(&table.header).is_empty()
         });
         let cells: BTreeSet<&str> = generic_tables.flat_map(local_disk_cells).collect();
         let cells: Vec<&str> = cells.into_iter().collect();

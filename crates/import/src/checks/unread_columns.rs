@@ -6,6 +6,7 @@ use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::{Issue, Origin};
+use crate::formats;
 use crate::headers::column_header::{ColumnHeader, compact};
 use crate::headers::columns::Column;
 use crate::headers::header_row::{Recognized, RowKind};
@@ -14,7 +15,6 @@ use crate::inventory::{Inventory, VmLookup};
 use crate::layout::split::Table;
 use crate::model::{CheckKind, NoteResult};
 use crate::problems::Problems;
-use crate::vendors;
 use headroom_document::code;
 
 /// A column that is not imported, and the warning for its significant values.
@@ -351,7 +351,7 @@ fn flag_row(
 
 /// Whether the rows are hosts. Their devices do not restrict placement.
 fn lists_hosts(table: &Table<'_>) -> bool {
-    let formats = vendors::matching_formats(&table.header);
+    let formats = formats::matching_formats(&table.header);
     if formats.is_empty() {
         table.recognized() == Recognized::As(RowKind::Hosts)
     } else {

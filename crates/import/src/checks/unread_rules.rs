@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use crate::checks::unread_columns;
 use crate::decode::sheet::Row;
+use crate::formats;
 use crate::headers::column_header::folded;
 use crate::headers::header_row::{Recognized, RowKind};
 use crate::headers::vocabulary::is_one_of;
@@ -16,7 +17,6 @@ use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::report::list_names;
 use crate::values;
-use crate::vendors;
 use headroom_document::code;
 
 impl Inventory {
@@ -98,7 +98,7 @@ impl Inventory {
         // Tool exports have known columns and no free-text notes.
         let vm_tables = tables.iter().filter(|table| {
             table.recognized() == Recognized::As(RowKind::Vms)
-                && vendors::matching_formats(&table.header).is_empty()
+                && formats::matching_formats(&table.header).is_empty()
         });
         let notes = vm_tables.flat_map(|table| {
             let indexes = table.unread_columns(|header| !header.raw.is_empty());
@@ -136,7 +136,7 @@ impl Inventory {
         let is_unread = |table: &&Table<'_>| {
             let is_imported =
                 matches!(table.recognized(), Recognized::As(_)) && table.header.has_memory();
-            vendors::matching_formats(&table.header).is_empty() && !is_imported
+            formats::matching_formats(&table.header).is_empty() && !is_imported
         };
         let names_vm = |row: &Row<'_>| {
             let mut names = row.cells().flat_map(values::split_names);
@@ -212,7 +212,7 @@ fn candidate_columns(table: &Table<'_>) -> Vec<usize> {
     const UNRELATED: &str = "last previous former old alt backup replica source template parent origin dns \
                              guest hostname depend created auth database usesdb uses requires connect";
     let may_have_rules = table.recognized() == Recognized::As(RowKind::Vms)
-        && vendors::matching_formats(&table.header).is_empty()
+        && formats::matching_formats(&table.header).is_empty()
         && table.header.has_current_host();
     if !may_have_rules {
         return Vec::new();

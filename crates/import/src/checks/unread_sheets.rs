@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::base::problem::{Place, Problem, Severity};
 use crate::decode::sheet::Row;
+use crate::formats;
 use crate::headers::column_header::compact;
 use crate::headers::columns::Column;
 use crate::headers::header_row::{HeaderRow, RowKind};
@@ -13,7 +14,6 @@ use crate::inventory::{Inventory, TableRecord};
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
 use crate::problems::Problems;
 use crate::report::{into_warning, refusal};
-use crate::vendors;
 use headroom_document::code;
 
 /// Headers of RVTools sheets about components such as disks, adapters, switches and licenses. Their
@@ -41,7 +41,7 @@ fn lists_components(headers: &Row<'_>) -> bool {
     let is_rvtools_header = |header| is_one_of(&compact(header), "visdkserver rvtoolsversion");
     headers.cells().any(is_rvtools_header) && {
         let header = HeaderRow::new(headers);
-        header.has_key(COMPONENT_HEADERS) && vendors::matching_formats(&header).is_empty()
+        header.has_key(COMPONENT_HEADERS) && formats::matching_formats(&header).is_empty()
     }
 }
 
@@ -185,7 +185,7 @@ fn find_near_match(source: &Source) -> Option<NearMatch> {
         columns.iter().any(|(candidate, _)| *candidate == column)
     };
     let are_vms = header.recognize() == crate::headers::header_row::Recognized::As(RowKind::Vms);
-    match vendors::near_match(&header) {
+    match formats::near_match(&header) {
         _ if lists_components(&headers) => None,
         Some((format, missing)) => Some((format.rows, format.name, missing)),
         None if are_vms && has_column(Column::Vcpus) => {

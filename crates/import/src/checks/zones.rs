@@ -6,6 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::formats;
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns;
 use crate::headers::header_row::{Recognized, RowKind};
@@ -14,7 +15,6 @@ use crate::inventory::{Inventory, short_name};
 use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::report::list_names;
-use crate::vendors;
 use headroom_document::code;
 
 impl Inventory {
@@ -24,7 +24,7 @@ impl Inventory {
             let matching = tables
                 .iter()
                 .filter(move |table| table.recognized() == Recognized::As(kind));
-            matching.filter(|table| vendors::matching_formats(&table.header).is_empty())
+            matching.filter(|table| formats::matching_formats(&table.header).is_empty())
         };
         let pairs = generic_tables(RowKind::Hosts)
             .flat_map(|hosts| generic_tables(RowKind::Vms).map(move |vms| (hosts, vms)));

@@ -9,12 +9,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cluster::ClusterName;
 use crate::clusters::sections::TableSpan;
+use crate::formats;
 use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
 use crate::layout::split::{Table, rows_for_format};
 use crate::model::Power;
 use crate::report::list_names;
-use crate::vendors;
 use headroom_document::code;
 
 /// The tables and files that each describe one whole cluster.
@@ -32,7 +32,7 @@ pub(crate) struct FileClusters {
 pub(crate) fn find_file_clusters(tables: &[Table<'_>]) -> FileClusters {
     let cluster_tables = |kind: RowKind| {
         tables.iter().filter(move |table| {
-            let formats = vendors::matching_formats(&table.header);
+            let formats = formats::matching_formats(&table.header);
             let mut cluster_formats = formats.iter().filter(|format| format.is_whole_cluster());
             cluster_formats
                 .any(|format| format.rows == kind && !rows_for_format(table, format).is_empty())

@@ -8,8 +8,8 @@ use crate::base::problem::Problem;
 use crate::decode::csv;
 use crate::decode::record_table::RecordTable;
 use crate::decode::sheet::Sheet;
+use crate::formats::{is_known, matching_formats};
 use crate::headers::header_row::HeaderRow;
-use crate::vendors::{is_known, matching_formats};
 use headroom_document::limits;
 
 /// The fields of `virsh nodeinfo`. It prints no name, but a `Name:` line may precede it.

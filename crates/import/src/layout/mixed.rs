@@ -8,6 +8,7 @@ use crate::base::Interner;
 use crate::base::problem::{Place, Problem};
 use crate::base::words::counted;
 use crate::decode::sheet::Row;
+use crate::formats;
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::{Column, VM_NAMES};
 use crate::headers::header_row::{Recognized, RowKind};
@@ -17,7 +18,6 @@ use crate::layout::split::Table;
 use crate::problems::Problems;
 use crate::values::is_amount;
 use crate::values::states::parse_bool;
-use crate::vendors;
 use headroom_document::code;
 
 /// Determines the row kind of each table from its caption, its columns and the other tables. Skips
@@ -132,7 +132,7 @@ impl Table<'_> {
 
     /// The lowercase names of the hosts on which this table's VMs run.
     pub(crate) fn hosts_of_vms(&self) -> BTreeSet<String> {
-        let formats = vendors::matching_formats(&self.header);
+        let formats = formats::matching_formats(&self.header);
         let columns = match formats.iter().find(|format| format.rows == RowKind::Vms) {
             Some(format) => self.header.map_by_keys(format.rows, format.reads).0,
             None if formats.is_empty() && has_row_kind(RowKind::Vms)(self) => {
@@ -164,13 +164,13 @@ impl Table<'_> {
     }
 
     pub(crate) fn has_vendor_format(&self) -> bool {
-        !vendors::matching_formats(&self.header).is_empty()
+        !formats::matching_formats(&self.header).is_empty()
     }
 
     /// Whether there is stronger evidence that the rows are hosts than the ambiguous header
     /// “server”.
     pub(crate) fn certainly_lists_hosts(&self) -> bool {
-        let formats = vendors::matching_formats(&self.header);
+        let formats = formats::matching_formats(&self.header);
         if formats.is_empty() {
             has_row_kind(RowKind::Hosts)(self) && !self.header.may_be_vms()
         } else {

@@ -135,7 +135,7 @@ fn has_next_link(sheet: &Sheet) -> bool {
 /// The name and the row kind of a list, which all its pages share.
 fn list_identity(sheet: &Sheet) -> Option<(&str, String)> {
     let header = HeaderRow::new(&sheet.rows().next()?);
-    let row_kind = match crate::vendors::matching_formats(&header).first() {
+    let row_kind = match crate::formats::matching_formats(&header).first() {
         Some(format) => format!("{:?}", format.rows),
         None => format!("{:?}", header.recognize()),
     };

@@ -98,7 +98,7 @@ pub(crate) fn detect(
             .iter()
             .filter_map(|&index| table.header.raw().nth(index));
         likely.extend(headers.filter_map(from_vendor_name));
-        let formats = crate::vendors::matching_formats(&table.header);
+        let formats = crate::formats::matching_formats(&table.header);
         let are_hosts = match formats.first() {
             Some(format) => format.rows == RowKind::Hosts,
             None => table.recognized() == Recognized::As(RowKind::Hosts),

@@ -5,9 +5,9 @@
 use std::ops::Range;
 
 use crate::decode::sheet::Sheet;
+use crate::formats::is_known;
 use crate::headers::header_row::HeaderRow;
 use crate::values::has_no_amount;
-use crate::vendors::is_known;
 
 /// All columns of a sheet.
 pub(crate) const ALL_COLUMNS: Range<usize> = 0..usize::MAX;

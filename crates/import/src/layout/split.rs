@@ -11,6 +11,7 @@ use crate::base::words::counted;
 use crate::cells::mapped_table::TableBody;
 use crate::decode::csv;
 use crate::decode::sheet::Row;
+use crate::formats::{self, Format, is_known};
 use crate::headers::column_header::{ColumnHeader, is_unit};
 use crate::headers::columns::split_commas;
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
@@ -20,7 +21,6 @@ use crate::layout::{captions, side_by_side};
 use crate::problems::Problems;
 use crate::units::excerpt;
 use crate::values::has_no_amount;
-use crate::vendors::{self, Format, is_known};
 use headroom_document::code;
 
 /// A header and the rows below it. During splitting, a caption or note is also a `Table`, with its
@@ -195,7 +195,7 @@ impl RowRole {
 /// could be a VM's name.
 fn is_certain_header(header: &HeaderRow) -> bool {
     let is_generic_table = matches!(header.recognize(), Recognized::As(_)) && header.has_memory();
-    is_generic_table || !vendors::matching_formats(header).is_empty()
+    is_generic_table || !formats::matching_formats(header).is_empty()
 }
 
 impl<'a> Table<'a> {
@@ -246,7 +246,7 @@ impl<'a> Table<'a> {
             && has_no_amount(row)
             && first.is_some_and(|first| row.cell(first).trim().is_empty())
             // A workbook keeps only the columns of a format that are read, so its first may be empty.
-            && (row.cells().any(is_unit) || vendors::matching_formats(&self.header).is_empty())
+            && (row.cells().any(is_unit) || formats::matching_formats(&self.header).is_empty())
     }
 
     /// Whether this may be a subheading between the rows of another table.
@@ -305,7 +305,7 @@ impl<'a> Table<'a> {
     /// Whether data rows are expected to contain numbers. Tables of rules and of supplementary
     /// facts may contain only text.
     fn rows_have_amounts(&self) -> bool {
-        let formats = vendors::matching_formats(&self.header);
+        let formats = formats::matching_formats(&self.header);
         formats.iter().all(|format| {
             matches!(
                 format.rows,
@@ -412,7 +412,7 @@ impl<'a> Table<'a> {
         if indices.is_empty() {
             return indices;
         }
-        let formats = vendors::matching_formats(&self.header);
+        let formats = formats::matching_formats(&self.header);
         let mut read_columns: Vec<usize> = Vec::new();
         for format in &formats {
             let (columns, _) = self.header.map_by_keys(format.rows, format.reads);

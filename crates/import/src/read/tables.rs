@@ -10,6 +10,7 @@ use crate::cells::{cpu_load, host_notes, records, state_codes, total_rows};
 use crate::checks::row_states;
 use crate::clusters::files::find_file_clusters;
 use crate::clusters::sections;
+use crate::formats::{self, Format};
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::Column;
 use crate::headers::header_row::{Recognized, RowKind};
@@ -28,7 +29,7 @@ use crate::read::inference;
 use crate::report::{into_warning, list_names, refusal};
 use crate::transforms::{named_hosts, rules};
 use crate::values::states;
-use crate::vendors::{self, Format};
+use crate::vendors;
 use headroom_document::code;
 
 impl Inventory {
@@ -84,7 +85,7 @@ impl Inventory {
         steps: &mut RowProgress<'_, '_>,
     ) {
         table.warn_about_longer_rows(&mut self.problems);
-        let formats = vendors::matching_formats(&table.header);
+        let formats = formats::matching_formats(&table.header);
         if formats.is_empty() {
             return self.read_generic_table(table, options, mapped_tables, steps);
         }
@@ -273,6 +274,7 @@ impl Inventory {
         steps: &mut RowProgress<'_, '_>,
     ) {
         let kind = mapped.kind;
+        let vendor = vendors::for_table(mapped);
         let first_problem = self.problems.mark();
         let initial_count = self.hosts.len() + self.vms.len();
         row_states::report_first_disk_only(mapped, &mut self.problems);
@@ -315,8 +317,8 @@ impl Inventory {
                         if host_notes::is_absent(&entry) {
                             absent_hosts.push(self.hosts.len());
                         }
-                        if let Some(format) = format {
-                            (format.on_host)(&entry, &mut host);
+                        if let Some(vendor) = vendor {
+                            (vendor.on_host)(&entry, &mut host);
                         }
                         self.hosts.push(host);
                     })
@@ -327,9 +329,11 @@ impl Inventory {
                 }
                 RowKind::Vms => records::parse_vm(&entry, &mut self.problems).map(|mut vm| {
                     vm.table_number = table_number;
-                    if let Some(format) = format {
+                    if format.is_some() {
                         vm.vm.ids = platform_id(&vm);
-                        (format.on_vm)(&entry, &mut vm);
+                    }
+                    if let Some(vendor) = vendor {
+                        (vendor.on_vm)(&entry, &mut vm);
                     }
                     rules::join_groups(&mut vm, &entry);
                     self.vms.push(vm);
@@ -484,7 +488,7 @@ fn check_required_columns(mapped: &MappedTable<'_>, kind: RowKind) -> Option<Pro
 }
 
 fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Problem {
-    if let Some((format, missing)) = vendors::near_match(&table.header) {
+    if let Some((format, missing)) = formats::near_match(&table.header) {
         return refusal(
             code::MISSING_COLUMN,
             format!(

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::words::counted;
 use crate::decode::sheet::Row;
+use crate::formats;
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::Column;
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
@@ -19,7 +20,6 @@ use crate::problems::Problems;
 use crate::report::list_names;
 use crate::units::{CpuRatio, Memory, excerpt, read_decimal};
 use crate::values::amounts;
-use crate::vendors;
 use headroom_document::code;
 
 /// The ratio of a VM's size to its server's peak usage.
@@ -79,7 +79,7 @@ impl Inventory {
             let hosts = tables
                 .iter()
                 .filter(|table| table.recognized() == Recognized::As(RowKind::Hosts));
-            hosts.filter(|table| vendors::matching_formats(&table.header).is_empty())
+            hosts.filter(|table| formats::matching_formats(&table.header).is_empty())
         };
         if !self.vms.is_empty() || self.hosts.is_empty() {
             return;

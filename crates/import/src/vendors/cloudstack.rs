@@ -1,95 +1,26 @@
-//! CloudStack.
-//!
-//! Source: the API reference (`listHosts`, `listVirtualMachines`, `listServiceOfferings`).
+//! Applies CloudStack's host tags and service offerings.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Format, Vendor};
+use super::Vendor;
 use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::facts::Issue;
-use crate::facts::LOCAL_DISKS;
+use crate::facts::{Issue, LOCAL_DISKS};
+use crate::formats::cloudstack::{FORMATS, HOSTS, OFFERINGS, VMS};
 use crate::headers::columns::Column::*;
-use crate::headers::header_row::RowKind;
 use crate::inventory::Inventory;
-use crate::model::{CheckKind, ClusterManager, ImportNote, PlatformId};
+use crate::model::{CheckKind, ClusterManager, ImportNote};
 use crate::transforms::rules::{self, RuleEffect};
 use headroom_document::code;
 
-const HOSTS: &str = "hosts of CloudStack";
-const VMS: &str = "VMs of CloudStack";
-const OFFERINGS: &str = "service offerings of CloudStack";
-
-const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
-
 pub(super) const VENDOR: Vendor = Vendor {
+    on_host: |entry, record| {
+        if entry.field("istagarule") == Some("true") {
+            record.flag(&TAG_RULE, entry.field("hosttags").unwrap_or_default());
+        }
+    },
     finish,
-    ..Vendor::new("CloudStack", FORMATS)
+    ..Vendor::new(FORMATS)
 };
-
-const FORMATS: &[Format] = &[
-    Format {
-        name: HOSTS,
-        rows: RowKind::Hosts,
-        required: "name; cpunumber; memorytotal",
-        reads: &[
-            (Id, "id"),
-            (Name, "name"),
-            (Memory, "memorytotal"),
-            (Threads, "cpunumber"),
-            (Clock, "cpuspeed"),
-            (HostState, "state, resourcestate"),
-            (Cluster, "clustername, clusterid"),
-            (Datacenter, "zonename"),
-            (Source, "clusterid"),
-            (Detail, "hosttags, istagarule"),
-        ],
-        on_host: |entry, record| {
-            if entry.field("istagarule") == Some("true") {
-                record.flag(&TAG_RULE, entry.field("hosttags").unwrap_or_default());
-            }
-        },
-        memory_unit: "b",
-        row_filter: "type: Routing",
-        ..KVM
-    },
-    Format {
-        name: VMS,
-        rows: RowKind::Vms,
-        required: "name; cpunumber; memory; haenable, serviceofferingid, serviceofferingname",
-        reads: &[
-            (Id, "id"),
-            (Name, "name, displayname"),
-            (Memory, "memory"),
-            (Vcpus, "cpunumber"),
-            (Power, "state"),
-            (HighlyAvailable, "haenable"),
-            (Groups, "affinitygroup"),
-            (Detail, "serviceofferingid, serviceofferingname"),
-            (CurrentHost, "hostname, hostid"),
-            (Datacenter, "zonename"),
-        ],
-        memory_unit: "mib",
-        ..KVM
-    },
-    Format {
-        name: OFFERINGS,
-        rows: RowKind::Sizes,
-        required: "id; name; offerha, storagetype; cpunumber, iscustomized",
-        reads: &[
-            (Id, "id"),
-            (Name, "name"),
-            (Detail, "hosttags, storagetype"),
-        ],
-        ..KVM
-    },
-    Format {
-        name: "clusters of CloudStack",
-        rows: RowKind::Clusters,
-        required: "id; name; allocationstate; hypervisortype",
-        reads: &[(Id, "id"), (Name, "name")],
-        ..KVM
-    },
-];
 
 const UNKNOWN_OFFERING: Issue = Issue {
     code: code::RULE_NOT_TAKEN,

@@ -1,12 +1,9 @@
-//! govc. Its JSON paths are those of vSphere's own data objects.
+//! Notes the data that govc's tables cannot contain.
 
+use super::Vendor;
 use super::gaps::{self, Gap};
-use super::{Format, Vendor};
-use crate::headers::columns::Column::*;
-use crate::headers::header_row::RowKind;
-use crate::model::{CheckKind, PlatformId};
-
-const VSPHERE: Format = Format::for_platform(PlatformId::Vsphere8);
+use crate::formats::govc::FORMATS;
+use crate::model::CheckKind;
 
 const GAPS: [Gap; 3] = [
     (
@@ -28,80 +25,5 @@ pub(super) const VENDOR: Vendor = Vendor {
             "vsphere-govc.sh",
         );
     },
-    ..Vendor::new("govc", FORMATS)
+    ..Vendor::new(FORMATS)
 };
-
-const FORMATS: &[Format] = &[
-    Format {
-        name: "rules of govc",
-        rows: RowKind::Rules,
-        required: "name; enabled; type; vm",
-        reads: &[
-            (Name, "name"),
-            (Enabled, "enabled"),
-            (KeepTogether, "type"),
-            (Members, "vm"),
-        ],
-        ..VSPHERE
-    },
-    Format {
-        name: "VMs of govc",
-        rows: RowKind::Vms,
-        required: "summaryconfigname; summaryconfigmemorysize",
-        reads: &[
-            (Id, "selfvalue, summaryvmvalue"),
-            (Name, "summaryconfigname"),
-            (Memory, "summaryconfigmemorysize"),
-            (Vcpus, "summaryconfignumcpu"),
-            (Power, "summaryruntimepowerstate"),
-            (DiskUsed, "summarystoragecommitted"),
-            (Template, "summaryconfigtemplate"),
-            (Protected, "summaryruntimedasvmprotectiondasprotected"),
-            (FaultToleranceRole, "summaryconfigftinforole"),
-            (CpuReservation, "summaryconfigcpureservation"),
-            (MemoryReservation, "summaryconfigmemoryreservation"),
-            (CurrentHost, "summaryruntimehostvalue"),
-            (Source, "selfserverguid"),
-        ],
-        memory_unit: "mib",
-        ..VSPHERE
-    },
-    Format {
-        name: "govc vm.info",
-        rows: RowKind::Vms,
-        required: "name; path; guestname; memory; cpu; powerstate",
-        reads: &[
-            (Name, "name"),
-            (Memory, "memory"),
-            (Vcpus, "cpu"),
-            (Power, "powerstate"),
-            (CurrentHost, "host"),
-        ],
-        memory_unit: "mib",
-        ..VSPHERE
-    },
-    Format {
-        name: "hosts of govc",
-        rows: RowKind::Hosts,
-        required: "summaryconfigname, name; summaryhardwarememorysize",
-        reads: &[
-            (Id, "selfvalue, summaryhostvalue"),
-            (Name, "summaryconfigname, name"),
-            (Memory, "summaryhardwarememorysize"),
-            (Cores, "summaryhardwarenumcpucores"),
-            (Threads, "summaryhardwarenumcputhreads"),
-            (Clock, "summaryhardwarecpu"),
-            (Maintenance, "summaryruntimeinmaintenancemode"),
-            (
-                HostState,
-                "summaryruntimeconnectionstate, summaryruntimepowerstate",
-            ),
-            (Processor, "summarymaxevcmodekey, summaryhardwarecpumodel"),
-            (SeenProcessor, "summarycurrentevcmodekey"),
-            (Cluster, "parentvalue"),
-            (Source, "selfserverguid"),
-        ],
-        memory_unit: "b",
-        ..VSPHERE
-    },
-];

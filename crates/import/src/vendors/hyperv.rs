@@ -1,17 +1,10 @@
-//! Hyper-V and failover clustering cmdlets, HyperVToolsX, and Live Optics for Hyper-V.
-//!
-//! Sources: Microsoft's cmdlet references, the fields of containers/libhvee, the models of
-//! HyperVToolsX, wvcollenburg/sizer `app/liveoptics.py`. HyperVToolsX writes the cmdlets' fields with
-//! spaces and its own unit, so it needs no table of its own.
+//! Marks clustered Hyper-V VMs as protected, and notes the data that the cmdlets omit.
 
+use super::Vendor;
 use super::gaps::{self, Gap};
-use super::{Format, Vendor};
-use crate::headers::columns::Column::*;
-use crate::headers::header_row::RowKind;
-use crate::model::{CheckKind, PlatformId};
+use crate::formats::hyperv::{FORMATS, VMS};
+use crate::model::CheckKind;
 use crate::values::states;
-
-const HYPER_V: Format = Format::for_platform(PlatformId::HyperV2022);
 
 const GAPS: [Gap; 3] = [
     (
@@ -28,193 +21,15 @@ const GAPS: [Gap; 3] = [
 ];
 
 pub(super) const VENDOR: Vendor = Vendor {
-    finish: |inventory, tables| {
-        gaps::add_notes(
-            inventory,
-            tables,
-            &["Get-VM of Hyper-V"],
-            &GAPS,
-            "hyper-v.ps1",
-        )
+    // A clustered VM is protected, whatever its cluster group is called.
+    on_vm: |entry, record| {
+        if entry.table().format == VMS
+            && entry.field("isclustered").map(states::parse_bool) == Some(Ok(true))
+        {
+            record.ha_state = Some(true);
+        }
     },
+    finish: |inventory, tables| gaps::add_notes(inventory, tables, &[VMS], &GAPS, "hyper-v.ps1"),
     rules_source: "the output of hyper-v.ps1",
-    ..Vendor::new("Hyper-V", FORMATS)
+    ..Vendor::new(FORMATS)
 };
-
-const FORMATS: &[Format] = &[
-    // This must precede the VM format, because checkpoints have the same headers as VMs.
-    Format {
-        name: "checkpoints of Hyper-V",
-        rows: RowKind::VmFacts,
-        required: "vmname; snapshottype",
-        reads: &[(Name, "vmname")],
-        ..HYPER_V
-    },
-    Format {
-        name: "Get-VM of Hyper-V",
-        rows: RowKind::Vms,
-        required: "name, vmname; processorcount; memoryassigned, memorystartup",
-        reads: &[
-            (Id, "vmid, id"),
-            (Name, "name, vmname"),
-            (Assigned, "memoryassigned"),
-            (Startup, "memorystartup"),
-            (Minimum, "memoryminimum"),
-            (Maximum, "memorymaximum"),
-            (Dynamic, "dynamicmemoryenabled, dynamicmemory"),
-            (MemoryInUse, "memorydemand"),
-            (Vcpus, "processorcount"),
-            (
-                Disk,
-                "vhdsize, disksize, disk, harddisksize, provisioneddisk",
-            ),
-            (DiskUsed, "vhdfilesize, filesize, diskused"),
-            (Power, "state, statevalue"),
-            (HighlyAvailable, "isclustered"),
-            (CurrentHost, "computername, hostname"),
-            (Cluster, "clustername, cluster"),
-        ],
-        // A clustered VM is protected, whatever its cluster group is called.
-        on_vm: |entry, record| {
-            if entry.field("isclustered").map(states::parse_bool) == Some(Ok(true)) {
-                record.ha_state = Some(true);
-            }
-        },
-        memory_unit: "b",
-        ..HYPER_V
-    },
-    Format {
-        name: "HyperVToolsX vMemory",
-        rows: RowKind::VmFacts,
-        required: "vmname, name; memorystartup, startup; memorymaximum, maximum",
-        forbidden: "processorcount, cpucount, vcpu, vcpus, cpu, cpus, cores",
-        reads: &[
-            (Name, "vmname, name"),
-            (Startup, "memorystartup, startup"),
-            (Minimum, "memoryminimum, minimum"),
-            (Maximum, "memorymaximum, maximum"),
-        ],
-        memory_unit: "b",
-        ..HYPER_V
-    },
-    Format {
-        name: "Get-VMHost of Hyper-V",
-        rows: RowKind::Hosts,
-        required: "name, computername, hostname; logicalprocessorcount; \
-                memorycapacity, totalmemory, totalmemorybytes",
-        reads: &[
-            (Name, "name, computername, hostname"),
-            (Memory, "memorycapacity, totalmemory, totalmemorybytes"),
-            (Cores, "numberofcores, corecount"),
-            (Threads, "logicalprocessorcount"),
-            (Cluster, "clustername, cluster"),
-        ],
-        memory_unit: "b",
-        ..HYPER_V
-    },
-    Format {
-        name: "Get-ClusterNode",
-        rows: RowKind::HostFacts,
-        required: "name, nodename; state; nodeweight, drainstatus",
-        reads: &[
-            (Name, "name, nodename"),
-            (NodeState, "state"),
-            (FaultDomain, "faultdomain"),
-            (Cluster, "clustername, cluster"),
-        ],
-        ..HYPER_V
-    },
-    Format {
-        name: "Get-ClusterQuorum",
-        rows: RowKind::Clusters,
-        required: "quorumtype, cluster, clustername; quorumresource, quorumresourcename",
-        reads: &[
-            (Name, "clustername, cluster"),
-            (
-                Witness,
-                "quorumresource, quorumresourcename, quorumresourceresourcetype, \
-                     quorumresourceresourcetypename",
-            ),
-        ],
-        ..HYPER_V
-    },
-    Format {
-        name: "Get-ClusterFaultDomain",
-        rows: RowKind::HostFacts,
-        required: "name; parentname; childrennames, location, type",
-        reads: &[(Name, "name"), (FaultDomain, "parentname")],
-        ..HYPER_V
-    },
-    Format {
-        name: "Get-ClusterGroup",
-        rows: RowKind::VmFacts,
-        required: "name; ownernode, ownernodename; state; priority, antiaffinityclassnames, grouptype",
-        reads: &[
-            (Name, "name"),
-            (HaState, "name"),
-            (GroupKind, "grouptype"),
-            (CurrentHost, "ownernodename, ownernode"),
-            (Priority, "priority"),
-            (AntiAffinity, "antiaffinityclassnames"),
-            (PreferredOwners, "preferredowners"),
-            (PossibleOwners, "possibleowners"),
-            (Cluster, "clustername, cluster"),
-        ],
-        ..HYPER_V
-    },
-    Format {
-        name: "Get-ClusterResource",
-        rows: RowKind::VmFacts,
-        required: "name; resourcetype; ownergroup; state",
-        reads: &[
-            (Name, "ownergroup"),
-            (CurrentHost, "ownernode"),
-            (Cluster, "clustername, cluster"),
-        ],
-        row_filter: "resourcetype: Virtual Machine",
-        ..HYPER_V
-    },
-    Format {
-        name: "Get-ClusterOwnerNode",
-        rows: RowKind::VmFacts,
-        required: "clusterobjectname, clusterobject; ownernodes",
-        reads: &[
-            (Name, "clusterobjectname, clusterobject"),
-            (PossibleOwners, "ownernodes"),
-        ],
-        ..HYPER_V
-    },
-    Format {
-        name: "Live Optics Hypervisors",
-        rows: RowKind::Hosts,
-        required: "servername; cpucores; memory; guestvmcount",
-        reads: &[
-            (Name, "servername"),
-            (Memory, "memory"),
-            (Cores, "cpucores"),
-            (Threads, "cputhreads"),
-            (Cluster, "cluster"),
-        ],
-        memory_unit: "kib",
-        ..HYPER_V
-    },
-    Format {
-        name: "Live Optics VMs of Hyper-V",
-        rows: RowKind::Vms,
-        required: "guestvmname; virtualcpu; provisionedmemory",
-        reads: &[
-            (Name, "guestvmname"),
-            (Memory, "provisionedmemory"),
-            (MemoryInUse, "consumedmemory, usedmemoryactive"),
-            (Vcpus, "virtualcpu"),
-            (Disk, "virtualdisksize, guestvmdiskcapacity"),
-            (DiskUsed, "virtualdiskused, guestvmdiskused"),
-            (Power, "isrunning, powerstate"),
-            (Template, "template"),
-            (Cluster, "cluster"),
-            (CurrentHost, "hypervisor"),
-        ],
-        memory_unit: "b",
-        ..HYPER_V
-    },
-];

@@ -1,167 +1,35 @@
-//! KubeVirt, and the Kubernetes nodes that it runs on.
+//! Applies KubeVirt's run strategies, volumes and huge pages, and the limits of its nodes.
 //!
-//! Sources: the types of kubevirt.io/v1, and the KubeVirt user guide ("Run strategies",
-//! "Unresponsive nodes", "Hugepages support").
+//! Source: the KubeVirt user guide ("Run strategies", "Unresponsive nodes", "Hugepages support").
 
 mod requests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Format, Vendor};
+use super::Vendor;
 use crate::base::problem::{Place, Problem};
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::cells::records;
 use crate::cells::vm_names::vm_id;
 use crate::facts::{Issue, Origin};
+use crate::formats::kubevirt::{FORMATS, INSTANCES, INSTANCES_OF_VMS, NODES, VMS};
 use crate::headers::columns::Column::*;
-use crate::headers::header_row::RowKind;
 use crate::inventory::{HostRecord, Inventory, VmRecord};
-use crate::model::{
-    CheckKind, ClusterManager, HostState, ImportNote, NoteResult, PlatformId, VmOverhead,
-};
+use crate::model::{CheckKind, ClusterManager, HostState, ImportNote, NoteResult, VmOverhead};
 use crate::problems::PlanPart;
 use crate::units;
 use crate::values::amounts::read_memory;
 use crate::values::{self, states};
 use headroom_document::code;
 
-const VMS: &str = "VMs of KubeVirt";
-const INSTANCES_OF_VMS: &str = "where VMs of KubeVirt run";
-const INSTANCES: &str = "instances of KubeVirt";
-const NODES: &str = "nodes of Kubernetes";
-
 const SCHEDULABLE: &str = "metadatalabelskubevirtio/schedulable";
 const OWNERS: &str = "metadataownerreferences";
 
-const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
-
 pub(super) const VENDOR: Vendor = Vendor {
+    on_host: read_node,
     finish,
-    ..Vendor::new("KubeVirt", FORMATS)
+    ..Vendor::new(FORMATS)
 };
-
-const FORMATS: &[Format] = &[
-    Format {
-        name: VMS,
-        rows: RowKind::Vms,
-        required: "metadataname; spectemplatespecdomainmemoryguest, \
-                spectemplatespecdomainresourcesrequestsmemory, \
-                spectemplatespecdomainresourceslimitsmemory, specinstancetypename",
-        reads: &[
-            (Namespace, "metadatanamespace"),
-            (Name, "metadataname"),
-            (
-                Memory,
-                "spectemplatespecdomainmemoryguest, \
-                     spectemplatespecdomainresourcesrequestsmemory, \
-                     spectemplatespecdomainresourceslimitsmemory",
-            ),
-            (SizeName, "specinstancetypename"),
-            (Sockets, "spectemplatespecdomaincpusockets"),
-            (CoresPerSocket, "spectemplatespecdomaincpucores"),
-            (ThreadsPerCore, "spectemplatespecdomaincputhreads"),
-            (Power, "statusprintablestatus"),
-            (
-                Detail,
-                "specrunstrategy, statusconditions, spectemplatespecvolumes, \
-                 spectemplatespecdomainmemoryhugepagespagesize",
-            ),
-        ],
-        memory_unit: "b",
-        row_filter: "kind: VirtualMachine",
-        ..KVM
-    },
-    Format {
-        name: INSTANCES_OF_VMS,
-        rows: RowKind::VmFacts,
-        required: "metadataname; spectemplatespecdomainmemoryguest, \
-                spectemplatespecdomainresourcesrequestsmemory, \
-                spectemplatespecdomainresourceslimitsmemory, specinstancetypename; statusnodename",
-        reads: &[
-            (Namespace, "metadatanamespace"),
-            (Name, "metadataname"),
-            (
-                Memory,
-                "specdomainmemoryguest, specdomainresourcesrequestsmemory, \
-                     specdomainresourceslimitsmemory",
-            ),
-            (Sockets, "specdomaincpusockets"),
-            (CoresPerSocket, "specdomaincpucores"),
-            (ThreadsPerCore, "specdomaincputhreads"),
-            (Power, "statusphase"),
-            (CurrentHost, "statusnodename"),
-            (
-                Detail,
-                "metadataownerreferences, statusconditions, specvolumes, \
-                 specdomainmemoryhugepagespagesize",
-            ),
-        ],
-        memory_unit: "b",
-        row_filter: "kind: VirtualMachineInstance",
-        ..KVM
-    },
-    Format {
-        name: INSTANCES,
-        rows: RowKind::Vms,
-        required: "metadataname; specdomainmemoryguest, specdomainresourcesrequestsmemory, \
-                specdomainresourceslimitsmemory",
-        reads: &[
-            (Namespace, "metadatanamespace"),
-            (Name, "metadataname"),
-            (
-                Memory,
-                "specdomainmemoryguest, specdomainresourcesrequestsmemory, \
-                     specdomainresourceslimitsmemory",
-            ),
-            (Sockets, "specdomaincpusockets"),
-            (CoresPerSocket, "specdomaincpucores"),
-            (ThreadsPerCore, "specdomaincputhreads"),
-            (Power, "statusphase"),
-            (CurrentHost, "statusnodename"),
-            (
-                Detail,
-                "metadataownerreferences, statusconditions, specvolumes, \
-                 specdomainmemoryhugepagespagesize",
-            ),
-        ],
-        memory_unit: "b",
-        row_filter: "kind: VirtualMachineInstance",
-        ..KVM
-    },
-    Format {
-        name: "instance types of KubeVirt",
-        rows: RowKind::Sizes,
-        required: "metadataname; specmemoryguest; speccpuguest",
-        reads: &[
-            (Name, "metadataname"),
-            (Memory, "specmemoryguest"),
-            (Vcpus, "speccpuguest"),
-        ],
-        memory_unit: "b",
-        row_filter: "kind: VirtualMachineClusterInstancetype, VirtualMachineInstancetype",
-        ..KVM
-    },
-    Format {
-        name: NODES,
-        rows: RowKind::Hosts,
-        required: "metadataname; statuscapacitymemory; statuscapacitycpu",
-        reads: &[
-            (Name, "metadataname"),
-            (Memory, "statuscapacitymemory"),
-            (Threads, "statuscapacitycpu"),
-            (Maintenance, "specunschedulable"),
-            (NodeConditions, "statusconditions, spectaints"),
-            (
-                Detail,
-                "statusallocatablememory, metadatalabelskubevirtio/schedulable",
-            ),
-        ],
-        on_host: read_node,
-        memory_unit: "b",
-        row_filter: "kind: Node",
-        ..KVM
-    },
-];
 
 const UNREADABLE_AMOUNT: Issue = Issue {
     code: code::UNREADABLE_CELL,

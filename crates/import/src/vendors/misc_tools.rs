@@ -1,121 +1,15 @@
-//! Ansible facts, Incus, NetBox and libvirt.
-//!
-//! Sources: the virsh manual page, and the API references of Incus (and LXD) and NetBox.
+//! Notes that Ansible, Incus, NetBox and libvirt export no rules, and sets the manager for Incus.
 
-use super::{Format, Vendor};
+use super::Vendor;
 use crate::cells::mapped_table::MappedTable;
-use crate::headers::columns::Column::*;
-use crate::headers::header_row::RowKind;
+use crate::formats::misc_tools::{FORMATS, INCUS};
 use crate::inventory::Inventory;
 use crate::model::{ClusterManager, PlatformId};
 
-const INCUS: &str = "instances of Incus";
-
-const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
-
 pub(super) const VENDOR: Vendor = Vendor {
     finish,
-    ..Vendor::new("Other tools", FORMATS)
+    ..Vendor::new(FORMATS)
 };
-
-const FORMATS: &[Format] = &[
-    Format {
-        name: "facts of Ansible",
-        rows: RowKind::Hosts,
-        required: "ansiblefactsansiblehostname; ansiblefactsansiblememtotal",
-        reads: &[
-            (Name, "ansiblefactsansiblehostname"),
-            (Memory, "ansiblefactsansiblememtotal"),
-            (Sockets, "ansiblefactsansibleprocessorcount"),
-            (CoresPerSocket, "ansiblefactsansibleprocessorcores"),
-            (Cluster, "cluster"),
-        ],
-        memory_unit: "mib",
-        row_filter: "ansiblefactsansiblevirtualizationrole: host, NA",
-        ..Format::ANY
-    },
-    Format {
-        name: "guests among the facts of Ansible",
-        rows: RowKind::Vms,
-        required: "ansiblefactsansiblehostname; ansiblefactsansiblememtotal",
-        reads: &[
-            (Name, "ansiblefactsansiblehostname"),
-            (Memory, "ansiblefactsansiblememtotal"),
-            (Vcpus, "ansiblefactsansibleprocessorvcpus"),
-        ],
-        memory_unit: "mib",
-        row_filter: "ansiblefactsansiblevirtualizationrole: guest",
-        ..Format::ANY
-    },
-    Format {
-        name: INCUS,
-        rows: RowKind::Vms,
-        required: "name; configlimitsmemory; statuscode",
-        reads: &[
-            (Name, "name"),
-            (Memory, "configlimitsmemory"),
-            (Vcpus, "configlimitscpu"),
-            (Power, "status"),
-            (Container, "type"),
-            (CurrentHost, "location"),
-        ],
-        memory_unit: "b",
-        ..KVM
-    },
-    Format {
-        name: "members of Incus",
-        rows: RowKind::HostFacts,
-        required: "servername; status; message",
-        reads: &[(Name, "servername"), (HostState, "status")],
-        ..KVM
-    },
-    Format {
-        name: "virtual machines of NetBox",
-        rows: RowKind::Vms,
-        required: "name; vcpus; memory; disk; device, devicename",
-        reads: &[
-            (Name, "name"),
-            (Memory, "memory"),
-            (Vcpus, "vcpus"),
-            (Disk, "disk"),
-            (Power, "status, statusvalue"),
-            (CurrentHost, "device, devicename"),
-            (Cluster, "cluster, clustername"),
-        ],
-        memory_unit: "mib",
-        ..Format::ANY
-    },
-    Format {
-        name: "virsh nodeinfo",
-        rows: RowKind::Hosts,
-        required: "memorysize; threadspercore; cpus",
-        reads: &[
-            (Name, "name"),
-            (Memory, "memorysize"),
-            (Threads, "cpus"),
-            (ThreadsPerCore, "threadspercore"),
-            (Clock, "cpufrequency"),
-        ],
-        memory_unit: "kib",
-        ..KVM
-    },
-    Format {
-        name: "virsh dominfo",
-        rows: RowKind::Vms,
-        required: "name; maxmemory; cpus",
-        reads: &[
-            (Id, "uuid"),
-            (Name, "name"),
-            (Memory, "maxmemory"),
-            (MemoryInUse, "usedmemory"),
-            (Vcpus, "cpus"),
-            (Power, "state"),
-            (CurrentHost, "host"),
-        ],
-        memory_unit: "kib",
-        ..KVM
-    },
-];
 
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     super::note_no_rules(inventory, tables, FORMATS);

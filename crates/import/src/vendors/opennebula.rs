@@ -1,51 +1,13 @@
-//! OpenNebula.
-//!
-//! Source: the schemas of `onehost list` and `onevm list`.
+//! Sets the cluster manager for OpenNebula, and notes that its exports lack placement rules.
 
-use super::{Format, Vendor};
-use crate::headers::columns::Column::*;
-use crate::headers::header_row::RowKind;
-use crate::model::{ClusterManager, PlatformId};
-
-const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
+use super::Vendor;
+use crate::formats::opennebula::FORMATS;
+use crate::model::ClusterManager;
 
 pub(super) const VENDOR: Vendor = Vendor {
     finish: |inventory, tables| {
         super::set_manager(inventory, tables, FORMATS, ClusterManager::Other);
         super::note_no_rules(inventory, tables, FORMATS);
     },
-    ..Vendor::new("OpenNebula", FORMATS)
+    ..Vendor::new(FORMATS)
 };
-
-const FORMATS: &[Format] = &[
-    Format {
-        name: "hosts of OpenNebula",
-        rows: RowKind::Hosts,
-        required: "name; hostsharetotalmem, hostsharemaxmem; hostsharetotalcpu, hostsharemaxcpu",
-        reads: &[
-            (Id, "id"),
-            (Name, "name"),
-            (Memory, "hostsharetotalmem, hostsharemaxmem"),
-            (CpuPercent, "hostsharetotalcpu, hostsharemaxcpu"),
-            (NebulaHost, "state"),
-            (Cluster, "cluster, clusterid"),
-        ],
-        memory_unit: "kib",
-        ..KVM
-    },
-    Format {
-        name: "VMs of OpenNebula",
-        rows: RowKind::Vms,
-        required: "name; templatememory; state",
-        reads: &[
-            (Id, "id"),
-            (Name, "name"),
-            (Memory, "templatememory"),
-            (Vcpus, "templatevcpu"),
-            (NebulaVm, "state"),
-            (CurrentHost, "historyrecordshistoryhostname"),
-        ],
-        memory_unit: "mib",
-        ..KVM
-    },
-];

@@ -1,91 +1,19 @@
-//! oVirt.
-//!
-//! Source: oVirt/ovirt-engine-api-model (`/api/hosts`, `/api/vms`, affinity groups).
+//! Applies oVirt's affinity groups, and protects its hosted engine.
 
-use super::{Format, Vendor};
+use super::Vendor;
 use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::headers::columns::Column::*;
-use crate::headers::header_row::RowKind;
+use crate::formats::ovirt::{FORMATS, GROUPS};
 use crate::inventory::{HostRecord, Inventory, VmRecord};
-use crate::model::{self, ClusterManager, PlatformId, RuleKind};
+use crate::model::{self, ClusterManager, RuleKind};
 use crate::transforms::rules::{self, RuleEffect};
 use crate::values::{self, states};
 
-const GROUPS: &str = "affinity groups of oVirt";
-
-const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
-
 pub(super) const VENDOR: Vendor = Vendor {
+    on_vm: read_vm,
     finish,
     rules_source: "the output of /clusters/ID/affinitygroups",
-    ..Vendor::new("oVirt", FORMATS)
+    ..Vendor::new(FORMATS)
 };
-
-const FORMATS: &[Format] = &[
-    Format {
-        name: GROUPS,
-        rows: RowKind::Rules,
-        required: "name; vmsvm, vmsruleenabled, hostsruleenabled; positive, vmsruleenabled, hostsruleenabled",
-        reads: &[
-            (Name, "name"),
-            (Cluster, "clustername, clusterid"),
-            (
-                Detail,
-                "vmsvm, vmsruleenabled, vmsrulepositive, vmsruleenforcing, positive, enforcing, \
-                 hostshost, hostsruleenabled, hostsrulepositive, hostsruleenforcing, \
-                 vmlabelsaffinitylabel, hostlabelsaffinitylabel",
-            ),
-        ],
-        ..KVM
-    },
-    Format {
-        name: "hosts of oVirt",
-        rows: RowKind::Hosts,
-        required: "name; memory; cputopologycores; cpuspeed, maxschedulingmemory, summarytotal",
-        reads: &[
-            (Id, "id"),
-            (Name, "name"),
-            (Memory, "memory"),
-            (Sockets, "cputopologysockets"),
-            (CoresPerSocket, "cputopologycores"),
-            (ThreadsPerCore, "cputopologythreads"),
-            (Clock, "cpuspeed"),
-            (HostState, "status"),
-            (Cluster, "clustername, clusterid"),
-        ],
-        memory_unit: "b",
-        ..KVM
-    },
-    Format {
-        name: "VMs of oVirt",
-        rows: RowKind::Vms,
-        required: "name; memory; cputopologycores",
-        reads: &[
-            (Id, "id"),
-            (Name, "name"),
-            (Memory, "memory"),
-            (Sockets, "cputopologysockets"),
-            (CoresPerSocket, "cputopologycores"),
-            (ThreadsPerCore, "cputopologythreads"),
-            (Power, "status"),
-            (HighlyAvailable, "highavailabilityenabled"),
-            (CurrentHost, "hostid, hostname"),
-            (PossibleOwners, "placementpolicyhostshost"),
-            (Cluster, "clustername, clusterid"),
-            (Detail, "origin"),
-        ],
-        on_vm: read_vm,
-        memory_unit: "b",
-        ..KVM
-    },
-    Format {
-        name: "clusters of oVirt",
-        rows: RowKind::Clusters,
-        required: "id; name; virtservice, threadsascores, ballooningenabled",
-        reads: &[(Id, "id"), (Name, "name")],
-        ..KVM
-    },
-];
 
 /// The hosted engine is not marked as highly available, because its own agents restart it. It then
 /// restarts the other VMs.

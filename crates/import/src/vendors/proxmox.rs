@@ -1,29 +1,19 @@
-//! Proxmox VE and Proxmox Datacenter Manager.
-//!
-//! Source: the API viewer (`/cluster/resources`, `/cluster/ha`).
+//! Reads the HA id and the CPU load of Proxmox VE guests.
 
 use super::collected::proxmox::service_id;
-use super::proxmox_cluster::{self, GROUPS, GUESTS, MANAGED, NODES, RULES, STORAGE};
-use super::{Format, Vendor};
+use super::{Vendor, proxmox_cluster};
 use crate::cells::cpu_load::set_vm_share;
 use crate::cells::mapped_table::Entry;
-use crate::headers::columns::Column::*;
-use crate::headers::header_row::RowKind;
+use crate::formats::proxmox::{FORMATS, GUESTS};
 use crate::inventory::VmRecord;
-use crate::model::PlatformId;
 
-/// The required headers of a `/cluster/resources` table.
-const RESOURCE_HEADERS: &str = "type; node; maxmem; maxcpu";
-const REMOTE_RESOURCE_HEADERS: &str = "remote; type; node; maxmem; maxcpu";
-
-/// The required headers of a single node's guest table.
-pub(super) const NODE_GUEST_HEADERS: &str =
-    "name, vmid; maxmem; cpus, maxcpu; vmid, node, maxdisk, netin";
-
-const PROXMOX: Format = Format {
-    on_vm: set_id,
-    ..Format::for_platform(PlatformId::Proxmox)
-};
+fn read_guest(entry: &Entry<'_>, record: &mut VmRecord) {
+    set_id(entry, record);
+    if entry.table().format == GUESTS {
+        let share = entry.field("cpu").and_then(|cell| cell.parse().ok());
+        set_vm_share(&mut record.vm, share);
+    }
+}
 
 /// Stores the id by which HA addresses a guest.
 fn set_id(entry: &Entry<'_>, record: &mut VmRecord) {
@@ -40,180 +30,8 @@ fn set_id(entry: &Entry<'_>, record: &mut VmRecord) {
 }
 
 pub(super) const VENDOR: Vendor = Vendor {
+    on_vm: read_guest,
     finish: proxmox_cluster::finish,
     rules_source: "the output of proxmox-ve.sh",
-    ..Vendor::new("Proxmox VE", FORMATS)
+    ..Vendor::new(FORMATS)
 };
-
-const FORMATS: &[Format] = &[
-    Format {
-        name: "nodes of Proxmox Datacenter Manager",
-        rows: RowKind::Hosts,
-        required: REMOTE_RESOURCE_HEADERS,
-        reads: &[
-            (Name, "node"),
-            (Memory, "maxmem"),
-            (Threads, "maxcpu"),
-            (HostState, "status"),
-            (Cluster, "remote"),
-        ],
-        memory_unit: "b",
-        row_filter: "type: pve-node",
-        ..PROXMOX
-    },
-    Format {
-        name: "guests of Proxmox Datacenter Manager",
-        rows: RowKind::Vms,
-        required: REMOTE_RESOURCE_HEADERS,
-        reads: &[
-            (Id, "id"),
-            (Name, "name, id"),
-            (Memory, "maxmem"),
-            (MemoryInUse, "mem"),
-            (FirstDisk, "maxdisk"),
-            (DiskUsed, "disk"),
-            (Vcpus, "maxcpu"),
-            (Power, "status"),
-            (Template, "template"),
-            (Container, "type"),
-            (CurrentHost, "node"),
-            (Cluster, "remote"),
-        ],
-        memory_unit: "b",
-        row_filter: "type: pve-qemu, pve-lxc",
-        ..PROXMOX
-    },
-    Format {
-        name: NODES,
-        rows: RowKind::Hosts,
-        required: RESOURCE_HEADERS,
-        reads: &[
-            (Name, "node"),
-            (Memory, "maxmem"),
-            (Threads, "maxcpu"),
-            (HostState, "status, hastate"),
-        ],
-        memory_unit: "b",
-        row_filter: "type: node",
-        ..PROXMOX
-    },
-    Format {
-        name: GUESTS,
-        rows: RowKind::Vms,
-        required: RESOURCE_HEADERS,
-        reads: &[
-            (Id, "id"),
-            (Name, "name, id"),
-            (Memory, "maxmem"),
-            (MemoryInUse, "mem"),
-            (FirstDisk, "maxdisk"),
-            (DiskUsed, "disk"),
-            (Vcpus, "maxcpu"),
-            (Power, "status"),
-            (Template, "template"),
-            (Container, "type"),
-            (HaState, "hastate"),
-            (CurrentHost, "node"),
-            (Detail, "cpu"),
-        ],
-        memory_unit: "b",
-        row_filter: "type: qemu, lxc",
-        on_vm: |entry, record| {
-            set_id(entry, record);
-            let share = entry.field("cpu").and_then(|cell| cell.parse().ok());
-            set_vm_share(&mut record.vm, share);
-        },
-        ..PROXMOX
-    },
-    Format {
-        name: STORAGE,
-        rows: RowKind::Storage,
-        required: "type; node; storage; shared",
-        reads: &[
-            (Name, "storage"),
-            (CurrentHost, "node"),
-            (Shared, "shared"),
-            (Content, "content"),
-        ],
-        row_filter: "type: storage",
-        ..PROXMOX
-    },
-    Format {
-        name: "guests of a node of Proxmox VE",
-        rows: RowKind::Vms,
-        required: NODE_GUEST_HEADERS,
-        reads: &[
-            (Id, "vmid"),
-            (Name, "name, vmid"),
-            (Memory, "maxmem"),
-            (MemoryInUse, "mem"),
-            (FirstDisk, "maxdisk"),
-            (DiskUsed, "disk"),
-            (Vcpus, "cpus, maxcpu"),
-            (Power, "status"),
-            (Template, "template"),
-            (Container, "type"),
-            (HaState, "hastate"),
-            (CurrentHost, "node"),
-        ],
-        memory_unit: "b",
-        ..PROXMOX
-    },
-    Format {
-        name: "status of a cluster of Proxmox VE",
-        rows: RowKind::HostFacts,
-        required: "name; nodeid; online",
-        reads: &[(Name, "name"), (Live, "online")],
-        row_filter: "type: node",
-        ..PROXMOX
-    },
-    Format {
-        name: "HA status of Proxmox VE",
-        rows: RowKind::HostFacts,
-        required: "id; node; status; timestamp",
-        reads: &[(Name, "node"), (Condition, "status")],
-        row_filter: "type: lrm",
-        ..PROXMOX
-    },
-    Format {
-        name: RULES,
-        rows: RowKind::Rules,
-        required: "rule; type; resources",
-        reads: &[
-            (Name, "rule"),
-            (RuleType, "type"),
-            (KeepTogether, "affinity"),
-            (Members, "resources"),
-            (RuleHosts, "nodes"),
-            (Strict, "strict"),
-            (Disabled, "disable"),
-        ],
-        ..PROXMOX
-    },
-    Format {
-        name: GROUPS,
-        rows: RowKind::Rules,
-        required: "group; nodes; restricted, nofailback, type, digest",
-        reads: &[
-            (Name, "group"),
-            (RuleHosts, "nodes"),
-            (Strict, "restricted"),
-        ],
-        ..PROXMOX
-    },
-    Format {
-        name: MANAGED,
-        rows: RowKind::Rules,
-        required: "sid; type, state",
-        reads: &[(Name, "group"), (HostGroup, "group"), (Members, "sid")],
-        ..PROXMOX
-    },
-    // `qm config` prints no VM ID, so it only supplements the table of all guests.
-    Format {
-        name: "qm config of Proxmox VE",
-        rows: RowKind::VmFacts,
-        required: "name; memory; cores; sockets; agent, balloon, boot, ostype, scsihw, vmgenid",
-        reads: &[(Name, "name")],
-        ..PROXMOX
-    },
-];

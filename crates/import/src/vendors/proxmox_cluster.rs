@@ -7,15 +7,9 @@ use serde_json::Value;
 use super::collected::fields::Fields;
 use super::collected::{CollectedCluster, proxmox, proxmox_storage};
 use crate::cells::mapped_table::{Entry, MappedTable};
+use crate::formats::proxmox::{GROUPS, GUESTS, MANAGED, NODES, RULES, STORAGE};
 use crate::inventory::{Inventory, VmRole};
 use crate::model::{CheckKind, NoteResult, PlatformId};
-
-pub(super) const NODES: &str = "nodes of Proxmox VE";
-pub(super) const GUESTS: &str = "guests of Proxmox VE";
-pub(super) const STORAGE: &str = "storage of Proxmox VE";
-pub(super) const RULES: &str = "HA rules of Proxmox VE";
-pub(super) const GROUPS: &str = "HA groups of Proxmox VE";
-pub(super) const MANAGED: &str = "HA resources of Proxmox VE";
 
 pub(super) fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     for guests in tables.iter().filter(|table| table.format == GUESTS) {

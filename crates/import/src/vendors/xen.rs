@@ -1,20 +1,15 @@
-//! Export formats of XenServer and XCP-ng: Xen Orchestra's objects, and full `xe` records.
-//!
-//! Sources: the types of Xen Orchestra's REST API (`/rest/v0/vms`, `/rest/v0/hosts`), and the `xe`
-//! command references of XenServer and XCP-ng.
+//! Derives host reserves and the HA state of XenServer and XCP-ng pools.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::gaps::{self, Gap};
-use super::{Format, Vendor, rows};
+use super::{Vendor, rows};
 use crate::cells::mapped_table::{Entry, MappedTable};
+use crate::formats::xen::FORMATS;
 use crate::headers::columns::Column::*;
-use crate::headers::header_row::RowKind;
 use crate::inventory::{Inventory, VmRole};
-use crate::model::{CheckKind, PlatformId};
+use crate::model::CheckKind;
 use crate::units;
-
-const XCP_NG: Format = Format::for_platform(PlatformId::XcpNg);
 
 const VM_FORMATS: [&str; 2] = ["VMs of Xen Orchestra", "xe vm-list"];
 
@@ -30,7 +25,7 @@ const GAPS: [Gap; 2] = [
 
 pub(super) const VENDOR: Vendor = Vendor {
     finish,
-    ..Vendor::new("XenServer and XCP-ng", FORMATS)
+    ..Vendor::new(FORMATS)
 };
 
 /// Reserves memory for control domains, notes missing data, and marks HA as off in each pool that
@@ -113,90 +108,3 @@ fn reserve_control_domains(inventory: &mut Inventory, tables: &[MappedTable<'_>]
         false
     });
 }
-
-const FORMATS: &[Format] = &[
-    Format {
-        name: "hosts of Xen Orchestra",
-        rows: RowKind::Hosts,
-        required: "namelabel; memorysize; cpuscores, cpuscpucount",
-        reads: &[
-            (Id, "id, uuid"),
-            (Name, "namelabel"),
-            (Memory, "memorysize"),
-            (Threads, "cpuscores, cpuscpucount"),
-            (HostState, "powerstate"),
-            (Enabled, "enabled"),
-            (Processor, "cpusmodelname"),
-            (Cluster, "poolnamelabel, pool, poolid"),
-        ],
-        memory_unit: "b",
-        row_filter: "type: host",
-        ..XCP_NG
-    },
-    Format {
-        name: "VMs of Xen Orchestra",
-        rows: RowKind::Vms,
-        required: "namelabel; memorysize; cpusnumber, cpusmax",
-        reads: &[
-            (Id, "id, uuid"),
-            (Name, "namelabel"),
-            (Memory, "memorysize"),
-            (Vcpus, "cpusnumber, cpusmax"),
-            (Power, "powerstate"),
-            (HaState, "highavailability"),
-            (Template, "isatemplate, type"),
-            (CurrentHost, "container"),
-            (PreferredOwners, "affinityhost"),
-            (Cluster, "poolnamelabel, pool, poolid"),
-        ],
-        memory_unit: "b",
-        row_filter: "type: VM, VM-template, VM-snapshot, VM-controller",
-        ..XCP_NG
-    },
-    Format {
-        name: "pools of Xen Orchestra",
-        rows: RowKind::Clusters,
-        required: "namelabel; haenabled, master, autopoweron",
-        reads: &[
-            (Id, "id, uuid"),
-            (Name, "namelabel"),
-            (HaEnabled, "haenabled"),
-        ],
-        row_filter: "type: pool",
-        ..XCP_NG
-    },
-    Format {
-        name: "xe host-list",
-        rows: RowKind::Hosts,
-        required: "namelabel; memorytotal; cpuinfocpucount, hostname",
-        reads: &[
-            (Id, "uuid"),
-            (Name, "namelabel"),
-            (Memory, "memorytotal"),
-            (Threads, "cpuinfocpucount"),
-            (Enabled, "enabled"),
-            (Live, "hostmetricslive"),
-            (Processor, "cpuinfomodelname"),
-        ],
-        memory_unit: "b",
-        ..XCP_NG
-    },
-    Format {
-        name: "xe vm-list",
-        rows: RowKind::Vms,
-        required: "namelabel; memorystaticmax; powerstate, vcpusmax",
-        reads: &[
-            (Id, "uuid"),
-            (Name, "namelabel"),
-            (Memory, "memorydynamicmax, memorystaticmax"),
-            (Vcpus, "vcpusmax, vcpusnumber"),
-            (Power, "powerstate"),
-            (HaState, "harestartpriority"),
-            (Template, "isatemplate, isasnapshot, iscontroldomain"),
-            (CurrentHost, "residenton"),
-            (PreferredOwners, "affinity"),
-        ],
-        memory_unit: "b",
-        ..XCP_NG
-    },
-];

@@ -5,8 +5,9 @@
 //!
 //! Source: `pkg/virt-controller/services/renderresources.go` in KubeVirt.
 
-use super::{NODES, VMS, instances, parse_quantity};
+use super::{instances, parse_quantity};
 use crate::cells::mapped_table::{Entry, MappedTable};
+use crate::formats::kubevirt::{NODES, VMS};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord};
 use crate::model::platform::kubevirt_overhead;

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::{ClusterHosts, HostAccess, is_connected};
-use super::{ADAPTERS, NICS, PORT_GROUPS, SWITCHES};
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::Issue;
+use crate::formats::rvtools::{ADAPTERS, NICS, PORT_GROUPS, SWITCHES};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, short_name};
 use crate::settings::EffectiveNetwork;

@@ -5,8 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::VMS;
 use crate::cells::mapped_table::MappedTable;
+use crate::formats::rvtools::VMS;
 use crate::headers::column_header::compact;
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::access::{ClusterHosts, HostAccess, is_connected};
-use super::{CD_DRIVES, DATASTORES, DISKS, VMS};
 use crate::base::problem::{Place, Problem};
 use crate::cells::mapped_table::{Entry, MappedTable};
 use crate::facts::{Issue, LOCAL_DISKS};
+use crate::formats::rvtools::{CD_DRIVES, DATASTORES, DISKS, VMS};
 use crate::headers::columns::Column;
 use crate::inventory::{Inventory, VmRecord, short_name};
 use crate::model::{CheckKind, NoteResult, StorageKind};

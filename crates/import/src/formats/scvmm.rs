@@ -2,16 +2,14 @@
 //!
 //! Source: Microsoft's cmdlet reference.
 
-use super::{Format, Vendor};
+use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
 use crate::model::PlatformId;
 
 const HYPER_V: Format = Format::for_platform(PlatformId::HyperV2022);
 
-pub(super) const VENDOR: Vendor = Vendor::new("SCVMM", FORMATS);
-
-const FORMATS: &[Format] = &[
+pub(crate) const FORMATS: &[Format] = &[
     Format {
         name: "Get-SCVMHost of SCVMM",
         rows: RowKind::Hosts,

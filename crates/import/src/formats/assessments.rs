@@ -4,13 +4,11 @@
 //! Center data import table reference” (as StratoZone writes it, too), the import templates of AWS
 //! Application Discovery Service and Migration Evaluator.
 
-use super::{Format, Vendor};
+use super::Format;
 use crate::headers::columns::Column::*;
 use crate::headers::header_row::RowKind;
 
-pub(super) const VENDOR: Vendor = Vendor::new("Migration assessment tools", FORMATS);
-
-const FORMATS: &[Format] = &[
+pub(crate) const FORMATS: &[Format] = &[
     Format {
         name: "machines that Azure Migrate has assessed",
         rows: RowKind::Vms,

@@ -1,0 +1,43 @@
+//! OpenNebula.
+//!
+//! Source: the schemas of `onehost list` and `onevm list`.
+
+use super::Format;
+use crate::headers::columns::Column::*;
+use crate::headers::header_row::RowKind;
+use crate::model::PlatformId;
+
+const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
+
+pub(crate) const FORMATS: &[Format] = &[
+    Format {
+        name: "hosts of OpenNebula",
+        rows: RowKind::Hosts,
+        required: "name; hostsharetotalmem, hostsharemaxmem; hostsharetotalcpu, hostsharemaxcpu",
+        reads: &[
+            (Id, "id"),
+            (Name, "name"),
+            (Memory, "hostsharetotalmem, hostsharemaxmem"),
+            (CpuPercent, "hostsharetotalcpu, hostsharemaxcpu"),
+            (NebulaHost, "state"),
+            (Cluster, "cluster, clusterid"),
+        ],
+        memory_unit: "kib",
+        ..KVM
+    },
+    Format {
+        name: "VMs of OpenNebula",
+        rows: RowKind::Vms,
+        required: "name; templatememory; state",
+        reads: &[
+            (Id, "id"),
+            (Name, "name"),
+            (Memory, "templatememory"),
+            (Vcpus, "templatevcpu"),
+            (NebulaVm, "state"),
+            (CurrentHost, "historyrecordshistoryhostname"),
+        ],
+        memory_unit: "mib",
+        ..KVM
+    },
+];
