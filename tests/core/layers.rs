@@ -60,22 +60,29 @@ const LAYERS: [(&str, &[&str]); 7] = [
         &[
             "progress",
             "report",
+            "cluster",
             "facts",
             "problems",
-            "options",
             "host_evidence",
-            "inventory",
             "decode",
             "headers",
+            "values",
+            "formats",
             "layout",
+            "options",
+            "inventory",
             "cells",
             "clusters",
             "transforms",
             "vendors",
+            "input",
+            "read",
             "checks",
-            "assemble",
             "pipeline",
+            "assemble",
+            "open",
             "preview",
+            "column_filter",
             "compat",
         ],
     ),
@@ -93,14 +100,7 @@ const KNOWN_UPWARD_USES: &str = include_str!("upward_uses.txt");
 
 /// The uses that close the existing cycles: the crate, the user and the used module. Do not add to
 /// this list.
-const KNOWN_CYCLES: [(&str, &str, &str); 2] = [
-    ("crates/import/src", "vendors::kubevirt", "cells::records"),
-    (
-        "crates/import/src",
-        "vendors::nutanix_collector",
-        "decode::source",
-    ),
-];
+const KNOWN_CYCLES: [(&str, &str, &str); 0] = [];
 
 /// The path of a module below the crate: `["format", "link"]`.
 type Module = Vec<String>;
@@ -337,6 +337,22 @@ fn each_module_uses_only_lower_layers() {
     violations.retain(|violation| !known.remove(violation.as_str()));
     expect_none("A module uses only the layers before it", &violations);
     assert!(known.is_empty(), "Remove from upward_uses.txt: {known:#?}");
+}
+
+/// The graph omits crate roots, so an item of `lib.rs` could hide a use of a higher layer.
+#[test]
+fn importer_uses_no_items_of_its_crate_root() {
+    const MODEL_MODULES: [&str; 4] = ["base", "model", "settings", "units"];
+    let modules = scan_crate("crates/import/src");
+    let mut violations = Vec::new();
+    for (module, file) in &modules {
+        for path in file.used.iter().chain(file.reexports.values()) {
+            if !modules.contains_key(&path[..1]) && !MODEL_MODULES.contains(&path[0].as_str()) {
+                violations.push(format!("{} uses {}", module.join("::"), path.join("::")));
+            }
+        }
+    }
+    expect_none("Import an item from its own module", &violations);
 }
 
 #[test]

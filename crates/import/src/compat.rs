@@ -1,6 +1,10 @@
 //! Deprecated method names of earlier releases. Each forwards to its replacement.
 
-use crate::{Cluster, Controls, Options, Preview, Progress};
+use crate::cluster::Cluster;
+use crate::options::Options;
+use crate::preview::draft::Preview;
+use crate::preview::form::Controls;
+use crate::progress::Progress;
 
 #[doc(hidden)]
 impl Cluster {

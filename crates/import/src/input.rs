@@ -6,9 +6,10 @@ use crate::decode::{api_responses, console, csv, json_comments, text};
 use crate::formats::is_known;
 use crate::headers::header_row::{HeaderRow, Recognized};
 use crate::layout::paging::Page;
+use crate::layout::source::{Layout, Source};
 use crate::layout::{json, labeled, nested, samples, transposed};
 use crate::progress::Progress;
-use crate::report::{Kind, Opened, into_warning, refusal};
+use crate::report::{Kind, Opened, into_warning, refusal, too_large_error, unknown_format_error};
 use crate::units::excerpt;
 use crate::values::names::UniqueNames;
 use crate::values::{DecimalSeparator, has_no_amount};
@@ -66,50 +67,6 @@ pub struct Sources {
     pub(crate) problems: Vec<Problem>,
     /// The files that are one page of a longer API response.
     pub(crate) pages: Vec<Page>,
-}
-
-/// A sheet with its file name and formatting.
-#[derive(Debug)]
-pub(crate) struct Source {
-    pub(crate) file: String,
-    pub(crate) sheet: Sheet,
-    /// The cell separator.
-    pub(crate) separator: char,
-    /// The decimal separator.
-    pub(crate) decimal: DecimalSeparator,
-    pub(crate) layout: Layout,
-}
-
-/// The origin of a sheet, which determines how its tables are delimited.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Layout {
-    /// Lines of text. Blank lines are kept as rows.
-    Text,
-    /// A workbook sheet. Blank rows appear only as gaps in the row numbers.
-    Workbook,
-    /// Records with fields, such as JSON objects. They always form one table.
-    Records,
-}
-
-impl Source {
-    /// The file and sheet names, for messages; empty if there are none.
-    pub(crate) fn location(&self) -> String {
-        /// Generic keys for the array in an API response, which are not worth showing.
-        const ENVELOPE_KEYS: [&str; 5] = ["data", "result", "results", "items", "value"];
-        let is_envelope = self.layout == Layout::Records
-            && !self.file.is_empty()
-            && ENVELOPE_KEYS.contains(&self.sheet.name.as_str());
-        let sheet = if is_envelope {
-            ""
-        } else {
-            self.sheet.name.as_str()
-        };
-        match (self.file.as_str(), sheet) {
-            (file, "") => excerpt(file),
-            ("", sheet) => excerpt(sheet),
-            (file, sheet) => format!("{}, {}", excerpt(file), excerpt(sheet)),
-        }
-    }
 }
 
 /// Detects the type of each file and decodes it. A complete plan cannot be combined with other
@@ -200,7 +157,7 @@ impl Sources {
     fn check_size(&self) -> Result<(), Problem> {
         let size: usize = self.sheets.iter().map(|source| source.sheet.size()).sum();
         if size > limits::SHEETS_BYTES {
-            Err(crate::too_large_error(limits::SHEETS_BYTES))
+            Err(too_large_error(limits::SHEETS_BYTES))
         } else {
             Ok(())
         }
@@ -227,10 +184,10 @@ fn decode_file(
     on_progress: &mut dyn FnMut(u64),
 ) -> Result<DecodedInput, Problem> {
     if bytes.len() > limits::IMPORT_BYTES {
-        return Err(crate::too_large_error(limits::IMPORT_BYTES));
+        return Err(too_large_error(limits::IMPORT_BYTES));
     }
-    if let Some(description) = crate::describe_binary(bytes) {
-        return Err(crate::unknown_format_error(description));
+    if let Some(description) = describe_binary(bytes) {
+        return Err(unknown_format_error(description));
     }
     let decoded = text::decode_text(bytes)?;
     let mut input = decode_str(name, &decoded.text, on_progress)?;
@@ -263,7 +220,7 @@ pub(crate) fn decode_str(
         ));
     }
     if text.len() > limits::IMPORT_BYTES {
-        return Err(crate::too_large_error(limits::IMPORT_BYTES));
+        return Err(too_large_error(limits::IMPORT_BYTES));
     }
     if collected::detect(text) {
         let clusters = collected::read(text)?.into_iter();
@@ -296,7 +253,7 @@ pub(crate) fn decode_str(
             let is_section = text::starts_with_ini_section(trimmed);
             decode_link(name, text, on_progress).map_err(|_| {
                 if is_section {
-                    crate::unknown_format_error("an INI-style configuration file")
+                    unknown_format_error("an INI-style configuration file")
                 } else {
                     json_comments::comment_error(text).unwrap_or(problem)
                 }
@@ -344,7 +301,7 @@ fn decode_link(
     // Reject nested links, which could recurse without limit.
     let is_link = std::str::from_utf8(&inventory).is_ok_and(link::looks_like_link);
     if is_link {
-        Err(crate::unknown_format_error("a link within a link"))
+        Err(unknown_format_error("a link within a link"))
     } else {
         decode_file(name, &inventory, on_progress)
     }
@@ -386,7 +343,7 @@ fn decode_json(name: &str, text: &str) -> Result<DecodedInput, Problem> {
     if is_object {
         plan(document::decode(text), Kind::Document)
     } else {
-        Err(crate::unknown_format_error("a JSON list"))
+        Err(unknown_format_error("a JSON list"))
     }
 }
 
@@ -427,7 +384,7 @@ fn decode_delimited(
     {
         return Err(problem);
     }
-    let unknown_format = || crate::unknown_format_error(crate::describe_text(text.trim()));
+    let unknown_format = || unknown_format_error(describe_text(text.trim()));
     let Some(first_line) = first_line else {
         return Err(unknown_format());
     };
@@ -534,4 +491,34 @@ fn plan_with_other_files_error(name: &str) -> Problem {
         ),
         "Open it separately.",
     )
+}
+
+/// Describes a binary file by its magic number. Returns `None` if there is no known one.
+fn describe_binary(bytes: &[u8]) -> Option<&'static str> {
+    const MAGIC_NUMBERS: [(&[u8], &str); 7] = [
+        (b"PK\x03\x04", "an Excel workbook or another zip archive"),
+        (b"\xd0\xcf\x11\xe0", "an old Excel workbook"),
+        (b"%PDF", "a PDF document"),
+        (b"\x89PNG", "a picture"),
+        (b"\xff\xd8\xff", "a picture"),
+        (b"\x1f\x8b", "a gzip archive"),
+        (b"\0asm", "a WebAssembly module"),
+    ];
+    let matched = MAGIC_NUMBERS
+        .iter()
+        .find(|(magic, _)| bytes.starts_with(magic));
+    matched.map(|&(_, description)| description)
+}
+
+/// Describes what an unsupported text looks like, for the error message.
+fn describe_text(text: &str) -> &'static str {
+    let first_line = text.lines().next().unwrap_or_default();
+    match text.as_bytes().first() {
+        Some(b'[') => "a JSON list",
+        Some(b'<') => "HTML or XML",
+        _ if first_line.contains([',', ';', '\t']) => {
+            "a table without host or VM columns that include memory"
+        }
+        _ => "a plain text",
+    }
 }

@@ -13,6 +13,7 @@ use crate::headers::header_row::RowKind;
 use crate::host_evidence::{CpuLoad, HostPlatform, HostTotals};
 use crate::model::{HostGroup, HostState, PlacementRule, PlatformId, VmGroup, Witness};
 use crate::problems::Problems;
+use crate::report::refusal;
 use crate::values::states::SpecialState;
 
 /// The index of each VM in an inventory, by each of its names and ids.
@@ -216,6 +217,26 @@ impl Inventory {
         let names: Vec<String> = by_id.map(|host| short_name(&host.host.name)).collect();
         referenced.extend(names);
         referenced
+    }
+
+    /// Records how many rows of a table describe something other than hosts and VMs, such as
+    /// storage.
+    pub(crate) fn record_ignored_rows(&mut self, place: String, rows: usize) {
+        if rows > 0 {
+            self.tables.push(TableRecord {
+                location: place,
+                skip_reason: "no hosts or VMs",
+                rows,
+                ..TableRecord::default()
+            });
+        }
+    }
+
+    /// Records an unreadable table. `error` applies if nothing else is imported, and `warning`
+    /// otherwise.
+    pub(crate) fn reject_table(&mut self, error: Problem, warning: Problem) {
+        self.refusal.get_or_insert(error);
+        self.problems.push(warning);
     }
 }
 

@@ -12,6 +12,7 @@ use crate::layout::{mixed, paging, platform};
 use crate::options::Options;
 use crate::problems::Problems;
 use crate::progress::{Progress, RowProgress};
+use crate::report::unknown_table_error;
 use crate::transforms::rules;
 use crate::vendors::{self, kubernetes, kubevirt, nutanix, nutanix_collector};
 
@@ -125,7 +126,7 @@ impl Inventory {
         };
         let mapped_tables = inventory.read_all(&tables, options, &mut steps);
         if tables.is_empty() {
-            inventory.refusal = Some(crate::unknown_table_error(""));
+            inventory.refusal = Some(unknown_table_error(""));
         }
         let input = PipelineInput {
             sources,

@@ -240,7 +240,7 @@ impl Problems {
     pub(crate) fn into_list(self) -> Vec<Problem> {
         let (mut shown, mut omitted) = (Vec::new(), self.dropped);
         for ReportedProblem { problem, .. } in self.grouped() {
-            let affects_check = crate::leaves_rows_out;
+            let affects_check = leaves_rows_out;
             if shown.len() < limits::PROBLEMS
                 || affects_check(&problem) && !shown.iter().any(affects_check)
             {
@@ -294,4 +294,11 @@ fn merge_group(group: &[&ReportedProblem]) -> Option<ReportedProblem> {
         merged.problem.cause = format!("{location} ({name}){more}: {finding}");
     }
     Some(merged)
+}
+
+/// Whether a problem reports that hosts, VMs or rules are missing or ambiguous, or that HA is off.
+///
+/// The plan of the affected cluster records the same in its import notes and its policy.
+pub fn leaves_rows_out(problem: &Problem) -> bool {
+    problem.code.0 == code::HA_IS_OFF || unconfirmed_check(problem.code.0).is_some()
 }

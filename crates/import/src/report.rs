@@ -6,6 +6,7 @@ use serde::Serialize;
 
 use crate::base::problem::{Place, Problem, Severity};
 use crate::model::Plan;
+use headroom_document::code;
 
 /// A plan opened from a text.
 #[derive(Debug, Clone, PartialEq)]
@@ -84,4 +85,34 @@ fn join_with_remainder(shown: &[String], total: usize) -> String {
         0 => shown.join(", "),
         more => format!("{} and {more} more", shown.join(", ")),
     }
+}
+
+pub(crate) fn unknown_table_error(location: &str) -> Problem {
+    match location {
+        "" => unknown_format_error("a table without host or VM columns that include memory"),
+        location => unknown_format_error(&format!(
+            "a table without host or VM columns that include memory ({location})"
+        )),
+    }
+}
+
+pub(crate) fn unknown_format_error(description: &str) -> Problem {
+    refusal(
+        code::UNKNOWN_KIND,
+        format!("This looks like {description}."),
+        "Open a Headroom plan file or link, a Ganeti text file, or a CSV file with a header \
+         such as “VM, vCPUs, Memory (GiB), Host”. From a spreadsheet, copy the cells or save \
+         them as CSV.",
+    )
+}
+
+pub(crate) fn too_large_error(limit: usize) -> Problem {
+    refusal(
+        code::TOO_LARGE,
+        format!(
+            "The input exceeds the limit of {limit} bytes ({} MiB).",
+            limit >> 20
+        ),
+        "Import one cluster at a time.",
+    )
 }

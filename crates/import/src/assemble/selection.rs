@@ -3,7 +3,7 @@
 use crate::base::problem::Problem;
 use crate::cluster::Cluster;
 use crate::inventory::{ClusterRecord, HostRecord, Inventory, VmRecord, VmRole};
-use crate::model::Power;
+use crate::model::{Power, Witness};
 use crate::options::{ClusterSelection, Options};
 use crate::problems::Problems;
 use crate::report::{list_names, refusal};
@@ -130,6 +130,23 @@ impl<'a> Selection<'a> {
                 "Compare them with Headroom's result for vSphere's admission control rule.",
             );
         }
+    }
+
+    /// The witness of the selected clusters, or `None` if it is not specified or they have
+    /// different ones.
+    pub(crate) fn witness(&self, inventory: &Inventory) -> Option<Witness> {
+        let selected = self.named_clusters();
+        let is_only_cluster = inventory.clusters.all.len() < 2;
+        let is_selected = |record: &&ClusterRecord| {
+            is_only_cluster
+                || selected
+                    .iter()
+                    .any(|cluster| cluster.matches_reference(&record.cluster))
+        };
+        let records = inventory.cluster_records.iter().filter(is_selected);
+        let mut witnesses = records.filter_map(|record| record.witness);
+        let first = witnesses.next()?;
+        witnesses.all(|witness| witness == first).then_some(first)
     }
 }
 

@@ -1,8 +1,9 @@
-//! Stage 4: parses cell values and turns rows into host, VM and cluster records.
+//! Accesses cells by the meaning of their column, and parses one row into a record.
 
 pub(crate) mod cpu_load;
 pub(crate) mod host_notes;
 pub(crate) mod mapped_table;
+pub(crate) mod processors;
 pub(crate) mod records;
 pub(crate) mod state_codes;
 pub(crate) mod total_rows;

@@ -1,10 +1,9 @@
 //! Parses one table row into a host, VM or cluster record.
 
-use crate::assemble::processors;
 use crate::base::problem::Problem;
 use crate::cells::mapped_table::Entry;
 use crate::cells::vm_names::vm_id;
-use crate::cells::{host_notes, state_codes, witness};
+use crate::cells::{host_notes, processors, state_codes, witness};
 use crate::cluster::ClusterName;
 use crate::facts::Origin;
 use crate::headers::column_header::{compact, folded};
@@ -413,7 +412,7 @@ fn set_priority(vm: &mut VmGroup, setting: Option<Option<Priority>>) {
 /// items of a collection.
 fn anti_affinity(entry: &Entry<'_>) -> Option<String> {
     let Some(name) = entry.text(Column::AntiAffinity) else {
-        return not_with::group_name(entry);
+        return not_with::group_name(entry.text(Column::Name)?, entry.text(Column::NotWith)?);
     };
     (!name.starts_with("System.")).then(|| name.to_owned())
 }

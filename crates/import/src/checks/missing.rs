@@ -130,6 +130,25 @@ impl Inventory {
             "Import the output of “pvesh get /cluster/resources --output-format json” instead.",
         );
     }
+
+    /// Warns about VMs that appear only in a table without memory. Tables of disks or snapshots
+    /// cause no warning, because another table lists their VMs.
+    pub(crate) fn check_vms_without_memory(&self, problems: &mut Problems) {
+        let imported = self.vms.iter().map(|record| record.vm.name.to_lowercase());
+        let imported: BTreeSet<String> = imported.collect();
+        let names: BTreeSet<&str> = self.vms_without_memory.iter().map(String::as_str).collect();
+        let is_missing = |name: &&str| !imported.contains(&name.to_lowercase());
+        let missing: Vec<&str> = names.into_iter().filter(is_missing).collect();
+        if !imported.is_empty() {
+            problems.warn_names(
+                code::INCOMPLETE,
+                &missing,
+                ("VM is", "VMs are"),
+                "listed only in a table without memory and left out",
+                "Add a memory column to that table.",
+            );
+        }
+    }
 }
 
 fn needs_flavor(record: &VmRecord) -> bool {

@@ -1,8 +1,6 @@
 //! Reports imported hosts and VMs in special states, such as offline, paused or unprotected.
 
 use crate::base::words::counted;
-use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::headers::columns::Column;
 use crate::inventory::VmRecord;
 use crate::model::{HostGroup, HostState};
 use crate::problems::Problems;
@@ -89,21 +87,6 @@ pub(crate) fn report_special_states(vms: &[&VmRecord], problems: &mut Problems) 
                 },
             );
         }
-    }
-}
-
-/// Warns if a table lists only the first disk of each guest.
-pub(crate) fn report_first_disk_only(table: &MappedTable<'_>, problems: &mut Problems) {
-    let has_first_disk = |entry: Entry<'_>| entry.decimal(Column::FirstDisk) > Some(0.0);
-    if table.entries().any(has_first_disk) {
-        problems.warn_input(
-            code::LOST_MEANING,
-            format!(
-                "{}Only the first disk of each guest is listed, so other disks are not counted.",
-                table.message_prefix()
-            ),
-            "Enter the total disk sizes before you rely on the storage results.",
-        );
     }
 }
 

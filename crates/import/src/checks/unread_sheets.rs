@@ -1,7 +1,5 @@
 //! Reports the sheets and tables that were not imported, with the reason.
 
-use std::collections::BTreeSet;
-
 use crate::base::problem::{Place, Problem, Severity};
 use crate::decode::sheet::Row;
 use crate::formats;
@@ -9,11 +7,11 @@ use crate::headers::column_header::compact;
 use crate::headers::columns::Column;
 use crate::headers::header_row::{HeaderRow, RowKind};
 use crate::headers::vocabulary::is_one_of;
-use crate::input::{Source, Sources};
+use crate::input::Sources;
 use crate::inventory::{Inventory, TableRecord};
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
-use crate::problems::Problems;
-use crate::report::{into_warning, refusal};
+use crate::layout::source::Source;
+use crate::report::refusal;
 use headroom_document::code;
 
 /// Headers of RVTools sheets about components such as disks, adapters, switches and licenses. Their
@@ -46,28 +44,6 @@ fn lists_components(headers: &Row<'_>) -> bool {
 }
 
 impl Inventory {
-    /// Reports a table without readable rows. `first_problem` is the error in its first row, if it
-    /// has rows.
-    pub(crate) fn refuse_rows(&mut self, kind: RowKind, first_problem: Option<Problem>) {
-        if let (RowKind::Vms, Some(first_problem)) = (kind, first_problem) {
-            self.problems.refuse(no_readable_vms_error(first_problem));
-        }
-        self.reject_table(no_rows_error(kind), into_warning(no_rows_error(kind)));
-    }
-
-    /// Records how many rows of a table describe something other than hosts and VMs, such as
-    /// storage.
-    pub(crate) fn record_ignored_rows(&mut self, place: String, rows: usize) {
-        if rows > 0 {
-            self.tables.push(TableRecord {
-                location: place,
-                skip_reason: "no hosts or VMs",
-                rows,
-                ..TableRecord::default()
-            });
-        }
-    }
-
     /// Records the skipped sheets. Each sheet that lacks just one column gets its own warning, and
     /// the rest share one.
     pub(crate) fn record_unread_sheets(&mut self, sources: &Sources) {
@@ -118,47 +94,6 @@ impl Inventory {
     }
 }
 
-impl Inventory {
-    /// Removes the planned or retired hosts at the ascending indices `planned`, unless their table
-    /// has no others. `table_start` is the index of that table's first host.
-    pub(crate) fn remove_planned_hosts(&mut self, table_start: usize, planned: &[usize]) {
-        if planned.is_empty() || planned.len() == self.hosts.len() - table_start {
-            return;
-        }
-        let names = planned.iter().filter_map(|&index| self.hosts.get(index));
-        let names: Vec<&str> = names.map(|host| host.host.name.as_str()).collect();
-        self.problems.warn_names(
-            code::LEFT_OUT_ROWS,
-            &names,
-            ("host is", "hosts are"),
-            "marked as planned or retired and left out",
-            "Remove the note if the host is in service.",
-        );
-        for &index in planned.iter().rev() {
-            self.hosts.remove(index);
-        }
-    }
-
-    /// Warns about VMs that appear only in a table without memory. Tables of disks or snapshots
-    /// cause no warning, because another table lists their VMs.
-    pub(crate) fn check_vms_without_memory(&self, problems: &mut Problems) {
-        let imported = self.vms.iter().map(|record| record.vm.name.to_lowercase());
-        let imported: BTreeSet<String> = imported.collect();
-        let names: BTreeSet<&str> = self.vms_without_memory.iter().map(String::as_str).collect();
-        let is_missing = |name: &&str| !imported.contains(&name.to_lowercase());
-        let missing: Vec<&str> = names.into_iter().filter(is_missing).collect();
-        if !imported.is_empty() {
-            problems.warn_names(
-                code::INCOMPLETE,
-                &missing,
-                ("VM is", "VMs are"),
-                "listed only in a table without memory and left out",
-                "Add a memory column to that table.",
-            );
-        }
-    }
-}
-
 fn missing_column_warning(source: &Source, (kind, format_name, column): NearMatch) -> Problem {
     Problem::warning(
         match kind {
@@ -192,28 +127,5 @@ fn find_near_match(source: &Source) -> Option<NearMatch> {
             Some((RowKind::Vms, "a list of VMs", "Memory (GiB)"))
         }
         None => None,
-    }
-}
-
-fn no_rows_error(kind: RowKind) -> Problem {
-    let noun = match kind {
-        RowKind::Hosts => "hosts",
-        _ => "VMs",
-    };
-    refusal(
-        code::NO_ROWS,
-        format!("The table of {noun} has no readable rows."),
-        "Give each row a name and a memory size, such as 16 GiB.",
-    )
-}
-
-/// The error for a VM table without readable rows. Importing only the hosts would make the cluster
-/// look safe.
-fn no_readable_vms_error(first_problem: Problem) -> Problem {
-    let error = no_rows_error(RowKind::Vms);
-    Problem {
-        cause: format!("{} {}", error.cause, first_problem.cause),
-        place: first_problem.place,
-        ..error
     }
 }

@@ -11,7 +11,7 @@ use crate::cluster::ClusterName;
 use crate::clusters::sections::TableSpan;
 use crate::formats;
 use crate::headers::header_row::RowKind;
-use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
+use crate::inventory::{ClusterRecord, HostRecord, Inventory, VmRecord, short_name};
 use crate::layout::split::{Table, rows_for_format};
 use crate::model::Power;
 use crate::report::list_names;
@@ -246,6 +246,19 @@ impl Inventory {
                 *cluster = ClusterName::new(name);
             }
         }
+    }
+
+    /// Copies the cluster records from `first_record` on under `name`, so that they also match a
+    /// cluster named after its file.
+    pub(crate) fn add_cluster_alias(&mut self, first_record: usize, name: &str) {
+        let aliases = self.cluster_records.iter().skip(first_record);
+        let aliases = aliases.map(|record| ClusterRecord {
+            cluster: ClusterName::new(name),
+            summary: String::new(),
+            ..record.clone()
+        });
+        let aliases: Vec<ClusterRecord> = aliases.collect();
+        self.cluster_records.extend(aliases);
     }
 }
 

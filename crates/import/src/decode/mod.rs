@@ -1,4 +1,4 @@
-//! Stage 1: turns bytes into sheets of text cells, or into a whole plan.
+//! Turns bytes into text, and delimited text into sheets of cells, without interpreting them.
 
 pub(crate) mod api_responses;
 pub(crate) mod console;

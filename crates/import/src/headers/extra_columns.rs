@@ -3,7 +3,7 @@
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::{Column, ColumnPatterns, HOST_COLUMNS};
 use crate::headers::header_row::{HeaderRow, RowKind};
-use crate::values::state_words::MAINTENANCE;
+use crate::headers::vocabulary::MAINTENANCE;
 
 impl HeaderRow {
     /// Maps the columns of a tool's export by their keys, along with any that the user added.

@@ -1,4 +1,4 @@
-//! Stage 3: determines the meaning of each column, and whether the rows are hosts or VMs.
+//! Determines the meaning of each column, and whether the rows are hosts or VMs.
 
 pub(crate) mod column_header;
 pub(crate) mod columns;

@@ -173,3 +173,8 @@ pub(crate) const WORDS: &str = "
     old: old alt alter alte altes ancien ancienne viejo vecchio oud oude;
     planned: planned soll geplant geplanter prevu prevue previsto prevista gepland;
 ";
+
+/// Stems that occur in every word for maintenance, including compounds.
+pub(crate) const MAINTENANCE: &str = "\
+    maint wartung mantenim manutenz manutenc onderhoud konserwac underhall vedligehold vedlikehold \
+    udrzb huolto karbantart mentenan bakim обслужив 维护 メンテナンス";

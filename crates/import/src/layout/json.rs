@@ -15,7 +15,7 @@ use crate::decode::csv;
 use crate::decode::record_table::{ExceededLimit, RecordTable};
 use crate::decode::sheet::Sheet;
 use crate::layout::{captions, json_cells, nested};
-use crate::report::refusal;
+use crate::report::{refusal, too_large_error};
 use headroom_document::{code, limits};
 
 /// Objects nested deeper than this are skipped. Kubernetes objects need six levels.
@@ -52,7 +52,7 @@ fn read(text: &str) -> Result<JsonTables, Problem> {
     parse(text, &abort).map_err(|error| match abort.0.get() {
         Some(ExceededLimit::Rows) => csv::too_many_rows(),
         Some(ExceededLimit::Columns) => csv::too_many_columns(),
-        Some(ExceededLimit::Bytes) => crate::too_large_error(limits::SHEETS_BYTES),
+        Some(ExceededLimit::Bytes) => too_large_error(limits::SHEETS_BYTES),
         None => refusal(
             code::UNKNOWN_KIND,
             format!("This looks like damaged or incomplete JSON: {error}."),

@@ -163,10 +163,6 @@ impl Table<'_> {
         cells.map(str::to_lowercase)
     }
 
-    pub(crate) fn has_vendor_format(&self) -> bool {
-        !formats::matching_formats(&self.header).is_empty()
-    }
-
     /// Whether there is stronger evidence that the rows are hosts than the ambiguous header
     /// “server”.
     pub(crate) fn certainly_lists_hosts(&self) -> bool {

@@ -1,4 +1,4 @@
-//! Stage 2: finds the tables in a sheet, and the rows that belong to none.
+//! Finds the tables in sheets, JSON and labeled lines, and the rows that belong to none.
 
 pub(crate) mod captions;
 pub(crate) mod json;
@@ -15,5 +15,6 @@ pub(crate) mod row_kinds;
 pub(crate) mod samples;
 pub(crate) mod side_by_side;
 pub(crate) mod skipped_ha_state;
+pub(crate) mod source;
 pub(crate) mod split;
 pub(crate) mod transposed;

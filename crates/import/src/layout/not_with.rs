@@ -5,8 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cells::mapped_table::Entry;
-use crate::headers::columns::{Column, VM_NAMES};
+use crate::headers::columns::VM_NAMES;
 use crate::headers::header_row::{Recognized, RowKind};
 use crate::layout::split::Table;
 use crate::values;
@@ -58,8 +57,8 @@ fn group_members(vm: &str, others: &str) -> BTreeSet<String> {
 
 /// The anti-affinity group of a row's VM, named after all its members. Returns `None` if the VM has
 /// no partners.
-pub(crate) fn group_name(entry: &Entry<'_>) -> Option<String> {
-    let members = group_members(entry.text(Column::Name)?, entry.text(Column::NotWith)?);
+pub(crate) fn group_name(vm: &str, others: &str) -> Option<String> {
+    let members = group_members(vm, others);
     let members: Vec<String> = members.into_iter().collect();
     (members.len() > 1).then(|| members.join(", "))
 }

@@ -3,7 +3,7 @@
 use crate::base::problem::Place;
 use crate::base::sorting::sort_by_key;
 use crate::base::words::counted;
-use crate::input::Source;
+use crate::layout::source::Source;
 use crate::problems::Problems;
 use crate::units::excerpt;
 use crate::values::ha;

@@ -15,8 +15,8 @@ use crate::formats::{self, Format, is_known};
 use crate::headers::column_header::{ColumnHeader, is_unit};
 use crate::headers::columns::split_commas;
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
-use crate::input::{Layout, Source};
 use crate::layout::orphan_rows::{OrphanRow, warn_about_orphan_rows};
+use crate::layout::source::{Layout, Source};
 use crate::layout::{captions, side_by_side};
 use crate::problems::Problems;
 use crate::units::excerpt;
@@ -452,6 +452,10 @@ impl<'a> Table<'a> {
             ),
             "If the plan needs this table, map its columns in the preview or rename them.",
         )
+    }
+
+    pub(crate) fn has_vendor_format(&self) -> bool {
+        !formats::matching_formats(&self.header).is_empty()
     }
 }
 

@@ -4,7 +4,6 @@
 use crate::assemble::current_plan::keeps_hosts;
 use crate::assemble::host_sizes;
 use crate::assemble::plan::assemble;
-use crate::assemble::target::target_inputs;
 use crate::base::problem::Problem;
 use crate::base::words::{counted, list, vms};
 use crate::headers::columns::CHOICES;
@@ -13,7 +12,7 @@ use crate::input::Sources;
 use crate::inventory::{GenericMapping, Inventory, TableRecord, VmRole};
 use crate::model::{Plan, Power};
 use crate::options::{ClusterSelection, Options};
-use crate::preview::choices::host_inputs;
+use crate::preview::choices::{host_inputs, target_inputs};
 use crate::preview::form::{Choice, Controls, Input, owned_options};
 use crate::preview::slots::{self, ReportedSlots};
 use crate::progress::Progress;

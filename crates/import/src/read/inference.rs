@@ -10,6 +10,7 @@ use crate::headers::column_header::compact;
 use crate::headers::columns::Column;
 use crate::headers::extra_columns::HA_KEYS;
 use crate::headers::header_row::RowKind;
+use crate::headers::vocabulary::MAINTENANCE;
 use crate::inventory::{AmbiguousColumn, short_name};
 use crate::layout::captions::parse_cluster_name;
 use crate::layout::platform;
@@ -19,7 +20,6 @@ use crate::options::TableMapping;
 use crate::problems::Problems;
 use crate::report::list_names;
 use crate::units::excerpt;
-use crate::values::state_words::MAINTENANCE;
 use crate::values::{self, ha, states};
 use headroom_document::code;
 

@@ -1,4 +1,5 @@
 //! Reads each table into the inventory, by its export format or its column headers.
 
 pub(crate) mod inference;
+pub(crate) mod rows;
 pub(crate) mod tables;

@@ -1,35 +1,27 @@
-//! Reads each table by its export format or its column headers, and turns its rows into records.
+//! Maps the columns of each table, and rejects the tables that lack required ones.
 
-use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
 use crate::base::problem::{Code, Problem, Severity};
-use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::cells::totals::TotalColumns;
-use crate::cells::{cpu_load, host_notes, records, state_codes, total_rows};
-use crate::checks::row_states;
+use crate::cells::mapped_table::MappedTable;
+use crate::cells::{cpu_load, records};
 use crate::clusters::files::find_file_clusters;
 use crate::clusters::sections;
-use crate::formats::{self, Format};
+use crate::formats;
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::Column;
 use crate::headers::header_row::{Recognized, RowKind};
-use crate::host_evidence::{CpuLoad, HostPlatform};
-use crate::input::Layout;
-use crate::inventory::{GenericMapping, Inventory, TableRecord, VmRecord};
+use crate::inventory::{GenericMapping, Inventory, TableRecord};
 use crate::layout::paging::has_entries;
 use crate::layout::platform;
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
+use crate::layout::source::Layout;
 use crate::layout::split::{Table, rows_for_format};
-use crate::model::{CheckKind, Power};
 use crate::options::Options;
 use crate::problems::PlanPart;
 use crate::progress::RowProgress;
 use crate::read::inference;
-use crate::report::{into_warning, list_names, refusal};
-use crate::transforms::{named_hosts, rules};
-use crate::values::states;
-use crate::vendors;
+use crate::report::{into_warning, list_names, refusal, unknown_table_error};
 use headroom_document::code;
 
 impl Inventory {
@@ -264,164 +256,6 @@ impl Inventory {
         self.fill_clusters_down((first_host, first_vm));
         self.fill_hosts_down(first_vm);
     }
-
-    /// Turns the rows of a host, VM or cluster table into records. `format` is `None` for a generic
-    /// table.
-    fn read_rows(
-        &mut self,
-        mapped: &MappedTable<'_>,
-        format: Option<&Format>,
-        steps: &mut RowProgress<'_, '_>,
-    ) {
-        let kind = mapped.kind;
-        let vendor = vendors::for_table(mapped);
-        let first_problem = self.problems.mark();
-        let initial_count = self.hosts.len() + self.vms.len();
-        row_states::report_first_disk_only(mapped, &mut self.problems);
-        let summary_rows = total_rows::find_total_rows(mapped, kind, &mut self.problems);
-        let mut first_error: Option<Problem> = None;
-        let table_number = mapped.number;
-        // A caption such as “Cluster North” precedes its hosts.
-        let mut cluster = String::new();
-        let (first_host, mut absent_hosts) = (self.hosts.len(), Vec::new());
-        let mut struck_through = Vec::new();
-        let load_columns = mapped.header.indexes_where(cpu_load::is_load_column);
-        let total_columns = LazyCell::new(|| TotalColumns::new(mapped));
-        let product_columns = LazyCell::new(|| {
-            mapped
-                .header
-                .indexes_where(|header| platform::is_platform_column(header, true))
-        });
-        for entry in mapped.entries() {
-            if let Some(cluster_name) = summary_rows.get(&entry.line()) {
-                cluster.clone_from(cluster_name);
-                continue;
-            }
-            let mark = self.problems.mark();
-            let result = match kind {
-                RowKind::Hosts => {
-                    records::parse_host(&entry, &mut self.problems).map(|mut host| {
-                        host.table_number = table_number;
-                        host.cpu_load = load_columns
-                            .iter()
-                            .find_map(|&index| CpuLoad::read(&entry, index, &host.host));
-                        host.totals = total_columns.read(&entry, host.host.memory);
-                        let format_platform = format.and_then(|format| format.platform);
-                        host.platform = HostPlatform::new(
-                            format_platform,
-                            product_columns.iter().map(|&index| entry.cell(index)),
-                        );
-                        if host.cluster.name.is_empty() {
-                            host.cluster.name.clone_from(&cluster);
-                        }
-                        if host_notes::is_absent(&entry) {
-                            absent_hosts.push(self.hosts.len());
-                        }
-                        if let Some(vendor) = vendor {
-                            (vendor.on_host)(&entry, &mut host);
-                        }
-                        self.hosts.push(host);
-                    })
-                }
-                RowKind::Vms if host_notes::is_struck_through(&entry) => {
-                    struck_through.push(entry.text_or_empty(Column::Name));
-                    Ok(())
-                }
-                RowKind::Vms => records::parse_vm(&entry, &mut self.problems).map(|mut vm| {
-                    vm.table_number = table_number;
-                    if format.is_some() {
-                        vm.vm.ids = platform_id(&vm);
-                    }
-                    if let Some(vendor) = vendor {
-                        (vendor.on_vm)(&entry, &mut vm);
-                    }
-                    rules::join_groups(&mut vm, &entry);
-                    self.vms.push(vm);
-                }),
-                RowKind::Clusters => {
-                    self.read_ha(&entry);
-                    records::parse_cluster(&entry).map(|record| self.cluster_records.push(record))
-                }
-                _ => break,
-            };
-            steps.advance();
-            if let Err(problem) = result {
-                if kind == RowKind::Hosts {
-                    self.unread_hosts
-                        .extend(named_hosts::skipped_host_placeholder(&entry, &cluster));
-                }
-                first_error.get_or_insert_with(|| problem.clone());
-                if kind == RowKind::Vms
-                    && matches!(state_codes::read_power(&entry), Ok((Power::Stopped, _)))
-                {
-                    self.problems
-                        .push_about_stopped(into_warning(problem), CheckKind::Inventory);
-                } else {
-                    self.problems.push(into_warning(problem));
-                }
-            }
-            self.problems.attribute_to_row(mark, || {
-                let mut origin = entry.origin();
-                if origin.cluster.name.is_empty() {
-                    origin.cluster.name.clone_from(&cluster);
-                }
-                (entry.text_or_empty(Column::Name), origin)
-            });
-        }
-        self.remove_planned_hosts(first_host, &absent_hosts);
-        let struck_through: Vec<&str> = struck_through.iter().map(String::as_str).collect();
-        self.problems.warn_names(
-            code::LEFT_OUT_ROWS,
-            &struck_through,
-            ("VM is", "VMs are"),
-            "struck through and left out",
-            "Remove the strikethrough to include a VM.",
-        );
-        let half = match kind {
-            RowKind::Hosts => PlanPart::Hosts,
-            RowKind::Vms => PlanPart::Vms,
-            _ => return,
-        };
-        if self.hosts.len() + self.vms.len() == initial_count {
-            self.refuse_rows(kind, first_error);
-        }
-        self.problems.attribute_to_part(first_problem, half);
-    }
-
-    /// Records the HA setting in a cluster's row.
-    fn read_ha(&mut self, entry: &Entry<'_>) {
-        if let Some(is_enabled) =
-            entry.optional(Column::HaEnabled, states::parse_bool, &mut self.problems)
-        {
-            // Without host monitoring, vSphere HA does not react to a host failure.
-            let is_unmonitored = entry
-                .field("hostmonitoring")
-                .is_some_and(|cell| cell.eq_ignore_ascii_case("disabled"));
-            self.set_ha(entry.origin(), is_enabled && !is_unmonitored);
-            if is_enabled && is_unmonitored {
-                self.problems.warn_input(
-                    code::HA_IS_OFF,
-                    "Host monitoring is disabled, so no VM restarts after a host failure."
-                        .to_owned(),
-                    "Enable host monitoring. Capacity is calculated as if it were on.",
-                );
-            }
-        }
-    }
-
-    /// Records an unreadable table. `error` applies if nothing else is imported, and `warning`
-    /// otherwise.
-    pub(crate) fn reject_table(&mut self, error: Problem, warning: Problem) {
-        self.refusal.get_or_insert(error);
-        self.problems.push(warning);
-    }
-}
-
-/// The id by which the platform's own tools address a VM. PowerCLI prefixes it with its type.
-fn platform_id(record: &VmRecord) -> Vec<String> {
-    let id = record.id.trim_start_matches("VirtualMachine-");
-    let is_known = !id.is_empty() && record.vm.count == 1;
-    is_known.then(|| id.to_owned()).into_iter().collect()
 }
 
 pub(crate) fn describe_kind(kind: RowKind) -> &'static str {
@@ -505,5 +339,5 @@ fn unrecognized_table_error(recognized: Recognized, table: &Table<'_>) -> Proble
             "Name the first column “Host” or “VM”.",
         );
     }
-    crate::unknown_table_error(&table.source.location())
+    unknown_table_error(&table.source.location())
 }

@@ -1,4 +1,4 @@
-//! Parses cell values: numbers, sizes, priorities and lists of names.
+//! Parses the text of single cells: numbers, sizes, states, priorities and names.
 
 pub(crate) mod amounts;
 pub(crate) mod ha;

@@ -3,7 +3,7 @@
 //! Words are compared in lowercase, without accents, punctuation and spaces
 //! (`column_header::compact`).
 
-use crate::headers::vocabulary::is_one_of;
+use crate::headers::vocabulary::{MAINTENANCE, is_one_of};
 
 /// The meaning of a state word for a host or a VM.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -116,11 +116,6 @@ const STATES: &[(MachineState, &str)] = &[
          ersatzserver imlager instock enstock spareserver sparehost",
     ),
 ];
-
-/// Stems that occur in every word for maintenance, including compounds.
-pub(crate) const MAINTENANCE: &str = "\
-    maint wartung mantenim manutenz manutenc onderhoud konserwac underhall vedligehold vedlikehold \
-    udrzb huolto karbantart mentenan bakim обслужив 维护 メンテナンス";
 
 /// Words that negate the following word.
 pub(crate) const NEGATIONS: &str = "not no nicht kein keine non pas nie niet nao";

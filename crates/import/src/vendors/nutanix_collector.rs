@@ -3,7 +3,7 @@
 use crate::formats;
 use crate::formats::nutanix_collector::MEMORY;
 use crate::headers::header_row::HeaderRow;
-use crate::input::Source;
+use crate::layout::source::Source;
 
 /// Whether a sheet is vmList, which repeats the VMs of vMemory without their ids and hosts.
 pub(crate) fn is_summary(sheet: &Source, sources: &[Source]) -> bool {

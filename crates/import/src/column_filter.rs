@@ -1,0 +1,45 @@
+//! Lets the workbook reader skip the sheets and columns that no stage reads.
+
+use crate::cells::{cpu_load, totals};
+use crate::checks::unread_columns;
+use crate::decode::sheet::Row;
+use crate::formats;
+use crate::headers::header_row::{HeaderRow, RowKind};
+use crate::layout::platform;
+use crate::values;
+
+/// The indexes of the columns that the importer reads under this header row. An empty vector means
+/// all columns.
+///
+/// Returns `None` if the header is not recognized, so that its sheet need not be unpacked.
+pub fn columns_read(row: &Row<'_>) -> Option<Vec<usize>> {
+    let header_row = HeaderRow::new(row);
+    let formats = formats::matching_formats(&header_row);
+    if formats.is_empty() {
+        // A generic table is useless without a size column.
+        let is_usable_table = formats::is_known(&header_row) && header_row.has_size();
+        return is_usable_table.then(Vec::new);
+    }
+    let are_hosts = formats.iter().any(|format| format.rows == RowKind::Hosts);
+    let mut indexes = header_row.indexes_where(|header| {
+        totals::is_total_column(header)
+            || cpu_load::is_load_column(header)
+            || unread_columns::is_flagged_column(header)
+            || platform::is_platform_column(header, are_hosts)
+    });
+    for format in formats {
+        let (mapping, _) = header_row.map_by_keys(format.rows, format.reads);
+        indexes.extend(mapping.into_iter().map(|(_, index)| index));
+        indexes.extend(
+            format
+                .row_filter()
+                .and_then(|(key, _)| header_row.find_key(key)),
+        );
+    }
+    Some(indexes)
+}
+
+/// Whether a row contains no number, and so may be a header row or a note.
+pub fn may_be_header_row(row: &Row<'_>) -> bool {
+    values::has_no_amount(row)
+}

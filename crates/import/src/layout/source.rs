@@ -1,0 +1,49 @@
+//! A decoded sheet with its file name and formatting.
+
+use crate::decode::sheet::Sheet;
+use crate::units::excerpt;
+use crate::values::DecimalSeparator;
+
+/// A sheet with its file name and formatting.
+#[derive(Debug)]
+pub(crate) struct Source {
+    pub(crate) file: String,
+    pub(crate) sheet: Sheet,
+    /// The cell separator.
+    pub(crate) separator: char,
+    /// The decimal separator.
+    pub(crate) decimal: DecimalSeparator,
+    pub(crate) layout: Layout,
+}
+
+/// The origin of a sheet, which determines how its tables are delimited.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Layout {
+    /// Lines of text. Blank lines are kept as rows.
+    Text,
+    /// A workbook sheet. Blank rows appear only as gaps in the row numbers.
+    Workbook,
+    /// Records with fields, such as JSON objects. They always form one table.
+    Records,
+}
+
+impl Source {
+    /// The file and sheet names, for messages; empty if there are none.
+    pub(crate) fn location(&self) -> String {
+        /// Generic keys for the array in an API response, which are not worth showing.
+        const ENVELOPE_KEYS: [&str; 5] = ["data", "result", "results", "items", "value"];
+        let is_envelope = self.layout == Layout::Records
+            && !self.file.is_empty()
+            && ENVELOPE_KEYS.contains(&self.sheet.name.as_str());
+        let sheet = if is_envelope {
+            ""
+        } else {
+            self.sheet.name.as_str()
+        };
+        match (self.file.as_str(), sheet) {
+            (file, "") => excerpt(file),
+            ("", sheet) => excerpt(sheet),
+            (file, sheet) => format!("{}, {}", excerpt(file), excerpt(sheet)),
+        }
+    }
+}

@@ -1,0 +1,242 @@
+//! Turns the rows of a mapped table into host, VM and cluster records.
+
+use std::cell::LazyCell;
+
+use crate::base::problem::Problem;
+use crate::cells::mapped_table::{Entry, MappedTable};
+use crate::cells::totals::TotalColumns;
+use crate::cells::{cpu_load, host_notes, records, state_codes, total_rows};
+use crate::formats::Format;
+use crate::headers::columns::Column;
+use crate::headers::header_row::RowKind;
+use crate::host_evidence::{CpuLoad, HostPlatform};
+use crate::inventory::{Inventory, VmRecord};
+use crate::layout::platform;
+use crate::model::{CheckKind, Power};
+use crate::problems::{PlanPart, Problems};
+use crate::progress::RowProgress;
+use crate::report::{into_warning, refusal};
+use crate::transforms::{named_hosts, rules};
+use crate::values::states;
+use crate::vendors;
+use headroom_document::code;
+
+impl Inventory {
+    /// Turns the rows of a host, VM or cluster table into records. `format` is `None` for a generic
+    /// table.
+    pub(super) fn read_rows(
+        &mut self,
+        mapped: &MappedTable<'_>,
+        format: Option<&Format>,
+        steps: &mut RowProgress<'_, '_>,
+    ) {
+        let kind = mapped.kind;
+        let vendor = vendors::for_table(mapped);
+        let first_problem = self.problems.mark();
+        let initial_count = self.hosts.len() + self.vms.len();
+        report_first_disk_only(mapped, &mut self.problems);
+        let summary_rows = total_rows::find_total_rows(mapped, kind, &mut self.problems);
+        let mut first_error: Option<Problem> = None;
+        let table_number = mapped.number;
+        // A caption such as “Cluster North” precedes its hosts.
+        let mut cluster = String::new();
+        let (first_host, mut absent_hosts) = (self.hosts.len(), Vec::new());
+        let mut struck_through = Vec::new();
+        let load_columns = mapped.header.indexes_where(cpu_load::is_load_column);
+        let total_columns = LazyCell::new(|| TotalColumns::new(mapped));
+        let product_columns = LazyCell::new(|| {
+            mapped
+                .header
+                .indexes_where(|header| platform::is_platform_column(header, true))
+        });
+        for entry in mapped.entries() {
+            if let Some(cluster_name) = summary_rows.get(&entry.line()) {
+                cluster.clone_from(cluster_name);
+                continue;
+            }
+            let mark = self.problems.mark();
+            let result = match kind {
+                RowKind::Hosts => {
+                    records::parse_host(&entry, &mut self.problems).map(|mut host| {
+                        host.table_number = table_number;
+                        host.cpu_load = load_columns
+                            .iter()
+                            .find_map(|&index| CpuLoad::read(&entry, index, &host.host));
+                        host.totals = total_columns.read(&entry, host.host.memory);
+                        let format_platform = format.and_then(|format| format.platform);
+                        host.platform = HostPlatform::new(
+                            format_platform,
+                            product_columns.iter().map(|&index| entry.cell(index)),
+                        );
+                        if host.cluster.name.is_empty() {
+                            host.cluster.name.clone_from(&cluster);
+                        }
+                        if host_notes::is_absent(&entry) {
+                            absent_hosts.push(self.hosts.len());
+                        }
+                        if let Some(vendor) = vendor {
+                            (vendor.on_host)(&entry, &mut host);
+                        }
+                        self.hosts.push(host);
+                    })
+                }
+                RowKind::Vms if host_notes::is_struck_through(&entry) => {
+                    struck_through.push(entry.text_or_empty(Column::Name));
+                    Ok(())
+                }
+                RowKind::Vms => records::parse_vm(&entry, &mut self.problems).map(|mut vm| {
+                    vm.table_number = table_number;
+                    if format.is_some() {
+                        vm.vm.ids = platform_id(&vm);
+                    }
+                    if let Some(vendor) = vendor {
+                        (vendor.on_vm)(&entry, &mut vm);
+                    }
+                    rules::join_groups(&mut vm, &entry);
+                    self.vms.push(vm);
+                }),
+                RowKind::Clusters => {
+                    self.read_ha(&entry);
+                    records::parse_cluster(&entry).map(|record| self.cluster_records.push(record))
+                }
+                _ => break,
+            };
+            steps.advance();
+            if let Err(problem) = result {
+                if kind == RowKind::Hosts {
+                    self.unread_hosts
+                        .extend(named_hosts::skipped_host_placeholder(&entry, &cluster));
+                }
+                first_error.get_or_insert_with(|| problem.clone());
+                if kind == RowKind::Vms
+                    && matches!(state_codes::read_power(&entry), Ok((Power::Stopped, _)))
+                {
+                    self.problems
+                        .push_about_stopped(into_warning(problem), CheckKind::Inventory);
+                } else {
+                    self.problems.push(into_warning(problem));
+                }
+            }
+            self.problems.attribute_to_row(mark, || {
+                let mut origin = entry.origin();
+                if origin.cluster.name.is_empty() {
+                    origin.cluster.name.clone_from(&cluster);
+                }
+                (entry.text_or_empty(Column::Name), origin)
+            });
+        }
+        self.remove_planned_hosts(first_host, &absent_hosts);
+        let struck_through: Vec<&str> = struck_through.iter().map(String::as_str).collect();
+        self.problems.warn_names(
+            code::LEFT_OUT_ROWS,
+            &struck_through,
+            ("VM is", "VMs are"),
+            "struck through and left out",
+            "Remove the strikethrough to include a VM.",
+        );
+        let half = match kind {
+            RowKind::Hosts => PlanPart::Hosts,
+            RowKind::Vms => PlanPart::Vms,
+            _ => return,
+        };
+        if self.hosts.len() + self.vms.len() == initial_count {
+            self.refuse_rows(kind, first_error);
+        }
+        self.problems.attribute_to_part(first_problem, half);
+    }
+
+    /// Records the HA setting in a cluster's row.
+    fn read_ha(&mut self, entry: &Entry<'_>) {
+        if let Some(is_enabled) =
+            entry.optional(Column::HaEnabled, states::parse_bool, &mut self.problems)
+        {
+            // Without host monitoring, vSphere HA does not react to a host failure.
+            let is_unmonitored = entry
+                .field("hostmonitoring")
+                .is_some_and(|cell| cell.eq_ignore_ascii_case("disabled"));
+            self.set_ha(entry.origin(), is_enabled && !is_unmonitored);
+            if is_enabled && is_unmonitored {
+                self.problems.warn_input(
+                    code::HA_IS_OFF,
+                    "Host monitoring is disabled, so no VM restarts after a host failure."
+                        .to_owned(),
+                    "Enable host monitoring. Capacity is calculated as if it were on.",
+                );
+            }
+        }
+    }
+
+    /// Reports a table without readable rows. `first_problem` is the error in its first row, if it
+    /// has rows.
+    fn refuse_rows(&mut self, kind: RowKind, first_problem: Option<Problem>) {
+        if let (RowKind::Vms, Some(first_problem)) = (kind, first_problem) {
+            self.problems.refuse(no_readable_vms_error(first_problem));
+        }
+        self.reject_table(no_rows_error(kind), into_warning(no_rows_error(kind)));
+    }
+
+    /// Removes the planned or retired hosts at the ascending indices `planned`, unless their table
+    /// has no others. `table_start` is the index of that table's first host.
+    fn remove_planned_hosts(&mut self, table_start: usize, planned: &[usize]) {
+        if planned.is_empty() || planned.len() == self.hosts.len() - table_start {
+            return;
+        }
+        let names = planned.iter().filter_map(|&index| self.hosts.get(index));
+        let names: Vec<&str> = names.map(|host| host.host.name.as_str()).collect();
+        self.problems.warn_names(
+            code::LEFT_OUT_ROWS,
+            &names,
+            ("host is", "hosts are"),
+            "marked as planned or retired and left out",
+            "Remove the note if the host is in service.",
+        );
+        for &index in planned.iter().rev() {
+            self.hosts.remove(index);
+        }
+    }
+}
+
+/// The id by which the platform's own tools address a VM. PowerCLI prefixes it with its type.
+fn platform_id(record: &VmRecord) -> Vec<String> {
+    let id = record.id.trim_start_matches("VirtualMachine-");
+    let is_known = !id.is_empty() && record.vm.count == 1;
+    is_known.then(|| id.to_owned()).into_iter().collect()
+}
+
+fn no_rows_error(kind: RowKind) -> Problem {
+    let noun = match kind {
+        RowKind::Hosts => "hosts",
+        _ => "VMs",
+    };
+    refusal(
+        code::NO_ROWS,
+        format!("The table of {noun} has no readable rows."),
+        "Give each row a name and a memory size, such as 16 GiB.",
+    )
+}
+
+/// The error for a VM table without readable rows. Importing only the hosts would make the cluster
+/// look safe.
+fn no_readable_vms_error(first_problem: Problem) -> Problem {
+    let error = no_rows_error(RowKind::Vms);
+    Problem {
+        cause: format!("{} {}", error.cause, first_problem.cause),
+        place: first_problem.place,
+        ..error
+    }
+}
+
+/// Warns if a table lists only the first disk of each guest.
+fn report_first_disk_only(table: &MappedTable<'_>, problems: &mut Problems) {
+    let has_first_disk = |entry: Entry<'_>| entry.decimal(Column::FirstDisk) > Some(0.0);
+    if table.entries().any(has_first_disk) {
+        problems.warn_input(
+            code::LOST_MEANING,
+            format!(
+                "{}Only the first disk of each guest is listed, so other disks are not counted.",
+                table.message_prefix()
+            ),
+            "Enter the total disk sizes before you rely on the storage results.",
+        );
+    }
+}
