@@ -235,24 +235,9 @@ fn parse_form(form: &str) -> Vec<(String, String)> {
 
 /// Decodes `+` and `%XX`. Invalid escapes are kept unchanged.
 fn percent_decode(text: &str) -> String {
-    let mut bytes = Vec::new();
-    let mut rest = text.as_bytes();
-    while let Some((&first, after)) = rest.split_first() {
-        let hex = after
-            .get(..2)
-            .and_then(|digits| std::str::from_utf8(digits).ok());
-        let byte = hex.and_then(|hex| u8::from_str_radix(hex, 16).ok());
-        rest = after;
-        bytes.push(match (first, byte) {
-            (b'%', Some(byte)) => {
-                rest = after.get(2..).unwrap_or_default();
-                byte
-            }
-            (b'+', _) => b' ',
-            (other, _) => other,
-        });
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
+    percent_encoding::percent_decode_str(&text.replace('+', " "))
+        .decode_utf8_lossy()
+        .into_owned()
 }
 
 #[cfg(test)]
