@@ -1,5 +1,6 @@
 //! Merges hosts and VMs that are listed more than once.
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 use crate::base::words::counted;
@@ -8,7 +9,8 @@ use crate::cluster::ClusterName;
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
 use crate::model::{HostGroup, VmGroup};
 use crate::report::first_few;
-use crate::units::{DiskSpace, Memory, excerpt};
+use crate::transforms::disk_rows::{DiskNames, add_disks};
+use crate::units::{Memory, excerpt};
 use crate::values::states::worse;
 use headroom_document::code;
 
@@ -92,26 +94,13 @@ fn is_same_vm(existing: &VmRecord, vm: &VmRecord) -> bool {
     is_identifiable && without_disks(existing) == without_disks(vm)
 }
 
-/// Sums the disk sizes of a VM that has one row per disk. An identical size is treated as a
-/// repeated row.
-fn add_disks(existing: &mut VmGroup, vm: &VmGroup) {
-    if existing.disk != vm.disk {
-        let sum = |first: Option<DiskSpace>, second: Option<DiskSpace>| {
-            let sum = first.unwrap_or_default().plus(second.unwrap_or_default());
-            (first.is_some() || second.is_some()).then_some(sum)
-        };
-        existing.disk_used = sum(existing.disk_used, vm.disk_used);
-        existing.disk = sum(existing.disk, vm.disk);
-    }
-}
-
 impl Inventory {
     /// Merges duplicate VMs and hosts, and warns about them. Duplicates occur if an export is
     /// opened twice or two exports overlap. Hosts match by name within the same cluster, or if no
     /// cluster is named.
     pub(crate) fn merge_duplicates(&mut self, tables: &[MappedTable<'_>]) {
         let initial_count = self.hosts.len() + self.vms.len();
-        self.merge_duplicate_vms();
+        self.merge_duplicate_vms(tables);
         self.merge_vm_tables(tables);
         let conflicts = self.merge_duplicate_hosts();
         self.warn_about_conflicts(&conflicts);
@@ -152,7 +141,8 @@ impl Inventory {
     }
 
     /// Merges the rows that one table has for the same VM.
-    fn merge_duplicate_vms(&mut self) {
+    fn merge_duplicate_vms(&mut self, tables: &[MappedTable<'_>]) {
+        let mut later_rows: BTreeMap<usize, Vec<VmRecord>> = BTreeMap::new();
         let mut first_index_by_key: BTreeMap<(usize, String), usize> = BTreeMap::new();
         let mut vms: Vec<VmRecord> = Vec::with_capacity(self.vms.len());
         for vm in std::mem::take(&mut self.vms) {
@@ -160,15 +150,20 @@ impl Inventory {
                 vm.table_number,
                 format!("{}\0{}\0{}", vm.id, vm.vm.name, cluster_key(&vm.cluster)),
             );
-            match first_index_by_key
-                .get(&key)
-                .and_then(|&index| vms.get_mut(index))
-            {
-                Some(existing) if is_same_vm(existing, &vm) => add_disks(&mut existing.vm, &vm.vm),
+            match first_index_by_key.get(&key) {
+                Some(&index) if vms.get(index).is_some_and(|first| is_same_vm(first, &vm)) => {
+                    later_rows.entry(index).or_default().push(vm);
+                }
                 _ => {
                     first_index_by_key.entry(key).or_insert(vms.len());
                     vms.push(vm);
                 }
+            }
+        }
+        let disk_names = LazyCell::new(|| DiskNames::new(tables));
+        for (index, later) in later_rows {
+            if let Some(first) = vms.get_mut(index) {
+                add_disks(first, &later, &disk_names);
             }
         }
         self.vms = vms;

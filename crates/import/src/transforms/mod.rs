@@ -1,5 +1,6 @@
 //! Steps that change the inventory after all rows are read.
 
+pub(crate) mod disk_rows;
 pub(crate) mod duplicates;
 pub(crate) mod joins;
 pub(crate) mod named_hosts;

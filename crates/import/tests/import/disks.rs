@@ -68,3 +68,19 @@ fn reads_disk_sizes_from_generic_headers() {
         &[("a", 1_572_864, 0), ("b", 0, 0)],
     );
 }
+
+#[test]
+fn totals_the_disks_of_a_vm_with_several_rows() {
+    for (header, sizes, total_gib) in [
+        ("IP address", &[10, 20, 30][..], 60),
+        ("IP address", &[20, 20, 10], 50),
+        ("IP address", &[50, 50], 50),
+        ("VMDK", &[50, 50], 100),
+    ] {
+        let mut text = format!("VM,vCPUs,Memory (GiB),Host,Disk (GB),{header}\n");
+        for (index, size) in sizes.iter().enumerate() {
+            text += &format!("a,1,4,h1,{size},device{index}\n");
+        }
+        assert_disks(&[&text], &[("a", total_gib * 1024, 0)]);
+    }
+}
