@@ -231,7 +231,7 @@ impl<'a> MappedTable<'a> {
         let min_rows = if are_hosts { 2 } else { 3 };
         cells.len() >= min_rows
             && pairs.all(|(current, next)| {
-                current.is_some() && current.map(|current| current + 1) == *next
+                next.is_some() && current.and_then(|current| current.checked_add(1)) == *next
             })
     }
 

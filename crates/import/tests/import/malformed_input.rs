@@ -255,3 +255,10 @@ fn rejects_invalid_ganeti_numbers() {
         );
     }
 }
+
+#[test]
+fn largest_count_is_not_a_row_number() {
+    let text = "Host,Memory (GiB),Cores,Count\na,64,8,4294967295\nb,64,8,1\n";
+    let opened = headroom::format::import::detect_and_open_text(text, None).expect("a host table");
+    assert_eq!(opened.plan.hosts[0].count, u32::MAX);
+}
