@@ -60,6 +60,7 @@ const LAYERS: [(&str, &[&str]); 7] = [
         &[
             "progress",
             "report",
+            "fingerprint",
             "cluster",
             "facts",
             "problems",

@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use crate::base::words::{counted, vms};
+use crate::fingerprint::fingerprint;
 use crate::model::Plan;
 use crate::units::excerpt;
 
@@ -92,12 +93,15 @@ impl Cluster {
             source: reference.source.clone(),
             hosts: 0,
             vms: 0,
-            key: fingerprint(&[
-                &(kind as u8).to_string(),
-                &normalized.name,
-                &normalized.datacenter,
-                &normalized.source,
-            ]),
+            key: fingerprint(
+                [
+                    (kind as u8).to_string().as_str(),
+                    &normalized.name,
+                    &normalized.datacenter,
+                    &normalized.source,
+                ],
+                0,
+            ),
         }
     }
 
@@ -161,15 +165,6 @@ impl Cluster {
         let is_named = self.kind != ClusterKind::Unnamed && matches(&self.name);
         is_named || matches(&self.label) || (0..3).any(|depth| matches(&self.qualified_name(depth)))
     }
-}
-
-/// 64-bit FNV-1a over texts.
-fn fingerprint(texts: &[&str]) -> String {
-    let mut hash = 0xcbf2_9ce4_8422_2325_u64;
-    for byte in texts.iter().flat_map(|text| text.bytes().chain([0])) {
-        hash = (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3);
-    }
-    format!("{hash:016x}")
 }
 
 /// The clusters of an inventory.

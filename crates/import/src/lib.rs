@@ -8,7 +8,8 @@
 //!
 //! | Module | Job |
 //! |---|---|
-//! | `progress`, `report`, `cluster`, `facts`, `problems`, `host_evidence` | Shared types. |
+//! | `progress`, `report`, `fingerprint` | Progress, results, errors and hashes. |
+//! | `cluster`, `facts`, `problems`, `host_evidence` | Clusters, and findings about them. |
 //! | `decode` | Bytes become text, and delimited text becomes sheets of cells. |
 //! | `headers` | Column headers are mapped to fields. |
 //! | `values` | The text of a cell becomes a number, a state or a name. |
@@ -41,6 +42,7 @@ mod column_filter;
 mod compat;
 mod decode;
 mod facts;
+mod fingerprint;
 mod formats;
 mod headers;
 mod host_evidence;

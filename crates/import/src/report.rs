@@ -70,17 +70,13 @@ const MAX_SHOWN: usize = 5;
 
 /// Lists the first few names and counts the rest, as in "a, b, c, d, e and 3 more".
 pub(crate) fn list_names(names: &[&str]) -> String {
-    let shown = names.iter().take(MAX_SHOWN);
-    let shown: Vec<String> = shown.map(|name| crate::units::excerpt(name)).collect();
-    join_with_remainder(&shown, names.len())
+    first_few(names.iter().map(|name| crate::units::excerpt(name)))
 }
 
 /// Like [`list_names`], for texts that are already formatted for display.
-pub(crate) fn first_few(texts: &[String]) -> String {
-    join_with_remainder(texts.get(..MAX_SHOWN).unwrap_or(texts), texts.len())
-}
-
-fn join_with_remainder(shown: &[String], total: usize) -> String {
+pub(crate) fn first_few(texts: impl ExactSizeIterator<Item = String>) -> String {
+    let total = texts.len();
+    let shown: Vec<String> = texts.take(MAX_SHOWN).collect();
     match total - shown.len() {
         0 => shown.join(", "),
         more => format!("{} and {more} more", shown.join(", ")),

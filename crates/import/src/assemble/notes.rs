@@ -110,7 +110,10 @@ fn report_by_issue<'a>(
     let mark = problems.mark();
     for ((issue, check_if_counted), subjects) in issues {
         let text = counted(subjects.len() as u64, issue.text.0, issue.text.1);
-        let cause = format!("{text}: {}.", crate::report::first_few(&subjects));
+        let cause = format!(
+            "{text}: {}.",
+            crate::report::first_few(subjects.iter().cloned())
+        );
         let problem = Problem::warning(issue.code, Place::Text, cause, issue.action);
         match check_if_counted {
             Some(check) => problems.push_about_stopped(problem, check),

@@ -14,10 +14,9 @@ use crate::inventory::{ClusterRecord, HostRecord, VmRecord, VmRole};
 use crate::layout::not_with;
 use crate::model::{HostGroup, HostState, Power, Priority, VmGroup, VmMemory};
 use crate::problems::Problems;
-use crate::settings::storage_memory::is_controller;
 use crate::units::{self, Megahertz, Memory};
 use crate::values::amounts::{read_megahertz, read_memory};
-use crate::values::names::non_empty_name;
+use crate::values::names::{is_agent_name, non_empty_name};
 use crate::values::states::{self, SpecialState};
 use crate::values::{self, ha};
 
@@ -307,15 +306,6 @@ pub(crate) fn vm_without_memory(entry: &Entry<'_>) -> Option<VmRecord> {
         table_number: entry.table().number,
         ..VmRecord::from(vm)
     })
-}
-
-/// Whether a name is that of a platform agent, which is bound to its host: a vSphere Cluster
-/// Services VM or a Nutanix storage controller.
-fn is_agent_name(name: &str) -> bool {
-    is_controller(name)
-        || ["vCLS-", "vCLS ("]
-            .iter()
-            .any(|prefix| name.starts_with(prefix))
 }
 
 /// Reads a VM's optional columns, such as its placement, rules, reservations, disks and priority.

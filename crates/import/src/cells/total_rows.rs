@@ -23,7 +23,7 @@ use crate::headers::header_row::RowKind;
 use crate::layout::captions;
 use crate::layout::labels::{Statistic, SummaryLabel, UNNAMED, is_group, parse_label};
 use crate::problems::Problems;
-use crate::report::list_names;
+use crate::report::{first_few, list_names};
 use crate::units::excerpt;
 use headroom_document::code;
 
@@ -515,18 +515,8 @@ fn report(
     ambiguous: &RowDescriptions,
     problems: &mut Problems,
 ) {
-    const MAX_SHOWN: usize = 5;
-    let summarize = |rows: &RowDescriptions| {
-        let shown = rows
-            .iter()
-            .take(MAX_SHOWN)
-            .map(|(_, description)| description.as_str());
-        let shown = shown.collect::<Vec<_>>().join(", ");
-        match rows.len().saturating_sub(MAX_SHOWN) {
-            0 => shown,
-            more => format!("{shown} and {more} more"),
-        }
-    };
+    let summarize =
+        |rows: &RowDescriptions| first_few(rows.iter().map(|(_, description)| description.clone()));
     let prefix = table.message_prefix();
     if let Some((line, _)) = skipped.first() {
         problems.warn(

@@ -4,6 +4,7 @@
 //! column. See [`column_header`](crate::headers::column_header) for *keys*, *words* and *phrases*.
 
 use crate::decode::sheet::Row;
+use crate::fingerprint::fingerprint;
 use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::{
     Column, ColumnPatterns, HOST_COLUMNS, HOST_NAMES, ONLY_HOSTS, ONLY_VMS, SERVER_NAMES,
@@ -500,15 +501,9 @@ impl HeaderRow {
         self.raw().filter(|header| !header.is_empty()).count()
     }
 
-    /// A stable hash of the headers (64-bit FNV-1a).
+    /// A stable hash of the headers.
     pub(crate) fn fingerprint(&self) -> String {
-        let mut hash = 0xcbf2_9ce4_8422_2325_u64;
-        for header in &self.headers {
-            for byte in header.raw.bytes().chain([b'|']) {
-                hash = (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3);
-            }
-        }
-        format!("{hash:016x}")
+        fingerprint(self.headers.iter().map(|header| &*header.raw), b'|')
     }
 
     /// Whether any column matches one of these comma-separated phrases.

@@ -5,6 +5,7 @@ use crate::base::sorting::sort_by_key;
 use crate::base::words::counted;
 use crate::layout::source::Source;
 use crate::problems::Problems;
+use crate::report::first_few;
 use crate::units::excerpt;
 use crate::values::ha;
 use headroom_document::code;
@@ -50,24 +51,16 @@ pub(crate) fn warn_about_orphan_rows(
     mut orphan_rows: Vec<OrphanRow>,
     problems: &mut Problems,
 ) {
-    const MAX_SHOWN: usize = 5;
     if orphan_rows.is_empty() {
         return;
     }
     sort_by_key(&mut orphan_rows, |orphan| orphan.line);
     warn_if_ha_is_off(source, &orphan_rows, problems);
-    let descriptions = orphan_rows.iter().take(MAX_SHOWN);
-    let mut descriptions = descriptions
-        .map(|orphan| format!("row {} ({})", orphan.line, orphan.excerpt))
-        .collect::<Vec<_>>()
-        .join(", ");
-    if orphan_rows.len() > MAX_SHOWN {
-        descriptions += &format!(" and {} more", orphan_rows.len() - MAX_SHOWN);
-    }
-    let location = match source.location().as_str() {
-        "" => String::new(),
-        location => format!("{location}: "),
-    };
+    let descriptions = orphan_rows
+        .iter()
+        .map(|orphan| format!("row {} ({})", orphan.line, orphan.excerpt));
+    let descriptions = first_few(descriptions);
+    let location = source.message_prefix();
     problems.warn(
         code::LEFT_OUT_ROWS,
         Place::Row(orphan_rows.first().map_or(0, |orphan| orphan.line)),

@@ -57,9 +57,8 @@ struct Series<'a> {
 
 impl<'a> Series<'a> {
     fn add_sample(&mut self, cell: &'a str) {
-        let number = cell.trim().trim_end_matches('%').trim().replace(',', ".");
-        if let Some(number) = read_decimal(&number) {
-            self.samples.push((number.to_f64(), cell.trim()));
+        if let Some(number) = parse_usage(cell) {
+            self.samples.push((number, cell.trim()));
         }
     }
 
@@ -272,4 +271,10 @@ fn summarize_timestamped_rows(sheet: &Sheet) -> Option<Sheet> {
         .map(|index| headers[*index])
         .collect();
     summary_sheet(&sheet.name, &constant_headers, servers)
+}
+
+/// Parses a usage value, which may have a decimal comma and a percent sign.
+pub(crate) fn parse_usage(cell: &str) -> Option<f64> {
+    let number = cell.trim().trim_end_matches('%').trim().replace(',', ".");
+    Some(read_decimal(&number)?.to_f64())
 }

@@ -46,4 +46,12 @@ impl Source {
             (file, sheet) => format!("{}, {}", excerpt(file), excerpt(sheet)),
         }
     }
+
+    /// The file and sheet as a message prefix, or empty if they have no name.
+    pub(crate) fn message_prefix(&self) -> String {
+        match self.location().as_str() {
+            "" => String::new(),
+            location => format!("{location}: "),
+        }
+    }
 }

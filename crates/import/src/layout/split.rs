@@ -426,14 +426,6 @@ impl<'a> Table<'a> {
         indices
     }
 
-    /// The file and sheet as a message prefix, or empty if they have no name.
-    pub(crate) fn message_prefix(&self) -> String {
-        match self.source.location().as_str() {
-            "" => String::new(),
-            location => format!("{location}: "),
-        }
-    }
-
     /// The warning that this table was skipped, which quotes its first headers.
     pub(crate) fn skipped_warning(&self) -> Problem {
         const MAX_SHOWN: usize = 6;
@@ -456,6 +448,11 @@ impl<'a> Table<'a> {
 
     pub(crate) fn has_vendor_format(&self) -> bool {
         !formats::matching_formats(&self.header).is_empty()
+    }
+
+    /// The file and sheet as a message prefix, or empty if they have no name.
+    pub(crate) fn message_prefix(&self) -> String {
+        self.source.message_prefix()
     }
 }
 

@@ -133,7 +133,7 @@ impl Inventory {
                 code::DUPLICATE_NAME,
                 format!(
                     "The tables have conflicting values for {}. The smaller values are used.",
-                    first_few(names)
+                    first_few(names.iter().cloned())
                 ),
                 "Import only the newest table.",
             );

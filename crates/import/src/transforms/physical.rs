@@ -13,12 +13,12 @@ use crate::headers::column_header::ColumnHeader;
 use crate::headers::columns::Column;
 use crate::headers::header_row::{HeaderRow, Recognized, RowKind};
 use crate::inventory::{HostRecord, Inventory, VmRecord, short_name};
-use crate::layout::samples::{CPU, FREE, MEMORY};
+use crate::layout::samples::{CPU, FREE, MEMORY, parse_usage};
 use crate::layout::split::Table;
 use crate::model::{HostGroup, Numbering, Plan, VmGroup};
 use crate::problems::Problems;
 use crate::report::list_names;
-use crate::units::{CpuRatio, Memory, excerpt, read_decimal};
+use crate::units::{CpuRatio, Memory, excerpt};
 use crate::values::amounts;
 use headroom_document::code;
 
@@ -352,17 +352,12 @@ fn has_percents(table: &Table<'_>, index: usize) -> bool {
     };
     let cells = table.rows.iter();
     let mut cells = cells.flat_map(|row| related_columns.iter().map(|index| row.cell(*index)));
-    cells.any(|cell| cell.contains('%') || parse_number(cell).is_some_and(|number| number > 1.0))
-}
-
-fn parse_number(cell: &str) -> Option<f64> {
-    let number = cell.trim().trim_end_matches('%').trim().replace(',', ".");
-    Some(read_decimal(&number)?.to_f64())
+    cells.any(|cell| cell.contains('%') || parse_usage(cell).is_some_and(|number| number > 1.0))
 }
 
 /// Parses a percentage or a fraction into a share above 0 and at most 1.
 fn parse_share(cell: &str, is_percent: bool) -> Option<f64> {
-    let share = parse_number(cell)? / if is_percent { 100.0 } else { 1.0 };
+    let share = parse_usage(cell)? / if is_percent { 100.0 } else { 1.0 };
     (share > 0.0 && share <= 1.0).then_some(share)
 }
 

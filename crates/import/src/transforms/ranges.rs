@@ -37,7 +37,7 @@ const POSSIBLE_RANGE: Issue = Issue {
 };
 
 impl Inventory {
-    /// Expands or flags name patterns in generic (non-vendor) tables, except in host tables with a
+    /// Expands or flags name patterns in generic (non-vendor) tables, except in tables with a
     /// Count column. A host that VMs reference by its exact name is a single host, regardless of
     /// its name pattern or count.
     pub(crate) fn handle_ranges(&mut self, tables: &[MappedTable<'_>], expand: bool) {
@@ -75,6 +75,7 @@ impl Inventory {
                 || tables_with_counts.contains(&record.table_number);
             (!record.is_from_tool && !is_exact).then(|| parse_pattern(&record.host.name))?
         };
+        // `is_from_tool` is also set for VMs in a table with a Count column.
         let generic_vms = self.vms.iter().filter(|record| !record.is_from_tool);
         let generic_vm_tables: BTreeSet<usize> =
             generic_vms.map(|record| record.table_number).collect();

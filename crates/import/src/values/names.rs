@@ -1,8 +1,9 @@
-//! Tracks the names used in a table and renames duplicates.
+//! Validates names, renames duplicates, and recognizes the names of platform agents.
 
 use crate::base::Lookup;
 use crate::base::problem::{Place, Problem};
 use crate::problems::Problems;
+use crate::settings::storage_memory::is_controller;
 use crate::units::excerpt;
 use headroom_document::{code, limits};
 
@@ -101,4 +102,13 @@ pub(crate) fn checked_name(name: &str, row: usize) -> Result<String, Problem> {
         cause,
         "Use a shorter name.",
     ))
+}
+
+/// Whether a name is that of a platform agent, which is bound to its host: a vSphere Cluster
+/// Services VM or a Nutanix storage controller.
+pub(crate) fn is_agent_name(name: &str) -> bool {
+    is_controller(name)
+        || ["vCLS-", "vCLS ("]
+            .iter()
+            .any(|prefix| name.starts_with(prefix))
 }

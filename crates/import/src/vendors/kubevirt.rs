@@ -86,15 +86,11 @@ fn read_node(entry: &Entry<'_>, record: &mut HostRecord) {
     }
     if let Some(cell) = entry.field("statusallocatablememory") {
         match parse_quantity(cell) {
-            Some(allocatable) => host.reserve = Some(saturating_sub(host.memory, allocatable)),
+            Some(allocatable) => host.reserve = Some(host.memory.minus(allocatable)),
             None => record.flag(&UNREADABLE_AMOUNT, cell),
         }
     }
     requests::withhold_from_node(entry, &mut record.host);
-}
-
-fn saturating_sub(amount: units::Memory, other: units::Memory) -> units::Memory {
-    units::Memory::from_kib(amount.kib().saturating_sub(other.kib()))
 }
 
 /// The rows of instances, whether or not their file also has VMs.
@@ -230,7 +226,7 @@ fn apply_huge_pages(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
             if node.field("statusallocatablememory").is_some() {
                 record.host.reserve = Some(
                     usable
-                        .fold(record.host.memory, saturating_sub)
+                        .fold(record.host.memory, units::Memory::minus)
                         .plus(pod_memory),
                 );
             }

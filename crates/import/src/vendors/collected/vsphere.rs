@@ -18,6 +18,7 @@ use crate::model::{
 };
 use crate::settings::processors::vendor;
 use crate::units::{DiskSpace, Megahertz, Memory};
+use crate::values::names::is_agent_name;
 
 /// A cluster or a standalone host, with the records that belong to it.
 #[derive(Default)]
@@ -235,9 +236,7 @@ fn read_vm(record: &Value, config: &Value) -> VmGroup {
         "highest" | "high" => vm.priority = Priority::High,
         _ => {}
     }
-    // Cluster services agents and Nutanix controllers belong to their hosts.
-    let is_controller = name.starts_with("NTNX-") && name.ends_with("-CVM");
-    if is_controller || name.starts_with("vCLS-") || name.starts_with("vCLS (") {
+    if is_agent_name(name) {
         vm.highly_available = false;
         vm.host_bound = true;
     }

@@ -274,7 +274,7 @@ impl Conflicts<'_> {
             if !conflicts.is_empty() {
                 merged.warn(
                     code::DUPLICATE_NAME,
-                    format!("The files have conflicting values, and the first of each pair is used: {}.", first_few(conflicts)),
+                    format!("The files have conflicting values, and the first of each pair is used: {}.", first_few(conflicts.iter().cloned())),
                     "Correct the table, or collect the cluster again.",
                     check,
                 );
@@ -283,7 +283,7 @@ impl Conflicts<'_> {
         if !self.between_tables.is_empty() {
             let cause = format!(
                 "The tables have conflicting values for {}.",
-                first_few(&self.between_tables)
+                first_few(self.between_tables.iter().cloned())
             );
             merged.warn(
                 code::DUPLICATE_NAME,
@@ -298,7 +298,7 @@ impl Conflicts<'_> {
                 format!(
                     "These VMs have placement rules that are not in {} and are not imported: {}.",
                     self.file,
-                    first_few(&self.rules)
+                    first_few(self.rules.iter().cloned())
                 ),
                 "Add the rules to the cluster or to the plan, or remove them from the table.",
                 Some(CheckKind::Rules),
