@@ -42,16 +42,7 @@ pub(crate) fn assemble_with(
     current: Option<&Plan>,
     include_common_problems: bool,
 ) -> Result<Opened, Problem> {
-    if let Some(refusal) = inventory.problems.refusal() {
-        return Err(refusal.clone());
-    }
-    if let (true, true, Some(refusal)) = (
-        inventory.hosts.is_empty(),
-        inventory.vms.is_empty(),
-        &inventory.refusal,
-    ) {
-        return Err(refusal.clone());
-    }
+    check_readable(inventory)?;
     let selection = Selection::new(inventory, options)?;
     let ganeti_part = inventory.ganeti_settings(&selection.cluster_names());
     let mut problems = inventory.problems.for_clusters(&selection.cluster_indexes);
@@ -91,23 +82,11 @@ pub(crate) fn assemble_with(
     if !options.name.is_empty() {
         plan.name.clone_from(&options.name);
     }
-    // Drop the notes and rules that belong to replaced hosts or VMs.
-    let halves = [
-        (PlanPart::Hosts, !keep_hosts),
-        (PlanPart::Vms, !inventory.vms.is_empty()),
-    ];
-    let imported = halves.into_iter().filter(|(_, is_imported)| *is_imported);
-    let imported: Vec<PlanPart> = imported.map(|(half, _)| half).collect();
-    let replaced = if merge_target.is_some() {
-        &[][..]
-    } else {
-        &imported
+    let replaced = match merge_target {
+        Some(_) => Vec::new(),
+        None => imported_parts(inventory, keep_hosts),
     };
-    notes::remove_outdated(&mut plan, replaced);
-    if replaced.contains(&PlanPart::Vms) {
-        plan.rules.clear();
-        plan.pacemaker = None;
-    }
+    clear_replaced(&mut plan, &replaced);
     // The HA setting of this import takes precedence. An import of both hosts and VMs does not
     // inherit the previous one.
     let was_ha_enabled = plan.policy.ha_enabled.take().filter(|_| replaced.len() < 2);
@@ -130,35 +109,12 @@ pub(crate) fn assemble_with(
     if let (true, Some(refusal)) = (plan.vms.is_empty(), &inventory.no_vms_error) {
         return Err(refusal.clone());
     }
-    let hosts = inventory.hosts.iter();
-    let all_host_names =
-        LazyCell::new(|| hosts.map(|record| short_name(&record.host.name)).collect());
-    let is_in_inventory = |host: &str| BTreeSet::contains(&all_host_names, &short_name(host));
-    resolve_host_names(
-        &mut plan,
-        &host_names,
-        &selection,
-        &is_in_inventory,
-        &mut problems,
-    );
+    resolve_host_names(&mut plan, &host_names, &selection, inventory, &mut problems);
     cpu_load::apply(&mut plan, &selection, replaced.len() == 2, &mut problems);
-    let facts = inventory.facts.iter();
-    for fact in facts.filter(|fact| fact.scope.includes_any(&selection.cluster_indexes)) {
-        (fact.edit)(&mut plan);
-    }
-    // A Pacemaker configuration describes only one cluster.
-    plan.pacemaker.take_if(|_| selection.clusters.len() > 1);
-    rules::add(&mut plan, &selection);
+    apply_facts_and_rules(&mut plan, inventory, &selection);
     report_ha(&plan, inventory, &selection, &mut problems);
     plan.policy.ha_enabled = plan.policy.ha_enabled.or(was_ha_enabled);
-    if !inventory.is_ganeti() {
-        let only_half = match import_kind(inventory) {
-            Kind::HostList => Some(PlanPart::Hosts),
-            Kind::VmList => Some(PlanPart::Vms),
-            _ => None,
-        };
-        notes::add(&mut plan, &problems, only_half);
-    }
+    add_notes(&mut plan, import_kind(inventory), &problems);
     if !include_common_problems {
         problems.remove_common(assembly_mark);
     }
@@ -169,6 +125,69 @@ pub(crate) fn assemble_with(
     if !inventory.is_ganeti() || is_host_subset {
         clear_unrestricted_owners(&mut plan);
     }
+    group_and_anonymize(&mut plan, options, &mut problems);
+    Ok(Opened {
+        plan,
+        problems: problems.into_list(),
+        kind: import_kind(inventory),
+    })
+}
+
+/// Fails if the inventory has a fatal error, or if an error left it empty.
+fn check_readable(inventory: &Inventory) -> Result<(), Problem> {
+    if let Some(refusal) = inventory.problems.refusal() {
+        return Err(refusal.clone());
+    }
+    if let (true, true, Some(refusal)) = (
+        inventory.hosts.is_empty(),
+        inventory.vms.is_empty(),
+        &inventory.refusal,
+    ) {
+        return Err(refusal.clone());
+    }
+    Ok(())
+}
+
+/// The parts of the plan that come from the inventory.
+fn imported_parts(inventory: &Inventory, keep_hosts: bool) -> Vec<PlanPart> {
+    let hosts = (!keep_hosts).then_some(PlanPart::Hosts);
+    let vms = (!inventory.vms.is_empty()).then_some(PlanPart::Vms);
+    hosts.into_iter().chain(vms).collect()
+}
+
+/// Drops the notes and rules that belong to replaced hosts or VMs.
+fn clear_replaced(plan: &mut Plan, replaced: &[PlanPart]) {
+    notes::remove_outdated(plan, replaced);
+    if replaced.contains(&PlanPart::Vms) {
+        plan.rules.clear();
+        plan.pacemaker = None;
+    }
+}
+
+/// Applies the settings and placement rules of the selected clusters.
+fn apply_facts_and_rules(plan: &mut Plan, inventory: &Inventory, selection: &Selection<'_>) {
+    let facts = inventory.facts.iter();
+    for fact in facts.filter(|fact| fact.scope.includes_any(&selection.cluster_indexes)) {
+        (fact.edit)(plan);
+    }
+    // A Pacemaker configuration describes only one cluster.
+    plan.pacemaker.take_if(|_| selection.clusters.len() > 1);
+    rules::add(plan, selection);
+}
+
+/// Stores the problems as import notes, except for a Ganeti cluster.
+fn add_notes(plan: &mut Plan, kind: Kind, problems: &Problems) {
+    let only_half = match kind {
+        Kind::Ganeti => return,
+        Kind::HostList => Some(PlanPart::Hosts),
+        Kind::VmList => Some(PlanPart::Vms),
+        _ => None,
+    };
+    notes::add(plan, problems, only_half);
+}
+
+/// Groups identical VMs and replaces names, if the options ask for it.
+fn group_and_anonymize(plan: &mut Plan, options: &Options, problems: &mut Problems) {
     if options.grouped && plan.pacemaker.is_some() {
         problems.warn_input(
             code::LOST_MEANING,
@@ -180,13 +199,8 @@ pub(crate) fn assemble_with(
         plan.vms = group_identical(std::mem::take(&mut plan.vms));
     }
     if options.new_names {
-        anonymize(&mut plan);
+        anonymize(plan);
     }
-    Ok(Opened {
-        plan,
-        problems: problems.into_list(),
-        kind: import_kind(inventory),
-    })
 }
 
 /// Warns if HA is off, or if the export does not show whether it manages any VM.
@@ -420,13 +434,12 @@ fn warn_about_assumptions(selection: &Selection<'_>, options: &Options, problems
 /// Replaces the host references of VMs with the hosts' names in the plan, and warns about
 /// unresolved ones.
 ///
-/// A VM on a host that is not in the plan is kept, without a current host. `is_in_inventory` tests
-/// whether any cluster has the host.
+/// A VM on a host that is not in the plan is kept, without a current host.
 fn resolve_host_names(
     plan: &mut Plan,
     host_names: &HostNames,
     selection: &Selection<'_>,
-    is_in_inventory: &dyn Fn(&str) -> bool,
+    inventory: &Inventory,
     problems: &mut Problems,
 ) {
     if plan.hosts.is_empty() {
@@ -460,6 +473,10 @@ fn resolve_host_names(
         resolve_all(&mut vm.copies_on, &resolve);
         resolve_all(&mut vm.storage_hosts, &resolve);
     }
+    let hosts = inventory.hosts.iter();
+    let all_host_names =
+        LazyCell::new(|| hosts.map(|record| short_name(&record.host.name)).collect());
+    let is_in_inventory = |host: &str| BTreeSet::contains(&all_host_names, &short_name(host));
     let mut by_reason: BTreeMap<&str, Vec<(String, u32, usize)>> = BTreeMap::new();
     for (host, (count, line)) in unresolved {
         let reason = if host_names.is_ambiguous(&host) {

@@ -79,10 +79,7 @@ fn tables_in<'a>(
 ) -> Vec<Table<'a>> {
     let mut tables: Vec<Table> = Vec::new();
     let (mut after_blank, mut previous_line) = (true, 0);
-    // Context from the sheet name or the latest caption, which applies to the next table.
-    let (mut cluster, mut caption) = (String::new(), String::new());
-    let (mut kind, mut host) = (captions::parse_row_kind(&source.sheet.name), String::new());
-    let mut is_planned = captions::is_planned_or_retired(&source.sheet.name);
+    let mut context = CaptionContext::new(&source.sheet.name);
     for row in source.sheet.rows().map(|row| row.slice(columns)) {
         if row.is_blank() || row.is_horizontal_rule() {
             after_blank = true;
@@ -120,29 +117,7 @@ fn tables_in<'a>(
                 excerpt: "the titles again".to_owned(),
             }),
             (RowRole::Header(header), _) => {
-                // Consume the pending caption context. This row may itself be the next caption.
-                cluster = captions::cluster(&header).unwrap_or(cluster);
-                let caption_kind = kind.take();
-                kind = captions::row_kind(&header);
-                let caption_host = std::mem::replace(&mut host, captions::host(&header));
-                let caption_text = captions::single_cell(&header);
-                is_planned = caption_text.map_or(is_planned, captions::is_planned_or_retired);
-                let previous_caption =
-                    std::mem::replace(&mut caption, caption_text.unwrap_or_default().to_owned());
-                tables.push(Table {
-                    source,
-                    header,
-                    rows: Vec::new(),
-                    line: row.line(),
-                    follows_table: false,
-                    row_kind: caption_kind,
-                    cluster: cluster.clone(),
-                    caption: previous_caption,
-                    subheadings: Vec::new(),
-                    host: caption_host,
-                    is_planned,
-                    read_elsewhere: Vec::new(),
-                });
+                tables.push(context.start_table(source, header, row.line()))
             }
             (_, None) => {}
         }
@@ -151,6 +126,49 @@ fn tables_in<'a>(
         orphan_rows.extend(table.extract_subheadings());
     }
     tables
+}
+
+/// Values from the sheet name or the latest caption, for the fields of the next [`Table`].
+#[derive(Default)]
+struct CaptionContext {
+    row_kind: Option<RowKind>,
+    cluster: String,
+    caption: String,
+    host: String,
+    is_planned: bool,
+}
+
+impl CaptionContext {
+    fn new(sheet_name: &str) -> CaptionContext {
+        CaptionContext {
+            row_kind: captions::parse_row_kind(sheet_name),
+            is_planned: captions::is_planned_or_retired(sheet_name),
+            ..CaptionContext::default()
+        }
+    }
+
+    /// Starts a table in this context. Its header may itself be the caption of the next table.
+    fn start_table<'a>(&mut self, source: &'a Source, header: HeaderRow, line: usize) -> Table<'a> {
+        if let Some(cluster) = captions::cluster(&header) {
+            self.cluster = cluster;
+        }
+        let caption = captions::single_cell(&header);
+        self.is_planned = caption.map_or(self.is_planned, captions::is_planned_or_retired);
+        Table {
+            row_kind: std::mem::replace(&mut self.row_kind, captions::row_kind(&header)),
+            cluster: self.cluster.clone(),
+            caption: std::mem::replace(&mut self.caption, caption.unwrap_or_default().to_owned()),
+            host: std::mem::replace(&mut self.host, captions::host(&header)),
+            is_planned: self.is_planned,
+            source,
+            header,
+            line,
+            rows: Vec::new(),
+            follows_table: false,
+            subheadings: Vec::new(),
+            read_elsewhere: Vec::new(),
+        }
+    }
 }
 
 /// How a row relates to the table above it.

@@ -1,6 +1,6 @@
 //! Turns the rows of a mapped table into host, VM and cluster records.
 
-use std::cell::LazyCell;
+use std::cell::OnceCell;
 
 use crate::base::problem::Problem;
 use crate::cells::mapped_table::{Entry, MappedTable};
@@ -10,7 +10,7 @@ use crate::formats::Format;
 use crate::headers::columns::Column;
 use crate::headers::header_row::RowKind;
 use crate::host_evidence::{CpuLoad, HostPlatform};
-use crate::inventory::{Inventory, VmRecord};
+use crate::inventory::{HostRecord, Inventory, VmRecord};
 use crate::layout::platform;
 use crate::model::{CheckKind, Power};
 use crate::problems::{PlanPart, Problems};
@@ -18,8 +18,81 @@ use crate::progress::RowProgress;
 use crate::report::{into_warning, refusal};
 use crate::transforms::{named_hosts, rules};
 use crate::values::states;
-use crate::vendors;
+use crate::vendors::{self, Vendor};
 use headroom_document::code;
+
+/// Parses the hosts or VMs of one table, with the steps of its vendor.
+struct RowParser<'a> {
+    format: Option<&'a Format>,
+    vendor: Option<&'static Vendor>,
+    /// Found when the first host is read.
+    host_columns: OnceCell<HostColumns>,
+}
+
+/// The columns of a host table that describe the cluster rather than the host's size.
+struct HostColumns {
+    cpu_load: Vec<usize>,
+    totals: TotalColumns,
+    product: Vec<usize>,
+}
+
+impl<'a> RowParser<'a> {
+    fn new(table: &MappedTable<'_>, format: Option<&'a Format>) -> RowParser<'a> {
+        RowParser {
+            format,
+            vendor: vendors::for_table(table),
+            host_columns: OnceCell::new(),
+        }
+    }
+
+    /// Parses a host, which is in `default_cluster` unless its row names one.
+    fn host(
+        &self,
+        entry: &Entry<'_>,
+        default_cluster: &str,
+        problems: &mut Problems,
+    ) -> Result<HostRecord, Problem> {
+        let mut record = records::parse_host(entry, problems)?;
+        let table = entry.table();
+        let columns = self.host_columns.get_or_init(|| HostColumns {
+            cpu_load: table.header.indexes_where(cpu_load::is_load_column),
+            totals: TotalColumns::new(table),
+            product: table
+                .header
+                .indexes_where(|header| platform::is_platform_column(header, true)),
+        });
+        record.table_number = table.number;
+        record.cpu_load = columns
+            .cpu_load
+            .iter()
+            .find_map(|&index| CpuLoad::read(entry, index, &record.host));
+        record.totals = columns.totals.read(entry, record.host.memory);
+        record.platform = HostPlatform::new(
+            self.format.and_then(|format| format.platform),
+            columns.product.iter().map(|&index| entry.cell(index)),
+        );
+        if record.cluster.name.is_empty() {
+            default_cluster.clone_into(&mut record.cluster.name);
+        }
+        if let Some(vendor) = self.vendor {
+            (vendor.on_host)(entry, &mut record);
+        }
+        Ok(record)
+    }
+
+    fn vm(&self, entry: &Entry<'_>, problems: &mut Problems) -> Result<VmRecord, Problem> {
+        let mut record = records::parse_vm(entry, problems)?;
+        record.table_number = entry.table().number;
+        if self.format.is_some() {
+            record.vm.ids = platform_id(&record);
+        }
+        if let Some(vendor) = self.vendor {
+            (vendor.on_vm)(entry, &mut record);
+        }
+        rules::join_groups(&mut record, entry);
+        Ok(record)
+    }
+}
 
 impl Inventory {
     /// Turns the rows of a host, VM or cluster table into records. `format` is `None` for a generic
@@ -31,24 +104,16 @@ impl Inventory {
         steps: &mut RowProgress<'_, '_>,
     ) {
         let kind = mapped.kind;
-        let vendor = vendors::for_table(mapped);
         let first_problem = self.problems.mark();
         let initial_count = self.hosts.len() + self.vms.len();
         report_first_disk_only(mapped, &mut self.problems);
         let summary_rows = total_rows::find_total_rows(mapped, kind, &mut self.problems);
         let mut first_error: Option<Problem> = None;
-        let table_number = mapped.number;
         // A caption such as “Cluster North” precedes its hosts.
         let mut cluster = String::new();
         let (first_host, mut absent_hosts) = (self.hosts.len(), Vec::new());
         let mut struck_through = Vec::new();
-        let load_columns = mapped.header.indexes_where(cpu_load::is_load_column);
-        let total_columns = LazyCell::new(|| TotalColumns::new(mapped));
-        let product_columns = LazyCell::new(|| {
-            mapped
-                .header
-                .indexes_where(|header| platform::is_platform_column(header, true))
-        });
+        let parser = RowParser::new(mapped, format);
         for entry in mapped.entries() {
             if let Some(cluster_name) = summary_rows.get(&entry.line()) {
                 cluster.clone_from(cluster_name);
@@ -56,45 +121,21 @@ impl Inventory {
             }
             let mark = self.problems.mark();
             let result = match kind {
-                RowKind::Hosts => {
-                    records::parse_host(&entry, &mut self.problems).map(|mut host| {
-                        host.table_number = table_number;
-                        host.cpu_load = load_columns
-                            .iter()
-                            .find_map(|&index| CpuLoad::read(&entry, index, &host.host));
-                        host.totals = total_columns.read(&entry, host.host.memory);
-                        let format_platform = format.and_then(|format| format.platform);
-                        host.platform = HostPlatform::new(
-                            format_platform,
-                            product_columns.iter().map(|&index| entry.cell(index)),
-                        );
-                        if host.cluster.name.is_empty() {
-                            host.cluster.name.clone_from(&cluster);
-                        }
+                RowKind::Hosts => parser
+                    .host(&entry, &cluster, &mut self.problems)
+                    .map(|host| {
                         if host_notes::is_absent(&entry) {
                             absent_hosts.push(self.hosts.len());
                         }
-                        if let Some(vendor) = vendor {
-                            (vendor.on_host)(&entry, &mut host);
-                        }
                         self.hosts.push(host);
-                    })
-                }
+                    }),
                 RowKind::Vms if host_notes::is_struck_through(&entry) => {
                     struck_through.push(entry.text_or_empty(Column::Name));
                     Ok(())
                 }
-                RowKind::Vms => records::parse_vm(&entry, &mut self.problems).map(|mut vm| {
-                    vm.table_number = table_number;
-                    if format.is_some() {
-                        vm.vm.ids = platform_id(&vm);
-                    }
-                    if let Some(vendor) = vendor {
-                        (vendor.on_vm)(&entry, &mut vm);
-                    }
-                    rules::join_groups(&mut vm, &entry);
-                    self.vms.push(vm);
-                }),
+                RowKind::Vms => parser
+                    .vm(&entry, &mut self.problems)
+                    .map(|vm| self.vms.push(vm)),
                 RowKind::Clusters => {
                     self.read_ha(&entry);
                     records::parse_cluster(&entry).map(|record| self.cluster_records.push(record))
@@ -103,19 +144,8 @@ impl Inventory {
             };
             steps.advance();
             if let Err(problem) = result {
-                if kind == RowKind::Hosts {
-                    self.unread_hosts
-                        .extend(named_hosts::skipped_host_placeholder(&entry, &cluster));
-                }
                 first_error.get_or_insert_with(|| problem.clone());
-                if kind == RowKind::Vms
-                    && matches!(state_codes::read_power(&entry), Ok((Power::Stopped, _)))
-                {
-                    self.problems
-                        .push_about_stopped(into_warning(problem), CheckKind::Inventory);
-                } else {
-                    self.problems.push(into_warning(problem));
-                }
+                self.skip_row(&entry, &cluster, problem);
             }
             self.problems.attribute_to_row(mark, || {
                 let mut origin = entry.origin();
@@ -143,6 +173,22 @@ impl Inventory {
             self.refuse_rows(kind, first_error);
         }
         self.problems.attribute_to_part(first_problem, half);
+    }
+
+    /// Reports an unreadable row. `cluster` is from the caption above it.
+    fn skip_row(&mut self, entry: &Entry<'_>, cluster: &str, problem: Problem) {
+        let kind = entry.table().kind;
+        if kind == RowKind::Hosts {
+            self.unread_hosts
+                .extend(named_hosts::skipped_host_placeholder(entry, cluster));
+        }
+        if kind == RowKind::Vms && matches!(state_codes::read_power(entry), Ok((Power::Stopped, _)))
+        {
+            self.problems
+                .push_about_stopped(into_warning(problem), CheckKind::Inventory);
+        } else {
+            self.problems.push(into_warning(problem));
+        }
     }
 
     /// Records the HA setting in a cluster's row.

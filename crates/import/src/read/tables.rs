@@ -17,7 +17,7 @@ use crate::layout::platform;
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
 use crate::layout::source::Layout;
 use crate::layout::split::{Table, rows_for_format};
-use crate::options::Options;
+use crate::options::{Options, TableMapping};
 use crate::problems::PlanPart;
 use crate::progress::RowProgress;
 use crate::read::inference;
@@ -142,6 +142,54 @@ impl Inventory {
             (None, Recognized::As(kind)) => Some(kind),
             (None, _) => None,
         };
+        let (mapping, ignored) = self.map_generic_columns(table, kind, choice);
+        self.tables.push(TableRecord {
+            location: table.source.location(),
+            description: kind.map_or(String::new(), |kind| describe_kind(kind).to_owned()),
+            rows: table.rows.len(),
+            ignored: ignored.iter().map(|header| (*header).to_owned()).collect(),
+            mapping: Some(GenericMapping {
+                fingerprint,
+                is_recognized: matches!(recognized, Recognized::As(_)) || table.follows_table,
+                kind,
+                columns: inference::preview_columns(table, &mapping),
+            }),
+            ..TableRecord::default()
+        });
+        // A table with an unknown row kind is skipped, with a warning unless the user chose that.
+        let Some(kind) = kind else {
+            if choice.is_none() {
+                self.reject_unrecognized_table(table, recognized);
+            }
+            return;
+        };
+        if !ignored.is_empty() {
+            self.problems.warn_input(
+                code::IGNORED_COLUMNS,
+                format!("These columns are ignored: {}.", list_names(&ignored)),
+                "If a column contains data that the plan needs, rename it.",
+            );
+        }
+        let body = table.body(table.rows.clone());
+        let mut mapped = MappedTable::new(
+            &table.header,
+            (kind, ""),
+            mapping,
+            "",
+            body,
+            &mut self.problems,
+        );
+        mapped.number = self.tables.len();
+        self.read_generic_rows(mapped, mapped_tables, steps);
+    }
+
+    /// Returns the meaning and index of each mapped column, and the headers of the ignored ones.
+    fn map_generic_columns<'a>(
+        &mut self,
+        table: &'a Table<'a>,
+        kind: Option<RowKind>,
+        choice: Option<&TableMapping>,
+    ) -> (Vec<(Column, usize)>, Vec<&'a str>) {
         let (mut mapping, mut ignored) = inference::map_columns(table, kind, choice);
         let names_platform = |header: &str| platform::column_names_platform(table, header);
         ignored.retain(|header| !(table.is_read_elsewhere(header) || names_platform(header)));
@@ -164,57 +212,36 @@ impl Inventory {
             inference::warn_about_total_memory(table, &mapping, &mut self.problems);
             inference::warn_about_non_hypervisors(table, &mut self.problems);
         }
-        self.tables.push(TableRecord {
-            location: table.source.location(),
-            description: kind.map_or(String::new(), |kind| describe_kind(kind).to_owned()),
-            rows: table.rows.len(),
-            ignored: ignored.iter().map(|header| (*header).to_owned()).collect(),
-            mapping: Some(GenericMapping {
-                fingerprint,
-                is_recognized: matches!(recognized, Recognized::As(_)) || table.follows_table,
-                kind,
-                columns: inference::preview_columns(table, &mapping),
-            }),
-            ..TableRecord::default()
-        });
-        // A table with an unknown row kind is skipped, with a warning unless the user chose that.
-        let Some(kind) = kind else {
-            if choice.is_none() {
-                self.no_vms_error = self
-                    .no_vms_error
-                    .take()
-                    .or_else(|| table.unrecognized_vms_error());
-                let warning = if table.may_list_more_vms() {
-                    // The skipped rows may be VMs, so the results may not cover the whole cluster.
-                    Problem {
-                        code: Code(code::INCOMPLETE),
-                        ..table.skipped_warning()
-                    }
-                } else {
-                    table.skipped_warning()
-                };
-                note_skipped_ha_state(&table.header, &table.source.location(), &mut self.problems);
-                self.reject_table(unrecognized_table_error(recognized, table), warning);
+        (mapping, ignored)
+    }
+
+    /// Reports a table whose rows are not known to be hosts or VMs.
+    fn reject_unrecognized_table(&mut self, table: &Table<'_>, recognized: Recognized) {
+        self.no_vms_error = self
+            .no_vms_error
+            .take()
+            .or_else(|| table.unrecognized_vms_error());
+        let warning = if table.may_list_more_vms() {
+            // The skipped rows may be VMs, so the results may not cover the whole cluster.
+            Problem {
+                code: Code(code::INCOMPLETE),
+                ..table.skipped_warning()
             }
-            return;
+        } else {
+            table.skipped_warning()
         };
-        if !ignored.is_empty() {
-            self.problems.warn_input(
-                code::IGNORED_COLUMNS,
-                format!("These columns are ignored: {}.", list_names(&ignored)),
-                "If a column contains data that the plan needs, rename it.",
-            );
-        }
-        let body = table.body(table.rows.clone());
-        let mut mapped = MappedTable::new(
-            &table.header,
-            (kind, ""),
-            mapping,
-            "",
-            body,
-            &mut self.problems,
-        );
-        mapped.number = self.tables.len();
+        note_skipped_ha_state(&table.header, &table.source.location(), &mut self.problems);
+        self.reject_table(unrecognized_table_error(recognized, table), warning);
+    }
+
+    /// Reads the rows of a generic table, if it has the required columns.
+    fn read_generic_rows<'a>(
+        &mut self,
+        mut mapped: MappedTable<'a>,
+        mapped_tables: &mut Vec<MappedTable<'a>>,
+        steps: &mut RowProgress<'_, '_>,
+    ) {
+        let kind = mapped.kind;
         let mark = self.problems.mark();
         match check_required_columns(&mapped, kind) {
             Some(problem) if kind == RowKind::Hosts && has_only_host_states(&mapped) => {

@@ -75,67 +75,20 @@ impl PeakUsage {
 impl Inventory {
     /// Converts servers with peak usage into VMs, if the inventory has no VMs.
     pub(crate) fn virtualize_physical_servers(&mut self, tables: &[Table<'_>]) {
-        let server_tables = || {
-            let hosts = tables
-                .iter()
-                .filter(|table| table.recognized() == Recognized::As(RowKind::Hosts));
-            hosts.filter(|table| formats::matching_formats(&table.header).is_empty())
-        };
         if !self.vms.is_empty() || self.hosts.is_empty() {
             return;
         }
-        let mut peaks: BTreeMap<String, PeakUsage> = server_tables().flat_map(read_peaks).collect();
+        let peaks: BTreeMap<String, PeakUsage> =
+            server_tables(tables).flat_map(read_peaks).collect();
         let peak_of = |server: &HostRecord| peaks.get(&short_name(&server.host.name)).copied();
         // “Max. memory” may be the installed maximum, because real usage is not 100% everywhere.
         let is_partly_used = |server: &HostRecord| {
             peak_of(server).is_some_and(|peak| peak.is_below_capacity(&server.host))
         };
         if !self.hosts.iter().any(is_partly_used) {
-            peaks.clear();
+            return self.warn_about_missing_peaks(tables);
         }
-        let is_average = |header: &ColumnHeader| {
-            header.has_part(AVERAGE) && (header.has_part(CPU) || header.has_part(MEMORY))
-        };
-        if peaks.is_empty() {
-            let is_physical = |header: &ColumnHeader| header.has_part(PHYSICAL);
-            let has_header = |matches_header: &dyn Fn(&ColumnHeader) -> bool| {
-                server_tables().any(|table| !table.header.indexes_where(matches_header).is_empty())
-            };
-            if has_header(&is_average) {
-                self.problems.warn_input(
-                    code::PHYSICAL_SERVERS,
-                    "The table has only the average usage of the servers. VMs sized by \
-                     averages would be too small at peak load."
-                        .to_owned(),
-                    "To size these servers as VMs, add their peak or 95th percentile usage in \
-                     the columns “CPU peak %” and “Memory peak %”.",
-                );
-            } else if has_header(&is_physical) {
-                self.problems.warn_input(
-                    code::PHYSICAL_SERVERS,
-                    "The table lists physical servers without usage data, so they are imported \
-                     as hosts."
-                        .to_owned(),
-                    "To size these servers as VMs, add their peak or 95th percentile usage in \
-                     the columns “CPU peak %” and “Memory peak %”.",
-                );
-            }
-            return;
-        }
-        let usage_headers: BTreeSet<String> = server_tables().flat_map(peak_headers).collect();
-        let usage_headers: Vec<&str> = usage_headers.iter().map(String::as_str).collect();
-        // These warnings no longer apply, because the rows are not hosts and their usage columns
-        // are read.
-        self.problems
-            .withdraw(&[code::DOUBTFUL_HOST, code::IGNORED_COLUMNS]);
-        let is_sized = |host: &HostGroup| host.memory > Memory::ZERO && host.cores > 0;
-        let sized = self.hosts.iter().filter(|server| is_sized(&server.host));
-        let sized: BTreeSet<String> = sized.map(|server| short_name(&server.host.name)).collect();
-        let are_servers = |table: &Table<'_>| table.recognized() == Recognized::As(RowKind::Hosts);
-        if tables.iter().all(are_servers) && peaks.keys().all(|name| sized.contains(name)) {
-            // The usage table needs no size columns, because another table has them.
-            self.problems.withdraw(&[code::MISSING_COLUMN]);
-        }
+        self.withdraw_host_warnings(tables, &peaks);
         let (servers, others): (Vec<HostRecord>, Vec<HostRecord>) = std::mem::take(&mut self.hosts)
             .into_iter()
             .partition(|host| peaks.contains_key(&short_name(&host.host.name)));
@@ -148,9 +101,9 @@ impl Inventory {
         self.vms = vms.collect();
         self.hosts = others;
         self.has_peaks = servers.iter().any(|server| peak(server).cpu.is_some());
-        let usage_header = |resource: usize| {
-            let mut headers = server_tables().filter_map(|table| {
-                let index = peak_columns(&table.header)[resource]?;
+        let usage_header = |resource: &str| {
+            let mut headers = server_tables(tables).filter_map(|table| {
+                let index = peak_column(&table.header, resource)?;
                 table.header.raw().nth(index).map(str::to_owned)
             });
             headers.next()
@@ -161,6 +114,71 @@ impl Inventory {
         };
         let without_cpu_peak = servers_without(|peak| peak.cpu.is_some());
         let without_memory_peak = servers_without(|peak| peak.memory.is_some());
+        self.finish_conversion(tables, servers.len());
+        self.warn_about_missing_usage("cores", "CPU peak %", usage_header(CPU), &without_cpu_peak);
+        self.warn_about_missing_usage(
+            "memory",
+            "Memory peak %",
+            usage_header(MEMORY),
+            &without_memory_peak,
+        );
+        self.warn_about_redundant_servers();
+    }
+
+    /// Warns if the tables seem to list physical servers, but have no peak usage.
+    fn warn_about_missing_peaks(&mut self, tables: &[Table<'_>]) {
+        let is_average = |header: &ColumnHeader| {
+            header.has_part(AVERAGE) && (header.has_part(CPU) || header.has_part(MEMORY))
+        };
+        let is_physical = |header: &ColumnHeader| header.has_part(PHYSICAL);
+        let has_header = |matches_header: &dyn Fn(&ColumnHeader) -> bool| {
+            server_tables(tables)
+                .any(|table| !table.header.indexes_where(matches_header).is_empty())
+        };
+        if has_header(&is_average) {
+            self.problems.warn_input(
+                code::PHYSICAL_SERVERS,
+                "The table has only the average usage of the servers. VMs sized by \
+                 averages would be too small at peak load."
+                    .to_owned(),
+                "To size these servers as VMs, add their peak or 95th percentile usage in \
+                 the columns “CPU peak %” and “Memory peak %”.",
+            );
+        } else if has_header(&is_physical) {
+            self.problems.warn_input(
+                code::PHYSICAL_SERVERS,
+                "The table lists physical servers without usage data, so they are imported \
+                 as hosts."
+                    .to_owned(),
+                "To size these servers as VMs, add their peak or 95th percentile usage in \
+                 the columns “CPU peak %” and “Memory peak %”.",
+            );
+        }
+    }
+
+    /// Withdraws the warnings that assumed that the rows are hosts and their usage is ignored.
+    fn withdraw_host_warnings(
+        &mut self,
+        tables: &[Table<'_>],
+        peaks: &BTreeMap<String, PeakUsage>,
+    ) {
+        self.problems
+            .withdraw(&[code::DOUBTFUL_HOST, code::IGNORED_COLUMNS]);
+        let is_sized = |host: &HostGroup| host.memory > Memory::ZERO && host.cores > 0;
+        let sized = self.hosts.iter().filter(|server| is_sized(&server.host));
+        let sized: BTreeSet<String> = sized.map(|server| short_name(&server.host.name)).collect();
+        let are_servers = |table: &Table<'_>| table.recognized() == Recognized::As(RowKind::Hosts);
+        if tables.iter().all(are_servers) && peaks.keys().all(|name| sized.contains(name)) {
+            // The usage table needs no size columns, because another table has them.
+            self.problems.withdraw(&[code::MISSING_COLUMN]);
+        }
+    }
+
+    /// Adds a default host if none remains, and reports how the servers were sized.
+    fn finish_conversion(&mut self, tables: &[Table<'_>], server_count: usize) {
+        let usage_headers: BTreeSet<String> =
+            server_tables(tables).flat_map(peak_headers).collect();
+        let usage_headers: Vec<&str> = usage_headers.iter().map(String::as_str).collect();
         let assumption = if self.hosts.is_empty() {
             let host = HostGroup {
                 count: 0,
@@ -179,7 +197,7 @@ impl Inventory {
             format!(
                 "{}, sized at peak CPU and memory usage ({}) plus 25%.{assumption}",
                 counted(
-                    servers.len() as u64,
+                    server_count as u64,
                     "physical server becomes a VM",
                     "physical servers become VMs"
                 ),
@@ -187,14 +205,6 @@ impl Inventory {
             ),
             "Enter the size of your hosts to see how many are needed.",
         );
-        self.warn_about_missing_usage("cores", "CPU peak %", usage_header(0), &without_cpu_peak);
-        self.warn_about_missing_usage(
-            "memory",
-            "Memory peak %",
-            usage_header(1),
-            &without_memory_peak,
-        );
-        self.warn_about_redundant_servers();
     }
 
     /// Warns that servers without usage data keep their full size, which overstates their demand.
@@ -262,6 +272,14 @@ pub(crate) fn limit_vcpus(plan: &mut Plan, problems: &mut Problems) {
     );
 }
 
+/// The generic tables of hosts, which may list physical servers.
+fn server_tables<'t, 'a>(tables: &'t [Table<'a>]) -> impl Iterator<Item = &'t Table<'a>> {
+    tables
+        .iter()
+        .filter(|table| table.recognized() == Recognized::As(RowKind::Hosts))
+        .filter(|table| formats::matching_formats(&table.header).is_empty())
+}
+
 /// The VM that a server becomes.
 fn as_vm(server: &HostGroup, peak: PeakUsage) -> VmGroup {
     let needed = |installed: f64, share: Option<f64>| match share {
@@ -283,15 +301,18 @@ fn as_vm(server: &HostGroup, peak: PeakUsage) -> VmGroup {
     }
 }
 
-/// The indices of the `[CPU, memory]` usage columns. Percentiles take precedence over peaks.
+/// The indices of the `[CPU, memory]` usage columns.
 fn peak_columns(header: &HeaderRow) -> [Option<usize>; 2] {
-    [CPU, MEMORY].map(|resource| {
-        let mut kinds = [PERCENTILE, PEAK].into_iter();
-        kinds.find_map(|kind| {
-            let indices =
-                header.indexes_where(|column| column.has_part(resource) && column.has_part(kind));
-            indices.first().copied()
-        })
+    [CPU, MEMORY].map(|resource| peak_column(header, resource))
+}
+
+/// The usage column for [`CPU`] or [`MEMORY`]. Percentiles take precedence over peaks.
+fn peak_column(header: &HeaderRow, resource: &str) -> Option<usize> {
+    let mut kinds = [PERCENTILE, PEAK].into_iter();
+    kinds.find_map(|kind| {
+        let indices =
+            header.indexes_where(|column| column.has_part(resource) && column.has_part(kind));
+        indices.first().copied()
     })
 }
 
