@@ -5,6 +5,7 @@ use crate::decode::sheet::Row;
 use crate::facts::Origin;
 use crate::headers::columns::{Column, split_commas};
 use crate::headers::header_row::{HeaderRow, RowKind};
+use crate::layout::split::TableBody;
 use crate::problems::Problems;
 use crate::units::{self, DiskSpace, Megahertz, Memory, excerpt};
 use crate::values::amounts::{self, is_clock, is_unit, read_megahertz, read_memory};
@@ -39,14 +40,6 @@ struct MappedColumn {
     unit: String,
     /// Whether the column has only check marks and empty cells. An empty cell then means no.
     is_checkbox: bool,
-}
-
-/// The data rows of a table, with its cell and decimal separators.
-pub(crate) struct TableBody<'a> {
-    pub(crate) sheet: &'a str,
-    pub(crate) rows: Vec<Row<'a>>,
-    pub(crate) separator: char,
-    pub(crate) decimal: DecimalSeparator,
 }
 
 impl<'a> MappedTable<'a> {

@@ -8,7 +8,6 @@ use std::ops::Range;
 
 use crate::base::problem::{Place, Problem, Severity};
 use crate::base::words::counted;
-use crate::cells::mapped_table::TableBody;
 use crate::decode::csv;
 use crate::decode::sheet::Row;
 use crate::formats::{self, Format, is_known};
@@ -20,7 +19,7 @@ use crate::layout::source::{Layout, Source};
 use crate::layout::{captions, side_by_side};
 use crate::problems::Problems;
 use crate::units::excerpt;
-use crate::values::has_no_amount;
+use crate::values::{DecimalSeparator, has_no_amount};
 use headroom_document::code;
 
 /// A header and the rows below it. During splitting, a caption or note is also a `Table`, with its
@@ -527,4 +526,12 @@ pub(crate) fn rows_for_format<'a>(table: &Table<'a>, format: &Format) -> Vec<Row
     };
     rows.filter(|row| split_commas(kinds).any(|kind| kind == row.cell(index).trim()))
         .collect()
+}
+
+/// The data rows of a table, with its cell and decimal separators.
+pub(crate) struct TableBody<'a> {
+    pub(crate) sheet: &'a str,
+    pub(crate) rows: Vec<Row<'a>>,
+    pub(crate) separator: char,
+    pub(crate) decimal: DecimalSeparator,
 }
