@@ -13,7 +13,6 @@ use crate::headers::header_row::RowKind;
 use crate::host_evidence::{CpuLoad, HostPlatform, HostTotals};
 use crate::model::{HostGroup, HostState, PlacementRule, PlatformId, VmGroup, Witness};
 use crate::problems::Problems;
-use crate::report::refusal;
 use crate::values::states::SpecialState;
 
 /// The index of each VM in an inventory, by each of its names and ids.

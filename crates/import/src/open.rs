@@ -7,7 +7,6 @@ use crate::cluster::Cluster;
 use crate::input::{Content, DecodedInput, File, Sources, decode_files, decode_str};
 use crate::inventory::Inventory;
 use crate::model::{Plan, PlatformId};
-use crate::open::open::open::detect_and_open_text;
 use crate::options::Options;
 use crate::progress::Progress;
 use crate::report::Opened;

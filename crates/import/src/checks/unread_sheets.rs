@@ -11,7 +11,6 @@ use crate::input::Sources;
 use crate::inventory::{Inventory, TableRecord};
 use crate::layout::skipped_ha_state::note_skipped_ha_state;
 use crate::layout::source::Source;
-use crate::report::refusal;
 use headroom_document::code;
 
 /// Headers of RVTools sheets about components such as disks, adapters, switches and licenses. Their

@@ -26,13 +26,13 @@ struct RowParser<'a> {
     format: Option<&'a Format>,
     vendor: Option<&'static Vendor>,
     /// Found when the first host is read.
-    host_columns: OnceCell<HostColumns>,
+    host_columns: OnceCell<HostColumns<'a>>,
 }
 
 /// The columns of a host table that describe the cluster rather than the host's size.
-struct HostColumns {
+struct HostColumns<'a> {
     cpu_load: Vec<usize>,
-    totals: TotalColumns,
+    totals: TotalColumns<'a>,
     product: Vec<usize>,
 }
 
@@ -48,7 +48,7 @@ impl<'a> RowParser<'a> {
     /// Parses a host, which is in `default_cluster` unless its row names one.
     fn host(
         &self,
-        entry: &Entry<'_>,
+        entry: &Entry<'a>,
         default_cluster: &str,
         problems: &mut Problems,
     ) -> Result<HostRecord, Problem> {
