@@ -7,6 +7,9 @@ use crate::model::PlatformId;
 
 const VSPHERE: Format = Format::for_platform(PlatformId::Vsphere8);
 
+pub(crate) const VMS: &str = "VMs of govc";
+pub(crate) const VM_INFO: &str = "govc vm.info";
+
 pub(crate) const FORMATS: &[Format] = &[
     Format {
         name: "rules of govc",
@@ -21,7 +24,7 @@ pub(crate) const FORMATS: &[Format] = &[
         ..VSPHERE
     },
     Format {
-        name: "VMs of govc",
+        name: VMS,
         rows: RowKind::Vms,
         required: "summaryconfigname; summaryconfigmemorysize",
         reads: &[
@@ -43,7 +46,7 @@ pub(crate) const FORMATS: &[Format] = &[
         ..VSPHERE
     },
     Format {
-        name: "govc vm.info",
+        name: VM_INFO,
         rows: RowKind::Vms,
         required: "name; path; guestname; memory; cpu; powerstate",
         reads: &[

@@ -12,6 +12,8 @@ use crate::model::PlatformId;
 const HYPER_V: Format = Format::for_platform(PlatformId::HyperV2022);
 
 pub(crate) const VMS: &str = "Get-VM of Hyper-V";
+pub(crate) const NODES: &str = "Get-ClusterNode";
+pub(crate) const QUORUM: &str = "Get-ClusterQuorum";
 
 pub(crate) const FORMATS: &[Format] = &[
     // This must precede the VM format, because checkpoints have the same headers as VMs.
@@ -79,7 +81,7 @@ pub(crate) const FORMATS: &[Format] = &[
         ..HYPER_V
     },
     Format {
-        name: "Get-ClusterNode",
+        name: NODES,
         rows: RowKind::HostFacts,
         required: "name, nodename; state; nodeweight, drainstatus",
         reads: &[
@@ -91,7 +93,7 @@ pub(crate) const FORMATS: &[Format] = &[
         ..HYPER_V
     },
     Format {
-        name: "Get-ClusterQuorum",
+        name: QUORUM,
         rows: RowKind::Clusters,
         required: "quorumtype, cluster, clustername; quorumresource, quorumresourcename",
         reads: &[

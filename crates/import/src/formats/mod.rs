@@ -86,7 +86,7 @@ impl Format {
     pub(crate) fn is_whole_cluster(&self) -> bool {
         let mut columns = self.reads.iter();
         let names_clusters = columns.any(|(column, _)| *column == Column::Cluster);
-        let lists_all = ["xe host-list", "hypervisors of OpenStack"].contains(&self.name);
+        let lists_all = [xen::XE_HOSTS, openstack::HOSTS].contains(&self.name);
         let has_votes = self
             .required_headers()
             .flat_map(split_commas)

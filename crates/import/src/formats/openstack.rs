@@ -10,9 +10,11 @@ use crate::model::PlatformId;
 
 const KVM: Format = Format::for_platform(PlatformId::KvmPacemaker);
 
+pub(crate) const HOSTS: &str = "hypervisors of OpenStack";
+
 pub(crate) const FORMATS: &[Format] = &[
     Format {
-        name: "hypervisors of OpenStack",
+        name: HOSTS,
         rows: RowKind::Hosts,
         required: "hypervisorhostname; vcpus; memory",
         reads: &[

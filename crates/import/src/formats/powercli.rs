@@ -9,9 +9,13 @@ use crate::model::PlatformId;
 
 const VSPHERE: Format = Format::for_platform(PlatformId::Vsphere8);
 
+pub(crate) const CLUSTERS: &str = "a cluster of PowerCLI";
+pub(crate) const VMS: &str = "Get-VM of PowerCLI";
+pub(crate) const HOST_RULES: &str = "Get-DrsVMHostRule of PowerCLI";
+
 pub(crate) const FORMATS: &[Format] = &[
     Format {
-        name: "a cluster of PowerCLI",
+        name: CLUSTERS,
         rows: RowKind::Clusters,
         required: "name; hafailoverlevel",
         reads: &[
@@ -52,7 +56,7 @@ pub(crate) const FORMATS: &[Format] = &[
         ..VSPHERE
     },
     Format {
-        name: "Get-VM of PowerCLI",
+        name: VMS,
         rows: RowKind::Vms,
         required: "name; powerstate; numcpu; memory",
         reads: &[
@@ -85,7 +89,7 @@ pub(crate) const FORMATS: &[Format] = &[
         ..VSPHERE
     },
     Format {
-        name: "Get-DrsVMHostRule of PowerCLI",
+        name: HOST_RULES,
         rows: RowKind::Rules,
         required: "name; type; vms, vmgroupmember, vmgroup; \
                 hosts, vmhosts, vmhostgroupmember, vmhostgroup",

@@ -10,6 +10,11 @@ use crate::model::PlatformId;
 
 const XCP_NG: Format = Format::for_platform(PlatformId::XcpNg);
 
+pub(crate) const ORCHESTRA_VMS: &str = "VMs of Xen Orchestra";
+pub(crate) const ORCHESTRA_POOLS: &str = "pools of Xen Orchestra";
+pub(crate) const XE_VMS: &str = "xe vm-list";
+pub(crate) const XE_HOSTS: &str = "xe host-list";
+
 pub(crate) const FORMATS: &[Format] = &[
     Format {
         name: "hosts of Xen Orchestra",
@@ -30,7 +35,7 @@ pub(crate) const FORMATS: &[Format] = &[
         ..XCP_NG
     },
     Format {
-        name: "VMs of Xen Orchestra",
+        name: ORCHESTRA_VMS,
         rows: RowKind::Vms,
         required: "namelabel; memorysize; cpusnumber, cpusmax",
         reads: &[
@@ -50,7 +55,7 @@ pub(crate) const FORMATS: &[Format] = &[
         ..XCP_NG
     },
     Format {
-        name: "pools of Xen Orchestra",
+        name: ORCHESTRA_POOLS,
         rows: RowKind::Clusters,
         required: "namelabel; haenabled, master, autopoweron",
         reads: &[
@@ -62,7 +67,7 @@ pub(crate) const FORMATS: &[Format] = &[
         ..XCP_NG
     },
     Format {
-        name: "xe host-list",
+        name: XE_HOSTS,
         rows: RowKind::Hosts,
         required: "namelabel; memorytotal; cpuinfocpucount, hostname",
         reads: &[
@@ -78,7 +83,7 @@ pub(crate) const FORMATS: &[Format] = &[
         ..XCP_NG
     },
     Format {
-        name: "xe vm-list",
+        name: XE_VMS,
         rows: RowKind::Vms,
         required: "namelabel; memorystaticmax; powerstate, vcpusmax",
         reads: &[

@@ -2,13 +2,14 @@
 
 use super::Vendor;
 use super::gaps::{self, Gap};
-use crate::formats::govc::FORMATS;
+use crate::formats::govc::{FORMATS, VM_INFO, VMS};
+use crate::formats::powercli;
 use crate::model::CheckKind;
 
 const GAPS: [Gap; 3] = [
     (
         CheckKind::Ha,
-        &["a cluster of PowerCLI"],
+        &[powercli::CLUSTERS],
         "whether HA is enabled",
     ),
     (CheckKind::Rules, &[], "all placement rules"),
@@ -17,13 +18,7 @@ const GAPS: [Gap; 3] = [
 
 pub(super) const VENDOR: Vendor = Vendor {
     finish: |inventory, tables| {
-        gaps::add_notes(
-            inventory,
-            tables,
-            &["VMs of govc", "govc vm.info"],
-            &GAPS,
-            "vsphere-govc.sh",
-        );
+        gaps::add_notes(inventory, tables, &[VMS, VM_INFO], &GAPS, "vsphere-govc.sh");
     },
     ..Vendor::new(FORMATS)
 };

@@ -2,19 +2,19 @@
 
 use super::Vendor;
 use super::gaps::{self, Gap};
-use crate::formats::hyperv::{FORMATS, VMS};
+use crate::formats::hyperv::{FORMATS, NODES, QUORUM, VMS};
 use crate::model::CheckKind;
 use crate::values::states;
 
 const GAPS: [Gap; 3] = [
     (
         CheckKind::Inventory,
-        &["Get-ClusterNode"],
+        &[NODES],
         "which nodes are paused or down",
     ),
     (
         CheckKind::Quorum,
-        &["Get-ClusterQuorum"],
+        &[QUORUM],
         "whether the cluster has a witness",
     ),
     gaps::STORAGE,

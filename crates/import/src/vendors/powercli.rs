@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::gaps::{self, Gap};
 use super::{Vendor, rows};
 use crate::cells::mapped_table::MappedTable;
-use crate::formats::powercli::FORMATS;
+use crate::formats::powercli::{CLUSTERS, FORMATS, HOST_RULES, VMS};
 use crate::headers::columns::Column::*;
 use crate::inventory::Inventory;
 use crate::model::CheckKind;
@@ -13,22 +13,12 @@ use crate::transforms::rules::UNSUPPORTED;
 use crate::values::{self, states};
 
 const GAPS: [Gap; 2] = [
-    (
-        CheckKind::Ha,
-        &["a cluster of PowerCLI"],
-        "whether HA is enabled",
-    ),
+    (CheckKind::Ha, &[CLUSTERS], "whether HA is enabled"),
     gaps::STORAGE,
 ];
 
 fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
-    gaps::add_notes(
-        inventory,
-        tables,
-        &["Get-VM of PowerCLI"],
-        &GAPS,
-        "vsphere-powercli.ps1",
-    );
+    gaps::add_notes(inventory, tables, &[VMS], &GAPS, "vsphere-powercli.ps1");
     flag_ambiguous_members(inventory, tables);
 }
 
@@ -37,7 +27,7 @@ fn finish(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
 fn flag_ambiguous_members(inventory: &mut Inventory, tables: &[MappedTable<'_>]) {
     // Maps each member name to its rule and the number of VMs with that name.
     let mut rules = BTreeMap::new();
-    for entry in rows(tables, "Get-DrsVMHostRule of PowerCLI") {
+    for entry in rows(tables, HOST_RULES) {
         if entry.text(Enabled).map(states::parse_bool) != Some(Ok(false)) {
             let members = values::split_names(&entry.text_or_empty(Members)).into_iter();
             rules.extend(members.map(|member| (member, (entry.text_or_empty(Name), 0))));

@@ -5,19 +5,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::gaps::{self, Gap};
 use super::{Vendor, rows};
 use crate::cells::mapped_table::{Entry, MappedTable};
-use crate::formats::xen::FORMATS;
+use crate::formats::xen::{FORMATS, ORCHESTRA_POOLS, ORCHESTRA_VMS, XE_HOSTS, XE_VMS};
 use crate::headers::columns::Column::*;
 use crate::inventory::{Inventory, VmRole};
 use crate::model::CheckKind;
 use crate::units;
 
-const VM_FORMATS: [&str; 2] = ["VMs of Xen Orchestra", "xe vm-list"];
+const VM_FORMATS: [&str; 2] = [ORCHESTRA_VMS, XE_VMS];
 
 /// The checks that host and VM records alone cannot confirm.
 const GAPS: [Gap; 2] = [
     (
         CheckKind::Ha,
-        &["pools of Xen Orchestra"],
+        &[ORCHESTRA_POOLS],
         "whether the pool has HA enabled",
     ),
     gaps::STORAGE,
@@ -75,7 +75,7 @@ fn reserve_control_domains(inventory: &mut Inventory, tables: &[MappedTable<'_>]
         }
     }
     let host_overheads =
-        rows(tables, "xe host-list").map(|entry| (entry.text_or_empty(Id), overhead(&entry)));
+        rows(tables, XE_HOSTS).map(|entry| (entry.text_or_empty(Id), overhead(&entry)));
     let host_overheads: BTreeMap<_, _> = host_overheads.collect();
     let hosts = &mut inventory.hosts;
     inventory.vms.retain(|record| {
