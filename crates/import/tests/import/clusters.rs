@@ -1,14 +1,14 @@
 //! Cluster selection, and the resolution of host names in VM rows.
 
 use headroom::format::import::{
-    Choice, ImportedClusters, Kind, Options, Preview, detect_and_open_text, open, open_each,
-    preview,
+    Choice, Kind, Options, Preview, detect_and_open_text, open, preview,
 };
-
 use test_support::inventories::{
     MERGE_CLUSTERS, V_HOST, V_INFO, codes, form_for_cluster, open_with_form, plan_lines, sources,
 };
 use test_support::wording;
+
+use crate::helpers::import_clusters;
 
 /// Two Ganeti node groups with nodes, and an empty third. The instance `later` is forthcoming (not
 /// yet created).
@@ -46,10 +46,6 @@ fn offered_clusters(files: &[(&str, &str)]) -> Vec<String> {
     let labels = cluster_choices(&import_preview);
     assert!(labels.iter().all(|(_, is_chosen)| !is_chosen));
     labels.into_iter().map(|(label, _)| label).collect()
-}
-
-fn import_clusters(files: &[(&str, &str)]) -> ImportedClusters {
-    open_each(&sources(files).unwrap(), &Options::default()).unwrap()
 }
 
 /// Each cluster's label and the text summary of its plan.

@@ -3,9 +3,10 @@
 use headroom::format::import::{Content, DecodedInput, File, Opened, decode_files};
 use headroom::model::{HostState, Plan, QuorumRule, VmMemory};
 use headroom::units::Memory;
-
 use test_support::inventories::{MERGE_CLUSTERS, open_with_form};
 use test_support::wording;
+
+use crate::helpers::assert_problem;
 
 fn open(texts: &[&str]) -> Opened {
     let names = ["a", "b"].into_iter();
@@ -17,12 +18,6 @@ fn open(texts: &[&str]) -> Opened {
 
 fn host_states(plan: &Plan) -> Vec<HostState> {
     plan.hosts.iter().map(|host| host.state).collect()
-}
-
-/// Asserts that a problem with this code mentions all `values`.
-#[track_caller]
-fn assert_problem(opened: &Opened, code: u16, values: &[&str]) {
-    wording::check_problem(&opened.problems, code, values);
 }
 
 /// A Kubernetes node, with the placeholders `NAME`, `SPEC` and `STATUS`.

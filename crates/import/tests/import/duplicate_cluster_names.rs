@@ -1,13 +1,8 @@
 //! Clusters with the same name stay separate, and each VM is in the cluster of its host.
 
-use headroom::format::import::{ImportedClusters, Options, open_each};
-
-use test_support::inventories::sources;
 use test_support::wording;
 
-fn import_clusters(files: &[(&str, &str)]) -> ImportedClusters {
-    open_each(&sources(files).unwrap(), &Options::default()).unwrap()
-}
+use crate::helpers::import_clusters;
 
 /// Imports the files and compares each cluster with `(label, hosts, VMs)`.
 #[track_caller]

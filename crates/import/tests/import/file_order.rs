@@ -56,14 +56,22 @@ fn export(format: usize, hosts: &[u64], vms: &[Vm]) -> Vec<String> {
             ),
         ],
         2 => {
-            let hosts = hosts.map(|(index, gib)| json!({
-                    "id": format!("node/h{index}"), "type": "node", "node": format!("h{index}"), "status": "online",
+            let hosts = hosts.map(|(index, gib)| {
+                json!({
+                    "id": format!("node/h{index}"), "type": "node",
+                    "node": format!("h{index}"),
+                    "status": "online",
                     "maxmem": gib << 30, "maxcpu": 16,
-                }));
-            let vms = vms.map(|(index, (gib, host, is_running))| json!({
-                    "id": format!("qemu/10{index}"), "type": "qemu", "name": format!("v{index}"), "node": format!("h{host}"),
-                    "status": if *is_running { "running" } else { "stopped" }, "maxmem": gib << 30, "maxcpu": 2, "hastate": "started",
-                }));
+                })
+            });
+            let vms = vms.map(|(index, (gib, host, is_running))| {
+                json!({
+                    "id": format!("qemu/10{index}"), "type": "qemu", "name": format!("v{index}"),
+                    "node": format!("h{host}"),
+                    "status": if *is_running { "running" } else { "stopped" },
+                    "maxmem": gib << 30, "maxcpu": 2, "hastate": "started",
+                })
+            });
             vec![json!(hosts.chain(vms).collect::<Vec<_>>()).to_string()]
         }
         _ => {
@@ -71,13 +79,22 @@ fn export(format: usize, hosts: &[u64], vms: &[Vm]) -> Vec<String> {
                 .clone()
                 .map(|(index, _)| format!("h{index}"))
                 .collect();
-            let hosts = hosts.map(|(index, gib)| json!({"id": ids[index], "cluster": "c", "state": "connected", "memory": gib << 30, "cores": 16}));
-            let vms = vms.map(|(index, (gib, host, is_running))| json!({
-                    "id": format!("v{index}"), "host": ids[*host], "power": power(is_running), "memoryMB": gib << 10, "vcpus": 2,
+            let hosts = hosts.map(|(index, gib)| {
+                json!({
+                    "id": ids[index], "cluster": "c", "state": "connected",
+                    "memory": gib << 30, "cores": 16,
+                })
+            });
+            let vms = vms.map(|(index, (gib, host, is_running))| {
+                json!({
+                    "id": format!("v{index}"), "host": ids[*host], "power": power(is_running),
+                    "memoryMB": gib << 10, "vcpus": 2,
                     "datastores": ["san"],
-                }));
+                })
+            });
             let inventory = json!({
-                "clusters": [{"id": "c", "name": "lab", "haEnabled": true}], "datastores": [{"id": "san", "hosts": ids}],
+                "clusters": [{"id": "c", "name": "lab", "haEnabled": true}],
+                "datastores": [{"id": "san", "hosts": ids}],
                 "hosts": hosts.collect::<Vec<_>>(), "vms": vms.collect::<Vec<_>>(),
             });
             vec![format!(
@@ -121,13 +138,37 @@ proptest! {
         let redundant_files = [
             original[0].clone(),
             original[original.len() - 1].clone(),
-            table("Host,RAM (GiB),Cores", hosts.clone().rev().map(|(index, gib)| format!("H{index}.example.org,{gib},16"))),
-            table("Host,RAM (GiB),Cores,Cluster", hosts.map(|(index, gib)| format!("h{index},{gib},16,lab"))),
-            table("VM,RAM (GiB),vCPUs", vms.clone().rev().map(|(index, vm)| format!("V{index},{},2", vm.0))),
-            table("VM,RAM (GiB),Host", vms.skip(1).map(|(index, vm)| format!("v{index},{},h{}", vm.0, vm.1))),
+            table(
+                "Host,RAM (GiB),Cores",
+                hosts
+                    .clone()
+                    .rev()
+                    .map(|(index, gib)| format!("H{index}.example.org,{gib},16")),
+            ),
+            table(
+                "Host,RAM (GiB),Cores,Cluster",
+                hosts.map(|(index, gib)| format!("h{index},{gib},16,lab")),
+            ),
+            table(
+                "VM,RAM (GiB),vCPUs",
+                vms.clone()
+                    .rev()
+                    .map(|(index, vm)| format!("V{index},{},2", vm.0)),
+            ),
+            table(
+                "VM,RAM (GiB),Host",
+                vms.skip(1)
+                    .map(|(index, vm)| format!("v{index},{},h{}", vm.0, vm.1)),
+            ),
         ];
-        let files: Vec<_> = original.iter().chain(extras.iter().map(|&index| &redundant_files[index])).collect();
-        let shuffled: Vec<_> = order.iter().filter_map(|&index| files.get(index).copied().cloned()).collect();
+        let files: Vec<_> = original
+            .iter()
+            .chain(extras.iter().map(|&index| &redundant_files[index]))
+            .collect();
+        let shuffled: Vec<_> = order
+            .iter()
+            .filter_map(|&index| files.get(index).copied().cloned())
+            .collect();
         prop_assert_eq!(results(&shuffled), results(&original));
     }
 }

@@ -1,18 +1,14 @@
 //! Free text about hosts and VMs is either imported or flagged, never silently dropped.
 
-use headroom::format::import::{Opened, detect_and_open_text, leaves_rows_out};
+use headroom::format::import::{Opened, leaves_rows_out};
 use headroom::model::HostState;
 use headroom::units::Memory;
-
 use test_support::inventories::{codes, open_with_form};
 use test_support::wording;
 
-const VMS: &str = "\nVM,vCPU,RAM (GB),Host\nmail,4,64,k1\nweb,2,64,k2\n";
+use crate::helpers::open;
 
-#[track_caller]
-fn open(text: &str) -> Opened {
-    detect_and_open_text(text, None).unwrap()
-}
+const VMS: &str = "\nVM,vCPU,RAM (GB),Host\nmail,4,64,k1\nweb,2,64,k2\n";
 
 /// Three hosts with an extra column, followed by `VMS`. k1 and k2 have `normal_cell`, and k3 has
 /// `last_cell`.

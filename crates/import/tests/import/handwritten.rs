@@ -3,20 +3,12 @@
 
 use headroom::format::import::{Opened, detect_and_open_text};
 use headroom::model::PlatformId;
-
 use test_support::inventories::{codes, open_with_form, plan_lines};
+
+use crate::helpers::assert_import;
 
 const EXPECTED_HOSTS: &str = "k1 192 GiB 24 cores 2.5 GHz\nk2 192 GiB 24 cores 2.5 GHz\n";
 const HOSTS: &str = "Host,Cores,RAM (GB)\nk1,24,192\nk2,24,192\n\n";
-
-/// Imports the text and compares the plan's text summary with `expected`.
-#[track_caller]
-fn assert_import(text: &str, expected: &str) -> Opened {
-    let opened = detect_and_open_text(text, None).unwrap();
-    let problems = &opened.problems;
-    assert_eq!(plan_lines(&opened.plan), expected, "{text}\n{problems:#?}");
-    opened
-}
 
 /// Like `assert_import`, for a VM table that follows `HOSTS`.
 #[track_caller]

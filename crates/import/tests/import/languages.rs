@@ -1,10 +1,11 @@
 //! Headers and values in other languages and in manually assembled tables.
 
-use headroom::format::import::{Opened, leaves_rows_out};
+use headroom::format::import::Opened;
 use headroom::model::{HostState, Power, VmGroup, VmMemory};
 use headroom::units::Memory;
-
 use test_support::inventories::open_with_form;
+
+use crate::helpers::is_incomplete;
 
 fn open(table: &str) -> Opened {
     open_with_form(&[("list.csv", table)], "stopped=1&templates=1")
@@ -27,11 +28,6 @@ fn vms_with_column(header: &str, cells: [&str; 2]) -> Vec<VmGroup> {
          VM;vCPU;RAM (GB);Host;{header}\nv1;2;8;n1;{first}\nv2;2;8;n2;{second}\n"
     );
     open(&table).plan.vms
-}
-
-/// Whether the import reports missing or ambiguous data.
-fn is_flagged(opened: &Opened) -> bool {
-    opened.problems.iter().any(leaves_rows_out)
 }
 
 #[test]
@@ -58,19 +54,19 @@ fn reads_localized_maintenance_columns() {
             HostState::Maintenance,
         ];
         assert_eq!(states.collect::<Vec<_>>(), expected, "{header}");
-        assert!(!is_flagged(&opened), "{header}: {:#?}", opened.problems);
+        assert!(!is_incomplete(&opened), "{header}: {:#?}", opened.problems);
     }
     // An unrecognized maintenance column is flagged if some hosts have "yes". Maintenance contracts
     // and windows are not.
-    assert!(is_flagged(&import_with_host_column(
+    assert!(is_incomplete(&import_with_host_column(
         "Maintenance flagged",
         ["no", "no", "yes"]
     )));
-    assert!(!is_flagged(&import_with_host_column(
+    assert!(!is_incomplete(&import_with_host_column(
         "Wartungsvertrag",
         ["nein", "nein", "ja"]
     )));
-    assert!(!is_flagged(&import_with_host_column(
+    assert!(!is_incomplete(&import_with_host_column(
         "Wartungsfenster",
         ["Sa 2-4", "So 2-4", ""]
     )));
@@ -93,7 +89,7 @@ fn unrelated_status_columns_do_not_affect_host_state() {
             hosts.all(|host| host.state == HostState::InService),
             "{header}"
         );
-        assert!(!is_flagged(&opened), "{header}: {:#?}", opened.problems);
+        assert!(!is_incomplete(&opened), "{header}: {:#?}", opened.problems);
     }
     for (header, cell) in [
         ("vCenter status", "disconnected"),
@@ -123,7 +119,7 @@ fn reads_localized_host_states() {
     ] {
         let opened = import_with_host_column("Status", ["ok", "ok", cell]);
         assert_eq!(opened.plan.hosts[2].state, expected, "{cell}");
-        assert!(!is_flagged(&opened), "{cell}: {:#?}", opened.problems);
+        assert!(!is_incomplete(&opened), "{cell}: {:#?}", opened.problems);
     }
 }
 
@@ -219,7 +215,7 @@ fn rules_are_read_in_each_language() {
     assert_eq!(pinned[1].possible_owners, ["n2"]);
     assert!(vms_with_column("Pinned", ["no", "yes"])[1].host_bound);
     let table = "VM,vCPU,RAM (GB),Host,DRS group\nv1,2,8,n1,apart\nv2,2,8,n2,apart\n";
-    assert!(is_flagged(&open(table)));
+    assert!(is_incomplete(&open(table)));
 }
 
 #[test]
@@ -240,7 +236,7 @@ fn mutual_exclusions_become_anti_affinity_group() {
         "VM,vCPU,RAM (GB),Host,Not with\nv1,2,8,n1,\"v2, v3\"\nv2,2,8,n2,v1\nv3,2,8,n2,v1\n";
     let opened = open(table);
     assert!(opened.plan.vms.iter().all(|vm| vm.anti_affinity.is_none()));
-    assert!(is_flagged(&opened));
+    assert!(is_incomplete(&opened));
 }
 
 #[test]

@@ -18,6 +18,7 @@ mod formats;
 mod free_text;
 mod ganeti;
 mod handwritten;
+mod helpers;
 mod hidden_risks;
 mod import_notes;
 mod languages;

@@ -1,16 +1,12 @@
 //! Incomplete inventories: flavors without sizes, guests of single nodes, unnamed hosts and missing
 //! values.
 
-use headroom::format::import::{Opened, detect_and_open_text, leaves_rows_out};
+use headroom::format::import::detect_and_open_text;
 use headroom::model::PlatformId;
-
 use test_support::inventories::{codes, open_with_form, plan_lines, sources};
 use test_support::wording;
 
-/// Whether the import reports missing data, so that a verdict would cover only part of the cluster.
-fn is_incomplete(opened: &Opened) -> bool {
-    opened.problems.iter().any(leaves_rows_out)
-}
+use crate::helpers::is_incomplete;
 
 const HYPERVISORS: &str = r#"[{"ID":1,"Hypervisor Hostname":"n1","State":"up","vCPUs":16,"Memory MB":65536},
     {"ID":2,"Hypervisor Hostname":"n2","State":"up","vCPUs":16,"Memory MB":65536}]"#;

@@ -358,13 +358,22 @@ mod arbitrary_input {
         }
 
         #[test]
-        fn separated_text(tokens in tokens(), separator in prop::sample::select(vec![",", ";", "\t"]), form in prop::sample::select(FORMS.to_vec())) {
+        fn separated_text(
+            tokens in tokens(),
+            separator in prop::sample::select(vec![",", ";", "\t"]),
+            form in prop::sample::select(FORMS.to_vec()),
+        ) {
             assert_preview_matches_import(vec![file(tokens.join(separator).into_bytes())], form);
         }
 
         #[test]
         fn labeled_lines(tokens in tokens()) {
-            assert_preview_matches_import(vec![file(format!("Max memory: 4 KiB\n{}", tokens.join("\n")).into_bytes())], "");
+            assert_preview_matches_import(
+                vec![file(
+                    format!("Max memory: 4 KiB\n{}", tokens.join("\n")).into_bytes(),
+                )],
+                "",
+            );
         }
 
         #[test]
@@ -372,12 +381,24 @@ mod arbitrary_input {
             let fields = keys.iter().zip(&values).map(|(key, value)| format!("{key:?}:{value:?}"));
             let row = format!("{{{}}}", fields.collect::<Vec<_>>().join(","));
             let row = if is_nested { format!("{{\"summary\":{{\"config\":{row}}}}}") } else { row };
-            assert_preview_matches_import(vec![file(format!("[{row},{row}]").into_bytes())], FORMS[2]);
-            assert_preview_matches_import(vec![file(row.clone().into_bytes()), file(format!("{{\"a\":[{row}],\"b\":{row}}}").into_bytes())], "");
+            assert_preview_matches_import(
+                vec![file(format!("[{row},{row}]").into_bytes())],
+                FORMS[2],
+            );
+            assert_preview_matches_import(
+                vec![
+                    file(row.clone().into_bytes()),
+                    file(format!("{{\"a\":[{row}],\"b\":{row}}}").into_bytes()),
+                ],
+                "",
+            );
         }
 
         #[test]
-        fn several_sheets(tables in prop::collection::vec((tokens(), 1..8_usize), 1..4), form in prop::sample::select(FORMS.to_vec())) {
+        fn several_sheets(
+            tables in prop::collection::vec((tokens(), 1..8_usize), 1..4),
+            form in prop::sample::select(FORMS.to_vec()),
+        ) {
             let sheets = tables.iter().map(|(tokens, width)| {
                 let mut sheet = Sheet::new("sheet");
                 for (line, row) in (1..).zip(tokens.chunks(*width)) {
@@ -387,7 +408,16 @@ mod arbitrary_input {
                 sheet
             });
             let content = Content::Sheets(sheets.collect());
-            assert_preview_matches_import(vec![File { name: "a".to_owned(), content }, file(b"VM,Memory\na,1".to_vec())], form);
+            assert_preview_matches_import(
+                vec![
+                    File {
+                        name: "a".to_owned(),
+                        content,
+                    },
+                    file(b"VM,Memory\na,1".to_vec()),
+                ],
+                form,
+            );
         }
     }
 }

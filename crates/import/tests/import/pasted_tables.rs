@@ -2,17 +2,16 @@
 
 use headroom::base::problem::{Problem, Severity};
 use headroom::format::export::{csv_row, placement_csv};
-use headroom::format::import::{
-    Kind, Opened, csv, decode_text, detect_and_open, detect_and_open_text,
-};
+use headroom::format::import::{Kind, csv, decode_text, detect_and_open, detect_and_open_text};
 use headroom::format::{document, link};
 use headroom::model::{HostGroup, HostState, Plan, PlatformId, Power, Priority, VmGroup, VmMemory};
 use headroom::report::placement::PlacementRow;
 use headroom::units::{Megahertz, Memory};
 use proptest::prelude::*;
+use test_support::{arbitrary, wording};
 
-use test_support::arbitrary;
-use test_support::wording;
+use crate::helpers::open;
+use test_support::inventories::codes;
 
 proptest! {
     #[test]
@@ -27,7 +26,10 @@ proptest! {
 
     #[test]
     fn arbitrary_cells_never_panic(
-        header in prop::sample::select(vec!["VM,Memory,vCPUs,Host,State", "Host;Memory (GB);Cores;Clock"]),
+        header in prop::sample::select(vec![
+            "VM,Memory,vCPUs,Host,State",
+            "Host;Memory (GB);Cores;Clock",
+        ]),
         rows in "([0-9a-zA-Z.,;\"% ]{0,12}[,;]){1,6}(\n|\r\n)?",
     ) {
         let _ = detect_and_open_text(&format!("{header}\n{rows}"), None);
@@ -42,11 +44,19 @@ proptest! {
     }
 
     #[test]
-    fn cells_round_trip_through_csv(rows in prop::collection::vec(prop::collection::vec("[a-z,;\"\n\r\t ]{0,6}", 1..5), 1..6)) {
+    fn cells_round_trip_through_csv(
+        rows in prop::collection::vec(prop::collection::vec("[a-z,;\"\n\r\t ]{0,6}", 1..5), 1..6),
+    ) {
         // The first row determines the separator.
         let mut rows = rows;
         rows.insert(0, vec!["a".to_owned(), "b".to_owned(), "c".to_owned()]);
-        let escape_formula = |cell: &String| if cell.starts_with(['\t', '\r', '\n']) { format!("'{cell}") } else { cell.clone() };
+        let escape_formula = |cell: &String| {
+            if cell.starts_with(['\t', '\r', '\n']) {
+                format!("'{cell}")
+            } else {
+                cell.clone()
+            }
+        };
         let text: String = rows.iter().map(|row| csv_row(row.iter().map(String::as_str))).collect();
         let (sheet, separator) = csv::read(&text).unwrap();
         prop_assert_eq!(separator, ',');
@@ -68,19 +78,6 @@ proptest! {
         let opened = detect_and_open_text(&link::encode(&plan), None).unwrap();
         prop_assert_eq!((opened.kind, &opened.plan), (Kind::Link, &plan));
     }
-}
-
-fn open(text: &str) -> Opened {
-    detect_and_open_text(text, None).unwrap()
-}
-
-/// The problem codes, without E3412 (assumed platform), which every generic table causes.
-fn codes(opened: &Opened) -> Vec<String> {
-    let codes = opened
-        .problems
-        .iter()
-        .map(|problem| problem.code.to_string());
-    codes.filter(|code| code != "E3412").collect()
 }
 
 /// Asserts that the import fails with this code, and that the message contains `values`.

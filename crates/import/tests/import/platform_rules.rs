@@ -1,10 +1,11 @@
 //! Tests of placement rules from KubeVirt, CloudStack, Proxmox VE and govc, and of Hyper-V
 //! witnesses.
 
-use headroom::format::import::{Opened, leaves_rows_out};
+use headroom::format::import::Opened;
 use headroom::model::{VmGroup, Witness};
-
 use test_support::inventories::{form_for_cluster, open_with_form, plan_lines};
+
+use crate::helpers::is_incomplete;
 
 fn vm<'a>(opened: &'a Opened, name: &str) -> &'a VmGroup {
     let mut vms = opened.plan.vms.iter();
@@ -14,10 +15,6 @@ fn vm<'a>(opened: &'a Opened, name: &str) -> &'a VmGroup {
 fn anti_affinity_groups(opened: &Opened) -> Vec<Option<&str>> {
     let vms = opened.plan.vms.iter();
     vms.map(|vm| vm.anti_affinity.as_deref()).collect()
-}
-
-fn is_incomplete(opened: &Opened) -> bool {
-    opened.problems.iter().any(leaves_rows_out)
 }
 
 fn node(name: &str, zone: &str) -> String {

@@ -2,31 +2,16 @@
 
 use headroom::format::import::{Opened, Options, detect_and_open_text, preview};
 use headroom::model::PlatformId;
-
 use test_support::inventories::{self, MERGE_CLUSTERS, open_with_form, plan_lines, sources};
 use test_support::wording;
 
-fn open(text: &str) -> Opened {
-    detect_and_open_text(text, None).unwrap()
-}
+use crate::helpers::{assert_no_problem, assert_problem, open};
 
 /// The plan's host names and VM names.
 fn names(opened: &Opened) -> (Vec<&str>, Vec<&str>) {
     let hosts = opened.plan.hosts.iter().map(|host| host.name.as_str());
     let vms = opened.plan.vms.iter().map(|vm| vm.name.as_str());
     (hosts.collect(), vms.collect())
-}
-
-/// Asserts that a problem with this code mentions all `values`.
-#[track_caller]
-fn assert_problem(opened: &Opened, code: u16, values: &[&str]) {
-    wording::check_problem(&opened.problems, code, values);
-}
-
-#[track_caller]
-fn assert_no_problem(opened: &Opened, code: u16) {
-    let is_reported = opened.problems.iter().any(|problem| problem.code.0 == code);
-    assert!(!is_reported, "{:#?}", opened.problems);
 }
 
 const HOSTS: &str = "Server,Cores,RAM (GB)\nalpha,24,192\nbeta,24,192\ngamma,48,384\n";

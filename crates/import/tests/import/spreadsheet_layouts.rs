@@ -2,27 +2,15 @@
 //! VMs in one row, transposed or nested.
 
 use headroom::format::import::{Opened, detect_and_open_text};
-
 use test_support::inventories::{
     MERGE_CLUSTERS, codes, form_for_cluster, open_with_form, plan_lines,
 };
 use test_support::wording;
 
+use crate::helpers::assert_import;
+
 const HOSTS: &str = "Host;Cores;RAM (GB)\nk1;24;192\nk2;24;192\n\n";
 const EXPECTED_HOSTS: &str = "k1 192 GiB 24 cores 2.5 GHz\nk2 192 GiB 24 cores 2.5 GHz\n";
-
-/// Imports the text and compares the plan's text summary with `expected`.
-#[track_caller]
-fn assert_import(text: &str, expected: &str) -> Opened {
-    let opened = detect_and_open_text(text, None).unwrap();
-    assert_eq!(
-        plan_lines(&opened.plan),
-        expected,
-        "{text}\n{:#?}",
-        opened.problems
-    );
-    opened
-}
 
 /// Like `assert_import`, for a VM table that follows `HOSTS`.
 #[track_caller]

@@ -1,26 +1,11 @@
 //! Tests of power states, host states, duplicate hosts and boolean values.
 
-use headroom::format::import::{Opened, detect_and_open_text, leaves_rows_out};
+use headroom::format::import::{Opened, leaves_rows_out};
 use headroom::model::HostState;
-
 use test_support::inventories::plan_lines;
 use test_support::wording;
 
-fn open(text: &str) -> Opened {
-    detect_and_open_text(text, None).unwrap()
-}
-
-/// Asserts that a problem with this code mentions all `values`.
-#[track_caller]
-fn assert_problem(opened: &Opened, code: u16, values: &[&str]) {
-    wording::check_problem(&opened.problems, code, values);
-}
-
-#[track_caller]
-fn assert_no_problem(opened: &Opened, code: u16) {
-    let is_reported = opened.problems.iter().any(|problem| problem.code.0 == code);
-    assert!(!is_reported, "{:#?}", opened.problems);
-}
+use crate::helpers::{assert_no_problem, assert_problem, open};
 
 #[track_caller]
 fn assert_summary(opened: &Opened, expected: &[&str]) {

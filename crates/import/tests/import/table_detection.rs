@@ -1,26 +1,17 @@
 //! Tests of distinguishing host and VM tables from similar tables, and of recognizing their
 //! columns.
 
-use headroom::format::import::{Opened, Sheet, columns_read, detect_and_open_text};
+use headroom::format::import::{Sheet, columns_read};
 use headroom::model::Power;
-
 use test_support::inventories::{
     MERGE_CLUSTERS, V_HOST, V_INFO, codes, open_with_form, plan_lines,
 };
 use test_support::wording;
 
+use crate::helpers::{assert_problem, open};
+
 /// A table of two hosts, to which a test appends its VM table.
 const HOSTS: &str = "Host,Memory (GiB),Cores\nh1,256,32\nh2,256,32\n\n";
-
-fn open(text: &str) -> Opened {
-    detect_and_open_text(text, None).unwrap()
-}
-
-/// Asserts that a problem with this code mentions all `values`.
-#[track_caller]
-fn assert_problem(opened: &Opened, code: u16, values: &[&str]) {
-    wording::check_problem(&opened.problems, code, values);
-}
 
 #[test]
 fn reports_skipped_device_sheets_in_one_warning() {

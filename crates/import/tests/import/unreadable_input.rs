@@ -3,15 +3,12 @@
 
 use headroom::base::problem::{Problem, Severity};
 use headroom::format::import::{Opened, detect_and_open_each, detect_and_open_text};
-
 use test_support::inventories::plan_lines;
 use test_support::wording;
 
-const HOSTS: &str = "Server,Cores,RAM (GB)\nalpha,24,192\nbeta,24,192\n";
+use crate::helpers::{assert_problem, open};
 
-fn open(text: &str) -> Opened {
-    detect_and_open_text(text, None).unwrap()
-}
+const HOSTS: &str = "Server,Cores,RAM (GB)\nalpha,24,192\nbeta,24,192\n";
 
 /// Asserts that the import fails with this code and a message that contains `values`, and that a
 /// per-cluster import yields no plan either.
@@ -27,12 +24,6 @@ fn assert_rejected(text: &str, code: u16, values: &[&str]) -> Problem {
     };
     assert!(per_cluster.is_err() || all_fail(per_cluster.unwrap().clusters));
     problem
-}
-
-/// Asserts that a problem with this code mentions all `values`.
-#[track_caller]
-fn assert_problem(opened: &Opened, code: u16, values: &[&str]) {
-    wording::check_problem(&opened.problems, code, values);
 }
 
 /// Compares the VM lines of the plan's text summary with `expected`.
