@@ -10,9 +10,11 @@
 use super::Answers;
 use super::checks::cpu::{average_ratio_limit, vcpus_and_cores, vcpus_by_load};
 use crate::cluster::sizing::vm_overhead;
-use crate::cluster::{Dimension, HostIndex, Priority, Unit, UnitIndex, Vm, VmIndex, probe_vm};
-use crate::model::{Plan, VmGroup};
-use crate::scheduler::RestartState;
+use crate::cluster::{
+    Cluster, Dimension, HostIndex, Placement, Priority, Unit, UnitIndex, Vm, VmIndex, probe_vm,
+};
+use crate::model::{Plan, ProbeVm, VmGroup};
+use crate::scheduler::{RestartState, Simulator};
 use crate::settings::{EffectivePolicy, Effort};
 use crate::survival::{self, PlacementState, Verdict};
 
@@ -78,58 +80,7 @@ impl Answers {
         let upper_bound = max_by_cpu.min(max_vms.min(MAX_VMS).into());
         let probe_hosts = self.hosts_for_new_vms(upper_bound as usize);
 
-        let mut simulator = self.simulator.clone();
-        let overhead = vm_overhead(plan, &policy, &VmGroup::new("", probe.memory, probe.vcpus));
-        let group = simulator.add_group(probe.memory, probe.vcpus, overhead);
-        // A passing restart check implies enough capacity only if the scheduler checks the plan's
-        // capacity.
-        let proves_capacity = simulator.checks_capacity() && !simulator.admits_by_reservation;
-        let (mut cluster, mut placement) = (self.cluster.clone(), self.placement.clone());
-        let kind = self.cluster.kind(self.cluster.probe);
-        // Tests the cluster with `count` new VMs, and returns the limit that they exceed, if any.
-        let mut violated_limit = |count: usize| {
-            cluster.vms.truncate(self.cluster.vms.len());
-            cluster.units.truncate(self.cluster.units.len());
-            placement.0.truncate(self.cluster.units.len());
-            for (home, member) in probe_hosts[..count].iter().copied().map(Some).zip(0..) {
-                let vm = VmIndex(cluster.vms.len() as u32);
-                cluster.vms.push(Vm {
-                    group,
-                    member,
-                    claim: kind.running.clone(),
-                    to_restart: kind.most.demand,
-                    home,
-                    leaves: None,
-                    off: None,
-                    restarts: kind.restarts,
-                    sheddable: !kind.restarts,
-                    restarts_if_room: !kind.restarts,
-                    is_stopped: false,
-                    moves_running: true,
-                    has_copies: false,
-                    priority: Priority::Medium,
-                    unit: Some(UnitIndex(cluster.units.len() as u32)),
-                });
-                cluster.units.push(Unit {
-                    kind: self.cluster.probe,
-                    vms: vec![vm],
-                    home,
-                    leaves: None,
-                    off: None,
-                    preferred: Vec::new(),
-                });
-                placement.0.push(home);
-            }
-            if !simulator.passes(&cluster, &placement) {
-                return Some(RestartLimit::Restart);
-            }
-            let fits = proves_capacity || {
-                let state = PlacementState::new(&cluster, &placement);
-                survival::survives(&state, self.target(), Effort::INTERACTIVE) == Verdict::Survives
-            };
-            (!fits).then_some(RestartLimit::Placement)
-        };
-        let mut limit = if probe_hosts.len() as u64 == max_by_load {
+        let upper_limit = if probe_hosts.len() as u64 == max_by_load {
             RestartLimit::CpuLoad
         } else if probe_hosts.len() as u64 == max_by_cpu {
             RestartLimit::Cpu
@@ -138,29 +89,14 @@ impl Answers {
         };
         let steps_per_check =
             (self.cluster.vms.len() + probe_hosts.len()) * self.cluster.hosts.len();
-        let mut check_budget = (MAX_STEPS / steps_per_check.max(1)).max(1);
-        // `passing` is the highest count known to pass, and `failing` the lowest that is ruled out.
-        let (mut passing, mut failing, mut count) = (0, probe_hosts.len() + 1, probe_hosts.len());
-        let mut step = probe_hosts.len().div_ceil(32);
-        while count > passing && check_budget > 0 {
-            match violated_limit(count) {
-                None => (passing, check_budget) = (count, check_budget - 1),
-                Some(violated) => (failing, limit) = (count, violated),
-            }
-            // A failing count is cheap to test, so search downward in doubling steps.
-            count = passing.midpoint(failing).max(failing.saturating_sub(step));
-            step = step.saturating_mul(2);
-        }
-        // A scheduler can fail with fewer VMs, so also test the next lower counts, about two per
-        // host.
-        let mut count = passing;
-        while count > 1 && passing < count + 2 * self.cluster.hosts.len() && check_budget > 0 {
-            (count, check_budget) = (count - 1, check_budget - 1);
-            if let Some(violated) = violated_limit(count) {
-                (passing, limit) = (count - 1, violated);
-            }
-        }
-        result(passing as u32, limit)
+        let check_budget = (MAX_STEPS / steps_per_check.max(1)).max(1);
+        let mut extended = ExtendedCluster::new(self, plan, &policy, probe);
+        let mut search = CountSearch::new(check_budget, |count| {
+            extended.violated_limit(&probe_hosts[..count])
+        });
+        search.gallop_down_from(probe_hosts.len());
+        search.test_lower_counts(2 * self.cluster.hosts.len());
+        result(search.passing as u32, search.limit.unwrap_or(upper_limit))
     }
 
     /// Chooses hosts for up to `max_vms` probe VMs by worst fit, until no host accepts another.
@@ -174,5 +110,146 @@ impl Answers {
             Some(host)
         };
         std::iter::from_fn(place_next).take(max_vms).collect()
+    }
+}
+
+/// A copy of an assessed cluster, which is tested with different numbers of probe VMs.
+struct ExtendedCluster<'a> {
+    original: &'a Answers,
+    cluster: Cluster,
+    placement: Placement,
+    simulator: Simulator,
+    /// The index of the probe VMs' group in the simulator.
+    probe_group: usize,
+}
+
+impl<'a> ExtendedCluster<'a> {
+    fn new(original: &'a Answers, plan: &Plan, policy: &EffectivePolicy, probe: ProbeVm) -> Self {
+        let mut simulator = original.simulator.clone();
+        let overhead = vm_overhead(plan, policy, &VmGroup::new("", probe.memory, probe.vcpus));
+        let probe_group = simulator.add_group(probe.memory, probe.vcpus, overhead);
+        ExtendedCluster {
+            original,
+            cluster: original.cluster.clone(),
+            placement: original.placement.clone(),
+            simulator,
+            probe_group,
+        }
+    }
+
+    /// The limit that is exceeded with one new VM for each entry of `hosts`, if any.
+    fn violated_limit(&mut self, hosts: &[HostIndex]) -> Option<RestartLimit> {
+        self.replace_probes(hosts);
+        if !self.simulator.passes(&self.cluster, &self.placement) {
+            return Some(RestartLimit::Restart);
+        }
+        // A passing restart check implies enough capacity only if the scheduler checks the plan's
+        // capacity.
+        if self.simulator.checks_capacity() && !self.simulator.admits_by_reservation {
+            return None;
+        }
+        let state = PlacementState::new(&self.cluster, &self.placement);
+        let verdict = survival::survives(&state, self.original.target(), Effort::INTERACTIVE);
+        (verdict != Verdict::Survives).then_some(RestartLimit::Placement)
+    }
+
+    /// Removes the probe VMs of the previous test, and adds one for each entry of `hosts`.
+    fn replace_probes(&mut self, hosts: &[HostIndex]) {
+        let original = &self.original.cluster;
+        let (cluster, placement) = (&mut self.cluster, &mut self.placement);
+        cluster.vms.truncate(original.vms.len());
+        cluster.units.truncate(original.units.len());
+        placement.0.truncate(original.units.len());
+        let kind = original.kind(original.probe);
+        for (home, member) in hosts.iter().copied().map(Some).zip(0..) {
+            let vm = VmIndex(cluster.vms.len() as u32);
+            cluster.vms.push(Vm {
+                group: self.probe_group,
+                member,
+                claim: kind.running.clone(),
+                to_restart: kind.most.demand,
+                home,
+                leaves: None,
+                off: None,
+                restarts: kind.restarts,
+                sheddable: !kind.restarts,
+                restarts_if_room: !kind.restarts,
+                is_stopped: false,
+                moves_running: true,
+                has_copies: false,
+                priority: Priority::Medium,
+                unit: Some(UnitIndex(cluster.units.len() as u32)),
+            });
+            cluster.units.push(Unit {
+                kind: original.probe,
+                vms: vec![vm],
+                home,
+                leaves: None,
+                off: None,
+                preferred: Vec::new(),
+            });
+            placement.0.push(home);
+        }
+    }
+}
+
+/// The search for a high number of new VMs that passes a test. Zero is known to pass.
+struct CountSearch<Test> {
+    /// Returns the limit that a count exceeds, if any.
+    test: Test,
+    /// The number of checks that remain.
+    budget: usize,
+    /// The result so far.
+    passing: usize,
+    /// The limit that the most recent failing count exceeded.
+    limit: Option<RestartLimit>,
+}
+
+impl<Test: FnMut(usize) -> Option<RestartLimit>> CountSearch<Test> {
+    fn new(budget: usize, test: Test) -> Self {
+        CountSearch {
+            test,
+            budget,
+            passing: 0,
+            limit: None,
+        }
+    }
+
+    fn passes(&mut self, count: usize) -> bool {
+        let violated = (self.test)(count);
+        self.limit = violated.or(self.limit);
+        violated.is_none()
+    }
+
+    /// Descends in doubling steps until a count passes, and then bisects. A failing count is cheap
+    /// to test, so only passing ones use the budget.
+    fn gallop_down_from(&mut self, max: usize) {
+        let (mut count, mut failing) = (max, max + 1);
+        let mut step = max.div_ceil(32);
+        while count > self.passing && self.budget > 0 {
+            if self.passes(count) {
+                self.passing = count;
+                self.budget -= 1;
+            } else {
+                failing = count;
+            }
+            count = self
+                .passing
+                .midpoint(failing)
+                .max(failing.saturating_sub(step));
+            step = step.saturating_mul(2);
+        }
+    }
+
+    /// Lowers the result until the `window` counts below it pass too, or the budget ends.
+    fn test_lower_counts(&mut self, window: usize) {
+        let mut count = self.passing;
+        while count > 1 && self.passing < count + window && self.budget > 0 {
+            count -= 1;
+            self.budget -= 1;
+            if !self.passes(count) {
+                self.passing = count - 1;
+            }
+        }
     }
 }
