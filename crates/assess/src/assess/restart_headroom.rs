@@ -4,7 +4,7 @@
 //! memory. The number is found by a galloping search down from the upper bound, which turns into
 //! bisection. Schedulers are not monotonic, so the counts just below the result are tested too.
 //!
-//! Invariant: the result never exceeds a count that was verified. It may not be the maximum,
+//! Invariant: the result is zero or a count that passed the test. It may not be the maximum,
 //! because the search stops early in large clusters.
 
 use super::Answers;
@@ -249,6 +249,35 @@ impl<Test: FnMut(usize) -> Option<RestartLimit>> CountSearch<Test> {
             self.budget -= 1;
             if !self.passes(count) {
                 self.passing = count - 1;
+            }
+        }
+        // If the last check failed, the result is untested. Doubling steps bound the extra checks.
+        if self.passing < count {
+            let mut step = 1;
+            while self.passing > 0 && !self.passes(self.passing) {
+                self.passing = self.passing.saturating_sub(step);
+                step *= 2;
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn result_passes_the_test_wherever_the_budget_ends() {
+        const MAX_COUNT: usize = 8;
+        // Bit `n` is set if `n` VMs fail. Zero VMs always pass.
+        for failing in (0..2_u32 << MAX_COUNT).step_by(2) {
+            let test =
+                |count: usize| (failing & (1 << count) != 0).then_some(RestartLimit::Restart);
+            for budget in 1..=MAX_COUNT {
+                let mut search = CountSearch::new(budget, test);
+                search.gallop_down_from(MAX_COUNT);
+                search.test_lower_counts(4);
+                assert_eq!(test(search.passing), None, "{failing:b}, budget {budget}");
             }
         }
     }
