@@ -354,7 +354,7 @@ impl Purchases {
         }
         self.classes = classes.unwrap_or_else(|| search_all(&domains));
         if domains.is_empty() {
-            self.find_cheapest_mix(plan, effort);
+            self.find_cheapest_mix(all_classes, plan, effort);
         }
         domains
     }
@@ -384,13 +384,20 @@ impl Purchases {
     }
 
     /// Sets `self.cheapest` from the classes that have a price.
-    fn find_cheapest_mix(&mut self, plan: &Plan, effort: Effort) {
+    fn find_cheapest_mix(&mut self, all_classes: &[HostGroup], plan: &Plan, effort: Effort) {
         let single_class_counts = self.classes.iter().filter_map(|class| {
             let sufficient = class.hosts.above.as_ref()?;
             Some((&class.like, sufficient.number))
         });
         let single_class_counts: Vec<(&HostGroup, u32)> = single_class_counts.collect();
-        self.cheapest = cheapest_mix(plan, &single_class_counts, self.failures, effort);
+        let priced = all_classes.iter().filter(|class| class.price.is_some());
+        self.cheapest = cheapest_mix(
+            plan,
+            &single_class_counts,
+            priced.count(),
+            self.failures,
+            effort,
+        );
     }
 
     /// For a plan without hosts, estimates the largest host count whose total memory is

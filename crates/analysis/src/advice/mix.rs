@@ -3,7 +3,8 @@
 //! More hosts of one class never require more of the other. Each step adds one host of the first
 //! class and removes as many of the second as possible. The cheapest mix lies on this boundary.
 //!
-//! Invariant: a mix is marked as cheapest only if every rejected mix was proved infeasible.
+//! Invariant: the result passed a trial. It is marked as cheapest only if every priced class was
+//! compared, and every rejected mix was proved infeasible.
 //!
 //! This applies only if hosts fail independently. With fault domains, the hosts of each class are
 //! already distributed.
@@ -16,8 +17,6 @@ use crate::settings::Effort;
 
 /// The maximum number of trials for each pair of classes.
 const MAX_TRIALS: u32 = 64;
-/// The maximum number of classes from which pairs are formed.
-const MAX_CLASSES: usize = 4;
 
 /// Hosts of one or two classes that are enough together.
 #[derive(Debug, Clone, PartialEq)]
@@ -26,7 +25,7 @@ pub struct Mix {
     pub hosts: Vec<(HostGroup, u32)>,
     /// The total price.
     pub price: u64,
-    /// Whether every cheaper mix of two of the compared classes is proved insufficient.
+    /// Whether every cheaper mix of two priced classes is proved insufficient.
     pub is_cheapest: bool,
 }
 
@@ -52,19 +51,20 @@ fn total_price(hosts: &[(&HostGroup, u32)]) -> u64 {
 
 /// The cheapest mix that survives any `failures` failures. `single_class_counts` has each class
 /// with a host count that is enough by itself. Returns `None` if fewer than two classes have a
-/// price.
+/// price. `priced_classes` counts all classes that have a price, including those not listed.
 pub(super) fn cheapest_mix(
     plan: &Plan,
     single_class_counts: &[(&HostGroup, u32)],
+    priced_classes: usize,
     failures: u32,
     effort: Effort,
 ) -> Option<Mix> {
     let priced = single_class_counts
         .iter()
         .filter(|(template, _)| template.price.is_some());
-    let priced: Vec<(&HostGroup, u32)> = priced.copied().take(MAX_CLASSES).collect();
+    let priced: Vec<(&HostGroup, u32)> = priced.copied().collect();
     let mut best: Option<Mix> = None;
-    let mut is_proved = true;
+    let mut is_proved = priced.len() == priced_classes;
     for (index, first) in priced.iter().enumerate() {
         for second in priced.iter().skip(index + 1) {
             let mut staircase = Staircase {
@@ -113,6 +113,7 @@ impl Staircase<'_> {
                 (self.classes[0], first_count),
                 (self.classes[1], second_count),
             ]);
+            // A step that removed no host has had no trial, but is never cheaper than the last one.
             let best_price = best.as_ref().map(|best| best.price).or(price_to_beat);
             if best_price.is_none_or(|best_price| mix.price < best_price) {
                 best = Some(mix);

@@ -53,6 +53,20 @@ fn mix_of_two_classes_can_be_cheaper_than_one_class() {
     assert_eq!(hosts_to_buy(&plan, Effort::THOROUGH)[0].cheapest, None);
 }
 
+#[test]
+fn mix_is_proved_cheapest_only_if_every_priced_class_is_compared() {
+    let cheapest = |classes: &[(u64, u32)]| {
+        let purchases = hosts_to_buy(&plan_with_priced_classes(16, classes), Effort::THOROUGH);
+        let mix = purchases[0].cheapest.as_ref().unwrap();
+        (mix.price, mix.is_cheapest)
+    };
+    let mut classes = vec![(256, 90), (192, 80), (128, 70), (96, 60), (64, 1)];
+    assert_eq!(cheapest(&classes), (4, true));
+    // Only the six largest classes are evaluated, which now excludes the cheap one.
+    classes.extend([(320, 100), (384, 110)]);
+    assert_eq!(cheapest(&classes), (90, false));
+}
+
 /// All VMs have the same size, so capacity is a VM count per host, and the worst failure is that of
 /// the largest hosts.
 #[test]
