@@ -25,6 +25,7 @@ use crate::assess::blocking_rules::BlockingRules;
 use crate::assess::variants::Variant;
 use crate::audit::{self, Violation};
 use crate::base::problem::Problem;
+use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, FailureUnit, HostIndex, Placement, Planned, UnitIndex};
 use crate::migration::VmTimes;
 use crate::model::Plan;
@@ -39,7 +40,7 @@ use crate::placement::{self, Answer, Headroom, Refutation};
 use crate::scheduler::{self, Prediction, RestartCheck, Simulator};
 use crate::settings::{EffectivePolicy, Effort};
 pub use crate::survival::FailureOutcome;
-use crate::survival::{self, Level, PlacementState, QuorumAndStorage, Verdict};
+use crate::survival::{self, ClusterHealth, Level, PlacementState, QuorumAndStorage, Verdict};
 use crate::validate;
 pub use failure::{FailureRank, FailureResult, Failures, RankedFailure, RestartBlocker};
 pub use refinement::Refined;
@@ -581,18 +582,31 @@ impl Answers {
         self.fail_in(&self.placement, failed, effort)
     }
 
-    /// The outcome when these hosts fail simultaneously with the given placement.
+    /// The outcome when these hosts fail simultaneously with the given placement. Other hosts of
+    /// their fault domains stay up, unlike in [`Answers::fail_unit_in`].
     pub fn fail_in(
         &self,
         placement: &Placement,
         failed: &[HostIndex],
         effort: Effort,
     ) -> FailureOutcome {
-        let health = match failed {
-            [host] => self.ground.after_host_failure(*host),
-            hosts => self.ground.after_failure_of(&[], hosts),
-        };
+        let health = self.health_after(failed, &[]);
         FailureOutcome::simulate(&self.cluster, placement, failed, health, effort)
+    }
+
+    /// The state of quorum and storage after `hosts` fail, along with everything in `domains`.
+    fn health_after(&self, hosts: &[HostIndex], domains: &[&FailureUnit]) -> ClusterHealth {
+        if let ([host], []) = (hosts, domains) {
+            return self.ground.after_host_failure(*host);
+        }
+        // A domain's hosts in maintenance run no VMs, but vote and may serve data.
+        let members = domains
+            .iter()
+            .flat_map(|domain| self.cluster.failing_with(domain));
+        let mut failed: Vec<HostIndex> = members.chain(hosts.iter().copied()).collect();
+        sort_by_key(&mut failed, |host| *host);
+        failed.dedup();
+        self.ground.after_failure_of(&[], &failed)
     }
 
     /// Predicts the scheduler's decisions after the failure in `outcome`. Returns `None` if the
@@ -625,13 +639,8 @@ impl Answers {
         failure_unit: &FailureUnit,
         effort: Effort,
     ) -> FailureOutcome {
-        let health = match (&failure_unit.name, &failure_unit.hosts[..]) {
-            (None, [host]) => self.ground.after_host_failure(*host),
-            // Hosts in maintenance run no VMs, but vote and may serve data.
-            _ => self
-                .ground
-                .after_failure_of(&[], &self.cluster.failing_with(failure_unit)),
-        };
+        let domain = failure_unit.name.is_some().then_some(failure_unit);
+        let health = self.health_after(&failure_unit.hosts, domain.as_slice());
         FailureOutcome {
             domain: failure_unit.name.clone(),
             ..FailureOutcome::simulate_in(state, placement, &failure_unit.hosts, health, effort)

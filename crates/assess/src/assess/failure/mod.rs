@@ -9,7 +9,6 @@ mod ranking;
 pub use ranking::{FailureRank, RankedFailure};
 
 use super::Answers;
-use crate::base::sorting::sort_by_key;
 use crate::cluster::{Cluster, FailureUnit, HostIndex, Placement, VmIndex};
 use crate::scheduler::{Prediction, PredictionKind, RestartCheck, RestartState};
 use crate::settings::Effort;
@@ -186,21 +185,10 @@ impl<'a> Failures<'a> {
             .vms(VmOutcome::NotRestarted)
             .filter(should_run)
             .collect();
-        // The cluster may run in a better placement than the assumed even spread.
-        let is_even_spread = !self.levels.is_empty() && *self.placement != self.answers.placement;
-        let verdict = match predicted
-            .as_ref()
-            .filter(|prediction| !prediction.succeeds())
-        {
-            _ if !down.is_empty() || best_case.stops() => Verdict::Fails,
-            None if best_case.verdict != Verdict::Fails => best_case.overall(),
-            _ if is_even_spread && !self.is_beyond_target(&best_case.failed) => Verdict::Undecided,
-            Some(prediction)
-                if best_case.verdict != Verdict::Fails && !self.is_certain(prediction) =>
-            {
-                Verdict::Undecided
-            }
-            _ => Verdict::Fails,
+        let verdict = if down.is_empty() && !best_case.stops() {
+            self.recovery_verdict(&best_case, predicted.as_ref())
+        } else {
+            Verdict::Fails
         };
         down.extend(
             expected
@@ -220,6 +208,24 @@ impl<'a> Failures<'a> {
         };
         result.rank = self.rank(&result);
         result
+    }
+
+    /// Combines the best case with the scheduler's prediction, for a cluster that keeps running.
+    fn recovery_verdict(
+        &self,
+        best_case: &FailureOutcome,
+        predicted: Option<&Prediction>,
+    ) -> Verdict {
+        let may_fit = best_case.verdict != Verdict::Fails;
+        // The cluster may run in a better placement than the assumed even spread.
+        let is_even_spread = !self.levels.is_empty() && *self.placement != self.answers.placement;
+        let failed_prediction = predicted.filter(|prediction| !prediction.succeeds());
+        match failed_prediction {
+            None if may_fit => best_case.overall(),
+            _ if is_even_spread && !self.is_beyond_target(&best_case.failed) => Verdict::Undecided,
+            Some(prediction) if may_fit && !self.is_certain(prediction) => Verdict::Undecided,
+            _ => Verdict::Fails,
+        }
     }
 
     /// Why HA restarts nothing after any failure.
@@ -268,22 +274,13 @@ impl<'a> Failures<'a> {
         host.is_some_and(|host| hosts.contains(&host))
     }
 
-    /// The state of quorum and storage. A whole fault domain includes its witness and its hosts in maintenance.
+    /// The state of quorum and storage. A fault domain fails as a whole if all its hosts do.
     fn health(&self, hosts: &[HostIndex]) -> ClusterHealth {
         let mut domains = self.units(hosts);
         domains.retain(|unit| {
             unit.name.is_some() && unit.hosts.iter().all(|host| hosts.contains(host))
         });
-        if let ([host], []) = (hosts, domains.as_slice()) {
-            return self.answers.ground.after_host_failure(*host);
-        }
-        let members = domains
-            .iter()
-            .flat_map(|unit| self.cluster().failing_with(unit));
-        let mut failed_hosts: Vec<HostIndex> = members.chain(hosts.iter().copied()).collect();
-        sort_by_key(&mut failed_hosts, |host| *host);
-        failed_hosts.dedup();
-        self.answers.ground.after_failure_of(&[], &failed_hosts)
+        self.answers.health_after(hosts, &domains)
     }
 
     /// Returns a function that predicts the scheduler's decisions for a set of failed hosts. The
