@@ -264,10 +264,7 @@ fn with_estimated_final_copy(
     times: Times,
     estimate: FinalCopyEstimate,
 ) -> Times {
-    let speed = match migration.final_goodput.bytes_per_second() {
-        0 => goodput(migration),
-        speed => speed as f64,
-    };
+    let speed = final_goodput(migration);
     if speed <= 0.0 {
         return times;
     }
@@ -404,6 +401,14 @@ fn limit_reached(migration: &Migration, rounds: u32, sent: f64) -> Option<Limit>
 
 fn goodput(migration: &Migration) -> f64 {
     migration.goodput.bytes_per_second() as f64
+}
+
+/// The bytes per second while the VM is paused. The goodput of the rounds applies if none is set.
+fn final_goodput(migration: &Migration) -> f64 {
+    match migration.final_goodput.bytes_per_second() {
+        0 => goodput(migration),
+        speed => speed as f64,
+    }
 }
 
 /// The bytes that the guest dirties while `bytes` are sent.

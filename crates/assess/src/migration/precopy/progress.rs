@@ -3,9 +3,17 @@
 //! That is the case if its state repeats, which Brent's cycle detection finds, or if pending memory
 //! shrinks at a falling rate that is too low for the remaining passes.
 
-/// The state that determines the next passes: pending bytes, the remaining quota of the bandwidth
-/// cap in bytes, the throttle in percent, and the delta compression ratio.
-pub(super) type LoopState = (f64, f64, u32, f64);
+/// The state that determines the next passes.
+#[derive(Clone, Copy)]
+pub(super) struct LoopState {
+    /// The bytes that are still to be sent.
+    pub(super) pending: f64,
+    /// The bytes that the bandwidth cap still allows.
+    pub(super) quota: f64,
+    pub(super) throttle_percent: u32,
+    /// The ratio of delta compression.
+    pub(super) delta_ratio: f64,
+}
 
 /// The history of earlier passes that is needed to detect a stall.
 pub(super) struct StallDetector {
@@ -19,7 +27,12 @@ pub(super) struct StallDetector {
 impl StallDetector {
     /// Before the first pass.
     pub const INITIAL: StallDetector = StallDetector {
-        checkpoint: (f64::INFINITY, 0.0, 0, 0.0),
+        checkpoint: LoopState {
+            pending: f64::INFINITY,
+            quota: 0.0,
+            throttle_percent: 0,
+            delta_ratio: 0.0,
+        },
         previous_pending: 0.0,
         recent_changes: [0.0; 2],
     };
@@ -32,8 +45,10 @@ impl StallDetector {
         if passes.is_power_of_two() {
             self.checkpoint = state;
         }
-        let is_same = (state.0 - checkpoint.0).abs() < 1.0 && (state.1 - checkpoint.1).abs() < 1.0;
-        is_same && state.2 == checkpoint.2 && state.3 == checkpoint.3
+        (state.pending - checkpoint.pending).abs() < 1.0
+            && (state.quota - checkpoint.quota).abs() < 1.0
+            && state.throttle_percent == checkpoint.throttle_percent
+            && state.delta_ratio == checkpoint.delta_ratio
     }
 
     /// Records the pending bytes, and returns the most that they can shrink per pass from now on.

@@ -29,11 +29,12 @@
 
 use std::time::Duration;
 
-use super::progress::StallDetector;
+use super::progress::{LoopState, StallDetector};
 use super::throttle::Throttle;
 use super::{Limit, Migration, Outcome, Pass, PassObserver, StallReason, Times, has_forced_stop};
 use super::{
-    PAGE_BYTES, bytes_to_memory, dirty_rate_stall, goodput, limit_reached, max_final_copy, stall,
+    PAGE_BYTES, bytes_to_memory, dirty_rate_stall, final_goodput, goodput, limit_reached,
+    max_final_copy, stall,
 };
 use crate::migration::dirtying::Pattern;
 use crate::units::{Percent, seconds};
@@ -205,10 +206,7 @@ impl<'a> LoopSimulation<'a> {
     fn new(migration: &'a Migration) -> LoopSimulation<'a> {
         let unused = migration.assigned.bytes() - migration.in_use.bytes();
         let rate = migration.goodput.bytes_per_second() as f64;
-        let uncapped_rate = match migration.final_goodput.bytes_per_second() {
-            0 => rate,
-            uncapped_rate => uncapped_rate as f64,
-        };
+        let uncapped_rate = final_goodput(migration);
         let working_set = migration.writer.working_set.bytes();
         LoopSimulation {
             migration,
@@ -293,12 +291,12 @@ impl<'a> LoopSimulation<'a> {
             }
             // The state includes the delta ratio, which changes with the third pass. No cycle can
             // begin earlier.
-            let state = (
-                remaining,
-                self.remaining_quota,
-                self.throttle.percent,
-                self.current_delta_ratio(),
-            );
+            let state = LoopState {
+                pending: remaining,
+                quota: self.remaining_quota,
+                throttle_percent: self.throttle.percent,
+                delta_ratio: self.current_delta_ratio(),
+            };
             if detector.detects_cycle(state, self.passes) && !self.throttle.can_increase(migration)
             {
                 break;

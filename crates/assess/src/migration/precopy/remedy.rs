@@ -13,7 +13,7 @@
 
 use std::time::Duration;
 
-use super::textbook::converges_unaided as ends;
+use super::textbook::converges_unaided;
 use super::{Migration, goodput, outcome, qemu_loop};
 use crate::migration::threshold::find_threshold;
 use crate::model::platform::MigrationLoop;
@@ -45,7 +45,9 @@ pub fn remedy(migration: &Migration) -> Remedy {
 fn min_goodput(migration: &Migration) -> Option<ByteRate> {
     let with_speed = |speed| migration.with_goodput(ByteRate::from_bytes_per_second(speed));
     let min_speed = match migration.passes {
-        MigrationLoop::Rounds => find_threshold(0, u64::MAX, |speed| ends(&with_speed(speed))),
+        MigrationLoop::Rounds => {
+            find_threshold(0, u64::MAX, |speed| converges_unaided(&with_speed(speed)))
+        }
         MigrationLoop::Windows => approximate_threshold(goodput(migration) as u64, |speed| {
             qemu_loop::must_converge(&with_speed(speed), SAFETY_FACTOR)
         }),
@@ -84,9 +86,9 @@ fn min_downtime_limit(migration: &Migration) -> Option<Duration> {
         changed
     };
     let min_millis = match migration.passes {
-        MigrationLoop::Rounds => {
-            find_threshold(0, MAX_LIMIT_MILLIS, |limit| ends(&with_limit(limit)))
-        }
+        MigrationLoop::Rounds => find_threshold(0, MAX_LIMIT_MILLIS, |limit| {
+            converges_unaided(&with_limit(limit))
+        }),
         MigrationLoop::Windows => {
             let speed = goodput(migration) / migration.compression.factor().max(1.0);
             let limit_for = |memory: Memory| {

@@ -5,14 +5,11 @@
 //! Each page is sent once and none is dirtied, which gives the shortest total time and the longest
 //! downtime. Tools call it non-live, cold or paused migration.
 
-use super::{Limit, Migration, Outcome, StallReason, Times, goodput, stall};
+use super::{Limit, Migration, Outcome, StallReason, Times, final_goodput, stall};
 use crate::units::seconds;
 
 pub(super) fn outcome(migration: &Migration) -> Outcome {
-    let speed = match migration.final_goodput.bytes_per_second() {
-        0 => goodput(migration),
-        speed => speed as f64,
-    };
+    let speed = final_goodput(migration);
     let bytes = migration.in_use.bytes();
     if speed <= 0.0 && bytes > 0.0 {
         return stall(StallReason::NoGoodput);

@@ -18,7 +18,8 @@
 
 use super::{Limit, Migration, Outcome, Pass, StallReason, Times, has_forced_stop};
 use super::{
-    dirtied_while_sending, dirty_rate_stall, goodput, limit_reached, max_final_copy, stall,
+    dirtied_while_sending, dirty_rate_stall, final_goodput, goodput, limit_reached, max_final_copy,
+    stall,
 };
 use crate::migration::bytes_to_memory;
 use crate::migration::dirtying::Writer;
@@ -197,10 +198,7 @@ impl RoundSimulation {
     }
 
     fn final_copy_seconds(&self, migration: &Migration) -> f64 {
-        match migration.final_goodput.bytes_per_second() {
-            0 => self.remaining / goodput(migration),
-            speed => self.remaining / speed as f64,
-        }
+        self.remaining / final_goodput(migration)
     }
 }
 
