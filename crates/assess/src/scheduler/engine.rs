@@ -105,48 +105,9 @@ impl<'a> Engine<'a> {
     fn build_models(&mut self) {
         let layout = &self.layout;
         let cib = layout.simulator.is_pacemaker.then(|| Cib::new(layout));
-        let rankings = || {
-            if layout.has_preference_lists() {
-                vec![true, false]
-            } else {
-                vec![true]
-            }
-        };
-        let pacemaker = |strategies: &[Strategy]| {
-            let directions = match cib.as_ref().map_or(0, Cib::rule_count) {
-                rules @ 0..=MAX_EXHAUSTIVE_RULES => (0..1_u64 << rules).collect(),
-                _ => SAMPLED_DIRECTIONS.to_vec(),
-            };
-            let mut models = Vec::new();
-            for ranks_preferences in rankings() {
-                for strategy in strategies {
-                    models.extend(directions.iter().map(|reversed| {
-                        SchedulerModel::Pacemaker(Settings {
-                            strategy: *strategy,
-                            reversed: *reversed,
-                            ranks_preferences,
-                        })
-                    }));
-                }
-            }
-            models
-        };
-        let proxmox = |scores: &[Score]| {
-            let mut models = Vec::new();
-            for ranks in rankings() {
-                let counts_unmanaged = layout.simulator.counts_unmanaged;
-                // The dynamic mode is newer than the counting of guests outside HA.
-                let counts_unmanaged =
-                    counts_unmanaged.or(scores.contains(&Score::Measured).then_some(true));
-                for counts in counts_unmanaged.map_or(vec![true, false], |counts| vec![counts]) {
-                    let managers = scores
-                        .iter()
-                        .map(|score| Manager::new(layout, *score, ranks, counts));
-                    models.extend(managers.map(SchedulerModel::Proxmox));
-                }
-            }
-            models
-        };
+        let pacemaker =
+            |strategies: &[Strategy]| pacemaker_models(layout, cib.as_ref(), strategies);
+        let proxmox = |scores: &[Score]| proxmox_models(layout, scores);
         let mut models = match layout.simulator.effective.scheduler {
             Scheduler::PacemakerDefault => pacemaker(&[Strategy::Default]),
             Scheduler::PacemakerBalanced => pacemaker(&[Strategy::Balanced]),
@@ -349,4 +310,58 @@ impl<'a> Engine<'a> {
             None => Judgment::NotModeled,
         }
     }
+}
+
+/// Whether the order of preferred hosts is a ranking, for each interpretation to simulate.
+fn ranking_options(layout: &Layout) -> &'static [bool] {
+    if layout.has_preference_lists() {
+        &[true, false]
+    } else {
+        &[true]
+    }
+}
+
+/// A model for each combination of ranking, strategy and colocation directions.
+fn pacemaker_models(
+    layout: &Layout,
+    cib: Option<&Cib>,
+    strategies: &[Strategy],
+) -> Vec<SchedulerModel> {
+    let directions = match cib.map_or(0, Cib::rule_count) {
+        rules @ 0..=MAX_EXHAUSTIVE_RULES => (0..1_u64 << rules).collect(),
+        _ => SAMPLED_DIRECTIONS.to_vec(),
+    };
+    let mut models = Vec::new();
+    for &ranks_preferences in ranking_options(layout) {
+        for &strategy in strategies {
+            for &reversed in &directions {
+                models.push(SchedulerModel::Pacemaker(Settings {
+                    strategy,
+                    reversed,
+                    ranks_preferences,
+                }));
+            }
+        }
+    }
+    models
+}
+
+/// A model for each combination of ranking, counting of guests outside HA, and score.
+fn proxmox_models(layout: &Layout, scores: &[Score]) -> Vec<SchedulerModel> {
+    let counting_options: &[bool] = match layout.simulator.counts_unmanaged {
+        Some(is_counted) => &[is_counted],
+        // The dynamic mode is newer than the counting of guests outside HA.
+        None if scores.contains(&Score::Measured) => &[true],
+        None => &[true, false],
+    };
+    let mut models = Vec::new();
+    for &ranks_preferences in ranking_options(layout) {
+        for &counts_unmanaged in counting_options {
+            for &score in scores {
+                let manager = Manager::new(layout, score, ranks_preferences, counts_unmanaged);
+                models.push(SchedulerModel::Proxmox(manager));
+            }
+        }
+    }
+    models
 }

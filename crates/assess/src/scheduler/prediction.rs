@@ -1,6 +1,7 @@
 //! The result of simulating one failure.
 
 use super::layout::Layout;
+use crate::base::sorting::sort_by_key;
 use crate::cluster::{Dimension, HostIndex, Placement, Size, VmIndex};
 
 /// Where the platform puts each VM after a failure.
@@ -77,78 +78,12 @@ pub(super) type VmHost = (VmIndex, Option<HostIndex>);
 impl Prediction {
     /// Evaluates the decisions of a scheduler. They may include running VMs that it displaces.
     pub(super) fn new(layout: &Layout, failed: &[HostIndex], decisions: Vec<VmHost>) -> Self {
-        let cluster = layout.cluster;
-        let has_failed = |vm: VmIndex| {
-            layout
-                .host_of(vm)
-                .is_some_and(|host| failed.contains(&host))
-        };
-        // Only Pacemaker decides on running VMs.
-        let is_displacing =
-            layout.simulator.is_pacemaker && !decisions.iter().all(|(vm, _)| has_failed(*vm));
-        let needs_restart = |vm: VmIndex| !is_displacing || has_failed(vm);
-        let demand = |vm: VmIndex| {
-            if needs_restart(vm) {
-                layout.restart_demand(vm)
-            } else {
-                layout.running_demand(vm)
-            }
-        };
-        let required = || decisions.iter().filter(|(vm, _)| cluster.vms[*vm].restarts);
-        let hosts = cluster.host_indices();
-        let mut free: Vec<Size> = hosts.map(|host| *layout.hard.on_host(host)).collect();
-        for (vm, _) in required().filter(|(vm, _)| !needs_restart(*vm)) {
-            if let Some(home) = layout.host_of(*vm) {
-                free[home] += demand(*vm);
-            }
-        }
-        let mut first_overflow: Vec<Option<VmIndex>> = vec![None; free.len()];
-        let mut stranded = Vec::new();
-        for (vm, host) in required() {
-            let Some(host) = *host else {
-                stranded.push(*vm);
-                continue;
-            };
-            free[host] -= demand(*vm);
-            if free[host][Dimension::Memory] < 0 {
-                first_overflow[host].get_or_insert(*vm);
-            }
-        }
-        let overcommit = |host: HostIndex| {
-            Some(Overcommit {
-                host,
-                vm: first_overflow[host]?,
-                excess_kib: -free[host][Dimension::Memory],
-            })
-        };
-        let mut overcommitted: Vec<Overcommit> =
-            cluster.host_indices().filter_map(overcommit).collect();
-        crate::base::sorting::sort_by_key(&mut overcommitted, |overcommit| -overcommit.excess_kib);
-        crate::base::sorting::sort_by_key(&mut stranded, |vm| -demand(*vm)[Dimension::Memory]);
-        let shortfall = stranded.first().map(|vm| {
-            let mut final_state = layout.hard.after_failure_of(failed);
-            let mut needed = Size::ZERO;
-            for (other, host) in required() {
-                match host {
-                    Some(host) => final_state.put(&cluster.vms[*other].claim, *host, 1),
-                    None if cluster.vms[*other].unit == cluster.vms[*vm].unit => {
-                        needed += demand(*other);
-                    }
-                    None => {}
-                }
-            }
-            let permitted = |host: &HostIndex| final_state.is_legal(&cluster.vms[*vm].claim, *host);
-            let hosts = cluster.host_indices().filter(permitted);
-            Stranded::new(needed, &hosts.map(|host| free[host]).collect::<Vec<_>>())
-        });
-        let mut restarts = decisions;
-        let displaced = if is_displacing {
-            restarts
-                .extract_if(.., |(vm, _)| !needs_restart(*vm))
-                .collect()
-        } else {
-            Vec::new()
-        };
+        let decisions = Decisions::new(layout, failed, decisions);
+        let mut free = decisions.free_before_starts();
+        let overcommitted = decisions.start_vms(&mut free);
+        let stranded = decisions.stranded();
+        let shortfall = stranded.first().map(|vm| decisions.shortfall(*vm, &free));
+        let (restarts, displaced) = decisions.into_restarts_and_displaced();
         Prediction {
             failed: failed.to_vec(),
             kind: PredictionKind::Simulated,
@@ -213,6 +148,126 @@ impl Prediction {
         }
         after
     }
+}
+
+/// The decisions of a scheduler after one failure.
+struct Decisions<'a> {
+    layout: &'a Layout<'a>,
+    failed: &'a [HostIndex],
+    entries: Vec<VmHost>,
+    /// Whether any entry is for a VM of a surviving host. Only Pacemaker decides on those.
+    has_displaced: bool,
+}
+
+impl<'a> Decisions<'a> {
+    fn new(layout: &'a Layout<'a>, failed: &'a [HostIndex], entries: Vec<VmHost>) -> Self {
+        let has_displaced = layout.simulator.is_pacemaker
+            && !entries.iter().all(|(vm, _)| runs_on(layout, *vm, failed));
+        Decisions {
+            layout,
+            failed,
+            entries,
+            has_displaced,
+        }
+    }
+
+    fn is_displaced(&self, vm: VmIndex) -> bool {
+        self.has_displaced && !runs_on(self.layout, vm, self.failed)
+    }
+
+    fn demand(&self, vm: VmIndex) -> Size {
+        if self.is_displaced(vm) {
+            self.layout.running_demand(vm)
+        } else {
+            self.layout.restart_demand(vm)
+        }
+    }
+
+    /// The entries of the VMs that must run.
+    fn required(&self) -> impl Iterator<Item = VmHost> {
+        let vms = &self.layout.cluster.vms;
+        self.entries
+            .iter()
+            .copied()
+            .filter(|(vm, _)| vms[*vm].restarts)
+    }
+
+    /// The free capacity of each host once the displaced VMs have left it.
+    fn free_before_starts(&self) -> Vec<Size> {
+        let hosts = self.layout.cluster.host_indices();
+        let mut free: Vec<Size> = hosts.map(|host| *self.layout.hard.on_host(host)).collect();
+        for (vm, _) in self.required().filter(|(vm, _)| self.is_displaced(*vm)) {
+            if let Some(home) = self.layout.host_of(vm) {
+                free[home] += self.demand(vm);
+            }
+        }
+        free
+    }
+
+    /// Subtracts the started VMs from `free`, and returns the overcommitted hosts, the worst first.
+    fn start_vms(&self, free: &mut [Size]) -> Vec<Overcommit> {
+        let mut first_overflow: Vec<Option<VmIndex>> = vec![None; free.len()];
+        for (vm, host) in self.required() {
+            let Some(host) = host else { continue };
+            free[host] -= self.demand(vm);
+            if free[host][Dimension::Memory] < 0 {
+                first_overflow[host].get_or_insert(vm);
+            }
+        }
+        let overcommit = |host: HostIndex| {
+            Some(Overcommit {
+                host,
+                vm: first_overflow[host]?,
+                excess_kib: -free[host][Dimension::Memory],
+            })
+        };
+        let hosts = self.layout.cluster.host_indices();
+        let mut overcommitted: Vec<Overcommit> = hosts.filter_map(overcommit).collect();
+        sort_by_key(&mut overcommitted, |overcommit| -overcommit.excess_kib);
+        overcommitted
+    }
+
+    /// The VMs that must run and have no host, the largest first.
+    fn stranded(&self) -> Vec<VmIndex> {
+        let down = self.entries.iter().filter(|(_, host)| host.is_none());
+        let mut stranded: Vec<VmIndex> = down.map(|(vm, _)| *vm).collect();
+        stranded.retain(|vm| self.layout.cluster.vms[*vm].restarts);
+        sort_by_key(&mut stranded, |vm| -self.demand(*vm)[Dimension::Memory]);
+        stranded
+    }
+
+    /// The shortfall of a stranded VM's unit. `free` is the capacity after all starts.
+    fn shortfall(&self, vm: VmIndex, free: &[Size]) -> Stranded {
+        let cluster = self.layout.cluster;
+        let mut final_state = self.layout.hard.after_failure_of(self.failed);
+        let mut needed = Size::ZERO;
+        for (other, host) in self.required() {
+            match host {
+                Some(host) => final_state.put(&cluster.vms[other].claim, host, 1),
+                None if cluster.vms[other].unit == cluster.vms[vm].unit => {
+                    needed += self.demand(other);
+                }
+                None => {}
+            }
+        }
+        let permitted = |host: &HostIndex| final_state.is_legal(&cluster.vms[vm].claim, *host);
+        let hosts = cluster.host_indices().filter(permitted);
+        Stranded::new(needed, &hosts.map(|host| free[host]).collect::<Vec<_>>())
+    }
+
+    fn into_restarts_and_displaced(self) -> (Vec<VmHost>, Vec<VmHost>) {
+        let mut restarts = self.entries;
+        let mut displaced = Vec::new();
+        if self.has_displaced {
+            displaced
+                .extend(restarts.extract_if(.., |(vm, _)| !runs_on(self.layout, *vm, self.failed)));
+        }
+        (restarts, displaced)
+    }
+}
+
+fn runs_on(layout: &Layout, vm: VmIndex, hosts: &[HostIndex]) -> bool {
+    layout.host_of(vm).is_some_and(|host| hosts.contains(&host))
 }
 
 impl Stranded {

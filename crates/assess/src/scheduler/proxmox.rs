@@ -14,7 +14,7 @@ use super::balance_bound::BalanceBound;
 use super::bound::Condition;
 use super::layout::Layout;
 use super::prediction::Prediction;
-use crate::cluster::{Dimension, FreeCapacity, HostIndex, VmIndex};
+use crate::cluster::{Claim, Dimension, FreeCapacity, HostIndex, VmIndex};
 use crate::model::FailureUnit;
 use rules::Rules;
 use usage::{Loads, Usage};
@@ -115,15 +115,7 @@ impl Manager {
     /// Recovers the services of the failed nodes, one at a time.
     pub(super) fn simulate(&self, layout: &Layout, failed: &[HostIndex]) -> Prediction {
         let (cluster, simulator) = (layout.cluster, layout.simulator);
-        // Each entry has a service's rank in its high 32 bits, and its VM index in the low bits.
-        let mut queue: Vec<i64> = Vec::new();
-        for host in failed {
-            queue.extend(self.services[*host].iter().map(|vm| {
-                let rank = simulator.id_ranks.get(vm.position()).unwrap_or(&vm.0);
-                (i64::from(*rank) << 32) | i64::from(vm.0)
-            }));
-        }
-        queue.sort_unstable();
+        let queue = self.recovery_order(layout, failed);
         let mut hard = layout.hard.after_failure_of(failed);
         let mut soft = layout
             .soft
@@ -134,7 +126,7 @@ impl Manager {
         let mut recovered: BTreeMap<VmIndex, HostIndex> = BTreeMap::new();
         let (mut decisions, mut misplaced) = (Vec::with_capacity(queue.len()), Vec::new());
         let mut is_exact = true;
-        for index in queue.into_iter().map(|entry| VmIndex(entry as u32)) {
+        for index in queue {
             let vm = &cluster.vms[index];
             let guest = simulator.guest(vm);
             if vm.claim.exclusions.is_empty() && rules::may_use_any_node(layout, index) {
@@ -154,16 +146,7 @@ impl Manager {
             };
             let mut nodes = self.candidates(layout, &hard, &online, index);
             self.rules.apply(layout, index, &node_of, &mut nodes);
-            // A start without a free GPU fails, and the manager relocates the VM.
-            let gpus = vm.claim.demand[Dimension::GpuParts];
-            nodes.retain(|host| gpus == 0 || gpus <= hard.on_host(*host)[Dimension::GpuParts]);
-            if let Some(soft) = &soft
-                && nodes
-                    .iter()
-                    .any(|host| !soft.has_conflict(&vm.claim, *host))
-            {
-                nodes.retain(|host| !soft.has_conflict(&vm.claim, *host));
-            }
+            narrow_candidates(&mut nodes, &vm.claim, &hard, soft.as_ref());
             let positions = nodes
                 .iter()
                 .filter_map(|host| online.binary_search(host).ok());
@@ -195,6 +178,25 @@ impl Manager {
             is_exact,
             ..Prediction::new(layout, failed, decisions)
         }
+    }
+
+    /// The services of the failed nodes, in the order of their ids.
+    fn recovery_order(
+        &self,
+        layout: &Layout,
+        failed: &[HostIndex],
+    ) -> impl ExactSizeIterator<Item = VmIndex> {
+        let simulator = layout.simulator;
+        // Each entry has a service's rank in its high 32 bits, and its VM index in the low bits.
+        let mut queue: Vec<i64> = Vec::new();
+        for host in failed {
+            queue.extend(self.services[*host].iter().map(|vm| {
+                let rank = simulator.id_ranks.get(vm.position()).unwrap_or(&vm.0);
+                (i64::from(*rank) << 32) | i64::from(vm.0)
+            }));
+        }
+        queue.sort_unstable();
+        queue.into_iter().map(|entry| VmIndex(entry as u32))
     }
 
     /// The permitted online nodes of the highest priority. The manager does not fall back to a lower
@@ -236,5 +238,22 @@ impl Manager {
             Score::Guests => Loads::by_guests(nodes),
             Score::Configured | Score::Measured => Loads::by_shares(nodes),
         }
+    }
+}
+
+/// Removes the nodes without a free GPU, and those that break a soft rule unless all do.
+fn narrow_candidates(
+    nodes: &mut Vec<HostIndex>,
+    claim: &Claim,
+    hard: &FreeCapacity,
+    soft: Option<&FreeCapacity>,
+) {
+    // A start without a free GPU fails, and the manager relocates the VM.
+    let gpus = claim.demand[Dimension::GpuParts];
+    nodes.retain(|host| gpus == 0 || gpus <= hard.on_host(*host)[Dimension::GpuParts]);
+    if let Some(soft) = soft
+        && nodes.iter().any(|host| !soft.has_conflict(claim, *host))
+    {
+        nodes.retain(|host| !soft.has_conflict(claim, *host));
     }
 }
