@@ -96,149 +96,205 @@ pub(crate) fn search(
     current: &Answers,
     effort: Effort,
 ) -> Option<(PowerOffAdvice, Option<Obstacle>)> {
-    let original = plan;
-    let plan = &services::with_rules(plan);
-    let cluster = crate::validate::cluster(plan)?;
-    let failures = cluster.failures;
-    let quorum_and_storage = QuorumAndStorage::from_cluster(&cluster);
-    let in_service = cluster.hosts_in_service().count() as u32;
+    let with_rules = services::with_rules(plan);
+    let cluster = crate::validate::cluster(&with_rules)?;
     let constraints = Constraints::new(&cluster, effort);
-    let candidates = defer_needed_hosts(&cluster, &shutdown_order(plan), &constraints);
-    let hosts = candidates.iter().map(|host| cluster.host(*host));
-    let order: Vec<(usize, u32)> = hosts.map(|host| (host.group, host.member)).collect();
-    let obstacle = |count: u32, trial: &Trial| {
-        constraints.obstacle(&candidates[..count as usize], &trial.cluster)
+    let search = PowerOffSearch {
+        original: plan,
+        current,
+        plan: &with_rules,
+        cluster: &cluster,
+        quorum_and_storage: QuorumAndStorage::from_cluster(&cluster),
+        order: defer_needed_hosts(&cluster, &shutdown_order(&with_rules), &constraints),
+        constraints,
+        effort,
     };
-    let host_name = |host_id: &(usize, u32)| {
-        let group = &plan.hosts[host_id.0];
-        member_name(&group.name, group.count, host_id.1)
-    };
-    // Data copies on hosts that are off overnight are not rebuilt, and the hosts return with their
-    // votes. However, a location with all hosts off also loses any witness or storage in it. Take
-    // the worse of both views.
-    let health = |count: u32, trial: &Trial| {
-        let off = &candidates[..count as usize];
-        let off = cluster.host_indices().filter(|host| off.contains(host));
-        let while_off =
-            quorum_and_storage.survives_capped(&off.collect::<Vec<HostIndex>>(), failures);
-        while_off
-            .worse(QuorumAndStorage::from_cluster(&trial.cluster).survives_capped(&[], failures))
-    };
-    let max_off = in_service
-        .saturating_sub(failures.saturating_add(1))
-        .min(order.len() as u32);
-    // The fast test of capacity, quorum, storage and constraints, with the first `count` hosts off.
-    let test_count = |count: u32, full_effort: bool| {
-        let effort = if full_effort {
-            effort
-        } else {
-            quick_effort(effort)
+    let (bracket, verified) = search.find_count();
+    let verified = verified.filter(|_| !needs_storage_type(&with_rules));
+    let obstacle = bracket
+        .above
+        .as_ref()
+        .and_then(|end| search.explain_rejection(end));
+    Some((search.advice(bracket, verified), obstacle))
+}
+
+/// A power-off after which no check is failed or unconfirmed.
+struct Verified {
+    result: Recommendation,
+    /// The moves that empty the hosts. `None` if there is no current placement.
+    moves: Option<Moves>,
+}
+
+/// The search for the number of hosts. A `count` stands for that many hosts from the start of
+/// `order`, and a `trial` has those hosts off.
+struct PowerOffSearch<'a> {
+    /// The user's plan.
+    original: &'a Plan,
+    /// The assessment of `original`.
+    current: &'a Answers,
+    /// The plan with a rule for each redundant service. The remaining fields refer to it.
+    plan: &'a Plan,
+    cluster: &'a Cluster,
+    quorum_and_storage: QuorumAndStorage,
+    constraints: Constraints<'a>,
+    order: Vec<HostIndex>,
+    effort: Effort,
+}
+
+impl PowerOffSearch<'_> {
+    /// Brackets the count, and verifies its lower end. Verification is slow, so the bisection
+    /// includes it only if the first result is rejected.
+    fn find_count(&self) -> (Bracket, Option<Verified>) {
+        let in_service = self.cluster.hosts_in_service().count() as u32;
+        let max_off = in_service
+            .saturating_sub(self.cluster.failures.saturating_add(1))
+            .min(self.order.len() as u32);
+        let verify_lower_end = |bracket: &Bracket| {
+            let end = bracket.below.as_ref()?;
+            self.verify(end.number, &end.tried)?.ok()
         };
-        let mut trial = Trial::run(
-            &with_hosts_off(plan, &order[..count as usize]),
-            failures,
-            effort,
-        )?;
-        // Unlike in a purchase, the small counts are the feasible ones.
+        let bracket = bisect(0, max_off, None, |count, full_effort| {
+            self.test(count, full_effort)
+        });
+        let verified = verify_lower_end(&bracket);
+        let proposed = bracket.below.as_ref().map_or(0, |end| end.number);
+        if verified.is_some() || proposed == 0 {
+            return (bracket, verified);
+        }
+        let bracket = bisect(0, proposed, None, |count, full_effort| {
+            let (side, trial) = self.test(count, full_effort)?;
+            let is_rejected =
+                side == Side::Below && count > 0 && self.verify(count, &trial)?.is_err();
+            Some((if is_rejected { Side::Above } else { side }, trial))
+        });
+        let verified = verify_lower_end(&bracket);
+        (bracket, verified)
+    }
+
+    /// The fast test of capacity, quorum, storage and constraints. Feasible counts are `Below`.
+    fn test(&self, count: u32, full_effort: bool) -> Option<(Side, Trial)> {
+        let effort = if full_effort {
+            self.effort
+        } else {
+            quick_effort(self.effort)
+        };
+        let reduced = with_hosts_off(self.plan, &Vec::from_iter(self.members(count)));
+        let mut trial = Trial::run(&reduced, self.cluster.failures, effort)?;
         let side = match &trial.answer {
             Answer::Impossible(_) => Side::Above,
-            _ if health(count, &trial).overall() != Health::Kept => Side::Above,
-            _ if obstacle(count, &trial).is_some() => Side::Above,
+            _ if self.health(count, &trial).overall() != Health::Kept => Side::Above,
+            _ if self.violated_constraint(count, &trial).is_some() => Side::Above,
             Answer::Placed(_) if count == 0 => Side::Below,
             Answer::Placed(planned) => {
-                trial.answer =
-                    Answer::Placed(constraints.placement(&trial.cluster, planned, effort)?);
+                let planned = self
+                    .constraints
+                    .placement(&trial.cluster, planned, effort)?;
+                trial.answer = Answer::Placed(planned);
                 Side::Below
             }
             Answer::Undecided => Side::Undecided,
         };
         Some((side, trial))
-    };
-    // The full assessment. It first tries to move only the VMs of those hosts, and then the trial's
-    // placement.
-    let verify = |count: u32, trial: &Trial| {
-        let Answer::Placed(planned) = &trial.answer else {
-            return None;
+    }
+
+    /// Runs all checks, first with only the VMs of those hosts moved, and then with the trial's
+    /// placement. Returns `None` if no host is off or no placement can be assessed.
+    fn verify(&self, count: u32, trial: &Trial) -> Option<Result<Verified, Check>> {
+        let planned = match &trial.answer {
+            Answer::Placed(planned) if count > 0 => planned,
+            _ => return None,
         };
-        let drained = surviving_current_placement(&trial.cluster, effort)
-            .filter(|planned| constraints.are_met(&trial.cluster, &planned.placement));
-        let hosts: Vec<String> = order[..count as usize].iter().map(host_name).collect();
+        let drained = surviving_current_placement(&trial.cluster, self.effort)
+            .filter(|planned| self.constraints.are_met(&trial.cluster, &planned.placement));
+        let hosts = self.host_names(count);
         let mut concern = None;
         for candidate in drained.iter().chain([planned]) {
-            match assess_power_off(
-                original,
-                current,
-                &hosts,
-                (&trial.cluster, &candidate.placement),
-                effort,
-            ) {
-                Some(Ok(result)) => return Some(Ok(result)),
+            let target = (&trial.cluster, &candidate.placement);
+            match assess_power_off(self.original, self.current, &hosts, target, self.effort) {
+                Some(Ok(verified)) => return Some(Ok(verified)),
                 other => concern = concern.or(other),
             }
         }
         concern
-    };
-    let verify_end = |end: &Option<BracketEnd>| {
-        let end = end.as_ref().filter(|end| end.number > 0)?;
-        verify(end.number, &end.tried)
-    };
-    // Verification is slow, so the search includes it for each count only if the first result is
-    // rejected.
-    let mut bracket = bisect(0, max_off, None, test_count);
-    let mut verified = verify_end(&bracket.below);
-    if let (Some(Err(_)) | None, Some(rejected @ BracketEnd { number: 1.., .. })) =
-        (&verified, &bracket.below)
-    {
-        bracket = bisect(
-            0,
-            rejected.number,
-            None,
-            |count, full_effort| match test_count(count, full_effort)? {
-                (Side::Below, trial) if count > 0 && verify(count, &trial)?.is_err() => {
-                    Some((Side::Above, trial))
-                }
-                other => Some(other),
-            },
-        );
-        verified = verify_end(&bracket.below);
     }
-    let verified = verified
-        .and_then(Result::ok)
-        .filter(|_| !needs_storage_type(plan));
-    let count = bracket
-        .below
-        .as_ref()
-        .filter(|_| verified.is_some())
-        .map_or(0, |end| end.number as usize);
-    let above = bracket.above.as_ref();
-    let too_many = above.map_or(0, |end| end.number);
-    let chosen = &order[..count];
-    let obstacle = above.and_then(|end| {
-        let is_placed = matches!(end.tried.answer, Answer::Placed(_));
-        let by_check = || verify_end(&bracket.above)?.err().map(Obstacle::Check);
-        obstacle(end.number, &end.tried).or_else(|| is_placed.then(by_check)?)
-    });
-    let advice = PowerOffAdvice {
-        serving: in_service,
-        failures,
-        hosts: chosen.iter().map(host_name).collect(),
-        changes: verified
-            .as_ref()
-            .map(|(result, _)| result.changes.clone())
-            .unwrap_or_default(),
-        moves: verified
-            .as_ref()
-            .and_then(|(_, moves)| Some((current.cluster.clone(), moves.clone()?))),
-        then: verified.map(|(result, _)| (result.plan, result.answers)),
-        watts: chosen
+
+    /// The state of quorum and storage after the failures to tolerate.
+    ///
+    /// Data copies on hosts that are off overnight are not rebuilt, and the hosts return with their
+    /// votes. However, a location with all hosts off also loses any witness or storage in it. The
+    /// result is the worse of both views.
+    fn health(&self, count: u32, trial: &Trial) -> ClusterHealth {
+        let failures = self.cluster.failures;
+        let is_off = |host: &HostIndex| self.hosts(count).contains(host);
+        let off: Vec<HostIndex> = self.cluster.host_indices().filter(is_off).collect();
+        let while_off = self.quorum_and_storage.survives_capped(&off, failures);
+        let reduced = QuorumAndStorage::from_cluster(&trial.cluster);
+        while_off.worse(reduced.survives_capped(&[], failures))
+    }
+
+    fn violated_constraint(&self, count: u32, trial: &Trial) -> Option<Obstacle> {
+        self.constraints.obstacle(self.hosts(count), &trial.cluster)
+    }
+
+    /// The constraint or check that rules out the upper end of the bracket, if one does.
+    fn explain_rejection(&self, end: &BracketEnd) -> Option<Obstacle> {
+        self.violated_constraint(end.number, &end.tried)
+            .or_else(|| {
+                let check = self.verify(end.number, &end.tried)?.err()?;
+                Some(Obstacle::Check(check))
+            })
+    }
+
+    /// Builds the result. Without a verified power-off, all hosts stay on.
+    fn advice(&self, bracket: Bracket, verified: Option<Verified>) -> PowerOffAdvice {
+        let below = bracket.below.as_ref().filter(|_| verified.is_some());
+        let count = below.map_or(0, |end| end.number);
+        let above = bracket.above.as_ref();
+        let watts = self
+            .members(count)
+            .map(|(group, _)| idle_watts(self.plan, self.plan.hosts[group].cores.into()));
+        let mut advice = PowerOffAdvice {
+            serving: self.cluster.hosts_in_service().count() as u32,
+            failures: self.cluster.failures,
+            hosts: self.host_names(count),
+            watts: watts.map(u64::from).sum(),
+            too_many: above.map_or(ClusterHealth::HEALTHY, |end| {
+                self.health(end.number, &end.tried)
+            }),
+            tried: self.host_names(above.map_or(0, |end| end.number)),
+            found: bracket,
+            changes: Vec::new(),
+            moves: None,
+            then: None,
+        };
+        if let Some(Verified { result, moves }) = verified {
+            advice.changes = result.changes;
+            advice.moves = moves.map(|moves| (self.current.cluster.clone(), moves));
+            advice.then = Some((result.plan, result.answers));
+        }
+        advice
+    }
+
+    fn hosts(&self, count: u32) -> &[HostIndex] {
+        &self.order[..count as usize]
+    }
+
+    /// The hosts as `(group, member)` indices in the plan.
+    fn members(&self, count: u32) -> impl Iterator<Item = (usize, u32)> {
+        let hosts = self
+            .hosts(count)
             .iter()
-            .map(|host_id| u64::from(idle_watts(plan, plan.hosts[host_id.0].cores.into())))
-            .sum(),
-        too_many: above.map_or(ClusterHealth::HEALTHY, |end| health(end.number, &end.tried)),
-        tried: order[..too_many as usize].iter().map(host_name).collect(),
-        found: bracket,
-    };
-    Some((advice, obstacle))
+            .map(|host| self.cluster.host(*host));
+        hosts.map(|host| (host.group, host.member))
+    }
+
+    fn host_names(&self, count: u32) -> Vec<String> {
+        let names = self.members(count).map(|(group, member)| {
+            let group = &self.plan.hosts[group];
+            member_name(&group.name, group.count, member)
+        });
+        names.collect()
+    }
 }
 
 /// Assesses the plan with these hosts off and its VMs in this placement. The error is the first
@@ -250,7 +306,7 @@ fn assess_power_off(
     hosts: &[String],
     (reduced, placement): (&Cluster, &Placement),
     effort: Effort,
-) -> Option<Result<(Recommendation, Option<Moves>), Check>> {
+) -> Option<Result<Verified, Check>> {
     let shutdowns: Vec<Change> = hosts
         .iter()
         .map(|host| Change::PowerOff { host: host.clone() })
@@ -285,7 +341,7 @@ fn assess_power_off(
     )
     .ok()?;
     let concern = result.summary.concerns().next().cloned();
-    Some(concern.map_or(Ok((result, moves)), Err))
+    Some(concern.map_or(Ok(Verified { result, moves }), Err))
 }
 
 /// The plan with these `(group, member)` hosts offline. A group is split into runs of members with
